@@ -15,11 +15,17 @@ ifeq ($(origin CC),default)
 CC := $(or $(shell for c in cc gcc clang; do command -v $$c && break; done),cc)
 endif
 CC ?= cc
-CFLAGS ?= -O2 -g
+CFLAGS ?= -O2 -g1
 WERROR ?= $(if $(CI),-Werror)
 BUILD ?= build
 RUN ?=
 SCENARIOS ?= scenarios
+
+# As many files at a time as there are cores, unless -j says otherwise; of several goals one after the other, as in
+# `make clean all`.
+ifneq ($(filter 0 1,$(words $(filter-out deps deps-ci,$(MAKECMDGOALS)))),)
+MAKEFLAGS += -j$(shell { nproc || getconf _NPROCESSORS_ONLN || echo 2; } 2>/dev/null)
+endif
 
 # --- flags ------------------------------------------------------------------------------
 
@@ -108,7 +114,6 @@ $(BUILD)/%_seeds: $(BUILD)/fuzz/%_seeds.o $(BUILD)/scenarios/language/words.o $(
 	$(call SAY,LD)$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $^
 
 $(BUILD)/%.o: %.c $(BUILD)/flags
-	@mkdir -p $(@D)
 	$(call SAY,CC)$(CC) $(ALL_CFLAGS) -c -o $@ $<
 
 # Files as an array of bytes, by od and awk: every system has both, and no compiler minds how long it is.
@@ -152,7 +157,6 @@ $(BUILD)/fuzz/%_fuzz.o $(PARTS_O): ALL_CFLAGS += $(FUZZ_CFLAGS)
 
 # The front door inside the tests: all of fencepost.c but a main of its own.
 $(BUILD)/%_inside.o: %.c $(BUILD)/flags
-	@mkdir -p $(@D)
 	$(call SAY,CC)$(CC) $(ALL_CFLAGS) -Dmain=fencepost_main -Wno-missing-prototypes -c -o $@ $<
 
 # Other flags, or another compiler, in the same place: everything is built anew. Worked out here: in the rule they would be
@@ -160,7 +164,7 @@ $(BUILD)/%_inside.o: %.c $(BUILD)/flags
 FLAGS := $(CC) $(ALL_CFLAGS) $(TEST_CFLAGS) $(FUZZ_CFLAGS) $(LDFLAGS)
 .PHONY: force
 $(BUILD)/flags: force
-	@mkdir -p $(@D)
+	@mkdir -p $(ROOMS:%=$(BUILD)/%)
 	@echo '$(FLAGS)' | cmp -s - $@ || echo '$(FLAGS)' >$@
 
 -include $(patsubst %.o,%.d,$(LIBRARY_O) $(FRONT_O) $(TESTS_O) $(patsubst %.c,$(BUILD)/%.o,$(FUZZERS) $(SELFTEST) $(DRIVER)))
@@ -316,10 +320,12 @@ coverage-attack: $(BUILD)/fencepost
 # --- what must be installed -------------------------------------------------------------
 
 .PHONY: deps deps-ci
-# `make -j deps test` installs first, too.
-.NOTPARALLEL: deps deps-ci test
-ifneq ($(filter deps deps-ci,$(MAKECMDGOALS)),)
-.NOTPARALLEL:
+# `make deps test` installs first: all that is built, and whatever else is named, waits for it. (.NOTPARALLEL would hold
+# up more: before 4.4, make takes it to be of all targets, whichever stand behind it.)
+NEEDED := $(filter deps deps-ci,$(MAKECMDGOALS))
+ifneq ($(NEEDED),)
+$(BUILD)/flags $(filter-out deps deps-ci,$(MAKECMDGOALS)): | $(NEEDED)
+deps-ci: | $(filter deps,$(NEEDED))
 endif
 deps:
 	@sh .ci/deps.sh test

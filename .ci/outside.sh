@@ -23,6 +23,12 @@ skip() {
     skipped=$((skipped + 1))
 }
 
+# The last line, and the status.
+conclude() {
+    echo "$passed passed, $failed failed$([ $skipped -eq 0 ] || echo ", $skipped skipped")"
+    [ $failed -eq 0 ]
+}
+
 # check NAME STATUS ARGUMENTS...: runs it.
 check() {
     name=$1 wanted=$2

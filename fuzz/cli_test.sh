@@ -868,9 +868,4 @@ says '"end":"interrupted"'
 check "what gates does not look for is said by its help" 0 gates --help
 says 'What breaks with every gate in place'
 
-if [ $skipped -gt 0 ]; then
-    echo "$passed passed, $failed failed, $skipped skipped"
-else
-    echo "$passed passed, $failed failed"
-fi
-[ $failed -eq 0 ]
+conclude

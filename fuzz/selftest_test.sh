@@ -118,9 +118,4 @@ if [ $got -eq 3 ]; then good; else bad "status $got, not 3"; fi
 complains "its process was ended by signal"
 prints_nothing
 
-if [ $skipped -gt 0 ]; then
-    echo "$passed passed, $failed failed, $skipped skipped"
-else
-    echo "$passed passed, $failed failed"
-fi
-[ $failed -eq 0 ]
+conclude

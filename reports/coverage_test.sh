@@ -152,5 +152,4 @@ says 'fencepost coverage FILE...'
 says 'fencepost coverage -o coverage scenarios'
 says 'status: 0 told, whatever came of the cases'
 
-echo "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+conclude

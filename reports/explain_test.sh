@@ -122,5 +122,4 @@ if [ -e /dev/full ]; then
     if [ $? -eq 3 ]; then good; else bad "another status"; fi
 fi
 
-echo "$passed passed, $failed failed"
-[ "$failed" -eq 0 ]
+conclude

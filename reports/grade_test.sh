@@ -165,5 +165,4 @@ done
 check "an option that is nearly it" 2 run --grad mended
 complains "did you mean '--grade'?"
 
-echo "$passed passed, $failed failed"
-[ "$failed" -eq 0 ]
+conclude

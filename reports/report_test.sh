@@ -175,5 +175,4 @@ name="no page holds an absolute path"
 (cd "$library/.." && "$fencepost" report -o "$work/relative" scenarios) >out 2>err
 if grep -rlF "$work" relative >out; then bad "$(cat out)"; else good; fi
 
-echo "$passed passed, $failed failed"
-[ "$failed" -eq 0 ]
+conclude

@@ -85,5 +85,4 @@ holds err "no case 'two'"
 check "growth of no file" 2 growth
 is_not_there grown/index.html
 
-echo "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+conclude

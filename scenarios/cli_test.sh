@@ -698,9 +698,4 @@ name="colour only on a terminal"
 "$fencepost" run wrong.fence typo.fence >out 2>err
 if grep -q "$(printf '\033')" out err; then bad "escape sequences"; else good; fi
 
-if [ $skipped -gt 0 ]; then
-    echo "$passed passed, $failed failed, $skipped skipped"
-else
-    echo "$passed passed, $failed failed"
-fi
-[ $failed -eq 0 ]
+conclude

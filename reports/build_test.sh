@@ -1,0 +1,56 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# build_test.sh: the build compiles several files at a time where there are several cores, and as many as -j says. What
+# stands in for the compiler waits until another runs beside it.
+. "$(dirname "$0")/../.ci/outside.sh"
+
+make=${MAKE:-make}
+cores=$({ nproc || getconf _NPROCESSORS_ONLN || echo 1; } 2>/dev/null)
+cat >cc <<'END'
+#!/bin/sh
+# The first to come waits for a second, five seconds at most; whoever is there beside another says so.
+here=$(dirname "$0")
+while [ $# -gt 0 ]; do [ "$1" = -o ] && out=$2; shift; done
+: >"$out"
+[ -e "$here/beside" ] || [ -e "$here/alone" ] && exit 0
+mkdir "$here/first" 2>/dev/null || { : >"$here/beside"; exit 0; }
+for i in 1 2 3 4 5 6 7 8 9 10; do
+    [ -e "$here/beside" ] && exit 0
+    sleep 0.5
+done
+: >"$here/alone"
+END
+chmod +x cc
+
+# builds NAME beside|alone OPTIONS AND GOALS...
+builds() {
+    name=$1 wanted=$2
+    shift 2
+    rm -rf first beside alone built
+    env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL "$make" -C "$tree" -s SAY=@ BUILD="$work/built" CC="$work/cc" "$@" >out 2>err
+    got=$?
+    if [ $got -eq 0 ]; then good; else bad "status $got"; fi
+    if [ -e "$wanted" ]; then good; else bad "not $wanted"; fi
+}
+
+builds "make -j2 compiles two at a time" beside -j2
+builds "make -j1 compiles one at a time" alone -j1
+if [ "$cores" -gt 1 ]; then
+    builds "make compiles as many at a time as there are cores" beside
+else
+    name="make compiles as many at a time as there are cores"
+    skip "there is one"
+fi
+builds "several goals are made one after the other" alone "$work/built/fencepost" "$work/built/tests"
+# What is installed first is no compiler here: all others come behind it, as many at a time as there are cores.
+mkdir bin
+printf '#!/bin/sh\n[ "$1" = .ci/deps.sh ] || exec /bin/sh "$@"\nsleep 1\n: >"%s/installed"\n' "$work" >bin/sh
+chmod +x bin/sh
+sed -i 's|^mkdir "$here/first"|[ -e "$here/installed" ] \|\| : >"$here/early"\n&|' cc
+PATH=$work/bin:$PATH
+if [ "$cores" -gt 1 ]; then builds "make deps test: as many at a time" beside deps "$work/built/fencepost"; fi
+name="make deps test installs before it compiles"
+if [ -e installed ]; then good; else bad "nothing was installed"; fi
+is_not_there early
+conclude
