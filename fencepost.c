@@ -205,7 +205,7 @@ static const struct option_word options_table[] = {
     {"--case", 0, "NAME", "the case; given twice: that of A and that of B", OPT_CASE, ON_DIFF},
     {"--set", 0, "NAME=VALUE", "another value for a `param`", OPT_SET,
      ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COVERAGE | ON_SITUATIONS | ON_GROWTH},
-    {"--without", 0, "GATE", "remove a gate; again for another", OPT_WITHOUT,
+    {"--without", 0, "GATE", "remove a gate, or `all`; again for another", OPT_WITHOUT,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
     {"--with", 0, "GATE", "put back a gate that the case removes; again for another", OPT_WITH,
      ON_RUN | ON_TRACE | ON_EXPLAIN},
@@ -502,7 +502,11 @@ static int take_option(struct options *o, const struct command *c, const struct 
     switch (w->id) {
     case OPT_CASE: return take_case(o, c, value);
     case OPT_SET: return take_setting(o, value);
-    case OPT_WITHOUT: return take_gate(o, &o->without, value);
+    case OPT_WITHOUT:
+        if (strcmp(value, "all") != 0)
+            return take_gate(o, &o->without, value);
+        o->without_all = true;
+        return STATUS_GOOD;
     case OPT_WITH: return take_gate(o, &o->put_back, value);
     case OPT_FAULT: return take_fault(o, value);
     case OPT_DRY: o->dry = true; break;
@@ -645,6 +649,8 @@ static int run_command(const struct command *c, const char *program, int argc, c
     if (o.operand == NULL)
         return front_no_memory();
     int status = read_options(&o, c, argc, argv);
+    if (o.without_all)
+        o.without = ALL_GATES & ~o.put_back;
     if (status == STATUS_GOOD && o.help) {
         status = put_help(c);
     } else if (status == STATUS_GOOD && o.n_operands < c->least) {

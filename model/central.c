@@ -109,7 +109,7 @@ static void clear_holder(struct central *c, bool lapsed)
 
 static void expire(struct central *c)
 {
-    struct value f[2] = {value_int(c->l->token), value_int(c->l->holder_start)};
+    struct value f[2] = {shown_token(c->m, c->lock, c->l->token), value_int(c->l->holder_start)};
     record(c->m, c->process, c->plan->name, V_EXPIRES, client_node(c->m, c->l->holder), f, 2, 0);
     struct asked_by by = by_service(c->service, c->l->holder);
     clear_holder(c, true);
@@ -170,7 +170,7 @@ static void refuse(struct central *c, uint16_t call, enum error e)
     struct call *k = &c->m->calls[call];
     bool names_token = k->kind == REQ_RENEW || k->kind == REQ_RELEASE;
     struct value f[2] = {value_name(c->m->p->error_name[e]),
-                         names_token ? value_token(k->arg[ARG_TOKEN]) : value_none()};
+                         names_token ? shown_token(c->m, c->lock, k->arg[ARG_TOKEN]) : value_none()};
     record(c->m, c->process, c->plan->name, V_REFUSES, client_name(c->m, k->client), f, 2, k->line);
     k->reply[REPLY_ERROR] = e;
     call_answer(c->m, call, ANS_REFUSED);
@@ -192,8 +192,12 @@ static void grant(struct central *c, uint16_t call, bool again)
     l->holder_start = k->start;
     l->last_token = l->token;
     l->granted = 1;
-    struct value f[7] = {value_int(l->token),          value_int(k->start), value_ns(c->plan->ttl),
-                         value_ns(c->plan->margin),    value_none(),        value_none(),
+    struct value f[7] = {shown_token(c->m, c->lock, l->token),
+                         value_int(k->start),
+                         value_ns(c->plan->ttl),
+                         value_ns(c->plan->margin),
+                         value_none(),
+                         value_none(),
                          value_ns(c->plan->lock_delay)};
     record(c->m, c->process, c->plan->name, V_GRANTS, node, f, 7, k->line);
     lease_begins(c, k);
@@ -270,8 +274,12 @@ static void serve_renew(struct central *c, uint16_t call)
     name_id node = client_node(c->m, c->l->holder);
     if (!sim_before(c->m->s, c->thread, c->plan->name, V_EXTENDS, node))
         return;
-    struct value f[6] = {value_int(c->l->token), by_whom(c, k),          value_int(c->l->holder_start),
-                         value_int(k->start),    value_ns(c->plan->ttl), value_none()};
+    struct value f[6] = {shown_token(c->m, c->lock, c->l->token),
+                         by_whom(c, k),
+                         value_int(c->l->holder_start),
+                         value_int(k->start),
+                         value_ns(c->plan->ttl),
+                         value_none()};
     record(c->m, c->process, c->plan->name, V_EXTENDS, node, f, 6, k->line);
     lease_begins(c, k);
     call_answer(c->m, call, ANS_OK);
@@ -287,8 +295,8 @@ static void serve_release(struct central *c, uint16_t call)
     name_id node = client_node(c->m, c->l->holder);
     if (!sim_before(c->m->s, c->thread, c->plan->name, V_FREES, node))
         return;
-    struct value f[5] = {value_int(c->l->token), by_whom(c, k), value_int(c->l->holder_start), value_int(k->start),
-                         value_none()};
+    struct value f[5] = {shown_token(c->m, c->lock, c->l->token), by_whom(c, k), value_int(c->l->holder_start),
+                         value_int(k->start), value_none()};
     record(c->m, c->process, c->plan->name, V_FREES, node, f, 5, k->line);
     clear_holder(c, false);
     call_answer(c->m, call, ANS_OK);
@@ -299,7 +307,7 @@ static void serve_force(struct central *c, uint16_t call)
 {
     struct call *k = &c->m->calls[call];
     if (c->l->holder != NONE16) {
-        struct value f[2] = {value_int(c->l->token), value_int(c->l->holder_start)};
+        struct value f[2] = {shown_token(c->m, c->lock, c->l->token), value_int(c->l->holder_start)};
         record(c->m, c->process, c->plan->name, V_FORCES, client_node(c->m, c->l->holder), f, 2, k->line);
         clear_holder(c, false);
     }

@@ -21,7 +21,7 @@ static void note_belief(struct m *m, uint16_t client, uint16_t resource, struct 
     if (g->believed == believes)
         return;
     g->believed = believes;
-    struct value f = value_int(g->token);
+    struct value f = shown_token(m, resource, g->token);
     record(m, client_process(m, client), client_node(m, client), believes ? V_BELIEVES : V_DOUBTS,
            resource_name(m->p, resource), &f, 1, 0);
 }
@@ -146,7 +146,8 @@ static void note_acts(struct m *m, uint16_t client, uint16_t verb)
     for (uint16_t i = 0; i < m->resources; i++) {
         if (!(c->acting_on >> i & 1))
             continue;
-        struct value f[2] = {value_token(holding_of(m, c->acting_owner, i)->token), value_name(client_node(m, client))};
+        struct value f[2] = {shown_token(m, i, holding_of(m, c->acting_owner, i)->token),
+                             value_name(client_node(m, client))};
         record(m, client_process(m, client), client_name(m, client), verb, resource_name(m->p, i), f, 2, 0);
     }
 }

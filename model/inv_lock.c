@@ -38,7 +38,7 @@ static struct who got(const struct record *r, int start) { return (struct who){r
 void inv_token_order(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (r->tag[G_TOKEN] == TAG_INT && l->max_record && r->field[G_TOKEN] <= l->max_token)
+    if (has(r, G_TOKEN) && l->max_record && r->field[G_TOKEN] <= l->max_token)
         violated(j, INV_TOKEN_ORDER, r, number, l->max_record, r->object, judge_resource_name(j, r));
 }
 
@@ -90,6 +90,8 @@ static void one_vote_each(struct judge *j, const struct record *r, uint32_t numb
 /* A voter votes for at most one candidate in an epoch; two winning quorums share a voter. */
 void inv_one_vote(struct judge *j, const struct record *r, uint32_t number)
 {
+    if (is_tokenless(j->p, judge_resource(j, r)))
+        return; /* it promises nothing about epochs */
     if (r->verb == V_VOTES) {
         one_vote_each(j, r, number);
         return;
@@ -109,7 +111,7 @@ void inv_one_leader_per_term(struct judge *j, const struct record *r, uint32_t n
     if (!has(r, G_VOTERS))
         return;
     for (uint32_t i = 0; i < l->grants; i++)
-        if (l->past_token[i] == r->field[G_TOKEN] && l->past_who[i].name != r->object)
+        if (has(r, G_TOKEN) && l->past_token[i] == r->field[G_TOKEN] && l->past_who[i].name != r->object)
             violated(j, INV_ONE_LEADER_PER_TERM, r, number, l->past_record[i], r->object, r->actor);
 }
 
@@ -162,7 +164,7 @@ static void remember_past(struct inv_lock *l, const struct record *r, uint64_t v
     l->next_past = (uint8_t)((row + 1) % PAST_GRANTS);
     if (l->grants < PAST_GRANTS)
         l->grants++;
-    if (r->tag[G_TOKEN] == TAG_INT && (!l->max_record || r->field[G_TOKEN] > l->max_token)) {
+    if (has(r, G_TOKEN) && (!l->max_record || r->field[G_TOKEN] > l->max_token)) {
         l->max_token = r->field[G_TOKEN];
         l->max_record = number;
     }

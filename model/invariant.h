@@ -266,10 +266,10 @@ static inline uint16_t judge_register(const struct judge *j, name_id name) { ret
 static inline name_id judge_process(const struct judge *j, name_id thread) { return j->names[thread].process; }
 
 static inline bool record_has(const struct record *r, int field) { return r->tag[field] != TAG_NONE; }
-/* A field that holds a token; 0: it holds none, as for a table without a column for it. */
+/* The number of the grant that a token field is about; 0: it has none, as in a table without a column for it. */
 static inline int64_t record_token(const struct record *r, int field)
 {
-    return record_has(r, field) ? r->field[field] : 0;
+    return record_has(r, field) || r->field[field] > 0 ? r->field[field] : 0;
 }
 static inline bool same_who(struct who a, struct who b) { return a.name == b.name && a.start == b.start; }
 static inline struct inv_job *judge_job(const struct judge *j, uint16_t resource)

@@ -171,7 +171,7 @@ static void renew_step(struct m *m, uint16_t client, uint16_t resource)
         m->calls[call].about = resource;
         m->calls[call].arg[ARG_TOKEN] = g->token;
         m->calls[call].arg[ARG_STAMP] = client_clock(m, client, CLOCK_WALL);
-        struct value f = value_int(g->token);
+        struct value f = shown_token(m, resource, g->token);
         record(m, client_process(m, client), client_name(m, keeper), renewal_verb(m, resource),
                renewal_object(m, resource, g->voter), &f, 1, 0);
         call_send(m, call);
@@ -236,7 +236,7 @@ static void renewed(struct m *m, uint16_t client, uint16_t resource)
     struct holding *g = holding_of(m, client, resource);
     uint16_t keeper = keeper_of(m, client);
     bool quorum = is_quorum(m, resource);
-    struct value f[2] = {value_int(g->token), quorum ? value_int((int64_t)g->votes) : value_none()};
+    struct value f[2] = {shown_token(m, resource, g->token), quorum ? value_int((int64_t)g->votes) : value_none()};
     uint64_t votes = g->votes;
     record(m, client_process(m, client), client_name(m, keeper), V_RENEWED, resource_name(m->p, resource), f, 2, 0);
     renewal_over(m, client, resource);

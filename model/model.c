@@ -48,6 +48,7 @@ static struct lapse lapse_of(struct m *m, const struct timer *t)
     struct lapse l = {NULL, (uint16_t)(t->subject & 0xffff), value_int(t->subject >> 16), value_none(), value_none()};
     if (a->kind == ACTOR_CENTRAL) {
         l.kept = &m->locks[service->lock].lapse_timer;
+        l.token = shown_token(m, service->lock, l.token.v);
     } else if (a->kind == ACTOR_VOTER) {
         l.kept = &m->voters[a->service].lapse_timer;
         l.voter = value_int(service->voter);

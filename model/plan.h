@@ -62,14 +62,15 @@ enum count_mode { COUNT_CONFIGURED, COUNT_REACHABLE };            /* the last wi
 
 struct lock_plan {
     name_id name;
-    uint16_t kind;     /* enum lock_kind */
-    uint16_t service;  /* central: its service; quorum: the first voter's */
-    uint16_t voters;   /* 1..64; central: 0 */
-    ns ttl;            /* the lease, > 0 */
-    ns margin;         /* the client's, 0 <= margin < ttl; default ttl / 100 */
-    ns service_margin; /* added to the lease at the service; default 0 */
-    ns lock_delay;     /* after an expiry; default 0 */
-    ns renew;          /* a keeper's rhythm; default ttl / 3 */
+    uint16_t kind;      /* enum lock_kind */
+    uint16_t service;   /* central: its service; quorum: the first voter's */
+    uint16_t voters;    /* 1..64; central: 0 */
+    ns ttl;             /* the lease, > 0 */
+    ns margin;          /* the client's, 0 <= margin < ttl; default ttl / 100 */
+    ns service_margin;  /* added to the lease at the service; default 0 */
+    ns lock_delay;      /* after an expiry; default 0 */
+    ns renew;           /* a keeper's rhythm; default ttl / 3 */
+    uint64_t tokenless; /* 1: `token none`. It still tells its grants apart, but no program gets the number */
 };
 
 struct store_plan {
@@ -381,6 +382,11 @@ static inline bool is_row(const struct model_plan *p, uint32_t resource)
 {
     return resource >= p->n_locks + p->n_jobs && resource < n_resources(p);
 }
+static inline bool is_tokenless(const struct model_plan *p, uint32_t resource)
+{
+    return is_lock(p, resource) && p->locks[resource].tokenless;
+}
+
 /* A row of a table that is `as queue`: a job. */
 static inline bool is_queue_row(const struct model_plan *p, uint32_t resource)
 {

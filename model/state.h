@@ -164,7 +164,8 @@ struct row_state {
     uint8_t exists;
     uint8_t granted; /* at least once, since the table last lost everything */
     uint8_t held;    /* the last grant was not given back, nor lost with the table */
-    uint8_t spare[5];
+    uint8_t timed;   /* its token is a time or a duration */
+    uint8_t spare[4];
 };
 _Static_assert(sizeof(struct row_state) == 32, "struct row_state has no padding");
 
@@ -437,6 +438,15 @@ static inline struct value value_name(name_id n) { return (struct value){n, n ==
 static inline struct value value_text(name_id n) { return (struct value){n, n == NONE16 ? TAG_NONE : TAG_TEXT}; }
 /* Tokens count from 0; less: there is none. */
 static inline struct value value_token(int64_t token) { return (struct value){token, token < 0 ? TAG_NONE : TAG_INT}; }
+
+/* A grant's token as records show it. A lock without tokens shows none; the number stays in the field, so that the
+ * rules can tell which grant a record is about. */
+static inline struct value shown_token(const struct m *m, uint32_t resource, int64_t token)
+{
+    if (token >= 0 && is_row(m->p, resource) && m->rows[resource - m->p->n_locks - m->p->n_jobs].timed)
+        return value_ns(token);
+    return is_tokenless(m->p, resource) ? (struct value){token, TAG_NONE} : value_token(token);
+}
 
 /* --- timers of the model --------------------------------------------------------------------------- */
 

@@ -15,7 +15,7 @@ void act_acquire(struct m *m, uint16_t client, const struct instr *k)
 
 void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on)
 {
-    struct value f = value_token(token);
+    struct value f = shown_token(m, resource, token);
     client_record(m, client, V_ACQUIRES, resource_name(m->p, resource), &f, 1);
     gate_clock_got(m, client, client, resource);
     keeper_end(m, client, resource);
@@ -117,7 +117,7 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
     if (!client_before(m, client, V_RELEASES, plan->name))
         return;
     if (plan->kind == LOCK_QUORUM) {
-        struct value f = value_int(g->token);
+        struct value f = shown_token(m, k->lock, g->token);
         client_record(m, client, V_RELEASES, plan->name, &f, 1);
         votes_give_back(m, client, k->lock, (UINT64_C(1) << (plan->voters - 1) << 1) - 1, g->token);
         release_sent(m, owner, k->lock);
@@ -128,7 +128,7 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
     if (call == NONE16)
         return;
     m->calls[call].arg[ARG_TOKEN] = g->token;
-    struct value f = value_int(g->token);
+    struct value f = shown_token(m, k->lock, g->token);
     client_send(m, client, V_RELEASES, plan->name, &f, 1, REQUEST_TIMEOUT_NS);
     release_sent(m, owner, k->lock);
 }

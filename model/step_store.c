@@ -49,7 +49,7 @@ static bool write_token(struct m *m, uint16_t client, const struct instr *k, uin
         client_fail(m, client, ERR_NOT_HOLDER);
         return false;
     }
-    if (owner != NONE16 && !is_row(m->p, resource)) {
+    if (owner != NONE16 && !is_row(m->p, resource) && !is_tokenless(m->p, resource)) {
         *token = holding_of(m, owner, resource)->token;
         *issuer = resource;
     }

@@ -180,6 +180,20 @@ struct gate_word {
 };
 extern const struct gate_word gate_table[GATES];
 
+/* What `without all` takes away: a bit for each gate that is built. */
+#define X(id, name, built, ...) | (built) << (id)
+enum { ALL_GATES = 0 GATE_TABLE(X) };
+#undef X
+
+/* Whether `without all with ...` is the shorter way to name these gates. */
+static inline bool gates_are_most(uint32_t gates)
+{
+    uint32_t n = 0;
+    for (; gates != 0; gates &= gates - 1)
+        n++;
+    return 2 * n > GATES;
+}
+
 enum invariant_kind { INV_HARM, INV_PROTOCOL, INV_SIGN };
 
 /* X(ID, name, kind, built, holds when, what it does not promise). Order of design.md 4. */

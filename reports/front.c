@@ -300,7 +300,10 @@ void front_add_options(struct text *t, const struct options *o)
         text_shell(t, text_c(&one));
         text_char(t, ' ');
     }
-    add_gates(t, "--without ", o->without);
+    if (gates_are_most(o->without) && (o->without | o->put_back) == ALL_GATES)
+        text_add(t, "--without all ");
+    else
+        add_gates(t, "--without ", o->without);
     add_gates(t, "--with ", o->put_back);
     for (uint32_t i = 0; i < o->n_revisions; i++) {
         text_clear(&one);

@@ -99,6 +99,7 @@ struct options {
     bool quiet, dry, points, notes, help;
     bool grade; /* run: what was handed in for the lessons */
     enum format format;
+    bool without_all;  /* counts only while the command line is read */
     uint32_t without;  /* bits GATE_x */
     uint32_t put_back; /* the same, of --with */
     uint32_t n_settings, n_revisions, n_cases, n_operands;

@@ -106,13 +106,14 @@ struct variable {
     uint8_t spare;
     uint16_t sets;  /* how many lines set it */
     uint16_t table; /* TYPE_ROW: whose; TYPE_BATCH: which queue. Those of its columns, or jobs, follow it */
+    uint16_t lock;  /* TYPE_GRANT: of which lock */
 };
 
 /* What a line makes of a variable. */
 struct variable_kind {
     enum value_type type;
     bool reads;
-    uint16_t table;
+    uint16_t table; /* or queue, or lock */
 };
 
 /* A table's column in the making. */
@@ -362,6 +363,8 @@ struct scenario *scenario_read_loosely(const char *text, size_t length, struct d
 
 void declare_params(struct compile *c);
 void declare_all(struct compile *c);
+void need_token(struct compile *c, const struct token *at,
+                uint32_t lock); /* complains if it is a lock without tokens */
 void check_settings(struct scenario *s, struct diags *d);
 uint16_t machine_get(struct compile *c, uint32_t symbol); /* of the node of this name, made if there is none */
 uint16_t symbol_machine(struct compile *c, uint32_t symbol);

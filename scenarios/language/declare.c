@@ -270,9 +270,10 @@ static int64_t take_voters(struct compile *c)
 
 static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_line *l)
 {
-    static const char *const words[] = {"ttl", "voters", "margin", "service-margin", "lock-delay", "renew", "at"};
+    static const char *const words[] = {"ttl",        "voters", "margin", "service-margin",
+                                        "lock-delay", "renew",  "at",     "token"};
     const struct token *word = c->t;
-    option_once(c, words, 7, &l->seen);
+    option_once(c, words, 8, &l->seen);
     if (take_word(c, "ttl")) {
         l->ttl = word;
         lock->ttl = take_duration(c, 1);
@@ -292,8 +293,11 @@ static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_l
         lock->renew = take_duration(c, 1);
     } else if (take_word(c, "at")) {
         l->at = skip_path(c);
+    } else if (take_word(c, "token")) {
+        need_word(c, "none");
+        lock->tokenless = 1;
     } else if (c->t->kind == T_WORD) {
-        complain_unknown(c, c->t, "option of a lock", words, 7);
+        complain_unknown(c, c->t, "option of a lock", words, 8);
     } else {
         complain_expected(c, "an option of the lock");
     }
@@ -435,11 +439,20 @@ static void top_store(struct compile *c)
         store->guard = name_of(c, l.guard->text);
 }
 
+void need_token(struct compile *c, const struct token *at, uint32_t lock)
+{
+    if (lock < c->locks.n && c->locks.row[lock].tokenless)
+        complain(c, at,
+                 "lock '%.40s' gives no fencing token, because its line says 'token none'; remove that, or use 'write "
+                 "... if unchanged'",
+                 name_text(c, c->locks.row[lock].name));
+}
+
 /* The name of the guard becomes the lock: the one that is named, or the only one. */
 static void settle_guard(struct compile *c, struct store_plan *store, const struct token *at)
 {
     if (store->guard == NONE16) {
-        store->guard = c->locks.n == 1 ? 0 : NONE16;
+        store->guard = c->locks.n == 1 && !c->locks.row[0].tokenless ? 0 : NONE16;
         return;
     }
     const char *text = name_text(c, store->guard);
@@ -452,6 +465,7 @@ static void settle_guard(struct compile *c, struct store_plan *store, const stru
     }
     name_used(c, text);
     store->guard = symbol_at(c, index)->lock;
+    need_token(c, at, store->guard);
 }
 
 static void declare_store_guard(struct compile *c)

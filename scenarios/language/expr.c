@@ -324,6 +324,8 @@ static struct expr primary_variable(struct compile *c, uint32_t index)
     const struct token *field = ++c->t;
     bool has_token = v->reads || v->type == TYPE_GRANT || v->type == TYPE_JOB;
     bool version = token_is(field, "version") && v->reads;
+    if (v->type == TYPE_GRANT && token_is(field, "token"))
+        need_token(c, field, v->lock);
     if (!version && !(token_is(field, "token") && has_token))
         complain_unknown(c, field, "field", words, v->reads ? 2 : has_token ? 1 : 0);
     else
@@ -469,9 +471,13 @@ static struct expr primary_last_token(struct compile *c)
 {
     c->t++;
     uint16_t resource = take_resource(c);
+    need_token(c, c->t - 1, resource);
     if (c->bad)
         return expr_none();
-    return resource == NONE16 ? push_absent(c, TAG_NONE, 0, TYPE_NONE) : push_arg(c, EX_LOCK_TOKEN, resource, TYPE_INT);
+    if (resource == NONE16)
+        return push_absent(c, TAG_NONE, 0, TYPE_NONE);
+    bool row = resource >= c->locks.n + c->jobs.n; /* its token may be a time */
+    return push_arg(c, EX_LOCK_TOKEN, resource, row ? TYPE_ANY : TYPE_INT);
 }
 
 static struct expr primary_clock(struct compile *c)

@@ -114,7 +114,7 @@ static uint32_t variable_add(struct compile *c, const char *name, struct variabl
 {
     uint32_t index = c->vars.n;
     *LIST_ADD(c->arena, &c->vars) = (struct variable){
-        .name = name, .type = (uint8_t)kind.type, .reads = kind.reads, .table = kind.table};
+        .name = name, .type = (uint8_t)kind.type, .reads = kind.reads, .table = kind.table, .lock = kind.table};
     for (uint32_t n = variables_behind(c, kind); n > 0; n--)
         hidden_variable(c);
     return index;
@@ -169,6 +169,14 @@ static bool is_number_token(const struct compile *c, const struct token *t)
     return t->kind == T_NUMBER || (index != NONE32 && c->symbols.row[index].kinds & SYM_PARAM);
 }
 
+static void kind_of_acquire(struct compile *c, const struct token *step, struct variable_kind *kind)
+{
+    uint32_t index = step[1].kind == T_WORD ? symbol_find(c, step[1].text) : NONE32;
+    kind->type = TYPE_GRANT;
+    if (index != NONE32 && symbol_at(c, index)->kinds & SYM_LOCK)
+        kind->table = symbol_at(c, index)->lock;
+}
+
 static void kind_of_claim(struct compile *c, const struct token *step, struct variable_kind *kind)
 {
     uint32_t index = step[1].kind == T_WORD ? symbol_find(c, step[1].text) : NONE32;
@@ -182,7 +190,7 @@ static bool kind_of_as(struct compile *c, const struct token *step, struct varia
 {
     *kind = (struct variable_kind){TYPE_ANY, false, NONE16};
     if (token_is(step, "acquire"))
-        kind->type = TYPE_GRANT;
+        kind_of_acquire(c, step, kind);
     else if (token_is(step, "claim"))
         kind_of_claim(c, step, kind);
     else if (c->tables.n > 0 && statement_on_row(c, step, &kind->table))

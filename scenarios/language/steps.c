@@ -171,6 +171,8 @@ static void step_acquire(struct compile *c)
     while (!c->bad && c->t->kind != T_END)
         if (!take_waiting(c, &i))
             no_option(c, words, 3);
+    if (!c->bad && i.var < c->vars.n)
+        c->vars.row[i.var].lock = i.lock;
     emit_instr(c, i);
 }
 
@@ -267,13 +269,24 @@ static void step_delete(struct compile *c)
     emit_instr(c, i);
 }
 
+/* The lock of the nearest `acquire` above; NONE16: there is none, or a `claim` is nearer. */
+static uint16_t lock_above(const struct compile *c)
+{
+    for (uint32_t i = c->code.n; i > c->program->code; i--)
+        if (c->code.row[i - 1].op == OP_ACQUIRE || c->code.row[i - 1].op == OP_CLAIM)
+            return c->code.row[i - 1].lock;
+    return NONE16;
+}
+
 static void step_fence(struct compile *c)
 {
     struct instr i = instr_none(OP_FENCE);
-    c->t++;
+    const struct token *at = c->t++;
     uint32_t store = take_path(c, SYM_STORE, "store");
     i.store = store == NONE32 ? NONE16 : symbol_at(c, store)->store;
     take_authorities(c, &i);
+    if (i.token_expr == NONE32 && i.for_var == NONE16)
+        need_token(c, at, i.for_lock != NONE16 ? i.for_lock : lock_above(c));
     emit_instr(c, i);
 }
 

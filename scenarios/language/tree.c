@@ -130,9 +130,9 @@ static const struct option_row options[] = {
 };
 #define OPTIONS (sizeof options / sizeof *options)
 
-static void option_unknown(const struct token *option, const struct token *value, struct diags *d)
+static void option_unknown(const struct token *option, const struct token *value, uint32_t removed, struct diags *d)
 {
-    const char *words[OPTIONS + 1];
+    const char *words[OPTIONS + 1 + GATES];
     uint32_t n = 0;
     bool known = false;
     for (size_t i = 0; i < OPTIONS; i++)
@@ -144,6 +144,9 @@ static void option_unknown(const struct token *option, const struct token *value
             words[n++] = options[i].option;
     if (!known)
         words[n++] = "progress";
+    for (uint32_t g = 0; g < GATES && !known; g++)
+        if (removed >> g & 1)
+            words[n++] = gate_table[g].name;
     if (!known)
         diag_unknown(d, token_place(option), "option", option->text, words, n);
     else
@@ -180,11 +183,30 @@ static const struct token *read_progress(struct case_row *row, const struct toke
     return value->kind == T_END ? value : value + 1;
 }
 
+/* `with GATE` puts back one of the gates that `without all` took away. */
+static void put_back(struct case_row *row, const struct token *t, uint32_t gate, struct diags *d)
+{
+    const char *option, *value;
+    if (!gate_table[gate].built)
+        diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
+    else if (!(row->removed >> gate & 1))
+        diag_add(d, token_place(t), "'%s' is on already; to keep only some gates, write 'without all with %s'", t->text,
+                 t->text);
+    else if (case_option(row, UINT32_C(1) << gate, 0, &option, &value))
+        diag_add(d, token_place(t), "'%s' contradicts 'with %s %s': keep one of the two", t->text, option, value);
+    row->removed &= ~(UINT32_C(1) << gate);
+}
+
 static const struct token *read_option(struct case_row *row, const struct token *t, struct diags *d)
 {
     const struct token *value = t->kind == T_END ? t : t + 1;
     if (token_is(t, "progress"))
         return read_progress(row, value, d);
+    int32_t gate = t->kind == T_WORD ? gate_find(t->text) : -1;
+    if (gate >= 0) {
+        put_back(row, t, (uint32_t)gate, d);
+        return t + 1;
+    }
     for (size_t i = 0; i < OPTIONS; i++) {
         const struct option_row *o = &options[i];
         if (!token_is(t, o->option) || !token_is(value, o->value))
@@ -197,7 +219,7 @@ static const struct token *read_option(struct case_row *row, const struct token 
         row->count_mode = o->count_mode != NONE16 ? o->count_mode : row->count_mode;
         return value + 1;
     }
-    option_unknown(t, value, d);
+    option_unknown(t, value, row->removed, d);
     return t;
 }
 
@@ -235,9 +257,16 @@ static const struct token *read_gates(struct case_row *row, const struct token *
     if (case_clause_ends(t))
         diag_add(d, token_place(t), "expected the name of a gate behind 'without'");
     for (; !case_clause_ends(t); t++) {
+        if (token_is(t, "all")) {
+            row->removed = ALL_GATES;
+            continue;
+        }
         int32_t gate = read_gate(t, d);
         if (gate >= 0 && (row->removed >> gate & 1))
-            diag_add(d, token_place(t), "'%s' stands here twice", t->text);
+            diag_add(d, token_place(t),
+                     row->removed == ALL_GATES ? "'all' includes '%s'; to keep this gate, write 'with' before it"
+                                               : "'%s' stands here twice",
+                     t->text);
         if (gate >= 0)
             row->removed |= UINT32_C(1) << gate;
     }

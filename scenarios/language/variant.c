@@ -132,7 +132,10 @@ void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, str
     char gates[160] = "", text[sizeof diags->row[0].text];
     if (taken == 0 && back == 0)
         return;
-    name_gates(taken != 0 ? taken : back, gates, sizeof gates);
+    if (gates_are_most(taken))
+        snprintf(gates, sizeof gates, "these gates");
+    else
+        name_gates(taken != 0 ? taken : back, gates, sizeof gates);
     for (uint32_t k = 0; k < diags->n; k++) {
         memcpy(text, diags->row[k].text, sizeof text);
         diag_reword(&diags->row[k], "case '%.40s' cannot run %s %s%s: %s", s->cases.row[i].name,
