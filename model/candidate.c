@@ -50,7 +50,7 @@ bool quorum_wins(const struct m *m, uint16_t lock, uint64_t votes, uint64_t refu
     if (gate_on(m->p, GATE_STRICT_MAJORITY))
         return count_fails(m, lock, votes) == 0;
     if (m->p->count_mode == COUNT_REACHABLE)
-        return at_end && votes && 2 * count(votes) > count(votes | refusals);
+        return at_end && votes && 2 * count(votes) >= count(votes | refusals);
     return 2 * count(votes) >= n;
 }
 
@@ -141,6 +141,7 @@ static void canvass_won(struct m *m, uint16_t client, const struct instr *k, str
         shown_token(m, k->lock, g->epoch),    value_int(start),        value_ns(plan->ttl), value_ns(plan->margin),
         value_int((int64_t)g->canvass_votes), value_int(plan->voters), value_none()};
     record(m, NONE16, plan->name, V_GRANTS, node, f, 7, k->line);
+    holding_given(m, client, k->lock);
     l->last_token = g->epoch;
     l->granted = 1;
     g->canvassing = 0;

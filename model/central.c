@@ -200,6 +200,7 @@ static void grant(struct central *c, uint16_t call, bool again)
                          value_none(),
                          value_ns(c->plan->lock_delay)};
     record(c->m, c->process, c->plan->name, V_GRANTS, node, f, 7, k->line);
+    holding_given(c->m, k->client, c->lock);
     lease_begins(c, k);
     k->reply[REPLY_TOKEN] = l->token;
     call_answer(c->m, call, ANS_GRANT);

@@ -11,6 +11,7 @@
  *     an older one are stale, so that nothing that a pause still holds can go on where the program has left.
  */
 #include "model/client.h"
+#include "model/statement.h"
 
 #include <string.h>
 
@@ -89,6 +90,40 @@ static const struct handler *find_handler(const struct m *m, struct ids rows, en
     return NULL;
 }
 
+static uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g);
+
+/* The locks and jobs that the thread could act for, and whose lease is over: a bit each. */
+static uint64_t lost_leases(const struct m *m, uint16_t client)
+{
+    uint64_t lost = 0;
+    for (uint16_t i = 0; i < m->p->n_locks + m->p->n_jobs; i++) {
+        uint16_t owner = holding_owner(m, client, i);
+        if (owner != NONE16 && lease_fails(m, owner, holding_of(m, owner, i)) != 0)
+            lost |= UINT64_C(1) << i;
+    }
+    return lost;
+}
+
+uint64_t client_handles_loss(const struct m *m, uint16_t client)
+{
+    const struct instr *k = client_instr(m, client);
+    return k->flags & STEP_AFTER_LOSS && k->op != OP_CHECK && k->op != OP_STOP ? m->clients[client].lost : 0;
+}
+
+/* A claim that failed leaves no job: not in its variable, and not as the job that effects count for. */
+static void claim_failed(struct m *m, uint16_t client, const struct instr *k)
+{
+    struct client_state *c = &m->clients[client];
+    uint32_t n = k->var == NONE16 ? 0 : k->op == OP_CLAIM ? 1 : 1u + m->p->tables[k->table].columns;
+    for (uint32_t i = 0; i < n; i++)
+        client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
+    for (uint16_t var = 0; c->last_job != 0 && var < m->p->clients[client].vars; var++)
+        if (client_variable(m, client, var)->resource == c->last_job &&
+            holding_of(m, client, (uint16_t)(c->last_job - 1))->held)
+            return; /* it asked for a second job, and still works on the first */
+    c->last_job = 0;
+}
+
 /* goes_on_at: where the program goes on when a program-wide handler has run. */
 static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at)
 {
@@ -97,6 +132,8 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     const struct handler *own = find_handler(m, k->handlers, e);
     const struct handler *wide = c->in_handler ? NULL : find_handler(m, m->p->clients[client].handlers, e);
     client_record(m, client, V_FAILED, m->p->error_name[e], NULL, 0);
+    if ((own || wide) && (e == ERR_LEASE_LOST || e == ERR_ZOMBIE))
+        c->lost = lost_leases(m, client);
     if (own) {
         leave_step(m, client);
         client_go_to(m, client, own->code);
@@ -115,6 +152,8 @@ void client_fail(struct m *m, uint16_t client, enum error e)
 {
     const struct instr *k = client_instr(m, client);
     bool hidden = k->op == OP_READ && k->jump != NONE32;
+    if (k->op == OP_CLAIM || (statement_claims(m->p, k) && m->p->tables[k->table].kind == TABLE_QUEUE))
+        claim_failed(m, client, k);
     fail(m, client, e, hidden ? k->jump : m->clients[client].pc + 1);
 }
 
@@ -251,9 +290,8 @@ static void note_work(struct m *m, uint16_t client, const struct instr *k, uint1
 /* The variable that the step names holds nothing: the claim that should have filled it has failed. */
 static bool names_nothing(const struct m *m, uint16_t client, const struct instr *k)
 {
-    bool by_object = k->op == OP_CHECK || k->op == OP_COMPLETE;
-    uint16_t var = by_object ? k->job_var : k->for_var;
-    return var != NONE16 && client_holds(m, client, var) == NONE16;
+    return (k->job_var != NONE16 && client_holds(m, client, k->job_var) == NONE16) ||
+           (k->for_var != NONE16 && client_holds(m, client, k->for_var) == NONE16);
 }
 
 static void step_fresh(struct m *m, uint16_t client, const struct instr *k)
@@ -269,6 +307,7 @@ static void step_fresh(struct m *m, uint16_t client, const struct instr *k)
         client_fail(m, client, ERR_LEASE_LOST);
         return;
     }
+    resources &= ~client_handles_loss(m, client);
     if (!may_act(m, client, owner, resources)) {
         client_fail(m, client, ERR_LEASE_LOST);
         return;

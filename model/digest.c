@@ -30,7 +30,8 @@ enum {
     FEED_EFFECT,
     FEED_CLIENT,
     FEED_CALL,
-    FEED_PROGRAM
+    FEED_PROGRAM,
+    FEED_GRANTS
 };
 
 static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
@@ -129,6 +130,8 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
     hash_word(&h, (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
                       (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
     hash_word(&h, c->waiting ? age(m, c->client, c->first_sent) : 0);
+    if (c->grant | c->looked)
+        hash_tagged(&h, c->under, both(c->grant, c->looked));
     for (uint32_t k = 0; k < 4; k++)
         hash_word(&h, argument(m, c, k));
     for (uint32_t k = 0; k < 4 && c->answer != ANS_NONE; k++)
@@ -151,13 +154,18 @@ static uint64_t twins_before(const struct m *m, uint32_t call)
     return n;
 }
 
+void digest_name_calls(struct m *m)
+{
+    calls_look(m);
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        m->call_name[i] = call_is_free(m, i) ? 0 : digest_call(m, i);
+}
+
 /* From the last on, so that those before one are still called by their content alone. */
-void digest_calls(struct m *m, struct hasher *h)
+static void digest_calls(struct m *m, struct hasher *h)
 {
     uint32_t used = m->state->calls_used;
-    calls_look(m);
-    for (uint32_t i = 0; i < used; i++)
-        m->call_name[i] = call_is_free(m, i) ? 0 : digest_call(m, i);
+    digest_name_calls(m);
     for (uint32_t i = used; i > 0; i--) {
         uint64_t *name = &m->call_name[i - 1];
         uint64_t twins = *name ? twins_before(m, i - 1) : 0;
@@ -267,6 +275,9 @@ static void digest_stores(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
     uint32_t issuers = n_issuers(p);
+    for (uint32_t i = 0; i < m->resources; i++)
+        if (m->grants[i])
+            feed(h, FEED_GRANTS, i, m->grants[i]);
     for (uint32_t i = 0; i < p->n_registers; i++) {
         const struct register_state *r = &m->registers[i];
         if (r->version == 0)
@@ -324,6 +335,7 @@ static void digest_tables(struct m *m, struct hasher *h)
         const struct row_state *row = &m->rows[i];
         uint16_t thread = p->services[p->tables[p->rows[i].table].service].thread;
         hash_word(h, (uint64_t)row->token);
+        hash_word(h, row->tokens_below << 1 | row->token_reused);
         pair(h, (uint32_t)as_client(m, row->holder) << 16 | row->holder_start,
              (uint32_t)row->exists << 16 | (uint32_t)row->held << 8 | row->granted);
         hash_word(h, row->holder != NONE16 ? left(m, thread, CLOCK_WALL, row->promised) : 0);
@@ -393,6 +405,7 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
     int clock = m->p->lease_clock;
     bool lock = is_lock(m->p, resource);
     hash_word(&h, (uint64_t)g->token);
+    hash_tagged(&h, g->handed, both(g->grant, g->given));
     hash_word(&h, holding_flags(g) << 32 | (g->ever | g->held ? holding_rank(m, client, g) : 0));
     hash_word(&h, (uint64_t)(lock ? g->epoch_seen : g->epoch));
     if (lock && g->canvassing)
@@ -414,7 +427,7 @@ static void digest_holdings(const struct m *m, uint16_t client, struct hasher *h
 {
     const struct holding *g = holding_of(m, client, 0);
     for (uint32_t i = 0; i < m->resources; i++, g++)
-        if (holding_flags(g) || (is_lock(m->p, i) ? g->epoch_seen : g->epoch))
+        if (holding_flags(g) || g->given || (is_lock(m->p, i) ? g->epoch_seen : g->epoch))
             feed(h, FEED_HOLDING, i, digest_holding(m, client, i, g));
 }
 
@@ -448,7 +461,7 @@ static void digest_vars(const struct m *m, uint16_t client, struct hasher *h)
             continue;
         feed(h, FEED_VAR, 4 * i, var_value(m, client, first + i));
         feed(h, FEED_VAR, 4 * i + 1, (uint64_t)v->token);
-        feed(h, FEED_VAR, 4 * i + 2, both(v->version, (uint32_t)v->resource << 16 | v->tag));
+        feed(h, FEED_VAR, 4 * i + 2, both(v->version, (uint32_t)v->resource << 16 | (uint32_t)v->origin << 8 | v->tag));
     }
     for (uint32_t i = 0; i < plan->vars * sources; i++)
         if (based[i])
@@ -470,6 +483,8 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
         feed(h, FEED_CLIENT, 0, c->acting_on);
     if (c->todo)
         feed(h, FEED_CLIENT, 1, c->todo);
+    if (c->lost && client_instr(m, client)->flags & STEP_AFTER_LOSS)
+        feed(h, FEED_CLIENT, 2, c->lost);
     digest_vars(m, client, h);
 }
 

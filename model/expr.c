@@ -111,7 +111,7 @@ static struct value variable(const struct m *m, uint16_t client, const struct ex
     return (struct value){var->v, var->tag};
 }
 
-static struct value me(const struct m *m, uint16_t client)
+struct value client_identity(const struct m *m, uint16_t client)
 {
     uint16_t process = client_process(m, client);
     name_id identity = m->p->identity[process];
@@ -146,7 +146,7 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
     case EX_VAR:
     case EX_VAR_TOKEN:
     case EX_VAR_VERSION: *out = variable(m, client, op); return true;
-    case EX_ME: *out = me(m, client); return true;
+    case EX_ME: *out = client_identity(m, client); return true;
     case EX_CLOCK: *out = value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg)); return true;
     case EX_REGISTER: *out = query_register(m->s, op->arg); return true;
     case EX_MARK: *out = query_mark(m->s, op->arg); return true;
@@ -222,6 +222,42 @@ uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t 
             oldest = based;
     }
     return oldest;
+}
+
+uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source)
+{
+    uint32_t latest = 0, first = m->p->clients[client].first_var;
+    while (k->condition != 0) {
+        k -= k->condition;
+        ASSERT(k->op == OP_UNLESS || k->op == OP_REQUIRE);
+        for (const struct expr_op *op = &m->p->exprs[k->expr]; op->code != EX_END; op++) {
+            bool looks = op->code == EX_VAR || op->code == EX_VAR_VERSION;
+            uint32_t based = looks ? m->var_based[(first + op->arg) * n_sources(m->p) + source] : 0;
+            latest = based > latest ? based : latest;
+        }
+    }
+    return latest;
+}
+
+static uint8_t op_origin(const struct m *m, uint16_t client, const struct expr_op *op)
+{
+    if (op->code != EX_VAR && op->code != EX_VAR_TOKEN)
+        return op->code == EX_ME || op->code == EX_CLOCK ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
+    const struct var_state *var = &m->vars[m->p->clients[client].first_var + op->arg];
+    if (op->code == EX_VAR || var->origin != ORIGIN_PLAIN)
+        return var->origin;
+    return var->resource != 0 ? (uint8_t)var->resource : ORIGIN_ATTEMPT;
+}
+
+uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr)
+{
+    const struct expr_op *op = &m->p->exprs[expr];
+    if (op[1].code == EX_END)
+        return op_origin(m, client, op);
+    for (; op->code != EX_END; op++)
+        if (op_origin(m, client, op) != ORIGIN_PLAIN)
+            return ORIGIN_ATTEMPT;
+    return ORIGIN_PLAIN;
 }
 
 bool expr_eval(struct sim *s, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure)

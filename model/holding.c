@@ -75,6 +75,9 @@ void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t t
         note_belief(m, client, resource, g, false);
     g->token = token;
     g->held = g->ever = 1;
+    g->grant = g->given != 0 ? g->given : m->grants[resource]; /* a namesake is told of the grant that stands */
+    g->given = g->handed = 0;
+    m->clients[client].lost &= ~(UINT64_C(1) << resource);
     g->lost = g->draining = 0;
     g->rests_on = rests_on;
     g->order = ++m->state->next_order;
@@ -134,6 +137,39 @@ uint16_t holding_owner(const struct m *m, uint16_t client, uint16_t resource)
         order = g->order;
     }
     return owner;
+}
+
+/* --- which grant a write speaks for ---------------------------------------------------------------- */
+
+void holding_given(struct m *m, uint16_t client, uint16_t resource)
+{
+    if (m->inv.n_data > 0) /* else nothing can be written, and a count would only tell equal states apart */
+        holding_of(m, client, resource)->given = ++m->grants[resource];
+}
+
+void holding_sign(struct m *m, struct call *k, uint16_t resource)
+{
+    uint16_t owner = resource == NONE16 ? k->client : holding_owner(m, k->client, resource);
+    uint32_t order = 0;
+    for (uint16_t i = 0; i < m->resources && owner != NONE16; i++) {
+        const struct holding *g = holding_of(m, owner, i);
+        if (g->grant == 0 || g->order < order || (resource != NONE16 && i != resource))
+            continue;
+        order = g->order;
+        k->under = i;
+        k->grant = g->grant;
+    }
+}
+
+void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked)
+{
+    if (k->grant == 0 && looked == 0)
+        return;
+    bool token = (k->kind == REQ_WRITE || k->kind == REQ_DELETE) && k->about != NONE16;
+    struct value f[5] = {value_int(k->start), value_token((int64_t)looked - 1),
+                         value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16), value_int(k->grant),
+                         value_token(token ? k->arg[ARG_TOKEN] : -1)};
+    record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, 5, k->line);
 }
 
 /* --- acts: what a thread does under a grant, for the trace --------------------------------------- */

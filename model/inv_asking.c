@@ -70,11 +70,14 @@ static void services_are(struct judge *j, name_id process, bool down)
 }
 
 /* A process is gone: its threads ask for nothing. */
-static void crashes(struct judge *j, name_id process)
+static void crashes(struct judge *j, name_id process, uint16_t start)
 {
-    for (uint32_t i = 0; i < j->p->n_clients; i++)
-        if (judge_client_node(j, i) == process)
-            j->m.askers[i].what = j->m.askers[i].in_line = 0;
+    for (uint32_t i = 0; i < j->p->n_clients; i++) {
+        if (judge_client_node(j, i) != process)
+            continue;
+        j->m.askers[i].what = j->m.askers[i].in_line = 0;
+        j->m.crashed[i] = start;
+    }
     services_are(j, process, true);
 }
 
@@ -97,7 +100,7 @@ void inv_remember_asking(struct judge *j, const struct record *r, uint32_t numbe
         calls(j, r);
         break;
     case V_GRANTS: in_line(j, judge_asked(j, judge_resource(j, r)), r->object, false, number); break;
-    case V_CRASHES: crashes(j, r->actor); break;
+    case V_CRASHES: crashes(j, r->actor, r->start); break;
     case V_RESTARTS: services_are(j, r->actor, false); break;
     default:
         ASSERT(r->verb == V_ACQUIRES || r->verb == V_FAILED || r->verb == V_STOPS || r->verb == V_ENDS);

@@ -9,7 +9,17 @@
 #include "model/invariant.h"
 
 /* Tags of this memory, behind those of digest.c: what, and which of them. */
-enum { FEED_SERVICE = 32, FEED_MARK, FEED_REGISTER, FEED_EFFECT, FEED_BELIEVER, FEED_ACT, FEED_ASKER };
+enum {
+    FEED_SERVICE = 32,
+    FEED_MARK,
+    FEED_REGISTER,
+    FEED_EFFECT,
+    FEED_BELIEVER,
+    FEED_ACT,
+    FEED_ASKER,
+    FEED_WRITER,
+    FEED_LEASE
+};
 
 static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
 {
@@ -40,7 +50,7 @@ static struct asks asks_of(const struct judge *j, uint32_t resource)
 {
     const struct model_plan *p = j->p;
     bool quorum = resource < p->n_locks && p->locks[resource].kind == LOCK_QUORUM;
-    return (struct asks){p->n_stores > 0 && !is_row(p, resource), quorum, !judge_is_job(j, (uint16_t)resource)};
+    return (struct asks){p->n_stores > 0, quorum, !judge_is_job(j, (uint16_t)resource)};
 }
 
 /* The past grants, oldest first: what a later one is compared with. */
@@ -96,6 +106,8 @@ static void digest_locks(const struct judge *j, ns now, const struct renaming *a
     for (uint32_t i = 0; i < p->n_services; i++) {
         const struct inv_voter *v = &j->m.voters[i];
         ns offered = v->called_at + REQUEST_TIMEOUT_NS - now;
+        if (v->longest)
+            feed(h, FEED_LEASE, i, (uint64_t)v->longest);
         if (v->down)
             feed(h, FEED_SERVICE, 2 * i, v->down);
         if (v->called_at > 0 && offered >= 0) /* what is over of it stands with who asks */
@@ -111,6 +123,9 @@ static void digest_stores(const struct judge *j, const struct renaming *as, stru
     for (uint32_t i = 0; i < p->n_stores * n_issuers(p); i++)
         if (j->m.marks[i].token)
             feed(h, FEED_MARK, i, j->m.marks[i].token);
+    for (uint32_t i = 0; i < j->m.n_data * n_resources(p); i++)
+        if (j->m.writers[i].grant)
+            feed(h, FEED_WRITER, i, j->m.writers[i].grant);
     for (uint32_t i = 0; i < p->n_registers + p->n_cells; i++) {
         const struct inv_register *r = &j->m.registers[i];
         if ((r->version | r->acked_version | r->lost_version) == 0)
@@ -190,7 +205,8 @@ static void digest_job(const struct judge *j, uint32_t i, struct span span, stru
     const struct inv_job *job = &j->m.jobs[i];
     uint32_t resource = j->p->n_locks + i;
     const struct inv_lock *l = &j->m.locks[resource];
-    hash_word(h, both(job->phase, (uint32_t)job->lapsed << 8 | job->lost));
+    hash_word(h, both((uint32_t)(job->asked_record != 0) << 16 | (uint32_t)job->erased << 8 | job->phase,
+                      (uint32_t)job->lapsed << 8 | job->lost));
     if (judge_free(l))
         hash_word(h, lasted(span, l->free_at));
 }

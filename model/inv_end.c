@@ -13,6 +13,7 @@ void invariants_end(struct judge *j, ns now, bool idle)
 {
     if (j->m.state->over)
         return;
+    inv_nobody_was_called(j);
     j->m.state->over = 1;
     inv_no_lost_job_at_end(j, now, idle);
     inv_progress_at_end(j, now, idle);
@@ -45,6 +46,11 @@ uint32_t invariants_undecided(const struct judge *j, struct undecided *out, uint
 }
 
 void query_end(struct sim *s, bool idle) { invariants_end(&scratch_of(s)->judge, sim_now(s), idle); }
+
+uint32_t query_broken_with(struct sim *s, uint32_t invariant)
+{
+    return scratch_of(s)->judge.m.state->together[invariant];
+}
 
 uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most)
 {

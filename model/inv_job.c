@@ -43,22 +43,31 @@ static bool at_a_claim(const struct record *r)
 
 static bool by_owner(const struct judge *j, const struct inv_lock *l, const struct record *r)
 {
-    return l->record && same_who(judge_doer(j, r), l->holder) && record_token(r, J_BY_TOKEN) == l->last_token;
+    bool own = l->record && same_who(judge_doer(j, r), l->holder) && record_token(r, J_BY_TOKEN) == l->last_token;
+    return (own || judge_for_holder(j, r)) && l->ended != INV_RELEASED;
+}
+
+/* Whether a worker speaks of an attempt of its own. A reaper's verdict carries the token of another's. */
+static bool by_a_worker(const struct judge *j, uint16_t job, const struct record *r)
+{
+    if (is_row(j->p, job))
+        return has(r, J_BY_TOKEN) || j->m.state->speaks == SPEAKS_FOR_OWN;
+    return has(r, J_BY_TOKEN) && !(r->verb == V_RETURNS && has(r, J_WHY) && r->field[J_WHY] == j->p->why_expired);
 }
 
 static bool may_end(const struct judge *j, uint16_t job, const struct record *r)
 {
     const struct inv_lock *l = &j->m.locks[job];
-    bool stands = l->ended != INV_RELEASED; /* neither failed nor put back */
-    if (r->verb == V_FINISHES)
-        return stands && by_owner(j, l, r);
-    if (!l->record || judge_job(j, job)->lapsed) /* nobody's lease runs */
+    bool no_lease = !l->record || judge_job(j, job)->lapsed;
+    if (by_owner(j, l, r) || (no_lease && r->verb != V_FINISHES))
         return true;
-    return at_a_claim(r) ? l->ended != INV_RUNNING : stands && by_owner(j, l, r);
+    if (at_a_claim(r))
+        return l->ended != INV_RUNNING;
+    return !by_a_worker(j, job, r) && (no_lease || l->ended == INV_RELEASED || judge_is_dead(j, l->holder));
 }
 
-/* A job is completed, failed, or put back before its lease ran out, only by the worker and attempt the queue last gave
- * it to, and while that attempt has neither failed nor been put back. */
+/* While a worker has a job, only that attempt ends it. If nobody has it, its worker has died or its lease is over,
+ * anybody may, except a worker whose own attempt was failed, put back or given to another. */
 void inv_owner_completes(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t job = job_of(j, r);
@@ -95,11 +104,27 @@ static void remember_end(struct judge *j, uint16_t job, const struct record *r, 
     j->m.locks[job].free_at = r->at;
 }
 
+/* A row that is used again is another job: its effects and its tokens begin anew. */
+static void begin_anew(struct judge *j, uint16_t job)
+{
+    judge_job(j, job)->phase = INV_OPEN;
+    if (!is_row(j->p, job))
+        return;
+    inv_forget_effects(j, job);
+    j->m.locks[job].max_record = 0;
+}
+
 static void remember_return(struct judge *j, uint16_t job, const struct record *r, uint32_t number)
 {
-    judge_job(j, job)->end_record = number;
+    struct inv_job *row = judge_job(j, job);
+    if (row->erased && by_owner(j, &j->m.locks[job], r)) { /* its worker is done, and deletes it */
+        row->phase = INV_ABSENT;
+        remember_end(j, job, r, INV_FINISHED);
+        return;
+    }
+    row->end_record = number;
     if (by_operator(j, r) && judge_phase(j, job) == INV_FINAL)
-        judge_job(j, job)->phase = INV_OPEN;
+        begin_anew(j, job);
     remember_end(j, job, r, INV_RELEASED);
 }
 
@@ -114,8 +139,14 @@ static void remember_lapse(struct judge *j, uint16_t job, const struct record *r
 static void remember_added(struct judge *j, const struct record *r)
 {
     uint16_t job = judge_lock(j, r->object);
-    if (job == NONE16 || !judge_is_job(j, job) || judge_phase(j, job) != INV_ABSENT)
+    if (job == NONE16 || !judge_is_job(j, job))
         return;
+    judge_job(j, job)->asked_record = judge_job(j, job)->erased = 0;
+    if (judge_phase(j, job) != INV_ABSENT)
+        return;
+    begin_anew(j, job);
+    if (j->m.locks[job].ended == INV_FINISHED)
+        j->m.locks[job].ended = INV_RELEASED; /* nobody has the new job */
     *judge_job(j, job) = (struct inv_job){.phase = INV_OPEN, .lapsed = judge_job(j, job)->lapsed};
     if (judge_free(&j->m.locks[job]))
         j->m.locks[job].free_at = r->at;
@@ -152,10 +183,14 @@ static void remember_erased(struct judge *j, uint16_t job)
 {
     if (judge_phase(j, job) == INV_FINAL)
         judge_job(j, job)->phase = INV_ABSENT;
+    else
+        judge_job(j, job)->erased = 1;
 }
 
 static void remember(struct judge *j, uint16_t job, const struct record *r, uint32_t number)
 {
+    if (r->verb != V_LAPSES && r->verb != V_ERASES)
+        judge_job(j, job)->asked_record = 0;
     switch (r->verb) {
     case V_GRANTS: judge_job(j, job)->lapsed = 0; break;
     case V_EXTENDS:

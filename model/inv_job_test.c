@@ -258,15 +258,14 @@ TEST("owner-completes: an operator's word is nobody's violation, and a second en
     }
 }
 
-TEST("owner-completes: a job that was never given is finished by nobody, but can be put back")
+TEST("owner-completes: a job that was never given can be put back or cancelled by anybody")
 {
     static struct world w;
     FOR_EACH(what, &w)
     {
-        uint32_t back = returns(&w, 1 * S, what, NOBODY, -1, w1, NOBODY);
+        returns(&w, 1 * S, what, NOBODY, -1, w1, NOBODY);
+        ends(&w, 2 * S, V_FINISHES, what, NOBODY, -1, (struct doer){W1, 1, -1});
         CHECK(breaks_nothing(&w));
-        uint32_t end = ends(&w, 2 * S, V_FINISHES, what, NOBODY, -1, (struct doer){W1, 1, -1});
-        CHECK_BROKEN(&w, INV_OWNER_COMPLETES, 2 * S, W1, object_of(what), end, back);
     }
 }
 

@@ -46,9 +46,11 @@ void inv_token_order(struct judge *j, const struct record *r, uint32_t number)
 void inv_single_grant(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (judge_free(l) || same_who(l->holder, got(r, G_START)))
+    if (judge_free(l) || same_who(l->holder, got(r, G_START)) || judge_for_holder(j, r))
         return;
     bool job = judge_is_job(j, judge_resource(j, r));
+    if (job && l->ends_at == 0 && judge_is_dead(j, l->holder))
+        return; /* without a lease, the attempt ends with its worker */
     violated(j, job ? INV_SINGLE_CLAIM : INV_SINGLE_GRANT, r, number, l->record, r->object, judge_resource_name(j, r));
 }
 
@@ -119,7 +121,7 @@ void inv_one_leader_per_term(struct judge *j, const struct record *r, uint32_t n
 void inv_owner_releases(struct judge *j, const struct record *r, uint32_t number)
 {
     struct who by = judge_doer(j, r);
-    if (!same_who(by, got(r, T_START)))
+    if (!same_who(by, got(r, T_START)) && !judge_for_holder(j, r))
         violated(j, INV_OWNER_RELEASES, r, number, lock_of(j, r)->record, by.name, lock_name(j, r));
 }
 
@@ -130,7 +132,7 @@ void inv_owner_extends(struct judge *j, const struct record *r, uint32_t number)
     struct who by = judge_doer(j, r);
     const struct inv_lock *l = lock_of(j, r);
     bool nobody = judge_is_job(j, judge_resource(j, r)) && (!l->record || l->ended == INV_RELEASED);
-    if (nobody || !same_who(by, got(r, T_START)))
+    if ((nobody || !same_who(by, got(r, T_START))) && !judge_for_holder(j, r))
         violated(j, INV_OWNER_EXTENDS, r, number, judge_last_word(j, judge_resource(j, r)), by.name, lock_name(j, r));
 }
 
@@ -151,7 +153,7 @@ static uint8_t votes_ended(const struct judge *j, uint16_t lock, uint64_t votes,
 static void remember_longest(struct judge *j, const struct record *r, int ttl)
 {
     if (has(r, ttl))
-        judge_lease_seen(j, r->field[ttl]);
+        judge_lease_seen(j, r, r->field[ttl]);
 }
 
 static void remember_past(struct inv_lock *l, const struct record *r, uint64_t votes, uint32_t number)
@@ -294,7 +296,7 @@ void inv_remember_lock(struct judge *j, const struct record *r, uint32_t number)
     case V_RENEWED: remember_renewal(j, r); break;
     case V_FORCES: remember_end(j, l, r, O_VOTER, INV_RELEASED); break;
     case V_FREES:
-        if (!has(r, T_BY))
+        if (!has(r, T_BY) || judge_for_holder(j, r))
             remember_end(j, l, r, F_VOTER, INV_RELEASED);
         if (is_row(j->p, judge_resource(j, r)))
             judge_job(j, judge_resource(j, r))->end_record = number;

@@ -7,6 +7,9 @@
  * when the time has come has asked too, and so has, once nothing more can come and no fault goes on without an end, a
  * worker that its queue never answers. It has asked a table when an update that would have been a grant of that row
  * found no row to change. At the end of a run a job that nobody asked for late enough is undecided.
+ *
+ * Only the leases of the job's own queue or table count. Without a lease there is no time after which a job is due, so
+ * it is judged at the end: it is lost if its worker is dead or its row deleted, and a worker has asked in vain since.
  */
 #include "model/invariant.h"
 
@@ -23,6 +26,24 @@ static bool is_open(const struct judge *j, uint32_t resource)
            !judge_job(j, (uint16_t)resource)->lost;
 }
 
+/* The longest lease of the job's queue or table; 0: it has none. */
+static ns own_lease(const struct judge *j, uint32_t resource)
+{
+    const struct model_plan *p = j->p;
+    if (is_job(p, resource))
+        return p->queues[p->jobs[resource - p->n_locks].queue].lease;
+    if (!judge_free(&j->m.locks[resource]) && j->m.locks[resource].ends_at == 0)
+        return 0;
+    return j->m.voters[p->tables[p->rows[resource - p->n_locks - p->n_jobs].table].service].longest;
+}
+
+static bool is_abandoned(const struct judge *j, uint32_t resource)
+{
+    const struct inv_lock *l = &j->m.locks[resource];
+    return judge_job(j, (uint16_t)resource)->erased ||
+           (l->record && l->ended <= INV_LAPSED && judge_is_dead(j, l->holder));
+}
+
 /* From when on asking in vain means that it is lost. NS_NEVER: its lease runs, or it has none that could end. */
 static ns lost_from(const struct judge *j, uint32_t resource)
 {
@@ -30,17 +51,49 @@ static ns lost_from(const struct judge *j, uint32_t resource)
     ns quiet = j->m.state->quiet_from;
     if (!judge_free(l))
         return NS_NEVER;
-    return (l->free_at > quiet ? l->free_at : quiet) + 2 * judge_longest_lease(j);
+    return (l->free_at > quiet ? l->free_at : quiet) + 2 * own_lease(j, resource);
+}
+
+/* The asking that was noted, at this time, has lost the job. */
+static void lose(struct judge *j, uint32_t resource, ns at)
+{
+    struct inv_job *job = judge_job(j, (uint16_t)resource);
+    job->lost = 1;
+    violated_at_end(j, INV_NO_LOST_JOB, at, job->asked_record, j->m.locks[resource].record, job->asker,
+                    resource_name(j->p, resource));
 }
 
 static void nobody_got(struct judge *j, const struct record *r, uint32_t number, uint32_t resource, name_id node)
 {
-    if (!is_open(j, resource) || r->at < lost_from(j, resource))
+    if (!is_open(j, resource))
+        return;
+    struct inv_job *job = judge_job(j, (uint16_t)resource);
+    bool leased = own_lease(j, resource) > 0;
+    if (leased ? r->at < lost_from(j, resource) : !is_abandoned(j, resource))
         return;
     if (is_job(j->p, resource) && r->at <= judge_offered_until(j, resource))
         return; /* it is kept for another, who may have gone */
-    judge_job(j, (uint16_t)resource)->lost = 1;
-    violated(j, INV_NO_LOST_JOB, r, number, j->m.locks[resource].record, node, resource_name(j->p, resource));
+    if (job->asked_record == 0 || (leased && r->verb != V_QUEUES)) {
+        job->asked_record = number;
+        job->asker = node;
+    }
+    if (r->verb == V_QUEUES)
+        j->m.state->lined_up_at = r->at;
+    else if (leased)
+        lose(j, resource, r->at);
+}
+
+/* A worker that is put in line and called in the same instant has not asked in vain. */
+void inv_nobody_was_called(struct judge *j)
+{
+    ns at = j->m.state->lined_up_at;
+    j->m.state->lined_up_at = 0;
+    for (uint32_t i = j->p->n_locks; i < j->p->n_locks + j->p->n_jobs; i++) {
+        struct inv_job *job = judge_job(j, (uint16_t)i);
+        if (job->asked_record != 0 && is_open(j, i) && at > judge_offered_until(j, i))
+            lose(j, i, at);
+        job->asked_record = 0;
+    }
 }
 
 /* A late copy of a request puts in line who has given up since, and is called in vain. */
@@ -82,12 +135,16 @@ static bool refuses_a_job(const struct judge *j, const struct record *r)
 /* A service tells a worker that there is none. */
 void inv_no_lost_job(struct judge *j, const struct record *r, uint32_t number)
 {
+    if (r->verb == V_SPEAKS) {
+        nobody_got(j, r, number, judge_lock(j, r->object), judge_process(j, r->actor));
+        return;
+    }
     const struct judge_name *service = &j->names[r->actor];
     if (service->queue != NONE16 && (r->verb == V_QUEUES || refuses_a_job(j, r)))
         asked_queue(j, r, number, service->queue);
     if (service->table == NONE16 || r->verb != V_REFUSES || !record_has(r, E_CLAIM))
         return;
-    judge_lease_seen(j, r->tag[E_CLAIM] == TAG_NS ? r->field[E_CLAIM] : 0);
+    judge_lease_seen(j, r, r->tag[E_CLAIM] == TAG_NS ? r->field[E_CLAIM] : 0);
     asked_table(j, r, number, service->table);
 }
 
@@ -122,6 +179,10 @@ static uint8_t why_undecided(const struct judge *j, uint32_t resource, bool come
 static void ends_open(struct judge *j, uint32_t resource, ns now, bool idle)
 {
     struct inv_job *job = judge_job(j, (uint16_t)resource);
+    if (job->asked_record != 0) {
+        lose(j, resource, now);
+        return;
+    }
     bool kept = !judge_free(&j->m.locks[resource]), come = !kept && (idle || lost_from(j, resource) <= now);
     uint32_t client = judge_is_down(j, resource) ? NONE32 : asker_for(j, resource, idle);
     if (!come || client == NONE32) {

@@ -74,14 +74,14 @@ TEST("no-lost-job: an update that would have been a grant of that row, or of any
     }
 }
 
-TEST("no-lost-job: the longest lease is also that of a row's grant")
+TEST("no-lost-job: only the leases of the job's own table count")
 {
     static struct world w;
     job_world_begins(&w);
     happens(&w, 0, LATCH, V_GRANTS, W1, FIELDS(NO, INT(1), value_ns(100 * S), NO, NO, NO, NO, NAME(LATCH_A)));
-    no_row(&w, 200 * S - 1, W2, TASK_42, true);
+    no_row(&w, 60 * S - 1, W2, TASK_42, true);
     CHECK(breaks_nothing(&w));
-    no_row(&w, 200 * S, W2, TASK_42, true);
+    no_row(&w, 60 * S, W2, TASK_42, true);
     CHECK(breaks_only(&w, INV_NO_LOST_JOB));
 }
 
@@ -225,4 +225,16 @@ TEST("what could not be decided is counted beyond what there is room for, and fi
     ends(&w, 2 * S, V_FINISHES, INVOICE, W1, 1, w1);
     invariants_end(&w.j, 3 * S, true);
     CHECK_EQ(invariants_undecided(&w.j, u, 2), 0);
+}
+
+TEST("no-lost-job: a worker that is put in line and called in the same instant has not asked in vain")
+{
+    static struct world w;
+    for (ns later = 0; later < 2; later++) {
+        only_invoice(&w);
+        waits(&w, 1 * S, W2);
+        happens(&w, 90 * S, JOBS, V_QUEUES, W2, NULL, 0);
+        queue_says(&w, 90 * S + later, V_CALLS, W2);
+        CHECK(later ? breaks_only(&w, INV_NO_LOST_JOB) : breaks_nothing(&w));
+    }
 }

@@ -4,8 +4,7 @@
  *
  * The time counts while three things hold together: the lock is free, or the job claimable; somebody asks for it;
  * and no fault is under way, nor the service down. It is judged when the grant comes, too late, and at the end of a
- * run. A job that is claimable has also waited too long when others of its queue are given out again and again, and it
- * is not. Rows are left out: nobody asks a table and waits.
+ * run. A backlog is no standstill: while every worker is busy, nobody asks. Rows are left out: nobody asks a table and waits.
  */
 #include "model/invariant.h"
 
@@ -66,24 +65,11 @@ static bool too_late(const struct judge *j, uint32_t resource, const struct inv_
     return now - since > stated_time(j);
 }
 
-/* A worker is given a job of this queue: has another one waited too long for that? */
-static void passed_over(struct judge *j, const struct record *r, uint32_t number, uint16_t given)
-{
-    const struct queue_plan *q = &j->p->queues[j->p->jobs[given - j->p->n_locks].queue];
-    for (uint32_t i = 0; i < q->jobs; i++) {
-        uint16_t job = job_resource(j->p, q->first_job + i);
-        ns since = later(j->m.locks[job].free_at, j->m.state->quiet_from);
-        if (job != given && counts(j, job) && r->at - since > stated_time(j))
-            violated(j, INV_PROGRESS, r, number, j->m.locks[job].record, r->object, resource_name(j->p, job));
-    }
-}
-
 /* The grant comes: has somebody, whoever now gets it, asked for it too long? */
 void inv_progress(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t resource = judge_resource(j, r), what = judge_asked(j, resource);
-    if (is_job(j->p, resource))
-        passed_over(j, r, number, resource);
+
     if (what == 0 || !counts(j, resource))
         return;
     for (uint32_t i = 0; i < j->p->n_clients; i++) {

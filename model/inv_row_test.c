@@ -49,17 +49,16 @@ TEST("a row whose grant tells no lease is never granted too early, and its lease
     CHECK(breaks_only(&w, INV_SINGLE_GRANT));
 }
 
-TEST("no-lost-update judges each cell of a table by itself")
+TEST("no-lost-update leaves out the columns that `as queue` names")
 {
     static struct world w;
     job_world_begins(&w);
     sets(&w, 1 * S, CELL_FIRST + TOKEN, INT(1), w1, 1, 0);
     sets(&w, 2 * S, CELL_FIRST + UNTIL, INT(1), w2, 1, 0);
     sets(&w, 3 * S, CELL_FIRST + UNTIL, INT(2), w1, 2, -1); /* blind */
-    uint32_t two = sets(&w, 4 * S, CELL_FIRST + TOKEN, INT(2), w2, 2, 1);
+    sets(&w, 4 * S, CELL_FIRST + TOKEN, INT(2), w2, 2, 1);
+    sets(&w, 5 * S, CELL_FIRST + TOKEN, INT(2), w1, 3, 1);
     CHECK(breaks_nothing(&w));
-    uint32_t lost = sets(&w, 5 * S, CELL_FIRST + TOKEN, INT(2), w1, 3, 1);
-    CHECK_BROKEN(&w, INV_NO_LOST_UPDATE, 5 * S, W1, TASKS, lost, two);
 }
 
 TEST("a plain table's rows are neither locks nor jobs")

@@ -6,7 +6,7 @@
 #include "model/invariant.h"
 
 /* Fields of V_COMMITS and V_REMOVES, in the order of the verb table. */
-enum { C_TOKEN, C_KEY, C_VALUE, C_VERSION, C_BASED, C_ISSUER, C_START };
+enum { C_TOKEN, C_KEY, C_VALUE, C_VERSION, C_BASED, C_ISSUER, C_START, C_SOURCE };
 
 /* Fields of V_SETS. */
 enum { S_VALUE, S_BY, S_VERSION, S_BASED, S_START };
@@ -19,6 +19,13 @@ static uint16_t register_of(const struct judge *j, const struct record *r)
     return judge_register(j, has(r, C_KEY) ? (name_id)r->field[C_KEY] : r->actor);
 }
 
+/* The resource whose token a commit carries; NONE16: nobody's. */
+static uint16_t issuer_of(const struct judge *j, const struct record *r)
+{
+    int field = has(r, C_SOURCE) ? C_SOURCE : C_ISSUER;
+    return has(r, field) ? judge_lock(j, (name_id)r->field[field]) : NONE16;
+}
+
 /* The row of a commit's store and issuer; NULL: it carried no token. */
 static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
 {
@@ -27,8 +34,8 @@ static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
     ASSERT(store != NONE16);
     if (!has(r, C_TOKEN))
         return NULL;
-    uint16_t issuer = has(r, C_ISSUER) ? judge_lock(j, (name_id)r->field[C_ISSUER]) : NONE16;
-    if (issuer >= issuers) /* of nobody's; a table's rows issue no tokens for stores */
+    uint16_t issuer = issuer_of(j, r);
+    if (issuer == NONE16)
         issuer = (uint16_t)(issuers - 1);
     return &j->m.marks[store * issuers + issuer];
 }
@@ -41,15 +48,14 @@ void inv_no_stale_write(struct judge *j, const struct record *r, uint32_t number
         violated(j, INV_NO_STALE_WRITE, r, number, mark->record, judge_process(j, r->object), r->actor);
 }
 
-/* The object of a commit is a thread; its process is what counts. A cell's change says `.by` whom it is. */
-static struct who writer(const struct judge *j, const struct record *r)
+/* The thread that wrote: the object of a commit. A cell's change says `.by` whom it is. */
+static struct who writer(const struct record *r)
 {
     bool cell = r->verb == V_SETS;
     name_id thread = cell ? (name_id)r->field[S_BY] : r->object;
     if (cell && !has(r, S_BY))
         return (struct who){NONE16, 0};
-    name_id process = judge_process(j, thread);
-    return (struct who){process == NONE16 ? thread : process, (uint16_t)r->field[cell ? S_START : C_START]};
+    return (struct who){thread, (uint16_t)r->field[cell ? S_START : C_START]};
 }
 
 static struct inv_register *updated(const struct judge *j, const struct record *r)
@@ -59,24 +65,56 @@ static struct inv_register *updated(const struct judge *j, const struct record *
     return &j->m.registers[reg];
 }
 
-/* A write whose value uses what its thread read never overwrites a write by another process after that read. */
+static name_id node_of(const struct judge *j, struct who thread)
+{
+    name_id process = thread.name == NONE16 ? NONE16 : judge_process(j, thread.name);
+    return process == NONE16 ? thread.name : process;
+}
+
+/* The write that was recorded last went by this version: has another thread written since? */
+static void went_by(struct judge *j, const struct record *r, const struct inv_register *reg, struct who who,
+                    int64_t read)
+{
+    bool by_me = same_who(reg->who, who);
+    if ((by_me ? reg->other_version : reg->version) > read)
+        violated(j, INV_NO_LOST_UPDATE, r, j->m.state->latest, by_me ? reg->other_record : reg->record, node_of(j, who),
+                 j->m.state->service);
+}
+
+/* A write whose value uses what its thread read never overwrites a write by another thread after that read. */
 void inv_no_lost_update(struct judge *j, const struct record *r, uint32_t number)
 {
-    const struct inv_register *reg = updated(j, r);
     int based = r->verb == V_SETS ? S_BASED : C_BASED;
-    if (!has(r, based))
-        return;
-    struct who who = writer(j, r);
-    bool by_me = same_who(reg->who, who);
-    uint32_t version = by_me ? reg->other_version : reg->version;
-    if (version > (uint32_t)r->field[based])
-        violated(j, INV_NO_LOST_UPDATE, r, number, by_me ? reg->other_record : reg->record, who.name, r->actor);
+    ASSERT(number == j->m.state->latest);
+    if (has(r, based))
+        went_by(j, r, updated(j, r), writer(r), r->field[based]);
+}
+
+/* A write without a token is stale where a later grant of the same lock or job has written. And a write whose
+ * conditions used a reading loses an update just as one whose value did. */
+void inv_overwrites(struct judge *j, const struct record *r, uint32_t number)
+{
+    enum { O_START, O_READ, O_UNDER, O_GRANT, O_TOKEN };
+    const struct judge_name *place = &j->names[r->object];
+    const struct who who = {r->actor, (uint16_t)r->field[O_START]};
+    (void)number;
+    if (has(r, O_UNDER)) {
+        ASSERT(place->data != NONE16);
+        struct inv_writer *w =
+            &j->m.writers[place->data * n_resources(j->p) + judge_lock(j, (name_id)r->field[O_UNDER])];
+        if (r->field[O_GRANT] >= w->grant)
+            *w = (struct inv_writer){(uint32_t)r->field[O_GRANT], j->m.state->latest};
+        else if (!has(r, O_TOKEN))
+            violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, node_of(j, who), j->m.state->service);
+    }
+    if (has(r, O_READ))
+        went_by(j, r, &j->m.registers[place->reg], who, r->field[O_READ]);
 }
 
 void inv_remember_update(struct judge *j, const struct record *r, uint32_t number)
 {
     struct inv_register *reg = updated(j, r);
-    struct who who = writer(j, r);
+    struct who who = writer(r);
     if (reg->version && !same_who(reg->who, who)) {
         reg->other_version = reg->version;
         reg->other_record = reg->record;
@@ -89,9 +127,9 @@ void inv_remember_update(struct judge *j, const struct record *r, uint32_t numbe
 /* No write commits after a newer token than its own was granted. */
 void inv_no_zombie_write(struct judge *j, const struct record *r, uint32_t number)
 {
-    if (!has(r, C_TOKEN) || !has(r, C_ISSUER))
+    uint16_t lock = issuer_of(j, r);
+    if (!has(r, C_TOKEN) || lock == NONE16)
         return;
-    uint16_t lock = judge_lock(j, (name_id)r->field[C_ISSUER]);
     const struct inv_lock *l = &j->m.locks[lock];
     int64_t token = r->field[C_TOKEN];
     if (!l->record || token == l->last_token)
@@ -135,15 +173,27 @@ void inv_no_lost_ack(struct judge *j, const struct record *r, uint32_t number)
     reg->lost_version = reg->version;
     reg->lost_record = number;
     if (reg->acked_version && reg->acked_version == reg->version)
-        violated(j, INV_NO_LOST_ACK, r, number, reg->acked_record, reg->who.name, r->actor);
+        violated(j, INV_NO_LOST_ACK, r, number, reg->acked_record, node_of(j, reg->who), r->actor);
 }
 
-/* Two effects are the same if name and key are; a job stands in for a key. Without either, none is the same as
- * another. */
+void inv_forget_effects(struct judge *j, uint16_t row)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < j->p->effects && j->m.effects[i].tag != TAG_NONE; i++) {
+        struct inv_effect e = j->m.effects[i];
+        j->m.effects[i] = (struct inv_effect){0};
+        if (e.tag != TAG_NAME || e.key != resource_name(j->p, row))
+            j->m.effects[kept++] = e;
+    }
+}
+
+/* Two effects are the same if name and key are. The job stands in for a key that is missing, or that differs from
+ * attempt to attempt. Without either, none is the same as another. */
 void inv_effect_once(struct judge *j, const struct record *r, uint32_t number)
 {
-    enum { E_NAME, E_KEY, E_JOB, E_ATTEMPT };
-    int known_by = has(r, E_KEY) && !has(r, E_ATTEMPT) ? E_KEY : E_JOB;
+    enum { E_NAME, E_KEY, E_JOB, E_ATTEMPT, E_VARIES };
+    bool of_attempt = has(r, E_ATTEMPT) || (has(r, E_VARIES) && has(r, E_JOB));
+    int known_by = has(r, E_KEY) && !of_attempt ? E_KEY : E_JOB;
     struct value key = {r->field[known_by], r->tag[known_by]};
     if (key.tag == TAG_NONE)
         return;

@@ -53,6 +53,25 @@ static void name_rows(const struct model_plan *p, struct judge_name *names)
             first_wins(&names[p->rows[i].name].lock, row_resource(p, i));
     for (uint32_t i = 0; i < p->n_cells; i++)
         first_wins(&names[p->cells[i].name].reg, p->n_registers + i);
+    uint32_t data = p->n_registers;
+    for (uint32_t i = 0; i < p->n_rows; i++) {
+        const struct table_plan *t = &p->tables[p->rows[i].table];
+        for (uint32_t column = 0; column < t->columns; column++) {
+            struct judge_name *cell = &names[p->cells[cell_at(p, i, column)].name];
+            if (t->kind == TABLE_PLAIN)
+                first_wins(&cell->data, data++);
+            else if (column_has_meaning(t, column))
+                first_wins(&cell->meant, row_resource(p, i));
+        }
+    }
+}
+
+uint32_t judge_data_count(const struct model_plan *p)
+{
+    uint32_t n = p->n_registers;
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        n += p->tables[i].kind == TABLE_PLAIN ? (uint32_t)p->tables[i].rows * p->tables[i].columns : 0;
+    return n;
 }
 
 void judge_prepare(const struct model_plan *p, struct judge_name *names)
@@ -62,8 +81,10 @@ void judge_prepare(const struct model_plan *p, struct judge_name *names)
         first_wins(&names[p->locks[i].name].lock, i);
     for (uint16_t i = 0; i < p->n_stores; i++)
         first_wins(&names[p->stores[i].name].store, i);
-    for (uint16_t i = 0; i < p->n_registers; i++)
+    for (uint16_t i = 0; i < p->n_registers; i++) {
         first_wins(&names[p->registers[i].name].reg, i);
+        first_wins(&names[p->registers[i].name].data, i);
+    }
     name_jobs(p, names);
     name_rows(p, names);
     name_threads(p, names); /* behind the locks: a lock's name is not a voter's */
@@ -156,8 +177,26 @@ name_id judge_client_node(const struct judge *j, uint32_t client)
     return sim->processes[sim->threads[j->p->clients[client].thread].process].name;
 }
 
-void judge_lease_seen(struct judge *j, ns lease)
+bool judge_is_dead(const struct judge *j, struct who who)
 {
+    for (uint32_t i = 0; i < j->p->n_clients; i++)
+        if (j->m.crashed[i] != 0 && judge_client_node(j, i) == who.name)
+            return who.start <= j->m.crashed[i];
+    return false;
+}
+
+bool judge_for_holder(const struct judge *j, const struct record *r)
+{
+    uint16_t speaks = j->m.state->speaks;
+    return (speaks == SPEAKS_FOR_HOLDER || speaks == SPEAKS_AS_HEIR) && is_row(j->p, judge_resource(j, r));
+}
+
+void judge_lease_seen(struct judge *j, const struct record *r, ns lease)
+{
+    uint16_t table = j->names[r->actor].table;
+    lease = lease > NS_MAX ? NS_MAX : lease; /* no run is longer, and twice this still fits */
+    if (table != NONE16 && lease > j->m.voters[j->p->tables[table].service].longest)
+        j->m.voters[j->p->tables[table].service].longest = lease;
     if (lease > j->m.state->longest)
         j->m.state->longest = lease;
 }
@@ -174,12 +213,27 @@ ns judge_longest_lease(const struct judge *j)
 
 /* --- what a violation notes ------------------------------------------------------------------ */
 
+/* One write can break several rules, over several records: all have its time and its node. */
+static void note_together(struct invariant_state *state, enum invariant i, ns at, name_id node)
+{
+    if (state->over || state->broke_at != at || state->broke_by != node)
+        state->broke = 0;
+    state->broke_at = at;
+    state->broke_by = node;
+    state->broke |= UINT32_C(1) << i;
+    for (uint32_t k = 0; k < state->n_violations && !state->over; k++)
+        if (state->violations[k].at == at && state->violations[k].node == node)
+            state->together[state->violations[k].invariant] |= state->broke;
+}
+
 void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
               name_id resource)
 {
     struct invariant_state *state = j->m.state;
+    note_together(state, i, r->at, node);
     if (state->broken >> i & 1)
         return;
+    state->together[i] = state->broke;
     state->broken |= UINT64_C(1) << i;
     ASSERT(state->n_violations < INVARIANTS);
     struct violation *v = &state->violations[state->n_violations++];
@@ -225,8 +279,42 @@ static void on_grant(struct judge *j, const struct record *r, uint32_t number)
         inv_single_actor(j, r, number);
 }
 
+static void remember_latest(struct judge *j, const struct record *r, uint32_t number)
+{
+    j->m.state->latest = number;
+    j->m.state->service = r->actor;
+}
+
+static void on_erase(struct judge *j, const struct record *r, uint32_t number)
+{
+    remember_latest(j, r, number);
+    inv_remember_job(j, r, number);
+}
+
+static void on_refusal(struct judge *j, const struct record *r, uint32_t number)
+{
+    if (j->names[r->actor].table != NONE16)
+        remember_latest(j, r, number);
+    inv_no_lost_job(j, r, number);
+}
+
+static void on_speaker(struct judge *j, const struct record *r, uint32_t number)
+{
+    enum { START, FOR };
+    uint16_t row = judge_lock(j, r->object);
+    (void)number;
+    j->m.state->speaks = (uint16_t)r->field[FOR];
+    if (r->field[FOR] == SPEAKS_IN_VAIN)
+        inv_no_lost_job(j, r, j->m.state->latest);
+    if (r->field[FOR] == SPEAKS_AS_HEIR) {
+        j->m.locks[row].holder.start = (uint16_t)r->field[START];
+        judge_job(j, row)->asked_record = 0;
+    }
+}
+
 static void on_commit(struct judge *j, const struct record *r, uint32_t number)
 {
+    remember_latest(j, r, number);
     inv_no_stale_write(j, r, number);
     inv_no_lost_update(j, r, number);
     inv_no_zombie_write(j, r, number);
@@ -235,7 +323,9 @@ static void on_commit(struct judge *j, const struct record *r, uint32_t number)
 
 static void on_set(struct judge *j, const struct record *r, uint32_t number)
 {
-    inv_no_lost_update(j, r, number);
+    remember_latest(j, r, number);
+    if (j->names[r->object].meant == NONE16) /* such columns have rules of their own */
+        inv_no_lost_update(j, r, number);
     inv_remember_update(j, r, number);
     inv_remember_job(j, r, number);
 }
@@ -319,10 +409,12 @@ static void (*const on_verb[VERBS])(struct judge *, const struct record *, uint3
     [V_DEAD_LETTERS] = on_job_end,
     [V_REWRITES] = inv_final_stays_final,
     [V_ADDS] = inv_remember_job,
-    [V_ERASES] = inv_remember_job,
+    [V_ERASES] = on_erase,
+    [V_OVERWRITES] = inv_overwrites,
+    [V_SPEAKS] = on_speaker,
     [V_SETS] = on_set,
     [V_QUEUES] = on_no_job,
-    [V_REFUSES] = inv_no_lost_job,
+    [V_REFUSES] = on_refusal,
     [V_ASKS] = inv_remember_asking,
     [V_CLAIMS] = inv_remember_asking,
     [V_CALLS] = inv_remember_asking,
@@ -361,6 +453,8 @@ bool invariants_hear(const void *plan, uint16_t verb)
 
 void invariants_on_record(struct judge *j, const struct record *r, uint32_t number)
 {
+    if (j->m.state->lined_up_at != 0 && r->at > j->m.state->lined_up_at)
+        inv_nobody_was_called(j);
     if (r->verb < VERBS && on_verb[r->verb] != NULL)
         on_verb[r->verb](j, r, number);
 }

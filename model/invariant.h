@@ -29,9 +29,17 @@ struct invariant_state {
     uint16_t closed; /* 1 + the text of a closed link that only `heal` will open; 0: none */
     uint8_t lasting; /* a pause, suspension or slowness without an end has begun */
     uint8_t over;    /* invariants_end() has spoken */
+    ns lined_up_at;  /* when a queue put a worker in line that it may still call in the same instant; 0: none */
+    uint32_t latest; /* the latest write or refusal: the record that an aside is about */
+    name_id service; /* whose record that was */
+    uint16_t speaks; /* enum speaks, of the latest statement on a row */
+    ns broke_at;     /* the latest breach of any rule, also a repeated one: when, by whom, and of which rules */
+    uint32_t broke_by, broke;
+    uint32_t together[INVARIANTS + INVARIANTS % 2]; /* by rule: the rules that broke with its violation, a bit each */
     struct violation violations[INVARIANTS];
 };
-_Static_assert(sizeof(struct invariant_state) == 32 + INVARIANTS * sizeof(struct violation),
+_Static_assert(sizeof(struct invariant_state) ==
+                   64 + 4 * (INVARIANTS + INVARIANTS % 2) + INVARIANTS * sizeof(struct violation),
                "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */
@@ -64,12 +72,15 @@ enum inv_end { INV_RUNNING, INV_LAPSED, INV_RELEASED, INV_FINISHED };
 struct inv_job {
     uint32_t final_record; /* what finished it, or gave it up; 0: so from the start */
     uint32_t end_record;   /* what put its latest attempt back; 0: nothing */
-    uint8_t phase;         /* enum inv_phase; see judge_phase() */
-    uint8_t lapsed;        /* the lease of its latest attempt ran out, whatever happened before or since */
-    uint8_t lost;          /* no-lost-job has spoken of it */
-    uint8_t undecided;     /* 1 + enum undecided_why, at the end */
+    uint32_t asked_record; /* a worker asked for it in vain, and that is judged later; 0: none did */
+    name_id asker;
+    uint16_t erased;   /* its row was deleted before it was finished */
+    uint8_t phase;     /* enum inv_phase; see judge_phase() */
+    uint8_t lapsed;    /* the lease of its latest attempt ran out, whatever happened before or since */
+    uint8_t lost;      /* no-lost-job has spoken of it */
+    uint8_t undecided; /* 1 + enum undecided_why, at the end */
 };
-_Static_assert(sizeof(struct inv_job) == 12, "struct inv_job has no padding");
+_Static_assert(sizeof(struct inv_job) == 20, "struct inv_job has no padding");
 enum inv_phase { INV_PLANNED /* as the plan says it is at the start */, INV_ABSENT, INV_OPEN, INV_FINAL };
 
 /* What a thread asks for, without an answer so far. */
@@ -92,8 +103,9 @@ struct inv_voter {
     uint32_t ended; /* enum inv_end, of that vote */
     uint32_t down;  /* any service: its process has crashed and not started again */
     ns called_at;   /* any service: true time at which it called the first in its line last; 0: never */
+    ns longest;     /* a table: the longest lease that was given or asked for */
 };
-_Static_assert(sizeof(struct inv_voter) == 104, "struct inv_voter has no padding");
+_Static_assert(sizeof(struct inv_voter) == 112, "struct inv_voter has no padding");
 
 struct inv_mark {   /* one store and issuer */
     uint64_t token; /* largest committed + 1; 0: none */
@@ -115,6 +127,12 @@ struct inv_register { /* or a cell of a table */
     uint32_t spare;
 };
 _Static_assert(sizeof(struct inv_register) == 40, "struct inv_register has no padding");
+
+struct inv_writer { /* one register or cell, and one resource: the latest grant that wrote there */
+    uint32_t grant;
+    uint32_t record;
+};
+_Static_assert(sizeof(struct inv_writer) == 8, "struct inv_writer has no padding");
 
 struct inv_believer { /* one lock, one node */
     struct who who;
@@ -154,6 +172,9 @@ struct invariant_memory {
     struct inv_effect *effects;     /* [effects] */
     struct inv_job *jobs;           /* [n_jobs + n_rows] */
     struct inv_asker *askers;       /* [n_clients] */
+    struct inv_writer *writers;     /* [n_data][n_resources] */
+    uint16_t *crashed;              /* [n_clients]: the latest start of its process that has crashed */
+    uint32_t n_data, spare;         /* see judge_data_count() */
 };
 
 /* What a name in a record stands for: indices, NONE16 if it is no such thing. */
@@ -162,13 +183,15 @@ struct judge_name {
     uint16_t job;   /* the resource of the job whose text this is: only for texts, since it may read like any name */
     uint16_t voter; /* service index */
     uint16_t store;
-    uint16_t reg; /* a register, or n_registers + a cell */
+    uint16_t reg;   /* a register, or n_registers + a cell */
+    uint16_t data;  /* the same among the data: see judge_data_count() */
+    uint16_t meant; /* a cell that `as lock` or `as queue` names: its row's resource */
     uint16_t queue;
     uint16_t table;
     uint16_t client; /* of the thread with this name */
     name_id process; /* of the thread with this name */
 };
-_Static_assert(sizeof(struct judge_name) == 18, "struct judge_name has no padding");
+_Static_assert(sizeof(struct judge_name) == 22, "struct judge_name has no padding");
 
 struct judge { /* what an invariant function gets */
     struct sim *s;
@@ -177,6 +200,8 @@ struct judge { /* what an invariant function gets */
     const struct judge_name *names; /* [name_id] */
 };
 
+/* How many places hold the data that locks protect: registers, and the cells of tables without `as`. */
+uint32_t judge_data_count(const struct model_plan *p);
 /* Fills a table of p->sim->names->n rows, which follows from the plan alone. */
 void judge_prepare(const struct model_plan *p, struct judge_name *names);
 
@@ -225,11 +250,16 @@ bool judge_is_down(const struct judge *j,
 ns judge_offered_until(const struct judge *j, uint32_t resource);
 name_id judge_client_node(const struct judge *j, uint32_t client);
 ns judge_longest_lease(const struct judge *j); /* of locks and queues, and what was seen of rows */
-void judge_lease_seen(struct judge *j, ns lease);
+void judge_lease_seen(struct judge *j, const struct record *r, ns lease);
+bool judge_is_dead(const struct judge *j, struct who who); /* this start of the node has crashed */
+/* Whether the statement behind this record speaks for the current grant of its row, whoever sent it. */
+bool judge_for_holder(const struct judge *j, const struct record *r);
 
 /* inv_store.c, inv_lock.c, inv_job.c, inv_lost.c, inv_progress.c, inv_holder.c */
 void inv_no_stale_write(struct judge *j, const struct record *r, uint32_t number);
 void inv_no_lost_update(struct judge *j, const struct record *r, uint32_t number);
+void inv_overwrites(struct judge *j, const struct record *r, uint32_t number); /* both, from the aside of a write */
+void inv_forget_effects(struct judge *j, uint16_t row);                        /* the row is a new job */
 void inv_no_lost_ack(struct judge *j, const struct record *r, uint32_t number);
 void inv_no_zombie_write(struct judge *j, const struct record *r, uint32_t number);
 void inv_effect_once(struct judge *j, const struct record *r, uint32_t number);
@@ -245,6 +275,7 @@ uint32_t judge_last_word(const struct judge *j, uint16_t resource);
 void inv_owner_completes(struct judge *j, const struct record *r, uint32_t number);
 void inv_final_stays_final(struct judge *j, const struct record *r, uint32_t number);
 void inv_no_lost_job(struct judge *j, const struct record *r, uint32_t number);
+void inv_nobody_was_called(struct judge *j); /* the instant of lined_up_at is over */
 void inv_no_lost_job_at_end(struct judge *j, ns now, bool idle);
 void inv_progress(struct judge *j, const struct record *r, uint32_t number);
 void inv_progress_at_end(struct judge *j, ns now, bool idle);

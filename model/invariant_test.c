@@ -600,15 +600,16 @@ TEST("no-lost-update lets a blind write overwrite anything")
     CHECK(breaks_nothing(&w));
 }
 
-TEST("no-lost-update lets a process overwrite what it wrote itself since it read")
+TEST("no-lost-update lets a thread overwrite what it wrote itself since it read, but no other thread")
 {
     static struct world w;
     world_begins(&w);
     commits(&w, (struct write){1 * S, W2, 1, LEDGER_X, -1, NOBODY, 1, -1, 0});
     commits(&w, (struct write){2 * S, W1, 1, LEDGER_X, -1, NOBODY, 2, 1, 0});
     commits(&w, (struct write){3 * S, W1, 1, LEDGER_X, -1, NOBODY, 3, 1, 0});
-    commits(&w, (struct write){4 * S, W1_CHECKIN, 1, LEDGER_X, -1, NOBODY, 4, 1, 0}); /* another thread of it */
     CHECK(breaks_nothing(&w));
+    commits(&w, (struct write){4 * S, W1_CHECKIN, 1, LEDGER_X, -1, NOBODY, 4, 1, 0});
+    CHECK(breaks_only(&w, INV_NO_LOST_UPDATE));
 }
 
 TEST("no-lost-update holds a restarted process for another")

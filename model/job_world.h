@@ -122,7 +122,9 @@ static inline uint32_t claims(struct world *w, ns at, int thread)
 }
 static inline uint32_t queue_says(struct world *w, ns at, uint16_t verb, int node)
 {
-    return happens(w, at, JOBS, verb, node, NULL, 0);
+    uint32_t number = happens(w, at, JOBS, verb, node, NULL, 0);
+    inv_nobody_was_called(&w->j); /* nothing else happens in this instant */
+    return number;
 }
 static inline uint32_t fails(struct world *w, ns at, int thread)
 {
@@ -139,7 +141,8 @@ static inline uint32_t waits(struct world *w, ns at, int node)
 /* A table refuses what would have been a grant of a row; NOBODY: of any. */
 static inline uint32_t no_row(struct world *w, ns at, int who, int row, bool grant)
 {
-    return happens(w, at, TASKS, V_REFUSES, who, FIELDS(NAME(REFUSED), NO, NO, grant ? INT(1) : NO, NAME(row)));
+    return happens(w, at, TASKS, V_REFUSES, who,
+                   FIELDS(NAME(REFUSED), NO, NO, grant ? value_ns(30 * S) : NO, NAME(row)));
 }
 
 static inline uint32_t fault(struct world *w, ns at, int actor, uint16_t verb, struct value a, struct value b)

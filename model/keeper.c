@@ -256,7 +256,8 @@ static void lost(struct m *m, uint16_t client, uint16_t resource, enum error e)
 {
     keeper_end(m, client, resource);
     holding_lose(m, client, resource);
-    client_interrupt(m, client, e);
+    if (!(client_handles_loss(m, client) >> resource & 1))
+        client_interrupt(m, client, e);
 }
 
 void keeper_too_late(struct m *m, uint16_t client, uint16_t resource)

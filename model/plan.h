@@ -270,12 +270,16 @@ enum op {
 };
 
 enum acquire_mode { ACQUIRE_BLOCK, ACQUIRE_TRY, ACQUIRE_WITHIN };
-enum write_flag { WRITE_IF_UNCHANGED = 1, WRITE_TOKEN_EXPR = 2 };
+enum step_flag {
+    WRITE_IF_UNCHANGED = 1,
+    WRITE_TOKEN_EXPR = 2,
+    STEP_AFTER_LOSS = 4 /* it stands below `on lease-lost:` or `on zombie:` */
+};
 
 struct instr {
     uint8_t op;
     uint8_t mode;  /* enum acquire_mode */
-    uint8_t flags; /* enum write_flag */
+    uint8_t flags; /* enum step_flag */
     uint8_t spare;
     uint16_t lock;     /* acquire, keep, check, release */
     uint16_t for_lock; /* `for LOCK`: what the step acts for; NONE16: the thread's latest grant */
@@ -295,7 +299,8 @@ struct instr {
     uint32_t expr; /* index of its first struct expr_op (the last is EX_END), or NONE32 */
     uint32_t token_expr;
     uint32_t jump;
-    uint32_t line; /* of the scenario file, for the trace and for errors */
+    uint32_t line;      /* of the scenario file, for the trace and for errors */
+    uint32_t condition; /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
     ns duration;
     struct ids handlers; /* `on ERROR:` blocks of this step: rows of plan->handlers */
 };
@@ -312,7 +317,8 @@ struct model_plan {
     uint16_t lease_clock; /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */
     uint16_t token_mode;  /* enum token_mode */
     uint16_t count_mode;  /* enum count_mode */
-    uint16_t spare[3];
+    uint16_t endless;     /* 1: every main program repeats for ever, so the run lasts until its horizon */
+    uint16_t spare[2];
     ns progress; /* within which time `progress` must show; 0: twice the longest lease */
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;
     uint32_t n_queues, n_jobs, n_tables, n_columns, n_rows, n_cells;
@@ -366,8 +372,18 @@ static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
 }
 
 static inline uint32_t n_resources(const struct model_plan *p) { return p->n_locks + p->n_jobs + p->n_rows; }
-/* Whose tokens a store keeps a mark for: each lock, each job, and last `token EXPR` that speaks for none. */
-static inline uint32_t n_issuers(const struct model_plan *p) { return p->n_locks + p->n_jobs + 1; }
+/* Whose tokens a store keeps a mark for: each resource, and last `token EXPR` that speaks for none. */
+static inline uint32_t n_issuers(const struct model_plan *p) { return n_resources(p) + 1; }
+static inline uint32_t cell_at(const struct model_plan *p, uint32_t row, uint32_t column)
+{
+    const struct table_plan *t = &p->tables[p->rows[row].table];
+    return t->first_cell + (row - t->first_row) * t->columns + column;
+}
+/* Whether `as lock` or `as queue` names this column. */
+static inline bool column_has_meaning(const struct table_plan *t, uint32_t column)
+{
+    return column == t->owner || column == t->token || column == t->until || column == t->state;
+}
 static inline uint16_t job_resource(const struct model_plan *p, uint32_t job) { return (uint16_t)(p->n_locks + job); }
 static inline uint16_t row_resource(const struct model_plan *p, uint32_t row)
 {
@@ -407,7 +423,8 @@ enum model_failure {
     FAIL_TOKEN,        /* `token EXPR` is no number >= 0 */
     FAIL_KEY,          /* the key of an effect is none */
     FAIL_CALLS,        /* capacity `calls` */
-    FAIL_EFFECTS       /* capacity `effects` */
+    FAIL_EFFECTS,      /* capacity `effects` */
+    FAIL_UNTIL         /* the end of a row's lease is too far away to count with */
 };
 const char *model_failure_text(enum model_failure f);
 

@@ -38,7 +38,7 @@ struct value query_token(struct sim *s, uint16_t resource)
         return job->granted ? value_int(job->last_token) : value_none();
     }
     const struct row_state *row = &m.rows[resource - m.p->n_locks - m.p->n_jobs];
-    return row->granted ? value_int(row->token) : value_none();
+    return row->granted ? (struct value){row->token, row->timed ? TAG_NS : TAG_INT} : value_none();
 }
 
 struct value query_cell(struct sim *s, uint32_t cell)

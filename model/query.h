@@ -41,6 +41,8 @@ struct violation {
 };
 _Static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
 uint32_t query_violations(struct sim *s, const struct violation **out);
+/* The rules that were broken by the same write as this one, a bit each. */
+uint32_t query_broken_with(struct sim *s, uint32_t invariant);
 
 /* The run is over: judges what can only be judged at its end (no-lost-job, progress), once. idle: nothing more would
  * ever come; else it ended at its horizon, and what would have had to come later stays undecided. */

@@ -293,6 +293,7 @@ static void give(struct queue *q, uint32_t i, struct call *k, bool again)
                          value_none(),
                          job_name(q, i)};
     record(q->m, q->process, q->plan->name, V_GRANTS, client_node(q->m, k->client), f, 8, k->line);
+    holding_given(q->m, k->client, job_resource(q->m->p, q->plan->first_job + i));
     lease_begins(q, i, k);
 }
 

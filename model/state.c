@@ -25,7 +25,7 @@ static void *take(struct room *room, uint32_t n, uint32_t size)
 /* The most that goes with one call: a statement and its row, or an attempt for each job of a queue. */
 static uint32_t values_carried(const struct model_plan *p)
 {
-    uint32_t most = p->captures_max + p->columns_max;
+    uint32_t most = p->captures_max + 2 * p->columns_max;
     for (uint32_t i = 0; i < p->n_queues; i++)
         most = p->queues[i].jobs > most ? p->queues[i].jobs : most;
     return most;
@@ -79,6 +79,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.holdings = take(&room, p->n_clients * resources, sizeof *m.holdings);
     m.read_version = take(&room, p->n_clients * p->n_registers, sizeof *m.read_version);
     m.var_based = take(&room, p->n_vars * n_sources(p), sizeof *m.var_based);
+    m.grants = take(&room, resources, sizeof *m.grants);
     m.inv.state = m.state ? &m.state->inv : NULL;
     m.inv.locks = take(&room, resources, sizeof *m.inv.locks);
     m.inv.voters = take(&room, p->n_services, sizeof *m.inv.voters);
@@ -89,6 +90,9 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.inv.effects = take(&room, p->effects, sizeof *m.inv.effects);
     m.inv.jobs = take(&room, p->n_jobs + p->n_rows, sizeof *m.inv.jobs);
     m.inv.askers = take(&room, p->n_clients, sizeof *m.inv.askers);
+    m.inv.n_data = judge_data_count(p);
+    m.inv.writers = take(&room, m.inv.n_data * resources, sizeof *m.inv.writers);
+    m.inv.crashed = take(&room, p->n_clients, sizeof *m.inv.crashed);
     m.flights = m.kin = m.call_name = NULL;
     m.is_round = NULL;
     m.gaps = NULL;
@@ -164,7 +168,9 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_COUNT: return "`repeat` needs a number that is not negative";
     case FAIL_DURATION: return "a duration that is not negative is needed";
     case FAIL_TOKEN: return "a token is a number that is not negative";
-    case FAIL_KEY: return "the key of an effect is none: a claim or a read has left it empty";
+    case FAIL_KEY: return "the key of an effect is none: a read has left it empty";
+    case FAIL_UNTIL:
+        return "the lease of this row ends more than 146 years away; for a lease without an end, set it to none";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";
     }

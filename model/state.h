@@ -63,11 +63,16 @@ struct call {
     uint8_t tag;      /* of arg[VALUE] */
     uint32_t timer;   /* the client's: timeout or sending again; NONE32 */
     uint32_t line;
+    /* Of a write, for the rules alone: no service looks at these. */
+    uint32_t looked;  /* 1 + the version of the register that its conditions saw; 0: they saw none */
+    uint32_t grant;   /* which grant of `under` it speaks for, from 1; 0: none */
+    uint32_t under;   /* a resource */
+    uint32_t issuer;  /* as the field `.issuer` has it; `about` is whose mark it meets */
     ns first_sent;    /* the client's lease clock, before the first sending */
     int64_t arg[4];   /* see enum call_arg */
     int64_t reply[4]; /* see enum reply_arg; reply[3] holds a tag */
 };
-_Static_assert(sizeof(struct call) == 96, "struct call has no padding");
+_Static_assert(sizeof(struct call) == 112, "struct call has no padding");
 
 enum call_arg {
     ARG_TOKEN, /* tables: of the grant on that row that the thread spoke for at sending; -1: it had none */
@@ -97,7 +102,8 @@ enum reply_arg {
 /* A value that travels with a call: to a table those of the client, and the row back; from a queue, attempts. */
 struct cell_value {
     int64_t v;
-    uint32_t version; /* there: of the read that a set column's value was made from, + 1; back: the column's */
+    uint32_t
+        version; /* there: of the read that a set column's value was made from, + 1; back: the column's. A capture: 1 if it was read from the statement's row */
     uint16_t tag;
     uint16_t spare;
 };
@@ -162,12 +168,14 @@ struct row_state {
     uint16_t holder; /* client index of the last grant, NONE16: never granted */
     uint16_t holder_start;
     uint8_t exists;
-    uint8_t granted; /* at least once, since the table last lost everything */
-    uint8_t held;    /* the last grant was not given back, nor lost with the table */
-    uint8_t timed;   /* its token is a time or a duration */
-    uint8_t spare[4];
+    uint8_t granted;      /* at least once, since the table last lost everything */
+    uint8_t held;         /* the last grant was not given back, nor lost with the table */
+    uint8_t timed;        /* its token is a time or a duration */
+    uint8_t token_reused; /* its token is not above all earlier ones */
+    uint8_t spare[3];
+    uint64_t tokens_below; /* 1 + the largest token of any grant */
 };
-_Static_assert(sizeof(struct row_state) == 32, "struct row_state has no padding");
+_Static_assert(sizeof(struct row_state) == 40, "struct row_state has no padding");
 
 struct cell_state {
     int64_t v;
@@ -226,14 +234,19 @@ struct client_state {
     uint16_t last_job;     /* 1 + the resource of the job or row that it was given last, 0: none */
     uint64_t acting_on;    /* bit a resource */
     uint64_t todo;         /* reap: the jobs of the queue still to be judged, a bit each */
+    uint64_t lost;         /* bit a resource: a handler was told that this lease is lost */
 };
-_Static_assert(sizeof(struct client_state) == 48, "struct client_state has no padding");
+_Static_assert(sizeof(struct client_state) == 56, "struct client_state has no padding");
+
+/* Where a value came from: 1 + the resource whose token it is, or one of these. */
+enum origin { ORIGIN_PLAIN, ORIGIN_ATTEMPT = 255 /* it differs between attempts: `me`, a clock, a sum with a token */ };
 
 struct var_state {
     int64_t v;
     int64_t token;    /* `first.token`, or the mark a read saw; -1: none */
     uint32_t version; /* `x.version`: of the register it was read from */
-    uint16_t tag;
+    uint8_t tag;
+    uint8_t origin;    /* enum origin */
     uint16_t resource; /* 1 + the job or row that it stands for; 0: none */
 };
 _Static_assert(sizeof(struct var_state) == 24, "struct var_state has no padding");
@@ -255,6 +268,8 @@ struct holding {
     uint64_t canvass_refusals;
     uint64_t rests_on; /* votes that the latest winning count rested on */
     uint32_t order;    /* of acquisition in this process; larger is later */
+    uint32_t grant;    /* which grant of the resource it has, or had last, from 1; 0: none */
+    uint32_t given;    /* the same of a grant that it has not heard of yet */
     uint32_t belief_timer, beat_timer, watchdog_timer, retry_timer;
     uint8_t held;     /* acquired and not yet released */
     uint8_t lost;     /* told or seen that it is over */
@@ -263,11 +278,11 @@ struct holding {
     uint8_t draining; /* drain-first: a release waits */
     uint8_t renewing; /* a renewal is under way */
     uint8_t canvassing;
-    uint8_t ever;   /* acquired at least once in this start */
-    uint16_t voter; /* keeper: the next voter to send to */
-    uint16_t spare;
+    uint8_t ever;    /* acquired at least once in this start */
+    uint16_t voter;  /* keeper: the next voter to send to */
+    uint16_t handed; /* a row that it did not ask for: it learns of the grant when it next sees the row */
 };
-_Static_assert(sizeof(struct holding) == 136, "struct holding has no padding");
+_Static_assert(sizeof(struct holding) == 144, "struct holding has no padding");
 
 /* --- beside the world, for the notes of gates ------------------------------------------------------ */
 
@@ -321,6 +336,7 @@ struct m {
     uint32_t *read_version;    /* [client][register]: version + 1 at its last read; 0: never read */
     uint32_t *var_based;       /* [variable][register, then cell]: version + 1 of the read that its value was made from;
                                  0: none */
+    uint32_t *grants;          /* [resource]: how many there were. For the rules: no crash takes it */
     const struct renaming *as; /* of the digest under way; NULL: none */
     uint64_t *kin;             /* beside the world, by client: see abstract_prepare() */
     uint64_t *call_name;       /* beside the world, by call: see digest.c */
@@ -365,6 +381,12 @@ static inline struct cell_value *carried_row(const struct m *m, uint32_t call)
 {
     return captured(m, call) + m->p->captures_max;
 }
+/* By column: .version is as `looked` of a call; .v is the same of a WHERE that was checked at arrival. */
+static inline struct cell_value *carried_looks(const struct m *m, uint32_t call)
+{
+    return carried_row(m, call) + m->p->columns_max;
+}
+
 static inline uint16_t client_thread(const struct m *m, uint16_t client) { return m->p->clients[client].thread; }
 static inline uint16_t client_process(const struct m *m, uint16_t client)
 {
@@ -591,6 +613,11 @@ void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t res
 void gate_clock_judged(struct m *m, uint16_t service, uint32_t resource, ns until);
 
 /* holding.c: grants as the client sees them */
+void holding_given(struct m *m, uint16_t client, uint16_t resource); /* a service grants it; the client hears later */
+/* Notes in a write's call which grant it speaks for: of this resource, or (NONE16) what the thread was given last. */
+void holding_sign(struct m *m, struct call *k, uint16_t resource);
+/* Tells the rules what the write that was just recorded rested on. source: the register or cell. */
+void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked);
 void holding_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
 void holding_renewed(struct m *m, uint16_t client, uint16_t lock, ns first_sent, uint64_t rests_on);
 void holding_end(struct m *m, uint16_t client, uint16_t lock);         /* a release was sent */
@@ -619,6 +646,8 @@ void client_answer(struct m *m, uint16_t client, const struct message *msg);
 /* Whose request stands in line is called. */
 void client_turn(struct m *m, uint16_t client, const struct message *msg);
 void client_crashed(struct m *m, uint16_t client);
+/* The leases whose loss the step under way handles, a bit each: it does not act for them. */
+uint64_t client_handles_loss(const struct m *m, uint16_t client);
 void client_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
 void client_fail(struct m *m, uint16_t client, enum error e);      /* the step under way failed */
 void client_interrupt(struct m *m, uint16_t client, enum error e); /* a keeper or watchdog says so */
@@ -647,6 +676,10 @@ bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_
 /* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:
  * of none. */
 uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
+/* The same for the conditions that lead to a step; of several readings the latest counts. */
+uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
+uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr); /* enum origin */
+struct value client_identity(const struct m *m, uint16_t client);       /* `me` */
 
 /* A record, with the object's fields. */
 static inline uint32_t record(struct m *m, uint16_t process, name_id actor, uint16_t verb, name_id object,

@@ -102,9 +102,9 @@ void act_effect(struct m *m, uint16_t client, const struct instr *k)
         return;
     }
     struct effect_state *e = &m->effects[i];
-    struct value f[4] = {value_text(k->text), key, job, {1, TAG_BOOL}};
-    if (k->expr == NONE32 || !is_attempt(m, client, &m->p->exprs[k->expr]))
-        f[3] = value_none();
+    struct value f[5] = {value_text(k->text), key, job, value_none(), value_none()};
+    if (k->expr != NONE32 && expr_origin(m, client, k->expr) != ORIGIN_PLAIN)
+        f[is_attempt(m, client, &m->p->exprs[k->expr]) ? 3 : 4] = (struct value){1, TAG_BOOL};
     bool has_key = key.tag != TAG_NONE, seen = e->count > 0;
     if (has_key && !gate_lets(m, GATE_EFFECT_KEY, by_client(client, NONE16), conjunct_bit(C_KEY_NEW, seen))) {
         client_record(m, client, V_REPEATS, NONE16, f, 2);
@@ -113,7 +113,7 @@ void act_effect(struct m *m, uint16_t client, const struct instr *k)
         e->tag = (uint16_t)identity.tag;
         e->key = identity.v;
         e->count++;
-        client_record(m, client, V_EFFECTS, NONE16, f, 4);
+        client_record(m, client, V_EFFECTS, NONE16, f, 5);
     }
     client_next(m, client);
 }
@@ -183,7 +183,8 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
         return;
     for (uint16_t i = 0; i < n_sources(m->p); i++)
         based[i] = expr_based(m, client, k->expr, i); /* right also where the variable stands in its own expression */
-    *client_variable(m, client, k->var) = (struct var_state){.v = v.v, .token = -1, .tag = (uint16_t)v.tag};
+    *client_variable(m, client, k->var) = (struct var_state){
+        .v = v.v, .token = -1, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
     client_next(m, client);
 }
 
@@ -239,7 +240,7 @@ void act_every_next(struct m *m, uint16_t client, const struct instr *k)
     if (v->v <= now) /* else it is still to come: a loss interrupted the waiting */
         v->v += (missed > 1 ? missed : 1) * k->duration;
     m->clients[client].stage = STAGE_WAIT;
-    client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v, 0);
+    client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v, m->p->endless ? TIMER_KEEPS : 0);
 }
 
 void act_resume(struct m *m, uint16_t client)

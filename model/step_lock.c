@@ -28,7 +28,8 @@ void client_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token,
     const struct instr *k = client_instr(m, client);
     grant_arrived(m, client, lock, token, first_sent, rests_on);
     if (k->var != NONE16)
-        client_set(m, client, k->var, (struct var_state){.v = token, .token = token, .tag = TAG_INT});
+        client_set(m, client, k->var,
+                   (struct var_state){.v = token, .token = token, .tag = TAG_INT, .origin = (uint8_t)(lock + 1)});
     m->clients[client].generation++; /* it may still be asking: other voters, or for the second time */
     client_next(m, client);
 }

@@ -8,6 +8,7 @@
  *     process was given.
  */
 #include "model/client.h"
+#include "model/statement.h"
 
 static uint16_t statement_verb(const struct instr *k)
 {
@@ -46,6 +47,29 @@ static uint32_t set_based(const struct m *m, uint16_t client, const struct state
     return oldest;
 }
 
+/* The latest reading of a cell that the statement depends on, through the conditions above it or through its WHERE.
+ * A WHERE that reads the column looks at it again on the server: see looked_at() in table.c. */
+static uint32_t cell_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t column, uint32_t source)
+{
+    const struct statement_plan *statement = &m->p->statements[k->statement];
+    uint32_t looked = expr_looked(m, client, k, source);
+    if (looked == 0 && expr_reads_column(m->p, statement->where, column))
+        return set_based(m, client, statement, statement->where, source);
+    return looked;
+}
+
+static void note_looks(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row)
+{
+    struct ids captures = m->p->statements[k->statement].captures;
+    for (uint32_t column = 0; column < m->p->tables[k->table].columns; column++) {
+        uint32_t source = m->p->n_registers + cell_at(m->p, row, column);
+        carried_looks(m, call)[column].version = cell_looked(m, client, k, column, source);
+        for (uint32_t i = 0; i < captures.n; i++)
+            if (expr_based(m, client, m->p->captures[captures.first + i], source) != 0)
+                captured(m, call)[i].version = 1;
+    }
+}
+
 void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t of)
 {
     const struct statement_plan *statement = &m->p->statements[k->statement];
@@ -53,6 +77,8 @@ void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t ca
     struct cell_value *row = carried_row(m, call);
     for (uint32_t i = 0; i < table->columns; i++)
         row[i].version = 0;
+    if (of != NONE16)
+        note_looks(m, client, k, call, of);
     for (uint32_t i = 0; i < statement->sets.n && of != NONE16; i++) {
         const struct set_plan *set = &m->p->sets[statement->sets.first + i];
         uint32_t cell = table->first_cell + (of - table->first_row) * table->columns + set->column;
@@ -92,14 +118,28 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
+    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN)
+        holding_sign(m, c, NONE16);
     if (row != NONE16) {
         c->about = row_resource(m->p, row);
         uint16_t speaker = holding_owner(m, client, c->about);
         c->arg[ARG_SPEAKS] = speaker == NONE16 ? -1 : speaker;
         c->arg[ARG_TOKEN] = speaker == NONE16 ? -1 : holding_of(m, speaker, c->about)->epoch;
     }
+    if (row != NONE16 && statement_gives_up(m->p, k))
+        holding_of(m, client, c->about)->held = 0; /* whatever the answer is, it works under this grant no more */
     struct value none = value_none();
     client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
+}
+
+/* The owner, the end of the lease and whatever a claim counts up differ from attempt to attempt. */
+static uint8_t column_origin(const struct model_plan *p, const struct instr *k, uint32_t row, uint16_t column)
+{
+    const struct table_plan *table = &p->tables[k->table];
+    if (column == table->token)
+        return (uint8_t)(row_resource(p, row) + 1);
+    bool counted = expr_reads_column(p, statement_sets(p, k, column), column) && statement_claims(p, k);
+    return column == table->owner || column == table->until || counted ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
 }
 
 /* The row, and behind it its columns, as the statement left them. */
@@ -114,7 +154,12 @@ static void take_row(struct m *m, uint16_t client, const struct instr *k, uint16
     for (uint16_t i = 0; i < table->columns; i++) {
         const struct cell_value *c = &carried_row(m, call)[i];
         uint16_t var = (uint16_t)(k->var + 1 + i);
-        client_set(m, client, var, (struct var_state){.v = c->v, .token = -1, .version = c->version, .tag = c->tag});
+        client_set(m, client, var,
+                   (struct var_state){.v = c->v,
+                                      .token = -1,
+                                      .version = c->version,
+                                      .tag = (uint8_t)c->tag,
+                                      .origin = column_origin(m->p, k, row, i)});
         client_based(m, client, var)[cell + i] = c->version + 1;
     }
 }
@@ -137,9 +182,14 @@ void statement_answered(struct m *m, uint16_t client, uint16_t call, const struc
     const struct call *c = &m->calls[call];
     uint32_t row = (uint32_t)msg->arg[REPLY_ROW];
     if (msg->tags == ANS_REFUSED) {
+        if (c->reg != NONE16 && statement_claims(m->p, k) && !query_holds(m->s, c->about, client_process(m, client)))
+            holding_of(m, client, c->about)->held = 0;
         client_fail(m, client, (enum error)msg->arg[REPLY_ERROR]);
         return;
     }
+    const struct holding *g = holding_of(m, client, row_resource(m->p, row));
+    if (g->handed && msg->arg[REPLY_CHANGE] != CHANGE_GRANT)
+        holding_acquired(m, client, row_resource(m->p, row), g->epoch, c->first_sent, 0);
     struct value none = value_none();
     if (k->op == OP_GET)
         client_record(m, client, V_GETS, m->p->rows[row].name, &none, 1);

@@ -4,44 +4,60 @@
  */
 #include "model/client.h"
 
-/* `token job.token` speaks for that job; any other `token EXPR` for the lock that guards the store, or for nobody. */
-static uint16_t issuer_of(const struct m *m, uint16_t client, const struct instr *k, uint16_t store)
+/* What a write or a fence brings along. */
+struct authority {
+    int64_t token;   /* -1: none */
+    uint16_t source; /* whose mark the token meets; NONE16: there is no token */
+    uint16_t issuer; /* the same as the trace's `.issuer` has it */
+    uint16_t under;  /* the resource that the step names; NONE16: whatever its thread was given last */
+    uint16_t spare;
+};
+
+/* Whom a plain number speaks for: the store's guard, or the only row that gives tokens, or nobody. */
+static uint16_t guard_of(const struct model_plan *p, uint16_t store)
 {
-    const struct expr_op *op = &m->p->exprs[k->token_expr];
-    uint16_t guard = m->p->stores[store].guard;
-    if (op->code == EX_VAR_TOKEN && op[1].code == EX_END) {
-        uint16_t resource = client_holds(m, client, op->arg);
-        if (resource != NONE16 && is_job(m->p, resource))
-            return resource;
+    uint16_t found = NONE16;
+    uint32_t rows = 0;
+    if (p->stores[store].guard != NONE16)
+        return p->stores[store].guard;
+    for (uint32_t i = 0; i < p->n_tables; i++) {
+        if (p->tables[i].token == NONE16 || p->tables[i].rows == 0)
+            continue;
+        rows += p->tables[i].rows;
+        found = row_resource(p, p->tables[i].first_row);
     }
-    return guard != NONE16 ? guard : (uint16_t)(n_issuers(m->p) - 1);
+    return rows == 1 ? found : (uint16_t)(n_issuers(p) - 1);
 }
 
-static bool explicit_token(struct m *m, uint16_t client, const struct instr *k, uint16_t store, int64_t *token,
-                           uint16_t *issuer)
+/* `token e.token` speaks for the lock, job or row that `e` came from, also by way of a variable. */
+static bool explicit_token(struct m *m, uint16_t client, const struct instr *k, uint16_t store, struct authority *a)
 {
     struct value v;
     if (!expr_value(m, client, k->token_expr, k->line, &v))
         return false;
     if (v.tag == TAG_NONE)
         return true;
-    if (v.tag != TAG_INT || v.v < 0) {
+    uint8_t origin = expr_origin(m, client, k->token_expr);
+    bool granted = origin != ORIGIN_PLAIN && origin != ORIGIN_ATTEMPT;
+    if ((v.tag != TAG_INT && !(granted && v.tag == TAG_NS)) || v.v < 0) {
         client_broken(m, client, FAIL_TOKEN);
         return false;
     }
-    *token = v.v;
-    *issuer = issuer_of(m, client, k, store);
+    a->token = v.v;
+    a->under = granted ? (uint16_t)(origin - 1) : NONE16;
+    a->source = granted ? a->under : guard_of(m->p, store);
+    /* Digest d1 has the guard here for all but `job.token` itself. */
+    bool of_job = is_job(m->p, a->source) && m->p->exprs[k->token_expr].code == EX_VAR_TOKEN;
+    a->issuer = of_job ? a->source : m->p->stores[store].guard;
     return true;
 }
 
-/* The token that a write carries, and its issuer. False: the step has failed, or an error of the scenario was noted. */
-static bool write_token(struct m *m, uint16_t client, const struct instr *k, uint16_t store, int64_t *token,
-                        uint16_t *issuer)
+/* False: the step has failed, or an error of the scenario was noted. */
+static bool write_token(struct m *m, uint16_t client, const struct instr *k, uint16_t store, struct authority *a)
 {
-    *token = -1;
-    *issuer = NONE16;
+    *a = (struct authority){-1, NONE16, NONE16, NONE16, 0};
     if (k->flags & WRITE_TOKEN_EXPR)
-        return explicit_token(m, client, k, store, token, issuer);
+        return explicit_token(m, client, k, store, a);
     bool named = k->for_lock != NONE16 || k->for_var != NONE16;
     uint16_t resource = named ? client_for(m, client, k) : holding_latest(m, client);
     uint16_t owner = resource == NONE16 ? NONE16 : holding_owner(m, client, resource);
@@ -49,11 +65,18 @@ static bool write_token(struct m *m, uint16_t client, const struct instr *k, uin
         client_fail(m, client, ERR_NOT_HOLDER);
         return false;
     }
-    if (owner != NONE16 && !is_row(m->p, resource) && !is_tokenless(m->p, resource)) {
-        *token = holding_of(m, owner, resource)->token;
-        *issuer = resource;
-    }
+    if (owner != NONE16 && !is_row(m->p, resource) && !is_tokenless(m->p, resource))
+        *a = (struct authority){holding_of(m, owner, resource)->token, resource, resource, resource, 0};
+    else if (named)
+        a->under = resource;
     return true;
+}
+
+static void authorise(struct call *c, const struct authority *a)
+{
+    c->about = a->source;
+    c->issuer = a->issuer;
+    c->arg[ARG_TOKEN] = a->token;
 }
 
 void act_write(struct m *m, uint16_t client, const struct instr *k)
@@ -62,13 +85,12 @@ void act_write(struct m *m, uint16_t client, const struct instr *k)
     bool is_delete = k->op == OP_DELETE;
     uint16_t verb = is_delete ? V_DELETES : V_WRITES;
     struct value v = value_none();
-    int64_t token;
-    uint16_t issuer;
+    struct authority a;
     if (!client_before(m, client, verb, reg->name))
         return;
     if (!is_delete && !expr_value(m, client, k->expr, k->line, &v))
         return;
-    if (!write_token(m, client, k, reg->store, &token, &issuer))
+    if (!write_token(m, client, k, reg->store, &a))
         return;
     uint16_t call = client_call(m, client, m->p->stores[reg->store].service, is_delete ? REQ_DELETE : REQ_WRITE);
     if (call == NONE16)
@@ -76,31 +98,32 @@ void act_write(struct m *m, uint16_t client, const struct instr *k)
     struct call *c = &m->calls[call];
     uint32_t read = m->read_version[client * m->p->n_registers + k->reg];
     c->reg = k->reg;
-    c->about = issuer;
+    authorise(c, &a);
+    holding_sign(m, c, a.under);
     c->tag = (uint8_t)v.tag;
-    c->arg[ARG_TOKEN] = token;
     c->arg[ARG_VALUE] = v.v;
     c->arg[ARG_BASED] = is_delete ? -1 : (int64_t)expr_based(m, client, k->expr, k->reg) - 1;
     c->arg[ARG_UNCHANGED] = read ? read - 1 : 0;
     if (k->flags & WRITE_IF_UNCHANGED)
         c->flags |= CALL_UNCHANGED;
-    struct value f[2] = {value_token(token), v};
+    if (c->arg[ARG_BASED] < 0)
+        c->looked = k->flags & WRITE_IF_UNCHANGED ? (uint32_t)c->arg[ARG_UNCHANGED] + 1
+                                                  : expr_looked(m, client, k, k->reg);
+    struct value f[2] = {value_token(a.token), v};
     client_send(m, client, verb, reg->name, f, is_delete ? 1 : 2, REQUEST_TIMEOUT_NS);
 }
 
 void act_fence(struct m *m, uint16_t client, const struct instr *k)
 {
     const struct store_plan *store = &m->p->stores[k->store];
-    int64_t token;
-    uint16_t issuer;
-    if (!client_before(m, client, V_FENCES, store->name) || !write_token(m, client, k, k->store, &token, &issuer))
+    struct authority a;
+    if (!client_before(m, client, V_FENCES, store->name) || !write_token(m, client, k, k->store, &a))
         return;
     uint16_t call = client_call(m, client, store->service, REQ_FENCE);
     if (call == NONE16)
         return;
-    m->calls[call].about = issuer;
-    m->calls[call].arg[ARG_TOKEN] = token;
-    struct value f = value_token(token);
+    authorise(&m->calls[call], &a);
+    struct value f = value_token(a.token);
     client_send(m, client, V_FENCES, store->name, &f, 1, REQUEST_TIMEOUT_NS);
 }
 
@@ -128,6 +151,6 @@ void read_answered(struct m *m, uint16_t client, const struct message *msg)
                (struct var_state){.v = v.v,
                                   .token = msg->arg[REPLY_TOKEN],
                                   .version = (uint32_t)msg->arg[REPLY_VERSION],
-                                  .tag = (uint16_t)v.tag});
+                                  .tag = (uint8_t)v.tag});
     client_based(m, client, k->var)[k->reg] = (uint32_t)msg->arg[REPLY_VERSION] + 1;
 }

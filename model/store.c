@@ -77,10 +77,14 @@ static void raise_mark(const struct call *k, uint64_t *marks)
         marks[k->about] = (uint64_t)k->arg[ARG_TOKEN] + 1;
 }
 
-static struct value issuer_name(const struct store *w, const struct call *k)
+static struct value issuer_name(const struct store *w, uint32_t issuer)
 {
-    bool known = k->about < issuers(w) - 1;
-    return known ? value_name(resource_name(w->m->p, k->about)) : value_none();
+    return issuer < issuers(w) - 1 ? value_name(resource_name(w->m->p, issuer)) : value_none();
+}
+
+static struct value source_name(const struct store *w, const struct call *k)
+{
+    return k->about == k->issuer ? value_none() : issuer_name(w, k->about);
 }
 
 static struct value token_of(const struct call *k)
@@ -142,11 +146,17 @@ static void commit(struct store *w, uint16_t call)
         for (uint32_t i = 0; i < issuers(w); i++)
             marks[i] = 0;
     struct value v = is_delete ? value_none() : (struct value){k->arg[ARG_VALUE], k->tag};
-    struct value f[7] = {
-        token_of(k),       key_of(w, k->reg),  v, value_int(r->version), value_token(k->arg[ARG_BASED]),
-        issuer_name(w, k), value_int(k->start)};
-    record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f, 7,
+    struct value f[8] = {token_of(k),
+                         key_of(w, k->reg),
+                         v,
+                         value_int(r->version),
+                         value_token(k->arg[ARG_BASED]),
+                         issuer_name(w, k->issuer),
+                         value_int(k->start),
+                         source_name(w, k)};
+    record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f, 8,
            k->line);
+    holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked);
     k->reply[REPLY_VERSION] = r->version;
     call_answer(w->m, call, ANS_OK);
 }
@@ -164,8 +174,8 @@ static void serve_fence(struct store *w, uint16_t call)
     raise_mark(k, marks);
     for (uint32_t i = 0; i < w->plan->registers && w->plan->marks_per_key; i++)
         raise_mark(k, &w->m->key_marks[(w->plan->first_register + i) * issuers(w)]);
-    struct value f[2] = {token_of(k), issuer_name(w, k)};
-    record(w->m, w->process, w->plan->name, V_RAISES, client_name(w->m, k->client), f, 2, k->line);
+    struct value f[3] = {token_of(k), issuer_name(w, k->issuer), source_name(w, k)};
+    record(w->m, w->process, w->plan->name, V_RAISES, client_name(w->m, k->client), f, 3, k->line);
     call_answer(w->m, call, ANS_OK);
 }
 

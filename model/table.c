@@ -9,14 +9,14 @@
  *     what it took from the client is what the client had when it was sent.
  *  2. What a statement did to the grant of a row is read from the row before and after it, by the five rules of
  *     scenarios/README.md, and said in the words of the built-in services, so that every invariant applies.
- *  3. The holder of a row is the process of the last grant, whatever name stands in `owner`.
+ *  3. The holder of a row is the process of the last grant. row_holder.c says who gets a grant, and who speaks for it.
  *  4. No row changed is `refused`, and nothing else: the table does not know why.
  *
  * Known weakness: nothing here is safe by itself. The WHERE clause is the protocol.
  *
  * Sources: conditional updates, SKIP LOCKED and RETURNING as PostgreSQL and SQLite have them.
  */
-#include "model/state.h"
+#include "model/statement.h"
 
 struct table {
     struct m *m;
@@ -48,10 +48,7 @@ static const struct statement_plan *statement_of(const struct table *t, const st
 
 static ns server_wall(const struct table *t) { return thread_clock(t->m->s, t->thread, CLOCK_WALL); }
 
-static uint32_t first_cell(const struct table *t, uint32_t row)
-{
-    return t->plan->first_cell + (row - t->plan->first_row) * t->plan->columns;
-}
+static uint32_t first_cell(const struct table *t, uint32_t row) { return cell_at(t->m->p, row, 0); }
 
 void rows_ready(struct m *m)
 {
@@ -69,7 +66,7 @@ void rows_ready(struct m *m)
 struct value row_grant(const struct m *m, uint32_t row)
 {
     bool has = m->p->tables[m->p->rows[row].table].token != NONE16;
-    return has ? value_int(m->rows[row].token) : value_none();
+    return has ? (struct value){m->rows[row].token, m->rows[row].timed ? TAG_NS : TAG_INT} : value_none();
 }
 
 static struct value row_token(const struct m *m, uint32_t row)
@@ -231,9 +228,10 @@ struct touch {
     name_id node;                                      /* of the holder, or of the toucher where there is none */
     bool own, past;                                    /* by the holder itself; after the promised end */
     struct value token, by, start, by_start, by_token; /* by: none where it is its own */
+    uint16_t grantee, grantee_start;                   /* the client that a grant goes to */
 };
 
-static struct touch touch_of(const struct table *t, uint32_t row, const struct call *k)
+static struct touch touch_of(const struct table *t, uint32_t row, const struct call *k, uint16_t grantee)
 {
     const struct m *m = t->m;
     const struct row_state *r = &m->rows[row];
@@ -248,7 +246,9 @@ static struct touch touch_of(const struct table *t, uint32_t row, const struct c
     x.by = x.own ? value_none() : value_name(client_node(m, k->client));
     x.start = held ? value_int(r->holder_start) : value_none();
     x.by_start = value_int(k->start);
-    x.by_token = speaks ? value_token(k->arg[ARG_TOKEN]) : value_none();
+    x.by_token = speaks ? shown_token(m, row_resource(m->p, row), k->arg[ARG_TOKEN]) : value_none();
+    x.grantee = grantee;
+    x.grantee_start = grantee == k->client ? k->start : sim_start_count(m->s, client_process(m, grantee));
     return x;
 }
 
@@ -270,10 +270,28 @@ static void row_is_found(const struct table *t, uint32_t row, struct call *k)
 
 static struct value row_name(const struct table *t, uint32_t row) { return value_name(t->m->p->rows[row].name); }
 
+/* Whether sums and differences of such a time still fit into 64 bits. */
+static bool in_range(struct value until)
+{
+    const ns far = INT64_C(1) << 62;
+    return until.tag != TAG_NS || (until.v > -far && until.v < far);
+}
+
 /* How long a lease is that ends at `until` of the server's wall clock; none where there is no such column. */
 static struct value lease_left(const struct table *t, struct value until)
 {
-    return until.tag == TAG_NS ? value_ns(until.v - server_wall(t)) : value_none();
+    return until.tag == TAG_NS && in_range(until) ? value_ns(until.v - server_wall(t)) : value_none();
+}
+
+static struct value token_of(const struct meaning *row)
+{
+    return row->token.tag == TAG_INT || row->token.tag == TAG_NS ? row->token : value_token(-1);
+}
+
+static void record_speaker(const struct table *t, uint32_t row, const struct call *k, enum speaks speaks)
+{
+    struct value f[2] = {value_int(k->start), value_int(speaks)};
+    record(t->m, NONE16, client_name(t->m, k->client), V_SPEAKS, t->m->p->rows[row].name, f, 2, k->line);
 }
 
 static uint16_t verb_of(const struct table *t, enum change change, const struct touch *x)
@@ -291,16 +309,20 @@ static uint16_t verb_of(const struct table *t, enum change change, const struct 
 
 static name_id object_of(const struct table *t, uint16_t verb, const struct touch *x, const struct call *k)
 {
-    return verb == V_CHANGES ? client_name(t->m, k->client) : verb == V_GRANTS ? client_node(t->m, k->client) : x->node;
+    return verb == V_CHANGES  ? client_name(t->m, k->client)
+           : verb == V_GRANTS ? client_node(t->m, x->grantee)
+                              : x->node;
 }
 
 static void record_change(struct table *t, uint32_t row, uint16_t verb, const struct touch *x, const struct meaning *is,
                           const struct call *k)
 {
-    struct value why = !x->own && x->past ? value_name(t->m->p->why_expired) : value_none();
+    bool anew = is_one_of(t, column_before(t, row, t->plan->state), t->plan->done);
+    struct value why = anew                 ? value_name(t->m->p->why_operator)
+                       : !x->own && x->past ? value_name(t->m->p->why_expired)
+                                            : value_none();
     struct value of = row_name(t, row), none = value_none(), ttl = lease_left(t, is->until);
-    struct value grants[8] = {
-        is->token.tag == TAG_INT ? is->token : value_token(-1), x->by_start, ttl, value_ns(0), none, none, none, of};
+    struct value grants[8] = {token_of(is), value_int(x->grantee_start), ttl, value_ns(0), none, none, none, of};
     struct value extends[8] = {x->token, x->by, x->start, x->by_start, ttl, none, x->by_token, of};
     struct value expires[4] = {x->token, x->start, x->by, of};
     struct value frees[7] = {x->token, x->by, x->start, x->by_start, none, x->by_token, of};
@@ -324,30 +346,36 @@ static void watch_lease(struct table *t, uint32_t row, struct value until)
     r->promised = until.tag == TAG_NS ? until.v : NS_NEVER;
     timer_stop(t->m, &r->lapse_timer);
     if (r->held && until.tag == TAG_NS && until.v <= NS_MAX)
-        set_lapse(t->m, t->service, &r->lapse_timer, row, CLOCK_WALL, until.v);
+        set_lapse(t->m, t->service, &r->lapse_timer, row, CLOCK_WALL, until.v < -NS_MAX ? -NS_MAX : until.v);
 }
 
 /* From now on the thread speaks for this grant on that row, unless it is a later start that would. */
-static void note_grant(struct table *t, uint32_t row, const struct call *k)
+static void set_holder(struct table *t, uint32_t row, uint16_t client, uint16_t start, bool handed)
 {
-    struct holding *g = holding_of(t->m, k->client, row_resource(t->m->p, row));
-    if (k->start != sim_start_count(t->m->s, client_process(t->m, k->client)))
+    uint16_t resource = row_resource(t->m->p, row);
+    struct holding *g = holding_of(t->m, client, resource);
+    t->m->rows[row].holder = client;
+    t->m->rows[row].holder_start = start;
+    if (start != sim_start_count(t->m->s, client_process(t->m, client)))
         return;
+    holding_given(t->m, client, resource);
     g->epoch = t->m->rows[row].token;
     g->ever = 1;
+    g->handed = handed;
+    if (handed && g->grant == 0)
+        g->grant = g->given; /* it may write without ever looking at the row */
 }
 
-static void remember(struct table *t, uint32_t row, enum change change, const struct meaning *is, const struct call *k)
+static void remember(struct table *t, uint32_t row, enum change change, const struct meaning *is)
 {
     struct row_state *r = &t->m->rows[row];
     if (change == CHANGE_GRANT) {
-        r->holder = k->client;
-        r->holder_start = k->start;
-        r->held = 1;
-        r->token = is->token.tag == TAG_INT ? is->token.v : -1;
-        r->granted = 1;
+        r->held = r->granted = 1;
+        r->token = token_of(is).v;
+        r->timed = is->token.tag == TAG_NS;
+        r->token_reused = r->token < 0 || (uint64_t)r->token < r->tokens_below;
+        r->tokens_below = r->token_reused ? r->tokens_below : (uint64_t)r->token + 1;
         watch_lease(t, row, is->until);
-        note_grant(t, row, k);
     } else if (change == CHANGE_EXTEND) {
         watch_lease(t, row, is->until);
     } else if (change == CHANGE_END || change == CHANGE_FINISH) {
@@ -363,15 +391,10 @@ static void remember(struct table *t, uint32_t row, enum change change, const st
 /* What a statement makes of one column of a row; none where it does not set it, or cannot work it out. */
 static struct value set_to(const struct table *t, uint16_t call, uint32_t row, uint16_t column)
 {
-    const struct statement_plan *statement = statement_of(t, &t->m->calls[call]);
-    for (uint32_t i = 0; i < statement->sets.n; i++) {
-        const struct set_plan *set = &t->m->p->sets[statement->sets.first + i];
-        struct value v;
-        enum model_failure failure;
-        if (set->column == column && evaluate(t, call, row, set->expr, &v, &failure))
-            return v;
-    }
-    return value_none();
+    uint32_t expr = statement_sets(t->m->p, instr_of(t, &t->m->calls[call]), column);
+    struct value v;
+    enum model_failure failure;
+    return expr != NONE32 && evaluate(t, call, row, expr, &v, &failure) ? v : value_none();
 }
 
 /* The lease of a grant that did not come about: 1 where it would have had none. */
@@ -404,14 +427,41 @@ static struct value would_grant(const struct table *t, uint16_t call)
     return value_none();
 }
 
+/* A restarted worker asks in vain also where the row still bears its name, so that no column would have changed. */
+static void record_heirs(const struct table *t, uint16_t call)
+{
+    const struct call *k = &t->m->calls[call];
+    if (k->kind != REQ_UPDATE || t->plan->kind != TABLE_QUEUE)
+        return;
+    for (uint32_t row = t->plan->first_row; row < t->plan->first_row + (uint32_t)t->plan->rows; row++)
+        if ((k->reg == NONE16 || k->reg == row) && row_inherited(t->m, call, row) &&
+            statement_claims(t->m->p, instr_of(t, k)))
+            record_speaker(t, row, k, SPEAKS_IN_VAIN);
+}
+
 static void refuse(struct table *t, uint16_t call)
 {
     struct call *k = &t->m->calls[call];
     struct value f[5] = {value_name(t->m->p->error_name[ERR_REFUSED]), value_none(), value_none(), would_grant(t, call),
                          k->reg != NONE16 ? row_name(t, k->reg) : value_none()};
     record(t->m, t->process, t->plan->name, V_REFUSES, client_name(t->m, k->client), f, 5, k->line);
+    record_heirs(t, call);
     k->reply[REPLY_ERROR] = ERR_REFUSED;
     call_answer(t->m, call, ANS_REFUSED);
+}
+
+/* 1 + the version of a cell that a statement went by; 0: none. What an atomic WHERE reads, it reads as it is now. */
+static uint32_t looked_at(const struct table *t, uint16_t call, uint32_t column)
+{
+    const struct call *k = &t->m->calls[call];
+    const struct cell_value *look = &carried_looks(t->m, call)[column];
+    uint32_t where = statement_of(t, k)->where;
+    if (look->version == 0)
+        return 0;
+    if (expr_reads_column(t->m->p, where, column))
+        return k->flags & CALL_CHECKED ? (uint32_t)look->v : 0;
+
+    return look->version;
 }
 
 static void clear_cells(struct table *t, uint32_t row)
@@ -444,6 +494,11 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
                              value_token((int64_t)after[column].version - 1),
                              value_int(k->start)};
         record(t->m, t->process, t->plan->name, V_SETS, t->m->p->cells[cell].name, f, 5, k->line);
+        /* `n n + 1` overwrites nothing. */
+        if (!column_has_meaning(t->plan, column) &&
+            !expr_reads_column(t->m->p, t->m->p->sets[statement->sets.first + i].expr, column))
+            holding_wrote(t->m, k, t->m->p->cells[cell].name,
+                          after[column].version != 0 ? 0 : looked_at(t, call, column));
     }
 }
 
@@ -466,18 +521,57 @@ static void record_presence(struct table *t, uint32_t row, const struct call *k)
     } else if (k->kind == REQ_ERASE) {
         struct value f = row_name(t, row);
         record(t->m, t->process, t->plan->name, V_ERASES, client_name(t->m, k->client), &f, 1, k->line);
+        for (uint16_t i = 0; i < t->plan->columns; i++)
+            if (!column_has_meaning(t->plan, i))
+                holding_wrote(t->m, k, t->m->p->cells[first_cell(t, row) + i].name,
+                              looked_at(t, (uint16_t)(k - t->m->calls), i));
     }
 }
 
-/* Finished rows may be cleared away: that writes no finished job again. One that is inserted as finished was nobody's
- * to complete. */
-static enum change change_by(const struct table *t, uint32_t row, const struct call *k, const struct meaning *is)
+/* A finished row may be deleted, and its other columns are free. A statement that asks for the finished state begins
+ * a new job, and may claim it at once. */
+static enum change change_of_finished(const struct table *t, uint16_t call, uint32_t row, const struct meaning *is)
+{
+    const struct instr *step = instr_of(t, &t->m->calls[call]);
+    bool touches = false;
+    for (uint16_t i = 0; i < t->plan->columns; i++)
+        touches = touches || (column_has_meaning(t->plan, i) && statement_sets(t->m->p, step, i) != NONE32);
+    if (!touches)
+        return CHANGE_NONE;
+    if (!row_state_named(t->m, call, row))
+        return CHANGE_REWRITE;
+    if (is_one_of(t, is->state, t->plan->done))
+        return CHANGE_NONE;
+    return is->owner.tag != TAG_NONE && statement_sets(t->m->p, step, t->plan->owner) != NONE32 ? CHANGE_GRANT
+                                                                                                : CHANGE_END;
+}
+
+static enum change change_by(const struct table *t, uint16_t call, uint32_t row, const struct meaning *is)
 {
     struct meaning was = meaning_before(t, row);
     enum change change = change_of(t, &was, is);
-    bool none = (k->kind == REQ_ERASE && change == CHANGE_REWRITE) ||
-                (k->kind == REQ_INSERT && change == CHANGE_FINISH);
-    return none ? CHANGE_NONE : change;
+    if (change == CHANGE_REWRITE)
+        return change_of_finished(t, call, row, is);
+    if (change == CHANGE_FINISH && t->m->calls[call].kind == REQ_INSERT)
+        return CHANGE_NONE; /* it was nobody's to complete */
+    bool same_name = (change == CHANGE_NONE || change == CHANGE_EXTEND) && is->owner.tag != TAG_NONE;
+    return same_name && row_taken_by_namesake(t->m, call, row) ? CHANGE_GRANT : change;
+}
+
+/* To name a grant is enough to end or extend it. Only its holder can hand it on. */
+static enum speaks speaker_of(const struct table *t, uint16_t call, uint32_t row, enum change change,
+                              const struct touch *x)
+{
+    const struct call *k = &t->m->calls[call];
+    if (x->own)
+        return change == CHANGE_GRANT ? SPEAKS_FOR_HOLDER : SPEAKS_FOR_OWN;
+    if (row_inherited(t->m, call, row))
+        return change == CHANGE_EXTEND || (change == CHANGE_NONE && statement_claims(t->m->p, instr_of(t, k)))
+                   ? SPEAKS_AS_HEIR
+                   : SPEAKS_FOR_HOLDER;
+    if (change != CHANGE_GRANT && row_grant_named(t->m, call, row))
+        return SPEAKS_FOR_HOLDER;
+    return k->arg[ARG_SPEAKS] >= 0 ? SPEAKS_FOR_OWN : SPEAKS_FOR_NOBODY;
 }
 
 static bool may_change(struct table *t, uint16_t verb, const struct touch *x, const struct call *k)
@@ -498,21 +592,33 @@ static void apply(struct table *t, uint16_t call, uint32_t row)
         return;
     }
     struct meaning is = meaning_after(t, carried_row(t->m, call));
-    enum change change = change_by(t, row, k, &is);
     row_is_found(t, row, k);
-    struct touch x = touch_of(t, row, k);
+    enum change change = change_by(t, call, row, &is);
+    if ((change == CHANGE_GRANT || change == CHANGE_EXTEND) && !in_range(is.until)) {
+        broken(t, call, FAIL_UNTIL);
+        return;
+    }
+    struct touch x = touch_of(t, row, k, change == CHANGE_GRANT ? row_grantee(t->m, call, is.owner) : k->client);
+    enum speaks speaks = speaker_of(t, call, row, change, &x);
     uint16_t verb = verb_of(t, change, &x);
     if (!may_change(t, verb, &x, k))
         return;
+    if (t->plan->kind != TABLE_PLAIN)
+        record_speaker(t, row, k, speaks);
     record_presence(t, row, k);
+    if (change == CHANGE_GRANT && is_one_of(t, column_before(t, row, t->plan->state), t->plan->done))
+        record_change(t, row, V_RETURNS, &x, &is, k);
     if (k->kind == REQ_UPDATE || verb != V_CHANGES)
         record_change(t, row, verb, &x, &is, k);
     t->m->rows[row].exists = k->kind != REQ_ERASE;
     set_cells(t, row, call);
-    remember(t, row, change, &is, k);
+    remember(t, row, change, &is);
+    bool handed = x.grantee != k->client;
+    if (change == CHANGE_GRANT || speaks == SPEAKS_AS_HEIR)
+        set_holder(t, row, x.grantee, x.grantee_start, handed || speaks == SPEAKS_AS_HEIR);
     carry_back(t, row, call);
     k->reply[REPLY_GRANT] = t->m->rows[row].token;
-    k->reply[REPLY_CHANGE] = change == CHANGE_END && !x.own ? CHANGE_NONE : change;
+    k->reply[REPLY_CHANGE] = handed || change == CHANGE_END ? (x.own ? CHANGE_END : CHANGE_NONE) : change;
     call_answer(t->m, call, ANS_OK);
 }
 
@@ -600,6 +706,8 @@ void table_arrived(struct m *m, uint16_t call, bool sync)
             return;
         k->flags |= CALL_CHECKED;
         k->arg[ARG_FOUND] = row;
+        for (uint16_t i = 0; i < t.plan->columns; i++)
+            carried_looks(m, call)[i].v = m->cells[first_cell(&t, row) + i].version + 1;
     }
     call_serve_later(m, call, sync);
 }

@@ -275,9 +275,8 @@ bool twins_alike(const struct model_plan *p, uint16_t a, uint16_t b)
 void twins_own(struct sim *s, const struct renaming *as, const uint16_t *process, uint32_t n, uint64_t *own)
 {
     struct m *m = m_of(s);
-    struct hasher calls = {0, 0};
     m->as = as;
-    digest_calls(m, &calls);
+    digest_name_calls(m); /* by content alone: which slot a call has must not sort the twins */
     for (uint32_t i = 0; i < n; i++)
         own[process[i]] = digest_process(m, process[i]);
     m->as = NULL;

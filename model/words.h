@@ -19,88 +19,101 @@
 /* Where a trigger may stand: before and after, or only after. */
 enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
 
-#define MODEL_VERB_TABLE(X)                                                                                           \
-    /* clients */                                                                                                     \
-    X(V_ASKS, "asks", "a client asks for a lock, or a candidate asks a voter", BOTH, 1, "epoch")                      \
-    X(V_ACQUIRES, "acquires", "the grant has reached the client", LATER, 1, "token")                                  \
-    X(V_CLAIMS, "claims", "a worker asks a queue for a job, or for so many", BOTH, 1, "")                             \
-    X(V_KEEPS, "keeps", "a client begins to renew in the background", LATER, 0)                                       \
-    X(V_RENEWS, "renews", "a keeper asks for an extension", BOTH, 1, "token")                                         \
-    X(V_HEARTBEATS, "heartbeats", "a worker, or its keeper, asks for an extension of its job", BOTH, 1, "token")      \
-    X(V_RENEWED, "renewed", "the extension has reached the keeper", LATER, 2, "token", ".voters")                     \
-    X(V_RELEASES, "releases", "a client gives a lock (a candidate: a vote) back", BOTH, 1, "token")                   \
-    X(V_FORCE_RELEASES, "force-releases", "an operator asks for a lock to be freed", BOTH, 0)                         \
-    X(V_COMPLETES, "completes", "a worker says that its job is done", BOTH, 1, "token")                               \
-    X(V_FAILS, "fails", "a worker gives its job up", BOTH, 1, "token")                                                \
-    X(V_ENQUEUES, "enqueues", "a client adds a job to a queue", BOTH, 0)                                              \
-    X(V_REAPS, "reaps", "a reaper looks for expired jobs", BOTH, 0)                                                   \
-    X(V_JUDGES, "judges", "a reaper's verdict on the attempt that it saw leaves", BOTH, 1, "token")                   \
-    X(V_REQUEUES, "requeues", "an operator asks for a job to be put back", BOTH, 0)                                   \
-    X(V_UPDATES, "updates", "a statement that changes a row leaves the client", BOTH, 0)                              \
-    X(V_INSERTS, "inserts", "a statement that adds a row leaves the client", BOTH, 0)                                 \
-    X(V_CHECKS, "checks", "a client asks its own clock whether it still holds", BOTH, 0)                              \
-    X(V_READS, "reads", "a client asks a store for a register", BOTH, 0)                                              \
-    X(V_GETS, "gets", "the register's value has reached the client", LATER, 1, "")                                    \
-    X(V_WRITES, "writes", "a write leaves the client", BOTH, 2, "token", "")                                          \
-    X(V_DELETES, "deletes", "a delete leaves the client", BOTH, 1, "token")                                           \
-    X(V_FENCES, "fences", "a client asks a store to raise its mark", BOTH, 1, "token")                                \
-    X(V_REQUIRES, "requires", "a client checks a condition on its side", BOTH, 1, "")                                 \
-    X(V_WORKS, "works", "a client is busy", BOTH, 1, "for")                                                           \
-    /* .attempt: the key is the attempt's own token */                                                                \
-    X(V_EFFECTS, "effects", "something outside is done that cannot be undone", BOTH | VERB_TAIL, 4, "", "key", "job", \
-      ".attempt")                                                                                                     \
-    X(V_REPEATS, "repeats", "the sink drops a second effect with the same key", LATER, 2, "", "key")                  \
-    X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, 0)                                           \
-    X(V_FAILED, "failed", "a step failed with this error", LATER, 1, ".step")                                         \
-    X(V_STOPS, "stops", "a program reached `stop`", LATER, 0)                                                         \
-    /* lock services */                                                                                               \
-    X(V_GRANTS, "grants", "a lock or job is given to a client: the lease begins", BOTH | VERB_TAIL, 8, "token",       \
-      ".start", ".ttl", ".margin", ".voters", ".quorum", ".delay", "of")                                              \
-    X(V_QUEUES, "queues", "a client is put in line", LATER, 0)                                                        \
-    X(V_CALLS, "calls", "it is the turn of the first in line", LATER, 0)                                              \
-    X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH, 3, "epoch", ".start", ".ttl")                     \
-    X(V_EXTENDS, "extends", "a service or voter lengthens a lease", BOTH | 2 * VERB_TAIL, 8, "token", "by", ".start", \
-      ".by_start", ".ttl", ".voter", ".by_token", "of")                                                               \
-    X(V_EXPIRES, "expires", "a service or voter sees that a lease is over", BOTH | 2 * VERB_TAIL, 4, "token",         \
-      ".start", "by", "of")                                                                                           \
-    X(V_FREES, "frees", "a service or voter frees a grant because of a release", BOTH | 2 * VERB_TAIL, 7, "token",    \
-      "by", ".start", ".by_start", ".voter", ".by_token", "of")                                                       \
-    /* queues, and tables that say what their columns mean */                                                         \
-    X(V_ADDS, "adds", "a job or row is there from now on", LATER, 1, "by")                                            \
-    X(V_FINISHES, "finishes", "a job is done", BOTH, 6, "token", "by", ".start", ".by_start", ".by_token", "of")      \
-    X(V_RETURNS, "returns", "a job is put back, to be claimed anew", BOTH, 7, "token", "by", ".start", ".by_start",   \
-      ".by_token", "why", "of")                                                                                       \
-    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts: given up on record", BOTH, 6, "token", "by",   \
-      ".start", ".by_start", ".by_token", "of")                                                                       \
-    X(V_REWRITES, "rewrites", "a finished job is written again", BOTH, 6, "token", "by", ".start", ".by_start",       \
-      ".by_token", "of")                                                                                              \
-    X(V_LISTS, "lists", "a queue tells a reaper how many jobs have expired", LATER, 1, "")                            \
-    X(V_CHANGES, "changes", "a table changes a row, to no other end that it knows", BOTH, 1, "of")                    \
-    X(V_SETS, "sets", "a row's column has a new value", LATER, 5, "", ".by", ".version", ".based", ".start")          \
-    X(V_ERASES, "erases", "a table deletes a row", BOTH, 1, "of")                                                     \
-    X(V_FORCES, "forces", "an operator's word frees a grant", LATER, 3, "token", ".start", ".voter")                  \
-    /* .claim: a table found no row for what would have been a grant, with this lease (no duration: without one) */   \
-    X(V_REFUSES, "refuses", "a service says no", LATER | 2 * VERB_TAIL, 5, "", "token", "epoch", ".claim", "of")      \
-    X(V_FORGETS, "forgets", "a crash took what was not on disk", LATER, 1, ".version")                                \
-    /* stores */                                                                                                      \
-    X(V_COMMITS, "commits", "a write takes effect", BOTH, 7, "token", "key", "", ".version", ".based", ".issuer",     \
-      ".start")                                                                                                       \
-    X(V_REMOVES, "removes", "a delete takes effect", BOTH, 7, "token", "key", ".none", ".version", ".based",          \
-      ".issuer", ".start")                                                                                            \
-    X(V_ANSWERS, "answers", "a store answers a read", LATER, 5, "key", "", ".version", ".mark", ".start")             \
-    X(V_RAISES, "raises", "a store's fence mark rises", BOTH, 2, "token", ".issuer")                                  \
-    /* notes */                                                                                                       \
-    X(V_BELIEVES, "believes", "from now on this node's own check says yes", VERB_NOTE, 1, "token")                    \
-    X(V_DOUBTS, "doubts", "from now on this node's own check says no", VERB_NOTE, 1, "token")                         \
-    X(V_LAPSES, "lapses", "a promised lease ends on the clock that promised it", VERB_NOTE, 4, "token", ".start",     \
-      ".voter", "of")                                                                                                 \
-    X(V_ACTS, "acts", "a thread begins to act under a grant", VERB_NOTE, 2, "token", ".process")                      \
-    X(V_RESTS, "rests", "a thread's act under a grant is over", VERB_NOTE, 2, "token", ".process")                    \
-    X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE, 3, "", ".key", ".version")                         \
-    X(V_ENDS, "ends", "a program ran out of lines", VERB_NOTE, 0)                                                     \
-    /* asides: model/gate.h says what the fields are */                                                               \
-    X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, 0)                                       \
-    X(V_GUARDS, "guards", "a gate was asked, or would have been", VERB_NOTE | VERB_ASIDE, 3, ".gate", ".fails", ".on")
+#define MODEL_VERB_TABLE(X)                                                                                            \
+    /* clients */                                                                                                      \
+    X(V_ASKS, "asks", "a client asks for a lock, or a candidate asks a voter", BOTH, 1, "epoch")                       \
+    X(V_ACQUIRES, "acquires", "the grant has reached the client", LATER, 1, "token")                                   \
+    X(V_CLAIMS, "claims", "a worker asks a queue for a job, or for so many", BOTH, 1, "")                              \
+    X(V_KEEPS, "keeps", "a client begins to renew in the background", LATER, 0)                                        \
+    X(V_RENEWS, "renews", "a keeper asks for an extension", BOTH, 1, "token")                                          \
+    X(V_HEARTBEATS, "heartbeats", "a worker, or its keeper, asks for an extension of its job", BOTH, 1, "token")       \
+    X(V_RENEWED, "renewed", "the extension has reached the keeper", LATER, 2, "token", ".voters")                      \
+    X(V_RELEASES, "releases", "a client gives a lock (a candidate: a vote) back", BOTH, 1, "token")                    \
+    X(V_FORCE_RELEASES, "force-releases", "an operator asks for a lock to be freed", BOTH, 0)                          \
+    X(V_COMPLETES, "completes", "a worker says that its job is done", BOTH, 1, "token")                                \
+    X(V_FAILS, "fails", "a worker gives its job up", BOTH, 1, "token")                                                 \
+    X(V_ENQUEUES, "enqueues", "a client adds a job to a queue", BOTH, 0)                                               \
+    X(V_REAPS, "reaps", "a reaper looks for expired jobs", BOTH, 0)                                                    \
+    X(V_JUDGES, "judges", "a reaper's verdict on the attempt that it saw leaves", BOTH, 1, "token")                    \
+    X(V_REQUEUES, "requeues", "an operator asks for a job to be put back", BOTH, 0)                                    \
+    X(V_UPDATES, "updates", "a statement that changes a row leaves the client", BOTH, 0)                               \
+    X(V_INSERTS, "inserts", "a statement that adds a row leaves the client", BOTH, 0)                                  \
+    X(V_CHECKS, "checks", "a client asks its own clock whether it still holds", BOTH, 0)                               \
+    X(V_READS, "reads", "a client asks a store for a register", BOTH, 0)                                               \
+    X(V_GETS, "gets", "the register's value has reached the client", LATER, 1, "")                                     \
+    X(V_WRITES, "writes", "a write leaves the client", BOTH, 2, "token", "")                                           \
+    X(V_DELETES, "deletes", "a delete leaves the client", BOTH, 1, "token")                                            \
+    X(V_FENCES, "fences", "a client asks a store to raise its mark", BOTH, 1, "token")                                 \
+    X(V_REQUIRES, "requires", "a client checks a condition on its side", BOTH, 1, "")                                  \
+    X(V_WORKS, "works", "a client is busy", BOTH, 1, "for")                                                            \
+    /* .attempt: the key is the attempt's own token. .varies: it differs between attempts in some other way */         \
+    X(V_EFFECTS, "effects", "something outside is done that cannot be undone", BOTH | VERB_TAIL | VERB_EXTRA, 5, "",   \
+      "key", "job", ".attempt", ".varies")                                                                             \
+    X(V_REPEATS, "repeats", "the sink drops a second effect with the same key", LATER, 2, "", "key")                   \
+    X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, 0)                                            \
+    X(V_FAILED, "failed", "a step failed with this error", LATER, 1, ".step")                                          \
+    X(V_STOPS, "stops", "a program reached `stop`", LATER, 0)                                                          \
+    /* lock services */                                                                                                \
+    X(V_GRANTS, "grants", "a lock or job is given to a client: the lease begins", BOTH | VERB_TAIL, 8, "token",        \
+      ".start", ".ttl", ".margin", ".voters", ".quorum", ".delay", "of")                                               \
+    X(V_QUEUES, "queues", "a client is put in line", LATER, 0)                                                         \
+    X(V_CALLS, "calls", "it is the turn of the first in line", LATER, 0)                                               \
+    X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH, 3, "epoch", ".start", ".ttl")                      \
+    X(V_EXTENDS, "extends", "a service or voter lengthens a lease", BOTH | 2 * VERB_TAIL, 8, "token", "by", ".start",  \
+      ".by_start", ".ttl", ".voter", ".by_token", "of")                                                                \
+    X(V_EXPIRES, "expires", "a service or voter sees that a lease is over", BOTH | 2 * VERB_TAIL, 4, "token",          \
+      ".start", "by", "of")                                                                                            \
+    X(V_FREES, "frees", "a service or voter frees a grant because of a release", BOTH | 2 * VERB_TAIL, 7, "token",     \
+      "by", ".start", ".by_start", ".voter", ".by_token", "of")                                                        \
+    /* queues, and tables that say what their columns mean */                                                          \
+    X(V_ADDS, "adds", "a job or row is there from now on", LATER, 1, "by")                                             \
+    X(V_FINISHES, "finishes", "a job is done", BOTH, 6, "token", "by", ".start", ".by_start", ".by_token", "of")       \
+    X(V_RETURNS, "returns", "a job is put back, to be claimed anew", BOTH, 7, "token", "by", ".start", ".by_start",    \
+      ".by_token", "why", "of")                                                                                        \
+    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts: given up on record", BOTH, 6, "token", "by",    \
+      ".start", ".by_start", ".by_token", "of")                                                                        \
+    X(V_REWRITES, "rewrites", "a finished job is written again", BOTH, 6, "token", "by", ".start", ".by_start",        \
+      ".by_token", "of")                                                                                               \
+    X(V_LISTS, "lists", "a queue tells a reaper how many jobs have expired", LATER, 1, "")                             \
+    X(V_CHANGES, "changes", "a table changes a row, to no other end that it knows", BOTH, 1, "of")                     \
+    X(V_SETS, "sets", "a row's column has a new value", LATER, 5, "", ".by", ".version", ".based", ".start")           \
+    X(V_ERASES, "erases", "a table deletes a row", BOTH, 1, "of")                                                      \
+    X(V_FORCES, "forces", "an operator's word frees a grant", LATER, 3, "token", ".start", ".voter")                   \
+    /* .claim: a table found no row for what would have been a grant, with this lease (no duration: without one) */    \
+    X(V_REFUSES, "refuses", "a service says no", LATER | 2 * VERB_TAIL, 5, "", "token", "epoch", ".claim", "of")       \
+    X(V_FORGETS, "forgets", "a crash took what was not on disk", LATER, 1, ".version")                                 \
+    /* stores. .source: the lock or row that the token came from, where .issuer only names the store's guard */        \
+    X(V_COMMITS, "commits", "a write takes effect", BOTH | VERB_EXTRA, 8, "token", "key", "", ".version", ".based",    \
+      ".issuer", ".start", ".source")                                                                                  \
+    X(V_REMOVES, "removes", "a delete takes effect", BOTH | VERB_EXTRA, 8, "token", "key", ".none", ".version",        \
+      ".based", ".issuer", ".start", ".source")                                                                        \
+    X(V_ANSWERS, "answers", "a store answers a read", LATER, 5, "key", "", ".version", ".mark", ".start")              \
+    X(V_RAISES, "raises", "a store's fence mark rises", BOTH | VERB_EXTRA, 3, "token", ".issuer", ".source")           \
+    /* notes */                                                                                                        \
+    X(V_BELIEVES, "believes", "from now on this node's own check says yes", VERB_NOTE, 1, "token")                     \
+    X(V_DOUBTS, "doubts", "from now on this node's own check says no", VERB_NOTE, 1, "token")                          \
+    X(V_LAPSES, "lapses", "a promised lease ends on the clock that promised it", VERB_NOTE, 4, "token", ".start",      \
+      ".voter", "of")                                                                                                  \
+    X(V_ACTS, "acts", "a thread begins to act under a grant", VERB_NOTE, 2, "token", ".process")                       \
+    X(V_RESTS, "rests", "a thread's act under a grant is over", VERB_NOTE, 2, "token", ".process")                     \
+    X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE, 3, "", ".key", ".version")                          \
+    X(V_ENDS, "ends", "a program ran out of lines", VERB_NOTE, 0)                                                      \
+    /* asides: model/gate.h says what the fields are */                                                                \
+    X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, 0)                                        \
+    X(V_GUARDS, "guards", "a gate was asked, or would have been", VERB_NOTE | VERB_ASIDE, 3, ".gate", ".fails", ".on") \
+    /* asides for the rules. This one follows a write: the version that the writer went by, and its grant */           \
+    X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
+      5, ".start", ".read", ".under", ".grant", ".token")                                                              \
+    /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
+    X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE, 2, ".start", ".for")
+
+enum speaks {
+    SPEAKS_FOR_NOBODY,
+    SPEAKS_FOR_OWN,    /* for a grant that its process was given, current or not */
+    SPEAKS_FOR_HOLDER, /* for the current grant, whoever sent it */
+    SPEAKS_AS_HEIR,    /* the same, from a later start of the holder, which goes on with the grant */
+    SPEAKS_IN_VAIN     /* such a later start asks for the row, and is refused */
+};
 
 enum model_verb {
     MODEL_VERB_FIRST = SIM_VERBS - 1,
@@ -199,15 +212,16 @@ enum invariant_kind { INV_HARM, INV_PROTOCOL, INV_SIGN };
 /* X(ID, name, kind, built, holds when, what it does not promise). Order of design.md 4. */
 #define INVARIANT_TABLE(X)                                                                                        \
     X(INV_NO_STALE_WRITE, "no-stale-write", INV_HARM, 1,                                                          \
-      "no write or delete commits on a store, whichever key, after one with a larger token of the same issuer",   \
+      "no write commits after one with a larger token from the same lock or job; without a token, no write "      \
+      "overwrites what a later holder wrote",                                                                     \
       "a stale write that comes before the newer token was seen commits all the same")                            \
     X(INV_NO_LOST_UPDATE, "no-lost-update", INV_HARM, 1,                                                          \
-      "a committed read-modify-write never overwrites one that it had not read",                                  \
+      "a write that depends on a read never overwrites what another thread wrote after that read",                \
       "a blind write that uses nothing it read may overwrite anything")                                           \
     X(INV_NO_LOST_ACK, "no-lost-ack", INV_HARM, 1, "an acknowledged write that nothing overwrote is still there", \
       "a write whose answer was lost may be there or not")                                                        \
     X(INV_OWNER_COMPLETES, "owner-completes", INV_HARM, 1,                                                        \
-      "a job is completed, failed or put back only by the worker and attempt the queue last gave it to",          \
+      "while a worker has a job, only that worker and attempt completes it, fails it or puts it back",            \
       "the work itself may still be done twice")                                                                  \
     X(INV_FINAL_STAYS_FINAL, "final-stays-final", INV_HARM, 1, "a finished job is never written again",           \
       "it may have been finished by the wrong worker")                                                            \

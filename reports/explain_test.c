@@ -59,7 +59,7 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
 {
     struct text t = {0};
     tell(played_example, "checked", take_text, &t);
-    has(&t, "no-stale-write says: no write or delete commits on a store");
+    has(&t, "no-stale-write says: no write commits after one with a larger token");
     has(&t, "But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
     has(&t, " 1.003s  w1 pauses for 12s   <- line 25\n");
     has(&t, "10.002s  leader expires w1 token 1   <- nobody renewed it\n");

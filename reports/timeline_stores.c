@@ -73,7 +73,9 @@ static struct seen *seen_of(const struct stores *k, uint32_t place, struct value
 
 static void mark(struct stores *k, const struct record *r, uint32_t number, uint32_t place)
 {
-    struct value token = timeline_field(k->t, r, "token"), issuer = timeline_field(k->t, r, "issuer");
+    struct value token = timeline_field(k->t, r, "token"), issuer = timeline_field(k->t, r, "source");
+    if (issuer.tag == TAG_NONE)
+        issuer = timeline_field(k->t, r, "issuer");
     struct seen *seen = seen_of(k, place, issuer);
     if (token.tag != TAG_INT || (seen->any && token.v <= seen->token))
         return;

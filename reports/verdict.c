@@ -257,9 +257,26 @@ static void after(struct text *t, const struct facts *f, const char *word)
 
 /* --- harm -------------------------------------------------------------------------------------- */
 
+/* Of a write to a store or to a table. */
+static void writer(struct text *t, const struct facts *f, const struct record *r)
+{
+    if (r->verb == V_SETS)
+        doer(t, f, r);
+    else
+        name(t, f, r->object);
+}
+
 static void no_stale_write(struct text *t, const struct facts *f)
 {
     did(t, f, f->a);
+    if (!has(f, f->a, "token") && f->b != NULL) {
+        at(t, f->a);
+        text_add(t, ", over what the later holder ");
+        writer(t, f, f->b);
+        text_add(t, " wrote");
+        at(t, f->b);
+        return;
+    }
     with(t, f, f->a, "token");
     at(t, f->a);
     if (f->b == NULL)

@@ -157,14 +157,10 @@ TEST("nor is it a lack of progress")
 TEST("a key of an effect that is none is an error of the scenario")
 {
     story_fails("case a holds\n"
-                "queue jobs lease 30s\n"
-                "  job \"a\"\n"
+                "store s\n"
                 "node w1\n"
                 "w1:\n"
-                "  claim jobs as j\n"
-                "  effect \"charge\" key j\n"
-                "  claim jobs try as k\n"
-                "  on refused: go on\n"
-                "  effect \"charge\" key k\n",
-                FAIL_KEY, 10);
+                "  read s/id as id\n"
+                "  effect \"charge\" key id\n",
+                FAIL_KEY, 6);
 }

@@ -278,9 +278,9 @@ TEST("a stale worker's completion that no WHERE stops is another's job")
           "[open]   at end: expect 10.005s jobs finishes w2 token 2 by w1 of jobs/42\n");
 }
 
-TEST("a statement of a process that crashed lands, and its next start does not speak for it")
+TEST("a statement of a process that crashed lands, and its next start may finish the job")
 {
-    story("case a violates owner-completes by w1\n"
+    story("case a holds\n"
           "table jobs at db\n"
           "  as queue owner owner token epoch until until running state = \"running\" done state = \"done\"\n"
           "  row 42  state \"ready\" owner none epoch 0 until 0s\n"
@@ -296,9 +296,9 @@ TEST("a statement of a process that crashed lands, and its next start does not s
           "at end: expect jobs finishes w1 token 1 by w1 of jobs/42\n");
 }
 
-TEST("a process that restarted does not own what its former self was given")
+TEST("a process that restarted goes on with the job that still bears its name")
 {
-    story("case a violates owner-completes by w1\n"
+    story("case a holds\n"
           "table jobs at db\n"
           "  as queue owner owner token epoch until until running state = \"running\" done state = \"done\"\n"
           "  row 42  state \"ready\" owner none epoch 0 until 0s\n"

@@ -143,8 +143,9 @@ static bool names_violation(const struct expected_violation *e, const struct vio
 }
 
 /* behind: it came no earlier than the first violation that the case names. */
-static enum role role_of(const struct compiled *c, const struct violation *v, bool named, bool behind)
+static enum role role_of(const struct run *r, const struct violation *v, bool named, bool behind)
 {
+    const struct compiled *c = r->c;
     uint32_t kind = invariant_table[v->invariant].kind;
     if (named)
         return ROLE_EXPECTED;
@@ -153,6 +154,9 @@ static enum role role_of(const struct compiled *c, const struct violation *v, bo
             return ROLE_UNEXPECTED; /* named, but by another or at another time */
     if (kind == INV_SIGN)
         return c->signs >> v->invariant & 1 ? ROLE_UNEXPECTED : ROLE_WARNING;
+    for (uint32_t i = 0; i < c->n_expected; i++)
+        if (r->broken_by[i] > 0 && query_broken_with(r->sim, v->invariant) >> c->expected[i].invariant & 1)
+            return ROLE_AND_THEN;
     return kind == INV_PROTOCOL && behind ? ROLE_AND_THEN : ROLE_UNEXPECTED;
 }
 
@@ -192,7 +196,7 @@ static bool judge_violations(struct run *r)
     uint32_t first = match_expected(r);
     for (uint32_t i = 0; i < r->n_violations; i++) {
         const struct violation *v = &r->violation[i];
-        r->role[i] = role_of(c, v, is_named(r, i), v->record >= first);
+        r->role[i] = role_of(r, v, is_named(r, i), v->record >= first);
         good = good && r->role[i] != ROLE_UNEXPECTED;
     }
     for (uint32_t k = 0; c->violates && k < c->n_expected; k++)

@@ -45,7 +45,7 @@ enum run_end {
 enum role {
     ROLE_EXPECTED,   /* named, by whom and when as named */
     ROLE_UNEXPECTED, /* fails the case */
-    ROLE_AND_THEN,   /* a protocol violation after the first named one: a consequence */
+    ROLE_AND_THEN,   /* a protocol violation after the first named one, or any by a write that breaks a named rule */
     ROLE_WARNING     /* a sign that the case does not name */
 };
 

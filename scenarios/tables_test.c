@@ -373,9 +373,9 @@ TEST("the holder is a process: another of the same identity extends, and does no
           "at end: expect 5.002s lease extends w1 token 1 by w2 of lease/main\n");
 }
 
-TEST("the holder is one start of a process: its next start extends, and does not own")
+TEST("the next start of the holder may extend the lock that still bears its name")
 {
-    story("case a violates owner-extends by w1\n"
+    story("case a holds\n"
           "table lease at db\n"
           "  as lock owner owner token epoch until until\n"
           "  row main owner none epoch 0 until 0s\n"
@@ -408,9 +408,9 @@ TEST("a lock without an `until` never ends by time: who frees another's breaks o
           "at 9m: expect w1 holds lease/main\n");
 }
 
-TEST("the holder is who was given the row, whatever name stands in `owner`")
+TEST("the holder is who was given the row, which is the node whose name was written into `owner`")
 {
-    story("case a holds\n"
+    story("case a violates owner-releases by w1\n"
           "table lease at db\n"
           "  as lock owner owner token epoch until until\n"
           "  row main owner none epoch 0 until 0s\n"
@@ -418,8 +418,8 @@ TEST("the holder is who was given the row, whatever name stands in `owner`")
           "w1:\n"
           "  update lease/main set owner \"w2\" epoch epoch + 1 until now + 10s\n"
           "  update lease/main set owner none\n"
-          "at end: expect 0.002s lease grants w1 token 1 of lease/main\n"
-          "at end: expect 0.005s lease frees w1 token 1 of lease/main\n"
+          "at end: expect 0.002s lease grants w2 token 1 of lease/main\n"
+          "at end: expect 0.005s lease frees w2 token 1 by w1 of lease/main\n"
           "w2:\n"
           "  ping lease\n");
 }

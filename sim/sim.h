@@ -54,8 +54,9 @@ enum verb_flag {
     VERB_BEFORE = 1, /* `before ACTOR VERB OBJECT` is allowed: some handler calls sim_before() */
     VERB_AFTER = 2,  /* `after ...` is allowed */
     VERB_NOTE = 4,   /* a note: not in the trace digest, not printed by default */
-    VERB_ASIDE = 8,  /* a note that is made only for those who ask (SIM_ASIDES): it would be too much for all others */
-    VERB_TAIL = 16   /* times n: the last n fields are folded into the digest only where they are not none. So a
+    VERB_ASIDE = 8,  /* a note that is kept only for those who ask (SIM_ASIDES); a model may hear it in every run */
+    VERB_EXTRA = 16, /* the last field is not in the digest: it was added after d1 was fixed */
+    VERB_TAIL = 32   /* times n: the last n fields are folded into the digest only where they are not none. So a
                         verb that grows a field leaves the digests of older stories as they were */
 };
 

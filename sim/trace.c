@@ -12,8 +12,8 @@
  *  2. The words of one record are spread and summed by odd factors, which the processor does side
  *     by side; one dependent step folds the sum in. So the digest costs next to nothing.
  *  3. Without SIM_NOTES a note has no index: causes pass over it. Causes are in no digest, so
- *     options change no digest. A note that nobody keeps and nobody hears is not made at all, nor is an aside without
- *     SIM_ASIDES.
+ *     options change no digest. A note that nobody keeps and nobody hears is not made at all. An aside is kept only
+ *     with SIM_ASIDES.
  */
 #include "sim/trace.h"
 
@@ -31,7 +31,7 @@ static uint32_t uses_of(const struct sim *s, uint16_t verb)
     bool note = flags & VERB_NOTE;
     uint32_t uses = note ? USE_NOTE : 0;
     if (flags & VERB_ASIDE && !(s->options & SIM_ASIDES))
-        return USE_NOTE;
+        return s->model->hears != NULL && s->model->hears(s->model_plan, verb) ? USE_NOTE | USE_HEARD : USE_NOTE;
     if (!note || s->options & SIM_NOTES)
         uses |= USE_LISTED;
     if (!note && s->options & SIM_DIGEST)
@@ -59,7 +59,7 @@ void trace_prepare(struct sim *s)
         s->verbs[v].hash = hash;
         s->verbs[v].word = spread(hash, UINT64_C(0xBF58476D1CE4E5B9));
         s->verbs[v].uses = uses_of(s, (uint16_t)v);
-        s->verbs[v].fields = s->plan->verbs[v].fields;
+        s->verbs[v].fields = (uint16_t)(s->plan->verbs[v].fields - (s->plan->verbs[v].flags & VERB_EXTRA ? 1 : 0));
         s->verbs[v].fixed = (uint16_t)(s->verbs[v].fields - s->plan->verbs[v].flags / VERB_TAIL);
     }
 }
@@ -141,7 +141,7 @@ uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t ver
     struct world *w = s->world;
     ASSERT(verb < s->plan->n_verbs);
     uint32_t uses = s->verbs[verb].uses;
-    ASSERT(n_fields <= s->verbs[verb].fields);
+    ASSERT(n_fields <= s->verbs[verb].fields || n_fields == s->plan->verbs[verb].fields);
     if (uses == USE_NOTE) /* nobody sees it */
         return s->cause;
     struct record *r = next_record(s, uses & USE_LISTED);

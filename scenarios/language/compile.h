@@ -239,6 +239,8 @@ struct compile {
     uint32_t hidden_vars;
     struct program *program;
     struct block *block;
+    uint32_t condition;                    /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
+    bool after_loss;                       /* below `on lease-lost:` or `on zombie:` */
     LIST(struct hidden_read) hidden_reads; /* of the `require` being compiled */
     bool in_expectation;                   /* registers and locks may stand in expressions */
     bool in_require;                       /* registers may, and are read first */

@@ -229,11 +229,25 @@ static void set_lists(struct compile *c)
         m->n_vars += c->clients.row[i].vars;
 }
 
+static bool all_repeat_for_ever(const struct compile *c)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < c->runners.n; i++) {
+        if (c->runners.row[i].thread != NULL)
+            continue;
+        if (!c->programs.row[c->runners.row[i].program].timeless)
+            return false;
+        n++;
+    }
+    return n > 0;
+}
+
 static void set_modes(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
     const struct case_row *row = &c->s->cases.row[c->case_index];
     m->removed = c->removed;
+    m->endless = all_repeat_for_ever(c);
     m->progress = row->progress;
     m->lease_clock = CLOCK_BOOTTIME;
     if (!gate_on(m, GATE_SAFE_CLOCK))

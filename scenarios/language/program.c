@@ -43,7 +43,11 @@ struct instr instr_none(enum op op)
 void emit_instr(struct compile *c, struct instr i)
 {
     i.line = c->line->number;
+    i.condition = c->condition == 0 ? 0 : c->code.n + 1 - c->condition;
+    i.flags |= c->after_loss ? STEP_AFTER_LOSS : 0;
     *LIST_ADD(c->arena, &c->code) = i;
+    if (i.op == OP_UNLESS || i.op == OP_REQUIRE)
+        c->condition = c->code.n;
 }
 
 struct instr *emit(struct compile *c, enum op op)
@@ -318,7 +322,12 @@ static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
         need_word(c, "on");
         statement_end(c);
     } else {
+        uint32_t condition = c->condition;
+        bool after_loss = c->after_loss;
+        c->after_loss = after_loss || error == ERR_LEASE_LOST || error == ERR_ZOMBIE;
         compile_body(c);
+        c->after_loss = after_loss;
+        c->condition = condition;
     }
     uint32_t jump = emit_jump(c, end, NONE32);
     if (store)
@@ -378,6 +387,15 @@ void step_on(struct compile *c)
 
 void step_else(struct compile *c) { complain(c, c->t, "'else' stands behind the lines of an 'if', at its depth"); }
 
+/* True: the branch ends with `stop`. */
+static bool compile_branch(struct compile *c)
+{
+    uint32_t condition = c->condition;
+    compile_body(c);
+    c->condition = condition;
+    return c->code.n > 0 && c->code.row[c->code.n - 1].op == OP_STOP;
+}
+
 void step_if(struct compile *c)
 {
     c->t++;
@@ -385,19 +403,21 @@ void step_if(struct compile *c)
     struct expr e = take_expr(c);
     if (!c->bad && e.type != TYPE_BOOL && e.type != TYPE_ANY)
         complain(c, at, "'if' needs a comparison");
-    uint32_t unless = emit_jump(c, OP_UNLESS, NONE32);
+    uint32_t outer = c->condition, unless = emit_jump(c, OP_UNLESS, NONE32);
     if (unless < c->code.n)
         c->code.row[unless].expr = e.first;
-    compile_body(c);
+    bool stops = compile_branch(c);
     bool otherwise = next_is(c, c->block, "else");
     uint32_t over = otherwise ? emit_jump(c, OP_JUMP, NONE32) : NONE32;
     jump_here(c, unless);
-    if (!otherwise)
-        return;
-    block_take(c, c->block);
-    c->t++;
-    compile_body(c);
-    jump_here(c, over);
+    if (otherwise) {
+        block_take(c, c->block);
+        c->t++;
+        stops = compile_branch(c) || stops;
+        jump_here(c, over);
+    }
+    if (!stops) /* else it decides about the rest of the block, as a `require` does */
+        c->condition = outer;
 }
 
 /* What a round sets the next one may use. */
@@ -501,6 +521,7 @@ static void compile_lines_of_program(struct compile *c, const struct line *line)
     c->line = line;
     emit(c, OP_END);
     c->block = &handlers;
+    c->condition = 0;
     while (block_next(c, &handlers) < handlers.end) {
         block_take(c, &handlers);
         compile_on(c, &h, OP_RESUME);
@@ -524,6 +545,7 @@ static void compile_program(struct compile *c, struct program *p)
     const struct line *line = &c->s->src.lines.row[p->line];
     c->program = p;
     c->vars.n = 0;
+    c->condition = 0;
     c->line = line;
     find_variables(c, line);
     statement_begin(c, line);

@@ -205,7 +205,7 @@ TEST("what workers, reapers and operators do compiles to instructions with their
     for (uint32_t i = 1; i < 4; i++)
         CHECK(k[i].job_var == 0 && k[i].lock == NONE16);
     for (uint32_t i = 4; i < 9; i++)
-        CHECK(k[i].for_var == 0 && k[i].for_lock == NONE16 && k[i].job_var == NONE16);
+        CHECK(k[i].for_var == 0 && k[i].for_lock == NONE16 && k[i].job_var == (k[i].op == OP_EFFECT ? 0 : NONE16));
     CHECK_EQ(c->model.exprs[k[5].expr].code, EX_VAR);
     CHECK_EQ(c->model.exprs[k[8].expr].code, EX_VAR);
     CHECK(c->model.exprs[k[9].expr].code == EX_VAR_TOKEN && c->model.exprs[k[9].expr].arg == 0);

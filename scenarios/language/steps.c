@@ -61,7 +61,8 @@ static bool take_authority(struct compile *c, struct instr *i)
     const struct token *at = c->t;
     if (take_word(c, "token")) {
         struct expr e = take_expr(c);
-        if (!c->bad && e.type != TYPE_INT && e.type != TYPE_ANY)
+        bool of_row = e.type == TYPE_NS && !e.constant && c->tables.n > 0; /* a token column may hold a time */
+        if (!c->bad && e.type != TYPE_INT && e.type != TYPE_ANY && !of_row)
             complain(c, at + 1, "a token is a number");
         if (e.constant && e.value < 0)
             complain(c, at + 1, "a token is not negative");
@@ -309,6 +310,19 @@ static void step_require(struct compile *c)
 
 /* --- the rest -------------------------------------------------------------------------------------------------- */
 
+/* The variable of the job or row that a key is taken from; NONE16: none. Without that job there is no effect. */
+static uint16_t job_of_key(const struct compile *c, const struct expr_op *key)
+{
+    for (uint16_t var = 0; var < c->vars.n && (key->code == EX_VAR || key->code == EX_VAR_TOKEN); var++) {
+        const struct variable *v = &c->vars.row[var];
+        bool row = v->type == TYPE_ROW && v->table < c->tables.n;
+        uint32_t last = var + (row ? c->tables.row[v->table].columns : 0u);
+        if ((row || v->type == TYPE_JOB) && key->arg >= var && key->arg <= last)
+            return var;
+    }
+    return NONE16;
+}
+
 static void step_effect(struct compile *c)
 {
     static const char *const words[] = {"key", "for"};
@@ -323,6 +337,8 @@ static void step_effect(struct compile *c)
         else
             no_option(c, words, 2);
     }
+    if (!c->bad && i.expr < c->exprs.n)
+        i.job_var = job_of_key(c, &c->exprs.row[i.expr]);
     emit_instr(c, i);
 }
 

@@ -89,7 +89,11 @@ void column_holds(struct compile *c, const struct token *at, uint16_t table, uin
     if (c->bad || type == TYPE_ANY || type == TYPE_NONE)
         return;
     struct column *held = column_at(c, table, column);
-    if (held->type == TYPE_ANY)
+    if (column == c->tables.row[table].token && (held->type == TYPE_ANY || held->type == type) && type != TYPE_INT &&
+        type != TYPE_NS)
+        complain(c, at, "column '%.60s' is the token: it holds numbers or times, not %s", name_text(c, held->name),
+                 one[type]);
+    else if (held->type == TYPE_ANY)
         held->type = type;
     else if (held->type != type)
         complain(c, at, "column '%.60s' holds %s, not %s", name_text(c, held->name), many[held->type], one[type]);
@@ -200,6 +204,7 @@ static void take_meaning(struct compile *c, uint16_t table, uint16_t *means, uin
     column_used(c, table, column);
     column_holds(c, name, table, column, type);
     *means = (uint16_t)column;
+    column_holds(c, name, table, column, column_at(c, table, column)->type); /* a row may stand above */
 }
 
 static void check_word_twice(struct compile *c, const struct token *at, const struct ids *words, struct word_value v)
@@ -243,7 +248,7 @@ static void take_meanings(struct compile *c, uint16_t table)
     if (take_word(c, "owner"))
         take_meaning(c, table, &t->owner, TYPE_ANY);
     else if (take_word(c, "token"))
-        take_meaning(c, table, &t->token, TYPE_INT);
+        take_meaning(c, table, &t->token, TYPE_ANY);
     else if (take_word(c, "until"))
         take_meaning(c, table, &t->until, TYPE_NS);
     else if (known == 3 && (at_word(c, "running") || at_word(c, "done")))

@@ -126,7 +126,8 @@ TEST("slips in tables are told where they stand")
         {"table t\n  as queue owner o done s = 5 done s = 6", "2:31: 'done' stands here twice"},
         {"table t\n  row 1 u 5\n  as queue owner o until u done s = 5",
          "2:11: column 'u' holds durations, not a number"},
-        {"table t\n  row 1 u \"5\"\n  as lock owner o token u", "2:11: column 'u' holds numbers, not a text"},
+        {"table t\n  row 1 u \"5\"\n  as lock owner o token u",
+         "2:11: column 'u' is the token: it holds numbers or times, not a text"},
     };
 #undef STATE_TWICE
     CHECK_SLIPS(slips, line_said);

@@ -21,7 +21,7 @@
 /* How long the lists were that a line adds to, and which expectation stood above. */
 struct mark {
     uint32_t faults, triggers, trigger_lines, mays, ids, exprs, expectations, asks, ask_places, choices;
-    uint32_t code, handlers, statements, sets, captures;
+    uint32_t code, condition, handlers, statements, sets, captures;
     bool has_above;
     uint8_t above;
 };
@@ -39,6 +39,7 @@ static struct mark mark_now(const struct compile *c)
                          .ask_places = c->ask_places.n,
                          .choices = c->choices.n,
                          .code = c->code.n,
+                         .condition = c->condition,
                          .handlers = c->handlers.n,
                          .statements = c->statements.n,
                          .sets = c->sets.n,
@@ -64,6 +65,7 @@ static void take_back(struct compile *c, const struct mark *m)
     c->ask_places.n = m->ask_places;
     c->choices.n = m->choices;
     c->code.n = m->code;
+    c->condition = m->condition;
     c->handlers.n = m->handlers;
     c->statements.n = m->statements;
     c->sets.n = m->sets;
