@@ -19,11 +19,12 @@
 #include <unistd.h>
 
 #include "fuzz/found.h"
-#include "fuzz/lines.h"
+#include "fuzz/saved.h"
 #include "scenarios/files.h"
 
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"
+#define NUMBERED_VERSION 5 /* it has numbers for rules and nodes, and is still read */
 
 const char *keep_result_text(enum keep_result result)
 {
@@ -57,7 +58,8 @@ bool keep_scenario(const struct scenario *s, const struct setting *settings, uin
     free(text);
     for (uint32_t i = 0; i < n_settings; i++)
         h = hash_step(hash_step(h, hash_text(settings[i].name)), hash_text(settings[i].value));
-    *out = hash_step(hash_step(hash_step(h, without), put_back), signs);
+    *out = hash_step(hash_step(hash_step(h, saved_gates_key(without)), saved_gates_key(put_back)),
+                     saved_rules_key(signs));
     return true;
 }
 
@@ -115,13 +117,14 @@ static void say_what(struct lines *l, const char *word, const struct keep_what *
 }
 
 /* The version before anything else: of another one not even the sum need be where ours is. */
-static enum keep_result check_version(struct reading *r, const char *word)
+static enum keep_result check_version(struct keep *k, struct reading *r, const char *word)
 {
     const char *bytes = r->at;
     reading_line(r, word);
     uint64_t version = reading_u64(r, UINT64_MAX);
     reading_line_over(r);
-    if (!r->bad && version != KEEP_VERSION)
+    k->old_format = version == NUMBERED_VERSION;
+    if (!r->bad && version != KEEP_VERSION && !k->old_format)
         return KEEP_OTHER_VERSION;
     return r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)) ? KEEP_DAMAGED : KEEP_OK;
 }
@@ -185,7 +188,7 @@ static enum keep_result check_folder(struct keep *k, bool *fresh)
     if (result != KEEP_OK)
         return result;
     struct reading r = reading_begin(bytes, n);
-    result = reading_next_is(&r, FOLDER_WORD) ? check_version(&r, FOLDER_WORD) : KEEP_FOREIGN;
+    result = reading_next_is(&r, FOLDER_WORD) ? check_version(k, &r, FOLDER_WORD) : KEEP_FOREIGN;
     if (result == KEEP_OK)
         result = check_what(&r, &k->what);
     free(bytes);
@@ -281,7 +284,7 @@ static void say_case(struct lines *l, const struct search *s)
     lines_rest(l, s->sp->c.name);
     lines_line(l);
     lines_word(l, "wanted");
-    lines_hash(l, s->o.wanted);
+    lines_hash(l, saved_rules_key(s->o.wanted));
     lines_u64(l, s->o.note_all);
     lines_u64(l, s->player->level);
     lines_line(l);
@@ -322,16 +325,10 @@ static void say_cells(struct lines *l, const struct search *s)
     }
 }
 
-static void say_culprit(struct lines *l, const char *word, struct culprit c)
-{
-    lines_word(l, word);
-    lines_u64(l, c.invariant);
-    lines_u64(l, c.node);
-}
-
 static void say_found(struct lines *l, const struct search *s, const struct discovery *d)
 {
-    say_culprit(l, "found", d->culprit);
+    lines_word(l, "found");
+    saved_write_culprit(l, s->sp, d->culprit);
     lines_u64(l, (uint64_t)d->at);
     lines_u64(l, d->after);
     lines_u64(l, d->arm);
@@ -352,7 +349,8 @@ enum keep_result keep_save(struct keep *k, const struct search *s, const struct 
     for (uint32_t i = 0; i < s->n_endless; i++)
         say_u64(&l, "endless", s->endless[i]);
     for (uint32_t i = 0; i < s->n_known; i++) {
-        say_culprit(&l, "known", s->known[i]);
+        lines_word(&l, "known");
+        saved_write_culprit(&l, s->sp, s->known[i]);
         lines_line(&l);
     }
     for (uint32_t i = 0; i < n_found; i++)
@@ -368,6 +366,7 @@ enum keep_result keep_save(struct keep *k, const struct search *s, const struct 
 /* What a state says, before a search has it. */
 struct kept {
     const struct search *s;
+    struct culprit (*read_culprit)(struct reading *r, const struct space *sp);
     uint64_t round, played, steps, errors, reached_at, played_by[ARMS], next[ARMS];
     struct entry *entries;
     struct cell *cells; /* ABSTRACT_SLOTS */
@@ -416,7 +415,7 @@ static enum keep_result check_case(struct reading *r, const struct search *s)
     const char *name = reading_rest(r, &n);
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
-    bool wanted = reading_hash(r) == s->o.wanted;
+    bool wanted = reading_hash(r) == saved_rules_key(s->o.wanted);
     wanted = reading_u64(r, 1) == s->o.note_all && wanted;
     wanted = reading_u64(r, ABSTRACT_FINE) == s->player->level && wanted;
     reading_line_over(r);
@@ -496,16 +495,6 @@ static void read_endless(struct reading *r, struct kept *t)
     }
 }
 
-static struct culprit read_culprit(struct reading *r, const struct space *sp)
-{
-    struct culprit c = {.invariant = (uint32_t)reading_u64(r, REACHED + SITUATION_CELLS - 1)};
-    c.node = (name_id)reading_u64(r, NONE16);
-    bool broken = c.invariant < INVARIANTS + sp->c.n_expectations;
-    r->bad |= !broken && !(is_reached(c) && situation_is(c.invariant - REACHED));
-    r->bad |= c.node != NONE16 && c.node >= sp->c.sim.names->n;
-    return c;
-}
-
 static void read_known(struct reading *r, struct kept *t)
 {
     while (reading_next_is(r, "known") && !t->no_memory) {
@@ -514,7 +503,7 @@ static void read_known(struct reading *r, struct kept *t)
             return;
         t->known = more;
         reading_line(r, "known");
-        more[t->n_known] = read_culprit(r, t->s->sp);
+        more[t->n_known] = t->read_culprit(r, t->s->sp);
         reading_line_over(r);
         t->n_known += !r->bad;
     }
@@ -529,7 +518,7 @@ static void read_found(struct reading *r, struct kept *t)
         t->found = more;
         struct discovery *d = &more[t->n_found];
         reading_line(r, "found");
-        *d = (struct discovery){.culprit = read_culprit(r, t->s->sp)};
+        *d = (struct discovery){.culprit = t->read_culprit(r, t->s->sp)};
         d->at = (ns)reading_u64(r, (uint64_t)NS_MAX);
         d->after = reading_u64(r, UINT64_MAX);
         d->arm = (uint32_t)reading_u64(r, ARMS - 1);
@@ -542,10 +531,10 @@ static void read_found(struct reading *r, struct kept *t)
 /* No pick looks for a state where none was reached. */
 static bool makes_sense(const struct kept *t) { return t->n_entries > 0 && t->n_reached > 0; }
 
-static enum keep_result read_state(const struct keep *k, const char *bytes, size_t n, struct kept *t)
+static enum keep_result read_state(struct keep *k, const char *bytes, size_t n, struct kept *t)
 {
     struct reading r = reading_begin(bytes, n);
-    enum keep_result result = check_version(&r, STATE_WORD);
+    enum keep_result result = check_version(k, &r, STATE_WORD);
     if (result != KEEP_OK)
         return result;
     result = check_what(&r, &k->what);
@@ -553,6 +542,7 @@ static enum keep_result read_state(const struct keep *k, const char *bytes, size
         result = check_case(&r, t->s);
     if (result != KEEP_OK)
         return result;
+    t->read_culprit = k->old_format ? saved_read_numbered_culprit : saved_read_culprit;
     read_counts(&r, t);
     read_entries(&r, t);
     read_cells(&r, t);
@@ -676,4 +666,18 @@ enum keep_result keep_has_finding(struct keep *k, const struct search *s, const 
     if (stat(k->path, &st) == 0)
         return KEEP_OK;
     return errno == ENOENT ? KEEP_NONE : failed(k, errno);
+}
+
+enum keep_result keep_set_aside(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i)
+{
+    if (!set_finding_path(k, s, found, i))
+        return KEEP_NO_MEMORY;
+    size_t size = strlen(k->path) + sizeof ".old";
+    char *aside = malloc(size);
+    if (aside == NULL)
+        return KEEP_NO_MEMORY;
+    (void)snprintf(aside, size, "%s.old", k->path);
+    int error = rename(k->path, aside) == 0 || errno == ENOENT ? 0 : errno;
+    free(aside);
+    return failed(k, error);
 }

@@ -19,9 +19,8 @@
 
 #include "fuzz/search.h"
 
-/* Of the files, of what a schedule does, and of which is played when: raised when one of them changes, so that no
- * search goes on in another world. */
-#define KEEP_VERSION 5
+/* Raise it when the files change, and go on reading the released formats (fuzz/saved_test.sh). */
+#define KEEP_VERSION 6
 
 enum keep_result {
     KEEP_OK,
@@ -51,10 +50,11 @@ struct keep_what {
 
 struct keep {
     struct keep_what what;
-    char *folder; /* owned */
-    int lock;     /* file descriptor */
-    int error;    /* of the last call: errno */
-    char *path;   /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
+    char *folder;    /* owned */
+    int lock;        /* file descriptor */
+    int error;       /* of the last call: errno */
+    char *path;      /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
+    bool old_format; /* of the file that was read last */
 };
 
 /* A hash of a scenario's text in canonical form, with its comments, and of what the command line adds: settings, gates
@@ -86,5 +86,7 @@ enum keep_result keep_finding(struct keep *k, const struct search *s, const stru
                               const char *text, size_t n);
 /* Whether that file is there: KEEP_NONE where somebody took it away. */
 enum keep_result keep_has_finding(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i);
+/* Adds `.old` to the name of that file, if it is there. */
+enum keep_result keep_set_aside(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i);
 
 #endif

@@ -13,6 +13,7 @@
 
 #include "fuzz/found.h"
 #include "fuzz/keep.h"
+#include "fuzz/saved.h"
 #include "fuzz/shard_part.h"
 
 const char *shard_result_text(enum shard_result result)
@@ -197,7 +198,7 @@ enum shard_result shard_begin(struct shard *r, const struct search *s, const cha
     ASSERT(s->o.arms == 1u << ARM_SWARM && s->o.note_all);
     *r = (struct shard){.scenario = scenario,
                         .key = s->sp->key,
-                        .wanted = s->o.wanted,
+                        .wanted = saved_rules_key(s->o.wanted),
                         .seed = s->o.seed,
                         .samples = samples,
                         .title = escaped(title, false),

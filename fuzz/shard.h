@@ -16,7 +16,7 @@
  *     case NAME
  *     scenario HASH            keep_scenario()
  *     key HASH                 the menu's, space.h
- *     wanted HASH              the violations that are looked for, player.h
+ *     wanted HASH              the violations that are looked for, saved_rules_key()
  *     seed NUMBER
  *     samples N
  *     range FROM TO            samples played, TO not; in order, none touching the next

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "fuzz/menu.h"
+#include "fuzz/saved.h"
 
 #define RECORDS_EACH 16 /* records of one event, on the average of a run */
 #define IDS_ROOM 4096   /* ids of faults beside the menu */
@@ -92,7 +93,7 @@ static uint64_t hash_links(const struct build *b, uint64_t h, const struct offer
 
 static uint64_t key_of(const struct build *b)
 {
-    uint64_t h = hash_step(hash_step(hash_text(b->c->name), b->c->model.removed), b->sp->at_most);
+    uint64_t h = hash_step(hash_step(hash_text(b->c->name), saved_gates_key(b->c->model.removed)), b->sp->at_most);
     for (uint32_t i = b->sp->own; i < b->faults.n; i++) {
         const struct fault_plan *f = &b->faults.row[i];
         h = hash_step(h, (uint64_t)f->kind << 32 | (uint64_t)f->losing << 24 | (uint64_t)f->holding << 16 | f->thread);

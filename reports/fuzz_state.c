@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/saved.h"
+
 #define SAVE_EVERY NS_PER_S
 
 /* Ends the note of a file that was being made when a signal came: who goes on from the folder makes it anew. */
@@ -143,6 +145,54 @@ static int write_missing(struct looked *k)
     return status;
 }
 
+/* Plays a saved finding under today's rules, passing over whatever else breaks first. False: no memory. */
+static bool replay(struct search *s, const struct discovery *d, bool *breaks)
+{
+    struct player *p = s->player;
+    bool good;
+    do {
+        p->known = s->known;
+        p->n_known = s->n_known;
+        good = player_play(p, &d->schedule);
+        *breaks = p->found && same_culprit(p->culprit, d->culprit);
+    } while (good && p->found && !*breaks && (good = search_pass_over(s, p->culprit)));
+    p->n_known = s->n_known = 0;
+    return good;
+}
+
+/* Later findings of the same rule get other file names now, so write_missing() has to write them again. */
+static int drop_finding(struct looked *k, uint32_t i)
+{
+    const char *rule = culprit_name(k->search->sp, k->found[i].culprit);
+    for (uint32_t later = k->n_found; later-- > i;) {
+        if (strcmp(culprit_name(k->search->sp, k->found[later].culprit), rule) != 0)
+            continue;
+        enum keep_result result = keep_set_aside(k->keep, k->search, k->found, later);
+        if (result != KEEP_OK)
+            return complain_keep(k, result);
+    }
+    front_complain("%s: this version no longer finds that failure. The file now ends in .old, and the search goes on",
+                   k->keep->path);
+    k->n_found--;
+    memmove(&k->found[i], &k->found[i + 1], (k->n_found - i) * sizeof *k->found);
+    return fuzz_state_save(k);
+}
+
+/* A rule may have been corrected since the search was saved. Only what still breaks is passed over from now on. */
+static int check_findings(struct looked *k)
+{
+    int status = STATUS_GOOD;
+    k->search->n_known = 0;
+    for (uint32_t i = k->n_found; i-- > 0 && status == STATUS_GOOD;) {
+        bool breaks;
+        if (!replay(k->search, &k->found[i], &breaks))
+            return front_no_memory();
+        if (!breaks)
+            status = drop_finding(k, i);
+    }
+    return keep_known(k->search, k->found, k->n_found) ? status : front_no_memory();
+}
+
 int fuzz_state_take_up(struct looked *k)
 {
     if (k->keep == NULL)
@@ -152,7 +202,12 @@ int fuzz_state_take_up(struct looked *k)
         return fuzz_state_save(k);
     if (result != KEEP_OK)
         return complain_keep(k, result);
-    return keep_known(k->search, k->found, k->n_found) ? write_missing(k) : front_no_memory();
+    if (k->keep->old_format)
+        front_complain(
+            "%s: an earlier version judged the saved schedules. To judge them by today's rules, use a new folder",
+            k->keep->path);
+    int status = check_findings(k);
+    return status == STATUS_GOOD ? write_missing(k) : status;
 }
 
 int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep)
@@ -161,8 +216,8 @@ int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep
     struct keep_what what = {.seed = o->look.seed, .arms = o->look.arms};
     if (!keep_scenario(l->scenario, o->setting, o->n_settings, o->without, 0, target_signs(o), &what.scenario))
         return front_no_memory();
-    for (uint32_t i = 0; i < SITUATION_SET_WORDS && o->look.reaches; i++) /* another search of it is kept elsewhere */
-        what.scenario = hash_step(what.scenario, o->look.reach.word[i]);
+    if (o->look.reaches)
+        what.scenario = saved_situations_key(what.scenario, &o->look.reach);
     enum keep_result result = keep_open(keep, o->look.state, &what);
     return result == KEEP_OK ? STATUS_GOOD : complain_keep(&k, result);
 }

@@ -181,6 +181,7 @@ struct compile {
     struct compile **others; /* where there are no checks */
 
     struct interner names;
+    struct interner used_names;
     LIST(uint32_t) symbol_of; /* by name: 1 + index of symbols */
     LIST(struct symbol) symbols;
     LIST(uint32_t) group_members; /* symbols */

@@ -37,6 +37,7 @@ void compile_what_exists(struct compile *c)
     c->sync_ns = NS_PER_MS;
     c->link_default = (struct link_plan){.delay_min = NS_PER_MS, .delay_max = NS_PER_MS};
     intern_fixed(c);
+    c->used_names = (struct interner){0};
     declare_params(c);
     declare_all(c);
     if (c->broken || c->arena->failed)
@@ -54,6 +55,8 @@ static void compile_all(struct compile *c)
     compile_top(c);
     compile_case_line(c);
     finish_plan(c);
+    c->out->used_names = c->used_names.text.row;
+    c->out->n_used_names = c->used_names.text.n;
 }
 
 static struct compiled *compile_case(const struct scenario *s, uint32_t i, uint32_t removed, struct checks *checks,

@@ -134,6 +134,9 @@ struct compiled {
     /* lines that name what a turned gate took away: they do nothing, or, a step, fail with `refused` */
     uint32_t n_inert;
     const uint32_t *inert;
+    /* names in the order of their first use in the file: old saved searches number nodes by it (fuzz/saved.c) */
+    uint32_t n_used_names;
+    const char *const *used_names;
     uint32_t n_mays;
     const struct may_plan *mays; /* in file order */
     uint32_t at_most;            /* `at most N faults`; NONE32: not said */

@@ -14,6 +14,7 @@
 
 name_id name_of(struct compile *c, const char *text)
 {
+    intern(c->arena, &c->used_names, text, strlen(text));
     uint32_t id = intern(c->arena, &c->names, text, strlen(text));
     if (id < NAMES_MAX)
         return (name_id)id;

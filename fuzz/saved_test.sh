@@ -1,0 +1,65 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# saved_test.sh: searches that the released version saved still open, and mean the same. See .ci/released/README.md.
+# shellcheck source=.ci/outside.sh
+. "$(dirname "$0")/../.ci/outside.sh"
+
+released=$tree/.ci/released/searches
+cp -R "$released/." .
+all='3 findings in findings: no-stale-write by restore, always, no-stale-write by w1'
+
+check "old findings keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+says "$all"
+complains 'an earlier version judged the saved schedules'
+for file in findings/*.fence; do same "$file" "$released/$file"; done
+
+check "they are saved again by name" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+says "$all"
+silent
+holds findings/open.state 'found always 1 - '
+holds findings/open.state 'found no-stale-write w1 '
+
+rm findings/*.fence
+cp "$released/findings/open.state" findings
+check "lost files are written again from an old state" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+holds findings/open.no-stale-write.fence 'violates no-stale-write by restore'
+holds findings/open.no-stale-write-2.fence 'violates no-stale-write by w1'
+complains 'line 27'
+
+cp harmless.state findings/open.state
+check "a finding that no longer breaks is set aside" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+complains 'open.no-stale-write.fence: this version no longer finds that failure'
+says '2 findings in findings: always, no-stale-write by w1'
+holds findings/open.no-stale-write.fence.old 'by restore'
+holds findings/open.no-stale-write.fence 'by w1'
+check "it does not hide a real failure of that node" 1 fuzz writers.fence -j 1 -n 3000 -k --state findings
+says 'no-stale-write by w1, no-stale-write by restore'
+
+for format in old new; do
+    check "a situation keeps its name in the $format format" 1 \
+        fuzz writers.fence -j 1 -n 64 -k --reach pause:between-check-and-act --state situation
+    says '1 finding in situation: pause:between-check-and-act'
+done
+holds situation/open.state 'found pause:between-check-and-act - '
+
+set -- fuzz writers.fence -j 1 --find single-holder --without effect-key --state unfinished
+check "an old search for other rules is refused" 2 "$@"
+check "an unfinished search keeps its count" 0 "$@" --find token-order -n 1 --json
+says '"schedules":64,'
+check "it goes on" 0 "$@" --find token-order -n 200 --json
+says '"schedules":200,'
+
+check "the second shard" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o second
+check "all samples at once" 1 fuzz writers.fence -j 1 -n 600 --shard 1/1
+grep -E '^range|^finding' out >whole
+check "an old shard and a new one find what one search finds" 1 fuzz --merge shard second
+grep -E '^range|^finding' out >merged
+same whole merged
+
+for file in shard input; do
+    check "the old $file names the same fault" 0 shrink writers.fence $file --case open --find no-stale-write --as-is
+    says 'violates no-stale-write by restore'
+    says 'pause restore for'
+done
+conclude
