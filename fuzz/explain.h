@@ -175,5 +175,8 @@ struct explanation {
 struct explanation *explain_new(const struct scenario *s, uint32_t case_index, const struct change *change,
                                 struct diags *diags);
 void explain_free(struct explanation *x);
+/* The earlier record that a violation goes back to, as 1 + its index; 0: none. For a lost job whose row was deleted,
+ * it is that delete. */
+uint32_t explain_conflict(const struct run *run, const struct violation *v);
 
 #endif

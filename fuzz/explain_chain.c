@@ -66,17 +66,25 @@ static bool is_word(uint16_t verb)
     }
 }
 
-/* The word before this one of the same service on the same thing; and, if it forgot in between, what made it forget. */
+/* The word before this one of the same service on the same thing; and, if it forgot in between, what made it forget.
+ * A row is taken over without an `expires`, so there the last renewal has to show when the lease ended. */
 static void follow_word(struct chain *k, uint32_t i)
 {
     const struct record *r = &k->records[i];
     struct value of = field(k, r, "of");
+    bool wants_renewal = of.tag == TAG_NAME && (r->verb == V_GRANTS || r->verb == V_RETURNS);
     for (uint32_t j = i; j-- > 0;) {
         const struct record *q = &k->records[j];
         if (q->actor != r->actor)
             continue;
         if (q->verb == V_CRASHES || q->verb == V_RESTARTS || q->verb == V_FORGETS)
             chain_add(k, j + 1, LINK_STATE);
+        if (wants_renewal && q->verb == V_EXTENDS && same_value(field(k, q, "of"), of)) {
+            chain_add(k, j + 1, LINK_STATE);
+            if (k->why[j] == 1 + LINK_CAUSE)
+                k->why[j] = 1 + LINK_STATE;
+            wants_renewal = false;
+        }
         if (is_word(q->verb) && same_value(field(k, q, "of"), of)) {
             chain_add(k, j + 1, LINK_STATE);
             return;
@@ -209,6 +217,20 @@ static uint32_t last_refusal(const struct chain *k)
     return 0;
 }
 
+uint32_t explain_conflict(const struct run *run, const struct violation *v)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(run->sim, &n);
+    for (uint32_t i = v->record; v->invariant == INV_NO_LOST_JOB && i-- > 0;) {
+        const struct record *r = &records[i];
+        if (r->verb == V_ADDS && r->object == v->resource)
+            break;
+        if (r->verb == V_ERASES && record_field(&run->c->sim, r, "of").v == v->resource)
+            return i + 1;
+    }
+    return v->other;
+}
+
 static void begin(struct chain *k)
 {
     const struct explanation *x = k->x;
@@ -216,7 +238,7 @@ static void begin(struct chain *k)
         chain_add(k, last_refusal(k), LINK_BROKE);
     if (x->what == EXPLAINED_RULE) {
         chain_add(k, x->run->violation[x->index].record, LINK_BROKE);
-        chain_add(k, x->run->violation[x->index].other, LINK_CONFLICT);
+        chain_add(k, explain_conflict(x->run, &x->run->violation[x->index]), LINK_CONFLICT);
     } else if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION) {
         const struct miss *m = &x->run->misses[x->index];
         uint32_t at = m->near != 0 ? m->near : last_write(k, m);
@@ -262,8 +284,8 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     case V_REAPS: return 4;
     case V_RENEWS:
     case V_RENEWED:
-    case V_HEARTBEATS:
-    case V_EXTENDS: return 3;
+    case V_HEARTBEATS: return 3;
+    case V_EXTENDS: return why == LINK_STATE ? 1 : 3;
     case V_WRITES:
     case V_COMPLETES:
     case V_RELEASES:

@@ -49,7 +49,7 @@ static bool has_quorum(const struct model_plan *p)
 
 /* What a case has none of cannot be what a gate guards. The gates of a table's own statements are asked by taking them
  * away, as any other. */
-static bool could_matter(const struct model_plan *p, enum gate gate)
+bool gate_could_matter(const struct model_plan *p, enum gate gate)
 {
     bool writes = does_op(p, OP_WRITE) || does_op(p, OP_DELETE) || does_op(p, OP_FENCE);
     bool jobs = p->n_queues > 0 || p->n_tables > 0, grants = p->n_locks > 0 || jobs;
@@ -76,7 +76,8 @@ uint32_t gates_of(const struct compiled *c)
 {
     uint32_t bits = 0;
     for (uint32_t gate = 0; gate < GATES; gate++)
-        if (gate_table[gate].built && gate_on(&c->model, (enum gate)gate) && could_matter(&c->model, (enum gate)gate))
+        if (gate_table[gate].built && gate_on(&c->model, (enum gate)gate) &&
+            gate_could_matter(&c->model, (enum gate)gate))
             bits |= UINT32_C(1) << gate;
     return bits;
 }

@@ -79,6 +79,8 @@ struct gates {
 
 /* The gates, as bits, that a case has and that could matter in it. */
 uint32_t gates_of(const struct compiled *c);
+/* Whether the case has anything that this gate guards, be the gate on or off. */
+bool gate_could_matter(const struct model_plan *p, enum gate gate);
 
 /* False: no memory. gates_free() in any case. */
 bool gates_look(const struct scenario *s, uint32_t case_index, const struct gates_options *o, struct gates *out);

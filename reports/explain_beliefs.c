@@ -108,6 +108,24 @@ static void add_token(struct text *t, const struct believing *b, const struct ba
     line_value(t, &b->k->x->c->sim, bar->token);
 }
 
+/* The first refusal that told the node of its loss while the bar went on; NULL: there was none. */
+static const struct record *ignored_refusal(const struct believing *b, const struct bar *bar, const struct span *wrong)
+{
+    const struct record *all = b->line.records;
+    const struct model_plan *p = &b->k->x->c->model;
+    for (const struct record *r = all + bar->a; r < all + b->line.n_records && r->at < wrong->to; r++) {
+        if (r->verb != V_FAILED || r->at < wrong->from || timeline_lane(&b->line, r) != bar->lane)
+            continue;
+        const struct record *asked = r;
+        while (asked->cause > 0 && (asked == r || asked->actor != r->actor || line_is_note(p->sim, asked)))
+            asked = &all[asked->cause - 1];
+        bool lost = r->object == p->error_name[ERR_NOT_HOLDER] || r->object == p->error_name[ERR_ZOMBIE];
+        if (lost && asked->object == bar->of)
+            return r;
+    }
+    return NULL;
+}
+
 static void tell_belief(struct believing *b, const struct bar *bar)
 {
     struct span wrong;
@@ -135,6 +153,14 @@ static void tell_belief(struct believing *b, const struct bar *bar)
         add_time(t, wrong.to);
         text_char(t, '.');
     }
+    const struct record *refusal = ignored_refusal(b, bar, &wrong);
+    if (refusal == NULL)
+        return;
+    text_add(t, " It was told so at ");
+    add_time(t, refusal->at);
+    text_add(t, " (");
+    line_words(t, &b->k->x->c->sim, refusal);
+    text_add(t, "), and ignored that.");
 }
 
 /* Two nodes that believed it at one time, whatever the service said. */
@@ -159,18 +185,19 @@ static void tell_both(struct believing *b)
         }
 }
 
-/* Since when the service said otherwise of what this bar is about, before it broke. */
-static ns wrong_since(const struct believing *b, const struct bar *bar, ns since)
+/* When the lease ended under which this bar acts, wrongly at `at`. A row's renewals may have raised its token. */
+static ns wrong_since(const struct believing *b, const struct bar *bar, ns at)
 {
+    bool row = is_row(&b->k->x->c->model, b->line.places[bar->of].resource);
+    ns since = -1;
     for (uint32_t i = 0; i < b->line.n_bars; i++) {
-        const struct bar *other = &b->line.bars[i];
-        struct span wrong;
-        bool same = other->lane == bar->lane && other->of == bar->of && other->token.v == bar->token.v &&
-                    (is_belief(other) || other->kind == BAR_ACTS);
-        if (same && first_wrong(b, other, &wrong) && wrong.from < since)
-            since = wrong.from;
+        const struct bar *word = &b->line.bars[i];
+        bool held = (word->kind == BAR_HOLDS || word->kind == BAR_ATTEMPT) && !word->lapsed;
+        bool same = word->token.v == bar->token.v || (row && word->from == since);
+        if (held && same && word->who == bar->lane && word->of == bar->of && word->to <= at && word->to > since)
+            since = word->to;
     }
-    return since;
+    return since < 0 ? at : since;
 }
 
 /* It acted under a grant that was over, whether or not it still believed in it. */
@@ -274,6 +301,17 @@ static ns broke_at(const struct explanation *x, const struct record *records)
     return at;
 }
 
+/* What two threads of a node believe at the same time is told once. */
+static void mark_told(const struct believing *b, uint8_t *told, const struct bar *bar)
+{
+    for (uint32_t i = 0; i < b->line.n_bars; i++) {
+        const struct bar *other = &b->line.bars[i];
+        if (is_belief(other) && other->lane == bar->lane && other->of == bar->of && other->from < bar->to &&
+            bar->from < other->to)
+            told[i] = 1;
+    }
+}
+
 static void tell_all(struct believing *b, uint8_t *told)
 {
     struct span wrong = {0, 0};
@@ -282,13 +320,14 @@ static void tell_all(struct believing *b, uint8_t *told)
         uint32_t i = most_wrong(b, told, false, &wrong);
         if (i == b->line.n_bars)
             break;
-        told[i] = 1;
+        mark_told(b, told, &b->line.bars[i]);
         tell_belief(b, &b->line.bars[i]);
     }
     for (uint32_t i = 0; i < b->line.n_bars && n < BELIEFS_TOLD; i++) {
         const struct bar *bar = &b->line.bars[i];
         if (!is_belief(bar) || told[i] || !b->in_chain[bar->lane] || bar->to == bar->from || bar->from > b->until)
             continue;
+        mark_told(b, told, bar);
         tell_belief(b, bar);
         n++;
     }

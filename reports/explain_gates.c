@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * explain_gates.c - which gates would have stopped it and which would not; of a case that holds, which gate it rests
- * on. A gate that changes nothing is named as such.
+ * on. A gate that changes nothing is named as such, unless nothing in the file could use it.
  */
+#include "fuzz/gates.h"
 #include "reports/explain_part.h"
+#include "reports/line.h"
 
 static bool is_broken(const struct explanation *x) { return x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS; }
 
@@ -88,20 +90,70 @@ static void tell_decided(struct telling *k)
     text_char(t, '.');
 }
 
+static bool writes_with_token(const struct explanation *x)
+{
+    uint32_t n;
+    const struct record *r = sim_trace(x->run->sim, &n);
+    for (; n-- > 0; r++)
+        if ((r->verb == V_WRITES || r->verb == V_DELETES) && line_field(&x->c->sim, r, "token").tag != TAG_NONE)
+            return true;
+    return false;
+}
+
+/* Whether the reader could put this gate to use. Most gates live in the built-in locks and queues. */
+static bool applies(const struct explanation *x, const struct gate_fact *g)
+{
+    const struct model_plan *p = &x->c->model;
+    if (!g->replay.same_trace || (int32_t)g->gate == x->decided_by)
+        return true;
+    if (g->gate == GATE_STORE_TOKEN || g->gate == GATE_LASTING_FENCE || g->gate == GATE_MONOTONIC_TOKEN)
+        return writes_with_token(x);
+    return p->n_locks + p->n_queues > 0 && gate_could_matter(p, (enum gate)g->gate);
+}
+
+/* Why the gate that is made for this rule is no cure here; "" if there is nothing to add. */
+static const char *why_no_cure(const struct explanation *x)
+{
+    if (x->invariant != INV_EFFECT_ONCE && x->invariant != INV_NO_STALE_WRITE)
+        return "";
+    uint32_t n;
+    const struct record *records = sim_trace(x->run->sim, &n);
+    const struct violation *v = &x->run->violation[x->index];
+    if (x->invariant == INV_NO_STALE_WRITE)
+        return writes_with_token(x) ? "" : " No write carries a fencing token, so there is none to compare.";
+    struct value key = line_field(&x->c->sim, &records[v->record - 1], "key");
+    if (key.tag == TAG_NONE)
+        return " The effect has no key, so its receiver cannot see that it is a repeat.";
+    if (v->other > 0 && !value_equal(x->c->sim.names, key, line_field(&x->c->sim, &records[v->other - 1], "key")))
+        return " The two effects have different keys. A key helps only if it stays the same after a retry or a "
+               "restart.";
+    return "";
+}
+
+static void tell_no_cure(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    for (uint32_t i = 0; i < x->n_gates; i++)
+        if (x->gate[i].replay.end != REPLAY_SAME)
+            return;
+    struct told *row = x->n_pairs > 0 ? NULL : telling_add(k, TOLD_GATES, TOLD_SENTENCE);
+    if (row == NULL)
+        return;
+    text_add(&row->words, x->n_gates == 0 ? "None: this case has every gate, and none of them is for this."
+                                          : "None: no gate that this case lacks stops it, alone or with a second one.");
+    text_add(&row->words, why_no_cure(x));
+}
+
 static void tell_broken(struct telling *k)
 {
     const struct explanation *x = k->x;
+    tell_no_cure(k);
     for (int helps = 1; helps >= 0; helps--)
         for (uint32_t i = 0; i < x->n_gates; i++)
-            if ((x->gate[i].replay.end == REPLAY_HOLDS) == (helps == 1))
+            if ((x->gate[i].replay.end == REPLAY_HOLDS) == (helps == 1) && applies(x, &x->gate[i]))
                 tell_put_back(k, &x->gate[i]);
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);
-    if (x->n_gates == 0) {
-        struct told *row = telling_add(k, TOLD_GATES, TOLD_SENTENCE);
-        if (row != NULL)
-            text_add(&row->words, "None: this case has every gate, and none of them is for this.");
-    }
     tell_decided(k);
 }
 

@@ -17,7 +17,7 @@
  */
 #include "reports/explain.h"
 
-#include "reports/line.h"
+#include "reports/lease.h"
 
 static const char *const outcome_word[] = {"unasked", "holds", "same", "other", "no end", "long", "impossible"};
 static const char *const explains_word[] = {"rule", "always", "expectation", "end", "nothing"};
@@ -145,7 +145,7 @@ static void add_line(struct text *t, const struct telling *k, const struct told 
     struct text words = {0};
     const struct text *said = row->kind == TOLD_EVENT ? &words : &row->words;
     if (row->kind == TOLD_EVENT)
-        line_words(&words, &x->c->sim, &records[row->record - 1]);
+        lease_words(&words, x->run, &records[row->record - 1]);
     text_comma(t);
     text_char(t, '{');
     text_key_text(t, "part", told_part_name[row->part]);

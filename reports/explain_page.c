@@ -8,7 +8,7 @@
 #include "reports/explain.h"
 
 #include "reports/html.h"
-#include "reports/line.h"
+#include "reports/lease.h"
 
 static void add_words(struct text *t, const struct text *words)
 {
@@ -30,7 +30,7 @@ static void add_event(struct text *t, const struct telling *k, const struct told
     const struct record *records = sim_trace(k->x->run->sim, &n);
     const struct record *r = &records[row->record - 1];
     struct text line = {0};
-    line_words(&line, &k->x->c->sim, r);
+    lease_words(&line, k->x->run, r);
     text_add(t, "<tr><td>");
     text_time(t, r->at);
     text_add(t, "<td>");

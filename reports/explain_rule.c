@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "reports/explain_part.h"
-#include "reports/line.h"
+#include "reports/lease.h"
 #include "reports/page.h"
 #include "reports/verdict.h"
 
@@ -166,10 +166,11 @@ void tell_rule(struct telling *k)
 
 /* --- the chain ---------------------------------------------------------------------------------- */
 
-static bool same_token(const struct telling *k, const struct record *a, const struct record *b)
+/* Whether two records are about the same lock, vote, job or row. */
+static bool same_thing(const struct telling *k, const struct record *a, const struct record *b)
 {
-    struct value x = line_field(&k->x->c->sim, a, "token"), y = line_field(&k->x->c->sim, b, "token");
-    return x.tag == y.tag && x.v == y.v;
+    struct value x = line_field(&k->x->c->sim, a, "of"), y = line_field(&k->x->c->sim, b, "of");
+    return a->actor == b->actor && x.tag == y.tag && x.v == y.v;
 }
 
 /* Whether a thread of this node is meant: w1, or w1.keeper. */
@@ -187,14 +188,14 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
     bool keeps = false;
     for (uint32_t i = 1; i < record; i++) {
         const struct record *r = record_of(k, i);
-        if (r->verb == V_GRANTS && r->object == end->object && same_token(k, r, end))
+        if ((r->verb == V_GRANTS || r->verb == V_VOTES) && same_thing(k, r, end))
             extended = NULL;
-        if (r->verb == V_EXTENDS && r->actor == end->actor && r->object == end->object && same_token(k, r, end))
+        if (r->verb == V_EXTENDS && same_thing(k, r, end))
             extended = r;
         keeps |= (r->verb == V_RENEWS || r->verb == V_HEARTBEATS) && is_of_node(k, r->actor, end->object);
     }
     if (extended != NULL) {
-        text_add(t, "no renewal came after ");
+        text_add(t, lease_shortened(k->x->run, extended) ? "it was shortened at " : "no renewal came after ");
         text_time(t, extended->at);
     } else {
         text_add(t, keeps ? "no renewal came" : "nobody renewed it");
@@ -214,7 +215,10 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
                     : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
                                                         : "this broke it");
     else if (link->why == LINK_CONFLICT)
-        text_add(t, "the fact that it conflicts with");
+        text_add(t, r->verb == V_ERASES && k->x->invariant == INV_NO_LOST_JOB ? "this delete lost the job"
+                                                                              : "the fact that it conflicts with");
+    else if (r->verb == V_EXTENDS && link->why == LINK_STATE && !lease_shortened(k->x->run, r))
+        text_add(t, "the last renewal");
     else if (r->verb == V_EXPIRES)
         add_waiting(k, t, link->record);
     else if (link->why == LINK_ABSENCE)

@@ -5,7 +5,7 @@
  */
 #include "reports/explain.h"
 
-#include "reports/line.h"
+#include "reports/lease.h"
 #include "reports/page.h"
 
 #define COLUMNS 100u
@@ -48,7 +48,12 @@ static void add_event(struct text *t, const struct telling *k, const struct told
 {
     uint32_t n;
     const struct record *records = sim_trace(k->x->run->sim, &n);
-    line_record(t, &k->x->c->sim, &records[row->record - 1], width);
+    const struct record *r = &records[row->record - 1];
+    bool note = line_is_note(&k->x->c->sim, r);
+    line_time(t, r->at, width);
+    text_add(t, note ? "  (" : "  ");
+    lease_words(t, k->x->run, r);
+    text_add(t, note ? ")" : "");
     if (row->words.n > 0) {
         text_style(t, STYLE_DIM);
         text_add(t, "   <- ");

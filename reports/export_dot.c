@@ -7,7 +7,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/line.h"
+#include "reports/lease.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -95,7 +95,7 @@ static void node(struct text *t, const struct exported *x, uint32_t i)
     text_add(t, " [label=");
     text_time(&raw, x->record[i].at);
     text_char(&raw, '\n');
-    line_words(&raw, x->sim, &x->record[i]);
+    lease_words(&raw, x->r, &x->record[i]);
     if (export_is_broken(x, i)) {
         text_char(&raw, '\n');
         export_marks(&raw, x, i);

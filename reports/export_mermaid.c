@@ -10,7 +10,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/line.h"
+#include "reports/lease.h"
 
 #include <string.h>
 
@@ -58,7 +58,7 @@ static void words(struct text *t, const struct exported *x, uint32_t i, uint32_t
 {
     struct text raw = {0}, said = {0};
     const char *lane = export_lane_name(x, x->lane[i]);
-    line_words(&said, x->sim, &x->record[i]);
+    lease_words(&said, x->r, &x->record[i]);
     text_time(&raw, x->record[at].at);
     text_char(&raw, ' ');
     size_t skip = strlen(lane);

@@ -11,7 +11,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/line.h"
+#include "reports/lease.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -90,7 +90,7 @@ static void done(struct sheet *s)
 static void words_key(struct text *t, const char *key, const struct exported *x, uint32_t record)
 {
     struct text words = {0};
-    line_words(&words, x->sim, &x->record[record]);
+    lease_words(&words, x->r, &x->record[record]);
     text_key(t, key);
     text_json_bytes(t, words.n > 0 ? words.bytes : "", words.n);
     text_done(t, &words);

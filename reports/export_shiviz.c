@@ -10,7 +10,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/line.h"
+#include "reports/lease.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -60,7 +60,7 @@ static void event(struct text *t, const struct exported *x, uint32_t i, const ui
         text_u64(t, entry[lane]);
     }
     text_add(t, "}\n");
-    line_words(t, x->sim, &x->record[i]);
+    lease_words(t, x->r, &x->record[i]);
     text_add(t, export_is_broken(x, i) ? " (" : "");
     export_marks(t, x, i);
     text_add(t, export_is_broken(x, i) ? ")\n" : "\n");

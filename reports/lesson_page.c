@@ -171,7 +171,7 @@ static void put_events(struct text *t, const struct run *r, ns from, ns to, uint
         text_add(t, "<td>");
         html_text(t, line_name(plan, records[i].actor));
         text_add(t, "<td>");
-        page_event(t, plan, &records[i]);
+        page_event(t, r, &records[i]);
         text_char(t, '\n');
     }
     text_add(t, "</tbody></table>\n");

@@ -49,10 +49,15 @@ static void object(struct text *t, const struct sim_plan *plan, const struct rec
 void line_words(struct text *t, const struct sim_plan *plan, const struct record *r)
 {
     ASSERT(r->verb < plan->n_verbs);
+    line_words_as(t, plan, r, plan->verbs[r->verb].name);
+}
+
+void line_words_as(struct text *t, const struct sim_plan *plan, const struct record *r, const char *word)
+{
     const struct verb *verb = &plan->verbs[r->verb];
     text_shown(t, line_name(plan, r->actor));
     text_char(t, ' ');
-    text_add(t, verb->name);
+    text_add(t, word);
     if (r->object != NONE16) {
         text_char(t, ' ');
         object(t, plan, r);

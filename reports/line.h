@@ -21,6 +21,8 @@ const char *line_name(const struct sim_plan *plan, name_id name);
 void line_value(struct text *t, const struct sim_plan *plan, struct value v);
 /* ACTOR VERB OBJECT details */
 void line_words(struct text *t, const struct sim_plan *plan, const struct record *r);
+/* The same, with another word for the verb. */
+void line_words_as(struct text *t, const struct sim_plan *plan, const struct record *r, const char *word);
 /* The width that a time needs, if it is more than `width`: begin with LINE_TIME_WIDTH. */
 size_t line_wider(size_t width, ns at);
 void line_time(struct text *t, ns at, size_t width);

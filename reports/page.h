@@ -61,7 +61,7 @@ void page_static_summary(struct text *t, const struct run *r, uint32_t number);
 void page_static_section(struct text *t, const struct outcome_file *f, const struct timeline *line,
                          const struct window *w, uint32_t number);
 /* An event without its actor, which has a column of its own. */
-void page_event(struct text *t, const struct sim_plan *sim, const struct record *r);
+void page_event(struct text *t, const struct run *run, const struct record *r);
 /* page_words.c: "violates no-stale-write by w1 and one-vote"; "store-token, lease-check"; one gate or option a call of
  * each(), with `with` true for an option. */
 void page_expects(struct text *t, const struct compiled *c);

@@ -18,7 +18,7 @@
  * A piece of a clock reads value + clock_advance(now - since, ppb) from t on; since stands behind ppb where it is not
  * t. `lapsed`, `truth` and `error` stand where they say something.
  */
-#include "reports/line.h"
+#include "reports/lease.h"
 #include "reports/page.h"
 #include "reports/verdict.h"
 
@@ -334,7 +334,7 @@ static void event(const struct data *d, uint32_t which)
 {
     const struct record *r = &d->line->records[which - 1];
     struct text words = {0}, actor = {0};
-    line_words(&words, d->sim, r);
+    lease_words(&words, d->line->run, r);
     text_shown(&actor, line_name(d->sim, r->actor));
     text_comma(d->t);
     text_char(d->t, '[');
@@ -429,7 +429,7 @@ static void mark(const struct data *d, const struct mark *m)
     static const char *const kind[] = {"jump", "drift", "slew"};
     const struct record *r = &d->line->records[m->record - 1];
     struct text words = {0};
-    line_words(&words, d->sim, r);
+    lease_words(&words, d->line->run, r);
     text_comma(d->t);
     text_char(d->t, '{');
     number(d, "lane", m->lane);

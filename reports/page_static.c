@@ -4,7 +4,7 @@
  * are the viewer's; those that broke something stand here too.
  */
 #include "reports/html.h"
-#include "reports/line.h"
+#include "reports/lease.h"
 #include "reports/page.h"
 #include "reports/verdict.h"
 
@@ -145,11 +145,11 @@ static bool breaks(const struct run *r, uint32_t record)
     return false;
 }
 
-void page_event(struct text *t, const struct sim_plan *sim, const struct record *r)
+void page_event(struct text *t, const struct run *run, const struct record *r)
 {
     struct text all = {0}, actor = {0};
-    line_words(&all, sim, r);
-    text_shown(&actor, line_name(sim, r->actor));
+    lease_words(&all, run, r);
+    text_shown(&actor, line_name(&run->c->sim, r->actor));
     if (!all.failed && !actor.failed)
         html_bytes(t, all.bytes + actor.n + 1, all.n - actor.n - 1);
     text_done(t, &all);
@@ -171,7 +171,7 @@ static void row(struct text *t, const struct timeline *line, const struct window
     text_time(t, r->at);
     cell(t, "<td>", line_name(sim, r->actor));
     text_add(t, "<td>");
-    page_event(t, sim, r);
+    page_event(t, line->run, r);
     text_char(t, '\n');
 }
 

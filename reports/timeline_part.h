@@ -34,7 +34,9 @@ static inline const struct record *timeline_record(const struct timeline *t, uin
 
 static inline struct value timeline_field(const struct timeline *t, const struct record *r, const char *name)
 {
-    return line_field(&t->run->c->sim, r, name);
+    struct value v = line_field(&t->run->c->sim, r, name);
+    v.v = v.tag == TAG_NONE ? 0 : v.v; /* so that "no token" always equals "no token" */
+    return v;
 }
 
 static inline const struct place *timeline_place(const struct timeline *t, name_id name)

@@ -5,7 +5,7 @@
 #include "reports/trace.h"
 
 #include "reports/export.h"
-#include "reports/line.h"
+#include "reports/lease.h"
 #include "reports/verdict.h"
 
 #include <string.h>
@@ -95,7 +95,7 @@ void trace_text(struct text *t, const struct outcome_file *f, const struct run *
         if (!is_shown(r, records, i, notes))
             continue;
         line_record(t, &r->c->sim, &records[i], width);
-        text_char(t, '\n');
+        text_add(t, lease_shortened(r, &records[i]) ? "  # the lease gets shorter\n" : "\n");
         marks(t, r, i + 1, width + 2);
     }
     foot(t, f, r);

@@ -5,6 +5,9 @@
  */
 #include "reports/verdict.h"
 
+#include "fuzz/explain.h"
+#include "reports/lease.h"
+
 #include <string.h>
 
 /* The two facts. b is NULL where the invariant needs no second one. */
@@ -12,6 +15,7 @@ struct facts {
     const struct sim_plan *plan;
     const struct violation *v;
     const struct record *a, *b;
+    const struct run *run; /* whose trace has them; NULL: they stand alone */
 };
 
 /* --- parts of sentences --------------------------------------------------------------------- */
@@ -159,7 +163,7 @@ static bool did_to_grant(struct text *t, const struct facts *f, const struct rec
         if (rows[i].verb != r->verb)
             continue;
         name(t, f, r->actor);
-        text_add(t, rows[i].what);
+        text_add(t, f->run != NULL && lease_shortened(f->run, r) ? " shortened the lease of " : rows[i].what);
         attempt(t, f, r);
         of(t, f, r, " on ");
         return true;
@@ -650,14 +654,18 @@ static const sentence_fn sentence_of[INVARIANTS] = {
     [INV_PROGRESS] = progress,
 };
 
+static void tell(struct text *t, const struct facts *f)
+{
+    ASSERT(f->v->invariant < INVARIANTS);
+    ASSERT(f->a != NULL);
+    sentence_fn sentence = sentence_of[f->v->invariant];
+    (sentence != NULL ? sentence : plain)(t, f);
+}
+
 void verdict_words(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a,
                    const struct record *b)
 {
-    ASSERT(v->invariant < INVARIANTS);
-    ASSERT(a != NULL);
-    const struct facts f = {plan, v, a, b};
-    sentence_fn sentence = sentence_of[v->invariant];
-    (sentence != NULL ? sentence : plain)(t, &f);
+    tell(t, &(struct facts){plan, v, a, b, NULL});
 }
 
 void verdict_sentence(struct text *t, const struct run *r, const struct violation *v)
@@ -666,5 +674,6 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
     const struct record *records = sim_trace(r->sim, &n);
     ASSERT(v->record > 0 && v->record <= n);
     ASSERT(v->other < v->record);
-    verdict_words(t, &r->c->sim, v, &records[v->record - 1], v->other > 0 ? &records[v->other - 1] : NULL);
+    uint32_t other = explain_conflict(r, v);
+    tell(t, &(struct facts){&r->c->sim, v, &records[v->record - 1], other > 0 ? &records[other - 1] : NULL, r});
 }
