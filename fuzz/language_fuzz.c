@@ -119,7 +119,7 @@ static void ask(const struct scenario *s, const struct scenario *again)
         must(same_text(scenario_case_name(s, i), scenario_case_name(again, i)));
         must(scenario_case_find(again, scenario_case_name(s, i)) == (int32_t)i);
     }
-    must(scenario_line(s, 1, &length) != NULL && length > 0);
+    must(scenario_line(s, 1, &length) != NULL);
 }
 
 static void run_a_case(const struct scenario *s, const struct scenario *again, uint64_t hash)

@@ -23,7 +23,7 @@
 #include "fuzz/corpus.h"
 #include "fuzz/feed.h"
 #include "fuzz/found.h"
-#include "scenarios/files.h"
+#include "scenarios/encoding.h"
 
 int LLVMFuzzerInitialize(int *argc, char ***argv);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
@@ -112,7 +112,7 @@ static void read_scenario(void)
     char *text = NULL;
     size_t n = 0;
     int error = 0;
-    enum file_problem problem = path == NULL ? FILE_OK : file_read(path, &text, &n, &error);
+    enum file_problem problem = path == NULL ? FILE_OK : file_read_text(path, &text, &n, &error);
     if (problem != FILE_OK)
         give_up(path, file_problem_text(problem, error));
     scenario = path == NULL ? scenario_parse(built_in, sizeof built_in - 1, "built-in", NULL, 0, &diags)

@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "fuzz/gates.h"
-#include "scenarios/files.h"
+#include "scenarios/encoding.h"
 
 static char *kept(const char *text, size_t n)
 {
@@ -45,7 +45,7 @@ static struct scenario *scenario_at(const char *path)
     char *text = NULL;
     size_t n = 0;
     int error = 0;
-    enum file_problem problem = file_read(path, &text, &n, &error);
+    enum file_problem problem = file_read_text(path, &text, &n, &error);
     if (problem != FILE_OK)
         selftest_give_up(2, file_problem_text(problem, error), path);
     struct scenario *s = scenario_parse(text, n, path, NULL, 0, &diags);

@@ -6,6 +6,7 @@
 
 #include "reports/export.h"
 #include "reports/problem.h"
+#include "scenarios/encoding.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -207,7 +208,7 @@ int front_load_kept(struct loaded *l, const char *path, const struct options *o,
     int error;
     memset(l, 0, sizeof *l);
     l->why = why;
-    enum file_problem problem = file_read(path, &l->bytes, &l->file.n, &error);
+    enum file_problem problem = file_read_text(path, &l->bytes, &l->file.n, &error);
     if (problem != FILE_OK) {
         keep_problem(why, path, problem, error);
         return front_complain_file(path, problem, error);

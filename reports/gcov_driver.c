@@ -9,7 +9,7 @@
  * they are dumped below GCOV_PREFIX, which gcc's library reads anew at each dump. This file is in no report: what it
  * does between two dumps would count for a scenario. In a build that counts nothing it says so.
  */
-#include "scenarios/files.h"
+#include "scenarios/encoding.h"
 #include "scenarios/replay.h"
 
 #include <stdio.h>
@@ -33,7 +33,7 @@ static int replay(const char *path)
     char *bytes;
     size_t n;
     int error, status = 0;
-    if (file_read(path, &bytes, &n, &error) != FILE_OK) {
+    if (file_read_text(path, &bytes, &n, &error) != FILE_OK) {
         (void)fprintf(stderr, "gcov_driver: cannot read %s\n", path);
         return 2;
     }

@@ -9,6 +9,7 @@
 #include "reports/lesson_page.h"
 #include "reports/problem.h"
 #include "reports/report.h"
+#include "scenarios/encoding.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -34,7 +35,7 @@ static int read_beside(const char *path, const char *ending, char **bytes, size_
     *bytes = NULL;
     *n = 0;
     beside(&name, path, ending);
-    enum file_problem problem = name.failed ? FILE_NO_MEMORY : file_read(text_c(&name), bytes, n, &error);
+    enum file_problem problem = name.failed ? FILE_NO_MEMORY : file_read_text(text_c(&name), bytes, n, &error);
     bool large = problem == FILE_OK && *n > BESIDE_BYTES_MAX;
     if (problem != FILE_OK && problem != FILE_MISSING)
         status = front_complain_file(text_c(&name), problem, error);
@@ -76,7 +77,7 @@ static void take_key(struct text *t, const char *key, size_t n)
 {
     const char *end = memchr(key, '\n', n);
     n = end == NULL ? n : (size_t)(end - key);
-    text_bytes(t, key, n > 0 && key[n - 1] == '\r' ? n - 1 : n);
+    text_bytes(t, key, n);
 }
 
 static void replace_line(struct mended *m, const struct loaded *l)

@@ -10,6 +10,7 @@
 #include "reports/problem.h"
 #include "reports/prose.h"
 #include "reports/report.h"
+#include "scenarios/encoding.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -64,7 +65,7 @@ static int take_file(const struct options *o, struct folder_names *names, const 
     char *bytes;
     size_t n;
     int error;
-    enum file_problem problem = file_read(path, &bytes, &n, &error);
+    enum file_problem problem = file_read_text(path, &bytes, &n, &error);
     if (problem != FILE_OK)
         return front_complain_file(path, problem, error);
     if (n > WORDS_BYTES_MAX) {

@@ -332,7 +332,7 @@ static void write_block(struct writer *g, const char *const *lines, uint32_t n)
 static uint32_t notes_place(const struct scenario *s)
 {
     uint32_t title = title_of(s);
-    return title == NONE32 ? 0 : block_end(s, title) - 1;
+    return title == NONE32 ? s->version : block_end(s, title) - 1;
 }
 
 static void write_all(struct writer *g)

@@ -417,10 +417,14 @@ static void read_scenario(struct scenario *s, const struct line *line, struct di
 
 static void read_version(struct scenario *s, struct diags *d)
 {
-    const struct line *line = s->src.lines.n > 0 ? &s->src.lines.row[0] : NULL;
-    struct place top = {1, 1, 1};
-    if (line == NULL || line->number != 1 || line->n == 0 || !token_is(line_token(s, line, 0), "fencepost")) {
-        diag_add(d, top, "line 1 names the language's version: expected 'fencepost %d'", LANGUAGE_VERSION);
+    while (s->version < s->src.lines.n && s->src.lines.row[s->version].n == 0)
+        s->version++;
+    const struct line *line = s->version < s->src.lines.n ? &s->src.lines.row[s->version] : NULL;
+    struct place top = {line == NULL ? 1 : line->number, 1, 1};
+    if (d->n > 0 && d->row[0].line <= top.line)
+        return; /* the version may be on the line that the lexer refused */
+    if (line == NULL || !token_is(line_token(s, line, 0), "fencepost")) {
+        diag_add(d, top, "a scenario begins with the language's version: expected 'fencepost %d'", LANGUAGE_VERSION);
         return;
     }
     const struct token *t = line_token(s, line, 1);
@@ -454,8 +458,8 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
         diag_add(d, token_place(t), "no [...] stands before '%s'", word->text);
     else if (token_is(t, "scenario"))
         read_scenario(s, line, d);
-    else if (token_is(t, "fencepost") && index > 0)
-        diag_add(d, token_place(t), "'fencepost' stands on line 1 only");
+    else if (token_is(t, "fencepost") && index > s->version)
+        diag_add(d, token_place(t), "'fencepost' is allowed only as the first statement");
 }
 
 void tree_read_header(struct scenario *s, struct diags *d)

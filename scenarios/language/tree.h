@@ -38,6 +38,7 @@ struct scenario {
     const char *reach_cell, *reach_words; /* `reach`; NULL: it has none */
     int32_t to_mend;                      /* the case that says `until mended`, or -1 */
     uint32_t change;                      /* index of the one line to change, NONE32: nothing is to be mended */
+    uint32_t version;                     /* index of the line `fencepost 1` */
     LIST(struct case_row) cases;
     const struct setting *settings;
     uint32_t n_settings;

@@ -16,7 +16,7 @@
 /* The first word of a line of its own. */
 #define TOP_WORDS(X)                                                                                                   \
     X("fencepost", WORDS_DECLARATIONS, 1, top_header, "fencepost VERSION",                                             \
-      "line 1: the version of the language", "fencepost 1")                                                            \
+      "first: the version of the language", "fencepost 1")                                                            \
     X("scenario", WORDS_DECLARATIONS, 1, top_header, "scenario \"TITLE\"",                                             \
       "the title; `source`, `lesson`, `decided-by` and `reach` stand indented below it",                               \
       "scenario \"A paused leader overwrites its successor\"")                                                         \
