@@ -636,14 +636,17 @@ void outcome_idle(struct text *t, const struct idle_line *line)
         text_time(t, line->latest);
         return;
     }
-    text_add(t, "this event came in no case that it applies to");
     if (line->came > 0) {
-        text_add(t, ": it came ");
-        text_count(t, line->came, "time", "times");
-        text_add(t, ", and #");
+        text_add(t, "this line waits for #");
         text_u64(t, line->wanted);
-        text_add(t, " was waited for");
+        text_add(t, ", but its event happens only ");
+        text_count(t, line->came, "time", "times");
+        return;
     }
+    text_add(t, "this event never happens, so the line has no effect; ");
+    text_add(t, line->likeness > 0 ? "the nearest one that happens is '" : "'fencepost trace' lists the events");
+    text_add(t, line->nearest);
+    text_add(t, line->likeness > 0 ? "'" : "");
 }
 
 void outcome_undecided(struct text *t, const struct scenario *s, const struct decision *d)

@@ -67,6 +67,32 @@ static bool tally_asks(struct tally *t, const struct run *r)
     return true;
 }
 
+/* The verb counts most, then the actor, then the object. A row is like its table. */
+static uint32_t likeness(const struct sim_plan *plan, const struct trigger_plan *t, const struct record *e)
+{
+    uint32_t sum = (e->verb == t->verb ? 4U : 0U) + (e->actor == t->actor ? 3U : 0U);
+    if (t->object == NONE16 || e->object == NONE16)
+        return sum;
+    const char *wanted = plan->names->text[t->object], *found = plan->names->text[e->object];
+    size_t n = strcspn(wanted, "/");
+    return sum + (e->object == t->object) + (n == strcspn(found, "/") && memcmp(wanted, found, n) == 0);
+}
+
+static void find_nearest(struct idle_line *row, const struct run *r, const struct trigger_plan *t)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    for (const struct record *e = records; e < records + n; e++) {
+        unsigned flags = verb_table[e->verb].flags;
+        uint32_t like = flags & VERB_AFTER ? likeness(&r->c->sim, t, e) : 0;
+        if (like <= row->likeness)
+            continue;
+        const struct trigger_plan near = {t->before && flags & VERB_BEFORE, e->verb, e->actor, e->object, 1, NONE32};
+        trigger_text(&r->c->sim, &near, row->nearest, sizeof row->nearest);
+        row->likeness = like;
+    }
+}
+
 bool tally_add(struct tally *t, const struct run *r)
 {
     const struct sim_plan *plan = &r->c->sim;
@@ -80,6 +106,8 @@ bool tally_add(struct tally *t, const struct run *r)
         uint32_t came = fired ? 0 : count_event(r, &plan->triggers[i]);
         if (came > row->came)
             row->came = came;
+        if (row->fired == 0 && row->came == 0)
+            find_nearest(row, r, &plan->triggers[i]);
     }
     return tally_asks(t, r);
 }

@@ -13,10 +13,12 @@
 /* One line that waits for an event, or for a question's time, over the plain runs of all cases so far. */
 struct idle_line {
     uint32_t line;
-    uint32_t fired;  /* in how many cases */
-    uint32_t came;   /* how often its event came, in the case in which it came most often */
-    uint32_t wanted; /* the ordinal it waits for; 0: it is a question */
-    ns at, latest;   /* of a question: its time, and the latest that a case came to */
+    uint32_t fired;    /* in how many cases */
+    uint32_t came;     /* how often its event came, in the case in which it came most often */
+    uint32_t wanted;   /* the ordinal it waits for; 0: it is a question */
+    ns at, latest;     /* of a question: its time, and the latest that a case came to */
+    uint32_t likeness; /* of `nearest` to the event that the line waits for; 0: no event is like it */
+    char nearest[400]; /* an event that did happen, as a trigger: "before w1 updates jobs/7" */
 };
 
 struct tally {

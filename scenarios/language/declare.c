@@ -260,10 +260,10 @@ struct lock_line {
 static int64_t take_voters(struct compile *c)
 {
     const struct token *at = c->t;
-    int64_t n = take_count(c, 0, COUNT_MAX, "a number of voters");
+    int64_t n = take_count(c, INT64_MIN, INT64_MAX, "a number of voters");
     if (!c->bad && n == 0)
         complain(c, at, "a quorum of no voters grants nothing: expected 1 to %u", VOTERS_MAX);
-    else if (!c->bad && n > VOTERS_MAX)
+    else if (!c->bad && (n < 0 || n > VOTERS_MAX))
         complain(c, at, "expected a number of voters from 1 to %u", VOTERS_MAX);
     return c->bad ? 1 : n;
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "scenarios/language/bounds.h"
+#include "scenarios/language/hints.h"
 
 static bool diag_known(const struct diags *d, struct place at)
 {
@@ -68,8 +69,8 @@ void diag_reword(struct diag *row, const char *format, ...)
     va_end(args);
 }
 
-/* Edit distance with neighbours swapped as one edit, or more than `most`. Words longer than a name's bound
- * are far from everything. */
+/* Edit distance with neighbours swapped as one edit, or more than `most`. Capitals cost nothing.
+ * Words longer than a name's bound are far from everything. */
 static uint32_t edit_distance(const char *a, size_t n, const char *b, size_t m, uint32_t most)
 {
     uint8_t row[3][NAME_BYTES_MAX + 1];
@@ -81,7 +82,7 @@ static uint32_t edit_distance(const char *a, size_t n, const char *b, size_t m, 
         uint8_t *now = row[i % 3], *last = row[(i + 2) % 3], *before = row[(i + 1) % 3];
         now[0] = (uint8_t)i;
         for (size_t j = 1; j <= m; j++) {
-            unsigned best = last[j - 1] + (a[i - 1] != b[j - 1] ? 1u : 0u);
+            unsigned best = last[j - 1] + (lower_case(a[i - 1]) != lower_case(b[j - 1]) ? 1u : 0u);
             best = last[j] + 1u < best ? last[j] + 1u : best;
             best = now[j - 1] + 1u < best ? now[j - 1] + 1u : best;
             if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] && before[j - 2] + 1u < best)
@@ -142,7 +143,10 @@ void diag_unknown(struct diags *d, struct place at, const char *what, const char
         return;
     }
     const char *near = nearest_word(word, strlen(word), words, n);
-    if (near != NULL) {
+    const char *hint = hint_for_word(what, word);
+    if (hint != NULL) {
+        diag_add(d, at, "unknown %s '%.60s'; %s", what, word, hint);
+    } else if (near != NULL) {
         diag_add(d, at, "unknown %s '%.60s'; did you mean '%s'?", what, word, near);
     } else if (n == 0) {
         diag_add(d, at, "unknown %s '%.60s': there is none here", what, word);

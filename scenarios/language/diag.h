@@ -15,7 +15,7 @@ struct place {
 /* The same place is reported once. */
 void diag_add(struct diags *d, struct place at, const char *format, ...) __attribute__((format(printf, 3, 4)));
 
-/* "unknown WHAT 'wrod'; did you mean 'word'?", or all the words when none is near. */
+/* "unknown WHAT 'wrod'; did you mean 'word'?", or all the words when none is near. A hint of hints.c comes first. */
 void diag_unknown(struct diags *d, struct place at, const char *what, const char *word, const char *const *words,
                   uint32_t n);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "scenarios/language/compile.h"
+#include "scenarios/language/hints.h"
 
 /* --- program headers ----------------------------------------------------------------------------- */
 
@@ -125,6 +126,9 @@ static void read_program(struct compile *c, const struct line *line, uint32_t in
     struct program *p = LIST_ADD(c->arena, &c->programs);
     *p = (struct program){.line = index};
     statement_begin(c, line);
+    bool alone = c->t[1].kind == T_COLON || c->t[1].kind == T_COMMA || c->t[1].kind == T_DOT;
+    if (!alone && symbol_find(c, c->t->text) == NONE32 && hint_for_word("statement", c->t->text) != NULL)
+        complain_unknown(c, c->t, "statement", NULL, 0); /* `cron every 5m:` only looks like a program */
     do
         take_target(c, &h);
     while (take_symbol(c, T_COMMA));

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "scenarios/language/bounds.h"
+#include "scenarios/language/hints.h"
 
 struct lexer {
     struct source *s;
@@ -70,16 +71,16 @@ static const char *control_character(const unsigned char *p, size_t length)
 
 static void check_bytes(struct lexer *l)
 {
-    if (l->number == 1 && l->n >= 3 && memcmp(l->text, "\xEF\xBB\xBF", 3) == 0)
-        complain(l, 0, 3, "a byte order mark, which nobody sees; expected UTF-8 without one");
     for (size_t i = 0; i < l->n && !l->bad;) {
         const unsigned char *p = (const unsigned char *)l->text + i;
         size_t length = utf8_length(p, l->n - i);
         const char *control = length == 0 ? NULL : control_character(p, length);
         if (length == 0)
-            complain(l, i, 1, "this is not UTF-8");
+            complain(l, i, 1, "this is not UTF-8; retype the character, or save the file as UTF-8");
         else if (p[0] == 0)
             complain(l, i, 1, "a NUL byte: this is not a text file");
+        else if (p[0] == '\r')
+            complain(l, i, 1, "a carriage return inside a line; save the file with one kind of line end");
         else if (control != NULL)
             complain(l, i, length, control);
         i += length;
@@ -272,6 +273,27 @@ static void lex_name(struct lexer *l)
     l->at = end;
 }
 
+/* Returns the length of the character. */
+static size_t complain_of_character(struct lexer *l, size_t at)
+{
+    char text[160];
+    size_t n = utf8_length((const unsigned char *)l->text + at, l->n - at);
+    if (!l->bad) {
+        hint_for_character(l->text + at, n, text, sizeof text);
+        complain(l, at, n, text);
+    }
+    return n;
+}
+
+/* A word processor may have changed only the closing quote. */
+static void complain_unclosed(struct lexer *l, size_t from)
+{
+    for (size_t i = from; i + 3 <= l->n; i++)
+        if (memcmp(l->text + i, "\xE2\x80\x9C", 3) == 0 || memcmp(l->text + i, "\xE2\x80\x9D", 3) == 0)
+            complain_of_character(l, i);
+    complain(l, from, l->n - from, "this text has no closing \"");
+}
+
 static void lex_string(struct lexer *l)
 {
     char buffer[LINE_BYTES_MAX];
@@ -292,7 +314,7 @@ static void lex_string(struct lexer *l)
         i++;
     }
     if (i >= l->n)
-        complain(l, from, l->n - from, "this text has no closing \"");
+        complain_unclosed(l, from);
     struct token *t = token_add(l, T_STRING, from, i + 1 - from);
     t->text = word_text(l, buffer, n);
     l->at = i < l->n ? i + 1 : l->n;
@@ -332,9 +354,7 @@ static void lex_symbol(struct lexer *l)
         }
     }
     if (best == 0) {
-        size_t n = utf8_length((const unsigned char *)l->text + l->at, left);
-        complain(l, l->at, n, "a character that the language does not use outside texts and comments");
-        l->at += n;
+        l->at += complain_of_character(l, l->at);
         return;
     }
     token_add(l, kind, l->at, best)->text = symbols[kind];

@@ -83,6 +83,8 @@ static void take_set(struct compile *c, uint32_t first_set)
         if (c->sets.row[i].column == column)
             complain(c, name, "column '%.60s' stands here twice", name->text);
     const struct token *value = c->t;
+    if (value->kind == T_EQ)
+        complain(c, value, "write columns and values without '=' and commas, as in 'set state \"done\" owner me'");
     struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
     if (c->bad)
         return;

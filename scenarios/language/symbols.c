@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "scenarios/language/compile.h"
+#include "scenarios/language/hints.h"
 
 /* --- names -------------------------------------------------------------------------------------- */
 
@@ -183,6 +184,17 @@ static void complain_main(struct compile *c, const struct token *at, const char 
         complain(c, at, "'%.60s' has no program, and so no main thread", node);
 }
 
+/* The name is no typing error, so its declaration is missing. */
+static void complain_undeclared(struct compile *c, const struct token *at, const char *text, const char *what)
+{
+    const char *options = strcmp(what, "lock") == 0    ? " central ttl 30s"
+                          : strcmp(what, "queue") == 0 ? " lease 30s"
+                                                       : "";
+    if (word_among(what, "node lock store queue table") && hint_for_word(what, text) == NULL && !word_reserved(text) &&
+        symbol_find(c, text) == NONE32 && strchr(text, '.') == NULL)
+        complain(c, at, "unknown %s '%.64s'; declare it with the line '%s %.64s%s'", what, text, what, text, options);
+}
+
 void symbol_unknown(struct compile *c, const struct token *at, const char *text, uint16_t kinds, const char *what)
 {
     complain_elsewhere(c, at, text, kinds);
@@ -192,6 +204,8 @@ void symbol_unknown(struct compile *c, const struct token *at, const char *text,
     for (uint32_t i = 0; words != NULL && i < room; i++)
         if (c->symbols.row[i].kinds & kinds)
             words[n++] = name_text(c, c->symbols.row[i].name);
+    if (n == 0 || (strcmp(what, "node") == 0 && nearest_word(text, strlen(text), words, n) == NULL))
+        complain_undeclared(c, at, text, what);
     if (!c->bad && words != NULL)
         diag_unknown(c->diags, token_place(at), what, text, words, n);
     c->bad = true;
@@ -271,11 +285,25 @@ static bool range_read(const char *from, const char *to, struct range *r)
     return r->from <= r->to;
 }
 
+/* w1..w1000000000: the last name has more digits than range_read() takes. */
+static bool range_is_huge(const char *from, const char *to)
+{
+    size_t stem = strlen(from) - digits_behind(from);
+    if (from[stem] == '\0' || strncmp(from, to, stem) != 0)
+        return false;
+    size_t digits = strspn(to + stem, "0123456789");
+    return digits > 9 && to[stem + digits] == '\0';
+}
+
 static void take_name_range(struct compile *c, text_visit visit, void *context)
 {
     struct range r;
     const struct token *from = c->t, *to = c->t + 2;
     c->t += 2;
+    if (to->kind == T_WORD && range_is_huge(from->text, to->text)) {
+        complain(c, from, "a range of more than %u names, or with numbers of more than 9 digits", NODES_MAX);
+        return;
+    }
     if (to->kind != T_WORD || !range_read(from->text, to->text, &r)) {
         complain(c, from, "expected a range of names, as in w1..w9");
         return;

@@ -438,6 +438,25 @@ static void read_version(struct scenario *s, struct diags *d)
         diag_add(d, token_place(&t[1]), "expected the end of the line");
 }
 
+/* Without a case nothing is compiled, so no later pass would find a mistyped one. */
+static void find_mistyped_cases(const struct scenario *s, struct diags *d)
+{
+    static const char *const word = "case";
+    for (uint32_t i = 0; i < s->src.lines.n; i++) {
+        const struct line *line = &s->src.lines.row[i];
+        bool verdict = false;
+        if (line->n < 2)
+            continue;
+        const struct token *t = line_token(s, line, 0);
+        for (const struct token *next = t + 1; next->kind != T_END && next->kind != T_COLON; next++)
+            verdict |= token_is(next, "holds") || token_is(next, "violates");
+        if (token_is(t, word) && line->depth > 0)
+            diag_add(d, token_place(t), "this 'case' is indented; move it to the left margin");
+        else if (line->depth == 0 && t->kind == T_WORD && !token_is(t, word) && !token_is(t, "after") && verdict)
+            diag_unknown(d, token_place(t), "statement", t->text, &word, 1);
+    }
+}
+
 static void read_cases(struct scenario *s, struct diags *d)
 {
     for (uint32_t i = 0; i < s->src.lines.n; i++) {
@@ -445,8 +464,11 @@ static void read_cases(struct scenario *s, struct diags *d)
         if (line->n > 0 && !line->bad && line->depth == 0 && token_is(line_token(s, line, 0), "case"))
             read_case(s, line, d);
     }
+    if (s->cases.n == 0)
+        find_mistyped_cases(s, d);
     if (s->cases.n == 0 && d->total == 0)
-        diag_add(d, (struct place){1, 1, 1}, "a scenario has at least one case, as in 'case plain holds'");
+        diag_add(d, (struct place){s->src.lines.row[s->version].number, 1, 1},
+                 "a scenario has at least one case, as in 'case plain holds'");
 }
 
 /* What stands at the left margin and belongs to every case. */
