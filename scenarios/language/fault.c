@@ -4,7 +4,7 @@
  *
  * A fault strikes processes (a suspension and a clock: the machines of theirs). What a name stands for:
  * a node's, its program, and its service too if that has the node's name; a service's, the service; a
- * quorum's, all its voters.
+ * quorum's, all its voters. A name that only `at` introduces stands for every service on that machine.
  */
 #include <string.h>
 
@@ -44,13 +44,14 @@ void ids_fit(struct compile *c)
         complain(c, c->t, "the faults of a scenario strike at most %u processes, all counted", IDS_MAX);
 }
 
-/* The first service that lives on a machine. */
-static const char *service_on(const struct compile *c, uint16_t machine)
+static void visit_services_on(struct compile *c, uint16_t machine, uint32_t first)
 {
-    for (uint32_t i = 0; i < c->symbols.n; i++)
-        if (c->symbols.row[i].kinds & SYM_SERVICE && c->symbols.row[i].service_machine == machine)
-            return name_text(c, c->symbols.row[i].name);
-    return "";
+    for (uint32_t i = 0; i < c->processes.n; i++) {
+        if (c->processes.row[i].machine != machine)
+            continue;
+        name_used(c, name_text(c, c->processes.row[i].name));
+        ids_add_process(c, first, (uint16_t)i);
+    }
 }
 
 static void visit_voters(struct compile *c, const struct lock_plan *lock, uint32_t first)
@@ -75,9 +76,7 @@ void visit_processes(struct compile *c, uint32_t symbol, void *first_id)
     else if (s->kinds & SYM_SERVICE)
         ids_add_process(c, first, s->service_process);
     else if (!(s->kinds & SYM_NODE))
-        complain(c, c->t - 1,
-                 "nothing but services of other names runs on '%.40s': name one, as in '%.40s', or suspend it",
-                 name_text(c, s->name), service_on(c, s->machine));
+        visit_services_on(c, s->machine, first);
 }
 
 /* Some process of that machine stands for it. */
