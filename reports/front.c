@@ -203,6 +203,21 @@ static int revise(struct loaded *l, const char *path, const struct options *o, s
     return STATUS_GOOD;
 }
 
+/* Some commands load a file twice in a row, as `diff` does. Its warnings are printed once. */
+static int put_warnings(const struct loaded *l, const char *path)
+{
+    static uint64_t last_path;
+    uint64_t this_path = hash_bytes(path, strlen(path));
+    if (scenario_warnings(l->scenario)->n == 0 || this_path == last_path)
+        return STATUS_GOOD;
+    last_path = this_path;
+    struct text t = front_report(2);
+    problem_list(&t, path, l->bytes, l->file.n, scenario_warnings(l->scenario));
+    int status = front_put_complaint(&t);
+    text_free(&t);
+    return status;
+}
+
 int front_load_kept(struct loaded *l, const char *path, const struct options *o, struct text *why)
 {
     int error;
@@ -222,6 +237,8 @@ int front_load_kept(struct loaded *l, const char *path, const struct options *o,
         return status;
     }
     int status = o->n_revisions > 0 ? revise(l, path, o, &diags) : STATUS_GOOD;
+    if (status == STATUS_GOOD)
+        status = put_warnings(l, path);
     if (status != STATUS_GOOD) {
         front_unload(l);
         return status;

@@ -69,7 +69,10 @@ void problem_show(struct text *t, const char *line, size_t line_length, uint32_t
     text_char(t, '\n');
 }
 
-static void head(struct text *t, const char *file, uint32_t line, uint32_t column, const char *what)
+static const char *const level_name[] = {[DIAG_ERROR] = "error", [DIAG_WARNING] = "warning", [DIAG_NOTE] = "note"};
+
+static void head(struct text *t, const char *file, uint32_t line, uint32_t column, enum diag_level level,
+                 const char *what)
 {
     text_style(t, STYLE_BOLD);
     text_shown(t, file);
@@ -83,8 +86,9 @@ static void head(struct text *t, const char *file, uint32_t line, uint32_t colum
     }
     text_add(t, ": ");
     text_style(t, STYLE_PLAIN);
-    text_style(t, STYLE_BAD);
-    text_add(t, "error: ");
+    text_style(t, level == DIAG_ERROR ? STYLE_BAD : STYLE_BOLD);
+    text_add(t, level_name[level]);
+    text_add(t, ": ");
     text_style(t, STYLE_PLAIN);
     text_shown(t, what);
     text_char(t, '\n');
@@ -102,15 +106,40 @@ void problem_list(struct text *t, const char *file, const char *source, size_t n
 {
     for (uint32_t i = 0; i < diags->n; i++) {
         const struct diag *d = &diags->row[i];
-        head(t, file, d->line, d->column, d->text);
+        head(t, file, d->line, d->column, d->level, d->text);
         show(t, source, n, d->line, d->column, d->column == 0 ? 0 : d->length == 0 ? 1 : d->length);
     }
     if (diags->total > diags->n) {
         text_shown(t, file);
-        text_add(t, ": and ");
-        text_u64(t, diags->total - diags->n);
+        text_add(t, ": and");
+        if (diags->row[0].level == DIAG_ERROR) { /* warnings that are not kept are counted again in each case */
+            text_char(t, ' ');
+            text_u64(t, diags->total - diags->n);
+        }
         text_add(t, " more\n");
     }
+}
+
+void problem_warnings_json(struct text *t, const struct diags *warnings)
+{
+    if (warnings->n == 0)
+        return;
+    text_key(t, "file_warnings");
+    text_char(t, '[');
+    for (const struct diag *d = warnings->row; d < warnings->row + warnings->n; d++) {
+        text_comma(t);
+        text_char(t, '{');
+        text_key(t, "level");
+        text_json(t, level_name[d->level]);
+        text_key(t, "line");
+        text_u64(t, d->line);
+        text_key(t, "column");
+        text_u64(t, d->column);
+        text_key(t, "text");
+        text_json(t, d->text);
+        text_char(t, '}');
+    }
+    text_char(t, ']');
 }
 
 void problem_show_word(struct text *t, const char *source, size_t n, uint32_t line, size_t indent)
@@ -129,6 +158,6 @@ void problem_show_word(struct text *t, const char *source, size_t n, uint32_t li
 
 void problem_line(struct text *t, const char *file, const char *source, size_t n, uint32_t line, const char *what)
 {
-    head(t, file, line, 0, what);
+    head(t, file, line, 0, DIAG_ERROR, what);
     problem_show_word(t, source, n, line, 4);
 }

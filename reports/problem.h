@@ -14,6 +14,8 @@
 
 /* source: the whole file, so that a line can be shown; NULL: lines are not shown. */
 void problem_list(struct text *t, const char *file, const char *source, size_t n, const struct diags *diags);
+/* Adds the field "file_warnings" to a JSON object, if there are any. */
+void problem_warnings_json(struct text *t, const struct diags *warnings);
 /* One problem of a line, with no column; its first word has the caret. */
 void problem_line(struct text *t, const char *file, const char *source, size_t n, uint32_t line, const char *what);
 /* A line of a source text, and a caret under its first word; nothing where there is no such line. */

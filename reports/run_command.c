@@ -271,6 +271,7 @@ static int run_json(const struct loaded *l, const struct options *o, struct text
     text_char(t, '[');
     int status = run_cases(l, o, t, &aside, totals);
     text_char(t, ']');
+    problem_warnings_json(t, scenario_warnings(l->scenario));
     if (aside.reason.n > 0) {
         text_key(t, "error");
         text_json_bytes(t, aside.reason.bytes, aside.reason.n);

@@ -20,6 +20,7 @@
  * elsewhere.c  what exists in other cases only
  * variant.c    a case with gates turned;  revise.c  a file with other faults
  * finish.c     capacities, and the plan from the lists
+ * warnings.c   lines that are valid, but probably not what was meant
  *
  * fault_text.c and found.c go the other way: a fault of a plan as a line, a finding as a file.
  */
@@ -155,6 +156,7 @@ struct ask_time {
 /* What scenario_parse() remembers over all cases. */
 struct checks {
     struct arena *arena;
+    struct diags *warnings;
     struct interner names;
     LIST(uint8_t) used;          /* by number in names */
     LIST(struct place) declared; /* by number; line 0: never */
@@ -309,8 +311,8 @@ bool take_symbol(struct compile *c, enum token_kind kind);
 void need_symbol(struct compile *c, enum token_kind kind);
 const struct token *take_name(struct compile *c, const char *what); /* a token, T_END when there is none */
 const char *take_text(struct compile *c);
-/* expect.c: effect "NAME" once, or N times; the number. */
-uint32_t take_effects(struct compile *c, name_id *effect);
+/* expect.c: effect "NAME" once, or N times; the number. After `not` it may be left out: NONE32. */
+uint32_t take_effects(struct compile *c, name_id *effect, bool negated);
 int64_t take_count(struct compile *c, int64_t least, int64_t most, const char *what);
 ns take_duration(struct compile *c, ns least);
 ns take_signed_duration(struct compile *c);
@@ -532,5 +534,9 @@ const char *tokens_text(struct arena *a, const struct token *from, const struct 
 /* --- finish.c ---------------------------------------------------------------------------------------- */
 
 void finish_plan(struct compile *c);
+
+/* --- warnings.c -------------------------------------------------------------------------------------- */
+
+void find_warnings(struct compile *c); /* needs c->checks, and a case without errors */
 
 #endif

@@ -28,6 +28,7 @@ static struct diag *diag_row(struct diags *d, struct place at)
     if (d->n == DIAGS_MAX)
         return NULL;
     struct diag *row = &d->row[d->n++];
+    row->level = DIAG_ERROR;
     row->line = at.line;
     row->column = at.column;
     row->length = at.length;
@@ -55,6 +56,18 @@ void diag_add(struct diags *d, struct place at, const char *format, ...)
     struct diag *row = diag_row(d, at);
     if (row == NULL)
         return;
+    va_list args;
+    va_start(args, format);
+    row_say(row, format, args);
+    va_end(args);
+}
+
+void diag_warn(struct diags *d, enum diag_level level, struct place at, const char *format, ...)
+{
+    struct diag *row = diag_row(d, at);
+    if (row == NULL)
+        return;
+    row->level = level;
     va_list args;
     va_start(args, format);
     row_say(row, format, args);

@@ -14,6 +14,8 @@ struct place {
 
 /* The same place is reported once. */
 void diag_add(struct diags *d, struct place at, const char *format, ...) __attribute__((format(printf, 3, 4)));
+void diag_warn(struct diags *d, enum diag_level level, struct place at, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
 
 /* "unknown WHAT 'wrod'; did you mean 'word'?", or all the words when none is near. A hint of hints.c comes first. */
 void diag_unknown(struct diags *d, struct place at, const char *what, const char *word, const char *const *words,

@@ -5,9 +5,47 @@
  * Behind `expect` stands an expression, a count of effects, `no leader among ...`, or a line of the
  * printed trace. The line is told from an expression by its second word, which is a verb.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "scenarios/language/compile.h"
+
+/* --- names of effects ----------------------------------------------------------------------------------- */
+
+#define EFFECTS_NAMED 64 /* of which the nearest is looked for */
+
+/* Reports a name that no step has in any case: such an effect never happens. */
+static void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level)
+{
+    const char *names[EFFECTS_NAMED] = {0};
+    const struct token *tokens = c->s->src.tokens.row;
+    uint32_t n = 0;
+    if (c->bad || (level != DIAG_ERROR && c->checks == NULL))
+        return;
+    for (const struct token *t = tokens + 1; t < tokens + c->s->src.tokens.n; t++) {
+        bool begins_step = t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON;
+        if (!begins_step || !token_is(t, "effect"))
+            continue;
+        if (t[1].kind != T_STRING || strcmp(t[1].text, name) == 0)
+            return; /* a param's may be any */
+        if (n < EFFECTS_NAMED)
+            names[n++] = t[1].text;
+    }
+    const char *near = nearest_word(name, strlen(name), names, n);
+    for (uint32_t i = 0; i < n && near == NULL; i++)
+        if (strstr(names[i], name) != NULL || strstr(name, names[i]) != NULL)
+            near = names[i];
+    char hint[96] = "";
+    if (near != NULL)
+        snprintf(hint, sizeof hint, "; did you mean \"%.60s\"?", near);
+    else if (n > 0)
+        snprintf(hint, sizeof hint, "; the file has \"%.60s\"%s", names[0], n > 1 ? ", for example" : "");
+    if (level == DIAG_ERROR)
+        complain(c, at, "no step has the effect \"%.60s\"%s", name, hint);
+    else
+        diag_warn(c->checks->warnings, level, token_place(at),
+                  "no step has the effect \"%.60s\", so it can never happen%s", name, hint);
+}
 
 /* --- a line of the trace -------------------------------------------------------------------------------- */
 
@@ -107,7 +145,10 @@ static void take_fields(struct compile *c, struct pattern *p)
         }
         if (verb->field_name[k][0] != '\0')
             c->t++;
+        const struct token *at = c->t;
         struct value v = take_field_value(c);
+        if ((p->verb == V_EFFECTS || p->verb == V_REPEATS) && k == 0 && v.tag == TAG_TEXT)
+            check_effect(c, at, name_text(c, (name_id)v.v), DIAG_WARNING);
         p->which[p->n_fields] = (uint8_t)k;
         p->tag[p->n_fields] = (uint8_t)v.tag;
         p->value[p->n_fields++] = v.v;
@@ -151,66 +192,31 @@ static void take_pattern(struct compile *c, struct expectation *e)
 
 /* --- the other forms --------------------------------------------------------------------------------------- */
 
-#define EFFECTS_NAMED 64 /* of which the nearest is looked for */
-
-/* The step `effect` that stands in a line, whichever cases keep it; NULL: another line. */
-static const struct token *effect_step(const struct compile *c, const struct line *line)
-{
-    const struct token *t = &c->s->src.tokens.row[line->first], *end = t + line->n;
-    while (t < end && t->kind == T_OPEN) {
-        while (t < end && t->kind != T_CLOSE)
-            t++;
-        t += t < end;
-    }
-    return end - t >= 2 && t->kind == T_WORD && strcmp(t->text, "effect") == 0 ? t + 1 : NULL;
-}
-
-/* No step of the file, in no case, has an effect of this name: it would be counted as never done. */
-static void check_effect(struct compile *c, const struct token *at, const char *name)
-{
-    const char *names[EFFECTS_NAMED];
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < c->s->src.lines.n; i++) {
-        const struct token *step = effect_step(c, &c->s->src.lines.row[i]);
-        if (step == NULL)
-            continue;
-        if (step->kind != T_STRING || strcmp(step->text, name) == 0)
-            return; /* a param's may be any */
-        if (n < EFFECTS_NAMED)
-            names[n++] = step->text;
-    }
-    const char *near = nearest_word(name, strlen(name), names, n);
-    if (near != NULL)
-        complain(c, at, "no step has the effect \"%.60s\"; did you mean \"%.60s\"?", name, near);
-    else
-        complain(c, at, "no step has the effect \"%.60s\"", name);
-}
-
-uint32_t take_effects(struct compile *c, name_id *effect)
+uint32_t take_effects(struct compile *c, name_id *effect, bool negated)
 {
     need_word(c, "effect");
     const struct token *at = c->t;
     const char *name = take_text(c);
+    uint32_t count = 1;
     *effect = name_of(c, name);
-    if (take_word(c, "once")) {
-        check_effect(c, at, name);
-        return 1;
+    if (negated && c->t->kind == T_END) {
+        count = NONE32;
+    } else if (!take_word(c, "once")) {
+        if (!c->bad && peek_literal(c) == NULL)
+            complain_expected(c, "'once', or a number and 'times'");
+        count = (uint32_t)take_count(c, 0, COUNT_MAX, "a number of times");
+        need_word(c, "times");
     }
-    if (!c->bad && peek_literal(c) == NULL) {
-        complain_expected(c, "'once', or a number and 'times'");
-        return 0;
-    }
-    uint32_t count = (uint32_t)take_count(c, 0, COUNT_MAX, "a number of times");
-    need_word(c, "times");
-    if (!c->bad)
-        check_effect(c, at, name);
+    check_effect(c, at, name, negated == (count == 0) ? DIAG_ERROR : DIAG_WARNING);
     return count;
 }
 
 static void take_effect(struct compile *c, struct expectation *e)
 {
     e->what = EXPECT_EFFECT;
-    e->count = take_effects(c, &e->text);
+    e->count = take_effects(c, &e->text, e->negated);
+    if (e->count == NONE32) /* `not effect "x"` means `effect "x" 0 times` */
+        e->count = e->negated = 0;
 }
 
 static void visit_leader(struct compile *c, uint32_t symbol, void *first_id)

@@ -20,6 +20,7 @@ struct writer {
     uint32_t case_index;
     uint32_t removed; /* gates */
     bool guards;      /* those by gates stay */
+    bool variables;   /* unused ones stay: they are only warnings, and some steps need theirs */
     struct arena arena;
     LIST(const char *) readers; /* lines that read columns: see read_column() */
     uint8_t *dropped;           /* by index of lines */
@@ -449,10 +450,15 @@ static struct scenario *settle(struct writer *g)
 {
     for (uint32_t round = 0; round <= g->s->src.tokens.n; round++) {
         struct scenario *s = read_back(g);
-        if (s == NULL || s->unused.n == 0)
-            return s;
-        for (uint32_t i = 0; i < s->unused.n && !g->failed; i++)
+        bool settled = true;
+        for (uint32_t i = 0; s != NULL && i < s->unused.n && !g->failed; i++) {
+            if (g->variables && strcmp(s->unused.row[i].what, "variable") == 0)
+                continue;
             leave_out(g, &s->unused.row[i]);
+            settled = false;
+        }
+        if (settled)
+            return s;
         scenario_free(s);
         if (g->failed)
             return NULL;
@@ -481,9 +487,14 @@ char *scenario_print_found(const struct scenario *s, uint32_t case_index, const 
     struct compiled *c = scenario_compile(s, case_index, f->without, f->put_back, &d);
     char *text = NULL;
     *length = 0;
-    for (int guards = 1; guards >= 0 && c != NULL && text == NULL; guards--) {
-        struct writer g = {
-            .s = s, .f = f, .c = c, .case_index = case_index, .removed = c->model.removed, .guards = guards};
+    for (int attempt = 0; attempt < 4 && c != NULL && text == NULL; attempt++) {
+        struct writer g = {.s = s,
+                           .f = f,
+                           .c = c,
+                           .case_index = case_index,
+                           .removed = c->model.removed,
+                           .guards = attempt < 2,
+                           .variables = attempt % 2 == 1};
         text = print_found(&g, length);
         free(g.out.text);
         arena_free(&g.arena);

@@ -57,6 +57,8 @@ static void compile_all(struct compile *c)
     finish_plan(c);
     c->out->used_names = c->used_names.text.row;
     c->out->n_used_names = c->used_names.text.n;
+    if (c->checks != NULL && c->diags->total == 0 && !c->arena->failed)
+        find_warnings(c);
 }
 
 static struct compiled *compile_case(const struct scenario *s, uint32_t i, uint32_t removed, struct checks *checks,
@@ -148,6 +150,8 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
                                 arena_text(&s->arena, text, colon == NULL ? 0 : (size_t)(colon - text))};
         if (s->lists_unused)
             *LIST_ADD(&s->arena, &s->unused) = unused;
+        else if (strcmp(unused.what, "variable") == 0)
+            diag_warn(&s->warnings, DIAG_WARNING, unused.place, "variable '%.60s' is never used", unused.name);
         else
             diag_add(d, unused.place, "%s '%.60s' is never used", unused.what, unused.name);
     }
@@ -155,7 +159,7 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
 
 static void check_all(struct scenario *s, struct diags *d)
 {
-    struct checks checks = {.arena = &s->arena};
+    struct checks checks = {.arena = &s->arena, .warnings = &s->warnings};
     checks.seen = arena_alloc(&s->arena, s->src.lines.n + 1);
     if (checks.seen == NULL)
         return;
@@ -168,6 +172,7 @@ static void check_all(struct scenario *s, struct diags *d)
         check_ask_times(&checks, d);
     if (d->total == 0 && !d->no_memory)
         check_unused(s, &checks, d);
+    diag_sort(&s->warnings);
 }
 
 /* --- the door ---------------------------------------------------------------------------------------------- */
@@ -238,6 +243,7 @@ void scenario_free(struct scenario *s)
     free(s);
 }
 
+const struct diags *scenario_warnings(const struct scenario *s) { return &s->warnings; }
 const char *scenario_title(const struct scenario *s) { return s->title == NULL ? "" : s->title; }
 const char *scenario_source(const struct scenario *s) { return s->cites; }
 const char *scenario_lesson(const struct scenario *s) { return s->lesson; }

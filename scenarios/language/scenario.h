@@ -18,10 +18,13 @@
 
 #define DIAGS_MAX 10
 
+enum diag_level { DIAG_ERROR, DIAG_WARNING, DIAG_NOTE };
+
 struct diag {
     uint32_t line, column; /* from 1; column counts bytes; 0: the file as a whole */
     uint32_t length;       /* of the word under the caret */
     char text[240];        /* "unknown word 'puase'; expected 'pause', 'crash' ...; did you mean 'pause'?" */
+    enum diag_level level;
 };
 
 struct diags {
@@ -156,6 +159,8 @@ struct scenario;
 struct scenario *scenario_parse(const char *text, size_t length, const char *file, const struct setting *settings,
                                 uint32_t n_settings, struct diags *diags);
 void scenario_free(struct scenario *s);
+/* Warnings and notes, in the order of the file. They change no run. */
+const struct diags *scenario_warnings(const struct scenario *s);
 
 const char *scenario_title(const struct scenario *s);
 const char *scenario_source(const struct scenario *s); /* NULL: none */

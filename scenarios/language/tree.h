@@ -45,8 +45,9 @@ struct scenario {
     LIST(struct token) setting_values; /* one a setting, as read */
     const struct revision *revisions;  /* borrowed; see revise.c */
     uint32_t n_revisions;
-    bool lists_unused; /* names that nothing uses are listed here; else they are errors */
+    bool lists_unused; /* names that nothing uses are listed here; else they are reported */
     LIST(struct unused) unused;
+    struct diags warnings;
 };
 
 static inline const struct token *line_token(const struct scenario *s, const struct line *line, uint32_t i)

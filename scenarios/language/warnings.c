@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * warnings.c - finds lines of a compiled case that are valid, but test less than their author thinks.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "scenarios/language/compile.h"
+#include "scenarios/language/hints.h"
+
+static const struct line *line_numbered(const struct scenario *s, uint32_t number)
+{
+    uint32_t i = 0;
+    while (i + 1 < s->src.lines.n && s->src.lines.row[i].number < number)
+        i++;
+    return &s->src.lines.row[i];
+}
+
+/* --- a table of jobs or locks without `as` ---------------------------------------------------------- */
+
+/* What the programs do with a table. Names are NULL where no statement shows them. */
+struct usage {
+    bool changed, claimed;
+    const char *owner, *until, *state; /* columns that are set to `me`, to `now + ...`, and to a text */
+    const char *done;                  /* the text that most likely means finished */
+};
+
+#define DONE_STATES "done finished complete completed succeeded sent"
+#define CLAIMED_STATES "running claimed taken locked busy working processing in-progress in_progress"
+#define CLAIM_COLUMNS "locked_by locked-by claimed_by claimed-by leased_by leased-by"
+
+/* arg NONE32: any. */
+static bool expr_has(const struct compile *c, uint32_t expr, enum expr_code code, uint32_t arg)
+{
+    for (; expr != NONE32 && c->exprs.row[expr].code != EX_END; expr++)
+        if (c->exprs.row[expr].code == code && (arg == NONE32 || c->exprs.row[expr].arg == arg))
+            return true;
+    return false;
+}
+
+static void study_set(struct compile *c, const struct instr *step, const struct set_plan *set, struct usage *u)
+{
+    const struct statement_plan *s = &c->statements.row[step->statement];
+    const struct expr_op *value = &c->exprs.row[set->expr];
+    const char *column = name_text(c, column_at(c, step->table, set->column)->name);
+    bool tested = expr_has(c, s->where, EX_COLUMN, set->column);
+    if (value->code == EX_CAPTURE && expr_has(c, c->captures.row[s->captures.first + value->arg], EX_ME, NONE32)) {
+        u->owner = u->owner == NULL || tested ? column : u->owner;
+        u->claimed |= tested || expr_has(c, s->where, EX_NOW, NONE32) || word_among(column, CLAIM_COLUMNS);
+    } else if (expr_has(c, set->expr, EX_NOW, NONE32) && expr_has(c, set->expr, EX_ADD, NONE32)) {
+        u->until = column;
+        u->claimed |= tested;
+    } else if (value->code == EX_CONST && value->tag == TAG_TEXT && step->op == OP_UPDATE) {
+        const char *text = name_text(c, (name_id)value->imm);
+        bool claims = word_among(text, CLAIMED_STATES), first = step->row == NONE16 && step->job_var == NONE16;
+        u->claimed |= tested && (claims || first);
+        if (u->done == NULL || !word_among(u->done, DONE_STATES)) {
+            u->state = column;
+            u->done = claims ? NULL : text;
+        }
+    }
+}
+
+static struct usage usage_of(struct compile *c, uint32_t table)
+{
+    struct usage u = {0};
+    for (uint32_t i = 0; i < c->code.n; i++) {
+        const struct instr *step = &c->code.row[i];
+        if (step->table != table || step->statement == NONE32)
+            continue;
+        struct ids sets = c->statements.row[step->statement].sets;
+        u.changed = true;
+        for (uint32_t k = 0; k < sets.n; k++)
+            study_set(c, step, &c->sets.row[sets.first + k], &u);
+    }
+    return u;
+}
+
+/* The last word says what the rows are: mail_jobs and MailJobs hold jobs, job_results does not. */
+static const char *last_word(const char *name)
+{
+    const char *last = name;
+    for (const char *p = name; *p != '\0'; p++)
+        if (*p == '_' || *p == '-' || (lower_case(*p) == *p && lower_case(p[1]) != p[1]))
+            last = p + 1;
+    return last;
+}
+
+/* In any case of the file: an author who writes `[watched] as queue` needs no note. */
+static bool has_as_line(const struct scenario *s, const struct line *table)
+{
+    for (const struct line *line = table + 1; line < s->src.lines.row + table->end; line++)
+        if (line->n > 0 && token_is(line_start(s, line), "as"))
+            return true;
+    return false;
+}
+
+static void note_unwatched_table(struct compile *c, uint32_t table)
+{
+    const char *name = name_text(c, c->tables.row[table].name);
+    const struct line *line = line_numbered(c->s, symbol_at(c, symbol_find(c, name))->line[1]);
+    if (has_as_line(c->s, line))
+        return;
+    struct usage u = usage_of(c, table);
+    bool locks = word_among(last_word(name), "lock locks lease leases mutex mutexes leader shedlock");
+    bool jobs = word_among(last_word(name), "job jobs task tasks queue");
+    if (!u.changed || !(locks || jobs || u.claimed))
+        return;
+    jobs = jobs || (!locks && u.state != NULL);
+    char done[2 * NAME_BYTES_MAX + 16] = "";
+    if (jobs)
+        (void)snprintf(done, sizeof done, " done %.64s = \"%.64s\"", u.state != NULL ? u.state : "state",
+                       u.done != NULL ? u.done : "done");
+    diag_warn(c->checks->warnings, DIAG_NOTE, token_place(line_start(c->s, line) + 1),
+              "no rule for %s watches table '%s'; add 'as %s owner %s%s%s%s' indented below this line%s",
+              jobs ? "jobs" : "locks", name, jobs ? "queue" : "lock", u.owner != NULL ? u.owner : "COLUMN",
+              u.until != NULL ? " until " : "", u.until != NULL ? u.until : "", done,
+              u.owner != NULL ? "" : ", and set COLUMN to me where a node takes a row");
+}
+
+/* --- a fault that stops nothing ----------------------------------------------------------------------- */
+
+/* With `node zk`, the name zk means that node's program, even if it has none and services run at zk. */
+static void warn_of_idle_target(struct compile *c, uint8_t kind, struct ids struck, uint32_t number)
+{
+    if ((kind != FAULT_CRASH && kind != FAULT_PAUSE) || struck.n != 1)
+        return;
+    const struct process_plan *node = &c->processes.row[c->ids.row[struck.first]];
+    for (uint32_t i = 0; c->actors.row[node->first_thread].kind == ACTOR_IDLE && i < c->processes.n; i++) {
+        const struct process_plan *service = &c->processes.row[i];
+        if (service == node || service->machine != node->machine)
+            continue;
+        const char *name = name_text(c, node->name);
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, line_numbered(c->s, number))),
+                  "node '%s' has no program, and this fault does not stop '%s' on its machine; name that service "
+                  "here, or remove '%s' from its 'node' line",
+                  name, name_text(c, service->name), name);
+        return;
+    }
+}
+
+void find_warnings(struct compile *c)
+{
+    for (uint32_t i = 0; i < c->tables.n; i++)
+        note_unwatched_table(c, i);
+    for (uint32_t i = 0; i < c->faults.n; i++)
+        warn_of_idle_target(c, c->faults.row[i].kind, c->faults.row[i].a, c->faults.row[i].line);
+    for (uint32_t i = 0; i < c->mays.n; i++)
+        warn_of_idle_target(c, c->mays.row[i].kind, c->mays.row[i].processes, c->mays.row[i].line);
+}
