@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * parts.c - see parts.h. Lines are found by their shape: a program is a line at the margin that ends in a colon, with
- * what is indented below it. Nodes and names that nothing uses any more go with it, see scenario_print_found().
+ * parts.c - see parts.h. scenario_print_found() removes the names that only a dropped part used.
  */
 #include "fuzz/parts.h"
 
@@ -18,19 +17,6 @@ struct parts {
     char *best;
     size_t length;
 };
-
-/* A program's first line, or a job's. */
-static bool is_part(const char *line, size_t n)
-{
-    size_t indent = 0;
-    while (indent < n && line[indent] == ' ')
-        indent++;
-    while (n > indent && line[n - 1] == ' ')
-        n--;
-    if (n == indent || line[indent] == '#')
-        return false;
-    return indent == 0 ? line[n - 1] == ':' : n - indent > 4 && memcmp(line + indent, "job \"", 5) == 0;
-}
 
 static bool breaks(const struct parts *k, const struct run *r)
 {
@@ -89,12 +75,9 @@ char *parts_leave_out(const char *text, size_t length, const struct parts_break 
         return NULL;
     for (size_t i = 0; i < length; i++)
         lines += text[i] == '\n';
-    for (uint32_t line = lines; line > 0; line--) {
-        size_t n;
-        const char *at = scenario_line(k.s, line, &n);
-        if (is_part(at, n))
+    for (uint32_t line = lines; line > 0; line--)
+        if (scenario_line_is_part(k.s, line))
             try_without(&k, line);
-    }
     *out_length = k.length;
     *left_out = k.n;
     scenario_free((struct scenario *)k.s);

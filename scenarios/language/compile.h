@@ -295,7 +295,7 @@ void statement_begin(struct compile *c, const struct line *line); /* c->t: its t
 typedef void (*line_take)(struct compile *c, void *above);
 void statements_below(struct compile *c, const struct line *line, line_take take, void *above);
 void statement_end(struct compile *c); /* nothing may be left */
-bool line_is_block(const struct compile *c, const struct line *line);
+bool line_is_block(const struct scenario *s, const struct line *line);
 /* The tokens of the line, and of its continuation lines, without a word on it. */
 const struct token *statement_tokens(struct compile *c, const struct line *line);
 /* Calls back with the first word of each step of the lines from..to that the case keeps. */
@@ -418,7 +418,7 @@ bool statement_on_row(struct compile *c, const struct token *step, uint16_t *tab
 
 void layout_programs(struct compile *c); /* finds the program headers */
 void layout_all(struct compile *c);
-bool line_is_program(const struct compile *c, const struct line *line);
+bool line_is_program(const struct scenario *s, const struct line *line);
 /* Whether the word stands as a step in the kept lines of this block, or behind one of their colons. */
 bool block_says(struct compile *c, const struct line *line, const char *word);
 uint16_t voter_process(const struct compile *c, const struct lock_plan *lock, uint32_t voter);

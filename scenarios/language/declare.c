@@ -519,7 +519,7 @@ static void each_line(struct compile *c, const char *word, word_handler run)
     const struct line *lines = c->s->src.lines.row;
     for (uint32_t i = 0; i < c->s->src.lines.n; i++) {
         if (lines[i].n == 0 || lines[i].depth > 0 || !token_is(line_start(c->s, &lines[i]), word) ||
-            !line_seen(c, &lines[i]) || line_is_program(c, &lines[i]))
+            !line_seen(c, &lines[i]) || line_is_program(c->s, &lines[i]))
             continue;
         statement_begin(c, &lines[i]);
         run(c);

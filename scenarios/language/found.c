@@ -34,6 +34,15 @@ struct writer {
 
 /* --- which lines --------------------------------------------------------------------------------------- */
 
+bool scenario_line_is_part(const struct scenario *s, uint32_t number)
+{
+    const struct line *line = source_line(&s->src, number);
+    if (line == NULL || line->n == 0)
+        return false;
+    const struct token *t = line_start(s, line);
+    return line_is_program(s, line) || (line->depth > 0 && token_is(t, "job") && t[1].kind == T_STRING);
+}
+
 /* Where what is below the line ends: comments in front of the next line, at the depth of this one, are not below it. */
 static uint32_t block_end(const struct scenario *s, uint32_t line)
 {
@@ -293,6 +302,20 @@ static void write_case(struct writer *g)
     out_text(&g->out, g->f->claim);
 }
 
+/* A block that lost all its steps would not read back. One with a comment in it does. */
+static void fill_empty_block(struct writer *g, uint32_t index)
+{
+    const struct line *line = &g->s->src.lines.row[index];
+    if (line->n == 0 || !line_is_block(g->s, line))
+        return;
+    for (uint32_t i = index + 1, end = block_end(g->s, index); i < end; i++)
+        if (!g->dropped[i])
+            return;
+    begin_line(g, line->depth + 1U);
+    out_text(&g->out, "# no steps in this case");
+    end_line(g, NONE32);
+}
+
 static void write_line(struct writer *g, uint32_t index)
 {
     const struct line *line = &g->s->src.lines.row[index];
@@ -310,6 +333,7 @@ static void write_line(struct writer *g, uint32_t index)
         out_text(&g->out, line->comment);
     }
     end_line(g, index);
+    fill_empty_block(g, index);
     if (is_case)
         write_until(g);
 }

@@ -13,16 +13,16 @@
 
 /* --- program headers ----------------------------------------------------------------------------- */
 
-bool line_is_program(const struct compile *c, const struct line *line)
+bool line_is_program(const struct scenario *s, const struct line *line)
 {
     if (line->depth > 0)
         return false;
-    const struct token *t = line_start(c->s, line);
+    const struct token *t = line_start(s, line);
     if (t->kind != T_WORD || token_is(t, "always"))
         return false;
     uint8_t next = t[1].kind;
     return next == T_COLON || next == T_COMMA || next == T_DOT || next == T_DOTS ||
-           (line_is_block(c, line) && !is_top_word(t->text));
+           (line_is_block(s, line) && !is_top_word(t->text));
 }
 
 struct header {
@@ -141,7 +141,7 @@ void layout_programs(struct compile *c)
     while (c->acquired.n < c->locks.n && !c->arena->failed)
         LIST_ADD(c->arena, &c->acquired);
     for (uint32_t i = 0; i < c->s->src.lines.n; i++)
-        if (lines[i].n > 0 && line_is_program(c, &lines[i]) && line_seen(c, &lines[i]))
+        if (lines[i].n > 0 && line_is_program(c->s, &lines[i]) && line_seen(c, &lines[i]))
             read_program(c, &lines[i], i);
     for (uint32_t i = 0; i < c->programs.n && !c->arena->failed; i++)
         visit_steps(c, c->programs.row[i].line, lines[c->programs.row[i].line].end, note_step, &c->programs.row[i]);

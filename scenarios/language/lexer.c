@@ -511,6 +511,14 @@ void source_read(struct source *s, struct arena *a, const char *text, size_t len
     close_lines(s, &open, 0);
 }
 
+const struct line *source_line(const struct source *s, uint32_t number)
+{
+    for (uint32_t i = number < s->lines.n ? number : s->lines.n; i-- > 0 && s->lines.row[i].number >= number;)
+        if (s->lines.row[i].number == number)
+            return &s->lines.row[i];
+    return NULL;
+}
+
 /* --- durations ---------------------------------------------------------------------------- */
 
 static void format_seconds(ns rest, char *out, size_t size)

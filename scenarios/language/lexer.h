@@ -73,6 +73,8 @@ struct source {
 };
 
 void source_read(struct source *s, struct arena *a, const char *text, size_t length, struct diags *d);
+/* The line of this number; NULL if it is empty or not there. */
+const struct line *source_line(const struct source *s, uint32_t number);
 
 static inline struct place token_place(const struct token *t)
 {

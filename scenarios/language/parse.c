@@ -62,9 +62,9 @@ bool line_seen(struct compile *c, const struct line *line)
     return true;
 }
 
-bool line_is_block(const struct compile *c, const struct line *line)
+bool line_is_block(const struct scenario *s, const struct line *line)
 {
-    return line_token(c->s, line, line->n - 1)->kind == T_COLON;
+    return line_token(s, line, line->n - 1)->kind == T_COLON;
 }
 
 /* The line's tokens and those of the kept lines below it, as one statement. */
@@ -93,7 +93,7 @@ const struct token *statement_tokens(struct compile *c, const struct line *line)
 {
     const struct token *start = line_start(c->s, line);
     uint32_t index = (uint32_t)(line - c->s->src.lines.row);
-    return line->end > index + 1 && !line_is_block(c, line) ? join_lines(c, line, start) : start;
+    return line->end > index + 1 && !line_is_block(c->s, line) ? join_lines(c, line, start) : start;
 }
 
 void statement_begin(struct compile *c, const struct line *line)
@@ -119,7 +119,7 @@ static void visit_line(struct compile *c, const struct line *line, step_visit vi
 {
     const struct token *start = statement_tokens(c, line);
     for (const struct token *t = start; t->kind != T_END; t++)
-        if (t->kind == T_WORD && (t == start ? !line_is_program(c, line) : t[-1].kind == T_COLON))
+        if (t->kind == T_WORD && (t == start ? !line_is_program(c->s, line) : t[-1].kind == T_COLON))
             visit(c, t, context);
 }
 
@@ -130,7 +130,7 @@ void visit_steps(struct compile *c, uint32_t from, uint32_t to, step_visit visit
         bool kept = lines[i].n > 0 && line_kept(c->s, &lines[i], c->case_index, c->removed);
         if (kept)
             visit_line(c, &lines[i], visit, context);
-        i = lines[i].n == 0 || (kept && line_is_block(c, &lines[i])) ? i + 1 : lines[i].end;
+        i = lines[i].n == 0 || (kept && line_is_block(c->s, &lines[i])) ? i + 1 : lines[i].end;
     }
 }
 

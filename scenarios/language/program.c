@@ -371,7 +371,7 @@ static void compile_lines(struct compile *c, struct block *b)
 {
     while (block_next(c, b) < b->end && !c->arena->failed) {
         uint32_t start = c->code.n;
-        bool plain = !line_is_block(c, &c->s->src.lines.row[b->at]);
+        bool plain = !line_is_block(c->s, &c->s->src.lines.row[b->at]);
         block_take(c, b);
         compile_step(c);
         attach_handlers(c, b, start, plain);
@@ -552,7 +552,7 @@ static void compile_program(struct compile *c, struct program *p)
     p->code = c->code.n;
     while (c->t->kind != T_COLON && c->t->kind != T_END)
         c->t++;
-    if (line_is_block(c, line) && line->end > p->line + 1)
+    if (line_is_block(c->s, line) && line->end > p->line + 1)
         compile_lines_of_program(c, line);
     else
         compile_inline_program(c);

@@ -245,6 +245,9 @@ struct finding {
  * it, for a line to be added does not read, or a step names what a turned gate took away. */
 char *scenario_print_found(const struct scenario *s, uint32_t case_index, const struct finding *f, size_t *length);
 
+/* Whether the line of this number begins a program or lists jobs: a part that a finding may not need. */
+bool scenario_line_is_part(const struct scenario *s, uint32_t number);
+
 /* --- single lines ------------------------------------------------------------------------------- */
 
 /* What a fault does, as a line of the language says it: `pause w1 for 12s`, `cut w1 -> ledger for 5s holding`. Returns

@@ -240,7 +240,7 @@ static bool line_is_header(const struct compile *c, const struct line *line)
 static void take_top(struct compile *c)
 {
     const struct line *line = c->line;
-    if (line_is_block(c, line) && !at_word(c, "ask") && line->end > (uint32_t)(line - c->s->src.lines.row) + 1) {
+    if (line_is_block(c->s, line) && !at_word(c, "ask") && line->end > (uint32_t)(line - c->s->src.lines.row) + 1) {
         c->t = line_token(c->s, line, line->n - 1);
         complain(c, line_start(c->s, line), "no lines stand below this: what follows ':' stands on the same line");
         return;
@@ -257,7 +257,7 @@ static void take_top(struct compile *c)
 
 static void compile_line(struct compile *c, const struct line *line)
 {
-    if (line_is_header(c, line) || line_is_program(c, line))
+    if (line_is_header(c, line) || line_is_program(c->s, line))
         return;
     statement_begin(c, line);
     take_line(c, take_top);

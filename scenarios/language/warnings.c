@@ -8,14 +8,6 @@
 #include "scenarios/language/compile.h"
 #include "scenarios/language/hints.h"
 
-static const struct line *line_numbered(const struct scenario *s, uint32_t number)
-{
-    uint32_t i = 0;
-    while (i + 1 < s->src.lines.n && s->src.lines.row[i].number < number)
-        i++;
-    return &s->src.lines.row[i];
-}
-
 /* --- a table of jobs or locks without `as` ---------------------------------------------------------- */
 
 /* What the programs do with a table. Names are NULL where no statement shows them. */
@@ -98,7 +90,7 @@ static bool has_as_line(const struct scenario *s, const struct line *table)
 static void note_unwatched_table(struct compile *c, uint32_t table)
 {
     const char *name = name_text(c, c->tables.row[table].name);
-    const struct line *line = line_numbered(c->s, symbol_at(c, symbol_find(c, name))->line[1]);
+    const struct line *line = source_line(&c->s->src, symbol_at(c, symbol_find(c, name))->line[1]);
     if (has_as_line(c->s, line))
         return;
     struct usage u = usage_of(c, table);
@@ -131,7 +123,7 @@ static void warn_of_idle_target(struct compile *c, uint8_t kind, struct ids stru
         if (service == node || service->machine != node->machine)
             continue;
         const char *name = name_text(c, node->name);
-        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, line_numbered(c->s, number))),
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, source_line(&c->s->src, number))),
                   "node '%s' has no program, and this fault does not stop '%s' on its machine; name that service "
                   "here, or remove '%s' from its 'node' line",
                   name, name_text(c, service->name), name);
