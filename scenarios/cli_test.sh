@@ -173,8 +173,8 @@ if grep -q '"error"' out; then bad "an error, where a case says why"; else good;
     echo 'before w1 writes ledger #3: pause w1 for 1s'
 } >twoidle.fence
 check "JSON of a file whose cases are as expected: two triggers" 2 run --json twoidle.fence
-says '],"error":"twoidle.fence:12: error: this event came in no case that it applies to: it came 1 time, and #2 was waited for; twoidle.fence:13: error: '
-says ' #3 was waited for","as_expected":false}'
+says '],"error":"twoidle.fence:12: error: this line waits for #2, but its event happens only 1 time; twoidle.fence:13: error: '
+says ' #3, but its event happens only 1 time","as_expected":false}'
 cp out twoidle.json
 check "idle triggers, in text" 2 run twoidle.fence
 says '1 scenario, 1 case: 1 file with errors'
@@ -483,7 +483,7 @@ check "a wrong word, as JSON" 2 run --json typo.fence
 says '{"v":1,"file":"typo.fence","scenario":null,"cases":[],"as_expected":false}'
 check "a trigger that never fires" 2 run idle.fence
 complains 'idle.fence:25: error:'
-complains '#2 was waited for'
+complains 'waits for #2'
 complains '    before w1 writes ledger #2: pause'
 complains '    ^~~~~~'
 says '1 scenario, 3 cases: 3 not as expected, 1 file with errors'
@@ -493,10 +493,6 @@ complains 'nul.fence:4:'
 printf 'fencepost 1\nscenario "x\377y"\ncase a holds\n' >bytes.fence
 check "invalid UTF-8" 2 run bytes.fence
 complains 'bytes.fence:2:'
-printf '\357\273\277fencepost 1\nscenario "x"\ncase a holds\n' >marked.fence
-check "a byte order mark" 2 run marked.fence
-complains 'marked.fence:1:1: error: a byte order mark, which nobody sees; expected UTF-8 without one'
-if [ "$(grep -c 'error:' err)" -eq 1 ]; then good; else bad "complains of more"; fi
 { printf 'fencepost 1\nscenario "'; head -c 10000000 /dev/zero | tr '\0' x; printf '"\ncase a holds\n'; } >long.fence
 check "a line of 10 MB" 2 run long.fence
 if [ "$(wc -c <err)" -lt 2000 ]; then good; else bad "prints all of the line"; fi

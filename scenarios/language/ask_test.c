@@ -173,7 +173,8 @@ TEST("slips in choices are told where they stand")
          "2:10: expected what is true at the end if this is the answer, found the end of the line"},
         {ASK YES "  \"no\" if effect \"charge crd\" once",
          "3:18: no step has the effect \"charge crd\"; did you mean \"charge card\"?"},
-        {ASK YES "  \"no\" if effect \"mail\" 0 times", "3:18: no step has the effect \"mail\""},
+        {ASK YES "  \"no\" if effect \"mail\" 0 times",
+         "3:18: warning: no step has the effect \"mail\", so it can never happen; the file has \"charge card\""},
         {ASK YES "  \"no\" if ledgr = 2", "3:11: unknown value 'ledgr'; did you mean 'ledger'?"},
         {ASK YES "  \"no\" if ledger/y = 2", "3:11: unknown register (no program touches it) 'ledger/y'; did you mean "
                                              "'ledger/x'?"},

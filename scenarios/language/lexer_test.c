@@ -172,26 +172,29 @@ TEST("texts know two escapes and no raw control characters")
     CHECK_STR(said("x \"\\"), "1:4:1 in a text \\ stands only before \" and \\");
 }
 
+#define NOT_UTF8 "this is not UTF-8; retype the character, or save the file as UTF-8"
+
 TEST("bytes that are no text are refused where they stand")
 {
     lex("a\nb\0c\n", 6);
     CHECK_EQ(diags.row[0].line, 2);
     CHECK_EQ(diags.row[0].column, 2);
     CHECK_STR(diags.row[0].text, "a NUL byte: this is not a text file");
-    CHECK_STR(said("a \xff"), "1:3:1 this is not UTF-8");
-    CHECK_STR(said("a \xc0\x80"), "1:3:1 this is not UTF-8");
-    CHECK_STR(said("a \xed\xa0\x80"), "1:3:1 this is not UTF-8");
-    CHECK_STR(said("a \xf4\x90\x80\x80"), "1:3:1 this is not UTF-8");
-    CHECK_STR(said("a \xc3"), "1:3:1 this is not UTF-8");
+    CHECK_STR(said("a \xff"), "1:3:1 " NOT_UTF8);
+    CHECK_STR(said("a \xc0\x80"), "1:3:1 " NOT_UTF8);
+    CHECK_STR(said("a \xed\xa0\x80"), "1:3:1 " NOT_UTF8);
+    CHECK_STR(said("a \xf4\x90\x80\x80"), "1:3:1 " NOT_UTF8);
+    CHECK_STR(said("a \xc3"), "1:3:1 " NOT_UTF8);
     CHECK_STR(said("\xef\xbb\xbf"
                    "a"),
-              "1:1:3 a byte order mark, which nobody sees; expected UTF-8 without one");
-    CHECK_STR(said("\xef\xbb\xbf"), "1:1:3 a byte order mark, which nobody sees; expected UTF-8 without one");
-    CHECK_STR(said("\xef\xbb"), "1:1:1 this is not UTF-8");
-    CHECK_STR(said("a\n\xef\xbb\xbf"), "2:1:3 a character that the language does not use outside texts and comments");
+              "1:1:3 this is a byte order mark (U+FEFF); delete it");
+    CHECK_STR(said("\xef\xbb\xbf"), "1:1:3 this is a byte order mark (U+FEFF); delete it");
+    CHECK_STR(said("\xef\xbb"), "1:1:1 " NOT_UTF8);
+    CHECK_STR(said("a\n\xef\xbb\xbf"), "2:1:3 this is a byte order mark (U+FEFF); delete it");
     CHECK_STR(said("\"\xc3\xa4 \xe2\x82\xac \xf0\x9f\x98\x80\" # \xc3\xa4"), "");
-    CHECK_STR(said("w\xc3\xa4"), "1:2:2 a character that the language does not use outside texts and comments");
-    CHECK_STR(said("a ; b"), "1:3:1 a character that the language does not use outside texts and comments");
+    CHECK_STR(said("w\xc3\xa4"),
+              "1:2:2 '\xc3\xa4' (U+00E4) is allowed only in texts and comments; names use a-z, A-Z, 0-9, - and _");
+    CHECK_STR(said("a ; b"), "1:3:1 this is a semicolon; delete it, and put each statement on its own line");
     CHECK_STR(said("a\n\tb"), "2:1:1 a tab in the indentation; use spaces");
     CHECK_STR(said("a\r\nb\r\n"), "");
 }

@@ -213,8 +213,7 @@ TEST("slips behind `may` are told where they stand")
         {"may drift up to 1ppm", ""},
         {"may heal", "1:5: unknown fault that may happen 'heal'; expected pause, suspend, crash, partition, cut, "
                      "delay, reorder, drop, duplicate, slow, step or drift"},
-        {"store seen at box\nmay pause box",
-         "2:11: nothing but services of other names runs on 'box': name one, as in 'seen', or suspend it"},
+        {"store seen at box\nmay pause box", ""},
     };
     CHECK_SLIPS(slips, line_problem);
 }

@@ -12,9 +12,10 @@
 TEST("a file without its version, or for a newer one, is refused with that reason")
 {
     static const struct slip slips[] = {
-        {"", "1:1: line 1 names the language's version: expected 'fencepost 1'"},
-        {"# hello\nfencepost 1\n", "1:1: line 1 names the language's version: expected 'fencepost 1'"},
-        {"case a holds\n", "1:1: line 1 names the language's version: expected 'fencepost 1'"},
+        {"", "1:1: a scenario begins with the language's version: expected 'fencepost 1'"},
+        {"# hello\nnode a\nfencepost 1\n",
+         "2:1: a scenario begins with the language's version: expected 'fencepost 1'"},
+        {"case a holds\n", "1:1: a scenario begins with the language's version: expected 'fencepost 1'"},
         {"fencepost\n", "1:10: expected the version, as in 'fencepost 1'"},
         {"fencepost one\n", "1:11: expected the version, as in 'fencepost 1'"},
         {"fencepost 0\n", "1:11: expected the version, as in 'fencepost 1'"},
@@ -22,7 +23,7 @@ TEST("a file without its version, or for a newer one, is refused with that reaso
          "1:11: this file is for version 2 of the language; this program knows versions up to 1"},
         {"fencepost 1 2\n", "1:13: expected the end of the line"},
         {"fencepost 1\n", "1:1: a scenario has at least one case, as in 'case plain holds'"},
-        {"fencepost 1\ncase a holds\nfencepost 1\n", "3:1: 'fencepost' stands on line 1 only"},
+        {"fencepost 1\ncase a holds\nfencepost 1\n", "3:1: 'fencepost' is allowed only as the first statement"},
     };
     CHECK_SLIPS(slips, problem);
 }
@@ -177,7 +178,7 @@ TEST("slips in steps are told where they stand")
          "1:1: this repeats without 'stop', so the run would never end: the file needs 'until', as in until 5m"},
         {"repeat 2: if x = 1: stop", "1:11: 'if' stands on a line of its own"},
         {"let x = 5", ""},
-        {"let y = 5", "1:5: variable 'y' is never used"},
+        {"let y = 5", "1:5: warning: variable 'y' is never used"},
         {"let first = 5", "1:5: 'first' is a grant here and a value there: use two names"},
         {"let ledger = 5", "1:5: 'ledger' is declared already, as a store on line 4"},
         {"ping leader", "1:6: 'leader' is a quorum: ping one of its voters, as in ping leader.1"},
@@ -260,7 +261,7 @@ TEST("slips in expectations are told where they stand")
          "zombie, timeout, unreachable, conflict, not-holder or refused"},
         {"at end: expect effect \"x\" twice", "1:27: expected 'once', or a number and 'times', found 'twice'"},
         {"at end: expect not effect \"charge crd\" once",
-         "1:27: no step has the effect \"charge crd\"; did you mean \"charge card\"?"},
+         "1:27: warning: no step has the effect \"charge crd\", so it can never happen; did you mean \"charge card\"?"},
         {"at end: expect effect \"x\" 2", "1:28: expected 'times', found the end of the line"},
         {"at end: expect no leader amon w1", "1:26: unknown word 'amon'; did you mean 'among'?"},
         {"at end: expect no leader among ledger", "1:32: unknown node or voter 'ledger'; did you mean 'leader'?"},
@@ -641,8 +642,7 @@ TEST("the rarer slips are told as clearly")
          "1:6: the lease and its margins are longer than 2^53 ns together"},
         {"node b\nlock b quorum voters 3 ttl 10s\nb:\n  acquire b\nb.1:\n  stop",
          "5:1: 'b.1' is declared already, as a voter on line 16"},
-        {"store seen at box\nat 5s: pause box\nat 6s: suspend box seen",
-         "2:14: nothing but services of other names runs on 'box': name one, as in 'seen', or suspend it"},
+        {"store seen at box\nat 5s: pause box\nat 6s: suspend box seen", ""},
         {"after w1 #2: heal", "1:10: expected a verb, as in 'writes', found '#2'"},
         {"case b violates", "1:16: expected the name of an invariant, found the end of the line"},
         {"at 5s: crash w1 losing", "1:23: expected 'unsynced' or 'everything', found the end of the line"},

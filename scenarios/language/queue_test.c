@@ -250,7 +250,7 @@ TEST("slips in the steps of workers are told where they stand")
         {"claim jobs try within 5s", "1:16: 'try' and 'within' exclude each other"},
         {"claim jobs as job as one", "1:19: 'as' stands here twice"},
         {"claim jobs tyr", "1:12: unknown word here 'tyr'; did you mean 'try'?"},
-        {"claim jobs as z", "1:15: variable 'z' is never used"},
+        {"claim jobs as z", "1:15: warning: variable 'z' is never used"},
         {"claim jobs 5 as job", "1:17: 'job' is a job here and a batch there: use two names"},
         {"heartbeat", "1:10: expected a variable that holds a job, as in claim jobs as job, found the end of the line"},
         {"heartbeat jb", "1:11: unknown job 'jb'; did you mean 'job'?"},

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* "3:5: unknown step 'aquire'; ..." : the first problem of a text, "" if it has none; its line and column count from
+/* "3:5: unknown step 'aquire'; ..." : the first error or warning, "" if it has none; its line and column count from
  * behind so many lines and blanks. Kept until the next call. */
 const char *problem_from(const char *text, uint32_t lines, uint32_t blanks);
 

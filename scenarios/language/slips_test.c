@@ -12,10 +12,13 @@ const char *problem_from(const char *text, uint32_t lines, uint32_t blanks)
     static char said[320];
     struct diags d;
     struct scenario *s = scenario_parse(text, strlen(text), "test.fence", NULL, 0, &d);
+    if (s != NULL)
+        d = *scenario_warnings(s);
     scenario_free(s);
     said[0] = '\0';
-    if (d.n > 0)
-        snprintf(said, sizeof said, "%u:%u: %s", d.row[0].line - lines, d.row[0].column - blanks, d.row[0].text);
+    if (d.n > 0 && d.row[0].level != DIAG_NOTE)
+        snprintf(said, sizeof said, "%u:%u: %s%s", d.row[0].line - lines, d.row[0].column - blanks,
+                 d.row[0].level == DIAG_WARNING ? "warning: " : "", d.row[0].text);
     return said;
 }
 

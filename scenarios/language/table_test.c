@@ -334,7 +334,7 @@ TEST("slips in statements are told where they stand")
         {"delete jbos/42", "1:8: unknown store or table 'jbos'; did you mean 'jobs'?"},
         {"read jbos/42 as r", "1:6: unknown store or table 'jbos'; did you mean 'jobs'?"},
         {"read jobs as r", "1:11: expected '/' and the key of a row, found 'as'"},
-        {"read jobs/42 as r", "1:17: variable 'r' is never used"},
+        {"read jobs/42 as r", "1:17: warning: variable 'r' is never used"},
         {"write jobs/42 5", "1:7: 'jobs' is a table: its rows change by 'update'"},
         {"require jobs/42.epoch = 1",
          "1:9: a program does not see into a table: read the row first, as in read jobs/... as row"},

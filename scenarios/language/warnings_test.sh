@@ -1,0 +1,77 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# Which files get a warning or a note, and which similar ones get none.
+# shellcheck source=/dev/null disable=SC2154,SC2034
+. "$(dirname "$0")/../../.ci/outside.sh"
+
+# runs NAME STATUS LINE...: the lines begin at line 5.
+runs() {
+    title=$1 status=$2
+    shift 2
+    printf '%s\n' 'fencepost 1' 'case one holds' 'case two holds' 'node a' "$@" >a.fence
+    check "$title" "$status" run a.fence
+}
+warns_once() { if [ "$(grep -c ': warning: ' err)" -eq 1 ]; then good; else bad "does not warn once"; fi; }
+
+runs "an unused variable" 0 'lock redis central ttl 9s' 'a: acquire redis as lock'
+complains "a.fence:6:21: warning: variable 'lock' is never used"
+complains '^~~~'
+for command in 'trace --case one' 'diff --case one --case two' 'explain --case one' 'report -o pages' 'run --json'; do
+    # shellcheck disable=SC2086
+    check "$command warns once" 0 $command a.fence
+    warns_once
+done
+says '"file_warnings":[{"level":"warning","line":6,"column":21,"text":"variable'
+
+for claim in 'not effect "mial"' 'not effect "mial" once' 'effect "mial" 0 times' 'not a effects "mial"' 'not a repeats "mial"'; do
+    runs "expect $claim" 0 'a: effect "mail"' "at end: expect $claim"
+    warns_once
+    complains 'did you mean "mail"?'
+done
+runs "an unknown effect that must happen is an error" 2 'a: effect "mail"' 'at end: expect effect "mial" once'
+runs "not effect fails when it happens twice" 1 'a:' '  repeat 2: effect "mail"' 'at end: expect not effect "mail"'
+runs "an effect of another case" 0 '[one] a: effect "mail"' '[two] at end: expect not effect "mail"'
+silent
+runs "effects after a colon" 0 'a:' '  repeat 3: effect "r"' '  if 1 = 2: effect "i"' '  else: effect "e"' \
+    '  require 1 = 2' '  on refused: effect "o"' 'at end: expect effect "r" 3 times' 'at end: expect not effect "i"' \
+    'at end: expect effect "e" once' 'at end: expect effect "o" once'
+silent
+
+row='  row 7 s "new" who none ends 0s n 0'
+claim='  update mails/7 set s "running" who me where s = "new"'
+runs "a table used for jobs" 0 'table mails' "$row" 'a:' "$claim" '  update mails/7 set s "sent"'
+complains "a.fence:5:7: note: no rule for jobs watches table 'mails'; add 'as queue owner who done s = \"sent\"'"
+runs "the suggested line works" 0 'table mails' '  as queue owner who done s = "sent"' "$row" 'a:' "$claim" \
+    '  update mails/7 set s "sent"'
+silent
+runs "a table used as a lock" 0 'table t' "$row" 'a: update t/7 set who me ends now + 9s where ends < now'
+complains "add 'as lock owner who until ends'"
+runs "a table named like locks" 0 'table app_locks' 'a: insert app_locks/x who me'
+complains "add 'as lock owner who'"
+runs "jobs without an owner" 0 'table MailJobs' "$row" 'a: update MailJobs/7 set s "done"'
+complains 'set COLUMN to me'
+for table in orders job_results blocks; do
+    runs "plain data in $table" 0 "table $table" "$row" "a: update $table/7 set s \"paid\" who me n n + 1 where n = 0"
+    silent
+done
+
+runs "a trigger names the nearest event" 2 'table t' "$row" 'a: update t/7 set n 1' 'before a updates t: pause a for 1s'
+complains "the nearest one that happens is 'before a updates t/7'"
+runs "a trigger with the wrong verb" 2 'table t' "$row" 'a:' '  work 1s' '  update t/7 set n 1' 'after a writes t/7: crash a'
+complains "'after a updates t/7'"
+
+for fault in crash:crashes pause:pauses; do
+    runs "${fault%:*} of a machine strikes all its services" 0 'table t at zk' 'store s at zk' 'store far' 'a: work 5s' \
+        "at 1s: ${fault%:*} zk for 1s" "may ${fault%:*} zk" "at end: expect t ${fault#*:}" \
+        "at end: expect s ${fault#*:}" "at end: expect not far ${fault#*:}"
+    silent
+done
+runs "a node's name still means its program" 0 'store s at a' 'a: work 5s' 'at 1s: crash a' 'at end: expect not s crashes'
+silent
+runs "a node without a program" 0 'store s at a' 'at 1s: crash a' 'at 2s: expect not s crashes'
+complains "does not stop 's'"
+
+check "the library has no warnings" 0 run --dry "$tree/scenarios"
+silent
+conclude
