@@ -14,11 +14,12 @@
 struct usage {
     bool changed, claimed;
     const char *owner, *until, *state; /* columns that are set to `me`, to `now + ...`, and to a text */
-    const char *done;                  /* the text that most likely means finished */
+    const char *running, *done;        /* the texts that most likely mean these states */
 };
 
 #define DONE_STATES "done finished complete completed succeeded sent"
 #define CLAIMED_STATES "running claimed taken locked busy working processing in-progress in_progress"
+#define UNTIL_WORDS "until expires expiry expiration deadline"
 #define CLAIM_COLUMNS "locked_by locked-by claimed_by claimed-by leased_by leased-by"
 
 /* arg NONE32: any. */
@@ -28,6 +29,16 @@ static bool expr_has(const struct compile *c, uint32_t expr, enum expr_code code
         if (c->exprs.row[expr].code == code && (arg == NONE32 || c->exprs.row[expr].arg == arg))
             return true;
     return false;
+}
+
+/* The last word says what the rows are: mail_jobs and MailJobs hold jobs, job_results does not. */
+static const char *last_word(const char *name)
+{
+    const char *last = name;
+    for (const char *p = name; *p != '\0'; p++)
+        if (*p == '_' || *p == '-' || (lower_case(*p) == *p && lower_case(p[1]) != p[1]))
+            last = p + 1;
+    return last;
 }
 
 static void study_set(struct compile *c, const struct instr *step, const struct set_plan *set, struct usage *u)
@@ -42,13 +53,21 @@ static void study_set(struct compile *c, const struct instr *step, const struct 
     } else if (expr_has(c, set->expr, EX_NOW, NONE32) && expr_has(c, set->expr, EX_ADD, NONE32)) {
         u->until = column;
         u->claimed |= tested;
+    } else if (word_among(last_word(column), UNTIL_WORDS) || word_among(column, "expires_at expires-at")) {
+        u->until = column;
     } else if (value->code == EX_CONST && value->tag == TAG_TEXT && step->op == OP_UPDATE) {
         const char *text = name_text(c, (name_id)value->imm);
         bool claims = word_among(text, CLAIMED_STATES), first = step->row == NONE16 && step->job_var == NONE16;
         u->claimed |= tested && (claims || first);
-        if (u->done == NULL || !word_among(u->done, DONE_STATES)) {
+        if (u->running != NULL && u->state != column)
+            return;
+        if (claims) {
+            u->done = u->state == column ? u->done : NULL;
             u->state = column;
-            u->done = claims ? NULL : text;
+            u->running = text;
+        } else if (u->done == NULL || !word_among(u->done, DONE_STATES)) {
+            u->state = column;
+            u->done = text;
         }
     }
 }
@@ -66,16 +85,6 @@ static struct usage usage_of(struct compile *c, uint32_t table)
             study_set(c, step, &c->sets.row[sets.first + k], &u);
     }
     return u;
-}
-
-/* The last word says what the rows are: mail_jobs and MailJobs hold jobs, job_results does not. */
-static const char *last_word(const char *name)
-{
-    const char *last = name;
-    for (const char *p = name; *p != '\0'; p++)
-        if (*p == '_' || *p == '-' || (lower_case(*p) == *p && lower_case(p[1]) != p[1]))
-            last = p + 1;
-    return last;
 }
 
 /* In any case of the file: an author who writes `[watched] as queue` needs no note. */
@@ -99,14 +108,16 @@ static void note_unwatched_table(struct compile *c, uint32_t table)
     if (!u.changed || !(locks || jobs || u.claimed))
         return;
     jobs = jobs || (!locks && u.state != NULL);
-    char done[2 * NAME_BYTES_MAX + 16] = "";
+    char done[2 * NAME_BYTES_MAX + 16] = "", running[sizeof done] = "";
+    if (jobs && u.running != NULL)
+        (void)snprintf(running, sizeof running, " running %.64s = \"%.64s\"", u.state, u.running);
     if (jobs)
         (void)snprintf(done, sizeof done, " done %.64s = \"%.64s\"", u.state != NULL ? u.state : "state",
                        u.done != NULL ? u.done : "done");
     diag_warn(c->checks->warnings, DIAG_NOTE, token_place(line_start(c->s, line) + 1),
-              "no rule for %s watches table '%s'; add 'as %s owner %s%s%s%s' indented below this line%s",
+              "no rule for %s watches table '%s'; add 'as %s owner %s%s%s%s%s' indented below this line%s",
               jobs ? "jobs" : "locks", name, jobs ? "queue" : "lock", u.owner != NULL ? u.owner : "COLUMN",
-              u.until != NULL ? " until " : "", u.until != NULL ? u.until : "", done,
+              u.until != NULL ? " until " : "", u.until != NULL ? u.until : "", running, done,
               u.owner != NULL ? "" : ", and set COLUMN to me where a node takes a row");
 }
 

@@ -41,8 +41,9 @@ silent
 row='  row 7 s "new" who none ends 0s n 0'
 claim='  update mails/7 set s "running" who me where s = "new"'
 runs "a table used for jobs" 0 'table mails' "$row" 'a:' "$claim" '  update mails/7 set s "sent"'
-complains "a.fence:5:7: note: no rule for jobs watches table 'mails'; add 'as queue owner who done s = \"sent\"'"
-runs "the suggested line works" 0 'table mails' '  as queue owner who done s = "sent"' "$row" 'a:' "$claim" \
+complains "a.fence:5:7: note: no rule for jobs watches table 'mails'"
+complains "add 'as queue owner who running s = \"running\" done s = \"sent\"'"
+runs "the suggested line works" 0 'table mails' '  as queue owner who running s = "running" done s = "sent"' "$row" 'a:' "$claim" \
     '  update mails/7 set s "sent"'
 silent
 runs "a table used as a lock" 0 'table t' "$row" 'a: update t/7 set who me ends now + 9s where ends < now'
