@@ -33,6 +33,9 @@ wants_test() {
     have mandoc || want mandoc
     have zsh || want zsh
     have fish || want fish
+    have prove || want perl
+    have xmllint || want libxml2-utils
+    have dot || want graphviz
 }
 
 wants_ci() {
@@ -54,7 +57,17 @@ as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 apt() { as_root env DEBIAN_FRONTEND=noninteractive apt-get "$@" >>"$BUILD/log/apt" 2>&1 </dev/null; }
 
+# Readers for reports/readers_test.sh. npm itself is too large to install for them.
+npm_readers() {
+    [ ! -d "$BUILD/readers/node_modules/edn-data" ] || return 0
+    have npm || { echo "deps: there is no npm here, so the Mermaid and EDN readers are skipped"; return; }
+    echo "deps: installing the Mermaid and EDN readers into $BUILD/readers"
+    npm install --prefix "$BUILD/readers" --ignore-scripts --no-audit --no-fund @mermaid-js/tiny@11.17.2 edn-data@1.2.2 \
+        >"$BUILD/log/npm" 2>&1 </dev/null || tail -n 3 "$BUILD/log/npm"
+}
+
 mkdir -p "$BUILD/log"
+npm_readers
 look "$@"
 if [ -z "$missing" ]; then
     echo "deps: nothing is missing"

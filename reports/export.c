@@ -274,20 +274,6 @@ const char *export_path(const char *path)
 
 /* --- escapes ----------------------------------------------------------------------------------------- */
 
-/* A character that turns the direction of writing (U+061C, U+200E, U+200F, U+202A to U+202E, U+2066 to U+2069) or is a
- * line's end to some readers (U+2028, U+2029): its code, else 0. All have two or three bytes. */
-static unsigned unseen(const char *bytes, size_t n)
-{
-    const unsigned char *s = (const unsigned char *)bytes;
-    if (n >= 2 && s[0] == 0xd8 && s[1] == 0x9c)
-        return 0x061c;
-    if (n < 3 || s[0] != 0xe2 || (s[1] != 0x80 && s[1] != 0x81))
-        return 0;
-    unsigned code = s[1] == 0x80 ? 0x2000u + (s[2] & 0x3fu) : 0x2040u + (s[2] & 0x3fu);
-    bool turns = code == 0x200e || code == 0x200f || (code >= 0x202a && code <= 0x202e);
-    return turns || (code >= 0x2066 && code <= 0x2069) || code == 0x2028 || code == 0x2029 ? code : 0;
-}
-
 static void hex(struct text *t, const char *prefix, unsigned code, int digits)
 {
     static const char digit[] = "0123456789abcdef";
@@ -299,7 +285,7 @@ static void hex(struct text *t, const char *prefix, unsigned code, int digits)
 void export_plain(struct text *t, struct text *raw)
 {
     for (size_t i = 0; i < raw->n; i++) {
-        unsigned code = unseen(raw->bytes + i, raw->n - i);
+        unsigned code = text_unseen(raw->bytes + i, raw->n - i);
         size_t length = code == 0x061c ? 2 : 3;
         if (code == 0)
             text_char(t, raw->bytes[i]);
@@ -313,7 +299,7 @@ void export_plain(struct text *t, struct text *raw)
 void export_json_safe(struct text *t, struct text *raw)
 {
     for (size_t i = 0; i < raw->n; i++) {
-        unsigned code = raw->bytes[i] == '<' ? '<' : unseen(raw->bytes + i, raw->n - i);
+        unsigned code = raw->bytes[i] == '<' ? '<' : text_unseen(raw->bytes + i, raw->n - i);
         if (code == 0)
             text_char(t, raw->bytes[i]);
         else

@@ -77,7 +77,7 @@ void export_json_safe(struct text *t, struct text *raw);
 void export_jsonl(struct text *t, const struct exported *x, bool notes);
 /* For ShiViz: a log with vector clocks. */
 void export_shiviz(struct text *t, const struct exported *x, bool notes);
-/* For ui.perfetto.dev and chrome://tracing: trace-event JSON. */
+/* For ui.perfetto.dev: trace-event JSON. */
 void export_perfetto(struct text *t, const struct exported *x);
 /* For Jepsen, Knossos, Elle and the like: a history, one operation a line. */
 void export_edn(struct text *t, const struct exported *x);

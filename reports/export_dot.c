@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * export_dot.c - a space-time graph for Graphviz: a heavy chain a lane, and an edge a message, which moves no node.
+ * export_dot.c - a space-time graph for Graphviz: a heavy chain for each lane, and an edge for each message.
  *
  * Beyond some tens of events nobody can read it. Of a longer story only what led to the first violation is drawn: the
  * causes of its record, and of the earlier one that it conflicts with. Where none broke, it is the beginning.
@@ -24,6 +24,8 @@ static void quoted(struct text *t, struct text *raw)
         if (raw->bytes[i] == '\n')
             text_char(t, '\\');
         text_char(t, raw->bytes[i] == '\n' ? 'n' : raw->bytes[i]);
+        if (raw->bytes[i] == '&') /* Graphviz reads HTML entities in labels */
+            text_add(t, "amp;");
     }
     text_char(t, '"');
     text_done(t, raw);
@@ -159,7 +161,7 @@ static void message(struct text *t, const struct exported *x, const uint8_t *dra
     node_name(t, sender);
     text_add(t, " -> ");
     node_name(t, event);
-    text_add(t, " [constraint=false, label=");
+    text_add(t, " [label=");
     text_shown(&what, export_what(x, arrival) == NULL ? "" : export_what(x, arrival));
     quoted(t, &what);
     text_add(t, x->record[arrival].verb == V_LOSES ? ", style=dashed];\n" : "];\n");

@@ -401,8 +401,10 @@ static void nemesis(struct history *h, const struct record *r)
 static void take_in(struct history *h, uint32_t i)
 {
     const struct record *r = &h->x->record[i];
-    if (r->verb < V_RECEIVES)
+    if (r->verb < V_RECEIVES) { /* Jepsen pairs the lines of the nemesis: one invokes, the next completes */
         nemesis(h, r);
+        nemesis(h, r);
+    }
     switch (r->verb) {
     case V_CRASHES: crashed(h, i); break;
     case V_ACQUIRES: acquired(h, i); break;

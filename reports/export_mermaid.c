@@ -7,6 +7,7 @@
  *  3. Of partitions and cuts the first that closes something opens a rectangle, and the last that heals closes it.
  *  4. A lease activates its holder. What began before the window is active from its beginning.
  *  5. Letters that the syntax would take for its own become numbers (#59;).
+ *  6. Lanes are p1, p2 ..., with their names behind `as`: Mermaid takes names like `loop` or `w-x` for its syntax.
  */
 #include "reports/export.h"
 
@@ -108,6 +109,12 @@ static struct window find_window(const struct exported *x)
 
 /* --- lines ----------------------------------------------------------------------------------------------- */
 
+static void lane_id(struct text *t, uint32_t lane)
+{
+    text_char(t, 'p');
+    text_u64(t, lane + 1);
+}
+
 static bool is_service(const struct exported *x, uint32_t lane)
 {
     return lane != export_net(x) && x->model->actor_of[x->sim->processes[lane].first_thread].kind != ACTOR_CLIENT;
@@ -122,9 +129,9 @@ static void arrow(struct text *t, const struct exported *x, uint32_t i)
         to = x->process_of[name.v] == NONE16 ? to : x->process_of[name.v];
     }
     text_add(t, "  ");
-    text_add(t, export_lane_name(x, from));
+    lane_id(t, from);
     text_add(t, lost ? (is_service(x, from) ? "--x" : "-x") : is_service(x, from) ? "-->>" : "->>");
-    text_add(t, export_lane_name(x, to));
+    lane_id(t, to);
     text_add(t, ": ");
     if (!export_is_note(x, sender)) {
         words(t, x, sender, i);
@@ -138,16 +145,16 @@ static void arrow(struct text *t, const struct exported *x, uint32_t i)
     text_char(t, '\n');
 }
 
-static void note_begin(struct text *t, const struct exported *x, uint32_t lane)
+static void note_begin(struct text *t, uint32_t lane)
 {
     text_add(t, "  Note over ");
-    text_add(t, export_lane_name(x, lane));
+    lane_id(t, lane);
     text_add(t, ": ");
 }
 
 static void note(struct text *t, const struct exported *x, uint32_t i)
 {
-    note_begin(t, x, x->lane[i]);
+    note_begin(t, x->lane[i]);
     words(t, x, i, i);
     text_char(t, '\n');
 }
@@ -158,7 +165,7 @@ static void broken(struct text *t, const struct exported *x, uint32_t i)
     text_time(&raw, x->record[i].at);
     text_char(&raw, ' ');
     export_marks(&raw, x, i);
-    note_begin(t, x, x->lane[i]);
+    note_begin(t, x->lane[i]);
     label(t, &raw);
     text_char(t, '\n');
 }
@@ -170,7 +177,7 @@ static void activation(struct text *t, const struct exported *x, const struct le
     text_add(t, "  ");
     text_add(t, word);
     text_char(t, ' ');
-    text_add(t, export_lane_name(x, x->process_of[l->holder]));
+    lane_id(t, x->process_of[l->holder]);
     text_char(t, '\n');
 }
 
@@ -223,12 +230,14 @@ static void participants(struct text *t, const struct exported *x)
         if (!seen)
             continue;
         text_add(t, "  participant ");
+        lane_id(t, lane);
+        text_add(t, " as ");
         text_add(t, export_lane_name(x, lane));
         text_char(t, '\n');
     }
 }
 
-static void window_note(struct text *t, const struct exported *x, const struct window *w)
+static void window_note(struct text *t, const struct window *w)
 {
     struct text raw = {0};
     text_add(&raw, "messages ");
@@ -237,7 +246,7 @@ static void window_note(struct text *t, const struct exported *x, const struct w
     text_u64(&raw, w->to);
     text_add(&raw, " of ");
     text_u64(&raw, w->messages);
-    note_begin(t, x, 0);
+    note_begin(t, 0);
     label(t, &raw);
     text_char(t, '\n');
 }
@@ -270,7 +279,7 @@ void export_mermaid(struct text *t, const struct exported *x)
     text_char(&raw, '\n');
     participants(&raw, x);
     if (w.from > 1 || w.to < w.messages)
-        window_note(&raw, x, &w);
+        window_note(&raw, &w);
     begin_window(&raw, x, &w);
     for (uint32_t i = w.first; i < w.end; i++)
         tell(&raw, x, &w, i);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * export_perfetto.c - trace-event JSON, for ui.perfetto.dev and chrome://tracing.
+ * export_perfetto.c - trace-event JSON, for ui.perfetto.dev.
  *
  *  1. A lane is a thread of one process. `ts` and `dur` are microseconds with three places, so no nanosecond is lost.
  *  2. Slices of one thread must nest. What stands still (pauses, suspensions, crashes) is cut where the end of an

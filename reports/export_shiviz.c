@@ -47,23 +47,30 @@ static const uint32_t *tick(struct vectors *v, const struct exported *x, uint32_
     return entry;
 }
 
+/* ShiViz uses hosts as keys of JavaScript objects, where `__proto__` cannot be one. */
+static const char *host(const struct exported *x, uint32_t lane)
+{
+    const char *name = export_lane_name(x, lane);
+    return strcmp(name, "__proto__") == 0 ? "(__proto__)" : name;
+}
+
 static void event(struct text *t, const struct exported *x, uint32_t i, const uint32_t *entry)
 {
-    text_add(t, export_lane_name(x, x->lane[i]));
+    text_add(t, host(x, x->lane[i]));
     text_char(t, ' ');
     text_i64(t, x->record[i].at);
     text_add(t, " {");
     for (uint32_t lane = 0; lane < x->lanes; lane++) {
         if (entry[lane] == 0)
             continue;
-        text_key(t, export_lane_name(x, lane));
+        text_key(t, host(x, lane));
         text_u64(t, entry[lane]);
     }
     text_add(t, "}\n");
+    export_marks(t, x, i); /* first, because ShiViz shows only about 40 characters of an event */
+    text_add(t, export_is_broken(x, i) ? ": " : "");
     lease_words(t, x->r, &x->record[i]);
-    text_add(t, export_is_broken(x, i) ? " (" : "");
-    export_marks(t, x, i);
-    text_add(t, export_is_broken(x, i) ? ")\n" : "\n");
+    text_char(t, '\n');
 }
 
 static bool open_vectors(struct vectors *v, const struct exported *x, bool notes)

@@ -212,6 +212,8 @@ def check_edn(text):
     ops = [edn(line) for line in text.splitlines()]
     check([op[":index"] for op in ops] == list(range(len(ops))), "indices are not dense")
     check(all(a[":time"] <= b[":time"] for a, b in zip(ops, ops[1:])), "time goes back")
+    faults = [(op[":f"], op[":value"]) for op in ops if op[":process"] == ":nemesis"]
+    check(faults[::2] == faults[1::2], "Jepsen would pair two different faults")
     under_way, dead = {}, set()
     for op in ops:
         process, kind = op[":process"], op[":type"]

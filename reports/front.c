@@ -27,7 +27,7 @@ const struct format_word format_table[FORMATS] = {
     [FORMAT_JSONL] = {"jsonl", "JSON Lines: a head, a line a record, notes too, a summary: reports/trace.schema.json",
                       FORMAT_OF_TRACE},
     [FORMAT_SHIVIZ] = {"shiviz", "a log with vector clocks, for ShiViz", FORMAT_OF_TRACE},
-    [FORMAT_PERFETTO] = {"perfetto", "trace-event JSON, for ui.perfetto.dev and chrome://tracing", FORMAT_OF_TRACE},
+    [FORMAT_PERFETTO] = {"perfetto", "trace-event JSON, for ui.perfetto.dev", FORMAT_OF_TRACE},
     [FORMAT_EDN] = {"edn", "a history of operations, for Jepsen and its checkers", FORMAT_OF_TRACE},
     [FORMAT_MERMAID] = {"mermaid", "a sequence diagram, for a README or an issue", FORMAT_OF_TRACE},
     [FORMAT_DOT] = {"dot", "a graph of events and messages, for Graphviz", FORMAT_OF_TRACE},

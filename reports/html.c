@@ -13,24 +13,6 @@ static void hex(struct text *t, unsigned char c)
     text_char(t, digit[c & 15]);
 }
 
-/* U+061C, U+200E, U+200F, U+202A to U+202E, U+2066 to U+2069. */
-static bool turns(const unsigned char *s, size_t length)
-{
-    if (length == 2)
-        return s[0] == 0xd8 && s[1] == 0x9c;
-    if (length != 3 || s[0] != 0xe2)
-        return false;
-    return (s[1] == 0x80 && (s[2] == 0x8e || s[2] == 0x8f || (s[2] >= 0xaa && s[2] <= 0xae))) ||
-           (s[1] == 0x81 && s[2] >= 0xa6 && s[2] <= 0xa9);
-}
-
-/* How long the harmless character at s is; 0: it, or its first byte, is to be escaped. */
-static size_t harmless(const char *s, size_t n)
-{
-    size_t length = text_character(s, n);
-    return turns((const unsigned char *)s, length) ? 0 : length;
-}
-
 static void escaped(struct text *t, char c)
 {
     text_add(t, "\\x");
@@ -40,13 +22,12 @@ static void escaped(struct text *t, char c)
 void html_visible(struct text *t, const char *string, size_t n)
 {
     for (size_t i = 0; i < n;) {
-        size_t length = harmless(string + i, n - i);
-        size_t turned = length == 0 ? text_character(string + i, n - i) : 0; /* 0: no character at all */
+        size_t length = text_character(string + i, n - i);
         if (length > 0)
             text_bytes(t, string + i, length);
-        for (size_t k = 0; length == 0 && k < (turned > 0 ? turned : 1); k++)
-            escaped(t, string[i + k]);
-        i += length > 0 ? length : turned > 0 ? turned : 1;
+        else
+            escaped(t, string[i]);
+        i += length > 0 ? length : 1;
     }
 }
 
@@ -89,7 +70,7 @@ static size_t json_escape(struct text *t, const char *s, size_t n, const char *p
 {
     unsigned char c = (unsigned char)*s;
     bool markup = c == '<' || c == '>' || c == '&', line = ends_line(s, n);
-    size_t length = c < 0x80 ? 1 : text_character(s, n), turned = turns((const unsigned char *)s, length) ? length : 0;
+    size_t turned = c < 0x80 || line || text_unseen(s, n) == 0 ? 0 : c < 0xe0 ? 2 : 3;
     if (!markup && !line && turned == 0)
         return 0;
     text_bytes(t, plain, (size_t)(s - plain));

@@ -61,7 +61,6 @@ static void counts(struct text *t, uint64_t n, uint64_t failed, uint64_t wrong)
     number(t, "tests", n);
     number(t, "failures", failed);
     number(t, "errors", wrong);
-    number(t, "skipped", 0);
     number(t, "time", 0);
 }
 
@@ -104,6 +103,7 @@ void junit_suite(struct text *t, const char *file, struct text *cases, uint64_t 
     text_add(&raw, "  <testsuite");
     attribute(&raw, "name", file);
     counts(&raw, n, failed, wrong);
+    number(&raw, "skipped", 0); /* Jenkins allows it here, but not on <testsuites> */
     text_add(&raw, ">\n");
     text_bytes(&raw, cases->bytes, cases->n);
     text_add(&raw, "  </testsuite>\n");

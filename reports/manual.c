@@ -270,9 +270,7 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
 {
     text_add(t, ".\\\" Written by `fencepost manual` from the tables that it reads command lines by.\n");
     roff_macro(t, "Dd", tables->day);
-    text_add(t, ".Dt FENCEPOST 1\n.Os \"fencepost ");
-    text_add(t, tables->version);
-    text_add(t, "\"\n.Sh NAME\n.Nm fencepost\n"
+    text_add(t, ".Dt FENCEPOST 1\n.Os\n.Sh NAME\n.Nm fencepost\n"
                 ".Nd replay and search what goes wrong with leases, quorums and fencing tokens\n");
     put_synopsis(t, tables);
     put_description(t, tables, library);
@@ -285,7 +283,9 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
     put_surroundings(t, library);
     put_status(t);
     put_walk(t, library);
-    text_add(t, ".Sh SEE ALSO\n.Xr prove 1\n.Sh CAVEATS\n");
+    text_add(t, ".Sh SEE ALSO\n.Xr prove 1\n.Sh VERSION\nThis page describes fencepost ");
+    text_add(t, tables->version);
+    text_add(t, ".\n.Sh CAVEATS\n");
     roff_prose(
         t, "A search chooses where a fault strikes by what happens, never by a time, and how long it lasts from a menu "
            "made of the file's own constants. What it has not found may still exist between them; an exhaustive "

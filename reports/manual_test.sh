@@ -27,7 +27,7 @@ have() { command -v "$1" >/dev/null 2>&1; }
 env -i LC_ALL=C.UTF-8 TZ=Asia/Kathmandu "$fencepost" manual >again
 if cmp -s page again; then good; else bad "another environment, another page"; fi
 version=$("$fencepost" --version | sed 's/^\(fencepost [^ ,]*\).*/\1/')
-if grep -qxF ".Os \"$version\"" page; then good; else bad "another version than $version"; fi
+if grep -qxF "This page describes $version." page; then good; else bad "another version than $version"; fi
 "$fencepost" manual /opt/a-b/scenarios >other
 if [ "$(grep -c /opt/a.-b/scenarios other)" -ge 3 ] && ! grep -q /usr/local other; then good; else bad "the folder"; fi
 "$fencepost" manual a b >out 2>err
@@ -66,13 +66,13 @@ done
 # Without what makes it bold on a printer, or on a terminal.
 plain() { LC_ALL=C awk '{ gsub(/.\010/, ""); gsub(/\033\[[0-9;]*m/, ""); print }'; }
 
-# The version stands where BSD's own pages have the system; which other pages are here is not this page's business.
+# Which other pages are here is not this page's business.
 if have mandoc; then
-    mandoc -T lint page 2>&1 | grep -v -e 'STYLE: operating system explicitly' -e 'STYLE: referenced manual not found' \
-        -e 'outdated mandoc.db' >lint
+    mandoc -T lint page 2>&1 | grep -v -e 'STYLE: referenced manual not found' -e 'outdated mandoc.db' >lint
     if [ ! -s lint ]; then good; else bad "mandoc warns" && cat lint; fi
     mandoc -T ascii page | plain >text
     if grep -q 'fencepost run \[option \.\.\.\] FILE' text; then good; else bad "mandoc draws no synopsis"; fi
+    if grep '.\{81\}' text; then bad "lines are wider than 80 columns"; else good; fi
 else
     skip "there is no mandoc here"
 fi

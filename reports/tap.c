@@ -11,7 +11,7 @@
  *       ...
  *
  * The block below a failure is YAML: its strings are JSON's, which YAML takes, and what has several lines is a literal
- * block whose indentation is stated, so that a first line may begin with blanks.
+ * block. For `prove`, its first line has no leading blanks, and it has no empty lines.
  */
 #include "reports/export.h"
 #include "reports/export_run.h"
@@ -48,13 +48,14 @@ static void block(struct text *t, const char *name, const char *lines)
         return;
     text_add(t, "  ");
     text_add(t, name);
-    text_add(t, ": |2\n");
+    text_add(t, ": |\n");
+    lines += strspn(lines, " \n");
     while (*lines != '\0') {
         size_t n = strcspn(lines, "\n");
-        text_add(t, n > 0 ? "    " : "");
+        text_add(t, "    ");
         text_bytes(t, lines, n);
         text_char(t, '\n');
-        lines += lines[n] == '\n' ? n + 1 : n;
+        lines += n + strspn(lines + n, "\n");
     }
 }
 

@@ -200,12 +200,24 @@ static size_t utf8_length(const unsigned char *s, size_t n)
     return bad ? 0 : length;
 }
 
+unsigned text_unseen(const char *bytes, size_t n)
+{
+    const unsigned char *s = (const unsigned char *)bytes;
+    if (n >= 2 && s[0] == 0xd8 && s[1] == 0x9c)
+        return 0x061c;
+    if (n < 3 || s[0] != 0xe2 || (s[1] != 0x80 && s[1] != 0x81))
+        return 0;
+    unsigned code = s[1] == 0x80 ? 0x2000u + (s[2] & 0x3fu) : 0x2040u + (s[2] & 0x3fu);
+    bool turns = code == 0x200e || code == 0x200f || (code >= 0x202a && code <= 0x202e);
+    return turns || (code >= 0x2066 && code <= 0x2069) || code == 0x2028 || code == 0x2029 ? code : 0;
+}
+
 size_t text_character(const char *bytes, size_t n)
 {
     const unsigned char *s = (const unsigned char *)bytes;
     size_t length = utf8_length(s, n);
     bool control = s[0] < ' ' || s[0] == 127 || (length == 2 && s[0] == 0xc2 && s[1] < 0xa0);
-    return control ? 0 : length;
+    return control || text_unseen(bytes, length) != 0 ? 0 : length;
 }
 
 static void hex_byte(struct text *t, const char *prefix, unsigned char c)
@@ -334,7 +346,7 @@ void text_json_bytes(struct text *t, const char *bytes, size_t n)
             text_add(t, "\\n");
         else if (*s < ' ' || *s == 127)
             hex_byte(t, "\\u00", *s);
-        else if (text_character(bytes + i, n - i) == 0) /* U+0080 to U+009F */
+        else if (s[0] == 0xc2 && s[1] < 0xa0) /* U+0080 to U+009F */
             hex_byte(t, "\\u00", s[1]);
         else
             text_bytes(t, bytes + i, length);

@@ -29,10 +29,13 @@ void text_add(struct text *t, const char *string);
 void text_char(struct text *t, char c);
 void text_repeat(struct text *t, char c, size_t n);
 /* As text_add, for what a user, a file or a folder named: each byte that a terminal could obey (a control character,
- * also of the second set), or that is no UTF-8, becomes \xHH. */
+ * also of the second set), that is no UTF-8, or that text_unseen() finds, becomes \xHH. */
 void text_shown(struct text *t, const char *string);
 /* How long the character at bytes (of n > 0) is; 0: it is one of those that text_shown() escapes. */
 size_t text_character(const char *bytes, size_t n);
+/* A character that turns the direction of writing (U+061C, U+200E, U+200F, U+202A to U+202E, U+2066 to U+2069) or is a
+ * line's end to some readers (U+2028, U+2029): its code, else 0. All have two or three bytes. */
+unsigned text_unseen(const char *bytes, size_t n);
 /* As text_add, filled up with blanks: behind it, or before it when width is negative. */
 void text_pad(struct text *t, const char *string, int width);
 void text_u64(struct text *t, uint64_t v);

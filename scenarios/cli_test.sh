@@ -315,10 +315,10 @@ check "a file whose name is -" 0 run ./-
 rm ./-
 check "JUnit" 0 run --format junit paused.fence calm.fence
 silent
-says '<testsuites tests="4" failures="0" errors="0" skipped="0" time="0">'
+says '<testsuites tests="4" failures="0" errors="0" time="0">'
 says '<testcase classname="paused.fence" name="fenced" time="0"/>'
 check "JUnit of failures and errors" 2 run --format junit wrong.fence typo.fence
-says '<testsuites tests="4" failures="3" errors="1" skipped="0" time="0">'
+says '<testsuites tests="4" failures="3" errors="1" time="0">'
 says '<failure message="fenced holds NOT as expected'
 says '<error message="typo.fence:25:'
 check "one case as TAP" 0 run --format tap --case fenced paused.fence calm.fence
