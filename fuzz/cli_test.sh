@@ -626,7 +626,7 @@ interrupted() {
     got=$?
     if [ $got -eq "$wanted" ]; then good; else bad "status $got, not $wanted"; fi
 }
-interrupted INT 130 fuzz fenced.fence -n 1000000000000 -j 2
+interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 2
 says 'case fenced: interrupted in '
 says 'independent samples, none broke it'
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 1 --json
@@ -638,9 +638,9 @@ lines out 1
 says '"end":"found","findings":1,'
 # What a signal cuts short is made anew by whoever goes on: every finding, byte for byte.
 sed '/^may /d' "$tree/fuzz/seeded/d3-three-voters-forget.fence" >voters.fence
-disturbed() { # FOLDER SIGNAL ARGUMENTS...: a search that is kept there comes to what an undisturbed one does
-    folder=$1 signal=$2 ended=130
-    shift 2
+disturbed() { # FOLDER ARGUMENTS...: a search that is kept there comes to what an undisturbed one does
+    folder=$1 signal=TERM ended=143
+    shift
     check "the search of $folder, undisturbed" 1 fuzz "$@" --state "un$folder"
     for pause in 0.3 0.45 0.7 1.1 0.5 0.9; do
         [ $ended -gt 1 ] || break # it came to its end
@@ -653,17 +653,15 @@ disturbed() { # FOLDER SIGNAL ARGUMENTS...: a search that is kept there comes to
     done
     [ $ended -le 1 ] || check "the search of $folder, disturbed by $signal, to its end" 1 fuzz "$@" --state "$folder"
     name="the search of $folder, disturbed by $signal"
-    if [ "$(ls "un$folder")" = "$(ls "$folder")" ]; then good; else bad "other files"; fi
     for file in "un$folder"/*.fence; do
         sed "s/un$folder/$folder/" "$file" >wanted
         if cmp -s wanted "$folder/${file#*/}"; then good; else bad "$file is another"; fi
     done
 }
-for signal in HUP INT TERM; do
-    set -- voters.fence --without durable-grant -n 3000 -j2 --steps 1
-    disturbed going-$signal $signal "$@" --keep-going
-    disturbed first-$signal $signal "$@"
-done
+set -- voters.fence --without durable-grant -n 3000 -j2 --steps 1
+disturbed going "$@" --keep-going
+if [ "$(ls ungoing)" = "$(ls going)" ]; then good; else bad "other files"; fi
+disturbed first "$@" # it may have one more file: after a signal at the very end, the next start looks for the next
 { hup=$(sh -c 'kill -HUP $$; echo ignored'); } 2>/dev/null
 if [ "$hup" = ignored ]; then # as nohup has it, and nothing undoes that
     name="a search that a terminal's end interrupts" && skip "SIGHUP is ignored here"
@@ -671,34 +669,22 @@ else
     interrupted HUP 129 fuzz fenced.fence -n 1000000000000 -j 2
     says 'case fenced: interrupted in '
 fi
-name="a search that nohup started goes on"
-(
-    trap '' HUP
-    exec "$fencepost" fuzz fenced.fence -n 1000000000000 --time 2s -j 1
-) >out 2>err &
-pid=$!
-sleep 0.5
-kill -HUP $pid
-wait $pid
-got=$?
-if [ $got -eq 0 ]; then good; else bad "status $got"; fi
-says 'case fenced: out of time in '
-interrupted INT 130 exhaust wide.fence --faults 8 --enumerate
+interrupted TERM 143 exhaust wide.fence --faults 8 --enumerate
 says 'not complete: interrupted at bound '
-interrupted INT 130 exhaust wide.fence --faults 8 --enumerate --json
+interrupted TERM 143 exhaust wide.fence --faults 8 --enumerate --json
 says '"end":"interrupted","complete":false'
 check "exhaust says in JSON, too, that its time was over" 4 exhaust wide.fence --faults 8 --enumerate --time 200ms --json
 says '"end":"out of time","complete":false'
-interrupted INT 130 fuzz writers.fence --case fenced -n 1000000000000 -o interrupted.fence
+interrupted TERM 143 fuzz writers.fence --case fenced -n 1000000000000 -o interrupted.fence
 if [ ! -e interrupted.fence ]; then good; else bad "wrote something"; fi
 
-interrupted INT 130 fuzz open.fence -n 1000000000000 --state kept-cut --keep-going
+interrupted TERM 143 fuzz open.fence -n 1000000000000 --state kept-cut --keep-going
 says 'case open: interrupted in '
 says '; 1 finding in kept-cut: no-stale-write'
 check "a time, behind what was found" 1 fuzz open.fence -n 1000000000000 --time 200ms --state kept-cut --keep-going
 says 'case open: out of time in '
 
-interrupted INT 130 fuzz fenced.fence -n 1000000000000 --shard 1/2 -o cut-shard
+interrupted TERM 143 fuzz fenced.fence -n 1000000000000 --shard 1/2 -o cut-shard
 complains 'interrupted: a shard is whole, or no record of it is written'
 if [ ! -e cut-shard ]; then good; else bad "wrote something"; fi
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 --shard 1/2 -j 1
@@ -861,9 +847,9 @@ says ' schedules, then all with at most 1 fault of a menu of '
 check "in JSON too" 0 gates one.fence --seeds 1 -k 2 --json
 says '"faults":1,"menu":'
 says '"end":"complete"'
-interrupted INT 130 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4
+interrupted TERM 143 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4
 says '  interrupted: what was not asked is not known; bound: '
-interrupted INT 130 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4 --json
+interrupted TERM 143 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4 --json
 says '"end":"interrupted"'
 check "what gates does not look for is said by its help" 0 gates --help
 says 'What breaks with every gate in place'

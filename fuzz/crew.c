@@ -5,11 +5,13 @@
 #include "fuzz/crew.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "fuzz/interrupt.h"
 #include "fuzz/worker.h"
 
 #define CREW_LEAST 256 /* schedules of a round that are worth starting processes for */
@@ -59,7 +61,7 @@ static struct total play_share(struct search *s, const struct task *tasks, uint3
 {
     struct total total = {0};
     uint64_t before = s->player->steps_played;
-    for (uint32_t i = from; i < n; i += by) {
+    for (uint32_t i = from; i < n && !interrupted(); i += by) {
         if (!search_play_task(s, &tasks[i]) || out->failed) {
             total.no_memory = 1;
             break;
@@ -157,7 +159,7 @@ _Noreturn static void be_worker(struct search *s, const struct task *tasks, uint
 {
     struct bytes out = {0};
     struct total total = play_share(s, tasks, n, number, s->o.workers, &out);
-    bool good = worker_tell(w, out.row, out.n) && worker_tell(w, &total, sizeof total);
+    bool good = !interrupted() && worker_tell(w, out.row, out.n) && worker_tell(w, &total, sizeof total);
     _exit(good ? 0 : 1);
 }
 
@@ -175,8 +177,11 @@ static bool start(struct search *s, const struct task *tasks, uint32_t n, struct
 static bool hear(struct search *s, const struct worker *w, struct bytes *told, bool *no_memory)
 {
     struct total total;
-    while (worker_hear(w, told)) {
+    struct pollfd from = {.fd = w->fd, .events = POLLIN};
+    while (!interrupted() && (poll(&from, 1, 100) <= 0 || worker_hear(w, told))) {
     }
+    if (interrupted()) /* the signal may have come to this process alone */
+        (void)kill(w->pid, SIGKILL);
     int status = worker_end(w);
     if (told->failed || !WIFEXITED(status) || WEXITSTATUS(status) != 0 || told->n < sizeof total)
         return false;
@@ -216,6 +221,8 @@ enum crew_end crew_play(struct search *s, const struct task *tasks, uint32_t n,
     ASSERT(s->o.played == NULL || s->o.workers == 1);
     uint32_t workers = n >= CREW_LEAST ? s->o.workers : 1;
     enum crew_end end = workers > 1 ? play_apart(s, tasks, n, workers, told) : play_here(s, tasks, n, told);
+    if (interrupted())
+        end = CREW_INTERRUPTED;
     if (end == CREW_GOOD)
         end = take_all(told, workers, take, context);
     for (uint32_t w = 0; w < workers; w++)

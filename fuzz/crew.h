@@ -33,7 +33,7 @@ struct outcome {
     const uint32_t *events;
 };
 
-enum crew_end { CREW_GOOD, CREW_NO_MEMORY, CREW_BROKEN };
+enum crew_end { CREW_GOOD, CREW_NO_MEMORY, CREW_BROKEN, CREW_INTERRUPTED };
 
 /* Plays all, and then calls take() for each outcome in the order of tasks, until it says false. Adds to s->steps. */
 enum crew_end crew_play(struct search *s, const struct task *tasks, uint32_t n,

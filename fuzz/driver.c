@@ -10,6 +10,7 @@
  * file in it; 3: the machine failed. A finding ends the process by a signal, or by the sanitizer's own status; the
  * file that led to it is named.
  */
+#define _XOPEN_SOURCE 700 /* for sigaltstack() */
 #include <dirent.h>
 #include <errno.h>
 #include <signal.h>
@@ -194,7 +195,13 @@ static void begin_listening(void)
         ON_DEATH(say_which);
         return;
     }
-    signal(SIGSEGV, on_signal);
+    static char room[1 << 17]; /* after a stack overflow the handler needs a stack of its own */
+    const stack_t stack = {.ss_sp = room, .ss_size = sizeof room};
+    struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_ONSTACK};
+    sigemptyset(&action.sa_mask);
+    sigaltstack(&stack, NULL);
+    sigaction(SIGSEGV, &action, NULL);
+    sigaction(SIGBUS, &action, NULL);
     signal(SIGFPE, on_signal);
     signal(SIGILL, on_signal);
 }

@@ -20,6 +20,7 @@
 #include <string.h>
 
 #include "fuzz/alike.h"
+#include "fuzz/interrupt.h"
 
 #define EVENT_POINTS_MAX 256 /* of one event */
 #define TICK_STEPS (UINT64_C(1) << 18)
@@ -165,6 +166,8 @@ static void count_step(struct explorer *x)
     out->steps++;
     if (x->o->steps > 0 && out->steps >= x->o->steps)
         stop(x, EXPLORE_STEPS);
+    if (interrupted())
+        stop(x, EXPLORE_STOPPED);
     if (out->steps < x->next_tick)
         return;
     x->next_tick = out->steps + TICK_STEPS;

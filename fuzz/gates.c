@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "fuzz/found.h"
+#include "fuzz/interrupt.h"
 #include "fuzz/search.h"
 
 struct looker {
@@ -140,6 +141,11 @@ static void find_median(struct looker *k, struct space *sp, uint64_t first, uint
     for (uint32_t i = 1; i < n && !k->no_memory; i++) {
         struct search *s;
         bool found = search_with(k, sp, k->o->seed + i, wanted, &s);
+        if (interrupted()) { /* the median is of the seeds so far */
+            search_free(s);
+            n = i;
+            break;
+        }
         after[i] = found ? s->finding.after : k->o->schedules;
         out->missed += !found;
         survival_add(&out->survival, found ? after[i] : SURVIVAL_CENSORED);
@@ -219,6 +225,8 @@ static void look(struct looker *k, uint32_t without, uint32_t put_back, enum eff
     } else if (s != NULL) {
         exhaust_it(k, sp, effort == EFFORT_PAIR ? k->o->steps / GATES_PAIR : k->o->steps, out);
     }
+    if (interrupted() && out->what == LOOKED_SAMPLES)
+        out->what = LOOKED_NOT;
     search_free(s);
     space_free(sp);
 }
@@ -330,6 +338,7 @@ bool gates_look(const struct scenario *s, uint32_t case_index, const struct gate
         list_gates(&k, c);
         look_all(&k);
     }
+    out->stopped |= interrupted();
     out->n_fallen = k.standing.n;
     memcpy(out->fallen, k.standing.fallen, sizeof out->fallen);
     compiled_free(c);

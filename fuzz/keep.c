@@ -168,9 +168,11 @@ static enum keep_result check_empty(struct keep *k)
         return failed(k, errno);
     enum keep_result result = KEEP_OK;
     const struct dirent *entry;
-    while (result == KEEP_OK && (entry = readdir(d)) != NULL)
+    for (errno = 0; result == KEEP_OK && (entry = readdir(d)) != NULL; errno = 0)
         if (!may_be_ours(entry->d_name))
             result = KEEP_FOREIGN;
+    if (errno != 0)
+        result = failed(k, errno);
     (void)closedir(d);
     return result;
 }

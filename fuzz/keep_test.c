@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "fuzz/keep.h"
 
+#include "fuzz/interrupt.h"
 #include "sim/test.h"
 
 #include <errno.h>
@@ -235,6 +236,36 @@ TEST("a search that has no room for a copy of any run finds and counts what othe
     while (play_round(s, &f)) {
     }
     CHECK_EQ(s->copies, SIZE_MAX / 2);
+    check_same(whole, &wanted, s, &f);
+    search_free(s);
+    search_free(whole);
+    world_end(&w);
+}
+
+static void interrupt_at_third(void *played, const struct player *p)
+{
+    (void)p;
+    if (++*(uint32_t *)played == 3)
+        interrupt_signal = SIGINT;
+}
+
+TEST("a signal ends a round after the schedule under way, and the search goes on as if none had come")
+{
+    struct world_of w = world_of("checked", text);
+    struct findings wanted, f = {0};
+    struct search *whole = undisturbed(&w, &wanted), *s = new_search(&w, 1);
+    uint32_t played = 3;
+    s->o.played = interrupt_at_third;
+    s->o.context = &played;
+    while (play_round(s, &f)) {
+        if (search_cuts_round(s))
+            continue;
+        played = 0;
+        enum round_end end = search_round(s);
+        interrupt_signal = 0;
+        CHECK_EQ(end, ROUND_INTERRUPTED);
+        CHECK_EQ(played, 3);
+    }
     check_same(whole, &wanted, s, &f);
     search_free(s);
     search_free(whole);

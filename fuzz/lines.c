@@ -108,6 +108,14 @@ void lines_end(struct lines *l)
 
 /* --- to a file ---------------------------------------------------------------------------------- */
 
+static int sync_file(int fd)
+{
+    while (fsync(fd) != 0)
+        if (errno != EINTR)
+            return errno;
+    return 0;
+}
+
 static int put_all(int fd, const char *bytes, size_t n)
 {
     while (n > 0) {
@@ -119,7 +127,7 @@ static int put_all(int fd, const char *bytes, size_t n)
         bytes += put;
         n -= (size_t)put;
     }
-    return fsync(fd) == 0 ? 0 : errno;
+    return sync_file(fd);
 }
 
 static int write_part(const char *part, const char *bytes, size_t n)
@@ -142,7 +150,7 @@ static void sync_folder(char *path)
     int fd = open(slash == NULL ? "." : path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return;
-    (void)fsync(fd);
+    (void)sync_file(fd);
     (void)close(fd);
 }
 

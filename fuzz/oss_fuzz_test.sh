@@ -172,6 +172,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     if (size == 3 && data[0] == 'b')
         abort();
+    if (size == 4 && data[0] == 'd')
+        return 1 + LLVMFuzzerTestOneInput(data, size);
     return 0;
 }
 END
@@ -182,6 +184,9 @@ END
     if [ $? -gt 128 ]; then good; else bad "a finding ends the process by a signal"; fi
     says "finding: $work/found"
     lacks "truncated"
+    printf deep >"$work/deep"
+    status "a stack overflow" 139 sh -c 'ulimit -s 1024; "$0" "$1"' "$work/canary" "$work/deep"
+    says "finding: $work/deep"
 }
 
 if ! zipper || ! unzipper; then

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/interrupt.h"
+
 #define PARTS_MAX 64
 
 struct parts {
@@ -75,7 +77,7 @@ char *parts_leave_out(const char *text, size_t length, const struct parts_break 
         return NULL;
     for (size_t i = 0; i < length; i++)
         lines += text[i] == '\n';
-    for (uint32_t line = lines; line > 0; line--)
+    for (uint32_t line = lines; line > 0 && !interrupted(); line--)
         if (scenario_line_is_part(k.s, line))
             try_without(&k, line);
     *out_length = k.length;

@@ -18,6 +18,7 @@
 #include <string.h>
 
 #include "fuzz/crew.h"
+#include "fuzz/interrupt.h"
 #include "fuzz/mutate.h"
 
 const char *const arm_name[ARMS] = {"single", "swarm", "guided", "branch", "uniform", "pct"};
@@ -123,12 +124,6 @@ static uint32_t rank_of(const struct space *sp, const struct passed *point, uint
     return (near ? 0 : UINT32_C(1) << 16) + (point->p.kind == CHOICE_AFTER ? UINT32_C(1) << 12 : 0) + smaller;
 }
 
-static int by_rank(const void *x, const void *y)
-{
-    const struct single *a = x, *b = y;
-    return a->rank != b->rank ? (a->rank < b->rank ? -1 : 1) : 0;
-}
-
 /* What strikes after one of an event's records strikes when the event is over: after whichever. */
 static bool same_end(const struct passed *points, uint32_t i)
 {
@@ -138,7 +133,7 @@ static bool same_end(const struct passed *points, uint32_t i)
     return false;
 }
 
-/* Stable whatever qsort does: the place among equals is part of the rank. */
+/* A stable counting sort, since a long run has millions of them. After a signal none is played, so it can stop. */
 static void number_singles(struct single *rows, uint32_t n)
 {
     uint32_t count[1 << 9] = {0}, at = 0;
@@ -153,7 +148,12 @@ static void number_singles(struct single *rows, uint32_t n)
         uint32_t k = (rows[i].rank >> 16 & 1) << 8 | (rows[i].rank >> 12 & 1) << 7 | (rows[i].rank & 127);
         rows[i].rank = count[k]++;
     }
-    qsort(rows, n, sizeof *rows, by_rank);
+    for (uint32_t i = 0; i < n; i++)
+        while (rows[i].rank != i && !interrupted()) {
+            struct single moved = rows[i];
+            rows[i] = rows[moved.rank];
+            rows[moved.rank] = moved;
+        }
 }
 
 static bool list_singles(struct search *s)
@@ -261,7 +261,7 @@ static void make_copy(struct search *s, uint32_t slot)
     if (c->copy != NULL && c->forgettings == sim_forgettings(p->run->sim))
         return;
     drop_copy(s, c);
-    if (s->copies > COPIES_BYTES_MAX || c->event == 0)
+    if (s->copies > COPIES_BYTES_MAX || c->event == 0 || interrupted())
         return;
     p->keep_at = c->event;
     bool states = p->note_states;
@@ -291,6 +291,13 @@ static void plan_task(struct search *s, struct task *t, enum arm arm)
         s->cells[t->slot].branched++;
         make_copy(s, t->slot);
     }
+}
+
+static void unplan_task(struct search *s, const struct task *t)
+{
+    s->next[t->arm]--;
+    s->cells[t->slot].used -= t->arm == ARM_GUIDED;
+    s->cells[t->slot].branched -= t->arm == ARM_BRANCH;
 }
 
 static bool arm_has(const struct search *s, enum arm arm)
@@ -537,7 +544,14 @@ enum round_end search_round(struct search *s)
     if (n == 0)
         return ROUND_DONE;
     struct taking taking = {s, tasks, s->played, false};
+    uint64_t steps = s->steps;
     enum crew_end end = crew_play(s, tasks, n, take_outcome, &taking);
+    if (end == CREW_INTERRUPTED) {
+        for (uint32_t i = 0; i < n; i++)
+            unplan_task(s, &tasks[i]);
+        s->steps = steps;
+        return ROUND_INTERRUPTED;
+    }
     if (end != CREW_GOOD || taking.no_memory)
         return end == CREW_BROKEN ? ROUND_BROKEN : ROUND_NO_MEMORY;
     count_round(s, tasks, n, taking.before);

@@ -64,7 +64,7 @@ struct cell {
     uint32_t forgettings;
 };
 
-enum round_end { ROUND_MORE, ROUND_FOUND, ROUND_BUDGET, ROUND_DONE, ROUND_NO_MEMORY, ROUND_BROKEN };
+enum round_end { ROUND_MORE, ROUND_FOUND, ROUND_BUDGET, ROUND_DONE, ROUND_NO_MEMORY, ROUND_BROKEN, ROUND_INTERRUPTED };
 
 struct single {
     uint64_t address;
@@ -111,7 +111,8 @@ bool search_calm_breaks(struct search *s, struct culprit *out);
 
 /* Plays the next round. ROUND_FOUND: s->finding; another call goes on with the schedule behind it: none is left
  * out, and none counts twice (it is found again, later, unless it is passed over). ROUND_DONE: no arm has anything left
- * (singles alone). ROUND_BROKEN: a process could not be started or died. */
+ * (singles alone). ROUND_BROKEN: a process could not be started or died. ROUND_INTERRUPTED: a signal came, and
+ * the search is as it was before this round. */
 enum round_end search_round(struct search *s);
 
 /* Whether the budget ends within the next round. A search that is to go on with a larger one is kept before it: with

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/interrupt.h"
+
 /* --- how small --------------------------------------------------------------------------------------- */
 
 static uint64_t cost_of_fault(const struct space *sp, uint32_t fault)
@@ -37,7 +39,7 @@ uint64_t shrink_cost(const struct space *sp, const struct schedule *s)
 
 bool shrink_spent(const struct shrinker *z)
 {
-    return z->no_memory || z->out->replays >= z->until || z->p->steps_played >= z->steps_until;
+    return z->no_memory || interrupted() || z->out->replays >= z->until || z->p->steps_played >= z->steps_until;
 }
 
 bool shrink_same_break(const struct shrinker *z)

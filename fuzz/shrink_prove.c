@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/interrupt.h"
+
 /* EXPLORE_FOUND: below where it was found, some schedules were broken off. */
 static enum certificate why_not(enum explore_end end)
 {
@@ -107,7 +109,7 @@ static bool reached_by_one(struct shrinker *z)
     memcpy(points, p->points, n * sizeof *points);
     bool reached = false;
     for (uint32_t i = 0; i < n && !reached && !z->no_memory; i++)
-        for (uint32_t k = 0; k < z->sp->n_offers && !reached && !z->no_memory; k++) {
+        for (uint32_t k = 0; k < z->sp->n_offers && !reached && !z->no_memory && !interrupted(); k++) {
             struct schedule one = {.n = 0};
             if (!space_offers(z->sp, &points[i].p, k))
                 continue;
@@ -134,10 +136,12 @@ static void certify_reached(struct shrinker *z)
     if (z->best.n > 1 && reached_by_one(z)) {
         (void)shrink_adopt(z, &out->last.schedule);
         shrink_pass_all(z);
-    } else if (z->best.n > 1) {
+    } else if (z->best.n > 1 && !interrupted()) {
         out->proved = 1;
     }
-    out->certificate = z->best.n == out->proved + 1 ? CERTIFIED : UNCERTIFIED_JUDGED_LATE;
+    out->certificate = z->best.n == out->proved + 1 ? CERTIFIED
+                       : interrupted()              ? UNCERTIFIED_STOPPED
+                                                    : UNCERTIFIED_JUDGED_LATE;
 }
 
 /* Whether the last search of the whole menu ended before it came to the bounds that are not smaller: then it would be

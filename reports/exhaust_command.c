@@ -282,7 +282,7 @@ int command_exhaust(const struct options *o)
         status = front_load(&l, o->operand[0], o);
     if (status != STATUS_GOOD)
         return status;
-    looking_listen();
+    interrupt_listen();
     status = target_cases(&l, o, which, TARGETS_MAX);
     for (uint32_t i = 0; i < TARGETS_MAX && status == STATUS_GOOD && !looking_stopped(); i++) {
         status = which[i] ? exhaust_case(&l, i, o) : STATUS_GOOD;

@@ -5,6 +5,7 @@
 #include "reports/folder.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -172,6 +173,9 @@ int folder_write(const char *folder, const char *name, const struct text *t)
         (void)snprintf(path, size, "%s/%s", folder, name);
         (void)snprintf(half, size, "%s%s", path, part);
         int denied = 0;
+        sigset_t all, before; /* Ctrl-C waits for this one file, or it would leave half of it behind */
+        (void)sigfillset(&all);
+        (void)sigprocmask(SIG_BLOCK, &all, &before);
         error = make_folders(half, &denied);
         if (error == 0)
             error = write_file(half, t);
@@ -181,6 +185,7 @@ int folder_write(const char *folder, const char *name, const struct text *t)
             error = errno;
         if (error != 0)
             (void)remove(half);
+        (void)sigprocmask(SIG_SETMASK, &before, NULL);
     }
     free(path);
     free(half);

@@ -291,7 +291,7 @@ int command_fuzz(const struct options *o)
     status = front_load(&l, o->operand[0], o);
     if (status != STATUS_GOOD)
         return status;
-    looking_listen();
+    interrupt_listen();
     status = look_into_all(&l, o);
     status = front_worse(status, looking_tell_all());
     front_unload(&l);

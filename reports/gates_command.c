@@ -228,7 +228,7 @@ static void count(struct totals *all, const struct gates *g)
         all->fallen[g->fallen[i]]++;
     for (uint32_t i = 0; i < g->n; i++) {
         struct total *t = &all->gate[g->row[i].gate];
-        t->asked++;
+        t->asked += g->row[i].alone.what != LOOKED_NOT;
         t->needed += breaks(&g->row[i].alone);
         t->covered += !breaks(&g->row[i].alone) && g->row[i].covered != 0;
         t->enough += g->row[i].only.what == LOOKED_NOTHING;
@@ -429,7 +429,7 @@ int command_gates(const struct options *o)
         if (problem != FILE_OK)
             status = front_complain_file(o->operand[i], problem, files.error);
     }
-    looking_listen();
+    interrupt_listen();
     if (status < STATUS_WRONG)
         status = front_worse(status, table_files(&files, o));
     files_free(&files);

@@ -105,7 +105,7 @@ static int grow_case(struct grown *k, struct loaded *l, uint32_t i)
         status = measure(k, &target, row) ? STATUS_GOOD : front_no_memory();
     }
     if (status == STATUS_GOOD)
-        status = k->o->output != NULL ? put_section(k, &target, row) : put_row(k, row);
+        status = k->o->output != NULL && !interrupted() ? put_section(k, &target, row) : put_row(k, row);
     target_close(&target);
     free(row);
     return status;
@@ -158,13 +158,16 @@ int command_growth(const struct options *o)
         if (problem != FILE_OK)
             status = front_complain_file(o->operand[i], problem, files.error);
     }
-    looking_listen();
+    interrupt_listen();
     for (size_t i = 0; i < files.n && status < STATUS_BROKEN && !looking_stopped(); i++)
         status = front_worse(status, grow_file(&k, files.path[i], files.n == 1));
     if (status < STATUS_BROKEN && o->output != NULL && k.sections.n > 0 && !looking_stopped())
         status = front_worse(status, put_page(&k));
     text_free(&k.sections);
     files_free(&files);
+    if (interrupted())
+        front_complain("interrupted: the last case is not complete%s",
+                       o->output != NULL ? ", and no page was written" : "");
     looking_die();
     return status;
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "fuzz/shard.h"
@@ -194,26 +195,11 @@ int looking_take_rediscover(const char *value, uint32_t *out)
 
 /* --- time and interruption ---------------------------------------------------------------------------------- */
 
-static volatile sig_atomic_t signalled;
-
-static void note_signal(int number) { signalled = number; }
-
-void looking_listen(void)
-{
-    struct sigaction a, before;
-    memset(&a, 0, sizeof a);
-    a.sa_handler = note_signal;
-    (void)sigaction(SIGINT, &a, NULL);
-    (void)sigaction(SIGTERM, &a, NULL);
-    if (sigaction(SIGHUP, NULL, &before) == 0 && before.sa_handler != SIG_IGN) /* nohup */
-        (void)sigaction(SIGHUP, &a, NULL);
-}
-
-bool looking_stopped(void) { return signalled != 0; }
+bool looking_stopped(void) { return interrupted(); }
 
 void looking_die(void)
 {
-    int number = signalled;
+    int number = interrupt_signal;
     if (number == 0)
         return;
     (void)fflush(stdout);
@@ -225,18 +211,37 @@ ns looking_now(void) { return (ns)bench_elapsed_ns(); }
 
 static bool progress_shown;
 
+/* 0: standard error is no terminal that can erase a line. */
+static size_t terminal_columns(void)
+{
+    const char *term = getenv("TERM");
+    if (!isatty(2) || term == NULL || strcmp(term, "dumb") == 0)
+        return 0;
+#ifdef TIOCGWINSZ
+    struct winsize size;
+    if (ioctl(2, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
+        return size.ws_col;
+#endif
+    return 80;
+}
+
 void looking_progress(const char *format, ...)
 {
     static ns last;
     ns now = looking_now();
-    if (!isatty(2) || (progress_shown && now - last < 100 * NS_PER_MS))
+    size_t columns = progress_shown && now - last < 100 * NS_PER_MS ? 0 : terminal_columns();
+    if (columns == 0)
         return;
+    char line[512] = "";
     va_list args;
     va_start(args, format);
-    (void)fputs("\r\033[K", stderr);
-    (void)vfprintf(stderr, format, args);
-    (void)fflush(stderr);
+    (void)vsnprintf(line, sizeof line, format, args);
     va_end(args);
+    size_t n = strnlen(line, columns - 1);    /* a line that wraps cannot be erased */
+    while (n > 0 && (line[n] & 0xc0) == 0x80) /* keep UTF-8 characters whole */
+        n--;
+    (void)fprintf(stderr, "\r\033[K%.*s", (int)n, line);
+    (void)fflush(stderr);
     last = now;
     progress_shown = true;
 }

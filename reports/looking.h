@@ -7,6 +7,7 @@
 #define FENCEPOST_REPORTS_LOOKING_H
 
 #include "fuzz/found.h"
+#include "fuzz/interrupt.h"
 #include "fuzz/search.h"
 #include "fuzz/shard.h"
 #include "fuzz/shrink.h"
@@ -31,8 +32,6 @@ extern const char *const rediscover_name[REDISCOVERIES]; /* STRIP_KINDS and STRI
 
 /* --- time and interruption ------------------------------------------------------------------- */
 
-/* Notes SIGINT, SIGTERM and, unless it is ignored, SIGHUP from now on, instead of dying of them. */
-void looking_listen(void);
 bool looking_stopped(void);
 /* Dies of the signal that was noted, as whoever sent it expects; to be called when all is said. */
 void looking_die(void);

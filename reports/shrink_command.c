@@ -319,7 +319,7 @@ int command_shrink(const struct options *o)
         status = read_input(k);
     if (status == STATUS_GOOD)
         status = find_case(k);
-    looking_listen();
+    interrupt_listen();
     if (status == STATUS_GOOD)
         status = o->n_operands == 2 ? from_second(k) : from_file(k);
     if (status == STATUS_GOOD)

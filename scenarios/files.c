@@ -94,9 +94,13 @@ static enum file_problem read_folder(struct files *f, struct files *todo, const 
     }
     enum file_problem problem = FILE_OK;
     const struct dirent *entry;
-    while (problem == FILE_OK && (entry = readdir(d)) != NULL)
+    for (errno = 0; problem == FILE_OK && (entry = readdir(d)) != NULL; errno = 0)
         if (entry->d_name[0] != '.')
             problem = take(f, todo, folder, entry->d_name);
+    if (errno != 0) {
+        f->error = errno;
+        problem = FILE_UNREADABLE;
+    }
     (void)closedir(d);
     return problem;
 }

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * interrupt.h - Ctrl-C. Every loop that plays many runs asks interrupted() between two of them.
+ */
+#ifndef FENCEPOST_FUZZ_INTERRUPT_H
+#define FENCEPOST_FUZZ_INTERRUPT_H
+
+#include <signal.h>
+#include <stdbool.h>
+
+extern volatile sig_atomic_t interrupt_signal; /* 0: none has come */
+
+/* Notes SIGINT, SIGTERM and SIGHUP from now on, instead of dying of them. */
+void interrupt_listen(void);
+static inline bool interrupted(void) { return interrupt_signal != 0; }
+
+#endif
