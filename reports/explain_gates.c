@@ -7,6 +7,8 @@
 #include "reports/explain_part.h"
 #include "reports/line.h"
 
+#define GATES_LISTED 4 /* where a case lacks more, those that do not help would bury those that do */
+
 static bool is_broken(const struct explanation *x) { return x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS; }
 
 static struct told *add(struct telling *k, const struct replayed *r)
@@ -100,11 +102,15 @@ static bool writes_with_token(const struct explanation *x)
     return false;
 }
 
-/* Whether the reader could put this gate to use. Most gates live in the built-in locks and queues. */
-static bool applies(const struct explanation *x, const struct gate_fact *g)
+/* A gate that does not help is listed only if the file could use it. Most live in the built-in locks and queues. */
+static bool is_listed(const struct explanation *x, const struct gate_fact *g)
 {
     const struct model_plan *p = &x->c->model;
-    if (!g->replay.same_trace || (int32_t)g->gate == x->decided_by)
+    if (g->replay.end != REPLAY_SAME || (int32_t)g->gate == x->decided_by)
+        return true;
+    if (x->n_gates > GATES_LISTED)
+        return false;
+    if (!g->replay.same_trace)
         return true;
     if (g->gate == GATE_STORE_TOKEN || g->gate == GATE_LASTING_FENCE || g->gate == GATE_MONOTONIC_TOKEN)
         return writes_with_token(x);
@@ -150,7 +156,7 @@ static void tell_broken(struct telling *k)
     tell_no_cure(k);
     for (int helps = 1; helps >= 0; helps--)
         for (uint32_t i = 0; i < x->n_gates; i++)
-            if ((x->gate[i].replay.end == REPLAY_HOLDS) == (helps == 1) && applies(x, &x->gate[i]))
+            if ((x->gate[i].replay.end == REPLAY_HOLDS) == (helps == 1) && is_listed(x, &x->gate[i]))
                 tell_put_back(k, &x->gate[i]);
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);

@@ -108,6 +108,13 @@ END
 story "a refusal that the program ignores is told" c
 says 'no renewal came after 12.005s'
 says '(a.keeper failed not-holder), and ignored that.'
+check "of many missing gates only the cures are listed" 0 explain --without all story.fence
+says 'store-token would have stopped this, but then owner-extends breaks'
+says_not 'would not have stopped it'
+sed 's/ttl 9s/& token none/' story.fence >none.fence
+check "store-token is no cure under a lock without tokens" 0 explain none.fence
+says 'lease-check would have stopped it'
+says_not 'store-token would'
 
 scenario <<'END'
 case c violates effect-once
