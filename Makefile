@@ -150,6 +150,8 @@ $(BUILD)/reports/lessons.c: $(LESSONS) Makefile
 $(BUILD)/reports/embedded.o $(BUILD)/reports/lessons.o: $(BUILD)/reports/%.o: $(BUILD)/reports/%.c $(BUILD)/flags
 	$(call SAY,CC)$(CC) $(ALL_CFLAGS) -c -o $@ $<
 
+# Optimising the tests themselves takes longer than it saves.
+$(BUILD)/%_test.o: ALL_CFLAGS += -O0
 $(BUILD)/sim/test.o: ALL_CFLAGS += $(TEST_CFLAGS)
 
 # Flags of the fuzz targets' own files, where these alone are instrumented.
@@ -358,5 +360,5 @@ help:
 	@echo 'make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)'
 	@echo 'make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)'
 	@echo 'make top              the ten longest functions'
-	@echo 'make deps-ci          cross compilers, musl, qemu-user, valgrind'
+	@echo 'make deps-ci          cross compilers, musl, qemu-user, valgrind, linters'
 	@echo 'make format, clean'

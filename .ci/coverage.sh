@@ -16,7 +16,10 @@ $MAKE -s -j"$JOBS" SAY=@ BUILD="$dir" CC=gcc CFLAGS='-O0 -g --coverage -DFENCEPO
     "$dir/fencepost" "$dir/tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
 # A test that fails is make test's to report; what it reached counts.
-"$dir/tests" >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
+# The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
+"$dir/tests" sim/ model/ scenarios/ fuzz/alike fuzz/protocol fuzz/player fuzz/small >"$dir/tests.log" 2>&1 ||
+    grep '^FAIL' "$dir/tests.log"
+FENCEPOST=$dir/fencepost sh scenarios/verdicts_test.sh | grep '^FAIL'
 "$dir/fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
 # lcov 2 gave the same settings new names, and is stricter about what it does not know.
@@ -25,7 +28,8 @@ case $(lcov --version) in
 *) rc='--rc branch_coverage=1 --rc lcov_excl_br_line=ASSERT\(|NEVER\( --ignore-errors unused,mismatch,negative,inconsistent' ;;
 esac
 quiet() { "$@" >"$dir/lcov.log" 2>&1 || { cat "$dir/lcov.log"; exit 1; }; }
-quiet lcov -q $rc --capture --directory "$dir" --base-directory . --no-external --output-file "$info.all"
+quiet lcov -q $rc --capture --directory "$dir/sim" --directory "$dir/model" --base-directory . --no-external \
+    --output-file "$info.all"
 quiet lcov -q $rc --extract "$info.all" "$PWD/sim/*" "$PWD/model/*" --output-file "$info.rooms"
 quiet lcov -q $rc --remove "$info.rooms" '*_test.c' '*/sim/test.c' '*/sim/toy.h' '*/sim/bench*' --output-file "$info"
 export SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 # the same bytes each time

@@ -1,6 +1,6 @@
 #!/bin/sh
 # deps.sh test [ci]: installs what is missing, by apt where there is apt; elsewhere says what is missing.
-# Nothing that it installs is needed to build or to replay, and no test fails for want of it.
+# Apart from make, nothing that it installs is needed to build or to replay, and no test fails for want of it.
 set -u
 . .ci/steps.sh
 
@@ -39,6 +39,11 @@ wants_test() {
 }
 
 wants_ci() {
+    have make || want make
+    have gcc || want gcc libc6-dev
+    have clang-tidy || want clang-tidy
+    have shellcheck || want shellcheck
+    have tsc || [ -z "$(sh .ci/new_files.sh -name '*.js' ! -name '*_test.js')" ] || want node-typescript
     have i686-linux-gnu-gcc || want gcc-i686-linux-gnu libc6-dev-i386-cross
     have s390x-linux-gnu-gcc || want gcc-s390x-linux-gnu libc6-dev-s390x-cross
     have musl-gcc || want musl-tools

@@ -10,16 +10,17 @@ golden=scenarios/golden.digests
 # name | compiler | emulator | flags | folder below build/, if another target builds the same
 #
 # The sanitizers of gcc are in make test, which builds its tests with them. Two things are tried in one build where a
-# difference would show which it was: without optimising, chars are unsigned.
+# difference would show which it was: without optimising, chars are unsigned. The builds for another libc, word size or
+# byte order optimise little: compiling takes far longer than their runs.
 variants() {
     cat <<END
 gcc -O0, char unsigned|gcc||-O0 -funsigned-char|
 gcc -O3|gcc||-O3|
 clang -O0|clang||-O0|
 clang -O3|clang||-O3|
-musl|musl-gcc||-O2 -static|
-i686 (32 bits)|i686-linux-gnu-gcc||-O2 -static|
-s390x (big-endian)|s390x-linux-gnu-gcc|$(emulator s390x)|-O2 -static|
+musl|musl-gcc||-O0 -static|
+i686 (32 bits)|i686-linux-gnu-gcc||-O1 -static|
+s390x (big-endian)|s390x-linux-gnu-gcc|$(emulator s390x)|-O1 -static|
 clang sanitizers|clang||-O2 $FUZZED $SANITIZE|fuzz/sanitized
 END
 }

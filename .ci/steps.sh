@@ -1,6 +1,6 @@
 # Sourced by the scripts that run several checks and add them up.
 #
-#   step NAME COMMAND...   runs it, keeps its output in $BUILD/log/NAME, prints one line for it, and all of
+#   step NAME COMMAND...   runs it, keeps its output in $BUILD/log/NAME, prints its result and seconds, and all of
 #                          its output when it fails. A command whose output has a line "N passed, N failed"
 #                          is counted by that line, any other as one; status 77 means that it was skipped.
 #   finish                 prints the sum as the last line; the status is 0 if nothing failed.
@@ -40,8 +40,9 @@ step() {
     shift
     mkdir -p "$BUILD/log"
     step_log=$BUILD/log/$(echo "$step_name" | tr ' /:,' '____')
-    step_status=0
+    step_status=0 step_begun=$(date +%s)
     "$@" >"$step_log" 2>&1 </dev/null || step_status=$?
+    step_name="$step_name ($(($(date +%s) - step_begun)) s)"
     counts='^[0-9][0-9]* passed, [0-9][0-9]* failed'
     step_line=$(grep "$counts" "$step_log" | tail -n 1 | tr -d ,)
     # "3 passed 0 failed 1 skipped"
@@ -52,7 +53,7 @@ step() {
     elif [ $step_status -ne 0 ] && [ "$step_f" -eq 0 ]; then
         step_f=1
     elif [ $step_status -eq 0 ] && [ -z "$step_line" ]; then
-        step_p=1
+        if [ -s "$step_log" ] && ! grep -qv '^skipped' "$step_log"; then step_s=1; else step_p=1; fi
     fi
     passed=$((passed + step_p)) failed=$((failed + step_f)) skipped=$((skipped + step_s))
     if [ "$step_f" -ne 0 ]; then

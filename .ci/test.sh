@@ -1,5 +1,6 @@
 #!/bin/sh
 # make test: everything that needs no more than a C compiler, and more where there is more.
+# PART=plain or PART=sanitized runs one half.
 . .ci/steps.sh
 
 fencepost=$BUILD/fencepost
@@ -61,19 +62,24 @@ drivers() {
     done
 }
 
-step "unit tests" "$BUILD/tests"
-step "the library, every case as expected" "$fencepost" run scenarios
-step "golden digests and traces" sh .ci/golden.sh compare "$fencepost"
-step "the library twice, byte for byte" twice
-for script in $(find sim model scenarios fuzz reports -name '*_test.sh' | LC_ALL=C sort); do
-    step "$script" env FENCEPOST="$fencepost" sh "$script"
-done
-step "seeded bugs that need several faults" $MAKE -s SAY=@ CC="${CC:-cc}" BUILD="$BUILD" fuzz-selftest
-step "tidy" sh .ci/tidy.sh .
-step "tidy can fail" sh .ci/tidy_selftest.sh
-step "build with address and undefined sanitizers" sanitized_build
-step "unit tests, sanitized" sanitized tests
-step "the library, sanitized" sanitized fencepost run scenarios
-step "digests, pages, exports and findings, sanitized" sanitized_outputs
-step "fuzz drivers over their first inputs" drivers
+if [ "${PART:-plain}" = plain ]; then
+    step "unit tests" "$BUILD/tests"
+    step "the library, every case as expected" "$fencepost" run scenarios
+    step "golden digests and traces" sh .ci/golden.sh compare "$fencepost"
+    step "the library twice, byte for byte" twice
+    for script in $(find sim model scenarios fuzz reports -name '*_test.sh' | LC_ALL=C sort); do
+        step "$script" env FENCEPOST="$fencepost" sh "$script"
+    done
+    step "seeded bugs that need several faults" $MAKE -s SAY=@ CC="${CC:-cc}" BUILD="$BUILD" fuzz-selftest
+    step "tidy" sh .ci/tidy.sh .
+    step "tidy can fail" sh .ci/tidy_selftest.sh
+fi
+if [ "${PART:-sanitized}" = sanitized ]; then
+    step "build with address and undefined sanitizers" sanitized_build
+    step "unit tests, sanitized" sanitized tests
+    step "the library, sanitized" sanitized fencepost run scenarios
+    step "digests, pages, exports and findings, sanitized" sanitized_outputs
+    step "fuzz drivers over their first inputs" drivers
+fi
+[ $((passed + failed + skipped)) -gt 0 ] || { echo "PART is plain or sanitized, not '$PART'"; exit 2; }
 finish

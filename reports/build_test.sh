@@ -3,21 +3,22 @@
 #
 # build_test.sh: the build compiles several files at a time where there are several cores, and as many as -j says. What
 # stands in for the compiler waits until another runs beside it.
+# shellcheck disable=SC2016 # it writes scripts, which expand their own variables
 . "$(dirname "$0")/../.ci/outside.sh"
 
 make=${MAKE:-make}
 cores=$({ nproc || getconf _NPROCESSORS_ONLN || echo 1; } 2>/dev/null)
 cat >cc <<'END'
 #!/bin/sh
-# The first to come waits for a second, five seconds at most; whoever is there beside another says so.
+# The first to come waits for a second, PATIENCE tenths of a second at most; whoever is there beside another says so.
 here=$(dirname "$0")
 while [ $# -gt 0 ]; do [ "$1" = -o ] && out=$2; shift; done
 : >"$out"
 [ -e "$here/beside" ] || [ -e "$here/alone" ] && exit 0
 mkdir "$here/first" 2>/dev/null || { : >"$here/beside"; exit 0; }
-for i in 1 2 3 4 5 6 7 8 9 10; do
+while [ $((PATIENCE -= 1)) -ge 0 ]; do
     [ -e "$here/beside" ] && exit 0
-    sleep 0.5
+    sleep 0.1
 done
 : >"$here/alone"
 END
@@ -27,8 +28,11 @@ chmod +x cc
 builds() {
     name=$1 wanted=$2
     shift 2
+    export PATIENCE=3
+    [ "$wanted" = alone ] || PATIENCE=100
     rm -rf first beside alone built
-    env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL "$make" -C "$tree" -s SAY=@ BUILD="$work/built" CC="$work/cc" "$@" >out 2>err
+    env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL "$make" -C "$tree" -s SAY=@ BUILD="$work/built" CC="$work/cc" \
+        FOUND="sim/base.c sim/net.c" "$@" >out 2>err
     got=$?
     if [ $got -eq 0 ]; then good; else bad "status $got"; fi
     if [ -e "$wanted" ]; then good; else bad "not $wanted"; fi
@@ -45,7 +49,7 @@ fi
 builds "several goals are made one after the other" alone "$work/built/fencepost" "$work/built/tests"
 # What is installed first is no compiler here: all others come behind it, as many at a time as there are cores.
 mkdir bin
-printf '#!/bin/sh\n[ "$1" = .ci/deps.sh ] || exec /bin/sh "$@"\nsleep 1\n: >"%s/installed"\n' "$work" >bin/sh
+printf '#!/bin/sh\n[ "$1" = .ci/deps.sh ] || exec /bin/sh "$@"\nsleep 0.3\n: >"%s/installed"\n' "$work" >bin/sh
 chmod +x bin/sh
 sed -i 's|^mkdir "$here/first"|[ -e "$here/installed" ] \|\| : >"$here/early"\n&|' cc
 PATH=$work/bin:$PATH

@@ -1,0 +1,32 @@
+#!/bin/sh
+# lint.sh: runs clang-tidy, shellcheck and TypeScript's checker on the files that are new since the release.
+. .ci/steps.sh
+
+new() { sh .ci/new_files.sh "$@"; }
+need() { have "$1" || { echo "skipped: $1 is missing (make deps-ci)" && return 77; }; }
+
+lint_c() {
+    need clang-tidy || return
+    headers=$(new -name '*.h' | paste -sd '|' -)
+    new -name '*.c' | xargs -P "$JOBS" -I FILE_NAME clang-tidy --quiet --header-filter="$headers" FILE_NAME -- \
+        -std=c11 -I. -D_POSIX_C_SOURCE=200809L -D_FILE_OFFSET_BITS=64 -fno-caret-diagnostics
+}
+
+lint_shell() {
+    need shellcheck || return
+    new -name '*.sh' | xargs shellcheck --external-sources --source-path=SCRIPTDIR .ci/run
+}
+
+# The scripts of a page share their names, so tsc reads the old ones too. Only errors in new ones count.
+lint_browser() {
+    need tsc || return
+    { echo "$scripts" && echo reports/viewer*.js; } |
+        xargs tsc --allowJs --checkJs --noEmit --target es2020 --lib es2020,dom,dom.iterable >"$BUILD/log/tsc"
+    ! grep '^[^ ]' "$BUILD/log/tsc" | grep -vFf .ci/released/sources.txt
+}
+
+step clang-tidy lint_c
+step shellcheck lint_shell
+scripts=$(new -name '*.js' ! -name '*_test.js')
+[ -z "$scripts" ] || step "TypeScript's checker" lint_browser
+finish
