@@ -72,6 +72,8 @@ SHELLS = bash zsh fish
 
 # The lessons as they are handed out, so that a changed file can be compared with what it was: lessons.c, below.
 LESSONS := $(sort $(wildcard scenarios/lessons/*.fence))
+# And the files that `fencepost new` prints.
+STARTERS := $(sort $(wildcard scenarios/start/*.fence))
 
 LIBRARY_O = $(LIBRARY:%.c=$(BUILD)/%.o) $(BUILD)/reports/embedded.o $(BUILD)/reports/lessons.o
 FRONT_O = $(FRONT:%.c=$(BUILD)/%.o)
@@ -136,16 +138,17 @@ $(BUILD)/reports/embedded.c: $(PAGES) $(SHELLS:%=reports/completion.%) Makefile
 	    $(call EMBED_PAGE,covered_lines_js,reports/covered_lines.js); $(foreach shell,$(SHELLS),$(call EMBED_SHELL,$(shell));) } \
 	    >$@.part && mv $@.part $@
 
-# Each lesson's bytes, and a table of them.
-lesson_id = lesson_$(subst -,_,$(basename $(notdir $(1))))
-$(BUILD)/reports/lessons.c: $(LESSONS) Makefile
+# The bytes of some scenario files, and a table of them: $(call EMBED_FILES,name of the table,files).
+file_id = file_$(subst -,_,$(basename $(notdir $(1))))
+EMBED_FILES = $(foreach f,$(2),<$f $(call EMBED,$(call file_id,$f));) \
+    echo 'const struct handed_out $(1)[] = {'; \
+    $(foreach f,$(2),echo '{"$(basename $(notdir $f))", (const char *)embedded_$(call file_id,$f),'; \
+        echo 'sizeof embedded_$(call file_id,$f)},';) \
+    echo '};'; echo 'const uint32_t $(1)_n = sizeof $(1) / sizeof *$(1);';
+$(BUILD)/reports/lessons.c: $(LESSONS) $(STARTERS) Makefile
 	@mkdir -p $(@D)
-	$(call SAY,EMBED){ echo '#include "reports/lessons.h"'; \
-	    $(foreach f,$(LESSONS),<$f $(call EMBED,$(call lesson_id,$f));) \
-	    echo 'const struct handed_out lessons[] = {'; \
-	    $(foreach f,$(LESSONS),echo '{"$(basename $(notdir $f))", (const char *)embedded_$(call lesson_id,$f),'; \
-        echo 'sizeof embedded_$(call lesson_id,$f)},';) \
-	    echo '};'; echo 'const uint32_t lessons_n = sizeof lessons / sizeof *lessons;'; } >$@.part && mv $@.part $@
+	$(call SAY,EMBED){ echo '#include "reports/lessons.h"'; $(call EMBED_FILES,lessons,$(LESSONS)) \
+	    $(call EMBED_FILES,starters,$(STARTERS)) } >$@.part && mv $@.part $@
 
 $(BUILD)/reports/embedded.o $(BUILD)/reports/lessons.o: $(BUILD)/reports/%.o: $(BUILD)/reports/%.c $(BUILD)/flags
 	$(call SAY,CC)$(CC) $(ALL_CFLAGS) -c -o $@ $<

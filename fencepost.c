@@ -11,6 +11,7 @@
 #include "reports/front.h"
 #include "reports/looking.h"
 #include "reports/tables.h"
+#include "scenarios/language/hints.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -51,14 +52,17 @@ enum {
     ON_SITUATIONS = 8192,
     ON_GROWTH = 16384,
     ON_EXPLAIN = 32768,
+    ON_NEW = 65536,
     ON_LOOKING = ON_FUZZ | ON_EXHAUST | ON_SHRINK | ON_GATES,
     ON_TELLING = ON_TRACE | ON_EXPLAIN,
     ON_COUNTING = ON_COVERAGE | ON_SITUATIONS | ON_GROWTH,
     ON_ALL = ON_RUN | ON_TRACE | ON_DIFF | ON_LIST | ON_REPORT | ON_BENCH | ON_COMPLETION | ON_MANUAL | ON_LOOKING |
-             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN
+             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW
 };
 
 static const struct command commands[] = {
+    {"new", "KIND", "print a first file to adapt: redis-lock, sql-lock, sql-jobs, etcd, kubernetes or queue",
+     "fencepost new redis-lock -o mine.fence", NULL, command_new, ON_NEW, 0},
     {"run", "FILE...", "replay: every case against its expectations; a folder is all *.fence below it",
      "fencepost run scenarios/seeds", "prove --exec 'fencepost run --format tap' scenarios/seeds/*.fence", command_run,
      ON_RUN, 1},
@@ -151,6 +155,7 @@ enum option_id {
 };
 
 static const struct option_word options_table[] = {
+    {"--output", 'o', "FILE", "write it to this file, which must not exist yet", OPT_OUTPUT, ON_NEW},
     {"--output", 'o', "DIR", "the folder that the pages are written to", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
     {"--output", 'o', "DIR", "write situations.html there, beside the pages of `fencepost report`", OPT_OUTPUT,
      ON_SITUATIONS},
@@ -207,8 +212,8 @@ static const struct option_word options_table[] = {
      ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COVERAGE | ON_SITUATIONS | ON_GROWTH},
     {"--without", 0, "GATE", "remove a gate, or `all`; again for another", OPT_WITHOUT,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--with", 0, "GATE", "put back a gate that the case removes; again for another", OPT_WITH,
-     ON_RUN | ON_TRACE | ON_EXPLAIN},
+    {"--with", 0, "GATE", "put back a gate that the case or `--without all` removes; again for another", OPT_WITH,
+     ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
     {"--fault", 0, "LINE=FAULT", "another fault in that line of the file, or `none`; again for another", OPT_FAULT,
      ON_RUN | ON_TRACE | ON_EXPLAIN},
     {"--without", 0, "GATE", "remove a gate; of one file and case: from the second run alone", OPT_WITHOUT, ON_DIFF},
@@ -385,7 +390,9 @@ static int take_gate(const struct options *o, uint32_t *gates, const char *name)
         return STATUS_WRONG;
     }
     const char *near = nearest_word(name, strlen(name), names, GATES);
-    if (near != NULL)
+    if (hint_for_word("gate", name) != NULL)
+        front_complain("no gate '%s'; %s", name, hint_for_word("gate", name));
+    else if (near != NULL)
         front_complain("no gate '%s'; did you mean '%s'?", name, near);
     else
         front_complain("no gate '%s'; `fencepost list gates` shows all", name);
@@ -516,7 +523,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_FORMAT: return front_take_format(o, c->name, c->bit, value);
     case OPT_JSON: o->format = FORMAT_JSON; break;
     case OPT_QUIET: o->quiet = true; break;
-    case OPT_OUTPUT: o->output = strcmp(value, "-") == 0 && (c->bit & ON_LOOKING) ? NULL : value; break;
+    case OPT_OUTPUT: o->output = strcmp(value, "-") == 0 && (c->bit & (ON_LOOKING | ON_NEW)) ? NULL : value; break;
     case OPT_SCHEDULES: return looking_take_number("--schedules", value, 1, UINT64_C(1) << 50, &o->look.schedules);
     case OPT_TIME: return looking_take_time("--time", value, &o->look.time);
     case OPT_SEED: return looking_take_number("--seed", value, 0, INT64_MAX, &o->look.seed);

@@ -15,9 +15,9 @@
 static uint64_t cost_of_fault(const struct space *sp, uint32_t fault)
 {
     static const uint8_t harsh[FAULTS] = {
-        [FAULT_REORDER] = 1,   [FAULT_DELAY] = 2,    [FAULT_DUPLICATE] = 3, [FAULT_DROP] = 4,
-        [FAULT_SLOW] = 5,      [FAULT_PAUSE] = 6,    [FAULT_CUT] = 7,       [FAULT_DRIFT] = 8,
-        [FAULT_WALL_JUMP] = 9, [FAULT_SUSPEND] = 10, [FAULT_CRASH] = 11,    [FAULT_PARTITION] = 12,
+        [FAULT_REORDER] = 1,   [FAULT_DELAY] = 2,  [FAULT_DUPLICATE] = 3,  [FAULT_DROP] = 4,
+        [FAULT_SLOW] = 5,      [FAULT_PAUSE] = 6,  [FAULT_CUT] = 7,        [FAULT_CRASH] = 8,
+        [FAULT_PARTITION] = 9, [FAULT_DRIFT] = 10, [FAULT_WALL_JUMP] = 11, [FAULT_SUSPEND] = 12,
     };
     const struct fault_plan *f = &sp->faults[fault];
     ns size = f->kind == FAULT_DELAY || f->kind == FAULT_DUPLICATE || f->kind == FAULT_SLOW ? f->amount

@@ -204,7 +204,16 @@ static uint16_t named_resource(const struct m *m, uint16_t client, const struct 
     return k->op == OP_CHECK ? k->lock : client_for(m, client, k);
 }
 
-/* A write acts for the one whose token it carries. */
+uint64_t client_rows_held(const struct m *m, uint16_t client)
+{
+    uint64_t held = 0;
+    for (uint16_t i = 0; i < m->resources; i++)
+        if ((is_row(m->p, i) || is_tokenless(m->p, i)) && holding_of(m, client, i)->held)
+            held |= UINT64_C(1) << i;
+    return held;
+}
+
+/* A write acts for the one whose token it carries, and for what gives it none. */
 static uint64_t acts_by_token(const struct m *m, uint16_t client, const struct instr *k)
 {
     if (k->flags & WRITE_TOKEN_EXPR)
@@ -225,7 +234,7 @@ static uint16_t acts_for(const struct m *m, uint16_t client, const struct instr 
         return owner;
     }
     if (k->op == OP_WRITE || k->op == OP_DELETE) {
-        *resources = acts_by_token(m, client, k);
+        *resources = acts_by_token(m, client, k) | client_rows_held(m, client);
         return client;
     }
     for (uint16_t i = 0; i < m->resources; i++)

@@ -27,6 +27,9 @@ uint16_t client_holds(const struct m *m, uint16_t client, uint16_t var);
 /* What `for LOCK`, `for job` of a step names; NONE16: it has no `for`, or the variable is empty. */
 uint16_t client_for(const struct m *m, uint16_t client, const struct instr *k);
 
+/* The rows, and the locks without tokens, that the thread has: a bit a resource. */
+uint64_t client_rows_held(const struct m *m, uint16_t client);
+
 /* step_ask.c: what acquire and claim share */
 bool asks(const struct instr *k);
 void ask_within(struct m *m, uint16_t client, const struct instr *k); /* begins `within`, once a step */

@@ -4,7 +4,8 @@
  *
  * The time counts while three things hold together: the lock is free, or the job claimable; somebody asks for it;
  * and no fault is under way, nor the service down. It is judged when the grant comes, too late, and at the end of a
- * run. A backlog is no standstill: while every worker is busy, nobody asks. Rows are left out: nobody asks a table and waits.
+ * run. A backlog is no standstill: while every worker is busy, nobody asks. Rows are left out:
+ * nobody asks a table and waits.
  */
 #include "model/invariant.h"
 

@@ -15,7 +15,10 @@ static const struct instr *step_of(const struct m *m, uint16_t call)
     return &m->p->code[m->calls[call].arg[ARG_INSTR]];
 }
 
-static const struct table_plan *table_of(const struct m *m, uint32_t row) { return &m->p->tables[m->p->rows[row].table]; }
+static const struct table_plan *table_of(const struct m *m, uint32_t row)
+{
+    return &m->p->tables[m->p->rows[row].table];
+}
 
 static struct value cell(const struct m *m, uint32_t row, uint16_t column)
 {
@@ -104,7 +107,8 @@ static bool names(const struct m *m, uint16_t call, uint32_t row, uint16_t colum
         const struct expr_op *x = statement_compares(m->p, step_of(m, call), column, &cursor);
         if (x == NULL)
             break;
-        struct cell_value given = x->code == EX_CAPTURE ? captured(m, call)[x->arg] : (struct cell_value){x->imm, 0, (uint16_t)x->tag, 0};
+        struct cell_value given = x->code == EX_CAPTURE ? captured(m, call)[x->arg]
+                                                        : (struct cell_value){x->imm, 0, (uint16_t)x->tag, 0};
         if (given.version == 0 && same(m, (struct value){given.v, given.tag}, now))
             return true;
     }
@@ -128,4 +132,7 @@ bool row_grant_named(const struct m *m, uint16_t call, uint32_t row)
     return !same(m, client_identity(m, c->client), owner) && !signs_with(m, call, owner);
 }
 
-bool row_state_named(const struct m *m, uint16_t call, uint32_t row) { return names(m, call, row, table_of(m, row)->state); }
+bool row_state_named(const struct m *m, uint16_t call, uint32_t row)
+{
+    return names(m, call, row, table_of(m, row)->state);
+}

@@ -102,8 +102,9 @@ enum reply_arg {
 /* A value that travels with a call: to a table those of the client, and the row back; from a queue, attempts. */
 struct cell_value {
     int64_t v;
-    uint32_t
-        version; /* there: of the read that a set column's value was made from, + 1; back: the column's. A capture: 1 if it was read from the statement's row */
+    /* There: of the read that a set column's value was made from, + 1. Back: the column's. Of a capture: 1 if it was
+ * read from the statement's row. */
+    uint32_t version;
     uint16_t tag;
     uint16_t spare;
 };

@@ -28,7 +28,8 @@ static bool is_pair(const struct expr_op *a, const struct expr_op *b, uint32_t c
     return a->code == EX_COLUMN && a->arg == column && (b->code == EX_CONST || b->code == EX_CAPTURE);
 }
 
-const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column, uint32_t *cursor)
+const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
+                                         uint32_t *cursor)
 {
     ASSERT(k->statement != NONE32);
     uint32_t where = p->statements[k->statement].where;
@@ -78,5 +79,6 @@ static bool insists_on_own(const struct model_plan *p, const struct instr *k)
 
 bool statement_claims(const struct model_plan *p, const struct instr *k)
 {
-    return k->table != NONE16 && statement_sets(p, k, p->tables[k->table].owner) != NONE32 && !statement_gives_up(p, k) && !insists_on_own(p, k);
+    return k->table != NONE16 && statement_sets(p, k, p->tables[k->table].owner) != NONE32 &&
+           !statement_gives_up(p, k) && !insists_on_own(p, k);
 }

@@ -15,7 +15,8 @@ uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint3
 bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column);
 /* The next X of `COLUMN = X` in the WHERE, where X is a constant or a value of the client. NULL: there are no more.
  * *cursor is 0 at first. */
-const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column, uint32_t *cursor);
+const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
+                                         uint32_t *cursor);
 /* It asks for a row of a lock or queue table: it fills the owner, and its WHERE does not insist on a grant. */
 bool statement_claims(const struct model_plan *p, const struct instr *k);
 /* It gives such a row up: it deletes it, clears its owner or finishes it. */

@@ -118,8 +118,10 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
-    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN)
+    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
         holding_sign(m, c, NONE16);
+        act_begin(m, client, client, client_rows_held(m, client));
+    }
     if (row != NONE16) {
         c->about = row_resource(m->p, row);
         uint16_t speaker = holding_owner(m, client, c->about);

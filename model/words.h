@@ -59,7 +59,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_QUEUES, "queues", "a client is put in line", LATER, 0)                                                         \
     X(V_CALLS, "calls", "it is the turn of the first in line", LATER, 0)                                               \
     X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH, 3, "epoch", ".start", ".ttl")                      \
-    X(V_EXTENDS, "extends", "a service or voter lengthens a lease", BOTH | 2 * VERB_TAIL, 8, "token", "by", ".start",  \
+    X(V_EXTENDS, "extends", "a service moves the end of a lease", BOTH | 2 * VERB_TAIL, 8, "token", "by", ".start",    \
       ".by_start", ".ttl", ".voter", ".by_token", "of")                                                                \
     X(V_EXPIRES, "expires", "a service or voter sees that a lease is over", BOTH | 2 * VERB_TAIL, 4, "token",          \
       ".start", "by", "of")                                                                                            \

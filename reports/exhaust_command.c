@@ -2,6 +2,7 @@
  *
  * exhaust_command.c - `fencepost exhaust`: every schedule with at most so many faults.
  */
+#include "fuzz/ordinary.h"
 #include "reports/finding.h"
 
 #include <inttypes.h>
@@ -197,6 +198,7 @@ static int put_statement(const struct exhausted *e)
 {
     struct text t = front_report(1);
     add_statement(&t, e);
+    looking_add_needed(&t, &e->target, e->o, e->o->look.faults, e->x.schedules);
     text_add(&t, e->o->format == FORMAT_JSON ? "}\n" : "");
     int status = looking_tell(e->o, &t);
     text_free(&t);
@@ -224,7 +226,8 @@ static int put_found(struct exhausted *e)
     struct text how = {0}, said = front_report(e->o->format == FORMAT_JSON ? 1 : 2);
     int status = STATUS_FAILED;
     add_how(&how, e);
-    if (p == NULL || z == NULL || !shrink(p, &e->x.schedule, e->x.culprit, &so, z)) {
+    if (p == NULL || z == NULL || !ordinary_first(p, &so, 0, &e->x.schedule, &e->x.culprit, &e->x.at) ||
+        !shrink(p, &e->x.schedule, e->x.culprit, &so, z)) {
         status = front_no_memory();
     } else {
         looking_progress_end();

@@ -7,6 +7,7 @@
 #include "reports/explain_part.h"
 #include "reports/lease.h"
 #include "reports/page.h"
+#include "reports/reason.h"
 #include "reports/verdict.h"
 
 static const struct record *record_of(const struct telling *k, uint32_t record)
@@ -133,13 +134,21 @@ static void tell_holds(struct telling *k)
     struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row == NULL)
         return;
-    text_add(&row->words, "Nothing broke that counts in this case");
+    struct reason reason;
+    reason_make(&reason, k->file, k->x->run);
     if (c->violates) {
-        text_add(&row->words, ", although it says `");
+        text_add(&row->words, "The case says `");
         page_expects(&row->words, c);
-        text_char(&row->words, '`');
+        text_add(&row->words, "`, but that did not happen. ");
+    }
+    text_add(&row->words, "It ");
+    text_add(&row->words, text_c(&reason.sentence));
+    for (uint32_t i = 0; i < reason.n_notes; i++) {
+        text_add(&row->words, ". Note: ");
+        text_add(&row->words, text_c(&reason.note[i]));
     }
     text_char(&row->words, '.');
+    reason_done(&row->words, &reason);
 }
 
 void tell_rule(struct telling *k)

@@ -24,7 +24,7 @@ static void tell(const char *text, const char *case_name, void (*look)(struct te
     static const struct change none;
     static const struct options o = {.program = "fencepost"};
     struct scenario *s = scenario_parse(text, strlen(text), "why.fence", NULL, 0, &diags);
-    const struct outcome_file file = {"why.fence", text, strlen(text), s, 0, false};
+    const struct outcome_file file = {"why.fence", text, strlen(text), s, 0, false, NULL};
     int32_t i = s == NULL || case_name == NULL ? 0 : scenario_case_find(s, case_name);
     struct explanation *x = s == NULL || i < 0 ? NULL : explain_new(s, (uint32_t)i, &none, &diags);
     if (x == NULL) {
@@ -85,7 +85,7 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     has(&t, "lease-check would have changed nothing: not one event is different.");
     text_clear(&t);
     tell(played_example, "fenced", take_text, &t);
-    has(&t, "Nothing broke that counts in this case.");
+    has(&t, "It holds, because the store refused the late write of w1 (store-token)");
     has(&t, "It rests on store-token: without it no-stale-write breaks at 13.005s, by w1.");
     has(&t, "Not on atomic-check: without it nothing breaks.");
     has(&t, "Nobody came to ask lasting-fence");
@@ -316,7 +316,7 @@ static void run_commands(const char *path, const struct scenario *s, uint32_t i,
     if (TEST_SLOW && ++tour->seen % 8 != 0)
         return;
     struct explanation *x = explain_new(s, i, &none, &diags);
-    const struct outcome_file file = {path, "", 0, s, 0, false};
+    const struct outcome_file file = {path, "", 0, s, 0, false, NULL};
     struct telling k;
     if (x == NULL) {
         test_failed(path, 0, "%s", diags.row[0].text);

@@ -59,7 +59,7 @@ check "of another fault" 0 explain --case checked --fault '25=before w1 writes l
 says 'pause w1 for 30s): necessary'
 paste "of another fault" 5
 check "with a gate put back it holds" 0 explain --case checked --with store-token "$f1"
-says 'Nothing broke that counts in this case, although it says `violates no-stale-write`.'
+says 'The case says `violates no-stale-write`, but that did not happen. It holds, because the store'
 check "without a gate it breaks" 0 explain --case fenced --without store-token "$f1"
 says 'store-token would have stopped it'
 paste "without a gate" 3

@@ -18,7 +18,7 @@ struct fewer {
 };
 
 /* malloc'd. NULL: *status says why. */
-static char *write_file(const struct finding_told *f, uint32_t without, size_t *length, int *status)
+static char *write_file(const struct finding_told *f, uint32_t without, uint32_t put_back, size_t *length, int *status)
 {
     const struct target *target = f->target;
     const struct shrunk *z = f->z;
@@ -28,7 +28,8 @@ static char *write_file(const struct finding_told *f, uint32_t without, size_t *
     finding_add_break(&what, target->sp, z->culprit, z->at, 0);
     finding_add_certificate(&proof, target, z);
     const char *notes[] = {text_c(&what), text_c(&proof), f->how};
-    const struct found_file file = {.without = without, .notes = notes, .n_notes = f->how != NULL ? 3 : 2};
+    const struct found_file file = {
+        .without = without, .put_back = put_back, .notes = notes, .n_notes = f->how != NULL ? 3 : 2};
     if (!what.failed && !proof.failed)
         text = found_text(target->scenario, target->case_index, f->player, &z->schedule, z->culprit, &file, length,
                           &good);
@@ -51,7 +52,7 @@ static bool leave_out(const struct finding_told *f, struct loaded *l)
 {
     const struct culprit c = f->z->culprit;
     const struct target *target = f->target;
-    const struct found_file plain = {.without = f->o->without};
+    const struct found_file plain = {.without = f->o->without, .put_back = f->o->put_back};
     const struct parts_break what = {c.invariant, c.node == NONE16 ? NULL : target->sp->c.sim.names->text[c.node]};
     struct diags diags = {0};
     uint32_t left_out;
@@ -75,7 +76,7 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     struct converted from;
     how.look.rediscover = f->o->look.rediscover > 0 ? f->o->look.rediscover : 1 + STRIP_ALL;
     how.n_cases = 0;
-    how.without = 0;
+    how.without = how.put_back = 0;
     if (invariant_table[invariant].kind == INV_SIGN) /* the file says `violates`, and not which signs are looked for */
         how.look.signs |= UINT32_C(1) << invariant;
     struct compiled *c = scenario_compile(w->l.scenario, 0, 0, 0, &diags);
@@ -112,7 +113,7 @@ static int take_fewer(struct finding_made *m)
         of.target = &w->target;
         of.player = w->player;
         of.z = &w->z;
-        text = write_file(&of, 0, &length, &status);
+        text = write_file(&of, 0, 0, &length, &status);
     }
     if (text == NULL || status != STATUS_GOOD) {
         free(text);
@@ -130,7 +131,7 @@ int finding_make(const struct finding_told *f, struct finding_made *out)
 {
     int status = STATUS_GOOD;
     *out = (struct finding_made){.of = *f};
-    out->text = write_file(f, f->o->without, &out->length, &status);
+    out->text = write_file(f, f->o->without, f->o->put_back, &out->length, &status);
     if (status == STATUS_GOOD && !f->so->as_is && f->z->culprit.invariant < INVARIANTS)
         status = take_fewer(out);
     return status;

@@ -318,7 +318,7 @@ void front_add_options(struct text *t, const struct options *o)
         text_shell(t, text_c(&one));
         text_char(t, ' ');
     }
-    if (gates_are_most(o->without) && (o->without | o->put_back) == ALL_GATES)
+    if (front_without_all(o))
         text_add(t, "--without all ");
     else
         add_gates(t, "--without ", o->without);

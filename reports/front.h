@@ -121,6 +121,7 @@ struct options {
 };
 
 /* The commands. They return an exit status. */
+int command_new(const struct options *o);
 int command_run(const struct options *o);
 int command_grade(const struct options *o); /* run --grade */
 int command_trace(const struct options *o);
@@ -170,6 +171,12 @@ static inline bool front_changes(const struct options *o)
 {
     return o->without != 0 || o->put_back != 0 || o->n_revisions > 0;
 }
+/* Whether `--without all`, with the gates of `--with`, says the same. */
+static inline bool front_without_all(const struct options *o)
+{
+    return gates_are_most(o->without) && (o->without | o->put_back) == ALL_GATES;
+}
+
 /* The options of a run as words for a shell, each with a blank behind it: --set, --without, --with, --fault. */
 void front_add_options(struct text *t, const struct options *o);
 /* A whole command, for a shell: PROGRAM VERB OPTIONS --case NAME PATH. case_name NULL: without it. */

@@ -2,6 +2,7 @@
  *
  * fuzz_command.c - `fencepost fuzz`: samples schedules until one breaks the case or the budget ends.
  */
+#include "fuzz/ordinary.h"
 #include "reports/fuzz_part.h"
 
 #include <inttypes.h>
@@ -179,8 +180,20 @@ static int end_found(const struct looked *k, int status)
     return k->o->format == FORMAT_JSON ? front_worse(status, fuzz_put_nothing(k)) : status;
 }
 
+/* Harm is worth a second fault. With --keep-going every failure is shown anyway. */
+static void prefer_ordinary(struct looked *k)
+{
+    const struct shrink_options so = fuzz_shrinks(k);
+    struct discovery *d = &k->search->finding;
+    if (k->end != ROUND_FOUND || k->o->look.keep_going || k->o->look.reaches)
+        return;
+    if (!ordinary_first(k->search->player, &so, 2, &d->schedule, &d->culprit, &d->at))
+        k->end = ROUND_NO_MEMORY;
+}
+
 static int end_search(struct looked *k, int status)
 {
+    prefer_ordinary(k);
     if (k->end == ROUND_NO_MEMORY || k->end == ROUND_BROKEN)
         return fuzz_complain_round(k);
     if (k->end == ROUND_FOUND && !k->o->look.keep_going && k->keep == NULL)

@@ -42,6 +42,10 @@ static void add_never(struct text *t, const struct options *o)
 /* Only the independent arm speaks for what was not played. */
 static void add_statement(struct text *t, const struct search *s)
 {
+    if (s->calm_points == 0) {
+        text_add(t, "  nothing happens in this case, so no fault could strike; give a node a program\n");
+        return;
+    }
     uint64_t n = s->played_by[ARM_SWARM];
     n = n > s->errors ? n - s->errors : 0; /* what came to no end shows nothing */
     if (n == 0 || s->found || s->n_known > 0) {
@@ -155,12 +159,14 @@ void fuzz_add_object(struct text *t, const struct looked *k)
 int fuzz_put_nothing(const struct looked *k)
 {
     struct text t = front_report(1);
-    if (k->o->format == FORMAT_JSON) {
+    bool json = k->o->format == FORMAT_JSON;
+    if (json)
         fuzz_add_object(&t, k);
-        text_add(&t, "}\n");
-    } else {
+    else
         add_nothing(&t, k);
-    }
+    if (!k->search->found && k->n_found == 0 && k->search->calm_points > 0)
+        looking_add_needed(&t, &k->target, k->o, NONE32, k->search->played);
+    text_add(&t, json ? "}\n" : "");
     int status = looking_tell(k->o, &t);
     text_free(&t);
     return status;

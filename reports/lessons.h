@@ -17,4 +17,8 @@ struct handed_out {
 extern const struct handed_out lessons[]; /* in the order of their names, which is that of a course */
 extern const uint32_t lessons_n;
 
+/* The files of scenarios/start, for `fencepost new`. */
+extern const struct handed_out starters[];
+extern const uint32_t starters_n;
+
 #endif

@@ -12,6 +12,14 @@ const char *line_name(const struct sim_plan *plan, name_id name)
     return plan->names->text[name];
 }
 
+void line_names(struct text *t, const struct sim_plan *plan, const name_id *names, uint32_t n, uint32_t most)
+{
+    for (uint32_t i = 0; i < n && i <= most; i++) {
+        text_add(t, i == 0 ? "" : i + 1 < n && i < most ? ", " : " and ");
+        text_shown(t, i < most ? line_name(plan, names[i]) : "others");
+    }
+}
+
 void line_value(struct text *t, const struct sim_plan *plan, struct value v)
 {
     switch (v.tag) {

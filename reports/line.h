@@ -36,4 +36,7 @@ struct value line_field(const struct sim_plan *plan, const struct record *r, con
 /* {"at_ns":13005000000,"actor":"ledger","verb":"commits","object":"w1","token":1,...,"cause":31,"line":17} */
 void line_json(struct text *t, const struct model_plan *p, const struct record *r, uint32_t index);
 
+/* "w1, w2 and w3"; of more than `most`, "w1, w2 and others". */
+void line_names(struct text *t, const struct sim_plan *plan, const name_id *names, uint32_t n, uint32_t most);
+
 #endif

@@ -301,7 +301,8 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         t->scenario = t->stripped;
         t->case_index = 0;
     }
-    enum space_problem problem = space_new(t->scenario, t->case_index, o->without, 0, target_signs(o), &diags, &t->sp);
+    enum space_problem problem = space_new(t->scenario, t->case_index, o->without, o->put_back, target_signs(o), &diags,
+                                           &t->sp);
     if (problem != SPACE_OK)
         return complain_space(t, problem, &diags);
     t->wanted = o->look.reaches ? 0 : o->look.find != 0 ? o->look.find : player_verdict(t->sp);
@@ -375,9 +376,11 @@ void looking_add_options(struct text *t, const struct options *o)
         text_char(t, '=');
         text_shell(t, o->setting[i].value);
     }
+    bool all = front_without_all(o);
+    text_add(t, all ? " --without all" : "");
     for (uint32_t g = 0; g < GATES; g++)
-        if (o->without >> g & 1) {
-            text_add(t, " --without ");
+        if (((all ? 0 : o->without) | o->put_back) >> g & 1) {
+            text_add(t, o->put_back >> g & 1 ? " --with " : " --without ");
             text_add(t, gate_table[g].name);
         }
     for (uint32_t i = 0; i < INVARIANTS; i++)

@@ -76,6 +76,11 @@ int looking_complain_shard(const char *path, uint32_t line, enum shard_result re
 /* What of the command line a search depends on: --set, --without, --find, --rediscover, --strategy. */
 void looking_add_options(struct text *t, const struct options *o);
 
+/* needed.c: of a search that found nothing in so many schedules, how often each gate was needed; as lines or as a key
+ * of JSON. faults: the bound of `exhaust`; NONE32: the search is `fuzz`. */
+void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
+                        uint64_t played);
+
 /* --- where it goes -------------------------------------------------------------------------------- */
 
 /* Words about a case in which nothing was found. They wait, for standard output is a scenario as soon as one is found:

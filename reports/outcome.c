@@ -5,6 +5,7 @@
  * found instead, and the trace around that.
  */
 #include "reports/outcome.h"
+#include "reports/reason.h"
 
 #include "reports/line.h"
 #include "reports/problem.h"
@@ -480,11 +481,22 @@ static uint32_t headline(const struct run *r)
     return NONE32;
 }
 
-static void more_violations(struct text *t, const struct run *r, uint32_t head, int indent)
+static void reason_text(struct text *t, struct reason *reason, int indent)
+{
+    for (uint32_t i = reason->sentence.n == 0; i <= reason->n_notes; i++) {
+        text_repeat(t, ' ', (size_t)indent);
+        text_add(t, i == 0 ? "" : "note: ");
+        text_add(t, text_c(i == 0 ? &reason->sentence : &reason->note[i - 1]));
+        text_char(t, '\n');
+    }
+}
+
+/* at_once: who worked at once is told in plain words, so its sign is left out. */
+static void more_violations(struct text *t, const struct run *r, uint32_t head, bool at_once, int indent)
 {
     static const char *const word[] = {"and ", "not expected: ", "and then ", "sign "};
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        if (i == head)
+        if (i == head || (at_once && r->role[i] == ROLE_WARNING && r->violation[i].invariant == INV_SINGLE_ACTOR))
             continue;
         text_repeat(t, ' ', (size_t)indent);
         enum style style = r->role[i] == ROLE_UNEXPECTED ? STYLE_BAD : STYLE_DIM;
@@ -613,9 +625,16 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
     int indent = INDENT + f->name_width;
     case_line(t, f, r, head);
     outcome_error_line(t, f, r, INDENT + 4);
-    more_violations(t, r, head, indent);
+    struct reason reason;
+    reason_make(&reason, f, r);
     if (r->verdict != VERDICT_ERROR)
         missing_violations(t, r, indent);
+    if (r->verdict == VERDICT_HOLDS)
+        reason_text(t, &reason, indent);
+    more_violations(t, r, head, reason.n_overlaps > 0, indent);
+    if (r->verdict != VERDICT_HOLDS)
+        reason_text(t, &reason, indent);
+    reason_done(t, &reason);
     undecided_text(t, r, indent);
     misses_text(t, f, r);
     asks_text(t, f, r);
@@ -837,5 +856,6 @@ void outcome_case_json(struct text *t, const struct outcome_file *f, const struc
     text_u64(t, r->events);
     text_key(t, "end_ns");
     text_i64(t, r->end_ns);
+    reason_json(t, f, r);
     text_char(t, '}');
 }

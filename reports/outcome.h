@@ -17,8 +17,9 @@ struct outcome_file {
     const char *source; /* the text of the file */
     size_t n;
     const struct scenario *scenario;
-    int name_width; /* of the longest case name */
-    bool quiet;     /* what is as it should be is not said */
+    int name_width;     /* of the longest case name */
+    bool quiet;         /* what is as it should be is not said */
+    const char *search; /* the command that searches the case; NULL: only its name is said */
 };
 
 /* One case, one line and what hangs below it. again: the command that shows it again, NULL: none. */

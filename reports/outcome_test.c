@@ -9,7 +9,7 @@
 
 static struct outcome_file file_of(const struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false};
+    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, NULL};
     return f;
 }
 
@@ -126,21 +126,18 @@ TEST("a failed expectation shows its line, what was found, the trace around it, 
     played_free(&p);
 }
 
-/* The example, as if its runner had left two things undecided. The names are the example's own. */
+/* A job that nobody asks for, and a store as if the run had left it undecided too. */
 static void say_undecided(struct text *t,
                           void (*say)(struct text *t, const struct outcome_file *f, const struct run *r))
 {
-    struct played_case p = played(played_example, "fenced", 0);
-    struct outcome_file f = file_of(&p, played_example);
+    static const char text[] = "fencepost 1\nscenario \"t\"\ncase fenced holds\nqueue jobs lease 9s\nstore ledger\n"
+                               "node a\na:\n  enqueue jobs \"mail\"\n  write ledger 1\n";
+    struct played_case p = played(text, "fenced", 0);
+    struct outcome_file f = file_of(&p, text);
     text_clear(t);
     if (p.run != NULL) {
-        name_id ledger = p.compiled->model.stores[0].name, leader = p.compiled->model.locks[0].name;
-        static struct job_plan job;
-        job = (struct job_plan){ledger, leader, 0, 1}; /* a job `ledger`, whose object is `leader` */
-        p.compiled->model.jobs = &job;
-        p.compiled->model.n_jobs = 1;
+        name_id ledger = p.compiled->model.stores[0].name;
         p.run->n_undecided = 2;
-        p.run->undecided[0] = (struct undecided){INV_NO_LOST_JOB, leader, WHY_NOBODY_ASKED};
         p.run->undecided[1] = (struct undecided){INV_LINEARIZABLE, ledger, WHY_TOO_MUCH};
         say(t, &f, p.run);
     }
@@ -159,12 +156,12 @@ TEST("what stays undecided is said with its reason, and a job in JSON by its tex
     struct text t = {0};
     say_undecided(&t, say_case);
     has(&t, "  fenced    holds     as expected\n");
-    has(&t, "undecided  no-lost-job leader: no worker asked late enough\n");
+    has(&t, "undecided  no-lost-job \"mail\": no worker asked late enough\n");
     has(&t, "undecided  linearizable ledger: it would take too long to say\n");
     say_undecided(&t, say_trace);
-    has(&t, "\nverdict holds\nundecided no-lost-job leader: no worker asked late enough\nundecided linearizable ");
+    has(&t, "\nverdict holds\nundecided no-lost-job \"mail\": no worker asked late enough\nundecided linearizable ");
     say_undecided(&t, outcome_case_json);
-    has(&t, "],\"undecided\":[{\"invariant\":\"no-lost-job\",\"resource\":\"ledger\",\"text\":\"no worker asked late "
+    has(&t, "],\"undecided\":[{\"invariant\":\"no-lost-job\",\"resource\":\"mail\",\"text\":\"no worker asked late "
             "enough\"},{\"invariant\":\"linearizable\",");
     text_free(&t);
 }

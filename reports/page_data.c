@@ -20,6 +20,7 @@
  */
 #include "reports/lease.h"
 #include "reports/page.h"
+#include "reports/reason.h"
 #include "reports/verdict.h"
 
 #include <string.h>
@@ -154,6 +155,7 @@ static void verdict(const struct data *d, const struct outcome_file *f, const ch
         violation(d, i);
     close(d);
     open_ends(d, f);
+    reason_json(d->t, f, d->r);
     error(d, f);
     string(d, "decided", decided);
     text_key(d->t, "digest");

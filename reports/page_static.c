@@ -6,6 +6,7 @@
 #include "reports/html.h"
 #include "reports/lease.h"
 #include "reports/page.h"
+#include "reports/reason.h"
 #include "reports/verdict.h"
 
 #include <string.h>
@@ -128,6 +129,14 @@ static void sentences(struct text *t, const struct outcome_file *f, const struct
 {
     struct text list = {0};
     said(&list, r);
+    struct reason reason;
+    reason_make(&reason, f, r);
+    for (uint32_t i = reason.sentence.n == 0; i <= reason.n_notes; i++) {
+        text_add(&list, i == 0 ? "<li>" : "<li>note: ");
+        words(&list, i == 0 ? &reason.sentence : &reason.note[i - 1]);
+        text_add(&list, "</li>\n");
+    }
+    reason_done(&list, &reason);
     open_ends(&list, f, r);
     if (list.n > 0) {
         text_add(t, "<ul>\n");

@@ -3,6 +3,7 @@
  * placeholder.c - see placeholder.h.
  */
 #include "reports/placeholder.h"
+#include "reports/lessons.h"
 
 #include "reports/bench.h"
 #include "reports/completion.h"
@@ -21,6 +22,13 @@ void word_list_add(struct word_list *to, const char *name, const char *sentence)
             return;
     ASSERT(to->n < WORD_LIST_MAX);
     to->word[to->n++] = (struct word_meaning){name, sentence};
+}
+
+static void add_kinds(struct word_list *to, unsigned bit)
+{
+    (void)bit;
+    for (uint32_t i = 0; i < starters_n; i++)
+        word_list_add(to, starters[i].name, "a first file for such a system");
 }
 
 static void add_gates(struct word_list *to, unsigned bit)
@@ -105,6 +113,7 @@ const struct placeholder placeholder_table[PLACEHOLDERS] = {
     {"FILE", "scenario", TAKES_SCENARIO, true, false, NULL},
     {"A", "scenario", TAKES_SCENARIO, true, false, NULL},
     {"WORD", "listed", TAKES_WORDS, true, false, add_listed},
+    {"KIND", "kind", TAKES_WORDS, true, false, add_kinds},
     {"SHELL", "shell", TAKES_WORDS, true, false, add_shells},
     {"LIBRARY", "folder", TAKES_FOLDER, true, false, NULL},
 };

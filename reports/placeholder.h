@@ -41,7 +41,7 @@ struct placeholder {
     void (*fill)(struct word_list *to, unsigned bit); /* of TAKES_WORDS */
 };
 
-#define PLACEHOLDERS 15
+#define PLACEHOLDERS 16
 extern const struct placeholder placeholder_table[PLACEHOLDERS];
 
 /* Of an option that takes one. Never NULL: what is not known is TAKES_ANY. */

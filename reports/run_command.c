@@ -121,14 +121,19 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     }
     struct text again = {0};
     again_command(&again, o, l->file.path, c->name);
+    struct text search = {0};
+    struct outcome_file file = l->file;
+    front_add_command(&search, "fencepost", "fuzz", o, c->name, l->file.path);
+    file.search = o->n_revisions == 0 ? text_c(&search) : NULL; /* a search takes no --fault */
     if (o->points)
         trace_points(t, &l->file, r);
     if (is_points(o))
         add_case_point(totals, o, l, aside->path, r);
     else if (o->format == FORMAT_JSON)
-        outcome_case_json(t, &l->file, r);
+        outcome_case_json(t, &file, r);
     else if (!r->as_expected || !(o->quiet || o->points))
-        outcome_case(t, &l->file, r, text_c(&again));
+        outcome_case(t, &file, r, text_c(&again));
+    text_done(t, &search);
     text_done(t, &again);
     t->failed = t->failed || !tally_add(tally, r);
     status = front_status_of(r);

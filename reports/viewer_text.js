@@ -133,7 +133,8 @@ function sayBroken(e, s) {
 function sayWhole(e, run) {
   const first = run.said.find(s => s.role !== "warning");
   if (first) sayBroken(e, first);
-  else made(e, "b", {}, run.verdict === "holds" ? "\u2713 Nothing that this case forbids happened. " : verdictText(run) + ". ");
+  else made(e, "b", {}, run.verdict === "holds" ? "\u2713 It " + run.reason + ". " : verdictText(run) + ". ");
+  for (const note of run.notes) made(e, "div", { class: "warning" }, "Note: " + note + ".");
   made(e, "span", { class: "soft" }, (run.window ? "A part of the run is shown." : "The whole run is shown.") + " Step through it with the arrows, or drag the slider.");
 }
 

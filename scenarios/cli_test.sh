@@ -468,7 +468,7 @@ cp calm.fence deep/er/b.fence
 cp calm.fence deep/a.fence
 check "a folder" 0 run deep
 says '2 scenarios, 2 cases: all as expected'
-if [ "$(grep -c 'deep/a.fence' out)" -eq 1 ] && head -n 1 out | grep -q deep/a.fence; then good; else bad "not sorted"; fi
+if [ "$(grep -c '^deep/a.fence' out)" -eq 1 ] && head -n 1 out | grep -q deep/a.fence; then good; else bad "not sorted"; fi
 check "a wrong word" 2 run typo.fence
 complains 'typo.fence:25:'
 complains "puase"

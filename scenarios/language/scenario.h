@@ -169,6 +169,8 @@ int32_t scenario_decided_by(const struct scenario *s);      /* enum gate, or -1 
 const char *scenario_reach(const struct scenario *s);       /* the situation `KIND:PLACE` of `reach`, NULL: none */
 const char *scenario_reach_words(const struct scenario *s); /* and what it is; NULL: none */
 bool scenario_asks(const struct scenario *s);               /* whether it asks something, in whichever case */
+/* The gates that stand in brackets in the statement of this line, a bit each; line 0: anywhere in the file. */
+uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number);
 uint32_t scenario_cases(const struct scenario *s);
 const char *scenario_case_name(const struct scenario *s, uint32_t i);
 int32_t scenario_case_find(const struct scenario *s, const char *name);             /* -1: none */

@@ -65,6 +65,23 @@ bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_
     return true;
 }
 
+uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number)
+{
+    uint32_t gates = 0, i = 0;
+    while (i < s->src.lines.n && s->src.lines.row[i].number < number)
+        i++;
+    uint32_t end = number > 0 && i < s->src.lines.n ? s->src.lines.row[i].end : s->src.lines.n;
+    for (; i < end; i++) {
+        const struct line *line = &s->src.lines.row[i];
+        for (uint32_t k = 0; k < line->n && line_token(s, line, k) < line_start(s, line); k++) {
+            const struct token *t = line_token(s, line, k);
+            if (t->kind == T_WORD && t->value < 0)
+                gates |= UINT32_C(1) << (-1 - t->value);
+        }
+    }
+    return gates;
+}
+
 static void prefix_unknown(struct scenario *s, const struct token *t, struct diags *d)
 {
     const char *words[CASES_MAX + GATES];

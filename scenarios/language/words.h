@@ -21,10 +21,10 @@
       "the title; `source`, `lesson`, `decided-by` and `reach` stand indented below it",                               \
       "scenario \"A paused leader overwrites its successor\"")                                                         \
     X("case", WORDS_DECLARATIONS, 1, top_case,                                                                         \
-      "case NAME [without GATE ... | all] [with GATE | OPTION VALUE ...] holds | violates INVARIANT [by NODE] " \
-"[at T1..T2] [and ...] [until mended]",                                                                                      \
+      "case NAME [without GATE ... | all] [with GATE | OPTION VALUE ...] holds | violates INVARIANT [by NODE] "        \
+      "[at T1..T2] [and ...] [until mended]",                                                                          \
       "one row to run, and its verdict; `until mended`: it also does once none of these breaks and its expectations "  \
-      "hold", "case fenced holds")                                                          \
+      "hold", "case fenced holds")                                                                                     \
     X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
       "a number, duration or text to change with `--set NAME=VALUE`", "param ttl = 10s")                               \
     X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME", "the horizon: a run ends there at the latest",          \
@@ -37,9 +37,10 @@
     X("node", WORDS_DECLARATIONS, 1, top_node, "node NAME... [wall +D] [drift +Nppm] [identity \"TEXT\"]",             \
       "machines with a program, or with none", "node w8 wall +3s drift +200ppm identity \"host-7\"")                   \
     X("lock", WORDS_DECLARATIONS, 1, top_lock,                                                                         \
-      "lock NAME central | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] [at NODE] " \
-"[token none]", \
-"a lock service; with `token none` it gives no fencing token, as in Redis", "lock backup central ttl 10s")                                                                 \
+      "lock NAME central | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] [at NODE] "   \
+      "[token none]",                                                                                                  \
+      "a lock service; with `token none` it gives no fencing token, as in Redis",                              \
+      "lock backup central ttl 10s")                                                                                   \
     X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
       "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK]",                                     \
       "registers NAME/KEY; NAME alone is one register", "store archive at w2")                                         \

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * ordinary.c - see ordinary.h.
+ */
+#include "fuzz/ordinary.h"
+
+#include <stdlib.h>
+
+#define EVENTS_MAX 400000 /* of each try: about a tenth of a second */
+
+enum {
+    STOPS = 1 << FAULT_PAUSE | 1 << FAULT_CRASH,
+    CLOCK_FAULTS = 1 << FAULT_WALL_JUMP | 1 << FAULT_DRIFT | 1 << FAULT_SLEW | 1 << FAULT_SUSPEND,
+    ANY_FAULT = (1 << FAULTS) - 1
+};
+
+/* The best first. */
+static const struct {
+    uint32_t kinds;
+    bool harm;
+} tries[] = {{STOPS, true},
+             {ANY_FAULT & ~CLOCK_FAULTS, true},
+             {ANY_FAULT, true},
+             {STOPS, false},
+             {ANY_FAULT & ~CLOCK_FAULTS, false}};
+
+static uint64_t harms(void)
+{
+    uint64_t bits = ALWAYS_WANTED;
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        bits |= (uint64_t)(invariant_table[i].kind == INV_HARM) << i;
+    return bits;
+}
+
+/* How many of the tries would be better than this finding. */
+static uint32_t better_tries(const struct space *sp, const struct shrunk *z)
+{
+    bool harm = z->culprit.invariant >= INVARIANTS || harms() >> z->culprit.invariant & 1, clock = false;
+    for (uint32_t i = 0; i < z->schedule.n; i++)
+        clock = clock || CLOCK_FAULTS >> sp->faults[z->schedule.row[i].fault].kind & 1;
+    return (harm ? 0U : 3U) + (clock ? 2U : 0U);
+}
+
+bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
+                    struct culprit *culprit, ns *at)
+{
+    struct shrink_options rough = *o;
+    struct shrunk *z = malloc(sizeof *z);
+    rough.rough = true;
+    bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
+    uint32_t tried = 0;
+    for (uint32_t i = 0; good && i < better_tries(p->sp, z); i++) {
+        uint64_t offers[OFFERS_MAX / 64] = {0};
+        uint32_t bound = tries[i].harm && faults > z->schedule.n ? faults : z->schedule.n;
+        uint32_t what = (tries[i].kinds & p->sp->kinds) << 1 | tries[i].harm;
+        const struct explore_options look = {.faults = bound < EXPLORE_FAULTS_MAX ? bound : EXPLORE_FAULTS_MAX,
+                                             .wanted = tries[i].harm ? p->wanted & harms() : p->wanted,
+                                             .memory = o->memory,
+                                             .steps = EVENTS_MAX,
+                                             .offers = offers,
+                                             .tick = o->tick,
+                                             .context = o->context};
+        if (look.wanted == 0 || what == tried)
+            continue;
+        tried = what;
+        for (uint32_t k = 0; k < p->sp->n_offers; k++)
+            offers[k / 64] |= (uint64_t)(tries[i].kinds >> p->sp->offers[k].kind & 1) << k % 64;
+        explore(p->sp, &look, &z->last);
+        good = z->last.end != EXPLORE_NO_MEMORY;
+        if (z->last.found) {
+            *schedule = z->last.schedule;
+            *culprit = z->last.culprit;
+            *at = z->last.at;
+            break;
+        }
+    }
+    free(z);
+    return good;
+}

@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * needed.c - what a search that found nothing says of the gates: how often each was needed, and how to search without.
+ */
+#include "fuzz/needed.h"
+
+#include <stdlib.h>
+
+#include "reports/looking.h"
+
+/* The same search without these gates too. faults NONE32: it is `fuzz`. */
+static void add_command(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
+                        uint32_t gates)
+{
+    struct options *other = malloc(sizeof *other);
+    if (other == NULL) {
+        t->failed = true;
+        return;
+    }
+    *other = *o;
+    other->without |= gates;
+    other->put_back &= ~gates;
+    text_add(t, faults == NONE32 ? "fencepost fuzz " : "fencepost exhaust ");
+    text_shell(t, target->l->file.path);
+    text_add(t, " --case ");
+    text_shell(t, target->name);
+    looking_add_options(t, other);
+    if (faults != NONE32) {
+        text_add(t, " --faults ");
+        text_u64(t, faults);
+    }
+    text_char(t, '\n');
+    free(other);
+}
+
+static void add_json(struct text *t, const struct needed *needed)
+{
+    text_key(t, "needed");
+    text_char(t, '{');
+    text_key_u64(t, "samples", needed->schedules);
+    text_key(t, "gates");
+    text_char(t, '{');
+    for (uint32_t g = 0; g < GATES; g++)
+        if (needed->in[g] > 0)
+            text_key_u64(t, gate_table[g].name, needed->in[g]);
+    text_add(t, "}}");
+}
+
+static uint32_t most_needed(const struct needed *needed)
+{
+    uint32_t most = 0;
+    for (uint32_t g = 1; g < GATES; g++)
+        most = needed->in[g] > needed->in[most] ? g : most;
+    return most;
+}
+
+void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
+                        uint64_t played)
+{
+    struct needed needed;
+    if (looking_stopped() || o->look.reaches)
+        return;
+    t->failed |= !needed_count(target->scenario, target->sp, o->look.seed, faults, played, &needed);
+    if (o->format == FORMAT_JSON) {
+        add_json(t, &needed);
+        return;
+    }
+    for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
+        text_add(t, "  ");
+        text_add(t, gate_table[g].name);
+        text_add(t, " was needed in ");
+        text_grouped(t, needed.in[g]);
+        text_add(t, " of ");
+        text_grouped(t, needed.schedules);
+        text_add(t, " sampled schedules: does your system have it? If not:\n      ");
+        add_command(t, target, o, faults, UINT32_C(1) << g);
+        needed.in[g] = 0;
+    }
+    if (target->sp->c.model.removed == ALL_GATES)
+        return;
+    text_add(t, "  One safeguard can cover for another. To search without any:\n      ");
+    add_command(t, target, o, faults, ALL_GATES);
+}
