@@ -53,7 +53,7 @@ step() {
     elif [ $step_status -ne 0 ] && [ "$step_f" -eq 0 ]; then
         step_f=1
     elif [ $step_status -eq 0 ] && [ -z "$step_line" ]; then
-        if [ -s "$step_log" ] && ! grep -qv '^skipped' "$step_log"; then step_s=1; else step_p=1; fi
+        if [ -s "$step_log" ] && ! grep -qv '^skipped' "$step_log"; then step_s=1 step_status=77; else step_p=1; fi
     fi
     passed=$((passed + step_p)) failed=$((failed + step_f)) skipped=$((skipped + step_s))
     if [ "$step_f" -ne 0 ]; then
