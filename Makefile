@@ -227,7 +227,7 @@ bless: $(BUILD)/fencepost $(BUILD)/tests
 	@sh .ci/golden.sh bless $(BUILD)/fencepost
 	@FENCEPOST_BLESS=1 $(BUILD)/tests "is what was blessed"
 
-# The generated part of scenarios/README.md, from the table of words.
+# Writes scenarios/reference.md, from the table of words.
 reference: $(BUILD)/tests
 	FENCEPOST_REFERENCE=1 $(BUILD)/tests "the reference has every word"
 
@@ -350,7 +350,7 @@ help:
 	@echo 'make install          below PREFIX (/usr/local), with DESTDIR for packages; uninstall'
 	@echo 'make deps test        install what the tests want; run them all'
 	@echo 'make golden, bless    compare with the golden digests and traces; rewrite them'
-	@echo 'make reference        the generated part of scenarios/README.md, from the table of words'
+	@echo 'make reference        write scenarios/reference.md, from the table of words'
 	@echo 'make report           lessons, the library, what it has covered, what searches found, as pages: build/site/index.html'
 	@echo 'make pages            the library alone, as pages; pages-test opens each in a headless chromium'
 	@echo 'make tidy             directions of includes, banned calls, padding, layout'

@@ -209,6 +209,12 @@ static inline bool gates_are_most(uint32_t gates)
 
 enum invariant_kind { INV_HARM, INV_PROTOCOL, INV_SIGN };
 
+/* What prose calls a kind. JSON has invariant_kind_name. */
+static inline const char *invariant_kind_title(uint32_t kind)
+{
+    return kind == INV_HARM ? "failure" : kind == INV_SIGN ? "warning" : "protocol";
+}
+
 /* X(ID, name, kind, built, holds when, what it does not promise). Order of design.md 4. */
 #define INVARIANT_TABLE(X)                                                                                        \
     X(INV_NO_STALE_WRITE, "no-stale-write", INV_HARM, 1,                                                          \

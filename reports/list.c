@@ -24,7 +24,8 @@ static bool is_plural_of(const char *many, const char *one)
 /* "gates" and "gate" mean the same group. */
 static bool names_group(const char *word, enum word_group g)
 {
-    return same(word, word_group_name(g)) || is_plural_of(word_group_name(g), word);
+    return same(word, word_group_name(g)) || is_plural_of(word_group_name(g), word) ||
+           same(word, word_group_title(g)) || is_plural_of(word_group_title(g), word);
 }
 
 static void group(struct text *t, enum word_group g)
@@ -33,7 +34,7 @@ static void group(struct text *t, enum word_group g)
     size_t width = 0;
     const struct word *w = words_all(&n);
     text_style(t, STYLE_BOLD);
-    text_add(t, word_group_name(g));
+    text_add(t, word_group_title(g));
     text_style(t, STYLE_PLAIN);
     text_char(t, '\n');
     for (uint32_t i = 0; i < n; i++)
@@ -88,7 +89,7 @@ static bool invariant_lines(struct text *t, const char *name)
     for (int i = 0; i < INVARIANTS; i++) {
         if (!same(invariant_table[i].name, name))
             continue;
-        line(t, "kind", invariant_kind_name[invariant_table[i].kind]);
+        line(t, "kind", invariant_kind_title(invariant_table[i].kind));
         line(t, "holds when", invariant_table[i].holds_when);
         line(t, "but", invariant_table[i].not_promised);
         return true;
@@ -102,7 +103,7 @@ static void one(struct text *t, const struct word *w)
     text_add(t, w->name);
     text_style(t, STYLE_PLAIN);
     text_add(t, " (");
-    text_add(t, word_group_name((enum word_group)w->group));
+    text_add(t, word_group_title((enum word_group)w->group));
     text_add(t, w->built ? ")\n" : "), not in this version yet\n");
     line(t, "syntax", w->syntax);
     bool told = w->group == WORDS_GATES        ? gate_lines(t, w->name)
@@ -110,7 +111,8 @@ static void one(struct text *t, const struct word *w)
                                                : false;
     if (!told)
         line(t, "what", w->sentence);
-    line(t, "example", w->example);
+    if (word_shows_example(w))
+        line(t, "example", w->example);
 }
 
 /* What --format takes: not words of the language. */
@@ -153,13 +155,15 @@ static const char *nearest(const char *word)
 {
     uint32_t n, k = 0;
     const struct word *w = words_all(&n);
-    const char **names = malloc((n + WORD_GROUPS + 2) * sizeof *names);
+    const char **names = malloc((n + WORD_GROUPS + 4) * sizeof *names);
     if (names == NULL)
         return NULL;
     for (uint32_t i = 0; i < n; i++)
         names[k++] = w[i].name;
     for (int g = 0; g < WORD_GROUPS; g++)
         names[k++] = word_group_name((enum word_group)g);
+    names[k++] = word_group_title(WORDS_GATES);
+    names[k++] = word_group_title(WORDS_INVARIANTS);
     names[k++] = "formats";
     names[k++] = "situations";
     const char *near = nearest_word(word, strlen(word), names, k);

@@ -43,7 +43,10 @@ TEST("a gate says what happens without it, an invariant what it does not promise
         lists(gate_table[i].name, gate_table[i].without);
     for (int i = 0; i < INVARIANTS; i++)
         lists(invariant_table[i].name, invariant_table[i].not_promised);
-    lists("no-stale-write", "harm");
+    lists("no-stale-write", "failure");
+    lists("single-actor", "warning");
+    lists("safeguards", "store-token");
+    lists("rules", "no-lost-job");
     lists("gate", "store-token");
 }
 

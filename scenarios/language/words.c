@@ -4,6 +4,8 @@
  */
 #include "scenarios/language/words.h"
 
+#include <string.h>
+
 #include "scenarios/language/scenario.h"
 
 #define ROW(name, group, built, handler, syntax, sentence, example) {name, group, built, syntax, sentence, example},
@@ -62,4 +64,16 @@ const char *word_group_name(enum word_group g)
                                                    [WORDS_MAY] = "may"};
     ASSERT(g < WORD_GROUPS);
     return names[g];
+}
+
+const char *word_group_title(enum word_group g)
+{
+    return g == WORDS_GATES ? "safeguards" : g == WORDS_INVARIANTS ? "rules" : word_group_name(g);
+}
+
+bool word_shows_example(const struct word *w)
+{
+    return w->group != WORDS_GATES && w->group != WORDS_INVARIANTS && w->group != WORDS_ERRORS &&
+           w->group != WORDS_VERBS && w->group != WORDS_DEFAULTS && w->group != WORDS_LIMITS &&
+           strcmp(w->example, w->syntax) != 0;
 }

@@ -98,44 +98,41 @@ TEST("every group of words has a name, and every word a group")
 /* --- the reference ------------------------------------------------------------------------------- */
 
 #define README "scenarios/README.md"
-
-/* `make reference`: what stands between the marks is replaced. */
-static void rewrite_reference(const char *page, const char *from, const char *to, const char *words)
-{
-    FILE *f = fopen(README, "wb");
-    CHECK(f != NULL);
-    if (f == NULL)
-        return;
-    fwrite(page, 1, (size_t)(from - page), f);
-    fputs(words, f);
-    fputs(to, f);
-    fclose(f);
-}
+#define REFERENCE "scenarios/reference.md"
 
 TEST("the reference has every word of the table, as the table has it")
 {
     size_t n = 0, length = 0;
-    char *page = read_file(README, &n), *words = words_reference(&length);
-    if (page == NULL) {
+    char *words = words_reference(&length);
+    if (words != NULL && getenv("FENCEPOST_REFERENCE") != NULL) {
+        FILE *f = fopen(REFERENCE, "wb");
+        CHECK(f != NULL && fputs(words, f) >= 0);
+        CHECK(f != NULL && fclose(f) == 0);
+    }
+    char *guide = read_file(README, &n), *page = read_file(REFERENCE, &n);
+    if (guide == NULL)
         test_skip("the tests do not run in the tree");
-        free(words);
-        return;
-    }
-    const char *begin = strstr(page, REFERENCE_BEGIN), *end = strstr(page, REFERENCE_END);
-    CHECK(begin != NULL && end != NULL && words != NULL);
-    if (begin != NULL && end != NULL && words != NULL) {
-        begin += strlen(REFERENCE_BEGIN);
-        bool same = (size_t)(end - begin) == length && memcmp(begin, words, length) == 0;
-        if (!same && getenv("FENCEPOST_REFERENCE") != NULL)
-            rewrite_reference(page, begin, end, words);
-        else if (!same)
-            test_failed(__FILE__, __LINE__, "%s is not what the table of words says: run `make reference`", README);
-    }
+    else if (page == NULL || words == NULL || strcmp(page, words) != 0)
+        test_failed(__FILE__, __LINE__, "%s is out of date: run `make reference`", REFERENCE);
+    free(guide);
     free(page);
     free(words);
 }
 
-TEST("every whole file in the reference reads, and prints as it stands there")
+TEST("the reference names each word, and has no filler examples")
+{
+    size_t length = 0;
+    uint32_t n;
+    const struct word *words = words_all(&n);
+    char *page = words_reference(&length);
+    CHECK(page != NULL && strstr(page, "expect not w1") == NULL && strstr(page, "case other") == NULL);
+    for (uint32_t i = 0; page != NULL && i < n; i++)
+        if (words[i].built && strstr(page, words[i].name) == NULL)
+            test_failed(__FILE__, __LINE__, "the reference lacks %s", words[i].name);
+    free(page);
+}
+
+TEST("every whole file in the guide reads, and prints as it stands there")
 {
     size_t n = 0, files = 0;
     char *page = read_file(README, &n);
