@@ -226,6 +226,8 @@ golden: $(BUILD)/fencepost
 bless: $(BUILD)/fencepost $(BUILD)/tests
 	@sh .ci/golden.sh bless $(BUILD)/fencepost
 	@FENCEPOST_BLESS=1 $(BUILD)/tests "is what was blessed"
+	@$(BUILD)/fencepost report -o $(BUILD)/story --case today scenarios/start/redis-lock.fence
+	@cp $(BUILD)/story/redis-lock.svg reports/timeline.svg
 
 # Writes scenarios/reference.md, from the table of words.
 reference: $(BUILD)/tests

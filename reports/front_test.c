@@ -19,13 +19,15 @@ static char path[] = "/tmp/fencepost-front-XXXXXX";
 
 static char pages[] = "/tmp/fencepost-front-XXXXXX";
 
-/* The folder of a report on one file: a page, and the list. */
+/* The folder of a report on one file: a page, its picture, and the list. */
 static void remove_pages(void)
 {
     char name[128];
     (void)snprintf(name, sizeof name, "%s/index.html", pages);
     CHECK_EQ(remove(name), 0);
     (void)snprintf(name, sizeof name, "%s%s.html", pages, strrchr(path, '/'));
+    CHECK_EQ(remove(name), 0);
+    (void)snprintf(name, sizeof name, "%s%s.svg", pages, strrchr(path, '/'));
     CHECK_EQ(remove(name), 0);
     CHECK_EQ(rmdir(pages), 0); /* nothing half-written is left */
 }

@@ -60,6 +60,8 @@ void page_data_case(struct text *t, const struct outcome_file *f, const struct t
 void page_static_summary(struct text *t, const struct run *r, uint32_t number);
 void page_static_section(struct text *t, const struct outcome_file *f, const struct timeline *line,
                          const struct window *w, uint32_t number);
+/* Which violation stands for the case: the first named one, else the first that fails it; NONE32: none. */
+uint32_t page_headline(const struct run *r);
 /* An event without its actor, which has a column of its own. */
 void page_event(struct text *t, const struct run *run, const struct record *r);
 /* page_words.c: "violates no-stale-write by w1 and one-vote"; "store-token, lease-check"; one gate or option a call of

@@ -300,7 +300,7 @@ static void about(const struct data *d, struct text *t, const struct lane *lane)
         text_shown(t, line_name(d->sim, d->model->locks[lane->index].name));
         break;
     case LANE_QUEUE: about_queue(t, &d->model->queues[lane->index]); break;
-    case LANE_STORE: text_add(t, d->model->stores[lane->index].marks_per_key ? "marks per key" : ""); break;
+    case LANE_STORE: text_add(t, d->model->stores[lane->index].marks_per_key ? "highest token per key" : ""); break;
     case LANE_TABLE: {
         static const char *const as[] = {"", "as lock", "as queue"};
         text_add(t, as[d->model->tables[lane->index].kind]);

@@ -45,8 +45,7 @@ static void conditions(struct text *t, const struct compiled *c)
     text_done(t, &options);
 }
 
-/* Which violation stands for the case: the first named one, else the first that fails it; NONE32: none. */
-static uint32_t headline(const struct run *r)
+uint32_t page_headline(const struct run *r)
 {
     static const enum role order[] = {ROLE_EXPECTED, ROLE_UNEXPECTED};
     for (size_t k = 0; k < 2; k++)
@@ -68,7 +67,7 @@ static void violation(struct text *t, const struct run *r, uint32_t i)
 void page_static_summary(struct text *t, const struct run *r, uint32_t number)
 {
     struct text with = {0};
-    uint32_t head = headline(r);
+    uint32_t head = page_headline(r);
     text_add(t, "<tr><th scope=\"row\"><a href=\"#case");
     text_u64(t, number);
     text_add(t, "\">");

@@ -155,8 +155,8 @@ static void state(const struct said *s, const char *word, bool by)
 
 static void mark(const struct said *s)
 {
-    text_add(s->t, "the mark");
-    text_add(s->t, s->b->of == NONE16 ? "" : " of ");
+    text_add(s->t, "the highest token seen");
+    text_add(s->t, s->b->of == NONE16 ? "" : " from ");
     name(s, s->b->of);
     text_add(s->t, " rises to ");
     value(s, s->b->token);
@@ -191,9 +191,9 @@ void page_bar(struct text *t, const struct timeline *line, const struct bar *b)
     case BAR_DEAD: state(&s, " is given up", false); break;
     case BAR_VALUE: value(&s, b->value); break;
     case BAR_MARK: mark(&s); break;
-    case BAR_BELIEVES: does(&s, " believes that it holds "); break;
+    case BAR_BELIEVES: does(&s, " thinks it holds "); break;
     case BAR_HAS: does(&s, " has "); break;
-    case BAR_ACTS: does(&s, " acts under "); break;
+    case BAR_ACTS: does(&s, " acts as the holder of "); break;
     case BAR_WORKS: quantity(&s, " works for ", ""); break;
     case BAR_WAITS: does(&s, " waits for "); break;
     case BAR_PAUSED: stopped(&s, " is paused"); break;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * report_command.c - `fencepost report`: a page for each scenario, and a list of all.
+ * report_command.c - `fencepost report`: a page and a picture for each scenario, and a list of all.
  *
  * A file that is wrong has no page, and the others are written. A case that is not as expected is on its page, which
  * is written all the same. Each file is written whole or not at all; the first that cannot be written ends it.
@@ -14,6 +14,7 @@
 #include "reports/page.h"
 #include "reports/problem.h"
 #include "reports/report.h"
+#include "reports/timeline_svg.h"
 #include "reports/words_page.h"
 
 #include <stdlib.h>
@@ -124,6 +125,8 @@ struct judged {
     uint32_t n;
     uint32_t *records; /* how many it has */
     bool *broke;       /* whether a rule broke that counts */
+    uint32_t pictured; /* index in the scenario of the first case that fails, else of the first */
+    bool fails;
 };
 
 /* Plays every wanted case once. False: there is to be no page. */
@@ -142,6 +145,10 @@ static bool judge(struct report *p, const struct loaded *l, struct judged *judge
         if (good) {
             *status = front_worse(*status, judge_case(p, l, r, &tally));
             judged->broke[judged->n] = r->verdict == VERDICT_VIOLATES || breaks_always(r);
+            if (judged->n == 0 || (judged->broke[judged->n] && !judged->fails)) {
+                judged->pictured = i;
+                judged->fails = judged->broke[judged->n];
+            }
             (void)sim_trace(r->sim, &judged->records[judged->n++]);
         }
         run_free(r);
@@ -262,6 +269,27 @@ static int draw_to_size(struct report *p, const struct loaded *l, const char *na
     }
 }
 
+/* x.svg, beside the page x.html. */
+static int write_picture(struct report *p, const struct loaded *l, const char *page, uint32_t case_index)
+{
+    struct compiled *c = NULL;
+    struct text name = {0}, t = {0};
+    int status = STATUS_GOOD;
+    struct run *r = report_play(l, case_index, &c, &status);
+    if (r != NULL) {
+        text_bytes(&name, page, strlen(page) - strlen("html"));
+        text_add(&name, "svg");
+        const char *file = text_c(&name);
+        timeline_svg(&t, r, SVG_WIDE);
+        status = name.failed ? front_no_memory() : report_put(p->o, file, &t);
+    }
+    text_free(&name);
+    text_free(&t);
+    run_free(r);
+    compiled_free(c);
+    return status;
+}
+
 static int report_judged(struct report *p, const struct loaded *l, const char *name, struct judged *judged)
 {
     struct decision decision = {.how = DECIDED_UNSAID};
@@ -275,6 +303,8 @@ static int report_judged(struct report *p, const struct loaded *l, const char *n
         status = front_worse(status, explain_all(p, l, judged, &why));
     if (good && status < STATUS_BROKEN)
         status = front_worse(status, draw_to_size(p, l, name, &decision, &why, judged));
+    if (good && status < STATUS_BROKEN)
+        status = front_worse(status, write_picture(p, l, name, judged->pictured));
     text_free(&why);
     return status;
 }
@@ -282,7 +312,7 @@ static int report_judged(struct report *p, const struct loaded *l, const char *n
 static int report_scenario(struct report *p, const struct loaded *l, const char *name)
 {
     uint32_t n = scenario_cases(l->scenario) + 1;
-    struct judged judged = {0, calloc(n, sizeof *judged.records), calloc(n, sizeof *judged.broke)};
+    struct judged judged = {.records = calloc(n, sizeof *judged.records), .broke = calloc(n, sizeof *judged.broke)};
     bool memory = judged.records != NULL && judged.broke != NULL;
     int status = memory ? report_judged(p, l, name, &judged) : front_no_memory();
     free(judged.records);

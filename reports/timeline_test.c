@@ -265,10 +265,10 @@ TEST("a belief is true while the service says the same, and the rest of its bar 
     tell_bars(&timeline, KIND(BAR_HOLDS) | KIND(BAR_BELIEVES) | KIND(BAR_PAUSED) | KIND(BAR_VALUE) | KIND(BAR_MARK));
     CHECK_STR(told, "0.002s..10.002s w1 holds leader, token 1\n"
                     "11.002s..13.006s w2 holds leader, token 2\n"
-                    "0.003s..13.006s w1 believes that it holds leader, token 1 - true: 0.003s..10.002s \n"
+                    "0.003s..13.006s w1 thinks it holds leader, token 1 - true: 0.003s..10.002s \n"
                     "1.003s..13.003s w1 is paused\n"
-                    "11.003s..13.006s w2 believes that it holds leader, token 2\n"
-                    "11.005s..11.005s the mark of leader rises to 2\n"
+                    "11.003s..13.006s w2 thinks it holds leader, token 2\n"
+                    "11.005s..11.005s the highest token seen from leader rises to 2\n"
                     "11.005s..13.005s \"from w2\"\n"
                     "13.005s..13.006s \"from w1\"\n");
     end();
@@ -279,11 +279,11 @@ TEST("what a client does has its bars: it waits, works, acts")
     begin(paused_leader, NULL);
     tell_bars(&timeline, KIND(BAR_WAITS) | KIND(BAR_WORKS) | KIND(BAR_ACTS));
     CHECK_STR(told, "0.000s..0.003s w1 waits for leader\n"
-                    "0.003s..1.003s w1 acts under leader, token 1\n"
+                    "0.003s..1.003s w1 acts as the holder of leader, token 1\n"
                     "0.003s..1.003s w1 works for 1s\n"
-                    "1.003s..13.006s w1 acts under leader, token 1\n"
+                    "1.003s..13.006s w1 acts as the holder of leader, token 1\n"
                     "11.000s..11.003s w2 waits for leader\n"
-                    "11.003s..11.006s w2 acts under leader, token 2\n");
+                    "11.003s..11.006s w2 acts as the holder of leader, token 2\n");
     end();
 }
 
@@ -313,8 +313,8 @@ TEST("two whom a quorum elected have its lock at once, for as long as their vote
     tell_bars(&timeline, KIND(BAR_HOLDS) | KIND(BAR_BELIEVES));
     CHECK_STR(told, "0.003s..2.005s w1 holds leader, token 1\n"
                     "0.703s..2.703s w2 holds leader, token 1\n"
-                    "0.003s..2.003s w1 believes that it holds leader, token 1\n"
-                    "0.703s..2.703s w2 believes that it holds leader, token 1\n");
+                    "0.003s..2.003s w1 thinks it holds leader, token 1\n"
+                    "0.703s..2.703s w2 thinks it holds leader, token 1\n");
     end();
 }
 
