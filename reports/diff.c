@@ -73,7 +73,7 @@ static void chain(struct text *t, const struct diff_side *side, const struct cur
     text_add(t, ":\n");
     if (c->i >= c->n) {
         text_repeat(t, ' ', width + 4);
-        text_add(t, "ends at ");
+        text_add(t, "the run ends at ");
         text_time(t, side->run->end_ns);
         text_char(t, '\n');
         return;
@@ -90,7 +90,7 @@ static void chain(struct text *t, const struct diff_side *side, const struct cur
     if (older > 0) {
         text_repeat(t, ' ', width + 4);
         text_add(t, "... ");
-        text_count(t, older, "older cause", "older causes");
+        text_count(t, older, "earlier event", "earlier events");
         text_char(t, '\n');
     }
     while (n-- > 0) {
@@ -136,18 +136,18 @@ bool diff_runs(struct text *t, const struct diff_side *a, const struct diff_side
         count++;
     }
     if (r == NULL && s == NULL) {
-        text_add(t, "the same: ");
-        text_count(t, count, "record", "records");
+        text_add(t, "the runs are the same: ");
+        text_count(t, count, "identical event", "identical events");
         text_add(t, ", ");
         text_digest(t, a->run->digest);
         text_char(t, '\n');
         return false;
     }
-    text_add(t, "they part at ");
+    text_add(t, "the runs first differ at ");
     text_time(t, r == NULL ? s->at : s == NULL ? r->at : r->at < s->at ? r->at : s->at);
     text_add(t, ", after ");
-    text_count(t, count, "record", "records");
-    text_add(t, " that are the same\n\n");
+    text_count(t, count, "identical event", "identical events");
+    text_add(t, "\n\n");
     size_t width = chain_width(&y, chain_width(&x, LINE_TIME_WIDTH));
     chain(t, a, &x, width);
     text_char(t, '\n');

@@ -277,7 +277,7 @@ int command_exhaust(const struct options *o)
     bool which[TARGETS_MAX];
     int worst = STATUS_GOOD;
     if (o->n_operands != 1) {
-        front_complain("exhaust takes one file, and here are %" PRIu32, o->n_operands);
+        front_complain("exhaust takes one file, but got %" PRIu32, o->n_operands);
         return STATUS_WRONG;
     }
     int status = looking_check_output(o);

@@ -23,12 +23,12 @@ const char *telling_heading(const struct telling *k, enum told_part part)
         TOLD_PARTS_TABLE(X)
 #undef X
     };
-    static const char *const of_others[TOLD_PARTS] = {[TOLD_RULE] = "What came of it",
-                                                      [TOLD_FAULTS] = "What it went through",
-                                                      [TOLD_GATES] = "Which gates it rests on"};
+    static const char *const of_others[TOLD_PARTS] = {[TOLD_RULE] = "The result",
+                                                      [TOLD_FAULTS] = "Which faults happened",
+                                                      [TOLD_GATES] = "Which safeguards it needs"};
     bool broke = k->x->what == EXPLAINED_RULE || k->x->what == EXPLAINED_ALWAYS;
     if (k->x->what == EXPLAINED_HOLDS && part == TOLD_CHAIN)
-        return "How far it came";
+        return "What was stopped";
     return broke || of_others[part] == NULL ? heading[part] : of_others[part];
 }
 
@@ -87,6 +87,7 @@ struct told *telling_add_replay(struct telling *k, enum told_part part, enum tol
     if (row == NULL)
         return NULL;
     row->replay = r;
+    row->number = ++k->n_commands;
     row->case_index = case_index;
     add_command(&row->command, k, &r->change, case_index);
     return row;
@@ -108,19 +109,19 @@ void told_outcome(struct text *t, const struct explanation *x, const struct repl
 {
     switch (r->end) {
     case REPLAY_HOLDS: text_add(t, "nothing breaks"); return;
-    case REPLAY_NO_END: text_add(t, "the run comes to no end of its own"); return;
-    case REPLAY_LONG: text_add(t, "the run goes on and on; it was not followed to its end"); return;
-    case REPLAY_IMPOSSIBLE: text_add(t, "the case cannot run so"); return;
-    case REPLAY_UNASKED: text_add(t, "not asked"); return;
+    case REPLAY_NO_END: text_add(t, "the run stops at an error or a limit"); return;
+    case REPLAY_LONG: text_add(t, "the run takes too long, so its result is unknown"); return;
+    case REPLAY_IMPOSSIBLE: text_add(t, "the case cannot run"); return;
+    case REPLAY_UNASKED: text_add(t, "the result was not checked"); return;
     default: break;
     }
+    if (r->node != NULL) {
+        text_shown(t, r->node);
+        text_add(t, " breaks ");
+    }
     told_invariant(t, x, r->invariant);
-    text_add(t, " breaks at ");
+    text_add(t, r->node != NULL ? " at " : " breaks at ");
     text_time(t, r->at);
-    if (r->node == NULL)
-        return;
-    text_add(t, ", by ");
-    text_shown(t, r->node);
 }
 
 /* What a fault is called in a sentence, and whether whom it strikes stands behind `of`. */
@@ -137,11 +138,11 @@ static const struct {
                         [FAULT_DROP] = {"loss", true},
                         [FAULT_DUPLICATE] = {"duplicate", true},
                         [FAULT_REORDER] = {"reordering", true},
-                        [FAULT_WALL_JUMP] = {"step of the wall clock", true},
+                        [FAULT_WALL_JUMP] = {"clock jump", true},
                         [FAULT_DRIFT] = {"drift", true},
                         [FAULT_SLEW] = {"slew", true},
                         [FAULT_SLOW] = {"slowness", true},
-                        [FAULT_RESUME_ORDER] = {"order at the resume", false}};
+                        [FAULT_RESUME_ORDER] = {"wake-up order", false}};
 
 void told_fault(struct text *t, const struct explanation *x, const struct fault_fact *row)
 {
@@ -160,7 +161,15 @@ void telling_make(struct telling *k, const struct explanation *x, const struct o
                   const struct options *o, const char *program)
 {
     *k = (struct telling){.x = x, .file = file, .o = o, .program = program};
-    tell_rule(k);
+    struct reason reason = {0};
+    if (x->what == EXPLAINED_HOLDS)
+        reason_make(&reason, file, x->run);
+    else if (x->what == EXPLAINED_RULE)
+        reason_read_trace(&reason, x->run);
+    tell_story(k, &reason);
+    tell_rule(k, &reason);
+    reason_done(&k->story, &reason);
+    k->failed |= k->story.failed;
     tell_chain(k);
     tell_beliefs(k);
     tell_faults(k);
@@ -176,6 +185,7 @@ void telling_free(struct telling *k)
         text_free(&k->row[i].words);
         text_free(&k->row[i].command);
     }
+    text_free(&k->story);
     free(k->row);
     memset(k, 0, sizeof *k);
 }

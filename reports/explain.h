@@ -13,13 +13,15 @@
 #include "reports/front.h"
 
 /* X(ID, name in JSON, heading). In the order in which they are read. */
-#define TOLD_PARTS_TABLE(X)                                   \
-    X(TOLD_RULE, "rule", "What broke")                        \
-    X(TOLD_CHAIN, "chain", "How it came to that")             \
-    X(TOLD_BELIEFS, "beliefs", "Who believed what")           \
-    X(TOLD_FAULTS, "faults", "Which faults it took")          \
-    X(TOLD_NEAREST, "nearest", "The nearest run that passes") \
-    X(TOLD_GATES, "gates", "Which gates would have stopped it")
+#define TOLD_PARTS_TABLE(X)                                     \
+    X(TOLD_RULE, "rule", "What broke")                          \
+    X(TOLD_CHAIN, "chain", "What led to it")                    \
+    X(TOLD_BELIEFS, "beliefs", "Who believed what")             \
+    X(TOLD_FAULTS, "faults", "Which faults were needed")        \
+    X(TOLD_NEAREST, "nearest", "A small change that avoids it") \
+    X(TOLD_GATES, "gates", "Which safeguards would have stopped it")
+
+#define COMMANDS_HEADING "Commands that repeat the numbered results"
 
 enum told_part {
 #define X(id, ...) id,
@@ -41,6 +43,7 @@ struct told {
     const struct replayed *replay; /* the run that shows it; NULL: the run itself does */
     uint32_t case_index;           /* of that run */
     struct text words;             /* TOLD_EVENT: what stands behind the line of the trace */
+    uint32_t number;               /* of its command, in the list at the end; 0: it has none */
     struct text command;           /* empty: none */
 };
 
@@ -49,7 +52,8 @@ struct telling {
     const struct outcome_file *file;
     const struct options *o; /* of the command line: --set, and the change that is explained */
     const char *program;     /* as commands call it */
-    uint32_t n, capacity;
+    struct text story;       /* two sentences: what went wrong for whom, and what came of it */
+    uint32_t n, capacity, n_commands;
     struct told *row;
     bool failed; /* out of memory: it is not whole */
 };

@@ -134,7 +134,7 @@ static void tell_belief(struct believing *b, const struct bar *bar)
         return;
     struct text *t = &row->words;
     add_name(t, b, b->line.lanes[bar->lane].name);
-    text_add(t, bar->kind == BAR_HAS ? " took itself for the owner of " : " believed that it holds ");
+    text_add(t, bar->kind == BAR_HAS ? " believed that it was the owner of " : " believed that it held ");
     add_name(t, b, bar->of);
     add_token(t, b, bar);
     text_add(t, " from ");
@@ -143,10 +143,10 @@ static void tell_belief(struct believing *b, const struct bar *bar)
     add_time(t, bar->to);
     add_clock(t, b, bar, bar->from, bar->to);
     if (!first_wrong(b, bar, &wrong)) {
-        text_add(t, "; the service said the same.");
+        text_add(t, ". The service agreed.");
         return;
     }
-    text_add(t, "; the service said otherwise from ");
+    text_add(t, ". The service disagreed from ");
     add_time(t, wrong.from);
     text_add(t, wrong.to < bar->to ? " to " : " on.");
     if (wrong.to < bar->to) {
@@ -156,7 +156,7 @@ static void tell_belief(struct believing *b, const struct bar *bar)
     const struct record *refusal = ignored_refusal(b, bar, &wrong);
     if (refusal == NULL)
         return;
-    text_add(t, " It was told so at ");
+    text_add(t, " The node was told so at ");
     add_time(t, refusal->at);
     text_add(t, " (");
     line_words(t, &b->k->x->c->sim, refusal);
@@ -209,15 +209,15 @@ static void tell_act(struct believing *b, const struct bar *bar, const struct sp
     struct text *t = &row->words;
     ns since = wrong_since(b, bar, wrong->from);
     add_name(t, b, b->line.lanes[bar->lane].name);
-    text_add(t, " still acted for ");
+    text_add(t, " was still working as the holder of ");
     add_name(t, b, bar->of);
     add_token(t, b, bar);
     text_add(t, " at ");
     add_time(t, bar->to);
     add_clock(t, b, bar, bar->to, -1);
-    text_add(t, ": ");
+    text_add(t, ". That was ");
     text_duration(t, (bar->to - since) / NS_PER_MS * NS_PER_MS);
-    text_add(t, " after the service had said otherwise, at ");
+    text_add(t, " after it lost its lease at ");
     add_time(t, since);
     text_char(t, '.');
 }
@@ -278,11 +278,11 @@ static void tell_last_look(struct believing *b)
         return;
     struct text *t = &row->words;
     add_name(t, b, deed->actor);
-    text_add(t, " looked last at ");
+    text_add(t, " last checked at ");
     text_time(t, look->at);
     text_add(t, " (");
     line_words(t, &b->k->x->c->sim, look);
-    text_add(t, "), and acted on that at ");
+    text_add(t, "). It acted on the answer at ");
     text_time(t, deed->at);
     text_add(t, ", ");
     text_duration(t, (deed->at - look->at) / NS_PER_MS * NS_PER_MS);

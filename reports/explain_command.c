@@ -66,7 +66,7 @@ int command_explain(const struct options *o)
 {
     struct loaded l;
     if (o->n_operands != 1) {
-        front_complain("explain takes one file, and here are %" PRIu32, o->n_operands);
+        front_complain("explain takes one file, but got %" PRIu32, o->n_operands);
         return STATUS_WRONG;
     }
     int status = front_load(&l, o->operand[0], o);

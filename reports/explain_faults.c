@@ -2,7 +2,7 @@
  *
  * explain_faults.c - which faults it took, within what each still breaks it, and the nearest run that passes.
  *
- * "Necessary in this run" is all that a re-run shows; no word here says more.
+ * "Needed in this run" is all that a re-run shows; no word here says more.
  */
 #include <string.h>
 
@@ -15,6 +15,23 @@
 /* --- parts of sentences --------------------------------------------------------------------------- */
 
 static bool breaks_it(const struct tried *t) { return t->replay.end == REPLAY_SAME; }
+
+/* The length of a line without its comment. `#2` counts events, and is no comment. */
+static size_t before_comment(const char *line, size_t n)
+{
+    size_t end = 0;
+    bool quoted = false;
+    for (size_t i = 0; i < n; i++) {
+        if (!quoted && line[i] == '#' && (i + 1 == n || line[i + 1] < '0' || line[i + 1] > '9'))
+            break;
+        if (line[i] == '"')
+            quoted = !quoted;
+        else if (line[i] == '\\' && i + 1 < n)
+            i++;
+        end = line[i] == ' ' ? end : i + 1;
+    }
+    return end;
+}
 
 /* Line 25, `before w1 writes ledger: pause w1 for 12s` */
 static void add_line(struct text *t, const struct telling *k, const struct fault_fact *row, const char *word)
@@ -41,11 +58,11 @@ static void add_line(struct text *t, const struct telling *k, const struct fault
     if (base != NULL)
         text_shown(t, base);
     else
-        text_bytes(t, line, n);
+        text_bytes(t, line, before_comment(line, n));
     text_char(t, ')');
 }
 
-/* A value of a window: 12s, 500ppm, "without end"; of a moment, what it waits for. */
+/* A value of a window: 12s, 500ppm, "forever"; of a moment, what it waits for. */
 static void add_value(struct text *t, const struct scanned *w, enum window_of of, uint32_t i)
 {
     const struct tried *one = &w->tried[i];
@@ -68,7 +85,7 @@ static void add_value(struct text *t, const struct scanned *w, enum window_of of
         text_char(t, '#');
         text_i64(t, one->value);
     } else if (one->value == NS_NEVER) {
-        text_add(t, "without end");
+        text_add(t, "forever");
     } else {
         text_duration(t, one->value);
     }
@@ -79,8 +96,8 @@ static void add_value(struct text *t, const struct scanned *w, enum window_of of
 static const struct {
     const char *what, *only, *first, *last;
 } window_words[WINDOWS] = {[WINDOW_LENGTH] = {"lengths", "the only one", "the shortest", "the longest"},
-                           [WINDOW_AMOUNT] = {"sizes", "the only one", "the least", "the most"},
-                           [WINDOW_RATE] = {"rates", "the only one", "the least", "the most"},
+                           [WINDOW_AMOUNT] = {"sizes", "the only one", "the smallest", "the largest"},
+                           [WINDOW_RATE] = {"rates", "the only one", "the smallest", "the largest"},
                            [WINDOW_TIME] = {"times", "the only one", "the earliest", "the latest"},
                            [WINDOW_MOMENT] = {"moments", "the only one", "the earliest", "the latest"},
                            [WINDOW_MESSAGE] = {"messages", "the only one", "the first", "the last"}};
@@ -102,7 +119,7 @@ static void tell_try(struct telling *k, const struct scanned *w, enum window_of 
         edge = edge && place != window_words[of].only;
         text_add(&row->words, i == w->own ? ", as in the file, is " : " is ");
         text_add(&row->words, place);
-        text_add(&row->words, edge ? " that was tried, and breaks it, at " : " that breaks it, at ");
+        text_add(&row->words, edge ? " that was tried. It breaks the rule at " : " that breaks the rule, at ");
         text_time(&row->words, r->at);
     }
     text_char(&row->words, '.');
@@ -124,7 +141,7 @@ static uint32_t last_breaking(const struct scanned *w)
     return i - 1;
 }
 
-/* "It breaks with 34 of the 45 lengths that were tried, from 1s to 2m and without end:" */
+/* "It breaks with 34 of the 45 lengths that were tried, from 1s to 2m and forever:" */
 static void tell_window_sentence(struct telling *k, const struct fault_fact *f, enum window_of of)
 {
     const struct scanned *w = &f->window[of];
@@ -136,7 +153,7 @@ static void tell_window_sentence(struct telling *k, const struct fault_fact *f, 
         breaking += breaks_it(&w->tried[i]);
     if (row == NULL)
         return;
-    text_add(&row->words, of == WINDOW_TIME || of == WINDOW_MOMENT ? "It breaks at " : "It breaks with ");
+    text_add(&row->words, of == WINDOW_TIME || of == WINDOW_MOMENT ? "The rule breaks at " : "The rule breaks with ");
     text_add(&row->words, breaking == w->n ? "each" : "");
     if (breaking < w->n)
         text_u64(&row->words, breaking);
@@ -154,11 +171,11 @@ static void tell_window_sentence(struct telling *k, const struct fault_fact *f, 
         add_value(&row->words, w, of, 0);
         text_add(&row->words, " to ");
         add_value(&row->words, w, of, w->n - (endless ? 2 : 1));
-        text_add(&row->words, endless ? " and without end" : "");
+        text_add(&row->words, endless ? " and forever" : "");
     }
     if (holes > 0) {
         text_add(&row->words, ", with ");
-        text_count(&row->words, holes, "hole", "holes");
+        text_count(&row->words, holes, "gap", "gaps");
     }
     text_add(&row->words, breaking == w->n ? "." : ":");
 }
@@ -202,23 +219,23 @@ static void add_need(struct text *t, const struct telling *k, const struct fault
 {
     switch ((enum need)row->need) {
     case NEED_NEEDED:
-        text_add(t, ": necessary in this run. Without it ");
+        text_add(t, " was needed in this run. Without it, ");
         told_outcome(t, k->x, &row->without);
         break;
     case NEED_NOT:
-        text_add(t, ": not necessary. Without it ");
+        text_add(t, " was not needed. Without it, ");
         told_outcome(t, k->x, &row->without);
         break;
     case NEED_EITHER:
-        text_add(t, ": this or line ");
+        text_add(t, " or line ");
         text_u64(t, k->x->fault[row->other].line);
-        text_add(t, ", either is enough. Without both ");
+        text_add(t, " was needed: either is enough. Without both, ");
         told_outcome(t, k->x, &row->without_both);
         break;
     case NEED_UNASKED:
-        text_add(t, !row->came                      ? ": it never came"
-                    : k->x->what == EXPLAINED_HOLDS ? ": it came, and nothing broke"
-                                                    : ": it came");
+        text_add(t, !row->came         ? " never happened"
+                    : row->record == 0 ? " was applied, but caused no event"
+                                       : " happened");
         break;
     }
     text_char(t, '.');
@@ -253,7 +270,7 @@ static void tell_fault(struct telling *k, const struct fault_fact *row)
 static void tell_no_return(struct telling *k)
 {
     const struct explanation *x = k->x;
-    if (x->no_return == NONE32)
+    if (x->no_return == NONE32 || x->n_faults == 1)
         return;
     const struct fault_fact *row = &x->fault[x->no_return];
     bool last = x->only_until.end == REPLAY_UNASKED;
@@ -261,19 +278,17 @@ static void tell_no_return(struct telling *k)
                              : telling_add_replay(k, TOLD_FAULTS, TOLD_SENTENCE, &x->only_until, x->case_index);
     if (told == NULL)
         return;
-    text_add(&told->words, "The point of no return is ");
-    text_add(&told->words, x->n_faults == 1 ? "that fault" : "line ");
-    if (x->n_faults > 1)
-        text_u64(&told->words, row->line);
+    text_add(&told->words, "The point of no return is line ");
+    text_u64(&told->words, row->line);
     text_add(&told->words, ", at ");
     text_time(&told->words, row->at);
     if (last) {
-        text_add(&told->words, ": nothing else had to go wrong after it, and without it ");
+        text_add(&told->words, ". Nothing else had to go wrong after it. Without it, ");
         told_outcome(&told->words, x, &row->without);
         text_char(&told->words, '.');
         return;
     }
-    text_add(&told->words, ": without any fault after it, ");
+    text_add(&told->words, ". Even without the later faults, ");
     told_outcome(&told->words, x, &x->only_until);
     text_char(&told->words, '.');
 }
@@ -284,7 +299,7 @@ void tell_faults(struct telling *k)
     if (x->n_faults == 0) {
         struct told *row = telling_add(k, TOLD_FAULTS, TOLD_SENTENCE);
         if (row != NULL)
-            text_add(&row->words, "None: nothing goes wrong in this case but what its programs do.");
+            text_add(&row->words, "This case has no faults.");
         return;
     }
     for (uint32_t i = 0; i < x->n_faults; i++)
@@ -292,9 +307,9 @@ void tell_faults(struct telling *k)
     if (x->calm.end == REPLAY_SAME && x->n_faults > 1) {
         struct told *row = telling_add_replay(k, TOLD_FAULTS, TOLD_SENTENCE, &x->calm, x->case_index);
         if (row != NULL) {
-            text_add(&row->words, "Without any of them ");
+            text_add(&row->words, "No fault is needed. Without any of them, ");
             told_outcome(&row->words, x, &x->calm);
-            text_add(&row->words, ": it takes no fault.");
+            text_char(&row->words, '.');
         }
     }
     tell_no_return(k);
@@ -302,7 +317,7 @@ void tell_faults(struct telling *k)
 
 /* --- the nearest ------------------------------------------------------------------------------------------ */
 
-/* "were 2s shorter", "came 3s sooner", "ended after 5s", "fell before w1 works (0.003s)" */
+/* "is 2s shorter", "comes 3s sooner", "lasts 5s", "comes before w1 works (0.003s)" */
 static void add_difference(struct text *t, const struct explanation *x, const struct fault_fact *row)
 {
     static const char *const more[] = {"longer", "larger", "", "later"}, *const less[] = {"shorter", "smaller", "",
@@ -312,21 +327,19 @@ static void add_difference(struct text *t, const struct explanation *x, const st
     uint8_t kind = x->c->sim.faults[row->fault].kind;
     int64_t own = w->tried[w->own].value, value = w->tried[x->nearest.tried].value;
     if (of == WINDOW_MESSAGE) {
-        text_add(t, "struck message ");
+        text_add(t, "hits message ");
         add_value(t, w, of, x->nearest.tried);
         return;
     }
     if (of == WINDOW_MOMENT || of == WINDOW_RATE || own == NS_NEVER || value == NS_NEVER) {
-        text_add(t, of == WINDOW_MOMENT                        ? "fell "
-                    : of == WINDOW_LENGTH && value != NS_NEVER ? "ended after "
-                                                               : "were ");
+        text_add(t, of == WINDOW_MOMENT ? "comes " : of == WINDOW_LENGTH ? "lasts " : "is ");
         add_value(t, w, of, x->nearest.tried);
         return;
     }
     uint32_t words = kind == FAULT_DELAY       ? (uint32_t)WINDOW_LENGTH
                      : kind == FAULT_DUPLICATE ? (uint32_t)WINDOW_TIME
                                                : (uint32_t)of;
-    text_add(t, words == WINDOW_TIME ? "came " : "were ");
+    text_add(t, words == WINDOW_TIME ? "comes " : "is ");
     text_duration(t, value > own ? value - own : own - value);
     text_char(t, ' ');
     text_add(t, value > own ? more[words] : less[words]);

@@ -36,12 +36,11 @@ static void tell_put_back(struct telling *k, const struct gate_fact *g)
         told_outcome(t, x, &g->replay);
         break;
     case REPLAY_SAME:
-        text_add(t, g->replay.same_trace ? " would have changed nothing: not one event is different"
-                                         : " would not have stopped it: ");
+        text_add(t, g->replay.same_trace ? " would have changed nothing" : " would not have stopped it: ");
         if (!g->replay.same_trace)
             told_outcome(t, x, &g->replay);
         break;
-    default: text_add(t, " put back alone: "); told_outcome(t, x, &g->replay);
+    default: text_add(t, " gives no verdict when it is switched on alone: "); told_outcome(t, x, &g->replay);
     }
     text_char(t, '.');
 }
@@ -52,7 +51,8 @@ static void tell_pair(struct telling *k, const struct gate_pair *p)
     if (row == NULL)
         return;
     struct text *t = &row->words;
-    text_add(t, is_broken(k->x) ? "Only together would they have stopped it: " : "Each covers for the other: without ");
+    text_add(t, is_broken(k->x) ? "Two safeguards together would have stopped it: "
+                                : "Two safeguards cover for each other. Without ");
     text_add(t, gate_table[p->a].name);
     text_add(t, " and ");
     text_add(t, gate_table[p->b].name);
@@ -78,15 +78,15 @@ static void tell_decided(struct telling *k)
     text_add(t, "The file says that ");
     text_add(t, gate_table[x->decided_by].name);
     if (there) {
-        text_add(t, " decides its story: in case ");
+        text_add(t, " decides the result. Case ");
         text_shown(t, scenario_case_name(x->scenario, x->decided_in));
-        text_add(t, ", which holds, taking that away breaks the same: ");
+        text_add(t, " holds with it, and fails in the same way without it: ");
         told_outcome(t, x, r);
     } else if (r->same_trace) {
-        text_add(t, " decides its story. This case has it, and that did not stop this; without it, not one event is "
-                    "different");
+        text_add(t,
+                 " decides the result. It is on in this case, and did not stop this. Switching it off changes nothing");
     } else {
-        text_add(t, " decides its story. This case has it, and that did not stop this; without it as well, ");
+        text_add(t, " decides the result. It is on in this case, and did not stop this. Without it, ");
         told_outcome(t, x, r);
     }
     text_char(t, '.');
@@ -129,9 +129,9 @@ static const char *why_no_cure(const struct explanation *x)
         return writes_with_token(x) ? "" : " No write carries a fencing token, so there is none to compare.";
     struct value key = line_field(&x->c->sim, &records[v->record - 1], "key");
     if (key.tag == TAG_NONE)
-        return " The effect has no key, so its receiver cannot see that it is a repeat.";
+        return " The side effect has no key, so its receiver cannot see that it is a repeat.";
     if (v->other > 0 && !value_equal(x->c->sim.names, key, line_field(&x->c->sim, &records[v->other - 1], "key")))
-        return " The two effects have different keys. A key helps only if it stays the same after a retry or a "
+        return " The two side effects have different keys. A key helps only if it stays the same after a retry or a "
                "restart.";
     return "";
 }
@@ -145,8 +145,8 @@ static void tell_no_cure(struct telling *k)
     struct told *row = x->n_pairs > 0 ? NULL : telling_add(k, TOLD_GATES, TOLD_SENTENCE);
     if (row == NULL)
         return;
-    text_add(&row->words, x->n_gates == 0 ? "None: this case has every gate, and none of them is for this."
-                                          : "None: no gate that this case lacks stops it, alone or with a second one.");
+    text_add(&row->words, x->n_gates == 0 ? "Every safeguard is already on, and none of them prevents this."
+                                          : "No safeguard that is off would stop it, alone or with a second one.");
     text_add(&row->words, why_no_cure(x));
 }
 
@@ -172,11 +172,13 @@ static void tell_taken(struct telling *k, const struct gate_fact *g)
     struct told *row = add(k, &g->replay);
     if (row == NULL)
         return;
-    text_add(&row->words, replay_breaks(&g->replay) ? "It rests on " : "Not on ");
+    text_add(&row->words, replay_breaks(&g->replay)       ? "It needs "
+                          : g->replay.end != REPLAY_HOLDS ? "It may need "
+                                                          : "This run does not need ");
     text_add(&row->words, gate_table[g->gate].name);
-    text_add(&row->words, ": without it ");
+    text_add(&row->words, ". Without it, ");
     if (g->replay.same_trace)
-        text_add(&row->words, "not one event is different");
+        text_add(&row->words, "the run is the same");
     else
         told_outcome(&row->words, k->x, &g->replay);
     text_char(&row->words, '.');
@@ -193,14 +195,14 @@ static void tell_idle(struct telling *k)
         return;
     for (uint32_t i = 0; i < x->n_gates; i++)
         left += x->gate[i].replay.same_trace;
-    text_add(&row->words, "Nobody came to ask ");
+    text_add(&row->words, "This run never used these safeguards, so switching them off changes nothing: ");
     for (uint32_t i = 0; i < x->n_gates; i++) {
         if (!x->gate[i].replay.same_trace)
             continue;
         text_add(&row->words, gate_table[x->gate[i].gate].name);
         text_add(&row->words, --left > 1 ? ", " : left == 1 ? " and " : "");
     }
-    text_add(&row->words, ": without all of them together, not one event is different.");
+    text_char(&row->words, '.');
 }
 
 static void tell_held(struct telling *k)
@@ -220,7 +222,7 @@ static void tell_unasked(struct telling *k)
 {
     struct told *row = telling_add(k, TOLD_GATES, TOLD_SENTENCE);
     if (row != NULL)
-        text_add(&row->words, "Not asked: a re-run judges the rules, and none of them broke here.");
+        text_add(&row->words, "This was not checked. Safeguards are tested against the rules, and no rule broke here.");
 }
 
 void tell_gates(struct telling *k)

@@ -3,7 +3,7 @@
  * explain_json.c - an explanation as one JSON object, on one line.
  *
  *     {"v":1,"file":..,"scenario":..,"case":..,"verdict":..,"as_expected":..,
- *      "explains":"rule","invariant":"no-stale-write","at_ns":..,"digest":..,"replays":62,
+ *      "explains":"rule","invariant":"no-stale-write","at_ns":..,"digest":..,"story":..,"replays":62,
  *      "chain":[{"record":2,"why":"cause","told":true}, ..],           record: its index, as `trace --json` counts
  *      "faults":[{"line":25,"came":true,"at_ns":..,"need":"needed","other_line":null,
  *                 "windows":[{"of":"length","own":12000000000,"tried":[[10000000000,"holds"], ..]}]}],
@@ -180,6 +180,8 @@ void explain_json(struct text *t, const struct telling *k)
     key_invariant(t, x, x->invariant);
     if (x->what == EXPLAINED_RULE)
         key_number(t, "at_ns", x->run->violation[x->index].at);
+    text_key(t, "story");
+    text_json_bytes(t, k->story.n == 0 ? "" : k->story.bytes, k->story.n);
     key_number(t, "replays", x->replays);
     add_chain(t, x);
     add_faults(t, x);

@@ -15,13 +15,19 @@ static void add_words(struct text *t, const struct text *words)
     html_bytes(t, words->n == 0 ? "" : words->bytes, words->n);
 }
 
-static void add_command(struct text *t, const struct told *row)
+static void add_commands(struct text *t, const struct telling *k)
 {
-    if (row->command.n == 0)
+    if (k->n_commands == 0)
         return;
-    text_add(t, "<br><code>");
-    add_words(t, &row->command);
-    text_add(t, "</code>");
+    text_add(t, "<h3>" COMMANDS_HEADING "</h3>\n<ol>\n");
+    for (uint32_t i = 0; i < k->n; i++) {
+        if (k->row[i].number == 0)
+            continue;
+        text_add(t, "<li><code>");
+        add_words(t, &k->row[i].command);
+        text_add(t, "</code></li>\n");
+    }
+    text_add(t, "</ol>\n");
 }
 
 static void add_event(struct text *t, const struct telling *k, const struct told *row)
@@ -54,7 +60,11 @@ static void add_row(struct text *t, const struct telling *k, const struct told *
     }
     text_add(t, row->kind == TOLD_TRY ? "<li>" : "<p>");
     add_words(t, &row->words);
-    add_command(t, row);
+    if (row->number > 0) {
+        text_add(t, " [");
+        text_u64(t, row->number);
+        text_char(t, ']');
+    }
     text_add(t, row->kind == TOLD_TRY ? "</li>\n" : "</p>\n");
 }
 
@@ -63,9 +73,11 @@ void explain_page(struct text *t, const struct telling *k, uint32_t number)
     uint32_t part = TOLD_PARTS, kind = TOLD_SENTENCE;
     text_add(t, "<section data-case=\"");
     text_u64(t, number);
-    text_add(t, "\">\n<h2>Why ");
+    text_add(t, "\">\n<h2>Why case ");
     html_text(t, k->x->c->name);
-    text_add(t, " breaks</h2>\n");
+    text_add(t, " fails</h2>\n<p>");
+    add_words(t, &k->story);
+    text_add(t, "</p>\n");
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
         if (row->part != part || row->kind != kind)
@@ -82,6 +94,7 @@ void explain_page(struct text *t, const struct telling *k, uint32_t number)
         add_row(t, k, row);
     }
     text_add(t, closes[kind]);
+    add_commands(t, k);
     text_add(t, "</section>\n");
     t->failed = t->failed || k->failed;
 }

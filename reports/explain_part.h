@@ -6,6 +6,7 @@
 #define FENCEPOST_REPORTS_EXPLAIN_PART_H
 
 #include "reports/explain.h"
+#include "reports/reason.h"
 
 /* A new line, to be filled; NULL: no memory. It moves when the next is added. */
 struct told *telling_add(struct telling *k, enum told_part part, enum told_kind kind);
@@ -13,15 +14,17 @@ struct told *telling_add(struct telling *k, enum told_part part, enum told_kind 
 struct told *telling_add_replay(struct telling *k, enum told_part part, enum told_kind kind, const struct replayed *r,
                                 uint32_t case_index);
 
-/* "nothing breaks", "no-stale-write breaks at 13.005s, by w1", "it comes to no end" */
+/* "nothing breaks", "w1 breaks no-stale-write at 13.005s" */
 void told_outcome(struct text *t, const struct explanation *x, const struct replayed *r);
 /* "no-stale-write", or `the always of line 12` */
 void told_invariant(struct text *t, const struct explanation *x, uint32_t invariant);
 /* "the pause of w1", "the delay of w1 -> ledger" */
 void told_fault(struct text *t, const struct explanation *x, const struct fault_fact *row);
 
+/* explain_story.c. The reason has a sentence only if the case holds. */
+void tell_story(struct telling *k, struct reason *reason);
 /* explain_rule.c */
-void tell_rule(struct telling *k);
+void tell_rule(struct telling *k, struct reason *reason);
 void tell_chain(struct telling *k);
 /* explain_beliefs.c */
 void tell_beliefs(struct telling *k);

@@ -24,6 +24,7 @@ static void tell_promise(struct telling *k, uint32_t invariant)
     struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row == NULL)
         return;
+    text_add(&row->words, "The rule ");
     text_add(&row->words, invariant_table[invariant].name);
     text_add(&row->words, " says: ");
     text_add(&row->words, invariant_table[invariant].holds_when);
@@ -55,7 +56,7 @@ static void tell_and_then(struct telling *k)
     }
     struct told *row = list.n == 0 ? NULL : telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row != NULL) {
-        text_add(&row->words, "In the same run: ");
+        text_add(&row->words, "This run also breaks ");
         text_bytes(&row->words, list.bytes, list.n);
         text_char(&row->words, '.');
         text_done(&row->words, &list);
@@ -69,7 +70,7 @@ static void tell_miss(struct telling *k, bool always)
     struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row == NULL)
         return;
-    text_add(&row->words, always ? "What the file says of always was false: "
+    text_add(&row->words, always ? "An `always` expectation was false: "
                                  : "No rule broke, but the run is not what the file expects: ");
     page_miss(&row->words, k->file, k->x->run, &k->x->run->misses[k->x->index]);
     text_char(&row->words, '.');
@@ -80,7 +81,7 @@ static void tell_end(struct telling *k)
     struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row == NULL)
         return;
-    text_add(&row->words, "The run came to no end of its own: ");
+    text_add(&row->words, "The run did not finish: ");
     outcome_error(&row->words, k->file, k->x->run);
     text_char(&row->words, '.');
 }
@@ -106,11 +107,11 @@ static void tell_repeated(struct telling *k)
     struct told *row = times < 3 ? NULL : telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row == NULL)
         return;
-    text_add(&row->words, "What comes again and again at its end, ");
+    text_add(&row->words, "One event keeps repeating, ");
     text_u64(&row->words, times);
     text_add(&row->words, " times in the last ");
     text_u64(&row->words, n - from);
-    text_add(&row->words, " records, is `");
+    text_add(&row->words, " events: `");
     line_words(&row->words, &x->c->sim, record_of(k, best));
     text_add(&row->words, "`.");
 }
@@ -128,30 +129,26 @@ static void tell_open(struct telling *k)
     }
 }
 
-static void tell_holds(struct telling *k)
+static void tell_holds(struct telling *k, struct reason *reason)
 {
     const struct compiled *c = k->x->c;
     struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
     if (row == NULL)
         return;
-    struct reason reason;
-    reason_make(&reason, k->file, k->x->run);
     if (c->violates) {
         text_add(&row->words, "The case says `");
         page_expects(&row->words, c);
         text_add(&row->words, "`, but that did not happen. ");
     }
-    text_add(&row->words, "It ");
-    text_add(&row->words, text_c(&reason.sentence));
-    for (uint32_t i = 0; i < reason.n_notes; i++) {
+    text_add(&row->words, "The run broke no rule that counts in this case");
+    for (uint32_t i = 0; i < reason->n_notes; i++) {
         text_add(&row->words, ". Note: ");
-        text_add(&row->words, text_c(&reason.note[i]));
+        text_add(&row->words, text_c(&reason->note[i]));
     }
     text_char(&row->words, '.');
-    reason_done(&row->words, &reason);
 }
 
-void tell_rule(struct telling *k)
+void tell_rule(struct telling *k, struct reason *reason)
 {
     const struct explanation *x = k->x;
     switch (x->what) {
@@ -162,7 +159,7 @@ void tell_rule(struct telling *k)
         break;
     case EXPLAINED_ALWAYS: tell_miss(k, true); break;
     case EXPLAINED_EXPECTATION: tell_miss(k, false); break;
-    case EXPLAINED_HOLDS: tell_holds(k); break;
+    case EXPLAINED_HOLDS: tell_holds(k, reason); break;
     case EXPLAINED_END: break;
     }
     if (x->run->verdict == VERDICT_ERROR) {
@@ -220,18 +217,18 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
 {
     const struct record *r = record_of(k, link->record);
     if (link->why == LINK_BROKE)
-        text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "what the file did not expect"
+        text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "the file did not expect this"
                     : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
-                                                        : "this broke it");
+                                                        : "this broke the rule");
     else if (link->why == LINK_CONFLICT)
         text_add(t, r->verb == V_ERASES && k->x->invariant == INV_NO_LOST_JOB ? "this delete lost the job"
-                                                                              : "the fact that it conflicts with");
+                                                                              : "the earlier event in the conflict");
     else if (r->verb == V_EXTENDS && link->why == LINK_STATE && !lease_shortened(k->x->run, r))
         text_add(t, "the last renewal");
     else if (r->verb == V_EXPIRES)
         add_waiting(k, t, link->record);
     else if (link->why == LINK_ABSENCE)
-        text_add(t, moves_clock(r->verb) ? "it moved a clock that is asked" : "it worked by what did not come");
+        text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
     if (r->verb < V_RECEIVES && r->line > 0) {
         text_add(t, t->n > 0 ? "; line " : "line ");
         text_u64(t, r->line);

@@ -47,12 +47,12 @@ END
 story "a row without a token is lost a lease after its last renewal" silent
 says '15.008s q extends a of q/7 <- the last renewal'
 says 'owner of q/7 from 0.003s to 60.006s'
-says 'said otherwise from 25.008s on'
-says 'had said otherwise, at 25.008s'
+says 'disagreed from 25.008s on'
+says 'after it lost its lease at 25.008s'
 story "a heartbeat that raises the token is no loss for the thread that works" counts
-says 'said otherwise from 25.008s on'
-says 'had said otherwise, at 25.008s'
-says_not 'said otherwise from 5.002s'
+says 'disagreed from 25.008s on'
+says 'after it lost its lease at 25.008s'
+says_not 'disagreed from 5.002s'
 story "a refused heartbeat ends the belief of the whole process" refused
 says 'owner of q/7 from 0.003s to 35.012s'
 says 'From 30.003s to 35.012s both believed it'
@@ -61,7 +61,7 @@ says 'owner of q/7 from 0.003s to 35.011s'
 story "a refusal of the rightful owner ends no belief" early
 says 'owner of q/7 from 0.003s to 60.006s'
 story "gates that a table cannot use are not offered" bare
-says 'None: no gate that this case lacks stops it'
+says 'No safeguard that is off would stop it'
 says_not 'would have changed nothing'
 
 scenario <<'END'
@@ -87,7 +87,7 @@ b:
 END
 story "a belief outlives the thread that took the lock" c
 says 'owner of l/1 from 0.003s to 40.008s'
-says 'said otherwise from 15.005s on'
+says 'disagreed from 15.005s on'
 
 scenario <<'END'
 case c without store-token lease-check stop-on-loss violates no-stale-write
@@ -109,7 +109,7 @@ story "a refusal that the program ignores is told" c
 says 'no renewal came after 12.005s'
 says '(a.keeper failed not-holder), and ignored that.'
 check "of many missing gates only the cures are listed" 0 explain --without all story.fence
-says 'store-token would have stopped this, but then owner-extends breaks'
+says 'store-token would have stopped this, but then a breaks owner-extends'
 says_not 'would not have stopped it'
 sed 's/ttl 9s/& token none/' story.fence >none.fence
 check "store-token is no cure under a lock without tokens" 0 explain none.fence
@@ -140,7 +140,7 @@ END
 story "the renewal of another job does not date the loss" c
 says 'of "x" <- no renewal came after 2.005s'
 check "effect-key is not offered for an effect without a key" 0 explain --without effect-key story.fence
-says 'The effect has no key'
+says 'The side effect has no key'
 says_not 'effect-key would'
 
 scenario <<'END'
@@ -155,7 +155,7 @@ a:
 after a effects: crash a for 1s
 END
 story "a key that is new after a restart is no cure" c
-says 'The two effects have different keys.'
+says 'The two side effects have different keys.'
 says_not 'effect-key would have stopped'
 
 scenario <<'END'
@@ -214,5 +214,26 @@ for state in waiting running; do
     says 'after cleaner deleted q/7 at 5.002s'
     says 'q erases cleaner of q/7 <- this delete lost the job'
 done
+
+# begins FILE CASE FIRST SECOND: the text begins with these two sentences, and JSON has them too.
+begins() {
+    cp "$tree/scenarios/$1.fence" story.fence
+    story "the story of $1, case $2" "$2"
+    case $(cat out) in "$3 $4"*) good ;; *) bad "does not begin with: $3 $4" ;; esac
+    check "the story of $1 in JSON" 0 explain --json --case "$2" story.fence
+    says "\"story\":\"$3 $4"
+}
+begins start/redis-lock today "No fault happened, but worker-1's lease on redis ran out at 30.001s." \
+    'At 40.004s database accepted a stale write from worker-1.'
+begins start/etcd today "At 5.000s worker-1 paused for 1m30s, and worker-1's lease on etcd ran out at 60.002s." \
+    'At 100.005s database accepted a stale write from worker-1.'
+says '(at 5s: pause worker-1 for 90s) was needed'
+begins start/queue keyed 'At 10.003s worker-1 crashed.' 'The case holds, because the receiver dropped'
+begins faults/verdict-on-a-finished-job by-job \
+    'At 25.003s w1 paused for 8s, and at 31.002s a message (reaper -> jobs) was delayed by 5s.' 'At 36.004s job '
+begins seeds/j2-where-job-id by-job-id 'No fault happened, but' 'w1 and w2 worked at once on jobs/42'
+{ cat "$tree/scenarios/start/redis-lock.fence" && echo 'at 1s: pause worker-2 for 1s'; } >story.fence
+story "a fault that was not needed is not blamed" today
+says "No fault was needed: worker-1's lease on redis ran out"
 
 conclude

@@ -64,12 +64,12 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     has(&t, " 1.003s  w1 pauses for 12s   <- line 25\n");
     has(&t, "10.002s  leader expires w1 token 1   <- nobody renewed it\n");
     has(&t, "(239.757s to 249.654s by its");
-    has(&t, "necessary in this run. Without it nothing");
+    has(&t, "was needed in this run. Without it, nothing");
     has(&t, "fencepost run --fault 25=none --case checked why.fence\n");
-    has(&t, "    10s: nothing breaks.\n");
-    has(&t, "    10.010s is the shortest that breaks it, at 11.015s.\n");
-    has(&t, "as in the file, is the only one that breaks it, at");
-    has(&t, "If the pause of w1 (line 25) were 2s shorter, nothing breaks.\n");
+    has(&t, "    10s: nothing breaks. [2]\n");
+    has(&t, "    10.010s is the shortest that breaks the rule, at 11.015s. [3]\n");
+    has(&t, "as in the file, is the only one that breaks the rule,");
+    has(&t, "If the pause of w1 (line 25) is 2s shorter, nothing breaks. [");
     has(&t, "--fault '25=before w1 writes ledger: pause w1 for 10s' --case checked why.fence\n");
     has(&t, "store-token would have stopped it: a write or delete commits only if");
     has(&t, "fencepost run --with store-token --case checked why.fence\n");
@@ -82,14 +82,14 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     struct text t = {0};
     tell(played_example, "advisory", take_text, &t);
     has(&t, "store-token would have stopped it:");
-    has(&t, "lease-check would have changed nothing: not one event is different.");
+    has(&t, "lease-check would have changed nothing.");
     text_clear(&t);
     tell(played_example, "fenced", take_text, &t);
-    has(&t, "It holds, because the store refused the late write of w1 (store-token)");
-    has(&t, "It rests on store-token: without it no-stale-write breaks at 13.005s, by w1.");
-    has(&t, "Not on atomic-check: without it nothing breaks.");
-    has(&t, "Nobody came to ask lasting-fence");
-    has(&t, "not one event is different");
+    has(&t, "The case holds, because the store refused the late write of w1\n(store-token)");
+    has(&t, "It needs store-token. Without it, w1 breaks no-stale-write at 13.005s.");
+    has(&t, "This run does not need atomic-check. Without it, nothing breaks.");
+    has(&t, "changes nothing: lasting-fence");
+    has(&t, "This run never used these safeguards");
     has(&t, "ledger refuses w1 stale-token token 1   <- stopped here\n");
     text_free(&t);
 }
@@ -135,17 +135,17 @@ TEST("of an expectation that failed, of an `always` and of a run at its limit th
     (void)snprintf(file, sizeof file, "%sat end: expect s = 2\n", world);
     tell(file, NULL, take_text, &t);
     has(&t, "No rule broke, but the run is not what the file expects: line 9: at end: expect s = 2: found s");
-    has(&t, "<- what the file did not expect\n");
-    has(&t, "Not asked: a re-run judges the rules");
+    has(&t, "<- the file did not expect this\n");
+    has(&t, "This was not checked. Safeguards are tested against the rules");
     text_clear(&t);
     (void)snprintf(file, sizeof file, "%salways: expect not s = 1\nat 0s: delay w1 -> s by 1s\n", world);
     tell(file, NULL, take_text, &t);
-    has(&t, "What the file says of always was false: line 9: always: expect not s = 1");
-    has(&t, "Line 10 (at 0s: delay w1 -> s by 1s): not necessary. Without it the `always` of line 9 breaks");
+    has(&t, "An `always` expectation was false: line 9: always: expect not s = 1");
+    has(&t, "Line 10 (at 0s: delay w1 -> s by 1s) was not needed. Without it, the `always` of line 9 breaks");
     text_clear(&t);
     (void)snprintf(file, sizeof file, "%slimit events 3\n", world);
     tell(file, NULL, take_text, &t);
-    has(&t, "The run came to no end of its own: still running after 3 events");
+    has(&t, "The run did not finish: still running after 3 events");
     text_free(&t);
 }
 
@@ -157,8 +157,9 @@ TEST("the same as a section of a page: headings, events in a table, and what is 
     tell("fencepost 1\nscenario \"x\"\ncase a without store-token violates no-stale-write\nstore s\nnode w1\nw1:\n"
          "  write s \"<b>&\" token 2\n  write s \"<i>\" token 1\n",
          NULL, take_page, &t);
-    has(&t, "<section data-case=\"3\">\n<h2>Why a breaks</h2>\n<h3>What broke</h3>\n<p>no-stale-write says: ");
-    has(&t, "<h3>How it came to that</h3>\n<table class=\"events\">\n<tr><td>");
+    has(&t, "<section data-case=\"3\">\n<h2>Why case a fails</h2>\n<p>No fault happened");
+    has(&t, "s accepted a stale write from w1.</p>\n<h3>What broke</h3>\n<p>The rule no-stale-write says: ");
+    has(&t, "<h3>What led to it</h3>\n<table class=\"events\">\n<tr><td>");
     has(&t, "&lt;b&gt;&amp;");
     has(&t, "<code>fencepost run --with store-token --case a why.fence</code>");
     has_not(&t, "<b>");

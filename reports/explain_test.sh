@@ -6,12 +6,13 @@
 . "$(dirname "$0")/../.ci/outside.sh"
 library=$tree/scenarios
 
-# Every command that `out` shows is pasted into a shell: the line above says whether something breaks.
+# Every command that `out` shows is pasted into a shell: the sentence with its number says whether something breaks.
 paste() {
     name="$1: pasted"
     awk -v program="$fencepost run" '
-        index($0, program) { sub(/^ */, ""); print; print above; above = ""; next }
-        { sub(/^ */, " "); above = above $0 }' out >pasted
+        index($0, program) { number = $1; sub(/^ *[^ ]* /, ""); print; print claim[number]; next }
+        { sub(/^ */, " "); above = above $0 }
+        $NF ~ /^\[[0-9]+\]$/ { claim[$NF] = above; above = "" }' out >pasted
     pasted=0
     while IFS= read -r command && IFS= read -r above; do
         sh -c "$command" >run.out 2>run.err
@@ -19,7 +20,7 @@ paste() {
         pasted=$((pasted + 1))
         [ $status -le 1 ] || bad "status $status: $command"
         case $above in
-        *"nothing breaks."* | *"would have stopped it:"* | *"not one event is different."*)
+        *"nothing breaks."* | *"would have stopped it:"* | *"off changes nothing:"* | *"the run is the same."*)
             said=' holds  ' ;;
         *) said=' violates  ' ;;
         esac
@@ -35,14 +36,14 @@ f1=$library/seeds/f1-paused-leader.fence
 check "the paused leader" 0 explain --case checked "$f1"
 silent
 says 'But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.'
-says 'necessary in this run'
-says 'were 2s shorter, nothing breaks.'
+says 'was needed in this run'
+says 'is 2s shorter, nothing breaks.'
 says 'store-token would have stopped it'
 paste "the paused leader" 5
 check "without --case the first that violates" 0 explain "$f1"
 says 'case advisory says'
 check "a case that holds" 0 explain --case fenced "$f1"
-says 'It rests on store-token'
+says 'It needs store-token'
 paste "a case that holds" 3
 cp "$f1" "it's odd.fence"
 check "an odd name" 0 explain --case checked "it's odd.fence"
@@ -56,10 +57,11 @@ for file in "$library"/seeds/f[2-7]*.fence "$library"/seeds/j[2-4]*.fence; do
 done
 
 check "of another fault" 0 explain --case checked --fault '25=before w1 writes ledger: pause w1 for 30s' "$f1"
-says 'pause w1 for 30s): necessary'
+says 'pause w1 for 30s) was needed'
 paste "of another fault" 5
 check "with a gate put back it holds" 0 explain --case checked --with store-token "$f1"
-says 'The case says `violates no-stale-write`, but that did not happen. It holds, because the store'
+says 'The case says `violates no-stale-write`, but that did not happen.'
+says 'because the store'
 check "without a gate it breaks" 0 explain --case fenced --without store-token "$f1"
 says 'store-token would have stopped it'
 paste "without a gate" 3
@@ -81,24 +83,24 @@ fi
 
 "$fencepost" fuzz "$f1" --case checked --rediscover kinds >found.fence 2>/dev/null
 check "what a search found" 0 explain found.fence
-says 'necessary in this run'
+says 'was needed in this run'
 says 'store-token would have stopped it'
 paste "what a search found" 5
 
 sed 's/^at 13s: expect.*/always: expect not ledger = "from w2"/; s/^\[.*//' "$f1" >always.fence
 check "an always that was false" 0 explain --case fenced always.fence
-says 'What the file says of always was false: line '
+says 'An `always` expectation was false: line '
 sed 's/^at 13s: expect.*/at 13s: expect w1 holds leader/' "$f1" >missed.fence
 check "an expectation that failed" 0 explain --case fenced missed.fence
 says 'No rule broke, but the run is not what the file expects: line '
-says 'Not asked: a re-run judges the rules'
+says 'This was not checked. Safeguards are tested against the rules'
 printf 'fencepost 1\nscenario "x"\ncase a holds\nqueue jobs lease 30s\n  job "mail"\nnode w\nw:\n  claim jobs as j\n  check j\n' >open.fence
 check "an undecided rule" 0 explain open.fence
 says 'Undecided: no-lost-job "mail"'
 printf 'fencepost 1\nscenario "x"\ncase a holds\nlimit events 20\nlock l central ttl 10s\nnode w\nuntil 1h\nw:\n  acquire l\n  repeat every 1ms: check l\nat 9s: heal\n' >loop.fence
 check "a run at its limit" 1 explain loop.fence
-says 'The run came to no end of its own: still running after 20 events'
-says 'What comes again and again at its end'
+says 'The run did not finish: still running after 20 events'
+says 'One event keeps repeating'
 
 check "no file" 2 explain
 complains 'explain takes FILE'

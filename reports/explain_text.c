@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * explain_text.c - an explanation to be read on a screen: parts with headings, sentences in lines of a hundred columns,
- * and below each the command that shows it.
+ * and at the end the commands that repeat them.
  */
 #include "reports/explain.h"
 
@@ -10,7 +10,7 @@
 
 #define COLUMNS 100u
 
-/* Breaks at blanks. The first line stands at `indent`, the others two behind it. */
+/* Breaks at blanks. The later lines of an indented sentence are indented by two more. */
 static void add_wrapped(struct text *t, const struct text *words, size_t indent)
 {
     size_t column = 0; /* 0: nothing stands in this line */
@@ -22,7 +22,7 @@ static void add_wrapped(struct text *t, const struct text *words, size_t indent)
         if (column > 0 && column + 1 + n > COLUMNS) {
             text_char(t, '\n');
             column = 0;
-            begin = indent + 2;
+            begin = indent > 0 ? indent + 2 : 0;
         }
         text_repeat(t, ' ', column == 0 ? begin : 1);
         column += (column == 0 ? begin : 1) + n;
@@ -63,20 +63,46 @@ static void add_event(struct text *t, const struct telling *k, const struct told
     text_char(t, '\n');
 }
 
-static void add_row(struct text *t, const struct telling *k, const struct told *row, size_t width)
+static void add_number(struct text *t, const struct told *row)
 {
-    size_t indent = row->kind == TOLD_TRY ? 4 : 2;
-    if (row->kind == TOLD_EVENT)
-        add_event(t, k, row, width);
-    else
-        add_wrapped(t, &row->words, indent);
-    if (row->command.n == 0)
-        return;
-    text_style(t, STYLE_DIM);
-    text_repeat(t, ' ', indent + 4);
-    text_bytes(t, row->command.bytes, row->command.n);
+    text_add(t, " [");
+    text_u64(t, row->number);
+    text_char(t, ']');
+}
+
+static void add_sentence(struct text *t, const struct told *row)
+{
+    struct text words = {0};
+    text_bytes(&words, row->words.bytes, row->words.n);
+    if (row->number > 0)
+        add_number(&words, row);
+    add_wrapped(t, &words, row->kind == TOLD_TRY ? 4 : 2);
+    text_done(t, &words);
+}
+
+static void add_heading(struct text *t, const char *heading)
+{
+    text_char(t, '\n');
+    text_style(t, STYLE_BOLD);
+    text_add(t, heading);
     text_style(t, STYLE_PLAIN);
     text_char(t, '\n');
+}
+
+static void add_commands(struct text *t, const struct telling *k)
+{
+    if (k->n_commands > 0)
+        add_heading(t, COMMANDS_HEADING);
+    for (uint32_t i = 0; i < k->n; i++) {
+        const struct told *row = &k->row[i];
+        if (row->number == 0)
+            continue;
+        text_char(t, ' ');
+        add_number(t, row);
+        text_char(t, ' ');
+        text_bytes(t, row->command.bytes, row->command.n);
+        text_char(t, '\n');
+    }
 }
 
 static void add_head(struct text *t, const struct telling *k)
@@ -100,18 +126,19 @@ void explain_text(struct text *t, const struct telling *k)
 {
     size_t width = event_width(k);
     uint32_t part = TOLD_PARTS;
+    add_wrapped(t, &k->story, 0);
+    text_char(t, '\n');
     add_head(t, k);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
-        if (row->part != part) {
-            part = row->part;
-            text_char(t, '\n');
-            text_style(t, STYLE_BOLD);
-            text_add(t, telling_heading(k, (enum told_part)part));
-            text_style(t, STYLE_PLAIN);
-            text_char(t, '\n');
-        }
-        add_row(t, k, row, width);
+        if (row->part != part)
+            add_heading(t, telling_heading(k, (enum told_part)row->part));
+        part = row->part;
+        if (row->kind == TOLD_EVENT)
+            add_event(t, k, row, width);
+        else
+            add_sentence(t, row);
     }
+    add_commands(t, k);
     t->failed = t->failed || k->failed;
 }

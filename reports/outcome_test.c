@@ -314,7 +314,7 @@ TEST("the run up to its violation can be read in the trace, which ends with the 
                 "              ^ violates no-stale-write: ");
         has(&t, "verdict violates no-stale-write\n");
         has(&t, text_c(&digest));
-        CHECK(strstr(text_c(&t), "believes") == NULL || strstr(text_c(&t), "^ sign") != NULL);
+        CHECK(strstr(text_c(&t), "believes") == NULL || strstr(text_c(&t), "^ warning") != NULL);
     }
     text_free(&t);
     text_free(&digest);
@@ -339,7 +339,7 @@ TEST("a run does not differ from itself")
 {
     struct text t = {0};
     CHECK(!differ("fenced", "fenced", &t));
-    has(&t, "the same: ");
+    has(&t, "the runs are the same: ");
     text_free(&t);
 }
 
@@ -347,7 +347,7 @@ TEST("two runs part where the gate stops the write, and each shows what led ther
 {
     struct text t = {0};
     CHECK(differ("checked", "fenced", &t));
-    has(&t, "they part at 13.005s, after ");
+    has(&t, "the runs first differ at 13.005s, after ");
     has(&t, "checked:\n");
     has(&t, ">      13.005s  ledger commits w1 token 1 \"from w1\"\n");
     has(&t, ">      13.005s  ledger refuses w1");

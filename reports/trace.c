@@ -22,7 +22,7 @@ static void head(struct text *t, const struct outcome_file *f, const struct run 
 /* The marks of what the record broke; a sign that the case does not name is a sign, not a violation. */
 static void marks(struct text *t, const struct run *r, uint32_t record, size_t indent)
 {
-    static const char *const word[] = {"^ violates ", "^ violates ", "^ and then violates ", "^ sign "};
+    static const char *const word[] = {"^ violates ", "^ violates ", "^ and then violates ", "^ warning "};
     for (uint32_t i = 0; i < r->n_violations; i++) {
         const struct violation *v = &r->violation[i];
         if (v->record != record)

@@ -119,13 +119,12 @@ static bool same_target(const struct facts *f)
     return f->a->actor == f->b->actor && a.tag == b.tag && a.v == b.v;
 }
 
-/* An effect's name, in quotes: its object, or its nameless field. */
-static void effect(struct text *t, const struct facts *f, const struct record *r)
+void verdict_effect(struct text *t, const struct sim_plan *plan, const struct record *r)
 {
     if (r->object != NONE16)
-        text_quoted(t, line_name(f->plan, r->object));
+        text_quoted(t, line_name(plan, r->object));
     else
-        line_value(t, f->plan, line_field(f->plan, r, ""));
+        line_value(t, plan, line_field(plan, r, ""));
 }
 
 /* What somebody did to a job or a row: "w1 put "invoice-42" back". False: the record is about no such thing. */
@@ -149,14 +148,14 @@ static bool did_to_job(struct text *t, const struct facts *f, const struct recor
     return false;
 }
 
-/* What became of a grant: "leader freed the grant of w2 (token 2)". False: nothing did. */
+/* What became of a grant: "leader released the lock of w2 (token 2)". False: nothing did. */
 static bool did_to_grant(struct text *t, const struct facts *f, const struct record *r)
 {
     static const struct {
         uint16_t verb;
         const char *what;
-    } rows[] = {{V_FREES, " freed the grant of "},
-                {V_FORCES, " freed, on an operator's word, the grant of "},
+    } rows[] = {{V_FREES, " released the lock of "},
+                {V_FORCES, " was forced by an operator to release the lock of "},
                 {V_EXTENDS, " extended the lease of "},
                 {V_EXPIRES, " ended the lease of "}};
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -230,13 +229,13 @@ static void did(struct text *t, const struct facts *f, const struct record *r)
     case V_VOTES: did_vote(t, f, r); break;
     case V_RAISES:
         name(t, f, r->object);
-        text_add(t, " raised the mark of ");
+        text_add(t, " raised the highest token seen by ");
         name(t, f, r->actor);
         break;
     case V_EFFECTS:
         name(t, f, r->actor);
         text_add(t, " did ");
-        effect(t, f, r);
+        verdict_effect(t, f->plan, r);
         break;
     case V_ADDS:
     case V_SETS:
@@ -298,7 +297,7 @@ static void no_lost_update(struct text *t, const struct facts *f)
 {
     did(t, f, f->a);
     at(t, f->a);
-    text_add(t, ", from a value that it had read before");
+    text_add(t, ", based on a value that it had read before");
     if (f->b != NULL && is_write(f->b)) {
         text_char(t, ' ');
         name(t, f, f->b->object);
@@ -322,7 +321,7 @@ static void no_lost_ack(struct text *t, const struct facts *f)
         name(t, f, f->v->node);
         text_add(t, "'s write was acknowledged");
         at(t, f->a);
-        text_add(t, ", and gone already: ");
+        text_add(t, ", but it was already gone: ");
         name(t, f, f->v->resource);
         text_add(t, " forgot it");
         if (f->b != NULL)
@@ -357,6 +356,7 @@ static void effect_once(struct text *t, const struct facts *f)
         return;
     text_add(t, ", after ");
     name(t, f, f->b->actor);
+    text_add(t, " did it");
     at(t, f->b);
 }
 
@@ -371,6 +371,8 @@ static void owner_completes(struct text *t, const struct facts *f)
     }
     at(t, f->a);
     after(t, f, ", after ");
+    if (f->b == NULL)
+        text_add(t, ", without a claim on it");
 }
 
 static void final_stays_final(struct text *t, const struct facts *f)
@@ -398,7 +400,7 @@ static void no_lost_job(struct text *t, const struct facts *f)
     text_add(t, " is lost: ");
     if (asker(f->a) != NONE16) {
         name(t, f, asker(f->a));
-        text_add(t, " asked and got none");
+        text_add(t, " asked for a job and got none");
     } else {
         did(t, f, f->a);
     }
@@ -406,7 +408,7 @@ static void no_lost_job(struct text *t, const struct facts *f)
     after(t, f, ", after ");
 }
 
-/* "w3 read "a" from ledger at 5.004s, which no order of the calls allows: the write of "b" by w2, sent at 1.000s, was
+/* "w3 read "a" from ledger at 5.004s, which contradicts the other reads and writes: the write of "b" by w2, sent at 1.000s, was
  * answered before the read began" */
 static void linearizable(struct text *t, const struct facts *f)
 {
@@ -416,7 +418,7 @@ static void linearizable(struct text *t, const struct facts *f)
     text_add(t, " from ");
     name(t, f, f->v->resource);
     at(t, f->a);
-    text_add(t, ", which no order of the calls allows");
+    text_add(t, ", which contradicts the other reads and writes");
     if (f->b == NULL)
         return;
     text_add(t, ": ");
@@ -466,12 +468,12 @@ static void single_grant(struct text *t, const struct facts *f)
 
 static void no_early_regrant(struct text *t, const struct facts *f)
 {
-    grant_over_grant(t, f, ", while the lease of ", "was not over in true time");
+    grant_over_grant(t, f, ", while the lease of ", "was not really over yet");
 }
 
 static void single_claim(struct text *t, const struct facts *f)
 {
-    grant_over_grant(t, f, ", while the attempt of ", "still ran");
+    grant_over_grant(t, f, ", while the claim of ", "was still valid");
 }
 
 static void token_order(struct text *t, const struct facts *f)
@@ -480,7 +482,7 @@ static void token_order(struct text *t, const struct facts *f)
     at(t, f->a);
     if (f->b == NULL)
         return;
-    text_add(t, ", after ");
+    text_add(t, ", after it granted ");
     name(t, f, f->b->object);
     token(t, f, f->b);
     at(t, f->b);
@@ -493,14 +495,14 @@ static void one_vote(struct text *t, const struct facts *f)
         at(t, f->a);
         if (f->b == NULL)
             return;
-        text_add(t, ", after for ");
+        text_add(t, ", after it voted for ");
         name(t, f, f->b->object);
         at(t, f->b);
         return;
     }
     did(t, f, f->a);
     at(t, f->a);
-    after(t, f, ", by voters none of whom was asked when ");
+    after(t, f, ", but none of its voters took part when ");
 }
 
 static void one_leader_per_term(struct text *t, const struct facts *f)
@@ -511,18 +513,18 @@ static void one_leader_per_term(struct text *t, const struct facts *f)
     at(t, f->a);
     if (f->b == NULL)
         return;
-    text_add(t, ", as ");
+    text_add(t, ", but ");
     name(t, f, f->b->object);
-    text_add(t, " had been");
+    text_add(t, " had already won that epoch");
     at(t, f->b);
 }
 
-/* "leader freed the grant of w2 (token 2) at 14s, on the word of w1" */
+/* "leader released the lock of w2 (token 2) at 14s, at the request of w1" */
 static void anothers_grant(struct text *t, const struct facts *f)
 {
     did(t, f, f->a);
     at(t, f->a);
-    text_add(t, ", on the word of ");
+    text_add(t, ", at the request of ");
     if (has(f, f->a, "by"))
         line_value(t, f->plan, line_field(f->plan, f->a, "by"));
     else
@@ -535,7 +537,7 @@ static void anothers_grant(struct text *t, const struct facts *f)
 static void single_holder(struct text *t, const struct facts *f)
 {
     name(t, f, f->a->actor);
-    text_add(t, " believed that it holds ");
+    text_add(t, " believed that it held ");
     name(t, f, f->v->resource);
     at(t, f->a);
     if (f->b == NULL)
@@ -555,14 +557,14 @@ static void single_actor(struct text *t, const struct facts *f)
             return;
         text_add(t, ", while ");
         name(t, f, f->b->actor);
-        text_add(t, " was acting");
+        text_add(t, " had been working");
         with(t, f, f->b, "token");
         text_add(t, " since ");
         text_time(t, f->b->at);
         return;
     }
     name(t, f, f->a->actor);
-    text_add(t, " acted");
+    text_add(t, " was still working");
     with(t, f, f->a, "token");
     at(t, f->a);
     after(t, f, ", after ");

@@ -14,4 +14,7 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
 void verdict_words(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a,
                    const struct record *b);
 
+/* The name of a side effect, in quotes. */
+void verdict_effect(struct text *t, const struct sim_plan *plan, const struct record *r);
+
 #endif

@@ -106,7 +106,7 @@ TEST("no-lost-update names what was overwritten")
 {
     struct record a = write_at(5, N_W1, 1), b = write_at(4, N_W2, 2);
     check(INV_NO_LOST_UPDATE, &a, &b,
-          "w1 wrote ledger at 0.005s, from a value that it had read before w2 wrote at 0.004s");
+          "w1 wrote ledger at 0.005s, based on a value that it had read before w2 wrote at 0.004s");
 }
 
 TEST("no-lost-ack names whose write is gone, and who forgot it")
@@ -121,7 +121,7 @@ TEST("effect-once names who did it again, and who first")
     struct record a = record(900, N_W1, V_EFFECTS, NONE16), b = record(4, N_W2, V_EFFECTS, NONE16);
     set(&a, "", TAG_TEXT, N_CHARGE);
     set(&a, "key", TAG_TEXT, N_KEY);
-    check(INV_EFFECT_ONCE, &a, &b, "w1 did \"charge card\" with key \"k\" again at 0.900s, after w2 at 0.004s");
+    check(INV_EFFECT_ONCE, &a, &b, "w1 did \"charge card\" with key \"k\" again at 0.900s, after w2 did it at 0.004s");
 }
 
 TEST("grants over grants name both, and since when the earlier one stood")
@@ -131,54 +131,56 @@ TEST("grants over grants name both, and since when the earlier one stood")
           "leader granted w2 token 2 at 0.900s, while the lease of w1 (token 1, since 0.004s) had neither ended nor "
           "been released");
     check(INV_NO_EARLY_REGRANT, &a, &b,
-          "leader granted w2 token 2 at 0.900s, while the lease of w1 (token 1, since 0.004s) was not over in true "
-          "time");
+          "leader granted w2 token 2 at 0.900s, while the lease of w1 (token 1, since 0.004s) was not really over yet");
 }
 
 TEST("token-order names both tokens")
 {
     struct record a = grant_at(900, N_W2, 1), b = grant_at(4, N_W1, 1);
-    check(INV_TOKEN_ORDER, &a, &b, "leader granted w2 token 1 at 0.900s, after w1 token 1 at 0.004s");
+    check(INV_TOKEN_ORDER, &a, &b, "leader granted w2 token 1 at 0.900s, after it granted w1 token 1 at 0.004s");
 }
 
 TEST("one-vote speaks of a voter's two votes, or of two quorums that share none")
 {
     struct record a = record(900, N_VOTER, V_VOTES, N_W2), b = record(4, N_VOTER, V_VOTES, N_W1);
     set(&a, "epoch", TAG_INT, 3);
-    check(INV_ONE_VOTE, &a, &b, "leader.2 voted for w2 in epoch 3 at 0.900s, after for w1 at 0.004s");
+    check(INV_ONE_VOTE, &a, &b, "leader.2 voted for w2 in epoch 3 at 0.900s, after it voted for w1 at 0.004s");
     struct record c = grant_at(900, N_W2, 2), d = grant_at(4, N_W1, 1);
     check(INV_ONE_VOTE, &c, &d,
-          "leader granted w2 token 2 at 0.900s, by voters none of whom was asked when leader granted w1 token 1 at "
+          "leader granted w2 token 2 at 0.900s, but none of its voters took part when leader granted w1 token 1 at "
           "0.004s");
 }
 
 TEST("one-leader-per-term names the epoch and both leaders")
 {
     struct record a = grant_at(900, N_W2, 1), b = grant_at(4, N_W1, 1);
-    check(INV_ONE_LEADER_PER_TERM, &a, &b, "w2 was elected in epoch 1 at 0.900s, as w1 had been at 0.004s");
+    check(INV_ONE_LEADER_PER_TERM, &a, &b,
+          "w2 was elected in epoch 1 at 0.900s, but w1 had already won that epoch at 0.004s");
 }
 
 TEST("owner-releases and owner-extends name whose grant it was, and on whose word")
 {
     struct record a = with_token(record(900, N_LEADER, V_FREES, N_W2), 2), b = grant_at(4, N_W2, 2);
     set(&a, "by", TAG_NAME, N_W1);
-    check(INV_OWNER_RELEASES, &a, &b,
-          "leader freed the grant of w2 (token 2) at 0.900s, on the word of w1, after leader granted w2 token 2 at "
-          "0.004s");
+    check(
+        INV_OWNER_RELEASES, &a, &b,
+        "leader released the lock of w2 (token 2) at 0.900s, at the request of w1, after leader granted w2 token 2 at "
+        "0.004s");
     struct record c = with_token(record(900, N_LEADER, V_EXTENDS, N_W2), 2);
-    check(INV_OWNER_EXTENDS, &c, NULL, "leader extended the lease of w2 (token 2) at 0.900s, on the word of w1");
+    check(INV_OWNER_EXTENDS, &c, NULL, "leader extended the lease of w2 (token 2) at 0.900s, at the request of w1");
 }
 
 TEST("signs name who believed, who acted, and what had been granted")
 {
     struct record a = record(900, N_W1, V_BELIEVES, N_LEADER), b = record(4, N_W2, V_BELIEVES, N_LEADER);
     check(INV_SINGLE_HOLDER, &a, &b,
-          "w1 believed that it holds leader at 0.900s, while w2 had believed so since 0.004s");
+          "w1 believed that it held leader at 0.900s, while w2 had believed so since 0.004s");
     struct record c = with_token(record(900, N_W1, V_ACTS, N_LEADER), 1), d = grant_at(4, N_W2, 2);
-    check(INV_SINGLE_ACTOR, &c, &d, "w1 acted with token 1 at 0.900s, after leader granted w2 token 2 at 0.004s");
+    check(INV_SINGLE_ACTOR, &c, &d,
+          "w1 was still working with token 1 at 0.900s, after leader granted w2 token 2 at 0.004s");
     struct record e = grant_at(900, N_W2, 2), f = with_token(record(4, N_W1, V_ACTS, N_LEADER), 1);
     check(INV_SINGLE_ACTOR, &e, &f,
-          "leader granted w2 token 2 at 0.900s, while w1 was acting with token 1 since 0.004s");
+          "leader granted w2 token 2 at 0.900s, while w1 had been working with token 1 since 0.004s");
     struct record g = write_at(900, N_W1, 1);
     check(INV_NO_ZOMBIE_WRITE, &g, &d,
           "w1 wrote ledger with token 1 at 0.900s, after leader granted w2 token 2 at 0.004s");
@@ -209,13 +211,14 @@ TEST("final-stays-final names what came after the end, and who ended it")
 TEST("no-lost-job names who asked for it and got none, and what was last heard of it")
 {
     struct record a = record(900, N_W2, V_CLAIMS, N_JOBS), b = job_record(4, V_GRANTS, N_W1, 1);
-    check_of(INV_NO_LOST_JOB, N_JOB_OBJECT, &a, &b,
-             "\"mail-7\" is lost: w2 asked and got none at 0.900s, after jobs granted w1 token 1 of \"mail-7\" at "
-             "0.004s");
+    check_of(
+        INV_NO_LOST_JOB, N_JOB_OBJECT, &a, &b,
+        "\"mail-7\" is lost: w2 asked for a job and got none at 0.900s, after jobs granted w1 token 1 of \"mail-7\" at "
+        "0.004s");
     struct record c = record(900, N_JOBS, V_QUEUES, N_W2), d = record(4, N_JOBS, V_ADDS, N_JOB_OBJECT);
     set(&d, "by", TAG_NAME, N_W1);
     check_of(INV_NO_LOST_JOB, N_JOB_OBJECT, &c, &d,
-             "\"mail-7\" is lost: w2 asked and got none at 0.900s, after w1 added \"mail-7\" at 0.004s");
+             "\"mail-7\" is lost: w2 asked for a job and got none at 0.900s, after w1 added \"mail-7\" at 0.004s");
     struct record e = record(900, N_JOBS, V_ERASES, N_W2);
     set(&e, "of", TAG_NAME, N_ROW);
     check_of(INV_NO_LOST_JOB, N_ROW, &e, NULL, "jobs/42 is lost: w2 deleted jobs/42 at 0.900s");
@@ -227,25 +230,29 @@ TEST("linearizable names what was read, and the write or the read that it contra
     set(&a, "", TAG_INT, 5);
     set(&b, "", TAG_TEXT, N_KEY);
     check_of(INV_LINEARIZABLE, N_X, &a, &b,
-             "w1 read 5 from ledger/x at 0.900s, which no order of the calls allows: the write of \"k\" by w2, sent at "
+             "w1 read 5 from ledger/x at 0.900s, which contradicts the other reads and writes: the write of \"k\" by "
+             "w2, sent at "
              "0.004s, was answered before the read began");
     b = record(4, N_W2, V_DELETES, N_X);
     check_of(INV_LINEARIZABLE, N_X, &a, &b,
-             "w1 read 5 from ledger/x at 0.900s, which no order of the calls allows: the delete by w2, sent at 0.004s, "
+             "w1 read 5 from ledger/x at 0.900s, which contradicts the other reads and writes: the delete by w2, sent "
+             "at 0.004s, "
              "was answered before the read began");
     b = record(4, N_W2, V_GETS, N_X);
-    check_of(INV_LINEARIZABLE, N_X, &a, &b,
-             "w1 read 5 from ledger/x at 0.900s, which no order of the calls allows: w2 had read none at 0.004s");
+    check_of(
+        INV_LINEARIZABLE, N_X, &a, &b,
+        "w1 read 5 from ledger/x at 0.900s, which contradicts the other reads and writes: w2 had read none at 0.004s");
     a.tag[0] = TAG_NONE;
     check_of(INV_LINEARIZABLE, N_X, &a, NULL,
-             "w1 read none from ledger/x at 0.900s, which no order of the calls allows");
+             "w1 read none from ledger/x at 0.900s, which contradicts the other reads and writes");
 }
 
 TEST("single-claim names both attempts")
 {
     struct record a = job_record(900, V_GRANTS, N_W2, 2), b = job_record(4, V_GRANTS, N_W1, 1);
     check(INV_SINGLE_CLAIM, &a, &b,
-          "jobs granted w2 token 2 of \"mail-7\" at 0.900s, while the attempt of w1 (token 1, since 0.004s) still ran");
+          "jobs granted w2 token 2 of \"mail-7\" at 0.900s, while the claim of w1 (token 1, since 0.004s) was still "
+          "valid");
 }
 
 TEST("progress names what was free, and who asked for it")
@@ -267,7 +274,7 @@ TEST("what was said of locks is said of jobs and rows, with a token or without")
     struct record a = job_record(900, V_EXTENDS, N_W2, 2), b = job_record(4, V_EXPIRES, N_W1, 1);
     set(&a, "by", TAG_NAME, N_W1);
     check(INV_OWNER_EXTENDS, &a, &b,
-          "jobs extended the lease of w2 (token 2) on \"mail-7\" at 0.900s, on the word of w1, after jobs ended the "
+          "jobs extended the lease of w2 (token 2) on \"mail-7\" at 0.900s, at the request of w1, after jobs ended the "
           "lease of w1 (token 1) on \"mail-7\" at 0.004s");
     struct record c = record(900, N_JOBS, V_GRANTS, N_W2), d = record(4, N_JOBS, V_GRANTS, N_W1);
     set(&c, "of", TAG_NAME, N_ROW);
@@ -278,7 +285,7 @@ TEST("what was said of locks is said of jobs and rows, with a token or without")
     set(&e, "by", TAG_NAME, N_W1);
     set(&f, "by", TAG_NAME, N_W2);
     check(INV_NO_LOST_UPDATE, &e, &f,
-          "w1 set jobs/42.epoch at 0.900s, from a value that it had read before w2 set it at 0.004s");
+          "w1 set jobs/42.epoch at 0.900s, based on a value that it had read before w2 set it at 0.004s");
     struct record g = record(900, N_W1, V_EFFECTS, NONE16);
     set(&g, "", TAG_TEXT, N_CHARGE);
     set(&g, "job", TAG_TEXT, N_JOB);
@@ -289,7 +296,7 @@ TEST("a record that no sentence knows is told in its own words")
 {
     struct record a = record(900, N_JOBS, V_LISTS, N_ADA);
     set(&a, "", TAG_INT, 1);
-    check(INV_OWNER_COMPLETES, &a, NULL, "`jobs lists ada 1` at 0.900s");
+    check(INV_OWNER_COMPLETES, &a, NULL, "`jobs lists ada 1` at 0.900s, without a claim on it");
 }
 
 TEST("every invariant has a sentence, with one fact as with two")

@@ -345,7 +345,7 @@ if [ "$(sed -n '/s  [a-z]/s/s  [a-z].*//p' out | awk '{ print length }' | sort -
 # --- diff --------------------------------------------------------------------------------------------
 
 check "two cases differ" 1 diff paused.fence --case checked --case fenced
-says 'they part at 13.005s'
+says 'the runs first differ at 13.005s'
 says '> '
 check "two cases, by FILE:CASE" 1 diff paused.fence:checked paused.fence:fenced
 check "with a gate and without" 1 diff paused.fence --case fenced --without store-token

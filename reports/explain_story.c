@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_story.c - the two sentences that open an explanation: what went wrong for whom, and what came of it.
+ *
+ * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause.
+ */
+#include "reports/explain_part.h"
+#include "reports/verdict.h"
+
+#define FAULTS_NAMED 3 /* more are only counted */
+
+static void add_name(struct text *t, const struct explanation *x, name_id name)
+{
+    text_shown(t, name == NONE16 ? "a node" : line_name(&x->c->sim, name));
+}
+
+static const struct record *record_at(const struct explanation *x, uint32_t record)
+{
+    uint32_t n;
+    return &sim_trace(x->run->sim, &n)[record - 1];
+}
+
+/* --- what went wrong -------------------------------------------------------------------------------- */
+
+/* @ is whom the fault hits, ~ how long it lasts, # its size, ^ its direction. */
+static const char *const fault_words[FAULTS] = {
+    [FAULT_PAUSE] = "@ paused~",
+    [FAULT_SUSPEND] = "the machine of @ was suspended~",
+    [FAULT_CRASH] = "@ crashed",
+    [FAULT_PARTITION] = "the network split (@)~",
+    [FAULT_CUT] = "the link @ was cut~",
+    [FAULT_HEAL] = "the network healed",
+    [FAULT_DELAY] = "a message (@) was delayed by #",
+    [FAULT_DROP] = "a message (@) was lost",
+    [FAULT_DUPLICATE] = "a message (@) was duplicated",
+    [FAULT_REORDER] = "a message (@) was held back",
+    [FAULT_WALL_JUMP] = "the wall clock of @ jumped # ^",
+    [FAULT_DRIFT] = "the clock of @ began to drift",
+    [FAULT_SLEW] = "the clock of @ began to shift # ^",
+    [FAULT_SLOW] = "@ became slow~",
+    [FAULT_RESUME_ORDER] = "the wake-up order of @ was changed",
+};
+
+static void add_fault(struct text *t, const struct explanation *x, const struct fault_fact *row)
+{
+    const struct fault_plan *f = &x->c->sim.faults[row->fault];
+    for (const char *c = fault_words[f->kind]; *c != '\0'; c++) {
+        if (*c == '@') {
+            add_name(t, x, f->text);
+        } else if (*c == '#') {
+            text_duration(t, f->amount < 0 ? -f->amount : f->amount);
+        } else if (*c == '^') {
+            text_add(t, f->amount < 0 ? "back" : "ahead");
+        } else if (*c != '~') {
+            text_char(t, *c);
+        } else if (f->duration != NS_NEVER) {
+            text_add(t, " for ");
+            text_duration(t, f->duration);
+        }
+    }
+}
+
+/* A fault that waits for a message may never get one. Then it leaves no event. */
+static bool happened(const struct fault_fact *row) { return row->record > 0 || row->need == NEED_NEEDED; }
+
+static bool is_needed(const struct fault_fact *row) { return row->need == NEED_NEEDED || row->need == NEED_EITHER; }
+
+static uint32_t count_faults(const struct explanation *x, bool (*counts)(const struct fault_fact *))
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < x->n_faults; i++)
+        n += counts(&x->fault[i]);
+    return n;
+}
+
+/* The last lease that ran out on the way to the result; one of the node that broke the rule goes first. NULL: none. */
+static const struct record *lost_lease(const struct explanation *x)
+{
+    name_id culprit = x->what == EXPLAINED_RULE ? x->run->violation[x->index].node : NONE16;
+    const struct record *lost = NULL;
+    for (uint32_t i = 0; i < x->n_links; i++) {
+        const struct record *r = record_at(x, x->link[i].record);
+        if (r->verb == V_EXPIRES && (lost == NULL || lost->object != culprit || r->object == culprit))
+            lost = r;
+    }
+    return lost;
+}
+
+static void add_lost_lease(struct text *t, const struct explanation *x, const struct record *lost)
+{
+    struct value of = line_field(&x->c->sim, lost, "of");
+    add_name(t, x, lost->object);
+    text_add(t, "'s lease on ");
+    if (of.tag != TAG_NONE)
+        line_value(t, &x->c->sim, of);
+    else
+        add_name(t, x, lost->actor);
+    text_add(t, " ran out at ");
+    text_time(t, lost->at);
+}
+
+/* "At 5.000s w1 paused for 12s, and w1's lease on leader ran out at 10.002s" */
+static void add_faults(struct text *t, const struct explanation *x, const struct record *lost)
+{
+    bool (*counts)(const struct fault_fact *) = count_faults(x, is_needed) > 0 ? is_needed : happened;
+    uint32_t n = count_faults(x, counts), named = n > FAULTS_NAMED ? FAULTS_NAMED - 1 : n, told = 0;
+    bool more = named < n;
+    for (const struct fault_fact *row = x->fault; told < named; row++) {
+        if (!counts(row))
+            continue;
+        told++;
+        text_add(t, told == 1 ? "At " : told == named && !more ? ", and at " : ", at ");
+        ns at = row->record > 0 ? record_at(x, row->record)->at : row->at;
+        more = more || (n == 1 && lost != NULL && lost->at >= at);
+        text_time(t, at);
+        text_char(t, ' ');
+        add_fault(t, x, row);
+    }
+    text_add(t, more ? ", and " : "");
+    if (named < n) {
+        text_u64(t, n - named);
+        text_add(t, " more faults happened");
+    } else if (more) {
+        add_lost_lease(t, x, lost);
+    }
+}
+
+/* Two nodes that worked at once before the rule broke, one of them the node that broke it. NULL: none. */
+static const struct overlap *overlap_before(const struct explanation *x, const struct reason *reason)
+{
+    for (uint32_t i = 0; x->what == EXPLAINED_RULE && i < reason->n_overlaps; i++) {
+        const struct overlap *o = &reason->overlap[i];
+        const struct violation *v = &x->run->violation[x->index];
+        if (o->from < v->at && (o->first == v->node || o->second == v->node))
+            return o;
+    }
+    return NULL;
+}
+
+static void add_beginning(struct text *t, const struct explanation *x, const struct reason *reason)
+{
+    const struct record *lost = lost_lease(x);
+    const struct overlap *overlap = overlap_before(x, reason);
+    bool any = count_faults(x, happened) > 0;
+    if (any && x->calm.end != REPLAY_SAME) {
+        add_faults(t, x, lost);
+        return;
+    }
+    text_add(t, any ? "No fault was needed" : "No fault happened");
+    text_add(t, lost == NULL && overlap == NULL ? "" : any ? ": " : ", but ");
+    if (lost != NULL)
+        add_lost_lease(t, x, lost);
+    else if (overlap != NULL)
+        reason_add_overlap(t, x->run, overlap);
+    else if (x->what == EXPLAINED_RULE)
+        text_add(t, ": the normal steps of the programs are enough to break a rule");
+}
+
+/* --- what came of it -------------------------------------------------------------------------------- */
+
+/* @ is the node of the violation, # its store, lock or job, ! its side effect. */
+static const char *const result_words[INVARIANTS] = {
+    [INV_NO_STALE_WRITE] = "# accepted a stale write from @",
+    [INV_NO_LOST_UPDATE] = "@ overwrote a change in # that it had not seen",
+    [INV_NO_LOST_ACK] = "a write of @ was gone, although # had confirmed it",
+    [INV_OWNER_COMPLETES] = "@ changed the status of job # without a current claim on it",
+    [INV_FINAL_STAYS_FINAL] = "job # was changed, although it had already ended",
+    [INV_NO_LOST_JOB] = "job # was lost: it was not finished, and no worker got it",
+    [INV_EFFECT_ONCE] = "@ repeated the side effect !",
+    [INV_LINEARIZABLE] = "@ read a value from # that contradicts the other reads and writes",
+    [INV_SINGLE_GRANT] = "@ got # while an earlier lease on it was still running",
+    [INV_TOKEN_ORDER] = "@ got a token for # that was no higher than an earlier one",
+    [INV_ONE_VOTE] = "# backed two candidates where only one was allowed",
+    [INV_ONE_LEADER_PER_TERM] = "@ was elected in an epoch that already had a leader",
+    [INV_NO_EARLY_REGRANT] = "@ got # before the previous lease was really over",
+    [INV_OWNER_RELEASES] = "@ released #, although the current lease was not its own",
+    [INV_SINGLE_CLAIM] = "@ got job # while another claim on it was still valid",
+    [INV_OWNER_EXTENDS] = "@ changed the end of a lease on # without a current claim on it",
+    [INV_SINGLE_PRIMARY] = "two primaries of # were confirming writes",
+    [INV_SINGLE_HOLDER] = "@ and another process both believed that they held #",
+    [INV_SINGLE_ACTOR] = "@ was still working under an old lease on #, which had been granted again",
+    [INV_NO_ZOMBIE_WRITE] = "# accepted a write from @, although a newer token had been granted",
+    [INV_PROGRESS] = "# had been free for too long, although a worker wanted it",
+};
+
+static void add_violation(struct text *t, const struct explanation *x, const struct violation *v)
+{
+    ASSERT(result_words[v->invariant] != NULL);
+    text_add(t, "At ");
+    text_time(t, v->at);
+    text_char(t, ' ');
+    for (const char *c = result_words[v->invariant]; *c != '\0'; c++) {
+        if (*c == '@' || *c == '#')
+            add_name(t, x, *c == '@' ? v->node : v->resource);
+        else if (*c == '!')
+            verdict_effect(t, &x->c->sim, record_at(x, v->record));
+        else
+            text_char(t, *c);
+    }
+}
+
+static void add_miss(struct text *t, const struct explanation *x, const struct miss *m)
+{
+    text_add(t, "At ");
+    text_time(t, m->at);
+    text_add(t, " the expectation in line ");
+    text_u64(t, x->c->expectations[m->expectation].line);
+    text_add(t, " was false");
+}
+
+void tell_story(struct telling *k, struct reason *reason)
+{
+    const struct explanation *x = k->x;
+    struct text *t = &k->story;
+    add_beginning(t, x, reason);
+    text_add(t, ". ");
+    switch (x->what) {
+    case EXPLAINED_RULE: add_violation(t, x, &x->run->violation[x->index]); break;
+    case EXPLAINED_ALWAYS:
+    case EXPLAINED_EXPECTATION: add_miss(t, x, &x->run->misses[x->index]); break;
+    case EXPLAINED_END: text_add(t, "The run stopped at an error or a limit, so it has no verdict"); break;
+    case EXPLAINED_HOLDS:
+        text_add(t, "The case ");
+        text_add(t, text_c(&reason->sentence));
+        break;
+    }
+    text_char(t, '.');
+}
