@@ -1,9 +1,9 @@
 # Fencepost: the whole build.
 #
-#   make            build/fencepost, in seconds
+#   make            build/fencepost, in about a minute
 #   make replay     the library of scenarios, with nothing but a C compiler and make
 #   make deps test  what the tests want (by apt, where there is apt), then the tests
-#   make install    the program, its manual, completions and library, below PREFIX
+#   make install    the program, its manual, completions and library, below prefix
 #   make help       every other target
 #
 # Everything is built into build/, which git ignores. A second build with other flags goes beside
@@ -16,7 +16,7 @@ CC := $(or $(shell for c in cc gcc clang; do command -v $$c && break; done),cc)
 endif
 CC ?= cc
 CFLAGS ?= -O2 -g1
-WERROR ?= $(if $(CI),-Werror)
+WERROR ?=
 BUILD ?= build
 RUN ?=
 SCENARIOS ?= scenarios
@@ -145,10 +145,10 @@ EMBED_FILES = $(foreach f,$(2),<$f $(call EMBED,$(call file_id,$f));) \
     $(foreach f,$(2),echo '{"$(basename $(notdir $f))", (const char *)embedded_$(call file_id,$f),'; \
         echo 'sizeof embedded_$(call file_id,$f)},';) \
     echo '};'; echo 'const uint32_t $(1)_n = sizeof $(1) / sizeof *$(1);';
-$(BUILD)/reports/lessons.c: $(LESSONS) $(STARTERS) Makefile
+$(BUILD)/reports/lessons.c: reports/lesson.css $(LESSONS) $(STARTERS) Makefile
 	@mkdir -p $(@D)
 	$(call SAY,EMBED){ echo '#include "reports/lessons.h"'; $(call EMBED_FILES,lessons,$(LESSONS)) \
-	    $(call EMBED_FILES,starters,$(STARTERS)) } >$@.part && mv $@.part $@
+	    $(call EMBED_FILES,starters,$(STARTERS)) $(call EMBED_PAGE,lesson_css,$<); } >$@.part && mv $@.part $@
 
 $(BUILD)/reports/embedded.o $(BUILD)/reports/lessons.o: $(BUILD)/reports/%.o: $(BUILD)/reports/%.c $(BUILD)/flags
 	$(call SAY,CC)$(CC) $(ALL_CFLAGS) -c -o $@ $<
@@ -177,36 +177,29 @@ $(BUILD)/flags: force
 
 # --- installing -------------------------------------------------------------------------
 
-# PREFIX is where it will be; DESTDIR, for who makes a package, a root that it is put below until then. The library and
-# the language go with the program, which asks for neither: they are what a reader of the manual is sent to.
+# The folders have GNU's names. PREFIX is another name for prefix. DESTDIR is a package's staging folder.
 PREFIX ?= /usr/local
-LIBRARY_DIR = $(PREFIX)/share/fencepost/scenarios
-BIN = $(DESTDIR)$(PREFIX)/bin
-SHARE = $(DESTDIR)$(PREFIX)/share
-MAN_PAGE = $(SHARE)/man/man1/fencepost.1
-COMPLETE_BASH = $(SHARE)/bash-completion/completions/fencepost
-COMPLETE_ZSH = $(SHARE)/zsh/site-functions/_fencepost
-COMPLETE_FISH = $(SHARE)/fish/vendor_completions.d/fencepost.fish
+prefix = $(PREFIX)
+exec_prefix = $(prefix)
+bindir = $(exec_prefix)/bin
+datarootdir = $(prefix)/share
+datadir = $(datarootdir)
+mandir = $(datarootdir)/man
+docdir = $(datarootdir)/doc/fencepost
 
-.PHONY: install uninstall
+quoted = '$(subst ','\'',$(1))'
+INSTALLER = TO_ROOT=$(call quoted,$(DESTDIR)) TO_BIN=$(call quoted,$(bindir)) TO_DATA=$(call quoted,$(datadir)) \
+    TO_MAN=$(call quoted,$(mandir)) TO_DOC=$(call quoted,$(docdir)) BUILD='$(BUILD)' RUN='$(RUN)' sh .ci/install.sh
+
+# The program is linked again, straight into bindir, with the path of its library. So the prefix may be chosen after
+# the build, and `sudo make install` leaves no file of root's in $(BUILD).
+.PHONY: install uninstall installcheck
 install: $(BUILD)/fencepost
-	@set -e; umask 022; \
-	    mkdir -p '$(BIN)' $(foreach f,$(MAN_PAGE) $(COMPLETE_BASH) $(COMPLETE_ZSH) $(COMPLETE_FISH),'$(dir $(f))'); \
-	    rm -rf '$(DESTDIR)$(LIBRARY_DIR)'; \
-	    find scenarios -name '*.fence' -o -name '*.md' | LC_ALL=C sort | while read -r file; do \
-	        mkdir -p "$(SHARE)/fencepost/$$(dirname "$$file")"; cp "$$file" "$(SHARE)/fencepost/$$file"; done; \
-	    mkdir -p '$(SHARE)/doc/fencepost'; cp README.md LICENSE '$(SHARE)/doc/fencepost'; \
-	    $(RUN) $(BUILD)/fencepost manual '$(LIBRARY_DIR)' >'$(MAN_PAGE)'; \
-	    $(RUN) $(BUILD)/fencepost completion bash >'$(COMPLETE_BASH)'; \
-	    $(RUN) $(BUILD)/fencepost completion zsh >'$(COMPLETE_ZSH)'; \
-	    $(RUN) $(BUILD)/fencepost completion fish >'$(COMPLETE_FISH)'; \
-	    cp $(BUILD)/fencepost '$(BIN)/fencepost.part'; mv '$(BIN)/fencepost.part' '$(BIN)/fencepost'
-	@echo 'installed: $(BIN)/fencepost, its manual, completions and $(DESTDIR)$(LIBRARY_DIR)'
+	@$(INSTALLER) $@ $(CC) -std=c11 $(DEFINES) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) scenarios/installed.c \
+	    $(filter-out %/installed.o,$(FRONT_O) $(LIBRARY_O))
 
-# Folders that others use as well stay.
-uninstall:
-	rm -f '$(BIN)/fencepost' '$(MAN_PAGE)' '$(COMPLETE_BASH)' '$(COMPLETE_ZSH)' '$(COMPLETE_FISH)'
-	rm -rf '$(SHARE)/fencepost' '$(SHARE)/doc/fencepost'
+uninstall installcheck:
+	@$(INSTALLER) $@
 
 # --- running ----------------------------------------------------------------------------
 
@@ -218,7 +211,9 @@ replay: $(BUILD)/fencepost
 test: $(BUILD)/fencepost $(BUILD)/tests $(BUILD)/selftest
 	@CC='$(CC)' BUILD='$(BUILD)' MAKE='$(MAKE)' MAKEFLAGS= sh .ci/test.sh
 
-check: test
+# The short test for packagers. It builds nothing but the program.
+check: $(BUILD)/fencepost
+	@CC='$(CC)' BUILD='$(BUILD)' PART=quick sh .ci/test.sh
 
 golden: $(BUILD)/fencepost
 	@sh .ci/golden.sh compare $(BUILD)/fencepost
@@ -342,14 +337,16 @@ deps-ci:
 
 # --- the rest ---------------------------------------------------------------------------
 
-.PHONY: clean help
-clean:
+.PHONY: clean distclean help
+clean distclean:
 	rm -rf $(BUILD)
 
 help:
 	@echo 'make                  $(BUILD)/fencepost'
 	@echo 'make replay           replay the library of scenarios'
-	@echo 'make install          below PREFIX (/usr/local), with DESTDIR for packages; uninstall'
+	@echo 'make install          install below prefix=/usr/local; also takes bindir, datadir, mandir, docdir, DESTDIR'
+	@echo 'make installcheck     run the installed library with the installed program; uninstall removes both'
+	@echo 'make check            test the built program, in under a minute'
 	@echo 'make deps test        install what the tests want; run them all'
 	@echo 'make golden, bless    compare with the golden digests and traces; rewrite them'
 	@echo 'make reference        write scenarios/reference.md, from the table of words'
@@ -366,4 +363,4 @@ help:
 	@echo 'make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)'
 	@echo 'make top              the ten longest functions'
 	@echo 'make deps-ci          cross compilers, musl, qemu-user, valgrind, linters'
-	@echo 'make format, clean'
+	@echo 'make format, clean, distclean'

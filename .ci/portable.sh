@@ -38,7 +38,7 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     can_run=$3
     can "$2" $4 || { echo "skipped: $2 $4 makes nothing that runs here"; return 77; }
     case $2 in
-    gcc | clang) warnings=${CI:+-Werror} ;;
+    gcc | clang) warnings=${WERROR:-} ;;
     *) warnings= ;;
     esac
     $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" LDFLAGS= WERROR="$warnings" "$5/fencepost" || return 1

@@ -1,6 +1,6 @@
 #!/bin/sh
 # make test: everything that needs no more than a C compiler, and more where there is more.
-# PART=plain or PART=sanitized runs one half.
+# PART=plain or PART=sanitized runs one half. PART=quick is `make check`.
 . .ci/steps.sh
 
 fencepost=$BUILD/fencepost
@@ -62,6 +62,13 @@ drivers() {
     done
 }
 
+if [ "${PART:-}" = quick ]; then
+    step "the library, every case as expected" "$fencepost" run scenarios
+    step "golden digests and traces" sh .ci/golden.sh compare "$fencepost"
+    for script in scenarios/released_test.sh scenarios/verdicts_test.sh reports/grade_test.sh reports/report_test.sh; do
+        step "$script" env FENCEPOST="$fencepost" sh "$script"
+    done
+fi
 if [ "${PART:-plain}" = plain ]; then
     step "unit tests" "$BUILD/tests"
     step "the library, every case as expected" "$fencepost" run scenarios
@@ -81,5 +88,5 @@ if [ "${PART:-sanitized}" = sanitized ]; then
     step "digests, pages, exports and findings, sanitized" sanitized_outputs
     step "fuzz drivers over their first inputs" drivers
 fi
-[ $((passed + failed + skipped)) -gt 0 ] || { echo "PART is plain or sanitized, not '$PART'"; exit 2; }
+[ $((passed + failed + skipped)) -gt 0 ] || { echo "PART is plain, sanitized or quick, not '$PART'"; exit 2; }
 finish

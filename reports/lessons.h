@@ -21,4 +21,7 @@ extern const uint32_t lessons_n;
 extern const struct handed_out starters[];
 extern const uint32_t starters_n;
 
+extern const unsigned char embedded_lesson_css[];
+extern const size_t embedded_lesson_css_n;
+
 #endif

@@ -246,9 +246,9 @@ static void put_walk(struct text *t, const char *library)
 {
     struct text all = {0}, one = {0};
     text_add(&all, "fencepost run ");
-    text_add(&all, library);
+    text_shell(&all, library);
     text_add(&one, "one=");
-    text_add(&one, library);
+    text_shell(&one, library);
     text_add(&one, "/seeds/f1-paused-leader.fence");
     text_add(t, ".Sh EXAMPLES\nReplay the library, and choose one of its files:\n");
     roff_literal_begin(t);
@@ -299,7 +299,8 @@ int command_manual(const struct options *o)
         return STATUS_WRONG;
     }
     struct text t = front_report(1);
-    put_manual(&t, o->tables, o->n_operands > 0 ? o->operand[0] : LIBRARY);
+    const char *library = files_installed()[0] != '\0' ? files_installed() : LIBRARY;
+    put_manual(&t, o->tables, o->n_operands > 0 ? o->operand[0] : library);
     int status = front_put(&t);
     text_free(&t);
     return status;

@@ -61,6 +61,21 @@ static char *join(const char *folder, const char *name)
     return path;
 }
 
+#define PLACE_BYTES 4096
+
+/* Where a path is on disk: the path itself, or its place in the installed library, written to `place`. */
+static const char *on_disk(const char *path, char place[PLACE_BYTES])
+{
+    static const char library[] = "scenarios";
+    const size_t n = sizeof library - 1;
+    struct stat st;
+    if (files_installed()[0] == '\0' || strncmp(path, library, n) != 0 || (path[n] != '\0' && path[n] != '/') ||
+        lstat(library, &st) == 0)
+        return path;
+    int length = snprintf(place, PLACE_BYTES, "%s%s", files_installed(), path + n);
+    return length > 0 && length < PLACE_BYTES ? place : path;
+}
+
 static bool is_scenario(const char *name)
 {
     size_t n = strlen(name);
@@ -74,10 +89,12 @@ static enum file_problem take(struct files *f, struct files *todo, const char *f
     char *path = join(folder, name);
     if (path == NULL)
         return FILE_NO_MEMORY;
-    if (lstat(path, &st) == 0) {
+    char place[PLACE_BYTES];
+    const char *real = on_disk(path, place);
+    if (lstat(real, &st) == 0) {
         if (S_ISDIR(st.st_mode))
             return push(todo, path);
-        bool file = S_ISREG(st.st_mode) || (S_ISLNK(st.st_mode) && stat(path, &st) == 0 && S_ISREG(st.st_mode));
+        bool file = S_ISREG(st.st_mode) || (S_ISLNK(st.st_mode) && stat(real, &st) == 0 && S_ISREG(st.st_mode));
         if (file && is_scenario(name))
             return push(f, path);
     }
@@ -87,7 +104,8 @@ static enum file_problem take(struct files *f, struct files *todo, const char *f
 
 static enum file_problem read_folder(struct files *f, struct files *todo, const char *folder)
 {
-    DIR *d = opendir(folder);
+    char place[PLACE_BYTES];
+    DIR *d = opendir(on_disk(folder, place));
     if (d == NULL) {
         f->error = errno;
         return errno == ENOMEM ? FILE_NO_MEMORY : FILE_UNREADABLE;
@@ -142,7 +160,8 @@ enum file_problem files_add(struct files *f, const char *path)
     f->error = 0;
     if (is_standard_input(path))
         return push(f, join(path, NULL));
-    if (stat(path, &st) != 0) {
+    char place[PLACE_BYTES];
+    if (stat(on_disk(path, place), &st) != 0) {
         f->error = errno;
         return errno == ENOENT || errno == ENOTDIR ? FILE_MISSING : FILE_UNREADABLE;
     }
@@ -227,7 +246,8 @@ enum file_problem file_read_most(const char *path, size_t most, char **bytes, si
         *error = problem == FILE_UNREADABLE ? *error : 0;
         return problem;
     }
-    FILE *in_file = fopen(path, "rb");
+    char place[PLACE_BYTES];
+    FILE *in_file = fopen(on_disk(path, place), "rb");
     if (in_file == NULL) {
         *error = errno;
         return not_opened(errno);

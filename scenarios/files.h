@@ -6,6 +6,8 @@
  * machine. Names that begin with a dot are left out, and links to folders are not followed: no walk
  * goes round in a circle. A file that is named is read whatever it is called; "-" is standard input, which is read
  * once and kept, so that it can be named twice.
+ *
+ * If the current folder has no `scenarios`, an installed program reads `scenarios` and `scenarios/...` from its library.
  */
 #ifndef FENCEPOST_SCENARIOS_FILES_H
 #define FENCEPOST_SCENARIOS_FILES_H
@@ -30,6 +32,9 @@ struct files {
     size_t n, capacity;
     int error; /* errno of the last problem, 0: none */
 };
+
+/* The folder of the installed library; "" if this program is not installed. */
+const char *files_installed(void);
 
 void files_free(struct files *f);
 /* Adds a file, or what a folder holds. */
