@@ -51,7 +51,7 @@ wrong() {
 check "fuzz finds what breaks a case" 1 fuzz open.fence
 says 'case open without store-token violates no-stale-write by w1'
 says '# no-stale-write is broken by w1 at '
-says '# minimal: without a fault it holds (exhaustive: '
+says '# minimal: without a fault it holds (fully searched: '
 says '# found by: fencepost fuzz open.fence --case open --seed 1 (schedule '
 says ': pause w1 for '
 complains 'case open: no-stale-write is broken by w1 at '
@@ -62,9 +62,10 @@ check "what was found is found again by the command in it" 1 $(sed -n 's/.*found
 if cmp -s out found.fence; then good; else bad "not the same"; fi
 check "fuzz finds nothing" 0 fuzz fenced.fence -n 2000
 says 'case fenced: nothing found in 2,000 schedules'
-says '  single '
-says 'independent samples, none broke it: with 95 % confidence fewer than 3 in '
-says '  menu: 7 faults, of its `may` lines; within 1m50s; ties at one instant are not explored'
+says '  Schedules by strategy: single '
+says 'random samples, none failed. With 95 % confidence, fewer than 3 in '
+says '  The search chose from 7 possible faults (the `may` lines), within 1m50s of simulated time.'
+says 'It did not reorder events that happen at the same instant'
 silent
 no_escapes
 check "every case that says holds, until one is broken" 1 fuzz writers.fence -n 500
@@ -73,16 +74,16 @@ check "one case" 0 fuzz writers.fence -n 500 --case fenced
 says 'case fenced: nothing found in 500 schedules'
 check "one schedule" 0 fuzz fenced.fence --schedules 1
 says 'nothing found in 1 schedule'
-says 'no independent samples: nothing is said of schedules that were not played'
+says 'no random samples, so this says nothing about other schedules'
 check "without a gate" 1 fuzz fenced.fence --without store-token
 says 'case fenced without store-token violates no-stale-write by w1'
 reads_back
 check "fewer than 3 in 3 says nothing" 0 fuzz fenced.fence -n 3 --strategy swarm
-says '3 independent samples, none broke it: too few to say more'
+says '3 random samples, none failed. That is too few to say more'
 check "fewer than 3 in 4 is the first that does" 0 fuzz fenced.fence -n 4 --strategy swarm
-says '4 independent samples, none broke it: with 95 % confidence fewer than 3 in 4 such do'
+says '4 random samples, none failed. With 95 % confidence, fewer than 3 in 4 such samples do'
 check "one sample is one" 0 fuzz fenced.fence -n 1 --strategy swarm
-says '1 independent sample, none broke it: too few to say more'
+says '1 random sample, none failed. That is too few to say more'
 check "the smallest menu and all singles" 0 fuzz fenced.fence --strategy single
 says 'nothing found in'
 for arm in portfolio swarm guided branch uniform pct; do
@@ -90,7 +91,7 @@ for arm in portfolio swarm guided branch uniform pct; do
     says 'nothing found in 200 schedules'
 done
 check "a baseline says nothing of what was not played" 0 fuzz fenced.fence --strategy uniform -n 200
-says 'no independent samples'
+says 'no random samples'
 
 cp open.fence ./-dash.fence
 check "a name that begins with a dash" 1 fuzz -- -dash.fence
@@ -153,6 +154,7 @@ same_in_json fuzz open.fence
 check "-o writes what was found" 1 fuzz open.fence -o broken.fence
 prints_nothing
 complains 'case open: no-stale-write is broken'
+complains 'To see why, run: fencepost explain broken.fence'
 cp broken.fence out
 reads_back
 check "-o makes no folder" 3 fuzz open.fence -o new/er/broken.fence
@@ -239,7 +241,7 @@ says '"own_faults":1'
 # --- kept, divided, merged ---------------------------------------------------------------------------------
 
 check "all samples, as a record" 0 fuzz fenced.fence -n 900 --shard 1/1
-complains 'case fenced: 900 independent schedules, none broke it'
+complains 'case fenced: 900 random samples, none failed'
 cp out whole
 for i in 1 2 3; do
     check "shard $i of 3" 0 fuzz fenced.fence -n 900 --shard $i/3 -o shard$i
@@ -252,25 +254,25 @@ if cmp -s out whole; then bad "all the same"; else good; fi
 check "a shard finds, and goes on to the next case" 1 fuzz turned.fence -n 600 --shard 1/1
 complains 'case open: '
 complains 'case fenced: '
-complains 'as a scenario: fencepost shrink FILE RECORD'
+complains 'To get the failure as a scenario, run: fencepost shrink FILE SHARD-FILE'
 cp out found
 check "a record's finding as a scenario" 0 shrink turned.fence found --case open
 complains 'case open: no-stale-write is broken by '
 reads_back
 check "a record of several cases" 2 shrink turned.fence found
-complains 'found: records of 2 cases: say by --case which'
+complains 'found: this shard file has 2 cases. Choose one with --case'
 check "a record with other options" 2 shrink turned.fence found --case open --without lease-check
-complains 'found: a record of another case, or of other options than these'
+complains 'found: this shard has another case or other options. Use those of its search'
 check "a record without a finding" 2 shrink fenced.fence whole
-complains 'case fenced breaks nothing: there is nothing to shrink'
+complains 'case fenced breaks nothing, so there is nothing to shrink'
 check "a record's finding that is not looked for" 2 shrink turned.fence found --case open --find single-grant
-complains 'case open breaks nothing of what --find names'
+complains 'case open breaks nothing that --find names'
 check "one shard's record of a case without its own faults" 1 fuzz "$tree/scenarios/seeds/f1-paused-leader.fence" \
     --case fenced --without store-token --rediscover kinds -n 600 --shard 1/1 -o stripped
 check "its finding as a scenario" 0 shrink "$tree/scenarios/seeds/f1-paused-leader.fence" stripped \
     --without store-token --rediscover kinds
 reads_back
-wrong '--rediscover says where an input or a record is from, and here is none' \
+wrong '--rediscover needs a fuzzer input or a shard file after the scenario' \
     shrink "$tree/scenarios/seeds/f1-paused-leader.fence" --rediscover kinds
 sed 's/^sample.*/&9/; s/^case.*/& x/' found >damaged
 check "a record that was changed is not shrunk" 2 shrink turned.fence damaged --case open
@@ -306,7 +308,7 @@ check "each finding keeps its culprit" 1 fuzz "$tree/scenarios/seeds/f1-paused-l
     --without store-token --rediscover kinds --seed 3 -n 3000 --state kept-two --keep-going
 says '2 findings in kept-two: no-stale-write by w1, no-stale-write by w2'
 holds kept-two/fenced.no-stale-write-2.fence '# no-stale-write is broken by w2 at '
-holds kept-two/fenced.no-stale-write-2.fence '# no certificate that it is minimal: with fewer faults somebody else breaks it'
+holds kept-two/fenced.no-stale-write-2.fence '# may not be minimal: with fewer faults, another node breaks the rule'
 cp -r kept-two kept-whole
 rm kept-two/fenced.no-stale-write.fence
 head -c 40 kept-whole/fenced.no-stale-write-2.fence >kept-two/fenced.no-stale-write-2.fence
@@ -338,10 +340,10 @@ says 'case one: nothing found in 200 schedules'
 
 check "of several that are looked for, one that breaks in the calm run does not hide the others" 0 \
     fuzz "$tree/scenarios/seeds/f1-paused-leader.fence" --case fenced --find split-brain -n 300
-complains 'case fenced breaks single-actor without any fault of a search: it is not looked for'
+complains 'case fenced breaks single-actor before the search adds a fault, so the search skips that rule'
 says 'case fenced: nothing found in 300 schedules'
 check "unless all of them do" 1 fuzz "$tree/scenarios/seeds/f1-paused-leader.fence" --case fenced --find single-actor
-complains 'case fenced breaks single-actor without any fault of a search: there is nothing to look for'
+complains 'case fenced breaks single-actor before the search adds a fault, so there is nothing to search for'
 
 # As many faults as one likes.
 sed '/^at most/d' fenced.fence >wide.fence
@@ -350,7 +352,7 @@ sed '/^at most/d' fenced.fence >wide.fence
 
 check "fuzz --reach finds a schedule that reaches it" 1 fuzz fenced.fence --reach drop:written
 says '# drop:written is reached at '
-says '# minimal: without a fault it is not reached (exhaustive: 1 schedule, 7 faults on the menu, within 1m50s)'
+says '# minimal: without a fault it is not reached (fully searched: 1 schedule, 7 possible faults, within 1m50s)'
 says '# found by: fencepost fuzz fenced.fence --case fenced --reach drop:written --seed 1 (schedule '
 says 'case fenced holds'
 says 'drop ledger -> w1'
@@ -363,20 +365,20 @@ check "a situation in a case that breaks: it says so" 1 fuzz open.fence --reach 
 says 'pause w1 for '
 reads_back
 check "a situation by two faults" 1 fuzz fenced.fence --reach pause:past-its-lease
-says '# minimal: nothing with fewer faults reaches it (exhaustive: '
+says '# minimal: no schedule with fewer faults reaches it (fully searched: '
 reads_back
 check "fuzz --reach, of several whichever is found" 1 fuzz fenced.fence --reach slow:idle --reach pause:acquiring
 says '# pause:acquiring is reached at '
 check "fuzz --reach finds nothing" 0 fuzz fenced.fence --reach crash:idle -n 500
 says 'case fenced: nothing found in 500 schedules'
-says 'independent samples, none reached it: with 95 % confidence fewer than 3 in '
+says 'random samples, none reached it. With 95 % confidence, fewer than 3 in '
 silent
 check "what no run can reach is searched for all the same, and the reason said" 0 fuzz fenced.fence --reach slow:idle -n 500
 says '  slow:idle is never reached: only a service answers'
 check "all that none can" 0 fuzz fenced.fence --reach never -n 500
 says '  pause-thread:at-rest is never reached: a service has one thread'
 check "the file reaches it by itself" 1 fuzz paused.fence --reach pause:between-check-and-act
-complains 'case open reaches pause:between-check-and-act without any fault of a search'
+complains 'case open reaches pause:between-check-and-act before the search adds a fault'
 prints_nothing
 check "every case, whatever it says" 1 fuzz paused.fence --reach crash:holding -n 4000
 reads_back
@@ -401,13 +403,15 @@ if [ -e reach-on/fenced.drop-written.fence ]; then good; else bad "no file of it
 
 check "exhaust is complete" 0 exhaust fenced.fence
 says 'case fenced: complete: no schedule with at most 2 faults breaks it'
-says '  menu: 7 faults, of its `may` lines; within 1m50s; ties at one instant are not explored; linearizable is not judged'
+says '  The search chose from 7 possible faults (the `may` lines), within 1m50s of simulated time.'
+says 'It did not reorder events that happen at the same instant'
+says 'It did not check the rule linearizable'
 silent
 no_escapes
 check "exhaust finds" 1 exhaust open.fence
 says ' violates no-stale-write by w1'
 says 'found by: fencepost exhaust open.fence --case open --faults 2'
-complains ', with 1 fault, and nothing with fewer does'
+complains ', with 1 fault. No schedule with fewer faults does that'
 no_escapes
 reads_back
 cat >full.fence <<'END'
@@ -431,8 +435,8 @@ may duplicate
 may delay up to 2s
 END
 check "exhaust finds what may not have the fewest faults" 1 exhaust full.fence
-says '# no certificate that it is minimal: some schedules end at a capacity, or with an error of the scenario; at least 1'
-complains 'with 2 faults, and nothing with fewer does, but what ended at a capacity of the file, or with an error of it,'
+says '# may not be minimal: some schedules stopped at an error or a limit; at least 1'
+complains 'with 2 faults. No schedule with fewer faults does that, but some stopped at an error or a limit'
 check "no fault at all" 0 exhaust open.fence --faults 0
 says 'complete: no schedule with at most 0 faults breaks it'
 check "one fault" 0 exhaust fenced.fence -k 1
@@ -440,11 +444,11 @@ says 'with at most 1 fault breaks it'
 check "every schedule for itself" 0 exhaust fenced.fence --faults 1 --enumerate
 says 'complete: no schedule with at most 1 fault breaks it'
 check "exhaust is not complete: --steps" 4 exhaust wide.fence --faults 4 --steps 1 --enumerate
-says 'not complete: --steps ended at bound '
+says 'not complete: --steps ran out while trying schedules with '
 check "exhaust is not complete: --memory" 4 exhaust wide.fence --faults 8 --memory 256K
-says 'not complete: --memory ended at bound '
+says 'not complete: --memory ran out while trying schedules with '
 check "exhaust is not complete: --time" 4 exhaust wide.fence --faults 8 --enumerate --time 100ms
-says 'not complete: --time ended at bound '
+says 'not complete: --time ran out while trying schedules with '
 check "JSON of a complete search" 0 exhaust fenced.fence --json
 json
 says '"end":"complete","complete":true,"bound":2,'
@@ -516,10 +520,10 @@ for value in 0 5 255K 1k 1MB '' 1025G 99999999999999999999G; do
     wrong "--memory takes a size from 256K to 1024G, like 512M, not '$value'" exhaust open.fence --memory "$value"
 done
 wrong "did you mean 'swarm'?" fuzz open.fence --strategy swam
-wrong "no strategy 'zzzzzz'; there is portfolio, single, swarm" fuzz open.fence --strategy zzzzzz
+wrong "no strategy 'zzzzzz'; the strategies are portfolio, single, swarm" fuzz open.fence --strategy zzzzzz
 wrong "did you mean 'no-stale-write'?" fuzz open.fence --find no-stale-wrote
 wrong "did you mean 'split-brain'?" exhaust open.fence --find split-brian
-wrong "no invariant 'zzzzzzzz'; \`fencepost list invariants\` shows them" fuzz open.fence --find zzzzzzzz
+wrong "no rule 'zzzzzzzz'; \`fencepost list invariants\` shows them" fuzz open.fence --find zzzzzzzz
 wrong "--rediscover takes 'kinds' or 'all', not 'kind'" fuzz open.fence --rediscover kind
 wrong "did you mean 'store-token'?" fuzz open.fence --without stoer-token
 wrong "--set takes NAME=VALUE" fuzz open.fence --set x
@@ -532,34 +536,34 @@ for value in 0/4 5/4 4 /4 4/ x/4 1/65537 1/4/5 ''; do
     wrong "--shard takes I/N with I from 1 to N and N up to 65536, like 3/64, not '$value'" fuzz open.fence --shard "$value"
 done
 wrong "no situation 'pause:holdng'; did you mean 'pause:holding'?" fuzz fenced.fence --reach pause:holdng
-wrong "no situation 'x', which is FAULT:DOING, like pause:holding" fuzz fenced.fence --reach x
+wrong "no situation 'x'; write FAULT:ACTIVITY, like pause:holding" fuzz fenced.fence --reach x
 wrong "no situation ''" fuzz fenced.fence --reach ''
-wrong "--find looks for what breaks, --reach for what happens" fuzz fenced.fence --reach drop:grant --find no-stale-write
-wrong "a shard keeps what breaks: it takes no --reach" fuzz fenced.fence --reach drop:grant --shard 1/2
+wrong "--find and --reach do not work together" fuzz fenced.fence --reach drop:grant --find no-stale-write
+wrong "--shard saves only broken rules. Leave out --reach" fuzz fenced.fence --reach drop:grant --shard 1/2
 wrong "exhaust has no option '--reach'" exhaust fenced.fence --reach drop:grant
-wrong "--keep-going writes what it finds to the folder of --state" fuzz open.fence --keep-going
+wrong "--keep-going needs a folder for its findings. Add --state FOLDER" fuzz open.fence --keep-going
 for option in '--case open' '--set x=1' '--without store-token' '--schedules 5' '--time 1s' '--seed 1' '--jobs 1' '--strategy swarm' \
     '--find split-brain' '--reach drop:grant' '--rediscover all' '--steps 1' '--keep-going' '--state kept' '--shard 1/2'; do
-    wrong "--merge takes records, and nothing is searched: it takes no ${option%% *}" fuzz --merge $option shard1
-    wrong "--merge takes records, and nothing is searched: it takes no ${option%% *}" fuzz $option --merge shard1
+    wrong "--merge joins shard files and does not search. Leave out ${option%% *}" fuzz --merge $option shard1
+    wrong "--merge joins shard files and does not search. Leave out ${option%% *}" fuzz $option --merge shard1
 done
-wrong "--merge takes records, and nothing is searched: it takes no --schedules" fuzz -n 5 --merge shard1
-wrong "a shard is a range of samples, whole: it takes no --time" fuzz open.fence --shard 1/2 --time 1s
-wrong "with --state what is found goes to its folder" fuzz open.fence --state kept -o x
+wrong "--merge joins shard files and does not search. Leave out --schedules" fuzz -n 5 --merge shard1
+wrong "--shard must run all its samples. Leave out --time" fuzz open.fence --shard 1/2 --time 1s
+wrong "--state saves findings in its folder" fuzz open.fence --state kept -o x
 check "the shortest time" 0 fuzz fenced.fence --time 1ms
 echo mine >no-folder
 for name in no-folder no-folder/kept; do
-    wrong "$name: is no folder" fuzz open.fence --state $name
+    wrong "$name: is not a folder" fuzz open.fence --state $name
 done
 if [ "$(cat no-folder)" = mine ]; then good; else bad "wrote something"; fi
-wrong "a shard is written as a record: it takes no --json" fuzz open.fence --shard 1/2 --json
-wrong "--merge writes a record: it takes no --json" fuzz --merge --json shard1
+wrong "--shard has its own file format. Leave out --json" fuzz open.fence --shard 1/2 --json
+wrong "--merge writes a shard file. Leave out --json" fuzz --merge --json shard1
 for arm in single guided branch uniform pct; do
-    wrong "a shard is of independent samples, which are swarm's: it takes no other --strategy" fuzz open.fence --shard 1/2 --strategy $arm
+    wrong "--shard always uses the strategy swarm. Leave out --strategy" fuzz open.fence --shard 1/2 --strategy $arm
 done
 check "a shard of swarm's is what a shard is" 0 fuzz fenced.fence -n 900 --shard 1/3 --strategy swarm
 if cmp -s out shard1; then good; else bad "another record"; fi
-wrong "--shard is kept by its record, not by --state" fuzz open.fence --state kept --shard 1/2
+wrong "--shard writes its own file. Leave out --state" fuzz open.fence --state kept --shard 1/2
 for option in --shard --state --schedules --seed --jobs --strategy --find --reach --rediscover --case --set --without --output --time --memory --steps; do
     wrong "$option takes a value: $option " fuzz open.fence $option
 done
@@ -570,26 +574,26 @@ for command in fuzz exhaust; do
     wrong "a search takes one --case" $command open.fence --case a --case b
     wrong "did you mean 'open'?" $command writers.fence --case opne
     wrong 'nowhere.fence: no such file or folder' $command nowhere.fence
-    wrong 'paused.fence: no case says `holds`, and a search looks for what breaks one; --case NAME takes another' \
+    wrong 'paused.fence: no case says `holds`, and only those are searched by default. Choose a case with --case NAME' \
         $command paused.fence
     sed 's/^may drop.*/may drip/' open.fence >typo.fence
     wrong 'typo.fence:' $command typo.fence
     complains "did you mean 'drop'?"
     complains '^~~~'
     sed 's/^node .*/node w1 w2 idle/; s/^may pause.*/may pause idle/; s/^may drop.*//; s/^at most.*//' fenced.fence >idle.fence
-    wrong 'idle.fence: case fenced: nothing may go wrong: its `may` lines allow no fault that would do anything' \
+    wrong 'idle.fence: case fenced: its `may` lines allow no fault that has any effect. Add one, or remove them all' \
         $command idle.fence
     {
         sed 's/^  work 1s/  repeat 1000:\n    work 1ms/' fenced.fence
         echo 'limit events 900'
     } >endless.fence
-    wrong 'endless.fence: case fenced: without any fault it comes to no end of its own: `fencepost run` says why' \
+    wrong 'endless.fence: case fenced: the run does not finish, even with no added fault. `fencepost run` shows why' \
         $command endless.fence
     {
         printf 'fencepost 1\nscenario "x"\ncase a holds\nstore s\nnode w1..w60\n'
         printf 'w1..w60:\n  write s 1\n'
     } >many.fence
-    wrong 'many.fence: case a: more than 4096 faults could happen; `may` lines say which matter' $command many.fence
+    wrong 'many.fence: case a: more than 4096 faults are possible. List those that matter in `may` lines' $command many.fence
     wrong "tll" $command open.fence --set tll=5s
     check "help on $command" 0 $command --help
     says "fencepost $command FILE"
@@ -597,8 +601,16 @@ for command in fuzz exhaust; do
     silent
 done
 check "a case whatever it says" 1 fuzz paused.fence --case open
-complains 'paused.fence: case open breaks no-stale-write without any fault of a search: there is nothing to look for; `fencepost run` shows it'
+complains 'paused.fence: case open breaks no-stale-write before the search adds a fault, so there is nothing to search for'
+complains 'To see the run: fencepost trace --case open paused.fence'
 prints_nothing
+set -- --without all --case fenced "$tree/scenarios/start/kubernetes.fence"
+check "a service breaks a rule before the failure happens" 0 trace "$@"
+says 'verdict violates owner-extends and no-stale-write'
+check "fuzz names the failure" 1 fuzz "$@"
+complains 'breaks no-stale-write before the search adds a fault'
+check "unless it is asked for the other rule" 1 fuzz --find owner-extends "$@"
+complains 'breaks owner-extends before the search adds a fault'
 check "a case whatever it says, JSON" 1 fuzz paused.fence --case open --json
 json
 says '"calm":"no-stale-write"'
@@ -627,8 +639,8 @@ interrupted() {
     if [ $got -eq "$wanted" ]; then good; else bad "status $got, not $wanted"; fi
 }
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 2
-says 'case fenced: interrupted in '
-says 'independent samples, none broke it'
+says 'case fenced: interrupted after '
+says 'random samples, none failed'
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 1 --json
 says '"end":"interrupted"'
 json
@@ -667,10 +679,10 @@ if [ "$hup" = ignored ]; then # as nohup has it, and nothing undoes that
     name="a search that a terminal's end interrupts" && skip "SIGHUP is ignored here"
 else
     interrupted HUP 129 fuzz fenced.fence -n 1000000000000 -j 2
-    says 'case fenced: interrupted in '
+    says 'case fenced: interrupted after '
 fi
 interrupted TERM 143 exhaust wide.fence --faults 8 --enumerate
-says 'not complete: interrupted at bound '
+says 'not complete: interrupted while trying schedules with '
 interrupted TERM 143 exhaust wide.fence --faults 8 --enumerate --json
 says '"end":"interrupted","complete":false'
 check "exhaust says in JSON, too, that its time was over" 4 exhaust wide.fence --faults 8 --enumerate --time 200ms --json
@@ -679,13 +691,13 @@ interrupted TERM 143 fuzz writers.fence --case fenced -n 1000000000000 -o interr
 if [ ! -e interrupted.fence ]; then good; else bad "wrote something"; fi
 
 interrupted TERM 143 fuzz open.fence -n 1000000000000 --state kept-cut --keep-going
-says 'case open: interrupted in '
+says 'case open: interrupted after '
 says '; 1 finding in kept-cut: no-stale-write'
 check "a time, behind what was found" 1 fuzz open.fence -n 1000000000000 --time 200ms --state kept-cut --keep-going
-says 'case open: out of time in '
+says 'case open: out of time after '
 
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 --shard 1/2 -o cut-shard
-complains 'interrupted: a shard is whole, or no record of it is written'
+complains 'the shard was interrupted, so nothing was written. Run it again'
 if [ ! -e cut-shard ]; then good; else bad "wrote something"; fi
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 --shard 1/2 -j 1
 prints_nothing
@@ -694,11 +706,11 @@ prints_nothing
 
 sed 's/^before.*/&\nafter w2 writes ledger: pause w2 for 12s/' paused.fence >two.fence
 check "shrink leaves out a fault that nothing needs" 0 shrink two.fence
-says '# minimal: without a fault it holds (exhaustive: '
+says '# minimal: without a fault it holds (fully searched: '
 complains 'case open: no-stale-write is broken by w1 at 13.005s, with 2 faults, shrunk to 1'
 reads_back
 check "shrink --as-is shrinks nothing, and says that it proved nothing" 0 shrink two.fence --as-is
-says '# no certificate that it is minimal: it is as it was given'
+says '# may not be minimal: --as-is skips shrinking'
 complains 'no-stale-write is broken by w1 at 13.005s, with 2 faults'
 reads_back
 check "JSON of what was shrunk" 0 shrink two.fence --json
@@ -708,7 +720,7 @@ silent
 says '{"file":"two.fence","case":"open","finding":{"invariant":"no-stale-write","by":"w1","at_ns":13005000000,'
 says '"found_with":2,"faults":["before w1 writes ledger: pause w1 for 12s"],"minimal":true,"proved":0,'
 same_in_json shrink two.fence
-wrong '--to-input writes an input of the fuzz target: it takes no --json' shrink two.fence --to-input --json
+wrong '--to-input writes a fuzzer input. Leave out --json' shrink two.fence --to-input --json
 shrunk_again() { # FILE ARGUMENTS...: what was shrunk stays as it is, and says once what it breaks
     file=$1
     shift
@@ -751,12 +763,12 @@ END
     sed -n '/^at 0s/p; /^always/p' always.fence | sort -r
 } >faults-first.fence
 check "which line is false, where faults stand before it" 0 shrink faults-first.fence
-complains 'what line 14 says of always is false at '
+complains 'the `always` in line 14 is false at '
 check "which line is false, as JSON" 0 shrink faults-first.fence --json
 says '"invariant":"always","line":14,'
 check "which line is false is said of the file that is read" 0 shrink always.fence
-complains 'what line 13 says of always is false at '
-says '# what it says of always is false at '
+complains 'the `always` in line 13 is false at '
+says '# an `always` line is false at '
 shrunk_again always.fence always.fence
 later="$tree/scenarios/faults/verdict-on-a-finished-job.fence"
 shrunk_again "$later" "$later" --case by-job
@@ -778,26 +790,26 @@ no_input() { # FILE COMPLAINT
     if [ ! -e nowhere ]; then good; else bad "wrote something"; fi
 }
 no_input beside.fence \
-    "beside.fence: case open: no input says 'before w1 writes ledger: pause w1 for 12.3s': the menu of this case has no such fault"
+    "beside.fence: case open: a fuzzer input cannot express 'before w1 writes ledger: pause w1 for 12.3s': it is not a possible fault of this case"
 {
     sed 's/^before/may pause w1\n&/' found.fence
     echo 'at 0s: delay w2 -> ledger #1 by 3s'
 } >both.fence
 no_input both.fence \
-    "both.fence:$(wc -l <both.fence): no input says this fault: the menu of this case has no such fault there"
+    "both.fence:$(wc -l <both.fence): a fuzzer input cannot express this fault: it is not a possible fault of this case at that point"
 {
     sed 's/^before.*/may pause w1/' found.fence
     echo 'at 0s: delay w1 -> ledger #1 by 30s'
 } >late.fence
-wrong "late.fence: case open breaks nothing without the fault of line $(wc -l <late.fence), which no search has: the menu" shrink late.fence
+wrong "late.fence: case open breaks nothing without the fault of line $(wc -l <late.fence). A search cannot add that fault: it is not" shrink late.fence
 head -c 15 input >cut
-wrong 'cut: the last record is not whole: an input is records of 8 bytes' shrink calm.fence cut
-wrong 'input: a record names an offer that the menu of this case does not have' shrink fenced.fence input
+wrong 'cut: the input is cut short: its size must be a multiple of 8 bytes' shrink calm.fence cut
+wrong 'input: the input names a fault that is not possible in this case' shrink fenced.fence input
 : >nothing
-wrong 'fenced.fence: case fenced breaks nothing: there is nothing to shrink' shrink fenced.fence nothing
+wrong 'fenced.fence: case fenced breaks nothing, so there is nothing to shrink' shrink fenced.fence nothing
 wrong 'writers.fence: which case? --case fenced or open' shrink writers.fence
 check "what breaks by the file's own faults needs no other" 1 exhaust paused.fence --case open
-says "# minimal: it needs no fault beside the file's own"
+says "# minimal: it needs no fault besides those in the file"
 
 # --- gates ---------------------------------------------------------------------------------------
 
@@ -825,30 +837,31 @@ EOF
 sed '/effect/d; s/case safe/case quiet/' all/mails/mail.fence >all/mails/quiet.fence
 sed '/effect/d' all/mails/mail.fence >all/books/book.fence
 check "gates says what falls whatever they are, and decides the rest" 0 gates all/mails/mail.fence --seeds 1
-says '  whatever the gates, and not looked for: effect-once; without all of them'
+says '  The table leaves out what breaks even with every safeguard on: effect-once.'
+says 'With every safeguard off,'
 says '  complete-token    needed     owner-completes'
 silent
 check "gates where all of it stands says nothing of that kind" 0 gates all/mails/quiet.fence --seeds 1
-if grep -q 'whatever the gates' out; then bad "something falls"; else good; fi
+if grep -q 'even with every safeguard on' out; then bad "something falls"; else good; fi
 check "gates as JSON" 0 gates all/mails/mail.fence --seeds 1 --json
 json
 says '"whatever_the_gates":["effect-once"]'
 check "gates of several folders: totals of each that has more than one case, then of all" 0 gates all --seeds 1
 says 'all/mails: 2 cases'
 says 'all 3 cases'
-says '  whatever the gates, in 1 case: effect-once 1'
+says '  Rules break even with every safeguard on, in 1 case: effect-once 1'
 if grep -q '^all/books: ' out; then bad "totals of one case"; else good; fi
 check "gates of one folder: its totals are those of all" 0 gates all/mails --seeds 1
 if grep -q '^all/mails: ' out; then bad "totals twice"; else good; fi
 says 'all 2 cases'
 (cat all/mails/mail.fence && echo 'at most 1 fault') >one.fence
 check "gates says the bound that it searched" 0 gates one.fence --seeds 1 -k 2
-says ' schedules, then all with at most 1 fault of a menu of '
+says ' schedules, then all with at most 1 fault out of '
 check "in JSON too" 0 gates one.fence --seeds 1 -k 2 --json
 says '"faults":1,"menu":'
 says '"end":"complete"'
 interrupted TERM 143 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4
-says '  interrupted: what was not asked is not known; bound: '
+says '  The search was interrupted, so the table is not complete.'
 interrupted TERM 143 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4 --json
 says '"end":"interrupted"'
 check "what gates does not look for is said by its help" 0 gates --help

@@ -392,7 +392,7 @@ static uint32_t bring(const struct pair *k, const struct fault_plan *f, uint32_t
 static void convert(const struct pair *k, const struct fault_plan *f, const struct passed *q, struct converted *out)
 {
     if (q == NULL) {
-        leave_out(out, f->line, "what it waits for does not come");
+        leave_out(out, f->line, "its event never happens");
         return;
     }
     struct choice_point p = q->p;
@@ -407,9 +407,9 @@ static void convert(const struct pair *k, const struct fault_plan *f, const stru
         distance = 0;
     }
     if (fault == NONE32)
-        leave_out(out, f->line, "the menu of this case has no such fault there");
+        leave_out(out, f->line, "it is not a possible fault of this case at that point");
     else if (!schedule_add(&out->schedule, p.address, fault, (uint32_t)out->schedule.n))
-        leave_out(out, f->line, "there is one like it, or there are too many");
+        leave_out(out, f->line, "it repeats another fault, or there are too many");
     else
         out->near += distance > 0;
 }

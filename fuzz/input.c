@@ -52,12 +52,12 @@ size_t input_write(const struct space *sp, const struct schedule *s, uint8_t *ou
 const char *input_problem(const struct space *sp, const uint8_t *data, size_t n)
 {
     if (n % INPUT_RECORD != 0)
-        return "the last record is not whole: an input is records of 8 bytes";
+        return "the input is cut short: its size must be a multiple of 8 bytes";
     if (n > INPUT_MAX)
         return "more than 64 records";
     for (; n > 0; n -= INPUT_RECORD, data += INPUT_RECORD) {
         if (read_number(data + 4, 2) >= sp->n_offers)
-            return "a record names an offer that the menu of this case does not have";
+            return "the input names a fault that is not possible in this case";
         if (read_number(data + 6, 2) != 0)
             return "the last two bytes of a record are not zero: this is no input of this version";
     }

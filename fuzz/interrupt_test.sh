@@ -32,7 +32,7 @@ if env --default-signal=INT true 2>/dev/null; then
     wait_for obeying/fenced.state
     kill -INT $!
     ends_with 130
-    says 'case fenced: interrupted in '
+    says 'case fenced: interrupted after '
 else
     skip "this env cannot reset a signal"
 fi
@@ -46,7 +46,7 @@ sleep 0.5
 kill -TERM $!
 ends_with 143
 says 'not asked'
-says_not 'not needed'
+if grep -q '^  [a-z-]\{1,\} *not needed' out; then bad 'a row says: not needed'; else good; fi
 
 on_terminal() {
     TERM=$1 script -qec "stty cols 30; '$fencepost' fuzz writers.fence --case fenced -n 100 >/dev/null" /dev/null \

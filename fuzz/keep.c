@@ -29,19 +29,19 @@
 const char *keep_result_text(enum keep_result result)
 {
     switch (result) {
-    case KEEP_NONE: return "nothing is kept there";
+    case KEEP_NONE: return "no search is saved there";
     case KEEP_NO_MEMORY: return "out of memory";
     case KEEP_FAILED: return "the machine failed";
-    case KEEP_IN_USE: return "somebody searches there";
-    case KEEP_NO_FOLDER: return "is no folder";
-    case KEEP_FOREIGN: return "the folder holds other things";
+    case KEEP_IN_USE: return "another search is using this folder. Wait for it, or use another folder";
+    case KEEP_NO_FOLDER: return "is not a folder";
+    case KEEP_FOREIGN: return "the folder has other files in it. Use an empty folder";
     case KEEP_DAMAGED: return "damaged";
-    case KEEP_OTHER_VERSION: return "kept by another version";
-    case KEEP_OTHER_SCENARIO: return "kept of another scenario, or with other settings";
-    case KEEP_OTHER_SEED: return "kept with another seed";
-    case KEEP_OTHER_ARMS: return "kept with other arms";
-    case KEEP_OTHER_INVARIANTS: return "kept of a search for other violations";
-    case KEEP_OTHER_SAMPLES: return "kept of a search that began at another sample";
+    case KEEP_OTHER_VERSION: return "another version saved this search. Use a new folder";
+    case KEEP_OTHER_SCENARIO: return "the saved search has another scenario or other settings. Use a new folder";
+    case KEEP_OTHER_SEED: return "the saved search has another --seed. Use that, or a new folder";
+    case KEEP_OTHER_ARMS: return "the saved search has another --strategy. Use that, or a new folder";
+    case KEEP_OTHER_INVARIANTS: return "the saved search checks other rules. Use its --find, or a new folder";
+    case KEEP_OTHER_SAMPLES: return "the saved search began at another sample. Use a new folder";
     case KEEP_OK: break;
     }
     return "good";

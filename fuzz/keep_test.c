@@ -333,7 +333,7 @@ TEST("two processes do not search in one folder; when the first is dead, the sec
     }
     CHECK_EQ(read(said[0], &byte, 1), 1);
     CHECK_EQ(keep_open(&k, folder, &w.what), KEEP_IN_USE);
-    CHECK_STR(keep_result_text(KEEP_IN_USE), "somebody searches there");
+    CHECK_STR(keep_result_text(KEEP_IN_USE), "another search is using this folder. Wait for it, or use another folder");
     keep_close(&k);
     (void)kill(pid, SIGKILL);
     CHECK_EQ(waitpid(pid, &status, 0), pid);

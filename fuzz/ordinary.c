@@ -32,6 +32,17 @@ static uint64_t harms(void)
     return bits;
 }
 
+bool ordinary_calm(struct player *p, struct culprit *culprit)
+{
+    uint64_t wanted = p->wanted;
+    p->wanted &= harms();
+    bool good = player_play(p, NULL);
+    if (good && p->found)
+        *culprit = p->culprit;
+    p->wanted = wanted;
+    return good;
+}
+
 /* How many of the tries would be better than this finding. */
 static uint32_t better_tries(const struct space *sp, const struct shrunk *z)
 {

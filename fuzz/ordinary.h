@@ -13,4 +13,7 @@
 bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
                     struct culprit *culprit, ns *at);
 
+/* For a case that breaks with no added fault: if that run has a failure, *culprit becomes it. False: no memory. */
+bool ordinary_calm(struct player *p, struct culprit *culprit);
+
 #endif

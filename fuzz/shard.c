@@ -21,13 +21,13 @@ const char *shard_result_text(enum shard_result result)
     switch (result) {
     case SHARD_NO_MEMORY: return "out of memory";
     case SHARD_DAMAGED: return "damaged";
-    case SHARD_FOREIGN: return "no record of a shard";
-    case SHARD_OTHER_VERSION: return "written by another version";
-    case SHARD_OTHER_SCENARIO: return "of another scenario, or with other settings";
-    case SHARD_OTHER_MENU: return "of another menu of faults";
-    case SHARD_OTHER_INVARIANTS: return "of a search for other violations";
-    case SHARD_OTHER_SEED: return "of another seed";
-    case SHARD_OTHER_SAMPLES: return "of another number of samples";
+    case SHARD_FOREIGN: return "this file was not written by --shard";
+    case SHARD_OTHER_VERSION: return "another version wrote this shard";
+    case SHARD_OTHER_SCENARIO: return "this shard has another scenario or other settings";
+    case SHARD_OTHER_MENU: return "this shard has other possible faults";
+    case SHARD_OTHER_INVARIANTS: return "this shard checks other rules";
+    case SHARD_OTHER_SEED: return "this shard has another --seed";
+    case SHARD_OTHER_SAMPLES: return "this shard has another number of --schedules";
     case SHARD_OK: break;
     }
     return "good";
@@ -450,17 +450,17 @@ size_t shard_statement(const struct shard *r, char *out, size_t size)
     uint64_t played = shard_set_size(&r->played), endless = shard_set_size(&r->endless), n = played - endless;
     char beside[64] = "";
     if (endless > 0)
-        (void)snprintf(beside, sizeof beside, " (and %" PRIu64 " that came to no end)", endless);
+        (void)snprintf(beside, sizeof beside, " (and %" PRIu64 " that did not finish)", endless);
     const char *many = n == 1 ? "" : "s";
     int length;
     if (r->n_findings > 0)
-        length = snprintf(out, size, "%" PRIu64 " independent schedule%s%s: it breaks", n, many, beside);
+        length = snprintf(out, size, "%" PRIu64 " random sample%s%s: the case fails", n, many, beside);
     else if (n <= 3)
-        length = snprintf(out, size, "%" PRIu64 " independent schedule%s%s, none broke it: too few to say more", n,
-                          many, beside);
+        length = snprintf(out, size, "%" PRIu64 " random sample%s%s, none failed. That is too few to say more", n, many,
+                          beside);
     else
         length = snprintf(out, size,
-                          "%" PRIu64 " independent schedules%s, none broke it: with 95 %% confidence fewer than 3 in "
+                          "%" PRIu64 " random samples%s, none failed. With 95 %% confidence, fewer than 3 in "
                           "%" PRIu64 " do",
                           n, beside, n);
     return length < 0 ? 0 : (size_t)length;

@@ -401,18 +401,18 @@ TEST("what a record says rests on the samples that came to an end")
     struct shard r = {.played = {&all, 1, 1}};
     char out[256];
     CHECK_EQ(shard_statement(&r, out, sizeof out), strlen(out));
-    CHECK_STR(out, "6400 independent schedules, none broke it: with 95 % confidence fewer than 3 in 6400 do");
+    CHECK_STR(out, "6400 random samples, none failed. With 95 % confidence, fewer than 3 in 6400 do");
     r.endless = (struct shard_set){&some, 1, 1};
     (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "6398 independent schedules (and 2 that came to no end), none broke it: with 95 % confidence fewer "
+    CHECK_STR(out, "6398 random samples (and 2 that did not finish), none failed. With 95 % confidence, fewer "
                    "than 3 in 6398 do");
     r.n_findings = 1;
     (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "6398 independent schedules (and 2 that came to no end): it breaks");
+    CHECK_STR(out, "6398 random samples (and 2 that did not finish): the case fails");
     r = (struct shard){.played = {&four, 1, 1}};
     (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "4 independent schedules, none broke it: with 95 % confidence fewer than 3 in 4 do");
+    CHECK_STR(out, "4 random samples, none failed. With 95 % confidence, fewer than 3 in 4 do");
     r = (struct shard){.played = {&three, 1, 1}};
     (void)shard_statement(&r, out, sizeof out);
-    CHECK_STR(out, "3 independent schedules, none broke it: too few to say more");
+    CHECK_STR(out, "3 random samples, none failed. That is too few to say more");
 }

@@ -24,8 +24,7 @@ static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t s
 {
     struct exhausted *e = context;
     ns gone = looking_now() - e->begun;
-    looking_progress("case %s: bound %" PRIu32 ", %" PRIu32 ".%" PRIu32 " %% of the calm run, %" PRIu64
-                     " million events",
+    looking_progress("case %s: up to %" PRIu32 " faults, %" PRIu32 ".%" PRIu32 " %% done, %" PRIu64 " million events",
                      e->target.name, bound, thousandths / 10, thousandths % 10, steps / 1000000);
     e->timed_out = e->o->look.time > 0 && gone >= e->o->look.time;
     return !looking_stopped() && !e->timed_out;
@@ -46,28 +45,31 @@ static void add_end(struct text *t, const struct exhausted *e)
         finding_add_break(t, e->target.sp, x->culprit, x->at, finding_line(&e->target, x->culprit));
         text_add(t, ", with ");
         text_count(t, x->schedule.n, "fault", "faults");
-        text_add(t, x->schedule.n > 0 ? ", and nothing with fewer does" : "");
+        text_add(t, x->schedule.n > 0 ? ". No schedule with fewer faults does that" : "");
         if (x->schedule.n > 0 && x->proved + 1 != x->schedule.n)
-            text_add(t, ", but what ended at a capacity of the file, or with an error of it, shows nothing");
+            text_add(t, ", but some stopped at an error or a limit and gave no verdict");
         return;
-    case EXPLORE_STEPS: text_add(t, "not complete: --steps ended"); break;
-    case EXPLORE_MEMORY: text_add(t, "not complete: --memory ended"); break;
+    case EXPLORE_STEPS: text_add(t, "not complete: --steps ran out"); break;
+    case EXPLORE_MEMORY: text_add(t, "not complete: --memory ran out"); break;
     case EXPLORE_LIMITS:
         text_add(t, "not complete: ");
         text_count(t, x->broken_off, "schedule", "schedules");
-        text_add(t, " ended at a capacity of the file (`limit` raises it), or with an error of it; no other breaks it");
+        text_add(t, " stopped at an error or a limit. No other schedule breaks it. A `limit` line raises a limit");
         return;
     case EXPLORE_STOPPED:
     case EXPLORE_NO_MEMORY:
-        text_add(t, e->timed_out ? "not complete: --time ended" : "not complete: interrupted");
+        text_add(t, e->timed_out ? "not complete: --time ran out" : "not complete: interrupted");
         break;
     }
-    text_add(t, " at bound ");
-    text_u64(t, x->bound);
+    text_add(t, " while trying schedules with ");
+    text_count(t, x->bound, "fault", "faults");
     if (x->proved != NONE32) {
-        text_add(t, "; complete up to ");
-        text_u64(t, x->proved);
+        text_add(t, ". No schedule with at most ");
+        text_count(t, x->proved, "fault", "faults");
+        text_add(t, " breaks it");
     }
+    if (!looking_stopped())
+        text_add(t, "\n  Raise that limit, or lower --faults.");
 }
 
 /* n^2 / 2^61, rounded up to a power of two: 2^-20 is one in a million. */
@@ -76,8 +78,9 @@ static void add_collisions(struct text *t, uint64_t states)
     int exponent = 0;
     while (exponent < 63 && UINT64_C(1) << exponent < states)
         exponent++;
-    text_add(t, "; two states taken for one with a probability of at most 2^");
+    text_add(t, "  The chance that it mistook two states for one is at most 2^");
     text_i64(t, 2 * exponent < 61 ? 2 * exponent - 61 : 0);
+    text_add(t, ".\n");
 }
 
 static const char *twin_name(const struct exhausted *e, uint32_t i)
@@ -98,7 +101,7 @@ static void add_twins(struct text *t, const struct exhausted *e)
         text_add(t, twin_name(e, i));
     }
     if (x->n_twins > 0)
-        text_add(t, " are alike: of states that differ in which of them is where, one is followed\n");
+        text_add(t, " are alike, so the search skipped states that only swap them.\n");
 }
 
 static void add_exhausted(struct text *t, const struct exhausted *e)
@@ -108,32 +111,29 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
     text_shown(t, e->target.name);
     text_add(t, ": ");
     add_end(t, e);
-    text_add(t, "\n  ");
+    text_add(t, "\n  The search ran ");
     text_count(t, x->schedules, "schedule", "schedules");
-    text_add(t, e->o->look.enumerate ? "" : " followed to an end or to a known state, ");
-    if (!e->o->look.enumerate)
+    text_add(t, e->o->look.enumerate ? " (" : ", each to its end or to a known state (");
+    if (!e->o->look.enumerate) {
         text_count(t, x->states, "state", "states");
-    text_add(t, ", ");
+        text_add(t, ", ");
+    }
     text_count(t, x->steps, "event", "events");
     if (e->o->look.enumerate) {
         text_add(t, "; ");
         text_count(t, x->whole, "event", "events");
-        text_add(t, " if each is played from its start");
+        text_add(t, " if each runs from its start");
     }
-    text_add(t, "\n  menu: ");
-    text_u64(t, e->target.sp->n_offers);
-    text_add(t, e->target.sp->said ? " faults, of its `may` lines" : " faults: everything but `losing everything`");
-    text_add(t, "; within ");
-    text_duration(t, e->target.sp->horizon);
-    text_add(t, "; ties at one instant are not explored; linearizable is not judged");
+    text_add(t, ").\n");
+    looking_add_limits(t, e->target.sp);
+    text_add(t, "  It did not check the rule linearizable.\n");
     if (!e->o->look.enumerate)
         add_collisions(t, x->states);
-    text_char(t, '\n');
     add_twins(t, e);
     if (x->capped > 0) {
         text_add(t, "  ");
         text_count(t, x->capped, "schedule was", "schedules were");
-        text_add(t, " still going on at the horizon or the event limit\n");
+        text_add(t, " still running at the time limit or the event limit.\n");
     }
 }
 

@@ -12,7 +12,7 @@ static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t s
 {
     (void)context;
     (void)steps;
-    looking_progress("proving that it is minimal: bound %" PRIu32 ", %" PRIu32 ".%" PRIu32 " %%", bound,
+    looking_progress("looking for a smaller schedule: up to %" PRIu32 " faults, %" PRIu32 ".%" PRIu32 " %%", bound,
                      thousandths / 10, thousandths % 10);
     return !looking_stopped();
 }
@@ -52,10 +52,10 @@ void finding_add_break(struct text *t, const struct space *sp, struct culprit c,
         text_add(t, culprit_name(sp, c));
         text_add(t, " is reached");
     } else if (c.invariant >= INVARIANTS) {
-        text_add(t, line > 0 ? "what line " : "what it");
+        text_add(t, line > 0 ? "the `always` in line " : "an `always` line");
         if (line > 0)
             text_u64(t, line);
-        text_add(t, " says of always is false");
+        text_add(t, " is false");
     } else {
         text_add(t, invariant_table[c.invariant].name);
         text_add(t, " is broken");
@@ -67,7 +67,7 @@ void finding_add_break(struct text *t, const struct space *sp, struct culprit c,
 
 static void add_bounds(struct text *t, const struct target *target)
 {
-    text_count(t, target->sp->n_offers, "fault on the menu", "faults on the menu");
+    text_count(t, target->sp->n_offers, "possible fault", "possible faults");
     text_add(t, ", within ");
     text_duration(t, target->sp->horizon);
 }
@@ -75,7 +75,7 @@ static void add_bounds(struct text *t, const struct target *target)
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z)
 {
     /* Those that the file has itself are no part of a schedule: they strike whatever is left out. */
-    const char *beside = target->sp->own > 0 ? " beside the file's own" : "";
+    const char *beside = target->sp->own > 0 ? " besides those in the file" : "";
     if (z->certificate == CERTIFIED_TRIVIALLY) {
         text_add(t, "minimal: it needs no fault");
         text_add(t, target->sp->own > 0 ? beside : " at all");
@@ -83,13 +83,13 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
     }
     bool reached = is_reached(z->culprit);
     if (z->certificate == CERTIFIED) {
-        text_add(t, z->schedule.n == 1 ? "minimal: without a fault" : "minimal: nothing with fewer faults");
+        text_add(t, z->schedule.n == 1 ? "minimal: without a fault" : "minimal: no schedule with fewer faults");
         text_add(t, beside);
         text_add(t, z->schedule.n == 1 ? " it " : " ");
         text_add(t, reached              ? z->schedule.n == 1 ? "is not reached" : "reaches it"
                     : z->schedule.n == 1 ? "holds"
                                          : "breaks it");
-        text_add(t, " (exhaustive: ");
+        text_add(t, " (fully searched: ");
         if (reached)
             text_count(t, z->last.schedules, "schedule", "schedules");
         else
@@ -100,19 +100,18 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
         return;
     }
     static const char *const why[] = {
-        [UNCERTIFIED_STEPS] = "too many schedules; --steps gives more time",
-        [UNCERTIFIED_MEMORY] = "too many states; --memory gives more room",
-        [UNCERTIFIED_JUDGED_LATE] = "linearizable needs the whole trace, which exhaustive search does not keep",
-        [UNCERTIFIED_FIXED] = "it has more faults than an exhaustive search goes to",
-        [UNCERTIFIED_LIMITS] = "some schedules end at a capacity, or with an error of the scenario",
-        [UNCERTIFIED_ANOTHER] = "with fewer faults somebody else breaks it",
-        [UNCERTIFIED_STOPPED] = "interrupted",
-        [UNCERTIFIED_AS_IS] = "it is as it was given",
+        [UNCERTIFIED_STEPS] = "there are too many schedules to try (raise --steps)",
+        [UNCERTIFIED_MEMORY] = "there are too many states to keep (raise --memory)",
+        [UNCERTIFIED_JUDGED_LATE] = "an exhaustive search cannot check linearizable",
+        [UNCERTIFIED_FIXED] = "it has more faults than an exhaustive search can try",
+        [UNCERTIFIED_LIMITS] = "some schedules stopped at an error or a limit",
+        [UNCERTIFIED_ANOTHER] = "with fewer faults, another node breaks the rule",
+        [UNCERTIFIED_STOPPED] = "the search was interrupted",
+        [UNCERTIFIED_AS_IS] = "--as-is skips shrinking",
     };
-    text_add(t, "no certificate that it is minimal: ");
-    text_add(t, reached && z->certificate == UNCERTIFIED_JUDGED_LATE
-                    ? "situations are read from whole traces, which exhaustive search does not keep"
-                    : why[z->certificate]);
+    text_add(t, "may not be minimal: ");
+    text_add(t, reached && z->certificate == UNCERTIFIED_JUDGED_LATE ? "an exhaustive search cannot check situations"
+                                                                     : why[z->certificate]);
     if (z->proved != NONE32) {
         text_add(t, "; at least ");
         text_count(t, z->proved + 1, "fault is", "faults are");
@@ -130,7 +129,7 @@ void finding_add_words(struct text *t, const struct finding_told *f)
     if (f->by != NULL) {
         text_add(t, ", found after ");
         text_grouped(t, f->by->after);
-        text_add(t, f->by->after == 1 ? " schedule (" : " schedules (");
+        text_add(t, f->by->after == 1 ? " schedule (strategy " : " schedules (strategy ");
         text_add(t, arm_name[f->by->arm]);
         text_char(t, ')');
     }
@@ -194,6 +193,22 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
 
 /* --- out it goes ------------------------------------------------------------------------------------------------- */
 
+/* What to do with the file. It follows the file, so that it is the last thing on the screen. */
+static void say_next(const struct options *o)
+{
+    struct text t = front_report(2);
+    if (o->output == NULL) {
+        text_add(&t, "To see why, save this scenario with -o FILE and run: fencepost explain FILE");
+    } else {
+        text_add(&t, o->output[0] == '-' ? "To see why, run: fencepost explain -- "
+                                         : "To see why, run: fencepost explain ");
+        text_shell(&t, o->output);
+    }
+    text_char(&t, '\n');
+    (void)front_put_complaint(&t);
+    text_free(&t);
+}
+
 int finding_put(const struct finding_told *f, struct text *said)
 {
     bool json = f->o->format == FORMAT_JSON;
@@ -212,6 +227,8 @@ int finding_put(const struct finding_told *f, struct text *said)
     }
     if (made.text != NULL && (!json || f->o->output != NULL))
         status = front_worse(status, looking_put(f->o, made.text, made.length));
+    if (status == STATUS_GOOD && !json && !is_reached(f->z->culprit))
+        say_next(f->o);
     finding_unmake(&made);
     return status;
 }

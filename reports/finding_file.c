@@ -38,7 +38,7 @@ static char *write_file(const struct finding_told *f, uint32_t without, uint32_t
     if (text == NULL) {
         *status = front_no_memory();
     } else if (!good) {
-        front_complain("case %s: what was found, written as a file, does not do the same: this is a bug of fencepost",
+        front_complain("case %s: the scenario file does not reproduce the finding. This is a bug in fencepost",
                        target->name);
         *status = STATUS_BROKEN;
     }

@@ -91,8 +91,8 @@ static int put_calm(const struct looked *k, struct culprit c)
     return status;
 }
 
-/* "fencepost: FILE: case CASE breaks INVARIANT without any fault of a search: " and what follows. */
-static int say_calm(const struct looked *k, struct culprit c, const char *so)
+/* goes_on: the search has other rules to look for. */
+static int say_calm(const struct looked *k, struct culprit c, bool goes_on)
 {
     struct text t = front_report(2);
     text_add(&t, "fencepost: ");
@@ -101,8 +101,14 @@ static int say_calm(const struct looked *k, struct culprit c, const char *so)
     text_shown(&t, k->target.name);
     text_add(&t, is_reached(c) ? " reaches " : " breaks ");
     text_add(&t, culprit_name(k->search->sp, c));
-    text_add(&t, " without any fault of a search: ");
-    text_add(&t, so);
+    text_add(&t, " before the search adds a fault");
+    text_add(&t, goes_on ? ", so the search skips that rule" : ", so there is nothing to search for");
+    if (!goes_on && !is_reached(c)) {
+        text_add(&t, "\n  To see the run: ");
+        if (k->o->look.rediscover > 0)
+            text_add(&t, "remove the faults from the file, then ");
+        front_add_command(&t, "fencepost", "trace", k->o, k->target.name, k->target.l->file.path);
+    }
     text_char(&t, '\n');
     int status = front_put_complaint(&t);
     text_free(&t);
@@ -111,9 +117,11 @@ static int say_calm(const struct looked *k, struct culprit c, const char *so)
 
 int fuzz_complain_calm(const struct looked *k, struct culprit c)
 {
+    if (!ordinary_calm(k->search->player, &c))
+        return front_no_memory();
     if (k->o->format == FORMAT_JSON)
         return put_calm(k, c);
-    return front_worse(STATUS_FAILED, say_calm(k, c, "there is nothing to look for; `fencepost run` shows it"));
+    return front_worse(STATUS_FAILED, say_calm(k, c, false));
 }
 
 bool fuzz_calm_breaks(struct looked *k, struct culprit *c)
@@ -122,7 +130,7 @@ bool fuzz_calm_breaks(struct looked *k, struct culprit *c)
         uint64_t others = c->invariant < INVARIANTS ? k->target.wanted & ~(UINT64_C(1) << c->invariant) : 0;
         if (k->o->look.find == 0 || others == 0)
             return true;
-        (void)say_calm(k, *c, "it is not looked for");
+        (void)say_calm(k, *c, true);
         k->target.wanted = others;
         search_want(k->search, others);
     }
@@ -135,7 +143,7 @@ int fuzz_complain_round(const struct looked *k)
 {
     if (k->end == ROUND_NO_MEMORY)
         return front_no_memory();
-    front_complain("case %s: a process of the search could not be started, or died: %s; -j 1 does without",
+    front_complain("case %s: a search process did not start, or died: %s. Use -j 1 to search in one process",
                    k->target.name, k->search->error != 0 ? strerror(k->search->error) : "it ended early");
     return STATUS_BROKEN;
 }
@@ -144,7 +152,7 @@ static void show_progress(const struct looked *k, ns begun)
 {
     const struct search *s = k->search;
     ns gone = looking_now() - begun;
-    looking_progress("case %s: %" PRIu64 " of %" PRIu64 " schedules, %" PRIu32 " abstract states, %" PRIu64 " a second",
+    looking_progress("case %s: %" PRIu64 " of %" PRIu64 " schedules, %" PRIu32 " kinds of state, %" PRIu64 " a second",
                      k->target.name, s->played, s->o.schedules, s->n_reached,
                      s->played * 1000 / (uint64_t)(gone / NS_PER_MS + 1));
 }
@@ -244,23 +252,23 @@ static int check_options(const struct options *o)
     const struct looking *look = &o->look;
     const char *wrong = NULL;
     if (o->n_operands != 1)
-        wrong = "fuzz takes one file; --merge takes several records";
+        wrong = "fuzz takes one file. Only --merge takes several";
     else if (look->reaches && look->find != 0)
-        wrong = "--find looks for what breaks, --reach for what happens: one of them";
+        wrong = "--find and --reach do not work together. Use one of them";
     else if (look->reaches && look->shards > 0)
-        wrong = "a shard keeps what breaks: it takes no --reach";
+        wrong = "--shard saves only broken rules. Leave out --reach";
     else if (look->shards > 0 && look->state != NULL)
-        wrong = "--shard is kept by its record, not by --state";
+        wrong = "--shard writes its own file. Leave out --state";
     else if (look->shards > 0 && o->format == FORMAT_JSON)
-        wrong = "a shard is written as a record: it takes no --json";
+        wrong = "--shard has its own file format. Leave out --json";
     else if (look->shards > 0 && look->arms != PORTFOLIO && look->arms != 1u << ARM_SWARM)
-        wrong = "a shard is of independent samples, which are swarm's: it takes no other --strategy";
+        wrong = "--shard always uses the strategy swarm. Leave out --strategy";
     else if (look->shards > 0 && look->time > 0)
-        wrong = "a shard is a range of samples, whole: it takes no --time";
+        wrong = "--shard must run all its samples. Leave out --time";
     else if (look->keep_going && look->state == NULL)
-        wrong = "--keep-going writes what it finds to the folder of --state";
+        wrong = "--keep-going needs a folder for its findings. Add --state FOLDER";
     else if (look->state != NULL && o->output != NULL)
-        wrong = "with --state what is found goes to its folder, not to --output";
+        wrong = "--state saves findings in its folder. Leave out --output";
     if (wrong != NULL)
         front_complain("%s", wrong);
     return wrong == NULL ? STATUS_GOOD : STATUS_WRONG;
@@ -283,7 +291,7 @@ static int look_into_all(struct loaded *l, const struct options *o)
         status = looking_goes_on(o, status) ? STATUS_GOOD : status;
     }
     if (worst < STATUS_WRONG && o->look.shards > 0 && looking_stopped())
-        front_complain("interrupted: a shard is whole, or no record of it is written");
+        front_complain("the shard was interrupted, so nothing was written. Run it again");
     else if (worst < STATUS_WRONG && o->look.shards > 0)
         worst = front_worse(worst, fuzz_shards_put(o, &shards));
     shards_free(&shards);

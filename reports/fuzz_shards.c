@@ -21,7 +21,7 @@ static int say_shards(const struct shards *all)
         status = all->row[i].n_findings > 0 ? STATUS_FAILED : status;
     }
     if (status == STATUS_FAILED)
-        text_add(&t, "  as a scenario: fencepost shrink FILE RECORD\n");
+        text_add(&t, "  To get the failure as a scenario, run: fencepost shrink FILE SHARD-FILE\n");
     status = front_worse(status, front_put_complaint(&t));
     text_free(&t);
     return status;
@@ -92,9 +92,9 @@ static int merge_file(const char *path, struct shards *all)
 static int check_merge(const struct options *o)
 {
     if (o->format == FORMAT_JSON)
-        front_complain("--merge writes a record: it takes no --json");
+        front_complain("--merge writes a shard file. Leave out --json");
     else if (o->look.searches_by != NULL)
-        front_complain("--merge takes records, and nothing is searched: it takes no %s", o->look.searches_by);
+        front_complain("--merge joins shard files and does not search. Leave out %s", o->look.searches_by);
     else
         return STATUS_GOOD;
     return STATUS_WRONG;

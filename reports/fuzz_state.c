@@ -70,7 +70,7 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
         status = front_worse(status, complain_keep(k, result));
     } else if (made.text != NULL) {
         finding_add_words(&said, &made.of);
-        text_add(&said, "  ");
+        text_add(&said, "  saved as ");
         text_shown(&said, k->keep->path);
         text_char(&said, '\n');
         (void)front_put_complaint(&said);

@@ -12,7 +12,7 @@ static void add_arms(struct text *t, const struct search *s)
     for (int arm = 0; arm < ARMS; arm++) {
         if (s->played_by[arm] == 0)
             continue;
-        text_add(t, first ? "  " : ", ");
+        text_add(t, first ? "  Schedules by strategy: " : ", ");
         text_add(t, arm_name[arm]);
         text_char(t, ' ');
         text_grouped(t, s->played_by[arm]);
@@ -22,7 +22,7 @@ static void add_arms(struct text *t, const struct search *s)
         }
         first = false;
     }
-    text_char(t, '\n');
+    text_add(t, first ? "" : ".\n");
 }
 
 /* Of situations that are looked for: which no run can reach, as is known. */
@@ -43,59 +43,54 @@ static void add_never(struct text *t, const struct options *o)
 static void add_statement(struct text *t, const struct search *s)
 {
     if (s->calm_points == 0) {
-        text_add(t, "  nothing happens in this case, so no fault could strike; give a node a program\n");
+        text_add(t, "  No fault could be added, because nothing happens in this case. Give a node a program.\n");
         return;
     }
     uint64_t n = s->played_by[ARM_SWARM];
     n = n > s->errors ? n - s->errors : 0; /* what came to no end shows nothing */
     if (n == 0 || s->found || s->n_known > 0) {
-        text_add(t, n == 0 ? "  no independent samples: nothing is said of schedules that were not played\n" : "");
+        text_add(t, n == 0 ? "  There were no random samples, so this says nothing about other schedules.\n" : "");
         return;
     }
-    text_add(t, "  ");
+    text_add(t, "  Of ");
     text_grouped(t, n);
-    text_add(t, n == 1 ? " independent sample" : " independent samples");
-    text_add(t, s->o.reach != NULL ? ", none reached it" : ", none broke it");
+    text_add(t, n == 1 ? " random sample" : " random samples");
+    text_add(t, s->o.reach != NULL ? ", none reached it." : ", none failed.");
     if (n <= 3) { /* fewer than 3 in 3 */
-        text_add(t, ": too few to say more\n");
+        text_add(t, " That is too few to say more.\n");
         return;
     }
-    text_add(t, ": with 95 % confidence fewer than 3 in ");
+    text_add(t, " With 95 % confidence, fewer than 3 in ");
     text_grouped(t, n);
-    text_add(t, " such do\n");
+    text_add(t, " such samples do.\n");
 }
 
 static void add_covered(struct text *t, const struct looked *k)
 {
     const struct search *s = k->search;
-    add_arms(t, s);
-    if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH)) {
-        text_add(t, "  ");
-        text_grouped(t, s->n_reached);
-        text_add(t, " abstract states, the last new one after ");
-        text_grouped(t, s->reached_at);
-        text_add(t, s->reached_at == 1 ? " schedule\n" : " schedules\n");
-    }
-    text_add(t, "  menu: ");
-    text_grouped(t, s->sp->n_offers);
-    text_add(t, s->sp->said ? " faults, of its `may` lines" : " faults: everything but `losing everything`");
-    text_add(t, "; within ");
-    text_duration(t, s->sp->horizon);
-    text_add(t, "; ties at one instant are not explored\n");
-    if (s->errors > 0) {
-        text_add(t, "  ");
-        text_grouped(t, s->errors);
-        text_add(t, " of them came to no end of their own\n");
-    }
     add_statement(t, s);
     add_never(t, k->o);
+    if (s->errors > 0) {
+        text_add(t, "  ");
+        text_count(t, s->errors, "schedule", "schedules");
+        text_add(t, " stopped at an error or a limit, and gave no verdict.\n");
+    }
+    looking_add_limits(t, s->sp);
+    add_arms(t, s);
+    if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH)) {
+        text_add(t, "  The search saw ");
+        text_count(t, s->n_reached, "kind of state", "kinds of state");
+        text_add(t, ". The last new one came in schedule ");
+        text_grouped(t, s->reached_at);
+        text_add(t, ".\n");
+    }
 }
 
 static const char *end_word(const struct looked *k)
 {
     return looking_stopped()                                ? "interrupted"
            : k->timed_out                                   ? "out of time"
-           : k->n_found > 0                                 ? "searched on"
+           : k->n_found > 0                                 ? "finished"
            : k->end == ROUND_DONE || k->end == ROUND_BUDGET ? "nothing found"
                                                             : "stopped";
 }
@@ -121,7 +116,7 @@ static void add_nothing(struct text *t, const struct looked *k)
     text_shown(t, k->target.name);
     text_add(t, ": ");
     text_add(t, end_word(k));
-    text_add(t, " in ");
+    text_add(t, looking_stopped() || k->timed_out || k->n_found > 0 ? " after " : " in ");
     text_grouped(t, k->search->played);
     text_add(t, k->search->played == 1 ? " schedule" : " schedules");
     add_findings(t, k);

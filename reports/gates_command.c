@@ -116,30 +116,32 @@ static void add_table(struct text *t, const struct tabled *k)
     text_shown(t, k->path);
     text_add(t, "  case ");
     text_shown(t, k->case_name);
-    text_add(t, "\n  without           alone      breaks              schedules  faults   enough   covered by\n");
+    text_add(t, "\n  safeguard         result     without it, breaks  schedules  faults   enough   covered by\n");
     for (uint32_t i = 0; i < g->n; i++)
         add_row(t, &g->row[i], k->o->look.seeds);
-    text_add(t, g->stopped ? "  interrupted: what was not asked is not known; bound: " : "  bound: ");
+    text_add(t, g->stopped ? "  The search was interrupted, so the table is not complete.\n" : "");
+    text_add(t, "  Each search tries ");
     text_u64(t, k->o->look.schedules);
     text_add(t, " schedules, then all with at most ");
     text_count(t, g->faults, "fault", "faults");
-    text_add(t, " of a menu of ");
+    text_add(t, " out of ");
     text_u64(t, g->offers);
+    text_add(t, " possible");
     text_add(t, ", within ");
     text_duration(t, g->horizon);
     if (g->n_fallen > 0) {
-        text_add(t, "\n  whatever the gates, and not looked for: ");
+        text_add(t, ".\n  The table leaves out what breaks even with every safeguard on: ");
         for (uint32_t i = 0; i < g->n_fallen; i++) {
             text_add(t, i > 0 ? ", " : "");
             text_add(t, standing_name(g->fallen[i]));
         }
     }
     if (g->none.what != LOOKED_NOT) {
-        text_add(t, "; without all of them ");
+        text_add(t, ".\n  With every safeguard off, ");
         text_add(t, breaks(&g->none) ? g->none.invariant : "nothing");
         text_add(t, " breaks");
     }
-    text_char(t, '\n');
+    text_add(t, ".\n");
 }
 
 /* --- JSON ---------------------------------------------------------------------------------------------------- */
@@ -266,7 +268,7 @@ static void add_fallen(struct text *t, const struct totals *all)
     const char *between = ": ";
     if (all->fell == 0)
         return;
-    text_add(t, "  whatever the gates, in ");
+    text_add(t, "  Rules break even with every safeguard on, in ");
     text_count(t, all->fell, "case", "cases");
     for (uint32_t i = 0; i <= INVARIANTS; i++) {
         if (all->fallen[i] == 0)
@@ -288,7 +290,7 @@ static int put_totals(const struct totals *all, const char *of)
         text_shown(&t, of);
     text_add(&t, of != NULL ? ": " : "all ");
     text_count(&t, all->cases, "case", "cases");
-    text_add(&t, "\n  gate               in cases   needed  covered   enough  not exhausted\n");
+    text_add(&t, "\n  safeguard          in cases   needed  covered   enough  sampled only\n");
     for (uint32_t g = 0; g < GATES; g++) {
         const struct total *row = &all->gate[g];
         if (row->asked == 0)
@@ -394,6 +396,24 @@ static int table_file(const char *path, bool alone, const struct options *o, str
     return front_worse(worst, status);
 }
 
+static int put_legend(void)
+{
+    struct text t = front_report(1);
+    text_add(&t,
+             "\nHow to read this (every result is true only within the limits of the search):\n"
+             "  needed      A rule breaks when this safeguard alone is off.\n"
+             "  covered     A rule breaks only when a safeguard under `covered by` is off too.\n"
+             "  not needed  Nothing breaks without it.\n"
+             "  not seen    No sample failed, but the exhaustive search did not finish. Raise --steps or --memory.\n"
+             "  part of it  The case cannot run without it.\n"
+             "  schedules   The median search found the failure after this many schedules (>: it did not).\n"
+             "  faults      The failure needs this many faults (?: fewer may be enough).\n"
+             "  enough      This says yes if nothing breaks when only this safeguard is on.\n");
+    int status = front_put(&t);
+    text_free(&t);
+    return status;
+}
+
 /* Files come in the order of their names, so a folder's stand together. Its totals follow them, unless it is all there
  * is. */
 static int table_files(const struct files *files, const struct options *o)
@@ -416,6 +436,8 @@ static int table_files(const struct files *files, const struct options *o)
     }
     if (status < STATUS_WRONG && all->cases > 1 && text)
         status = front_worse(status, put_totals(all, NULL));
+    if (status < STATUS_WRONG && all->cases > 0 && text)
+        status = front_worse(status, put_legend());
     free(all);
     return status;
 }

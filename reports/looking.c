@@ -108,8 +108,9 @@ int looking_take_arm(const char *value, unsigned *arms)
     for (int i = 0; i < ARMS; i++)
         names[i + 1] = arm_name[i];
     const char *near = nearest_word(value, strlen(value), names, ARMS + 1);
-    front_complain("no strategy '%s'; there is portfolio, single, swarm, guided, branch, uniform and pct%s%s%s", value,
-                   near != NULL ? "; did you mean '" : "", near != NULL ? near : "", near != NULL ? "'?" : "");
+    front_complain(
+        "no strategy '%s'; the strategies are portfolio, single, swarm, guided, branch, uniform and pct%s%s%s", value,
+        near != NULL ? "; did you mean '" : "", near != NULL ? near : "", near != NULL ? "'?" : "");
     return STATUS_WRONG;
 }
 
@@ -132,9 +133,9 @@ int looking_take_find(const char *value, uint64_t *find)
     }
     const char *near = nearest_word(value, strlen(value), names, INVARIANTS + 1);
     if (near != NULL)
-        front_complain("no invariant '%s'; did you mean '%s'?", value, near);
+        front_complain("no rule '%s'; did you mean '%s'?", value, near);
     else
-        front_complain("no invariant '%s'; `fencepost list invariants` shows them, and split-brain means five of them",
+        front_complain("no rule '%s'; `fencepost list invariants` shows them, and split-brain means five of them",
                        value);
     return STATUS_WRONG;
 }
@@ -166,7 +167,7 @@ int looking_take_reach(const char *value, struct looking *look)
     if (near != NULL)
         front_complain("no situation '%s'; did you mean '%s'?", value, near);
     else
-        front_complain("no situation '%s', which is FAULT:DOING, like pause:holding; `fencepost list situations` shows "
+        front_complain("no situation '%s'; write FAULT:ACTIVITY, like pause:holding; `fencepost list situations` shows "
                        "all",
                        value);
     return STATUS_WRONG;
@@ -263,16 +264,16 @@ static int complain_space(const struct target *t, enum space_problem problem, co
     case SPACE_NO_MEMORY: return front_no_memory();
     case SPACE_PROBLEM: return front_complain_diags(t->l, path, diags);
     case SPACE_NOTHING:
-        front_complain("%s: case %s: nothing may go wrong: its `may` lines allow no fault that would do anything", path,
-                       t->name);
+        front_complain("%s: case %s: its `may` lines allow no fault that has any effect. Add one, or remove them all",
+                       path, t->name);
         break;
     case SPACE_TOO_MUCH:
-        front_complain("%s: case %s: more than %d faults could happen; `may` lines say which matter", path, t->name,
-                       OFFERS_MAX);
+        front_complain("%s: case %s: more than %d faults are possible. List those that matter in `may` lines", path,
+                       t->name, OFFERS_MAX);
         break;
     case SPACE_ENDLESS:
-        front_complain("%s: case %s: without any fault it comes to no end of its own: `fencepost run` says why", path,
-                       t->name);
+        front_complain("%s: case %s: the run does not finish, even with no added fault. `fencepost run` shows why",
+                       path, t->name);
         break;
     }
     return STATUS_WRONG;
@@ -357,7 +358,7 @@ int target_cases(const struct loaded *l, const struct options *o, bool *which, u
     }
     if (any)
         return STATUS_GOOD;
-    front_complain("%s: no case says `holds`, and a search looks for what breaks one; --case NAME takes another",
+    front_complain("%s: no case says `holds`, and only those are searched by default. Choose a case with --case NAME",
                    l->file.path);
     return STATUS_WRONG;
 }

@@ -95,4 +95,7 @@ int looking_check_output(const struct options *o);
  * already. */
 int looking_put(const struct options *o, const char *text, size_t length);
 
+/* The lines that say which faults a search could add, and what it leaves out. */
+void looking_add_limits(struct text *t, const struct space *sp);
+
 #endif

@@ -74,6 +74,16 @@ static int write_output(const char *path, const struct text *t)
     return folder_write(folder, slash == NULL ? path : slash + 1, t);
 }
 
+void looking_add_limits(struct text *t, const struct space *sp)
+{
+    text_add(t, "  The search chose from ");
+    text_count(t, sp->n_offers, "possible fault", "possible faults");
+    text_add(t, sp->said ? " (the `may` lines)" : " (all but `losing everything`)");
+    text_add(t, ", within ");
+    text_duration(t, sp->horizon);
+    text_add(t, " of simulated time.\n  It did not reorder events that happen at the same instant.\n");
+}
+
 /* What cannot be written where it should go is not lost. */
 static struct text told;
 
@@ -107,7 +117,8 @@ int looking_put(const struct options *o, const char *text, size_t length)
     text_bytes(&t, text, length);
     int error = o->output == NULL || t.failed ? 0 : write_output(o->output, &t);
     if (error != 0) {
-        front_complain("%s: %s%s", o->output, strerror(error), json ? "" : "; it goes to standard output");
+        front_complain("%s: %s%s", o->output, strerror(error),
+                       json ? "" : ". The result goes to standard output instead");
         status = STATUS_BROKEN;
     }
     if (o->output == NULL || (error != 0 && !json)) /* JSON has it already */

@@ -66,16 +66,20 @@ void search_row_text(struct text *t, const struct search_row *row)
     text_shown(t, row->file);
     text_add(t, "  case ");
     text_shown(t, row->case_name);
-    text_add(t, "\n  strategy   schedules  states  last new       f1/N after 10      100     1000    10000   100000\n");
+    text_add(t, "\n  strategy   schedules  states  last new   new rate after 10      100     1000    10000   100000\n");
     for (uint32_t by = 0; by <= ARMS; by++)
         add_growth(t, by == 0 ? TOGETHER : by - 1, &row->by[by == 0 ? TOGETHER : by - 1]);
-    text_add(t, "  menu: ");
-    text_count(t, row->offers, "fault", "faults");
+    text_add(t, "  The searches chose from ");
+    text_count(t, row->offers, "possible fault", "possible faults");
     text_add(t, ", within ");
     text_duration(t, row->horizon);
-    text_add(t, "; seed ");
+    text_add(t, " (seed ");
     text_u64(t, row->seed);
-    text_char(t, '\n');
+    text_add(
+        t, ").\n"
+           "  `states` counts the kinds of state seen. The last five columns count them after that many schedules.\n"
+           "  `last new` is the last schedule that saw a new kind. If it is near the end, search longer.\n"
+           "  `new rate` estimates the new kinds in the next schedule. It is sound only for swarm, uniform and pct.\n");
 }
 
 static void json_growth(struct text *t, uint32_t by, const struct growth *g)

@@ -33,7 +33,7 @@ TEST("growth as text: a line a strategy, the portfolio first; of a list with an 
     CHECK(says(&t, "a<b>.fence  case one\n"));
     CHECK(says(&t, "  portfolio         20      14        12   0.150000        6        -"));
     CHECK(says(&t, "  single            20       8        12          -        6        -"));
-    CHECK(says(&t, "  menu: 3 faults, within 5s; seed 7\n"));
+    CHECK(says(&t, "  The searches chose from 3 possible faults, within 5s (seed 7).\n"));
     text_free(&t);
 }
 

@@ -55,7 +55,7 @@ static int read_input(struct shrinking *k)
         return looking_complain_shard(path, line, result);
     if (k->records.n < 2 || k->o->n_cases > 0)
         return STATUS_GOOD;
-    front_complain("%s: records of %" PRIu32 " cases: say by --case which", path, k->records.n);
+    front_complain("%s: this shard file has %" PRIu32 " cases. Choose one with --case", path, k->records.n);
     return STATUS_WRONG;
 }
 
@@ -94,12 +94,13 @@ static bool finds_break(struct shrinking *k, uint64_t wanted)
 
 static int complain_whole(const struct shrinking *k)
 {
-    const char *named = k->o->look.find != 0 ? " of what --find names" : "";
+    const char *named = k->o->look.find != 0 ? " that --find names" : "";
     if (k->left_out > 0)
-        front_complain("%s: case %s breaks nothing%s without the fault of line %" PRIu32 ", which no search has: %s",
+        front_complain("%s: case %s breaks nothing%s without the fault of line %" PRIu32
+                       ". A search cannot add that fault: %s",
                        k->l.file.path, k->target.name, named, k->left_out, k->why);
     else
-        front_complain("%s: case %s breaks nothing%s: there is nothing to shrink", k->l.file.path, k->target.name,
+        front_complain("%s: case %s breaks nothing%s, so there is nothing to shrink", k->l.file.path, k->target.name,
                        named);
     return STATUS_WRONG;
 }
@@ -184,7 +185,7 @@ static int from_record(struct shrinking *k)
         if (k->records.row[i].key == k->target.sp->key)
             r = &k->records.row[i];
     if (r == NULL) {
-        front_complain("%s: a record of another case, or of other options than these", k->o->operand[1]);
+        front_complain("%s: this shard has another case or other options. Use those of its search", k->o->operand[1]);
         return STATUS_WRONG;
     }
     for (uint32_t i = 0; i < r->n_findings; i++) {
@@ -219,7 +220,8 @@ static int check_menu(const struct shrinking *k, const struct schedule *s)
     struct found_lines lines;
     int status = STATUS_GOOD;
     if (k->o->look.as_is && k->left_out > 0) {
-        front_complain("%s:%" PRIu32 ": no input says this fault: %s", k->l.file.path, k->left_out, k->why);
+        front_complain("%s:%" PRIu32 ": a fuzzer input cannot express this fault: %s", k->l.file.path, k->left_out,
+                       k->why);
         status = STATUS_WRONG;
     }
     if (!found_lines(k->player, s, &lines)) {
@@ -229,8 +231,8 @@ static int check_menu(const struct shrinking *k, const struct schedule *s)
     for (uint32_t i = 0; i < lines.n; i++) {
         if (lines.made.row[i].fault < sp->room)
             continue;
-        front_complain("%s: case %s: no input says '%s': the menu of this case has no such fault", k->l.file.path,
-                       k->target.name, lines.line[i]);
+        front_complain("%s: case %s: a fuzzer input cannot express '%s': it is not a possible fault of this case",
+                       k->l.file.path, k->target.name, lines.line[i]);
         status = STATUS_WRONG;
     }
     found_free(&lines);
@@ -300,15 +302,15 @@ int command_shrink(const struct options *o)
     k->o = &k->own;
     int status = STATUS_GOOD;
     if (o->n_operands > 2) {
-        front_complain("shrink takes a file, or a file and an input of the fuzz target or a record, "
-                       "and here are %" PRIu32,
-                       o->n_operands);
+        front_complain(
+            "shrink takes one or two files (a scenario, then a fuzzer input or a shard file), but got %" PRIu32,
+            o->n_operands);
         status = STATUS_WRONG;
     } else if (o->n_operands < 2 && o->look.rediscover > 0) {
-        front_complain("--rediscover says where an input or a record is from, and here is none");
+        front_complain("--rediscover needs a fuzzer input or a shard file after the scenario");
         status = STATUS_WRONG;
     } else if (o->look.to_input && o->format == FORMAT_JSON) {
-        front_complain("--to-input writes an input of the fuzz target: it takes no --json");
+        front_complain("--to-input writes a fuzzer input. Leave out --json");
         status = STATUS_WRONG;
     }
     if (status == STATUS_GOOD)

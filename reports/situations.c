@@ -159,6 +159,10 @@ static void add_cell(struct text *out, const struct situation_table *t, uint32_t
 
 void situation_table_text(struct text *out, const struct situation_table *t)
 {
+    text_add(
+        out,
+        "A situation is a fault and what was going on when it hit. Each row shows how many cases reach it,\n"
+        "and the first of them. To search for one that is marked -, run: fencepost fuzz FILE --reach SITUATION\n\n");
     for (int side = 0; side < SIDES; side++) {
         text_style(out, STYLE_BOLD);
         text_add(out, situation_side_name[side]);

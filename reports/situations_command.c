@@ -66,7 +66,7 @@ static int complain_contradiction(const struct situation_table *t)
     uint32_t cell = situation_table_contradiction(t);
     if (cell == NONE32)
         return STATUS_GOOD;
-    front_complain("%s is reached, by %s, case %s: this is a bug of fencepost, which says that none can reach it",
+    front_complain("%s should be impossible, but %s, case %s reaches it. This is a bug in fencepost",
                    situation_name(cell), t->file[t->row[cell].file].path, t->row[cell].case_name);
     return STATUS_BROKEN;
 }

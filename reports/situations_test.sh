@@ -71,7 +71,7 @@ cp out first
 check "the same growth again" 0 growth lib/paused.fence --schedules 50
 same out first
 check "another seed" 0 growth lib/paused.fence -n 50 --seed 2
-holds out '; seed 2'
+holds out '(seed 2)'
 check "growth as JSON" 0 growth --json lib -n 20
 if [ "$(wc -l <out)" -eq 2 ]; then good; else bad "not an object a case"; fi
 check "growth as a page" 0 growth -o grown lib/paused.fence -n 50 -j 1

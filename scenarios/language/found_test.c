@@ -218,16 +218,18 @@ TEST("notes of an earlier finding are left out, and a person's comments right ab
     const char *const rest = "case a holds\n\nstore s\nnode w\n\nw:\n  write s 1\n";
     static const char *const breaks[] = {"# no-stale-write is broken by w1 at 13.005s\n",
                                          "# no-stale-write is broken at 1s\n", "# pause:holding is reached at 2s\n",
-                                         "# what it says of always is false at 2s\n"};
+                                         "# what it says of always is false at 2s\n",
+                                         "# an `always` line is false at 2s\n"};
     static const char *const proofs[] = {"# minimal: without a fault it holds (exhaustive: 9 states)\n",
-                                         "# no certificate that it is minimal: it is as it was given\n"};
+                                         "# no certificate that it is minimal: it is as it was given\n",
+                                         "# may not be minimal: the search was interrupted\n"};
     static const char *const hows[] = {"", "# found by: fencepost fuzz x.fence --case a --seed 1\n"};
     static const struct finding f = {.claim = "holds"};
     char with[1024], without[1024];
     snprintf(without, sizeof without, "%s# Mine.\n# Mine too.\n\n%s", head, rest);
-    for (size_t i = 0; i < sizeof breaks / sizeof *breaks * 4; i++) {
-        snprintf(with, sizeof with, "%s# Mine.\n%s%s%s# Mine too.\n\n%s", head, breaks[i / 4], proofs[i % 2],
-                 hows[i / 2 % 2], rest);
+    for (size_t i = 0; i < sizeof breaks / sizeof *breaks * 6; i++) {
+        snprintf(with, sizeof with, "%s# Mine.\n%s%s%s# Mine too.\n\n%s", head, breaks[i / 6], proofs[i % 3],
+                 hows[i / 3 % 2], rest);
         CHECK_STR(found(with, 0, &f), without);
     }
 }

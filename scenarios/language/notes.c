@@ -32,8 +32,12 @@ static bool notes_begin(const struct scenario *s, uint32_t index)
 {
     const char *what = comment_at(s, index, false), *proof = comment_at(s, index + 1, true);
     bool says = strstr(what, " is broken by ") != NULL || strstr(what, " is broken at ") != NULL ||
-                strstr(what, " is reached at ") != NULL || strstr(what, " says of always is false at ") != NULL;
-    return says && (begins(proof, "# minimal: ") || begins(proof, "# no certificate that it is minimal: "));
+                strstr(what, " is reached at ") != NULL || strstr(what, " `always` line is false at ") != NULL;
+    bool proves = begins(proof, "# minimal: ") || begins(proof, "# may not be minimal: ");
+    /* Findings of earlier versions have these words. */
+    says = says || strstr(what, " says of always is false at ") != NULL;
+    proves = proves || begins(proof, "# no certificate that it is minimal: ");
+    return says && proves;
 }
 
 bool line_notes_finding(const struct scenario *s, uint32_t index)
