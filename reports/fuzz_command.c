@@ -201,10 +201,10 @@ static void prefer_ordinary(struct looked *k)
 
 static int end_search(struct looked *k, int status)
 {
-    prefer_ordinary(k);
+    prefer_ordinary(k); /* if a signal ends this, the finding is shown but not saved: the next run may choose another */
     if (k->end == ROUND_NO_MEMORY || k->end == ROUND_BROKEN)
         return fuzz_complain_round(k);
-    if (k->end == ROUND_FOUND && !k->o->look.keep_going && k->keep == NULL)
+    if (k->end == ROUND_FOUND && !k->o->look.keep_going && (k->keep == NULL || looking_stopped()))
         return put_found(k);
     if (k->end == ROUND_FOUND && !k->o->look.keep_going)
         return end_found(k, front_worse(fuzz_state_note(k), STATUS_FAILED));

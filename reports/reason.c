@@ -180,10 +180,10 @@ static void add_clause(struct text *t, const struct sim_plan *plan, const struct
 /* The gate that the sentence tells of. Every ordinary race needs the atomic ones, so they say least about this run. */
 static uint32_t leading_gate(uint32_t gates)
 {
-    uint32_t special = gates & ~(UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM), g = 0;
-    while (!((special != 0 ? special : gates) >> g & 1))
-        g++;
-    return g;
+    for (uint32_t g = 0; g < GATES; g++)
+        if (gates >> g & 1 && g != GATE_ATOMIC_CHECK && g != GATE_ATOMIC_CLAIM)
+            return g;
+    return gates >> GATE_ATOMIC_CLAIM & 1 ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK;
 }
 
 static void add_gates(struct text *t, const struct sim_plan *plan, const struct stops *stops, uint32_t gates)
