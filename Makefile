@@ -24,7 +24,9 @@ SCENARIOS ?= scenarios
 # As many files at a time as there are cores, unless -j says otherwise; of several goals one after the other, as in
 # `make clean all`.
 ifneq ($(filter 0 1,$(words $(filter-out deps deps-ci,$(MAKECMDGOALS)))),)
+ifeq ($(MAKELEVEL),0)
 MAKEFLAGS += -j$(shell { nproc || getconf _NPROCESSORS_ONLN || echo 2; } 2>/dev/null)
+endif
 endif
 
 # --- flags ------------------------------------------------------------------------------
@@ -204,8 +206,10 @@ uninstall installcheck:
 # --- running ----------------------------------------------------------------------------
 
 .PHONY: report replay test check golden bless reference top pages pages-test bench bench-instructions
-replay: $(BUILD)/fencepost
-	$(RUN) $(BUILD)/fencepost run $(SCENARIOS)
+replay:
+	@[ -x $(BUILD)/fencepost ] || echo 'Building $(BUILD)/fencepost. This takes about half a minute on two cores.'
+	@$(MAKE) -s --no-print-directory SAY=@ $(BUILD)/fencepost
+	@RUN='$(RUN)' sh .ci/replay.sh $(BUILD)/fencepost $(SCENARIOS)
 
 # Ends with the line "N passed, N failed", which is all that a caller needs to look at.
 test: $(BUILD)/fencepost $(BUILD)/tests $(BUILD)/selftest
@@ -301,8 +305,8 @@ FUZZ_RUNS ?= 20000
 fuzz-language:
 	@BUILD='$(BUILD)' MAKE='$(MAKE)' MAKEFLAGS= sh .ci/fuzz_language.sh $(FUZZ_RUNS)
 
-# How soon seeded bugs are found: against the goals, quickly; or all of it, into fuzz/RESULTS.md. Which gate stops what in the
-# library, into fuzz/GATES.md.
+# How soon seeded bugs are found: against the goals, quickly; or all of it. Which gate stops what in the library.
+# The last two print a page, and keep it in $(BUILD).
 .PHONY: fuzz-selftest fuzz-results fuzz-gates
 fuzz-selftest: $(BUILD)/selftest
 	@mkdir -p $(BUILD)/log
@@ -343,7 +347,7 @@ clean distclean:
 
 help:
 	@echo 'make                  $(BUILD)/fencepost'
-	@echo 'make replay           replay the library of scenarios'
+	@echo 'make replay           build, tell one story, and check the library'
 	@echo 'make install          install below prefix=/usr/local; also takes bindir, datadir, mandir, docdir, DESTDIR'
 	@echo 'make installcheck     run the installed library with the installed program; uninstall removes both'
 	@echo 'make check            test the built program, in under a minute'
@@ -357,8 +361,8 @@ help:
 	@echo 'make coverage         what the scenarios have shown: $(BUILD)/coverage/index.html; coverage-tests: the tests, against a bound'
 	@echo 'make fuzz             a libFuzzer target: SCENARIO=FILE, RUNS=N, SEED=N, TARGET=language; .ci/fuzz.sh says more'
 	@echo 'make fuzz-coverage    lines of the parser that its corpus reaches; fuzz-language: as CI fuzzes'
-	@echo 'make fuzz-selftest    seeded bugs against the goals; fuzz-results: all of fuzz/RESULTS.md'
-	@echo 'make fuzz-gates       which gate stops what, in the whole library: fuzz/GATES.md'
+	@echo 'make fuzz-selftest    seeded bugs against the goals; fuzz-results: print all figures'
+	@echo 'make fuzz-gates       print which safeguard stops what, in the whole library'
 	@echo 'make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)'
 	@echo 'make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)'
 	@echo 'make top              the ten longest functions'

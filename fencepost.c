@@ -119,6 +119,7 @@ enum option_id {
     OPT_WITH,
     OPT_FAULT,
     OPT_DRY,
+    OPT_WARNINGS,
     OPT_POINTS,
     OPT_GRADE,
     OPT_NOTES,
@@ -218,6 +219,7 @@ static const struct option_word options_table[] = {
      ON_RUN | ON_TRACE | ON_EXPLAIN},
     {"--without", 0, "GATE", "remove a gate; of one file and case: from the second run alone", OPT_WITHOUT, ON_DIFF},
     {"--dry", 0, NULL, "check the files, run nothing", OPT_DRY, ON_RUN},
+    {"--warnings", 'w', NULL, "also show warnings: dangers that broke no rule of the case", OPT_WARNINGS, ON_RUN},
     {"--points", 0, NULL, "the decision points of each case", OPT_POINTS, ON_RUN},
     {"--grade", 0, NULL,
      "what was handed in for scenarios/lessons: which lesson is mended, by its one line alone; a folder is "
@@ -517,6 +519,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_WITH: return take_gate(o, &o->put_back, value);
     case OPT_FAULT: return take_fault(o, value);
     case OPT_DRY: o->dry = true; break;
+    case OPT_WARNINGS: o->warnings = true; break;
     case OPT_POINTS: o->points = true; break;
     case OPT_GRADE: o->grade = true; break;
     case OPT_NOTES: o->notes = true; break;

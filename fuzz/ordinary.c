@@ -43,13 +43,15 @@ bool ordinary_calm(struct player *p, struct culprit *culprit)
     return good;
 }
 
-/* How many of the tries would be better than this finding. */
-static uint32_t better_tries(const struct space *sp, const struct shrunk *z)
+static bool is_harm(struct culprit c) { return c.invariant >= INVARIANTS || harms() >> c.invariant & 1; }
+
+/* Whether a try could come up with nothing better than this finding. */
+static bool is_as_good(const struct space *sp, const struct shrunk *z, uint32_t try)
 {
-    bool harm = z->culprit.invariant >= INVARIANTS || harms() >> z->culprit.invariant & 1, clock = false;
     for (uint32_t i = 0; i < z->schedule.n; i++)
-        clock = clock || CLOCK_FAULTS >> sp->faults[z->schedule.row[i].fault].kind & 1;
-    return (harm ? 0U : 3U) + (clock ? 2U : 0U);
+        if (!(tries[try].kinds >> sp->faults[z->schedule.row[i].fault].kind & 1))
+            return false;
+    return is_harm(z->culprit) || !tries[try].harm;
 }
 
 bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
@@ -60,9 +62,9 @@ bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t f
     rough.rough = true;
     bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
     uint32_t tried = 0;
-    for (uint32_t i = 0; good && i < better_tries(p->sp, z); i++) {
+    for (uint32_t i = 0; good && i < sizeof tries / sizeof *tries && !is_as_good(p->sp, z, i); i++) {
         uint64_t offers[OFFERS_MAX / 64] = {0};
-        uint32_t bound = tries[i].harm && faults > z->schedule.n ? faults : z->schedule.n;
+        uint32_t bound = tries[i].harm && !is_harm(z->culprit) && faults > z->schedule.n ? faults : z->schedule.n;
         uint32_t what = (tries[i].kinds & p->sp->kinds) << 1 | tries[i].harm;
         const struct explore_options look = {.faults = bound < EXPLORE_FAULTS_MAX ? bound : EXPLORE_FAULTS_MAX,
                                              .wanted = tries[i].harm ? p->wanted & harms() : p->wanted,

@@ -6,7 +6,7 @@
  * 64; 1, unless told otherwise), each by a process of its own, which may need a GiB. The page does not depend on N.
  * Nothing is measured before all arguments are read.
  *
- * Takes every gate away from every case that holds, looks for what breaks then, and writes a page (fuzz/RESULTS.md is
+ * Takes every gate away from every case that holds, looks for what breaks then, and writes a page (build/RESULTS.md is
  * one) to standard output. All of it but the CPU times is the same on every machine. With --quick it only asks whether
  * the bugs named by FILE:GATE are found as soon as the goals say, and ends with "N passed, N failed"; with --arm one
  * arm is measured in place of the portfolio.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# make fuzz-results: writes fuzz/RESULTS.md, all of it; see selftest.c for what is measured. SCOPE names other cases
+# make fuzz-results: prints all figures, and keeps them in build/RESULTS.md; see selftest.c for what is measured. SCOPE names other cases
 # than those of fuzz/seeded and of the library: all take an hour and a half of CPU time, inc-34 alone 22 minutes of it,
 # as its deep bug has runs of a thousand events, and fuzz/seeded twenty.
 # make fuzz-selftest: whether the bugs that need three faults or more are found as soon as the goals say, over three
@@ -65,4 +65,4 @@ of the abstract states that a run reaches, and not told.
 
 END
     SEEDS=11 CAP=30000 sh fuzz/selftest_libfuzzer.sh $bugs
-} >"$out.part" && mv "$out.part" "$out" && cp "$out" fuzz/RESULTS.md
+} >"$out.part" && mv "$out.part" "$out" && cat "$out"

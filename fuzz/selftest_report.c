@@ -683,11 +683,10 @@ uint32_t selftest_report(const struct selftest *t)
     put_unfound(t);
     printf("## Breaks without a fault\n\n");
     put_list(t, BUG_CALM);
-    printf(
-        "## Breaks with every gate in place\n\nBy samples, by some schedule of %d fault, or by one that was found "
-        "without a "
-        "gate and breaks it with the gate as well. It is not looked for in that case; GATES.md says why it breaks.\n\n",
-        STANDING_FAULTS);
+    printf("## Breaks with every gate in place\n\nBy samples, by some schedule of %d fault, or by one that was found "
+           "without a "
+           "gate and breaks it with the gate as well. It is not looked for in that case; fuzz/README.md says why.\n\n",
+           STANDING_FAULTS);
     put_gone(t);
     printf("## One or two faults: the latest\n\nAll with a median above %d.\n\n", SHALLOW_MEDIAN);
     put_class(t, all_of(t), false, true);

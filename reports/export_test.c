@@ -20,7 +20,7 @@ static struct text exported(const char *scenario, const char *name, enum format 
     struct played_case p = played(scenario, name, 0);
     struct text t = {0};
     if (p.run != NULL) {
-        struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, NULL};
+        struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, true, NULL};
         trace_export(&t, &f, p.run, format, false);
     }
     played_free(&p);
@@ -222,7 +222,7 @@ static const char odd_clocks[] =
 
 static void check_clocks(struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, NULL};
+    struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, true, NULL};
     struct exported x;
     struct export_clocks c;
     CHECK(export_open(&x, &f, p->run));

@@ -53,10 +53,10 @@ check "all are mended" 0 run --grade mended
 says "mended: 10 of 10 lessons mended"
 silent
 check "a mended file is as expected by itself" 0 run mended
-says "  yours     holds     mended"
+says "  yours     holds     fixed"
 says "10 scenarios, 20 cases: all as expected"
 check "and as it was handed out, too" 0 run "$lessons"
-says "  yours     violates  to be mended  no-lost-update: rs-b wrote wal at 90.002s"
+says "  yours     violates  to fix  no-lost-update: rs-b wrote wal at 90.002s"
 says "10 scenarios, 20 cases: all as expected"
 check "a program is told which" 0 run --json mended/02-*.fence "$lessons"/02-*.fence
 says '"case":"yours","verdict":"holds","as_expected":true,"mended":true,'

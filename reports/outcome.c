@@ -100,7 +100,7 @@ static void found_event(struct text *t, const struct run *r, const struct miss *
     const struct record *near = m->near > 0 && m->near <= n ? &records[m->near - 1] : NULL;
     if (m->why == MISS_EVENT) {
         ASSERT(near != NULL);
-        text_add(t, "it came at ");
+        text_add(t, "it happened at ");
         text_time(t, near->at);
         return;
     }
@@ -143,10 +143,10 @@ void outcome_found(struct text *t, const struct run *r, const struct miss *m)
     case MISS_NEVER_CAME:
         text_add(t, "its time never came: the run ended at ");
         text_time(t, m->at);
-        text_add(t, r->end == END_HORIZON ? ", its horizon" : "");
+        text_add(t, r->end == END_HORIZON ? ", as `until` says" : "");
         return;
     case MISS_ERROR:
-        text_add(t, "it could not be asked: ");
+        text_add(t, "it could not be evaluated: ");
         text_add(t, model_failure_text((enum model_failure)m->failure));
         when(t, m);
         return;
@@ -263,7 +263,7 @@ static void failed_choice(struct text *t, const struct run *r, const struct ask 
     text_quoted(t, line_name(&r->c->sim, r->c->choices[k].text));
     text_add(t, " (line ");
     text_u64(t, r->c->choices[k].line);
-    text_add(t, ") could not be asked: ");
+    text_add(t, ") could not be evaluated: ");
     text_add(t, model_failure_text((enum model_failure)(r->choice[k] - CHOICE_FAILED)));
 }
 
@@ -491,12 +491,11 @@ static void reason_text(struct text *t, struct reason *reason, int indent)
     }
 }
 
-/* at_once: who worked at once is told in plain words, so its sign is left out. */
-static void more_violations(struct text *t, const struct run *r, uint32_t head, bool at_once, int indent)
+static void more_violations(struct text *t, const struct run *r, uint32_t head, bool warnings, int indent)
 {
-    static const char *const word[] = {"and ", "not expected: ", "and then ", "sign "};
+    static const char *const word[] = {"and ", "not expected: ", "and then ", "warning "};
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        if (i == head || (at_once && r->role[i] == ROLE_WARNING && r->violation[i].invariant == INV_SINGLE_ACTOR))
+        if (i == head || (r->role[i] == ROLE_WARNING && !warnings))
             continue;
         text_repeat(t, ' ', (size_t)indent);
         enum style style = r->role[i] == ROLE_UNEXPECTED ? STYLE_BAD : STYLE_DIM;
@@ -510,12 +509,13 @@ static void more_violations(struct text *t, const struct run *r, uint32_t head, 
 
 static const char *undecided_why(const struct undecided *u)
 {
-    static const char *const why[] = {[WHY_NOBODY_ASKED] = "no worker asked late enough",
-                                      [WHY_DOWN] = "its service is down",
-                                      [WHY_KEPT] = "its lease is still kept up",
-                                      [WHY_FAULT] = "a fault goes on without an end",
-                                      [WHY_HORIZON] = "the run ended before it could be said",
-                                      [WHY_TOO_MUCH] = "it would take too long to say"};
+    static const char *const why[] = {
+        [WHY_NOBODY_ASKED] = "the job is unfinished, and no worker asked late enough to tell if it is lost",
+        [WHY_DOWN] = "its service is down",
+        [WHY_KEPT] = "its lease is still being renewed",
+        [WHY_FAULT] = "a fault never ends",
+        [WHY_HORIZON] = "the run ended too early to tell",
+        [WHY_TOO_MUCH] = "it would take too long to say"};
     ASSERT(u->why < sizeof why / sizeof *why);
     return why[u->why];
 }
@@ -574,7 +574,7 @@ const char *outcome_as_expected(const struct run *r)
 {
     if (!r->as_expected)
         return "NOT as expected";
-    return r->mended ? "mended" : r->c->to_mend ? "to be mended" : "as expected";
+    return r->mended ? "fixed" : r->c->to_mend ? "to fix" : "as expected";
 }
 
 static void case_line(struct text *t, const struct outcome_file *f, const struct run *r, uint32_t head)
@@ -631,7 +631,7 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
         missing_violations(t, r, indent);
     if (r->verdict == VERDICT_HOLDS)
         reason_text(t, &reason, indent);
-    more_violations(t, r, head, reason.n_overlaps > 0, indent);
+    more_violations(t, r, head, f->warnings, indent);
     if (r->verdict != VERDICT_HOLDS)
         reason_text(t, &reason, indent);
     reason_done(t, &reason);
@@ -651,7 +651,7 @@ void outcome_idle(struct text *t, const struct idle_line *line)
     if (line->wanted == 0) {
         text_add(t, "the time of this question, ");
         text_time(t, line->at);
-        text_add(t, ", came in no case that it applies to: the latest ended at ");
+        text_add(t, ", is never reached: the longest case ends at ");
         text_time(t, line->latest);
         return;
     }
@@ -674,18 +674,18 @@ void outcome_undecided(struct text *t, const struct scenario *s, const struct de
     text_add(t, gate_table[d->gate].name);
     text_add(t, ": ");
     if (d->failing < 0) {
-        text_add(t, "no case that violates lacks it");
+        text_add(t, "no failing case runs without it");
     } else if (d->still == 0) {
         text_add(t, "case ");
         text_add(t, scenario_case_name(s, (uint32_t)d->failing));
         text_add(t, " does not violate anything without it");
     } else {
-        text_add(t, "put back alone, case ");
+        text_add(t, "with it, case ");
         text_add(t, scenario_case_name(s, (uint32_t)d->failing));
         text_add(t, " still violates ");
         text_add(t, invariant_table[d->still - 1].name);
     }
-    text_add(t, "; and taken from no case that holds does it break the same invariant");
+    text_add(t, ". No passing case breaks that rule without it, either. Name another safeguard");
 }
 
 /* --- JSON --------------------------------------------------------------------------------------------- */

@@ -19,6 +19,7 @@ struct outcome_file {
     const struct scenario *scenario;
     int name_width;     /* of the longest case name */
     bool quiet;         /* what is as it should be is not said */
+    bool warnings;      /* signs that the case does not name are said too */
     const char *search; /* the command that searches the case; NULL: only its name is said */
 };
 
@@ -27,7 +28,7 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
 /* One object of "cases". */
 void outcome_case_json(struct text *t, const struct outcome_file *f, const struct run *r);
 
-/* "as expected", "NOT as expected"; of a case that says `until mended` "to be mended", "mended". */
+/* "as expected", "NOT as expected"; of a case that says `until mended` "to fix", "fixed". */
 const char *outcome_as_expected(const struct run *r);
 /* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */
 void outcome_found(struct text *t, const struct run *r, const struct miss *m);

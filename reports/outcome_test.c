@@ -9,7 +9,7 @@
 
 static struct outcome_file file_of(const struct played_case *p, const char *text)
 {
-    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, NULL};
+    struct outcome_file f = {"test.fence", text, strlen(text), p->scenario, 8, false, true, NULL};
     return f;
 }
 
@@ -156,13 +156,16 @@ TEST("what stays undecided is said with its reason, and a job in JSON by its tex
     struct text t = {0};
     say_undecided(&t, say_case);
     has(&t, "  fenced    holds     as expected\n");
-    has(&t, "undecided  no-lost-job \"mail\": no worker asked late enough\n");
+    has(&t, "undecided  no-lost-job \"mail\": the job is unfinished, and no worker "
+            "asked late enough to tell if it is lost\n");
     has(&t, "undecided  linearizable ledger: it would take too long to say\n");
     say_undecided(&t, say_trace);
-    has(&t, "\nverdict holds\nundecided no-lost-job \"mail\": no worker asked late enough\nundecided linearizable ");
+    has(&t, "\nverdict holds\nundecided no-lost-job \"mail\": the job is unfinished, and no worker "
+            "asked late enough to tell if it is lost\nundecided linearizable ");
     say_undecided(&t, outcome_case_json);
-    has(&t, "],\"undecided\":[{\"invariant\":\"no-lost-job\",\"resource\":\"mail\",\"text\":\"no worker asked late "
-            "enough\"},{\"invariant\":\"linearizable\",");
+    has(&t, "],\"undecided\":[{\"invariant\":\"no-lost-job\",\"resource\":\"mail\",\"text\":\"the job is "
+            "unfinished, and no worker asked late "
+            "enough to tell if it is lost\"},{\"invariant\":\"linearizable\",");
     text_free(&t);
 }
 
@@ -279,7 +282,7 @@ TEST("a question without an answer says what was found, one with several which t
     say_asked(&t, ASK ASK_WHO "  \"any\" if ledger != none\n  \"all\" if not ledger = none\n", "fenced", false, true);
     has(&t, "has 3 answers: \"from w2\" (line 33), \"any\" (line 34) and \"all\" (line 35) are all true at the end\n");
     say_asked(&t, ASK ASK_WHO "  \"much\" if ledger > 3\n", "fenced", false, true);
-    has(&t, "test.fence:31: error: this question has no answer: \"much\" (line 34) could not be asked: ");
+    has(&t, "test.fence:31: error: this question has no answer: \"much\" (line 34) could not be evaluated: ");
     text_free(&t);
 }
 

@@ -123,6 +123,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     again_command(&again, o, l->file.path, c->name);
     struct text search = {0};
     struct outcome_file file = l->file;
+    file.warnings = o->warnings;
     front_add_command(&search, "fencepost", "fuzz", o, c->name, l->file.path);
     file.search = o->n_revisions == 0 ? text_c(&search) : NULL; /* a search takes no --fault */
     if (o->points)
@@ -181,10 +182,9 @@ static void decided_text(struct text *t, const struct loaded *l, const struct de
 {
     text_add(t, "  decided by ");
     text_add(t, gate_table[d->gate].name);
-    text_add(t, d->how == DECIDED_PUT_BACK ? ": put back alone, it makes " : ": taken away, it breaks ");
-    int32_t i = d->how == DECIDED_PUT_BACK ? d->failing : d->holding;
-    text_add(t, scenario_case_name(l->scenario, (uint32_t)i));
-    text_add(t, d->how == DECIDED_PUT_BACK ? " hold\n" : "\n");
+    text_add(t, ": case ");
+    text_add(t, scenario_case_name(l->scenario, (uint32_t)(d->how == DECIDED_PUT_BACK ? d->failing : d->holding)));
+    text_add(t, d->how == DECIDED_PUT_BACK ? " would hold with it\n" : " would fail without it\n");
 }
 
 static int check_decided(const struct loaded *l, const struct options *o, struct text *t, struct aside *aside)
@@ -464,12 +464,12 @@ int command_run(const struct options *o)
     int status = find_files(&files, o);
     bool found_files = status == STATUS_GOOD;
     if (is_text_only(o)) {
-        front_complain("%s has no other format than text", o->points ? "--points" : "--dry");
+        front_complain("%s prints only text; leave out the format", o->points ? "--points" : "--dry");
         status = STATUS_WRONG;
         found_files = false;
     }
     if (found_files && o->format == FORMAT_FENCE && files.n != 1) {
-        front_complain("--format fence prints one file, and here are %zu", files.n);
+        front_complain("--format fence prints one file, but you named %zu", files.n);
         status = STATUS_WRONG;
         found_files = false;
     }

@@ -145,7 +145,7 @@ check "a question with two answers" 2 run unclear.fence
 says 'unclear.fence:31: error: this question has 2 answers: "from w1" (line 32) and "something" (line 33) are both true'
 check "a question with two answers, without a gate" 0 run --without release-token --case fenced unclear.fence
 check "a question that comes too late" 2 run toolate.fence
-complains 'toolate.fence:31: error: the time of this question, 3600.000s, came in no case'
+complains 'toolate.fence:31: error: the time of this question, 3600.000s, is never reached'
 check "a question with one choice" 2 run onechoice.fence
 complains "onechoice.fence:31:1: error: this question has one choice in case 'advisory'"
 
@@ -164,7 +164,7 @@ says '"as_expected":false}'
 if grep -q '"error"' out; then bad "an error, where a case says why"; else good; fi
 check "JSON of a file whose cases are as expected: decided-by" 1 run --json undecided.fence
 says '],"error":"undecided.fence: error: decided-by lease-check: '
-says 'the same invariant","as_expected":false}'
+says 'Name another safeguard","as_expected":false}'
 check "JSON of a file with a trigger that never fires, and cases that say why" 2 run --json idle.fence
 if grep -q '"error"' out; then bad "an error, where a case says why"; else good; fi
 {
@@ -181,7 +181,7 @@ says '1 scenario, 1 case: 1 file with errors'
 complains '    before w1 writes ledger #3: pause'
 complains '    ^~~~~~'
 check "JSON of a file whose cases are as expected: a question" 2 run --json toolate.fence
-says '],"error":"toolate.fence:31: error: the time of this question, 3600.000s, came in no case'
+says '],"error":"toolate.fence:31: error: the time of this question, 3600.000s, is never reached'
 # Every line of a file is one JSON value: strings, then numbers, then what is innermost, is reduced to a letter.
 json_parses() {
     [ -s "$1" ] && ! sed -E 's/"([^"\\]|\\["\\\/bfnrt]|\\u[0-9a-fA-F]{4})*"/s/g; s/-?(0|[1-9][0-9]*)|true|false|null/v/g
@@ -327,7 +327,7 @@ check "a case that is not there, as TAP" 2 run --format tap --case fecned paused
 prints_nothing
 check "decision points as TAP" 2 run --points --format tap paused.fence
 check "dry, as TAP" 2 run --dry --format tap paused.fence
-complains '--dry has no other format than text'
+complains '--dry prints only text'
 check "the nearest format of run" 2 run --format jnuit paused.fence
 complains "run has no format 'jnuit'; it has text, json, fence, tap and junit; did you mean 'junit'?"
 
