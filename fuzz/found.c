@@ -195,13 +195,13 @@ static bool check_file(const char *text, size_t length, struct space *sp, struct
     struct run *r = compiled == NULL ? NULL : run_case(compiled, NULL);
     bool good = false;
     *no_memory = diags.no_memory || (compiled != NULL && r == NULL);
-    for (uint32_t i = 0; r != NULL && c.invariant < INVARIANTS && r->as_expected && i < r->n_violations; i++)
+    bool says_so = r != NULL && (r->as_expected || r->n_misses > 0); /* no case line can predict a false `always` */
+    for (uint32_t i = 0; says_so && c.invariant < INVARIANTS && i < r->n_violations; i++)
         good = good || (r->violation[i].invariant == c.invariant &&
                         (c.node == NONE16 ||
                          strcmp(compiled->sim.names->text[r->violation[i].node], sp->c.sim.names->text[c.node]) == 0));
     if (is_reached(c))
-        good = r != NULL && (r->as_expected || r->n_misses > 0) &&
-               reaches(compiled, r, c.invariant - REACHED, no_memory);
+        good = says_so && reaches(compiled, r, c.invariant - REACHED, no_memory);
     else
         good = good || (r != NULL && c.invariant >= INVARIANTS && r->n_misses > 0);
     run_free(r);

@@ -83,6 +83,11 @@ check "an empty scenario has no statistics" 0 fuzz -n 100 empty.fence
 says 'nothing happens in this case'
 says_not 'confidence'
 
+write_writers
+echo 'always: expect not (w2 holds leader and ledger = "from w1" and ledger.token = 2)' >>writers.fence
+check "one schedule may break a rule and an always line" 1 fuzz --case open --find no-stale-write writers.fence
+says 'violates no-stale-write'
+
 # --- first files ---
 
 for kind in redis-lock sql-lock sql-jobs etcd kubernetes queue; do
