@@ -55,8 +55,8 @@ bool gate_could_matter(const struct model_plan *p, enum gate gate)
     bool writes = does_op(p, OP_WRITE) || does_op(p, OP_DELETE) || does_op(p, OP_FENCE);
     bool jobs = p->n_queues > 0 || p->n_tables > 0, grants = p->n_locks > 0 || jobs;
     switch (gate) {
-    case GATE_STORE_TOKEN:
-    case GATE_ATOMIC_CHECK: return writes;
+    case GATE_STORE_TOKEN: return writes;
+    case GATE_ATOMIC_CHECK: return writes || p->n_tables > 0;
     case GATE_LASTING_FENCE: return writes || jobs;
     case GATE_STRICT_MAJORITY: return has_quorum(p);
     case GATE_RELEASE_TOKEN: return does_op(p, OP_RELEASE) || does_op(p, OP_KEEP) || p->n_tables > 0;

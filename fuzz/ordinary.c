@@ -62,9 +62,13 @@ bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t f
     rough.rough = true;
     bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
     uint32_t tried = 0;
-    for (uint32_t i = 0; good && i < sizeof tries / sizeof *tries && !is_as_good(p->sp, z, i); i++) {
+    bool last = false;
+    for (uint32_t i = 0; good && !last && i < sizeof tries / sizeof *tries; i++) {
         uint64_t offers[OFFERS_MAX / 64] = {0};
         uint32_t bound = tries[i].harm && !is_harm(z->culprit) && faults > z->schedule.n ? faults : z->schedule.n;
+        last = is_as_good(p->sp, z, i);
+        if (last && bound-- <= 1) /* else look for fewer of its kind: shrinking would take fewer of any kind */
+            break;
         uint32_t what = (tries[i].kinds & p->sp->kinds) << 1 | tries[i].harm;
         const struct explore_options look = {.faults = bound < EXPLORE_FAULTS_MAX ? bound : EXPLORE_FAULTS_MAX,
                                              .wanted = tries[i].harm ? p->wanted & harms() : p->wanted,

@@ -124,7 +124,7 @@ void votes_give_back(struct m *m, uint16_t client, uint16_t lock, uint64_t voter
         if (call == NONE16)
             return;
         m->calls[call].arg[ARG_TOKEN] = epoch;
-        struct value f = value_int(epoch);
+        struct value f = shown_token(m, lock, epoch);
         record(m, client_process(m, client), client_name(m, client), V_RELEASES, service_name(m, service), &f, 1, 0);
         call_send(m, call);
         m->calls[call].waiting = 0; /* nobody waits for the answer */

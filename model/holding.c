@@ -161,14 +161,16 @@ void holding_sign(struct m *m, struct call *k, uint16_t resource)
     }
 }
 
-void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked)
+void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind)
 {
     if (k->grant == 0 && looked == 0)
         return;
-    bool token = (k->kind == REQ_WRITE || k->kind == REQ_DELETE) && k->about != NONE16;
-    struct value f[5] = {value_int(k->start), value_token((int64_t)looked - 1),
-                         value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16), value_int(k->grant),
-                         value_token(token ? k->arg[ARG_TOKEN] : -1)};
+
+    struct value f[5] = {value_int(k->start),
+                         value_token((int64_t)looked - 1),
+                         value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16),
+                         value_int(k->grant),
+                         {blind, TAG_BOOL}};
     record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, 5, k->line);
 }
 

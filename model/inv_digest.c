@@ -71,7 +71,8 @@ static void digest_past(const struct inv_lock *l, struct asks asks, const struct
  * after it lapsed. */
 static void digest_lock(const struct inv_lock *l, struct asks asks, ns now, const struct renaming *as, struct hasher *h)
 {
-    hash_word(h, both(who(as, l->holder), (uint32_t)l->grants << 8 | l->ended));
+    hash_word(h, both(who(as, l->holder),
+                      (uint32_t)(l->let_go && !judge_free(l)) << 16 | (uint32_t)l->grants << 8 | l->ended));
     if (l->grants == 0)
         return;
     hash_word(h, (uint64_t)l->last_token);

@@ -46,7 +46,7 @@ void inv_token_order(struct judge *j, const struct record *r, uint32_t number)
 void inv_single_grant(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (judge_free(l) || same_who(l->holder, got(r, G_START)) || judge_for_holder(j, r))
+    if (judge_free(l) || l->let_go || same_who(l->holder, got(r, G_START)) || judge_for_holder(j, r))
         return;
     bool job = judge_is_job(j, judge_resource(j, r));
     if (job && l->ends_at == 0 && judge_is_dead(j, l->holder))
@@ -183,6 +183,7 @@ static void remember_grant(struct judge *j, struct inv_lock *l, const struct rec
     l->ends_at = lock ? lock_end(j, resource, votes, r->at) : granted_end(r);
     l->margin = r->field[G_MARGIN];
     l->rests_on = votes;
+    l->let_go = 0;
     l->ended = lock ? votes_ended(j, resource, votes, l->holder, r->field[G_TOKEN]) : INV_RUNNING;
     l->free_at = r->at; /* counts only if it has ended already */
     l->last_token = record_token(r, G_TOKEN);
@@ -263,7 +264,8 @@ static bool superseded(const struct judge *j, uint16_t lock, uint64_t votes, int
     const struct lock_plan *plan = &j->p->locks[lock];
     for (uint16_t i = 0; i < plan->voters; i++) {
         const struct inv_voter *v = &j->m.voters[plan->service + i];
-        if (votes >> i & 1 && v->votes > 0 && v->epoch > epoch)
+        bool for_another = plan->tokenless && !same_who(v->who, j->m.locks[lock].holder);
+        if (votes >> i & 1 && v->votes > 0 && (v->epoch > epoch || for_another))
             return true;
     }
     return false;
@@ -284,6 +286,19 @@ static void remember_renewal(struct judge *j, const struct record *r)
     /* It runs also when a vote that it rested on before had ended. */
     l->ended = votes_ended(j, lock, l->rests_on, l->holder, r->field[R_TOKEN]);
     l->free_at = r->at; /* counts only if it has ended already */
+}
+
+/* A quorum has no server that frees it. Its lease is over when the holder lets go, also if no voter remembers it. */
+void inv_remember_release(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t lock = judge_lock(j, r->object);
+    struct inv_lock *l = &j->m.locks[lock];
+    (void)number;
+    if (j->p->locks[lock].kind != LOCK_QUORUM || judge_voter(j, r->object) != NONE16 ||
+        l->last_token != record_token(r, 0))
+        return;
+    if (same_who(l->holder, (struct who){judge_process(j, r->actor), r->start}))
+        l->let_go = 1;
 }
 
 void inv_remember_lock(struct judge *j, const struct record *r, uint32_t number)

@@ -94,7 +94,7 @@ void inv_no_lost_update(struct judge *j, const struct record *r, uint32_t number
  * conditions used a reading loses an update just as one whose value did. */
 void inv_overwrites(struct judge *j, const struct record *r, uint32_t number)
 {
-    enum { O_START, O_READ, O_UNDER, O_GRANT, O_TOKEN };
+    enum { O_START, O_READ, O_UNDER, O_GRANT, O_BLIND };
     const struct judge_name *place = &j->names[r->object];
     const struct who who = {r->actor, (uint16_t)r->field[O_START]};
     (void)number;
@@ -104,7 +104,7 @@ void inv_overwrites(struct judge *j, const struct record *r, uint32_t number)
             &j->m.writers[place->data * n_resources(j->p) + judge_lock(j, (name_id)r->field[O_UNDER])];
         if (r->field[O_GRANT] >= w->grant)
             *w = (struct inv_writer){(uint32_t)r->field[O_GRANT], j->m.state->latest};
-        else if (!has(r, O_TOKEN))
+        else if (r->field[O_BLIND])
             violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, node_of(j, who), j->m.state->service);
     }
     if (has(r, O_READ))

@@ -393,6 +393,7 @@ static void (*const on_verb[VERBS])(struct judge *, const struct record *, uint3
     [V_EXTENDS] = on_extension,
     [V_FREES] = on_release,
     [V_RENEWED] = inv_remember_lock,
+    [V_RELEASES] = inv_remember_release,
     [V_FORCES] = inv_remember_lock,
     [V_LAPSES] = on_lapse,
     [V_COMMITS] = on_commit,

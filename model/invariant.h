@@ -52,6 +52,7 @@ struct inv_lock {
     ns margin;
     ns free_at;        /* not running: true time since when it could be granted */
     uint64_t rests_on; /* quorum: votes of the winning count */
+    uint64_t let_go;   /* quorum: 1 if the holder has sent its release */
     int64_t past_token[PAST_GRANTS];
     uint64_t past_votes[PAST_GRANTS];
     struct who past_who[PAST_GRANTS];
@@ -64,7 +65,7 @@ struct inv_lock {
     uint8_t next_past; /* the past_ row to overwrite next */
     uint8_t unsaid;    /* the run ended before `progress` could be judged */
 };
-_Static_assert(sizeof(struct inv_lock) == 160, "struct inv_lock has no padding");
+_Static_assert(sizeof(struct inv_lock) == 168, "struct inv_lock has no padding");
 /* A job is released when its attempt failed or was put back. */
 enum inv_end { INV_RUNNING, INV_LAPSED, INV_RELEASED, INV_FINISHED };
 
@@ -282,6 +283,7 @@ void inv_progress_at_end(struct judge *j, ns now, bool idle);
 void inv_single_holder(struct judge *j, const struct record *r, uint32_t number);
 void inv_single_actor(struct judge *j, const struct record *r, uint32_t number);
 void inv_remember_lock(struct judge *j, const struct record *r, uint32_t number); /* after those that judge locks */
+void inv_remember_release(struct judge *j, const struct record *r, uint32_t number);
 void inv_remember_store(struct judge *j, const struct record *r, uint32_t number);
 void inv_remember_update(struct judge *j, const struct record *r, uint32_t number);
 void inv_remember_job(struct judge *j, const struct record *r, uint32_t number);

@@ -156,7 +156,8 @@ static void commit(struct store *w, uint16_t call)
                          source_name(w, k)};
     record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f, 8,
            k->line);
-    holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked);
+    bool builds_on = k->flags & CALL_UNCHANGED && k->arg[ARG_BASED] == (int64_t)r->version - 1;
+    holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked, k->about == NONE16 && !builds_on);
     k->reply[REPLY_VERSION] = r->version;
     call_answer(w->m, call, ANS_OK);
 }

@@ -494,11 +494,12 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
                              value_token((int64_t)after[column].version - 1),
                              value_int(k->start)};
         record(t->m, t->process, t->plan->name, V_SETS, t->m->p->cells[cell].name, f, 5, k->line);
-        /* `n n + 1` overwrites nothing. */
-        if (!column_has_meaning(t->plan, column) &&
-            !expr_reads_column(t->m->p, t->m->p->sets[statement->sets.first + i].expr, column))
-            holding_wrote(t->m, k, t->m->p->cells[cell].name,
-                          after[column].version != 0 ? 0 : looked_at(t, call, column));
+        /* `n n + 1` overwrites nothing. Nor does `n row.n + 1` under a WHERE, if nobody has written since. */
+        bool from_itself = expr_reads_column(t->m->p, t->m->p->sets[statement->sets.first + i].expr, column);
+        bool builds_on = from_itself || (statement->where != NONE32 && after[column].version == c->version);
+        uint32_t looked = from_itself || after[column].version != 0 ? 0 : looked_at(t, call, column);
+        if (!column_has_meaning(t->plan, column))
+            holding_wrote(t->m, k, t->m->p->cells[cell].name, looked, !builds_on);
     }
 }
 
@@ -524,7 +525,7 @@ static void record_presence(struct table *t, uint32_t row, const struct call *k)
         for (uint16_t i = 0; i < t->plan->columns; i++)
             if (!column_has_meaning(t->plan, i))
                 holding_wrote(t->m, k, t->m->p->cells[first_cell(t, row) + i].name,
-                              looked_at(t, (uint16_t)(k - t->m->calls), i));
+                              looked_at(t, (uint16_t)(k - t->m->calls), i), true);
     }
 }
 
@@ -674,7 +675,7 @@ static uint32_t early_row(const struct table *t, uint16_t call)
     enum model_failure failure;
     bool yes = false;
     if (k->kind == REQ_INSERT || k->kind == REQ_GET)
-        return 0;
+        return k->kind == REQ_INSERT && !t->m->rows[k->reg].exists ? k->reg + 1u : 0;
     for (uint32_t row = from; row < to; row++)
         if (!would_take(t, call, row, &yes, &failure) || yes)
             return yes ? row + 1 : 0;
@@ -689,6 +690,8 @@ static void note_row(struct table *t, uint16_t call)
     bool still;
     if (!t->m->asides || found == 0 || !would_take(t, call, found - 1, &still, &failure))
         return;
+    if (k->kind == REQ_INSERT)
+        still = !t->m->rows[k->reg].exists;
     bool claim = is_claim(t, k);
     gate_note(t->m, claim ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK, by_call(k),
               conjunct_bit(claim ? C_STILL_FREE : C_CHECK_ROW, !still));

@@ -102,12 +102,17 @@ static void lease_begins(struct voter *w, const struct call *k)
     set_lapse(w->m, w->service, &w->v->lapse_timer, lapse_subject(w->v->voted_epoch, w->v->holder), clock, promised);
 }
 
+static struct value shown(const struct voter *w, int64_t token)
+{
+    return shown_token(w->m, w->m->p->services[w->service].lock, token);
+}
+
 static void refuse(struct voter *w, uint16_t call, enum error e)
 {
     struct call *k = &w->m->calls[call];
     struct value f[3] = {value_name(w->m->p->error_name[e]), value_none(), value_int(w->v->promised)};
     if (k->kind != REQ_VOTE)
-        f[1] = value_int(k->arg[ARG_TOKEN]);
+        f[1] = shown(w, k->arg[ARG_TOKEN]);
     record(w->m, w->process, w->name, V_REFUSES, client_name(w->m, k->client), f, 3, k->line);
     k->reply[REPLY_ERROR] = e;
     k->reply[REPLY_EPOCH] = w->v->promised;
@@ -122,6 +127,8 @@ static bool may_vote(const struct voter *w, const struct call *k)
         return false;
     if (lease_runs(w) && !has_vote(w, k))
         return false;
+    if (w->plan->tokenless) /* as in Redlock: the number only tells one client's attempts apart */
+        return !lease_runs(w) || epoch >= w->v->voted_epoch;
     if (epoch == w->v->promised)
         return w->v->voted_epoch != epoch || repeated;
     return epoch > w->v->promised;
@@ -175,8 +182,8 @@ static void serve_renew(struct voter *w, uint16_t call)
     name_id node = client_node(w->m, w->v->holder);
     if (!sim_before(w->m->s, w->thread, w->name, V_EXTENDS, node))
         return;
-    struct value f[6] = {value_int(w->v->voted_epoch), by_whom(w, k),          value_int(w->v->voted_start),
-                         value_int(k->start),          value_ns(w->plan->ttl), value_int(w->index)};
+    struct value f[6] = {shown(w, w->v->voted_epoch), by_whom(w, k),          value_int(w->v->voted_start),
+                         value_int(k->start),         value_ns(w->plan->ttl), value_int(w->index)};
     record(w->m, w->process, w->name, V_EXTENDS, node, f, 6, k->line);
     lease_begins(w, k);
     call_answer(w->m, call, ANS_OK);
@@ -202,7 +209,7 @@ static void serve_release(struct voter *w, uint16_t call)
     name_id node = client_node(w->m, w->v->holder);
     if (!sim_before(w->m->s, w->thread, w->name, V_FREES, node))
         return;
-    struct value f[5] = {value_int(w->v->voted_epoch), by_whom(w, k), value_int(w->v->voted_start), value_int(k->start),
+    struct value f[5] = {shown(w, w->v->voted_epoch), by_whom(w, k), value_int(w->v->voted_start), value_int(k->start),
                          value_int(w->index)};
     record(w->m, w->process, w->name, V_FREES, node, f, 5, k->line);
     vote_ends(w, false);
@@ -213,7 +220,7 @@ static void serve_force(struct voter *w, uint16_t call)
 {
     struct call *k = &w->m->calls[call];
     if (lease_runs(w)) {
-        struct value f[3] = {value_int(w->v->voted_epoch), value_int(w->v->voted_start), value_int(w->index)};
+        struct value f[3] = {shown(w, w->v->voted_epoch), value_int(w->v->voted_start), value_int(w->index)};
         record(w->m, w->process, w->name, V_FORCES, client_node(w->m, w->v->holder), f, 3, k->line);
         vote_ends(w, false);
     }
@@ -222,7 +229,7 @@ static void serve_force(struct voter *w, uint16_t call)
 
 static void vote_expires(struct voter *w)
 {
-    struct value f[2] = {value_int(w->v->voted_epoch), value_int(w->v->voted_start)};
+    struct value f[2] = {shown(w, w->v->voted_epoch), value_int(w->v->voted_start)};
     record(w->m, w->process, w->name, V_EXPIRES, client_node(w->m, w->v->holder), f, 2, 0);
     struct asked_by by = by_service(w->service, w->v->holder);
     vote_ends(w, true);

@@ -102,8 +102,9 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, 0)                                        \
     X(V_GUARDS, "guards", "a gate was asked, or would have been", VERB_NOTE | VERB_ASIDE, 3, ".gate", ".fails", ".on") \
     /* asides for the rules. This one follows a write: the version that the writer went by, and its grant */           \
+    /* .blind: it has no token, and its value does not build on the one that it replaces */                            \
     X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
-      5, ".start", ".read", ".under", ".grant", ".token")                                                              \
+      5, ".start", ".read", ".under", ".grant", ".blind")                                                              \
     /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
     X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE, 2, ".start", ".for")
 

@@ -121,7 +121,7 @@ static bool is_quorum(const struct exported *x, name_id lock)
 static bool ends_lease(const struct exported *x, const struct lease *l, const struct record *r)
 {
     struct value token = line_field(x->sim, r, "token");
-    if (token.tag != TAG_INT || token.v != l->token)
+    if (l->token >= 0 && token.v != l->token) /* a row without tokens has only its holder to go by */
         return false;
     if (l->quorum && r->verb == V_RELEASES)
         return r->object == l->what && x->process_of[r->actor] == x->process_of[l->holder];

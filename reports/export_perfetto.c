@@ -247,12 +247,14 @@ static void put_instant(struct sheet *s, uint32_t i)
 /* --- leases and beliefs ---------------------------------------------------------------------------------- */
 
 /* "leader token 1 of w1" */
-static void span_name(struct text *t, const struct exported *x, name_id what, int64_t token, name_id who)
+static void span_name(struct text *t, const struct exported *x, name_id what, struct value token, name_id who)
 {
     struct text name = {0};
     text_shown(&name, what == NONE16 ? "lease" : line_name(x->sim, what));
-    text_add(&name, " token ");
-    text_i64(&name, token);
+    if (token.tag != TAG_NONE) {
+        text_add(&name, " token ");
+        line_value(&name, x->sim, token);
+    }
     text_add(&name, " of ");
     text_shown(&name, line_name(x->sim, who));
     text_key(t, "name");
@@ -268,7 +270,7 @@ static void put_lease(struct sheet *s, uint32_t k, bool end)
     struct text *t = begin(s, end ? "e" : "b", x->lane[l->first], at);
     category(t, "lease");
     hex_id(t, "id", "0x", k + UINT64_C(1));
-    span_name(t, x, l->what, l->token, l->holder);
+    span_name(t, x, l->what, line_field(x->sim, &x->record[l->first], "token"), l->holder);
     if (!end) {
         text_add(t, ",\"args\":{\"token\":");
         text_i64(t, l->token);
@@ -285,7 +287,7 @@ static void put_belief(struct sheet *s, uint32_t first, ns end)
         struct text *t = begin(s, side == 0 ? "b" : "e", x->lane[first], side == 0 ? r->at : end);
         category(t, "belief");
         hex_id(t, "id", "0x", first + UINT64_C(1));
-        span_name(t, x, r->object, line_field(x->sim, r, "token").v, r->actor);
+        span_name(t, x, r->object, line_field(x->sim, r, "token"), r->actor);
         done(s);
     }
 }

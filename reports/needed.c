@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "reports/looking.h"
+#include "reports/reason.h"
 
 /* The same search without these gates too. faults NONE32: it is `fuzz`. */
 static void add_command(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
@@ -54,6 +55,24 @@ static uint32_t most_needed(const struct needed *needed)
     return most;
 }
 
+/* A search says little of a run that ends too early, or never gets to its write. */
+static void add_notes(struct text *t, const struct target *target)
+{
+    const struct run_options changed = {.plain = false};
+    struct reason reason = {0};
+    struct run *r = run_case(target->sp->whole, &changed);
+    if (r != NULL)
+        reason_read_trace(&reason, r);
+    for (uint32_t i = 0; i < reason.n_notes; i++) {
+        text_add(t, "  Note: without any added fault, ");
+        text_add(t, text_c(&reason.note[i]));
+        text_add(t, ".\n");
+    }
+    t->failed |= r == NULL;
+    reason_done(t, &reason);
+    run_free(r);
+}
+
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
                         uint64_t played)
 {
@@ -65,6 +84,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
         add_json(t, &needed);
         return;
     }
+    add_notes(t, target);
     for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
         text_add(t, "  ");
         text_add(t, gate_table[g].name);

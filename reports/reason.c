@@ -215,9 +215,8 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
         text_add(t, ", because ");
         add_clause(t, &r->c->sim, &stops->own);
     } else if (out->n_overlaps == 0) {
-        bool doubts = out->n_notes + r->n_violations + r->n_undecided + (r->plain ? r->n_misses : 0) > 0;
-        text_add(t,
-                 doubts ? ", because this run broke no rule that counts" : ", because nothing went wrong in this run");
+        bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
+        text_add(t, doubts ? ", because this run broke no built-in rule" : ", because nothing went wrong in this run");
         text_add(t, stops->faults && !doubts ? ", despite its faults; `" : "; `");
         text_add(t, f->search != NULL ? f->search : "fencepost fuzz");
         text_add(t, "` searches for a run that fails");

@@ -285,6 +285,25 @@ static void note_early_end(const struct reading *k)
     }
 }
 
+/* Many tables keep when a row was taken, and their sweepers add the timeout. The rules then see no lease at all. */
+static void note_no_lease(const struct reading *k)
+{
+    for (uint32_t i = 0; i < k->r->n_violations && k->p->sim->clocks_are_read != 0; i++) {
+        const struct violation *v = &k->r->violation[i];
+        uint16_t table = k->names[k->records[v->record - 1].actor].table;
+        bool taken = v->invariant == INV_OWNER_COMPLETES || v->invariant == INV_OWNER_RELEASES ||
+                     v->invariant == INV_SINGLE_GRANT || v->invariant == INV_SINGLE_CLAIM;
+        if (!taken || table == NONE16 || k->p->tables[table].until != NONE16)
+            continue;
+        struct text *t = new_note(k);
+        text_add(t, "the rules see no lease, because the `as` line of ");
+        text_shown(t, line_name(k->p->sim, k->p->tables[table].name));
+        text_add(t, " names no `until` column; if you take rows back after a timeout, set a column to `now + TIMEOUT` "
+                    "and name it there");
+        return;
+    }
+}
+
 static void read_all(struct reading *k)
 {
     judge_prepare(k->p, k->names);
@@ -299,6 +318,8 @@ static void read_all(struct reading *k)
     note_effects(k);
     if (holds)
         note_early_end(k);
+    else
+        note_no_lease(k);
 }
 
 void reason_read_trace(struct reason *out, const struct run *r)

@@ -60,6 +60,14 @@ check "and its advice works" 0 run early.fence
 says_not 'the run ended at'
 says '"tick" happened 6 times'
 
+sed 's/ until deadline / /' "$tree/scenarios/start/sql-jobs.fence" >timeless.fence
+check "a table that times rows out without an until column says why it fails" 1 run timeless.fence
+says 'the `as` line of jobs names no `until` column'
+
+printf 'fencepost 1\nscenario "t"\ncase c holds\ntable runs\nnode a b\na, b:\n  insert runs/monday host me\n  effect "bill" key 1\nat end: expect runs/monday.host = "a"\n' >unique.fence
+check "a unique insert rests on an atomic check" 0 run unique.fence
+says '(atomic-check)'
+
 # --- searches ---
 
 check "fuzz says which gates were needed" 0 fuzz -n 200 own.fence
@@ -67,6 +75,7 @@ says 'of 200 sampled schedules: does your system have it?'
 says 'fencepost fuzz own.fence --case today --without lease-check'
 says 'fencepost fuzz own.fence --case today --without all'
 says_not 'strict-majority'
+says 'Note: without any added fault, w1 and w2 were both stopped early'
 check "so does exhaust" 0 exhaust --faults 1 own.fence
 says 'fencepost exhaust own.fence --case today --without lease-check --faults 1'
 check "and JSON" 0 fuzz -n 200 --json own.fence
@@ -99,6 +108,8 @@ check "the cure names its gate" 0 run redis-lock.fence
 says 'holds, because the store refused the late write of worker-1 (store-token)'
 check "so does a line that the file marks" 0 run sql-lock.fence
 says 'holds, because a condition stopped worker-1 in line 25 (store-token)'
+check "an export shows no token of a lock without tokens" 0 trace --format perfetto redis-lock.fence:today
+says '"redis of worker-1"'
 check "new writes over no file" 2 new etcd -o queue.fence
 complains 'queue.fence exists already'
 same queue.fence "$tree/scenarios/start/queue.fence"
