@@ -25,6 +25,18 @@ const char *const grade_name[GRADES] = {
     [GRADE_MISSING] = "not handed in",
 };
 
+const char *const grade_words[GRADES] = {
+    [GRADE_MENDED] = "fixed",
+    [GRADE_UNTOUCHED] = "unchanged",
+    [GRADE_NOT_MENDED] = "not fixed",
+    [GRADE_LESS_GUARDED] = "safeguard removed",
+    [GRADE_OTHER_RUN] = "another case changed",
+    [GRADE_ELSEWHERE] = "wrong line changed",
+    [GRADE_TWICE] = "submitted twice",
+    [GRADE_WRONG] = "has errors",
+    [GRADE_MISSING] = "not submitted",
+};
+
 /* --- lines --------------------------------------------------------------------------------------------------- */
 
 /* `node db wall +1m30s`: no blanks around it, and one where several stand. */
@@ -47,12 +59,12 @@ static void tell_difference(struct text *t, const struct scenario *given, const 
                             const struct lesson_difference *d)
 {
     if (d->handed_in == 0) {
-        text_add(t, "it lacks ");
+        text_add(t, "the file lacks ");
         quote_line(t, given, d->given);
     } else if (d->given == 0) {
         text_add(t, "line ");
         text_u64(t, d->handed_in);
-        text_add(t, " was not there: ");
+        text_add(t, " was added: ");
         quote_line(t, handed_in, d->handed_in);
     } else {
         text_add(t, "line ");
@@ -108,10 +120,8 @@ static int compare_case(struct graded *g, const struct scenario *given, uint32_t
         g->grade = GRADE_OTHER_RUN;
         text_add(&g->why, "case ");
         text_shown(&g->why, name);
-        text_add(&g->why, " was to stay as it was, and runs to ");
-        text_digest(&g->why, r->digest);
-        text_add(&g->why, " instead of ");
-        text_digest(&g->why, wanted);
+        text_add(&g->why, " runs differently now; your line must apply only to case ");
+        text_shown(&g->why, scenario_case_name(given, (uint32_t)scenario_to_mend(given)));
     } else if (r == NULL && status == STATUS_GOOD) {
         g->grade = GRADE_WRONG;
     }
@@ -185,7 +195,7 @@ static bool tell_failure(struct text *t, const struct compiled *given, const str
     } else if (r->n_unanswered > 0) {
         outcome_unanswered(t, r, first_unanswered(r));
     } else if (!r->as_expected) {
-        text_add(t, "it holds, and its line says that it violates: leave `until mended` there");
+        text_add(t, "the case holds now, but its line still says `violates`; write `holds` instead");
     } else {
         return false;
     }
@@ -199,9 +209,9 @@ static void judge_run(struct graded *g, const struct compiled *given, const stru
     g->digest = r->digest;
     if (gate >= 0) {
         g->grade = GRADE_LESS_GUARDED;
-        text_add(&g->why, "the line takes away ");
+        text_add(&g->why, "the line switches off ");
         text_add(&g->why, gate_table[gate].name);
-        text_add(&g->why, gate_on(&given->model, (enum gate)gate) ? ", which was there" : " in another manner");
+        text_add(&g->why, gate_on(&given->model, (enum gate)gate) ? "; leave it on" : " in a different way");
     } else if (tell_failure(&g->why, given, l, r)) {
         g->grade = GRADE_NOT_MENDED;
     }

@@ -19,7 +19,8 @@ enum grade {
     GRADE_MISSING,      /* nothing was handed in */
     GRADES
 };
-extern const char *const grade_name[GRADES]; /* "mended", "not mended" ... */
+extern const char *const grade_name[GRADES];  /* in JSON: "mended", "not mended" ... */
+extern const char *const grade_words[GRADES]; /* for people: "fixed", "not fixed" ... */
 
 struct graded {
     enum grade grade;

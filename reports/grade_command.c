@@ -6,9 +6,9 @@
  * missing. Files that are named are one hand-in of these lessons alone. A lesson is known by its title, or, where
  * somebody changed that, by the name of its file.
  *
- *     ann: 8 of 10 lessons mended
- *       01-a-lock-that-stops-nobody   mended
- *       02-seventy-nine-seconds       not mended: no-lost-update: rs-b wrote wal at 90.002s ...
+ *     ann: 8 of 10 lessons fixed
+ *       01-a-lock-that-stops-nobody   fixed
+ *       02-seventy-nine-seconds       not fixed: no-lost-update: rs-b wrote wal at 90.002s ...
  */
 #include "reports/grade.h"
 #include "reports/lessons.h"
@@ -156,14 +156,14 @@ static void tell_row(struct course *course, const struct sheet *sheet, uint32_t 
     text_pad(t, lessons[i].name, name_width());
     text_add(t, "  ");
     text_style(t, row->g.grade == GRADE_MENDED ? STYLE_GOOD : STYLE_BAD);
-    text_add(t, grade_name[row->g.grade]);
+    text_add(t, grade_words[row->g.grade]);
     text_style(t, STYLE_PLAIN);
     text_add(t, row->g.why.n > 0 ? ": " : "");
     text_bytes(t, row->g.why.n > 0 ? row->g.why.bytes : "", row->g.why.n);
     text_char(t, '\n');
     if (row->g.grade != GRADE_NOT_MENDED)
         return;
-    text_add(t, "    again: ");
+    text_add(t, "    to see the run: ");
     text_shell(t, course->o->program);
     text_add(t, " run --case ");
     text_shell(t, scenario_case_name(course->given[i], (uint32_t)scenario_to_mend(course->given[i])));
@@ -172,13 +172,13 @@ static void tell_row(struct course *course, const struct sheet *sheet, uint32_t 
     text_char(t, '\n');
 }
 
-/* "8 of 10 lessons mended" */
+/* "8 of 10 lessons fixed" */
 static void tell_score(struct text *t, uint32_t mended, uint32_t asked)
 {
     text_u64(t, mended);
     text_add(t, " of ");
     text_count(t, asked, "lesson", "lessons");
-    text_add(t, " mended\n");
+    text_add(t, " fixed\n");
 }
 
 static void tell_sheet(struct course *course, struct sheet *sheet)
@@ -195,7 +195,7 @@ static void tell_sheet(struct course *course, struct sheet *sheet)
         if (is_asked(sheet, i) && !(course->o->quiet && sheet->row[i].g.grade == GRADE_MENDED))
             tell_row(course, sheet, i);
     if (sheet->n_others > 0) {
-        text_add(t, sheet->n_others == 1 ? "  no lesson: " : "  no lessons: ");
+        text_add(t, sheet->n_others == 1 ? "  not a lesson: " : "  not lessons: ");
         text_bytes(t, sheet->others.bytes, sheet->others.n);
         text_char(t, '\n');
     }
@@ -343,11 +343,11 @@ static int check_options(const struct options *o)
                         : o->n_cases > 0          ? "--case"
                         : o->dry                  ? "--dry"
                         : o->points               ? "--points"
-                        : o->format > FORMAT_JSON ? "another format than text and json"
+                        : o->format > FORMAT_JSON ? "a --format other than text or json"
                                                   : NULL;
     if (other == NULL)
         return STATUS_GOOD;
-    front_complain("--grade judges a file as it stands, and takes no %s", other);
+    front_complain("--grade cannot be used with %s; leave that option out", other);
     return STATUS_WRONG;
 }
 

@@ -4,9 +4,8 @@
  */
 #include "reports/lesson_page.h"
 
-#include "reports/embedded.h"
 #include "reports/html.h"
-#include "reports/line.h"
+#include "reports/lesson_event.h"
 #include "reports/page.h"
 #include "reports/problem.h"
 #include "reports/prose.h"
@@ -14,34 +13,53 @@
 
 #include <string.h>
 
-#define EVENTS_SHOWN 60u /* of what comes behind the first question; the page of the run has all */
+#define EVENTS_SHOWN 40u /* of what comes behind the first question; the page of the run has all */
 
 /* --- parts --------------------------------------------------------------------------------------------------- */
 
-void lesson_page_head(struct text *t, const char *what, const char *title, const char *all)
+static void begin_article(struct text *t, const struct lesson_page *x, const char *what)
 {
-    struct text both = {0};
-    text_add(&both, what);
-    text_add(&both, title);
-    html_head(t, text_c(&both));
-    text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
-    text_add(t, "</style>\n</head>\n<body class=\"lesson\">\n<header>\n<nav>");
-    if (all != NULL) {
-        text_add(t, "<a href=\"");
-        html_link(t, all);
-        text_add(t, "\">All lessons</a>");
-    }
-    text_add(t, "</nav>\n<h1>");
-    html_text(t, text_c(&both));
-    text_add(t, "</h1>\n</header>\n");
-    text_done(t, &both);
+    text_add(t, "<article>\n<h1>");
+    html_text(t, x->title);
+    text_add(t, what);
+    text_add(t, "</h1>\n");
 }
 
-static void put_link(struct text *t, const char *name, const char *behind, const char *words)
+/* A section of the words between two pieces of HTML. False: there is no such section, and nothing was added. */
+static bool put_section(struct text *t, const struct lesson_page *x, const char *before, const char *heading,
+                        const char *after)
+{
+    struct text words = {0};
+    prose_add(&words, x->words, x->n_words, heading);
+    bool any = words.n > 0;
+    if (any) {
+        text_add(t, before);
+        text_bytes(t, words.bytes, words.n);
+        text_add(t, after);
+    }
+    text_done(t, &words);
+    return any;
+}
+
+void lesson_page_about(struct text *t, const struct lesson_page *x)
+{
+    put_section(t, x, "<div class=\"about\">\n", "About", "</div>\n");
+}
+
+static void put_summary(struct text *t, const struct lesson_page *x)
+{
+    if (scenario_lesson(x->file->scenario) == NULL)
+        return;
+    text_add(t, "<h2>Remember</h2>\n<p>");
+    html_text(t, scenario_lesson(x->file->scenario));
+    text_add(t, "</p>\n");
+}
+
+void lesson_page_link(struct text *t, const char *name, const char *fragment, const char *words)
 {
     text_add(t, "<a href=\"");
     html_link(t, name);
-    text_add(t, behind);
+    text_add(t, fragment);
     text_add(t, "\">");
     html_text(t, words);
     text_add(t, "</a>");
@@ -51,9 +69,9 @@ static void put_source(struct text *t, const struct lesson_page *x)
 {
     if (scenario_source(x->file->scenario) == NULL)
         return;
-    text_add(t, "<p class=\"source\">");
+    text_add(t, "<p class=\"source\">Source: ");
     html_text(t, scenario_source(x->file->scenario));
-    text_add(t, ". Times, tokens and names that the report does not give are ours.</p>\n");
+    text_add(t, ". We chose the times, tokens and names that the source does not give.</p>\n");
 }
 
 /* fencepost WORDS PATH */
@@ -97,15 +115,16 @@ static void add_gate(struct text *t, const char *word)
     text_add(t, word);
 }
 
-/* "Without store-token."; which gates are off in the case that stays as it is, for its line is not shown. */
+/* Which gates are off in the case that stays as it is, for its line is not shown. */
 static void put_gates(struct text *t, const struct lesson_page *x)
 {
     struct text gates = {0};
     page_removed(x->before->c, false, add_gate, &gates);
-    text_add(t, "<p>");
-    text_add(t, gates.n == 0 ? "Every gate is on." : "Without ");
-    html_bytes(t, gates.n > 0 ? gates.bytes : "", gates.n);
-    text_add(t, gates.n == 0 ? "</p>\n" : "; every other gate is on.</p>\n");
+    if (gates.n > 0) {
+        text_add(t, "<p class=\"source\">Fencepost has names for the checks that this system does not make: <code>");
+        html_bytes(t, gates.bytes, gates.n);
+        text_add(t, "</code>.</p>\n");
+    }
     text_done(t, &gates);
 }
 
@@ -141,6 +160,9 @@ static void put_file(struct text *t, const struct lesson_page *x)
         any = any || n > 0;
     }
     text_add(t, "</pre>\n");
+    if (scenario_line_tells(s, scenario_change(s)))
+        text_add(t, "<p class=\"source\">A line that begins with a name in brackets belongs only to that variant of "
+                    "the scenario. You will change the framed line later.</p>\n");
     put_gates(t, x);
 }
 
@@ -157,29 +179,29 @@ static ns first_question(const struct run *r)
 /* Those from `from` on and before `to`; at most so many. */
 static void put_events(struct text *t, const struct run *r, ns from, ns to, uint32_t most)
 {
-    const struct sim_plan *plan = &r->c->sim;
     uint32_t n, shown = 0;
     const struct record *records = sim_trace(r->sim, &n);
-    text_add(t, "<table><thead><tr><th scope=\"col\">Time<th scope=\"col\">Who<th scope=\"col\">What</thead><tbody>\n");
+    text_add(t, "<table class=\"events\"><thead><tr><th scope=\"col\">Time<th scope=\"col\">Event</thead><tbody>\n");
     for (uint32_t i = 0; i < n; i++) {
-        if (records[i].at < from || records[i].at >= to || line_is_note(plan, &records[i]))
+        if (records[i].at < from || records[i].at >= to || !lesson_event_matters(r, &records[i]))
             continue;
         if (++shown > most)
             continue;
         text_add(t, "<tr><td>");
         text_time(t, records[i].at);
         text_add(t, "<td>");
-        html_text(t, line_name(plan, records[i].actor));
-        text_add(t, "<td>");
-        page_event(t, r, &records[i]);
+        struct text event = {0};
+        lesson_event(&event, r, &records[i]);
+        html_text(t, text_c(&event));
+        text_done(t, &event);
         text_char(t, '\n');
     }
     text_add(t, "</tbody></table>\n");
     if (shown <= most)
         return;
-    text_add(t, "<p>And ");
+    text_add(t, "<p>The timeline shows ");
     text_u64(t, shown - most);
-    text_add(t, " more, which the page of the run has.</p>\n");
+    text_add(t, " more.</p>\n");
 }
 
 /* --- questions ----------------------------------------------------------------------------------- */
@@ -225,10 +247,12 @@ static void put_predict(struct text *t, const struct lesson_page *x)
     put_heading(t, x, "Predict");
     put_file(t, x);
     put_questions(t, x);
-    text_add(t, "<p>On paper: ");
-    put_link(t, x->worksheet, "", "the worksheet");
-    text_add(t, ". On the screen: ");
-    put_link(t, x->run, "#predict=1", "the timeline, which asks first");
+    text_add(t, "<p>Answer on ");
+    lesson_page_link(t, x->worksheet, "", "the worksheet");
+    text_add(t, " or in ");
+    lesson_page_link(t, x->run, "#predict=1", "the timeline");
+    text_add(t, ". In class, use ");
+    lesson_page_link(t, x->run, LESSON_PROJECTOR, "the projector view");
     text_add(t, ".</p>\n");
 }
 
@@ -243,7 +267,7 @@ static void put_run(struct text *t, const struct lesson_page *x)
     put_command(t, x, text_c(&trace));
     text_done(t, &trace);
     text_add(t, "</pre>\n<p>Or look at ");
-    put_link(t, x->run, "", "the timeline");
+    lesson_page_link(t, x->run, "", "the timeline");
     text_add(t, ".</p>\n");
 }
 
@@ -254,27 +278,24 @@ static void put_change(struct text *t, const struct lesson_page *x)
     put_heading(t, x, "Change one line");
     text_add(t, "<pre>");
     put_line(t, line, n, true);
-    text_add(t, "</pre>\n<p>It is line ");
+    text_add(t, "</pre>\n<p>This is line ");
     text_u64(t, scenario_change(x->file->scenario));
-    text_add(t, ". Change it, and no other, in a copy of the file; the grader says whether that was it.</p>\n<pre>");
+    text_add(t, ". Copy the file, change only this line, and check your fix:</p>\n<pre>");
     put_copy(t, x);
     text_add(t, "fencepost run --grade mine.fence\n</pre>\n");
 }
 
 static void put_reach(struct text *t, const struct lesson_page *x)
 {
-    struct text words = {0}, prose = {0};
+    struct text words = {0};
     if (scenario_reach(x->file->scenario) == NULL)
         return;
-    prose_add(&prose, x->words, x->n_words, "Reach");
-    text_add(t, "<h2>Reach</h2>\n");
-    text_bytes(t, prose.n > 0 ? prose.bytes : "", prose.n);
-    if (prose.n == 0) {
+    text_add(t, "<h2>Go further</h2>\n");
+    if (!put_section(t, x, "", "Reach", "")) {
         text_add(t, "<p>");
         html_text(t, scenario_reach_words(x->file->scenario));
         text_add(t, "</p>\n");
     }
-    text_done(t, &prose);
     text_add(t, "<pre>");
     text_add(&words, "fuzz --reach ");
     text_add(&words, scenario_reach(x->file->scenario));
@@ -285,30 +306,17 @@ static void put_reach(struct text *t, const struct lesson_page *x)
 
 void lesson_page_read(struct text *t, const struct lesson_page *x)
 {
-    lesson_page_head(t, "", scenario_title(x->file->scenario), x->all);
-    text_add(t, "<main>\n");
+    begin_article(t, x, "");
+    lesson_page_about(t, x);
     prose_add(t, x->words, x->n_words, NULL);
-    put_source(t, x);
     put_predict(t, x);
+    text_add(t, "<details><summary>I have answered. Show the rest of the lesson.</summary>\n");
     put_run(t, x);
     put_change(t, x);
     put_reach(t, x);
-    if (scenario_lesson(x->file->scenario) != NULL) {
-        text_add(t, "<h2>What to keep</h2>\n<p>");
-        html_text(t, scenario_lesson(x->file->scenario));
-        text_add(t, "</p>\n");
-    }
-    text_add(t, "</main>\n");
-}
-
-void lesson_page_end(struct text *t, const char *next, const char *next_title)
-{
-    if (next != NULL) {
-        text_add(t, "<nav>Next: ");
-        put_link(t, next, "", next_title);
-        text_add(t, "</nav>\n");
-    }
-    text_add(t, "</body>\n</html>\n");
+    put_summary(t, x);
+    put_source(t, x);
+    text_add(t, "</details>\n</article>\n");
 }
 
 /* --- the worksheet ------------------------------------------------------------------------------- */
@@ -325,29 +333,26 @@ static void put_room(struct text *t, const char *label, uint32_t lines)
 
 void lesson_page_worksheet(struct text *t, const struct lesson_page *x)
 {
-    lesson_page_head(t, "Worksheet: ", scenario_title(x->file->scenario), x->all);
-    text_add(t, "<main>\n");
+    begin_article(t, x, " (worksheet)");
     put_room(t, "Name", 1);
     prose_add(t, x->words, x->n_words, NULL);
     text_add(t, "<h2>The scenario</h2>\n");
+    prose_add(t, x->words, x->n_words, "Predict");
     put_file(t, x);
-    text_add(t, "<h2>What has happened so far</h2>\n");
+    text_add(t, "<h2 class=\"back\">What has happened so far</h2>\n");
     put_events(t, x->before, 0, first_question(x->before), UINT32_MAX);
     text_add(t, "<h2>Predict</h2>\n");
     put_questions(t, x);
     put_room(t, "Why?", 2);
-    text_add(t, "<h2>Then run it</h2>\n<pre>");
-    put_command(t, x, "run");
-    text_add(t, "</pre>\n");
-    put_room(t, "Where did the run part from what you had thought?", 2);
+    put_room(t, "Now watch the run. Where does it differ from your prediction?", 1);
     text_add(t, "<h2>Change one line</h2>\n<pre>");
     size_t n;
     const char *line = bare_line(x, scenario_change(x->file->scenario), &n);
     put_line(t, line, n, false);
     text_add(t, "</pre>\n");
-    put_room(t, "The line, as it should be", 1);
-    put_room(t, "What does the case say now, and which of your answers has changed?", 2);
-    text_add(t, "</main>\n</body>\n</html>\n");
+    put_room(t, "Write the line that fixes the problem.", 1);
+    put_room(t, "Which answers change with your fix?", 1);
+    text_add(t, "</article>\n");
 }
 
 /* --- the answers --------------------------------------------------------------------------------- */
@@ -362,8 +367,8 @@ static void put_answer(struct text *t, const struct run *r, uint32_t i)
 static void put_answers(struct text *t, const struct lesson_page *x)
 {
     const struct compiled *c = x->before->c;
-    text_add(t, "<table><thead><tr><th scope=\"col\">Question<th scope=\"col\">As it happened");
-    text_add(t, x->mended != NULL ? "<th scope=\"col\">Mended</thead><tbody>\n" : "</thead><tbody>\n");
+    text_add(t, "<table><thead><tr><th scope=\"col\">Question<th scope=\"col\">Answer");
+    text_add(t, x->mended != NULL ? "<th scope=\"col\">With the fix</thead><tbody>\n" : "</thead><tbody>\n");
     for (uint32_t i = 0; i < c->n_asks; i++) {
         text_add(t, "<tr><td>");
         html_text(t, line_name(&c->sim, c->asks[i].question));
@@ -379,10 +384,11 @@ static void put_violations(struct text *t, const struct run *r)
 {
     text_add(t, "<ul>\n");
     for (uint32_t i = 0; i < r->n_violations; i++) {
+        if (r->role[i] == ROLE_WARNING)
+            continue;
         struct text s = {0};
         verdict_sentence(&s, r, &r->violation[i]);
         text_add(t, "<li>");
-        text_add(t, r->role[i] == ROLE_WARNING ? "sign " : "");
         text_add(t, invariant_table[r->violation[i].invariant].name);
         text_add(t, ": ");
         html_bytes(t, s.n > 0 ? s.bytes : "", s.n);
@@ -392,31 +398,25 @@ static void put_violations(struct text *t, const struct run *r)
     text_add(t, "</ul>\n");
 }
 
-static void put_digest(struct text *t, const char *before, const struct run *r)
-{
-    text_add(t, before);
-    text_digest(t, r->digest);
-    text_add(t, ".</p>\n");
-}
-
 void lesson_page_answers(struct text *t, const struct lesson_page *x)
 {
-    lesson_page_head(t, "Answers: ", scenario_title(x->file->scenario), x->all);
-    text_add(t, "<main>\n");
+    begin_article(t, x, " (answers)");
     put_answers(t, x);
-    text_add(t, "<h2>What broke</h2>\n");
-    put_violations(t, x->before);
-    text_add(t, "<h2>What happened after the first question</h2>\n");
-    put_events(t, x->before, first_question(x->before), NS_NEVER, EVENTS_SHOWN);
-    put_digest(t, "<p>The run that stays as it is has the digest ", x->before);
+    put_section(t, x, "<h2>Why</h2>\n", "Why", "");
     if (x->mended != NULL) {
         size_t n;
         const char *line = bare_line(x, scenario_change(x->file->scenario), &n);
-        text_add(t, "<h2>The line</h2>\n<pre>");
+        text_add(t, "<h2>The fix</h2>\n<pre>");
         put_line(t, line, n, false);
         put_line(t, x->key, strlen(x->key), true);
-        text_add(t, "</pre>\n<p>Others may be as good: the grader asks what the run does.</p>\n");
-        put_digest(t, "<p>With this one it has the digest ", x->mended);
+        text_add(t, "</pre>\n<p>The framed line replaces the one above it. The grader also accepts other lines that "
+                    "work.</p>\n");
     }
-    text_add(t, "</main>\n</body>\n</html>\n");
+    put_section(t, x, "<h2>For the teacher</h2>\n", "For the teacher", "");
+    put_summary(t, x);
+    text_add(t, "<h2>Rules that were broken</h2>\n");
+    put_violations(t, x->before);
+    text_add(t, "<h2>What happened after the first question</h2>\n");
+    put_events(t, x->before, first_question(x->before), NS_NEVER, EVENTS_SHOWN);
+    text_add(t, "</article>\n");
 }

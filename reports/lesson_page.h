@@ -4,7 +4,7 @@
  *
  * All three stand beside the page of the run, ask for nothing, and need no script. What is asked, which line is to be
  * changed and what to reach come from the scenario, answers from its runs: nothing of it is written down twice. The
- * worksheet and the page to read tell of the run no more than what has happened when the first question is asked.
+ * worksheet ends at the first question. The page to read folds away all that comes after the questions.
  */
 #ifndef FENCEPOST_REPORTS_LESSON_PAGE_H
 #define FENCEPOST_REPORTS_LESSON_PAGE_H
@@ -19,16 +19,19 @@ struct lesson_page {
     const char *key;          /* the line, as somebody has written it who has understood; NULL: nobody has */
     const char *words;        /* what stands beside the scenario, as prose.h has it */
     size_t n_words;
-    const char *run, *worksheet, *answers, *page; /* names of the pages, in the folder of this one */
-    const char *all;                              /* link to the list of lessons */
+    const char *title;           /* that of the words, because the scenario's own may tell the outcome */
+    const char *run, *worksheet; /* names of the pages, in the folder of this one */
 };
 
-/* The page to read, but for what leads on from it: lesson_page_end() adds that. next NULL: it is the last. */
+#define LESSON_PROJECTOR "#predict=1&amp;projector=1" /* after the name of a run's page */
+
+/* Each adds one <article>, which can be a page of its own or one of many. */
 void lesson_page_read(struct text *t, const struct lesson_page *x);
-void lesson_page_end(struct text *t, const char *next, const char *next_title);
 void lesson_page_worksheet(struct text *t, const struct lesson_page *x);
 void lesson_page_answers(struct text *t, const struct lesson_page *x);
-/* Up to and with the title, before which stands what the page is; for the list of lessons too, whose `all` is NULL. */
-void lesson_page_head(struct text *t, const char *what, const char *title, const char *all);
+
+/* What one learns, how long it takes and what to know before. */
+void lesson_page_about(struct text *t, const struct lesson_page *x);
+void lesson_page_link(struct text *t, const char *name, const char *fragment, const char *words);
 
 #endif

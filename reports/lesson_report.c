@@ -4,16 +4,21 @@
  */
 #include "reports/lesson_report.h"
 
+#include "reports/embedded.h"
 #include "reports/export.h"
 #include "reports/html.h"
 #include "reports/lesson_page.h"
+#include "reports/lessons.h"
 #include "reports/problem.h"
+#include "reports/prose.h"
 #include "reports/report.h"
 #include "scenarios/encoding.h"
 
 #include <stdlib.h>
 #include <string.h>
 
+#define PLAN "A plan for 90 minutes"
+#define DOT " &middot; "
 #define BESIDE_BYTES_MAX (UINT32_C(1) << 20) /* of words, or of a key: they are a page, and a line */
 
 /* --- what stands beside a scenario ------------------------------------------------------------------------------ */
@@ -40,7 +45,7 @@ static int read_beside(const char *path, const char *ending, char **bytes, size_
     if (problem != FILE_OK && problem != FILE_MISSING)
         status = front_complain_file(text_c(&name), problem, error);
     if (large) {
-        front_complain("%s: too large: what stands beside a lesson has at most %u bytes; this has %zu", text_c(&name),
+        front_complain("%s: too large: a lesson's text or key may have at most %u bytes; this has %zu", text_c(&name),
                        BESIDE_BYTES_MAX, *n);
         status = STATUS_WRONG;
     }
@@ -111,7 +116,7 @@ static int play_mended(struct mended *m, const struct loaded *l, const struct op
     else
         m->run = report_play(&m->l, (uint32_t)scenario_to_mend(l->scenario), &m->c, &status);
     if (m->run != NULL && !(m->run->as_expected && m->run->verdict == VERDICT_HOLDS)) {
-        front_complain("%s: this line does not mend case %s", text_c(&name), m->run->c->name);
+        front_complain("%s: this line does not fix case %s", text_c(&name), m->run->c->name);
         status = STATUS_FAILED;
     }
     m->l.file.path = NULL;
@@ -153,7 +158,7 @@ static const char *in_folder(const char *name)
     return last == NULL ? name : last + 1;
 }
 
-/* A row for one more; NULL: no memory. */
+/* Room for one more row, which counts once its lesson has run; NULL: no memory. */
 static struct lesson_row *new_row(struct lesson_report *x)
 {
     if (x->n == x->capacity) {
@@ -165,7 +170,7 @@ static struct lesson_row *new_row(struct lesson_report *x)
         x->capacity = capacity;
     }
     x->row[x->n] = (struct lesson_row){0};
-    return &x->row[x->n++];
+    return &x->row[x->n];
 }
 
 /* The first case that is to stay as it is; where there is none, the one to mend. */
@@ -177,71 +182,90 @@ static uint32_t case_before(const struct scenario *s)
     return (uint32_t)scenario_to_mend(s);
 }
 
-static int write_sheets(const struct lesson_report *x, struct lesson_row *row, const struct lesson_page *page)
+static int read_course(struct lesson_report *x, const char *path)
 {
-    struct text sheet = {0}, answers = {0};
-    lesson_page_read(&row->page, page);
-    lesson_page_worksheet(&sheet, page);
-    lesson_page_answers(&answers, page);
-    int status = report_put(x->o, row->sheet, &sheet);
-    if (status == STATUS_GOOD)
-        status = report_put(x->o, row->answers, &answers);
-    text_free(&sheet);
-    text_free(&answers);
-    return row->page.failed ? front_no_memory() : status;
+    struct text folder = {0};
+    char *words = NULL;
+    size_t n = 0;
+    text_bytes(&folder, path, (size_t)(in_folder(path) - path));
+    int status = read_beside(text_c(&folder), "README.md", &words, &n);
+    if (words != NULL && x->plan.n == 0)
+        prose_add(&x->plan, words, n, PLAN);
+    if (words != NULL && x->terms.n == 0)
+        prose_add(&x->terms, words, n, "Terms");
+    free(words);
+    text_done(&x->plan, &folder);
+    return x->plan.failed || x->terms.failed ? front_no_memory() : status;
+}
+
+static void put_entry(struct lesson_row *row, const struct lesson_page *page, const char *run)
+{
+    struct text *t = &row->entry;
+    text_add(t, "<h2>");
+    lesson_page_link(t, row->name[LESSON_READ], "", page->title);
+    text_add(t, "</h2>\n");
+    lesson_page_about(t, page);
+    text_add(t, "<p class=\"source\">");
+    lesson_page_link(t, run, LESSON_PROJECTOR, "Projector view");
+    text_add(t, DOT);
+    lesson_page_link(t, row->name[LESSON_WORKSHEET], "", "Worksheet");
+    text_add(t, DOT);
+    lesson_page_link(t, row->name[LESSON_ANSWERS], "", "Answers");
+    text_add(t, "</p>\n");
 }
 
 /* All of its pages, from runs that were played. */
-static int draw(struct lesson_report *x, struct lesson_row *row, const struct loaded *l, const struct run *before,
-                const struct mended *m, const char *run)
+static int draw(struct lesson_row *row, const struct loaded *l, const struct run *before, const struct mended *m,
+                const char *run)
 {
     char *words;
     size_t n;
     int status = read_beside(l->file.path, ".md", &words, &n);
-    struct text all = {0};
-    report_link(&all, row->name, LESSON_LIST);
+    if (words == NULL || !prose_title(&row->title, words, n))
+        text_add(&row->title, scenario_title(l->scenario));
     struct lesson_page page = {.file = &l->file,
                                .path = export_path(l->file.path),
                                .before = before,
                                .mended = m->run,
                                .key = m->run == NULL ? NULL : m->line.bytes,
                                .words = words == NULL ? "" : words,
-                               .n_words = n,
+                               .n_words = words == NULL ? 0 : n,
+                               .title = text_c(&row->title),
                                .run = in_folder(run),
-                               .worksheet = in_folder(row->sheet),
-                               .answers = in_folder(row->answers),
-                               .page = in_folder(row->name),
-                               .all = text_c(&all)};
-    if (status < STATUS_BROKEN)
-        status = front_worse(status, write_sheets(x, row, &page));
-    text_done(&row->page, &all);
+                               .worksheet = in_folder(row->name[LESSON_WORKSHEET])};
+    lesson_page_read(&row->article[LESSON_READ], &page);
+    lesson_page_worksheet(&row->article[LESSON_WORKSHEET], &page);
+    lesson_page_answers(&row->article[LESSON_ANSWERS], &page);
+    put_entry(row, &page, run);
     free(words);
-    return status;
+    return row->title.failed ? front_no_memory() : status;
 }
 
 int lesson_report_add(struct lesson_report *x, const struct loaded *l, const char *root, const char *path,
                       const char *run)
 {
+    static const char *const ending[LESSON_PARTS] = {"-lesson.fence", "-worksheet.fence", "-answers.fence"};
     struct lesson_row *row = new_row(x);
     if (row == NULL)
         return front_no_memory();
-    row->name = page_name(x, root, path, "-lesson.fence");
-    row->sheet = page_name(x, root, path, "-worksheet.fence");
-    row->answers = page_name(x, root, path, "-answers.fence");
-    if (row->name == NULL || row->sheet == NULL || row->answers == NULL)
-        return front_no_memory();
-    text_add(&row->title, scenario_title(l->scenario));
-    text_add(&row->source, scenario_source(l->scenario) == NULL ? "" : scenario_source(l->scenario));
+    for (int part = 0; part < LESSON_PARTS; part++) {
+        row->name[part] = page_name(x, root, path, ending[part]);
+        if (row->name[part] == NULL)
+            return front_no_memory();
+    }
     struct compiled *c = NULL;
     struct mended m = {0};
     int status = mend(&m, l, x->o, path);
     struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &c, &status) : NULL;
-    if (before != NULL)
-        status = front_worse(status, draw(x, row, l, before, &m, run));
+    if (before != NULL) {
+        x->n++;
+        status = front_worse(status, draw(row, l, before, &m, run));
+        status = front_worse(status, read_course(x, path));
+    }
     run_free(before);
     compiled_free(c);
     free_mended(&m);
-    return row->title.failed || row->source.failed ? front_no_memory() : status;
+    return status;
 }
 
 /* --- all of them --------------------------------------------------------------------------------- */
@@ -249,68 +273,135 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
 static int compare(const void *left, const void *right)
 {
     const struct lesson_row *a = left, *b = right;
-    return strcmp(a->name, b->name); /* no two pages have one name */
+    return strcmp(a->name[LESSON_READ], b->name[LESSON_READ]); /* no two pages have one name */
 }
 
-static void list_link(struct text *t, const char *name, const char *words)
+static void append(struct text *t, const struct text *part)
 {
-    text_add(t, "<a href=\"");
-    html_link(t, name);
-    text_add(t, "\">");
-    html_text(t, words);
-    text_add(t, "</a>");
+    text_bytes(t, part->n > 0 ? part->bytes : "", part->n);
+    t->failed = t->failed || part->failed;
 }
 
-static int write_list(struct lesson_report *x)
+static void link_from(struct text *t, const char *from, const char *to, const char *words)
+{
+    struct text link = {0};
+    report_link(&link, from, to);
+    lesson_page_link(t, text_c(&link), "", words);
+    text_done(t, &link);
+}
+
+static void begin_page(struct text *t, const struct lesson_report *x, const char *name, const char *title)
+{
+    html_head(t, title);
+    text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
+    text_bytes(t, (const char *)embedded_lesson_css, embedded_lesson_css_n);
+    text_add(t, "</style>\n</head>\n<body class=\"lesson\">\n<nav>");
+    link_from(t, name, "index.html", "Fencepost");
+    text_add(t, DOT);
+    link_from(t, name, LESSON_LIST, "All lessons");
+    if (x->terms_name != NULL) {
+        text_add(t, DOT);
+        link_from(t, name, x->terms_name, "Terms");
+    }
+    text_add(t, "</nav>\n<main>\n");
+}
+
+/* Writes the page and frees it. */
+static int end_page(struct text *t, const struct lesson_report *x, const char *name)
+{
+    text_add(t, "</main>\n</body>\n</html>\n");
+    int status = report_put(x->o, name, t);
+    text_free(t);
+    return status;
+}
+
+static int write_one(const struct lesson_report *x, uint32_t i, int part)
 {
     struct text t = {0};
-    lesson_page_head(&t, "", "Lessons", NULL);
-    text_add(
-        &t, "<main>\n<p>Each of these has happened to somebody. Read what happened, and predict; run it; change one "
-            "line, and see; then look for what nobody has tried yet. A lesson takes a quarter of an hour.</p>\n<ol>\n");
-    for (uint32_t i = 0; i < x->n; i++) {
-        struct lesson_row *row = &x->row[i];
-        text_add(&t, "<li><p>");
-        list_link(&t, row->name, text_c(&row->title));
-        text_add(&t, "</p>\n<p class=\"source\">");
-        html_text(&t, text_c(&row->source));
-        text_add(&t, " (");
-        list_link(&t, row->sheet, "worksheet");
-        text_add(&t, ", ");
-        list_link(&t, row->answers, "answers");
-        text_add(&t, ")</p></li>\n");
+    struct lesson_row *row = &x->row[i];
+    begin_page(&t, x, row->name[part], text_c(&row->title));
+    append(&t, &row->article[part]);
+    if (i + 1 < x->n) {
+        text_add(&t, "<nav>Next: ");
+        link_from(&t, row->name[part], row[1].name[part], text_c(&row[1].title));
+        text_add(&t, "</nav>\n");
     }
-    text_add(&t, "</ol>\n<p>What a class hands in is graded by <code>fencepost run --grade FOLDER...</code></p>\n"
-                 "<nav><a href=\"index.html\">All scenarios</a></nav>\n</main>\n</body>\n</html>\n");
-    int status = report_put(x->o, LESSON_LIST, &t);
-    text_free(&t);
-    return status;
+    return end_page(&t, x, row->name[part]);
+}
+
+static int write_together(const struct lesson_report *x, int part, const char *name, const char *title)
+{
+    struct text t = {0};
+    begin_page(&t, x, name, title);
+    for (uint32_t i = 0; i < x->n; i++)
+        append(&t, &x->row[i].article[part]);
+    return end_page(&t, x, name);
+}
+
+/* A name for a page about all lessons. It is taken last, so that no scenario's page has to give way. */
+static const char *shared_name(struct lesson_report *x, const char *file) { return folder_name(x->names, file, file); }
+
+static int write_terms(struct lesson_report *x)
+{
+    struct text t = {0};
+    x->terms_name = shared_name(x, "lessons-terms.fence");
+    if (x->terms_name == NULL)
+        return front_no_memory();
+    begin_page(&t, x, x->terms_name, "Terms");
+    text_add(&t, "<h1>Terms</h1>\n");
+    append(&t, &x->terms);
+    return end_page(&t, x, x->terms_name);
+}
+
+static int write_list(const struct lesson_report *x, const char *worksheets, const char *answers)
+{
+    struct text t = {0};
+    begin_page(&t, x, LESSON_LIST, "Lessons");
+    text_add(&t, "<h1>Lessons</h1>\n<p>In each lesson you predict what a small system will do, watch the run, and fix "
+                 "it by changing one line.</p>\n<p>Teachers can print ");
+    lesson_page_link(&t, worksheets, "", "all worksheets");
+    text_add(&t, " and ");
+    lesson_page_link(&t, answers, "", "all answers with teaching notes");
+    text_add(&t, ". To grade solutions, run <code>fencepost run --grade FOLDER</code>.</p>\n");
+    if (x->plan.n > 0) {
+        text_add(&t, "<details><summary>" PLAN "</summary>\n");
+        append(&t, &x->plan);
+        text_add(&t, "</details>\n");
+    }
+    for (uint32_t i = 0; i < x->n; i++)
+        append(&t, &x->row[i].entry);
+    return end_page(&t, x, LESSON_LIST);
 }
 
 int lesson_report_end(struct lesson_report *x)
 {
-    int status = STATUS_GOOD;
     if (x->n == 0)
-        return status;
+        return STATUS_GOOD;
+    const char *worksheets = shared_name(x, "lessons-worksheets.fence");
+    const char *answers = shared_name(x, "lessons-answers.fence");
+    if (worksheets == NULL || answers == NULL)
+        return front_no_memory();
     qsort(x->row, x->n, sizeof *x->row, compare);
-    for (uint32_t i = 0; i < x->n && status == STATUS_GOOD; i++) {
-        struct text link = {0};
-        bool last = i + 1 == x->n;
-        if (!last)
-            report_link(&link, x->row[i].name, x->row[i + 1].name);
-        lesson_page_end(&x->row[i].page, last ? NULL : text_c(&link), last ? NULL : text_c(&x->row[i + 1].title));
-        text_done(&x->row[i].page, &link);
-        status = report_put(x->o, x->row[i].name, &x->row[i].page);
-    }
-    return status == STATUS_GOOD ? write_list(x) : status;
+    int status = x->terms.n > 0 ? write_terms(x) : STATUS_GOOD;
+    for (uint32_t i = 0; i < x->n; i++)
+        for (int part = 0; part < LESSON_PARTS && status == STATUS_GOOD; part++)
+            status = write_one(x, i, part);
+    if (status == STATUS_GOOD)
+        status = write_together(x, LESSON_WORKSHEET, worksheets, "All worksheets");
+    if (status == STATUS_GOOD)
+        status = write_together(x, LESSON_ANSWERS, answers, "All answers");
+    return status == STATUS_GOOD ? write_list(x, worksheets, answers) : status;
 }
 
 void lesson_report_free(struct lesson_report *x)
 {
     for (uint32_t i = 0; i < x->n; i++) {
         text_free(&x->row[i].title);
-        text_free(&x->row[i].source);
-        text_free(&x->row[i].page);
+        text_free(&x->row[i].entry);
+        for (int part = 0; part < LESSON_PARTS; part++)
+            text_free(&x->row[i].article[part]);
     }
+    text_free(&x->plan);
+    text_free(&x->terms);
     free(x->row);
 }

@@ -13,12 +13,13 @@
 
 #define LESSON_LIST "lessons.html" /* the list's name in the folder */
 
+enum lesson_part { LESSON_READ, LESSON_WORKSHEET, LESSON_ANSWERS, LESSON_PARTS };
+
 struct lesson_row {
-    const char *name;  /* of its page, relative to the folder; borrowed of folder_names */
-    const char *sheet; /* of its worksheet */
-    const char *answers;
-    struct text title, source;
-    struct text page; /* written when it is known what comes next */
+    const char *name[LESSON_PARTS]; /* of its pages, relative to the folder; borrowed of folder_names */
+    struct text title;
+    struct text entry;                 /* in the list */
+    struct text article[LESSON_PARTS]; /* written when all lessons are known */
 };
 
 struct lesson_report {
@@ -26,13 +27,15 @@ struct lesson_report {
     struct folder_names *names;
     struct lesson_row *row;
     uint32_t n, capacity;
+    struct text plan, terms; /* as HTML, from the first README.md beside a lesson that has them */
+    const char *terms_name;  /* NULL: there is no page of terms */
 };
 
-/* Writes the sheets of a lesson, and keeps its page. root and path as for folder_name(); run: the name of the page of
+/* Makes the pages of a lesson, and keeps them. root and path as for folder_name(); run: the name of the page of
  * its runs. */
 int lesson_report_add(struct lesson_report *x, const struct loaded *l, const char *root, const char *path,
                       const char *run);
-/* Writes the pages, and the list if there is anything to list. */
+/* Writes the pages of each lesson, all worksheets, all answers, the terms and the list. */
 int lesson_report_end(struct lesson_report *x);
 void lesson_report_free(struct lesson_report *x);
 

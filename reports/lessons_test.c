@@ -119,39 +119,16 @@ static void check_section(const char *lesson, const char *words, const char *hea
     text_free(&t);
 }
 
-/* No heading but these, no list, no block of code: the pages would show them as text. */
-static void check_lines(const char *lesson, const char *words)
+TEST("the words of a lesson have its number, its steps, the reasons and a note for the teacher")
 {
-    static const char *const lines[] = {"## Predict", "## Run", "## Change one line", "## Reach"};
-    uint32_t number = 1;
-    for (const char *line = words; *line != '\0'; number++) {
-        size_t n = strcspn(line, "\n");
-        bool known = number == 1;
-        for (size_t k = 0; k < 4; k++)
-            known = known || (n == strlen(lines[k]) && strncmp(line, lines[k], n) == 0);
-        if ((strchr("# -*>|", *line) != NULL && n > 0 && !known) || n > 120)
-            test_failed(lesson, (int)number, "the pages have no such line: %.*s", (int)n, line);
-        line += n + (line[n] == '\n');
-    }
-}
-
-TEST("the words of a lesson have its title, and say something on each of its steps")
-{
+    static const char *const headings[] = {NULL,    "About", "Predict",        "Run", "Change one line",
+                                           "Reach", "Why",   "For the teacher"};
     for (uint32_t i = 0; here() && i < lessons_n; i++) {
-        struct scenario *s = read_lesson(i);
-        char *words = beside(i, ".md"), title[200];
-        CHECK(s != NULL && words != NULL);
-        if (s != NULL && words != NULL) {
-            snprintf(title, sizeof title, "# %s\n", scenario_title(s));
-            CHECK(strncmp(words, title, strlen(title)) == 0);
-            check_section(lessons[i].name, words, NULL);
-            check_section(lessons[i].name, words, "Predict");
-            check_section(lessons[i].name, words, "Run");
-            check_section(lessons[i].name, words, "Change one line");
-            check_section(lessons[i].name, words, "Reach");
-            check_lines(lessons[i].name, words);
-        }
-        scenario_free(s);
+        char *words = beside(i, ".md"), title[32];
+        snprintf(title, sizeof title, "# Lesson %u: ", i + 1);
+        CHECK(words != NULL && strncmp(words, title, strlen(title)) == 0);
+        for (size_t k = 0; words != NULL && k < sizeof headings / sizeof *headings; k++)
+            check_section(lessons[i].name, words, headings[k]);
         free(words);
     }
 }

@@ -89,37 +89,6 @@ static void put_words(struct text *t, const char *s, size_t n)
     html_bytes(t, s + from, n - from);
 }
 
-static void end_paragraph(struct text *t, struct text *paragraph)
-{
-    if (paragraph->n > 0) {
-        text_add(t, "<p>");
-        put_words(t, paragraph->bytes, paragraph->n);
-        text_add(t, "</p>\n");
-    }
-    t->failed = t->failed || paragraph->failed;
-    text_clear(paragraph);
-}
-
-void prose_add(struct text *t, const char *words, size_t n, const char *heading)
-{
-    struct text paragraph = {0};
-    bool on = heading == NULL;
-    for (size_t at = 0, length; at < n;) {
-        const char *line = next_line(words, n, &at, &length);
-        bool section = begins(line, length, "## ");
-        if (section || length == 0 || begins(line, length, "# "))
-            end_paragraph(t, &paragraph);
-        else if (on) {
-            text_add(&paragraph, paragraph.n > 0 ? " " : "");
-            text_bytes(&paragraph, line, length);
-        }
-        if (section)
-            on = heading != NULL && length == strlen(heading) + 3 && memcmp(line + 3, heading, length - 3) == 0;
-    }
-    end_paragraph(t, &paragraph);
-    text_done(t, &paragraph);
-}
-
 /* --- a page of words ----------------------------------------------------------------------------------------- */
 
 enum block { BLOCK_NONE, BLOCK_WORDS, BLOCK_ITEM, BLOCK_CODE, BLOCK_TABLE };
@@ -186,8 +155,8 @@ static bool is_rule(const char *line, size_t n)
 /* "| a | b |": the first row of a table is its head. */
 static void add_row(struct blocks *b, const char *line, size_t n)
 {
-    const char *cell = b->rows == 0 ? "th" : "td";
     begin_block(b, BLOCK_TABLE, "<div class=\"wide\"><table><thead>\n");
+    const char *cell = b->rows == 0 ? "th" : "td";
     if (is_rule(line, n))
         return;
     text_add(b->t, "<tr>");
@@ -278,4 +247,32 @@ void prose_page(struct text *t, const char *words, size_t n)
     }
     end_block(&b);
     text_done(t, &b.words);
+}
+
+void prose_add(struct text *t, const char *words, size_t n, const char *heading)
+{
+    struct blocks b = {.t = t};
+    bool on = heading == NULL;
+    for (size_t at = 0, length; at < n;) {
+        const char *line = next_line(words, n, &at, &length);
+        bool section = begins(line, length, "## ");
+        if (section || begins(line, length, "# "))
+            end_block(&b);
+        else if (on)
+            add_line(&b, line, length);
+        if (section)
+            on = heading != NULL && length == strlen(heading) + 3 && memcmp(line + 3, heading, length - 3) == 0;
+    }
+    end_block(&b);
+    text_done(t, &b.words);
+}
+
+bool prose_title(struct text *t, const char *words, size_t n)
+{
+    size_t at = 0, length;
+    const char *line = next_line(words, n, &at, &length);
+    if (length <= 2 || !begins(line, length, "# "))
+        return false;
+    text_bytes(t, line + 2, length - 2);
+    return true;
 }

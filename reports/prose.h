@@ -8,7 +8,7 @@
  *
  *     ## A heading
  *
- * **These** are stressed more. A whole page may have, besides,
+ * **These** are stressed more. There are also
  *
  *     # and ### as headings, `* ` or `- ` before an item, `| a | b |` as rows of a table whose first is its head,
  *     lines indented by four as they are, and what <details><summary>TEXT</summary> and </details> fold.
@@ -20,8 +20,11 @@
 
 #include "reports/text.h"
 
-/* Adds the paragraphs below `## HEADING`; NULL: those before the first. Nothing where there is no such heading. */
+/* Adds what is below `## HEADING`; NULL: what is before the first. Nothing where there is no such heading. */
 void prose_add(struct text *t, const char *words, size_t n, const char *heading);
+
+/* Adds the `# Title` of the first line, as plain text. False: there is none. */
+bool prose_title(struct text *t, const char *words, size_t n);
 
 /* Adds all of a file, its headings too. */
 void prose_page(struct text *t, const char *words, size_t n);

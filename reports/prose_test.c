@@ -40,6 +40,14 @@ TEST("words between backticks are code, between stars stressed; a single mark is
     PROSE("over\n`two\nlines`", NULL, "<p>over <code>two lines</code></p>\n");
 }
 
+TEST("a section can have lists and tables, and each table has a head")
+{
+    PROSE("## A\n- x\n## B\n- y\n", "A", "<ul>\n<li>x</li>\n</ul>\n");
+    PROSE("|a|\n\n|b|\n", NULL,
+          "<div class=\"wide\"><table><thead>\n<tr><th>a</th></tr></thead><tbody>\n</tbody></table></div>\n"
+          "<div class=\"wide\"><table><thead>\n<tr><th>b</th></tr></thead><tbody>\n</tbody></table></div>\n");
+}
+
 TEST("markup in words is text")
 {
     PROSE("<b>&\"", NULL, "<p>&lt;b&gt;&amp;&quot;</p>\n");

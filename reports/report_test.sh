@@ -84,11 +84,11 @@ for page in course/*-lesson.html course/*-worksheet.html; do
     if [ ! -s out ]; then good; else bad "$page: $(cat out)"; fi
 done
 sheet=course/02-seventy-nine-seconds-worksheet.html
-holds $sheet '<td>1.000s<td>rs-a<td>pauses for 1m19s'
+holds $sheet '<td>1.000s<td>rs-a pauses for 1m19s'
 name="the worksheet ends before the question"
 if grep -q '<td>80\.0' $sheet; then bad "tells what happens at 80 s"; else good; fi
 answers=course/02-seventy-nine-seconds-answers.html
-holds $answers '<td>80.002s<td>wal<td>commits rs-a token 1 150'
+holds $answers '<td>80.002s<td>wal stores 150 for rs-a (token 1)'
 holds $answers '<td>150<td>100'
 holds $answers '<mark>[yours] fence wal</mark>'
 name="no page of a lesson has a script, and every link leads somewhere"
@@ -112,7 +112,7 @@ holds bare/deep/x-lesson.html '<h1>&lt;b&gt;mine</h1>'
 holds bare/deep/x-lesson.html '<a href="../lessons.html">'
 holds bare/deep/x-lesson.html 'fencepost trace --case a own/deep/x.fence'
 holds bare/deep/x-lesson.html '<mark>[yours] write s 1 token 1</mark>'
-if grep -q '<th scope="col">Mended' bare/deep/x-answers.html; then bad "says how it is mended"; else good; fi
+if grep -q '<th scope="col">With the fix' bare/deep/x-answers.html; then bad "says how it is mended"; else good; fi
 echo '[yours] write s 1 token 2' >own/deep/x.key
 printf 'What <i>happened</i>.\n' >own/deep/x.md
 check "with words and a key" 0 report -o told own
@@ -120,7 +120,7 @@ holds told/deep/x-lesson.html '<p>What &lt;i&gt;happened&lt;/i&gt;.</p>'
 holds told/deep/x-answers.html '<mark>[yours] write s 1 token 2</mark>'
 echo '[yours] write s 1 token 0' >own/deep/x.key
 check "a key that mends nothing" 1 report -o false own
-complains 'own/deep/x.key: this line does not mend case yours'
+complains 'own/deep/x.key: this line does not fix case yours'
 echo '[yours] wirte s 1' >own/deep/x.key
 check "a key with a slip" 2 report -o slip own
 complains 'own/deep/x.key: with this line in the place of line 10 of own/deep/x.fence:'
@@ -128,7 +128,7 @@ complains "own/deep/x.fence:10:11: error: unknown step 'wirte'; did you mean 'wr
 is_there slip/deep/x.html
 head -c 1048577 /dev/zero >own/deep/x.key
 check "a key that is no line" 2 report -o large own
-complains 'own/deep/x.key: too large: what stands beside a lesson has at most 1048576 bytes; this has 1048577'
+complains "own/deep/x.key: too large: a lesson's text or key may have at most 1048576 bytes; this has 1048577"
 rm own/deep/x.key
 mkdir own/deep/x.key
 check "a key that is a folder" 2 report -o folder own

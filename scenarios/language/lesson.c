@@ -76,13 +76,12 @@ uint32_t scenario_change(const struct scenario *s) { return s->to_mend < 0 ? 0 :
 
 /* --- what a student sees first ------------------------------------------------------------------------------------ */
 
-/* Whether a line of this depth hides it, and what stands below it. */
+/* Whether a top-level line is hidden, with the lines below it. Even the title may tell the outcome. */
 static bool hides(const struct scenario *s, const struct line *line)
 {
     const struct token *t = line_start(s, line);
-    if (line->depth == 0)
-        return token_is(t, "case") || token_is(t, "ask") || line_expects(t);
-    return token_is(t, "lesson") || token_is(t, "decided-by") || token_is(t, "reach");
+    return token_is(t, "fencepost") || token_is(t, "scenario") || token_is(t, "case") || token_is(t, "ask") ||
+           line_expects(t);
 }
 
 bool scenario_line_tells(const struct scenario *s, uint32_t number)
@@ -93,8 +92,7 @@ bool scenario_line_tells(const struct scenario *s, uint32_t number)
             top = &lines[i];
         if (lines[i].number != number || lines[i].n == 0)
             continue;
-        bool in_title = top != NULL && token_is(line_token(s, top, 0), "scenario");
-        return !(top != NULL && hides(s, top)) && !(in_title && hides(s, &lines[i]));
+        return top == NULL || !hides(s, top);
     }
     return true;
 }
@@ -128,7 +126,15 @@ static bool same_tokens(const struct token *a, const struct token *b, uint32_t n
 static bool same_line(const struct scenario *given, const struct line *a, const struct scenario *other,
                       const struct line *b)
 {
-    return a->depth == b->depth && a->n == b->n && same_tokens(line_token(given, a, 0), line_token(other, b, 0), a->n);
+    if (a->depth != b->depth || a->n != b->n)
+        return false;
+    /* Texts for the reader change no run. A solution stays valid when its lesson is reworded. */
+    const struct token *first = line_start(given, a), *x = line_token(given, a, 0), *y = line_token(other, b, 0);
+    bool prose = token_is(first, "lesson") || token_is(first, "reach") || token_is(first, "ask");
+    for (uint32_t i = 0; i < a->n; i++)
+        if (!same_token(&x[i], &y[i]) && !(prose && x[i].kind == T_STRING && y[i].kind == T_STRING))
+            return false;
+    return true;
 }
 
 /* Whether the line may stand in the place of the line to change: at its depth, and a case keeps its name. What stands

@@ -110,9 +110,9 @@ TEST("a lesson prints as a fixed point")
                  "case a violates no-stale-write and one-vote until mended\nnode w1\nw1:\n  work 1s\n");
 }
 
-TEST("what a student sees first has no case, no question, no expectation, and of the header the source alone")
+TEST("what a student sees first has no case, no question, no expectation, and no header")
 {
-    static const bool tells[] = {true,  true,  true,  false, false, false, false, /* the header and the cases */
+    static const bool tells[] = {false, false, false, false, false, false, false, /* the header and the cases */
                                  true,  true,  true,  true,  true,  true,         /* the world, and its comment */
                                  true,  true,                                     /* w2 */
                                  false, false, false, false, true};               /* the last: there is no such line */

@@ -183,8 +183,8 @@ int32_t scenario_to_mend(const struct scenario *s); /* that case, or -1 */
  * there is none, the line of the case. 0: nothing is to be mended. */
 uint32_t scenario_change(const struct scenario *s);
 
-/* Whether a line, by its number, tells of the world: no case, no question, no expectation, and of the header the source
- * alone. A student sees these lines before the rest. Comments and empty lines do. */
+/* Whether a line, by its number, tells of the world: no case, no question, no expectation, and no header.
+ * A student sees these lines before the rest. Comments and empty lines do. */
 bool scenario_line_tells(const struct scenario *s, uint32_t number);
 
 /* Compares a lesson with what somebody made of it. Spaces and comments do not count, nor does the line to change; but
