@@ -67,7 +67,7 @@ HEADERS := $(foreach room,$(ROOMS),$(wildcard $(room)/*.h))
 # What the pages of `fencepost report` are made of: embedded.c, below, holds it. One script in this order: the first says
 # "use strict" for all, the last begins.
 VIEWER_JS = $(patsubst %,reports/viewer%.js,_time _scale _lanes _svg _layout _ground _bars _messages _events _panel \
-              _text _look _acts) reports/viewer.js
+              _text _look _acts _projector) reports/viewer.js
 PAGES = $(VIEWER_JS) reports/viewer.css reports/page.css reports/index.js reports/coverage.css reports/covered_lines.js
 # And the parts of `fencepost completion` that no command or option changes: reports/completion.bash and so on.
 SHELLS = bash zsh fish

@@ -5,6 +5,8 @@
   1. No error on the console, no exception, and no request but for the page itself.
   2. The page says data-drawn, unless it has no script, and its table has a row for every event, in each of its cases.
   3. A page has at most 400 KB.
+  4. No arrow crosses a label. At 1280 x 720 the question is on the screen, and the title and the verdict are not.
+     At 400 px the failure is within the screen's width.
 
 Ends with "N pages, N wrong". Where there is no chromium it says that it is skipped. Not for CI: `make pages-test`.
 The browser is spoken to through a pipe (--remote-debugging-pipe): messages of JSON that end in NUL, and no port.
@@ -33,6 +35,37 @@ COUNT = """(async () => {
   return {drawn: document.documentElement.dataset.drawn, scripts: document.scripts.length, counts};
 })()"""
 
+# What is wrong with the layout of a run page, in its first case that fails. It uses the viewer's own names.
+LAYOUT = """(() => {
+  const wrong = [];
+  if (!document.getElementById("run")) return wrong;
+  const rect = e => e.getBoundingClientRect();
+  setCase(Math.max(0, data.cases.findIndex(isBad)));
+  const p = panels[0], {x: left, y: top} = rect(p.svg);
+  for (const text of p.svg.querySelectorAll("text:not(.unknown, .sign-text)")) {
+    const r = rect(text).toJSON(), inside = (x, y) => x > r.left + 2 && x < r.right - 2 && y > r.top + 2 && y < r.bottom - 2;
+    const through = ({ends: [x1, y1, x2, y2]}) => {
+      for (let s = 0; s <= 1; s += 0.01) if (inside(left + x1 + (x2 - x1) * s, top + y1 + (y2 - y1) * s)) return true;
+    };
+    if (p.messages.some(through)) wrong.push("an arrow crosses " + text.textContent);
+  }
+  const ring = p.svg.querySelector(".cross-bad");
+  if (p.down && ring && (rect(ring).left < 0 || rect(ring).right > innerWidth)) wrong.push("the failure is off the screen");
+  if (p.down || !current().asks.length) return wrong;
+  askAt(0);
+  if (rect(page.quiz).bottom > Math.min(innerHeight, rect(page.figure).top)) wrong.push("the question is not on top");
+  for (const told of [data.title, "violates"])
+    if ((document.title + document.body.innerText).includes(told)) wrong.push("while predicting it shows: " + told);
+  setProjector(true);
+  for (let i = 1; i < 2 * current().asks.length; i++)
+    document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true}));
+  if (!look.whole) wrong.push("Enter does not lead through the questions");
+  if (rect(page.plot).bottom > innerHeight) wrong.push("the projector's picture is cut off");
+  setProjector(false);
+  whole();
+  return wrong;
+})()"""
+
 
 class Browser:
     """One chromium, one tab."""
@@ -47,7 +80,8 @@ class Browser:
             os.dup2(b, 4)
 
         self.process = subprocess.Popen(
-            [program, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--remote-debugging-pipe",
+            [program, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking",
+             "--disable-component-update", "--remote-debugging-pipe",
              "--user-data-dir=" + home, "about:blank"],
             close_fds=False, preexec_fn=ends, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         os.close(to_read)
@@ -132,6 +166,10 @@ def check(browser, path):
     for name, events_of, rows in found.get("counts", []):
         if events_of != rows:
             wrong.append(f"case {name}: {rows} rows for {events_of} events")
+    for width in (400, 1280):
+        browser.call("Emulation.setDeviceMetricsOverride", width=width, height=720, deviceScaleFactor=1, mobile=False)
+        result = browser.call("Runtime.evaluate", expression=LAYOUT, returnByValue=True)["result"]
+        wrong += [f"at {width} px: {w}" for w in result.get("value", [result.get("description")])]
     if os.path.getsize(path) > MOST_BYTES:
         wrong.append(f"{os.path.getsize(path)} bytes")
     return wrong, int(found.get("drawn") or 0)

@@ -2,7 +2,7 @@
  *
  * viewer.js - the page itself: its parts, its keys, its beginning.
  *
- * Single keys work while the figure has the focus, nowhere else (WCAG 2.1.4).
+ * Single keys work while the figure has the focus, and in the projector view (WCAG 2.1.4).
  */
 
 /* --- the page ---------------------------------------------------------------------------------- */
@@ -19,7 +19,7 @@ function buildCases(bar) {
   const group = made(bar, "div", { class: "seg", role: "group", "aria-label": "Which case to show" });
   page.caseButtons = data.cases.map((run, k) => caseButton(group, run, k));
   if (data.cases.length < 2) return;
-  const wrap = made(bar, "label", { class: "pick wide-only" }, "beside it ");
+  const wrap = made(bar, "label", { class: "pick wide-only" }, "compare with ");
   page.otherPick = made(wrap, "select", {});
   made(page.otherPick, "option", { value: "-1" }, "nothing");
   data.cases.forEach((run, k) => made(page.otherPick, "option", { value: k }, run.name));
@@ -31,7 +31,7 @@ function buildCases(bar) {
 
 function toggle(bar, text, key, at) {
   const b = button(bar, at || {}, text, () => {
-    look[key] = key === "clocks" ? !clocksShown(panels[0].pic) : !look[key];
+    look[key] = !look[key];
     rebuild();
   });
   page.toggles.push([b, key]);
@@ -43,14 +43,15 @@ function buildBar(root) {
   buildCases(bar);
   if (data.cases.some(c => c.asks.length))
     page.predict = button(bar, { class: "predict" }, "Predict first", () => (look.hide ? whole() : current().asks.length && askAt(0)));
-  page.causeButton = button(bar, { "aria-pressed": "false" }, "Causal past", toggleCause);
-  toggle(bar, "Notes", "notes", { title: "also what is believed, and what arrives" });
+  button(bar, { class: "wide-only" }, "Projector", () => setProjector(true));
+  page.causeButton = button(bar, { "aria-pressed": "false" }, "What led to this", toggleCause);
+  toggle(bar, "Notes", "notes", { title: "Also show what nodes think, and when messages arrive" });
   toggle(bar, "Clocks", "clocks", { class: "wide-only" });
-  toggle(bar, "Even scale", "even", { title: "true to length: quiet stretches are not drawn short" });
+  toggle(bar, "Linear time", "even", { title: "Draw time to scale" });
   const zoom = made(bar, "div", { class: "seg", role: "group", "aria-label": "Zoom" });
   button(zoom, { "aria-label": "Zoom out" }, "\u2212", () => zoomBy(-1));
   button(zoom, { "aria-label": "Zoom in" }, "+", () => zoomBy(1));
-  button(bar, { class: "push" }, "Show whole run", whole);
+  button(bar, { class: "push" }, "Whole run", whole);
   page.theme = button(bar, {}, "Theme: auto", () => {
     setTheme((look.theme + 1) % 3);
     writeLink();
@@ -58,11 +59,11 @@ function buildBar(root) {
 }
 
 function buildScrub(figure) {
-  const scrub = made(figure, "div", { class: "scrub" });
+  const scrub = page.scrub = made(figure, "div", { class: "scrub" });
   button(scrub, { "aria-label": "Previous event" }, "\u25c0\ufe0e", () => step(-1));
   page.play = button(scrub, {}, "\u25b6\ufe0e Play", play);
   button(scrub, { "aria-label": "Next event" }, "\u25b6\ufe0e", () => step(1));
-  page.slider = made(scrub, "input", { type: "range", min: 0, max: 10000, step: 1, "aria-label": "True time" });
+  page.slider = made(scrub, "input", { type: "range", min: 0, max: 10000, step: 1, "aria-label": "Simulated time" });
   page.slider.addEventListener("input", () => {
     stop();
     moveTo(Math.min(limit(), timeAt(scale, Number(page.slider.value) / 10000 * scale.length)), -1);
@@ -70,6 +71,7 @@ function buildScrub(figure) {
   page.time = made(scrub, "span", { class: "mono time" });
   page.link = made(scrub, "a", { class: "link", href: "#" }, "Link");
   page.link.setAttribute("aria-label", "Link to this moment");
+  button(scrub, { class: "projector-only" }, "Leave (Esc)", () => setProjector(false));
 }
 
 function buildFigure(root) {
@@ -99,7 +101,7 @@ function buildBelow(root) {
   const file = made(two, "section", { class: "file", "aria-label": "The scenario file" });
   made(file, "h2", {}, "The scenario file");
   page.lines = made(file, "ol", { class: "lines", tabindex: "0" });
-  const keys = made(root, "p", { class: "keys" }, "While the figure has the focus: ");
+  const keys = made(root, "p", { class: "keys" }, "Click the picture, then press: ");
   for (const [key, text] of KEY_NAMES) {
     made(keys, "kbd", {}, key);
     keys.appendChild(document.createTextNode(" " + text + " \u00a0 "));
@@ -114,8 +116,8 @@ function buildPage() {
   page.said = made(page.root, "section", { class: "said spoils", "aria-label": "What the run showed" });
   buildBar(page.root);
   page.about = made(page.root, "p", { class: "about-case" });
-  buildFigure(page.root);
   page.quiz = made(page.root, "section", { class: "quiz", "aria-label": "Predict, then look", hidden: "" });
+  buildFigure(page.root);
   buildBelow(page.root);
   page.tip = made(page.root, "div", { class: "tip", role: "tooltip", hidden: "" });
 }
@@ -124,6 +126,9 @@ function buildPage() {
 function rebuild() {
   const run = current();
   document.body.classList.toggle("predicting", look.hide);
+  document.body.classList.toggle("asking", look.ask >= 0);
+  document.body.classList.toggle("projector", look.projector);
+  document.title = (look.hide || look.projector ? NEUTRAL_TITLE : data.title) + " - Fencepost";
   document.body.classList.toggle("with-notes", look.notes);
   if (page.tableOf !== run) page.rows = fillTable(page.table, page.tableOf = run);
   fillVerdict(page.verdict, run, look.hide);
@@ -134,6 +139,7 @@ function rebuild() {
   fillQuiz(page.quiz, run, look, { answer, next: () => askAt(look.ask + 1), leave: whole });
   redraw();
   showChoices(run);
+  showFailingLane();
 }
 
 function fillAbout(run) {
@@ -141,13 +147,13 @@ function fillAbout(run) {
   made(page.about, "b", {}, "Case ");
   named(page.about, run.name, { class: "mono" });
   page.about.appendChild(document.createTextNode(" runs " + gatesText(run) + "."));
-  if (run.window) made(page.about, "span", {}, " A long run: records " + run.window[0] + " to " + run.window[1] + " of " + run.window[2] +
-    " are here, with what led to the rest of the story.");
+  if (run.window) made(page.about, "span", {}, " The run is long. This page shows events " + run.window[0] + " to " + run.window[1] + " of " + run.window[2] +
+    ", and those that led to them.");
 }
 
 function showChoices(run) {
   page.caseButtons.forEach((b, k) => b.setAttribute("aria-pressed", String(k === look.case)));
-  for (const [b, key] of page.toggles) b.setAttribute("aria-pressed", String(key === "clocks" ? clocksShown(panels[0].pic) : look[key]));
+  for (const [b, key] of page.toggles) b.setAttribute("aria-pressed", String(look[key]));
   if (page.otherPick) page.otherPick.value = String(look.other);
   if (!page.predict) return;
   page.predict.hidden = !run.asks.length;
@@ -165,12 +171,12 @@ function clickTable(ev) {
 /* --- keys -------------------------------------------------------------------------------------- */
 
 const KEY_NAMES = [["\u2190", ""], ["\u2192", "previous and next event"], ["Home", ""], ["End", "first and last"], ["space", "play"],
-  ["N", "next case"], ["C", "causal past"], ["A", "whole run"], ["P", "predict"]];
+  ["N", "next case"], ["C", "what led to this"], ["A", "whole run"], ["P", "predict"], ["V", "projector view (there Enter shows the answer)"]];
 
 const KEYS = {
   ArrowRight: () => step(1), ArrowDown: () => step(1), ArrowLeft: () => step(-1), ArrowUp: () => step(-1),
   Home: () => goEvent(0), End: () => moveTo(limit(), -1), " ": play,
-  n: () => setCase((look.case + 1) % data.cases.length), c: toggleCause, a: whole,
+  n: () => setCase((look.case + 1) % data.cases.length), c: toggleCause, a: whole, v: () => setProjector(!look.projector),
   p: () => page.predict && !page.predict.hidden && page.predict.click(),
 };
 
@@ -193,7 +199,9 @@ function onPaper(width) {
   redraw();
   if (!width) return;
   const head = page.figure.getBoundingClientRect().top + scrollY - document.querySelector(".tools").offsetHeight;
-  const tall = page.plot.offsetHeight + 80, part = (710 - head) / tall, whole = 700 / tall;
+  /* On paper each choice has its own line, and there is room to write. */
+  const quiz = look.hide ? 34 * current().asks[look.ask].choices.length : 0;
+  const tall = page.plot.offsetHeight + 80, part = (710 - head - quiz) / tall, whole = 700 / tall;
   const zoom = Math.max(0.35, Math.min(1, part >= 0.6 ? part : whole));
   if (zoom === 1) return;
   paper = width / zoom;
@@ -212,6 +220,7 @@ function start() {
     wait = setTimeout(() => paper || redraw(), 60);
   });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => setTheme(look.theme));
+  addEventListener("keydown", onProjectorKey);
   addEventListener("hashchange", readLink);
   addEventListener("beforeprint", () => onPaper(PAPER));
   addEventListener("afterprint", () => onPaper(0));

@@ -51,6 +51,7 @@ function setCase(k) {
   look.middle = -1;
   if (look.ask >= current().asks.length) look.ask = -1;
   if (look.ask >= 0) return askAt(look.ask);
+  look.hide = false;
   look.whole = true;
   look.t = current().end;
   return rebuild();
@@ -75,9 +76,11 @@ function askAt(k) {
 
 function answer(k) {
   look.answered = k;
-  look.hide = false;
+  /* The rest of the run would give the next answer away. */
+  look.hide = look.ask + 1 < current().asks.length;
+  if (!look.hide && look.projector) Object.assign(look, { whole: true, chosen: -1, t: current().end });
   rebuild();
-  page.quiz.querySelector(".answer").focus();
+  page.quiz.querySelector(".answer").focus({ preventScroll: true });
 }
 
 function toggleCause() {
@@ -148,6 +151,7 @@ function linkOf() {
   else if (look.chosen >= 0) parts.set("event", look.chosen);
   else if (!look.whole) parts.set("t", seconds(look.t).slice(0, -1));
   if (look.notes) parts.set("notes", 1);
+  if (look.projector) parts.set("projector", 1);
   if (look.even) parts.set("even", 1);
   if (look.theme) parts.set("theme", ["", "light", "dark"][look.theme]);
   return "#" + parts;
@@ -173,6 +177,8 @@ function readLink() {
   if (look.other === look.case) look.other = -1;
   look.notes = parts.has("notes");
   look.even = parts.has("even");
+  look.projector = parts.get("projector") === "1";
+  if (look.projector) look.clocks = false;
   const n = current().events.length, cause = numberIn(parts, "cause", n), event = numberIn(parts, "event", n);
   Object.assign(look, { cause: cause >= 0, chosen: Math.max(cause, event), whole: true, t: current().end, hide: false, ask: -1, answered: -1 });
   setTheme(Math.max(0, ["", "light", "dark"].indexOf(parts.get("theme") || "")));
@@ -184,7 +190,7 @@ function openMoment(parts) {
   if (look.chosen >= 0 && current().events[look.chosen][6]) look.notes = true;
   if (look.chosen >= 0) Object.assign(look, { whole: false, t: current().events[look.chosen][0] });
   else if (t >= 0) Object.assign(look, { whole: false, t: Math.min(t, current().end) });
-  if (parts.has("predict") && asks) return askAt(Math.max(0, Math.min(asks, Number(parts.get("predict")) || 1) - 1));
+  if ((parts.has("predict") || (look.projector && look.whole)) && asks) return askAt(Math.max(0, Math.min(asks, Number(parts.get("predict")) || 1) - 1));
   rebuild();
   return look.whole ? scrollToInterest() : reveal();
 }

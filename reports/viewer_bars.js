@@ -28,16 +28,7 @@ function drawOnLine(p, lane, bar) {
 
 function nameOnLine(p, lane, bar, a0, a1) {
   const size = p.down ? 10.5 : 12;
-  const text = [bar.text, bar.kind].find(t => widthOf(t, size, 600) + 22 < a1 - a0);
-  if (!text) return;
-  const w = widthOf(text, size, 600);
-  if (p.down) return turned(p.late, lane.line - 3.8, a0 + 12, text, { class: "stopped halo small" });
-  label(p.late, a0 + 13, lane.line + 4, text, { class: "stopped halo" });
-  p.room.take([a0 + 10, lane.line - 9, a0 + 16 + w, lane.line + 9]);
-}
-
-function turned(parent, x, y, text, at) {
-  return label(parent, x, y, text, Object.assign({ transform: `rotate(90 ${x} ${y})` }, at));
+  [bar.text, bar.kind].some(text => labelAlong(p, a0 + 12, a1 - 6, lane.line, text, size, { class: "stopped halo" }));
 }
 
 /* A value with its token and, in a service of several, the register's name. */
@@ -50,13 +41,10 @@ function valueTexts(p, bar) {
 function drawBarText(p, row, bar, a0, a1, at) {
   if (row.thin || row.size < 11) return;
   const size = p.down ? 10.5 : 12;
-  const texts = [bar.text, bar.token ? "token " + bar.token : bar.kind, bar.token || ""];
+  const own = p.run.lanes[bar.lane].name + " ", brief = bar.text.startsWith(own) ? bar.text.slice(own.length) : bar.text;
+  const texts = [bar.text, brief, brief.replace(/, token .*/, ""), bar.token ? "token " + bar.token : bar.kind];
   if (bar.kind === "value") texts.unshift(...valueTexts(p, bar));
-  const text = texts.find(t => t && widthOf(t, size, 600) + 14 < a1 - a0);
-  if (!text) return;
-  const c = row.at + row.size / 2;
-  if (p.down) turned(p.late, c - 3.5, a0 + 7, text, at);
-  else label(p.late, a0 + 7, c + 4.2, text, at);
+  texts.some(text => labelAlong(p, a0 + 6, a1 - 4, row.at + row.size / 2, text, size, at));
 }
 
 function drawHeldBar(p, row, bar) {
@@ -126,8 +114,15 @@ function drawRow(p, row) {
     if (!visible(p, g.from, g.to)) continue;
     if (IN_HAND.has(g.bars[0].kind)) drawHand(p, row, g);
     else drawHeldBar(p, row, g.bars[0]);
-    const a0 = p.inView(g.from), a1 = endOf(p, g.to, g.bars[0].b), [x0, y0] = p.geo.xy(a0, row.at);
-    const [x1, y1] = p.geo.xy(Math.min(a1, a0 + 14 + Math.max(...g.bars.map(b => widthOf(b.text, 12, 600)))), row.at + row.size);
-    p.room.take([x0, y0, x1, y1]);
   }
+}
+
+/* A message's label on a bar would read as the bar's own. */
+function takeBars(p, lane) {
+  const take = (bar, ending, c0, c1) => visible(p, bar.from, bar.to) &&
+    p.room.take([...p.geo.xy(p.inView(bar.from), c0), ...p.geo.xy(endOf(p, bar.to, ending), c1)]);
+  for (const row of lane.rows)
+    for (const g of row.groups) take(g, Math.min(...g.bars.map(b => b.b)), row.at, row.at + row.size);
+  for (const bar of lane.onLine) take(bar, bar.b, lane.line - LINE_BARS[bar.kind][0], lane.line + LINE_BARS[bar.kind][0]);
+  if (!p.down) p.room.take([0, lane.line - 1, p.width, lane.line + 1]);
 }

@@ -44,7 +44,7 @@ function sayBeside(p, i) {
   const e = p.run.events[i], place = p.places.get(i);
   if (!NO.has(e[2]) || !place || p.down) return;
   const at = e[3].indexOf(e[2]), text = at < 0 ? e[3] : e[3].slice(at), w = widthOf(text, 11.5, 600), [x, y] = place;
-  for (const [dx, dy] of [[9, 14], [-w - 9, 14], [9, -8], [-w - 9, -8], [9, 4]]) {
+  for (const [dx, dy] of [[9, 14], [-w - 9, 14], [9, 18], [-w - 9, 18], [9, -8], [-w - 9, -8], [9, 4]]) {
     if (x + dx < 1 || x + dx + w > p.width) continue;
     if (!p.room.takeIfFree([x + dx, y + dy - 11, x + dx + w, y + dy + 3])) continue;
     label(p.late, x + dx, y + dy, text, { class: "no-text halo" });
@@ -88,17 +88,22 @@ function layFlags(flags, geo, width) {
   return rows.length;
 }
 
-/* Above the lanes; in the narrow picture, below the event and at the right edge. */
+/* Above the lanes. In the narrow picture: at the first free place below the event, ending where its lane ends. */
+function placeFlag(p, f) {
+  const lane = lineOf(p, p.run.events[f.event][1]), a = p.inView(f.at), place = p.places.get(f.event);
+  f.y = f.row * FLAG_ROW + 2;
+  if (place) p.room.take([place[0] - 12, place[1] - 10, place[0] + 12, place[1] + 10]);
+  if (!p.down) return;
+  f.x = Math.max(TIME_COLUMN, (lane ? lane.to : p.width - 3) - f.w);
+  for (f.y = a + 14; f.y < p.height - 24 && !p.room.takeIfFree([f.x, f.y, f.x + f.w, f.y + 22]);) f.y += 2;
+}
+
 function drawFlag(p, f) {
-  const place = p.places.get(f.event), a = p.inView(f.at), y = p.down ? a + 14 + 26 * f.row : f.row * FLAG_ROW + 2;
-  const g = drawn(p.svg, "g", { class: "flag spoils" });
-  if (p.down) f.x = p.width - f.w - 3;
-  else {
-    const lane = p.pic.lanes[p.pic.laneOf.get((p.run.events[f.event] || [])[1])];
-    if (place || lane) drawn(g, "line", { class: "lead", x1: a, y1: y + 22, x2: a, y2: place ? place[1] - 13 : lane.line });
-  }
-  drawn(g, "rect", { x: f.x, y, width: f.w, height: 22, rx: 5 });
-  label(g, f.x + 9, y + 15.5, f.text, {});
+  const g = drawn(p.svg, "g", { class: "flag spoils" }), place = p.places.get(f.event), a = p.inView(f.at);
+  if (!p.down)
+    p.svg.insertBefore(drawn(null, "line", { class: "lead", x1: a, y1: p.lanesFrom - 8, x2: a, y2: place ? place[1] - 13 : p.lanesTo }), p.arrows);
+  drawn(g, "rect", { x: f.x, y: f.y, width: f.w, height: 22, rx: 5 });
+  label(g, f.x + 9, f.y + 15.5, f.text, {});
 }
 
 function drawBroken(p) {

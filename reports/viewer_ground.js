@@ -76,20 +76,8 @@ function drawRuler(p, g, clock, c, textOf, named) {
   drawn(g, "path", { class: "ruler", d: ticks });
 }
 
-/* Arrows take their room after all labels have theirs: only readings of clocks give way to them. */
-function takeArrows(p) {
-  for (const { ends: [x1, y1, x2, y2] } of p.messages) {
-    const n = Math.ceil(Math.abs(y2 - y1) / 8);
-    for (let i = 0; i <= n; i++) {
-      const x = x1 + (x2 - x1) * i / (n || 1), y = y1 + (y2 - y1) * i / (n || 1);
-      p.room.take([x - 1, y - 4, x + 1, y + 4]);
-    }
-  }
-}
-
 /* A machine's own clocks, read at the instants that the axis names. */
 function drawRulers(p, named) {
-  takeArrows(p);
   const g = drawn(null, "g", { "aria-hidden": "true" });
   p.svg.insertBefore(g, p.arrows);
   for (const lane of p.pic.lanes) {
@@ -106,10 +94,12 @@ function drawMarks(p) {
     if (!lane || !visible(p, mark.at, mark.at)) continue;
     const a = p.geo.at(mark.at), c = lane.rulers ? lane.rulers + 17 : lane.line;
     stroke(p, p.svg, a, c - 11, a, c + 11, { class: "clock-mark" });
-    const [x, y] = p.geo.xy(a, c), w = widthOf(mark.text, 11, 600);
-    const at = p.down ? [x + 4, y - 8] : [Math.min(x + 5, p.width - w - 2), y - 5];
-    label(p.svg, at[0], at[1], mark.text, { class: "clock-mark halo" });
-    p.room.take([at[0] - 2, at[1] - 11, at[0] + w + 2, at[1] + 3]);
+    const end = p.down ? p.height : p.width;
+    for (const text of [mark.text, "clock " + mark.kind + "s", mark.kind]) {
+      const w = widthOf(text, 11, 600) + 8, write = from =>
+        labelAlong(p, Math.max(2, from), Math.min(end, from + w + 40), c + 13, text, 11, { class: "clock-mark halo" });
+      if (write(a + 4) || write(a - w)) break;
+    }
   }
 }
 
@@ -126,7 +116,6 @@ function drawClosure(p, row, bar) {
   box(p, p.svg, a0, a1, p.lanesFrom, p.lanesTo, { fill: "url(#" + p.own + "net)" });
   for (const a of [a0, a1]) stroke(p, p.svg, a, p.lanesFrom, a, p.lanesTo, { class: "net-edge" });
   const text = bar.kind + ": " + bar.text.replace(/^(partition|cut):? /, "");
-  if (p.down) return label(p.late, row.at + 2, a0 + 13, text, { class: "net-text halo" });
-  label(p.late, a0 + 6, row.at + 14, text, { class: "net-text halo" });
-  p.room.take([a0, row.at, a0 + 12 + widthOf(text, 12, 600), row.at + NET_ROW]);
+  const c = row.at + (p.down ? 5 : NET_ROW / 2), end = p.down ? Math.max(a1, a0 + 80) : p.width;
+  [text, bar.kind].some(t => labelAlong(p, a0 + 9, end, c, t, 12, { class: "net-text halo" }));
 }

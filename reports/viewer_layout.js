@@ -53,16 +53,17 @@ function layAcross(pic, top, clocks) {
     row.at = c;
     c += NET_ROW;
   }
-  const air = pic.lanes.length <= AIRY ? 10 : 0;
+  const air = pic.lanes.length <= AIRY && !look.projector ? 10 : 0;
   for (const lane of pic.lanes) c = layLane(lane, c, clocks, air);
   return c + 4;
 }
 
 /* Time downwards: lanes beside one another, as wide as there is room for. */
 function layDown(pic, width) {
-  const each = Math.max(64, (width - TIME_COLUMN - 4) / pic.lanes.length);
+  const first = TIME_COLUMN + pic.net.length * 14;
+  const each = Math.max(48, (width - first - 4) / pic.lanes.length);
   pic.lanes.forEach((lane, k) => {
-    lane.from = TIME_COLUMN + k * each;
+    lane.from = first + k * each;
     lane.to = lane.from + each;
     const size = Math.min(17, (each - 34) / Math.max(1, lane.rows.length) - 3);
     lane.rows.forEach((row, i) => Object.assign(row, { at: lane.from + 5 + i * (size + 3), size: Math.max(2, size) }));
@@ -70,7 +71,7 @@ function layDown(pic, width) {
     lane.rulers = 0;
   });
   pic.net.forEach((row, i) => Object.assign(row, { at: TIME_COLUMN + 2 + i * 14 }));
-  return TIME_COLUMN + pic.lanes.length * each + 4;
+  return first + pic.lanes.length * each + 4;
 }
 
 /* --- strokes ----------------------------------------------------------------------------------- */
@@ -89,6 +90,25 @@ function label(parent, x, y, text, at) {
   return drawn(parent, "text", Object.assign({ x, y }, at), text);
 }
 
+/* Writes along the time axis at the first free place between a0 and a1, centred on c. False: there is none. */
+function labelAlong(p, a0, a1, c, text, size, at) {
+  const w = widthOf(text, size, 600), half = size / 2;
+  for (let a = a0; text && a + w <= a1; a += 4) {
+    if (!p.room.takeIfFree([...p.geo.xy(a - 2, c - half), ...p.geo.xy(a + w + 2, c + half)])) continue;
+    const [x, y] = p.geo.xy(a, c + (p.down ? -0.35 : 0.35) * size);
+    label(p.late, x, y, text, Object.assign({ transform: p.down ? `rotate(90 ${x} ${y})` : undefined }, at));
+    return true;
+  }
+  return false;
+}
+
+/* Labels must keep off this line. */
+function takeLine(p, x1, y1, x2, y2) {
+  const n = Math.ceil(Math.hypot(x2 - x1, y2 - y1) / 6) || 1, dx = (x2 - x1) / n, dy = (y2 - y1) / n;
+  for (let i = 0, x = x1, y = y1; i < n; i++, x += dx, y += dy)
+    p.room.take([Math.min(x, x + dx) - 1, Math.min(y, y + dy) - 1, Math.max(x, x + dx) + 1, Math.max(y, y + dy) + 1]);
+}
+
 /* The class of a lane's hue: a client's own, or the services'. `of`: whatever has `hues`. */
 function hueOf(of, lane) {
   const hue = lane >= 0 ? of.hues[lane] : -1;
@@ -103,7 +123,7 @@ function hatchOf(p, kind, lane) {
 /* Where a bar ends: what nothing ended goes on behind the run's end. */
 function endOf(p, to, ending) {
   const goesOn = to >= p.run.end && p.geo.last >= p.run.end && !(ending >= 0);
-  return p.inView(to) + (goesOn ? p.tail : 0);
+  return p.inView(to) + (goesOn && !look.hide ? p.tail : 0);
 }
 
 function visible(p, from, to) {

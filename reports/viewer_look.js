@@ -12,10 +12,11 @@ const WIDE_FROM = 760;    /* pixels of width from which time runs to the right *
 const SQUEEZE = 0.55;     /* how far the natural length may shrink before the picture scrolls */
 const DRAWN_AT_ONCE = 2000;
 const PAPER = 1040;       /* width of a landscape page */
+const SHOWN = Infinity;   /* as look.answered: the answer is shown, and nobody chose */
 const ZOOMS = [1, 1.6, 2.5, 4, 8, 16, 32, 64];
 
 const look = { case: 0, other: -1, t: 0, chosen: -1, whole: true, ask: -1, answered: -1, hide: false, cause: false,
-  clocks: null, notes: false, even: false, zoom: 0, open: new Set(), theme: 0, middle: -1 };
+  clocks: false, projector: false, notes: false, even: false, zoom: 0, open: new Set(), theme: 0, middle: -1 };
 const page = { left: 0, shown: 0 };
 let panels = [], scale = null, playing = 0, paper = 0;
 
@@ -36,7 +37,7 @@ function veil() {
 
 function shownCases() {
   const own = [current()];
-  return look.other >= 0 && look.other !== look.case ? own.concat(data.cases[look.other]) : own;
+  return (look.other >= 0 && look.other !== look.case ? own.concat(data.cases[look.other]) : own).map(seenOf);
 }
 
 /* The stretch to draw: all of a short run; of a long one so many events round the middle. */
@@ -58,24 +59,25 @@ function firstOfInterest(run) {
 /* Pixels for each unit of the scale: as wide as there is room, and never so narrow that nothing can be read. */
 function factorOf(view, room) {
   const natural = view.to - view.from || 1, fit = room / natural;
-  if (paper) return fit;
+  if (paper || look.projector) return fit;
   return (scale.even ? fit : Math.max(fit, SQUEEZE)) * ZOOMS[look.zoom];
 }
 
-function clocksShown(pic) {
-  return look.clocks === null ? pic.lanes.length <= 8 : look.clocks;
-}
-
+/* A run up to the question. A bar that ends later ends here, so that neither its label nor the legend tells more. */
 function seenOf(run) {
   if (!look.hide) return run;
-  const bars = run.bars.filter(b => b.from <= limit()), messages = run.messages.filter(m => m.sent <= limit());
-  return Object.assign({}, run, { bars, messages });
+  const t = limit(), cut = b => (b.to <= t ? b : Object.assign({}, b, { to: t, b: -1,
+    truth: b.truth && b.truth.filter(s => s[0] <= t).map(s => [s[0], Math.min(t, s[1])]) }));
+  const underWay = m => (m.at <= t ? m : Object.assign({}, m, { at: t, b: -1, fate: "under way" }));
+  return Object.assign({}, run, { end: t, said: [], overview: undefined, events: run.events.filter(e => e[0] <= t),
+    bars: run.bars.filter(b => b.from <= t).map(cut), marks: run.marks.filter(m => m.at <= t),
+    messages: run.messages.filter(m => m.sent <= t).map(underWay) });
 }
 
 function altText(run) {
   const lanes = run.lanes.map(l => l.name).join(", ");
   const verdict = look.hide ? "" : " " + verdictText(run) + ".";
-  return "Space-time diagram of case " + run.name + "." + verdict + " Lanes: " + lanes + ". The table below lists every event.";
+  return "Timeline of case " + run.name + "." + verdict + " Lanes: " + lanes + ". The table below lists every event.";
 }
 
 function nameLane(parent, pic, lane, panelTop) {
@@ -106,7 +108,7 @@ function nameLanes(pic, p, top) {
   const head = made(page.names, "div", { class: "panel-name" });
   head.style.top = top + p.lanesFrom - 27 + "px";
   if (look.other >= 0) named(head, pic.run.name, { class: "mono" });
-  else head.textContent = "true time";
+  else head.textContent = "simulated time";
   for (const lane of pic.lanes) nameLane(page.names, pic, lane, top);
 }
 
@@ -123,7 +125,7 @@ function nameColumns(pic) {
 
 function drawCase(run, vertical, room) {
   const pic = pictureOf(run, look.open), view = viewOf(run);
-  const p = drawPanel(page.plot, pic, { scale, view, vertical, width: room, clocks: clocksShown(pic), notes: look.notes, words: altText(run),
+  const p = drawPanel(page.plot, pic, { scale, view, vertical, width: room, clocks: look.clocks, notes: look.notes, words: altText(run),
     tail: vertical ? 40 : TAIL, factor: vertical ? 1.1 * ZOOMS[look.zoom] : factorOf(view, room - LEFT - TAIL - RIGHT) });
   p.svg.addEventListener("click", ev => clickPanel(p, ev));
   p.svg.addEventListener("pointermove", ev => hoverPanel(p, ev));
@@ -132,7 +134,9 @@ function drawCase(run, vertical, room) {
 }
 
 function redraw() {
-  const began = performance.now(), width = paper || page.figure.clientWidth - 2, vertical = width < WIDE_FROM;
+  const began = performance.now(), full = paper || page.figure.clientWidth - 2, larger = enlargement(full);
+  const width = Math.floor(full / larger), vertical = width < WIDE_FROM;
+  page.scroll.parentNode.style.zoom = larger;
   removeAll(page.plot);
   removeAll(page.names);
   hideTip();
@@ -143,10 +147,16 @@ function redraw() {
   panels = shownCases().slice(0, vertical ? 1 : 2).map(run => drawCase(run, vertical, room));
   if (vertical) nameColumns(panels[0].pic);
   else nameAllLanes();
-  fillLegend(page.legend, shownCases().map(seenOf), scale);
+  fillLegend(page.legend, shownCases(), scale);
   drawStrip();
   follow();
   document.documentElement.dataset.drawn = Math.max(1, Math.round(performance.now() - began));
+}
+
+/* A narrow screen may not hold all lanes. */
+function showFailingLane() {
+  const p = panels[0], flag = p.flags[0], lane = flag && lineOf(p, p.run.events[flag.event][1]);
+  if (p.down && lane) page.scroll.scrollLeft = lane.to + 4 - page.shown;
 }
 
 function nameAllLanes() {
@@ -178,7 +188,7 @@ function drawStrip() {
   removeAll(page.strip);
   page.strip.hidden = !stripNeeded();
   if (page.strip.hidden) return;
-  const width = page.shown + (panels[0].geo.vertical ? 0 : NAMES) - 28, run = current(), pic = panels[0].pic;
+  const width = page.shown + (panels[0].geo.vertical ? 0 : NAMES) - 28, { run, pic } = panels[0];
   const x = t => placeOf(scale, t) / scale.length * width;
   const svg = drawn(page.strip, "svg", { width, height: 42, viewBox: `0 0 ${width} 42`, "aria-hidden": "true" });
   drawn(svg, "rect", { class: "strip-ground", width, height: 42 });
@@ -196,7 +206,7 @@ function drawStrip() {
 function drawDensity(run, width) {
   const most = Math.max(1, ...run.overview), each = width / run.overview.length, last = run.events.length - 1;
   const svg = drawn(page.strip, "svg", { width, height: 22, viewBox: `0 0 ${width} 22`, role: "img",
-    "aria-label": "Records over the whole run; those on this page are darker" });
+    "aria-label": "Events over the whole run; those on this page are darker" });
   run.overview.forEach((n, i) => {
     const from = run.end * i / run.overview.length, to = run.end * (i + 1) / run.overview.length;
     const here = to >= run.events[0][0] && from <= run.events[last][0];
@@ -257,7 +267,7 @@ function fillMoment(run, kept) {
   page.time.textContent = seconds(look.t);
   page.slider.value = String(Math.round(placeOf(scale, look.t) / scale.length * 10000));
   page.slider.setAttribute("aria-valuetext", i >= 0 ? sentenceOf(run, i) : seconds(look.t));
-  page.cardsHead.textContent = "Every lane at " + seconds(t) + (look.whole && key > 0 ? ", the moment that decides the run" : "");
+  page.cardsHead.textContent = "Every lane at " + seconds(t) + (look.whole && key > 0 ? ", when the failure happens" : "");
   fillCards(page.cards, panels[0].pic, t);
   markRows(look.whole ? -1 : i, kept);
   markLine(page.lineItems, look.whole || i < 0 ? 0 : run.events[i][5]);

@@ -21,7 +21,7 @@ function isAlarm(p, m) {
 
 /* The token that the sending event names, for the label: which write is which. */
 function messageText(run, m) {
-  const sent = m.a >= 0 ? /\btoken (\d+)/.exec(run.events[m.a][3]) : null;
+  const sent = run.events[m.a] ? /\btoken (\d+)/.exec(run.events[m.a][3]) : null;
   const bears = sent && run.events[m.a][2] !== "receives";
   return bears ? m.what + ", token " + sent[1] : m.what;
 }
@@ -52,6 +52,7 @@ function drawSheaf(p, sheaf) {
   drawn(g, "line", { class: "under", x1, y1, x2, y2 });
   if (m.fate === "arrives") drawn(g, "path", { class: "arrow", d: arrowPath(x1, y1, x2, y2, DOT) });
   else drawLost(p, g, sheaf, x1, y1, x2, y2);
+  takeLine(p, x1, y1, x2, y2);
   p.messages.push(Object.assign(sheaf, { g, kind, ends: [x1, y1, x2, y2] }));
 }
 
@@ -59,8 +60,8 @@ function drawSheaf(p, sheaf) {
 function drawLost(p, g, sheaf, x1, y1, x2, y2) {
   drawn(g, "line", { class: "dashes", x1, y1, x2, y2 });
   const d = sheaf.m.fate === "lost" ? crossPath(x2, y2, 4.5) : `M${x2 - 5} ${y2 - 3}h10M${x2 - 5} ${y2 + 3}h10`;
-  drawn(g, "path", { class: "fate", d });
-  const events = sheaf.all.map(m => m.b).filter(b => b >= 0 && p.run.events[b][1] < 0);
+  if (sheaf.m.fate !== "under way") drawn(g, "path", { class: "fate", d });
+  const events = sheaf.all.map(m => m.b).filter(b => p.run.events[b] && p.run.events[b][1] < 0);
   for (const b of events) p.places.set(b, [x2, y2]);
   if (events.length) p.points.push({ x: x2, y: y2, g, events });
 }
@@ -70,16 +71,19 @@ function sheafTexts(p, { m, all }) {
   return new Set([messageText(p.run, m) + many + fate, m.what + many + fate, m.what + many]);
 }
 
+/* Places along an arrow, from its middle outwards. */
+const SHARES = Array.from({ length: 31 }, (_, i) => 0.5 + (i % 2 ? -i - 1 : i) * 0.014);
+
 /* A label goes to the first free place along its arrow, left or right of it; where none is, to none. */
 function nameMessage(p, entry) {
   const { g, ends: [x1, y1, x2, y2] } = entry, size = p.down ? 10 : 11.5;
   for (const text of sheafTexts(p, entry)) {
-    const w = widthOf(text, size);
-    for (const share of [0.5, 0.35, 0.65, 0.22, 0.78])
-      for (const side of p.down ? [-w / 2] : [7, -w - 7]) {
-        const x = x1 + (x2 - x1) * share + side, y = y1 + (y2 - y1) * share - (p.down ? 5 : 0);
+    const w = widthOf(text, size, entry.kind === "alarm" ? 650 : 400);
+    for (const share of SHARES)
+      for (const [dx, dy] of p.down ? [[-w / 2, -12], [-w / 2, 13]] : [[8, 0], [-w - 8, 0], [14, 0], [-w - 14, 0]]) {
+        const x = x1 + (x2 - x1) * share + dx, y = y1 + (y2 - y1) * share + dy;
         if (x < 1 || x + w > p.width - 1) continue;
-        if (!p.room.takeIfFree([x - 2, y - 8, x + w + 2, y + 7])) continue;
+        if (!p.room.takeIfFree([x - 2, y - 6, x + w + 2, y + 6])) continue;
         return label(g, x, y + 4, text, { class: "what halo" + (p.down ? " small" : "") });
       }
   }
@@ -87,7 +91,7 @@ function nameMessage(p, entry) {
 }
 
 function drawMessages(p) {
-  p.arrows = drawn(p.svg, "g", {});
+  p.arrows = drawn(null, "g", {});
   for (const sheaf of sheaves(p)) drawSheaf(p, sheaf);
 }
 

@@ -12,21 +12,18 @@ function drawOverlay(p) {
   p.knob = drawn(p.svg, "path", { class: "knob" });
   p.ring = drawn(p.svg, "circle", { class: "chosen", r: 9 });
   p.ask = label(p.svg, 0, 0, "?", { class: "unknown", "text-anchor": "middle" });
-  p.when = label(p.svg, 0, 0, "", { class: "tick when halo", "text-anchor": p.down ? "end" : "middle" });
 }
 
-/* `how`: "none" shows all, "dim" lets what is to come shine through, "hide" does not. */
+/* `how`: "none" shows all, "dim" lets what is to come shine through, "hide" does too, up to the question mark. */
 function moveOverlay(p, t, how, chosen) {
-  const a = p.inView(t), end = p.geo.start + p.geo.length + p.tail + RIGHT, from = how === "hide" ? 0 : p.lanesFrom;
-  const [x, y] = p.geo.xy(a, from), [x1, y1] = p.geo.xy(end, p.lanesTo + 4);
-  fill(p.veil, null, { x, y, width: Math.max(0, x1 - x), height: Math.max(0, y1 - y), "data-how": how });
+  const a = p.inView(t), end = p.geo.start + p.geo.length + p.tail + RIGHT;
+  const [x, y] = p.geo.xy(a, p.lanesFrom), [x1, y1] = p.geo.xy(end, p.lanesTo + 4);
+  fill(p.veil, null, { x, y, width: Math.max(0, x1 - x), height: Math.max(0, y1 - y), "data-how": how === "hide" && t >= p.run.end ? "none" : how });
   const [hx, hy] = p.geo.xy(a, p.lanesFrom - 5), [ex, ey] = p.geo.xy(a, p.lanesTo);
   fill(p.head, null, { x1: hx, y1: hy, x2: ex, y2: ey, "data-how": how });
   fill(p.knob, null, { d: p.down ? `M${hx - 8} ${hy - 5}v10h5l6 -5l-6 -5z` : `M${hx - 6} ${hy - 8}h12v6l-6 7l-6 -7z`, "data-how": how });
-  const [qx, qy] = p.geo.xy(Math.min(a + 60, (a + end) / 2), (p.lanesFrom + p.lanesTo) / 2);
+  const [qx, qy] = p.geo.xy(end - (p.tail + RIGHT) / 2, (p.lanesFrom + p.lanesTo) / 2);
   fill(p.ask, null, { x: qx, y: qy + 14, "data-how": how });
-  const [wx, wy] = p.down ? [TIME_COLUMN - 10, a + 4] : [a, p.lanesFrom - 16];
-  fill(p.when, null, { x: wx, y: wy, "data-how": how }, shortSeconds(t));
   const place = p.places.get(chosen);
   fill(p.ring, null, place ? { cx: place[0], cy: place[1], visibility: "visible" } : { visibility: "hidden" });
 }
@@ -76,17 +73,19 @@ function drawAll(p, notes) {
   hatches(p.svg, p.own);
   drawGround(p);
   p.named = drawAxis(p);
-  drawNet(p);
-  drawLanes(p);
-  drawMarks(p);
+  /* Arrows and dots take their room first, so that labels avoid them. They are put on top afterwards. */
   p.dots = drawn(null, "g", {});
   drawMessages(p);
   drawPoints(p, notes);
+  for (const f of p.flags) placeFlag(p, f);
+  drawNet(p);
+  drawLanes(p);
+  drawMarks(p);
+  p.svg.append(p.arrows, p.late, p.dots);
+  p.run.events.forEach((e, i) => sayBeside(p, i));
+  for (const lane of p.pic.lanes) takeBars(p, lane);
   nameMessages(p);
   drawRulers(p, p.named);
-  p.svg.appendChild(p.late);
-  p.svg.appendChild(p.dots);
-  p.run.events.forEach((e, i) => sayBeside(p, i));
   drawBroken(p);
   for (const f of p.flags) drawFlag(p, f);
   drawOverlay(p);

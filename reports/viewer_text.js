@@ -18,16 +18,20 @@ function named(parent, text, at) {
 
 /* --- the head ------------------------------------------------------------------ */
 
+const NEUTRAL_TITLE = "What happens next?";
+
 function fillHead(e, data) {
   const left = made(e, "div", {});
-  const kicker = made(left, "div", { class: "kicker" }, "Fencepost run report \u00b7 ");
-  named(kicker, data.file, { class: "mono" });
+  const kicker = made(left, "div", { class: "kicker" }, "Fencepost");
+  named(made(kicker, "span", { class: "spoils" }, " \u00b7 "), data.file, { class: "mono" });
   if (data.index) made(made(kicker, "span", {}, " \u00b7 "), "a", { href: data.index }, "all scenarios");
-  made(left, "h1", { dir: "auto" }, data.title);
+  const title = made(left, "h1", { dir: "auto" });
+  made(title, "span", { class: "spoils" }, data.title);
+  made(title, "span", { class: "predicting-only" }, NEUTRAL_TITLE);
   if (data.lesson) made(left, "p", { class: "lede spoils", dir: "auto" }, data.lesson);
-  const from = made(left, "p", { class: "source-line" });
+  const from = made(left, "p", { class: "source-line spoils" });
   named(from, data.source);
-  if (data.decidedBy) made(from, "span", { class: "spoils" }, (data.source ? " \u00b7 " : "") + "decided by " + data.decidedBy);
+  if (data.decidedBy) made(from, "span", { class: "spoils" }, (data.source ? " \u00b7 " : "") + "prevented by " + data.decidedBy);
   return made(e, "div", { class: "verdict" });
 }
 
@@ -49,17 +53,17 @@ function isBad(run) {
 
 function fillVerdict(e, run, hide) {
   removeAll(e);
-  const look = hide ? "open" : isBad(run) ? "bad" : "ok";
-  made(e, "span", { class: "badge " + look }, hide ? "? decide below" : verdictText(run));
-  if (!hide && !run.asExpected) made(e, "span", { class: "badge unexpected" }, "not as expected");
+  if (hide) return;
+  made(e, "span", { class: "badge " + (isBad(run) ? "bad" : "ok") }, verdictText(run));
+  if (!run.asExpected) made(e, "span", { class: "badge unexpected" }, "not as expected");
   const count = run.window ? run.events.length + " of " + run.window[2] + " events" : run.events.length + " events";
-  const facts = hide ? [] : [count, "ends at " + seconds(run.end), run.digest];
+  const facts = [count, "ends at " + seconds(run.end), run.digest];
   made(e, "div", { class: "facts mono" }, facts.join(" \u00b7 "));
 }
 
 function gatesText(run) {
-  const options = run.with.length ? " with " + run.with.join(", ") : "";
-  return (run.without.length ? "without " + run.without.join(", ") : "with every gate in its place") + options;
+  const options = run.with.length ? ", with " + run.with.join(", ") : "";
+  return (run.without.length ? "without " + run.without.join(", ") : "with every safeguard on") + options;
 }
 
 /* --- what was said of the run ---------------------------------------------------- */
@@ -69,9 +73,9 @@ const SIGN = { warning: "!", then: "\u2717 and then" };
 function saidLine(list, s, go) {
   const li = made(list, "li", { class: s.role === "warning" ? "warning" : "broken" });
   made(li, "strong", {}, (SIGN[s.role] || "\u2717") + " " + s.invariant);
-  made(li, "span", { class: "kind" }, s.kind + (s.role === "unexpected" ? ", not expected" : ""));
+  made(li, "span", { class: "kind" }, s.role === "unexpected" ? "not expected" : "");
   named(li, s.text);
-  if (s.event >= 0) button(li, { class: "link", "aria-label": "Go to " + seconds(s.at) }, seconds(s.at), () => go(s.event));
+  if (s.event >= 0) button(li, { class: "link", "aria-label": "Go to " + seconds(s.at) }, "show", () => go(s.event));
 }
 
 function fillSaid(e, run, gate, go) {
@@ -88,7 +92,7 @@ function fillSaid(e, run, gate, go) {
 
 function fillWarnings(e, warnings, go) {
   const more = made(e, "details", {});
-  made(more, "summary", {}, warnings.length + (warnings.length > 1 ? " signs" : " sign") + " of danger, no harm by themselves");
+  made(more, "summary", {}, warnings.length + (warnings.length > 1 ? " warnings" : " warning"));
   const list = made(more, "ul", {});
   for (const s of warnings) saidLine(list, s, go);
 }
@@ -119,7 +123,8 @@ function fillSay(e, run, look) {
   made(e, "b", {}, seconds(event[0]) + " ");
   named(e, event[3]);
   if (event[6]) made(e, "span", { class: "kind" }, "note");
-  if (event[4] >= 0) made(e, "span", { class: "soft" }, " because " + sentenceOf(run, event[4]));
+  if (event[4] >= 0) made(e, "span", { class: "soft" }, " (after " + run.events[event[4]][3].replace(/ receives from (\S+) what (\S+)/, " received $1\u2019s $2") +
+    " at " + seconds(run.events[event[4]][0]) + ")");
   for (const s of run.said) if (s.event === i && !look.hide) sayBroken(e, s);
   return undefined;
 }
@@ -170,9 +175,9 @@ const UNSAID = new Set(["paused", "suspended", "down", "slow", "works", "mark"])
 
 /* What is not as it should be about a bar at t, in words. */
 function doubtOf(bar, bars, t) {
-  if (isUntrue(bar, t)) return " \u2013 but by the service\u2019s word it has not";
+  if (isUntrue(bar, t)) return ", but the service disagrees";
   const own = bars.some(b => (b.kind === "believes" || b.kind === "has") && b.of === bar.of && b.token === bar.token);
-  return bar.kind === "acts" && !own ? " \u2013 though its own check says no" : "";
+  return bar.kind === "acts" && !own ? ", though its own lease check would fail" : "";
 }
 
 function fillCard(e, pic, lane, t) {
@@ -222,7 +227,7 @@ function fillTable(e, run) {
   const table = made(e, "table", {}), broken = brokenEvents(run);
   made(table, "caption", {}, "Every event of case " + run.name + ", in order");
   const tr = made(made(table, "thead", {}), "tr", {});
-  for (const [name, cls] of [["#", "num"], ["true time", "num"], ["who", ""], ["what happened", ""], ["cause", "num"], ["line", "num"]])
+  for (const [name, cls] of [["#", "num"], ["time", "num"], ["who", ""], ["what happened", ""], ["cause", "num"], ["line", "num"]])
     made(tr, "th", { scope: "col", class: cls }, name);
   const body = made(table, "tbody", {});
   run.events.forEach((event, i) => fillRow(body, run, i, broken));
@@ -232,14 +237,18 @@ function fillTable(e, run) {
 /* --- the file --------------------------------------------------------------------------- */
 
 /* Lines that tell how the story ends: verdicts, expectations, what a choice is true for, comments. */
-const TELLS = /^\s*(\[[^\]]*\]\s*)?(case\b|lesson\b|decided-by\b|".*" if\b|#|.*\bexpect\b)/;
+const TELLS = /^\s*(\[[^\]]*\]\s*)?(scenario\b|source\b|reach\b|ask\b|case\b|lesson\b|decided-by\b|".*" if\b|#|.*\bexpect\b)/;
+
+function withoutComment(line) {
+  return /^(?:[^"#]|"(?:\\.|[^"\\])*")*/.exec(line)[0];
+}
 
 function fillLines(e, data, hide) {
   removeAll(e);
   return data.lines.map((text, i) => {
     const li = made(e, "li", { "data-line": i + 1, id: "line-" + (i + 1) });
     const told = hide && TELLS.test(text);
-    made(li, "code", { class: "mono" }, told ? "\u00b7\u00b7\u00b7" : text || " ");
+    made(li, "code", { class: "mono" }, told ? "\u00b7\u00b7\u00b7" : (hide ? withoutComment(text) : text) || " ");
     return li;
   });
 }
@@ -264,10 +273,9 @@ function choice(list, ask, k, look, answer) {
   if (k === ask.answer) b.classList.add("right");
 }
 
-function answerText(ask, k, run) {
+function answerText(ask, k) {
   if (ask.answer < 0) return ["Nobody can say: ", "this run gives no single answer."];
-  if (k === ask.answer) return ["Yes. ", "In case " + run.name + " that is what happens: " + ask.choices[ask.answer] + "."];
-  return ["Not in this run. ", "In case " + run.name + " it is: " + ask.choices[ask.answer] + ". Look at what happens next."];
+  return [k === SHOWN ? "" : k === ask.answer ? "Right. " : "Not in this run. ", "The answer is: " + ask.choices[ask.answer] + "."];
 }
 
 /* `act`: { answer, next, leave }. */
@@ -276,16 +284,17 @@ function fillQuiz(e, run, look, act) {
   const ask = run.asks[look.ask];
   e.hidden = !ask;
   if (!ask) return;
-  const many = run.asks.length > 1 ? " (" + (look.ask + 1) + " of " + run.asks.length + ")" : "";
-  made(e, "h2", {}, "Predict, then look" + many);
-  made(e, "p", { dir: "auto" }, "At " + seconds(ask.at) + ", case " + run.name + ", " + gatesText(run) + ". " + ask.question);
+  made(e, "p", { class: "soft setting" }, "Question " + (look.ask + 1) + " of " + run.asks.length + ", at " + seconds(ask.at) +
+    ". Case \u201c" + run.name + "\u201d runs " + gatesText(run) + ".");
+  made(e, "h2", { dir: "auto" }, ask.question);
   const list = made(e, "div", { class: "choices", role: "group", "aria-label": "Your prediction" });
   ask.choices.forEach((text, k) => choice(list, ask, k, look, act.answer));
   const why = made(e, "p", { "aria-live": "polite", class: "answer", tabindex: "-1" });
-  if (look.answered >= 0) answerText(ask, look.answered, run).forEach((t, i) => made(why, i ? "bdi" : "b", {}, t));
-  const foot = made(e, "div", { class: "choices foot" });
-  if (look.answered >= 0 && run.asks[look.ask + 1]) button(foot, {}, "Next question", act.next);
-  button(foot, { class: "quiet" }, look.answered >= 0 ? "Close" : "Do not predict", act.leave);
+  if (look.answered >= 0) answerText(ask, look.answered).forEach((t, i) => made(why, i ? "bdi" : "b", {}, t));
+  const foot = made(list, "div", { class: "choices foot" }), key = look.projector ? " (Enter)" : "";
+  if (look.answered < 0) button(foot, {}, "Show the answer" + key, () => act.answer(SHOWN));
+  if (look.answered >= 0 && run.asks[look.ask + 1]) button(foot, {}, "Next question" + key, act.next);
+  if (!look.hide && !look.projector) button(foot, {}, "Close", act.leave);
   made(e, "p", { class: "on-paper" }, "Because:");
 }
 
@@ -298,23 +307,23 @@ function isOwn(run, act) {
 }
 
 const LEGEND = [
-  ["held", "by the service\u2019s word, or believed and true", r => r.bars.some(b => b.kind === "holds" || b.kind === "believes" || b.kind === "attempt"),
+  ["held", "holds the lock or job", r => r.bars.some(b => b.kind === "holds" || b.kind === "believes" || b.kind === "attempt"),
     ["rect", { class: "bar h0", x: 1, y: 2, width: 28, height: 10, rx: 3 }]],
-  ["false", "believed or acted on, and not so; a lease that is over", r => r.bars.some(b => b.lapsed || (b.truth && falseParts(b).length)),
+  ["false", "thinks it holds it, but does not", r => r.bars.some(b => b.lapsed || (b.truth && falseParts(b).length)),
     ["rect", { class: "bar h0 false", x: 1, y: 2, width: 28, height: 10, rx: 3, fill: "url(#legend-false0)" }]],
   ["waits", "waits", r => r.bars.some(b => b.kind === "waits"), ["path", { class: "waiting-line h0", d: "M1 7h28" }]],
   ["works", "works", r => r.bars.some(b => b.kind === "works"), ["rect", { class: "body h0", x: 1, y: 4, width: 28, height: 6, rx: 3 }]],
-  ["hand", "acts, though its own check says no", r => r.bars.some(b => b.kind === "acts" && !isOwn(r, b)),
+  ["hand", "acts, though its lease check would fail", r => r.bars.some(b => b.kind === "acts" && !isOwn(r, b)),
     ["rect", { class: "bar h0 hand", x: 1, y: 2, width: 28, height: 10, rx: 3, fill: "url(#legend-hand0)" }]],
-  ["acts", "acts under it", r => r.bars.some(b => b.kind === "acts"), ["rect", { class: "acts h0", x: 1, y: 6, width: 28, height: 3 }]],
-  ["paused", "stopped", r => r.bars.some(b => b.kind === "paused" || b.kind === "suspended"),
+  ["acts", "acts as the holder", r => r.bars.some(b => b.kind === "acts"), ["rect", { class: "acts h0", x: 1, y: 6, width: 28, height: 3 }]],
+  ["paused", "paused", r => r.bars.some(b => b.kind === "paused" || b.kind === "suspended"),
     ["rect", { class: "body", x: 1, y: 2, width: 28, height: 10, rx: 3, fill: "url(#legend-paused)", stroke: "var(--pause)" }]],
-  ["net", "no way through", r => r.bars.some(b => b.lane < 0), ["rect", { x: 1, y: 1, width: 28, height: 12, fill: "url(#legend-net)" }]],
+  ["net", "network cut", r => r.bars.some(b => b.lane < 0), ["rect", { x: 1, y: 1, width: 28, height: 12, fill: "url(#legend-net)" }]],
   ["message", "message", r => r.messages.length > 0, ["path", { class: "arrow", d: arrowPath(1, 11, 29, 3, 0) }]],
   ["lost", "message lost", r => r.messages.some(m => m.fate === "lost"), ["path", { class: "fate", d: "M1 11L17 7" + crossPath(23, 7, 4) }]],
-  ["break", "quiet time, drawn short", (r, scale) => breaksOf(scale).length > 0, ["path", { class: "break", d: "M13 0l4 4l-4 4l4 4" }]],
-  ["sign", "a sign of danger", r => r.said.some(s => s.role === "warning" && s.event >= 0), ["path", { class: "sign", d: "M15 2l6 10h-12z" }]],
-  ["bad", "a rule broken", r => r.said.some(s => s.role !== "warning" && s.event >= 0),
+  ["break", "quiet time, shortened", (r, scale) => breaksOf(scale).length > 0, ["path", { class: "break", d: "M13 0l4 4l-4 4l4 4" }]],
+  ["sign", "warning", r => r.said.some(s => s.role === "warning" && s.event >= 0), ["path", { class: "sign", d: "M15 2l6 10h-12z" }]],
+  ["bad", "failure", r => r.said.some(s => s.role !== "warning" && s.event >= 0),
     ["path", { class: "cross-bad", d: dotPath(0, 15, 7, 6) + crossPath(15, 7, 3) }]],
 ];
 
@@ -341,7 +350,7 @@ function fillTip(e, run, events, look) {
   for (const i of shown) named(made(e, "div", {}), run.events[i][3]);
   if (shown.length < events.length && shown.length === 8) made(e, "div", { class: "soft" }, "and more");
   const first = run.events[events[0]], lane = run.lanes[first[1]];
-  made(e, "div", { class: "mono soft" }, "true " + seconds(first[0]));
+  made(e, "div", { class: "mono soft" }, "simulated time " + seconds(first[0]));
   if (!lane || lane.machine < 0) return;
   const machine = run.machines[lane.machine];
   made(e, "div", { class: "mono soft" }, "monotonic " + clockText(reading(machine.mono, first[0]), 9));
