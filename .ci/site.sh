@@ -6,5 +6,9 @@ BUILD=${BUILD:-build} SCENARIOS=${SCENARIOS:-scenarios}
 out=${OUT:-$BUILD/site}
 rm -rf "$out"
 "$BUILD/fencepost" report -o "$out" --see 'coverage/index.html=For teachers: an example of each safeguard' $SCENARIOS
-"$BUILD/fencepost" coverage -o "$out/coverage" --pages .. $SCENARIOS >/dev/null
+"$BUILD/fencepost" coverage -o "$out/coverage.all" --pages .. $SCENARIOS >/dev/null
+# The other coverage pages are for contributors: see `make coverage`.
+mkdir -p "$out/coverage"
+mv "$out/coverage.all/examples.html" "$out/coverage/index.html"
+rm -r "$out/coverage.all"
 echo "$out/index.html"

@@ -25,6 +25,8 @@ struct covered_file {
     const char *page; /* of `fencepost report`, within its folder; owned by whoever gave it */
     char *bytes;      /* its text; owned */
     size_t n;
+    char *title;        /* owned */
+    int32_t decided_by; /* a gate; -1: none */
     /* by line, from 1: how often the cases came to it, LINE_IS_NONE where there is nothing to come to; owned */
     uint64_t *times;
     uint32_t lines; /* the last with something */
@@ -78,6 +80,8 @@ void coverage_witness(struct text *t, const struct covered *c, uint32_t run, ns 
 /* Writes a file of the folder, whole or not at all; returns a status. */
 int coverage_write(const char *folder, const char *name, struct text *t);
 void coverage_index(struct text *t, const struct covered *c, const struct coverage_kind *kind, uint32_t n);
+
+void coverage_examples(struct text *t, const struct covered *c); /* coverage_examples.c */
 
 /* --- protocol coverage ------------------------------------------------------------------------------------ */
 

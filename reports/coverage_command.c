@@ -54,13 +54,13 @@ static void data_situations(struct text *t, const struct covered *c) { situation
 
 /* In the order of the list of pages. */
 static const struct coverage_kind coverage_kinds[] = {
-    {"protocol.html", "Gates and what they said",
-     "each gate, what it let through and refused, by which of its conditions, and under which faults", NULL,
+    {"examples.html", "Examples for teachers", "the scenarios that show each safeguard and each fault", NULL, NULL,
+     coverage_examples, NULL},
+    {"protocol.html", "Safeguards in detail", "what each safeguard accepted and refused, and under which faults", NULL,
      add_protocol, protocol_page, NULL},
     {"protocol.spec", NULL, NULL, NULL, NULL, NULL, protocol_spec},
     {"protocol.info", NULL, NULL, NULL, NULL, NULL, protocol_info},
-    {"situations.html", "What was going on when each kind of fault struck",
-     "each kind of fault, by what its victim was doing: which cases show it, and which none", situations_are_there,
+    {"situations.html", "Faults in detail", "what was going on when each kind of fault happened", situations_are_there,
      add_situations, page_situations, NULL},
     {"situations.json", NULL, NULL, situations_are_there, NULL, NULL, data_situations},
     {"covered-lines.html", "Which scenarios run this line", "the code, line by line", covered_lines_are_there, NULL,
@@ -122,7 +122,10 @@ static int play_file(struct covered *c, struct folder_names *names, const char *
         *f = (struct covered_file){.path = text_copied(path, strlen(path)), .page = folder_name(names, root, path)};
         f->bytes = text_copied(l.bytes, l.file.n);
         f->n = l.file.n;
-        status = f->path == NULL || f->page == NULL || f->bytes == NULL ? front_no_memory() : STATUS_GOOD;
+        f->title = text_copied(scenario_title(l.scenario), strlen(scenario_title(l.scenario)));
+        f->decided_by = scenario_decided_by(l.scenario);
+        status = f->path == NULL || f->title == NULL || f->page == NULL || f->bytes == NULL ? front_no_memory()
+                                                                                            : STATUS_GOOD;
     } else {
         status = front_no_memory();
     }
@@ -237,6 +240,7 @@ static void covered_free(struct covered *c)
     for (uint32_t i = 0; i < c->n_files; i++) {
         free(c->file[i].path);
         free(c->file[i].bytes);
+        free(c->file[i].title);
         free(c->file[i].times);
     }
     free(c->run);

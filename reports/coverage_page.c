@@ -79,7 +79,7 @@ const char *coverage_shade(uint32_t cases) { return cases == 0 ? "none" : cases 
 void coverage_legend(struct text *t)
 {
     text_add(t, "<p class=\"legend\"><span class=\"none\">0: no case</span><span class=\"one\">1: one case</span>"
-                "<span class=\"more\">more</span> A number is a number of cases; it leads to the first of them.</p>\n");
+                "<span class=\"more\">more</span> Each number counts cases and links to the first one.</p>\n");
 }
 
 /* --- the list of pages -------------------------------------------------------------------------------------- */
@@ -101,11 +101,11 @@ static void add_item(struct text *t, const char *link, const char *title, const 
 void coverage_index(struct text *t, const struct covered *c, const struct coverage_kind *kind, uint32_t n)
 {
     coverage_begin(t, "Coverage", NULL);
-    text_add(t, "<p>What ");
+    text_add(t, "<p>These pages show what is tested by ");
     text_count(t, c->n_files, "scenario", "scenarios");
     text_add(t, " with ");
     text_count(t, c->n_runs, "case", "cases");
-    text_add(t, " have shown, and what not yet.</p>\n</header>\n<main>\n<ul>\n");
+    text_add(t, ".</p>\n</header>\n<main>\n<ul>\n");
     for (uint32_t i = 0; i < n; i++)
         if (kind[i].page != NULL && (kind[i].is_there == NULL || kind[i].is_there(c)))
             add_item(t, kind[i].name, kind[i].title, kind[i].sentence);

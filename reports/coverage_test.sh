@@ -12,7 +12,7 @@ cp "$seeds"/*.fence lib
 check "the table alone writes nothing" 0 coverage lib
 silent
 says 'refuses: its token is below the largest that was seen'
-says 'conditions of gates seen deciding alone, in '
+says 'conditions of safeguards tested one by one, in '
 says 'refuses: the lease of the job is shorter than 3 s (cannot be)'
 is_not_there protocol.html
 
@@ -22,11 +22,13 @@ nothing_half
 for file in index.html protocol.html protocol.spec protocol.info; do
     name="pages: $file" && if [ -s "pages/$file" ]; then good; else bad "does not write it"; fi
 done
-holds pages/index.html '<a href="protocol.html">Gates and what they said</a>'
+holds pages/index.html '<a href="protocol.html">Safeguards in detail</a>'
 holds pages/index.html '<a href="../runs/index.html">The scenarios</a>'
+sed -n '/<h3>strict-majority</,/<.section>/p' pages/examples.html >examples
+holds examples '<a href="../runs/f2-even-split.html">'
 holds pages/protocol.html '<h3 id="store-token">'
 holds pages/protocol.html 'href="../runs/f1-paused-leader.html#case=fenced&amp;t=13.005"'
-holds pages/protocol.html '<h2 id="lines">Lines of the scenarios that no case came to</h2>'
+holds pages/protocol.html '<h2 id="lines">Lines of the scenarios that never ran</h2>'
 holds_not pages/protocol.html '<script'
 holds pages/protocol.info 'TN:lib_f1_paused_leader_fence'
 holds pages/protocol.info 'SF:pages/protocol.spec'

@@ -139,7 +139,7 @@ void covered_lines_list(struct text *t, const struct covered *c)
     coverage_begin(t, "Which scenarios run this line", "index.html");
     text_add(t, "<p>The code, as ");
     text_count(t, f->n_tests, "scenario runs", "scenarios run");
-    text_add(t, " it. A line of one scenario would be bare without it.</p>\n</header>\n<main>\n"
+    text_add(t, " it. The table also counts the lines that only one scenario runs.</p>\n</header>\n<main>\n"
                 "<table class=\"matrix\">\n<thead><tr><th scope=\"col\">Source</th><th scope=\"col\">lines</th>"
                 "<th scope=\"col\">of none</th><th scope=\"col\">of one</th></tr></thead>\n<tbody>\n");
     t->failed = t->failed || sorted == NULL;
@@ -291,9 +291,8 @@ static void put_source(struct text *t, const struct covered *c, uint32_t source,
     text_u64(t, k.none);
     text_add(t, " that no scenario runs</span>, <span class=\"one\">");
     text_u64(t, k.one);
-    text_add(t,
-             " that one alone runs</span>. Behind a line's number stands how many run it; choose it to see which.</p>\n"
-             "</header>\n<main>\n<div class=\"wide\"><table class=\"code\">\n");
+    text_add(t, " that one alone runs</span>. The second column counts the scenarios. Click it to list them.</p>\n"
+                "</header>\n<main>\n<div class=\"wide\"><table class=\"code\">\n");
     const char *at = bytes, *end = bytes + n;
     for (uint32_t line = 1; at < end; line++) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));

@@ -65,7 +65,7 @@ void index_begin(struct index *x)
     text_clear(&x->verdicts);
     text_clear(&x->gates);
     text_clear(&x->words);
-    x->its_cases = x->its_unexpected = 0;
+    x->its_cases = x->its_unexpected = x->its_failures = 0;
 }
 
 static void list_item(struct text *t, const char *word)
@@ -103,6 +103,7 @@ void index_case(struct index *x, const struct run *r)
         list_item(&x->words, "not as expected");
     page_removed(r->c, false, list_item, &x->gates);
     x->its_cases++;
+    x->its_failures += r->verdict != VERDICT_HOLDS;
     x->its_unexpected += !r->as_expected;
 }
 
@@ -165,11 +166,13 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
     int32_t gate = scenario_decided_by(s);
     text_add(t, "<tr");
     attributes(x, t, s);
-    text_add(t, "><td><a href=\"");
-    html_link(t, name);
-    text_add(t, "\">");
-    html_text(t, scenario_title(s));
-    text_add(t, "</a>");
+    text_add(&row->link, "<a href=\"");
+    html_link(&row->link, name);
+    text_add(&row->link, "\">");
+    html_text(&row->link, scenario_title(s));
+    text_add(&row->link, "</a>");
+    text_add(t, "><td>");
+    text_add(t, text_c(&row->link));
     if (scenario_lesson(s) != NULL) {
         text_add(t, "<p>");
         html_text(t, scenario_lesson(s));
@@ -181,9 +184,12 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
     cell(t, gate >= 0 ? gate_table[gate].name : "");
     cell(t, scenario_source(s));
     text_add(t, "</td></tr>\n");
+    row->fails = x->its_failures > 0;
+    row->incident_of = index_incident_of(s);
+    x->incidents += row->incident_of != NULL;
     x->cases += x->its_cases;
     x->unexpected += x->its_unexpected;
-    x->failed = x->failed || x->verdicts.failed || x->gates.failed || x->words.failed;
+    x->failed = x->failed || row->link.failed || x->verdicts.failed || x->gates.failed || x->words.failed;
 }
 
 void index_also(struct index *x, const char *link, const char *words)
@@ -199,8 +205,11 @@ void index_also(struct index *x, const char *link, const char *words)
 void index_free(struct index *x)
 {
     text_free(&x->also);
-    for (uint32_t i = 0; i < x->n; i++)
+    for (uint32_t i = 0; i < x->n; i++) {
         text_free(&x->row[i].html);
+        text_free(&x->row[i].link);
+    }
+    text_free(&x->story);
     free(x->row);
     text_free(&x->verdicts);
     text_free(&x->gates);
@@ -217,25 +226,49 @@ static size_t folder_of(const char *name)
     return last == NULL ? 0 : (size_t)(last - name);
 }
 
-/* By folder, those without one first; then by name. */
+/* By folder, then by name. Failures come first in both. */
 static int compare(const void *left, const void *right)
 {
     const struct index_row *a = left, *b = right;
     size_t m = folder_of(a->name), n = folder_of(b->name);
     int folders = memcmp(a->name, b->name, m < n ? m : n);
+    if (a->folder_fails != b->folder_fails)
+        return a->folder_fails > b->folder_fails ? -1 : 1;
     if (folders != 0)
         return folders;
     if (m != n)
         return m < n ? -1 : 1;
+    if (a->fails != b->fails)
+        return a->fails ? -1 : 1;
     int names = strcmp(a->name, b->name);
     return names != 0 ? names : a->order < b->order ? -1 : a->order > b->order;
 }
 
+static bool same_folder(const char *a, const char *b)
+{
+    return folder_of(a) == folder_of(b) && memcmp(a, b, folder_of(a)) == 0;
+}
+
+static void sort_rows(struct index *x)
+{
+    qsort(x->row, x->n, sizeof *x->row, compare);
+    for (uint32_t first = 0, end = 0; first < x->n; first = end) {
+        uint32_t fails = 0;
+        for (; end < x->n && same_folder(x->row[first].name, x->row[end].name); end++)
+            fails += x->row[end].fails;
+        for (uint32_t i = first; i < end; i++)
+            x->row[i].folder_fails = 100 * fails / (end - first);
+    }
+    qsort(x->row, x->n, sizeof *x->row, compare);
+}
+
 static void put_head(struct text *t, const struct index *x)
 {
-    html_head(t, "Scenarios");
+    html_head(t, "See how locks fail");
     text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
-    text_add(t, "</style>\n</head>\n<body class=\"index\">\n<header>\n<h1>Scenarios</h1>\n<p>");
+    text_add(t, "</style>\n</head>\n<body class=\"index\">\n");
+    index_front(t, x);
+    text_add(t, "<h2>All scenarios</h2>\n<p>");
     text_count(t, x->n, "scenario", "scenarios");
     text_add(t, ", ");
     text_count(t, x->cases, "case", "cases");
@@ -246,33 +279,29 @@ static void put_head(struct text *t, const struct index *x)
         text_u64(t, x->unexpected);
         text_add(t, " not as expected");
     }
-    text_add(
-        t, ".</p>\n<p>Each tells of a lease, a lock, a quorum or a queue, and of what goes wrong. A case is one run of "
-           "it, with every gate, a protection that has a name, or without some.</p>\n");
-    if (x->also.n > 0) {
-        text_add(t, "<nav><ul>\n");
-        text_bytes(t, x->also.bytes, x->also.n);
-        text_add(t, "</ul></nav>\n");
-    }
-    text_add(t, "</header>\n<form id=\"filters\" hidden></form>\n<p id=\"shown\" role=\"status\"></p>\n<main>\n");
+    text_add(t, ". Each scenario shows a lock or a job queue in trouble. Its cases run the same story with different "
+                "safeguards switched on.</p>\n");
+    text_add(t, x->incidents > 0 && x->unexpected == 0 ? "<details id=\"list\">" : "<details id=\"list\" open>");
+    text_add(t, "<summary>The list, by folder</summary>\n<form id=\"filters\" hidden></form>\n<p id=\"shown\" "
+                "role=\"status\"></p>\n");
 }
 
 static void put_section(struct text *t, const char *name, size_t n)
 {
-    text_add(t, "<section>\n<h2>");
+    text_add(t, "<section>\n<h3>");
     html_bytes(t, n > 0 ? name : "scenarios", n > 0 ? n : strlen("scenarios"));
-    text_add(t, "</h2>\n<table><thead><tr><th scope=\"col\">Scenario</th><th scope=\"col\">Cases</th>"
-                "<th scope=\"col\">Decided by</th><th scope=\"col\">Source</th></tr></thead><tbody>\n");
+    text_add(t, "</h3>\n<table><thead><tr><th scope=\"col\">Scenario</th><th scope=\"col\">Cases</th>"
+                "<th scope=\"col\">Prevented by</th><th scope=\"col\">Source</th></tr></thead><tbody>\n");
 }
 
 void index_end(struct index *x, struct text *out)
 {
     if (x->n > 0)
-        qsort(x->row, x->n, sizeof *x->row, compare);
+        sort_rows(x);
     put_head(out, x);
     for (uint32_t i = 0; i < x->n; i++) {
         size_t n = folder_of(x->row[i].name);
-        bool first = i == 0 || folder_of(x->row[i - 1].name) != n || memcmp(x->row[i - 1].name, x->row[i].name, n) != 0;
+        bool first = i == 0 || !same_folder(x->row[i - 1].name, x->row[i].name);
         if (first && i > 0)
             text_add(out, "</tbody></table>\n</section>\n");
         if (first)
@@ -281,7 +310,7 @@ void index_end(struct index *x, struct text *out)
         out->failed = out->failed || x->row[i].html.failed;
     }
     text_add(out, x->n > 0 ? "</tbody></table>\n</section>\n" : "");
-    text_add(out, "</main>\n<script>\n");
+    text_add(out, "</details>\n</main>\n<script>\n");
     text_bytes(out, (const char *)embedded_index_js, embedded_index_js_n);
     text_add(out, "</script>\n</body>\n</html>\n");
     out->failed = out->failed || x->failed;

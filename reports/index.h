@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * index.h - the list of all scenarios of a report: by folder, with lesson, gates and verdicts; a plain table with
- * links, which a script can filter.
+ * index.h - the front page of a report. Its top is index_front.c. Below it is a table of all scenarios by folder,
+ * failures first, which a script can filter.
  */
 #ifndef FENCEPOST_REPORTS_INDEX_H
 #define FENCEPOST_REPORTS_INDEX_H
@@ -10,10 +10,12 @@
 #include "reports/text.h"
 
 struct index_row {
-    const char *name; /* of the page, relative: seeds/f1.html; borrowed */
-    struct text html;
-    uint32_t order; /* in which it was added: breaks ties */
-    uint32_t spare;
+    const char *name;        /* of the page, relative: seeds/f1.html; borrowed */
+    const char *incident_of; /* the system; NULL: it is no incident */
+    struct text html, link;
+    uint32_t order;        /* in which it was added: breaks ties */
+    uint32_t folder_fails; /* percent of the scenarios in its folder */
+    bool fails;            /* in some case */
 };
 
 struct index {
@@ -21,9 +23,11 @@ struct index {
     uint32_t n, capacity;
     uint32_t cases, unexpected; /* of those added */
     struct text also;           /* items of a list: links to other pages; see index_also() */
+    uint32_t lessons, incidents, story_rank;
+    struct text story;
     bool failed;
     /* of the scenario that is being added */
-    uint32_t its_cases, its_unexpected;
+    uint32_t its_cases, its_unexpected, its_failures;
     struct text verdicts, gates, words;
 };
 
@@ -36,6 +40,11 @@ void index_also(struct index *x, const char *link, const char *words);
 /* The whole page. */
 void index_end(struct index *x, struct text *out);
 void index_free(struct index *x);
+
+/* index_front.c: offers a run as the picture on top; the best one is kept. */
+void index_story(struct index *x, const struct scenario *s, const struct run *r, const char *name);
+const char *index_incident_of(const struct scenario *s);
+void index_front(struct text *t, const struct index *x);
 
 /* What system a scenario's source speaks of: the repositories that it names, else what stands behind `INC-nn: ` up to
  * the first ';' or ','. Nothing where it names none. For tests. */

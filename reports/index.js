@@ -6,8 +6,9 @@
 (() => {
   "use strict";
   const begun = performance.now();
-  const FILTERS = [["folder", "Folder"], ["gate", "Gate"], ["verdict", "Verdict"], ["system", "System"]];
+  const FILTERS = [["folder", "Folder"], ["gate", "Safeguard"], ["verdict", "Verdict"], ["system", "System"]];
   const form = document.getElementById("filters"), shown = document.getElementById("shown");
+  const list = document.getElementById("list"), find = document.getElementById("find");
   const rows = [...document.querySelectorAll("tbody tr")];
 
   function element(name, parent, text) {
@@ -17,7 +18,7 @@
   }
 
   function values(row, key) {
-    if (key === "folder") return [row.closest("section").querySelector("h2").textContent];
+    if (key === "folder") return [row.closest("section").querySelector("h3").textContent];
     return row.dataset[key].split(", ").filter(v => v !== "");
   }
 
@@ -36,7 +37,7 @@
   }
 
   function search() {
-    const label = element("label", form, "Words"), input = element("input", label);
+    const label = element("label", form, "Search"), input = element("input", label);
     input.name = "words";
     input.type = "search";
   }
@@ -54,7 +55,7 @@
       row.hidden = !fits(row);
       n += row.hidden ? 0 : 1;
     }
-    for (const section of document.querySelectorAll("section"))
+    for (const section of document.querySelectorAll("#list section"))
       section.hidden = section.querySelector("tbody tr:not([hidden])") === null;
     shown.textContent = n === rows.length ? "" : `${n} of ${rows.length} scenarios shown`;
   }
@@ -69,12 +70,35 @@
     const link = new URLSearchParams(location.hash.slice(1));
     for (const e of form.elements) if (e.name) e.value = link.get(e.name) || "";
     for (const e of form.elements) if (e.tagName === "SELECT" && e.selectedIndex < 0) e.value = "";
+    if ([...form.elements].some(e => e.name && e.value)) {
+      list.open = true;
+      list.scrollIntoView();
+    }
     filter();
   }
 
+  /* An incident is found by its system and by all that its row in the list says. */
+  function findIncidents() {
+    const words = find.value.toLowerCase().split(/\s+/);
+    const about = new Map(rows.map(row => [row.querySelector("a").href, row.textContent]));
+    for (const system of document.querySelectorAll(".systems section")) {
+      for (const item of system.querySelectorAll("li")) {
+        const text = (system.firstChild.textContent + " " + about.get(item.firstChild.href)).toLowerCase();
+        item.hidden = !words.every(w => text.includes(w));
+      }
+      system.hidden = !system.querySelector("li:not([hidden])");
+    }
+    const any = document.querySelector(".systems section:not([hidden])");
+    document.getElementById("found").textContent = any ? "" : "No incident matches. Try fewer words.";
+  }
+
+  if (find) {
+    find.hidden = false;
+    find.addEventListener("input", findIncidents);
+  }
   FILTERS.forEach(choice);
   search();
-  element("button", form, "All").type = "reset";
+  element("button", form, "Clear").type = "reset";
   form.hidden = false;
   form.addEventListener("input", () => { filter(); keep(); });
   form.addEventListener("reset", () => setTimeout(() => { filter(); keep(); }));

@@ -56,11 +56,11 @@ static void decided(struct text *t, const struct page *p, uint32_t case_index)
     if (d == NULL)
         return;
     if (d->how == DECIDED_PUT_BACK && d->failing == (int32_t)case_index) {
-        text_add(t, "put back alone, it makes ");
+        text_add(t, "switching it on makes case ");
         text_add(t, scenario_case_name(p->file->scenario, case_index));
         text_add(t, " hold");
     } else if (d->how == DECIDED_TAKEN && d->holding == (int32_t)case_index) {
-        text_add(t, "taken away, it breaks ");
+        text_add(t, "switching it off breaks case ");
         text_add(t, scenario_case_name(p->file->scenario, case_index));
     }
 }
@@ -114,7 +114,7 @@ static void put_decider(struct text *t, const struct page *p)
     int32_t gate = scenario_decided_by(p->file->scenario);
     if (gate < 0)
         return;
-    text_add(t, "<p>Decided by <b>");
+    text_add(t, "<p>Prevented by <b>");
     text_add(t, gate_table[gate].name);
     text_add(t, "</b>: ");
     html_text(t, gate_table[gate].with);
@@ -138,8 +138,7 @@ static void put_title(struct text *t, const struct page *p)
     paragraph(t, "<p class=\"lesson\">", scenario_lesson(p->file->scenario));
     paragraph(t, "<p>Source: ", scenario_source(p->file->scenario));
     put_decider(t, p);
-    text_add(t, "</header>\n<noscript><p>With scripts this page draws the run as a timeline. It asks for nothing but "
-                "itself.</p></noscript>\n");
+    text_add(t, "</header>\n<noscript><p>Turn on JavaScript to see the run as a timeline.</p></noscript>\n");
 }
 
 /* The line of the file that begins at *at, which moves on behind it; NULL: the file is over. */
@@ -157,9 +156,10 @@ static const char *next_line(const struct page *p, size_t *at, size_t *n)
 static void put_static(struct text *t, const struct page *p)
 {
     put_title(t, p);
-    text_add(t, "<table><caption>Verdicts</caption><thead><tr><th scope=\"col\">Case</th><th scope=\"col\">Gates</th>"
-                "<th scope=\"col\">Verdict</th><th scope=\"col\">Expected</th><th scope=\"col\">What broke</th></tr>"
-                "</thead><tbody>\n");
+    text_add(t,
+             "<table><caption>Verdicts</caption><thead><tr><th scope=\"col\">Case</th><th scope=\"col\">Safeguards</th>"
+             "<th scope=\"col\">Verdict</th><th scope=\"col\">Expected</th><th scope=\"col\">What broke</th></tr>"
+             "</thead><tbody>\n");
     text_bytes(t, p->summary.n > 0 ? p->summary.bytes : "", p->summary.n);
     text_add(t, "</tbody></table>\n");
     text_bytes(t, p->sections.n > 0 ? p->sections.bytes : "", p->sections.n);

@@ -87,7 +87,7 @@ void page_static_summary(struct text *t, const struct run *r, uint32_t number)
 
 static void said(struct text *t, const struct run *r)
 {
-    static const char *const role[] = {"", "not expected: ", "and then ", "sign "};
+    static const char *const role[] = {"", "not expected: ", "and then ", "warning "};
     for (uint32_t i = 0; i < r->n_violations; i++) {
         text_add(t, r->role[i] == ROLE_WARNING ? "<li class=\"sign\">" : "<li class=\"broken\">");
         text_add(t, role[r->role[i]]);
@@ -187,15 +187,15 @@ static void left_out(struct text *t, const struct window *w)
 {
     if (window_is_whole(w))
         return;
-    text_add(t, "<p>The run is long: of its ");
-    text_count(t, w->total, "record", "records");
-    text_add(t, " this page has ");
+    text_add(t, "<p>The run has ");
+    text_count(t, w->total, "event", "events");
+    text_add(t, ". This page shows ");
     text_u64(t, w->n);
-    text_add(t, ", all from number ");
+    text_add(t, ": numbers ");
     text_u64(t, w->first + 1);
     text_add(t, " to ");
     text_u64(t, w->last + 1);
-    text_add(t, ", and of the others what led to the violation.</p>\n");
+    text_add(t, ", and those that led to the failure.</p>\n");
 }
 
 static void events(struct text *t, const struct timeline *line, const struct window *w, uint32_t number)

@@ -150,7 +150,7 @@ TEST("without scripts a page says title, lesson, verdicts and every event of eve
         "<th scope=\"row\"><a href=\"#case1\">checked</a></th><td>without store-token</td><td>violates</td><td>",
         "<td>as expected</td><td>no-stale-write: w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11",
         "<h2>fenced: holds, as expected</h2>",
-        "<li class=\"sign\">sign single-actor: ",
+        "<li class=\"sign\">warning single-actor: ",
         "<tr id=r0-0><td>0.000s<td>w1<td>asks leader\n",
         " class=bad><td>13.005s<td>ledger<td>commits w1 token 1 &quot;from w1&quot;\n",
         "ledger<td>refuses w1 stale-token token 1\n",
@@ -318,7 +318,7 @@ TEST("a page of a long run says that it is one, and is bounded")
 {
     struct text page = make_page(long_run, "x.fence", 400);
     CHECK(page.n < 100000 + embedded_viewer_js_n + embedded_viewer_css_n + embedded_page_css_n);
-    CHECK(strstr(text_c(&page), "<p>The run is long: of its ") != NULL);
+    CHECK(strstr(text_c(&page), "<p>The run has ") != NULL);
     CHECK(strstr(text_c(&page), "\"window\":[") != NULL);
     CHECK(strstr(text_c(&page), "\"overview\":[") != NULL);
     text_free(&page);

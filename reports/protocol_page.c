@@ -67,13 +67,12 @@ _Static_assert(ACTIVE_KINDS == 15, "the reason why a row cannot be has the width
 static void put_matrix(struct text *t, const struct covered *c)
 {
     uint32_t gate = GATES;
-    text_add(t, "<h2>What the gates said, and which faults were active then</h2>\n");
+    text_add(t, "<h2>What the safeguards decided, and under which faults</h2>\n");
     coverage_legend(t);
-    text_add(t,
-             "<p>A fault is active from its start to its end, and after that for as long as the longest lease of the "
-             "case; a clock that was set or runs at another rate, for good. An asking under two faults counts for "
-             "both.</p>\n<div class=\"wide\"><table class=\"matrix\">\n<thead><tr><th scope=\"col\">Gate</th>"
-             "<th scope=\"col\">cases</th>");
+    text_add(t, "<p>A fault counts as active while it lasts, and then for the length of the longest lease. A changed "
+                "clock stays active. A check during two faults counts for both.</p>\n<div class=\"wide\"><table "
+                "class=\"matrix\">\n<thead><tr><th scope=\"col\">Safeguard</th>"
+                "<th scope=\"col\">cases</th>");
     for (uint32_t column = 0; column < ACTIVE_KINDS; column++) {
         text_add(t, "<th scope=\"col\">");
         text_add(t, active_name[column]);
@@ -147,7 +146,7 @@ static void put_unseen(struct text *t, const struct covered *c, uint32_t gate)
     for (uint32_t column = ACTIVE_NONE + 1; column < ACTIVE_KINDS; column++) {
         if (refused_under(c, gate, column))
             continue;
-        text_add(t, n++ == 0 ? "<p>No case has seen it refuse under: " : ", ");
+        text_add(t, n++ == 0 ? "<p>It never refused under these faults: " : ", ");
         text_add(t, active_name[column]);
     }
     text_add(t, n > 0 ? ".</p>\n" : "<p>It was seen refusing under every kind of fault.</p>\n");
@@ -163,13 +162,12 @@ static void put_gate(struct text *t, const struct covered *c, uint32_t gate)
     html_text(t, gate_table[gate].with);
     text_add(t, ". Without it: ");
     html_text(t, gate_table[gate].without);
-    text_add(t,
-             ".</p>\n<table>\n<thead><tr><th scope=\"col\">Lets through when</th><th scope=\"col\">Refuses by this "
-             "alone</th><th scope=\"col\">Not there, and this alone would have refused</th></tr></thead>\n<tbody>\n");
+    text_add(t, ".</p>\n<table>\n<thead><tr><th scope=\"col\">Accepts when</th><th scope=\"col\">Refuses by this "
+                "alone</th><th scope=\"col\">Switched off, but would have refused</th></tr></thead>\n<tbody>\n");
     for (uint32_t k = 0; k < CONJUNCTS; k++)
         if (conjunct_table[k].gate == gate)
             put_conjunct(t, c, (enum conjunct)k);
-    text_add(t, "</tbody>\n</table>\n<p>Lets through: ");
+    text_add(t, "</tbody>\n</table>\n<p>It accepts a request: ");
     struct protocol_cell yes = protocol_cell(&c->protocol, protocol_row_of((enum gate)gate, true, 0), COLUMN_ANY);
     if (yes.runs == 0)
         text_add(t, "in no case");
@@ -228,7 +226,7 @@ static void put_lines(struct text *t, const struct covered *c)
         }
         text_add(&list, first ? "" : "</pre>\n");
     }
-    text_add(t, "<h2 id=\"lines\">Lines of the scenarios that no case came to</h2>\n<p>");
+    text_add(t, "<h2 id=\"lines\">Lines of the scenarios that never ran</h2>\n<p>");
     text_u64(t, idle);
     text_add(t, " of ");
     text_count(t, all, "line", "lines");
@@ -242,21 +240,21 @@ static void put_lines(struct text *t, const struct covered *c)
 void protocol_page(struct text *t, const struct covered *c)
 {
     uint32_t out_of, alone = protocol_alone_count(&c->protocol, &out_of);
-    coverage_begin(t, "Gates and what they said", "index.html");
+    coverage_begin(t, "Safeguards in detail", "index.html");
     text_add(t, "<p>");
     text_count(t, c->n_files, "scenario", "scenarios");
     text_add(t, ", ");
     text_count(t, c->n_runs, "case", "cases");
-    text_add(t, "; the gates were asked ");
+    text_add(t, ". The safeguards were checked ");
     text_u64(t, c->protocol.askings);
-    text_add(t, " times. A gate lets through what all of its conditions hold for; ");
+    text_add(t, " times. A safeguard accepts a request only if all of its conditions are met. ");
     text_u64(t, alone);
     text_add(t, " of ");
     text_u64(t, out_of);
-    text_add(t, " conditions were seen deciding alone: refusing where every other held, and letting through.</p>\n"
+    text_add(t, " conditions have been tested one by one.</p>\n"
                 "</header>\n<main>\n");
     put_matrix(t, c);
-    text_add(t, "<h2>The gates, condition by condition</h2>\n");
+    text_add(t, "<h2>The safeguards, condition by condition</h2>\n");
     for (uint32_t gate = 0; gate < GATES; gate++)
         if (gate_table[gate].built)
             put_gate(t, c, gate);

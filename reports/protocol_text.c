@@ -9,9 +9,9 @@ void protocol_said(struct text *t, const struct protocol_row *row)
     static const char *const word[] = {"lets through",
                                        "refuses: ",
                                        "refuses for several reasons",
-                                       "not there, would have let through",
-                                       "not there, would have refused: ",
-                                       "not there, would have refused for several reasons"};
+                                       "switched off, would have let through",
+                                       "switched off, would have refused: ",
+                                       "switched off, would have refused for several reasons"};
     text_add(t, word[row->said]);
     if (row->conjunct < CONJUNCTS)
         text_add(t, conjunct_table[row->conjunct].fails);
@@ -66,7 +66,7 @@ static void add_row(struct text *t, const struct covered *c, uint32_t i)
 void protocol_summary(struct text *t, const struct covered *c)
 {
     uint32_t out_of, alone = protocol_alone_count(&c->protocol, &out_of), gate = GATES;
-    text_add(t, "   cases  without fault  what the gates said\n");
+    text_add(t, "   cases  without fault  what the safeguards decided\n");
     for (uint32_t i = 0; i < protocol_rows(); i++) {
         if (protocol_row(i).gate != gate) {
             gate = protocol_row(i).gate;
@@ -80,7 +80,7 @@ void protocol_summary(struct text *t, const struct covered *c)
     text_u64(t, alone);
     text_add(t, " of ");
     text_count(t, out_of, "condition", "conditions");
-    text_add(t, " of gates seen deciding alone, in ");
+    text_add(t, " of safeguards tested one by one, in ");
     text_count(t, c->n_runs, "case", "cases");
     text_char(t, '\n');
 }

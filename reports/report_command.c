@@ -281,6 +281,7 @@ static int write_picture(struct report *p, const struct loaded *l, const char *p
         text_add(&name, "svg");
         const char *file = text_c(&name);
         timeline_svg(&t, r, SVG_WIDE);
+        index_story(&p->index, l->scenario, r, page);
         status = name.failed ? front_no_memory() : report_put(p->o, file, &t);
     }
     text_free(&name);
@@ -353,17 +354,11 @@ static int report_operand(struct report *p, const char *operand)
 /* What else there is, on top of the list: lessons first, then pages of words, then what --see names. */
 static void add_links(struct report *p)
 {
-    struct text lessons = {0};
-    if (p->lessons.n > 0) {
-        text_count(&lessons, p->lessons.n, "lesson", "lessons");
-        index_also(&p->index, LESSON_LIST, text_c(&lessons));
-    }
+    p->index.lessons = p->lessons.n;
     for (uint32_t i = 0; i < p->o->n_words; i++)
         index_also(&p->index, p->words[i].name, text_c(&p->words[i].title));
     for (uint32_t i = 0; i < p->o->n_links; i++)
         index_also(&p->index, p->o->link[i].link, p->o->link[i].words);
-    p->index.failed = p->index.failed || lessons.failed;
-    text_free(&lessons);
 }
 
 static int write_index(struct report *p)

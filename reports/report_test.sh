@@ -68,7 +68,7 @@ complains "cannot write lib/one/x.fence/x.html: "
 # Lessons: three pages more for each, and a list of all.
 check "the lessons" 0 report -o course "$library/lessons"
 says_nothing
-holds course/index.html '<a href="lessons.html">10 lessons</a>'
+holds course/index.html '<a href="lessons.html"><b>Start with lesson 1</b>10 lessons'
 holds course/lessons.html '<a href="10-charged-and-not-recorded-lesson.html">'
 name="the list has them in the order of their names"
 grep -o 'href="[0-9]*-[a-z-]*-lesson.html' course/lessons.html >out
@@ -168,6 +168,19 @@ if grep -qF "$turned" odd-pages/index.html "odd-pages/$hostile/$hostile.html"; t
 
 # Every page of the library: small enough, and without an absolute path.
 check "the library" 0 report -o library "$library"
+holds library/index.html '<a href="start/redis-lock.html#case=today">Step through it</a>'
+name="every incident is listed once, under its system"
+if [ "$(grep -c '^<li><a href="incidents/' library/index.html)" -eq "$(find "$library/incidents" -name '*.fence' | wc -l)" ]; then good; else bad "another number"; fi
+sed -n '/<h3>etcd</,/<.section>/p' library/index.html >out
+says "incidents/$(basename "$(grep -l INC-16: "$library"/incidents/*.fence)" .fence).html"
+name="folders with failures come first"
+grep -E '^<h3>(controls|incidents)<' library/index.html | head -n 1 >out
+says incidents
+check "the command on the front page works" 0 new "$(sed -n 's/.*fencepost new \([^ ]*\) .*/\1/p' pages/index.html)"
+name="a front page offers only what its report has"
+holds pages/index.html '<details id="list" open>'
+holds_not pages/index.html 'lessons.html'
+holds_not pages/index.html 'href="#incidents'
 name="every page of the library has at most 400 KB"
 large=$(find library -name '*.html' -size +390k) # as find counts: 399,360 bytes
 if [ -z "$large" ]; then good; else bad "$large"; fi

@@ -136,7 +136,7 @@ static void draw_growth(struct text *t, const struct search_row *row)
         c.x_max = row->by[by].schedules > c.x_max ? row->by[by].schedules : c.x_max;
         c.y_max = row->by[by].states > c.y_max ? row->by[by].states : c.y_max;
     }
-    chart_begin(&c, "abstract states over schedules, by strategy");
+    chart_begin(&c, "kinds of state over schedules, by strategy");
     for (uint32_t by = 0; by <= ARMS; by++) {
         const struct growth *g = &row->by[by];
         curve_begin(&c, by);
@@ -152,7 +152,7 @@ static void table_growth(struct text *t, const struct search_row *row)
 {
     text_add(t,
              "<div class=\"wide\"><table><thead><tr><th scope=\"col\">Strategy</th><th scope=\"col\">Schedules</th>"
-             "<th scope=\"col\">Abstract states</th><th scope=\"col\">The last new one after</th><th scope=\"col\">"
+             "<th scope=\"col\">Kinds of state</th><th scope=\"col\">The last new one after</th><th scope=\"col\">"
              "Passed by one schedule alone (f1)</th><th scope=\"col\">f1/N, in millionths</th></tr></thead><tbody>\n");
     for (uint32_t k = 0; k <= ARMS; k++) {
         uint32_t by = k == 0 ? TOGETHER : k - 1;
@@ -200,7 +200,7 @@ static void draw_survivals(struct text *t, const struct search_row *row)
     uint32_t drawn = 0;
     for (uint32_t i = 0; i < g->n; i++)
         c.y_max = g->row[i].alone.survival.n > c.y_max ? g->row[i].alone.survival.n : c.y_max;
-    chart_begin(&c, "searches that have not found a removed gate, over schedules");
+    chart_begin(&c, "searches that have not found a missing safeguard, over schedules");
     for (uint32_t i = 0; i < g->n; i++)
         if (was_sampled(&g->row[i]))
             draw_survival(&c, drawn++, &g->row[i].alone.survival, gate_table[g->row[i].gate].name);
@@ -260,9 +260,10 @@ static void put_gate(struct text *t, const struct gate_row *r, uint32_t *drawn)
 static void put_gates(struct text *t, const struct search_row *row)
 {
     uint32_t drawn = 0;
-    text_add(t, "<h3>Gates taken away, one at a time</h3>\n");
+    text_add(t, "<h3>Safeguards switched off, one at a time</h3>\n");
     draw_survivals(t, row);
-    text_add(t, "<p>How many of the searches have not found it yet.</p>\n<div class=\"wide\"><table><thead><tr>"
+    text_add(t, "<p>The chart shows how many searches have not found the failure yet.</p>\n<div "
+                "class=\"wide\"><table><thead><tr>"
                 "<th scope=\"col\">Without</th><th scope=\"col\">The case</th><th scope=\"col\">Breaks</th>"
                 "<th scope=\"col\">Half of the searches found it after</th><th scope=\"col\">90 %</th>"
                 "<th scope=\"col\">Never</th><th scope=\"col\">Covered by</th></tr></thead><tbody>\n");
@@ -281,11 +282,11 @@ void search_section(struct text *t, const struct search_row *row)
     html_text(t, row->case_name);
     text_add(t, "</h2>\n<p>");
     text_count(t, row->offers, "fault", "faults");
-    text_add(t, " on the menu, within ");
+    text_add(t, " possible, within ");
     text_duration(t, row->horizon);
     text_add(t, ", seed ");
     text_u64(t, row->seed);
-    text_add(t, ".</p>\n<h3>Abstract states</h3>\n");
+    text_add(t, ".</p>\n<h3>Kinds of state</h3>\n");
     draw_growth(t, row);
     table_growth(t, row);
     if (row->gates != NULL && row->gates->n > 0)
@@ -301,15 +302,12 @@ void search_page(struct text *t, const struct text *sections, const char *pages)
         html_link(t, pages);
         text_add(t, "/index.html\">All scenarios</a></p>\n");
     }
-    text_add(
-        t,
-        "<p>An abstract state says roughly where a world stands, without times and names. A search has seen what it "
-        "can when no new one comes. Let N be its schedules so far, and f1 the states that just one of these passed: "
-        "then the "
-        "next schedule is expected to pass f1/N new ones. That is an estimate of independent samples (swarm, uniform, "
-        "pct); of guided and branch it is a hint, and of single, which is a list with an end, it is "
-        "nothing.</p>\n</header>\n"
-        "<main>\n");
+    text_add(t, "<p>The charts show how many kinds of state a search has seen (up) after a number of schedules "
+                "(across). A kind of state leaves out times and names. A flat curve means that the search finds "
+                "nothing new. After N schedules, f1 kinds were seen only once. The next schedule should then find f1/N "
+                "new ones. The estimate is sound for swarm, uniform and pct. For guided and branch it is only a rough "
+                "guide. For single it means nothing.</p>\n</header>\n"
+                "<main>\n");
     text_bytes(t, sections->n > 0 ? sections->bytes : "", sections->n);
     coverage_end(t);
     t->failed = t->failed || sections->failed;

@@ -58,6 +58,7 @@ for page in index.html lessons.html coverage/index.html; do
     *) if grep -rlF --include='*.html' "${page##*/}" "$work/one" | grep -qv "/$page\$"; then good; else bad "nothing leads to $page"; fi ;;
     esac
 done
+if [ "$(ls "$work/one/coverage")" = index.html ]; then good; else bad 'coverage is more than one page'; fi
 # The check itself: a link that leads nowhere is seen.
 mkdir -p "$work/bad/a"
 echo '<a href="../no.html">' >"$work/bad/a/b.html"

@@ -84,7 +84,7 @@ static void put_cell(struct text *t, const struct situation_table *table, uint32
 
 static void put_matrix(struct text *t, const struct situation_table *table, enum situation_side side)
 {
-    text_add(t, "<div class=\"wide\"><table class=\"matrix\"><thead><tr><th scope=\"col\">when it struck</th>");
+    text_add(t, "<div class=\"wide\"><table class=\"matrix\"><thead><tr><th scope=\"col\">when it happened</th>");
     for (uint32_t kind = 0; kind < SITUATION_KINDS; kind++) {
         if (!kind_strikes(kind, side))
             continue;
@@ -117,14 +117,14 @@ static void put_count(struct text *t, struct situation_count n)
 static void put_side(struct text *t, const struct situation_table *table, enum situation_side side)
 {
     static const char *const said[SIDES] = {
-        [SIDE_PROGRAM] = "What a node's threads were doing. A fault upon a program finds it in all of their phases.",
-        [SIDE_SERVICE] = "What a lock, voter, store, queue or table had given, and had under way.",
-        [SIDE_MESSAGE] = "Which message was struck. A closed link strikes what it loses or holds.",
-        [SIDE_CLOCK] = "Whether a lease was counted by that clock, and whose.",
+        [SIDE_PROGRAM] = "The rows say what the node was doing. A fault counts once for each of its threads.",
+        [SIDE_SERVICE] = "The rows say what the lock, voter, store, queue or table was doing.",
+        [SIDE_MESSAGE] = "The rows say which message was hit. A cut link hits the messages that it loses or holds.",
+        [SIDE_CLOCK] = "The rows say whose lease the clock was measuring.",
     };
     text_add(t, "<section id=\"");
     text_add(t, situation_side_name[side]);
-    text_add(t, "\">\n<h2>Faults upon ");
+    text_add(t, "\">\n<h2>Faults that hit ");
     text_add(t, situation_side_name[side]);
     text_add(t, ": ");
     put_count(t, situation_table_count(table, side));
@@ -150,7 +150,7 @@ static void put_missing(struct text *t, const struct situation_table *table)
     struct situation_count n = situation_table_total(table);
     text_add(t, "<section id=\"missing\">\n<h2>Reached by no scenario</h2>\n");
     if (n.reached == n.reachable) {
-        text_add(t, "<p>Each situation that a run can reach is reached by some scenario.</p>\n</section>\n");
+        text_add(t, "<p>The scenarios reach every possible situation.</p>\n</section>\n");
         return;
     }
     text_add(t, "<p>A search finds one: <code>fencepost fuzz --reach SITUATION FILE</code>.</p>\n<ul>\n");
@@ -234,18 +234,12 @@ void situation_summary(struct text *t, const struct situation_table *table)
     text_count(t, table->cases, "case", "cases");
 }
 
-void situation_main(struct text *t, const struct situation_table *table)
+void situation_matrices(struct text *t, const struct situation_table *table)
 {
-    text_add(t,
-             "<p>A situation is a kind of fault, and what its victim was doing when it struck. A number says how many "
-             "cases reach it, and leads to the first.</p>\n<p><span class=\"none\">0</span> no case, <span "
-             "class=\"one\">1</span> one alone, <span class=\"more\">2</span> several, <span class=\"cannot\">cannot"
-             "</span> none can.</p>\n");
+    text_add(t, "<p>Each column is a kind of fault. Each row says what was going on when it happened.</p>\n");
+    coverage_legend(t);
     for (int side = 0; side < SIDES; side++)
         put_side(t, table, (enum situation_side)side);
-    put_missing(t, table);
-    put_never(t);
-    put_firsts(t, table);
     t->failed = t->failed || table->failed;
 }
 
@@ -255,6 +249,9 @@ void situation_page(struct text *t, const struct situation_table *table, const c
     text_add(t, "<p>");
     situation_summary(t, table);
     text_add(t, ".</p>\n</header>\n<main>\n");
-    situation_main(t, table);
+    situation_matrices(t, table);
+    put_missing(t, table);
+    put_never(t);
+    put_firsts(t, table);
     coverage_end(t);
 }

@@ -50,7 +50,7 @@ void situation_table_json(struct text *out, const struct situation_table *t);
 /* situation_page.c: "267 of 267 situations reached, by 160 scenarios with 557 cases"; what stands in <main>; the whole
  * page. */
 void situation_summary(struct text *out, const struct situation_table *t);
-void situation_main(struct text *out, const struct situation_table *t);
+void situation_matrices(struct text *out, const struct situation_table *t);
 /* up: link to the list of pages; NULL: there is none. */
 void situation_page(struct text *out, const struct situation_table *t, const char *up);
 

@@ -144,7 +144,7 @@ TEST("where all is reached, the page says so")
             t->row[i].file = 0;
         }
     situation_page(&out, t, NULL);
-    CHECK(says(&out, "Each situation that a run can reach is reached by some scenario."));
+    CHECK(says(&out, "The scenarios reach every possible situation."));
     CHECK(!says(&out, "<td class=\"none\">"));
     text_free(&out);
     situation_table_free(t);

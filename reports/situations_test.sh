@@ -76,7 +76,7 @@ check "growth as JSON" 0 growth --json lib -n 20
 if [ "$(wc -l <out)" -eq 2 ]; then good; else bad "not an object a case"; fi
 check "growth as a page" 0 growth -o grown lib/paused.fence -n 50 -j 1
 holds grown/search.html '<h2>lib/paused.fence, case one</h2>'
-holds grown/search.html 'Gates taken away'
+holds grown/search.html 'Safeguards switched off'
 cp grown/search.html first
 check "the same page again" 0 growth -o grown lib/paused.fence -n 50 -j 2
 same grown/search.html first
