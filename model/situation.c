@@ -43,14 +43,14 @@ const char *situation_never(uint32_t cell)
     enum situation_phase phase = situation_phase_of(cell);
     bool program = side_of(cell) == SIDE_PROGRAM;
     if (kind == STRUCK_THREAD && !program)
-        return "a service has one thread: to pause it is to pause the process";
+        return "a service has only one thread, so this counts as a pause of the process";
     if (kind == STRUCK_THREAD && !other_thread_matters(phase))
-        return "no other thread goes on with what this one holds: it counts as a pause of the program";
+        return "no other thread uses this lease, so this counts as a pause of the program";
     if (kind == STRUCK_WIPE && program)
-        return "a program has nothing on disk: it is a crash like any other";
+        return "a program keeps nothing on disk, so this counts as a plain crash";
     if (kind == STRUCK_SLOW && program)
-        return "only a service answers";
+        return "only a service can be slow to answer";
     if (phase == ON_ANOTHER && kind != STRUCK_JUMP_AHEAD && kind != STRUCK_JUMP_BACK)
-        return "a rate is that of all three clocks of a machine";
+        return "drift affects all three clocks of a machine";
     return NULL;
 }

@@ -23,33 +23,33 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     /* clients */                                                                                                      \
     X(V_ASKS, "asks", "a client asks for a lock, or a candidate asks a voter", BOTH, 1, "epoch")                       \
     X(V_ACQUIRES, "acquires", "the grant has reached the client", LATER, 1, "token")                                   \
-    X(V_CLAIMS, "claims", "a worker asks a queue for a job, or for so many", BOTH, 1, "")                              \
+    X(V_CLAIMS, "claims", "a worker asks a queue for a job or a batch of jobs", BOTH, 1, "")                           \
     X(V_KEEPS, "keeps", "a client begins to renew in the background", LATER, 0)                                        \
-    X(V_RENEWS, "renews", "a keeper asks for an extension", BOTH, 1, "token")                                          \
-    X(V_HEARTBEATS, "heartbeats", "a worker, or its keeper, asks for an extension of its job", BOTH, 1, "token")       \
-    X(V_RENEWED, "renewed", "the extension has reached the keeper", LATER, 2, "token", ".voters")                      \
-    X(V_RELEASES, "releases", "a client gives a lock (a candidate: a vote) back", BOTH, 1, "token")                    \
+    X(V_RENEWS, "renews", "a renewal thread asks to extend a lease", BOTH, 1, "token")                                 \
+    X(V_HEARTBEATS, "heartbeats", "a worker or its renewal thread asks to extend a job's lease", BOTH, 1, "token")     \
+    X(V_RENEWED, "renewed", "the renewal thread learns that the lease was extended", LATER, 2, "token", ".voters")     \
+    X(V_RELEASES, "releases", "a client gives back a lock, or a candidate gives back a vote", BOTH, 1, "token")        \
     X(V_FORCE_RELEASES, "force-releases", "an operator asks for a lock to be freed", BOTH, 0)                          \
     X(V_COMPLETES, "completes", "a worker says that its job is done", BOTH, 1, "token")                                \
     X(V_FAILS, "fails", "a worker gives its job up", BOTH, 1, "token")                                                 \
     X(V_ENQUEUES, "enqueues", "a client adds a job to a queue", BOTH, 0)                                               \
     X(V_REAPS, "reaps", "a reaper looks for expired jobs", BOTH, 0)                                                    \
-    X(V_JUDGES, "judges", "a reaper's verdict on the attempt that it saw leaves", BOTH, 1, "token")                    \
+    X(V_JUDGES, "judges", "a reaper asks the queue to put back a job that it saw expired", BOTH, 1, "token")           \
     X(V_REQUEUES, "requeues", "an operator asks for a job to be put back", BOTH, 0)                                    \
-    X(V_UPDATES, "updates", "a statement that changes a row leaves the client", BOTH, 0)                               \
-    X(V_INSERTS, "inserts", "a statement that adds a row leaves the client", BOTH, 0)                                  \
-    X(V_CHECKS, "checks", "a client asks its own clock whether it still holds", BOTH, 0)                               \
-    X(V_READS, "reads", "a client asks a store for a register", BOTH, 0)                                               \
-    X(V_GETS, "gets", "the register's value has reached the client", LATER, 1, "")                                     \
-    X(V_WRITES, "writes", "a write leaves the client", BOTH, 2, "token", "")                                           \
-    X(V_DELETES, "deletes", "a delete leaves the client", BOTH, 1, "token")                                            \
-    X(V_FENCES, "fences", "a client asks a store to raise its mark", BOTH, 1, "token")                                 \
+    X(V_UPDATES, "updates", "a client sends an update to a table", BOTH, 0)                                            \
+    X(V_INSERTS, "inserts", "a client sends an insert to a table", BOTH, 0)                                            \
+    X(V_CHECKS, "checks", "a client checks its lease against its own clock", BOTH, 0)                                  \
+    X(V_READS, "reads", "a client asks for a stored value", BOTH, 0)                                                   \
+    X(V_GETS, "gets", "a client receives the value that it asked for", LATER, 1, "")                                   \
+    X(V_WRITES, "writes", "a client sends a write", BOTH, 2, "token", "")                                              \
+    X(V_DELETES, "deletes", "a client sends a delete", BOTH, 1, "token")                                               \
+    X(V_FENCES, "fences", "a client sends its token to a store, to shut out older tokens", BOTH, 1, "token")           \
     X(V_REQUIRES, "requires", "a client checks a condition on its side", BOTH, 1, "")                                  \
     X(V_WORKS, "works", "a client is busy", BOTH, 1, "for")                                                            \
     /* .attempt: the key is the attempt's own token. .varies: it differs between attempts in some other way */         \
-    X(V_EFFECTS, "effects", "something outside is done that cannot be undone", BOTH | VERB_TAIL | VERB_EXTRA, 5, "",   \
-      "key", "job", ".attempt", ".varies")                                                                             \
-    X(V_REPEATS, "repeats", "the sink drops a second effect with the same key", LATER, 2, "", "key")                   \
+    X(V_EFFECTS, "effects", "a client causes a side effect, such as sending mail", BOTH | VERB_TAIL | VERB_EXTRA, 5,   \
+      "", "key", "job", ".attempt", ".varies")                                                                         \
+    X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER, 2, "", "key")   \
     X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, 0)                                            \
     X(V_FAILED, "failed", "a step failed with this error", LATER, 1, ".step")                                          \
     X(V_STOPS, "stops", "a program reached `stop`", LATER, 0)                                                          \
@@ -57,7 +57,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_GRANTS, "grants", "a lock or job is given to a client: the lease begins", BOTH | VERB_TAIL, 8, "token",        \
       ".start", ".ttl", ".margin", ".voters", ".quorum", ".delay", "of")                                               \
     X(V_QUEUES, "queues", "a client is put in line", LATER, 0)                                                         \
-    X(V_CALLS, "calls", "it is the turn of the first in line", LATER, 0)                                               \
+    X(V_CALLS, "calls", "a service tells the first client in line that its turn has come", LATER, 0)                   \
     X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH, 3, "epoch", ".start", ".ttl")                      \
     X(V_EXTENDS, "extends", "a service moves the end of a lease", BOTH | 2 * VERB_TAIL, 8, "token", "by", ".start",    \
       ".by_start", ".ttl", ".voter", ".by_token", "of")                                                                \
@@ -66,41 +66,43 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_FREES, "frees", "a service or voter frees a grant because of a release", BOTH | 2 * VERB_TAIL, 7, "token",     \
       "by", ".start", ".by_start", ".voter", ".by_token", "of")                                                        \
     /* queues, and tables that say what their columns mean */                                                          \
-    X(V_ADDS, "adds", "a job or row is there from now on", LATER, 1, "by")                                             \
+    X(V_ADDS, "adds", "a job or row is created", LATER, 1, "by")                                                       \
     X(V_FINISHES, "finishes", "a job is done", BOTH, 6, "token", "by", ".start", ".by_start", ".by_token", "of")       \
-    X(V_RETURNS, "returns", "a job is put back, to be claimed anew", BOTH, 7, "token", "by", ".start", ".by_start",    \
-      ".by_token", "why", "of")                                                                                        \
-    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts: given up on record", BOTH, 6, "token", "by",    \
+    X(V_RETURNS, "returns", "a job is put back, so it can be claimed again", BOTH, 7, "token", "by", ".start",         \
+      ".by_start", ".by_token", "why", "of")                                                                           \
+    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts and is marked dead", BOTH, 6, "token", "by",     \
       ".start", ".by_start", ".by_token", "of")                                                                        \
     X(V_REWRITES, "rewrites", "a finished job is written again", BOTH, 6, "token", "by", ".start", ".by_start",        \
       ".by_token", "of")                                                                                               \
     X(V_LISTS, "lists", "a queue tells a reaper how many jobs have expired", LATER, 1, "")                             \
-    X(V_CHANGES, "changes", "a table changes a row, to no other end that it knows", BOTH, 1, "of")                     \
+    X(V_CHANGES, "changes", "a table changes a row without granting, extending or ending a lease", BOTH, 1, "of")      \
     X(V_SETS, "sets", "a row's column has a new value", LATER, 5, "", ".by", ".version", ".based", ".start")           \
     X(V_ERASES, "erases", "a table deletes a row", BOTH, 1, "of")                                                      \
-    X(V_FORCES, "forces", "an operator's word frees a grant", LATER, 3, "token", ".start", ".voter")                   \
+    X(V_FORCES, "forces", "a service frees a lock because an operator asked", LATER, 3, "token", ".start", ".voter")   \
     /* .claim: a table found no row for what would have been a grant, with this lease (no duration: without one) */    \
-    X(V_REFUSES, "refuses", "a service says no", LATER | 2 * VERB_TAIL, 5, "", "token", "epoch", ".claim", "of")       \
-    X(V_FORGETS, "forgets", "a crash took what was not on disk", LATER, 1, ".version")                                 \
+    X(V_REFUSES, "refuses", "a service rejects a request", LATER | 2 * VERB_TAIL, 5, "", "token", "epoch", ".claim",   \
+      "of")                                                                                                            \
+    X(V_FORGETS, "forgets", "a service loses data in a crash", LATER, 1, ".version")                                   \
     /* stores. .source: the lock or row that the token came from, where .issuer only names the store's guard */        \
     X(V_COMMITS, "commits", "a write takes effect", BOTH | VERB_EXTRA, 8, "token", "key", "", ".version", ".based",    \
       ".issuer", ".start", ".source")                                                                                  \
     X(V_REMOVES, "removes", "a delete takes effect", BOTH | VERB_EXTRA, 8, "token", "key", ".none", ".version",        \
       ".based", ".issuer", ".start", ".source")                                                                        \
     X(V_ANSWERS, "answers", "a store answers a read", LATER, 5, "key", "", ".version", ".mark", ".start")              \
-    X(V_RAISES, "raises", "a store's fence mark rises", BOTH | VERB_EXTRA, 3, "token", ".issuer", ".source")           \
+    X(V_RAISES, "raises", "a store records a new highest token", BOTH | VERB_EXTRA, 3, "token", ".issuer", ".source")  \
     /* notes */                                                                                                        \
-    X(V_BELIEVES, "believes", "from now on this node's own check says yes", VERB_NOTE, 1, "token")                     \
-    X(V_DOUBTS, "doubts", "from now on this node's own check says no", VERB_NOTE, 1, "token")                          \
-    X(V_LAPSES, "lapses", "a promised lease ends on the clock that promised it", VERB_NOTE, 4, "token", ".start",      \
-      ".voter", "of")                                                                                                  \
-    X(V_ACTS, "acts", "a thread begins to act under a grant", VERB_NOTE, 2, "token", ".process")                       \
-    X(V_RESTS, "rests", "a thread's act under a grant is over", VERB_NOTE, 2, "token", ".process")                     \
+    X(V_BELIEVES, "believes", "a node starts to believe that it holds a lease", VERB_NOTE, 1, "token")                 \
+    X(V_DOUBTS, "doubts", "a node stops believing that it holds a lease", VERB_NOTE, 1, "token")                       \
+    X(V_LAPSES, "lapses", "a lease runs out on the clock of the service that granted it", VERB_NOTE, 4, "token",       \
+      ".start", ".voter", "of")                                                                                        \
+    X(V_ACTS, "acts", "a thread starts to work as the holder", VERB_NOTE, 2, "token", ".process")                      \
+    X(V_RESTS, "rests", "a thread stops working as the holder", VERB_NOTE, 2, "token", ".process")                     \
     X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE, 3, "", ".key", ".version")                          \
-    X(V_ENDS, "ends", "a program ran out of lines", VERB_NOTE, 0)                                                      \
+    X(V_ENDS, "ends", "a program reaches its end", VERB_NOTE, 0)                                                       \
     /* asides: model/gate.h says what the fields are */                                                                \
     X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, 0)                                        \
-    X(V_GUARDS, "guards", "a gate was asked, or would have been", VERB_NOTE | VERB_ASIDE, 3, ".gate", ".fails", ".on") \
+    X(V_GUARDS, "guards", "a run reaches a safeguard, whether it is on or off", VERB_NOTE | VERB_ASIDE, 3, ".gate",    \
+      ".fails", ".on")                                                                                                 \
     /* asides for the rules. This one follows a write: the version that the writer went by, and its grant */           \
     /* .blind: it has no token, and its value does not build on the one that it replaces */                            \
     X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
@@ -127,57 +129,62 @@ enum model_verb {
 extern const struct verb verb_table[]; /* SIM_VERBS rows, then the model's: VERBS in all */
 
 /* X(ID, name, built in this version, what it does, without it). Order of design.md 4. */
-#define GATE_TABLE(X)                                                                                                 \
-    X(GATE_STORE_TOKEN, "store-token", 1,                                                                             \
-      "a write or delete commits only if its token is not below the largest of its issuer that the store has seen",   \
-      "it commits: a leader delayed past its lease overwrites its successor")                                         \
-    X(GATE_ATOMIC_CHECK, "atomic-check", 1, "the store checks and writes in one step",                                \
-      "check, then (a sync later) write: the world moves on in between")                                              \
-    X(GATE_LASTING_FENCE, "lasting-fence", 1,                                                                         \
-      "the fence holds on every path and is kept as long as a stale writer can live",                                 \
-      "deleting a key deletes the mark")                                                                              \
-    X(GATE_STRICT_MAJORITY, "strict-majority", 1,                                                                     \
-      "2 * acks > configured voters, each a distinct known voter of that epoch, agreeing",                            \
-      "2 * acks >= voters: an even split elects two")                                                                 \
-    X(GATE_DURABLE_GRANT, "durable-grant", 1,                                                                         \
-      "a grant, renewal, release or vote is synced before it is answered; after losing its disk a voter waits out "   \
-      "the longest lease",                                                                                            \
-      "answered from memory: a voter forgets, and grants again")                                                      \
-    X(GATE_MONOTONIC_TOKEN, "monotonic-token", 1,                                                                     \
-      "every grant's token is larger than any before, kept across restarts", "the counter is in memory")              \
-    X(GATE_FRESH_IDENTITY, "fresh-identity", 1, "each process start and each acquisition is a new identity",          \
-      "the name is the identity: a restarted worker passes for its former self")                                      \
-    X(GATE_RELEASE_TOKEN, "release-token", 1, "a release or renewal touches only the grant it names",                 \
-      "it touches the lock, whoever holds it")                                                                        \
-    X(GATE_DRAIN_FIRST, "drain-first", 1, "work stops before the lease is released; lock-delay is kept",              \
-      "released at once, while the work goes on")                                                                     \
-    X(GATE_FENCE_FIRST, "fence-first", 0,                                                                             \
-      "the old primary is fenced, or its lease provably over, before a new one is made",                              \
-      "promoted at once: two primaries acknowledge")                                                                  \
-    X(GATE_LEASE_CHECK, "lease-check", 1,                                                                             \
-      "a client acts only while its lease is valid by its own clock, counted from before the request's first "        \
-      "sending, less the margin",                                                                                     \
-      "it acts until somebody tells it otherwise")                                                                    \
-    X(GATE_SAFE_CLOCK, "safe-clock", 1, "durations are measured on boottime, which neither steps nor stops",          \
-      "on monotonic; `with clock wall` on wall")                                                                      \
-    X(GATE_ONE_CLOCK, "one-clock", 1, "one machine's clock judges a deadline",                                        \
-      "the writer's timestamp is judged by the reader's clock")                                                       \
-    X(GATE_STOP_ON_LOSS, "stop-on-loss", 1,                                                                           \
-      "a refused renewal, or none until the lease less the margin is over, interrupts the work",                      \
-      "logged, and on it goes")                                                                                       \
-    X(GATE_ATOMIC_CLAIM, "atomic-claim", 1, "a job is chosen and claimed, and its token raised, in one step",         \
-      "looked up, then claimed")                                                                                      \
-    X(GATE_HEARTBEAT_TOKEN, "heartbeat-token", 1, "a heartbeat extends only with the current token of a running job", \
-      "by job alone")                                                                                                 \
-    X(GATE_COMPLETE_TOKEN, "complete-token", 1, "completing or failing needs the current token of a running job",     \
-      "by job alone")                                                                                                 \
-    X(GATE_VERDICT_TOKEN, "verdict-token", 1,                                                                         \
-      "a reaper's verdict names the attempt it judged, and is judged again when it lands",                            \
-      "by job alone, from a snapshot")                                                                                \
-    X(GATE_LEASE_COVERS_WORK, "lease-covers-work", 1,                                                                 \
-      "a job lease is at least 3 s, beats come every third of it, and go on while the work does",                     \
-      "any lease, no beats")                                                                                          \
-    X(GATE_EFFECT_KEY, "effect-key", 1, "the sink drops a second effect with the same key", "it happens again")
+#define GATE_TABLE(X)                                                                                            \
+    X(GATE_STORE_TOKEN, "store-token", 1,                                                                        \
+      "the store rejects a write or delete if it has already seen a newer token from the same lock or job",      \
+      "a delayed old holder overwrites the new holder's data")                                                   \
+    X(GATE_ATOMIC_CHECK, "atomic-check", 1, "the store checks and writes in one step",                           \
+      "another client can write between the check and the write")                                                \
+    X(GATE_LASTING_FENCE, "lasting-fence", 1,                                                                    \
+      "the store remembers the highest token seen, even after a key is deleted",                                 \
+      "a delete makes the store forget the token, so it accepts old tokens again")                               \
+    X(GATE_STRICT_MAJORITY, "strict-majority", 1,                                                                \
+      "a candidate needs votes from more than half of all voters, each counted once and from this election",     \
+      "half of the votes is enough, so an even split elects two leaders")                                        \
+    X(GATE_DURABLE_GRANT, "durable-grant", 1,                                                                    \
+      "the service saves each grant, renewal, release or vote before it answers; a voter that loses its disk "   \
+      "waits out the longest lease",                                                                             \
+      "the service forgets a lease when it crashes, and grants the lock again")                                  \
+    X(GATE_MONOTONIC_TOKEN, "monotonic-token", 1,                                                                \
+      "each new token is larger than all earlier ones, even after a restart",                                    \
+      "a restart resets the counter, so tokens are used again")                                                  \
+    X(GATE_FRESH_IDENTITY, "fresh-identity", 1, "a client gets a new identity each time it starts or acquires",  \
+      "clients are known by name only, so a restarted worker is mistaken for the old one")                       \
+    X(GATE_RELEASE_TOKEN, "release-token", 1, "a client can release or renew only its own current lease",        \
+      "a late client releases or renews somebody else's lock")                                                   \
+    X(GATE_DRAIN_FIRST, "drain-first", 1,                                                                        \
+      "a client stops its work before it releases the lock, and the service waits out any lock-delay",           \
+      "the lock is freed while the work still runs")                                                             \
+    X(GATE_FENCE_FIRST, "fence-first", 0,                                                                        \
+      "a replica is promoted only after the old primary is fenced or its lease has expired",                     \
+      "two primaries accept writes at the same time")                                                            \
+    X(GATE_LEASE_CHECK, "lease-check", 1,                                                                        \
+      "before it acts, a client checks on its own clock that its lease is still valid",                          \
+      "the client carries on after its lease has expired")                                                       \
+    X(GATE_SAFE_CLOCK, "safe-clock", 1, "leases are timed on the boottime clock, which never jumps or stops",    \
+      "leases use the monotonic clock, which stops during a suspend (`with clock wall`: the wall clock, which "  \
+      "can jump)")                                                                                               \
+    X(GATE_ONE_CLOCK, "one-clock", 1, "the same machine sets a deadline and checks it",                          \
+      "one machine sets the deadline and another checks it, though their clocks may differ")                     \
+    X(GATE_STOP_ON_LOSS, "stop-on-loss", 1,                                                                      \
+      "the worker stops when a renewal is refused, or when its lease is about to run out",                       \
+      "the worker logs the failure and carries on")                                                              \
+    X(GATE_ATOMIC_CLAIM, "atomic-claim", 1, "the queue picks a job, claims it and raises its token in one step", \
+      "two workers can find the same free job and both claim it")                                                \
+    X(GATE_HEARTBEAT_TOKEN, "heartbeat-token", 1,                                                                \
+      "the queue accepts a heartbeat only with the current token of a running job",                              \
+      "an old worker extends the new worker's lease")                                                            \
+    X(GATE_COMPLETE_TOKEN, "complete-token", 1,                                                                  \
+      "the queue lets a worker complete or fail a running job only with its current token",                      \
+      "an old worker completes or fails a job that it no longer has")                                            \
+    X(GATE_VERDICT_TOKEN, "verdict-token", 1,                                                                    \
+      "the queue puts a job back only if the attempt that the reaper saw is still running and still expired",    \
+      "a slow reaper puts back a job that has since been renewed, finished or claimed again")                    \
+    X(GATE_LEASE_COVERS_WORK, "lease-covers-work", 1,                                                            \
+      "a job's lease is at least 3 s, and the worker sends three heartbeats per lease while it works",           \
+      "heartbeats are not automatic, so the lease can expire during the work")                                   \
+    X(GATE_EFFECT_KEY, "effect-key", 1, "the receiver ignores a side effect whose key it has already seen",      \
+      "a retry repeats the side effect")
 
 enum gate {
 #define X(id, ...) id,
@@ -219,60 +226,62 @@ static inline const char *invariant_kind_title(uint32_t kind)
 /* X(ID, name, kind, built, holds when, what it does not promise). Order of design.md 4. */
 #define INVARIANT_TABLE(X)                                                                                        \
     X(INV_NO_STALE_WRITE, "no-stale-write", INV_HARM, 1,                                                          \
-      "no write commits after one with a larger token from the same lock or job; without a token, no write "      \
-      "overwrites what a later holder wrote",                                                                     \
-      "a stale write that comes before the newer token was seen commits all the same")                            \
+      "an earlier holder never writes after a later one (judged by their tokens, or else by what is "             \
+      "overwritten)",                                                                                             \
+      "an old holder may still write before the new holder does")                                                 \
     X(INV_NO_LOST_UPDATE, "no-lost-update", INV_HARM, 1,                                                          \
       "a write that depends on a read never overwrites what another thread wrote after that read",                \
       "a blind write that uses nothing it read may overwrite anything")                                           \
-    X(INV_NO_LOST_ACK, "no-lost-ack", INV_HARM, 1, "an acknowledged write that nothing overwrote is still there", \
+    X(INV_NO_LOST_ACK, "no-lost-ack", INV_HARM, 1, "an acknowledged write stays until another write replaces it", \
       "a write whose answer was lost may be there or not")                                                        \
     X(INV_OWNER_COMPLETES, "owner-completes", INV_HARM, 1,                                                        \
       "while a worker has a job, only that worker and attempt completes it, fails it or puts it back",            \
       "the work itself may still be done twice")                                                                  \
     X(INV_FINAL_STAYS_FINAL, "final-stays-final", INV_HARM, 1, "a finished job is never written again",           \
       "it may have been finished by the wrong worker")                                                            \
-    X(INV_NO_LOST_JOB, "no-lost-job", INV_HARM, 1, "every job is finished or given up on record",                 \
-      "nothing is said where no worker asks")                                                                     \
-    X(INV_EFFECT_ONCE, "effect-once", INV_HARM, 1, "one effect of one job happens at most once",                  \
-      "it may not happen at all; effects with neither key nor job are not compared")                              \
-    X(INV_LINEARIZABLE, "linearizable", INV_HARM, 1, "the calls and answers on each register have a legal order", \
-      "a read of a named replica is left out")                                                                    \
+    X(INV_NO_LOST_JOB, "no-lost-job", INV_HARM, 1, "every job is finished in the end, or is marked dead",         \
+      "a job counts as lost only if a worker asks for work and does not get it")                                  \
+    X(INV_EFFECT_ONCE, "effect-once", INV_HARM, 1, "each side effect of a job happens at most once",              \
+      "it may never happen; side effects with no key and no job are not compared")                                \
+    X(INV_LINEARIZABLE, "linearizable", INV_HARM, 1,                                                              \
+      "the reads and writes of each key behave as if they ran one at a time, in real-time order",                 \
+      "reads from a named replica are not checked")                                                               \
     X(INV_SINGLE_GRANT, "single-grant", INV_PROTOCOL, 1,                                                          \
-      "a lock is never granted while an earlier lease on it, by its promised end on the granting clock, has not " \
-      "ended and was not released",                                                                               \
-      "the earlier holder may still believe and act: its own clock is not asked")                                 \
+      "a lock is granted only after the previous lease was released or has expired on the service's clock",       \
+      "the previous holder may still believe that it has the lock")                                               \
     X(INV_TOKEN_ORDER, "token-order", INV_PROTOCOL, 1,                                                            \
-      "tokens of one lock strictly increase in the order of their grants, across restarts",                       \
+      "each grant of a lock has a larger token than the one before, even after a restart",                        \
       "tokens of two locks are never compared")                                                                   \
     X(INV_ONE_VOTE, "one-vote", INV_PROTOCOL, 1,                                                                  \
       "a voter votes for at most one candidate in an epoch; two winning quorums share a voter",                   \
-      "two leaders of different epochs may both believe")                                                         \
+      "leaders of different epochs may both believe that they lead")                                              \
     X(INV_ONE_LEADER_PER_TERM, "one-leader-per-term", INV_PROTOCOL, 1, "at most one node is elected in an epoch", \
       "leaders of different epochs may overlap")                                                                  \
     X(INV_NO_EARLY_REGRANT, "no-early-regrant", INV_PROTOCOL, 1,                                                  \
-      "a lock is not granted before an earlier lease, less the client's margin, is over in true time",            \
-      "clocks that run slow make leases longer: that is no violation")                                            \
-    X(INV_OWNER_RELEASES, "owner-releases", INV_PROTOCOL, 1, "a release frees only the releaser's own grant",     \
-      "an operator's force-release is left out")                                                                  \
+      "a lock is not granted again until the previous lease, minus the client's margin, has ended in simulated "  \
+      "time",                                                                                                     \
+      "a slow clock may make a lease last longer")                                                                \
+    X(INV_OWNER_RELEASES, "owner-releases", INV_PROTOCOL, 1, "a client releases only its own lock",               \
+      "an operator's force-release is not checked")                                                               \
     X(INV_SINGLE_CLAIM, "single-claim", INV_PROTOCOL, 1,                                                          \
-      "a job is never given to a worker while another's attempt on it runs", "an expired attempt may still run")  \
+      "a job is never given to a worker while another worker has it",                                             \
+      "a worker whose lease has expired may still be working")                                                    \
     X(INV_OWNER_EXTENDS, "owner-extends", INV_PROTOCOL, 1, "only the current owner's renewal extends a lease",    \
-      "the owner may be late")                                                                                    \
+      "the owner's renewal may come late")                                                                        \
     X(INV_SINGLE_PRIMARY, "single-primary", INV_PROTOCOL, 0,                                                      \
-      "two nodes never acknowledge writes while both count themselves primary", "reads are left out")             \
+      "two nodes never acknowledge writes while both count themselves primary", "reads are not checked")          \
     X(INV_SINGLE_HOLDER, "single-holder", INV_SIGN, 1,                                                            \
-      "at no true time would two nodes' own checks both say \"I hold it\"",                                       \
-      "a belief ends at its deadline even in a paused process; what was checked before may still be acted on")    \
+      "two nodes never believe at the same time that they hold the same lock",                                    \
+      "a node that pauses after its check may still act after its deadline")                                      \
     X(INV_SINGLE_ACTOR, "single-actor", INV_SIGN, 1,                                                              \
-      "no node acts under a grant while a later grant of that lock is current",                                   \
-      "the act may do no harm: a fenced store refuses it")                                                        \
+      "no node works as the lock holder after the lock has gone to another",                                      \
+      "such work may do no damage, because a store that checks tokens can reject it")                             \
     X(INV_NO_ZOMBIE_WRITE, "no-zombie-write", INV_SIGN, 1,                                                        \
-      "no write commits after a newer token than its own was granted",                                            \
-      "fencing does not give this: the store has to have seen the newer token")                                   \
+      "no write is accepted after a newer token has been granted",                                                \
+      "fencing tokens ensure this only once the store has seen the newer token")                                  \
     X(INV_PROGRESS, "progress", INV_SIGN, 1,                                                                      \
       "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                  \
-      "nothing is said while faults last")
+      "it is not checked while a fault lasts")
 
 enum invariant {
 #define X(id, ...) id,
@@ -295,16 +304,16 @@ extern const struct invariant_word invariant_table[INVARIANTS];
 extern const char *const invariant_kind_name[3]; /* "harm", "protocol", "sign" */
 
 /* X(ID, name, sentence) */
-#define ERROR_TABLE(X)                                                                        \
-    X(ERR_STALE_TOKEN, "stale-token", "the store has seen a larger token")                    \
-    X(ERR_QUORUM_LOST, "quorum-lost", "no majority of the configured voters")                 \
-    X(ERR_LEASE_LOST, "lease-lost", "the lease is over, by the client's clock or by refusal") \
-    X(ERR_ZOMBIE, "zombie", "the worker's token is no longer the job's")                      \
-    X(ERR_TIMEOUT, "timeout", "no answer in time: the outcome is unknown")                    \
-    X(ERR_UNREACHABLE, "unreachable", "nobody runs there")                                    \
-    X(ERR_CONFLICT, "conflict", "somebody else wrote since it was read")                      \
-    X(ERR_NOT_HOLDER, "not-holder", "a release or renewal named a grant that is not current") \
-    X(ERR_REFUSED, "refused", "the condition did not hold")
+#define ERROR_TABLE(X)                                                                                     \
+    X(ERR_STALE_TOKEN, "stale-token", "the store has seen a larger token")                                 \
+    X(ERR_QUORUM_LOST, "quorum-lost", "the client did not get a majority of the voters")                   \
+    X(ERR_LEASE_LOST, "lease-lost", "the lease ran out on the client's clock, or a renewal was refused")   \
+    X(ERR_ZOMBIE, "zombie", "the worker no longer has the job: its token is out of date")                  \
+    X(ERR_TIMEOUT, "timeout", "no answer came in time; the request may or may not have taken effect")      \
+    X(ERR_UNREACHABLE, "unreachable", "the other process is not running")                                  \
+    X(ERR_CONFLICT, "conflict", "somebody else changed the value after it was read")                       \
+    X(ERR_NOT_HOLDER, "not-holder", "the client tried to release or renew a lock that it no longer holds") \
+    X(ERR_REFUSED, "refused", "a condition was not met, such as a `where` or a `require`")
 
 enum error {
 #define X(id, ...) id,

@@ -79,7 +79,7 @@ TEST("as text: a line a cell, with the first case, the reason, or nothing")
     situation_table_text(&out, t);
     CHECK(says(&out, "\n  pause:working                                 3  a.fence:one 1.000s\n"));
     CHECK(says(&out, "\n  crash:idle                                    -\n"));
-    CHECK(says(&out, "  never: only a service answers\n"));
+    CHECK(says(&out, "  never: only a service can be slow to answer\n"));
     CHECK(says(&out, "\n2 scenarios, 3 cases: 2 of "));
     text_free(&out);
     situation_table_free(t);
@@ -111,9 +111,9 @@ TEST("the page has a number for each cell, a link to the first run, what is miss
     CHECK(says(&out,
                "<td class=\"one\"><a href=\"b%25c.html#case=two&amp;t=1.500\" title=\"b&lt;c&gt;.fence, case two, "));
     CHECK(says(&out, "<td class=\"none\">0</td>"));
-    CHECK(says(&out, "<td class=\"cannot\" title=\"only a service answers\">cannot</td>"));
+    CHECK(says(&out, "<td class=\"cannot\" title=\"only a service can be slow to answer\">cannot</td>"));
     CHECK(says(&out, "<li>crash, holding nothing, asking for nothing: <code>crash:idle</code></li>"));
-    CHECK(says(&out, "<li>only a service answers: <code>slow:idle</code>, <code>slow:acquiring</code>"));
+    CHECK(says(&out, "<li>only a service can be slow to answer: <code>slow:idle</code>, <code>slow:acquiring</code>"));
     CHECK(says(&out, "<p>2 of "));
     CHECK(!says(&out, "<script"));
     situation_page(&again, t, NULL);

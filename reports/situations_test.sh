@@ -57,7 +57,7 @@ same covered/situations.json whole.json
 
 check "list situations" 0 list situations
 holds out '  pause:between-check-and-act                   pause, between check and act'
-holds out '(never: only a service answers)'
+holds out '(never: only a service can be slow to answer)'
 check "list situation" 0 list situation
 check "list of all has not these hundreds" 0 list
 if grep -q 'pause:idle' out; then bad "they are there"; else good; fi

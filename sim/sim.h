@@ -72,28 +72,29 @@ struct verb {
 
 /* The kernel's own verbs come first in every verb table: X(ID, name, sentence, flags, fields...).
  * A model's table continues at SIM_VERBS. */
-#define SIM_VERB_TABLE(X)                                                                                 \
-    X(V_PAUSES, "pauses", "a process or thread stops; its machine's clocks run on", VERB_AFTER, 1, "for") \
-    X(V_RESUMES, "resumes", "a paused or suspended one runs on", VERB_AFTER, 0)                           \
-    X(V_SUSPENDS, "suspends", "a machine stops, its monotonic clock too", VERB_AFTER, 1, "for")           \
-    X(V_CRASHES, "crashes", "a process ends; volatile state is gone", VERB_AFTER, 2, "for", "losing")     \
-    X(V_RESTARTS, "restarts", "a crashed process starts again", VERB_AFTER, 0)                            \
-    X(V_PARTITIONS, "partitions", "groups can no longer reach each other", VERB_AFTER, 2, "", "for")      \
-    X(V_CUTS, "cuts", "a link closes", VERB_AFTER, 2, "", "for")                                          \
-    X(V_HEALS, "heals", "a partition or cut ends", VERB_AFTER, 1, "")                                     \
-    X(V_LOSES, "loses", "a message is lost: a closed link, or `drop`", VERB_AFTER, 2, "to", "what")       \
-    X(V_HOLDS, "holds", "a message waits at a closed link", VERB_AFTER, 2, "to", "what")                  \
-    X(V_DELAYS, "delays", "a message is late by a fault", VERB_AFTER, 3, "to", "what", "by")              \
-    X(V_DUPLICATES, "duplicates", "a message will arrive twice", VERB_AFTER, 3, "to", "what", "after")    \
-    X(V_REORDERS, "reorders", "a message lets its successor go first", VERB_AFTER, 2, "to", "what")       \
-    X(V_SLOWS, "slows", "a service begins to answer late", VERB_AFTER, 2, "by", "for")                    \
-    X(V_RECOVERS, "recovers", "a slow service is itself again", VERB_AFTER, 0)                            \
-    X(V_JUMPS, "jumps", "a wall clock is stepped", VERB_AFTER, 1, "by")                                   \
-    X(V_DRIFTS, "drifts", "a machine's clocks change their rate", VERB_AFTER, 2, "ppm", "ppb")            \
-    X(V_SLEWS, "slews", "a machine's clocks are slewed", VERB_AFTER, 2, "by", "over")                     \
-    X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE, 3, "from", "what", ".call")                 \
-    /* kind: enum choice_kind; what: a verb, or a message's name */                                       \
-    X(V_CHOICE, "chooses", "a decision point", VERB_NOTE, 5, "kind", "what", "#", "options", ".address")
+#define SIM_VERB_TABLE(X)                                                                                          \
+    X(V_PAUSES, "pauses", "a process or thread stops; its machine's clocks run on", VERB_AFTER, 1, "for")          \
+    X(V_RESUMES, "resumes", "a paused or suspended process continues", VERB_AFTER, 0)                              \
+    X(V_SUSPENDS, "suspends", "a machine stops, and so does its monotonic clock", VERB_AFTER, 1, "for")            \
+    X(V_CRASHES, "crashes", "a process dies and loses what it had in memory", VERB_AFTER, 2, "for", "losing")      \
+    X(V_RESTARTS, "restarts", "a crashed process starts again", VERB_AFTER, 0)                                     \
+    X(V_PARTITIONS, "partitions", "groups can no longer reach each other", VERB_AFTER, 2, "", "for")               \
+    X(V_CUTS, "cuts", "a link closes", VERB_AFTER, 2, "", "for")                                                   \
+    X(V_HEALS, "heals", "a partition or cut ends", VERB_AFTER, 1, "")                                              \
+    X(V_LOSES, "loses", "a closed link or a `drop` loses a message", VERB_AFTER, 2, "to", "what")                  \
+    X(V_HOLDS, "holds", "a message waits at a closed link", VERB_AFTER, 2, "to", "what")                           \
+    X(V_DELAYS, "delays", "a fault delays a message", VERB_AFTER, 3, "to", "what", "by")                           \
+    X(V_DUPLICATES, "duplicates", "a message will arrive twice", VERB_AFTER, 3, "to", "what", "after")             \
+    X(V_REORDERS, "reorders", "a message is overtaken by the next one", VERB_AFTER, 2, "to", "what")               \
+    X(V_SLOWS, "slows", "a service begins to answer late", VERB_AFTER, 2, "by", "for")                             \
+    X(V_RECOVERS, "recovers", "a slow service returns to normal speed", VERB_AFTER, 0)                             \
+    X(V_JUMPS, "jumps", "a wall clock jumps forward or back", VERB_AFTER, 1, "by")                                 \
+    X(V_DRIFTS, "drifts", "a machine's clocks change their rate", VERB_AFTER, 2, "ppm", "ppb")                     \
+    X(V_SLEWS, "slews", "a machine's clocks are adjusted gradually", VERB_AFTER, 2, "by", "over")                  \
+    X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE, 3, "from", "what", ".call")                          \
+    /* kind: enum choice_kind; what: a verb, or a message's name */                                                \
+    X(V_CHOICE, "chooses", "the run reaches a point where a search can add a fault", VERB_NOTE, 5, "kind", "what", \
+      "#", "options", ".address")
 
 enum sim_verb {
 #define X(id, ...) id,

@@ -121,8 +121,8 @@ TEST("slips in queues are told where they stand")
         {"queue q lease 3s", "1:7: queue 'q' is never used"},
         {"[b] queue q lease 1ms\n[b] at 5s: pause q", ""},
         {"queue q lease 3s margin 3s", "1:25: the margin has to be shorter than the lease"},
-        {"queue q lease 3s renew 1s", "1:18: 'renew' is for cases without lease-covers-work: with that gate beats "
-                                      "come every third of the lease"},
+        {"queue q lease 3s renew 1s", "1:18: 'renew' is for cases without lease-covers-work: with that gate beats come "
+                                      "`keep` renews three times per lease"},
         {"queue q lease 3s attempts 0", "1:27: expected a number of attempts from 1 to 65535"},
         {"queue q lease 3s attempts 65535\nat 5s: pause q", ""},
         {"queue q lease 3s attempts 65536", "1:27: expected a number of attempts from 1 to 65535"},
