@@ -118,7 +118,7 @@ says 'holds'
 check "the trace of another fault" 0 trace paused.fence --case checked --with store-token --fault="$line=at 1s: crash w1"
 says 'w1 crashes'
 check "a line without a fault" 2 run paused.fence --fault 1=none
-complains "--fault 1: that line holds no fault; there is one in line $line"
+complains "--fault 1: that line has no fault; there is one in line $line"
 check "a fault that does not read" 2 run paused.fence --fault "$line=before w1 writes ledgr: pause w1"
 complains "--fault $line: column 18: unknown"
 check "a line's fault twice" 2 run paused.fence --fault "$line=none" --fault "$line=none"

@@ -19,7 +19,7 @@ static void check_twice(struct compile *c, const struct token *at, uint32_t firs
 {
     for (uint32_t i = first_choice; i < c->choices.n; i++)
         if (c->choices.row[i].text == text)
-            complain(c, at, "this choice stands on line %u already", c->choices.row[i].line);
+            complain(c, at, "this choice is already on line %u", c->choices.row[i].line);
     if (c->choices.n - first_choice >= CHOICES_MAX)
         complain(c, at, "a question has at most %u choices", CHOICES_MAX);
 }
@@ -36,7 +36,7 @@ static void take_answer(struct compile *c, struct ask_choice *choice)
     struct expr x = take_expr(c);
     c->in_expectation = false;
     if (!c->bad && x.type != TYPE_BOOL)
-        complain(c, at, "behind 'if' stands a comparison, asked at the end of the run; a line of the trace is none");
+        complain(c, at, "a choice needs a comparison after 'if', not an event; it is checked at the end of the run");
     choice->expr = x.first;
 }
 
@@ -53,7 +53,7 @@ static void take_choice(struct compile *c, uint32_t first_choice)
     check_twice(c, at, first_choice, choice.text);
     need_word(c, "if");
     if (!c->bad && c->t->kind == T_END)
-        complain_expected(c, "what is true at the end if this is the answer");
+        complain_expected(c, "the condition that makes this choice right");
     take_answer(c, &choice);
     statement_end(c);
     if (!c->bad)
@@ -79,10 +79,10 @@ static bool take_choices(struct compile *c, const struct line *ask, uint32_t fir
 static void check_count(struct compile *c, const struct token *at, uint32_t n)
 {
     if (n == 0)
-        complain(c, at,
-                 "this question has no choices in case '%.40s': two or more stand indented below it, "
-                 "as in \"yes\" if ledger = 1",
-                 c->out->name);
+        complain(
+            c, at,
+            "this question has no choices in case '%.40s'; indent two or more below it, as in \"yes\" if ledger = 1",
+            c->out->name);
     else if (n == 1)
         complain(c, at, "this question has one choice in case '%.40s': it needs two or more", c->out->name);
 }
@@ -140,6 +140,7 @@ void check_ask_times(const struct checks *checks, struct diags *d)
         char until[48];
         duration_format(one->until, until, sizeof until);
         if (!one->comes)
-            diag_add(d, one->place, "this time never comes: the run ends at the latest at 'until %s'", until);
+            diag_add(d, one->place, "this time is after the end of the run; use an earlier time, or raise 'until %s'",
+                     until);
     }
 }

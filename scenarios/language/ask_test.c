@@ -152,7 +152,7 @@ TEST("slips in the line of a question are told where they stand")
         {"ask at 5s \"?\" now\n" YES, "1:15: expected the end of the line, found 'now'"},
         {"ask at 5s \"?\":\n" YES, "1:14: expected the end of the line, found ':'"},
         {"until 4s\n" ASK YES "  \"no\" if ledger = 2",
-         "2:8: this time never comes: the run ends at the latest at 'until 4s'"},
+         "2:8: this time is after the end of the run; use an earlier time, or raise 'until 4s'"},
     };
     CHECK_SLIPS(slips, line_problem);
 }
@@ -160,33 +160,32 @@ TEST("slips in the line of a question are told where they stand")
 TEST("slips in choices are told where they stand")
 {
     static const struct slip slips[] = {
-        {"ask at 5s \"?\"", "1:1: this question has no choices in case 'plain': two or more stand indented below it, "
-                            "as in \"yes\" if ledger = 1"},
+        {"ask at 5s \"?\"",
+         "1:1: this question has no choices in case 'plain'; indent two or more below it, as in \"yes\" if ledger = 1"},
         {ASK YES, "1:1: this question has one choice in case 'plain': it needs two or more"},
-        {ASK YES "  \"yes\" if ledger = 2", "3:3: this choice stands on line 16 already"},
+        {ASK YES "  \"yes\" if ledger = 2", "3:3: this choice is already on line 16"},
         {ASK YES "  no if ledger = 2", "3:3: expected a choice, as in \"yes\" if ledger = 1, found 'no'"},
         {ASK YES "  \"no\"", "3:7: expected 'if', found the end of the line"},
         {ASK YES "  \"no\" fi ledger = 2", "3:8: unknown word 'fi'; did you mean 'if'?"},
-        {ASK YES "  \"no\" if",
-         "3:10: expected what is true at the end if this is the answer, found the end of the line"},
+        {ASK YES "  \"no\" if", "3:10: expected the condition that makes this choice right, found the end of the line"},
         {ASK "  \"no\" if\n" YES,
-         "2:10: expected what is true at the end if this is the answer, found the end of the line"},
+         "2:10: expected the condition that makes this choice right, found the end of the line"},
         {ASK YES "  \"no\" if effect \"charge crd\" once",
          "3:18: no step has the effect \"charge crd\"; did you mean \"charge card\"?"},
         {ASK YES "  \"no\" if effect \"mail\" 0 times",
          "3:18: warning: no step has the effect \"mail\", so it can never happen; the file has \"charge card\""},
         {ASK YES "  \"no\" if ledgr = 2", "3:11: unknown value 'ledgr'; did you mean 'ledger'?"},
-        {ASK YES "  \"no\" if ledger/y = 2", "3:11: unknown register (no program touches it) 'ledger/y'; did you mean "
-                                             "'ledger/x'?"},
+        {ASK YES "  \"no\" if ledger/y = 2",
+         "3:11: unknown key (no program uses it) 'ledger/y'; did you mean 'ledger/x'?"},
         {ASK YES "  \"no\" if w1 hold leader",
-         "3:11: behind 'if' stands a comparison, asked at the end of the run; a line of the trace is none"},
+         "3:11: a choice needs a comparison after 'if', not an event; it is checked at the end of the run"},
         {ASK YES "  \"no\" if ledger",
-         "3:11: behind 'if' stands a comparison, asked at the end of the run; a line of the trace is none"},
+         "3:11: a choice needs a comparison after 'if', not an event; it is checked at the end of the run"},
         {ASK YES "  \"no\" if ledger = 2 now", "3:22: expected the end of the line, found 'now'"},
         {ASK YES "  [plane] \"no\" if ledger = 2", "3:4: unknown case or gate 'plane'; did you mean 'plain'?"},
-        {"\"yes\" if ledger = 1", "1:1: a choice stands indented below its question, as in ask at 5s \"Which?\""},
-        {"at 5s: heal\n" YES, "2:3: a choice stands indented below its question, as in ask at 5s \"Which?\""},
-        {"node w3\nw3:\n" YES, "3:3: a choice stands indented below its question, as in ask at 5s \"Which?\""},
+        {"\"yes\" if ledger = 1", "1:1: indent a choice below its question, such as ask at 5s \"Which?\""},
+        {"at 5s: heal\n" YES, "2:3: indent a choice below its question, such as ask at 5s \"Which?\""},
+        {"node w3\nw3:\n" YES, "3:3: indent a choice below its question, such as ask at 5s \"Which?\""},
     };
     CHECK_SLIPS(slips, line_problem);
 }
@@ -216,7 +215,7 @@ TEST("a question's time may lie past the horizon of one case, but not of all")
 {
     CHECK_STR(problem(HEAD WORLD "[a] until 4s\n" ASK YES "  \"no\" if ledger = 2\n"), "");
     CHECK_STR(problem(HEAD WORLD "[a] until 4s\n[a] " ASK YES "  \"no\" if ledger = 2\n"),
-              "11:12: this time never comes: the run ends at the latest at 'until 4s'");
+              "11:12: this time is after the end of the run; use an earlier time, or raise 'until 4s'");
 }
 
 TEST("questions and choices are bounded")

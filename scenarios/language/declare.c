@@ -130,7 +130,7 @@ void option_once(struct compile *c, const char *const *words, uint32_t n, uint32
         if (!at_word(c, words[i]))
             continue;
         if (*seen >> i & 1)
-            complain(c, c->t, "'%s' stands here twice", words[i]);
+            complain(c, c->t, "'%s' appears twice; remove one", words[i]);
         *seen |= UINT32_C(1) << i;
     }
 }
@@ -171,7 +171,7 @@ static void declare_node(struct compile *c, const struct token *at, const char *
         return;
     }
     if (is_header_word(text)) {
-        complain(c, at, "a line that begins with '%s' is never a program: a node needs another name", text);
+        complain(c, at, "'%s' is a reserved word; give the node another name", text);
         return;
     }
     uint32_t index = symbol_declare(c, at, text, SYM_NODE, "node");
@@ -228,7 +228,7 @@ void place_service(struct compile *c, uint32_t service, const struct token *at)
         take_path_text(c, text, sizeof text);
         c->t = now;
         if (word_reserved(text))
-            complain(c, at, "'%.60s' is a word of the language: a node needs another name", text);
+            complain(c, at, "'%.60s' is a reserved word; give the node another name", text);
         place = c->bad ? service : symbol_make(c, text);
         name_used(c, text);
     }
@@ -262,7 +262,7 @@ static int64_t take_voters(struct compile *c)
     const struct token *at = c->t;
     int64_t n = take_count(c, INT64_MIN, INT64_MAX, "a number of voters");
     if (!c->bad && n == 0)
-        complain(c, at, "a quorum of no voters grants nothing: expected 1 to %u", VOTERS_MAX);
+        complain(c, at, "a quorum needs voters: expected 1 to %u", VOTERS_MAX);
     else if (!c->bad && (n < 0 || n > VOTERS_MAX))
         complain(c, at, "expected a number of voters from 1 to %u", VOTERS_MAX);
     return c->bad ? 1 : n;
@@ -310,9 +310,9 @@ static void check_lock(struct compile *c, struct lock_plan *lock, const struct l
     else if (lock->kind == LOCK_QUORUM && l->voters == NULL)
         complain(c, c->t, "a quorum needs voters: expected 'voters' and a number, as in voters 5");
     else if (lock->kind == LOCK_CENTRAL && l->voters != NULL)
-        complain(c, l->voters - 1, "'voters' belongs to a quorum; '%.40s' is central", name->text);
+        complain(c, l->voters - 1, "only a quorum has 'voters', and '%.40s' is central", name->text);
     else if (lock->kind == LOCK_QUORUM && l->at != NULL)
-        complain(c, l->at, "each voter of a quorum has a machine of its own: no 'at'");
+        complain(c, l->at, "each voter of a quorum runs on its own machine; remove 'at'");
     if (!l->has_margin)
         lock->margin = lock->ttl / 100;
     if (!l->has_renew)
@@ -320,7 +320,7 @@ static void check_lock(struct compile *c, struct lock_plan *lock, const struct l
     if (l->has_margin && lock->margin >= lock->ttl)
         complain(c, l->margin, "the margin has to be shorter than the lease");
     if (lock->service_margin > NS_MAX - lock->ttl || lock->lock_delay > NS_MAX - lock->ttl)
-        complain(c, name, "the lease and its margins are longer than 2^53 ns together");
+        complain(c, name, "the lease and its margins add up to more than 104 days (2^53 ns)");
 }
 
 static void declare_voters(struct compile *c, const struct token *name, uint16_t lock, uint32_t n)

@@ -162,7 +162,7 @@ void diag_unknown(struct diags *d, struct place at, const char *what, const char
     } else if (near != NULL) {
         diag_add(d, at, "unknown %s '%.60s'; did you mean '%s'?", what, word, near);
     } else if (n == 0) {
-        diag_add(d, at, "unknown %s '%.60s': there is none here", what, word);
+        diag_add(d, at, "unknown %s '%.60s'; none is declared", what, word);
     } else {
         list_words(all, sizeof all, words, n);
         diag_add(d, at, "unknown %s '%.30s'; expected %s", what, word, all);

@@ -127,7 +127,7 @@ name_id take_object(struct compile *c, uint32_t verb)
     if (c->t->kind == T_STRING)
         return take_job_object(c);
     if (verb_of_job_alone(verb)) {
-        complain(c, c->t, "a job stands here, in double quotes, as in %s \"%.60s\"", c->t[-1].text, c->t->text);
+        complain(c, c->t, "expected a job's name in double quotes, as in %s \"%.60s\"", c->t[-1].text, c->t->text);
         return NONE16;
     }
     bool row = verb_of_register(verb) || verb == V_INSERTS || verb == V_SETS || c->t[1].kind == T_SLASH;
@@ -145,8 +145,8 @@ static void check_place(struct compile *c, const struct token *at, uint32_t verb
 {
     uint8_t flags = verb < VERBS ? verb_table[verb].flags : 0;
     if (!c->bad && !(flags & (before ? VERB_BEFORE : VERB_AFTER)))
-        complain(c, at, "nothing can come %s '%s'%s", before ? "before" : "after", at->text,
-                 before && flags & VERB_AFTER ? "; say 'after'" : "");
+        complain(c, at, "'%s' cannot be used with '%s'%s", before ? "before" : "after", at->text,
+                 before && flags & VERB_AFTER ? "; use 'after'" : "");
 }
 
 void take_event(struct compile *c, bool before, struct event *out)

@@ -79,7 +79,8 @@ static void field_unknown(struct compile *c, const struct verb *verb, uint32_t f
     if (c->t->kind == T_WORD && n > 0)
         complain_unknown(c, c->t, "detail", words, n);
     else
-        complain_expected(c, n > 0 ? "a detail, in the order of the trace" : "the end of the line");
+        complain_expected(c, n > 0 ? "a detail of the event, in the order that `trace` prints them"
+                                   : "the end of the line");
 }
 
 /* A bare name: of a node, thread, service, register, row, message, error ... */
@@ -223,7 +224,7 @@ static void visit_leader(struct compile *c, uint32_t symbol, void *first_id)
 {
     const struct symbol *s = symbol_at(c, symbol);
     if (s->kinds & (SYM_STORE | SYM_QUEUE | SYM_TABLE))
-        complain(c, c->t - 1, "a %s is no leader and has no vote",
+        complain(c, c->t - 1, "a %s cannot lead or vote; name a node or a voter",
                  s->kinds & SYM_STORE   ? "store"
                  : s->kinds & SYM_QUEUE ? "queue"
                                         : "table");
@@ -262,13 +263,13 @@ static void take_condition(struct compile *c, struct expectation *e)
     e->what = EXPECT_EXPR;
     e->expr = x.first;
     if (!c->bad && x.type != TYPE_BOOL)
-        complain(c, at, "expected a comparison, or a line of the trace");
+        complain(c, at, "expected a comparison, or an event as `trace` prints it");
 }
 
 static void take_what(struct compile *c, struct expectation *e)
 {
     if (c->t->kind == T_END)
-        complain_expected(c, "what must be true");
+        complain_expected(c, "a condition or an event");
     else if (at_word(c, "effect"))
         take_effect(c, e);
     else if (at_word(c, "no"))
@@ -276,7 +277,7 @@ static void take_what(struct compile *c, struct expectation *e)
     else if (at_word(c, "job") && c->t[1].kind == T_STRING)
         take_condition(c, e);
     else if (at_word(c, "job") && c->t[1].kind == T_WORD && symbol_find(c, "job") == NONE32)
-        complain(c, &c->t[1], "a job's name stands in double quotes, as in job \"%.60s\"", c->t[1].text);
+        complain(c, &c->t[1], "put the job's name in double quotes, as in job \"%.60s\"", c->t[1].text);
     else if (pattern_is_next(c))
         take_pattern(c, e);
     else
@@ -299,11 +300,11 @@ static void check_above(struct compile *c)
     const struct token *at = line_start(c->s, c->line);
     static const char counts[] = "'within' counts from the expectation above it";
     if (!c->has_above)
-        complain(c, at, "%s, and in case %.40s this one stands first", counts, c->out->name);
+        complain(c, at, "%s, but in case %.40s there is none", counts, c->out->name);
     else if (c->above == EXPECT_END)
-        complain(c, at, "%s, and this one stands below 'at end', when nothing more can come", counts);
+        complain(c, at, "%s, but nothing happens after 'at end'", counts);
     else if (c->above == EXPECT_ALWAYS)
-        complain(c, at, "%s, and this one stands below 'always', which has no time", counts);
+        complain(c, at, "%s, but 'always' has no time", counts);
 }
 
 void compile_expectation(struct compile *c, enum expect_when when, ns time, const struct event *event)
@@ -330,7 +331,7 @@ void compile_expectation(struct compile *c, enum expect_when when, ns time, cons
     c->in_expectation = false;
     statement_end(c);
     if (when == EXPECT_ALWAYS && e.what != EXPECT_EXPR)
-        complain(c, at, "behind 'always: expect' stands a comparison, asked after every event");
+        complain(c, at, "'always: expect' needs a comparison, not an event");
     if (c->bad)
         return;
     e.trigger = note_trigger(c, event);
@@ -352,16 +353,16 @@ static uint32_t take_invariant(struct compile *c, bool sign)
             if (!w->built)
                 complain(c, at, "'%s' is not in this version yet", w->name);
             else if (sign && w->kind != INV_SIGN)
-                complain(c, at, "'%s' has to hold in every case that 'holds': only signs are named here", w->name);
+                complain(c, at, "'holds' already includes '%s'; name only warnings here", w->name);
             return i;
         }
         if (w->built && (!sign || w->kind == INV_SIGN))
             words[n++] = w->name;
     }
     if (c->t->kind == T_WORD)
-        complain_unknown(c, c->t, sign ? "sign" : "invariant", words, n);
+        complain_unknown(c, c->t, sign ? "warning" : "rule", words, n);
     else
-        complain_expected(c, sign ? "the name of a sign" : "the name of an invariant");
+        complain_expected(c, sign ? "the name of a warning" : "the name of a rule");
     return 0;
 }
 
@@ -373,13 +374,13 @@ static void take_violation(struct compile *c)
     v.invariant = take_invariant(c, false);
     for (uint32_t i = 0; i < c->out->n_expected; i++)
         if (c->out->expected[i].invariant == v.invariant)
-            complain(c, at, "'%s' stands here twice", at->text);
+            complain(c, at, "'%s' appears twice; remove one", at->text);
     if (take_word(c, "by"))
         v.by = take_actor(c, &symbol);
     if (take_word(c, "at"))
         take_range(c, &v.from, &v.to);
     if (!c->bad && c->out->n_expected == VIOLATIONS_MAX)
-        complain(c, at, "a case names at most %d invariants", VIOLATIONS_MAX);
+        complain(c, at, "a case can name at most %d rules", VIOLATIONS_MAX);
     if (c->bad)
         return;
     c->out->expected[c->out->n_expected++] = v;
@@ -392,7 +393,7 @@ static void take_sign(struct compile *c)
     const struct token *at = c->t;
     uint32_t sign = take_invariant(c, true);
     if (c->out->signs >> sign & 1)
-        complain(c, at, "'%s' stands here twice", at->text);
+        complain(c, at, "'%s' appears twice; remove one", at->text);
     c->out->signs |= UINT32_C(1) << sign;
 }
 

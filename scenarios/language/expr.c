@@ -14,7 +14,7 @@
 #include "scenarios/language/compile.h"
 
 static const char *const type_names[] = {"a value",     "none",    "a number", "a duration", "a text",
-                                         "a yes or no", "a grant", "a job",    "a batch",    "a row"};
+                                         "a condition", "a grant", "a job",    "a batch",    "a row"};
 
 /* --- code -------------------------------------------------------------------------------------------- */
 
@@ -25,7 +25,7 @@ static struct expr push(struct compile *c, struct expr_op op, enum value_type ty
     struct expr e = {c->exprs.n, (uint8_t)type, op.code == EX_CONST, op.imm};
     *LIST_ADD(c->arena, &c->exprs) = op;
     if (++c->stack > EXPR_STACK)
-        complain(c, c->t, "this expression needs more than %d values at once", EXPR_STACK);
+        complain(c, c->t, "this expression needs more than %d values at once; split it up", EXPR_STACK);
     return e;
 }
 
@@ -61,7 +61,7 @@ static enum value_type check_types(struct compile *c, const struct token *at, en
     bool known = a.type != TYPE_ANY && b.type != TYPE_ANY;
     if (op == EX_AND || op == EX_OR) {
         if ((a.type != TYPE_BOOL && a.type != TYPE_ANY) || (b.type != TYPE_BOOL && b.type != TYPE_ANY))
-            complain(c, at, "'%s' stands between comparisons, not between %s and %s", at->text, type_names[a.type],
+            complain(c, at, "'%s' joins comparisons; it cannot join %s and %s", at->text, type_names[a.type],
                      type_names[b.type]);
         return TYPE_BOOL;
     }
@@ -70,7 +70,7 @@ static enum value_type check_types(struct compile *c, const struct token *at, en
         return TYPE_BOOL;
     bool ordered = op != EX_EQ && op != EX_NE;
     if ((ordered && (!is_number(a.type) || !is_number(b.type))) || (known && a.type != b.type))
-        complain(c, at, "'%s' cannot stand between %s and %s", at->text, type_names[a.type], type_names[b.type]);
+        complain(c, at, "'%s' cannot be used between %s and %s", at->text, type_names[a.type], type_names[b.type]);
     if (!arithmetic)
         return TYPE_BOOL;
     return a.type == TYPE_ANY ? (enum value_type)b.type : (enum value_type)a.type;
@@ -111,7 +111,7 @@ static struct expr fold_binary(struct compile *c, const struct token *at, enum e
 {
     int64_t value = 0;
     if (!fold(op, a.value, b.value, &value) || (type == TYPE_NS && (value > NS_MAX || value < -NS_MAX)))
-        complain(c, at, "this is too large a number");
+        complain(c, at, "this number is too large");
     if (c->exprs.n < a.first + 2)
         return a;
     c->exprs.n = a.first;
@@ -136,13 +136,13 @@ static struct expr unary(struct compile *c, const struct token *at, enum expr_co
 {
     bool fits = op == EX_NOT ? a.type == TYPE_BOOL || a.type == TYPE_ANY : is_number(a.type);
     if (!fits)
-        complain(c, at, "'%s' cannot stand before %s", at->text, type_names[a.type]);
+        complain(c, at, "'%s' cannot be used before %s", at->text, type_names[a.type]);
     if (c->bad || (a.constant && op == EX_NEG && c->exprs.n == 0))
         return a;
     if (a.constant) { /* the constant is the last op */
         struct expr_op *last = &c->exprs.row[c->exprs.n - 1];
         if (op == EX_NEG && last->imm == INT64_MIN) {
-            complain(c, at, "this is too large a number");
+            complain(c, at, "this number is too large");
             return a;
         }
         last->imm = op == EX_NEG ? -last->imm : !last->imm;
@@ -182,7 +182,7 @@ static void complain_keys(struct compile *c, const struct token *at, uint16_t st
 {
     for (uint32_t i = 0; i < c->registers.n; i++)
         if (c->registers.row[i].store == store)
-            complain(c, at, "store '%.60s' has keys: say %.130s", name_text(c, c->stores.row[store].name),
+            complain(c, at, "store '%.60s' has keys; name one, as in %.130s", name_text(c, c->stores.row[store].name),
                      name_text(c, c->registers.row[i].name));
 }
 
@@ -204,7 +204,7 @@ static uint16_t register_known(struct compile *c, const struct token *at, uint16
     for (uint32_t i = 0; words != NULL && i < n; i++)
         words[i] = name_text(c, c->registers.row[i].name);
     if (!c->bad && words != NULL)
-        diag_unknown(c->diags, token_place(at), "register (no program touches it)", text, words, n);
+        diag_unknown(c->diags, token_place(at), "key (no program uses it)", text, words, n);
     c->bad = true;
     return 0;
 }
@@ -215,7 +215,7 @@ static uint16_t take_store_key(struct compile *c, const char **key)
     uint32_t index = take_path(c, SYM_STORE, "store");
     *key = NULL;
     if (take_symbol(c, T_SLASH))
-        *key = take_name(c, "a key behind '/'")->text;
+        *key = take_name(c, "a key after '/'")->text;
     return index == NONE32 ? NONE16 : symbol_at(c, index)->store;
 }
 
@@ -249,7 +249,7 @@ static struct expr primary_register(struct compile *c)
     uint32_t index = symbol_find(c, at->text);
     uint16_t store = symbol_at(c, index)->store;
     if (!c->in_expectation && !c->in_require) {
-        complain(c, at, "a program does not see into a store: read it first, as in read %.30s as x", at->text);
+        complain(c, at, "a program must read a stored value before it uses it, as in read %.30s as x", at->text);
         return expr_none();
     }
     bool mark = at[1].kind == T_DOT && token_is(&at[2], "token");
@@ -303,7 +303,7 @@ static struct expr whole_variable(struct compile *c, const struct token *at, uin
     const struct variable *v = &c->vars.row[index];
     bool named = v->type == TYPE_JOB || v->type == TYPE_ROW; /* its value is its name, or key */
     if (v->type == TYPE_GRANT)
-        complain(c, at, "'%.40s' is a grant: say %.40s.token", at->text, at->text);
+        complain(c, at, "'%.40s' is a grant, not a value; write %.40s.token for its token", at->text, at->text);
     else if (v->type == TYPE_BATCH)
         complain(c, at, "'%.40s' is a batch: take its jobs one by one, as in for job in %.40s:", at->text, at->text);
     return push_client(c, EX_VAR, (uint16_t)index, named ? TYPE_TEXT : (enum value_type)v->type);
@@ -345,7 +345,7 @@ static uint32_t column_here(struct compile *c)
     if (c->has_row || column == NONE32)
         return column;
     if (variable_find(c, c->t->text) == NONE32)
-        complain(c, c->t, "'%.60s' is a column: a row that is inserted has no values before", c->t->text);
+        complain(c, c->t, "column '%.60s' has no value yet, because the row is new", c->t->text);
     return NONE32;
 }
 
@@ -371,8 +371,7 @@ static struct expr primary_cell(struct compile *c)
     const struct token *at = c->t;
     uint16_t table = table_at(c, at);
     if (!c->in_expectation)
-        complain(c, at, "a program does not see into a table: read the row first, as in read %.30s/... as row",
-                 at->text);
+        complain(c, at, "a program must read a row before it uses it, as in read %.30s/... as row", at->text);
     uint16_t row = take_row(c);
     if (!c->bad && c->t->kind != T_DOT)
         complain_expected(c, "'.' and a column");
@@ -413,7 +412,7 @@ static struct expr primary_job(struct compile *c)
         uint32_t node = take_path(c, SYM_NODE, "node");
         by = node == NONE32 ? 0 : 1 + symbol_at(c, node)->program;
         if (phase != JOB_RUNNING && phase != JOB_DONE)
-            complain(c, at + 1, "'by' stands behind 'completed' and 'running'");
+            complain(c, at + 1, "'by' can only follow 'completed' or 'running'");
     }
     if (c->bad)
         return expr_none();
@@ -456,7 +455,7 @@ static struct expr primary_holds(struct compile *c)
     bool holds = !c->bad && token_is(c->t, "holds");
     c->t += !c->bad;
     if (!c->bad && !holds && table_at(c, c->t) != NONE16)
-        complain(c, c->t, "nobody believes in a row: a table's client has no check of its own; say 'holds'");
+        complain(c, c->t, "'believes' does not apply to a row of a table; use 'holds'");
     uint16_t resource = take_resource(c);
     if (c->bad)
         return expr_none();
@@ -486,7 +485,7 @@ static struct expr primary_clock(struct compile *c)
                             : token_is(c->t, "monotonic") ? CLOCK_MONOTONIC
                                                           : CLOCK_BOOTTIME;
     if (!c->in_let)
-        complain(c, c->t, "a clock is read by 'let', as in let t = %s", c->t->text);
+        complain(c, c->t, "read the clock into a variable first, as in let t = %s", c->t->text);
     c->t++;
     return push_arg(c, EX_CLOCK, (uint16_t)clock, TYPE_NS);
 }
@@ -609,7 +608,7 @@ static struct expr parse_primary(struct compile *c)
     if (at->kind != T_MINUS)
         return parse_value(c);
     if (!at->glued)
-        complain(c, at, "a minus sign before a value stands right before it; between two, between spaces");
+        complain(c, at, "write a negative value with no space (-x), and a subtraction with two (a - b)");
     c->t++;
     return c->bad ? expr_none() : unary(c, at, EX_NEG, parse_value(c));
 }
@@ -620,7 +619,7 @@ static struct expr parse_sum(struct compile *c)
     while (!c->bad && (c->t->kind == T_PLUS || c->t->kind == T_MINUS)) {
         const struct token *op = c->t++;
         if (op->glued)
-            complain(c, op, "'%s' between two values stands between spaces", op->text);
+            complain(c, op, "put a space on each side of '%s'", op->text);
         e = binary(c, op, op->kind == T_PLUS ? EX_ADD : EX_SUB, e, parse_primary(c));
     }
     return e;
@@ -634,7 +633,7 @@ static struct expr parse_comparison(struct compile *c)
     const struct token *op = c->t++;
     e = binary(c, op, (enum expr_code)(EX_EQ + (op->kind - T_EQ)), e, parse_sum(c));
     if (!c->bad && c->t->kind >= T_EQ && c->t->kind <= T_GE)
-        complain(c, c->t, "comparisons do not chain: say a < b and b < c");
+        complain(c, c->t, "comparisons cannot be chained; write a < b and b < c");
     return e;
 }
 

@@ -41,7 +41,7 @@ void ids_add_thread(struct compile *c, uint32_t first, uint16_t thread)
 void ids_fit(struct compile *c)
 {
     if (c->ids.n > IDS_MAX)
-        complain(c, c->t, "the faults of a scenario strike at most %u processes, all counted", IDS_MAX);
+        complain(c, c->t, "the faults of a scenario can hit at most %u processes in total", IDS_MAX);
 }
 
 static void visit_services_on(struct compile *c, uint16_t machine, uint32_t first)
@@ -193,7 +193,7 @@ static void fault_pause(struct compile *c)
     if (!take_thread(c))
         c->fault.a = take_processes(c, "node, thread or service");
     else if (c->t->kind == T_WORD && !word_reserved(c->t->text))
-        complain(c, c->t, "a line pauses one thread, or processes: the next thread has a line of its own");
+        complain(c, c->t, "a thread must be paused alone; give it a 'pause' line of its own");
     note_text(c, from);
     take_for(c);
 }
@@ -252,7 +252,7 @@ static void take_slew(struct compile *c)
     c->fault.duration = take_duration(c, 1);
     ns size = c->fault.amount < 0 ? -c->fault.amount : c->fault.amount;
     if (!c->bad && size > c->fault.duration / 2)
-        complain(c, at, "a clock is slewed by at most half of the time that it takes");
+        complain(c, at, "a clock can slew by at most half of the time after 'over'");
 }
 
 static void fault_clock(struct compile *c)
@@ -267,7 +267,7 @@ static void fault_clock(struct compile *c)
     else if (take_word(c, "slews"))
         take_slew(c);
     else if (c->t->kind == T_WORD)
-        complain_unknown(c, c->t, "word behind 'clock'", words, 2);
+        complain_unknown(c, c->t, "word after 'clock'", words, 2);
     else
         complain_expected(c, "'drifts' or 'slews'");
 }
@@ -293,7 +293,7 @@ static void fault_order(struct compile *c)
     need_word(c, "first");
     const struct event *e = c->fault_event;
     if (!c->bad && (e == NULL || e->plan.before || e->plan.verb != V_RESUMES)) {
-        complain(c, c->t - 2, "'%s first' stands behind 'after NAME resumes:'", c->t[-2].text);
+        complain(c, c->t - 2, "'%s first' must follow 'after NAME resumes:'", c->t[-2].text);
         return;
     }
     if (c->bad)
@@ -319,7 +319,8 @@ static void visit_side(struct compile *c, uint16_t machine, void *context)
     const struct side *s = context;
     uint16_t *of = s->first + machine < c->ids.n ? &c->ids.row[s->first + machine] : &c->ids.spare;
     if (*of != 0 && *of != s->number)
-        complain(c, c->t - 1, "'%.40s' is on two sides", name_text(c, c->machines.row[machine].name));
+        complain(c, c->t - 1, "'%.40s' is on two sides of the partition; keep it on one",
+                 name_text(c, c->machines.row[machine].name));
     *of = s->number;
 }
 
@@ -352,7 +353,7 @@ struct link_ends take_link(struct compile *c, bool both_allowed)
     struct link_ends ends = {.from = take_processes(c, "node or service")};
     const struct token *sign = c->t;
     if (both_allowed && sign->kind == T_MINUS && sign->glued)
-        complain(c, sign, "the '-' of a link stands between spaces");
+        complain(c, sign, "put a space on each side of the '-' in a link");
     if (both_allowed && take_symbol(c, T_MINUS))
         ends.both_ways = true;
     else if (!take_symbol(c, T_ARROW))

@@ -50,7 +50,7 @@ static void check_until(struct compile *c)
         const struct program *p = &c->programs.row[c->runners.row[i].program];
         if (p->timeless && c->runners.row[i].thread == NULL)
             diag_add(c->diags, p->repeats,
-                     "this repeats without 'stop', so the run would never end: the file needs 'until', as in until 5m");
+                     "this loop never ends; add 'stop' to it, or end the run with a line such as 'until 5m'");
     }
 }
 
@@ -59,16 +59,18 @@ static void check_size(struct compile *c)
     struct place nowhere = {0, 0, 0};
     uint64_t conns = UINT64_C(2) * c->clients.n * c->services.n;
     if (conns > CONNECTIONS_MAX)
-        diag_add(c->diags, nowhere, "too large: %u threads of programs and %u services make %llu connections, of %u",
+        diag_add(c->diags, nowhere,
+                 "the scenario is too large: %u threads and %u services need %llu connections; the limit is %u",
                  c->clients.n, c->services.n, (unsigned long long)conns, CONNECTIONS_MAX);
     uint64_t vars = 0;
     for (uint32_t i = 0; i < c->clients.n; i++)
         vars += c->clients.row[i].vars;
     if (vars > STATE_VARIABLES_MAX)
-        diag_add(c->diags, nowhere, "too large: the programs have %llu variables together, of %u",
+        diag_add(c->diags, nowhere, "the scenario is too large: its programs have %llu variables; the limit is %u",
                  (unsigned long long)vars, STATE_VARIABLES_MAX);
     if (c->registers.n >= NONE16 || c->threads.n >= NONE16 || c->ids.n > IDS_MAX)
-        diag_add(c->diags, nowhere, "too large: at most 65000 registers and threads, and 4000000 processes in faults");
+        diag_add(c->diags, nowhere,
+                 "the scenario is too large: the limits are 65000 keys and threads, and 4000000 processes in faults");
 }
 
 static uint32_t capacity(const struct compile *c, enum limit_kind kind, uint64_t computed)

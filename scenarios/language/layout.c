@@ -40,7 +40,7 @@ static void runner_add(struct compile *c, uint32_t symbol, void *context)
         if (r->symbol != symbol || (r->thread == NULL) != (thread == NULL) ||
             (thread != NULL && strcmp(thread, r->thread) != 0))
             continue;
-        complain(c, h->at, "'%.40s' has a program already, on line %u", name_text(c, symbol_at(c, symbol)->name),
+        complain(c, h->at, "'%.40s' already has a program, on line %u", name_text(c, symbol_at(c, symbol)->name),
                  r->at->line);
         return;
     }
@@ -56,10 +56,10 @@ static void take_thread(struct compile *c, struct header *h)
     uint32_t index = symbol_find(c, node->text);
     h->thread = node[2].text;
     if (strcmp(h->thread, "keeper") == 0)
-        complain(c, c->t, "'%.40s.keeper' is the thread that 'keep' makes", node->text);
-    else if (strcmp(h->thread, MAIN_THREAD) == 0)
-        complain(c, c->t, "'%.40s.main' is the main thread, whose program stands below '%.40s:'", node->text,
+        complain(c, c->t, "'%.40s.keeper' is the renewal thread that 'keep' starts; give this thread another name",
                  node->text);
+    else if (strcmp(h->thread, MAIN_THREAD) == 0)
+        complain(c, c->t, "'%.40s.main' is the main thread; write its steps below '%.40s:'", node->text, node->text);
     else if (index == NONE32 || !(symbol_at(c, index)->kinds & SYM_NODE))
         symbol_unknown(c, node, node->text, SYM_NODE, "node");
     c->t += 3;
@@ -250,7 +250,7 @@ static void node_threads(struct compile *c, uint32_t node)
         if (c->programs.row[c->runners.row[mine.row[i]].program].keeps)
             keeper_add(c, &c->runners.row[mine.row[i]], (uint16_t)(first + i));
     if (mine.n > 0 && c->runners.row[mine.row[0]].thread != NULL)
-        complain(c, c->runners.row[mine.row[0]].at, "'%.40s' has a second thread, but no program of its own",
+        complain(c, c->runners.row[mine.row[0]].at, "'%.40s' has a second thread but no main program; add one",
                  name_text(c, symbol_at(c, node)->name));
     else if (mine.n > 0 && !c->arena->failed)
         name_main(c, node, c->runners.row[mine.row[0]].at);

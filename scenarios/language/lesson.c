@@ -49,9 +49,10 @@ static void find_change(struct scenario *s, struct diags *d)
         if (is_of_the_class(t))
             continue;
         if (s->change != s->cases.row[s->to_mend].line)
-            diag_add(d, token_place(line_token(s, &lines[i], 0)),
-                     "one line stands for '%.60s' alone, the one to change, and that is line %u",
-                     s->cases.row[s->to_mend].name, lines[s->change].number);
+            diag_add(
+                d, token_place(line_token(s, &lines[i], 0)),
+                "only one line may be marked for '%.60s' alone (the line that students change), and line %u already is",
+                s->cases.row[s->to_mend].name, lines[s->change].number);
         else
             s->change = i;
     }
@@ -64,7 +65,8 @@ void tree_read_lesson(struct scenario *s, struct diags *d)
             continue;
         if (s->to_mend >= 0)
             diag_add(d, token_place(line_token(s, &s->src.lines.row[s->cases.row[i].line], 0)),
-                     "one case of a file is to be mended, and that is '%.60s'", s->cases.row[s->to_mend].name);
+                     "only one case can have 'until mended', and '%.60s' already has it",
+                     s->cases.row[s->to_mend].name);
         else
             s->to_mend = (int32_t)i;
     }

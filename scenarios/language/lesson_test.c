@@ -74,7 +74,7 @@ TEST("the line to change stands for the case alone; what is asked and expected o
 
 #define MEND "case x violates no-stale-write until mended\n"
 
-#define SITUATION "expected a situation, as in reach pause between-check-and-act \"It stops behind its own check.\""
+#define SITUATION "expected a situation, as in reach pause between-check-and-act \"It pauses after its check.\""
 
 TEST("slips in what is to be mended are told where they stand")
 {
@@ -83,9 +83,9 @@ TEST("slips in what is to be mended are told where they stand")
         {"case x violates no-stale-write until", "1:37: expected 'mended', found the end of the line"},
         {"case x violates no-stale-write until mend", "1:38: unknown word 'mend'; did you mean 'mended'?"},
         {MEND "case y violates no-stale-write until mended",
-         "2:1: one case of a file is to be mended, and that is 'x'"},
+         "2:1: only one case can have 'until mended', and 'x' already has it"},
         {MEND "[x] lock a central ttl 1s\n[x] lock b central ttl 1s",
-         "3:1: one line stands for 'x' alone, the one to change, and that is line 16"},
+         "3:1: only one line may be marked for 'x' alone (the line that students change), and line  already is16"},
         {"scenario \"t\"\n  reach", "2:8: " SITUATION},
         {"scenario \"t\"\n  reach pause", "2:14: " SITUATION},
         {"scenario \"t\"\n  reach pause acquiring", "2:24: expected a text in double quotes"},
@@ -95,7 +95,7 @@ TEST("slips in what is to be mended are told where they stand")
          "2:9: no situation 'sleep:nowhere'; `fencepost list situations` shows all"},
         {"scenario \"t\"\n  reach pause acquiring \"x\" y", "2:29: expected the end of the line"},
         {"scenario \"t\"\n  reach pause acquiring \"x\"\n  reach pause acquiring \"x\"",
-         "3:3: 'reach' stands in the file twice"},
+         "3:3: 'reach' appears twice in the file; remove one"},
         {"scenario \"t\"\n  raech pause acquiring \"x\"",
          "2:3: unknown word below 'scenario' 'raech'; did you mean 'reach'?"},
     };

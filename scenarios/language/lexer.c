@@ -78,9 +78,9 @@ static void check_bytes(struct lexer *l)
         if (length == 0)
             complain(l, i, 1, "this is not UTF-8; retype the character, or save the file as UTF-8");
         else if (p[0] == 0)
-            complain(l, i, 1, "a NUL byte: this is not a text file");
+            complain(l, i, 1, "this is a NUL byte; a scenario must be a text file");
         else if (p[0] == '\r')
-            complain(l, i, 1, "a carriage return inside a line; save the file with one kind of line end");
+            complain(l, i, 1, "this line has a carriage return inside it; save the file with one kind of line end");
         else if (control != NULL)
             complain(l, i, length, control);
         i += length;
@@ -209,13 +209,15 @@ static bool all_digits(const char *p, size_t n)
 static void quantity_complain(struct lexer *l, enum quantity q, enum token_kind kind, size_t at, size_t n)
 {
     if (q == Q_TOO_FINE)
-        complain(l, at, n, kind == T_PPM ? "finer than a thousandth of a ppm" : "finer than a nanosecond");
+        complain(l, at, n,
+                 kind == T_PPM ? "this rate is too precise; the smallest step is 0.001ppm"
+                               : "this duration is too precise; the smallest step is 1ns");
     else if (kind == T_PPM)
-        complain(l, at, n, "a clock's rate is off by 500000ppm at most");
+        complain(l, at, n, "a clock can drift by at most 500000ppm");
     else if (kind == T_DURATION)
-        complain(l, at, n, "longer than 2^53 ns, which is 104 days");
+        complain(l, at, n, "this duration is too long; the limit is 104 days (2^53 ns)");
     else
-        complain(l, at, n, "a number larger than 9223372036854775807");
+        complain(l, at, n, "this number is too large; the limit is 9223372036854775807");
 }
 
 /* A run that begins with a digit: number, duration, ppm, or a name after all. */
@@ -237,7 +239,7 @@ static void lex_quantity(struct lexer *l, size_t from, size_t name_end)
     if (q == Q_NONE) {
         kind = T_WORD;
         if (end != name_end)
-            complain(l, from, n, "no number: a duration has a unit, as in 10.5s; the units are h m s ms us ns");
+            complain(l, from, n, "expected a whole number, or a duration such as 10.5s; the units are h m s ms us ns");
     } else if (q != Q_OK) {
         quantity_complain(l, q, kind, from, n);
     }
@@ -263,7 +265,7 @@ static void lex_name(struct lexer *l)
     while (end < l->n && is_name(l->text[end]) && !(l->text[end] == '-' && end + 1 < l->n && l->text[end + 1] == '>'))
         end++;
     if (end - from > NAME_BYTES_MAX)
-        complain(l, from, end - from, "a name longer than 64 bytes");
+        complain(l, from, end - from, "this name is longer than 64 bytes");
     if (is_digit(l->text[from]) && !behind_path(l)) {
         lex_quantity(l, from, end);
         return;
@@ -304,11 +306,11 @@ static void lex_string(struct lexer *l)
             i++;
             c = i < l->n ? l->text[i] : 0;
             if (c != '"' && c != '\\') {
-                complain(l, i - 1, 1, "in a text \\ stands only before \" and \\");
+                complain(l, i - 1, 1, "in a text, \\ can only come before \" or \\");
                 break;
             }
         } else if (c == '\t') {
-            complain(l, i, 1, "a tab in a text");
+            complain(l, i, 1, "a text cannot contain a tab; use spaces");
         }
         buffer[n++] = c;
         i++;
@@ -327,7 +329,7 @@ static void lex_ordinal(struct lexer *l)
         end++;
     int64_t value = 0;
     if (scale(l->text, from + 1, end, end, 1, COUNT_MAX, &value) != Q_OK || value == 0)
-        complain(l, from, end - from, "an ordinal is #1 to #1000000000");
+        complain(l, from, end - from, "expected a count from #1 to #1000000000");
     struct token *t = token_add(l, T_ORDINAL, from, end - from);
     t->value = value;
     t->text = word_text(l, l->text + from, end - from);
@@ -409,7 +411,7 @@ static size_t lex_indent(struct lexer *l)
     size_t indent = 0;
     while (indent < l->n && (l->text[indent] == ' ' || l->text[indent] == '\t')) {
         if (l->text[indent] == '\t')
-            complain(l, indent, 1, "a tab in the indentation; use spaces");
+            complain(l, indent, 1, "this line is indented with a tab; use spaces");
         indent++;
     }
     return indent;
@@ -471,7 +473,7 @@ static bool lex_line(struct lexer *l, struct nesting *open, bool blank_before)
     if (l->n == 0)
         return false;
     if (l->n > LINE_BYTES_MAX) {
-        complain(l, LINE_BYTES_MAX, 1, "a line longer than 4096 bytes");
+        complain(l, LINE_BYTES_MAX, 1, "this line is longer than 4096 bytes");
         return true;
     }
     check_bytes(l);

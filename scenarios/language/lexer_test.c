@@ -66,11 +66,11 @@ TEST("a duration at the limit is read, above it and below a nanosecond refused")
 {
     CHECK_EQ(value_of("9007199254740992ns"), NS_MAX);
     CHECK_EQ(value_of("9007199.254740992s"), NS_MAX);
-    CHECK_STR(said("x 9007199254740993ns"), "1:3:18 longer than 2^53 ns, which is 104 days");
-    CHECK_STR(said("9007199.254740993s"), "1:1:18 longer than 2^53 ns, which is 104 days");
-    CHECK_STR(said("99999999999999999999999h"), "1:1:24 longer than 2^53 ns, which is 104 days");
-    CHECK_STR(said("0.0000000001s"), "1:1:13 finer than a nanosecond");
-    CHECK_STR(said("0.5ns"), "1:1:5 finer than a nanosecond");
+    CHECK_STR(said("x 9007199254740993ns"), "1:3:18 this duration is too long; the limit is 104 days (2^53 ns)");
+    CHECK_STR(said("9007199.254740993s"), "1:1:18 this duration is too long; the limit is 104 days (2^53 ns)");
+    CHECK_STR(said("99999999999999999999999h"), "1:1:24 this duration is too long; the limit is 104 days (2^53 ns)");
+    CHECK_STR(said("0.0000000001s"), "1:1:13 this duration is too precise; the smallest step is 1ns");
+    CHECK_STR(said("0.5ns"), "1:1:5 this duration is too precise; the smallest step is 1ns");
     CHECK_EQ(value_of("1.0000000000000s"), NS_PER_S);
 }
 
@@ -79,8 +79,9 @@ TEST("units in the wrong order, or unknown ones, make no duration")
     CHECK_EQ(lexed("30s1m")->kind, T_WORD);
     CHECK_EQ(lexed("10sec")->kind, T_WORD);
     CHECK_EQ(lexed("5s5s")->kind, T_WORD);
-    CHECK_STR(said("1.5"), "1:1:3 no number: a duration has a unit, as in 10.5s; the units are h m s ms us ns");
-    CHECK_STR(said("1.5s5ms"), "1:1:7 no number: a duration has a unit, as in 10.5s; the units are h m s ms us ns");
+    CHECK_STR(said("1.5"), "1:1:3 expected a whole number, or a duration such as 10.5s; the units are h m s ms us ns");
+    CHECK_STR(said("1.5s5ms"),
+              "1:1:7 expected a whole number, or a duration such as 10.5s; the units are h m s ms us ns");
 }
 
 TEST("a duration prints in its simplest form, which reads back as the same")
@@ -112,15 +113,15 @@ TEST("a duration prints in its simplest form, which reads back as the same")
 TEST("numbers, rates and ordinals are read up to their limits")
 {
     CHECK_EQ(value_of("9223372036854775807"), INT64_MAX);
-    CHECK_STR(said("9223372036854775808"), "1:1:19 a number larger than 9223372036854775807");
+    CHECK_STR(said("9223372036854775808"), "1:1:19 this number is too large; the limit is 9223372036854775807");
     CHECK_EQ(value_of("200ppm"), 200000);
     CHECK_EQ(value_of("0.5ppm"), 500);
     CHECK_EQ(value_of("500000ppm"), 500000000);
-    CHECK_STR(said("500001ppm"), "1:1:9 a clock's rate is off by 500000ppm at most");
-    CHECK_STR(said("0.0001ppm"), "1:1:9 finer than a thousandth of a ppm");
+    CHECK_STR(said("500001ppm"), "1:1:9 a clock can drift by at most 500000ppm");
+    CHECK_STR(said("0.0001ppm"), "1:1:9 this rate is too precise; the smallest step is 0.001ppm");
     CHECK_EQ(value_of("#1000000000"), 1000000000);
-    CHECK_STR(said("#0"), "1:1:2 an ordinal is #1 to #1000000000");
-    CHECK_STR(said("#1000000001"), "1:1:11 an ordinal is #1 to #1000000000");
+    CHECK_STR(said("#0"), "1:1:2 expected a count from #1 to #1000000000");
+    CHECK_STR(said("#1000000001"), "1:1:11 expected a count from #1 to #1000000000");
 }
 
 static void check_kinds(const char *text, const uint8_t *kinds)
@@ -165,11 +166,11 @@ TEST("a # before a digit is an ordinal, any other begins a comment")
 TEST("texts know two escapes and no raw control characters")
 {
     CHECK_STR(lexed("\"say \\\"a\\\\b\\\"\"")->text, "say \"a\\b\"");
-    CHECK_STR(said("x \"\\n\""), "1:4:1 in a text \\ stands only before \" and \\");
+    CHECK_STR(said("x \"\\n\""), "1:4:1 in a text, \\ can only come before \" or \\");
     CHECK_STR(said("x \"open"), "1:3:5 this text has no closing \"");
     CHECK_STR(said("x \"a\tb\""), "1:5:1 a tab in a text");
     CHECK_STR(said("x \"a\001b\""), "1:5:1 a control character");
-    CHECK_STR(said("x \"\\"), "1:4:1 in a text \\ stands only before \" and \\");
+    CHECK_STR(said("x \"\\"), "1:4:1 in a text, \\ can only come before \" or \\");
 }
 
 #define NOT_UTF8 "this is not UTF-8; retype the character, or save the file as UTF-8"
@@ -179,7 +180,7 @@ TEST("bytes that are no text are refused where they stand")
     lex("a\nb\0c\n", 6);
     CHECK_EQ(diags.row[0].line, 2);
     CHECK_EQ(diags.row[0].column, 2);
-    CHECK_STR(diags.row[0].text, "a NUL byte: this is not a text file");
+    CHECK_STR(diags.row[0].text, "this is a NUL byte; a scenario must be a text file");
     CHECK_STR(said("a \xff"), "1:3:1 " NOT_UTF8);
     CHECK_STR(said("a \xc0\x80"), "1:3:1 " NOT_UTF8);
     CHECK_STR(said("a \xed\xa0\x80"), "1:3:1 " NOT_UTF8);
@@ -195,7 +196,7 @@ TEST("bytes that are no text are refused where they stand")
     CHECK_STR(said("w\xc3\xa4"),
               "1:2:2 '\xc3\xa4' (U+00E4) is allowed only in texts and comments; names use a-z, A-Z, 0-9, - and _");
     CHECK_STR(said("a ; b"), "1:3:1 this is a semicolon; delete it, and put each statement on its own line");
-    CHECK_STR(said("a\n\tb"), "2:1:1 a tab in the indentation; use spaces");
+    CHECK_STR(said("a\n\tb"), "2:1:1 this line is indented with a tab; use spaces");
     CHECK_STR(said("a\r\nb\r\n"), "");
 }
 
@@ -240,9 +241,9 @@ static void check_repeated(const char *word, size_t times, uint32_t total, const
 TEST("files, lines and names have limits, each tested at it and above")
 {
     check_repeated("x", NAME_BYTES_MAX, 0, "");
-    check_repeated("x", NAME_BYTES_MAX + 1, 1, "a name longer than 64 bytes");
+    check_repeated("x", NAME_BYTES_MAX + 1, 1, "this name is longer than 64 bytes");
     check_repeated("x ", LINE_BYTES_MAX / 2, 0, "");
-    check_repeated("x  ", LINE_BYTES_MAX / 3 + 2, 1, "a line longer than 4096 bytes");
+    check_repeated("x  ", LINE_BYTES_MAX / 3 + 2, 1, "this line is longer than 4096 bytes");
     check_repeated("x\n", LINES_MAX, 0, "");
     check_repeated("x\n", LINES_MAX + 1, 1, "a scenario has at most 20000 lines");
     check_repeated(" ", FILE_BYTES_MAX, 0, "");

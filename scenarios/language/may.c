@@ -192,7 +192,7 @@ static void may_drift(struct compile *c)
     const struct token *at = c->t;
     c->may.up_to_ppb = take_ppb(c);
     if (!c->bad && c->may.up_to_ppb <= 0)
-        complain(c, at, "this has to be more than 0ppm: a clock may then be off by as much either way");
+        complain(c, at, "this must be more than 0ppm; a search tries both fast and slow clocks");
 }
 
 /* --- the lines ---------------------------------------------------------------------------------------------- */
@@ -221,7 +221,7 @@ void compile_at_most(struct compile *c)
     if (!take_word(c, "fault"))
         need_word(c, "faults");
     if (c->has_at_most)
-        complain(c, at, "'at most' stands in this case twice");
+        complain(c, at, "'at most' appears twice in this case; remove one");
     statement_end(c);
     if (c->bad)
         return;

@@ -180,7 +180,7 @@ TEST("a scenario allows one to 64 faults at a time, and says so once")
         {"at most 3 fautls", "1:11: unknown word 'fautls'; did you mean 'faults'?"},
         {"at most 3", "1:10: expected 'faults', found the end of the line"},
         {"at most 3 faults more", "1:18: expected the end of the line, found 'more'"},
-        {"at most 3 faults\nat most 3 faults", "2:4: 'at most' stands in this case twice"},
+        {"at most 3 faults\nat most 3 faults", "2:4: 'at most' appears twice in this case; remove one"},
         {"param n = 65\nat most n faults", "2:9: expected a number of faults from 1 to 64"},
     };
     CHECK_SLIPS(slips, line_problem);
@@ -204,12 +204,12 @@ TEST("slips behind `may` are told where they stand")
         {"may slow w1", "1:10: unknown service 'w1'; expected leader, leader.1, leader.2, leader.3 or ledger"},
         {"may slow leger", "1:10: unknown service 'leger'; did you mean 'ledger'?"},
         {"may cut w1", "1:11: expected '->' or '-', found the end of the line"},
-        {"may cut w1 -ledger", "1:12: the '-' of a link stands between spaces"},
+        {"may cut w1 -ledger", "1:12: put a space on each side of the '-' in a link"},
         {"may drop up to 5s", "1:10: expected the end of the line, found 'up'"},
         {"may reorder holding", "1:13: expected the end of the line, found 'holding'"},
         {"may step w1", "1:10: expected 'wall', found 'w1'"},
-        {"may drift up to 0ppm", "1:17: this has to be more than 0ppm: a clock may then be off by as much either way"},
-        {"may drift up to -5ppm", "1:17: this has to be more than 0ppm: a clock may then be off by as much either way"},
+        {"may drift up to 0ppm", "1:17: this must be more than 0ppm; a search tries both fast and slow clocks"},
+        {"may drift up to -5ppm", "1:17: this must be more than 0ppm; a search tries both fast and slow clocks"},
         {"may drift up to 1ppm", ""},
         {"may heal", "1:5: unknown fault that may happen 'heal'; expected pause, suspend, crash, partition, cut, "
                      "delay, reorder, drop, duplicate, slow, step or drift"},

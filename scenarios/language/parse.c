@@ -139,7 +139,7 @@ static bool complain_of_choice(struct compile *c)
 {
     if (c->t->kind != T_STRING || !token_is(&c->t[1], "if"))
         return false;
-    complain(c, c->t, "a choice stands indented below its question, as in ask at 5s \"Which?\"");
+    complain(c, c->t, "indent a choice below its question, such as ask at 5s \"Which?\"");
     return true;
 }
 
@@ -285,7 +285,7 @@ static int64_t take_sign(struct compile *c)
     if (c->bad || (c->t->kind != T_MINUS && c->t->kind != T_PLUS))
         return 1;
     if (!c->t->glued) {
-        complain(c, c->t, "the sign stands right before its number, as in %s3s", c->t->text);
+        complain(c, c->t, "remove the space after the sign, as in %s3s", c->t->text);
         return 1;
     }
     return c->t++->kind == T_MINUS ? -1 : 1;

@@ -128,11 +128,11 @@ static void check_kind(struct compile *c, const struct token *t, const struct va
 {
     uint8_t have = v->type < TYPE_GRANT ? TYPE_ANY : v->type, more = (uint8_t)kind.type;
     if (have != more)
-        complain(c, t, "'%.60s' is %s here and %s there: use two names", t->text, kind_name(have), kind_name(more));
+        complain(c, t, "'%.60s' is %s here but %s elsewhere; use two names", t->text, kind_name(have), kind_name(more));
     else if (have == TYPE_ROW && v->table != kind.table)
-        complain(c, t, "'%.60s' is a row of one table here and of another there: use two names", t->text);
+        complain(c, t, "'%.60s' is used for rows of two tables; use two names", t->text);
     else if (have == TYPE_BATCH && v->table != kind.table)
-        complain(c, t, "'%.60s' is a batch of one queue here and of another there: use two names", t->text);
+        complain(c, t, "'%.60s' is used for batches of two queues; use two names", t->text);
 }
 
 static void variable_declare(struct compile *c, const struct token *t, struct variable_kind kind)
@@ -141,7 +141,7 @@ static void variable_declare(struct compile *c, const struct token *t, struct va
     uint32_t index = symbol_find(c, t->text);
     c->bad = false;
     if (word_reserved(t->text))
-        complain(c, t, "'%s' is a word of the language: a variable needs another name", t->text);
+        complain(c, t, "'%s' is a reserved word; give the variable another name", t->text);
     else if (index != NONE32 && symbol_at(c, index)->kinds != 0)
         complain_declared(c, t, index, 0);
     if (c->bad)
@@ -270,7 +270,7 @@ static void compile_body(struct compile *c)
     uint32_t index = (uint32_t)(c->line - lines);
     if (!c->bad && c->t->kind != T_END) {
         if (at_word(c, "if") || at_word(c, "repeat") || at_word(c, "else") || at_word(c, "on") || at_word(c, "for"))
-            complain(c, c->t, "'%s' stands on a line of its own", c->t->text);
+            complain(c, c->t, "put '%s' on a line of its own", c->t->text);
         if (!c->bad)
             compile_step(c);
         return;
@@ -313,7 +313,7 @@ static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
     int32_t error = take_error(c);
     for (uint32_t i = 0; i < h->n; i++)
         if (error >= 0 && h->row[i].error == (uint32_t)error)
-            complain(c, word, "there is an 'on %s' above already", word->text);
+            complain(c, word, "there is already an 'on %s' above", word->text);
     bool store = !c->bad && h->n < ERRORS;
     if (store)
         h->row[h->n] = (struct handler){(uint32_t)error, c->code.n};
@@ -351,7 +351,8 @@ static void attach_handlers(struct compile *c, struct block *b, uint32_t start, 
     uint32_t end = c->code.n;
     if (!plain || (end > start && !can_fail(c->code.row[end - 1].op))) {
         block_take(c, b);
-        complain(c, c->t, "'on' stands behind a step that can fail, at the same depth, or first in a program");
+        complain(c, c->t,
+                 "'on' must follow a step that can fail, with the same indentation, or come first in a program");
         return;
     }
     uint32_t over = emit_jump(c, OP_JUMP, NONE32);
@@ -380,12 +381,15 @@ static void compile_lines(struct compile *c, struct block *b)
 
 void step_on(struct compile *c)
 {
-    complain(c, c->t, "'on' stands behind a step that can fail, at the same depth, or first in a program");
+    complain(c, c->t, "'on' must follow a step that can fail, with the same indentation, or come first in a program");
 }
 
 /* --- if, repeat ---------------------------------------------------------------------------------------------- */
 
-void step_else(struct compile *c) { complain(c, c->t, "'else' stands behind the lines of an 'if', at its depth"); }
+void step_else(struct compile *c)
+{
+    complain(c, c->t, "'else' must follow an 'if' block, with the same indentation as the 'if'");
+}
 
 /* True: the branch ends with `stop`. */
 static bool compile_branch(struct compile *c)

@@ -44,7 +44,7 @@ static void job_add(struct compile *c, const struct token *at, uint16_t queue, c
 void complain_other_queue(struct compile *c, const struct token *at, uint16_t job)
 {
     const struct queue_plan *queue = &c->queues.row[c->jobs.row[job].queue];
-    complain(c, at, "the job %.60s is one of queue '%.40s': another queue's has another name",
+    complain(c, at, "job %.60s already belongs to queue '%.40s'; use another name",
              name_text(c, c->jobs.row[job].object), name_text(c, queue->name));
 }
 
@@ -115,7 +115,7 @@ static void queue_option(struct compile *c, struct queue_line *l)
     } else if (take_word(c, "at")) {
         l->at = skip_path(c);
     } else if (at_word(c, "job")) {
-        complain(c, c->t, "a job stands below its queue, on a line of its own");
+        complain(c, c->t, "put the job on its own line, indented below the queue");
     } else if (c->t->kind == T_WORD) {
         complain_unknown(c, c->t, "option of a queue", queue_words, QUEUE_OPTIONS);
     } else {
@@ -130,11 +130,11 @@ static void check_beats(struct compile *c, struct queue_plan *queue, const struc
         return;
     if (!c->bad && queue->lease < LEASE_LEAST)
         complain(c, l->lease,
-                 "a job's lease is at least 3s: beats come every third of it, and two may be lost; only a case "
-                 "without lease-covers-work may have less");
+                 "a job's lease must be at least 3s; for a shorter one, add 'without lease-covers-work' to the case");
     if (l->renew != NULL && !c->is_variant)
-        complain(c, l->renew,
-                 "'renew' is for cases without lease-covers-work: with that gate beats come every third of the lease");
+        complain(
+            c, l->renew,
+            "'renew' needs a case without lease-covers-work; that safeguard always sends three heartbeats per lease");
     queue->renew = queue->lease / 3;
 }
 
@@ -160,7 +160,7 @@ static void queue_jobs(struct compile *c, uint16_t queue)
         if (known != NONE16 && c->jobs.row[known].queue != queue)
             complain_other_queue(c, at, known);
         else if (known != NONE16)
-            complain(c, at, "there is a job %.60s already", name_text(c, c->jobs.row[known].object));
+            complain(c, at, "job %.60s already exists", name_text(c, c->jobs.row[known].object));
         else if (!c->bad)
             job_add(c, at, queue, text, 1);
     } while (!c->bad && c->t->kind != T_END);

@@ -110,9 +110,7 @@ TEST("without lease-covers-work a lease may be short, and beats come only where 
 
 TEST("slips in queues are told where they stand")
 {
-#define SHORT                                                                                               \
-    "a job's lease is at least 3s: beats come every third of it, and two may be lost; only a case without " \
-    "lease-covers-work may have less"
+#define SHORT "a job's lease must be at least 3s; for a shorter one, add 'without lease-covers-work' to the case"
     static const struct slip slips[] = {
         {"queue", "1:6: expected the name of the queue, found the end of the line"},
         {"queue q", "1:8: a queue needs a lease: expected 'lease' and a duration, as in lease 30s"},
@@ -126,25 +124,24 @@ TEST("slips in queues are told where they stand")
         {"queue q lease 3s attempts 0", "1:27: expected a number of attempts from 1 to 65535"},
         {"queue q lease 3s attempts 65535\nat 5s: pause q", ""},
         {"queue q lease 3s attempts 65536", "1:27: expected a number of attempts from 1 to 65535"},
-        {"queue q lease 3s lease 4s", "1:18: 'lease' stands here twice"},
-        {"queue q lease 3s at none", "1:21: 'none' is a word of the language: a node needs another name"},
-        {"queue jobs lease 3s", "1:7: 'jobs' is declared already, as a queue on line 7"},
+        {"queue q lease 3s lease 4s", "1:18: 'lease' appears twice; remove one"},
+        {"queue q lease 3s at none", "1:21: 'none' is a reserved word; give the node another name"},
+        {"queue jobs lease 3s", "1:7: 'jobs' is already declared as a queue on line 7"},
         {"node jobs\nat 5s: pause jobs", ""},
         {"queue q lease 3s\n  jbo \"x\"", "2:3: unknown word below a queue 'jbo'; did you mean 'job'?"},
         {"queue q lease 3s\n  job", "2:6: expected a text in double quotes, found the end of the line"},
-        {"queue q lease 3s\n  job \"b\"",
-         "2:7: the job \"b\" is one of queue 'jobs': another queue's has another name"},
-        {"queue q lease 3s\n  job \"x\" \"x\"", "2:11: there is a job \"x\" already"},
+        {"queue q lease 3s\n  job \"b\"", "2:7: job \"b\" already belongs to queue 'jobs'; use another name"},
+        {"queue q lease 3s\n  job \"x\" \"x\"", "2:11: job \"x\" already exists"},
         {"queue q lease 3s\n  [a] job \"x\"\n  [b] job \"x\"\nat 5s: crash q", ""},
         {"queue q lease 3s\n  job \"\"", "2:7: a job needs a name, as in job \"invoice-42\""},
         {"queue q lease 3s\n  \"x\"", "2:3: expected a job below its queue, as in job \"invoice-42\", found a text"},
-        {"job \"x\"", "1:1: a job stands indented below its queue"},
-        {"queue q lease 3s job \"x\"", "1:18: a job stands below its queue, on a line of its own"},
-        {"queue q lease 3s\n  attempts 3 job \"x\"", "2:14: a job stands below its queue, on a line of its own"},
+        {"job \"x\"", "1:1: indent a job below its queue"},
+        {"queue q lease 3s job \"x\"", "1:18: put the job on its own line, indented below the queue"},
+        {"queue q lease 3s\n  attempts 3 job \"x\"", "2:14: put the job on its own line, indented below the queue"},
         {"queue q\n  job \"x\"\n  attempts 3",
          "1:8: a queue needs a lease: expected 'lease' and a duration, as in lease 30s"},
         {"queue q\n  lease 2999ms\n  job \"x\"", "2:9: " SHORT},
-        {"queue q lease 3s attempts 3\n  attempts 4", "2:3: 'attempts' stands here twice"},
+        {"queue q lease 3s attempts 3\n  attempts 4", "2:3: 'attempts' appears twice; remove one"},
         {"queue q\n  lease 3s\n  margin 3s", "3:10: the margin has to be shorter than the lease"},
         {"queue q lease 3s\n  atempts 3", "2:3: unknown word below a queue 'atempts'; did you mean 'attempts'?"},
     };
@@ -247,11 +244,11 @@ TEST("slips in the steps of workers are told where they stand")
         {"claim jobs as", "1:14: expected the name of a variable, found the end of the line"},
         {"claim jobs 0 as z", "1:12: expected a number of jobs from 1 to 64"},
         {"claim jobs 65 as z", "1:12: expected a number of jobs from 1 to 64"},
-        {"claim jobs try within 5s", "1:16: 'try' and 'within' exclude each other"},
-        {"claim jobs as job as one", "1:19: 'as' stands here twice"},
+        {"claim jobs try within 5s", "1:16: use either 'try' or 'within', not both"},
+        {"claim jobs as job as one", "1:19: 'as' appears twice; remove one"},
         {"claim jobs tyr", "1:12: unknown word here 'tyr'; did you mean 'try'?"},
         {"claim jobs as z", "1:15: warning: variable 'z' is never used"},
-        {"claim jobs 5 as job", "1:17: 'job' is a job here and a batch there: use two names"},
+        {"claim jobs 5 as job", "1:17: 'job' is a job here but a batch elsewhere; use two names"},
         {"heartbeat", "1:10: expected a variable that holds a job, as in claim jobs as job, found the end of the line"},
         {"heartbeat jb", "1:11: unknown job 'jb'; did you mean 'job'?"},
         {"heartbeat z\nclaim jobs as z", "1:11: variable 'z' has no value yet here"},
@@ -263,17 +260,17 @@ TEST("slips in the steps of workers are told where they stand")
         {"write ledger batch", "1:14: 'batch' is a batch: take its jobs one by one, as in for job in batch:"},
         {"write ledger batch.token", "1:14: 'batch' is a batch: take its jobs one by one, as in for job in batch:"},
         {"write ledger job", ""},
-        {"write ledger job + 1", "1:18: '+' cannot stand between a text and a number"},
+        {"write ledger job + 1", "1:18: '+' cannot be used between a text and a number"},
         {"write ledger job.tokn", "1:18: unknown field 'tokn'; did you mean 'token'?"},
-        {"write ledger 1 for job token 5", "1:24: 'token' and 'for' exclude each other: both say whose token it is"},
-        {"let job = 5", "1:5: 'job' is a job here and a value there: use two names"},
+        {"write ledger 1 for job token 5", "1:24: use either 'token' or 'for', not both"},
+        {"let job = 5", "1:5: 'job' is a job here but a value elsewhere; use two names"},
         {"for z in jobs:\n  work 1s", "1:10: expected a batch, as in claim jobs 10 as batch, found 'jobs'"},
         {"for z in job:\n  work 1s", "1:10: 'job' is a job, not a batch"},
         {"for z in batch", "1:15: expected ':', found the end of the line"},
         {"for z in batch:", "1:16: expected steps, on this line or indented below it"},
         {"for z of batch:\n  work 1s", "1:7: expected 'in', found 'of'"},
         {"for 5 in batch:\n  work 1s", "1:5: expected the name of a variable, found '5'"},
-        {"repeat 2: for z in batch: complete z", "1:11: 'for' stands on a line of its own"},
+        {"repeat 2: for z in batch: complete z", "1:11: put 'for' on a line of its own"},
         {"enqueue jobs", "1:13: expected the name of a job in double quotes, as in \"invoice-42\", found the end of "
                          "the line"},
         {"enqueue jobs mail", "1:14: expected the name of a job in double quotes, as in \"invoice-42\", found 'mail'"},
@@ -286,7 +283,7 @@ TEST("slips in the steps of workers are told where they stand")
     };
     CHECK_SLIPS(slips, step_said);
     CHECK_STR(line_said("queue q lease 3s\nw1.two:\n  enqueue q \"b\""),
-              "3:13: the job \"b\" is one of queue 'jobs': another queue's has another name");
+              "3:13: job \"b\" already belongs to queue 'jobs'; use another name");
     CHECK_STR(problem("fencepost 1\ncase a holds\nqueue q lease 3s\nnode w1\nw1:\n  claim q as job\n  keep jb\n"),
               "7:8: unknown job 'jb'; did you mean 'job'?");
 }
@@ -398,16 +395,16 @@ TEST("slips in expectations and triggers about jobs are told where they stand")
         {"at end: expect job \"b\"", "1:23: expected the state of the job, as in completed, found the end of the line"},
         {"at end: expect job \"b\" compelted", "1:24: unknown state of a job 'compelted'; did you mean 'completed'?"},
         {"at end: expect job \"b\" completed by ledger", "1:37: unknown node 'ledger'; expected w1"},
-        {"at end: expect job \"b\" waiting by w1", "1:32: 'by' stands behind 'completed' and 'running'"},
-        {"at end: expect job b completed", "1:20: a job's name stands in double quotes, as in job \"b\""},
+        {"at end: expect job \"b\" waiting by w1", "1:32: 'by' can only follow 'completed' or 'running'"},
+        {"at end: expect job b completed", "1:20: put the job's name in double quotes, as in job \"b\""},
         {"at end: expect w1 holds job \"c\"", "1:29: unknown job 'c'; expected invoice-42 or b"},
         {"at end: expect no leader among jobs", "1:32: unknown node or voter 'jobs'; expected w1 or leader"},
-        {"node jobs\nat end: expect no leader among jobs", "2:32: a queue is no leader and has no vote"},
-        {"before w1 completes invoice-42: heal", "1:21: a job stands here, in double quotes, as in completes "
-                                                 "\"invoice-42\""},
+        {"node jobs\nat end: expect no leader among jobs", "2:32: a queue cannot lead or vote; name a node or a voter"},
+        {"before w1 completes invoice-42: heal",
+         "1:21: expected a job's name in double quotes, as in completes \"invoice-42\""},
         {"before w1 completes \"invoice-43\": heal", "1:21: unknown job 'invoice-43'; did you mean 'invoice-42'?"},
         {"after w1 claims job: heal", "1:17: unknown node, thread or service 'job'; did you mean 'jobs'?"},
-        {"before w1 acquires \"b\": heal", "1:11: nothing can come before 'acquires'; say 'after'"},
+        {"before w1 acquires \"b\": heal", "1:11: 'before' cannot be used with 'acquires'; say 'after'"},
         {"at end: expect jobs returns w1 why failde",
          "1:36: unknown name 'failde'; expected net, w1, leader, ledger or "
          "jobs"},
@@ -468,7 +465,7 @@ TEST("`with progress D` says within which time progress must show")
         {"case c with progress holds", "1:22: expected a duration longer than 0s, as in with progress 1m"},
         {"case c with progress 0s holds", "1:22: expected a duration longer than 0s, as in with progress 1m"},
         {"case c with progress", "1:21: expected a duration longer than 0s, as in with progress 1m"},
-        {"case c with progress 5s progress 6s holds", "1:25: 'progress' stands here twice"},
+        {"case c with progress 5s progress 6s holds", "1:25: 'progress' appears twice; remove one"},
         {"case c with progres 5s holds", "1:13: unknown option 'progres'; did you mean 'progress'?"},
         {"case c without atomic-claim verdict-token violates single-claim and no-lost-job", ""},
         {"case c holds and progress and no-zombie-write", ""},

@@ -51,9 +51,9 @@ static void complain_line(const struct scenario *s, uint32_t number, struct diag
         n += (size_t)snprintf(list + n, sizeof list - n, "%s%u", n == 0 ? "" : ", ", s->src.lines.row[i].number);
     }
     if (found == 0)
-        diag_add(d, nowhere, "--fault %u: this file has no line that holds a fault", number);
+        diag_add(d, nowhere, "--fault %u: this file has no faults", number);
     else
-        diag_add(d, nowhere, "--fault %u: that line holds no fault; there is one in line %s%s", number, list,
+        diag_add(d, nowhere, "--fault %u: that line has no fault; there is one in line %s%s", number, list,
                  found > 6 ? " ..." : "");
 }
 

@@ -81,9 +81,9 @@ TEST("a revision that is none is told in the words of the command line")
         uint32_t line;
         const char *fault, *says;
     } rows[] = {
-        {1, "none", "--fault 1: that line holds no fault; there is one in line 7, 8"},
-        {9, "none", "--fault 9: that line holds no fault; there is one in line 7, 8"},
-        {99, "none", "--fault 99: that line holds no fault; there is one in line 7, 8"},
+        {1, "none", "--fault 1: that line has no fault; there is one in line 7, 8"},
+        {9, "none", "--fault 9: that line has no fault; there is one in line 7, 8"},
+        {99, "none", "--fault 99: that line has no fault; there is one in line 7, 8"},
         {7, "", "--fault 7: expected a fault with its time or event"},
         {7, "pause w1", "--fault 7: expected a fault with its time or event"},
         {7, "at 5s: expect w1 pauses", "--fault 7: expected a fault with its time or event"},
@@ -109,6 +109,6 @@ TEST("a file without faults has none to revise")
     struct diags d;
     struct scenario *s = reads("fencepost 1\ncase a holds\nnode w1\nw1: work 1s\n");
     CHECK(s != NULL && scenario_revised(s, &r, 1, &d) == NULL);
-    CHECK_STR(d.row[0].text, "--fault 3: this file has no line that holds a fault");
+    CHECK_STR(d.row[0].text, "--fault 3: this file has no faults");
     scenario_free(s);
 }

@@ -51,9 +51,9 @@ static void check_lines(struct compile *c)
     for (const struct token *t = c->t; t->kind != T_END; t++) {
         bool begins = t > c->t && t->line != t[-1].line, joins = token_is(t, "and") || token_is(t, "or");
         if (begins && joins && !where)
-            complain(c, t, "'%s' goes on with a 'where', and no 'where' stands above it here", t->text);
+            complain(c, t, "'%s' continues a 'where', but there is no 'where' above it", t->text);
         else if (begins && token_is(t, "and") && either)
-            complain(c, t, "'and' binds more tightly than the 'or' above it: put that in parentheses");
+            complain(c, t, "'and' binds more tightly than the 'or' above it; put the 'or' condition in parentheses");
         open += t->kind == T_LPAREN;
         open -= t->kind == T_RPAREN && open > 0;
         either = either || (where && open == 0 && token_is(t, "or"));
@@ -68,7 +68,7 @@ static uint32_t take_where(struct compile *c)
     if (!c->bad && e.type != TYPE_BOOL && e.type != TYPE_ANY)
         complain(c, at, "'where' needs a comparison");
     if (at_word(c, "where"))
-        complain(c, c->t, "'where' stands here twice: go on with 'and' or 'or'");
+        complain(c, c->t, "'where' appears twice; join the conditions with 'and' or 'or'");
     return e.first;
 }
 
@@ -78,10 +78,10 @@ static void take_set(struct compile *c, uint32_t first_set)
     const struct token *name = take_name(c, "a column and its new value");
     uint32_t column = c->bad ? NONE32 : column_find(c, c->statement_table, name->text);
     if (!c->bad && column == NONE32)
-        complain(c, name, "'%s' is a word of the language: expected a column and its new value", name->text);
+        complain(c, name, "'%s' is a reserved word; expected a column and its new value", name->text);
     for (uint32_t i = first_set; i < c->sets.n && !c->bad; i++)
         if (c->sets.row[i].column == column)
-            complain(c, name, "column '%.60s' stands here twice", name->text);
+            complain(c, name, "column '%.60s' appears twice; remove one", name->text);
     const struct token *value = c->t;
     if (value->kind == T_EQ)
         complain(c, value, "write columns and values without '=' and commas, as in 'set state \"done\" owner me'");
@@ -130,7 +130,8 @@ static void take_first(struct compile *c, struct instr *i)
     uint32_t index = take_path(c, SYM_TABLE, "table");
     i->table = index == NONE32 ? NONE16 : symbol_at(c, index)->table;
     if (!c->bad && c->t->kind == T_SLASH)
-        complain(c, c->t, "'first' is of a whole table: without it for one row, as in update %.60s/...", c->t[-1].text);
+        complain(c, c->t, "'first' searches a whole table; to change one row, leave it out, as in update %.60s/...",
+                 c->t[-1].text);
 }
 
 void step_update(struct compile *c)
@@ -169,7 +170,7 @@ void step_insert(struct compile *c)
     c->t++;
     take_own_row(c, &i);
     if (at_word(c, "set"))
-        complain(c, c->t, "no 'set' stands behind 'insert': the columns and their values follow the row");
+        complain(c, c->t, "'insert' takes no 'set'; write the columns and values right after the row");
     if (c->bad)
         return;
     statement_start(c, i.table, false);

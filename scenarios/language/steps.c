@@ -33,7 +33,7 @@ static void complain_held(struct compile *c, const struct variable *v, const cha
     if (v->type == TYPE_BATCH)
         complain(c, c->t, "'%.40s' is a batch: take its jobs one by one, as in for job in %.40s:", name, name);
     else if (v->type == TYPE_ROW)
-        complain(c, c->t, "'%.40s' is a row of a table, not %s: 'update' is what changes it", name, what);
+        complain(c, c->t, "'%.40s' is a row of a table, not %s; change it with 'update'", name, what);
     else
         complain(c, c->t, "'%.40s' is %s, not %s", name,
                  v->type == TYPE_GRANT ? "a grant"
@@ -52,7 +52,7 @@ static void take_acts_for(struct compile *c, struct instr *i, bool writes)
     else if (i->for_var == NONE16)
         i->for_lock = take_own_lock(c);
     else if (!c->bad && writes && c->vars.row[i->for_var].type == TYPE_ROW)
-        complain(c, at, "a store knows no tokens of rows: say which number it is, as in token %.40s.epoch", at->text);
+        complain(c, at, "a row is not a token; name the column that holds one, as in token %.40s.epoch", at->text);
 }
 
 /* `token EXPR` and `for LOCK`, in any order; false: neither is next. */
@@ -63,9 +63,9 @@ static bool take_authority(struct compile *c, struct instr *i)
         struct expr e = take_expr(c);
         bool of_row = e.type == TYPE_NS && !e.constant && c->tables.n > 0; /* a token column may hold a time */
         if (!c->bad && e.type != TYPE_INT && e.type != TYPE_ANY && !of_row)
-            complain(c, at + 1, "a token is a number");
+            complain(c, at + 1, "a token must be a number");
         if (e.constant && e.value < 0)
-            complain(c, at + 1, "a token is not negative");
+            complain(c, at + 1, "a token cannot be negative");
         i->token_expr = e.first;
         i->flags |= WRITE_TOKEN_EXPR;
     } else if (take_word(c, "for")) {
@@ -74,7 +74,7 @@ static bool take_authority(struct compile *c, struct instr *i)
         return false;
     }
     if ((i->for_lock != NONE16 || i->for_var != NONE16) && i->token_expr != NONE32)
-        complain(c, at, "'token' and 'for' exclude each other: both say whose token it is");
+        complain(c, at, "use either 'token' or 'for', not both");
     return true;
 }
 
@@ -118,7 +118,7 @@ void no_option(struct compile *c, const char *const *words, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++)
         if (at_word(c, words[i]))
-            complain(c, c->t, "'%s' stands here twice", words[i]);
+            complain(c, c->t, "'%s' appears twice; remove one", words[i]);
     if (c->t->kind == T_WORD && n > 0)
         complain_unknown(c, c->t, "word here", words, n);
     else
@@ -149,7 +149,7 @@ bool take_waiting(struct compile *c, struct instr *i)
     const struct token *at = c->t;
     bool again = i->mode != ACQUIRE_BLOCK && (at_word(c, "try") || at_word(c, "within"));
     if (again) {
-        complain(c, at, "'try' and 'within' exclude each other");
+        complain(c, at, "use either 'try' or 'within', not both");
     } else if (take_word(c, "try")) {
         i->mode = ACQUIRE_TRY;
     } else if (take_word(c, "within")) {
@@ -233,7 +233,7 @@ static void step_write(struct compile *c)
     struct instr i = instr_none(OP_WRITE);
     c->t++;
     if (table_at(c, c->t) != NONE16)
-        complain(c, c->t, "'%.40s' is a table: its rows change by 'update'", c->t->text);
+        complain(c, c->t, "'%.40s' is a table; change its rows with 'update'", c->t->text);
     i.reg = take_register(c);
     if (!c->bad && c->t->kind == T_END)
         complain_expected(c, "the value to write");

@@ -135,9 +135,9 @@ void complain_declared(struct compile *c, const struct token *at, uint32_t index
         if (other && s->kinds & rows[i].kind)
             what = rows[i].what;
     if (s->line[other] == 0)
-        complain(c, at, "'%.60s' is declared already, as a %s", name_text(c, s->name), what);
+        complain(c, at, "'%.60s' is already declared as a %s", name_text(c, s->name), what);
     else
-        complain(c, at, "'%.60s' is declared already, as a %s on line %u", name_text(c, s->name), what, s->line[other]);
+        complain(c, at, "'%.60s' is already declared as a %s on line %u", name_text(c, s->name), what, s->line[other]);
 }
 
 /* A node may share its name with a service, nothing else with anything. */
@@ -152,7 +152,7 @@ static bool roles_clash(uint16_t have, uint16_t more)
 uint32_t symbol_declare(struct compile *c, const struct token *at, const char *text, uint16_t kind, const char *what)
 {
     if (word_reserved(text)) {
-        complain(c, at, "'%s' is a word of the language: a %s needs another name", text, what);
+        complain(c, at, "'%s' is a reserved word; give the %s another name", text, what);
         return NONE32;
     }
     uint32_t index = symbol_make(c, text);
@@ -178,8 +178,7 @@ static void complain_main(struct compile *c, const struct token *at, const char 
     snprintf(node, sizeof node, "%.*s", (int)(n - tail), text);
     uint32_t owner = symbol_find(c, node), index = symbol_find(c, text);
     if (index != NONE32 && symbol_at(c, index)->kinds & SYM_MAIN)
-        complain(c, at, "'%.60s' stands behind 'pause' and before 'pauses' and 'resumes'; here say '%.60s'", text,
-                 node);
+        complain(c, at, "'%.60s' works only with 'pause', 'pauses' and 'resumes'; write '%.60s' here", text, node);
     else if (owner != NONE32 && symbol_at(c, owner)->kinds & SYM_NODE)
         complain(c, at, "'%.60s' has no program, and so no main thread", node);
 }
@@ -223,7 +222,7 @@ const char *take_path_text(struct compile *c, char *buffer, size_t size)
         c->t += 2;
     }
     if (n >= size)
-        complain(c, first, "a name longer than %u bytes", NAME_BYTES_MAX);
+        complain(c, first, "this name is longer than %u bytes", NAME_BYTES_MAX);
     return buffer;
 }
 
@@ -301,7 +300,7 @@ static void take_name_range(struct compile *c, text_visit visit, void *context)
     const struct token *from = c->t, *to = c->t + 2;
     c->t += 2;
     if (to->kind == T_WORD && range_is_huge(from->text, to->text)) {
-        complain(c, from, "a range of more than %u names, or with numbers of more than 9 digits", NODES_MAX);
+        complain(c, from, "a range can have at most %u names, with numbers of up to 9 digits", NODES_MAX);
         return;
     }
     if (to->kind != T_WORD || !range_read(from->text, to->text, &r)) {
@@ -309,7 +308,7 @@ static void take_name_range(struct compile *c, text_visit visit, void *context)
         return;
     }
     if (r.to - r.from >= (int64_t)NODES_MAX) {
-        complain(c, from, "a range of more than %u names", NODES_MAX);
+        complain(c, from, "a range can have at most %u names", NODES_MAX);
         return;
     }
     c->t++;
@@ -342,7 +341,7 @@ static void visit_group(struct compile *c, const struct token *at, uint32_t inde
 {
     struct symbol group = *symbol_at(c, index);
     if (group.n == GROUP_OPEN) {
-        complain(c, at, "the group '%.40s' is made of itself", name_text(c, group.name));
+        complain(c, at, "group '%.40s' contains itself", name_text(c, group.name));
         return;
     }
     for (uint32_t i = 0; i < group.n && !c->bad; i++) {
@@ -350,7 +349,7 @@ static void visit_group(struct compile *c, const struct token *at, uint32_t inde
         if (symbol_at(c, member)->kinds & p->kinds)
             p->visit(c, member, p->context);
         else
-            complain(c, at, "'%.40s', of this group, is no %s", name_text(c, symbol_at(c, member)->name), p->what);
+            complain(c, at, "'%.40s' in this group is not a %s", name_text(c, symbol_at(c, member)->name), p->what);
     }
 }
 

@@ -71,7 +71,7 @@ static uint32_t column_make(struct compile *c, const struct token *at, uint16_t 
         return found;
     struct table_plan *t = &c->tables.row[table];
     if (column_reserved(at->text))
-        complain(c, at, "'%s' is a word of the language: a column needs another name", at->text);
+        complain(c, at, "'%s' is a reserved word; give the column another name", at->text);
     else if (t->columns >= COLUMNS_MAX)
         complain(c, at, "a table has at most %u columns", COLUMNS_MAX);
     if (c->bad)
@@ -85,14 +85,14 @@ void column_holds(struct compile *c, const struct token *at, uint16_t table, uin
     static const char *const many[] = {
         [TYPE_INT] = "numbers", [TYPE_NS] = "durations", [TYPE_TEXT] = "texts", [TYPE_BOOL] = "yes or no"};
     static const char *const one[] = {
-        [TYPE_INT] = "a number", [TYPE_NS] = "a duration", [TYPE_TEXT] = "a text", [TYPE_BOOL] = "a yes or no"};
+        [TYPE_INT] = "a number", [TYPE_NS] = "a duration", [TYPE_TEXT] = "a text", [TYPE_BOOL] = "a condition"};
     if (c->bad || type == TYPE_ANY || type == TYPE_NONE)
         return;
     struct column *held = column_at(c, table, column);
     if (column == c->tables.row[table].token && (held->type == TYPE_ANY || held->type == type) && type != TYPE_INT &&
         type != TYPE_NS)
-        complain(c, at, "column '%.60s' is the token: it holds numbers or times, not %s", name_text(c, held->name),
-                 one[type]);
+        complain(c, at, "column '%.60s' is the token, so it must hold numbers or times, not %s",
+                 name_text(c, held->name), one[type]);
     else if (held->type == TYPE_ANY)
         held->type = type;
     else if (held->type != type)
@@ -161,7 +161,7 @@ static void row_cell(struct compile *c, uint16_t table, name_id row)
     uint32_t column = c->bad ? NONE32 : column_make(c, name, table);
     for (uint32_t i = 0; i < c->cell_starts.n && !c->bad; i++)
         if (c->cell_starts.row[i].row == row && c->cell_starts.row[i].column == column)
-            complain(c, at, "column '%.60s' stands here twice", at->text);
+            complain(c, at, "column '%.60s' appears twice; remove one", at->text);
     uint8_t type;
     const struct token *value = c->t;
     struct word_value v = take_cell(c, &type);
@@ -180,7 +180,7 @@ static void table_row(struct compile *c, uint16_t table)
         return;
     name_id name = row_name(c, table, key->text);
     if (row_find(c, name) != NONE16)
-        complain(c, at, "there is a row '%.130s' already", name_text(c, name));
+        complain(c, at, "row '%.130s' already exists", name_text(c, name));
     if (!c->bad)
         row_add(c, at, table, key->text, 1);
     while (!c->bad && c->t->kind != T_END)
@@ -196,9 +196,9 @@ static void take_meaning(struct compile *c, uint16_t table, uint16_t *means, uin
     uint32_t column = c->bad ? NONE32 : column_make(c, name, table);
     bool states = token_is(at, "running") || token_is(at, "done"), again = *means != NONE16;
     if (again && !states)
-        complain(c, at, "'%s' stands here twice", at->text);
+        complain(c, at, "'%s' appears twice; remove one", at->text);
     else if (again && *means != column)
-        complain(c, name, "'running' and 'done' are values of one column");
+        complain(c, name, "'running' and 'done' must use the same column");
     if (c->bad)
         return;
     column_used(c, table, column);
@@ -212,7 +212,7 @@ static void check_word_twice(struct compile *c, const struct token *at, const st
     for (uint32_t i = 0; i < words->n; i++) {
         const struct word_value *w = &c->words.row[words->first + i];
         if (w->tag == v.tag && w->v == v.v)
-            complain(c, at, "this value is named already: one state means one thing");
+            complain(c, at, "this value is already listed; a state can have only one meaning");
     }
 }
 
@@ -221,7 +221,7 @@ static void take_states(struct compile *c, uint16_t table, struct ids *words, co
 {
     struct table_plan *t = &c->tables.row[table];
     if (words->n > 0)
-        complain(c, c->t - 1, "'%s' stands here twice", c->t[-1].text);
+        complain(c, c->t - 1, "'%s' appears twice; remove one", c->t[-1].text);
     take_meaning(c, table, &t->state, TYPE_ANY);
     need_symbol(c, T_EQ);
     words->first = c->words.n;
@@ -252,7 +252,7 @@ static void take_meanings(struct compile *c, uint16_t table)
     else if (take_word(c, "until"))
         take_meaning(c, table, &t->until, TYPE_NS);
     else if (known == 3 && (at_word(c, "running") || at_word(c, "done")))
-        complain(c, at, "'%s' belongs to a queue: a lock is held or free", at->text);
+        complain(c, at, "'%s' works only with 'as queue', not with 'as lock'", at->text);
     else if (take_word(c, "running"))
         take_states(c, table, &t->running, &t->done);
     else if (take_word(c, "done"))
@@ -269,11 +269,11 @@ static void check_meanings(struct compile *c, const struct table_plan *t)
     if (t->owner == NONE16)
         complain_expected(c, "'owner' and the column that says who has the row");
     else if (t->kind == TABLE_QUEUE && t->done.n == 0)
-        complain_expected(c, "'done', which says when a job is finished: without it none ever is");
+        complain_expected(c, "'done' and the state of a finished job");
     for (size_t i = 0; i < 4; i++)
         for (size_t j = 0; j < i; j++)
             if (means[i] != NONE16 && means[i] == means[j])
-                complain(c, c->t, "one column cannot mean two things here");
+                complain(c, c->t, "this column already has a meaning; use another column");
 }
 
 /* as queue ... | as lock ... */
@@ -283,7 +283,7 @@ static void table_as(struct compile *c, uint16_t table)
     struct table_plan *t = &c->tables.row[table];
     const struct token *at = c->t++;
     if (t->kind != TABLE_PLAIN)
-        complain(c, at, "'as' stands below this table twice");
+        complain(c, at, "this table has two 'as' lines; remove one");
     if (take_word(c, "queue"))
         t->kind = TABLE_QUEUE;
     else if (take_word(c, "lock"))

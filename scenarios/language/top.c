@@ -24,7 +24,7 @@ static void top_store(struct compile *c) { pass_over(c); }
 static void top_group(struct compile *c) { pass_over(c); }
 static void top_queue(struct compile *c) { pass_over(c); }
 static void top_table(struct compile *c) { pass_over(c); }
-static void top_job(struct compile *c) { complain(c, c->t, "a job stands indented below its queue"); }
+static void top_job(struct compile *c) { complain(c, c->t, "indent a job below its queue"); }
 
 /* --- the run ------------------------------------------------------------------------------------------ */
 
@@ -32,7 +32,7 @@ static void top_until(struct compile *c)
 {
     const struct token *at = c->t++;
     if (c->until != 0)
-        complain(c, at, "'until' stands in this case twice");
+        complain(c, at, "'until' appears twice in this case; remove one");
     c->until = take_duration(c, 1);
 }
 
@@ -40,7 +40,7 @@ static void top_sync(struct compile *c)
 {
     const struct token *at = c->t++;
     if (c->has_sync)
-        complain(c, at, "'sync' stands in this case twice");
+        complain(c, at, "'sync' appears twice in this case; remove one");
     c->has_sync = true;
     c->sync_ns = take_duration(c, 0);
 }
@@ -61,7 +61,7 @@ static void top_limit(struct compile *c)
     if (c->bad)
         return;
     if (c->limit[k] != 0)
-        complain(c, name, "'limit %s' stands in this case twice", name->text);
+        complain(c, name, "'limit %s' appears twice in this case; remove one", name->text);
     c->limit[k] = (uint64_t)take_count(c, 1, most[k], "a capacity");
 }
 
@@ -105,10 +105,11 @@ static void link_add(struct compile *c, const struct token *at, uint16_t from, u
 {
     for (uint32_t i = 0; i < c->links.n; i++)
         if (c->links.row[i].from == from && c->links.row[i].to == to)
-            complain(c, at, "the link '%.30s' -> '%.30s' has a line already", name_text(c, c->machines.row[from].name),
-                     name_text(c, c->machines.row[to].name));
+            complain(c, at, "the link '%.30s' -> '%.30s' already has a 'net' line",
+                     name_text(c, c->machines.row[from].name), name_text(c, c->machines.row[to].name));
     if (from == to)
-        complain(c, at, "'%.40s' is one machine: a link has two", name_text(c, c->machines.row[from].name));
+        complain(c, at, "both ends of this link are on '%.40s'; name two machines",
+                 name_text(c, c->machines.row[from].name));
     if (c->links.n >= LINKS_MAX)
         complain(c, at, "a scenario names at most %u links", LINKS_MAX);
     if (c->bad)
@@ -145,7 +146,7 @@ static void top_net(struct compile *c)
         return;
     }
     if (c->has_net)
-        complain(c, at, "'net delay' stands in this case twice");
+        complain(c, at, "'net delay' appears twice in this case; remove one");
     c->has_net = true;
     take_delay(c, &c->link_default);
 }
@@ -176,7 +177,7 @@ static void top_before(struct compile *c)
     c->t++;
     take_event(c, true, &event);
     if (at_word(c, "expect"))
-        complain(c, c->t, "an expectation stands after an event, not before it");
+        complain(c, c->t, "an expectation cannot use 'before'; use 'after'");
     if (!c->bad)
         compile_fault(c, -1, &event);
 }
@@ -242,14 +243,14 @@ static void take_top(struct compile *c)
     const struct line *line = c->line;
     if (line_is_block(c->s, line) && !at_word(c, "ask") && line->end > (uint32_t)(line - c->s->src.lines.row) + 1) {
         c->t = line_token(c->s, line, line->n - 1);
-        complain(c, line_start(c->s, line), "no lines stand below this: what follows ':' stands on the same line");
+        complain(c, line_start(c->s, line),
+                 "this statement takes no indented lines; continue on the same line after ':'");
         return;
     }
     if (at_word(c, "expect"))
-        complain(c, c->t,
-                 "an expectation stands behind 'at TIME:', 'at end:', 'after EVENT:', 'within D:' or 'always:'");
+        complain(c, c->t, "an expectation must follow 'at TIME:', 'at end:', 'after EVENT:', 'within D:' or 'always:'");
     else if (c->t->kind == T_WORD && is_fault_word(c->t->text))
-        complain(c, c->t, "a fault stands behind 'at TIME:', 'before EVENT:' or 'after EVENT:'");
+        complain(c, c->t, "a fault must follow 'at TIME:', 'before EVENT:' or 'after EVENT:'");
     else
         dispatch_word(c, top_rows, sizeof top_rows / sizeof *top_rows, "statement");
     statement_end(c);

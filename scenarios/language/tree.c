@@ -91,7 +91,7 @@ static void prefix_unknown(struct scenario *s, const struct token *t, struct dia
     for (uint32_t g = 0; g < GATES; g++)
         if (gate_table[g].built)
             words[n++] = gate_table[g].name;
-    diag_unknown(d, token_place(t), "case or gate", t->text, words, n);
+    diag_unknown(d, token_place(t), "case or safeguard", t->text, words, n);
 }
 
 /* The token's value becomes 1 + the case, or -1 - the gate. */
@@ -104,7 +104,7 @@ static void check_prefix_name(struct scenario *s, struct token *t, bool minus, s
     if (gate >= 0 && !gate_table[gate].built)
         diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
     else if (named >= 0 && gate < 0)
-        diag_add(d, token_place(t), "a minus stands before gates only; '%.60s' is a case", t->text);
+        diag_add(d, token_place(t), "only a safeguard can take a minus; '%.60s' is a case", t->text);
     else if (gate < 0)
         prefix_unknown(s, t, d);
 }
@@ -122,9 +122,9 @@ static bool check_prefix(struct scenario *s, struct line *line, struct diags *d)
             check_prefix_name(s, t, minus, d);
         }
         if (t->kind != T_CLOSE)
-            diag_add(d, token_place(t), "expected the name of a case or gate, or ]");
+            diag_add(d, token_place(t), "expected the name of a case or safeguard, or ]");
         else if (t == open + 1)
-            diag_add(d, token_place(open), "[] names no case");
+            diag_add(d, token_place(open), "[] is empty; name a case or safeguard in it");
         else
             t++;
     }
@@ -195,7 +195,7 @@ static const struct token *read_progress(struct case_row *row, const struct toke
     if (value->kind != T_DURATION || value->value == 0)
         diag_add(d, token_place(value), "expected a duration longer than 0s, as in with progress 1m");
     else if (row->progress != 0)
-        diag_add(d, token_place(value - 1), "'progress' stands here twice");
+        diag_add(d, token_place(value - 1), "'progress' appears twice; remove one");
     row->progress = value->value;
     return value->kind == T_END ? value : value + 1;
 }
@@ -207,8 +207,8 @@ static void put_back(struct case_row *row, const struct token *t, uint32_t gate,
     if (!gate_table[gate].built)
         diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
     else if (!(row->removed >> gate & 1))
-        diag_add(d, token_place(t), "'%s' is on already; to keep only some gates, write 'without all with %s'", t->text,
-                 t->text);
+        diag_add(d, token_place(t), "'%s' is already on; to keep only some safeguards, write 'without all with %s'",
+                 t->text, t->text);
     else if (case_option(row, UINT32_C(1) << gate, 0, &option, &value))
         diag_add(d, token_place(t), "'%s' contradicts 'with %s %s': keep one of the two", t->text, option, value);
     row->removed &= ~(UINT32_C(1) << gate);
@@ -229,7 +229,7 @@ static const struct token *read_option(struct case_row *row, const struct token 
         if (!token_is(t, o->option) || !token_is(value, o->value))
             continue;
         if (!(row->removed >> o->gate & 1))
-            diag_add(d, token_place(t), "'with %s %s' is a way to be without %s: say 'without %s' first", o->option,
+            diag_add(d, token_place(t), "'with %s %s' needs %s to be off; write 'without %s' first", o->option,
                      o->value, gate_table[o->gate].name, gate_table[o->gate].name);
         row->clock = o->clock != NONE16 ? o->clock : row->clock;
         row->token_mode = o->token_mode != NONE16 ? o->token_mode : row->token_mode;
@@ -253,7 +253,7 @@ static void gate_unknown(const struct token *t, struct diags *d)
     for (uint32_t g = 0; g < GATES; g++)
         if (gate_table[g].built)
             words[n++] = gate_table[g].name;
-    diag_unknown(d, token_place(t), "gate", t->text, words, n);
+    diag_unknown(d, token_place(t), "safeguard", t->text, words, n);
 }
 
 /* -1 and a problem, if the token names no gate that is built. */
@@ -272,7 +272,7 @@ static int32_t read_gate(const struct token *t, struct diags *d)
 static const struct token *read_gates(struct case_row *row, const struct token *t, struct diags *d)
 {
     if (case_clause_ends(t))
-        diag_add(d, token_place(t), "expected the name of a gate behind 'without'");
+        diag_add(d, token_place(t), "expected the name of a safeguard after 'without'");
     for (; !case_clause_ends(t); t++) {
         if (token_is(t, "all")) {
             row->removed = ALL_GATES;
@@ -281,8 +281,8 @@ static const struct token *read_gates(struct case_row *row, const struct token *
         int32_t gate = read_gate(t, d);
         if (gate >= 0 && (row->removed >> gate & 1))
             diag_add(d, token_place(t),
-                     row->removed == ALL_GATES ? "'all' includes '%s'; to keep this gate, write 'with' before it"
-                                               : "'%s' stands here twice",
+                     row->removed == ALL_GATES ? "'all' includes '%s'; to keep this safeguard, write 'with' before it"
+                                               : "'%s' appears twice; remove one",
                      t->text);
         if (gate >= 0)
             row->removed |= UINT32_C(1) << gate;
@@ -307,7 +307,7 @@ static void check_case_name(struct scenario *s, const struct token *t, struct di
     if (t->kind != T_WORD || t->text[0] == '\0')
         diag_add(d, token_place(t), "expected the name of the case");
     else if (case_find(s, t->text) >= 0)
-        diag_add(d, token_place(t), "there is a case '%.60s' already", t->text);
+        diag_add(d, token_place(t), "case '%.60s' already exists", t->text);
 }
 
 static void read_case(struct scenario *s, struct line *line, struct diags *d)
@@ -342,7 +342,7 @@ static void read_case(struct scenario *s, struct line *line, struct diags *d)
 static const char *read_text(const struct token *t, const char *old, struct diags *d)
 {
     if (old != NULL)
-        diag_add(d, token_place(t), "'%s' stands in the file twice", t->text);
+        diag_add(d, token_place(t), "'%s' appears twice in the file; remove one", t->text);
     else if (t[1].kind != T_STRING)
         diag_add(d, token_place(&t[1]), "expected a text in double quotes");
     else if (t[2].kind != T_END)
@@ -355,9 +355,9 @@ static const char *read_text(const struct token *t, const char *old, struct diag
 static void read_decided_by(struct scenario *s, const struct token *t, struct diags *d)
 {
     if (s->decided_by >= 0)
-        diag_add(d, token_place(t), "'decided-by' stands in the file twice");
+        diag_add(d, token_place(t), "'decided-by' appears twice in the file; remove one");
     else if (t[1].kind != T_WORD)
-        diag_add(d, token_place(&t[1]), "expected the name of a gate");
+        diag_add(d, token_place(&t[1]), "expected the name of a safeguard");
     else if (t[2].kind != T_END)
         diag_add(d, token_place(&t[2]), "expected the end of the line");
     else
@@ -382,10 +382,10 @@ static void situation_unknown(const struct token *t, const char *cell, struct di
 static void read_reach(struct scenario *s, const struct token *t, struct diags *d)
 {
     if (s->reach_cell != NULL) {
-        diag_add(d, token_place(t), "'reach' stands in the file twice");
+        diag_add(d, token_place(t), "'reach' appears twice in the file; remove one");
     } else if (t[1].kind != T_WORD || t[2].kind != T_WORD) {
         diag_add(d, token_place(t[1].kind != T_WORD ? &t[1] : &t[2]),
-                 "expected a situation, as in reach pause between-check-and-act \"It stops behind its own check.\"");
+                 "expected a situation, as in reach pause between-check-and-act \"It pauses after its check.\"");
     } else if (t[3].kind != T_STRING || t[4].kind != T_END) {
         diag_add(d, token_place(t[3].kind != T_STRING ? &t[3] : &t[4]),
                  t[3].kind != T_STRING ? "expected a text in double quotes" : "expected the end of the line");
@@ -410,7 +410,7 @@ static void read_title_line(struct scenario *s, const struct token *t, struct di
 {
     static const char *const words[] = {"source", "lesson", "decided-by", "reach"};
     if (t->kind == T_OPEN)
-        diag_add(d, token_place(t), "the lines below 'scenario' are the same in every case");
+        diag_add(d, token_place(t), "the lines below 'scenario' apply to every case; remove the [...]");
     else if (token_is(t, "source"))
         s->cites = read_text(t, s->cites, d);
     else if (token_is(t, "lesson"))
@@ -441,7 +441,8 @@ static void read_version(struct scenario *s, struct diags *d)
     if (d->n > 0 && d->row[0].line <= top.line)
         return; /* the version may be on the line that the lexer refused */
     if (line == NULL || !token_is(line_token(s, line, 0), "fencepost")) {
-        diag_add(d, top, "a scenario begins with the language's version: expected 'fencepost %d'", LANGUAGE_VERSION);
+        diag_add(d, top, "a scenario must begin with the language's version: expected 'fencepost %d'",
+                 LANGUAGE_VERSION);
         return;
     }
     const struct token *t = line_token(s, line, 1);
@@ -485,7 +486,7 @@ static void read_cases(struct scenario *s, struct diags *d)
         find_mistyped_cases(s, d);
     if (s->cases.n == 0 && d->total == 0)
         diag_add(d, (struct place){s->src.lines.row[s->version].number, 1, 1},
-                 "a scenario has at least one case, as in 'case plain holds'");
+                 "a scenario needs at least one case, as in 'case plain holds'");
 }
 
 /* What stands at the left margin and belongs to every case. */
@@ -494,7 +495,7 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
     const struct token *t = line_token(s, line, 0);
     const struct token *word = line_start(s, line);
     if (t != word && (token_is(word, "case") || token_is(word, "scenario") || token_is(word, "fencepost")))
-        diag_add(d, token_place(t), "no [...] stands before '%s'", word->text);
+        diag_add(d, token_place(t), "'%s' applies to every case; remove the [...] before it", word->text);
     else if (token_is(t, "scenario"))
         read_scenario(s, line, d);
     else if (token_is(t, "fencepost") && index > s->version)

@@ -47,10 +47,8 @@ TEST("a variant that cannot run is told with its gate and the reason")
     struct diags d;
     CHECK(turned(brief, 0, BIT(GATE_LEASE_COVERS_WORK), &d) == NULL);
     CHECK(d.n == 1 && d.row[0].line == 3);
-    CHECK_STR(
-        d.row[0].text,
-        "case 'a' cannot run with lease-covers-work put back: a job's lease is at least 3s: beats come every third "
-        "of it, and two may be lost; only a case without lease-covers-work may have less");
+    CHECK_STR(d.row[0].text, "case 'a' cannot run with lease-covers-work put back: a job's lease must be at least 3s; "
+                             "for a shorter one, add 'without lease-covers-work' to the case");
     CHECK(turned(block, BIT(GATE_COMPLETE_TOKEN), 0, &d) == NULL);
     CHECK(d.n == 1 && d.row[0].line == 7);
     CHECK(starts_with(d.row[0].text, "case 'a' cannot run without complete-token: "));
