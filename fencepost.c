@@ -28,7 +28,7 @@ static void report_bug(const char *expression, const char *file, int line)
     (void)fflush(stdout);
     (void)fprintf(stderr, "fencepost: bug: %s (%s:%d)\n", expression, file, line);
     if (s != NULL)
-        (void)fprintf(stderr, "fencepost: at %" PRId64 " ns of true time, event %" PRIu64 "\n", sim_now(s),
+        (void)fprintf(stderr, "fencepost: at %" PRId64 " ns of simulated time, event %" PRIu64 "\n", sim_now(s),
                       sim_steps(s));
     abort();
 }
@@ -60,55 +60,74 @@ enum {
              ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW
 };
 
+/* The common commands come first: --help starts its second group at diff. */
 static const struct command commands[] = {
-    {"new", "KIND", "print a first file to adapt: redis-lock, sql-lock, sql-jobs, etcd, kubernetes or queue",
-     "fencepost new redis-lock -o mine.fence", NULL, command_new, ON_NEW, 0},
-    {"run", "FILE...", "replay: every case against its expectations; a folder is all *.fence below it",
-     "fencepost run scenarios/seeds", "prove --exec 'fencepost run --format tap' scenarios/seeds/*.fence", command_run,
-     ON_RUN, 1},
-    {"trace", "FILE", "the events of one case, as text or for another program",
-     "fencepost trace paused.fence --case fenced",
-     "fencepost trace paused.fence:fenced --format perfetto > fenced.json", command_trace, ON_TRACE, 1},
-    {"diff", "A B", "the first event in which two runs differ, and its cause; FILE:CASE names a case",
-     "fencepost diff paused.fence --case checked --case fenced", NULL, command_diff, ON_DIFF, 1},
-    {"explain", "FILE", "why a case came out as it did: the two facts, the faults it took, the gates that stop it",
-     "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL, command_explain, ON_EXPLAIN, 1},
-    {"fuzz", "FILE",
-     "look, case by case, for a schedule that breaks one that holds; prints the smallest file that does",
-     "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
-     "fencepost fuzz leader.fence --find split-brain > broken.fence", command_fuzz, ON_FUZZ, 1},
-    {"exhaust", "FILE", "every schedule with at most so many faults", "fencepost exhaust leader.fence --faults 2", NULL,
+    {"new", "KIND", "print a starter scenario to adapt", "fencepost new redis-lock -o mine.fence", NULL,
+     "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes or queue. Edit the file to match your system, then run "
+     "it.",
+     command_new, ON_NEW, 0},
+    {"run", "FILE...", "run each case and check its predicted result", "fencepost run mine.fence",
+     "prove --exec 'fencepost run --format tap' scenarios/seeds/*.fence",
+     "A `case` line predicts `holds` (no rule breaks) or `violates` (a rule breaks). The case is as expected if the "
+     "run agrees. A folder means all .fence files below it.",
+     command_run, ON_RUN, 1},
+    {"explain", "FILE", "explain why a case fails or holds",
+     "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL,
+     "It tells what happened, which faults were needed, and which safeguards prevent it. FILE:CASE names a case.",
+     command_explain, ON_EXPLAIN, 1},
+    {"trace", "FILE", "print the events of one case", "fencepost trace paused.fence --case fenced",
+     "fencepost trace paused.fence:fenced --format perfetto > fenced.json", "FILE:CASE names a case.", command_trace,
+     ON_TRACE, 1},
+    {"fuzz", "FILE", "search for faults that break a case", "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
+     "fencepost fuzz leader.fence --find split-brain > broken.fence",
+     "It tries many schedules (sequences of faults) on each case that says `holds`. If one breaks a rule, it prints "
+     "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
+     command_fuzz, ON_FUZZ, 1},
+    {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
+     "fencepost report -o pages scenarios/seeds", NULL,
+     "It writes one page per scenario. Open DIR/index.html to see them. A folder means all .fence files below it.",
+     command_report, ON_REPORT, 1},
+    {"list", "[WORD...]", "look up safeguards, rules, steps or any word", "fencepost list store-token", NULL,
+     "WORD is a word of the language, or a group: declarations, locks, stores, queues, tables, steps, errors, faults, "
+     "may, expectations, verbs, safeguards, rules, defaults, limits, formats or situations.",
+     command_list, ON_LIST, 0},
+    {"diff", "A B", "show where two runs first differ, and why",
+     "fencepost diff paused.fence --case checked --case fenced", NULL,
+     "A and B are files, or FILE:CASE. To compare two cases of one file, give the file once and name both cases.",
+     command_diff, ON_DIFF, 1},
+    {"exhaust", "FILE", "try every combination of a few faults", "fencepost exhaust leader.fence --faults 2", NULL,
+     "A schedule is a sequence of faults. The result says whether the search was complete, and within which bounds.",
      command_exhaust, ON_EXHAUST, 1},
-    {"shrink", "FILE [INPUT]",
-     "the smallest scenario that still breaks: of a file, an input of the fuzz target, or a record of shards",
+    {"shrink", "FILE [INPUT]", "reduce a failure to the smallest scenario",
      "fencepost shrink broken.fence > smallest.fence", "fencepost shrink leader.fence crash-0a1b2c > broken.fence",
+     "It shrinks the failing case of FILE. With INPUT, it shrinks a failure from a libFuzzer input or a `fuzz --shard` "
+     "result.",
      command_shrink, ON_SHRINK, 1},
-    {"gates", "FILE...", "take each gate away in turn: what breaks, how soon, and which other gate covers for it",
-     "fencepost gates scenarios/seeds/f1-paused-leader.fence", NULL, command_gates, ON_GATES, 1},
-    {"growth", "FILE...",
-     "how many abstract states each strategy of search passes, and after how many schedules no new one came",
-     "fencepost growth scenarios/seeds/f1-paused-leader.fence",
-     "fencepost growth -o pages scenarios/seeds/f1-paused-leader.fence", command_growth, ON_GROWTH, 1},
-    {"situations", "FILE...",
-     "what was going on when each kind of fault struck: what some scenarios reach together, and what none of them",
-     "fencepost situations scenarios", "fencepost situations -o pages scenarios", command_situations, ON_SITUATIONS, 1},
-    {"report", "-o DIR FILE...",
-     "a page to look at for each scenario, and a list of all; a folder is all *.fence below it",
-     "fencepost report -o pages scenarios/seeds", NULL, command_report, ON_REPORT, 1},
-    {"coverage", "FILE...",
-     "what the scenarios have shown of each gate, under which faults, and what not yet; with -o as pages",
-     "fencepost coverage -o coverage scenarios", "fencepost coverage --json scenarios > coverage.json",
-     command_coverage, ON_COVERAGE, 1},
-    {"bench", "", "how fast this machine simulates: each figure is a ratio to a floor measured in the same run",
-     "fencepost bench", NULL, command_bench, ON_BENCH, 0},
-    {"list", "[WORD...]",
-     "locks, stores, queues, tables, gates, invariants, faults, defaults: what there is, a line each; situations",
-     "fencepost list store-token", NULL, command_list, ON_LIST, 0},
-    {"completion", "SHELL", "a script by which bash, zsh or fish completes command lines of this program",
-     "source <(fencepost completion bash)", "fencepost completion fish > ~/.config/fish/completions/fencepost.fish",
+    {"gates", "FILE...", "turn off each safeguard and see what breaks",
+     "fencepost gates scenarios/seeds/f1-paused-leader.fence", NULL,
+     "It shows how soon a search finds each failure, and whether another safeguard prevents it too. Some failures "
+     "happen even with every safeguard on. They are listed below each table, and the table leaves them out.",
+     command_gates, ON_GATES, 1},
+    {"coverage", "FILE...", "show which safeguards the scenarios test", "fencepost coverage -o coverage scenarios",
+     "fencepost coverage --json scenarios > coverage.json",
+     "It shows under which faults each safeguard was tested, and what is still untested.", command_coverage,
+     ON_COVERAGE, 1},
+    {"situations", "FILE...", "show in which situations the faults hit", "fencepost situations scenarios",
+     "fencepost situations -o pages scenarios",
+     "A situation is a kind of fault and what was going on when it hit, such as crash:renewing. The output also lists "
+     "those that no scenario reaches.",
+     command_situations, ON_SITUATIONS, 1},
+    {"growth", "FILE...", "compare the search strategies", "fencepost growth scenarios/seeds/f1-paused-leader.fence",
+     "fencepost growth -o pages scenarios/seeds/f1-paused-leader.fence",
+     "It counts the kinds of state that each strategy reaches, and shows when it stops finding new ones.",
+     command_growth, ON_GROWTH, 1},
+    {"bench", "", "measure the speed of the simulator", "fencepost bench", NULL,
+     "Each figure is a ratio to a baseline that is measured in the same run.", command_bench, ON_BENCH, 0},
+    {"completion", "SHELL", "print a tab-completion script", "source <(fencepost completion bash)",
+     "fencepost completion fish > ~/.config/fish/completions/fencepost.fish", "SHELL is bash, zsh or fish.",
      command_completion, ON_COMPLETION, 1},
-    {"manual", "[LIBRARY]", "this program's manual, for man; LIBRARY is where the scenarios are installed",
-     "fencepost manual | man -l -", "fencepost manual > fencepost.1", command_manual, ON_MANUAL, 0},
+    {"manual", "[LIBRARY]", "print the man page", "fencepost manual | man -l -", "fencepost manual > fencepost.1",
+     "LIBRARY is the folder where the scenarios are installed.", command_manual, ON_MANUAL, 0},
 };
 #define COMMANDS (sizeof commands / sizeof *commands)
 
@@ -157,106 +176,107 @@ enum option_id {
 
 static const struct option_word options_table[] = {
     {"--output", 'o', "FILE", "write it to this file, which must not exist yet", OPT_OUTPUT, ON_NEW},
-    {"--output", 'o', "DIR", "the folder that the pages are written to", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
-    {"--output", 'o', "DIR", "write situations.html there, beside the pages of `fencepost report`", OPT_OUTPUT,
-     ON_SITUATIONS},
-    {"--output", 'o', "DIR", "write search.html there, with the gates table and how soon each removed gate is found",
-     OPT_OUTPUT, ON_GROWTH},
-    {"--output", 'o', "FILE", "what was found goes there, whole or not at all; - is standard output", OPT_OUTPUT,
+    {"--output", 'o', "DIR", "write the pages to this folder", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
+    {"--output", 'o', "DIR", "write situations.html to this folder", OPT_OUTPUT, ON_SITUATIONS},
+    {"--output", 'o', "DIR", "write search.html, with charts of the results, to this folder", OPT_OUTPUT, ON_GROWTH},
+    {"--output", 'o', "FILE", "write the failing scenario to this file; - is standard output", OPT_OUTPUT,
      ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--schedules", 'n', "N", "of each case at most (100000)", OPT_SCHEDULES, ON_FUZZ},
-    {"--schedules", 'n', "N", "of each search (2000)", OPT_SCHEDULES, ON_GATES},
-    {"--schedules", 'n', "N", "of each strategy (10000)", OPT_SCHEDULES, ON_GROWTH},
-    {"--seeds", 0, "N", "searches that a median is of, 1 to 51 (30)", OPT_SEEDS, ON_GATES},
-    {"--time", 't', "DURATION", "of each case at most, like 90s or 5m; then the result depends on the machine",
+    {"--schedules", 'n', "N", "try at most N schedules per case (default 100000)", OPT_SCHEDULES, ON_FUZZ},
+    {"--schedules", 'n', "N", "try at most N schedules per search (default 2000)", OPT_SCHEDULES, ON_GATES},
+    {"--schedules", 'n', "N", "try N schedules per strategy (default 10000)", OPT_SCHEDULES, ON_GROWTH},
+    {"--seeds", 0, "N", "take the median of N searches, 1 to 51 (default 30)", OPT_SEEDS, ON_GATES},
+    {"--time", 't', "DURATION", "limit the time per case, such as 90s or 5m; the result then depends on the machine",
      OPT_TIME, ON_FUZZ | ON_EXHAUST},
-    {"--seed", 0, "N", "another search (1)", OPT_SEED, ON_FUZZ | ON_GATES | ON_GROWTH},
-    {"--jobs", 'j', "N", "processes (one a core); the result does not depend on it", OPT_JOBS,
+    {"--seed", 0, "N", "set the random seed (default 1)", OPT_SEED, ON_FUZZ | ON_GATES | ON_GROWTH},
+    {"--jobs", 'j', "N", "use N processes (default one per core); the result stays the same", OPT_JOBS,
      ON_FUZZ | ON_GATES | ON_GROWTH},
-    {"--strategy", 0, "ARM",
-     "`single`, `swarm`, `guided` or `branch` alone; `uniform` and `pct` are baselines (portfolio)", OPT_STRATEGY,
+    {"--strategy", 0, "STRATEGY",
+     "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines",
+     OPT_STRATEGY, ON_FUZZ},
+    {"--keep-going", 'k', NULL, "continue after a failure is found; findings go to the --state folder", OPT_KEEP_GOING,
      ON_FUZZ},
-    {"--keep-going", 'k', NULL, "past what is found, to the end of the budget; findings go to the folder of --state",
-     OPT_KEEP_GOING, ON_FUZZ},
-    {"--state", 0, "DIR", "keep the search there: killed at any moment, it goes on from there", OPT_STATE, ON_FUZZ},
-    {"--shard", 0, "I/N", "the I-th of N parts of the independent samples, as a record to be merged", OPT_SHARD,
+    {"--state", 0, "DIR", "save progress in this folder, so that a stopped search can resume", OPT_STATE, ON_FUZZ},
+    {"--shard", 0, "I/N", "run part I of a search split into N parts; join the results with --merge", OPT_SHARD,
      ON_FUZZ},
-    {"--merge", 0, NULL, "the files are records of shards: their union, in any order", OPT_MERGE, ON_FUZZ},
-    {"--find", 0, "INVARIANT", "look for this one alone; again for another; split-brain means five", OPT_FIND,
+    {"--merge", 0, NULL, "join the result files of --shard, in any order", OPT_MERGE, ON_FUZZ},
+    {"--find", 0, "RULE", "look only for this rule (repeatable); split-brain names five rules at once", OPT_FIND,
      ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--find", 0, "INVARIANT", "a sign that counts as well; again for another", OPT_FIND, ON_GATES},
+    {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", OPT_FIND, ON_GATES},
     {"--reach", 0, "SITUATION",
-     "look for a schedule that reaches it, like crash:renewing, in every case; again for another; `never` means those "
-     "that no run can reach",
+     "search every case for a situation such as crash:renewing (repeatable); `never` names those that should be "
+     "impossible",
      OPT_REACH, ON_FUZZ},
     {"--rediscover", 0, "HOW",
-     "without the file's own faults; where it has no `may` line, `kinds`: their kinds may happen, `all`: "
-     "everything may",
+     "remove the file's faults and search for them again; if it has no `may` line, `kinds` tries the same kinds of "
+     "fault and `all` tries every kind",
      OPT_REDISCOVER, ON_FUZZ | ON_SHRINK | ON_EXHAUST},
-    {"--faults", 'k', "K", "faults of a schedule at most, 0 to 8 (2)", OPT_FAULTS, ON_EXHAUST},
-    {"--faults", 'k', "K", "faults of the exhaustive searches, 0 to 8 (1)", OPT_FAULTS, ON_GATES},
-    {"--memory", 0, "SIZE", "for the states, like 512M or 2G (1G)", OPT_MEMORY, ON_LOOKING},
-    {"--steps", 0, "N", "events at most, in millions: of the search, or of each that makes a finding smaller (20)",
+    {"--faults", 'k', "K", "allow up to K faults per schedule, 0 to 8 (default 2)", OPT_FAULTS, ON_EXHAUST},
+    {"--faults", 'k', "K", "allow up to K faults in exhaustive searches, 0 to 8 (default 1)", OPT_FAULTS, ON_GATES},
+    {"--memory", 0, "SIZE", "limit the memory for visited states, such as 512M or 2G (default 1G)", OPT_MEMORY,
+     ON_LOOKING},
+    {"--steps", 0, "N", "limit each exhaustive search, including those that shrink a finding, to N million events",
      OPT_STEPS, ON_LOOKING},
-    {"--as-is", 0, NULL, "only write it down, shrink nothing", OPT_AS_IS, ON_SHRINK},
-    {"--to-input", 0, NULL, "as an input of the fuzz target, not as a scenario", OPT_TO_INPUT, ON_SHRINK},
-    {"--enumerate", 0, NULL, "every schedule for itself, known state or not: what the search is measured against",
+    {"--as-is", 0, NULL, "write the scenario without shrinking it", OPT_AS_IS, ON_SHRINK},
+    {"--to-input", 0, NULL, "write an input for the libFuzzer target instead of a scenario", OPT_TO_INPUT, ON_SHRINK},
+    {"--enumerate", 0, NULL, "run every schedule, even from states already seen (slower; for comparison)",
      OPT_ENUMERATE, ON_EXHAUST},
-    {"--case", 0, "NAME", "this case alone", OPT_CASE, ON_RUN | ON_REPORT},
-    {"--case", 0, "NAME", "this case, whatever it says; without it every case that says `holds`", OPT_CASE,
+    {"--case", 0, "NAME", "run only this case", OPT_CASE, ON_RUN | ON_REPORT},
+    {"--case", 0, "NAME", "search this case (default: every case that says `holds`)", OPT_CASE,
      ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
-    {"--case", 0, "NAME", "this case; without it the only one that violates", OPT_CASE, ON_SHRINK},
-    {"--case", 0, "NAME", "of a file with several cases: which one", OPT_CASE, ON_TRACE},
-    {"--case", 0, "NAME", "this case; without it the first that violates, or the only one", OPT_CASE, ON_EXPLAIN},
-    {"--case", 0, "NAME", "the case; given twice: that of A and that of B", OPT_CASE, ON_DIFF},
-    {"--set", 0, "NAME=VALUE", "another value for a `param`", OPT_SET,
+    {"--case", 0, "NAME", "shrink this case (default: the only one that violates)", OPT_CASE, ON_SHRINK},
+    {"--case", 0, "NAME", "choose the case, if the file has several", OPT_CASE, ON_TRACE},
+    {"--case", 0, "NAME", "explain this case (default: the first that violates, or the only one)", OPT_CASE,
+     ON_EXPLAIN},
+    {"--case", 0, "NAME", "choose the case; if given twice, the first is for A and the second for B", OPT_CASE,
+     ON_DIFF},
+    {"--set", 0, "NAME=VALUE", "change the value of a `param`", OPT_SET,
      ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COVERAGE | ON_SITUATIONS | ON_GROWTH},
-    {"--without", 0, "GATE", "remove a gate, or `all`; again for another", OPT_WITHOUT,
+    {"--without", 0, "SAFEGUARD", "turn off a safeguard, or `all` (repeatable)", OPT_WITHOUT,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--with", 0, "GATE", "put back a gate that the case or `--without all` removes; again for another", OPT_WITH,
+    {"--with", 0, "SAFEGUARD", "turn a safeguard back on (repeatable)", OPT_WITH,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--fault", 0, "LINE=FAULT", "another fault in that line of the file, or `none`; again for another", OPT_FAULT,
-     ON_RUN | ON_TRACE | ON_EXPLAIN},
-    {"--without", 0, "GATE", "remove a gate; of one file and case: from the second run alone", OPT_WITHOUT, ON_DIFF},
-    {"--dry", 0, NULL, "check the files, run nothing", OPT_DRY, ON_RUN},
+    {"--fault", 0, "LINE=FAULT", "replace the fault on that line of the file; `none` removes it (repeatable)",
+     OPT_FAULT, ON_RUN | ON_TRACE | ON_EXPLAIN},
+    {"--without", 0, "SAFEGUARD", "turn off a safeguard; with one file and one case, only in the second run",
+     OPT_WITHOUT, ON_DIFF},
+    {"--dry", 0, NULL, "check the files without running them", OPT_DRY, ON_RUN},
     {"--warnings", 'w', NULL, "also show warnings: dangers that broke no rule of the case", OPT_WARNINGS, ON_RUN},
-    {"--points", 0, NULL, "the decision points of each case", OPT_POINTS, ON_RUN},
-    {"--grade", 0, NULL,
-     "what was handed in for scenarios/lessons: which lesson is mended, by its one line alone; a folder is "
-     "one hand-in of all",
+    {"--points", 0, NULL, "list the points where a search could add a fault", OPT_POINTS, ON_RUN},
+    {"--grade", 0, NULL, "grade students' solutions to the lessons; give a file, or a folder for each student",
      OPT_GRADE, ON_RUN},
-    {"--notes", 0, NULL, "with notes: what is believed, what arrives", OPT_NOTES, ON_TRACE},
-    {"--format", 0, "FORMAT", "one of those below", OPT_FORMAT, ON_RUN | ON_TRACE},
-    {"--json", 0, NULL, "the same as --format json: one object a file, on one line", OPT_JSON, ON_RUN},
-    {"--json", 0, NULL, "the same as --format json: one object a record, each on one line", OPT_JSON, ON_TRACE},
-    {"--json", 0, NULL, "one object a case, each on one line", OPT_JSON, ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
-    {"--json", 0, NULL, "what was shrunk as one object, with its scenario in it, on one line", OPT_JSON, ON_SHRINK},
-    {"--json", 0, NULL, "facts and sentences as one object, on one line", OPT_JSON, ON_EXPLAIN},
-    {"--json", 0, NULL, "the ratios and their targets, as one object", OPT_JSON, ON_BENCH},
+    {"--notes", 0, NULL, "also show what nodes believe and when messages arrive", OPT_NOTES, ON_TRACE},
+    {"--format", 0, "FORMAT", "choose the output format", OPT_FORMAT, ON_RUN | ON_TRACE},
+    {"--json", 0, NULL, "print one line of JSON per file (same as --format json)", OPT_JSON, ON_RUN},
+    {"--json", 0, NULL, "print one line of JSON per event (same as --format json)", OPT_JSON, ON_TRACE},
+    {"--json", 0, NULL, "print one line of JSON per case", OPT_JSON, ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
+    {"--json", 0, NULL, "print the result and its scenario as one line of JSON", OPT_JSON, ON_SHRINK},
+    {"--json", 0, NULL, "print the explanation as one line of JSON", OPT_JSON, ON_EXPLAIN},
+    {"--json", 0, NULL, "print the results and their targets as JSON", OPT_JSON, ON_BENCH},
     {"--workload", 0, "WHAT",
-     "run one lease cluster, print nothing: `bare`, or with its `digest`, or with that and the trace `kept`",
+     "run one workload silently, for a profiler: `bare`, `digest` (also hash the events) or `kept` (also keep the "
+     "trace)",
      OPT_WORKLOAD, ON_BENCH},
-    {"--rounds", 0, "N", "how often, for a tool that counts instructions (1)", OPT_ROUNDS, ON_BENCH},
-    {"--json", 0, NULL, "the data instead of the table: one object, on one line", OPT_JSON, ON_COVERAGE},
-    {"--pages", 0, "LINK", "where `report` wrote the pages of these files, as seen from DIR", OPT_PAGES,
+    {"--rounds", 0, "N", "repeat the workload N times (default 1)", OPT_ROUNDS, ON_BENCH},
+    {"--json", 0, NULL, "print the data as one line of JSON", OPT_JSON, ON_COVERAGE},
+    {"--pages", 0, "LINK", "link to the pages that `report` wrote; LINK is relative to DIR", OPT_PAGES,
      ON_COVERAGE | ON_GROWTH},
-    {"--code", 0, "FILE", "a tracefile of lcov, a test a scenario: pages that say which scenarios run a line", OPT_CODE,
-     ON_COVERAGE},
-    {"--see", 0, "LINK=WORDS", "another page for the list of pages; again for another", OPT_SEE,
-     ON_REPORT | ON_COVERAGE},
-    {"--words", 0, "FILE", "a page of words (*.md), on top of the list of pages; again for another", OPT_WORDS,
-     ON_REPORT},
-    {"--json", 0, NULL, "one object, on one line", OPT_JSON, ON_SITUATIONS},
-    {"--quiet", 'q', NULL, "only what is not as expected, and the summary", OPT_QUIET, ON_RUN},
-    {"--help", 'h', NULL, "its options, a line each, with an example", OPT_HELP, ON_ALL},
+    {"--code", 0, "FILE", "show which scenarios run each line of C, from an lcov tracefile with one test per scenario",
+     OPT_CODE, ON_COVERAGE},
+    {"--see", 0, "LINK=WORDS", "add a link to the index page (repeatable)", OPT_SEE, ON_REPORT | ON_COVERAGE},
+    {"--words", 0, "FILE", "add a Markdown file as a page (repeatable)", OPT_WORDS, ON_REPORT},
+    {"--json", 0, NULL, "print the result as one line of JSON", OPT_JSON, ON_SITUATIONS},
+    {"--quiet", 'q', NULL, "print only unexpected results and the summary", OPT_QUIET, ON_RUN},
+    {"--help", 'h', NULL, "show the command's options and an example", OPT_HELP, ON_ALL},
 };
 #define OPTIONS (sizeof options_table / sizeof *options_table)
 
 static const struct tables tables = {
     .version = VERSION,
     .day = VERSION_DAY,
-    .about = "Fencepost shows what a lease, a lock, a quorum, a job queue and a fencing token do, and do not do, when\n"
-             "machines pause, clocks lie and networks split.",
+    .about = "Fencepost simulates distributed locks, leases and job queues.\n"
+             "You describe your system in a short text file, called a scenario.\n"
+             "Fencepost runs it with pauses, crashes, lost messages and wrong clocks,\n"
+             "and shows what breaks. It never connects to your servers or runs your code.",
     .command = commands,
     .option = options_table,
     .n_commands = COMMANDS,
@@ -266,21 +286,53 @@ static const struct tables tables = {
 static void help_all(struct text *t)
 {
     text_add(t, tables.about);
-    text_add(t, "\n\n");
+    text_add(t, "\n\nto begin\n"
+                "  $ fencepost new redis-lock -o mine.fence\n"
+                "  $ fencepost run mine.fence\n"
+                "  $ fencepost explain mine.fence\n"
+                "\ncommon commands\n");
     for (size_t i = 0; i < COMMANDS; i++) {
         struct text use = {0};
+        text_add(t, commands[i].bit == ON_DIFF ? "\nother commands\n" : "");
         text_add(&use, "fencepost ");
         text_add(&use, commands[i].name);
         text_char(&use, ' ');
         text_add(&use, commands[i].operands);
         text_add(t, "  ");
-        text_pad(t, text_c(&use), 32);
+        text_pad(t, text_c(&use), 33);
         text_add(t, commands[i].sentence);
         text_char(t, '\n');
         text_done(t, &use);
     }
-    text_add(t, "\nA FILE that is named - is standard input. Each has --help, with an example. Begin with:\n"
-                "  fencepost run scenarios\n");
+    text_add(t, "\n`fencepost COMMAND --help` shows a command's options and an example.\n"
+                "Use - as FILE to read standard input.\n");
+}
+
+enum { HELP_WIDTH = 80, HELP_TERM = 21 };
+
+/* Finishes a line that has `indent` columns already. What does not fit continues below, indented as far. */
+static void help_wrapped(struct text *t, const char *words, size_t indent)
+{
+    for (size_t column = indent; *words != '\0'; words += strspn(words, " ")) {
+        size_t n = strcspn(words, " ");
+        if (column > indent && column + n > HELP_WIDTH) {
+            text_char(t, '\n');
+            text_pad(t, "", (int)indent);
+            column = indent;
+        }
+        text_add(t, column > indent ? " " : "");
+        text_bytes(t, words, n);
+        column += n + 1;
+        words += n;
+    }
+    text_char(t, '\n');
+}
+
+static void help_row(struct text *t, const char *term, const char *sentence)
+{
+    text_add(t, "  ");
+    text_pad(t, term, HELP_TERM);
+    help_wrapped(t, sentence, 2 + HELP_TERM);
 }
 
 static void help_formats(struct text *t, const struct command *c)
@@ -291,31 +343,31 @@ static void help_formats(struct text *t, const struct command *c)
     for (uint32_t i = 0; i < FORMATS; i++) {
         if (!(format_table[i].of & c->bit))
             continue;
-        text_add(t, "  ");
-        text_pad(t, format_table[i].name, 18);
-        text_add(t, "  ");
-        text_add(t, format_table[i].sentence);
-        text_char(t, '\n');
+        help_row(t, format_table[i].name, format_table[i].sentence);
     }
 }
 
 static void help_status(struct text *t, unsigned bit)
 {
-    if (bit & ON_LOOKING)
-        text_add(t,
-                 "\nstatus: 0 nothing found, complete, shrunk; 1 something was found; 2 the command line or a scenario "
-                 "is wrong;\n3 the machine failed; 4 an exhaustive search ended before it was complete. Interrupted by "
-                 "a signal, it\nsays what it has, and ends by that signal\n");
+    text_add(t, "\nexit status\n");
+    if (bit & (ON_FUZZ | ON_EXHAUST))
+        text_add(t, "  0  the search found nothing\n  1  the search found something\n");
+    else if (bit & ON_LOOKING)
+        text_add(t, "  0  success\n  1  a case was not as expected\n");
     else if (bit & ON_TELLING)
-        text_add(t,
-                 "\nstatus: 0 told, whatever came of the case; 1 its run came to no end of its own; 2 the command line "
-                 "or the\nscenario is wrong, 3 the machine failed\n");
+        text_add(t, "  0  the case was shown, whether it holds or not\n  1  the run was cut short\n");
     else if (bit & ON_COUNTING)
-        text_add(t, "\nstatus: 0 told, whatever came of the cases; 2 the command line or a scenario is wrong,\n3 the "
-                    "machine failed\n");
+        text_add(t, "  0  the results were shown, whether the cases hold or not\n");
+    else if (bit & ON_DIFF)
+        text_add(t, "  0  the runs are the same\n  1  the runs differ\n");
+    else if (bit & (ON_RUN | ON_REPORT | ON_BENCH))
+        text_add(t, "  0  everything was as expected\n  1  a result was not as expected\n");
     else
-        text_add(t, "\nstatus: 0 as expected, 1 not as expected, 2 the command line or a scenario is wrong,\n"
-                    "3 the machine failed\n");
+        text_add(t, "  0  success\n");
+    text_add(t, "  2  the command line or a scenario is wrong\n  3  output could not be written, or memory ran out\n");
+    if (bit & ON_LOOKING)
+        text_add(t, "  4  an exhaustive search ended before it was complete\n"
+                    "If a signal interrupts it, it prints its results so far and ends by that signal.\n");
 }
 
 static void help_one(struct text *t, const struct command *c)
@@ -326,7 +378,9 @@ static void help_one(struct text *t, const struct command *c)
     text_add(t, c->operands);
     text_add(t, "\n  ");
     text_add(t, c->sentence);
-    text_add(t, "\n\nexample\n  ");
+    text_add(t, "\n\n");
+    help_wrapped(t, c->detail, 0);
+    text_add(t, "\nexample\n  ");
     text_add(t, c->example);
     text_add(t, c->more != NULL ? "\n  " : "");
     text_add(t, c->more != NULL ? c->more : "");
@@ -344,18 +398,10 @@ static void help_one(struct text *t, const struct command *c)
         text_add(&use, w->name);
         text_add(&use, w->value != NULL ? " " : "");
         text_add(&use, w->value != NULL ? w->value : "");
-        text_add(t, "  ");
-        text_pad(t, text_c(&use), 18);
-        text_add(t, "  ");
-        text_add(t, w->sentence);
-        text_char(t, '\n');
+        help_row(t, text_c(&use), w->sentence);
         text_done(t, &use);
     }
     help_formats(t, c);
-    if (c->bit == ON_GATES)
-        text_add(
-            t, "\nWhat breaks with every gate in place, by so many schedules or with so many faults, is named below a "
-               "table and\nlooked for no more in that case: no gate decides it.\n");
     help_status(t, c->bit);
 }
 
@@ -382,22 +428,22 @@ static int take_gate(const struct options *o, uint32_t *gates, const char *name)
         if (strcmp(name, names[g]) != 0)
             continue;
         if (!gate_table[g].built) {
-            front_complain("gate '%s' is not in this version yet", name);
+            front_complain("safeguard '%s' is not in this version yet", name);
             return STATUS_WRONG;
         }
         *gates |= UINT32_C(1) << g;
         if (!(o->without & o->put_back))
             return STATUS_GOOD;
-        front_complain("--with %s and --without %s: one of the two", name, name);
+        front_complain("--with %s contradicts --without %s; remove one", name, name);
         return STATUS_WRONG;
     }
     const char *near = nearest_word(name, strlen(name), names, GATES);
-    if (hint_for_word("gate", name) != NULL)
-        front_complain("no gate '%s'; %s", name, hint_for_word("gate", name));
+    if (hint_for_word("safeguard", name) != NULL)
+        front_complain("unknown safeguard '%s'; %s", name, hint_for_word("safeguard", name));
     else if (near != NULL)
-        front_complain("no gate '%s'; did you mean '%s'?", name, near);
+        front_complain("unknown safeguard '%s'; did you mean '%s'?", name, near);
     else
-        front_complain("no gate '%s'; `fencepost list gates` shows all", name);
+        front_complain("unknown safeguard '%s'; `fencepost list safeguards` shows all", name);
     return STATUS_WRONG;
 }
 
@@ -410,7 +456,7 @@ static int take_setting(struct options *o, char *value)
         return STATUS_WRONG;
     }
     if (o->n_settings == SETTINGS_MAX) {
-        front_complain("more than %d --set", SETTINGS_MAX);
+        front_complain("--set can be given at most %d times", SETTINGS_MAX);
         return STATUS_WRONG;
     }
     *equals = '\0';
@@ -428,7 +474,7 @@ static int take_see_also(struct options *o, char *value)
         return STATUS_WRONG;
     }
     if (o->n_links == SEE_ALSO_MAX) {
-        front_complain("more than %d --see", SEE_ALSO_MAX);
+        front_complain("--see can be given at most %d times", SEE_ALSO_MAX);
         return STATUS_WRONG;
     }
     *equals = '\0';
@@ -447,7 +493,7 @@ static int take_fault(struct options *o, char *value)
         return STATUS_WRONG;
     }
     if (o->n_revisions == REVISIONS_MAX) {
-        front_complain("more than %d --fault", REVISIONS_MAX);
+        front_complain("--fault can be given at most %d times", REVISIONS_MAX);
         return STATUS_WRONG;
     }
     *equals = '\0';
@@ -456,7 +502,7 @@ static int take_fault(struct options *o, char *value)
         return status;
     for (uint32_t i = 0; i < o->n_revisions; i++)
         if (o->revision[i].line == line) {
-            front_complain("--fault %s stands here twice", value);
+            front_complain("--fault %s is given twice; remove one", value);
             return STATUS_WRONG;
         }
     o->revision[o->n_revisions++] = (struct revision){(uint32_t)line, equals + 1};
@@ -466,7 +512,7 @@ static int take_fault(struct options *o, char *value)
 static int take_words(struct options *o, const char *value)
 {
     if (o->n_words == WORDS_PAGES_MAX) {
-        front_complain("more than %d --words", WORDS_PAGES_MAX);
+        front_complain("--words can be given at most %d times", WORDS_PAGES_MAX);
         return STATUS_WRONG;
     }
     o->words[o->n_words++] = value;
@@ -481,8 +527,9 @@ static int take_case(struct options *o, const struct command *c, const char *val
                        : c->bit == ON_REPORT  ? "report takes one --case; without it, a page has every case"
                        : c->bit == ON_TRACE   ? "trace takes one --case: it shows one run"
                        : c->bit == ON_EXPLAIN ? "explain takes one --case: it explains one run"
-                       : c->bit != ON_DIFF    ? "a search takes one --case; without it, every case that says `holds`"
-                                              : "diff takes at most two --case: it compares two runs");
+                       : c->bit != ON_DIFF
+                           ? "a search takes one --case; without it, it searches every case that says `holds`"
+                           : "diff takes at most two --case: it compares two runs");
         return STATUS_WRONG;
     }
     o->case_name[o->n_cases++] = value;
@@ -563,7 +610,7 @@ static int unknown_option(const struct command *c, const char *word, size_t n)
     uint32_t k = 0;
     if (c->bit == ON_DIFF &&
         ((n == 6 && memcmp(word, "--json", n) == 0) || (n == 8 && memcmp(word, "--format", n) == 0))) {
-        front_complain("diff has no JSON and no other format than text; `fencepost trace --json` prints each run");
+        front_complain("diff prints only text; for JSON, use `fencepost trace --json` on each run");
         return STATUS_WRONG;
     }
     for (size_t i = 0; i < OPTIONS; i++)
@@ -680,9 +727,9 @@ static int unknown_command(const char *word)
         names[i] = commands[i].name;
     const char *near = nearest_word(word, strlen(word), names, COMMANDS);
     if (near != NULL)
-        front_complain("no command '%s'; did you mean '%s'?", word, near);
+        front_complain("unknown command '%s'; did you mean '%s'?", word, near);
     else
-        front_complain("no command '%s'; `fencepost --help` shows them", word);
+        front_complain("unknown command '%s'; `fencepost --help` lists the commands", word);
     return STATUS_WRONG;
 }
 
@@ -722,7 +769,7 @@ int main(int argc, char **argv)
         return run_command(&commands[i], argv[0], argc - 1, argv + 1);
     }
     if (name[0] == '-') {
-        front_complain("no option '%s' before a command; `fencepost --help` shows what there is", name);
+        front_complain("expected a command before '%s'; `fencepost --help` lists the commands", name);
         return STATUS_WRONG;
     }
     return unknown_command(name);

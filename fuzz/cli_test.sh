@@ -597,7 +597,7 @@ for command in fuzz exhaust; do
     wrong "tll" $command open.fence --set tll=5s
     check "help on $command" 0 $command --help
     says "fencepost $command FILE"
-    says 'status: 0 nothing found, complete, shrunk; 1 something was found'
+    says '  4  an exhaustive search ended before it was complete'
     silent
 done
 check "a case whatever it says" 1 fuzz paused.fence --case open
@@ -865,6 +865,6 @@ says '  The search was interrupted, so the table is not complete.'
 interrupted TERM 143 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4 --json
 says '"end":"interrupted"'
 check "what gates does not look for is said by its help" 0 gates --help
-says 'What breaks with every gate in place'
+says 'Some failures happen even with every safeguard on'
 
 conclude

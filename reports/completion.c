@@ -49,7 +49,7 @@ void completion_lists(struct text *t, const struct tables *tables,
     struct word_list names = {.n = 0};
     for (uint32_t i = 0; i < tables->n_commands; i++)
         word_list_add(&names, tables->command[i].name, tables->command[i].sentence);
-    word_list_add(&names, "help", "what a command does, with its options");
+    word_list_add(&names, "help", "show a command's options");
     put(t, "command", &names);
     for (uint32_t p = 0; p < PLACEHOLDERS; p++) {
         bool done = placeholder_table[p].kind != TAKES_WORDS;
@@ -90,7 +90,7 @@ int command_completion(const struct options *o)
         return status;
     }
     const char *near = nearest_word(shell, strlen(shell), completion_shell, SHELLS);
-    front_complain("no completion for '%s'; there is bash, zsh and fish%s%s%s", shell,
+    front_complain("no completion for '%s'; choose bash, zsh or fish%s%s%s", shell,
                    near != NULL ? "; did you mean '" : "", near != NULL ? near : "", near != NULL ? "'?" : "");
     return STATUS_WRONG;
 }

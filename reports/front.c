@@ -18,13 +18,14 @@
 /* --- formats ---------------------------------------------------------------------------------------- */
 
 const struct format_word format_table[FORMATS] = {
-    [FORMAT_TEXT] = {"text", "for people: what is printed without --format", FORMAT_OF_RUN | FORMAT_OF_TRACE},
-    [FORMAT_JSON] = {"json", "one JSON object a file; of a trace, jsonl without the notes",
+    [FORMAT_TEXT] = {"text", "plain text (the default)", FORMAT_OF_RUN | FORMAT_OF_TRACE},
+    [FORMAT_JSON] = {"json", "one JSON object per file; for a trace, jsonl without the notes",
                      FORMAT_OF_RUN | FORMAT_OF_TRACE},
-    [FORMAT_FENCE] = {"fence", "the canonical form of one file", FORMAT_OF_RUN},
-    [FORMAT_TAP] = {"tap", "TAP 13, a test point a case: for prove and the like", FORMAT_OF_RUN},
-    [FORMAT_JUNIT] = {"junit", "JUnit XML, a testcase a case: for Jenkins, GitLab and the like", FORMAT_OF_RUN},
-    [FORMAT_JSONL] = {"jsonl", "JSON Lines: a head, a line a record, notes too, a summary: reports/trace.schema.json",
+    [FORMAT_FENCE] = {"fence", "the scenario file itself, in standard layout", FORMAT_OF_RUN},
+    [FORMAT_TAP] = {"tap", "TAP 13 with one test per case, for prove and similar tools", FORMAT_OF_RUN},
+    [FORMAT_JUNIT] = {"junit", "JUnit XML with one test per case, for CI servers", FORMAT_OF_RUN},
+    [FORMAT_JSONL] = {"jsonl",
+                      "JSON Lines: a header, every event and note, and a summary (see reports/trace.schema.json)",
                       FORMAT_OF_TRACE},
     [FORMAT_SHIVIZ] = {"shiviz", "a log with vector clocks, for ShiViz", FORMAT_OF_TRACE},
     [FORMAT_PERFETTO] = {"perfetto", "trace-event JSON, for ui.perfetto.dev", FORMAT_OF_TRACE},

@@ -230,9 +230,9 @@ int command_list(const struct options *o)
         if (list_words(&t, o->operand[i], &near))
             continue;
         if (near != NULL)
-            front_complain("no word '%s'; did you mean '%s'?", o->operand[i], near);
+            front_complain("unknown word '%s'; did you mean '%s'?", o->operand[i], near);
         else
-            front_complain("no word '%s'; `fencepost list` shows all", o->operand[i]);
+            front_complain("unknown word '%s'; `fencepost list` shows all", o->operand[i]);
         status = STATUS_WRONG;
     }
     status = front_worse(status, front_put(&t));

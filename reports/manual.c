@@ -75,7 +75,7 @@ static void put_formats(struct text *t, const struct command *c)
         if (!(format_table[i].of & c->bit))
             continue;
         if (!any)
-            text_add(t, ".Pp\nIts formats:\n.Bl -tag -width perfetto -offset indent -compact\n");
+            text_add(t, ".Pp\nOutput formats:\n.Bl -tag -width perfetto -offset indent -compact\n");
         any = true;
         roff_macro(t, "It Cm", format_table[i].name);
         roff_sentence(t, format_table[i].sentence);
@@ -91,6 +91,7 @@ static void put_command(struct text *t, const struct tables *tables, const struc
     roff_text(t, c->operands);
     text_add(t, "\\&\n"); /* its dots end no sentence */
     roff_sentence(t, c->sentence);
+    roff_prose(t, c->detail);
     put_options(t, tables, c->bit);
     put_formats(t, c);
     text_add(t, ".Pp\nFor example:\n");
@@ -126,13 +127,11 @@ static void put_description(struct text *t, const struct tables *tables, const c
 {
     text_add(t, ".Sh DESCRIPTION\n");
     roff_prose(t, tables->about);
-    roff_prose(
-        t, "It is a deterministic simulator: a scenario, a text file of thirty lines or so, says who holds what, what "
-           "goes wrong and what must be true, and gives the same run, to the nanosecond, on every machine. Each case "
-           "of a scenario is one run of it and its verdict: that it holds, or which invariant breaks. A case can be "
-           "without a gate, a protection that has a name: so it shows what that was for.");
+    roff_prose(t, "A scenario gives the same run on every machine. Each case of a scenario is one run with a predicted "
+                  "result: it holds, or it violates a rule. A safeguard is a protection, such as a check of fencing "
+                  "tokens. Every safeguard is on unless the case turns it off. To begin, run `fencepost new`.");
     text_add(t, ".Pp\n");
-    roff_prose(t, "The language is described, word by word, in");
+    roff_prose(t, "The guide to the language is");
     struct text readme = {0};
     text_add(&readme, library);
     text_add(&readme, "/README.md");
@@ -140,21 +139,19 @@ static void put_description(struct text *t, const struct tables *tables, const c
     roff_text(t, text_c(&readme));
     text_add(t, " ,\n");
     text_done(t, &readme);
-    roff_prose(t, "and `fencepost list` shows every word of it, a line each.");
+    roff_prose(t, "and `fencepost list` describes every word.");
     text_add(t, ".Pp\n");
-    roff_prose(
-        t,
-        "The first word is the command. Behind it options and operands stand in any order. The value of an option is "
-        "the next word, or stands behind it: `--case=fenced`, `-n500`. Behind `--` every word is an operand. A "
-        "folder stands for every file below it whose name ends in `.fence`, and `-` for standard input. Results go to "
-        "standard output, "
-        "complaints to standard error; a file is written whole or not at all.");
+    roff_prose(t, "The command comes first. Options and operands follow in any order. Give an option's value as the "
+                  "next word, or attach it: `--case=fenced`, `-n500`. After `--` every word is an operand. A folder "
+                  "means all `.fence` files below it, and `-` means standard input. Results go to standard output, and "
+                  "errors go to standard error. Output files are never left half written.");
 }
 
 static void put_gates(struct text *t)
 {
-    text_add(t, ".Sh GATES AND INVARIANTS\n.Ss Gates\n");
-    roff_prose(t, "The protections, on unless a case or `--without` removes them:");
+    text_add(t, ".Sh SAFEGUARDS AND RULES\n"
+                ".Ss Safeguards\n");
+    roff_prose(t, "Each safeguard is on unless a case or `--without` turns it off.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < GATES; i++) {
         if (!gate_table[i].built)
@@ -172,12 +169,10 @@ static void put_gates(struct text *t)
 
 static void put_invariants(struct text *t)
 {
-    text_add(t, ".Ss Invariants\n");
-    roff_prose(
-        t, "What is judged in every run, and what `--find` looks for. A harm, or a service that breaks its protocol, "
-           "makes the verdict of a case; a sign is danger without harm, and counts where a case or `--find` names "
-           "it. `--find split-brain` means single-grant, one-leader-per-term, single-primary, single-holder and "
-           "single-actor together.");
+    text_add(t, ".Ss Rules\n");
+    roff_prose(t, "Every run is checked against these rules. A failure or a broken protocol rule decides the verdict. "
+                  "A warning shows a risk, and counts only if the case or `--find` names it. `--find split-brain` "
+                  "means single-grant, one-leader-per-term, single-primary, single-holder and single-actor together.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < INVARIANTS; i++) {
         if (!invariant_table[i].built)
@@ -185,7 +180,7 @@ static void put_invariants(struct text *t)
         text_add(t, ".It Cm ");
         roff_text(t, invariant_table[i].name);
         text_add(t, " Pq ");
-        text_add(t, invariant_kind_name[invariant_table[i].kind]);
+        text_add(t, invariant_kind_title(invariant_table[i].kind));
         text_char(t, '\n');
         roff_sentence(t, invariant_table[i].holds_when);
     }
@@ -194,31 +189,30 @@ static void put_invariants(struct text *t)
 
 static void put_surroundings(struct text *t, const char *library)
 {
-    text_add(t, ".Sh ENVIRONMENT\nNo run depends on any of these, nor on the locale or the time zone.\n"
-                ".Bl -tag -width NO_COLOR\n.It Ev NO_COLOR\nIf set and not empty, a terminal gets no colours.\n"
-                ".It Ev TERM\nIf unset or\n.Ql dumb ,\nneither.\n.El\n.Sh FILES\n.Bl -tag -width Ds\n");
+    text_add(t,
+             ".Sh ENVIRONMENT\nNo run depends on any of these, nor on the locale or the time zone.\n"
+             ".Bl -tag -width NO_COLOR\n.It Ev NO_COLOR\nIf set and not empty, a terminal gets no colours.\n"
+             ".It Ev TERM\nIf unset or\n.Ql dumb ,\na terminal gets no colours.\n.El\n.Sh FILES\n.Bl -tag -width Ds\n");
     roff_macro(t, "It Pa", library);
-    roff_prose(
-        t,
-        "The library: failures of leases and of job queues, holes in good designs, faults one at a time, incidents of "
-        "real systems, and controls where everything goes wrong and nothing breaks. Its README.md is the "
-        "language.");
+    roff_prose(t, "The library of scenarios: basic failures, real incidents, safe designs and lessons. It includes the "
+                  "guide to the language (README.md) and the list of its words (reference.md).");
     text_add(t, ".El\n");
 }
 
 static const char *const status_sentence[] = {
-    [STATUS_GOOD] = "As expected; two runs are the same; a search found nothing, or is complete; shrunk.",
+    [STATUS_GOOD] = "Success: every case was as expected, two runs were the same, a search found nothing, or a "
+                    "scenario was shrunk.",
     [STATUS_FAILED] =
-        "A case is not as it says, a search found a violation, two runs differ, or a run hit its event limit.",
+        "A case was not as expected, a search found a failure, two runs differed, or a run hit its event limit.",
     [STATUS_WRONG] = "The command line or a scenario is wrong.",
-    [STATUS_BROKEN] = "The machine failed: output cannot be written, or there is no memory.",
+    [STATUS_BROKEN] = "Output could not be written, or memory ran out.",
     [STATUS_UNDONE] = "An exhaustive search ended before it was complete.",
 };
 
 static void put_status(struct text *t)
 {
     text_add(t, ".Sh EXIT STATUS\n");
-    roff_prose(t, "When several hold, the largest is returned.");
+    roff_prose(t, "If several apply, the largest is returned.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (uint64_t i = 0; i < sizeof status_sentence / sizeof *status_sentence; i++) {
         text_add(t, ".It ");
@@ -227,19 +221,19 @@ static void put_status(struct text *t)
         roff_prose(t, status_sentence[i]);
     }
     text_add(t, ".El\n.Pp\n");
-    roff_prose(t, "A search that SIGINT, SIGTERM or SIGHUP interrupts says what it has, and ends by that signal.");
+    roff_prose(t, "On SIGINT, SIGTERM or SIGHUP, a search prints its results so far and then ends by that signal.");
 }
 
 static const struct {
     const char *why;
     const char *line;
 } walk[] = {
-    {"See one case of it, event by event:", "fencepost trace --case checked $one"},
-    {"Find again what its own fault does, and keep the smallest scenario that does it:",
+    {"Print the events of one case:", "fencepost trace --case checked $one"},
+    {"Remove the file's fault, search for the failure, and save the smallest scenario that has it:",
      "fencepost fuzz --case checked --rediscover kinds -o found.fence $one"},
-    {"With the fence in its place, no two faults break it:", "fencepost exhaust --case fenced --faults 2 $one"},
-    {"What is each gate for, and which other one covers for it?", "fencepost gates $one"},
-    {"A page to look at, with a picture of each case:", "fencepost report -o pages $one found.fence"},
+    {"Check that no two faults break the case with fencing tokens:", "fencepost exhaust --case fenced --faults 2 $one"},
+    {"See what breaks without each safeguard:", "fencepost gates $one"},
+    {"Write web pages with a timeline of each case:", "fencepost report -o pages $one found.fence"},
 };
 
 static void put_walk(struct text *t, const char *library)
@@ -271,10 +265,10 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
     text_add(t, ".\\\" Written by `fencepost manual` from the tables that it reads command lines by.\n");
     roff_macro(t, "Dd", tables->day);
     text_add(t, ".Dt FENCEPOST 1\n.Os\n.Sh NAME\n.Nm fencepost\n"
-                ".Nd replay and search what goes wrong with leases, quorums and fencing tokens\n");
+                ".Nd simulate how distributed locks, leases and job queues fail\n");
     put_synopsis(t, tables);
     put_description(t, tables, library);
-    text_add(t, ".Sh COMMANDS\nEach of them has:\n");
+    text_add(t, ".Sh COMMANDS\nEvery command has this option:\n");
     put_options(t, tables, 0);
     for (uint32_t i = 0; i < tables->n_commands; i++)
         put_command(t, tables, &tables->command[i]);
@@ -286,10 +280,9 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
     text_add(t, ".Sh SEE ALSO\n.Xr prove 1\n.Sh VERSION\nThis page describes fencepost ");
     text_add(t, tables->version);
     text_add(t, ".\n.Sh CAVEATS\n");
-    roff_prose(
-        t, "A search chooses where a fault strikes by what happens, never by a time, and how long it lasts from a menu "
-           "made of the file's own constants. What it has not found may still exist between them; an exhaustive "
-           "search says within which bounds it is complete.");
+    roff_prose(t, "A search puts faults at events, not at arbitrary times. It derives their durations from the "
+                  "constants in the file. It can miss a failure that needs other timing. An exhaustive search prints "
+                  "the bounds within which it is complete.");
 }
 
 int command_manual(const struct options *o)

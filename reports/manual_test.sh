@@ -84,7 +84,7 @@ else
 fi
 if have man && man -w man >/dev/null 2>&1; then
     LC_ALL=C man -l page 2>err | plain >text
-    if [ ! -s err ] && grep -q -e '--without GATE' text; then good; else bad "man shows no options" && cat err; fi
+    if [ ! -s err ] && grep -q -e '--without SAFEGUARD' text; then good; else bad "man shows no options" && cat err; fi
 else
     skip "there is no man here"
 fi

@@ -28,7 +28,7 @@ static void add_kinds(struct word_list *to, unsigned bit)
 {
     (void)bit;
     for (uint32_t i = 0; i < starters_n; i++)
-        word_list_add(to, starters[i].name, "a first file for such a system");
+        word_list_add(to, starters[i].name, "a starter scenario");
 }
 
 static void add_gates(struct word_list *to, unsigned bit)
@@ -45,7 +45,7 @@ static void add_invariants(struct word_list *to, unsigned bit)
     for (int i = 0; i < INVARIANTS; i++)
         if (invariant_table[i].built)
             word_list_add(to, invariant_table[i].name, invariant_table[i].holds_when);
-    word_list_add(to, "split-brain", "five of these: never two holders, leaders, primaries or actors");
+    word_list_add(to, "split-brain", "the five rules against two holders or leaders at once");
 }
 
 static void add_formats(struct word_list *to, unsigned bit)
@@ -92,18 +92,21 @@ static void add_listed(struct word_list *to, unsigned bit)
     const struct word *w = words_all(&n);
     (void)bit;
     for (int g = 0; g < WORD_GROUPS; g++)
-        word_list_add(to, word_group_name((enum word_group)g), "all of them");
-    word_list_add(to, "formats", "all of them");
+        word_list_add(to, word_group_name((enum word_group)g), "list this group");
+    word_list_add(to, word_group_title(WORDS_GATES), "list this group");
+    word_list_add(to, word_group_title(WORDS_INVARIANTS), "list this group");
+    word_list_add(to, "situations", "list this group");
+    word_list_add(to, "formats", "list this group");
     for (uint32_t i = 0; i < n; i++)
         if (strchr(w[i].name, ' ') == NULL)
             word_list_add(to, w[i].name, w[i].sentence);
 }
 
 const struct placeholder placeholder_table[PLACEHOLDERS] = {
-    {"GATE", "gate", TAKES_WORDS, false, false, add_gates},
-    {"INVARIANT", "invariant", TAKES_WORDS, false, false, add_invariants},
+    {"SAFEGUARD", "safeguard", TAKES_WORDS, false, false, add_gates},
+    {"RULE", "rule", TAKES_WORDS, false, false, add_invariants},
     {"FORMAT", "format", TAKES_WORDS, false, true, add_formats},
-    {"ARM", "strategy", TAKES_WORDS, false, false, add_strategies},
+    {"STRATEGY", "strategy", TAKES_WORDS, false, false, add_strategies},
     {"HOW", "rediscovery", TAKES_WORDS, false, false, add_rediscoveries},
     {"WHAT", "workload", TAKES_WORDS, false, false, add_workloads},
     {"NAME", "case", TAKES_CASE, false, false, NULL},

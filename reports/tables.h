@@ -15,7 +15,8 @@ struct command {
     const char *operands;
     const char *sentence;
     const char *example;
-    const char *more; /* a second example, or NULL */
+    const char *more;   /* a second example, or NULL */
+    const char *detail; /* whole sentences, for its own --help and the man page */
     int (*run)(const struct options *o);
     unsigned bit;   /* its own, of the front door's ON_x */
     unsigned least; /* operands */
@@ -34,7 +35,7 @@ struct option_word {
 struct tables {
     const char *version;
     const char *day;   /* of the version, never of a build: "November 30, 2026" */
-    const char *about; /* what the program is for: a sentence */
+    const char *about; /* what the program is for */
     const struct command *command;
     const struct option_word *option;
     uint32_t n_commands, n_options;

@@ -122,7 +122,7 @@ complains "--fault 1: that line has no fault; there is one in line $line"
 check "a fault that does not read" 2 run paused.fence --fault "$line=before w1 writes ledgr: pause w1"
 complains "--fault $line: column 18: unknown"
 check "a line's fault twice" 2 run paused.fence --fault "$line=none" --fault "$line=none"
-complains "--fault $line stands here twice"
+complains "--fault $line is given twice; remove one"
 check "no line" 2 run paused.fence --fault "at 1s: pause w1"
 complains '--fault takes LINE=FAULT'
 check "line 0" 2 run paused.fence --fault 0=none
@@ -384,23 +384,31 @@ complains 'fencepost run'
 prints_nothing
 check "help" 0 --help
 says 'fencepost run'
+says '$ fencepost new'
 silent
+if grep -q '.\{81\}' out; then bad "is wider than a terminal"; else good; fi
+sed -n 's/^  [$] fencepost //p' out >begin
+while read -r line; do
+    # shellcheck disable=SC2086
+    check "the way to begin works: $line" 0 $line
+done <begin
+rm mine.fence
 for command in run trace diff explain fuzz exhaust shrink gates report bench list completion manual; do
     check "help on $command" 0 $command --help
     says "  fencepost $command"
     silent
 done
 check "help on run says what its own options do" 0 run --help
-says 'this case alone'
+says 'run only this case'
 says 'prove --exec'
 says '  junit '
-says 'one object a file'
+says 'JSON per file'
 if grep -q 'diff\|for run' out; then bad "speaks of other commands"; else good; fi
 check "help on trace says what its own options do" 0 trace --help
-says 'one object a record'
+says 'JSON per event'
 says '--format perfetto > fenced.json'
 says '  mermaid '
-if grep -q 'diff\|fence, the\|a file, on' out; then bad "speaks of other commands"; else good; fi
+if grep -q 'diff\|standard layout\|JSON per file' out; then bad "speaks of other commands"; else good; fi
 check "help on diff says what its own options do" 0 diff --help
 says 'given twice'
 check "one --case of a run" 2 run --case fenced --case checked paused.fence

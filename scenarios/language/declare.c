@@ -143,7 +143,7 @@ uint16_t machine_get(struct compile *c, uint32_t index)
     if (s->machine != NONE16)
         return s->machine;
     if (c->machines.n >= THREADS_MAX) {
-        complain(c, c->t, "a scenario has at most %u machines", THREADS_MAX);
+        complain(c, c->t, "a scenario can have at most %u machines", THREADS_MAX);
         return 0;
     }
     struct machine_plan *m = LIST_ADD(c->arena, &c->machines);
@@ -167,7 +167,7 @@ static void declare_node(struct compile *c, const struct token *at, const char *
 {
     (void)context;
     if (c->machines.n >= NODES_MAX) {
-        complain(c, at, "a scenario has at most %u nodes", NODES_MAX);
+        complain(c, at, "a scenario can have at most %u nodes", NODES_MAX);
         return;
     }
     if (is_header_word(text)) {
@@ -364,7 +364,7 @@ static void top_lock(struct compile *c)
     c->t++;
     const struct token *name = take_name(c, "the name of the lock");
     if (!c->bad && c->locks.n >= LOCKS_MAX) {
-        complain(c, name, "a scenario has at most %u locks", LOCKS_MAX);
+        complain(c, name, "a scenario can have at most %u locks", LOCKS_MAX);
         return;
     }
     uint32_t index = c->bad ? NONE32 : symbol_declare(c, name, name->text, SYM_LOCK, "lock");
@@ -484,7 +484,7 @@ static void declare_store_guard(struct compile *c)
 bool resource_fits(struct compile *c, const struct token *at)
 {
     if (c->locks.n + c->jobs.n + c->rows.n >= RESOURCES_MAX)
-        complain(c, at, "a scenario has at most %d locks, jobs and rows of tables together", RESOURCES_MAX);
+        complain(c, at, "a scenario can have at most %d locks, jobs and rows of tables together", RESOURCES_MAX);
     return !c->bad;
 }
 

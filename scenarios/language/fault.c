@@ -445,7 +445,7 @@ void compile_fault(struct compile *c, ns at, const struct event *event)
 {
     ids_fit(c);
     if (c->faults.n >= FAULTS_MAX)
-        complain(c, c->t, "a scenario has at most %u faults", FAULTS_MAX);
+        complain(c, c->t, "a scenario can have at most %u faults", FAULTS_MAX);
     c->fault = (struct fault_plan){.thread = NONE16,
                                    .at = event == NULL ? at : -1,
                                    .duration = NS_NEVER,

@@ -45,7 +45,7 @@ static void runner_add(struct compile *c, uint32_t symbol, void *context)
         return;
     }
     if (c->runners.n >= THREADS_MAX)
-        complain(c, h->at, "a scenario has at most %u threads", THREADS_MAX);
+        complain(c, h->at, "a scenario can have at most %u threads", THREADS_MAX);
     else
         *LIST_ADD(c->arena, &c->runners) = (struct runner){symbol, h->program, thread, h->at};
 }

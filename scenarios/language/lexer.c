@@ -63,10 +63,10 @@ static size_t utf8_length(const unsigned char *p, size_t n)
 static const char *control_character(const unsigned char *p, size_t length)
 {
     if ((length == 1 && p[0] < 0x20 && p[0] != '\t') || p[0] == 0x7F || (p[0] == 0xC2 && p[1] < 0xA0))
-        return "a control character";
+        return "this is a control character; delete it";
     bool overrides = length == 3 && p[0] == 0xE2 && p[1] == 0x80 && p[2] >= 0xAA && p[2] <= 0xAE;
     bool isolates = length == 3 && p[0] == 0xE2 && p[1] == 0x81 && p[2] >= 0xA6 && p[2] <= 0xA9;
-    return overrides || isolates ? "a control character that turns the direction of the text" : NULL;
+    return overrides || isolates ? "this control character changes the direction of the text; delete it" : NULL;
 }
 
 static void check_bytes(struct lexer *l)
@@ -490,7 +490,8 @@ static bool lex_line(struct lexer *l, struct nesting *open, bool blank_before)
 void source_read(struct source *s, struct arena *a, const char *text, size_t length, struct diags *d)
 {
     if (length > FILE_BYTES_MAX) {
-        diag_add(d, (struct place){0, 0, 0}, "a scenario has at most %u bytes; this has %zu", FILE_BYTES_MAX, length);
+        diag_add(d, (struct place){0, 0, 0}, "a scenario can have at most %u bytes; this has %zu", FILE_BYTES_MAX,
+                 length);
         return;
     }
     s->text = arena_text(a, text, length);
@@ -502,7 +503,7 @@ void source_read(struct source *s, struct arena *a, const char *text, size_t len
         const char *end = memchr(s->text + at, '\n', s->length - at);
         size_t n = end == NULL ? s->length - at : (size_t)(end - (s->text + at));
         if (number > LINES_MAX) {
-            diag_add(d, (struct place){number, 1, 1}, "a scenario has at most %u lines", LINES_MAX);
+            diag_add(d, (struct place){number, 1, 1}, "a scenario can have at most %u lines", LINES_MAX);
             break;
         }
         *LIST_ADD(a, &s->starts) = (uint32_t)at;

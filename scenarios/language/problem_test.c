@@ -327,8 +327,8 @@ TEST("expressions nest up to a limit")
 TEST("more nodes, cases, locks or voters than the limits are refused, as many are read")
 {
     CHECK_STR(line_problem("node n1..n998\nat 5s: suspend n1..n998"), "");
-    CHECK(
-        starts_with(line_problem("node n1..n999\nat 5s: suspend n1..n999"), "1:6: a scenario has at most 1000 nodes"));
+    CHECK(starts_with(line_problem("node n1..n999\nat 5s: suspend n1..n999"),
+                      "1:6: a scenario can have at most 1000 nodes"));
     CHECK_STR(line_problem("lock b quorum voters 64 ttl 10s\nat 5s: crash b b.64"), "");
     char *text = malloc(4096), line[40];
     if (text == NULL)
@@ -339,7 +339,7 @@ TEST("more nodes, cases, locks or voters than the limits are refused, as many ar
             snprintf(line, sizeof line, "case c%d holds\n", i);
             strcat(text, line);
         }
-        CHECK_STR(problem(text), more ? "66:6: a scenario has at most 64 cases" : "");
+        CHECK_STR(problem(text), more ? "66:6: a scenario can have at most 64 cases" : "");
         strcpy(text, "fencepost 1\ncase a holds\nnode w1\nw1:\n  work 1s\n");
         for (int i = 0; i < 64 + more; i++) {
             snprintf(line, sizeof line, "lock l%d central ttl 1s\n", i);
@@ -350,7 +350,8 @@ TEST("more nodes, cases, locks or voters than the limits are refused, as many ar
             snprintf(line, sizeof line, " l%d", i);
             strcat(text, line);
         }
-        CHECK(more ? starts_with(problem(text), "70:6: a scenario has at most 64 locks") : problem(text)[0] == '\0');
+        CHECK(more ? starts_with(problem(text), "70:6: a scenario can have at most 64 locks")
+                   : problem(text)[0] == '\0');
     }
     free(text);
 }

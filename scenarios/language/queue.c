@@ -216,7 +216,7 @@ void declare_queue(struct compile *c)
     c->t = line_start(c->s, line) + 1; /* of this line alone */
     const struct token *name = take_name(c, "the name of the queue");
     if (!c->bad && c->queues.n >= QUEUES_MAX)
-        complain(c, name, "a scenario has at most %u queues", QUEUES_MAX);
+        complain(c, name, "a scenario can have at most %u queues", QUEUES_MAX);
     uint32_t index = c->bad ? NONE32 : symbol_declare(c, name, name->text, SYM_QUEUE, "queue");
     if (index == NONE32)
         return;

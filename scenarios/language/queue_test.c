@@ -162,7 +162,7 @@ TEST("locks, jobs and rows are 64 together, queues and tables 64 each")
         snprintf(text + n, sizeof text - n, "w1.two:\n  reap q\n  insert t/more x 2\n%s",
                  more ? "  enqueue q \"more\"\n" : "");
         CHECK_STR(line_said(text),
-                  more ? "37:13: a scenario has at most 64 locks, jobs and rows of tables together" : "");
+                  more ? "37:13: a scenario can have at most 64 locks, jobs and rows of tables together" : "");
     }
     for (int kind = 0; kind < 2; kind++)
         for (int more = 0; more < 2; more++) {
@@ -173,8 +173,8 @@ TEST("locks, jobs and rows are 64 together, queues and tables 64 each")
             n += (size_t)snprintf(text + n, sizeof text - n, "at 5s: crash");
             for (size_t i = 0; i < made + (size_t)more; i++)
                 n += (size_t)snprintf(text + n, sizeof text - n, " q%zu", i);
-            const char *said = kind == 0 ? "64:7: a scenario has at most 64 queues"
-                                         : "65:7: a scenario has at most 64 tables";
+            const char *said = kind == 0 ? "64:7: a scenario can have at most 64 queues"
+                                         : "65:7: a scenario can have at most 64 tables";
             CHECK_STR(line_said(text), more ? said : "");
         }
 }

@@ -20,7 +20,7 @@ name_id name_of(struct compile *c, const char *text)
     if (id < NAMES_MAX)
         return (name_id)id;
     if (id != UINT32_MAX) {
-        diag_add(c->diags, (struct place){0, 0, 0}, "a scenario has at most %u names and texts", NAMES_MAX);
+        diag_add(c->diags, (struct place){0, 0, 0}, "a scenario can have at most %u names and texts", NAMES_MAX);
         c->bad = true;
     }
     return 0;

@@ -355,7 +355,7 @@ void declare_table(struct compile *c)
     c->t = line_start(c->s, line) + 1; /* of this line alone */
     const struct token *name = take_name(c, "the name of the table");
     if (!c->bad && c->tables.n >= TABLES_MAX)
-        complain(c, name, "a scenario has at most %u tables", TABLES_MAX);
+        complain(c, name, "a scenario can have at most %u tables", TABLES_MAX);
     uint32_t index = c->bad ? NONE32 : symbol_declare(c, name, name->text, SYM_TABLE, "table");
     if (index == NONE32)
         return;

@@ -316,7 +316,7 @@ static void read_case(struct scenario *s, struct line *line, struct diags *d)
     const struct token *t = line_token(s, line, 1);
     check_case_name(s, t, d);
     if (d->total == before && s->cases.n == CASES_MAX)
-        diag_add(d, token_place(t), "a scenario has at most %u cases", CASES_MAX);
+        diag_add(d, token_place(t), "a scenario can have at most %u cases", CASES_MAX);
     if (d->total == before) {
         struct case_row *row = LIST_ADD(&s->arena, &s->cases);
         *row = (struct case_row){.name = t->text,
