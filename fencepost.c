@@ -353,14 +353,14 @@ static void help_status(struct text *t, unsigned bit)
     if (bit & (ON_FUZZ | ON_EXHAUST))
         text_add(t, "  0  the search found nothing\n  1  the search found something\n");
     else if (bit & ON_LOOKING)
-        text_add(t, "  0  success\n  1  a case was not as expected\n");
+        text_add(t, "  0  success\n  1  a run was cut short\n");
     else if (bit & ON_TELLING)
         text_add(t, "  0  the case was shown, whether it holds or not\n  1  the run was cut short\n");
     else if (bit & ON_COUNTING)
         text_add(t, "  0  the results were shown, whether the cases hold or not\n");
     else if (bit & ON_DIFF)
         text_add(t, "  0  the runs are the same\n  1  the runs differ\n");
-    else if (bit & (ON_RUN | ON_REPORT | ON_BENCH))
+    else if (bit & (ON_RUN | ON_REPORT))
         text_add(t, "  0  everything was as expected\n  1  a result was not as expected\n");
     else
         text_add(t, "  0  success\n");

@@ -181,8 +181,8 @@ extern const struct verb verb_table[]; /* SIM_VERBS rows, then the model's: VERB
       "the queue puts a job back only if the attempt that the reaper saw is still running and still expired",    \
       "a slow reaper puts back a job that has since been renewed, finished or claimed again")                    \
     X(GATE_LEASE_COVERS_WORK, "lease-covers-work", 1,                                                            \
-      "a job's lease is at least 3 s, and the worker sends three heartbeats per lease while it works",           \
-      "heartbeats are not automatic, so the lease can expire during the work")                                   \
+      "a job's lease is at least 3 s, and `keep` sends three heartbeats per lease",                              \
+      "`keep` sends no heartbeats unless the queue has `renew`, so the lease can expire during the work")        \
     X(GATE_EFFECT_KEY, "effect-key", 1, "the receiver ignores a side effect whose key it has already seen",      \
       "a retry repeats the side effect")
 

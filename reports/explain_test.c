@@ -59,7 +59,7 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
 {
     struct text t = {0};
     tell(played_example, "checked", take_text, &t);
-    has(&t, "no-stale-write says: no write commits after one with a larger token");
+    has(&t, "no-stale-write says: an earlier holder never writes after a later one");
     has(&t, "But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
     has(&t, " 1.003s  w1 pauses for 12s   <- line 25\n");
     has(&t, "10.002s  leader expires w1 token 1   <- nobody renewed it\n");
@@ -71,7 +71,7 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     has(&t, "as in the file, is the only one that breaks the rule,");
     has(&t, "If the pause of w1 (line 25) is 2s shorter, nothing breaks. [");
     has(&t, "--fault '25=before w1 writes ledger: pause w1 for 10s' --case checked why.fence\n");
-    has(&t, "store-token would have stopped it: a write or delete commits only if");
+    has(&t, "store-token would have stopped it: the store rejects a write or delete if");
     has(&t, "fencepost run --with store-token --case checked why.fence\n");
     has_not(&t, "cause");
     text_free(&t);

@@ -127,7 +127,7 @@ check "no line" 2 run paused.fence --fault "at 1s: pause w1"
 complains '--fault takes LINE=FAULT'
 check "line 0" 2 run paused.fence --fault 0=none
 check "a gate both with and without" 2 run paused.fence --with store-token --without store-token
-complains 'one of the two'
+complains 'contradicts --without store-token; remove one'
 
 check "a question is answered in every case" 0 run asked.fence
 silent
@@ -356,7 +356,7 @@ check "diff of one case" 2 diff calm.fence
 complains 'takes two cases'
 for option in --json --format=json; do
     check "no JSON of a diff: $option" 2 diff $option calm.fence calm.fence
-    complains 'diff has no JSON and no other format than text'
+    complains 'diff prints only text'
 done
 check "diff of three files" 2 diff calm.fence calm.fence calm.fence
 check "diff with three cases" 2 diff paused.fence --case a --case b --case c
@@ -364,16 +364,16 @@ check "diff with three cases" 2 diff paused.fence --case a --case b --case c
 # --- list ----------------------------------------------------------------------------------------------
 
 check "everything there is" 0 list
-says 'gates'
+says 'safeguards'
 says 'store-token'
 check "a group" 0 list gates
 says 'store-token'
 check "a group, singular" 0 list gate
 check "a gate" 0 list store-token
 says 'without'
-says 'it commits'
+says 'a delayed old holder overwrites'
 check "an invariant" 0 list no-stale-write
-says 'harm'
+says 'failure'
 check "no such word" 2 list stoer-token
 complains "did you mean 'store-token'?"
 

@@ -182,7 +182,7 @@ TEST("slips in choices are told where they stand")
         {ASK YES "  \"no\" if ledger",
          "3:11: a choice needs a comparison after 'if', not an event; it is checked at the end of the run"},
         {ASK YES "  \"no\" if ledger = 2 now", "3:22: expected the end of the line, found 'now'"},
-        {ASK YES "  [plane] \"no\" if ledger = 2", "3:4: unknown case or gate 'plane'; did you mean 'plain'?"},
+        {ASK YES "  [plane] \"no\" if ledger = 2", "3:4: unknown case or safeguard 'plane'; did you mean 'plain'?"},
         {"\"yes\" if ledger = 1", "1:1: indent a choice below its question, such as ask at 5s \"Which?\""},
         {"at 5s: heal\n" YES, "2:3: indent a choice below its question, such as ask at 5s \"Which?\""},
         {"node w3\nw3:\n" YES, "3:3: indent a choice below its question, such as ask at 5s \"Which?\""},
@@ -197,7 +197,7 @@ TEST("choices at the margin are told where they belong, and the question that it
     struct scenario *s = scenario_parse(text, strlen(text), "test.fence", NULL, 0, &d);
     CHECK(s == NULL && d.total == 2);
     CHECK(d.total == 2 && starts_with(d.row[0].text, "this question has no choices"));
-    CHECK(d.total == 2 && starts_with(d.row[1].text, "a choice stands indented below its question"));
+    CHECK(d.total == 2 && starts_with(d.row[1].text, "indent a choice below its question"));
     scenario_free(s);
 }
 

@@ -51,7 +51,7 @@ static void find_change(struct scenario *s, struct diags *d)
         if (s->change != s->cases.row[s->to_mend].line)
             diag_add(
                 d, token_place(line_token(s, &lines[i], 0)),
-                "only one line may be marked for '%.60s' alone (the line that students change), and line %u already is",
+                "only one line may be marked for '%.60s' alone (the line that students change), and that is line %u",
                 s->cases.row[s->to_mend].name, lines[s->change].number);
         else
             s->change = i;

@@ -85,7 +85,7 @@ TEST("slips in what is to be mended are told where they stand")
         {MEND "case y violates no-stale-write until mended",
          "2:1: only one case can have 'until mended', and 'x' already has it"},
         {MEND "[x] lock a central ttl 1s\n[x] lock b central ttl 1s",
-         "3:1: only one line may be marked for 'x' alone (the line that students change), and line  already is16"},
+         "3:1: only one line may be marked for 'x' alone (the line that students change), and that is line 16"},
         {"scenario \"t\"\n  reach", "2:8: " SITUATION},
         {"scenario \"t\"\n  reach pause", "2:14: " SITUATION},
         {"scenario \"t\"\n  reach pause acquiring", "2:24: expected a text in double quotes"},

@@ -168,8 +168,8 @@ TEST("texts know two escapes and no raw control characters")
     CHECK_STR(lexed("\"say \\\"a\\\\b\\\"\"")->text, "say \"a\\b\"");
     CHECK_STR(said("x \"\\n\""), "1:4:1 in a text, \\ can only come before \" or \\");
     CHECK_STR(said("x \"open"), "1:3:5 this text has no closing \"");
-    CHECK_STR(said("x \"a\tb\""), "1:5:1 a tab in a text");
-    CHECK_STR(said("x \"a\001b\""), "1:5:1 a control character");
+    CHECK_STR(said("x \"a\tb\""), "1:5:1 a text cannot contain a tab; use spaces");
+    CHECK_STR(said("x \"a\001b\""), "1:5:1 this is a control character; delete it");
     CHECK_STR(said("x \"\\"), "1:4:1 in a text, \\ can only come before \" or \\");
 }
 
@@ -275,14 +275,14 @@ TEST("blocks nest up to a limit")
 
 TEST("what a terminal obeys rather than shows is refused in texts and comments")
 {
-    static const char turns[] = "1:7:3 a control character that turns the direction of the text";
-    CHECK_STR(said("a b \"x\xc2\x80\""), "1:7:2 a control character");
-    CHECK_STR(said("a b # \xc2\x9b"), "1:7:2 a control character");
-    CHECK_STR(said("a b # \xc2\x9f"), "1:7:2 a control character");
+    static const char turns[] = "1:7:3 this control character changes the direction of the text; delete it";
+    CHECK_STR(said("a b \"x\xc2\x80\""), "1:7:2 this is a control character; delete it");
+    CHECK_STR(said("a b # \xc2\x9b"), "1:7:2 this is a control character; delete it");
+    CHECK_STR(said("a b # \xc2\x9f"), "1:7:2 this is a control character; delete it");
     CHECK_STR(said("a b # \xe2\x80\xaa"), turns);
     CHECK_STR(said("a b # \xe2\x80\xae"), turns);
     CHECK_STR(said("a b # \xe2\x81\xa6"), turns);
     CHECK_STR(said("a b \"x\xe2\x81\xa9\""), turns);
     CHECK_STR(said("a b # \xc2\xa0 \xe2\x80\xa9 \xe2\x80\xaf \xe2\x81\xa5 \xe2\x81\xaa \xc3\x80"), "");
-    CHECK_STR(said("a # \x7f"), "1:5:1 a control character");
+    CHECK_STR(said("a # \x7f"), "1:5:1 this is a control character; delete it");
 }

@@ -119,8 +119,8 @@ TEST("slips in queues are told where they stand")
         {"queue q lease 3s", "1:7: queue 'q' is never used"},
         {"[b] queue q lease 1ms\n[b] at 5s: pause q", ""},
         {"queue q lease 3s margin 3s", "1:25: the margin has to be shorter than the lease"},
-        {"queue q lease 3s renew 1s", "1:18: 'renew' is for cases without lease-covers-work: with that gate beats come "
-                                      "`keep` renews three times per lease"},
+        {"queue q lease 3s renew 1s", "1:18: 'renew' needs a case without lease-covers-work; that safeguard always "
+                                      "sends three heartbeats per lease"},
         {"queue q lease 3s attempts 0", "1:27: expected a number of attempts from 1 to 65535"},
         {"queue q lease 3s attempts 65535\nat 5s: pause q", ""},
         {"queue q lease 3s attempts 65536", "1:27: expected a number of attempts from 1 to 65535"},
@@ -404,7 +404,7 @@ TEST("slips in expectations and triggers about jobs are told where they stand")
          "1:21: expected a job's name in double quotes, as in completes \"invoice-42\""},
         {"before w1 completes \"invoice-43\": heal", "1:21: unknown job 'invoice-43'; did you mean 'invoice-42'?"},
         {"after w1 claims job: heal", "1:17: unknown node, thread or service 'job'; did you mean 'jobs'?"},
-        {"before w1 acquires \"b\": heal", "1:11: 'before' cannot be used with 'acquires'; say 'after'"},
+        {"before w1 acquires \"b\": heal", "1:11: 'before' cannot be used with 'acquires'; use 'after'"},
         {"at end: expect jobs returns w1 why failde",
          "1:36: unknown name 'failde'; expected net, w1, leader, ledger or "
          "jobs"},

@@ -89,7 +89,7 @@ TEST("a revision that is none is told in the words of the command line")
         {7, "at 5s: expect w1 pauses", "--fault 7: expected a fault with its time or event"},
         {7, "[b] at 5s: pause w1", "--fault 7: expected a fault with its time or event"},
         {7, "at 5s: pause w1\nat 6s: pause w1", "--fault 7: expected a fault with its time or event"},
-        {7, "at 5s: pause w1 \x01", "--fault 7: column 17: a control character"},
+        {7, "at 5s: pause w1 \x01", "--fault 7: column 17: this is a control character; delete it"},
         {7, "at 5s: puase w1", "--fault 7: column 8: unknown fault 'puase'; did you mean 'pause'?"},
         {7, "at 5s: pause w3", "--fault 7: column 14: unknown node, thread or service 'w3'"},
     };

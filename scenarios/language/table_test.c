@@ -294,7 +294,7 @@ TEST("slips in statements are told where they stand")
         {"update jobs/42 set state 5", "1:26: column 'state' holds texts, not a number"},
         {"update jobs/42 set epoch \"x\"", "1:26: column 'epoch' holds numbers, not a text"},
         {"update jobs/42 set epoch 1s", "1:26: column 'epoch' holds numbers, not a duration"},
-        {"update jobs/42 set epoch epoch = 1", "1:26: column 'epoch' holds numbers, not a yes or no"},
+        {"update jobs/42 set epoch epoch = 1", "1:26: column 'epoch' holds numbers, not a condition"},
         {"update jobs/42 set epoch none", ""},
         {"update jobs/42 set epoch 1 epoch 2", "1:28: column 'epoch' appears twice; remove one"},
         {"update jobs/42 set stat \"done\"", "1:20: column 'stat' is never used"},
