@@ -190,7 +190,7 @@ TEST("bytes that are no input are refused with a reason")
     size_t length = 0;
     begin(central, "may pause w1\n", 0);
     CHECK(convert_to_file(scenario, 0, 0, player, data, sizeof data, &length, problem) == NULL);
-    CHECK(strstr(problem, "not whole") != NULL);
+    CHECK(strstr(problem, "cut short") != NULL);
     end();
 }
 

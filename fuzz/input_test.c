@@ -134,7 +134,7 @@ TEST("a record that is cut off is passed over by the target, and complained of t
     begin();
     CHECK(input_read(space, bytes, sizeof bytes, &s));
     CHECK_EQ(s.n, 1);
-    CHECK(strstr(input_problem(space, bytes, sizeof bytes), "not whole") != NULL);
+    CHECK(strstr(input_problem(space, bytes, sizeof bytes), "cut short") != NULL);
     end();
 }
 

@@ -408,8 +408,8 @@ static void no_lost_job(struct text *t, const struct facts *f)
     after(t, f, ", after ");
 }
 
-/* "w3 read "a" from ledger at 5.004s, which contradicts the other reads and writes: the write of "b" by w2, sent at 1.000s, was
- * answered before the read began" */
+/* "w3 read "a" from ledger at 5.004s, which contradicts the other reads and writes: the write of "b" by w2,
+ * sent at 1.000s, was answered before the read began" */
 static void linearizable(struct text *t, const struct facts *f)
 {
     name(t, f, f->v->node);
