@@ -238,7 +238,7 @@ pages: $(BUILD)/fencepost
 	@rm -rf $(BUILD)/pages
 	$(BUILD)/fencepost report -o $(BUILD)/pages $(SCENARIOS)
 
-# The class site: lessons, the library, what it has covered, what searches found; begin with $(BUILD)/site/index.html.
+# The class site: lessons, the library and examples for teachers; begin with $(BUILD)/site/index.html.
 report: $(BUILD)/fencepost
 	@BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' sh .ci/site.sh
 
@@ -354,7 +354,7 @@ help:
 	@echo 'make deps test        install what the tests want; run them all'
 	@echo 'make golden, bless    compare with the golden digests and traces; rewrite them'
 	@echo 'make reference        write scenarios/reference.md, from the table of words'
-	@echo 'make report           lessons, the library, what it has covered, what searches found, as pages: build/site/index.html'
+	@echo 'make report           lessons, the library and examples for teachers, as pages: build/site/index.html'
 	@echo 'make pages            the library alone, as pages; pages-test opens each in a headless chromium'
 	@echo 'make tidy             directions of includes, banned calls, padding, layout'
 	@echo 'make portable         one digest with every compiler and machine at hand'

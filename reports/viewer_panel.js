@@ -78,6 +78,7 @@ function drawAll(p, notes) {
   drawMessages(p);
   drawPoints(p, notes);
   for (const f of p.flags) placeFlag(p, f);
+  if (look.hide) takeLine(p, ...p.geo.xy(p.inView(p.run.end), 0), ...p.geo.xy(p.inView(p.run.end), p.lanesTo));
   drawNet(p);
   drawLanes(p);
   drawMarks(p);

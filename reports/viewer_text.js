@@ -266,7 +266,7 @@ function markLine(items, line) {
 
 function choice(list, ask, k, look, answer) {
   const b = button(list, { "aria-pressed": look.answered === k }, "", () => answer(k));
-  made(b, "span", { class: "letter", "aria-hidden": "true" }, String.fromCharCode(65 + k % 26));
+  made(b, "span", { class: "letter", "aria-hidden": "true" }, String.fromCharCode(65 + k % 26) + ")");
   named(b, ask.choices[k]);
   if (look.answered < 0) return;
   b.disabled = true;
