@@ -42,7 +42,10 @@ static const struct {
     {V_CLAIMS, "asks @ for a job"},
     {V_RETURNS, "takes {of} back from @"},
     {V_FINISHES, "marks {of}, held by @, as done"},
-    {V_EFFECTS, "causes the side effect \"@\""},
+    {V_EFFECTS, "causes the side effect {}"},
+    {V_ACQUIRES, "acquires @"},
+    {V_DELETES, "deletes @"},
+    {V_COMPLETES, "completes @"},
     {V_LOSES, "loses a message ({what}) from @ to {to}"},
 };
 

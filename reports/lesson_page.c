@@ -10,6 +10,7 @@
 #include "reports/problem.h"
 #include "reports/prose.h"
 #include "reports/verdict.h"
+#include "scenarios/files.h"
 
 #include <string.h>
 
@@ -91,8 +92,9 @@ static void put_command(struct text *t, const struct lesson_page *x, const char 
 static void put_copy(struct text *t, const struct lesson_page *x)
 {
     struct text command = {0};
+    char place[PLACE_BYTES];
     text_add(&command, x->path[0] == '-' ? "cp -- " : "cp ");
-    text_shell(&command, x->path);
+    text_shell(&command, file_on_disk(x->path, place));
     html_bytes(t, command.n > 0 ? command.bytes : "", command.n);
     text_add(t, " mine.fence\n");
     text_done(t, &command);
@@ -121,7 +123,7 @@ static void put_gates(struct text *t, const struct lesson_page *x)
     struct text gates = {0};
     page_removed(x->before->c, false, add_gate, &gates);
     if (gates.n > 0) {
-        text_add(t, "<p class=\"source\">Fencepost has names for the checks that this system does not make: <code>");
+        text_add(t, "<p class=\"source\">This system lacks these safety checks, as Fencepost names them: <code>");
         html_bytes(t, gates.bytes, gates.n);
         text_add(t, "</code>.</p>\n");
     }
@@ -211,9 +213,12 @@ static void put_question(struct text *t, const struct lesson_page *x, uint32_t i
 {
     const struct compiled *c = x->before->c;
     const struct ask *ask = &c->asks[i];
-    text_add(t, "<li><p>At ");
-    text_time(t, ask->at);
-    text_add(t, ": ");
+    text_add(t, "<li><p>");
+    if (i == 0 || ask->at != ask[-1].at) {
+        text_add(t, "The time is ");
+        text_time(t, ask->at);
+        text_add(t, ". ");
+    }
     html_text(t, line_name(&c->sim, ask->question));
     text_add(t, "</p>\n<ul class=\"choices\">\n");
     for (uint32_t k = 0; k < ask->n_choices; k++) {
@@ -345,12 +350,13 @@ void lesson_page_worksheet(struct text *t, const struct lesson_page *x)
     put_questions(t, x);
     put_room(t, "Why?", 2);
     put_room(t, "Now watch the run. Where does it differ from your prediction?", 1);
-    text_add(t, "<h2>Change one line</h2>\n<pre>");
-    size_t n;
-    const char *line = bare_line(x, scenario_change(x->file->scenario), &n);
-    put_line(t, line, n, false);
-    text_add(t, "</pre>\n");
-    put_room(t, "Write the line that fixes the problem.", 1);
+    text_add(t, "<h2>Fix it</h2>\n");
+    /* A `case` line is not on the sheet, because it tells the outcome. */
+    bool framed = scenario_line_tells(x->file->scenario, scenario_change(x->file->scenario));
+    put_room(t,
+             framed ? "What should the framed line do instead? Answer in words or in code."
+                    : "Which safety check is needed? Who makes it, and how?",
+             2);
     put_room(t, "Which answers change with your fix?", 1);
     text_add(t, "</article>\n");
 }
@@ -416,7 +422,7 @@ void lesson_page_answers(struct text *t, const struct lesson_page *x)
     put_summary(t, x);
     text_add(t, "<h2>Rules that were broken</h2>\n");
     put_violations(t, x->before);
-    text_add(t, "<h2>What happened after the first question</h2>\n");
+    text_add(t, "<details><summary>What happened after the first question</summary>\n");
     put_events(t, x->before, first_question(x->before), NS_NEVER, EVENTS_SHOWN);
-    text_add(t, "</article>\n");
+    text_add(t, "</details>\n</article>\n");
 }

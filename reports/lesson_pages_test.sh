@@ -15,6 +15,7 @@ for file in lessons/*.fence; do
     holds_not before "$(sed -n 's/^scenario "\(.*\)"/\1/p; s/^  lesson "\(.*\)"/\1/p' "$file")"
     holds_not before "$(cat "lessons/$name.key")"
     holds_not before "$name"
+    holds_not before violates
     holds "pages/$name-lesson.html" "$name.html#predict=1&amp;projector=1"
     holds "pages/$name-answers.html" "<h2>Why</h2>"
     holds "pages/$name-answers.html" "The usual wrong answer"
@@ -33,6 +34,7 @@ name="events are sentences"
 holds pages/lessons-worksheets.html "client-2 writes storage/x = 2 (token 2)"
 holds pages/lessons-worksheets.html "storage stores storage/x = 2 for client-2 (token 2)"
 holds pages/lessons-answers.html "keys releases the lock of b on keys/job (requested by a)"
+holds pages/lessons-worksheets.html "billing causes the side effect &quot;charge card 20&quot;"
 holds pages/lessons-answers.html "keys sets keys/job.owner = none"
 
 name="the list has goals, the plan and the terms"

@@ -61,10 +61,7 @@ static char *join(const char *folder, const char *name)
     return path;
 }
 
-#define PLACE_BYTES 4096
-
-/* Where a path is on disk: the path itself, or its place in the installed library, written to `place`. */
-static const char *on_disk(const char *path, char place[PLACE_BYTES])
+const char *file_on_disk(const char *path, char place[PLACE_BYTES])
 {
     static const char library[] = "scenarios";
     const size_t n = sizeof library - 1;
@@ -90,7 +87,7 @@ static enum file_problem take(struct files *f, struct files *todo, const char *f
     if (path == NULL)
         return FILE_NO_MEMORY;
     char place[PLACE_BYTES];
-    const char *real = on_disk(path, place);
+    const char *real = file_on_disk(path, place);
     if (lstat(real, &st) == 0) {
         if (S_ISDIR(st.st_mode))
             return push(todo, path);
@@ -105,7 +102,7 @@ static enum file_problem take(struct files *f, struct files *todo, const char *f
 static enum file_problem read_folder(struct files *f, struct files *todo, const char *folder)
 {
     char place[PLACE_BYTES];
-    DIR *d = opendir(on_disk(folder, place));
+    DIR *d = opendir(file_on_disk(folder, place));
     if (d == NULL) {
         f->error = errno;
         return errno == ENOMEM ? FILE_NO_MEMORY : FILE_UNREADABLE;
@@ -161,7 +158,7 @@ enum file_problem files_add(struct files *f, const char *path)
     if (is_standard_input(path))
         return push(f, join(path, NULL));
     char place[PLACE_BYTES];
-    if (stat(on_disk(path, place), &st) != 0) {
+    if (stat(file_on_disk(path, place), &st) != 0) {
         f->error = errno;
         return errno == ENOENT || errno == ENOTDIR ? FILE_MISSING : FILE_UNREADABLE;
     }
@@ -247,7 +244,7 @@ enum file_problem file_read_most(const char *path, size_t most, char **bytes, si
         return problem;
     }
     char place[PLACE_BYTES];
-    FILE *in_file = fopen(on_disk(path, place), "rb");
+    FILE *in_file = fopen(file_on_disk(path, place), "rb");
     if (in_file == NULL) {
         *error = errno;
         return not_opened(errno);

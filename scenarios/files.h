@@ -17,6 +17,7 @@
 #define FILE_BYTES_MAX (UINT32_C(64) << 20) /* a scenario is a page or two: what is larger is a mistake */
 #define FOLDER_DEPTH_MAX 32
 #define FILES_MAX 100000
+#define PLACE_BYTES 4096
 
 enum file_problem {
     FILE_OK,
@@ -35,6 +36,8 @@ struct files {
 
 /* The folder of the installed library; "" if this program is not installed. */
 const char *files_installed(void);
+/* Where a path is on disk: the path itself, or its place in the installed library, written to `place`. */
+const char *file_on_disk(const char *path, char place[PLACE_BYTES]);
 
 void files_free(struct files *f);
 /* Adds a file, or what a folder holds. */
