@@ -114,7 +114,7 @@ complains 'explain takes one --case'
 check "several cases, and none violates" 2 explain "$library/traps/t5-stuck-behind-heartbeats.fence"
 complains 'which case?'
 check "a fault in a line that has none" 2 explain --fault 1=none "$f1"
-complains '--fault 1: that line holds no fault'
+complains '--fault 1: that line has no fault'
 check "a wrong option" 2 explain --jsno "$f1"
 complains "did you mean '--json'?"
 check "a wrong file" 2 explain /dev/null

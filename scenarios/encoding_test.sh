@@ -54,5 +54,5 @@ check "UTF-16 that is cut short" 2 run a.fence
 complains 'a.fence:2:1: error: this is not UTF-8'
 printf 'fencepost 1\n# x\rcase a holds\n' >a.fence
 check "a stray CR hides no statement in a comment" 2 run a.fence
-complains 'a.fence:2:4: error: a carriage return'
+complains 'a.fence:2:4: error: this line has a carriage return'
 conclude
