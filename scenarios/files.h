@@ -7,7 +7,7 @@
  * goes round in a circle. A file that is named is read whatever it is called; "-" is standard input, which is read
  * once and kept, so that it can be named twice.
  *
- * If the current folder has no `scenarios`, an installed program reads `scenarios` and `scenarios/...` from its library.
+ * If the current folder has no `scenarios`, an installed program reads paths that begin with it from its library.
  */
 #ifndef FENCEPOST_SCENARIOS_FILES_H
 #define FENCEPOST_SCENARIOS_FILES_H
