@@ -21,7 +21,7 @@ function moveOverlay(p, t, how, chosen) {
   fill(p.veil, null, { x, y, width: Math.max(0, x1 - x), height: Math.max(0, y1 - y), "data-how": how === "hide" && t >= p.run.end ? "none" : how });
   const [hx, hy] = p.geo.xy(a, p.lanesFrom - 5), [ex, ey] = p.geo.xy(a, p.lanesTo);
   fill(p.head, null, { x1: hx, y1: hy, x2: ex, y2: ey, "data-how": how });
-  fill(p.knob, null, { d: p.down ? `M${hx - 8} ${hy - 5}v10h5l6 -5l-6 -5z` : `M${hx - 6} ${hy - 8}h12v6l-6 7l-6 -7z`, "data-how": how });
+  fill(p.knob, null, { d: p.down ? `M${hx} ${hy - 5}v10h5l6 -5l-6 -5z` : `M${hx - 6} ${hy - 8}h12v6l-6 7l-6 -7z`, "data-how": how });
   const [qx, qy] = p.geo.xy(end - (p.tail + RIGHT) / 2, (p.lanesFrom + p.lanesTo) / 2);
   fill(p.ask, null, { x: qx, y: qy + 14, "data-how": how });
   const place = p.places.get(chosen);
