@@ -376,7 +376,7 @@ silent
 check "what no run can reach is searched for all the same, and the reason said" 0 fuzz fenced.fence --reach slow:idle -n 500
 says '  slow:idle is never reached: only a service can be slow to answer'
 check "all that none can" 0 fuzz fenced.fence --reach never -n 500
-says '  pause-thread:at-rest is never reached: a service has one thread'
+says '  pause-thread:at-rest is never reached: a service has only one thread'
 check "the file reaches it by itself" 1 fuzz paused.fence --reach pause:between-check-and-act
 complains 'case open reaches pause:between-check-and-act before the search adds a fault'
 prints_nothing

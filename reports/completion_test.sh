@@ -172,7 +172,7 @@ refuses() {
     fi
 }
 refuses 'completion takes SHELL' completion
-refuses "there is bash, zsh and fish; did you mean 'zsh'?" completion zhs
+refuses "choose bash, zsh or fish; did you mean 'zsh'?" completion zhs
 refuses "one shell, not 'fish' too" completion bash fish
 refuses "completion has no option '--json'" completion --json bash
 

@@ -11,7 +11,7 @@ cp "$seeds"/*.fence lib
 
 check "the table alone writes nothing" 0 coverage lib
 silent
-says 'refuses: its token is below the largest that was seen'
+says 'refuses: the token is below the highest token seen'
 says 'conditions of safeguards tested one by one, in '
 says 'refuses: the lease of the job is shorter than 3 s (cannot be)'
 is_not_there protocol.html
@@ -152,6 +152,6 @@ fi
 check "help" 0 coverage --help
 says 'fencepost coverage FILE...'
 says 'fencepost coverage -o coverage scenarios'
-says 'status: 0 told, whatever came of the cases'
+says '0  the results were shown, whether the cases hold or not'
 
 conclude
