@@ -563,7 +563,11 @@ static int take_option(struct options *o, const struct command *c, const struct 
             return take_gate(o, &o->without, value);
         o->without_all = true;
         return STATUS_GOOD;
-    case OPT_WITH: return take_gate(o, &o->put_back, value);
+    case OPT_WITH:
+        if (strcmp(value, "all") != 0)
+            return take_gate(o, &o->put_back, value);
+        front_complain("--with takes one safeguard at a time; only --without takes 'all'");
+        return STATUS_WRONG;
     case OPT_FAULT: return take_fault(o, value);
     case OPT_DRY: o->dry = true; break;
     case OPT_WARNINGS: o->warnings = true; break;

@@ -207,14 +207,22 @@ static uint32_t last_write(const struct chain *k, const struct miss *m)
 static uint32_t last_refusal(const struct chain *k)
 {
     const struct explanation *x = k->x;
-    ns at = -1;
+    const struct replayed *first = NULL;
+    uint32_t any = 0;
     for (uint32_t i = 0; i < x->n_gates; i++)
-        if (replay_breaks(&x->gate[i].replay) && (at < 0 || x->gate[i].replay.at < at))
-            at = x->gate[i].replay.at;
-    for (uint32_t i = k->n; i-- > 0;)
-        if ((k->records[i].verb == V_REFUSES || k->records[i].verb == V_REPEATS) && k->records[i].at <= at)
+        if (replay_breaks(&x->gate[i].replay) && (first == NULL || x->gate[i].replay.at < first->at))
+            first = &x->gate[i].replay;
+    for (uint32_t i = k->n; first != NULL && i-- > 0;) {
+        const struct record *r = &k->records[i];
+        if ((r->verb != V_REFUSES && r->verb != V_REPEATS) || r->at > first->at ||
+            (any > 0 && r->at < k->records[any - 1].at))
+            continue;
+        /* Of several at one instant, that of the node which would have broken the rule. */
+        if (r->verb == V_REFUSES && first->node != NULL && strcmp(k->plan->names->text[r->object], first->node) == 0)
             return i + 1;
-    return 0;
+        any = any > 0 ? any : i + 1;
+    }
+    return any;
 }
 
 uint32_t explain_conflict(const struct run *run, const struct violation *v)

@@ -73,10 +73,8 @@ static void nobody_got(struct judge *j, const struct record *r, uint32_t number,
         return;
     if (is_job(j->p, resource) && r->at <= judge_offered_until(j, resource))
         return; /* it is kept for another, who may have gone */
-    if (job->asked_record == 0 || (leased && r->verb != V_QUEUES)) {
-        job->asked_record = number;
-        job->asker = node;
-    }
+    job->asked_record = number;
+    job->asker = node;
     if (r->verb == V_QUEUES)
         j->m.state->lined_up_at = r->at;
     else if (leased)

@@ -115,7 +115,8 @@ static void tell_try(struct telling *k, const struct scanned *w, enum window_of 
         text_add(&row->words, ": ");
         told_outcome(&row->words, k->x, r);
     } else {
-        bool edge = i == 0 || i == w->n - 1; /* beyond it nothing was tried */
+        bool last_finite = i + 2 == w->n && w->tried[i + 1].value == NS_NEVER && !breaks_it(&w->tried[i + 1]);
+        bool edge = i == 0 || i == w->n - 1 || last_finite; /* beyond it nothing was tried */
         edge = edge && place != window_words[of].only;
         text_add(&row->words, i == w->own ? ", as in the file, is " : " is ");
         text_add(&row->words, place);

@@ -150,6 +150,16 @@ static void tell_no_cure(struct telling *k)
     text_add(&row->words, why_no_cure(x));
 }
 
+/* Whatever else stops this one run, the lasting cure for a late write is a token that the file does not have. */
+static void tell_token(struct telling *k)
+{
+    bool lacks = k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0;
+    struct told *row = lacks ? telling_add(k, TOLD_GATES, TOLD_SENTENCE) : NULL;
+    if (row != NULL)
+        text_add(&row->words, "A pause just before the write defeats any check by the worker. To be safe, send a "
+                              "fencing token with each write, and let the store compare it.");
+}
+
 static void tell_broken(struct telling *k)
 {
     const struct explanation *x = k->x;
@@ -160,6 +170,7 @@ static void tell_broken(struct telling *k)
                 tell_put_back(k, &x->gate[i]);
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);
+    tell_token(k);
     tell_decided(k);
 }
 

@@ -49,8 +49,8 @@ static void found_belief(struct text *t, const struct run *r, const struct expr_
     const struct sim_plan *sim = &r->c->sim;
     text_add(t, line_name(sim, sim->processes[op->imm].name));
     text_add(t, op->code == EX_HOLDS ? yes ? " held " : " did not hold "
-                : yes                ? " believed that it holds "
-                                     : " did not believe that it holds ");
+                : yes                ? " believed that it held "
+                                     : " did not believe that it held ");
     resource_text(t, &r->c->model, op->arg);
 }
 

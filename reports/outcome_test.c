@@ -212,7 +212,7 @@ TEST("of a job is said what it was, and whose; of a cell what it held")
     say_found(&t, (struct expr_op){EX_HOLDS, 1, 0, 0}, (struct value){0, TAG_BOOL});
     CHECK_STR(text_c(&t), "w1 did not hold job ledger at 1.000s");
     say_found(&t, (struct expr_op){EX_BELIEVES, 0, 0, 1}, (struct value){1, TAG_BOOL});
-    CHECK_STR(text_c(&t), "w2 believed that it holds leader at 1.000s");
+    CHECK_STR(text_c(&t), "w2 believed that it held leader at 1.000s");
     text_free(&t);
 }
 

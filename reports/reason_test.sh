@@ -110,6 +110,13 @@ check "so does a line that the file marks" 0 run sql-lock.fence
 says 'holds, because a condition stopped worker-1 in line 25 (store-token)'
 check "an export shows no token of a lock without tokens" 0 trace --format perfetto redis-lock.fence:today
 says '"redis of worker-1"'
+check "explain names the cure that lasts" 0 explain --json redis-lock.fence
+says 'send a fencing token with each write'
+for clause in 'without store-token with store-token' 'with store-token' 'with token none' 'without all store-token'; do
+    sed "s/^case today/& $clause/" own.fence >clause.fence
+    check "a case cannot say $clause" 2 run clause.fence
+    complains 'clause.fence:3:'
+done
 check "new writes over no file" 2 new etcd -o queue.fence
 complains 'queue.fence exists already'
 same queue.fence "$tree/scenarios/start/queue.fence"

@@ -76,7 +76,8 @@ static void check_bytes(struct lexer *l)
         size_t length = utf8_length(p, l->n - i);
         const char *control = length == 0 ? NULL : control_character(p, length);
         if (length == 0)
-            complain(l, i, 1, "this is not UTF-8; retype the character, or save the file as UTF-8");
+            complain(l, i, 1,
+                     "this is not UTF-8, or the file is cut short; retype the character, or save the file as UTF-8");
         else if (p[0] == 0)
             complain(l, i, 1, "this is a NUL byte; a scenario must be a text file");
         else if (p[0] == '\r')

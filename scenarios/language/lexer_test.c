@@ -173,7 +173,7 @@ TEST("texts know two escapes and no raw control characters")
     CHECK_STR(said("x \"\\"), "1:4:1 in a text, \\ can only come before \" or \\");
 }
 
-#define NOT_UTF8 "this is not UTF-8; retype the character, or save the file as UTF-8"
+#define NOT_UTF8 "this is not UTF-8, or the file is cut short; retype the character, or save the file as UTF-8"
 
 TEST("bytes that are no text are refused where they stand")
 {

@@ -211,6 +211,8 @@ static void put_back(struct case_row *row, const struct token *t, uint32_t gate,
                  t->text, t->text);
     else if (case_option(row, UINT32_C(1) << gate, 0, &option, &value))
         diag_add(d, token_place(t), "'%s' contradicts 'with %s %s': keep one of the two", t->text, option, value);
+    else if (!row->without_all)
+        diag_add(d, token_place(t), "'%s' stands after both 'without' and 'with'; keep one of the two", t->text);
     row->removed &= ~(UINT32_C(1) << gate);
 }
 
@@ -219,6 +221,10 @@ static const struct token *read_option(struct case_row *row, const struct token 
     const struct token *value = t->kind == T_END ? t : t + 1;
     if (token_is(t, "progress"))
         return read_progress(row, value, d);
+    if (token_is(t, "token") && token_is(value, "none")) {
+        diag_add(d, token_place(t), "'token none' belongs to a lock, as in 'lock redis central ttl 30s token none'");
+        return value + 1;
+    }
     int32_t gate = t->kind == T_WORD ? gate_find(t->text) : -1;
     if (gate >= 0) {
         put_back(row, t, (uint32_t)gate, d);
@@ -276,6 +282,7 @@ static const struct token *read_gates(struct case_row *row, const struct token *
     for (; !case_clause_ends(t); t++) {
         if (token_is(t, "all")) {
             row->removed = ALL_GATES;
+            row->without_all = true;
             continue;
         }
         int32_t gate = read_gate(t, d);
