@@ -89,4 +89,7 @@ enum keep_result keep_has_finding(struct keep *k, const struct search *s, const 
 /* Adds `.old` to the name of that file, if it is there. */
 enum keep_result keep_set_aside(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i);
 
+/* The hash of a scenario's text, or that of its released text if only its words have changed since. */
+uint64_t keep_released_text(uint64_t hash);
+
 #endif

@@ -62,4 +62,18 @@ for file in shard input; do
     says 'violates no-stale-write by restore'
     says 'pause restore for'
 done
+
+# A search of a released file goes on with today's file, whose words may be others: see fuzz/reworded.c.
+sed -n 's|^==> \(scenarios/\)|\1|p' "$released/../scenarios.txt" >files
+awk '/^==> / { close(file); file = $2; gsub("/", "_", file); next } { print >file }' "$released/../scenarios.txt"
+while read -r file; do
+    set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary \
+        --case "$(awk '$1 == "case" { print $2; exit }' "$tree/$file")"
+    rm -rf reworded
+    check "a search of the released $file" 0 "$@" "$(echo "$file" | tr / _)"
+    check "goes on with today's $file" 0 "$@" "$tree/$file"
+done <files
+{ cat "$tree/$(tail -n 1 files)" && echo 'sync 2ms'; } >changed.fence
+check "but not with another scenario" 2 "$@" changed.fence
+complains reworded
 conclude
