@@ -130,7 +130,8 @@ tables() {
         offers "$(fencepost $command --help | sed -n '/^formats/,/^$/s/^  \([a-z]*\) .*/\1/p' | words)" \
             fencepost $command --format ''
     done
-    offers "$(fencepost list | awk '/^[a-z]/ { print $1 } /^formats/ { exit } /^  [^ ]+  / { print $1 }' | words)" \
+    offers "$({ echo gates invariants situations
+        fencepost list | awk '/^[a-z]/ { print $1 } /^formats/ { exit } /^  [^ ]+  / { print $1 }'; } | words)" \
         fencepost list ''
 }
 
