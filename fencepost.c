@@ -85,7 +85,8 @@ static const struct command commands[] = {
      command_fuzz, ON_FUZZ, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
      "fencepost report -o pages scenarios/seeds", NULL,
-     "It writes one page per scenario. Open DIR/index.html to see them. A folder means all .fence files below it.",
+     "It writes a page and an SVG picture per scenario. "
+     "Open DIR/index.html to see them. A folder means all .fence files below it.",
      command_report, ON_REPORT, 1},
     {"list", "[WORD...]", "look up safeguards, rules, steps or any word", "fencepost list store-token", NULL,
      "WORD is a word of the language, or a group: declarations, locks, stores, queues, tables, steps, errors, faults, "

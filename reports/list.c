@@ -47,7 +47,9 @@ static void group(struct text *t, enum word_group g)
         text_pad(t, w[i].name, (int)width);
         text_add(t, "  ");
         text_add(t, w[i].sentence);
-        text_add(t, w[i].built ? "\n" : " (not in this version yet)\n");
+        text_add(t, w[i].built                  ? "\n"
+                    : w[i].group == WORDS_VERBS ? " (a note: no fault can wait for it)\n"
+                                                : " (not in this version yet)\n");
     }
 }
 
@@ -104,7 +106,9 @@ static void one(struct text *t, const struct word *w)
     text_style(t, STYLE_PLAIN);
     text_add(t, " (");
     text_add(t, word_group_title((enum word_group)w->group));
-    text_add(t, w->built ? ")\n" : "), not in this version yet\n");
+    text_add(t, w->built                  ? ")\n"
+                : w->group == WORDS_VERBS ? "), a note: no fault can wait for it\n"
+                                          : "), not in this version yet\n");
     line(t, "syntax", w->syntax);
     bool told = w->group == WORDS_GATES        ? gate_lines(t, w->name)
                 : w->group == WORDS_INVARIANTS ? invariant_lines(t, w->name)
