@@ -19,12 +19,22 @@ uint32_t needed_at(const struct scenario *s, const struct model_plan *p, const s
     return refused && r->line > 0 ? scenario_gates_marked(s, r->line) & ~p->removed : 0;
 }
 
+static bool gives_tokens(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_locks + p->n_jobs; i++)
+        if (!is_tokenless(p, i))
+            return true;
+    return false;
+}
+
 static void count_run(const struct scenario *s, const struct run *r, struct needed *out)
 {
     uint32_t n, gates = 0;
     const struct record *records = sim_trace(r->sim, &n);
     for (uint32_t i = 0; i < n; i++)
         gates |= needed_at(s, &r->c->model, &records[i]);
+    if (!gives_tokens(&r->c->model))
+        gates &= ~(UINT32_C(1) << GATE_MONOTONIC_TOKEN);
     for (uint32_t g = 0; g < GATES; g++)
         out->in[g] += gates >> g & 1;
     out->schedules++;

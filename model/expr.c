@@ -218,23 +218,32 @@ uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t 
             continue;
         uint32_t var = m->p->clients[client].first_var + op->arg;
         uint32_t based = m->var_based[var * n_sources(m->p) + source];
-        if (based && (!oldest || based < oldest))
+        if (based && !(based & BASED_BY_CHOICE) && (!oldest || based < oldest))
             oldest = based;
     }
     return oldest;
 }
 
-uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source)
+uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source)
 {
     uint32_t latest = 0, first = m->p->clients[client].first_var;
+    for (; expr != NONE32 && m->p->exprs[expr].code != EX_END; expr++) {
+        const struct expr_op *op = &m->p->exprs[expr];
+        bool looks = op->code == EX_VAR || op->code == EX_VAR_VERSION;
+        uint32_t based = looks ? m->var_based[(first + op->arg) * n_sources(m->p) + source] & ~BASED_BY_CHOICE : 0;
+        latest = based > latest ? based : latest;
+    }
+    return latest;
+}
+
+uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source)
+{
+    uint32_t latest = expr_depends(m, client, k->expr, source);
     while (k->condition != 0) {
         k -= k->condition;
         ASSERT(k->op == OP_UNLESS || k->op == OP_REQUIRE);
-        for (const struct expr_op *op = &m->p->exprs[k->expr]; op->code != EX_END; op++) {
-            bool looks = op->code == EX_VAR || op->code == EX_VAR_VERSION;
-            uint32_t based = looks ? m->var_based[(first + op->arg) * n_sources(m->p) + source] : 0;
-            latest = based > latest ? based : latest;
-        }
+        uint32_t based = expr_depends(m, client, k->expr, source);
+        latest = based > latest ? based : latest;
     }
     return latest;
 }

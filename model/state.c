@@ -164,7 +164,7 @@ const char *model_failure_text(enum model_failure f)
 {
     switch (f) {
     case FAIL_OVERFLOW: return "arithmetic overflow: the result does not fit into 64 bits";
-    case FAIL_TYPE: return "an operator meets values that it does not take";
+    case FAIL_TYPE: return "a value is none, or of the wrong type here";
     case FAIL_COUNT: return "`repeat` needs a number that is not negative";
     case FAIL_DURATION: return "a duration that is not negative is needed";
     case FAIL_TOKEN: return "a token is a number that is not negative";

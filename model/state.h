@@ -677,7 +677,11 @@ bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_
 /* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:
  * of none. */
 uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
-/* The same for the conditions that lead to a step; of several readings the latest counts. */
+/* In var_based: the value was not made from that reading, but an `if` that looked at the reading chose it. */
+#define BASED_BY_CHOICE (UINT32_C(1) << 31)
+/* The latest reading that an expression depends on in either way, + 1; 0: none. */
+uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
+/* The same for a step: its value and the conditions that lead to it. */
 uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
 uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr); /* enum origin */
 struct value client_identity(const struct m *m, uint16_t client);       /* `me` */

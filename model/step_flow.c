@@ -181,11 +181,28 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
     uint32_t *based = client_based(m, client, k->var);
     if (!expr_value(m, client, k->expr, k->line, &v))
         return;
-    for (uint16_t i = 0; i < n_sources(m->p); i++)
-        based[i] = expr_based(m, client, k->expr, i); /* right also where the variable stands in its own expression */
+    for (uint16_t i = 0; i < n_sources(m->p); i++) { /* right also where the variable stands in its own expression */
+        uint32_t made = expr_based(m, client, k->expr, i), looked = made != 0 ? 0 : expr_looked(m, client, k, i);
+        based[i] = looked != 0 ? looked | BASED_BY_CHOICE : made;
+    }
     *client_variable(m, client, k->var) = (struct var_state){
         .v = v.v, .token = -1, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
     client_next(m, client);
+}
+
+/* An `if` that skips a `let` has chosen that variable's value too: `let n = 0`, then `if x != none: let n = x`. */
+static void note_choice(struct m *m, uint16_t client, const struct instr *k)
+{
+    const struct instr *end = &m->p->code[k->jump];
+    if (end[-1].op == OP_JUMP && end[-1].jump > k->jump) /* over the `else` */
+        end = &m->p->code[end[-1].jump];
+    for (const struct instr *let = k + 1; let < end; let++) {
+        for (uint32_t i = 0; let->op == OP_LET && i < n_sources(m->p); i++) {
+            uint32_t *based = &client_based(m, client, let->var)[i], looked = expr_depends(m, client, k->expr, i);
+            if (looked != 0 && (*based == 0 || *based & BASED_BY_CHOICE))
+                *based = looked | BASED_BY_CHOICE;
+        }
+    }
 }
 
 void act_unless(struct m *m, uint16_t client, const struct instr *k)
@@ -193,6 +210,7 @@ void act_unless(struct m *m, uint16_t client, const struct instr *k)
     bool yes;
     if (!truth(m, client, k, &yes))
         return;
+    note_choice(m, client, k);
     if (yes)
         client_next(m, client);
     else

@@ -53,6 +53,13 @@ static uint32_t cell_looked(const struct m *m, uint16_t client, const struct ins
 {
     const struct statement_plan *statement = &m->p->statements[k->statement];
     uint32_t looked = expr_looked(m, client, k, source);
+    for (uint32_t op = statement_sets(m->p, k, column); op != NONE32 && m->p->exprs[op].code != EX_END; op++) {
+        const struct expr_op *x = &m->p->exprs[op];
+        uint32_t chosen = x->code != EX_CAPTURE
+                              ? 0
+                              : expr_depends(m, client, m->p->captures[statement->captures.first + x->arg], source);
+        looked = chosen > looked ? chosen : looked;
+    }
     if (looked == 0 && expr_reads_column(m->p, statement->where, column))
         return set_based(m, client, statement, statement->where, source);
     return looked;

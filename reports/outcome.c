@@ -595,6 +595,10 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
     } else if (head != NONE32) {
         text_add(t, "  ");
         violation_text(t, r, head);
+        if (bad && misses > 0 && r->role[head] == ROLE_EXPECTED) {
+            text_add(t, "; the case predicts that, but ");
+            text_count(t, misses, "expectation failed", "expectations failed");
+        }
     } else if (bad && misses > 0) {
         text_add(t, "  ");
         text_count(t, misses, "expectation failed", "expectations failed");

@@ -102,7 +102,7 @@ static bool held_back(const struct model_plan *p, const struct record *r)
 
 static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked)
 {
-    static const char by_condition[] = "a condition stopped @";
+    static const char by_condition[] = "a condition refused a step of @";
     const struct model_plan *p = &asked->c->model;
     uint32_t n;
     const struct record *r = sim_trace(asked->sim, &n);
@@ -209,11 +209,19 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
 {
     struct text *t = &out->sentence;
     text_add(t, "holds");
-    if (out->gates != 0) {
+    bool races_only = (out->gates & ~(UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)) == 0;
+    if (out->gates != 0 && !(races_only && stops->own.did != NULL)) {
         add_gates(t, &r->c->sim, stops, out->gates);
     } else if (stops->own.did != NULL) {
         text_add(t, ", because ");
         add_clause(t, &r->c->sim, &stops->own);
+        for (uint32_t g = 0; g < GATES; g++) {
+            if (!(out->gates >> g & 1))
+                continue;
+            text_add(t, out->gates & ((UINT32_C(1) << g) - 1) ? ", " : " (also ");
+            text_add(t, gate_table[g].name);
+        }
+        text_add(t, out->gates != 0 ? ")" : "");
     } else if (out->n_overlaps == 0) {
         bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
         text_add(t, doubts ? ", because this run broke no built-in rule" : ", because nothing went wrong in this run");

@@ -66,7 +66,7 @@ says 'the `as` line of jobs names no `until` column'
 
 printf 'fencepost 1\nscenario "t"\ncase c holds\ntable runs\nnode a b\na, b:\n  insert runs/monday host me\n  effect "bill" key 1\nat end: expect runs/monday.host = "a"\n' >unique.fence
 check "a unique insert rests on an atomic check" 0 run unique.fence
-says '(atomic-check)'
+says '(also atomic-check)'
 
 # --- searches ---
 
@@ -107,7 +107,7 @@ done
 check "the cure names its gate" 0 run redis-lock.fence
 says 'holds, because the store refused the late write of worker-1 (store-token)'
 check "so does a line that the file marks" 0 run sql-lock.fence
-says 'holds, because a condition stopped worker-1 in line 25 (store-token)'
+says 'holds, because a condition refused a step of worker-1 in line 25 (store-token)'
 check "an export shows no token of a lock without tokens" 0 trace --format perfetto redis-lock.fence:today
 says '"redis of worker-1"'
 check "explain names the cure that lasts" 0 explain --json redis-lock.fence
