@@ -173,4 +173,9 @@ done
 check "an option that is nearly it" 2 run --grad mended
 complains "did you mean '--grade'?"
 
+mkdir continued
+awk '{ print } /^ +\[yours\]/ { print "        where owner = me" }' "$tree"/scenarios/lessons/06-*.fence \
+    >continued/06-release-is-a-write.fence
+check "the line to change may go on below" 0 run --grade continued/06-release-is-a-write.fence
+
 conclude

@@ -148,6 +148,13 @@ static bool may_replace(const struct scenario *given, const struct line *a, cons
     return a->depth == b->depth && b->n > n && same_tokens(line_token(given, a, 0), line_token(other, b, 0), n);
 }
 
+/* One statement on several lines. A block of steps is more than one. */
+static bool is_continued(const struct scenario *s, uint32_t i)
+{
+    const struct line *line = &s->src.lines.row[i];
+    return next_line(s, i + 1) < line->end && line_token(s, line, line->n - 1)->kind != T_COLON;
+}
+
 struct lesson_difference lesson_compare(const struct scenario *given, const struct scenario *handed_in)
 {
     struct lesson_difference out = {false, 0, 0};
@@ -161,8 +168,11 @@ struct lesson_difference lesson_compare(const struct scenario *given, const stru
         if (a == NULL && b == NULL)
             return out;
         bool same = a != NULL && b != NULL && same_line(given, a, handed_in, b);
-        if (!same && i == given->change && b != NULL && may_replace(given, a, handed_in, b)) {
+        bool goes_on = i == given->change && a != NULL && b != NULL && !is_continued(given, i) &&
+                       is_continued(handed_in, k);
+        if ((!same || goes_on) && i == given->change && b != NULL && may_replace(given, a, handed_in, b)) {
             out.changed = true;
+            k = goes_on ? b->end - 1 : k;
         } else if (!same) {
             out.given = a == NULL ? 0 : a->number;
             out.handed_in = b == NULL ? 0 : b->number;
