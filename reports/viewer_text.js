@@ -63,7 +63,7 @@ function fillVerdict(e, run, hide) {
 
 function gatesText(run) {
   const options = run.with.length ? ", with " + run.with.join(", ") : "";
-  return (run.without.length ? "without " + run.without.join(", ") : "with every safeguard on") + options;
+  return (run.without.length ? "without " + run.without.join(", ") : "as written") + options;
 }
 
 /* --- what was said of the run ---------------------------------------------------- */
@@ -123,7 +123,7 @@ function fillSay(e, run, look) {
   made(e, "b", {}, seconds(event[0]) + " ");
   named(e, event[3]);
   if (event[6]) made(e, "span", { class: "kind" }, "note");
-  if (event[4] >= 0) made(e, "span", { class: "soft" }, " (after " + run.events[event[4]][3].replace(/ receives from (\S+) what (\S+)/, " received $1\u2019s $2") +
+  if (event[4] >= 0 && !look.projector) made(e, "span", { class: "soft" }, " (after " + run.events[event[4]][3].replace(/ receives from (\S+) what (\S+)/, " received $1\u2019s $2") +
     " at " + seconds(run.events[event[4]][0]) + ")");
   for (const s of run.said) if (s.event === i && !look.hide) sayBroken(e, s);
   return undefined;
