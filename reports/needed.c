@@ -9,6 +9,8 @@
 #include "reports/looking.h"
 #include "reports/reason.h"
 
+#define SCENARIO_CASES_MAX 64
+
 /* The same search without these gates too. faults NONE32: it is `fuzz`. */
 static void add_command(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
                         uint32_t gates)
@@ -73,6 +75,24 @@ static void add_notes(struct text *t, const struct target *target)
     run_free(r);
 }
 
+/* Whoever has written down a failing system and its cure must not take this result for the system's. */
+static void add_skipped(struct text *t, const struct target *target, const struct options *o)
+{
+    const struct scenario *s = target->l->scenario;
+    bool searched[SCENARIO_CASES_MAX];
+    uint32_t n = 0;
+    if (o->n_cases > 0)
+        return;
+    t->failed |= target_cases(target->l, o, searched, SCENARIO_CASES_MAX) != STATUS_GOOD;
+    for (uint32_t i = 0; i < scenario_cases(s) && i < SCENARIO_CASES_MAX; i++) {
+        if (searched[i])
+            continue;
+        text_add(t, n++ == 0 ? "  It skipped the cases that already predict a failure: " : ", ");
+        text_shown(t, scenario_case_name(s, i));
+    }
+    text_add(t, n > 0 ? ".\n" : "");
+}
+
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
                         uint64_t played)
 {
@@ -84,6 +104,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
         add_json(t, &needed);
         return;
     }
+    add_skipped(t, target, o);
     add_notes(t, target);
     for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
         text_add(t, "  ");

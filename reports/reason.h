@@ -8,7 +8,7 @@
 
 #include "reports/outcome.h"
 
-#define NOTES_MAX 8
+#define NOTES_MAX 9
 
 /* Two nodes that worked under one lock, or on one job, at the same time. */
 struct overlap {

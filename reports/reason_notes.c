@@ -12,7 +12,7 @@
 #define NAMES_MAX 4
 #define OVERLAPS_TOLD 3
 #define EFFECTS_TOLD 3
-_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 2 <= NOTES_MAX, "every note has room");
+_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 3 <= NOTES_MAX, "every note has room");
 
 /* A thread's work under one grant: from the beginning of its first step to the end of its last. */
 struct work {
@@ -304,6 +304,17 @@ static void note_no_lease(const struct reading *k)
     }
 }
 
+static void note_no_token(const struct reading *k)
+{
+    for (uint32_t i = 0; i < k->r->n_violations && gate_on(k->p, GATE_STORE_TOKEN); i++) {
+        const struct record *write = &k->records[k->r->violation[i].record - 1];
+        bool in_store = write->verb == V_COMMITS || write->verb == V_REMOVES;
+        if (k->r->violation[i].invariant == INV_NO_STALE_WRITE && in_store &&
+            line_field(k->p->sim, write, "token").tag == TAG_NONE)
+            text_add(new_note(k), "store-token is on, but it cannot help: this write carries no fencing token");
+    }
+}
+
 static void read_all(struct reading *k)
 {
     judge_prepare(k->p, k->names);
@@ -316,6 +327,7 @@ static void read_all(struct reading *k)
         reason_add_overlap(new_note(k), k->r, &k->out->overlap[i]);
     note_nothing_written(k);
     note_effects(k);
+    note_no_token(k);
     if (holds)
         note_early_end(k);
     else

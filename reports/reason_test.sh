@@ -117,6 +117,10 @@ for clause in 'without store-token with store-token' 'with store-token' 'with to
     check "a case cannot say $clause" 2 run clause.fence
     complains 'clause.fence:3:'
 done
+check "a search says which cases it skipped" 0 fuzz -n 50 redis-lock.fence
+says 'It skipped the cases that already predict a failure: today.'
+check "store-token needs a token" 0 run --with store-token --case today redis-lock.fence
+says 'this write carries no fencing token'
 check "new writes over no file" 2 new etcd -o queue.fence
 complains 'queue.fence exists already'
 same queue.fence "$tree/scenarios/start/queue.fence"
