@@ -14,7 +14,7 @@ man=$TO_ROOT${TO_MAN:?}/man1/fencepost.1
 bash=$data/bash-completion/completions/fencepost
 zsh=$data/zsh/site-functions/_fencepost
 fish=$data/fish/vendor_completions.d/fencepost.fish
-pages='LICENSE README.md fuzz/README.md reports/README.md reports/timeline.svg'
+pages='LICENSE README.md fuzz/README.md reports/README.md reports/timeline.svg reports/trace.schema.json .github/CONTRIBUTING.md'
 
 for folder in "$data/fencepost" "$doc"; do
     if [ -e "$folder/fencepost.c" ]; then
@@ -70,7 +70,7 @@ uninstall_all() {
     for file in $pages; do rm -f "$doc/$file"; done
     [ ! -L "$doc/scenarios" ] || rm "$doc/scenarios"
     rm -rf "$data/fencepost/scenarios"
-    rmdir "$doc/fuzz" "$doc/reports" "$doc" "$data/fencepost" 2>/dev/null || : # files of others may be in them
+    rmdir "$doc/.github" "$doc/fuzz" "$doc/reports" "$doc" "$data/fencepost" 2>/dev/null || : # files of others may be in them
 }
 
 check_installed() {
