@@ -200,8 +200,8 @@ static void put_surroundings(struct text *t, const char *library)
 }
 
 static const char *const status_sentence[] = {
-    [STATUS_GOOD] = "Success: every case was as expected, two runs were the same, a search found nothing, or a "
-                    "scenario was shrunk.",
+    [STATUS_GOOD] = ("Success: every case was as expected, two runs were the same, a search found nothing, or a "
+                     "scenario was shrunk."),
     [STATUS_FAILED] =
         "A case was not as expected, a search found a failure, two runs differed, or a run hit its event limit.",
     [STATUS_WRONG] = "The command line or a scenario is wrong.",
