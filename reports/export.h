@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * export.h - a run for other programs to read: what every format needs of a trace, and the formats.
+ * export.h - a run for other programs to read: what every format needs of a trace. format.h lists the formats.
  *
  * All of it is read from the trace and the plan. Everything is an integer, in the order of the records; no format
  * asks the machine, the locale or the time, so one run gives one text.
@@ -37,6 +37,7 @@ struct exported {
     uint8_t *sends;       /* by record: 1: a message that it sent arrived, or was lost */
     struct lease *lease;
     uint32_t n_leases;
+    bool notes; /* the user asked for notes too */
 };
 
 /* Borrows file and run. False: no memory, and there is nothing to close. */
@@ -70,20 +71,5 @@ const char *export_path(const char *path);
 void export_plain(struct text *t, struct text *raw);
 /* JSON or EDN, whole: the same characters as \uXXXX, and `<`, so that it can stand in a script of a page. */
 void export_json_safe(struct text *t, struct text *raw);
-
-/* --- formats --------------------------------------------------------------------------------------------- */
-
-/* Head, one object a record, summary; reports/trace.schema.json says what is in them. */
-void export_jsonl(struct text *t, const struct exported *x, bool notes);
-/* For ShiViz: a log with vector clocks. */
-void export_shiviz(struct text *t, const struct exported *x, bool notes);
-/* For ui.perfetto.dev: trace-event JSON. */
-void export_perfetto(struct text *t, const struct exported *x);
-/* For Jepsen, Knossos, Elle and the like: a history, one operation a line. */
-void export_edn(struct text *t, const struct exported *x);
-/* For a README or an issue. */
-void export_mermaid(struct text *t, const struct exported *x);
-/* For Graphviz. */
-void export_dot(struct text *t, const struct exported *x);
 
 #endif

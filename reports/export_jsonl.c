@@ -112,7 +112,7 @@ static void summary(struct text *t, const struct exported *x)
     text_add(t, "}\n");
 }
 
-void export_jsonl(struct text *t, const struct exported *x, bool notes)
+static void write_lines(struct text *t, const struct exported *x, bool notes)
 {
     struct export_clocks c;
     struct text raw = {0};
@@ -130,3 +130,7 @@ void export_jsonl(struct text *t, const struct exported *x, bool notes)
     export_clocks_close(&c);
     export_json_safe(t, &raw);
 }
+
+void export_jsonl(struct text *t, const struct exported *x) { write_lines(t, x, true); }
+
+void export_json(struct text *t, const struct exported *x) { write_lines(t, x, x->notes); }

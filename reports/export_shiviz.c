@@ -22,9 +22,9 @@ struct vectors {
     uint32_t n;      /* events */
 };
 
-static bool is_logged(const struct exported *x, uint32_t i, bool notes)
+static bool is_logged(const struct exported *x, uint32_t i)
 {
-    return notes || !export_is_note(x, i) || x->record[i].verb == V_RECEIVES || export_is_broken(x, i);
+    return x->notes || !export_is_note(x, i) || x->record[i].verb == V_RECEIVES || export_is_broken(x, i);
 }
 
 static void merge(uint32_t *entry, const uint32_t *other, uint32_t lanes)
@@ -73,24 +73,24 @@ static void event(struct text *t, const struct exported *x, uint32_t i, const ui
     text_char(t, '\n');
 }
 
-static bool open_vectors(struct vectors *v, const struct exported *x, bool notes)
+static bool open_vectors(struct vectors *v, const struct exported *x)
 {
     size_t events = 1;
     for (uint32_t i = 0; i < x->n; i++)
-        events += is_logged(x, i, notes);
+        events += is_logged(x, i);
     *v = (struct vectors){calloc(events, x->lanes * sizeof *v->entry), calloc((size_t)x->n + 1, sizeof *v->last),
                           calloc(x->lanes, sizeof *v->now), 0};
     return v->entry != NULL && v->last != NULL && v->now != NULL;
 }
 
-void export_shiviz(struct text *t, const struct exported *x, bool notes)
+void export_shiviz(struct text *t, const struct exported *x)
 {
     struct vectors v;
     struct text raw = {0};
-    raw.failed = !open_vectors(&v, x, notes);
+    raw.failed = !open_vectors(&v, x);
     text_add(&raw, "(?<host>\\S+) (?<t>\\d+) (?<clock>{.*})\\n(?<event>.*)\n\n");
     for (uint32_t i = 0; i < x->n && !raw.failed; i++) {
-        if (is_logged(x, i, notes))
+        if (is_logged(x, i))
             event(&raw, x, i, tick(&v, x, i));
         v.last[i] = v.now[x->lane[i]];
     }

@@ -17,23 +17,6 @@
 
 /* --- formats ---------------------------------------------------------------------------------------- */
 
-const struct format_word format_table[FORMATS] = {
-    [FORMAT_TEXT] = {"text", "plain text (the default)", FORMAT_OF_RUN | FORMAT_OF_TRACE},
-    [FORMAT_JSON] = {"json", "one JSON object per file; for a trace, jsonl without the notes",
-                     FORMAT_OF_RUN | FORMAT_OF_TRACE},
-    [FORMAT_FENCE] = {"fence", "the scenario file itself, in standard layout", FORMAT_OF_RUN},
-    [FORMAT_TAP] = {"tap", "TAP 13 with one test per case, for prove and similar tools", FORMAT_OF_RUN},
-    [FORMAT_JUNIT] = {"junit", "JUnit XML with one test per case, for CI servers", FORMAT_OF_RUN},
-    [FORMAT_JSONL] = {"jsonl",
-                      "JSON Lines: a header, every event and note, and a summary (see reports/trace.schema.json)",
-                      FORMAT_OF_TRACE},
-    [FORMAT_SHIVIZ] = {"shiviz", "a log with vector clocks, for ShiViz", FORMAT_OF_TRACE},
-    [FORMAT_PERFETTO] = {"perfetto", "trace-event JSON, for ui.perfetto.dev", FORMAT_OF_TRACE},
-    [FORMAT_EDN] = {"edn", "a history of operations, for Jepsen and its checkers", FORMAT_OF_TRACE},
-    [FORMAT_MERMAID] = {"mermaid", "a sequence diagram, for a README or an issue", FORMAT_OF_TRACE},
-    [FORMAT_DOT] = {"dot", "a graph of events and messages, for Graphviz", FORMAT_OF_TRACE},
-};
-
 /* "text, json and fence" */
 static void format_names(struct text *t, const char *const *names, uint32_t n)
 {

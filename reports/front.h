@@ -9,6 +9,7 @@
 #ifndef FENCEPOST_REPORTS_FRONT_H
 #define FENCEPOST_REPORTS_FRONT_H
 
+#include "reports/format.h"
 #include "reports/outcome.h"
 #include "reports/text.h"
 #include "scenarios/files.h"
@@ -63,30 +64,6 @@ struct see_also {
 #define SETTINGS_MAX 64
 #define REVISIONS_MAX 256 /* of --fault */
 #define CASES_MAX 2       /* of --case: diff takes two */
-
-enum format {
-    FORMAT_TEXT,
-    FORMAT_JSON,
-    FORMAT_FENCE, /* run: the canonical form */
-    FORMAT_TAP,
-    FORMAT_JUNIT,
-    FORMAT_JSONL, /* trace, from here on */
-    FORMAT_SHIVIZ,
-    FORMAT_PERFETTO,
-    FORMAT_EDN,
-    FORMAT_MERMAID,
-    FORMAT_DOT,
-    FORMATS
-};
-
-enum { FORMAT_OF_RUN = 1, FORMAT_OF_TRACE = 2 }; /* and the bits of these commands in the front door's tables */
-
-struct format_word {
-    const char *name;
-    const char *sentence;
-    uint64_t of; /* FORMAT_OF_x: which commands have it */
-};
-extern const struct format_word format_table[FORMATS];
 
 /* A value of --format for a command of this name; complains of an unknown one, with the nearest word. */
 int front_take_format(struct options *o, const char *command, unsigned of, const char *value);

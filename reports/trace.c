@@ -108,15 +108,9 @@ void trace_export(struct text *t, const struct outcome_file *f, const struct run
         t->failed = true;
         return;
     }
-    switch (format) {
-    case FORMAT_JSON: export_jsonl(t, &x, notes); break;
-    case FORMAT_JSONL: export_jsonl(t, &x, true); break;
-    case FORMAT_SHIVIZ: export_shiviz(t, &x, notes); break;
-    case FORMAT_PERFETTO: export_perfetto(t, &x); break;
-    case FORMAT_EDN: export_edn(t, &x); break;
-    case FORMAT_MERMAID: export_mermaid(t, &x); break;
-    default: ASSERT(format == FORMAT_DOT); export_dot(t, &x);
-    }
+    ASSERT(format_table[format].write != NULL);
+    x.notes = notes;
+    format_table[format].write(t, &x);
     export_close(&x);
 }
 
