@@ -335,3 +335,22 @@ TEST("JUnit XML counts suites and cases, one failure or error a case, no time")
               "  </testsuite>\n</testsuites>\n");
     text_free(&t);
 }
+
+TEST("in CSV, text stays text and numbers stay numbers")
+{
+    struct text t = exported("fencepost 1\ncase a holds\nstore db\nnode dec-1\ndec-1:\n"
+                             "  write db \"=1+1\"\n  write db \"007\"\n  write db -7\n"
+                             "  write db 1234567890123456\n  write db 0s - 5s\n  effect \"@a,b\"\n",
+                             "a", FORMAT_CSV);
+    holds_text(&t, ",0.000,\"\"\"dec-1\"\"\",\"writes\",\"db\",,\"\"\"=1+1\"\"\",");
+    holds_text(&t, ",\"\"\"007\"\"\",");
+    holds_text(&t, ",,-7,");
+    holds_text(&t, ",\"\"\"1234567890123456\"\"\",");
+    holds_text(&t, ",\"\"\"-5s\"\"\",");
+    holds_text(&t, ",\"\"\"@a,b\"\"\",");
+    CHECK_EQ(count_of(&t, "receives"), 0);
+    text_free(&t);
+    t = exported(played_example, "checked", FORMAT_CSV);
+    CHECK_EQ(count_of(&t, "violates no-stale-write"), 1);
+    text_free(&t);
+}

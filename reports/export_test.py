@@ -2,6 +2,8 @@
 #
 # export_test.py COMMAND FILE...: every format of `fencepost trace`, of every case of these scenarios, against what its
 # readers check; the reports of `run` too. Only Python's own library. Prints what is wrong; the status is 1 then.
+import csv
+import io
 import json
 import os
 import re
@@ -37,7 +39,8 @@ def trace(path, case, form, *more):
     check(done.returncode in (0, 1, 2) and done.stdout != b"", "status %d" % done.returncode)
     check(done.stdout == again.stdout, "two runs, two texts")
     text = done.stdout.decode("utf-8")
-    hidden = re.search("[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]", text)
+    hidden = re.search("[\0-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]",
+                       text.replace("\r\n", "\n") if form == "csv" else text)
     check(hidden is None, "an unseen character")
     return text
 
@@ -297,6 +300,19 @@ def check_reports(paths):
     check(sum(len(c) for c in cases) == bad, "TAP and JUnit differ")
 
 
+def check_csv(text, records):
+    check(text.startswith("\ufeff"), "no byte order mark")
+    rows = list(csv.DictReader(io.StringIO(text[1:], newline=""), strict=True))
+    check(len(rows) == len(records) == text.count("\r\n") - 1, "one line an event")
+    for row, record in zip(rows, records):
+        check(None not in row and None not in row.values(), "a row has another length than the header")
+        check((int(row["record"]), row["actor"], row["verb"]) == (record["record"], record["actor"], record["verb"]),
+              "CSV and JSON differ")
+        check(round(float(row["seconds"]) * 1e9) == record["at_ns"], "another time")
+        check(row["cause"] == ("" if record["cause"] is None else str(record["cause"])), "another cause")
+        check(not any(re.match(r"[=+@]|-(?!\d+$)", cell) for cell in row.values()), "a cell is a formula")
+
+
 def cases_of(path):
     answer = run("run", "--json", path).stdout.decode("utf-8")
     return [c["case"] for c in exact(answer)["cases"]] if answer else []
@@ -311,6 +327,7 @@ for path in files:
         check_edn(trace(path, case, "edn"))
         check_mermaid(trace(path, case, "mermaid"))
         check_dot(trace(path, case, "dot"))
+        check_csv(trace(path, case, "csv", "--notes"), records)
 check_reports(files)
 
 for problem in problems:

@@ -17,7 +17,8 @@
     X(FORMAT_PERFETTO, perfetto, "trace-event JSON, for ui.perfetto.dev")                          \
     X(FORMAT_EDN, edn, "a history of operations, for Jepsen and its checkers")                     \
     X(FORMAT_MERMAID, mermaid, "a sequence diagram, for a README or an issue")                     \
-    X(FORMAT_DOT, dot, "a graph of events and messages, for Graphviz")
+    X(FORMAT_DOT, dot, "a graph of events and messages, for Graphviz")                             \
+    X(FORMAT_CSV, csv, "a table with one line per event, for a spreadsheet")
 
 enum format {
     FORMAT_TEXT,

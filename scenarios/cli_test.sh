@@ -247,7 +247,7 @@ says '(w1 believes leader'
 check "a trace as JSON lines" 0 trace --format json calm.fence
 says '"actor":"ledger","verb":"commits","object":"w1"'
 check "no trace in canonical form" 2 trace --format fence calm.fence
-for format in json jsonl shiviz perfetto edn mermaid dot; do
+for format in json jsonl shiviz perfetto edn mermaid dot csv; do
     check "a trace as $format" 0 trace --format $format --case checked paused.fence
     silent
     cp out once
@@ -262,7 +262,7 @@ check "JSON lines have notes, JSON has them with --notes" 0 trace --json --notes
 if cmp -s out once; then good; else bad "other bytes"; fi
 if json_parses out; then good; else bad "no JSON"; fi
 check "an unknown format of a trace" 2 trace --format shivz calm.fence
-complains "trace has no format 'shivz'; it has text, json, jsonl, shiviz, perfetto, edn, mermaid and dot; did you mean 'shiviz'?"
+complains "trace has no format 'shivz'; it has text, json, jsonl, shiviz, perfetto, edn, mermaid, dot and csv; did you mean 'shiviz'?"
 check "a format of run, for a trace" 2 trace --format tap calm.fence
 
 # --- TAP and JUnit --------------------------------------------------------------------------------------

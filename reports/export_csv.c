@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * export_csv.c - the trace as a table for spreadsheets (RFC 4180), with one line per event.
+ *
+ * A spreadsheet guesses the type of each cell, also of a quoted one. It runs =1+1, and it turns 007 into 7 and dec-1
+ * into a date. So a text keeps the quotes that it has in the scenario, and a name that could be misread gets them too.
+ */
+#include "reports/export.h"
+
+#include "reports/line.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+/* Whether a spreadsheet could take this name for a truth value, a date, a number or a formula. */
+static bool could_be_misread(const char *name)
+{
+    static const char *const months[] = {"january", "february", "march",     "april",   "may",      "june",
+                                         "july",    "august",   "september", "october", "november", "december"};
+    size_t letters = 0;
+    while (isalpha((unsigned char)name[letters]))
+        letters++;
+    for (size_t i = 0; letters >= 3 && name[letters] != '\0' && i < sizeof months / sizeof *months; i++)
+        if (strncasecmp(name, months[i], letters) == 0)
+            return true;
+    return letters == 0 || strcasecmp(name, "true") == 0 || strcasecmp(name, "false") == 0;
+}
+
+/* Appends `content` as the next cell, and frees it. */
+static void add_cell(struct text *t, struct text *content)
+{
+    text_add(t, content->n > 0 ? ",\"" : ",");
+    for (size_t i = 0; i < content->n; i++)
+        text_repeat(t, content->bytes[i], content->bytes[i] == '"' ? 2 : 1);
+    text_add(t, content->n > 0 ? "\"" : "");
+    text_done(t, content);
+}
+
+/* NULL gives an empty cell. The name of a job has its quotes already. */
+static void add_name(struct text *t, const char *name)
+{
+    struct text cell = {0};
+    if (name != NULL && name[0] != '"' && could_be_misread(name))
+        text_quoted(&cell, name);
+    else if (name != NULL)
+        text_shown(&cell, name);
+    add_cell(t, &cell);
+}
+
+static void add_value(struct text *t, const struct exported *x, struct value v)
+{
+    const int64_t exact_max = INT64_C(999999999999999); /* a spreadsheet keeps 15 digits */
+    if (v.tag == TAG_NONE || v.tag == TAG_NAME) {
+        add_name(t, v.tag == TAG_NONE ? NULL : line_name(x->sim, (name_id)v.v));
+    } else if (v.tag == TAG_INT && v.v >= -exact_max && v.v <= exact_max) {
+        text_char(t, ',');
+        text_i64(t, v.v);
+    } else {
+        /* -5s would begin a formula. */
+        const char *quote = v.tag == TAG_INT || (v.tag == TAG_NS && v.v < 0) ? "\"" : "";
+        struct text cell = {0};
+        text_add(&cell, quote);
+        line_value(&cell, x->sim, v);
+        text_add(&cell, quote);
+        add_cell(t, &cell);
+    }
+}
+
+static void add_seconds(struct text *t, ns at)
+{
+    text_char(t, ',');
+    text_time(t, at);
+    if (!t->failed)
+        t->n--; /* without the unit, the cell is a number */
+}
+
+static void add_event(struct text *t, const struct exported *x, uint32_t i)
+{
+    const struct record *r = &x->record[i];
+    struct text words = {0}, broken = {0};
+    text_u64(t, i);
+    add_seconds(t, r->at);
+    add_name(t, line_name(x->sim, r->actor));
+    add_name(t, x->sim->verbs[r->verb].name);
+    add_name(t, r->object == NONE16 ? NULL : line_name(x->sim, r->object));
+    add_value(t, x, line_field(x->sim, r, "token"));
+    add_value(t, x, line_field(x->sim, r, ""));
+    line_words(&words, x->sim, r);
+    add_cell(t, &words);
+    export_marks(&broken, x, i);
+    add_cell(t, &broken);
+    add_value(t, x, (struct value){(int64_t)r->cause - 1, r->cause > 0 ? TAG_INT : TAG_NONE});
+    add_value(t, x, (struct value){r->line, r->line > 0 ? TAG_INT : TAG_NONE});
+    text_add(t, "\r\n");
+}
+
+void export_csv(struct text *t, const struct exported *x)
+{
+    text_add(t, "\xef\xbb\xbf"); /* Excel reads UTF-8 only after a byte order mark */
+    text_add(t, "record,seconds,actor,verb,object,token,value,event,broken,cause,line\r\n");
+    for (uint32_t i = 0; i < x->n; i++)
+        if (x->notes || !export_is_note(x, i) || export_is_broken(x, i))
+            add_event(t, x, i);
+}
