@@ -9,7 +9,7 @@
  *     was and changes nothing. `store ... forgets requests` is the option that does it again.
  *  4. Only `acquire`, `claim` and `keep` send again; the lease counts from the first sending.
  */
-#include "model/state.h"
+#include "model/service.h"
 
 #include <string.h>
 
@@ -194,13 +194,7 @@ void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)
 static void serve_now(struct m *m, uint16_t call)
 {
     uint16_t thread = m->p->services[m->calls[call].service].thread;
-    switch (m->p->actor_of[thread].kind) {
-    case ACTOR_CENTRAL: central_serve(m, call); break;
-    case ACTOR_VOTER: voter_serve(m, call); break;
-    case ACTOR_QUEUE: queue_serve(m, call); break;
-    case ACTOR_TABLE: table_serve(m, call); break;
-    default: store_serve(m, call); break;
-    }
+    service_on(m, thread)->serve(m, call);
 }
 
 void call_serve(struct m *m, uint16_t call)
@@ -243,29 +237,6 @@ static bool needs_sync(const struct m *m, const struct call *c)
     }
 }
 
-/* A request is new, or (a store that forgets) to be done again. */
-static void arrived(struct m *m, uint16_t call, enum actor_kind kind)
-{
-    bool sync = needs_sync(m, &m->calls[call]);
-    if (kind == ACTOR_STORE)
-        store_arrived(m, call);
-    else if (kind == ACTOR_QUEUE)
-        queue_arrived(m, call, sync);
-    else if (kind == ACTOR_TABLE)
-        table_arrived(m, call, sync);
-    else
-        call_serve_later(m, call, sync);
-}
-
-/* The same request again, of one that stands in line. */
-static void asked_again(struct m *m, uint16_t call)
-{
-    if (m->calls[call].kind == REQ_CLAIM)
-        queue_again(m, call);
-    else
-        central_again(m, call);
-}
-
 static void ping_arrived(struct m *m, uint16_t call, uint16_t thread)
 {
     struct call *c = &m->calls[call];
@@ -286,12 +257,12 @@ void call_deliver(struct m *m, const struct message *msg)
         return;
     if (c->answer != ANS_NONE && !forgets) {
         if (c->answer == ANS_QUEUED)
-            asked_again(m, msg->call);
+            service_on(m, msg->to)->again(m, msg->call);
         else
             call_answer_again(m, msg->call);
         return;
     }
-    arrived(m, msg->call, (enum actor_kind)m->p->actor_of[msg->to].kind);
+    service_on(m, msg->to)->arrived(m, msg->call, needs_sync(m, c));
 }
 
 void conn_broken(const struct m *m, uint16_t client, uint16_t service)

@@ -18,6 +18,7 @@
  * Consul.
  */
 #include "model/line.h"
+#include "model/service.h"
 
 struct central {
     struct m *m;
@@ -235,7 +236,7 @@ static void serve_ask(struct central *c, uint16_t call)
 
 /* An ask that stands in line is sent again. If its place is gone it goes to the end of the line, and is called from
  * there: a grant to this request would be old when it comes, since its lease counts from the first sending. */
-void central_again(struct m *m, uint16_t call)
+static void central_again(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
     struct central c = central_of(m, k->service);
@@ -316,7 +317,7 @@ static void serve_force(struct central *c, uint16_t call)
     call_next(c);
 }
 
-void central_serve(struct m *m, uint16_t call)
+static void central_serve(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
     struct central c = central_of(m, k->service);
@@ -337,7 +338,7 @@ void central_serve(struct m *m, uint16_t call)
 
 /* --- time, crashes -------------------------------------------------------------------------------- */
 
-void central_timer(struct m *m, const struct timer *t)
+static void central_timer(struct m *m, const struct timer *t)
 {
     struct central c = central_of(m, m->p->actor_of[t->thread].service);
     switch (t->kind) {
@@ -374,7 +375,7 @@ static void note_crash(struct central *c, enum losing losing)
 
 /* The line and the call are connections: gone. Timers of the process are gone too; the lapse, which is the
  * trace's and not the server's, goes on. */
-void central_crashed(struct m *m, uint16_t service, enum losing losing)
+static void central_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct central c = central_of(m, service);
     bool durable = gate_on(m->p, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
@@ -400,7 +401,7 @@ void central_crashed(struct m *m, uint16_t service, enum losing losing)
     call_forget_served(m, service, !durable);
 }
 
-void central_restarted(struct m *m, uint16_t service)
+static void central_restarted(struct m *m, uint16_t service)
 {
     struct central c = central_of(m, service);
     if (c.l->holder != NONE16)
@@ -411,3 +412,20 @@ void central_restarted(struct m *m, uint16_t service)
         c.l->delay_until = server_clock(&c, m->p->lease_clock) + c.plan->ttl + c.plan->service_margin;
     c.l->delay_timer = service_timer(&c, T_DELAY, m->p->lease_clock, c.l->delay_until, 0);
 }
+
+static struct lapse central_lapsed(struct m *m, uint16_t service, int64_t subject)
+{
+    uint16_t lock = m->p->services[service].lock;
+    return (struct lapse){&m->locks[lock].lapse_timer, (uint16_t)subject, shown_token(m, lock, subject >> 16),
+                          value_none(), value_none()};
+}
+
+const struct service central_service = {
+    .arrived = call_serve_later,
+    .serve = central_serve,
+    .crashed = central_crashed,
+    .again = central_again,
+    .timer = central_timer,
+    .restarted = central_restarted,
+    .lapsed = central_lapsed,
+};

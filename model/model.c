@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * model.c - the table of functions that the kernel calls: who gets which event.
- *
- * A new lock protocol is one new file with a serve, a timer, a crashed and a restarted function, a kind of
- * actor (plan.h), one line in each switch below and one in call.c.
  */
 #include "model/abstract.h"
 #include "model/digest.h"
-#include "model/state.h"
+#include "model/service.h"
 
 static void on_start(struct sim *s, uint16_t thread)
 {
@@ -34,44 +31,11 @@ static void on_deliver(struct sim *s, const struct message *msg)
         client_answer(m, a->client, msg);
 }
 
-/* A promised lease: whose it was, under which token, and where its timer is kept. */
-struct lapse {
-    uint32_t *kept;
-    uint16_t client;
-    struct value token, voter, of;
-};
-
-static struct lapse lapse_of(struct m *m, const struct timer *t)
-{
-    const struct actor *a = &m->p->actor_of[t->thread];
-    const struct service_plan *service = &m->p->services[a->service];
-    struct lapse l = {NULL, (uint16_t)(t->subject & 0xffff), value_int(t->subject >> 16), value_none(), value_none()};
-    if (a->kind == ACTOR_CENTRAL) {
-        l.kept = &m->locks[service->lock].lapse_timer;
-        l.token = shown_token(m, service->lock, l.token.v);
-    } else if (a->kind == ACTOR_VOTER) {
-        l.kept = &m->voters[a->service].lapse_timer;
-        l.voter = value_int(service->voter);
-    } else if (a->kind == ACTOR_QUEUE) {
-        uint32_t job = m->p->queues[service->queue].first_job + (uint32_t)(t->subject >> 16 & 0xff);
-        l.kept = &m->jobs[job].lapse_timer;
-        l.token = value_int(t->subject >> 24);
-        l.of = value_text(m->p->jobs[job].name);
-    } else {
-        struct row_state *row = &m->rows[t->subject];
-        l.kept = &row->lapse_timer;
-        l.client = row->holder;
-        l.token = row_grant(m, (uint32_t)t->subject);
-        l.of = value_name(m->p->rows[t->subject].name);
-    }
-    return l;
-}
-
 /* A promised lease is over on the clock that promised it: the trace's own observation. */
 COLD static void lapse(struct m *m, uint32_t slot, const struct timer *t)
 {
     uint16_t service = m->p->actor_of[t->thread].service;
-    struct lapse l = lapse_of(m, t);
+    struct lapse l = service_on(m, t->thread)->lapsed(m, service, t->subject);
     if (*l.kept == slot)
         *l.kept = NONE32;
     struct value f[4] = {l.token, value_none(), l.voter, l.of};
@@ -90,12 +54,8 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         call_serve(m, (uint16_t)t->subject);
     else if (t->kind == T_LAPSE)
         lapse(m, slot, t);
-    else if (a->kind == ACTOR_CENTRAL)
-        central_timer(m, t);
-    else if (a->kind == ACTOR_VOTER)
-        voter_timer(m, t);
     else
-        queue_timer(m, t);
+        service_on(m, t->thread)->timer(m, t);
 }
 
 static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
@@ -104,15 +64,10 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
     const struct process_plan *p = &m->p->sim->processes[process];
     for (uint16_t i = 0; i < p->threads; i++) {
         const struct actor *a = &m->p->actor_of[p->first_thread + i];
-        switch (a->kind) {
-        case ACTOR_CLIENT: client_crashed(m, a->client); break;
-        case ACTOR_CENTRAL: central_crashed(m, a->service, losing); break;
-        case ACTOR_VOTER: voter_crashed(m, a->service, losing); break;
-        case ACTOR_STORE: store_crashed(m, a->service, losing); break;
-        case ACTOR_QUEUE: queue_crashed(m, a->service, losing); break;
-        case ACTOR_TABLE: table_crashed(m, a->service, losing); break;
-        default: break;
-        }
+        if (a->kind == ACTOR_CLIENT)
+            client_crashed(m, a->client);
+        else if (a->kind != ACTOR_IDLE)
+            service_table[a->kind]->crashed(m, a->service, losing);
     }
 }
 
@@ -120,12 +75,9 @@ static void on_restarted(struct sim *s, uint16_t process)
 {
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[m->p->sim->processes[process].first_thread];
-    if (a->kind == ACTOR_CENTRAL)
-        central_restarted(m, a->service);
-    else if (a->kind == ACTOR_VOTER)
-        voter_restarted(m, a->service);
-    else if (a->kind == ACTOR_QUEUE)
-        queue_restarted(m, a->service);
+    const struct service *service = service_table[a->kind];
+    if (service != NULL && service->restarted != NULL)
+        service->restarted(m, a->service);
 }
 
 static void on_record(struct sim *s, const struct record *r, uint32_t index)

@@ -26,7 +26,16 @@
 
 /* --- who is who ------------------------------------------------------------------------ */
 
-enum actor_kind { ACTOR_CLIENT, ACTOR_CENTRAL, ACTOR_VOTER, ACTOR_STORE, ACTOR_IDLE, ACTOR_QUEUE, ACTOR_TABLE };
+enum actor_kind {
+    ACTOR_CLIENT,
+    ACTOR_CENTRAL,
+    ACTOR_VOTER,
+    ACTOR_STORE,
+    ACTOR_IDLE,
+    ACTOR_QUEUE,
+    ACTOR_TABLE,
+    ACTOR_KINDS
+};
 
 struct actor {
     uint16_t kind;    /* enum actor_kind. ACTOR_IDLE: a node without a program; it answers pings */

@@ -26,6 +26,7 @@
  * fencing by attempt; SQS's maxReceiveCount for the dead letter.
  */
 #include "model/line.h"
+#include "model/service.h"
 
 #include <string.h>
 
@@ -548,7 +549,7 @@ static void serve_requeue(struct queue *q, uint16_t call)
 
 /* --- requests -------------------------------------------------------------------------------------------- */
 
-void queue_arrived(struct m *m, uint16_t call, bool sync)
+static void queue_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct queue q = queue_of(m, k->service);
@@ -562,7 +563,7 @@ void queue_arrived(struct m *m, uint16_t call, bool sync)
 }
 
 /* As central.c's: who lost its place is called anew, and its lease counts from then. */
-void queue_again(struct m *m, uint16_t call)
+static void queue_again(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
     struct queue q = queue_of(m, k->service);
@@ -574,7 +575,7 @@ void queue_again(struct m *m, uint16_t call)
     call_next(&q);
 }
 
-void queue_serve(struct m *m, uint16_t call)
+static void queue_serve(struct m *m, uint16_t call)
 {
     struct queue q = queue_of(m, m->calls[call].service);
     expire_all(&q);
@@ -597,7 +598,7 @@ void queue_serve(struct m *m, uint16_t call)
 
 /* --- time, crashes ------------------------------------------------------------------------------------------ */
 
-void queue_timer(struct m *m, const struct timer *t)
+static void queue_timer(struct m *m, const struct timer *t)
 {
     struct queue q = queue_of(m, m->p->actor_of[t->thread].service);
     if (t->kind == T_TURN) {
@@ -648,7 +649,7 @@ static void job_crashed(struct queue *q, uint32_t i, enum losing losing)
         job->token = 0;
 }
 
-void queue_crashed(struct m *m, uint16_t service, enum losing losing)
+static void queue_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct queue q = queue_of(m, service);
     bool durable = gate_on(m->p, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
@@ -658,7 +659,7 @@ void queue_crashed(struct m *m, uint16_t service, enum losing losing)
     call_forget_served(m, service, !durable);
 }
 
-void queue_restarted(struct m *m, uint16_t service)
+static void queue_restarted(struct m *m, uint16_t service)
 {
     struct queue q = queue_of(m, service);
     for (uint32_t i = 0; i < q.plan->jobs; i++) {
@@ -667,3 +668,20 @@ void queue_restarted(struct m *m, uint16_t service)
             job->expiry_timer = timer_at(&q, T_EXPIRE, judging_clock(m), job->until, i);
     }
 }
+
+static struct lapse queue_lapsed(struct m *m, uint16_t service, int64_t subject)
+{
+    uint32_t job = m->p->queues[m->p->services[service].queue].first_job + (uint32_t)(subject >> 16 & 0xff);
+    return (struct lapse){&m->jobs[job].lapse_timer, (uint16_t)subject, value_int(subject >> 24), value_none(),
+                          value_text(m->p->jobs[job].name)};
+}
+
+const struct service queue_service = {
+    .arrived = queue_arrived,
+    .serve = queue_serve,
+    .crashed = queue_crashed,
+    .again = queue_again,
+    .timer = queue_timer,
+    .restarted = queue_restarted,
+    .lapsed = queue_lapsed,
+};

@@ -512,19 +512,7 @@ void conn_broken(const struct m *m, uint16_t client, uint16_t service);  /* one 
 void call_forget_served(struct m *m, uint16_t service, bool everything); /* the service crashed */
 name_id call_what(const struct m *m, enum request kind);
 
-/* central.c, voter.c, store.c: a request is served; a deadline of theirs is due; they crashed or came back */
-void central_serve(struct m *m, uint16_t call);
-void central_again(struct m *m, uint16_t call); /* a repeated ask that was answered `queued` */
-void central_timer(struct m *m, const struct timer *t);
-void central_crashed(struct m *m, uint16_t service, enum losing losing);
-void central_restarted(struct m *m, uint16_t service);
-void voter_serve(struct m *m, uint16_t call);
-void voter_timer(struct m *m, const struct timer *t);
-void voter_crashed(struct m *m, uint16_t service, enum losing losing);
-void voter_restarted(struct m *m, uint16_t service);
-void store_arrived(struct m *m, uint16_t call); /* a store request, new or to be done again */
-void store_serve(struct m *m, uint16_t call);
-void store_crashed(struct m *m, uint16_t service, enum losing losing);
+/* central.c, for all services that grant leases */
 bool same_identity(const struct m *m, uint16_t client_a, uint16_t client_b); /* without fresh-identity */
 /* Observes the end of a promised lease in the stead of what *slot observed. */
 void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, int clock, ns deadline);
@@ -537,16 +525,7 @@ static inline int64_t lapse_of_job(int64_t token, uint32_t job, uint16_t client)
 /* queue.c, table.c */
 void jobs_ready(struct m *m); /* what is there from the start */
 void rows_ready(struct m *m);
-void queue_arrived(struct m *m, uint16_t call, bool sync); /* a new request */
-void queue_serve(struct m *m, uint16_t call);
-void queue_again(struct m *m, uint16_t call); /* a repeated claim that was answered `queued` */
-void queue_timer(struct m *m, const struct timer *t);
-void queue_crashed(struct m *m, uint16_t service, enum losing losing);
-void queue_restarted(struct m *m, uint16_t service);
-void table_arrived(struct m *m, uint16_t call, bool sync);
-void table_serve(struct m *m, uint16_t call);
 struct value row_grant(const struct m *m, uint32_t row); /* token of its last grant; none: the table has no token */
-void table_crashed(struct m *m, uint16_t service, enum losing losing);
 /* What a statement did to the grant of its row (scenarios/rules.md, "Tables"). */
 enum change { CHANGE_NONE, CHANGE_REWRITE, CHANGE_FINISH, CHANGE_GRANT, CHANGE_END, CHANGE_EXTEND };
 

@@ -15,7 +15,7 @@
  * Known weakness: the mark opens no earlier than the first sight of a token. A stale write that comes before
  * the newer holder's first one commits: fence first, then read, then work.
  */
-#include "model/state.h"
+#include "model/service.h"
 
 struct store {
     struct m *m;
@@ -209,7 +209,7 @@ static bool check(struct store *w, uint16_t call)
     return true;
 }
 
-void store_arrived(struct m *m, uint16_t call)
+static void store_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct store w = store_of(m, k->service);
@@ -221,10 +221,10 @@ void store_arrived(struct m *m, uint16_t call)
             return;
         k->flags |= CALL_CHECKED;
     }
-    call_serve_later(m, call, k->kind != REQ_READ);
+    call_serve_later(m, call, sync);
 }
 
-void store_serve(struct m *m, uint16_t call)
+static void store_serve(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
     struct store w = store_of(m, k->service);
@@ -238,7 +238,7 @@ void store_serve(struct m *m, uint16_t call)
 }
 
 /* What was committed is on disk and survives, but for `losing everything`. */
-void store_crashed(struct m *m, uint16_t service, enum losing losing)
+static void store_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct store w = store_of(m, service);
     call_forget_served(m, service, losing == LOSING_EVERYTHING);
@@ -260,3 +260,9 @@ void store_crashed(struct m *m, uint16_t service, enum losing losing)
         r->tag = TAG_NONE;
     }
 }
+
+const struct service store_service = {
+    .arrived = store_arrived,
+    .serve = store_serve,
+    .crashed = store_crashed,
+};

@@ -16,6 +16,7 @@
  *
  * Sources: conditional updates, SKIP LOCKED and RETURNING as PostgreSQL and SQLite have them.
  */
+#include "model/service.h"
 #include "model/statement.h"
 
 struct table {
@@ -697,7 +698,7 @@ static void note_row(struct table *t, uint16_t call)
               conjunct_bit(claim ? C_STILL_FREE : C_CHECK_ROW, !still));
 }
 
-void table_arrived(struct m *m, uint16_t call, bool sync)
+static void table_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct table t = table_of(m, k->service);
@@ -715,7 +716,7 @@ void table_arrived(struct m *m, uint16_t call, bool sync)
     call_serve_later(m, call, sync);
 }
 
-void table_serve(struct m *m, uint16_t call)
+static void table_serve(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
     struct table t = table_of(m, k->service);
@@ -731,7 +732,7 @@ void table_serve(struct m *m, uint16_t call)
 }
 
 /* What was committed is on disk and survives, but for `losing everything`. */
-void table_crashed(struct m *m, uint16_t service, enum losing losing)
+static void table_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct table t = table_of(m, service);
     call_forget_served(m, service, losing == LOSING_EVERYTHING);
@@ -741,3 +742,18 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
         clear_cells(&t, row);
     }
 }
+
+static struct lapse table_lapsed(struct m *m, uint16_t service, int64_t subject)
+{
+    struct row_state *row = &m->rows[subject];
+    ASSERT(m->p->rows[subject].table == m->p->services[service].table);
+    return (struct lapse){&row->lapse_timer, row->holder, row_grant(m, (uint32_t)subject), value_none(),
+                          value_name(m->p->rows[subject].name)};
+}
+
+const struct service table_service = {
+    .arrived = table_arrived,
+    .serve = table_serve,
+    .crashed = table_crashed,
+    .lapsed = table_lapsed,
+};

@@ -16,7 +16,7 @@
  * Sources: HA controllers that canvass their peers; the delayed restart of Redlock for voters that lost their
  * memory.
  */
-#include "model/state.h"
+#include "model/service.h"
 
 /* --- the voter ------------------------------------------------------------------------------ */
 
@@ -240,7 +240,7 @@ static void vote_expires(struct voter *w)
     }
 }
 
-void voter_serve(struct m *m, uint16_t call)
+static void voter_serve(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
     struct voter w = voter_of(m, k->service);
@@ -259,7 +259,7 @@ void voter_serve(struct m *m, uint16_t call)
     }
 }
 
-void voter_timer(struct m *m, const struct timer *t)
+static void voter_timer(struct m *m, const struct timer *t)
 {
     struct voter w = voter_of(m, m->p->actor_of[t->thread].service);
     if (t->kind == T_DELAY) {
@@ -285,7 +285,7 @@ static void note_crash(struct voter *w, enum losing losing)
         gate_note(w->m, GATE_MONOTONIC_TOKEN, by, conjunct_bit(C_COUNT_KEPT, w->v->promised > 0));
 }
 
-void voter_crashed(struct m *m, uint16_t service, enum losing losing)
+static void voter_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct voter w = voter_of(m, service);
     bool durable = gate_on(m->p, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
@@ -305,7 +305,7 @@ void voter_crashed(struct m *m, uint16_t service, enum losing losing)
     call_forget_served(m, service, !durable);
 }
 
-void voter_restarted(struct m *m, uint16_t service)
+static void voter_restarted(struct m *m, uint16_t service)
 {
     struct voter w = voter_of(m, service);
     if (w.v->holder != NONE16)
@@ -316,3 +316,18 @@ void voter_restarted(struct m *m, uint16_t service)
         w.v->quarantine_until = voter_clock(&w, m->p->lease_clock) + w.plan->ttl + w.plan->service_margin;
     voter_timer_set(&w, T_DELAY, m->p->lease_clock, w.v->quarantine_until);
 }
+
+static struct lapse voter_lapsed(struct m *m, uint16_t service, int64_t subject)
+{
+    return (struct lapse){&m->voters[service].lapse_timer, (uint16_t)subject, value_int(subject >> 16),
+                          value_int(m->p->services[service].voter), value_none()};
+}
+
+const struct service voter_service = {
+    .arrived = call_serve_later,
+    .serve = voter_serve,
+    .crashed = voter_crashed,
+    .timer = voter_timer,
+    .restarted = voter_restarted,
+    .lapsed = voter_lapsed,
+};

@@ -95,6 +95,7 @@ static enum lane_kind kind_of(const struct timeline *t, uint32_t process)
     case ACTOR_STORE: return LANE_STORE;
     case ACTOR_TABLE: return LANE_TABLE;
     case ACTOR_CLIENT: return LANE_CLIENT;
+    case ACTOR_KINDS:
     case ACTOR_IDLE: break;
     }
     return LANE_NODE;

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * service.c - see service.h.
+ */
+#include "model/service.h"
+
+const struct service *const service_table[ACTOR_KINDS] = {
+    [ACTOR_CENTRAL] = &central_service, [ACTOR_VOTER] = &voter_service, [ACTOR_STORE] = &store_service,
+    [ACTOR_QUEUE] = &queue_service,     [ACTOR_TABLE] = &table_service,
+};

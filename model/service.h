@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * service.h - what a kind of service does with requests, timers and crashes.
+ *
+ * Each service's file ends with its row. model.c and call.c reach a service only through that row.
+ */
+#ifndef FENCEPOST_MODEL_SERVICE_H
+#define FENCEPOST_MODEL_SERVICE_H
+
+#include "model/state.h"
+
+/* A lease whose promised time is over: whose it was, under which token, and where its timer is kept. */
+struct lapse {
+    uint32_t *kept;
+    uint16_t client;
+    struct value token, voter, of;
+};
+
+struct service {
+    /* Every service has these three. `sync`: the answer has to wait for the disk. */
+    void (*arrived)(struct m *m, uint16_t call, bool sync);
+    void (*serve)(struct m *m, uint16_t call);
+    void (*crashed)(struct m *m, uint16_t service, enum losing losing);
+    /* A client that stands in line has sent its request again. NULL if the service has no line. */
+    void (*again)(struct m *m, uint16_t call);
+    /* A crash cancels timers, so a service that has timers sets them again at its restart. Else both are NULL. */
+    void (*timer)(struct m *m, const struct timer *t);
+    void (*restarted)(struct m *m, uint16_t service);
+    /* Decodes the subject that the service gave to set_lapse(). NULL if it grants no leases. */
+    struct lapse (*lapsed)(struct m *m, uint16_t service, int64_t subject);
+};
+
+extern const struct service central_service, voter_service, store_service, queue_service, table_service;
+extern const struct service *const service_table[ACTOR_KINDS]; /* NULL for clients and idle nodes */
+
+static inline const struct service *service_on(const struct m *m, uint16_t thread)
+{
+    const struct service *row = service_table[m->p->actor_of[thread].kind];
+    ASSERT(row != NULL);
+    return row;
+}
+
+#endif
