@@ -125,8 +125,8 @@ static void expire(struct central *c)
 /* Where the caller's clock came along (without one-clock), the lease ends by that reading. */
 static void lease_begins(struct central *c, const struct call *k)
 {
-    int clock = judging_clock(c->m);
-    ns from = gate_on(c->m->p, GATE_ONE_CLOCK) ? server_clock(c, clock) : k->arg[ARG_STAMP];
+    int clock = judging_clock(c->m->p, c->lock);
+    ns from = counts_from_stamp(c->m->p, c->lock) ? k->arg[ARG_STAMP] : server_clock(c, clock);
     gate_note_stamp(c->m, k, c->lock);
     gate_clock_gives(c->m, c->service, c->lock);
     ns promised = from + c->plan->ttl;
@@ -138,7 +138,7 @@ static void lease_begins(struct central *c, const struct call *k)
 
 static bool lease_over(const struct central *c)
 {
-    return clock_passed(c->m->s, thread_machine(c->m->s, c->thread), (enum clock_kind)judging_clock(c->m), c->l->until);
+    return clock_passed(c->m->s, thread_machine(c->m->s, c->thread), judging_clock(c->m->p, c->lock), c->l->until);
 }
 
 /* --- tokens ---------------------------------------------------------------------------------- */
@@ -369,7 +369,7 @@ static void note_crash(struct central *c, enum losing losing)
     struct asked_by by = by_service(c->service, c->l->holder);
     gate_note(c->m, GATE_DURABLE_GRANT, by,
               conjunct_bit(C_WAITED_OUT, everything && held) | conjunct_bit(C_ON_DISK, !everything && held));
-    if (!everything)
+    if (!everything && !c->plan->tokenless)
         gate_note(c->m, GATE_MONOTONIC_TOKEN, by, conjunct_bit(C_COUNT_KEPT, c->l->issued > 0));
 }
 
@@ -388,7 +388,8 @@ static void central_crashed(struct m *m, uint16_t service, enum losing losing)
         c.l->delayed = 0;
         c.l->lapse_timer = NONE32;
     }
-    if (!gate_on(m->p, GATE_MONOTONIC_TOKEN) || losing == LOSING_EVERYTHING) {
+    /* Without tokens, the count stands for the clients' random values. A crash of the server cannot repeat those. */
+    if (!c.plan->tokenless && (!gate_on(m->p, GATE_MONOTONIC_TOKEN) || losing == LOSING_EVERYTHING)) {
         c.l->counter = 0;
         if (m->p->token_mode == TOKEN_PER_OWNER)
             for (uint32_t i = 0; i < m->p->n_clients; i++)
@@ -405,7 +406,7 @@ static void central_restarted(struct m *m, uint16_t service)
 {
     struct central c = central_of(m, service);
     if (c.l->holder != NONE16)
-        c.l->expiry_timer = service_timer(&c, T_EXPIRE, judging_clock(m), c.l->until, 0);
+        c.l->expiry_timer = service_timer(&c, T_EXPIRE, judging_clock(m->p, c.lock), c.l->until, 0);
     if (!c.l->delayed)
         return;
     if (c.l->delay_until < 0)

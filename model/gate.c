@@ -68,7 +68,7 @@ void gate_note_identity(struct m *m, const struct call *k, uint16_t holder, uint
 /* What the client takes off its lease covers the way of a request, and small differences. */
 void gate_note_stamp(struct m *m, const struct call *k, uint32_t resource)
 {
-    if (!m->asides)
+    if (!m->asides || expires_by_own_wall(m->p, resource))
         return;
     uint16_t judge = thread_machine(m->s, m->p->services[k->service].thread);
     ns margin = margin_of(m->p, resource), ahead = k->arg[ARG_STAMP] - clock_now(m->s, judge, CLOCK_WALL);

@@ -80,10 +80,11 @@ void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t res
 
 void gate_clock_judged(struct m *m, uint16_t service, uint32_t resource, ns until)
 {
-    if (!m->asides || !gate_on(m->p, GATE_ONE_CLOCK)) /* without one-clock, services read wall times of others */
+    /* These services use their wall clock with safe-clock and without it. */
+    if (!m->asides || counts_from_stamp(m->p, resource) || expires_by_own_wall(m->p, resource))
         return;
     uint16_t thread = m->p->services[service].thread;
-    ns left = until - thread_clock(m->s, thread, (enum clock_kind)judging_clock(m));
+    ns left = until - thread_clock(m->s, thread, judging_clock(m->p, resource));
     gate_note(m, GATE_SAFE_CLOCK, by_service(service, NONE16),
               other_words(m, gap_given(m, service, resource), gap_now(m, thread), left));
 }

@@ -69,6 +69,17 @@ enum lock_kind { LOCK_CENTRAL, LOCK_QUORUM };
 enum token_mode { TOKEN_COUNTER, TOKEN_PER_OWNER, TOKEN_RANDOM }; /* the last two without monotonic-token */
 enum count_mode { COUNT_CONFIGURED, COUNT_REACHABLE };            /* the last without strict-majority */
 
+/* What the word after `lock NAME` selects. The rows are in service.c. */
+struct lock_service {
+    const char *word;
+    enum lock_kind kind;
+    bool tokenless;   /* it never gives a fencing token */
+    bool by_own_wall; /* leases expire by the server's wall clock, whatever safe-clock and one-clock say */
+    bool never_waits; /* an expired lock is free at once: it has no service-margin and no lock-delay */
+};
+#define LOCK_SERVICES_MAX 8
+extern const struct lock_service lock_services[LOCK_SERVICES_MAX + 1]; /* a row without a word ends them */
+
 struct lock_plan {
     name_id name;
     uint16_t kind;      /* enum lock_kind */
@@ -79,7 +90,8 @@ struct lock_plan {
     ns service_margin;  /* added to the lease at the service; default 0 */
     ns lock_delay;      /* after an expiry; default 0 */
     ns renew;           /* a keeper's rhythm; default ttl / 3 */
-    uint64_t tokenless; /* 1: `token none`. It still tells its grants apart, but no program gets the number */
+    uint32_t tokenless; /* 1: `token none`. It still tells its grants apart, but no program gets the number */
+    uint32_t row;       /* index into lock_services */
 };
 
 struct store_plan {
@@ -410,6 +422,21 @@ static inline bool is_row(const struct model_plan *p, uint32_t resource)
 static inline bool is_tokenless(const struct model_plan *p, uint32_t resource)
 {
     return is_lock(p, resource) && p->locks[resource].tokenless;
+}
+static inline bool expires_by_own_wall(const struct model_plan *p, uint32_t resource)
+{
+    return is_lock(p, resource) && lock_services[p->locks[resource].row].by_own_wall;
+}
+/* Whether the service counts a lease from the wall time that its caller sent. */
+static inline bool counts_from_stamp(const struct model_plan *p, uint32_t resource)
+{
+    return !gate_on(p, GATE_ONE_CLOCK) && !expires_by_own_wall(p, resource);
+}
+/* The clock on which the service ends the lease of a lock, a job or a row. */
+static inline enum clock_kind judging_clock(const struct model_plan *p, uint32_t resource)
+{
+    bool by_wall = is_row(p, resource) || !gate_on(p, GATE_ONE_CLOCK) || expires_by_own_wall(p, resource);
+    return by_wall ? CLOCK_WALL : (enum clock_kind)p->lease_clock;
 }
 
 /* A row of a table that is `as queue`: a job. */

@@ -62,9 +62,9 @@ bool query_job(struct sim *s, uint16_t job, enum job_phase phase, uint16_t proce
 
 /* --- who holds, by the service's word ------------------------------------------------------ */
 
-static bool passed(const struct m *m, uint16_t service, ns deadline)
+static bool passed(const struct m *m, uint32_t resource, uint16_t service, ns deadline)
 {
-    return clock_passed(m->s, thread_machine(m->s, m->p->services[service].thread), (enum clock_kind)judging_clock(m),
+    return clock_passed(m->s, thread_machine(m->s, m->p->services[service].thread), judging_clock(m->p, resource),
                         deadline);
 }
 
@@ -72,7 +72,7 @@ static bool central_holds(const struct m *m, uint16_t lock, uint16_t process)
 {
     const struct lock_state *l = &m->locks[lock];
     return l->holder != NONE16 && client_process(m, l->holder) == process &&
-           !passed(m, m->p->locks[lock].service, l->until);
+           !passed(m, lock, m->p->locks[lock].service, l->until);
 }
 
 /* The votes that a client's latest winning count rested on; 0: it does not lead. A lease ends when the first of
@@ -85,7 +85,7 @@ static uint64_t leading_votes(const struct m *m, uint16_t lock, uint16_t client)
     for (uint16_t i = 0; i < m->p->locks[lock].voters; i++) {
         uint16_t service = (uint16_t)(m->p->locks[lock].service + i);
         const struct voter_state *v = &m->voters[service];
-        bool stands = v->holder == client && v->voted_epoch == g->token && !passed(m, service, v->until);
+        bool stands = v->holder == client && v->voted_epoch == g->token && !passed(m, lock, service, v->until);
         if (g->rests_on >> i & 1 && !stands)
             return 0;
     }
@@ -109,7 +109,7 @@ static bool job_holds(const struct m *m, uint32_t job, uint16_t process)
 {
     const struct job_state *j = &m->jobs[job];
     return j->phase == JOB_RUNNING && j->holder != NONE16 && client_process(m, j->holder) == process &&
-           !passed(m, m->p->queues[m->p->jobs[job].queue].service, j->until);
+           !passed(m, job_resource(m->p, job), m->p->queues[m->p->jobs[job].queue].service, j->until);
 }
 
 static bool row_holds(const struct m *m, uint32_t row, uint16_t process)

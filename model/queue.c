@@ -139,17 +139,23 @@ static void refuse(struct queue *q, uint16_t call, enum error e)
 
 /* --- leases --------------------------------------------------------------------------------------- */
 
+/* All jobs of a queue have the same one. */
+static enum clock_kind lease_clock(const struct queue *q)
+{
+    return judging_clock(q->m->p, job_resource(q->m->p, q->plan->first_job));
+}
+
 static bool lease_over(const struct queue *q, const struct job_state *job)
 {
-    return clock_passed(q->m->s, thread_machine(q->m->s, q->thread), (enum clock_kind)judging_clock(q->m), job->until);
+    return clock_passed(q->m->s, thread_machine(q->m->s, q->thread), lease_clock(q), job->until);
 }
 
 static void lease_begins(struct queue *q, uint32_t i, const struct call *k)
 {
     struct job_state *job = job_at(q, i);
-    int clock = judging_clock(q->m);
-    ns from = gate_on(q->m->p, GATE_ONE_CLOCK) ? server_clock(q, clock) : k->arg[ARG_STAMP];
+    int clock = lease_clock(q);
     uint16_t resource = job_resource(q->m->p, q->plan->first_job + i);
+    ns from = counts_from_stamp(q->m->p, resource) ? k->arg[ARG_STAMP] : server_clock(q, clock);
     gate_note_stamp(q->m, k, resource);
     gate_clock_gives(q->m, q->service, resource);
     job->until = from + q->plan->lease;
@@ -665,7 +671,7 @@ static void queue_restarted(struct m *m, uint16_t service)
     for (uint32_t i = 0; i < q.plan->jobs; i++) {
         struct job_state *job = job_at(&q, i);
         if (job->phase == JOB_RUNNING && !job->expired)
-            job->expiry_timer = timer_at(&q, T_EXPIRE, judging_clock(m), job->until, i);
+            job->expiry_timer = timer_at(&q, T_EXPIRE, lease_clock(&q), job->until, i);
     }
 }
 

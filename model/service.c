@@ -8,3 +8,8 @@ const struct service *const service_table[ACTOR_KINDS] = {
     [ACTOR_CENTRAL] = &central_service, [ACTOR_VOTER] = &voter_service, [ACTOR_STORE] = &store_service,
     [ACTOR_QUEUE] = &queue_service,     [ACTOR_TABLE] = &table_service,
 };
+
+const struct lock_service lock_services[LOCK_SERVICES_MAX + 1] = {
+    {.word = "central", .kind = LOCK_CENTRAL},
+    {.word = "quorum", .kind = LOCK_QUORUM},
+};

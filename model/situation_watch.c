@@ -788,8 +788,7 @@ static bool on_machine(const struct situations *w, uint16_t process, name_id mac
 /* By the clock that the model would ask. A row's lease is its table's, on the wall. */
 static bool stands_on(const struct situations *w, uint32_t resource, bool at_service, bool wall)
 {
-    bool stamps = at_service && !gate_on(w->p, GATE_ONE_CLOCK);
-    int clock = is_row(w->p, resource) || stamps ? CLOCK_WALL : w->p->lease_clock;
+    int clock = at_service || is_row(w->p, resource) ? (int)judging_clock(w->p, resource) : w->p->lease_clock;
     return !wall || clock == CLOCK_WALL;
 }
 

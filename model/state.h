@@ -422,11 +422,6 @@ static inline ns client_clock(const struct m *m, uint16_t client, int clock)
 {
     return thread_clock(m->s, client_thread(m, client), (enum clock_kind)clock);
 }
-/* The clock that judges leases at services: their own, but without one-clock they read foreign wall times. */
-static inline int judging_clock(const struct m *m)
-{
-    return gate_on(m->p, GATE_ONE_CLOCK) ? m->p->lease_clock : CLOCK_WALL;
-}
 /* How long a lock's or a job's lease is, what its client takes off it, and a keeper's rhythm (0: no beats). */
 static inline const struct queue_plan *queue_of_job(const struct model_plan *p, uint32_t resource)
 {

@@ -25,14 +25,15 @@ struct voter {
     const struct lock_plan *plan;
     struct voter_state *v;
     name_id name;
-    uint16_t service, thread, process, index;
+    uint16_t lock, service, thread, process, index;
 };
 
 static struct voter voter_of(struct m *m, uint16_t service)
 {
     struct voter w;
     w.m = m;
-    w.plan = &m->p->locks[m->p->services[service].lock];
+    w.lock = m->p->services[service].lock;
+    w.plan = &m->p->locks[w.lock];
     w.v = &m->voters[service];
     w.name = service_name(m, service);
     w.service = service;
@@ -78,23 +79,20 @@ static void note_identity(struct voter *w, const struct call *k)
     gate_note_identity(w->m, k, w->v->holder, w->v->voted_start);
 }
 
-static void note_clock(struct voter *w)
-{
-    gate_clock_judged(w->m, w->service, w->m->p->services[w->service].lock, w->v->until);
-}
+static void note_clock(struct voter *w) { gate_clock_judged(w->m, w->service, w->lock, w->v->until); }
 
 static bool lease_runs(const struct voter *w)
 {
-    return w->v->holder != NONE16 && !clock_passed(w->m->s, thread_machine(w->m->s, w->thread),
-                                                   (enum clock_kind)judging_clock(w->m), w->v->until);
+    return w->v->holder != NONE16 &&
+           !clock_passed(w->m->s, thread_machine(w->m->s, w->thread), judging_clock(w->m->p, w->lock), w->v->until);
 }
 
 static void lease_begins(struct voter *w, const struct call *k)
 {
-    int clock = judging_clock(w->m);
-    ns from = gate_on(w->m->p, GATE_ONE_CLOCK) ? voter_clock(w, clock) : k->arg[ARG_STAMP];
-    gate_note_stamp(w->m, k, w->m->p->services[w->service].lock);
-    gate_clock_gives(w->m, w->service, w->m->p->services[w->service].lock);
+    int clock = judging_clock(w->m->p, w->lock);
+    ns from = counts_from_stamp(w->m->p, w->lock) ? k->arg[ARG_STAMP] : voter_clock(w, clock);
+    gate_note_stamp(w->m, k, w->lock);
+    gate_clock_gives(w->m, w->service, w->lock);
     ns promised = from + w->plan->ttl;
     w->v->until = promised + w->plan->service_margin;
     timer_stop(w->m, &w->v->expiry_timer);
@@ -102,10 +100,7 @@ static void lease_begins(struct voter *w, const struct call *k)
     set_lapse(w->m, w->service, &w->v->lapse_timer, lapse_subject(w->v->voted_epoch, w->v->holder), clock, promised);
 }
 
-static struct value shown(const struct voter *w, int64_t token)
-{
-    return shown_token(w->m, w->m->p->services[w->service].lock, token);
-}
+static struct value shown(const struct voter *w, int64_t token) { return shown_token(w->m, w->lock, token); }
 
 static void refuse(struct voter *w, uint16_t call, enum error e)
 {
@@ -309,7 +304,7 @@ static void voter_restarted(struct m *m, uint16_t service)
 {
     struct voter w = voter_of(m, service);
     if (w.v->holder != NONE16)
-        w.v->expiry_timer = voter_timer_set(&w, T_EXPIRE, judging_clock(m), w.v->until);
+        w.v->expiry_timer = voter_timer_set(&w, T_EXPIRE, judging_clock(m->p, w.lock), w.v->until);
     if (!w.v->quarantined)
         return;
     if (w.v->quarantine_until < 0)

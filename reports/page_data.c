@@ -252,7 +252,8 @@ static void machine(const struct data *d, uint32_t i)
 /* "quorum of 5 voters, lease 10s" */
 static void about_lock(struct text *t, const struct lock_plan *lock)
 {
-    text_add(t, lock->kind == LOCK_QUORUM ? "quorum of " : "central");
+    text_add(t, lock_services[lock->row].word);
+    text_add(t, lock->kind == LOCK_QUORUM ? " of " : "");
     if (lock->kind == LOCK_QUORUM)
         text_count(t, lock->voters, "voter", "voters");
     text_add(t, ", lease ");

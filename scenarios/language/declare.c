@@ -274,6 +274,9 @@ static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_l
                                         "lock-delay", "renew",  "at",     "token"};
     const struct token *word = c->t;
     option_once(c, words, 8, &l->seen);
+    if (lock_services[lock->row].never_waits && (token_is(word, "service-margin") || token_is(word, "lock-delay")))
+        complain(c, word, "a %s lock is free as soon as it expires; remove '%s', or use a central lock",
+                 lock_services[lock->row].word, word->text);
     if (take_word(c, "ttl")) {
         l->ttl = word;
         lock->ttl = take_duration(c, 1);
@@ -310,7 +313,8 @@ static void check_lock(struct compile *c, struct lock_plan *lock, const struct l
     else if (lock->kind == LOCK_QUORUM && l->voters == NULL)
         complain(c, c->t, "a quorum needs voters: expected 'voters' and a number, as in voters 5");
     else if (lock->kind == LOCK_CENTRAL && l->voters != NULL)
-        complain(c, l->voters - 1, "only a quorum has 'voters', and '%.40s' is central", name->text);
+        complain(c, l->voters - 1, "only a quorum has 'voters', and '%.40s' is %s", name->text,
+                 lock_services[lock->row].word);
     else if (lock->kind == LOCK_QUORUM && l->at != NULL)
         complain(c, l->at, "each voter of a quorum runs on its own machine; remove 'at'");
     if (!l->has_margin)
@@ -347,15 +351,21 @@ static void declare_voters(struct compile *c, const struct token *name, uint16_t
 
 static void take_lock_kind(struct compile *c, struct lock_plan *lock)
 {
-    static const char *const words[] = {"central", "quorum"};
-    if (take_word(c, "quorum"))
-        lock->kind = LOCK_QUORUM;
-    else if (c->bad || take_word(c, "central"))
-        lock->kind = LOCK_CENTRAL;
-    else if (c->t->kind == T_WORD)
-        complain_unknown(c, c->t, "kind of lock", words, 2);
+    const char *words[LOCK_SERVICES_MAX];
+    uint32_t n = 0;
+    for (; lock_services[n].word != NULL; n++) {
+        words[n] = lock_services[n].word;
+        if (c->bad || take_word(c, words[n])) {
+            lock->row = n;
+            lock->kind = (uint16_t)lock_services[n].kind;
+            lock->tokenless = lock_services[n].tokenless;
+            return;
+        }
+    }
+    if (c->t->kind == T_WORD)
+        complain_unknown(c, c->t, "kind of lock", words, n);
     else
-        complain_expected(c, "'central' or 'quorum'");
+        complain_expected(c, "a kind of lock, such as 'central'");
 }
 
 static void top_lock(struct compile *c)
@@ -441,7 +451,15 @@ static void top_store(struct compile *c)
 
 void need_token(struct compile *c, const struct token *at, uint32_t lock)
 {
-    if (lock < c->locks.n && c->locks.row[lock].tokenless)
+    if (lock >= c->locks.n || !c->locks.row[lock].tokenless)
+        return;
+    const struct lock_service *service = &lock_services[c->locks.row[lock].row];
+    if (service->tokenless)
+        complain(
+            c, at,
+            "lock '%.40s' gives no fencing token, because %s has none; use a central lock, or 'write ... if unchanged'",
+            name_text(c, c->locks.row[lock].name), service->word);
+    else
         complain(c, at,
                  "lock '%.40s' gives no fencing token, because its line says 'token none'; remove that, or use 'write "
                  "... if unchanged'",
