@@ -75,4 +75,7 @@ tokenless "the token of a grant" 'acquire redis as e\n  write db 2 token e.token
 tokenless "a fence" 'acquire redis\n  fence db' 'store db'
 tokenless "a guard" 'acquire redis' 'store db guarded by redis'
 tokenless "an expectation" 'acquire redis' 'store db\nat end: expect token redis = 1'
+sed 's/central ttl 9s token none/redis ttl 9s/' none.fence >redis.fence
+check "the token of a Redis lock" 2 run redis.fence
+complains "gives no fencing token, because redis has none"
 conclude

@@ -37,8 +37,8 @@
     X("node", WORDS_DECLARATIONS, 1, top_node, "node NAME... [wall +D] [drift +Nppm] [identity \"TEXT\"]",             \
       "declares machines that can run a program", "node w8 wall +3s drift +200ppm identity \"host-7\"")                \
     X("lock", WORDS_DECLARATIONS, 1, top_lock,                                                                         \
-      "lock NAME central | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] [at NODE] "   \
-      "[token none]", "declares a lock service; with `token none` it gives no fencing token, as in Redis",             \
+      "lock NAME central | redis | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] "   \
+      "[at NODE] [token none]", "declares a lock service; with `token none` it gives no fencing token",             \
       "lock backup central ttl 10s")                                                                                   \
     X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
       "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK]",                                     \
@@ -227,6 +227,9 @@
     X("quorum", WORDS_LOCKS, 1, "lock NAME quorum voters N ttl D",                                                     \
       "a client needs a majority of the voters NAME.1 to NAME.N; its token is the election's number (the epoch)",      \
       "lock chief quorum voters 5 ttl 10s service-margin 200ms")                                                       \
+    X("redis", WORDS_LOCKS, 1, "lock NAME redis ttl D", \
+      "one Redis server: it gives no token, expires the key by its wall clock, and releases by value", \
+      "lock cache redis ttl 30s") \
     X("single", WORDS_STORES, 1, "store NAME", "a single server holds the data", "store archive")                      \
     X("marks per key", WORDS_STORES, 1, "store NAME marks per key",                                                    \
       "the store tracks the highest token per key, so an old holder can still write other keys",                       \
