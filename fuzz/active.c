@@ -47,14 +47,14 @@ static void works_until(struct active *a, enum active_kind kind, ns until)
 static void closes(struct active *a, enum active_kind kind, const struct record *r)
 {
     uint32_t i = a->n_closures < ACTIVE_CLOSURES ? a->n_closures++ : ACTIVE_CLOSURES - 1;
-    a->closure[i] = (struct closure_end){r->field[0], later(r->at, r, 1), kind, 0};
+    a->closure[i] = (struct closure_end){r->field[CUTS_VALUE], later(r->at, r, CUTS_FOR), kind, 0};
 }
 
 static void heals(struct active *a, const struct record *r)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < a->n_closures; i++) {
-        if (a->closure[i].text != r->field[0])
+        if (a->closure[i].text != r->field[HEALS_VALUE])
             a->closure[kept++] = a->closure[i];
         else
             works_until(a, (enum active_kind)a->closure[i].kind, r->at);

@@ -137,10 +137,13 @@ static void canvass_won(struct m *m, uint16_t client, const struct instr *k, str
     struct lock_state *l = &m->locks[k->lock];
     name_id node = client_node(m, client);
     uint16_t start = sim_start_count(m->s, client_process(m, client));
-    struct value f[7] = {
-        shown_token(m, k->lock, g->epoch),    value_int(start),        value_ns(plan->ttl), value_ns(plan->margin),
-        value_int((int64_t)g->canvass_votes), value_int(plan->voters), value_none()};
-    record(m, NONE16, plan->name, V_GRANTS, node, f, 7, k->line);
+    struct value f[V_GRANTS_FIELDS] = {[GRANTS_TOKEN] = shown_token(m, k->lock, g->epoch),
+                                       [GRANTS_START] = value_int(start),
+                                       [GRANTS_TTL] = value_ns(plan->ttl),
+                                       [GRANTS_MARGIN] = value_ns(plan->margin),
+                                       [GRANTS_VOTERS] = value_int((int64_t)g->canvass_votes),
+                                       [GRANTS_QUORUM] = value_int(plan->voters)};
+    record(m, NONE16, plan->name, V_GRANTS, node, f, V_GRANTS_FIELDS, k->line);
     holding_given(m, client, k->lock);
     l->last_token = g->epoch;
     l->granted = 1;

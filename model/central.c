@@ -110,8 +110,9 @@ static void clear_holder(struct central *c, bool lapsed)
 
 static void expire(struct central *c)
 {
-    struct value f[2] = {shown_token(c->m, c->lock, c->l->token), value_int(c->l->holder_start)};
-    record(c->m, c->process, c->plan->name, V_EXPIRES, client_node(c->m, c->l->holder), f, 2, 0);
+    struct value f[V_EXPIRES_FIELDS] = {
+        [EXPIRES_TOKEN] = shown_token(c->m, c->lock, c->l->token), [EXPIRES_START] = value_int(c->l->holder_start)};
+    record(c->m, c->process, c->plan->name, V_EXPIRES, client_node(c->m, c->l->holder), f, V_EXPIRES_FIELDS, 0);
     struct asked_by by = by_service(c->service, c->l->holder);
     clear_holder(c, true);
     if (!gate_lets(c->m, GATE_DRAIN_FIRST, by, conjunct_bit(C_NO_DELAY, c->plan->lock_delay > 0))) {
@@ -170,9 +171,10 @@ static void refuse(struct central *c, uint16_t call, enum error e)
 {
     struct call *k = &c->m->calls[call];
     bool names_token = k->kind == REQ_RENEW || k->kind == REQ_RELEASE;
-    struct value f[2] = {value_name(c->m->p->error_name[e]),
-                         names_token ? shown_token(c->m, c->lock, k->arg[ARG_TOKEN]) : value_none()};
-    record(c->m, c->process, c->plan->name, V_REFUSES, client_name(c->m, k->client), f, 2, k->line);
+    struct value f[V_REFUSES_FIELDS] = {[REFUSES_VALUE] = value_name(c->m->p->error_name[e]),
+                                        [REFUSES_TOKEN] = names_token ? shown_token(c->m, c->lock, k->arg[ARG_TOKEN])
+                                                                      : value_none()};
+    record(c->m, c->process, c->plan->name, V_REFUSES, client_name(c->m, k->client), f, V_REFUSES_FIELDS, k->line);
     k->reply[REPLY_ERROR] = e;
     call_answer(c->m, call, ANS_REFUSED);
 }
@@ -193,14 +195,12 @@ static void grant(struct central *c, uint16_t call, bool again)
     l->holder_start = k->start;
     l->last_token = l->token;
     l->granted = 1;
-    struct value f[7] = {shown_token(c->m, c->lock, l->token),
-                         value_int(k->start),
-                         value_ns(c->plan->ttl),
-                         value_ns(c->plan->margin),
-                         value_none(),
-                         value_none(),
-                         value_ns(c->plan->lock_delay)};
-    record(c->m, c->process, c->plan->name, V_GRANTS, node, f, 7, k->line);
+    struct value f[V_GRANTS_FIELDS] = {[GRANTS_TOKEN] = shown_token(c->m, c->lock, l->token),
+                                       [GRANTS_START] = value_int(k->start),
+                                       [GRANTS_TTL] = value_ns(c->plan->ttl),
+                                       [GRANTS_MARGIN] = value_ns(c->plan->margin),
+                                       [GRANTS_DELAY] = value_ns(c->plan->lock_delay)};
+    record(c->m, c->process, c->plan->name, V_GRANTS, node, f, V_GRANTS_FIELDS, k->line);
     holding_given(c->m, k->client, c->lock);
     lease_begins(c, k);
     k->reply[REPLY_TOKEN] = l->token;
@@ -276,13 +276,12 @@ static void serve_renew(struct central *c, uint16_t call)
     name_id node = client_node(c->m, c->l->holder);
     if (!sim_before(c->m->s, c->thread, c->plan->name, V_EXTENDS, node))
         return;
-    struct value f[6] = {shown_token(c->m, c->lock, c->l->token),
-                         by_whom(c, k),
-                         value_int(c->l->holder_start),
-                         value_int(k->start),
-                         value_ns(c->plan->ttl),
-                         value_none()};
-    record(c->m, c->process, c->plan->name, V_EXTENDS, node, f, 6, k->line);
+    struct value f[V_EXTENDS_FIELDS] = {[EXTENDS_TOKEN] = shown_token(c->m, c->lock, c->l->token),
+                                        [EXTENDS_BY] = by_whom(c, k),
+                                        [EXTENDS_START] = value_int(c->l->holder_start),
+                                        [EXTENDS_BY_START] = value_int(k->start),
+                                        [EXTENDS_TTL] = value_ns(c->plan->ttl)};
+    record(c->m, c->process, c->plan->name, V_EXTENDS, node, f, V_EXTENDS_FIELDS, k->line);
     lease_begins(c, k);
     call_answer(c->m, call, ANS_OK);
 }
@@ -297,9 +296,11 @@ static void serve_release(struct central *c, uint16_t call)
     name_id node = client_node(c->m, c->l->holder);
     if (!sim_before(c->m->s, c->thread, c->plan->name, V_FREES, node))
         return;
-    struct value f[5] = {shown_token(c->m, c->lock, c->l->token), by_whom(c, k), value_int(c->l->holder_start),
-                         value_int(k->start), value_none()};
-    record(c->m, c->process, c->plan->name, V_FREES, node, f, 5, k->line);
+    struct value f[V_FREES_FIELDS] = {[FREES_TOKEN] = shown_token(c->m, c->lock, c->l->token),
+                                      [FREES_BY] = by_whom(c, k),
+                                      [FREES_START] = value_int(c->l->holder_start),
+                                      [FREES_BY_START] = value_int(k->start)};
+    record(c->m, c->process, c->plan->name, V_FREES, node, f, V_FREES_FIELDS, k->line);
     clear_holder(c, false);
     call_answer(c->m, call, ANS_OK);
     call_next(c);
@@ -309,8 +310,9 @@ static void serve_force(struct central *c, uint16_t call)
 {
     struct call *k = &c->m->calls[call];
     if (c->l->holder != NONE16) {
-        struct value f[2] = {shown_token(c->m, c->lock, c->l->token), value_int(c->l->holder_start)};
-        record(c->m, c->process, c->plan->name, V_FORCES, client_node(c->m, c->l->holder), f, 2, k->line);
+        struct value f[V_FORCES_FIELDS] = {
+            [FORCES_TOKEN] = shown_token(c->m, c->lock, c->l->token), [FORCES_START] = value_int(c->l->holder_start)};
+        record(c->m, c->process, c->plan->name, V_FORCES, client_node(c->m, c->l->holder), f, V_FORCES_FIELDS, k->line);
         clear_holder(c, false);
     }
     call_answer(c->m, call, ANS_OK);

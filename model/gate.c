@@ -46,13 +46,13 @@ static name_id about(const struct m *m, const struct asked_by *by)
 COLD void gate_tell(struct m *m, enum gate gate, struct asked_by by, uint64_t fails)
 {
     bool service = by.client == NONE16;
-    struct value f[GUARDS_FIELDS];
+    struct value f[V_GUARDS_FIELDS];
     f[GUARDS_GATE] = value_int(gate);
     f[GUARDS_FAILS] = value_int((int64_t)fails);
     f[GUARDS_ON] = (struct value){gate_on(m->p, gate), TAG_BOOL};
     record(m, service ? service_process(m, by.service) : client_process(m, by.client),
            service ? service_actor(m, by.service) : client_name(m, by.client), V_GUARDS, about(m, &by), f,
-           GUARDS_FIELDS, line_of(m, &by));
+           V_GUARDS_FIELDS, line_of(m, &by));
 }
 
 void gate_note_identity(struct m *m, const struct call *k, uint16_t holder, uint16_t holder_start)

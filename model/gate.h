@@ -119,8 +119,4 @@ extern const struct conjunct_word conjunct_table[CONJUNCTS];
 
 static inline uint64_t conjunct_bit(enum conjunct c, bool fails) { return (uint64_t)fails << c; }
 
-/* --- the note: fields of V_GUARDS ---------------------------------------------------------------------- */
-
-enum { GUARDS_GATE, GUARDS_FAILS, GUARDS_ON, GUARDS_FIELDS };
-
 #endif

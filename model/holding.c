@@ -166,12 +166,13 @@ void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t l
     if (k->grant == 0 && looked == 0)
         return;
 
-    struct value f[5] = {value_int(k->start),
-                         value_token((int64_t)looked - 1),
-                         value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16),
-                         value_int(k->grant),
-                         {blind, TAG_BOOL}};
-    record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, 5, k->line);
+    struct value f[V_OVERWRITES_FIELDS] = {
+        [OVERWRITES_START] = value_int(k->start),
+        [OVERWRITES_READ] = value_token((int64_t)looked - 1),
+        [OVERWRITES_UNDER] = value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16),
+        [OVERWRITES_GRANT] = value_int(k->grant),
+        [OVERWRITES_BLIND] = {blind, TAG_BOOL}};
+    record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, V_OVERWRITES_FIELDS, k->line);
 }
 
 /* --- acts: what a thread does under a grant, for the trace --------------------------------------- */

@@ -113,8 +113,9 @@ void inv_remember_asking(struct judge *j, const struct record *r, uint32_t numbe
 
 /* 1 + the field that says how long it lasts; 0: it is over at once. */
 static const uint8_t for_field[SIM_VERBS] = {
-    [V_PAUSES] = 1, [V_SUSPENDS] = 1,   [V_CRASHES] = 1, [V_PARTITIONS] = 2, [V_CUTS] = 2,
-    [V_DELAYS] = 3, [V_DUPLICATES] = 3, [V_SLOWS] = 2,   [V_SLEWS] = 2};
+    [V_PAUSES] = 1 + PAUSES_FOR,           [V_SUSPENDS] = 1 + SUSPENDS_FOR, [V_CRASHES] = 1 + CRASHES_FOR,
+    [V_PARTITIONS] = 1 + PARTITIONS_FOR,   [V_CUTS] = 1 + CUTS_FOR,         [V_DELAYS] = 1 + DELAYS_BY,
+    [V_DUPLICATES] = 1 + DUPLICATES_AFTER, [V_SLOWS] = 1 + SLOWS_FOR,       [V_SLEWS] = 1 + SLEWS_OVER};
 
 static void lasts(struct invariant_state *state, const struct record *r)
 {
@@ -123,7 +124,7 @@ static void lasts(struct invariant_state *state, const struct record *r)
     case V_SUSPENDS:
     case V_SLOWS: state->lasting = 1; break;
     case V_PARTITIONS:
-    case V_CUTS: state->closed = state->closed ? state->closed : (uint16_t)(1 + r->field[0]); break;
+    case V_CUTS: state->closed = state->closed ? state->closed : (uint16_t)(1 + r->field[CUTS_VALUE]); break;
     default: break;
     }
 }
@@ -136,10 +137,10 @@ void inv_remember_fault(struct judge *j, const struct record *r, uint32_t number
     ns over = r->at + (field && ends ? r->field[field - 1] : 0);
     (void)number;
     if (r->verb == V_SLOWS && ends)
-        over += r->field[0]; /* what arrives at its end is still handled late */
+        over += r->field[SLOWS_BY]; /* what arrives at its end is still handled late */
     state->quiet_from = over > state->quiet_from ? over : state->quiet_from;
     if (!ends)
         lasts(state, r);
-    if (r->verb == V_HEALS && state->closed == 1 + r->field[0])
+    if (r->verb == V_HEALS && state->closed == 1 + r->field[HEALS_VALUE])
         state->closed = 0;
 }

@@ -7,8 +7,6 @@
  */
 #include "model/invariant.h"
 
-enum { N_TOKEN, N_PROCESS };
-
 static struct inv_believer *believers_of(const struct judge *j, uint16_t lock)
 {
     return &j->m.believers[(uint32_t)lock * j->p->n_clients];
@@ -69,15 +67,16 @@ static void acts_end_in(struct judge *j, name_id process)
 static void act_begins(struct judge *j, const struct record *r, uint16_t lock, uint32_t number)
 {
     const struct inv_lock *l = &j->m.locks[lock];
-    name_id process = (name_id)r->field[N_PROCESS];
-    bool own = l->holder.name == process && l->last_token == record_token(r, N_TOKEN);
+    name_id process = (name_id)r->field[ACTS_PROCESS];
+    bool own = l->holder.name == process && l->last_token == record_token(r, ACTS_TOKEN);
     if (!judge_free(l) && !own)
         violated(j, INV_SINGLE_ACTOR, r, number, l->record, process, r->object);
     for (uint32_t i = 0; i < act_rows(j); i++) {
         struct inv_act *a = &j->m.acts[i];
         if (a->lock)
             continue;
-        *a = (struct inv_act){record_token(r, N_TOKEN), r->actor, (uint16_t)(lock + 1), process, r->start, number, 0};
+        *a = (struct inv_act){
+            record_token(r, ACTS_TOKEN), r->actor, (uint16_t)(lock + 1), process, r->start, number, 0};
         return;
     }
     ASSERT(false && "a row for each thread and lock");
@@ -87,7 +86,7 @@ static void others_act(struct judge *j, const struct record *r, uint16_t lock, u
 {
     for (uint32_t i = 0; i < act_rows(j); i++) {
         const struct inv_act *a = &j->m.acts[i];
-        bool own = a->process == r->object && a->token == record_token(r, N_TOKEN);
+        bool own = a->process == r->object && a->token == record_token(r, ACTS_TOKEN);
         if (a->lock == lock + 1 && !own)
             violated(j, INV_SINGLE_ACTOR, r, number, a->record, a->process, judge_resource_name(j, r));
     }

@@ -10,8 +10,6 @@
  */
 #include "model/invariant.h"
 
-enum { J_TOKEN, J_BY, J_START, J_BY_START, J_BY_TOKEN, J_WHY }; /* the last of V_RETURNS */
-
 static bool has(const struct record *r, int field) { return record_has(r, field); }
 
 /* NONE16: the row of a table that says nothing of jobs, or a lock. */
@@ -23,7 +21,7 @@ static uint16_t job_of(const struct judge *j, const struct record *r)
 
 static bool by_operator(const struct judge *j, const struct record *r)
 {
-    return r->verb == V_RETURNS && has(r, J_WHY) && r->field[J_WHY] == j->p->why_operator;
+    return r->verb == V_RETURNS && has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == j->p->why_operator;
 }
 
 uint32_t judge_last_word(const struct judge *j, uint16_t resource)
@@ -38,12 +36,12 @@ uint32_t judge_last_word(const struct judge *j, uint16_t resource)
 /* A claim that finds the attempts used up gives the job up: it speaks for no attempt. */
 static bool at_a_claim(const struct record *r)
 {
-    return r->verb == V_DEAD_LETTERS && !has(r, J_BY) && !has(r, J_BY_TOKEN);
+    return r->verb == V_DEAD_LETTERS && !has(r, RETURNS_BY) && !has(r, RETURNS_BY_TOKEN);
 }
 
 static bool by_owner(const struct judge *j, const struct inv_lock *l, const struct record *r)
 {
-    bool own = l->record && same_who(judge_doer(j, r), l->holder) && record_token(r, J_BY_TOKEN) == l->last_token;
+    bool own = l->record && same_who(judge_doer(j, r), l->holder) && record_token(r, RETURNS_BY_TOKEN) == l->last_token;
     return (own || judge_for_holder(j, r)) && l->ended != INV_RELEASED;
 }
 
@@ -51,8 +49,9 @@ static bool by_owner(const struct judge *j, const struct inv_lock *l, const stru
 static bool by_a_worker(const struct judge *j, uint16_t job, const struct record *r)
 {
     if (is_row(j->p, job))
-        return has(r, J_BY_TOKEN) || j->m.state->speaks == SPEAKS_FOR_OWN;
-    return has(r, J_BY_TOKEN) && !(r->verb == V_RETURNS && has(r, J_WHY) && r->field[J_WHY] == j->p->why_expired);
+        return has(r, RETURNS_BY_TOKEN) || j->m.state->speaks == SPEAKS_FOR_OWN;
+    return has(r, RETURNS_BY_TOKEN) &&
+           !(r->verb == V_RETURNS && has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == j->p->why_expired);
 }
 
 static bool may_end(const struct judge *j, uint16_t job, const struct record *r)
@@ -132,7 +131,7 @@ static void remember_return(struct judge *j, uint16_t job, const struct record *
 static void remember_lapse(struct judge *j, uint16_t job, const struct record *r)
 {
     const struct inv_lock *l = &j->m.locks[job];
-    if (l->record && l->holder.name == r->object && l->last_token == record_token(r, J_TOKEN))
+    if (l->record && l->holder.name == r->object && l->last_token == record_token(r, T_TOKEN))
         judge_job(j, job)->lapsed = 1;
 }
 
@@ -174,7 +173,7 @@ static void remember_state(struct judge *j, const struct record *r, uint32_t num
     const struct table_plan *t = NULL;
     uint16_t job = row_of_state(j, judge_register(j, r->object) - j->p->n_registers, &t);
     if (job != NONE16 && judge_phase(j, job) == INV_OPEN &&
-        judge_is_done(j->p, t, (struct value){r->field[0], r->tag[0]}))
+        judge_is_done(j->p, t, (struct value){r->field[SETS_VALUE], r->tag[SETS_VALUE]}))
         remember_final(j, job, number);
 }
 

@@ -9,14 +9,6 @@
  */
 #include "model/invariant.h"
 
-enum { G_TOKEN, G_START, G_TTL, G_MARGIN, G_VOTERS, G_QUORUM }; /* V_GRANTS */
-enum { VOTE_EPOCH, VOTE_START, VOTE_TTL };                      /* V_VOTES */
-enum { X_TTL = T_BY_START + 1, X_VOTER };                       /* V_EXTENDS */
-enum { F_VOTER = T_BY_START + 1 };                              /* V_FREES */
-enum { R_TOKEN, R_VOTERS };                                     /* V_RENEWED */
-enum { O_TOKEN, O_START, O_VOTER };                             /* V_FORCES */
-enum { L_TOKEN, L_START, L_VOTER };                             /* V_LAPSES */
-
 static bool has(const struct record *r, int field) { return record_has(r, field); }
 
 static struct inv_lock *lock_of(const struct judge *j, const struct record *r)
@@ -38,7 +30,7 @@ static struct who got(const struct record *r, int start) { return (struct who){r
 void inv_token_order(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (has(r, G_TOKEN) && l->max_record && r->field[G_TOKEN] <= l->max_token)
+    if (has(r, GRANTS_TOKEN) && l->max_record && r->field[GRANTS_TOKEN] <= l->max_token)
         violated(j, INV_TOKEN_ORDER, r, number, l->max_record, r->object, judge_resource_name(j, r));
 }
 
@@ -46,7 +38,7 @@ void inv_token_order(struct judge *j, const struct record *r, uint32_t number)
 void inv_single_grant(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (judge_free(l) || l->let_go || same_who(l->holder, got(r, G_START)) || judge_for_holder(j, r))
+    if (judge_free(l) || l->let_go || same_who(l->holder, got(r, GRANTS_START)) || judge_for_holder(j, r))
         return;
     bool job = judge_is_job(j, judge_resource(j, r));
     if (job && l->ends_at == 0 && judge_is_dead(j, l->holder))
@@ -68,13 +60,13 @@ static ns lock_end(const struct judge *j, uint16_t lock, uint64_t rests_on, ns n
 }
 
 /* A job's or row's lease is as long as its grant says; a row may have none, which no grant is too early for. */
-static ns granted_end(const struct record *r) { return has(r, G_TTL) ? r->at + r->field[G_TTL] : 0; }
+static ns granted_end(const struct record *r) { return has(r, GRANTS_TTL) ? r->at + r->field[GRANTS_TTL] : 0; }
 
 /* The same in true time, less the client's margin, where the granting clock says that the lease is over. */
 void inv_no_early_regrant(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (!l->record || l->ended != INV_LAPSED || same_who(l->holder, got(r, G_START)))
+    if (!l->record || l->ended != INV_LAPSED || same_who(l->holder, got(r, GRANTS_START)))
         return;
     if (r->at < l->ends_at - l->margin && !judge_is_job(j, judge_resource(j, r)))
         violated(j, INV_NO_EARLY_REGRANT, r, number, l->record, r->object, judge_resource_name(j, r));
@@ -83,9 +75,9 @@ void inv_no_early_regrant(struct judge *j, const struct record *r, uint32_t numb
 static void one_vote_each(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_voter *v = &j->m.voters[judge_voter(j, r->actor)];
-    struct who who = got(r, VOTE_START);
+    struct who who = got(r, VOTES_START);
     for (uint32_t i = 0; i < PAST_GRANTS && i < v->votes; i++)
-        if (v->past_epoch[i] == r->field[VOTE_EPOCH] && !same_who(v->past_who[i], who))
+        if (v->past_epoch[i] == r->field[VOTES_EPOCH] && !same_who(v->past_who[i], who))
             violated(j, INV_ONE_VOTE, r, number, v->past_record[i], r->object, r->actor);
 }
 
@@ -99,10 +91,10 @@ void inv_one_vote(struct judge *j, const struct record *r, uint32_t number)
         return;
     }
     const struct inv_lock *l = lock_of(j, r);
-    if (!has(r, G_VOTERS))
+    if (!has(r, GRANTS_VOTERS))
         return;
     for (uint32_t i = 0; i < l->grants; i++)
-        if (!(l->past_votes[i] & (uint64_t)r->field[G_VOTERS]))
+        if (!(l->past_votes[i] & (uint64_t)r->field[GRANTS_VOTERS]))
             violated(j, INV_ONE_VOTE, r, number, l->past_record[i], r->object, r->actor);
 }
 
@@ -110,10 +102,10 @@ void inv_one_vote(struct judge *j, const struct record *r, uint32_t number)
 void inv_one_leader_per_term(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = lock_of(j, r);
-    if (!has(r, G_VOTERS))
+    if (!has(r, GRANTS_VOTERS))
         return;
     for (uint32_t i = 0; i < l->grants; i++)
-        if (has(r, G_TOKEN) && l->past_token[i] == r->field[G_TOKEN] && l->past_who[i].name != r->object)
+        if (has(r, GRANTS_TOKEN) && l->past_token[i] == r->field[GRANTS_TOKEN] && l->past_who[i].name != r->object)
             violated(j, INV_ONE_LEADER_PER_TERM, r, number, l->past_record[i], r->object, r->actor);
 }
 
@@ -160,14 +152,14 @@ static void remember_past(struct inv_lock *l, const struct record *r, uint64_t v
 {
     uint32_t row = l->next_past;
     l->past_votes[row] = votes;
-    l->past_token[row] = record_token(r, G_TOKEN);
-    l->past_who[row] = got(r, G_START);
+    l->past_token[row] = record_token(r, GRANTS_TOKEN);
+    l->past_who[row] = got(r, GRANTS_START);
     l->past_record[row] = number;
     l->next_past = (uint8_t)((row + 1) % PAST_GRANTS);
     if (l->grants < PAST_GRANTS)
         l->grants++;
-    if (has(r, G_TOKEN) && (!l->max_record || r->field[G_TOKEN] > l->max_token)) {
-        l->max_token = r->field[G_TOKEN];
+    if (has(r, GRANTS_TOKEN) && (!l->max_record || r->field[GRANTS_TOKEN] > l->max_token)) {
+        l->max_token = r->field[GRANTS_TOKEN];
         l->max_record = number;
     }
 }
@@ -176,17 +168,17 @@ static void remember_grant(struct judge *j, struct inv_lock *l, const struct rec
 {
     uint16_t resource = judge_resource(j, r);
     bool lock = is_lock(j->p, resource);
-    uint64_t votes = has(r, G_VOTERS) ? (uint64_t)r->field[G_VOTERS] : 0;
+    uint64_t votes = has(r, GRANTS_VOTERS) ? (uint64_t)r->field[GRANTS_VOTERS] : 0;
     remember_past(l, r, votes, number);
-    remember_longest(j, r, G_TTL);
-    l->holder = got(r, G_START);
+    remember_longest(j, r, GRANTS_TTL);
+    l->holder = got(r, GRANTS_START);
     l->ends_at = lock ? lock_end(j, resource, votes, r->at) : granted_end(r);
-    l->margin = r->field[G_MARGIN];
+    l->margin = r->field[GRANTS_MARGIN];
     l->rests_on = votes;
     l->let_go = 0;
-    l->ended = lock ? votes_ended(j, resource, votes, l->holder, r->field[G_TOKEN]) : INV_RUNNING;
+    l->ended = lock ? votes_ended(j, resource, votes, l->holder, r->field[GRANTS_TOKEN]) : INV_RUNNING;
     l->free_at = r->at; /* counts only if it has ended already */
-    l->last_token = record_token(r, G_TOKEN);
+    l->last_token = record_token(r, GRANTS_TOKEN);
     l->record = number;
 }
 
@@ -194,14 +186,14 @@ static void remember_vote(struct judge *j, const struct record *r, uint32_t numb
 {
     struct inv_voter *v = &j->m.voters[judge_voter(j, r->actor)];
     uint32_t row = v->votes % PAST_GRANTS;
-    v->past_epoch[row] = r->field[VOTE_EPOCH];
-    v->past_who[row] = got(r, VOTE_START);
+    v->past_epoch[row] = r->field[VOTES_EPOCH];
+    v->past_who[row] = got(r, VOTES_START);
     v->past_record[row] = number;
     v->votes++;
     v->voted_at = r->at;
     v->ended = INV_RUNNING;
-    v->epoch = r->field[VOTE_EPOCH];
-    v->who = got(r, VOTE_START);
+    v->epoch = r->field[VOTES_EPOCH];
+    v->who = got(r, VOTES_START);
 }
 
 /* A voter's bit, or all bits for a service that decides alone. */
@@ -247,13 +239,13 @@ static void remember_end(struct judge *j, struct inv_lock *l, const struct recor
 static void remember_extension(struct judge *j, const struct record *r)
 {
     struct inv_lock *l = lock_of(j, r);
-    if (has(r, X_VOTER)) {
+    if (has(r, EXTENDS_VOTER)) {
         struct inv_voter *v = &j->m.voters[judge_voter(j, r->actor)];
         v->voted_at = r->at;
         v->ended = INV_RUNNING;
     } else if (l->ended <= INV_LAPSED && concerns(l, r, record_token(r, T_TOKEN), ~UINT64_C(0))) {
-        remember_longest(j, r, X_TTL);
-        l->ends_at = r->at + r->field[X_TTL];
+        remember_longest(j, r, EXTENDS_TTL);
+        l->ends_at = r->at + r->field[EXTENDS_TTL];
         l->ended = INV_RUNNING; /* also after its promised end, within the service's margin */
     }
 }
@@ -274,17 +266,18 @@ static bool superseded(const struct judge *j, uint16_t lock, uint64_t votes, int
 /* A count that is heard of late, when its voters have gone on, tells nothing: what they said since stands. */
 static void remember_renewal(struct judge *j, const struct record *r)
 {
-    if (!has(r, R_VOTERS))
+    if (!has(r, RENEWED_VOTERS))
         return;
     uint16_t lock = judge_lock(j, r->object);
     struct inv_lock *l = &j->m.locks[lock];
-    bool latest = l->record && l->last_token == r->field[R_TOKEN];
-    if (!latest || l->ended == INV_RELEASED || superseded(j, lock, (uint64_t)r->field[R_VOTERS], r->field[R_TOKEN]))
+    bool latest = l->record && l->last_token == r->field[RENEWED_TOKEN];
+    if (!latest || l->ended == INV_RELEASED ||
+        superseded(j, lock, (uint64_t)r->field[RENEWED_VOTERS], r->field[RENEWED_TOKEN]))
         return;
-    l->rests_on = (uint64_t)r->field[R_VOTERS];
+    l->rests_on = (uint64_t)r->field[RENEWED_VOTERS];
     l->ends_at = lock_end(j, lock, l->rests_on, r->at);
     /* It runs also when a vote that it rested on before had ended. */
-    l->ended = votes_ended(j, lock, l->rests_on, l->holder, r->field[R_TOKEN]);
+    l->ended = votes_ended(j, lock, l->rests_on, l->holder, r->field[RENEWED_TOKEN]);
     l->free_at = r->at; /* counts only if it has ended already */
 }
 
@@ -309,16 +302,16 @@ void inv_remember_lock(struct judge *j, const struct record *r, uint32_t number)
     case V_VOTES: remember_vote(j, r, number); break;
     case V_EXTENDS: remember_extension(j, r); break;
     case V_RENEWED: remember_renewal(j, r); break;
-    case V_FORCES: remember_end(j, l, r, O_VOTER, INV_RELEASED); break;
+    case V_FORCES: remember_end(j, l, r, FORCES_VOTER, INV_RELEASED); break;
     case V_FREES:
         if (!has(r, T_BY) || judge_for_holder(j, r))
-            remember_end(j, l, r, F_VOTER, INV_RELEASED);
+            remember_end(j, l, r, FREES_VOTER, INV_RELEASED);
         if (is_row(j->p, judge_resource(j, r)))
             judge_job(j, judge_resource(j, r))->end_record = number;
         break;
     default:
         ASSERT(r->verb == V_LAPSES);
-        remember_end(j, l, r, L_VOTER, INV_LAPSED);
+        remember_end(j, l, r, LAPSES_VOTER, INV_LAPSED);
         break;
     }
 }

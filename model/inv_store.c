@@ -5,24 +5,18 @@
  */
 #include "model/invariant.h"
 
-/* Fields of V_COMMITS and V_REMOVES, in the order of the verb table. */
-enum { C_TOKEN, C_KEY, C_VALUE, C_VERSION, C_BASED, C_ISSUER, C_START, C_SOURCE };
-
-/* Fields of V_SETS. */
-enum { S_VALUE, S_BY, S_VERSION, S_BASED, S_START };
-
 static bool has(const struct record *r, int field) { return record_has(r, field); }
 
 /* The register of a commit: its key's name, or the store's own name for the lone register. */
 static uint16_t register_of(const struct judge *j, const struct record *r)
 {
-    return judge_register(j, has(r, C_KEY) ? (name_id)r->field[C_KEY] : r->actor);
+    return judge_register(j, has(r, COMMITS_KEY) ? (name_id)r->field[COMMITS_KEY] : r->actor);
 }
 
 /* The resource whose token a commit carries; NONE16: nobody's. */
 static uint16_t issuer_of(const struct judge *j, const struct record *r)
 {
-    int field = has(r, C_SOURCE) ? C_SOURCE : C_ISSUER;
+    int field = has(r, COMMITS_SOURCE) ? COMMITS_SOURCE : COMMITS_ISSUER;
     return has(r, field) ? judge_lock(j, (name_id)r->field[field]) : NONE16;
 }
 
@@ -32,7 +26,7 @@ static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
     uint32_t issuers = n_issuers(j->p);
     uint16_t store = judge_store(j, r->actor);
     ASSERT(store != NONE16);
-    if (!has(r, C_TOKEN))
+    if (!has(r, COMMITS_TOKEN))
         return NULL;
     uint16_t issuer = issuer_of(j, r);
     if (issuer == NONE16)
@@ -44,7 +38,7 @@ static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
 void inv_no_stale_write(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_mark *mark = mark_of(j, r);
-    if (mark && mark->token > (uint64_t)r->field[C_TOKEN] + 1)
+    if (mark && mark->token > (uint64_t)r->field[COMMITS_TOKEN] + 1)
         violated(j, INV_NO_STALE_WRITE, r, number, mark->record, judge_process(j, r->object), r->actor);
 }
 
@@ -52,10 +46,10 @@ void inv_no_stale_write(struct judge *j, const struct record *r, uint32_t number
 static struct who writer(const struct record *r)
 {
     bool cell = r->verb == V_SETS;
-    name_id thread = cell ? (name_id)r->field[S_BY] : r->object;
-    if (cell && !has(r, S_BY))
+    name_id thread = cell ? (name_id)r->field[SETS_BY] : r->object;
+    if (cell && !has(r, SETS_BY))
         return (struct who){NONE16, 0};
-    return (struct who){thread, (uint16_t)r->field[cell ? S_START : C_START]};
+    return (struct who){thread, (uint16_t)r->field[cell ? SETS_START : COMMITS_START]};
 }
 
 static struct inv_register *updated(const struct judge *j, const struct record *r)
@@ -84,7 +78,7 @@ static void went_by(struct judge *j, const struct record *r, const struct inv_re
 /* A write whose value uses what its thread read never overwrites a write by another thread after that read. */
 void inv_no_lost_update(struct judge *j, const struct record *r, uint32_t number)
 {
-    int based = r->verb == V_SETS ? S_BASED : C_BASED;
+    int based = r->verb == V_SETS ? SETS_BASED : COMMITS_BASED;
     ASSERT(number == j->m.state->latest);
     if (has(r, based))
         went_by(j, r, updated(j, r), writer(r), r->field[based]);
@@ -94,21 +88,20 @@ void inv_no_lost_update(struct judge *j, const struct record *r, uint32_t number
  * conditions used a reading loses an update just as one whose value did. */
 void inv_overwrites(struct judge *j, const struct record *r, uint32_t number)
 {
-    enum { O_START, O_READ, O_UNDER, O_GRANT, O_BLIND };
     const struct judge_name *place = &j->names[r->object];
-    const struct who who = {r->actor, (uint16_t)r->field[O_START]};
+    const struct who who = {r->actor, (uint16_t)r->field[OVERWRITES_START]};
     (void)number;
-    if (has(r, O_UNDER)) {
+    if (has(r, OVERWRITES_UNDER)) {
         ASSERT(place->data != NONE16);
         struct inv_writer *w =
-            &j->m.writers[place->data * n_resources(j->p) + judge_lock(j, (name_id)r->field[O_UNDER])];
-        if (r->field[O_GRANT] >= w->grant)
-            *w = (struct inv_writer){(uint32_t)r->field[O_GRANT], j->m.state->latest};
-        else if (r->field[O_BLIND])
+            &j->m.writers[place->data * n_resources(j->p) + judge_lock(j, (name_id)r->field[OVERWRITES_UNDER])];
+        if (r->field[OVERWRITES_GRANT] >= w->grant)
+            *w = (struct inv_writer){(uint32_t)r->field[OVERWRITES_GRANT], j->m.state->latest};
+        else if (r->field[OVERWRITES_BLIND])
             violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, node_of(j, who), j->m.state->service);
     }
-    if (has(r, O_READ))
-        went_by(j, r, &j->m.registers[place->reg], who, r->field[O_READ]);
+    if (has(r, OVERWRITES_READ))
+        went_by(j, r, &j->m.registers[place->reg], who, r->field[OVERWRITES_READ]);
 }
 
 void inv_remember_update(struct judge *j, const struct record *r, uint32_t number)
@@ -119,7 +112,7 @@ void inv_remember_update(struct judge *j, const struct record *r, uint32_t numbe
         reg->other_version = reg->version;
         reg->other_record = reg->record;
     }
-    reg->version = (uint32_t)r->field[r->verb == V_SETS ? S_VERSION : C_VERSION];
+    reg->version = (uint32_t)r->field[r->verb == V_SETS ? SETS_VERSION : COMMITS_VERSION];
     reg->record = number;
     reg->who = who;
 }
@@ -128,10 +121,10 @@ void inv_remember_update(struct judge *j, const struct record *r, uint32_t numbe
 void inv_no_zombie_write(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t lock = issuer_of(j, r);
-    if (!has(r, C_TOKEN) || lock == NONE16)
+    if (!has(r, COMMITS_TOKEN) || lock == NONE16)
         return;
     const struct inv_lock *l = &j->m.locks[lock];
-    int64_t token = r->field[C_TOKEN];
+    int64_t token = r->field[COMMITS_TOKEN];
     if (!l->record || token == l->last_token)
         return;
     bool older = token < l->last_token;
@@ -144,8 +137,8 @@ void inv_no_zombie_write(struct judge *j, const struct record *r, uint32_t numbe
 void inv_remember_store(struct judge *j, const struct record *r, uint32_t number)
 {
     struct inv_mark *mark = mark_of(j, r);
-    if (mark && (uint64_t)r->field[C_TOKEN] + 1 > mark->token) {
-        mark->token = (uint64_t)r->field[C_TOKEN] + 1;
+    if (mark && (uint64_t)r->field[COMMITS_TOKEN] + 1 > mark->token) {
+        mark->token = (uint64_t)r->field[COMMITS_TOKEN] + 1;
         mark->record = number;
     }
     inv_remember_update(j, r, number);
@@ -154,13 +147,12 @@ void inv_remember_store(struct judge *j, const struct record *r, uint32_t number
 /* An acknowledged write that nothing overwrote is still there: a store forgets no version that a client heard of. */
 void inv_no_lost_ack(struct judge *j, const struct record *r, uint32_t number)
 {
-    enum { H_WHAT, H_KEY, H_VERSION };
     if (r->verb == V_HEARS) {
-        if (r->tag[H_KEY] == TAG_NONE)
+        if (r->tag[HEARS_KEY] == TAG_NONE)
             return;
-        struct inv_register *reg = &j->m.registers[judge_register(j, (name_id)r->field[H_KEY])];
-        if ((uint32_t)r->field[H_VERSION] >= reg->acked_version) {
-            reg->acked_version = (uint32_t)r->field[H_VERSION];
+        struct inv_register *reg = &j->m.registers[judge_register(j, (name_id)r->field[HEARS_KEY])];
+        if ((uint32_t)r->field[HEARS_VERSION] >= reg->acked_version) {
+            reg->acked_version = (uint32_t)r->field[HEARS_VERSION];
             reg->acked_record = number;
         }
         if (reg->lost_version && reg->acked_version == reg->lost_version) /* acknowledged, and gone already */

@@ -93,8 +93,12 @@ void judge_prepare(const struct model_plan *p, struct judge_name *names)
 /* --- what a record is about ----------------------------------------------------------------- */
 
 const uint8_t judge_of_field[VERBS] = {
-    [V_GRANTS] = 8, [V_EXTENDS] = 8, [V_EXPIRES] = 4, [V_FREES] = 7,        [V_FINISHES] = 6, [V_RETURNS] = 7,
-    [V_LAPSES] = 4, [V_REFUSES] = 5, [V_ERASES] = 1,  [V_DEAD_LETTERS] = 6, [V_REWRITES] = 6,
+    [V_GRANTS] = 1 + GRANTS_OF,     [V_EXTENDS] = 1 + EXTENDS_OF,
+    [V_EXPIRES] = 1 + EXPIRES_OF,   [V_FREES] = 1 + FREES_OF,
+    [V_FINISHES] = 1 + FINISHES_OF, [V_RETURNS] = 1 + RETURNS_OF,
+    [V_LAPSES] = 1 + LAPSES_OF,     [V_REFUSES] = 1 + REFUSES_OF,
+    [V_ERASES] = 1 + ERASES_OF,     [V_DEAD_LETTERS] = 1 + DEAD_LETTERS_OF,
+    [V_REWRITES] = 1 + REWRITES_OF,
 };
 
 uint16_t judge_named(const struct judge *j, const struct record *r, uint32_t field)
@@ -300,14 +304,13 @@ static void on_refusal(struct judge *j, const struct record *r, uint32_t number)
 
 static void on_speaker(struct judge *j, const struct record *r, uint32_t number)
 {
-    enum { START, FOR };
     uint16_t row = judge_lock(j, r->object);
     (void)number;
-    j->m.state->speaks = (uint16_t)r->field[FOR];
-    if (r->field[FOR] == SPEAKS_IN_VAIN)
+    j->m.state->speaks = (uint16_t)r->field[SPEAKS_FOR];
+    if (r->field[SPEAKS_FOR] == SPEAKS_IN_VAIN)
         inv_no_lost_job(j, r, j->m.state->latest);
-    if (r->field[FOR] == SPEAKS_AS_HEIR) {
-        j->m.locks[row].holder.start = (uint16_t)r->field[START];
+    if (r->field[SPEAKS_FOR] == SPEAKS_AS_HEIR) {
+        j->m.locks[row].holder.start = (uint16_t)r->field[SPEAKS_START];
         judge_job(j, row)->asked_record = 0;
     }
 }

@@ -123,7 +123,6 @@ static void read_gets(struct history *h, const struct record *r)
 
 static void read_hears(struct history *h, const struct record *r)
 {
-    enum { HEARS_KEY = 1 };
     uint32_t op = operation_of(h, r);
     if (op == NONE32 || h->ops[op].reads || r->tag[HEARS_KEY] == TAG_NONE)
         return;
@@ -166,7 +165,6 @@ static void read_trace(struct history *h)
 /* Written or read. A read without an answer has none that counts. */
 static struct value value_of(const struct history *h, const struct operation *op)
 {
-    enum { WRITES_VALUE = 1, GETS_VALUE = 0 };
     const struct record *r = &h->trace[(op->reads && op->answered > 0 ? op->answered : op->called) - 1];
     if (r->verb == V_WRITES)
         return (struct value){r->field[WRITES_VALUE], r->tag[WRITES_VALUE]};

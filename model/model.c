@@ -38,8 +38,9 @@ COLD static void lapse(struct m *m, uint32_t slot, const struct timer *t)
     struct lapse l = service_on(m, t->thread)->lapsed(m, service, t->subject);
     if (*l.kept == slot)
         *l.kept = NONE32;
-    struct value f[4] = {l.token, value_none(), l.voter, l.of};
-    record(m, service_process(m, service), service_name(m, service), V_LAPSES, client_node(m, l.client), f, 4, 0);
+    struct value f[V_LAPSES_FIELDS] = {[LAPSES_TOKEN] = l.token, [LAPSES_VOTER] = l.voter, [LAPSES_OF] = l.of};
+    record(m, service_process(m, service), service_name(m, service), V_LAPSES, client_node(m, l.client), f,
+           V_LAPSES_FIELDS, 0);
 }
 
 static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)

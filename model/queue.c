@@ -130,9 +130,10 @@ static void refuse(struct queue *q, uint16_t call, enum error e)
 {
     struct call *k = &q->m->calls[call];
     bool about_job = k->about != NONE16, names = about_job && k->kind != REQ_REQUEUE;
-    struct value f[5] = {value_name(q->m->p->error_name[e]), names ? value_token(k->arg[ARG_TOKEN]) : value_none(),
-                         value_none(), value_none(), about_job ? job_name(q, job_of(q, k)) : value_none()};
-    record(q->m, q->process, q->plan->name, V_REFUSES, client_name(q->m, k->client), f, 5, k->line);
+    struct value f[V_REFUSES_FIELDS] = {[REFUSES_VALUE] = value_name(q->m->p->error_name[e]),
+                                        [REFUSES_TOKEN] = names ? value_token(k->arg[ARG_TOKEN]) : value_none(),
+                                        [REFUSES_OF] = about_job ? job_name(q, job_of(q, k)) : value_none()};
+    record(q->m, q->process, q->plan->name, V_REFUSES, client_name(q->m, k->client), f, V_REFUSES_FIELDS, k->line);
     k->reply[REPLY_ERROR] = e;
     call_answer(q->m, call, ANS_REFUSED);
 }
@@ -192,8 +193,10 @@ static void call_next(struct queue *q) { line_call(&q->line, how_many_claimable(
 static void expire(struct queue *q, uint32_t i)
 {
     struct job_state *job = job_at(q, i);
-    struct value f[4] = {value_int(job->last_token), value_int(job->holder_start), value_none(), job_name(q, i)};
-    record(q->m, q->process, q->plan->name, V_EXPIRES, client_node(q->m, job->holder), f, 4, 0);
+    struct value f[V_EXPIRES_FIELDS] = {[EXPIRES_TOKEN] = value_int(job->last_token),
+                                        [EXPIRES_START] = value_int(job->holder_start),
+                                        [EXPIRES_OF] = job_name(q, i)};
+    record(q->m, q->process, q->plan->name, V_EXPIRES, client_node(q->m, job->holder), f, V_EXPIRES_FIELDS, 0);
     timer_stop(q->m, &job->expiry_timer);
     job->expired = 1;
 }
@@ -291,15 +294,12 @@ static void give(struct queue *q, uint32_t i, struct call *k, bool again)
     job->holder = k->client;
     job->holder_start = k->start;
     job->finisher = NONE16;
-    struct value f[8] = {value_int(job->token),
-                         value_int(k->start),
-                         value_ns(q->plan->lease),
-                         value_ns(q->plan->margin),
-                         value_none(),
-                         value_none(),
-                         value_none(),
-                         job_name(q, i)};
-    record(q->m, q->process, q->plan->name, V_GRANTS, client_node(q->m, k->client), f, 8, k->line);
+    struct value f[V_GRANTS_FIELDS] = {[GRANTS_TOKEN] = value_int(job->token),
+                                       [GRANTS_START] = value_int(k->start),
+                                       [GRANTS_TTL] = value_ns(q->plan->lease),
+                                       [GRANTS_MARGIN] = value_ns(q->plan->margin),
+                                       [GRANTS_OF] = job_name(q, i)};
+    record(q->m, q->process, q->plan->name, V_GRANTS, client_node(q->m, k->client), f, V_GRANTS_FIELDS, k->line);
     holding_given(q->m, k->client, job_resource(q->m->p, q->plan->first_job + i));
     lease_begins(q, i, k);
 }
@@ -402,9 +402,14 @@ static void serve_heartbeat(struct queue *q, uint16_t call)
     }
     if (!sim_before(q->m->s, q->thread, q->plan->name, V_EXTENDS, t.node))
         return;
-    struct value f[8] = {t.token,      t.by,       t.start,       t.by_start, value_ns(q->plan->lease),
-                         value_none(), t.by_token, job_name(q, i)};
-    record(q->m, q->process, q->plan->name, V_EXTENDS, t.node, f, 8, k->line);
+    struct value f[V_EXTENDS_FIELDS] = {[EXTENDS_TOKEN] = t.token,
+                                        [EXTENDS_BY] = t.by,
+                                        [EXTENDS_START] = t.start,
+                                        [EXTENDS_BY_START] = t.by_start,
+                                        [EXTENDS_TTL] = value_ns(q->plan->lease),
+                                        [EXTENDS_BY_TOKEN] = t.by_token,
+                                        [EXTENDS_OF] = job_name(q, i)};
+    record(q->m, q->process, q->plan->name, V_EXTENDS, t.node, f, V_EXTENDS_FIELDS, k->line);
     if (job->phase == JOB_WAITING) {
         job->phase = JOB_RUNNING;
         if (job->holder == NONE16) { /* forgotten by a crash */
@@ -448,8 +453,11 @@ static bool put_back(struct queue *q, uint32_t i, const struct call *k, name_id 
         bury(q, i, &t, k->line);
         return true;
     }
-    struct value f[7] = {t.token, t.by, t.start, t.by_start, t.by_token, value_name(why), job_name(q, i)};
-    record(q->m, q->process, q->plan->name, V_RETURNS, t.node, f, 7, k->line);
+    struct value f[V_RETURNS_FIELDS] = {[RETURNS_TOKEN] = t.token,       [RETURNS_BY] = t.by,
+                                        [RETURNS_START] = t.start,       [RETURNS_BY_START] = t.by_start,
+                                        [RETURNS_BY_TOKEN] = t.by_token, [RETURNS_WHY] = value_name(why),
+                                        [RETURNS_OF] = job_name(q, i)};
+    record(q->m, q->process, q->plan->name, V_RETURNS, t.node, f, V_RETURNS_FIELDS, k->line);
     attempt_ends(q, job);
     job->phase = JOB_WAITING;
     return true;

@@ -241,8 +241,8 @@ static void renewed(struct situations *w, uint32_t client, const struct record *
     if (resource == NONE16)
         return;
     w->threads[program].over &= ~(UINT64_C(1) << resource);
-    if (record_has(r, 1))
-        w->votes[place_of(w, program, resource)] = (uint64_t)r->field[1];
+    if (record_has(r, RENEWED_VOTERS))
+        w->votes[place_of(w, program, resource)] = (uint64_t)r->field[RENEWED_VOTERS];
 }
 
 /* A completion or a failure gives the job up when it is heard; a release its lock at once. */
@@ -756,7 +756,7 @@ static void strike_lost(struct situations *w, const struct record *r, struct sit
 /* Whether a record names this closure: one that a search made up has no words, and is told in the network's name. */
 static bool in_words_of(const struct situations *w, const struct record *r, const struct fault_plan *f)
 {
-    return (f->text == NONE16 ? w->p->sim->net_name : f->text) == (name_id)r->field[0];
+    return (f->text == NONE16 ? w->p->sim->net_name : f->text) == (name_id)r->field[CUTS_VALUE];
 }
 
 static void closes(struct situations *w, const struct record *r)
@@ -830,7 +830,7 @@ static void strike_clock(struct situations *w, enum situation_kind kind, const s
 
 static enum situation_kind drift_of(const struct record *r)
 {
-    return r->field[0] > 0 || r->field[1] > 0 ? STRUCK_DRIFT_FAST : STRUCK_DRIFT_SLOW;
+    return r->field[DRIFTS_PPM] > 0 || r->field[DRIFTS_PPB] > 0 ? STRUCK_DRIFT_FAST : STRUCK_DRIFT_SLOW;
 }
 
 /* --- all of it --------------------------------------------------------------------------------------- */
@@ -871,7 +871,7 @@ static void of_fault(struct situations *w, const struct record *r, struct situat
         s.kind = STRUCK_REORDER;
         strike_message(&s, r);
         break;
-    case V_JUMPS: strike_clock(w, r->field[0] < 0 ? STRUCK_JUMP_BACK : STRUCK_JUMP_AHEAD, r, hit); break;
+    case V_JUMPS: strike_clock(w, r->field[JUMPS_BY] < 0 ? STRUCK_JUMP_BACK : STRUCK_JUMP_AHEAD, r, hit); break;
     case V_DRIFTS: strike_clock(w, drift_of(r), r, hit); break;
     case V_SLEWS: strike_clock(w, STRUCK_SLEW, r, hit); break;
     default: break;

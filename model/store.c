@@ -100,8 +100,9 @@ static struct value key_of(const struct store *w, uint16_t reg)
 static void refuse(struct store *w, uint16_t call, enum error e)
 {
     struct call *k = &w->m->calls[call];
-    struct value f[3] = {value_name(w->m->p->error_name[e]), token_of(k), value_none()};
-    record(w->m, w->process, w->plan->name, V_REFUSES, client_name(w->m, k->client), f, 3, k->line);
+    struct value f[V_REFUSES_FIELDS] = {
+        [REFUSES_VALUE] = value_name(w->m->p->error_name[e]), [REFUSES_TOKEN] = token_of(k)};
+    record(w->m, w->process, w->plan->name, V_REFUSES, client_name(w->m, k->client), f, V_REFUSES_FIELDS, k->line);
     k->reply[REPLY_ERROR] = e;
     call_answer(w->m, call, ANS_REFUSED);
 }
@@ -117,9 +118,12 @@ static void serve_read(struct store *w, uint16_t call)
     for (uint32_t i = 0; i < issuers(w); i++)
         mark = marks[i] > mark ? marks[i] : mark;
     struct value v = r->exists ? (struct value){r->value, r->tag} : value_none();
-    struct value f[5] = {key_of(w, k->reg), v, value_int(r->version), value_token((int64_t)(mark - 1)),
-                         value_int(k->start)};
-    record(w->m, w->process, w->plan->name, V_ANSWERS, client_name(w->m, k->client), f, 5, k->line);
+    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_KEY] = key_of(w, k->reg),
+                                        [ANSWERS_VALUE] = v,
+                                        [ANSWERS_VERSION] = value_int(r->version),
+                                        [ANSWERS_MARK] = value_token((int64_t)(mark - 1)),
+                                        [ANSWERS_START] = value_int(k->start)};
+    record(w->m, w->process, w->plan->name, V_ANSWERS, client_name(w->m, k->client), f, V_ANSWERS_FIELDS, k->line);
     k->reply[REPLY_TOKEN] = mark ? (int64_t)(mark - 1) : 0; /* none seen is 0, as in expectations */
     k->reply[REPLY_VALUE] = v.v;
     k->reply[REPLY_VERSION] = r->version;
@@ -175,8 +179,9 @@ static void serve_fence(struct store *w, uint16_t call)
     raise_mark(k, marks);
     for (uint32_t i = 0; i < w->plan->registers && w->plan->marks_per_key; i++)
         raise_mark(k, &w->m->key_marks[(w->plan->first_register + i) * issuers(w)]);
-    struct value f[3] = {token_of(k), issuer_name(w, k->issuer), source_name(w, k)};
-    record(w->m, w->process, w->plan->name, V_RAISES, client_name(w->m, k->client), f, 3, k->line);
+    struct value f[V_RAISES_FIELDS] = {
+        [RAISES_TOKEN] = token_of(k), [RAISES_ISSUER] = issuer_name(w, k->issuer), [RAISES_SOURCE] = source_name(w, k)};
+    record(w->m, w->process, w->plan->name, V_RAISES, client_name(w->m, k->client), f, V_RAISES_FIELDS, k->line);
     call_answer(w->m, call, ANS_OK);
 }
 

@@ -291,8 +291,8 @@ static struct value token_of(const struct meaning *row)
 
 static void record_speaker(const struct table *t, uint32_t row, const struct call *k, enum speaks speaks)
 {
-    struct value f[2] = {value_int(k->start), value_int(speaks)};
-    record(t->m, NONE16, client_name(t->m, k->client), V_SPEAKS, t->m->p->rows[row].name, f, 2, k->line);
+    struct value f[V_SPEAKS_FIELDS] = {[SPEAKS_START] = value_int(k->start), [SPEAKS_FOR] = value_int(speaks)};
+    record(t->m, NONE16, client_name(t->m, k->client), V_SPEAKS, t->m->p->rows[row].name, f, V_SPEAKS_FIELDS, k->line);
 }
 
 static uint16_t verb_of(const struct table *t, enum change change, const struct touch *x)
@@ -443,9 +443,10 @@ static void record_heirs(const struct table *t, uint16_t call)
 static void refuse(struct table *t, uint16_t call)
 {
     struct call *k = &t->m->calls[call];
-    struct value f[5] = {value_name(t->m->p->error_name[ERR_REFUSED]), value_none(), value_none(), would_grant(t, call),
-                         k->reg != NONE16 ? row_name(t, k->reg) : value_none()};
-    record(t->m, t->process, t->plan->name, V_REFUSES, client_name(t->m, k->client), f, 5, k->line);
+    struct value f[V_REFUSES_FIELDS] = {[REFUSES_VALUE] = value_name(t->m->p->error_name[ERR_REFUSED]),
+                                        [REFUSES_CLAIM] = would_grant(t, call),
+                                        [REFUSES_OF] = k->reg != NONE16 ? row_name(t, k->reg) : value_none()};
+    record(t->m, t->process, t->plan->name, V_REFUSES, client_name(t->m, k->client), f, V_REFUSES_FIELDS, k->line);
     record_heirs(t, call);
     k->reply[REPLY_ERROR] = ERR_REFUSED;
     call_answer(t->m, call, ANS_REFUSED);
@@ -489,12 +490,12 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         c->v = after[column].v;
         c->tag = after[column].tag;
         c->version++;
-        struct value f[5] = {{c->v, c->tag},
-                             value_name(client_name(t->m, k->client)),
-                             value_int(c->version),
-                             value_token((int64_t)after[column].version - 1),
-                             value_int(k->start)};
-        record(t->m, t->process, t->plan->name, V_SETS, t->m->p->cells[cell].name, f, 5, k->line);
+        struct value f[V_SETS_FIELDS] = {[SETS_VALUE] = {c->v, c->tag},
+                                         [SETS_BY] = value_name(client_name(t->m, k->client)),
+                                         [SETS_VERSION] = value_int(c->version),
+                                         [SETS_BASED] = value_token((int64_t)after[column].version - 1),
+                                         [SETS_START] = value_int(k->start)};
+        record(t->m, t->process, t->plan->name, V_SETS, t->m->p->cells[cell].name, f, V_SETS_FIELDS, k->line);
         /* `n n + 1` overwrites nothing. Nor does `n row.n + 1` under a WHERE, if nobody has written since. */
         bool from_itself = expr_reads_column(t->m->p, t->m->p->sets[statement->sets.first + i].expr, column);
         bool builds_on = from_itself || (statement->where != NONE32 && after[column].version == c->version);
@@ -631,8 +632,8 @@ static void serve_get(struct table *t, uint16_t call)
         refuse(t, call);
         return;
     }
-    struct value f[5] = {row_name(t, k->reg), value_none(), value_none(), value_none(), value_int(k->start)};
-    record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, 5, k->line);
+    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_KEY] = row_name(t, k->reg), [ANSWERS_START] = value_int(k->start)};
+    record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, V_ANSWERS_FIELDS, k->line);
     carry_back(t, k->reg, call);
     call_answer(t->m, call, ANS_VALUE);
 }

@@ -144,8 +144,10 @@ static void serve_vote(struct voter *w, uint16_t call)
     w->v->promised = w->v->voted_epoch = k->arg[ARG_TOKEN];
     w->v->voted = w->v->holder = k->client;
     w->v->voted_start = k->start;
-    struct value f[3] = {value_int(w->v->promised), value_int(k->start), value_ns(w->plan->ttl)};
-    record(w->m, w->process, w->name, V_VOTES, node, f, 3, k->line);
+    struct value f[V_VOTES_FIELDS] = {[VOTES_EPOCH] = value_int(w->v->promised),
+                                      [VOTES_START] = value_int(k->start),
+                                      [VOTES_TTL] = value_ns(w->plan->ttl)};
+    record(w->m, w->process, w->name, V_VOTES, node, f, V_VOTES_FIELDS, k->line);
     lease_begins(w, k);
     k->reply[REPLY_TOKEN] = k->arg[ARG_TOKEN];
     call_answer(w->m, call, ANS_VOTE);
@@ -177,9 +179,11 @@ static void serve_renew(struct voter *w, uint16_t call)
     name_id node = client_node(w->m, w->v->holder);
     if (!sim_before(w->m->s, w->thread, w->name, V_EXTENDS, node))
         return;
-    struct value f[6] = {shown(w, w->v->voted_epoch), by_whom(w, k),          value_int(w->v->voted_start),
-                         value_int(k->start),         value_ns(w->plan->ttl), value_int(w->index)};
-    record(w->m, w->process, w->name, V_EXTENDS, node, f, 6, k->line);
+    struct value f[V_EXTENDS_FIELDS] = {
+        [EXTENDS_TOKEN] = shown(w, w->v->voted_epoch),  [EXTENDS_BY] = by_whom(w, k),
+        [EXTENDS_START] = value_int(w->v->voted_start), [EXTENDS_BY_START] = value_int(k->start),
+        [EXTENDS_TTL] = value_ns(w->plan->ttl),         [EXTENDS_VOTER] = value_int(w->index)};
+    record(w->m, w->process, w->name, V_EXTENDS, node, f, V_EXTENDS_FIELDS, k->line);
     lease_begins(w, k);
     call_answer(w->m, call, ANS_OK);
 }
@@ -204,9 +208,12 @@ static void serve_release(struct voter *w, uint16_t call)
     name_id node = client_node(w->m, w->v->holder);
     if (!sim_before(w->m->s, w->thread, w->name, V_FREES, node))
         return;
-    struct value f[5] = {shown(w, w->v->voted_epoch), by_whom(w, k), value_int(w->v->voted_start), value_int(k->start),
-                         value_int(w->index)};
-    record(w->m, w->process, w->name, V_FREES, node, f, 5, k->line);
+    struct value f[V_FREES_FIELDS] = {[FREES_TOKEN] = shown(w, w->v->voted_epoch),
+                                      [FREES_BY] = by_whom(w, k),
+                                      [FREES_START] = value_int(w->v->voted_start),
+                                      [FREES_BY_START] = value_int(k->start),
+                                      [FREES_VOTER] = value_int(w->index)};
+    record(w->m, w->process, w->name, V_FREES, node, f, V_FREES_FIELDS, k->line);
     vote_ends(w, false);
     call_answer(w->m, call, ANS_OK);
 }
@@ -215,8 +222,10 @@ static void serve_force(struct voter *w, uint16_t call)
 {
     struct call *k = &w->m->calls[call];
     if (lease_runs(w)) {
-        struct value f[3] = {shown(w, w->v->voted_epoch), value_int(w->v->voted_start), value_int(w->index)};
-        record(w->m, w->process, w->name, V_FORCES, client_node(w->m, w->v->holder), f, 3, k->line);
+        struct value f[V_FORCES_FIELDS] = {[FORCES_TOKEN] = shown(w, w->v->voted_epoch),
+                                           [FORCES_START] = value_int(w->v->voted_start),
+                                           [FORCES_VOTER] = value_int(w->index)};
+        record(w->m, w->process, w->name, V_FORCES, client_node(w->m, w->v->holder), f, V_FORCES_FIELDS, k->line);
         vote_ends(w, false);
     }
     call_answer(w->m, call, ANS_OK);
@@ -224,8 +233,9 @@ static void serve_force(struct voter *w, uint16_t call)
 
 static void vote_expires(struct voter *w)
 {
-    struct value f[2] = {shown(w, w->v->voted_epoch), value_int(w->v->voted_start)};
-    record(w->m, w->process, w->name, V_EXPIRES, client_node(w->m, w->v->holder), f, 2, 0);
+    struct value f[V_EXPIRES_FIELDS] = {
+        [EXPIRES_TOKEN] = shown(w, w->v->voted_epoch), [EXPIRES_START] = value_int(w->v->voted_start)};
+    record(w->m, w->process, w->name, V_EXPIRES, client_node(w->m, w->v->holder), f, V_EXPIRES_FIELDS, 0);
     struct asked_by by = by_service(w->service, w->v->holder);
     vote_ends(w, true);
     if (!gate_lets(w->m, GATE_DRAIN_FIRST, by, conjunct_bit(C_NO_DELAY, w->plan->lock_delay > 0))) {

@@ -10,7 +10,7 @@
 
 #include "sim/sim.h"
 
-/* X(ID, name, sentence, flags, fields, field names ...). A field whose name begins with '.' is
+/* Rows are written as sim/sim.h says. A field whose name begins with '.' is
  * not printed. `.start` is which start of the object's process is meant.
  *
  * `of` says which job (a TAG_TEXT: its name) or row (a TAG_NAME: `jobs/42`) a record is about; it is none where the
@@ -19,96 +19,133 @@
 /* Where a trigger may stand: before and after, or only after. */
 enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
 
-#define MODEL_VERB_TABLE(X)                                                                                            \
+// clang-format off
+#define MODEL_VERB_TABLE(X, F)                                                                                         \
     /* clients */                                                                                                      \
-    X(V_ASKS, "asks", "a client asks for a lock, or a candidate asks a voter", BOTH, 1, "epoch")                       \
-    X(V_ACQUIRES, "acquires", "the grant has reached the client", LATER, 1, "token")                                   \
-    X(V_CLAIMS, "claims", "a worker asks a queue for a job or a batch of jobs", BOTH, 1, "")                           \
-    X(V_KEEPS, "keeps", "a client begins to renew in the background", LATER, 0)                                        \
-    X(V_RENEWS, "renews", "a renewal thread asks to extend a lease", BOTH, 1, "token")                                 \
-    X(V_HEARTBEATS, "heartbeats", "a worker or its renewal thread asks to extend a job's lease", BOTH, 1, "token")     \
-    X(V_RENEWED, "renewed", "the renewal thread learns that the lease was extended", LATER, 2, "token", ".voters")     \
-    X(V_RELEASES, "releases", "a client gives back a lock, or a candidate gives back a vote", BOTH, 1, "token")        \
-    X(V_FORCE_RELEASES, "force-releases", "an operator asks for a lock to be freed", BOTH, 0)                          \
-    X(V_COMPLETES, "completes", "a worker says that its job is done", BOTH, 1, "token")                                \
-    X(V_FAILS, "fails", "a worker gives its job up", BOTH, 1, "token")                                                 \
-    X(V_ENQUEUES, "enqueues", "a client adds a job to a queue", BOTH, 0)                                               \
-    X(V_REAPS, "reaps", "a reaper looks for expired jobs", BOTH, 0)                                                    \
-    X(V_JUDGES, "judges", "a reaper asks the queue to put back a job that it saw expired", BOTH, 1, "token")           \
-    X(V_REQUEUES, "requeues", "an operator asks for a job to be put back", BOTH, 0)                                    \
-    X(V_UPDATES, "updates", "a client sends an update to a table", BOTH, 0)                                            \
-    X(V_INSERTS, "inserts", "a client sends an insert to a table", BOTH, 0)                                            \
-    X(V_CHECKS, "checks", "a client checks its lease against its own clock", BOTH, 0)                                  \
-    X(V_READS, "reads", "a client asks for a stored value", BOTH, 0)                                                   \
-    X(V_GETS, "gets", "a client receives the value that it asked for", LATER, 1, "")                                   \
-    X(V_WRITES, "writes", "a client sends a write", BOTH, 2, "token", "")                                              \
-    X(V_DELETES, "deletes", "a client sends a delete", BOTH, 1, "token")                                               \
-    X(V_FENCES, "fences", "a client sends its token to a store, to shut out older tokens", BOTH, 1, "token")           \
-    X(V_REQUIRES, "requires", "a client checks a condition on its side", BOTH, 1, "")                                  \
-    X(V_WORKS, "works", "a client is busy", BOTH, 1, "for")                                                            \
+    X(V_ASKS, "asks", "a client asks for a lock, or a candidate asks a voter", BOTH, F(ASKS_EPOCH, "epoch"))           \
+    X(V_ACQUIRES, "acquires", "the grant has reached the client", LATER, F(ACQUIRES_TOKEN, "token"))                   \
+    X(V_CLAIMS, "claims", "a worker asks a queue for a job or a batch of jobs", BOTH, F(CLAIMS_VALUE, ""))             \
+    X(V_KEEPS, "keeps", "a client begins to renew in the background", LATER, )                                         \
+    X(V_RENEWS, "renews", "a renewal thread asks to extend a lease", BOTH, F(RENEWS_TOKEN, "token"))                   \
+    X(V_HEARTBEATS, "heartbeats", "a worker or its renewal thread asks to extend a job's lease", BOTH,                 \
+      F(HEARTBEATS_TOKEN, "token"))                                                                                    \
+    X(V_RENEWED, "renewed", "the renewal thread learns that the lease was extended", LATER,                            \
+      F(RENEWED_TOKEN, "token") F(RENEWED_VOTERS, ".voters"))                                                          \
+    X(V_RELEASES, "releases", "a client gives back a lock, or a candidate gives back a vote", BOTH,                    \
+      F(RELEASES_TOKEN, "token"))                                                                                      \
+    X(V_FORCE_RELEASES, "force-releases", "an operator asks for a lock to be freed", BOTH, )                           \
+    X(V_COMPLETES, "completes", "a worker says that its job is done", BOTH, F(COMPLETES_TOKEN, "token"))               \
+    X(V_FAILS, "fails", "a worker gives its job up", BOTH, F(FAILS_TOKEN, "token"))                                    \
+    X(V_ENQUEUES, "enqueues", "a client adds a job to a queue", BOTH, )                                                \
+    X(V_REAPS, "reaps", "a reaper looks for expired jobs", BOTH, )                                                     \
+    X(V_JUDGES, "judges", "a reaper asks the queue to put back a job that it saw expired", BOTH,                       \
+      F(JUDGES_TOKEN, "token"))                                                                                        \
+    X(V_REQUEUES, "requeues", "an operator asks for a job to be put back", BOTH, )                                     \
+    X(V_UPDATES, "updates", "a client sends an update to a table", BOTH, )                                             \
+    X(V_INSERTS, "inserts", "a client sends an insert to a table", BOTH, )                                             \
+    X(V_CHECKS, "checks", "a client checks its lease against its own clock", BOTH, )                                   \
+    X(V_READS, "reads", "a client asks for a stored value", BOTH, )                                                    \
+    X(V_GETS, "gets", "a client receives the value that it asked for", LATER, F(GETS_VALUE, ""))                       \
+    X(V_WRITES, "writes", "a client sends a write", BOTH, F(WRITES_TOKEN, "token") F(WRITES_VALUE, ""))                \
+    X(V_DELETES, "deletes", "a client sends a delete", BOTH, F(DELETES_TOKEN, "token"))                                \
+    X(V_FENCES, "fences", "a client sends its token to a store, to shut out older tokens", BOTH,                       \
+      F(FENCES_TOKEN, "token"))                                                                                        \
+    X(V_REQUIRES, "requires", "a client checks a condition on its side", BOTH, F(REQUIRES_VALUE, ""))                  \
+    X(V_WORKS, "works", "a client is busy", BOTH, F(WORKS_FOR, "for"))                                                 \
     /* .attempt: the key is the attempt's own token. .varies: it differs between attempts in some other way */         \
-    X(V_EFFECTS, "effects", "a client causes a side effect, such as sending mail", BOTH | VERB_TAIL | VERB_EXTRA, 5,   \
-      "", "key", "job", ".attempt", ".varies")                                                                         \
-    X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER, 2, "", "key")   \
-    X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, 0)                                            \
-    X(V_FAILED, "failed", "a step failed with this error", LATER, 1, ".step")                                          \
-    X(V_STOPS, "stops", "a program reached `stop`", LATER, 0)                                                          \
+    X(V_EFFECTS, "effects", "a client causes a side effect, such as sending mail", BOTH | VERB_TAIL | VERB_EXTRA,      \
+      F(EFFECTS_VALUE, "") F(EFFECTS_KEY, "key") F(EFFECTS_JOB, "job") F(EFFECTS_ATTEMPT, ".attempt")                  \
+      F(EFFECTS_VARIES, ".varies"))                                                                                    \
+    X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER,                 \
+      F(REPEATS_VALUE, "") F(REPEATS_KEY, "key"))                                                                      \
+    X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, )                                             \
+    X(V_FAILED, "failed", "a step failed with this error", LATER, F(FAILED_STEP, ".step"))                             \
+    X(V_STOPS, "stops", "a program reached `stop`", LATER, )                                                           \
     /* lock services */                                                                                                \
-    X(V_GRANTS, "grants", "a lock or job is given to a client: the lease begins", BOTH | VERB_TAIL, 8, "token",        \
-      ".start", ".ttl", ".margin", ".voters", ".quorum", ".delay", "of")                                               \
-    X(V_QUEUES, "queues", "a client is put in line", LATER, 0)                                                         \
-    X(V_CALLS, "calls", "a service tells the first client in line that its turn has come", LATER, 0)                   \
-    X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH, 3, "epoch", ".start", ".ttl")                      \
-    X(V_EXTENDS, "extends", "a service moves the end of a lease", BOTH | 2 * VERB_TAIL, 8, "token", "by", ".start",    \
-      ".by_start", ".ttl", ".voter", ".by_token", "of")                                                                \
-    X(V_EXPIRES, "expires", "a service or voter sees that a lease is over", BOTH | 2 * VERB_TAIL, 4, "token",          \
-      ".start", "by", "of")                                                                                            \
-    X(V_FREES, "frees", "a service or voter frees a grant because of a release", BOTH | 2 * VERB_TAIL, 7, "token",     \
-      "by", ".start", ".by_start", ".voter", ".by_token", "of")                                                        \
+    X(V_GRANTS, "grants", "a lock or job is given to a client: the lease begins", BOTH | VERB_TAIL,                    \
+      F(GRANTS_TOKEN, "token") F(GRANTS_START, ".start") F(GRANTS_TTL, ".ttl") F(GRANTS_MARGIN, ".margin")             \
+      F(GRANTS_VOTERS, ".voters") F(GRANTS_QUORUM, ".quorum") F(GRANTS_DELAY, ".delay") F(GRANTS_OF, "of"))            \
+    X(V_QUEUES, "queues", "a client is put in line", LATER, )                                                          \
+    X(V_CALLS, "calls", "a service tells the first client in line that its turn has come", LATER, )                    \
+    X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH,                                                    \
+      F(VOTES_EPOCH, "epoch") F(VOTES_START, ".start") F(VOTES_TTL, ".ttl"))                                           \
+    X(V_EXTENDS, "extends", "a service moves the end of a lease", BOTH | 2 * VERB_TAIL,                                \
+      F(EXTENDS_TOKEN, "token") F(EXTENDS_BY, "by") F(EXTENDS_START, ".start") F(EXTENDS_BY_START, ".by_start")        \
+      F(EXTENDS_TTL, ".ttl") F(EXTENDS_VOTER, ".voter") F(EXTENDS_BY_TOKEN, ".by_token") F(EXTENDS_OF, "of"))          \
+    X(V_EXPIRES, "expires", "a service or voter sees that a lease is over", BOTH | 2 * VERB_TAIL,                      \
+      F(EXPIRES_TOKEN, "token") F(EXPIRES_START, ".start") F(EXPIRES_BY, "by") F(EXPIRES_OF, "of"))                    \
+    X(V_FREES, "frees", "a service or voter frees a grant because of a release", BOTH | 2 * VERB_TAIL,                 \
+      F(FREES_TOKEN, "token") F(FREES_BY, "by") F(FREES_START, ".start") F(FREES_BY_START, ".by_start")                \
+      F(FREES_VOTER, ".voter") F(FREES_BY_TOKEN, ".by_token") F(FREES_OF, "of"))                                       \
     /* queues, and tables that say what their columns mean */                                                          \
-    X(V_ADDS, "adds", "a job or row is created", LATER, 1, "by")                                                       \
-    X(V_FINISHES, "finishes", "a job is done", BOTH, 6, "token", "by", ".start", ".by_start", ".by_token", "of")       \
-    X(V_RETURNS, "returns", "a job is put back, so it can be claimed again", BOTH, 7, "token", "by", ".start",         \
-      ".by_start", ".by_token", "why", "of")                                                                           \
-    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts and is marked dead", BOTH, 6, "token", "by",     \
-      ".start", ".by_start", ".by_token", "of")                                                                        \
-    X(V_REWRITES, "rewrites", "a finished job is written again", BOTH, 6, "token", "by", ".start", ".by_start",        \
-      ".by_token", "of")                                                                                               \
-    X(V_LISTS, "lists", "a queue tells a reaper how many jobs have expired", LATER, 1, "")                             \
-    X(V_CHANGES, "changes", "a table changes a row without granting, extending or ending a lease", BOTH, 1, "of")      \
-    X(V_SETS, "sets", "a row's column has a new value", LATER, 5, "", ".by", ".version", ".based", ".start")           \
-    X(V_ERASES, "erases", "a table deletes a row", BOTH, 1, "of")                                                      \
-    X(V_FORCES, "forces", "a service frees a lock because an operator asked", LATER, 3, "token", ".start", ".voter")   \
+    X(V_ADDS, "adds", "a job or row is created", LATER, F(ADDS_BY, "by"))                                              \
+    X(V_FINISHES, "finishes", "a job is done", BOTH,                                                                   \
+      F(FINISHES_TOKEN, "token") F(FINISHES_BY, "by") F(FINISHES_START, ".start") F(FINISHES_BY_START, ".by_start")    \
+      F(FINISHES_BY_TOKEN, ".by_token") F(FINISHES_OF, "of"))                                                          \
+    X(V_RETURNS, "returns", "a job is put back, so it can be claimed again", BOTH,                                     \
+      F(RETURNS_TOKEN, "token") F(RETURNS_BY, "by") F(RETURNS_START, ".start") F(RETURNS_BY_START, ".by_start")        \
+      F(RETURNS_BY_TOKEN, ".by_token") F(RETURNS_WHY, "why") F(RETURNS_OF, "of"))                                      \
+    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts and is marked dead", BOTH,                       \
+      F(DEAD_LETTERS_TOKEN, "token") F(DEAD_LETTERS_BY, "by") F(DEAD_LETTERS_START, ".start")                          \
+      F(DEAD_LETTERS_BY_START, ".by_start") F(DEAD_LETTERS_BY_TOKEN, ".by_token") F(DEAD_LETTERS_OF, "of"))            \
+    X(V_REWRITES, "rewrites", "a finished job is written again", BOTH,                                                 \
+      F(REWRITES_TOKEN, "token") F(REWRITES_BY, "by") F(REWRITES_START, ".start") F(REWRITES_BY_START, ".by_start")    \
+      F(REWRITES_BY_TOKEN, ".by_token") F(REWRITES_OF, "of"))                                                          \
+    X(V_LISTS, "lists", "a queue tells a reaper how many jobs have expired", LATER, F(LISTS_VALUE, ""))                \
+    X(V_CHANGES, "changes", "a table changes a row without granting, extending or ending a lease", BOTH,               \
+      F(CHANGES_OF, "of"))                                                                                             \
+    X(V_SETS, "sets", "a row's column has a new value", LATER,                                                         \
+      F(SETS_VALUE, "") F(SETS_BY, ".by") F(SETS_VERSION, ".version") F(SETS_BASED, ".based")                          \
+      F(SETS_START, ".start"))                                                                                         \
+    X(V_ERASES, "erases", "a table deletes a row", BOTH, F(ERASES_OF, "of"))                                           \
+    X(V_FORCES, "forces", "a service frees a lock because an operator asked", LATER,                                   \
+      F(FORCES_TOKEN, "token") F(FORCES_START, ".start") F(FORCES_VOTER, ".voter"))                                    \
     /* .claim: a table found no row for what would have been a grant, with this lease (no duration: without one) */    \
-    X(V_REFUSES, "refuses", "a service rejects a request", LATER | 2 * VERB_TAIL, 5, "", "token", "epoch", ".claim",   \
-      "of")                                                                                                            \
-    X(V_FORGETS, "forgets", "a service loses data in a crash", LATER, 1, ".version")                                   \
+    X(V_REFUSES, "refuses", "a service rejects a request", LATER | 2 * VERB_TAIL,                                      \
+      F(REFUSES_VALUE, "") F(REFUSES_TOKEN, "token") F(REFUSES_EPOCH, "epoch") F(REFUSES_CLAIM, ".claim")              \
+      F(REFUSES_OF, "of"))                                                                                             \
+    X(V_FORGETS, "forgets", "a service loses data in a crash", LATER, F(FORGETS_VERSION, ".version"))                  \
     /* stores. .source: the lock or row that the token came from, where .issuer only names the store's guard */        \
-    X(V_COMMITS, "commits", "a write takes effect", BOTH | VERB_EXTRA, 8, "token", "key", "", ".version", ".based",    \
-      ".issuer", ".start", ".source")                                                                                  \
-    X(V_REMOVES, "removes", "a delete takes effect", BOTH | VERB_EXTRA, 8, "token", "key", ".none", ".version",        \
-      ".based", ".issuer", ".start", ".source")                                                                        \
-    X(V_ANSWERS, "answers", "a store answers a read", LATER, 5, "key", "", ".version", ".mark", ".start")              \
-    X(V_RAISES, "raises", "a store records a new highest token", BOTH | VERB_EXTRA, 3, "token", ".issuer", ".source")  \
+    X(V_COMMITS, "commits", "a write takes effect", BOTH | VERB_EXTRA,                                                 \
+      F(COMMITS_TOKEN, "token") F(COMMITS_KEY, "key") F(COMMITS_VALUE, "") F(COMMITS_VERSION, ".version")              \
+      F(COMMITS_BASED, ".based") F(COMMITS_ISSUER, ".issuer") F(COMMITS_START, ".start")                               \
+      F(COMMITS_SOURCE, ".source"))                                                                                    \
+    X(V_REMOVES, "removes", "a delete takes effect", BOTH | VERB_EXTRA,                                                \
+      F(REMOVES_TOKEN, "token") F(REMOVES_KEY, "key") F(REMOVES_NONE, ".none") F(REMOVES_VERSION, ".version")          \
+      F(REMOVES_BASED, ".based") F(REMOVES_ISSUER, ".issuer") F(REMOVES_START, ".start")                               \
+      F(REMOVES_SOURCE, ".source"))                                                                                    \
+    X(V_ANSWERS, "answers", "a store answers a read", LATER,                                                           \
+      F(ANSWERS_KEY, "key") F(ANSWERS_VALUE, "") F(ANSWERS_VERSION, ".version") F(ANSWERS_MARK, ".mark")               \
+      F(ANSWERS_START, ".start"))                                                                                      \
+    X(V_RAISES, "raises", "a store records a new highest token", BOTH | VERB_EXTRA,                                    \
+      F(RAISES_TOKEN, "token") F(RAISES_ISSUER, ".issuer") F(RAISES_SOURCE, ".source"))                                \
     /* notes */                                                                                                        \
-    X(V_BELIEVES, "believes", "a node starts to believe that it holds a lease", VERB_NOTE, 1, "token")                 \
-    X(V_DOUBTS, "doubts", "a node stops believing that it holds a lease", VERB_NOTE, 1, "token")                       \
-    X(V_LAPSES, "lapses", "a lease runs out on the clock of the service that granted it", VERB_NOTE, 4, "token",       \
-      ".start", ".voter", "of")                                                                                        \
-    X(V_ACTS, "acts", "a thread starts to work as the holder", VERB_NOTE, 2, "token", ".process")                      \
-    X(V_RESTS, "rests", "a thread stops working as the holder", VERB_NOTE, 2, "token", ".process")                     \
-    X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE, 3, "", ".key", ".version")                          \
-    X(V_ENDS, "ends", "a program reaches its end", VERB_NOTE, 0)                                                       \
+    X(V_BELIEVES, "believes", "a node starts to believe that it holds a lease", VERB_NOTE, F(BELIEVES_TOKEN, "token")) \
+    X(V_DOUBTS, "doubts", "a node stops believing that it holds a lease", VERB_NOTE, F(DOUBTS_TOKEN, "token"))         \
+    X(V_LAPSES, "lapses", "a lease runs out on the clock of the service that granted it", VERB_NOTE,                   \
+      F(LAPSES_TOKEN, "token") F(LAPSES_START, ".start") F(LAPSES_VOTER, ".voter") F(LAPSES_OF, "of"))                 \
+    X(V_ACTS, "acts", "a thread starts to work as the holder", VERB_NOTE,                                              \
+      F(ACTS_TOKEN, "token") F(ACTS_PROCESS, ".process"))                                                              \
+    X(V_RESTS, "rests", "a thread stops working as the holder", VERB_NOTE,                                             \
+      F(RESTS_TOKEN, "token") F(RESTS_PROCESS, ".process"))                                                            \
+    X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE,                                                     \
+      F(HEARS_VALUE, "") F(HEARS_KEY, ".key") F(HEARS_VERSION, ".version"))                                            \
+    X(V_ENDS, "ends", "a program reaches its end", VERB_NOTE, )                                                        \
     /* asides: model/gate.h says what the fields are */                                                                \
-    X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, 0)                                        \
-    X(V_GUARDS, "guards", "a run reaches a safeguard, whether it is on or off", VERB_NOTE | VERB_ASIDE, 3, ".gate",    \
-      ".fails", ".on")                                                                                                 \
+    X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, )                                         \
+    X(V_GUARDS, "guards", "a run reaches a safeguard, whether it is on or off", VERB_NOTE | VERB_ASIDE,                \
+      F(GUARDS_GATE, ".gate") F(GUARDS_FAILS, ".fails") F(GUARDS_ON, ".on"))                                           \
     /* asides for the rules. This one follows a write: the version that the writer went by, and its grant */           \
     /* .blind: it has no token, and its value does not build on the one that it replaces */                            \
     X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
-      5, ".start", ".read", ".under", ".grant", ".blind")                                                              \
+      F(OVERWRITES_START, ".start") F(OVERWRITES_READ, ".read") F(OVERWRITES_UNDER, ".under")                          \
+      F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind"))                                                     \
     /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
-    X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE, 2, ".start", ".for")
+    X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
+      F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))
+// clang-format on
+
+MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
 
 enum speaks {
     SPEAKS_FOR_NOBODY,
@@ -121,7 +158,7 @@ enum speaks {
 enum model_verb {
     MODEL_VERB_FIRST = SIM_VERBS - 1,
 #define X(id, ...) id,
-    MODEL_VERB_TABLE(X)
+    MODEL_VERB_TABLE(X, VERB_FIELD_ID)
 #undef X
         VERBS
 };

@@ -227,7 +227,7 @@ static void note_effect(const struct reading *k, name_id effect)
     const char *name = line_name(k->p->sim, effect);
     uint32_t n = 0;
     for (const struct record *r = k->records; r < k->records + k->n; r++)
-        if (r->field[0] == effect && is_unjudged(k, r) && n++ < 2)
+        if (r->field[EFFECTS_VALUE] == effect && is_unjudged(k, r) && n++ < 2)
             first[n - 1] = r;
     if (n < 2 || is_counted(k->r, effect))
         return;

@@ -200,7 +200,7 @@ static uint32_t last_of_effect(struct sim *s, name_id name)
     const uint64_t *hash = sim_plan(s)->names->hash;
     while (n > 0) {
         const struct record *one = &r[n - 1];
-        if ((one->verb == V_EFFECTS || one->verb == V_REPEATS) && hash[one->field[0]] == hash[name])
+        if ((one->verb == V_EFFECTS || one->verb == V_REPEATS) && hash[one->field[EFFECTS_VALUE]] == hash[name])
             break;
         n--;
     }

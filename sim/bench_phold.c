@@ -126,16 +126,8 @@ static void plan_nodes(struct phold *p)
     }
 }
 
-/* The kernel's verbs, and one. A row of the table ends in its fields' count and names; some have no name. */
-#define COUNT(n, ...) n
-#define NAMES(n, ...) \
-    {                 \
-        __VA_ARGS__   \
-    }
-#define X(id, name, sentence, flags, ...) {name, sentence, flags, COUNT(__VA_ARGS__, ""), NAMES(__VA_ARGS__, "")},
-static const struct verb verbs[] = {SIM_VERB_TABLE(X)
-                                        X(V_HOPS, "hops", "an event of the bench", VERB_AFTER, 1, ".what")};
-#undef X
+static const struct verb verbs[] = {SIM_VERB_TABLE(VERB_ROW, VERB_FIELD_NAME) //
+                                    {"hops", "an event of the bench", VERB_AFTER, 1, {".what"}}};
 
 static void plan_faults(struct phold *p)
 {

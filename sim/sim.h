@@ -70,35 +70,56 @@ struct verb {
                                                    (it is in digest, exports and invariants still). NULL ends it */
 };
 
-/* The kernel's own verbs come first in every verb table: X(ID, name, sentence, flags, fields...).
- * A model's table continues at SIM_VERBS. */
-#define SIM_VERB_TABLE(X)                                                                                          \
-    X(V_PAUSES, "pauses", "a process or thread stops; its machine's clocks run on", VERB_AFTER, 1, "for")          \
-    X(V_RESUMES, "resumes", "a paused or suspended process continues", VERB_AFTER, 0)                              \
-    X(V_SUSPENDS, "suspends", "a machine stops, and so does its monotonic clock", VERB_AFTER, 1, "for")            \
-    X(V_CRASHES, "crashes", "a process dies and loses what it had in memory", VERB_AFTER, 2, "for", "losing")      \
-    X(V_RESTARTS, "restarts", "a crashed process starts again", VERB_AFTER, 0)                                     \
-    X(V_PARTITIONS, "partitions", "groups can no longer reach each other", VERB_AFTER, 2, "", "for")               \
-    X(V_CUTS, "cuts", "a link closes", VERB_AFTER, 2, "", "for")                                                   \
-    X(V_HEALS, "heals", "a partition or cut ends", VERB_AFTER, 1, "")                                              \
-    X(V_LOSES, "loses", "a closed link or a `drop` loses a message", VERB_AFTER, 2, "to", "what")                  \
-    X(V_HOLDS, "holds", "a message waits at a closed link", VERB_AFTER, 2, "to", "what")                           \
-    X(V_DELAYS, "delays", "a fault delays a message", VERB_AFTER, 3, "to", "what", "by")                           \
-    X(V_DUPLICATES, "duplicates", "a message will arrive twice", VERB_AFTER, 3, "to", "what", "after")             \
-    X(V_REORDERS, "reorders", "a message is overtaken by the next one", VERB_AFTER, 2, "to", "what")               \
-    X(V_SLOWS, "slows", "a service begins to answer late", VERB_AFTER, 2, "by", "for")                             \
-    X(V_RECOVERS, "recovers", "a slow service returns to normal speed", VERB_AFTER, 0)                             \
-    X(V_JUMPS, "jumps", "a wall clock jumps forward or back", VERB_AFTER, 1, "by")                                 \
-    X(V_DRIFTS, "drifts", "a machine's clocks change their rate", VERB_AFTER, 2, "ppm", "ppb")                     \
-    X(V_SLEWS, "slews", "a machine's clocks are adjusted gradually", VERB_AFTER, 2, "by", "over")                  \
-    X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE, 3, "from", "what", ".call")                          \
-    /* kind: enum choice_kind; what: a verb, or a message's name */                                                \
-    X(V_CHOICE, "chooses", "the run reaches a point where a search can add a fault", VERB_NOTE, 5, "kind", "what", \
-      "#", "options", ".address")
+/* A verb is written once, as X(ID, name, sentence, flags, F(FIELD, name) F(FIELD, name) ...).
+ * The first pair of macros numbers its fields, so that code reads r->field[PAUSES_FOR]. V_PAUSES_FIELDS counts them.
+ * The second pair makes its struct verb. */
+#define VERB_FIELD_ENUM(id, name, sentence, flags, ...) enum { __VA_ARGS__ id##_FIELDS };
+#define VERB_FIELD_ID(id, name) id,
+#define VERB_ROW(id, name, sentence, flags, ...) {name, sentence, (uint8_t)(flags), id##_FIELDS, {__VA_ARGS__ NULL}},
+#define VERB_FIELD_NAME(id, name) name,
+
+/* The kernel's own verbs come first in every verb table. A model's table continues at SIM_VERBS. */
+// clang-format off
+#define SIM_VERB_TABLE(X, F)                                                                                           \
+    X(V_PAUSES, "pauses", "a process or thread stops; its machine's clocks run on", VERB_AFTER, F(PAUSES_FOR, "for"))  \
+    X(V_RESUMES, "resumes", "a paused or suspended process continues", VERB_AFTER, )                                   \
+    X(V_SUSPENDS, "suspends", "a machine stops, and so does its monotonic clock", VERB_AFTER, F(SUSPENDS_FOR, "for"))  \
+    X(V_CRASHES, "crashes", "a process dies and loses what it had in memory", VERB_AFTER,                              \
+      F(CRASHES_FOR, "for") F(CRASHES_LOSING, "losing"))                                                               \
+    X(V_RESTARTS, "restarts", "a crashed process starts again", VERB_AFTER, )                                          \
+    X(V_PARTITIONS, "partitions", "groups can no longer reach each other", VERB_AFTER,                                 \
+      F(PARTITIONS_VALUE, "") F(PARTITIONS_FOR, "for"))                                                                \
+    X(V_CUTS, "cuts", "a link closes", VERB_AFTER, F(CUTS_VALUE, "") F(CUTS_FOR, "for"))                               \
+    X(V_HEALS, "heals", "a partition or cut ends", VERB_AFTER, F(HEALS_VALUE, ""))                                     \
+    X(V_LOSES, "loses", "a closed link or a `drop` loses a message", VERB_AFTER,                                       \
+      F(LOSES_TO, "to") F(LOSES_WHAT, "what"))                                                                         \
+    X(V_HOLDS, "holds", "a message waits at a closed link", VERB_AFTER, F(HOLDS_TO, "to") F(HOLDS_WHAT, "what"))       \
+    X(V_DELAYS, "delays", "a fault delays a message", VERB_AFTER,                                                      \
+      F(DELAYS_TO, "to") F(DELAYS_WHAT, "what") F(DELAYS_BY, "by"))                                                    \
+    X(V_DUPLICATES, "duplicates", "a message will arrive twice", VERB_AFTER,                                           \
+      F(DUPLICATES_TO, "to") F(DUPLICATES_WHAT, "what") F(DUPLICATES_AFTER, "after"))                                  \
+    X(V_REORDERS, "reorders", "a message is overtaken by the next one", VERB_AFTER,                                    \
+      F(REORDERS_TO, "to") F(REORDERS_WHAT, "what"))                                                                   \
+    X(V_SLOWS, "slows", "a service begins to answer late", VERB_AFTER, F(SLOWS_BY, "by") F(SLOWS_FOR, "for"))          \
+    X(V_RECOVERS, "recovers", "a slow service returns to normal speed", VERB_AFTER, )                                  \
+    X(V_JUMPS, "jumps", "a wall clock jumps forward or back", VERB_AFTER, F(JUMPS_BY, "by"))                           \
+    X(V_DRIFTS, "drifts", "a machine's clocks change their rate", VERB_AFTER,                                          \
+      F(DRIFTS_PPM, "ppm") F(DRIFTS_PPB, "ppb"))                                                                       \
+    X(V_SLEWS, "slews", "a machine's clocks are adjusted gradually", VERB_AFTER,                                       \
+      F(SLEWS_BY, "by") F(SLEWS_OVER, "over"))                                                                         \
+    X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE,                                                          \
+      F(RECEIVES_FROM, "from") F(RECEIVES_WHAT, "what") F(RECEIVES_CALL, ".call"))                                     \
+    /* kind: enum choice_kind; what: a verb, or a message's name */                                                    \
+    X(V_CHOICE, "chooses", "the run reaches a point where a search can add a fault", VERB_NOTE,                        \
+      F(CHOICE_KIND, "kind") F(CHOICE_WHAT, "what") F(CHOICE_NUMBER, "#") F(CHOICE_OPTIONS, "options")                 \
+      F(CHOICE_ADDRESS, ".address"))
+// clang-format on
+
+SIM_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
 
 enum sim_verb {
 #define X(id, ...) id,
-    SIM_VERB_TABLE(X)
+    SIM_VERB_TABLE(X, VERB_FIELD_ID)
 #undef X
         SIM_VERBS
 };

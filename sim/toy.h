@@ -211,19 +211,10 @@ static inline void toy_digest(struct sim *s, struct hasher *h)
 
 /* --- the plan ---------------------------------------------------------------------------- */
 
-#define TOY_COUNT(n, ...) n
-#define TOY_FIELDS(n, ...) \
-    {                      \
-        __VA_ARGS__        \
-    }
-#define X(id, name, sentence, flags, ...) \
-    {name, sentence, flags, TOY_COUNT(__VA_ARGS__, ""), TOY_FIELDS(__VA_ARGS__, "")},
-static const struct verb toy_verbs[TOY_VERBS] = {
-    SIM_VERB_TABLE(X)                                                       //
-    X(V_ACTS, "acts", "a test acts", VERB_BEFORE | VERB_AFTER, 2, "", "by") //
-    X(V_REACTS, "reacts", "a test reacts", VERB_BEFORE | VERB_AFTER, 0)     //
-    X(V_MUSES, "muses", "a note of a test's", VERB_NOTE, 1, "")};
-#undef X
+static const struct verb toy_verbs[TOY_VERBS] = {SIM_VERB_TABLE(VERB_ROW, VERB_FIELD_NAME) //
+                                                 {"acts", "a test acts", VERB_BEFORE | VERB_AFTER, 2, {"", "by"}},
+                                                 {"reacts", "a test reacts", VERB_BEFORE | VERB_AFTER, 0, {NULL}},
+                                                 {"muses", "a note of a test's", VERB_NOTE, 1, {""}}};
 
 static inline void toy_names(void)
 {

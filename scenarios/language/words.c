@@ -37,7 +37,8 @@
 
 static const struct word words[] = {TOP_WORDS(ROW) HEADER_WORDS(ROW) STEP_WORDS(ROW) FAULT_WORDS(ROW) MAY_WORDS(ROW)
                                         INNER_WORDS(INNER) GATE_TABLE(GATE) INVARIANT_TABLE(INVARIANT)
-                                            ERROR_TABLE(ERROR) SIM_VERB_TABLE(VERB) MODEL_VERB_TABLE(VERB)};
+                                            ERROR_TABLE(ERROR) SIM_VERB_TABLE(VERB, VERB_FIELD_ID)
+                                                MODEL_VERB_TABLE(VERB, VERB_FIELD_ID)};
 
 const struct word *words_all(uint32_t *n)
 {
