@@ -11,7 +11,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 /* --- one case of one file ------------------------------------------------------------------------- */
 
@@ -31,16 +30,6 @@ static void unplay(struct played *p)
     front_unload(&p->l);
     free(p->path);
     memset(p, 0, sizeof *p);
-}
-
-/* "FILE:CASE", where no file has that whole name: cuts the path, returns the case. NULL: no case. */
-static const char *split_case(char *path)
-{
-    char *colon = strrchr(path, ':');
-    if (colon == NULL || colon == path || access(path, F_OK) == 0)
-        return NULL;
-    *colon = '\0';
-    return colon + 1;
 }
 
 static int find_case(const struct loaded *l, const char *name, uint32_t *i)
@@ -64,7 +53,7 @@ static int play(struct played *p, const char *operand, const char *name, uint32_
     if (p->path == NULL)
         return front_no_memory();
     memcpy(p->path, operand, strlen(operand) + 1);
-    const char *behind_colon = split_case(p->path);
+    const char *behind_colon = front_split_case(p->path);
     int status = front_load(&p->l, p->path, o);
     if (status == STATUS_GOOD)
         status = find_case(&p->l, behind_colon != NULL ? behind_colon : name, &i);

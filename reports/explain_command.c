@@ -7,6 +7,7 @@
 #include "reports/explain.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* The case that is meant. Complains itself. */
@@ -69,10 +70,18 @@ int command_explain(const struct options *o)
         front_complain("explain takes one file, but got %" PRIu32, o->n_operands);
         return STATUS_WRONG;
     }
-    int status = front_load(&l, o->operand[0], o);
-    if (status != STATUS_GOOD)
-        return status;
-    status = explain_loaded(&l, o);
-    front_unload(&l);
+    char *path = text_copied(o->operand[0], strlen(o->operand[0]));
+    if (path == NULL)
+        return front_no_memory();
+    struct options chosen = *o;
+    const char *name = o->n_cases == 0 ? front_split_case(path) : NULL;
+    if (name != NULL)
+        chosen.case_name[chosen.n_cases++] = name;
+    int status = front_load(&l, path, &chosen);
+    if (status == STATUS_GOOD) {
+        status = explain_loaded(&l, &chosen);
+        front_unload(&l);
+    }
+    free(path);
     return status;
 }

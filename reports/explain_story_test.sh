@@ -236,4 +236,6 @@ begins seeds/j2-where-job-id by-job-id 'No fault happened, but' 'w1 and w2 worke
 story "a fault that was not needed is not blamed" today
 says "No fault was needed: worker-1's lease on redis ran out"
 
+check "explain takes FILE:CASE, as trace does" 0 explain "$tree/scenarios/faults/redis-restarts.fence:on-disk"
+says "The case holds"
 conclude

@@ -344,3 +344,12 @@ int front_status_of(const struct run *r)
     bool wrong = r->end == END_FULL || r->end == END_FAILED || r->n_unanswered > 0;
     return wrong ? STATUS_WRONG : STATUS_FAILED;
 }
+
+const char *front_split_case(char *path)
+{
+    char *colon = strrchr(path, ':');
+    if (colon == NULL || colon == path || access(path, F_OK) == 0)
+        return NULL;
+    *colon = '\0';
+    return colon + 1;
+}

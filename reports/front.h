@@ -164,4 +164,7 @@ int front_complain_file(const char *path, enum file_problem problem, int error);
 /* No such case; name NULL: which one is meant? */
 int front_unknown_case(const struct scenario *s, const char *path, const char *name);
 
+/* "FILE:CASE", where no file has that whole name: cuts the path, returns the case. NULL: no case. */
+const char *front_split_case(char *path);
+
 #endif
