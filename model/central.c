@@ -126,7 +126,7 @@ static void expire(struct central *c)
 /* Where the caller's clock came along (without one-clock), the lease ends by that reading. */
 static void lease_begins(struct central *c, const struct call *k)
 {
-    int clock = judging_clock(c->m->p, c->lock);
+    int clock = (int)judging_clock(c->m->p, c->lock);
     ns from = counts_from_stamp(c->m->p, c->lock) ? k->arg[ARG_STAMP] : server_clock(c, clock);
     gate_note_stamp(c->m, k, c->lock);
     gate_clock_gives(c->m, c->service, c->lock);
@@ -408,7 +408,7 @@ static void central_restarted(struct m *m, uint16_t service)
 {
     struct central c = central_of(m, service);
     if (c.l->holder != NONE16)
-        c.l->expiry_timer = service_timer(&c, T_EXPIRE, judging_clock(m->p, c.lock), c.l->until, 0);
+        c.l->expiry_timer = service_timer(&c, T_EXPIRE, (int)judging_clock(m->p, c.lock), c.l->until, 0);
     if (!c.l->delayed)
         return;
     if (c.l->delay_until < 0)

@@ -242,7 +242,7 @@ static void digest_locks(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
     for (uint32_t i = 0; i < p->n_locks; i++) {
-        int clock = judging_clock(p, i);
+        int clock = (int)judging_clock(p, i);
         const struct lock_state *l = &m->locks[i];
         uint16_t thread = p->services[p->locks[i].service].thread;
         hash_word(h, (uint64_t)l->last_token << 1 | l->granted);
@@ -324,7 +324,8 @@ static void digest_jobs(struct m *m, struct hasher *h)
         pair(h, (uint32_t)as_client(m, job->holder) << 16 | job->holder_start,
              (uint32_t)job->attempts << 16 | as_process(m, job->finisher));
         if (job->phase == JOB_RUNNING)
-            hash_word(h, left(m, p->services[q->service].thread, judging_clock(p, job_resource(p, i)), job->until));
+            hash_word(h,
+                      left(m, p->services[q->service].thread, (int)judging_clock(p, job_resource(p, i)), job->until));
     }
 }
 

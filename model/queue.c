@@ -154,7 +154,7 @@ static bool lease_over(const struct queue *q, const struct job_state *job)
 static void lease_begins(struct queue *q, uint32_t i, const struct call *k)
 {
     struct job_state *job = job_at(q, i);
-    int clock = lease_clock(q);
+    int clock = (int)lease_clock(q);
     uint16_t resource = job_resource(q->m->p, q->plan->first_job + i);
     ns from = counts_from_stamp(q->m->p, resource) ? k->arg[ARG_STAMP] : server_clock(q, clock);
     gate_note_stamp(q->m, k, resource);
@@ -679,7 +679,7 @@ static void queue_restarted(struct m *m, uint16_t service)
     for (uint32_t i = 0; i < q.plan->jobs; i++) {
         struct job_state *job = job_at(&q, i);
         if (job->phase == JOB_RUNNING && !job->expired)
-            job->expiry_timer = timer_at(&q, T_EXPIRE, lease_clock(&q), job->until, i);
+            job->expiry_timer = timer_at(&q, T_EXPIRE, (int)lease_clock(&q), job->until, i);
     }
 }
 

@@ -89,7 +89,7 @@ static bool lease_runs(const struct voter *w)
 
 static void lease_begins(struct voter *w, const struct call *k)
 {
-    int clock = judging_clock(w->m->p, w->lock);
+    int clock = (int)judging_clock(w->m->p, w->lock);
     ns from = counts_from_stamp(w->m->p, w->lock) ? k->arg[ARG_STAMP] : voter_clock(w, clock);
     gate_note_stamp(w->m, k, w->lock);
     gate_clock_gives(w->m, w->service, w->lock);
@@ -314,7 +314,7 @@ static void voter_restarted(struct m *m, uint16_t service)
 {
     struct voter w = voter_of(m, service);
     if (w.v->holder != NONE16)
-        w.v->expiry_timer = voter_timer_set(&w, T_EXPIRE, judging_clock(m->p, w.lock), w.v->until);
+        w.v->expiry_timer = voter_timer_set(&w, T_EXPIRE, (int)judging_clock(m->p, w.lock), w.v->until);
     if (!w.v->quarantined)
         return;
     if (w.v->quarantine_until < 0)
