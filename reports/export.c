@@ -253,7 +253,7 @@ void export_marks(struct text *t, const struct exported *x, uint32_t record)
         if (x->r->violation[i].record != record + 1)
             continue;
         text_add(t, before);
-        text_add(t, x->r->role[i] == ROLE_WARNING ? "sign " : "violates ");
+        text_add(t, x->r->role[i] == ROLE_WARNING ? "warning " : "violates ");
         text_add(t, invariant_table[x->r->violation[i].invariant].name);
         before = " and ";
     }

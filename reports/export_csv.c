@@ -8,23 +8,25 @@
 #include "reports/export.h"
 
 #include "reports/line.h"
+#include "scenarios/language/hints.h"
 
-#include <ctype.h>
 #include <string.h>
-#include <strings.h>
 
 /* Whether a spreadsheet could take this name for a truth value, a date, a number or a formula. */
 static bool could_be_misread(const char *name)
 {
     static const char *const months[] = {"january", "february", "march",     "april",   "may",      "june",
                                          "july",    "august",   "september", "october", "november", "december"};
-    size_t letters = 0;
-    while (isalpha((unsigned char)name[letters]))
-        letters++;
-    for (size_t i = 0; letters >= 3 && name[letters] != '\0' && i < sizeof months / sizeof *months; i++)
-        if (strncasecmp(name, months[i], letters) == 0)
+    char word[sizeof "september" + 1] = "";
+    size_t n = 0;
+    for (; n + 1 < sizeof word && lower_case(name[n]) >= 'a' && lower_case(name[n]) <= 'z'; n++)
+        word[n] = lower_case(name[n]);
+    if (name[n] == '\0')
+        return strcmp(word, "true") == 0 || strcmp(word, "false") == 0;
+    for (size_t i = 0; n >= 3 && i < sizeof months / sizeof *months; i++)
+        if (strncmp(word, months[i], n) == 0)
             return true;
-    return letters == 0 || strcasecmp(name, "true") == 0 || strcasecmp(name, "false") == 0;
+    return n == 0;
 }
 
 /* Appends `content` as the next cell, and frees it. */
@@ -84,6 +86,8 @@ static void add_event(struct text *t, const struct exported *x, uint32_t i)
     add_name(t, line_name(x->sim, r->actor));
     add_name(t, x->sim->verbs[r->verb].name);
     add_name(t, r->object == NONE16 ? NULL : line_name(x->sim, r->object));
+    struct value of = line_field(x->sim, r, "of");
+    add_value(t, x, of.tag != TAG_NONE ? of : line_field(x->sim, r, "key"));
     add_value(t, x, line_field(x->sim, r, "token"));
     add_value(t, x, line_field(x->sim, r, ""));
     line_words(&words, x->sim, r);
@@ -98,7 +102,7 @@ static void add_event(struct text *t, const struct exported *x, uint32_t i)
 void export_csv(struct text *t, const struct exported *x)
 {
     text_add(t, "\xef\xbb\xbf"); /* Excel reads UTF-8 only after a byte order mark */
-    text_add(t, "record,seconds,actor,verb,object,token,value,event,broken,cause,line\r\n");
+    text_add(t, "record,seconds,actor,verb,object,key,token,value,event,broken,cause,line\r\n");
     for (uint32_t i = 0; i < x->n; i++)
         if (x->notes || !export_is_note(x, i) || export_is_broken(x, i))
             add_event(t, x, i);

@@ -110,7 +110,7 @@ TEST("a log for ShiViz begins with the expression that reads it, and carries clo
     /* w2 has heard of w1 through the leader; w1, when it resumes, has not heard of w2 */
     holds_text(&t, "w2 11003000000 {\"w1\":1,\"w2\":2,\"leader\":5}\n");
     holds_text(&t, "w1 13003000000 {\"w1\":6,\"leader\":2}\nw1 resumes\n");
-    holds_text(&t, "violates no-stale-write and sign no-zombie-write: ledger commits w1 token 1 \"from w1\"\n");
+    holds_text(&t, "violates no-stale-write and warning no-zombie-write: ledger commits w1 token 1 \"from w1\"\n");
     text_free(&t);
 }
 
@@ -340,14 +340,14 @@ TEST("in CSV, text stays text and numbers stay numbers")
 {
     struct text t = exported("fencepost 1\ncase a holds\nstore db\nnode dec-1\ndec-1:\n"
                              "  write db \"=1+1\"\n  write db \"007\"\n  write db -7\n"
-                             "  write db 1234567890123456\n  write db 0s - 5s\n  effect \"@a,b\"\n",
+                             "  write db 1234567890123456\n  write db 0s - 5s\n  effect \"@a,b\" key 9\n",
                              "a", FORMAT_CSV);
-    holds_text(&t, ",0.000,\"\"\"dec-1\"\"\",\"writes\",\"db\",,\"\"\"=1+1\"\"\",");
+    holds_text(&t, ",0.000,\"\"\"dec-1\"\"\",\"writes\",\"db\",,,\"\"\"=1+1\"\"\",");
     holds_text(&t, ",\"\"\"007\"\"\",");
     holds_text(&t, ",,-7,");
     holds_text(&t, ",\"\"\"1234567890123456\"\"\",");
     holds_text(&t, ",\"\"\"-5s\"\"\",");
-    holds_text(&t, ",\"\"\"@a,b\"\"\",");
+    holds_text(&t, ",9,,\"\"\"@a,b\"\"\",");
     CHECK_EQ(count_of(&t, "receives"), 0);
     text_free(&t);
     t = exported(played_example, "checked", FORMAT_CSV);
