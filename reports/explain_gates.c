@@ -185,8 +185,13 @@ static void tell_taken(struct telling *k, const struct gate_fact *g)
         return;
     text_add(&row->words, replay_breaks(&g->replay)       ? "It needs "
                           : g->replay.end != REPLAY_HOLDS ? "It may need "
-                                                          : "This run does not need ");
+                          : g->replay.same_trace          ? "This run does not need "
+                                                          : "This run uses ");
     text_add(&row->words, gate_table[g->gate].name);
+    if (g->replay.end == REPLAY_HOLDS && !g->replay.same_trace) {
+        text_add(&row->words, ", but it also holds without it.");
+        return;
+    }
     text_add(&row->words, ". Without it, ");
     if (g->replay.same_trace)
         text_add(&row->words, "the run is the same");

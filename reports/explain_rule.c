@@ -187,11 +187,23 @@ static bool is_of_node(const struct telling *k, name_id thread, name_id node)
     return strncmp(a, b, n) == 0 && (a[n] == '\0' || a[n] == '.');
 }
 
+/* Whether the wall clock of the service that ends this lease jumped ahead in the same instant. */
+static bool jumped_past(const struct telling *k, const struct record *r, const struct record *end)
+{
+    const struct sim_plan *sim = &k->x->c->sim;
+    if (r->verb != V_JUMPS || r->at != end->at || r->field[JUMPS_BY] <= 0)
+        return false;
+    for (uint32_t i = 0; i < sim->n_processes; i++)
+        if (sim->processes[i].name == end->actor && sim->machines[sim->processes[i].machine].name == r->actor)
+            return true;
+    return false;
+}
+
 /* A lease ends because nobody lengthened it: what was tried, as far as the trace knows. */
 static void add_waiting(struct telling *k, struct text *t, uint32_t record)
 {
     const struct record *end = record_of(k, record), *extended = NULL;
-    bool keeps = false;
+    bool keeps = false, jumped = false;
     for (uint32_t i = 1; i < record; i++) {
         const struct record *r = record_of(k, i);
         if ((r->verb == V_GRANTS || r->verb == V_VOTES) && same_thing(k, r, end))
@@ -199,8 +211,11 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
         if (r->verb == V_EXTENDS && same_thing(k, r, end))
             extended = r;
         keeps |= (r->verb == V_RENEWS || r->verb == V_HEARTBEATS) && is_of_node(k, r->actor, end->object);
+        jumped |= jumped_past(k, r, end);
     }
-    if (extended != NULL) {
+    if (jumped) {
+        text_add(t, "the service's wall clock had just jumped ahead");
+    } else if (extended != NULL) {
         text_add(t, lease_shortened(k->x->run, extended) ? "it was shortened at " : "no renewal came after ");
         text_time(t, extended->at);
     } else {

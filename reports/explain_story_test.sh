@@ -238,4 +238,8 @@ says "No fault was needed: worker-1's lease on redis ran out"
 
 check "explain takes FILE:CASE, as trace does" 0 explain "$tree/scenarios/faults/redis-restarts.fence:on-disk"
 says "The case holds"
+check "a jump ends a lease" 0 explain "$tree/scenarios/faults/redis-clock-jumps.fence:jump"
+says "cache expires a   <- the service's wall clock had just jumped ahead"
+check "another command says how to choose a case" 2 run "$tree/scenarios/faults/redis-restarts.fence:on-disk"
+complains "to choose a case here, write '--case on-disk "
 conclude

@@ -152,7 +152,14 @@ int front_complain_file(const char *path, enum file_problem problem, int error)
 {
     if (problem == FILE_NO_MEMORY)
         return front_no_memory();
-    front_complain("%s: %s", path, file_problem_text(problem, error));
+    char file[4096];
+    (void)snprintf(file, sizeof file, "%s", path);
+    const char *name = problem == FILE_MISSING ? front_split_case(file) : NULL;
+    if (name != NULL && access(file, F_OK) == 0)
+        front_complain("%s: %s; to choose a case here, write '--case %s %s'", path, file_problem_text(problem, error),
+                       name, file);
+    else
+        front_complain("%s: %s", path, file_problem_text(problem, error));
     return STATUS_WRONG;
 }
 
