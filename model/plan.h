@@ -73,9 +73,9 @@ enum count_mode { COUNT_CONFIGURED, COUNT_REACHABLE };            /* the last wi
 struct lock_service {
     const char *word;
     enum lock_kind kind;
-    bool tokenless;   /* it never gives a fencing token */
-    bool by_own_wall; /* leases expire by the server's wall clock, whatever safe-clock and one-clock say */
-    bool never_waits; /* an expired lock is free at once: it has no service-margin and no lock-delay */
+    bool tokenless;       /* it never gives a fencing token */
+    bool by_own_wall;     /* leases expire by the server's wall clock, whatever safe-clock and one-clock say */
+    bool frees_at_expiry; /* an expired lock is free at once: it has no service-margin and no lock-delay */
 };
 #define LOCK_SERVICES_MAX 8
 extern const struct lock_service lock_services[LOCK_SERVICES_MAX + 1]; /* a row without a word ends them */

@@ -18,7 +18,8 @@ struct fewer {
 };
 
 /* malloc'd. NULL: *status says why. */
-static char *write_file(const struct finding_told *f, uint32_t without, uint32_t put_back, size_t *length, int *status)
+static char *scenario_text_of(const struct finding_told *f, uint32_t without, uint32_t put_back, size_t *length,
+                              int *status)
 {
     const struct target *target = f->target;
     const struct shrunk *z = f->z;
@@ -113,7 +114,7 @@ static int take_fewer(struct finding_made *m)
         of.target = &w->target;
         of.player = w->player;
         of.z = &w->z;
-        text = write_file(&of, 0, 0, &length, &status);
+        text = scenario_text_of(&of, 0, 0, &length, &status);
     }
     if (text == NULL || status != STATUS_GOOD) {
         free(text);
@@ -131,7 +132,7 @@ int finding_make(const struct finding_told *f, struct finding_made *out)
 {
     int status = STATUS_GOOD;
     *out = (struct finding_made){.of = *f};
-    out->text = write_file(f, f->o->without, f->o->put_back, &out->length, &status);
+    out->text = scenario_text_of(f, f->o->without, f->o->put_back, &out->length, &status);
     if (status == STATUS_GOOD && !f->so->as_is && f->z->culprit.invariant < INVARIANTS)
         status = take_fewer(out);
     return status;

@@ -274,7 +274,7 @@ static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_l
                                         "lock-delay", "renew",  "at",     "token"};
     const struct token *word = c->t;
     option_once(c, words, 8, &l->seen);
-    if (lock_services[lock->row].never_waits && (token_is(word, "service-margin") || token_is(word, "lock-delay")))
+    if (lock_services[lock->row].frees_at_expiry && (token_is(word, "service-margin") || token_is(word, "lock-delay")))
         complain(c, word, "a %s lock is free as soon as it expires; remove '%s', or use a central lock",
                  lock_services[lock->row].word, word->text);
     if (take_word(c, "ttl")) {
@@ -299,6 +299,8 @@ static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_l
     } else if (take_word(c, "token")) {
         need_word(c, "none");
         lock->tokenless = 1;
+    } else if (token_is(word, "central") || token_is(word, "quorum") || token_is(word, "redis")) {
+        complain(c, word, "a lock has one kind; keep '%s' or '%s'", lock_services[lock->row].word, word->text);
     } else if (c->t->kind == T_WORD) {
         complain_unknown(c, c->t, "option of a lock", words, 8);
     } else {
@@ -321,6 +323,9 @@ static void check_lock(struct compile *c, struct lock_plan *lock, const struct l
         lock->margin = lock->ttl / 100;
     if (!l->has_renew)
         lock->renew = lock->ttl >= 3 ? lock->ttl / 3 : 1;
+    if (!c->bad && l->has_renew && lock->renew >= lock->ttl && c->checks != NULL)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(name),
+                  "the lease of '%.40s' ends before its first renewal; make 'renew' shorter than 'ttl'", name->text);
     if (l->has_margin && lock->margin >= lock->ttl)
         complain(c, l->margin, "the margin has to be shorter than the lease");
     if (lock->service_margin > NS_MAX - lock->ttl || lock->lock_delay > NS_MAX - lock->ttl)
@@ -362,7 +367,9 @@ static void take_lock_kind(struct compile *c, struct lock_plan *lock)
             return;
         }
     }
-    if (c->t->kind == T_WORD)
+    if (token_is(c->t, "ttl"))
+        complain(c, c->t, "a lock needs a name and then a kind, as in 'lock cache redis ttl 30s'");
+    else if (c->t->kind == T_WORD)
         complain_unknown(c, c->t, "kind of lock", words, n);
     else
         complain_expected(c, "a kind of lock, such as 'central'");

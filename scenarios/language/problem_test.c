@@ -88,6 +88,8 @@ TEST("slips in what exists are told where they stand")
         {"lock b rdis ttl 10s", "1:8: unknown kind of lock 'rdis'; did you mean 'redis'?"},
         {"lock b redis ttl 10s lock-delay 1s",
          "1:22: a redis lock is free as soon as it expires; remove 'lock-delay', or use a central lock"},
+        {"lock redis ttl 10s", "1:12: a lock needs a name and then a kind, as in 'lock cache redis ttl 30s'"},
+        {"lock b redis central ttl 10s", "1:14: a lock has one kind; keep 'redis' or 'central'"},
         {"lock b centrl ttl 10s", "1:8: unknown kind of lock 'centrl'; did you mean 'central'?"},
         {"lock b central", "1:15: a lock needs a lease: expected 'ttl' and a duration, as in ttl 10s"},
         {"lock b central ttl 0s", "1:20: this has to be longer than 0s"},

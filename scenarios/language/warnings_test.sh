@@ -75,4 +75,7 @@ complains "does not stop 's'"
 
 check "the library has no warnings" 0 run --dry "$tree/scenarios"
 silent
+runs "a renewal that is due too late" 0 'lock l redis ttl 30s renew 1m' 'a: acquire l'
+complains "the lease of 'l' ends before its first renewal"
+warns_once
 conclude
