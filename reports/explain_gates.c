@@ -188,10 +188,8 @@ static void tell_taken(struct telling *k, const struct gate_fact *g)
                           : g->replay.same_trace          ? "This run does not need "
                                                           : "This run uses ");
     text_add(&row->words, gate_table[g->gate].name);
-    if (g->replay.end == REPLAY_HOLDS && !g->replay.same_trace) {
-        text_add(&row->words, ", but it also holds without it.");
-        return;
-    }
+    if (g->replay.end == REPLAY_HOLDS && !g->replay.same_trace)
+        text_add(&row->words, ", but does not need it");
     text_add(&row->words, ". Without it, ");
     if (g->replay.same_trace)
         text_add(&row->words, "the run is the same");

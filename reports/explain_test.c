@@ -87,7 +87,7 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     tell(played_example, "fenced", take_text, &t);
     has(&t, "The case holds, because the store refused the late write of w1\n(store-token)");
     has(&t, "It needs store-token. Without it, w1 breaks no-stale-write at 13.005s.");
-    has(&t, "This run uses atomic-check, but it also holds without it.");
+    has(&t, "This run uses atomic-check, but does not need it. Without it, nothing breaks.");
     has(&t, "changes nothing: lasting-fence");
     has(&t, "This run never used these safeguards");
     has(&t, "ledger refuses w1 stale-token token 1   <- stopped here\n");
