@@ -5,8 +5,10 @@
  */
 #include "reports/template.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "reports/html.h"
 #include "reports/line.h"
 
 #define NESTING_MAX 6
@@ -78,7 +80,8 @@ static const struct form {
     {":quoted", text_quoted, NULL, NULL},     {":shell", text_shell, NULL, NULL},
     {":json", text_json, NULL, NULL},         {":time", NULL, text_time, NULL},
     {":duration", NULL, text_duration, NULL}, {":grouped", NULL, NULL, text_grouped},
-    {":digest", NULL, NULL, text_digest},     {NULL, NULL, NULL, NULL},
+    {":digest", NULL, NULL, text_digest},     {":html", html_text, NULL, NULL},
+    {":link", html_link, NULL, NULL},         {NULL, NULL, NULL, NULL},
 };
 
 static void write_in_form(struct text *t, const char *gap, const struct template_arg *arg)
@@ -98,6 +101,22 @@ static void write_in_form(struct text *t, const char *gap, const struct template
     }
 }
 
+/* Columns and the forms of a string need their argument as a string first. */
+static void write_as_string(struct text *t, const char *gap, const struct template_arg *arg)
+{
+    struct text plain = {0};
+    if (arg->type == FILL_TEXT || arg->type == FILL_OWNED)
+        text_bytes(&plain, arg->as.text.bytes, arg->as.text.n);
+    else
+        write_in_form(&plain, "", arg);
+    const struct template_arg string = template_string(text_c(&plain));
+    if (gap[1] == '<' || gap[1] == '>')
+        text_pad(t, string.as.pointer, (gap[1] == '<' ? 1 : -1) * (int)strtol(gap + 2, NULL, 10));
+    else
+        write_in_form(t, gap, &string);
+    text_done(t, &plain);
+}
+
 static bool add_argument(const struct filling *f, char *gap, const struct template_arg *arg)
 {
     if (strcmp(gap, ":name") == 0)
@@ -111,6 +130,8 @@ static bool add_argument(const struct filling *f, char *gap, const struct templa
         ASSERT(bar != NULL);
         *bar = '\0';
         text_count(f->t, number(arg), gap + 1, bar + 1);
+    } else if (gap[1] == '<' || gap[1] == '>' || arg->type == FILL_TEXT || arg->type == FILL_OWNED) {
+        write_as_string(f->t, gap, arg);
     } else {
         write_in_form(f->t, gap, arg);
     }

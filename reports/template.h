@@ -8,7 +8,9 @@
  * These gaps each take the next argument, also in a part that is left out:
  *
  *     {}                          a string, an integer, a struct value, or a struct text
- *     {:shown} {:quoted} {:shell} {:json}       a string, as text_shown() and so on print it
+ *     {:shown} {:quoted} {:shell} {:json}       a string or a struct text, as text_shown() and so on print it
+ *     {:html} {:link}             the same, as html_text() and html_link() print it
+ *     {:<18} {:>9}                a string, an integer or a struct text, at the left or right of a column
  *     {:time} {:duration} {:grouped} {:digest}  an integer, as text_time() and so on print it
  *     {:name}                     a name_id
  *     {#case|cases}               "1 case", "2 cases"

@@ -90,3 +90,10 @@ TEST("a template that does not fit its arguments fails an assertion")
         CHECK(test_asserts(fill_with_a_string, wrong[i], &expression));
     text_free(&scratch);
 }
+
+TEST("a gap can be a column, or be escaped for a page")
+{
+    struct text t = PHRASE("{:<4}|{:>4}|{:>2}|{:html}|{:link}", "a", 12, PHRASE("long"), PHRASE("<{}>", 1), "a b");
+    CHECK_STR(text_c(&t), "a   |  12|long|&lt;1&gt;|a%20b");
+    text_free(&t);
+}
