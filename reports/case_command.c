@@ -6,6 +6,7 @@
 #include "reports/diff.h"
 #include "reports/export.h"
 #include "reports/front.h"
+#include "reports/template.h"
 #include "reports/trace.h"
 
 #include <inttypes.h>
@@ -139,15 +140,10 @@ static int find_sides(struct sides *s, const struct options *o)
 
 static void label_side(struct text *t, const struct played *p, uint32_t without)
 {
-    text_add(t, p->l.file.path);
-    text_char(t, ' ');
-    text_add(t, p->c->name);
-    for (int g = 0; g < GATES; g++) {
-        if (!(without >> g & 1))
-            continue;
-        text_add(t, " without ");
-        text_add(t, gate_table[g].name);
-    }
+    SAY(t, "{} {}", p->l.file.path, p->c->name);
+    for (int g = 0; g < GATES; g++)
+        if (without >> g & 1)
+            SAY(t, " without {}", gate_table[g].name);
 }
 
 int command_diff(const struct options *o)

@@ -3,6 +3,7 @@
  * diff.c - see diff.h.
  */
 #include "reports/diff.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -69,13 +70,10 @@ static size_t chain_width(const struct cursor *c, size_t width)
 static void chain(struct text *t, const struct diff_side *side, const struct cursor *c, size_t width)
 {
     uint32_t link[CHAIN_MAX], n = 0, older = 0;
-    text_shown(t, side->label);
-    text_add(t, ":\n");
+    SAY(t, "{:shown}:\n", side->label);
     if (c->i >= c->n) {
         text_repeat(t, ' ', width + 4);
-        text_add(t, "the run ends at ");
-        text_time(t, side->run->end_ns);
-        text_char(t, '\n');
+        SAY(t, "the run ends at {:time}\n", side->run->end_ns);
         return;
     }
     for (uint32_t i = c->i + 1; i > 0; i = c->records[i - 1].cause) {
@@ -89,9 +87,7 @@ static void chain(struct text *t, const struct diff_side *side, const struct cur
     }
     if (older > 0) {
         text_repeat(t, ' ', width + 4);
-        text_add(t, "... ");
-        text_count(t, older, "earlier event", "earlier events");
-        text_char(t, '\n');
+        SAY(t, "... {#earlier event|earlier events}\n", older);
     }
     while (n-- > 0) {
         text_add(t, n == 0 ? "> " : "  ");
@@ -111,13 +107,7 @@ static void hidden(struct text *t, const struct cursor *a, const struct cursor *
         if (verb->field_name[i][0] != '.' || same_value(a, x, b, y, i))
             continue;
         struct value v = {x->field[i], x->tag[i]}, w = {y->field[i], y->tag[i]};
-        text_add(t, "  (");
-        text_add(t, verb->field_name[i] + 1);
-        text_add(t, ": ");
-        line_value(t, a->plan, v);
-        text_add(t, " and ");
-        line_value(t, b->plan, w);
-        text_add(t, ")\n");
+        SAY(t, "  ({}: {} and {})\n", verb->field_name[i] + 1, PHRASE("{}", a->plan, v), PHRASE("{}", b->plan, w));
     }
 }
 
@@ -136,18 +126,15 @@ bool diff_runs(struct text *t, const struct diff_side *a, const struct diff_side
         count++;
     }
     if (r == NULL && s == NULL) {
-        text_add(t, "the runs are the same: ");
-        text_count(t, count, "identical event", "identical events");
-        text_add(t, ", ");
-        text_digest(t, a->run->digest);
-        text_char(t, '\n');
+        SAY(t, "the runs are the same: {#identical event|identical events}, {:digest}\n", count, a->run->digest);
         return false;
     }
-    text_add(t, "the runs first differ at ");
-    text_time(t, r == NULL ? s->at : s == NULL ? r->at : r->at < s->at ? r->at : s->at);
-    text_add(t, ", after ");
-    text_count(t, count, "identical event", "identical events");
-    text_add(t, "\n\n");
+    SAY(t, "the runs first differ at {:time}, after {#identical event|identical events}\n\n",
+        r == NULL       ? s->at
+        : s == NULL     ? r->at
+        : r->at < s->at ? r->at
+                        : s->at,
+        count);
     size_t width = chain_width(&y, chain_width(&x, LINE_TIME_WIDTH));
     chain(t, a, &x, width);
     text_char(t, '\n');

@@ -4,6 +4,7 @@
  */
 #include "fuzz/ordinary.h"
 #include "reports/finding.h"
+#include "reports/template.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -36,38 +37,29 @@ static void add_end(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
     switch (x->end) {
-    case EXPLORE_COMPLETE:
-        text_add(t, "complete: no schedule with at most ");
-        text_count(t, x->bound, "fault", "faults");
-        text_add(t, " breaks it");
-        return;
+    case EXPLORE_COMPLETE: SAY(t, "complete: no schedule with at most {#fault|faults} breaks it", x->bound); return;
     case EXPLORE_FOUND:
         finding_add_break(t, e->target.sp, x->culprit, x->at, finding_line(&e->target, x->culprit));
-        text_add(t, ", with ");
-        text_count(t, x->schedule.n, "fault", "faults");
-        text_add(t, x->schedule.n > 0 ? ". No schedule with fewer faults does that" : "");
+        SAY(t, ", with {#fault|faults}[?. No schedule with fewer faults does that]", x->schedule.n, x->schedule.n > 0);
         if (x->schedule.n > 0 && x->proved + 1 != x->schedule.n)
             text_add(t, ", but some stopped at an error or a limit and gave no verdict");
         return;
     case EXPLORE_STEPS: text_add(t, "not complete: --steps ran out"); break;
     case EXPLORE_MEMORY: text_add(t, "not complete: --memory ran out"); break;
     case EXPLORE_LIMITS:
-        text_add(t, "not complete: ");
-        text_count(t, x->broken_off, "schedule", "schedules");
-        text_add(t, " stopped at an error or a limit. No other schedule breaks it. A `limit` line raises a limit");
+        SAY(t,
+            "not complete: {#schedule|schedules} stopped at an error or a limit. No other schedule breaks it. A "
+            "`limit` line raises a limit",
+            x->broken_off);
         return;
     case EXPLORE_STOPPED:
     case EXPLORE_NO_MEMORY:
         text_add(t, e->timed_out ? "not complete: --time ran out" : "not complete: interrupted");
         break;
     }
-    text_add(t, " while trying schedules with ");
-    text_count(t, x->bound, "fault", "faults");
-    if (x->proved != NONE32) {
-        text_add(t, ". No schedule with at most ");
-        text_count(t, x->proved, "fault", "faults");
-        text_add(t, " breaks it");
-    }
+    SAY(t, " while trying schedules with {#fault|faults}", x->bound);
+    if (x->proved != NONE32)
+        SAY(t, ". No schedule with at most {#fault|faults} breaks it", x->proved);
     if (!looking_stopped())
         text_add(t, "\n  Raise that limit, or lower --faults.");
 }
@@ -78,9 +70,8 @@ static void add_collisions(struct text *t, uint64_t states)
     int exponent = 0;
     while (exponent < 63 && UINT64_C(1) << exponent < states)
         exponent++;
-    text_add(t, "  The chance that it mistook two states for one is at most 2^");
-    text_i64(t, 2 * exponent < 61 ? 2 * exponent - 61 : 0);
-    text_add(t, ".\n");
+    SAY(t, "  The chance that it mistook two states for one is at most 2^{}.\n",
+        2 * exponent < 61 ? 2 * exponent - 61 : 0);
 }
 
 static const char *twin_name(const struct exhausted *e, uint32_t i)
@@ -107,34 +98,23 @@ static void add_twins(struct text *t, const struct exhausted *e)
 static void add_exhausted(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
-    text_add(t, "case ");
-    text_shown(t, e->target.name);
-    text_add(t, ": ");
+    SAY(t, "case {:shown}: ", e->target.name);
     add_end(t, e);
-    text_add(t, "\n  The search ran ");
-    text_count(t, x->schedules, "schedule", "schedules");
-    text_add(t, e->o->look.enumerate ? " (" : ", each to its end or to a known state (");
-    if (!e->o->look.enumerate) {
-        text_count(t, x->states, "state", "states");
-        text_add(t, ", ");
-    }
+    SAY(t, "\n  The search ran {#schedule|schedules}[?|, each to its end or to a known state] (", x->schedules,
+        e->o->look.enumerate);
+    if (!e->o->look.enumerate)
+        SAY(t, "{#state|states}, ", x->states);
     text_count(t, x->steps, "event", "events");
-    if (e->o->look.enumerate) {
-        text_add(t, "; ");
-        text_count(t, x->whole, "event", "events");
-        text_add(t, " if each runs from its start");
-    }
+    if (e->o->look.enumerate)
+        SAY(t, "; {#event|events} if each runs from its start", x->whole);
     text_add(t, ").\n");
     looking_add_limits(t, e->target.sp);
     text_add(t, "  It did not check the rule linearizable.\n");
     if (!e->o->look.enumerate)
         add_collisions(t, x->states);
     add_twins(t, e);
-    if (x->capped > 0) {
-        text_add(t, "  ");
-        text_count(t, x->capped, "schedule was", "schedules were");
-        text_add(t, " still running at the time limit or the event limit.\n");
-    }
+    if (x->capped > 0)
+        SAY(t, "  {#schedule was|schedules were} still running at the time limit or the event limit.\n", x->capped);
 }
 
 /* "alike":[["w1","w2"],["w3","w4"]] */
@@ -207,13 +187,9 @@ static int put_statement(const struct exhausted *e)
 
 static void add_how(struct text *t, const struct exhausted *e)
 {
-    text_add(t, "found by: fencepost exhaust ");
-    text_shell(t, e->target.l->file.path);
-    text_add(t, " --case ");
-    text_add(t, e->target.name);
+    SAY(t, "found by: fencepost exhaust {:shell} --case {}", e->target.l->file.path, e->target.name);
     looking_add_options(t, e->o);
-    text_add(t, " --faults ");
-    text_u64(t, e->o->look.faults);
+    SAY(t, " --faults {}", e->o->look.faults);
 }
 
 /* What was found is minimal in number by the search itself: it is made milder and rounder, and told as the file has

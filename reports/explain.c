@@ -9,6 +9,7 @@
 
 #include "reports/explain_part.h"
 #include "reports/line.h"
+#include "reports/template.h"
 
 const char *const told_part_name[TOLD_PARTS] = {
 #define X(id, name, heading) name,
@@ -36,18 +37,10 @@ const char *telling_heading(const struct telling *k, enum told_part part)
 
 struct told *telling_add(struct telling *k, enum told_part part, enum told_kind kind)
 {
-    if (k->n == k->capacity) {
-        uint32_t capacity = k->capacity == 0 ? 32 : 2 * k->capacity;
-        struct told *grown = realloc(k->row, capacity * sizeof *grown);
-        if (grown == NULL) {
-            k->failed = true;
-            return NULL;
-        }
-        k->row = grown;
-        k->capacity = capacity;
-    }
-    struct told *row = &k->row[k->n++];
+    struct told *row = LIST_ADD(&k->arena, k);
     *row = (struct told){.part = (uint16_t)part, .kind = (uint16_t)kind, .case_index = k->x->case_index};
+    if (row == &k->spare)
+        k->failed = row->words.failed = row->command.failed = true;
     return row;
 }
 
@@ -84,8 +77,6 @@ struct told *telling_add_replay(struct telling *k, enum told_part part, enum tol
                                 uint32_t case_index)
 {
     struct told *row = telling_add(k, part, kind);
-    if (row == NULL)
-        return NULL;
     row->replay = r;
     row->number = ++k->n_commands;
     row->case_index = case_index;
@@ -93,35 +84,34 @@ struct told *telling_add_replay(struct telling *k, enum told_part part, enum tol
     return row;
 }
 
-/* --- words ---------------------------------------------------------------------------------------- */
-
-void told_invariant(struct text *t, const struct explanation *x, uint32_t invariant)
+struct text *telling_sentence(struct telling *k, enum told_part part, const struct replayed *r)
 {
-    if (invariant < INVARIANTS) {
-        text_add(t, invariant_table[invariant].name);
-        return;
-    }
-    text_add(t, "the `always` of line ");
-    text_u64(t, x->c->expectations[invariant - INVARIANTS].line);
+    if (r == NULL)
+        return &telling_add(k, part, TOLD_SENTENCE)->words;
+    return &telling_add_replay(k, part, TOLD_SENTENCE, r, k->x->case_index)->words;
 }
 
-void told_outcome(struct text *t, const struct explanation *x, const struct replayed *r)
+/* --- words ---------------------------------------------------------------------------------------- */
+
+static struct text rule_name(const struct explanation *x, uint32_t invariant)
+{
+    if (invariant < INVARIANTS)
+        return PHRASE("{}", invariant_table[invariant].name);
+    return PHRASE("the `always` of line {}", x->c->expectations[invariant - INVARIANTS].line);
+}
+
+struct text told_outcome(const struct explanation *x, const struct replayed *r)
 {
     switch (r->end) {
-    case REPLAY_HOLDS: text_add(t, "nothing breaks"); return;
-    case REPLAY_NO_END: text_add(t, "the run stops at an error or a limit"); return;
-    case REPLAY_LONG: text_add(t, "the run takes too long, so its result is unknown"); return;
-    case REPLAY_IMPOSSIBLE: text_add(t, "the case cannot run"); return;
-    case REPLAY_UNASKED: text_add(t, "the result was not checked"); return;
+    case REPLAY_HOLDS: return PHRASE("nothing breaks");
+    case REPLAY_NO_END: return PHRASE("the run stops at an error or a limit");
+    case REPLAY_LONG: return PHRASE("the run takes too long, so its result is unknown");
+    case REPLAY_IMPOSSIBLE: return PHRASE("the case cannot run");
+    case REPLAY_UNASKED: return PHRASE("the result was not checked");
     default: break;
     }
-    if (r->node != NULL) {
-        text_shown(t, r->node);
-        text_add(t, " breaks ");
-    }
-    told_invariant(t, x, r->invariant);
-    text_add(t, r->node != NULL ? " at " : " breaks at ");
-    text_time(t, r->at);
+    return PHRASE("[{:shown} breaks {rule}|{rule} breaks] at {:time}", r->node,
+                  NAMED("rule", rule_name(x, r->invariant)), r->at);
 }
 
 /* What a fault is called in a sentence, and whether whom it strikes stands behind `of`. */
@@ -144,15 +134,11 @@ static const struct {
                         [FAULT_SLOW] = {"slowness", true},
                         [FAULT_RESUME_ORDER] = {"wake-up order", false}};
 
-void told_fault(struct text *t, const struct explanation *x, const struct fault_fact *row)
+struct text told_fault(const struct explanation *x, const struct fault_fact *row)
 {
     const struct fault_plan *f = &x->c->sim.faults[row->fault];
-    text_add(t, "the ");
-    text_add(t, fault_noun[f->kind].noun);
-    if (!fault_noun[f->kind].of || f->text == NONE16)
-        return;
-    text_add(t, " of ");
-    text_shown(t, line_name(&x->c->sim, f->text));
+    return PHRASE("the {}[ of {:name}]", &x->c->sim, fault_noun[f->kind].noun,
+                  fault_noun[f->kind].of ? f->text : NONE16);
 }
 
 /* --- all of it ------------------------------------------------------------------------------------- */
@@ -186,6 +172,6 @@ void telling_free(struct telling *k)
         text_free(&k->row[i].command);
     }
     text_free(&k->story);
-    free(k->row);
+    arena_free(&k->arena);
     memset(k, 0, sizeof *k);
 }

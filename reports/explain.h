@@ -11,6 +11,7 @@
 
 #include "fuzz/explain.h"
 #include "reports/front.h"
+#include "scenarios/language/arena.h"
 
 /* X(ID, name in JSON, heading). In the order in which they are read. */
 #define TOLD_PARTS_TABLE(X)                                     \
@@ -53,8 +54,9 @@ struct telling {
     const struct options *o; /* of the command line: --set, and the change that is explained */
     const char *program;     /* as commands call it */
     struct text story;       /* two sentences: what went wrong for whom, and what came of it */
-    uint32_t n, capacity, n_commands;
-    struct told *row;
+    uint32_t n, cap, n_commands;
+    struct told *row, spare; /* for LIST_ADD */
+    struct arena arena;
     bool failed; /* out of memory: it is not whole */
 };
 

@@ -8,6 +8,7 @@
 
 #include "reports/explain_part.h"
 #include "reports/line.h"
+#include "reports/template.h"
 
 #define HOLES_TOLD 3 /* of one window */
 #define WHOLE 2      /* needed faults: of more, one window each is told */
@@ -34,7 +35,7 @@ static size_t before_comment(const char *line, size_t n)
 }
 
 /* Line 25, `before w1 writes ledger: pause w1 for 12s` */
-static void add_line(struct text *t, const struct telling *k, const struct fault_fact *row, const char *word)
+static void add_line(struct text *t, const struct telling *k, const struct fault_fact *row)
 {
     size_t n;
     const char *line = scenario_line(k->x->scenario, row->line, &n);
@@ -52,43 +53,27 @@ static void add_line(struct text *t, const struct telling *k, const struct fault
             n--;
         }
     }
-    text_add(t, word);
-    text_u64(t, row->line);
-    text_add(t, " (");
-    if (base != NULL)
-        text_shown(t, base);
-    else
+    SAY(t, "Line {} ({:shown}", row->line, base);
+    if (base == NULL)
         text_bytes(t, line, before_comment(line, n));
     text_char(t, ')');
 }
 
 /* A value of a window: 12s, 500ppm, "forever"; of a moment, what it waits for. */
-static void add_value(struct text *t, const struct scanned *w, enum window_of of, uint32_t i)
+static struct text value_words(const struct scanned *w, enum window_of of, uint32_t i)
 {
-    const struct tried *one = &w->tried[i];
+    int64_t v = w->tried[i].value;
     if (of == WINDOW_MOMENT) {
-        const char *line = one->replay.change.revision[0].fault, *colon = strstr(line, ": ");
-        text_bytes(t, line, colon == NULL ? strlen(line) : (size_t)(colon - line));
-        text_add(t, " (");
-        text_time(t, one->value);
-        text_char(t, ')');
-    } else if (of == WINDOW_RATE) {
-        text_i64(t, one->value / 1000);
-        if (one->value % 1000 != 0) {
-            text_char(t, '.');
-            text_i64(t, one->value % 1000 / 100);
-            text_i64(t, one->value % 100 / 10);
-            text_i64(t, one->value % 10);
-        }
-        text_add(t, "ppm");
-    } else if (of == WINDOW_MESSAGE) {
-        text_char(t, '#');
-        text_i64(t, one->value);
-    } else if (one->value == NS_NEVER) {
-        text_add(t, "forever");
-    } else {
-        text_duration(t, one->value);
+        const char *line = w->tried[i].replay.change.revision[0].fault, *colon = strstr(line, ": ");
+        struct text moment = {0};
+        text_bytes(&moment, line, colon == NULL ? strlen(line) : (size_t)(colon - line));
+        return PHRASE("{} ({:time})", moment, v);
     }
+    if (of == WINDOW_RATE)
+        return PHRASE("{}[?.{}{}{}]ppm", v / 1000, v % 1000 != 0, v % 1000 / 100, v % 100 / 10, v % 10);
+    if (of == WINDOW_MESSAGE)
+        return PHRASE("#{}", v);
+    return PHRASE("[?forever|{:duration}]", v == NS_NEVER, v);
 }
 
 /* --- windows -------------------------------------------------------------------------------------------- */
@@ -108,22 +93,14 @@ static void tell_try(struct telling *k, const struct scanned *w, enum window_of 
     const struct replayed *r = &w->tried[i].replay;
     struct told *row = i == w->own ? telling_add(k, TOLD_FAULTS, TOLD_TRY)
                                    : telling_add_replay(k, TOLD_FAULTS, TOLD_TRY, r, k->x->case_index);
-    if (row == NULL)
-        return;
-    add_value(&row->words, w, of, i);
     if (r->end != REPLAY_SAME) {
-        text_add(&row->words, ": ");
-        told_outcome(&row->words, k->x, r);
-    } else {
-        bool last_finite = i + 2 == w->n && w->tried[i + 1].value == NS_NEVER && !breaks_it(&w->tried[i + 1]);
-        bool edge = i == 0 || i == w->n - 1 || last_finite; /* beyond it nothing was tried */
-        edge = edge && place != window_words[of].only;
-        text_add(&row->words, i == w->own ? ", as in the file, is " : " is ");
-        text_add(&row->words, place);
-        text_add(&row->words, edge ? " that was tried. It breaks the rule at " : " that breaks the rule, at ");
-        text_time(&row->words, r->at);
+        SAY(&row->words, "{}: {}.", value_words(w, of, i), told_outcome(k->x, r));
+        return;
     }
-    text_char(&row->words, '.');
+    bool last_finite = i + 2 == w->n && w->tried[i + 1].value == NS_NEVER && !breaks_it(&w->tried[i + 1]);
+    bool edge = i == 0 || i == w->n - 1 || last_finite; /* beyond it nothing was tried */
+    SAY(&row->words, "{}[?, as in the file,] is {} that [?was tried. It breaks the rule|breaks the rule,] at {:time}.",
+        value_words(w, of, i), i == w->own, place, edge && place != window_words[of].only, r->at);
 }
 
 static uint32_t first_breaking(const struct scanned *w)
@@ -146,39 +123,21 @@ static uint32_t last_breaking(const struct scanned *w)
 static void tell_window_sentence(struct telling *k, const struct fault_fact *f, enum window_of of)
 {
     const struct scanned *w = &f->window[of];
-    struct told *row = telling_add(k, TOLD_FAULTS, TOLD_SENTENCE);
+    struct text *t = telling_sentence(k, TOLD_FAULTS, NULL);
     uint32_t breaking = 0, holes = 0;
     for (uint32_t i = first_breaking(w); i < last_breaking(w); i++)
         holes += breaks_it(&w->tried[i]) && !breaks_it(&w->tried[i + 1]);
     for (uint32_t i = 0; i < w->n; i++)
         breaking += breaks_it(&w->tried[i]);
-    if (row == NULL)
-        return;
-    text_add(&row->words, of == WINDOW_TIME || of == WINDOW_MOMENT ? "The rule breaks at " : "The rule breaks with ");
-    text_add(&row->words, breaking == w->n ? "each" : "");
-    if (breaking < w->n)
-        text_u64(&row->words, breaking);
-    text_add(&row->words, " of the ");
-    text_u64(&row->words, w->n);
-    text_char(&row->words, ' ');
-    text_add(&row->words, window_words[of].what);
-    if (of == WINDOW_MOMENT) {
-        text_add(&row->words, " of ");
-        text_shown(&row->words, line_name(&k->x->c->sim, k->x->c->sim.triggers[f->trigger].actor));
-        text_add(&row->words, " that were tried");
-    } else {
-        bool endless = w->tried[w->n - 1].value == NS_NEVER;
-        text_add(&row->words, " that were tried, from ");
-        add_value(&row->words, w, of, 0);
-        text_add(&row->words, " to ");
-        add_value(&row->words, w, of, w->n - (endless ? 2 : 1));
-        text_add(&row->words, endless ? " and forever" : "");
-    }
-    if (holes > 0) {
-        text_add(&row->words, ", with ");
-        text_count(&row->words, holes, "gap", "gaps");
-    }
-    text_add(&row->words, breaking == w->n ? "." : ":");
+    bool all = breaking == w->n, endless = w->tried[w->n - 1].value == NS_NEVER;
+    SAY(t, "The rule breaks [?at|with] [?each|{}] of the {} {}", of == WINDOW_TIME || of == WINDOW_MOMENT, all,
+        breaking, w->n, window_words[of].what);
+    if (of == WINDOW_MOMENT)
+        SAY(t, " of {:name} that were tried", &k->x->c->sim, k->x->c->sim.triggers[f->trigger].actor);
+    else
+        SAY(t, " that were tried, from {} to {}[? and forever]", value_words(w, of, 0),
+            value_words(w, of, w->n - (endless ? 2 : 1)), endless);
+    SAY(t, "[?, with {#gap|gaps}][?.|:]", holes > 0, holes, all);
 }
 
 /* Where it breaks, stops breaking, breaks again. */
@@ -219,27 +178,18 @@ static void tell_window(struct telling *k, const struct fault_fact *f, enum wind
 static void add_need(struct text *t, const struct telling *k, const struct fault_fact *row)
 {
     switch ((enum need)row->need) {
-    case NEED_NEEDED:
-        text_add(t, " was needed in this run. Without it, ");
-        told_outcome(t, k->x, &row->without);
-        break;
-    case NEED_NOT:
-        text_add(t, " was not needed. Without it, ");
-        told_outcome(t, k->x, &row->without);
-        break;
+    case NEED_NEEDED: SAY(t, " was needed in this run. Without it, {}.", told_outcome(k->x, &row->without)); break;
+    case NEED_NOT: SAY(t, " was not needed. Without it, {}.", told_outcome(k->x, &row->without)); break;
     case NEED_EITHER:
-        text_add(t, " or line ");
-        text_u64(t, k->x->fault[row->other].line);
-        text_add(t, " was needed: either is enough. Without both, ");
-        told_outcome(t, k->x, &row->without_both);
+        SAY(t, " or line {} was needed: either is enough. Without both, {}.", k->x->fault[row->other].line,
+            told_outcome(k->x, &row->without_both));
         break;
     case NEED_UNASKED:
-        text_add(t, !row->came         ? " never happened"
-                    : row->record == 0 ? " was applied, but caused no event"
-                                       : " happened");
+        text_add(t, !row->came         ? " never happened."
+                    : row->record == 0 ? " was applied, but caused no event."
+                                       : " happened.");
         break;
     }
-    text_char(t, '.');
 }
 
 static uint32_t count_needed(const struct explanation *x)
@@ -253,13 +203,9 @@ static uint32_t count_needed(const struct explanation *x)
 static void tell_fault(struct telling *k, const struct fault_fact *row)
 {
     const struct replayed *r = row->need == NEED_EITHER ? &row->without_both : &row->without;
-    struct told *told = row->need == NEED_UNASKED
-                            ? telling_add(k, TOLD_FAULTS, TOLD_SENTENCE)
-                            : telling_add_replay(k, TOLD_FAULTS, TOLD_SENTENCE, r, k->x->case_index);
-    if (told == NULL)
-        return;
-    add_line(&told->words, k, row, "Line ");
-    add_need(&told->words, k, row);
+    struct text *t = telling_sentence(k, TOLD_FAULTS, row->need == NEED_UNASKED ? NULL : r);
+    add_line(t, k, row);
+    add_need(t, k, row);
     uint32_t windows = 0;
     for (uint32_t of = 0; of < WINDOWS; of++) {
         bool any = row->window[of].n > 1;
@@ -275,51 +221,31 @@ static void tell_no_return(struct telling *k)
         return;
     const struct fault_fact *row = &x->fault[x->no_return];
     bool last = x->only_until.end == REPLAY_UNASKED;
-    struct told *told = last ? telling_add(k, TOLD_FAULTS, TOLD_SENTENCE)
-                             : telling_add_replay(k, TOLD_FAULTS, TOLD_SENTENCE, &x->only_until, x->case_index);
-    if (told == NULL)
-        return;
-    text_add(&told->words, "The point of no return is line ");
-    text_u64(&told->words, row->line);
-    text_add(&told->words, ", at ");
-    text_time(&told->words, row->at);
-    if (last) {
-        text_add(&told->words, ". Nothing else had to go wrong after it. Without it, ");
-        told_outcome(&told->words, x, &row->without);
-        text_char(&told->words, '.');
-        return;
-    }
-    text_add(&told->words, ". Even without the later faults, ");
-    told_outcome(&told->words, x, &x->only_until);
-    text_char(&told->words, '.');
+    SAY(telling_sentence(k, TOLD_FAULTS, last ? NULL : &x->only_until),
+        "The point of no return is line {}, at {:time}. "
+        "[?Nothing else had to go wrong after it. Without it|Even without the later faults], {}.",
+        row->line, row->at, last, told_outcome(x, last ? &row->without : &x->only_until));
 }
 
 void tell_faults(struct telling *k)
 {
     const struct explanation *x = k->x;
     if (x->n_faults == 0) {
-        struct told *row = telling_add(k, TOLD_FAULTS, TOLD_SENTENCE);
-        if (row != NULL)
-            text_add(&row->words, "This case has no faults.");
+        text_add(telling_sentence(k, TOLD_FAULTS, NULL), "This case has no faults.");
         return;
     }
     for (uint32_t i = 0; i < x->n_faults; i++)
         tell_fault(k, &x->fault[i]);
-    if (x->calm.end == REPLAY_SAME && x->n_faults > 1) {
-        struct told *row = telling_add_replay(k, TOLD_FAULTS, TOLD_SENTENCE, &x->calm, x->case_index);
-        if (row != NULL) {
-            text_add(&row->words, "No fault is needed. Without any of them, ");
-            told_outcome(&row->words, x, &x->calm);
-            text_char(&row->words, '.');
-        }
-    }
+    if (x->calm.end == REPLAY_SAME && x->n_faults > 1)
+        SAY(telling_sentence(k, TOLD_FAULTS, &x->calm), "No fault is needed. Without any of them, {}.",
+            told_outcome(x, &x->calm));
     tell_no_return(k);
 }
 
 /* --- the nearest ------------------------------------------------------------------------------------------ */
 
 /* "is 2s shorter", "comes 3s sooner", "lasts 5s", "comes before w1 works (0.003s)" */
-static void add_difference(struct text *t, const struct explanation *x, const struct fault_fact *row)
+static struct text difference(const struct explanation *x, const struct fault_fact *row)
 {
     static const char *const more[] = {"longer", "larger", "", "later"}, *const less[] = {"shorter", "smaller", "",
                                                                                           "sooner"};
@@ -327,23 +253,19 @@ static void add_difference(struct text *t, const struct explanation *x, const st
     const struct scanned *w = &row->window[of];
     uint8_t kind = x->c->sim.faults[row->fault].kind;
     int64_t own = w->tried[w->own].value, value = w->tried[x->nearest.tried].value;
-    if (of == WINDOW_MESSAGE) {
-        text_add(t, "hits message ");
-        add_value(t, w, of, x->nearest.tried);
-        return;
-    }
-    if (of == WINDOW_MOMENT || of == WINDOW_RATE || own == NS_NEVER || value == NS_NEVER) {
-        text_add(t, of == WINDOW_MOMENT ? "comes " : of == WINDOW_LENGTH ? "lasts " : "is ");
-        add_value(t, w, of, x->nearest.tried);
-        return;
-    }
+    if (of == WINDOW_MESSAGE)
+        return PHRASE("hits message {}", value_words(w, of, x->nearest.tried));
+    if (of == WINDOW_MOMENT || of == WINDOW_RATE || own == NS_NEVER || value == NS_NEVER)
+        return PHRASE("{} {}",
+                      of == WINDOW_MOMENT   ? "comes"
+                      : of == WINDOW_LENGTH ? "lasts"
+                                            : "is",
+                      value_words(w, of, x->nearest.tried));
     uint32_t words = kind == FAULT_DELAY       ? (uint32_t)WINDOW_LENGTH
                      : kind == FAULT_DUPLICATE ? (uint32_t)WINDOW_TIME
                                                : (uint32_t)of;
-    text_add(t, words == WINDOW_TIME ? "comes " : "is ");
-    text_duration(t, value > own ? value - own : own - value);
-    text_char(t, ' ');
-    text_add(t, value > own ? more[words] : less[words]);
+    return PHRASE("[?comes|is] {:duration} {}", words == WINDOW_TIME, value > own ? value - own : own - value,
+                  value > own ? more[words] : less[words]);
 }
 
 void tell_nearest(struct telling *k)
@@ -353,16 +275,6 @@ void tell_nearest(struct telling *k)
         return;
     const struct fault_fact *row = &x->fault[x->nearest.fault];
     const struct tried *one = &row->window[x->nearest.of].tried[x->nearest.tried];
-    struct told *told = telling_add_replay(k, TOLD_NEAREST, TOLD_SENTENCE, &one->replay, x->case_index);
-    if (told == NULL)
-        return;
-    text_add(&told->words, "If ");
-    told_fault(&told->words, x, row);
-    text_add(&told->words, " (line ");
-    text_u64(&told->words, row->line);
-    text_add(&told->words, ") ");
-    add_difference(&told->words, x, row);
-    text_add(&told->words, ", ");
-    told_outcome(&told->words, x, &one->replay);
-    text_char(&told->words, '.');
+    SAY(telling_sentence(k, TOLD_NEAREST, &one->replay), "If {} (line {}) {}, {}.", told_fault(x, row), row->line,
+        difference(x, row), told_outcome(x, &one->replay));
 }

@@ -6,61 +6,36 @@
 #include "fuzz/gates.h"
 #include "reports/explain_part.h"
 #include "reports/line.h"
+#include "reports/template.h"
 
 #define GATES_LISTED 4 /* where a case lacks more, those that do not help would bury those that do */
 
 static bool is_broken(const struct explanation *x) { return x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS; }
 
-static struct told *add(struct telling *k, const struct replayed *r)
-{
-    return telling_add_replay(k, TOLD_GATES, TOLD_SENTENCE, r, k->x->case_index);
-}
+static struct text *add(struct telling *k, const struct replayed *r) { return telling_sentence(k, TOLD_GATES, r); }
 
 /* --- a case that broke ---------------------------------------------------------------------------- */
 
 static void tell_put_back(struct telling *k, const struct gate_fact *g)
 {
-    const struct explanation *x = k->x;
-    struct told *row = add(k, &g->replay);
-    if (row == NULL)
-        return;
-    struct text *t = &row->words;
-    text_add(t, gate_table[g->gate].name);
-    switch ((enum replay_end)g->replay.end) {
-    case REPLAY_HOLDS:
-        text_add(t, " would have stopped it: ");
-        text_add(t, gate_table[g->gate].with);
-        break;
-    case REPLAY_OTHER:
-        text_add(t, " would have stopped this, but then ");
-        told_outcome(t, x, &g->replay);
-        break;
-    case REPLAY_SAME:
-        text_add(t, g->replay.same_trace ? " would have changed nothing" : " would not have stopped it: ");
-        if (!g->replay.same_trace)
-            told_outcome(t, x, &g->replay);
-        break;
-    default: text_add(t, " gives no verdict when it is switched on alone: "); told_outcome(t, x, &g->replay);
-    }
-    text_char(t, '.');
+    const struct replayed *r = &g->replay;
+    const char *sentence = r->end == REPLAY_HOLDS   ? "{gate} would have stopped it: {how}."
+                           : r->end == REPLAY_OTHER ? "{gate} would have stopped this, but then {outcome}."
+                           : r->end != REPLAY_SAME  ? "{gate} gives no verdict when it is switched on alone: {outcome}."
+                           : r->same_trace          ? "{gate} would have changed nothing."
+                                                    : "{gate} would not have stopped it: {outcome}.";
+    SAY(add(k, r), sentence, NAMED("gate", gate_table[g->gate].name), NAMED("how", gate_table[g->gate].with),
+        NAMED("outcome", told_outcome(k->x, r)));
 }
 
 static void tell_pair(struct telling *k, const struct gate_pair *p)
 {
-    struct told *row = add(k, &p->replay);
-    if (row == NULL)
-        return;
-    struct text *t = &row->words;
-    text_add(t, is_broken(k->x) ? "Two safeguards together would have stopped it: "
-                                : "Two safeguards cover for each other. Without ");
-    text_add(t, gate_table[p->a].name);
-    text_add(t, " and ");
-    text_add(t, gate_table[p->b].name);
-    if (!is_broken(k->x)) {
-        text_add(t, ", ");
-        told_outcome(t, k->x, &p->replay);
-    }
-    text_char(t, '.');
+    const char *a = gate_table[p->a].name, *b = gate_table[p->b].name;
+    struct text *t = add(k, &p->replay);
+    if (is_broken(k->x))
+        SAY(t, "Two safeguards together would have stopped it: {} and {}.", a, b);
+    else
+        SAY(t, "Two safeguards cover for each other. Without {} and {}, {}.", a, b, told_outcome(k->x, &p->replay));
 }
 
 /* What the file says decides its story, and does not by being put back here. */
@@ -71,25 +46,14 @@ static void tell_decided(struct telling *k)
     const struct replayed *r = there ? &x->decided_there : &x->decided;
     if (x->decided_by < 0 || r->end == REPLAY_UNASKED)
         return;
-    struct told *row = telling_add_replay(k, TOLD_GATES, TOLD_SENTENCE, r, there ? x->decided_in : x->case_index);
-    if (row == NULL)
-        return;
-    struct text *t = &row->words;
-    text_add(t, "The file says that ");
-    text_add(t, gate_table[x->decided_by].name);
-    if (there) {
-        text_add(t, " decides the result. Case ");
-        text_shown(t, scenario_case_name(x->scenario, x->decided_in));
-        text_add(t, " holds with it, and fails in the same way without it: ");
-        told_outcome(t, x, r);
-    } else if (r->same_trace) {
-        text_add(t,
-                 " decides the result. It is on in this case, and did not stop this. Switching it off changes nothing");
-    } else {
-        text_add(t, " decides the result. It is on in this case, and did not stop this. Without it, ");
-        told_outcome(t, x, r);
-    }
-    text_char(t, '.');
+    struct text *t = &telling_add_replay(k, TOLD_GATES, TOLD_SENTENCE, r, there ? x->decided_in : x->case_index)->words;
+    SAY(t, "The file says that {} decides the result. ", gate_table[x->decided_by].name);
+    if (there)
+        SAY(t, "Case {:shown} holds with it, and fails in the same way without it: {}.",
+            scenario_case_name(x->scenario, x->decided_in), told_outcome(x, r));
+    else
+        SAY(t, "It is on in this case, and did not stop this. [?Switching it off changes nothing|Without it, {}].",
+            r->same_trace, told_outcome(x, r));
 }
 
 static bool writes_with_token(const struct explanation *x)
@@ -97,7 +61,8 @@ static bool writes_with_token(const struct explanation *x)
     uint32_t n;
     const struct record *r = sim_trace(x->run->sim, &n);
     for (; n-- > 0; r++)
-        if ((r->verb == V_WRITES || r->verb == V_DELETES) && line_field(&x->c->sim, r, "token").tag != TAG_NONE)
+        if ((r->verb == V_WRITES && r->tag[WRITES_TOKEN] != TAG_NONE) ||
+            (r->verb == V_DELETES && r->tag[DELETES_TOKEN] != TAG_NONE))
             return true;
     return false;
 }
@@ -142,22 +107,20 @@ static void tell_no_cure(struct telling *k)
     for (uint32_t i = 0; i < x->n_gates; i++)
         if (x->gate[i].replay.end != REPLAY_SAME)
             return;
-    struct told *row = x->n_pairs > 0 ? NULL : telling_add(k, TOLD_GATES, TOLD_SENTENCE);
-    if (row == NULL)
+    if (x->n_pairs > 0)
         return;
-    text_add(&row->words, x->n_gates == 0 ? "Every safeguard is already on, and none of them prevents this."
-                                          : "No safeguard that is off would stop it, alone or with a second one.");
-    text_add(&row->words, why_no_cure(x));
+    if (x->n_gates == 0)
+        SAY(add(k, NULL), "Every safeguard is already on, and none of them prevents this.{}", why_no_cure(x));
+    else
+        SAY(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.{}", why_no_cure(x));
 }
 
 /* Whatever else stops this one run, the lasting cure for a late write is a token that the file does not have. */
 static void tell_token(struct telling *k)
 {
-    bool lacks = k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0;
-    struct told *row = lacks ? telling_add(k, TOLD_GATES, TOLD_SENTENCE) : NULL;
-    if (row != NULL)
-        text_add(&row->words, "A pause just before the write defeats any check by the worker. To be safe, send a "
-                              "fencing token with each write, and let the store compare it.");
+    if (k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0)
+        text_add(add(k, NULL), "A pause just before the write defeats any check by the worker. To be safe, send a "
+                               "fencing token with each write, and let the store compare it.");
 }
 
 static void tell_broken(struct telling *k)
@@ -178,24 +141,15 @@ static void tell_broken(struct telling *k)
 
 static void tell_taken(struct telling *k, const struct gate_fact *g)
 {
-    if (g->replay.same_trace && k->x->idle.end != REPLAY_UNASKED)
+    const struct replayed *r = &g->replay;
+    if (r->same_trace && k->x->idle.end != REPLAY_UNASKED)
         return;
-    struct told *row = add(k, &g->replay);
-    if (row == NULL)
-        return;
-    text_add(&row->words, replay_breaks(&g->replay)       ? "It needs "
-                          : g->replay.end != REPLAY_HOLDS ? "It may need "
-                          : g->replay.same_trace          ? "This run does not need "
-                                                          : "This run uses ");
-    text_add(&row->words, gate_table[g->gate].name);
-    if (g->replay.end == REPLAY_HOLDS && !g->replay.same_trace)
-        text_add(&row->words, ", but does not need it");
-    text_add(&row->words, ". Without it, ");
-    if (g->replay.same_trace)
-        text_add(&row->words, "the run is the same");
-    else
-        told_outcome(&row->words, k->x, &g->replay);
-    text_char(&row->words, '.');
+    const char *need = replay_breaks(r)         ? "It needs {}."
+                       : r->end != REPLAY_HOLDS ? "It may need {}."
+                       : r->same_trace          ? "This run does not need {}."
+                                                : "This run uses {}, but does not need it.";
+    SAY(add(k, r), "{} Without it, [?the run is the same|{}].", PHRASE(need, gate_table[g->gate].name), r->same_trace,
+        told_outcome(k->x, r));
 }
 
 static void tell_idle(struct telling *k)
@@ -204,19 +158,17 @@ static void tell_idle(struct telling *k)
     uint32_t left = 0;
     if (x->idle.end == REPLAY_UNASKED)
         return;
-    struct told *row = add(k, &x->idle);
-    if (row == NULL)
-        return;
+    struct text *t = add(k, &x->idle);
     for (uint32_t i = 0; i < x->n_gates; i++)
         left += x->gate[i].replay.same_trace;
-    text_add(&row->words, "This run never used these safeguards, so switching them off changes nothing: ");
+    text_add(t, "This run never used these safeguards, so switching them off changes nothing: ");
     for (uint32_t i = 0; i < x->n_gates; i++) {
         if (!x->gate[i].replay.same_trace)
             continue;
-        text_add(&row->words, gate_table[x->gate[i].gate].name);
-        text_add(&row->words, --left > 1 ? ", " : left == 1 ? " and " : "");
+        text_add(t, gate_table[x->gate[i].gate].name);
+        text_add(t, --left > 1 ? ", " : left == 1 ? " and " : "");
     }
-    text_char(&row->words, '.');
+    text_char(t, '.');
 }
 
 static void tell_held(struct telling *k)
@@ -234,9 +186,7 @@ static void tell_held(struct telling *k)
 /* A re-run judges rules alone: it cannot say whether an expectation would have been met. */
 static void tell_unasked(struct telling *k)
 {
-    struct told *row = telling_add(k, TOLD_GATES, TOLD_SENTENCE);
-    if (row != NULL)
-        text_add(&row->words, "This was not checked. Safeguards are tested against the rules, and no rule broke here.");
+    text_add(add(k, NULL), "This was not checked. Safeguards are tested against the rules, and no rule broke here.");
 }
 
 void tell_gates(struct telling *k)

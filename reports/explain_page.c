@@ -9,24 +9,16 @@
 
 #include "reports/html.h"
 #include "reports/lease.h"
-
-static void add_words(struct text *t, const struct text *words)
-{
-    html_bytes(t, words->n == 0 ? "" : words->bytes, words->n);
-}
+#include "reports/template.h"
 
 static void add_commands(struct text *t, const struct telling *k)
 {
     if (k->n_commands == 0)
         return;
     text_add(t, "<h3>" COMMANDS_HEADING "</h3>\n<ol>\n");
-    for (uint32_t i = 0; i < k->n; i++) {
-        if (k->row[i].number == 0)
-            continue;
-        text_add(t, "<li><code>");
-        add_words(t, &k->row[i].command);
-        text_add(t, "</code></li>\n");
-    }
+    for (uint32_t i = 0; i < k->n; i++)
+        if (k->row[i].number != 0)
+            SAY(t, "<li><code>{:html}</code></li>\n", &k->row[i].command);
     text_add(t, "</ol>\n");
 }
 
@@ -37,14 +29,7 @@ static void add_event(struct text *t, const struct telling *k, const struct told
     const struct record *r = &records[row->record - 1];
     struct text line = {0};
     lease_words(&line, k->x->run, r);
-    text_add(t, "<tr><td>");
-    text_time(t, r->at);
-    text_add(t, "<td>");
-    add_words(t, &line);
-    text_add(t, "<td>");
-    add_words(t, &row->words);
-    text_char(t, '\n');
-    text_done(t, &line);
+    SAY(t, "<tr><td>{:time}<td>{:html}<td>{:html}\n", r->at, line, &row->words);
 }
 
 /* What is open: a table of events, a list of values, or nothing. */
@@ -58,35 +43,21 @@ static void add_row(struct text *t, const struct telling *k, const struct told *
         add_event(t, k, row);
         return;
     }
-    text_add(t, row->kind == TOLD_TRY ? "<li>" : "<p>");
-    add_words(t, &row->words);
-    if (row->number > 0) {
-        text_add(t, " [");
-        text_u64(t, row->number);
-        text_char(t, ']');
-    }
-    text_add(t, row->kind == TOLD_TRY ? "</li>\n" : "</p>\n");
+    SAY(t, "<{tag}>{:html}[? \\[{}\\]]</{tag}>\n", NAMED("tag", row->kind == TOLD_TRY ? "li" : "p"), &row->words,
+        row->number > 0, row->number);
 }
 
 void explain_page(struct text *t, const struct telling *k, uint32_t number)
 {
     uint32_t part = TOLD_PARTS, kind = TOLD_SENTENCE;
-    text_add(t, "<section data-case=\"");
-    text_u64(t, number);
-    text_add(t, "\">\n<h2>Why case ");
-    html_text(t, k->x->c->name);
-    text_add(t, " fails</h2>\n<p>");
-    add_words(t, &k->story);
-    text_add(t, "</p>\n");
+    SAY(t, "<section data-case=\"{}\">\n<h2>Why case {:html} fails</h2>\n<p>{:html}</p>\n", number, k->x->c->name,
+        &k->story);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
         if (row->part != part || row->kind != kind)
             text_add(t, closes[kind]);
-        if (row->part != part) {
-            text_add(t, "<h3>");
-            html_text(t, telling_heading(k, (enum told_part)row->part));
-            text_add(t, "</h3>\n");
-        }
+        if (row->part != part)
+            SAY(t, "<h3>{:html}</h3>\n", telling_heading(k, (enum told_part)row->part));
         if (row->part != part || row->kind != kind)
             text_add(t, opens[row->kind]);
         part = row->part;

@@ -8,18 +8,18 @@
 #include "reports/explain.h"
 #include "reports/reason.h"
 
-/* A new line, to be filled; NULL: no memory. It moves when the next is added. */
+/* A new line, to be filled. It moves when the next is added. Without memory it swallows its words. */
 struct told *telling_add(struct telling *k, enum told_part part, enum told_kind kind);
 /* The same for what a re-run shows: with its command. */
 struct told *telling_add_replay(struct telling *k, enum told_part part, enum told_kind kind, const struct replayed *r,
                                 uint32_t case_index);
+/* The words of a new sentence. r is the re-run of this case that shows it, or NULL. */
+struct text *telling_sentence(struct telling *k, enum told_part part, const struct replayed *r);
 
 /* "nothing breaks", "w1 breaks no-stale-write at 13.005s" */
-void told_outcome(struct text *t, const struct explanation *x, const struct replayed *r);
-/* "no-stale-write", or `the always of line 12` */
-void told_invariant(struct text *t, const struct explanation *x, uint32_t invariant);
+struct text told_outcome(const struct explanation *x, const struct replayed *r);
 /* "the pause of w1", "the delay of w1 -> ledger" */
-void told_fault(struct text *t, const struct explanation *x, const struct fault_fact *row);
+struct text told_fault(const struct explanation *x, const struct fault_fact *row);
 
 /* explain_story.c. The reason has a sentence only if the case holds. */
 void tell_story(struct telling *k, struct reason *reason);

@@ -8,6 +8,7 @@
 #include "reports/lease.h"
 #include "reports/page.h"
 #include "reports/reason.h"
+#include "reports/template.h"
 #include "reports/verdict.h"
 
 static const struct record *record_of(const struct telling *k, uint32_t record)
@@ -19,26 +20,14 @@ static const struct record *record_of(const struct telling *k, uint32_t record)
 
 /* --- the rule --------------------------------------------------------------------------------- */
 
-static void tell_promise(struct telling *k, uint32_t invariant)
-{
-    struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    text_add(&row->words, "The rule ");
-    text_add(&row->words, invariant_table[invariant].name);
-    text_add(&row->words, " says: ");
-    text_add(&row->words, invariant_table[invariant].holds_when);
-    text_char(&row->words, '.');
-}
+static struct text *add(struct telling *k) { return telling_sentence(k, TOLD_RULE, NULL); }
 
 static void tell_violation(struct telling *k, const struct violation *v)
 {
-    struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    text_add(&row->words, "But ");
-    verdict_sentence(&row->words, k->x->run, v);
-    text_char(&row->words, '.');
+    SAY(add(k), "The rule {} says: {}.", invariant_table[v->invariant].name, invariant_table[v->invariant].holds_when);
+    struct text facts = {0};
+    verdict_sentence(&facts, k->x->run, v);
+    SAY(add(k), "But {}.", facts);
 }
 
 /* What else broke, and counts. */
@@ -49,41 +38,28 @@ static void tell_and_then(struct telling *k)
     for (uint32_t i = 0; i < r->n_violations; i++) {
         if (i == k->x->index || !run_counts(r, i))
             continue;
-        text_add(&list, list.n > 0 ? ", " : "");
-        text_add(&list, invariant_table[r->violation[i].invariant].name);
-        text_add(&list, " at ");
-        text_time(&list, r->violation[i].at);
+        SAY(&list, "[?, ]{} at {:time}", list.n > 0, invariant_table[r->violation[i].invariant].name,
+            r->violation[i].at);
     }
-    struct told *row = list.n == 0 ? NULL : telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row != NULL) {
-        text_add(&row->words, "This run also breaks ");
-        text_bytes(&row->words, list.bytes, list.n);
-        text_char(&row->words, '.');
-        text_done(&row->words, &list);
-    }
+    if (list.n > 0)
+        SAY(add(k), "This run also breaks {}.", &list);
     k->failed |= list.failed;
     text_free(&list);
 }
 
 static void tell_miss(struct telling *k, bool always)
 {
-    struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    text_add(&row->words, always ? "An `always` expectation was false: "
-                                 : "No rule broke, but the run is not what the file expects: ");
-    page_miss(&row->words, k->file, k->x->run, &k->x->run->misses[k->x->index]);
-    text_char(&row->words, '.');
+    struct text miss = {0};
+    page_miss(&miss, k->file, k->x->run, &k->x->run->misses[k->x->index]);
+    SAY(add(k), "[?An `always` expectation was false|No rule broke, but the run is not what the file expects]: {}.",
+        always, miss);
 }
 
 static void tell_end(struct telling *k)
 {
-    struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    text_add(&row->words, "The run did not finish: ");
-    outcome_error(&row->words, k->file, k->x->run);
-    text_char(&row->words, '.');
+    struct text error = {0};
+    outcome_error(&error, k->file, k->x->run);
+    SAY(add(k), "The run did not finish: {}.", error);
 }
 
 /* At a limit: which record comes again and again. */
@@ -104,48 +80,34 @@ static void tell_repeated(struct telling *k)
             best = i + 1;
         }
     }
-    struct told *row = times < 3 ? NULL : telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    text_add(&row->words, "One event keeps repeating, ");
-    text_u64(&row->words, times);
-    text_add(&row->words, " times in the last ");
-    text_u64(&row->words, n - from);
-    text_add(&row->words, " events: `");
-    line_words(&row->words, &x->c->sim, record_of(k, best));
-    text_add(&row->words, "`.");
+    if (times >= 3)
+        SAY(add(k), "One event keeps repeating, {} times in the last {} events: `{event}`.", times, n - from,
+            &x->c->sim, record_of(k, best));
 }
 
 static void tell_open(struct telling *k)
 {
     const struct run *r = k->x->run;
     for (uint32_t i = 0; i < r->n_undecided; i++) {
-        struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-        if (row == NULL)
-            return;
-        text_add(&row->words, "Undecided: ");
-        outcome_open(&row->words, r, &r->undecided[i]);
-        text_char(&row->words, '.');
+        struct text open = {0};
+        outcome_open(&open, r, &r->undecided[i]);
+        SAY(add(k), "Undecided: {}.", open);
     }
 }
 
 static void tell_holds(struct telling *k, struct reason *reason)
 {
     const struct compiled *c = k->x->c;
-    struct told *row = telling_add(k, TOLD_RULE, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
+    struct text *t = add(k);
     if (c->violates) {
-        text_add(&row->words, "The case says `");
-        page_expects(&row->words, c);
-        text_add(&row->words, "`, but that did not happen. ");
+        text_add(t, "The case says `");
+        page_expects(t, c);
+        text_add(t, "`, but that did not happen. ");
     }
-    text_add(&row->words, "The run broke no rule that counts in this case");
-    for (uint32_t i = 0; i < reason->n_notes; i++) {
-        text_add(&row->words, ". Note: ");
-        text_add(&row->words, text_c(&reason->note[i]));
-    }
-    text_char(&row->words, '.');
+    text_add(t, "The run broke no rule that counts in this case");
+    for (uint32_t i = 0; i < reason->n_notes; i++)
+        SAY(t, ". Note: {}", &reason->note[i]);
+    text_char(t, '.');
 }
 
 void tell_rule(struct telling *k, struct reason *reason)
@@ -153,7 +115,6 @@ void tell_rule(struct telling *k, struct reason *reason)
     const struct explanation *x = k->x;
     switch (x->what) {
     case EXPLAINED_RULE:
-        tell_promise(k, x->invariant);
         tell_violation(k, &x->run->violation[x->index]);
         tell_and_then(k);
         break;
@@ -213,14 +174,13 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
         keeps |= (r->verb == V_RENEWS || r->verb == V_HEARTBEATS) && is_of_node(k, r->actor, end->object);
         jumped |= jumped_past(k, r, end);
     }
-    if (jumped) {
+    if (jumped)
         text_add(t, "the service's wall clock had just jumped ahead");
-    } else if (extended != NULL) {
-        text_add(t, lease_shortened(k->x->run, extended) ? "it was shortened at " : "no renewal came after ");
-        text_time(t, extended->at);
-    } else {
+    else if (extended != NULL)
+        SAY(t, "[?it was shortened at|no renewal came after] {:time}", lease_shortened(k->x->run, extended),
+            extended->at);
+    else
         text_add(t, keeps ? "no renewal came" : "nobody renewed it");
-    }
 }
 
 static bool moves_clock(uint16_t verb)
@@ -244,10 +204,8 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         add_waiting(k, t, link->record);
     else if (link->why == LINK_ABSENCE)
         text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
-    if (r->verb < V_RECEIVES && r->line > 0) {
-        text_add(t, t->n > 0 ? "; line " : "line ");
-        text_u64(t, r->line);
-    }
+    if (r->verb < V_RECEIVES && r->line > 0)
+        SAY(t, "[?; ]line {}", t->n > 0, r->line);
 }
 
 void tell_chain(struct telling *k)
@@ -255,9 +213,9 @@ void tell_chain(struct telling *k)
     const struct explanation *x = k->x;
     for (uint32_t i = 0; i < x->n_links; i++) {
         const struct chain_link *link = &x->link[i];
-        struct told *row = link->told ? telling_add(k, TOLD_CHAIN, TOLD_EVENT) : NULL;
-        if (row == NULL)
+        if (!link->told)
             continue;
+        struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
         row->record = link->record;
         add_mark(k, &row->words, link);
     }

@@ -5,13 +5,14 @@
  * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause.
  */
 #include "reports/explain_part.h"
+#include "reports/template.h"
 #include "reports/verdict.h"
 
 #define FAULTS_NAMED 3 /* more are only counted */
 
-static void add_name(struct text *t, const struct explanation *x, name_id name)
+static struct text name_words(const struct explanation *x, name_id name)
 {
-    text_shown(t, name == NONE16 ? "a node" : line_name(&x->c->sim, name));
+    return PHRASE("[{:name}|a node]", &x->c->sim, name);
 }
 
 static const struct record *record_at(const struct explanation *x, uint32_t record)
@@ -22,42 +23,30 @@ static const struct record *record_at(const struct explanation *x, uint32_t reco
 
 /* --- what went wrong -------------------------------------------------------------------------------- */
 
-/* @ is whom the fault hits, ~ how long it lasts, # its size, ^ its direction. */
 static const char *const fault_words[FAULTS] = {
-    [FAULT_PAUSE] = "@ paused~",
-    [FAULT_SUSPEND] = "the machine of @ was suspended~",
-    [FAULT_CRASH] = "@ crashed",
-    [FAULT_PARTITION] = "the network split (@)~",
-    [FAULT_CUT] = "the link @ was cut~",
+    [FAULT_PAUSE] = "{who} paused[ for {length}]",
+    [FAULT_SUSPEND] = "the machine of {who} was suspended[ for {length}]",
+    [FAULT_CRASH] = "{who} crashed",
+    [FAULT_PARTITION] = "the network split ({who})[ for {length}]",
+    [FAULT_CUT] = "the link {who} was cut[ for {length}]",
     [FAULT_HEAL] = "the network healed",
-    [FAULT_DELAY] = "a message (@) was delayed by #",
-    [FAULT_DROP] = "a message (@) was lost",
-    [FAULT_DUPLICATE] = "a message (@) was duplicated",
-    [FAULT_REORDER] = "a message (@) was held back",
-    [FAULT_WALL_JUMP] = "the wall clock of @ jumped # ^",
-    [FAULT_DRIFT] = "the clock of @ began to drift",
-    [FAULT_SLEW] = "the clock of @ began to shift # ^",
-    [FAULT_SLOW] = "@ became slow~",
-    [FAULT_RESUME_ORDER] = "the wake-up order of @ was changed",
+    [FAULT_DELAY] = "a message ({who}) was delayed by {size:duration}",
+    [FAULT_DROP] = "a message ({who}) was lost",
+    [FAULT_DUPLICATE] = "a message ({who}) was duplicated",
+    [FAULT_REORDER] = "a message ({who}) was held back",
+    [FAULT_WALL_JUMP] = "the wall clock of {who} jumped {size:duration} {direction}",
+    [FAULT_DRIFT] = "the clock of {who} began to drift",
+    [FAULT_SLEW] = "the clock of {who} began to shift {size:duration} {direction}",
+    [FAULT_SLOW] = "{who} became slow[ for {length}]",
+    [FAULT_RESUME_ORDER] = "the wake-up order of {who} was changed",
 };
 
 static void add_fault(struct text *t, const struct explanation *x, const struct fault_fact *row)
 {
     const struct fault_plan *f = &x->c->sim.faults[row->fault];
-    for (const char *c = fault_words[f->kind]; *c != '\0'; c++) {
-        if (*c == '@') {
-            add_name(t, x, f->text);
-        } else if (*c == '#') {
-            text_duration(t, f->amount < 0 ? -f->amount : f->amount);
-        } else if (*c == '^') {
-            text_add(t, f->amount < 0 ? "back" : "ahead");
-        } else if (*c != '~') {
-            text_char(t, *c);
-        } else if (f->duration != NS_NEVER) {
-            text_add(t, " for ");
-            text_duration(t, f->duration);
-        }
-    }
+    SAY(t, fault_words[f->kind], NAMED("who", name_words(x, f->text)),
+        NAMED("length", PHRASE("[?{:duration}]", f->duration != NS_NEVER, f->duration)),
+        NAMED("size", f->amount < 0 ? -f->amount : f->amount), NAMED("direction", f->amount < 0 ? "back" : "ahead"));
 }
 
 /* A fault that waits for a message may never get one. Then it leaves no event. */
@@ -88,15 +77,7 @@ static const struct record *lost_lease(const struct explanation *x)
 
 static void add_lost_lease(struct text *t, const struct explanation *x, const struct record *lost)
 {
-    struct value of = line_field(&x->c->sim, lost, "of");
-    add_name(t, x, lost->object);
-    text_add(t, "'s lease on ");
-    if (of.tag != TAG_NONE)
-        line_value(t, &x->c->sim, of);
-    else
-        add_name(t, x, lost->actor);
-    text_add(t, " ran out at ");
-    text_time(t, lost->at);
+    SAY(t, "[{object}|a node]'s lease on [{of}|{actor}] ran out at {at}", &x->c->sim, lost);
 }
 
 /* "At 5.000s w1 paused for 12s, and w1's lease on leader ran out at 10.002s" */
@@ -112,17 +93,14 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
         text_add(t, told == 1 ? "At " : told == named && !more ? ", and at " : ", at ");
         ns at = row->record > 0 ? record_at(x, row->record)->at : row->at;
         more = more || (n == 1 && lost != NULL && lost->at >= at);
-        text_time(t, at);
-        text_char(t, ' ');
+        SAY(t, "{:time} ", at);
         add_fault(t, x, row);
     }
     text_add(t, more ? ", and " : "");
-    if (named < n) {
-        text_u64(t, n - named);
-        text_add(t, " more faults happened");
-    } else if (more) {
+    if (named < n)
+        SAY(t, "{} more faults happened", n - named);
+    else if (more)
         add_lost_lease(t, x, lost);
-    }
 }
 
 /* Two nodes that worked at once before the rule broke, one of them the node that broke it. NULL: none. */
@@ -158,54 +136,43 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
 
 /* --- what came of it -------------------------------------------------------------------------------- */
 
-/* @ is the node of the violation, # its store, lock or job, ! its side effect. */
 static const char *const result_words[INVARIANTS] = {
-    [INV_NO_STALE_WRITE] = "# accepted a stale write from @",
-    [INV_NO_LOST_UPDATE] = "@ overwrote a change in # that it had not seen",
-    [INV_NO_LOST_ACK] = "a write of @ was gone, although # had confirmed it",
-    [INV_OWNER_COMPLETES] = "@ changed the status of job # without a current claim on it",
-    [INV_FINAL_STAYS_FINAL] = "job # was changed, although it had already ended",
-    [INV_NO_LOST_JOB] = "job # was lost: it was not finished, and no worker got it",
-    [INV_EFFECT_ONCE] = "@ repeated the side effect !",
-    [INV_LINEARIZABLE] = "@ read a value from # that contradicts the other reads and writes",
-    [INV_SINGLE_GRANT] = "@ got # while an earlier lease on it was still running",
-    [INV_TOKEN_ORDER] = "@ got a token for # that was no higher than an earlier one",
-    [INV_ONE_VOTE] = "# backed two candidates where only one was allowed",
-    [INV_ONE_LEADER_PER_TERM] = "@ was elected in an epoch that already had a leader",
-    [INV_NO_EARLY_REGRANT] = "@ got # before the previous lease was really over",
-    [INV_OWNER_RELEASES] = "@ released #, although the current lease was not its own",
-    [INV_SINGLE_CLAIM] = "@ got job # while another claim on it was still valid",
-    [INV_OWNER_EXTENDS] = "@ changed the end of a lease on # without a current claim on it",
-    [INV_SINGLE_PRIMARY] = "two primaries of # were confirming writes",
-    [INV_SINGLE_HOLDER] = "@ and another process both believed that they held #",
-    [INV_SINGLE_ACTOR] = "@ was still working under an old lease on #, which had been granted again",
-    [INV_NO_ZOMBIE_WRITE] = "# accepted a write from @, although a newer token had been granted",
-    [INV_PROGRESS] = "# had been free for too long, although a worker wanted it",
+    [INV_NO_STALE_WRITE] = "{resource} accepted a stale write from {node}",
+    [INV_NO_LOST_UPDATE] = "{node} overwrote a change in {resource} that it had not seen",
+    [INV_NO_LOST_ACK] = "a write of {node} was gone, although {resource} had confirmed it",
+    [INV_OWNER_COMPLETES] = "{node} changed the status of job {resource} without a current claim on it",
+    [INV_FINAL_STAYS_FINAL] = "job {resource} was changed, although it had already ended",
+    [INV_NO_LOST_JOB] = "job {resource} was lost: it was not finished, and no worker got it",
+    [INV_EFFECT_ONCE] = "{node} repeated the side effect {effect}",
+    [INV_LINEARIZABLE] = "{node} read a value from {resource} that contradicts the other reads and writes",
+    [INV_SINGLE_GRANT] = "{node} got {resource} while an earlier lease on it was still running",
+    [INV_TOKEN_ORDER] = "{node} got a token for {resource} that was no higher than an earlier one",
+    [INV_ONE_VOTE] = "{resource} backed two candidates where only one was allowed",
+    [INV_ONE_LEADER_PER_TERM] = "{node} was elected in an epoch that already had a leader",
+    [INV_NO_EARLY_REGRANT] = "{node} got {resource} before the previous lease was really over",
+    [INV_OWNER_RELEASES] = "{node} released {resource}, although the current lease was not its own",
+    [INV_SINGLE_CLAIM] = "{node} got job {resource} while another claim on it was still valid",
+    [INV_OWNER_EXTENDS] = "{node} changed the end of a lease on {resource} without a current claim on it",
+    [INV_SINGLE_PRIMARY] = "two primaries of {resource} were confirming writes",
+    [INV_SINGLE_HOLDER] = "{node} and another process both believed that they held {resource}",
+    [INV_SINGLE_ACTOR] = "{node} was still working under an old lease on {resource}, which had been granted again",
+    [INV_NO_ZOMBIE_WRITE] = "{resource} accepted a write from {node}, although a newer token had been granted",
+    [INV_PROGRESS] = "{resource} had been free for too long, although a worker wanted it",
 };
 
 static void add_violation(struct text *t, const struct explanation *x, const struct violation *v)
 {
     ASSERT(result_words[v->invariant] != NULL);
-    text_add(t, "At ");
-    text_time(t, v->at);
-    text_char(t, ' ');
-    for (const char *c = result_words[v->invariant]; *c != '\0'; c++) {
-        if (*c == '@' || *c == '#')
-            add_name(t, x, *c == '@' ? v->node : v->resource);
-        else if (*c == '!')
-            verdict_effect(t, &x->c->sim, record_at(x, v->record));
-        else
-            text_char(t, *c);
-    }
+    struct text effect = {0};
+    verdict_effect(&effect, &x->c->sim, record_at(x, v->record));
+    SAY(t, "At {:time} ", v->at);
+    SAY(t, result_words[v->invariant], NAMED("node", name_words(x, v->node)),
+        NAMED("resource", name_words(x, v->resource)), NAMED("effect", effect));
 }
 
 static void add_miss(struct text *t, const struct explanation *x, const struct miss *m)
 {
-    text_add(t, "At ");
-    text_time(t, m->at);
-    text_add(t, " the expectation in line ");
-    text_u64(t, x->c->expectations[m->expectation].line);
-    text_add(t, " was false");
+    SAY(t, "At {:time} the expectation in line {} was false", m->at, x->c->expectations[m->expectation].line);
 }
 
 void tell_story(struct telling *k, struct reason *reason)
@@ -219,10 +186,7 @@ void tell_story(struct telling *k, struct reason *reason)
     case EXPLAINED_ALWAYS:
     case EXPLAINED_EXPECTATION: add_miss(t, x, &x->run->misses[x->index]); break;
     case EXPLAINED_END: text_add(t, "The run stopped at an error or a limit, so it has no verdict"); break;
-    case EXPLAINED_HOLDS:
-        text_add(t, "The case ");
-        text_add(t, text_c(&reason->sentence));
-        break;
+    case EXPLAINED_HOLDS: SAY(t, "The case {}", &reason->sentence); break;
     }
     text_char(t, '.');
 }

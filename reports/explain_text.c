@@ -7,6 +7,7 @@
 
 #include "reports/lease.h"
 #include "reports/page.h"
+#include "reports/template.h"
 
 #define COLUMNS 100u
 
@@ -56,26 +57,15 @@ static void add_event(struct text *t, const struct telling *k, const struct told
     text_add(t, note ? ")" : "");
     if (row->words.n > 0) {
         text_style(t, STYLE_DIM);
-        text_add(t, "   <- ");
-        text_bytes(t, row->words.bytes, row->words.n);
+        SAY(t, "   <- {}", &row->words);
         text_style(t, STYLE_PLAIN);
     }
     text_char(t, '\n');
 }
 
-static void add_number(struct text *t, const struct told *row)
-{
-    text_add(t, " [");
-    text_u64(t, row->number);
-    text_char(t, ']');
-}
-
 static void add_sentence(struct text *t, const struct told *row)
 {
-    struct text words = {0};
-    text_bytes(&words, row->words.bytes, row->words.n);
-    if (row->number > 0)
-        add_number(&words, row);
+    struct text words = PHRASE("{}[? \\[{}\\]]", &row->words, row->number > 0, row->number);
     add_wrapped(t, &words, row->kind == TOLD_TRY ? 4 : 2);
     text_done(t, &words);
 }
@@ -95,13 +85,8 @@ static void add_commands(struct text *t, const struct telling *k)
         add_heading(t, COMMANDS_HEADING);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
-        if (row->number == 0)
-            continue;
-        text_char(t, ' ');
-        add_number(t, row);
-        text_char(t, ' ');
-        text_bytes(t, row->command.bytes, row->command.n);
-        text_char(t, '\n');
+        if (row->number > 0)
+            SAY(t, "  \\[{}\\] {}\n", row->number, &row->command);
     }
 }
 
@@ -111,15 +96,9 @@ static void add_head(struct text *t, const struct telling *k)
     text_style(t, STYLE_BOLD);
     text_shown(t, k->file->path);
     text_style(t, STYLE_PLAIN);
-    text_add(t, ": ");
-    text_shown(t, scenario_title(k->x->scenario));
-    text_add(t, "\ncase ");
-    text_shown(t, r->c->name);
-    text_add(t, " says `");
+    SAY(t, ": {:shown}\ncase {:shown} says `", scenario_title(k->x->scenario), r->c->name);
     page_expects(t, r->c);
-    text_add(t, "`: ");
-    text_add(t, outcome_as_expected(r));
-    text_char(t, '\n');
+    SAY(t, "`: {}\n", outcome_as_expected(r));
 }
 
 void explain_text(struct text *t, const struct telling *k)

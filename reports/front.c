@@ -6,6 +6,7 @@
 
 #include "reports/export.h"
 #include "reports/problem.h"
+#include "reports/template.h"
 #include "scenarios/encoding.h"
 
 #include <errno.h>
@@ -178,10 +179,7 @@ static void keep_problem(struct text *why, const char *path, enum file_problem p
 {
     if (why == NULL)
         return;
-    text_shown(why, export_path(path));
-    text_add(why, ": ");
-    text_add(why, file_problem_text(problem, error));
-    text_char(why, '\n');
+    SAY(why, "{:shown}: {}\n", export_path(path), file_problem_text(problem, error));
 }
 
 /* --fault: the faults that were read give way. */
@@ -266,21 +264,12 @@ int front_unknown_case(const struct scenario *s, const char *path, const char *n
     for (uint32_t i = 0; i < n && i < 32; i++)
         names[i] = scenario_case_name(s, i);
     const char *near = name == NULL ? NULL : nearest_word(name, strlen(name), names, n < 32 ? n : 32);
-    text_add(&t, "fencepost: ");
-    text_shown(&t, path);
-    text_add(&t, name == NULL ? ": which case? " : ": no case '");
-    text_shown(&t, name == NULL ? "" : name);
-    text_add(&t, name == NULL ? "--case " : "'; there is ");
+    SAY(&t, "fencepost: {:shown}: [?which case? --case|no case '{:shown}'; there is] ", path, name == NULL, name);
     for (uint32_t i = 0; i < n && i < 32; i++) {
         text_add(&t, i == 0 ? "" : i + 1 < n ? ", " : name == NULL ? " or " : " and ");
         text_shown(&t, names[i]);
     }
-    if (near != NULL) {
-        text_add(&t, "; did you mean '");
-        text_shown(&t, near);
-        text_add(&t, "'?");
-    }
-    text_char(&t, '\n');
+    SAY(&t, "[; did you mean '{:shown}'?]\n", near);
     int status = front_worse(STATUS_WRONG, front_put_complaint(&t));
     text_free(&t);
     return status;
@@ -288,60 +277,33 @@ int front_unknown_case(const struct scenario *s, const char *path, const char *n
 
 static void add_gates(struct text *t, const char *option, uint32_t gates)
 {
-    for (int g = 0; g < GATES; g++) {
-        if (!(gates >> g & 1))
-            continue;
-        text_add(t, option);
-        text_add(t, gate_table[g].name);
-        text_char(t, ' ');
-    }
+    for (int g = 0; g < GATES; g++)
+        if (gates >> g & 1)
+            SAY(t, "{}{} ", option, gate_table[g].name);
 }
 
 void front_add_options(struct text *t, const struct options *o)
 {
-    struct text one = {0};
-    for (uint32_t i = 0; i < o->n_settings; i++) {
-        text_clear(&one);
-        text_add(&one, o->setting[i].name);
-        text_char(&one, '=');
-        text_add(&one, o->setting[i].value);
-        text_add(t, "--set ");
-        text_shell(t, text_c(&one));
-        text_char(t, ' ');
-    }
+    for (uint32_t i = 0; i < o->n_settings; i++)
+        SAY(t, "--set {:shell} ", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));
     if (front_without_all(o))
         text_add(t, "--without all ");
     else
         add_gates(t, "--without ", o->without);
     add_gates(t, "--with ", o->put_back);
-    for (uint32_t i = 0; i < o->n_revisions; i++) {
-        text_clear(&one);
-        text_u64(&one, o->revision[i].line);
-        text_char(&one, '=');
-        text_add(&one, o->revision[i].fault);
-        text_add(t, "--fault ");
-        text_shell(t, text_c(&one));
-        text_char(t, ' ');
-    }
-    text_done(t, &one);
+    for (uint32_t i = 0; i < o->n_revisions; i++)
+        SAY(t, "--fault {:shell} ", PHRASE("{}={}", o->revision[i].line, o->revision[i].fault));
 }
 
 void front_add_command(struct text *t, const char *program, const char *verb, const struct options *o,
                        const char *case_name, const char *path)
 {
-    text_shell(t, program);
-    text_char(t, ' ');
-    text_add(t, verb);
-    text_char(t, ' ');
+    SAY(t, "{:shell} {} ", program, verb);
     front_add_options(t, o);
     text_add(t, o->points ? "--points " : "");
-    if (case_name != NULL) {
-        text_add(t, "--case ");
-        text_shell(t, case_name);
-        text_char(t, ' ');
-    }
-    text_add(t, path[0] == '-' ? "-- " : "");
-    text_shell(t, path);
+    if (case_name != NULL)
+        SAY(t, "--case {:shell} ", case_name);
+    SAY(t, "[?-- ]{:shell}", path[0] == '-', path);
 }
 
 int front_status_of(const struct run *r)

@@ -4,6 +4,7 @@
  */
 #include "fuzz/ordinary.h"
 #include "reports/fuzz_part.h"
+#include "reports/template.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -16,18 +17,9 @@
 static void add_how(struct text *t, const struct looked *k, const struct discovery *d)
 {
     const struct search *s = k->search;
-    text_add(t, "found by: fencepost fuzz ");
-    text_shell(t, k->target.l->file.path);
-    text_add(t, " --case ");
-    text_add(t, k->target.name);
+    SAY(t, "found by: fencepost fuzz {:shell} --case {}", k->target.l->file.path, k->target.name);
     looking_add_options(t, k->o);
-    text_add(t, " --seed ");
-    text_u64(t, s->o.seed);
-    text_add(t, " (schedule ");
-    text_u64(t, d->after);
-    text_add(t, ", ");
-    text_add(t, arm_name[d->arm]);
-    text_add(t, ")");
+    SAY(t, " --seed {} (schedule {}, {})", s->o.seed, d->after, arm_name[d->arm]);
 }
 
 struct shrink_options fuzz_shrinks(const struct looked *k)
@@ -95,14 +87,10 @@ static int put_calm(const struct looked *k, struct culprit c)
 static int say_calm(const struct looked *k, struct culprit c, bool goes_on)
 {
     struct text t = front_report(2);
-    text_add(&t, "fencepost: ");
-    text_shown(&t, k->target.l->file.path);
-    text_add(&t, ": case ");
-    text_shown(&t, k->target.name);
-    text_add(&t, is_reached(c) ? " reaches " : " breaks ");
-    text_add(&t, culprit_name(k->search->sp, c));
-    text_add(&t, " before the search adds a fault");
-    text_add(&t, goes_on ? ", so the search skips that rule" : ", so there is nothing to search for");
+    SAY(&t,
+        "fencepost: {:shown}: case {:shown} [?reaches|breaks] {} before the search adds a fault, so [?the search skips "
+        "that rule|there is nothing to search for]",
+        k->target.l->file.path, k->target.name, is_reached(c), culprit_name(k->search->sp, c), goes_on);
     if (!goes_on && !is_reached(c)) {
         text_add(&t, "\n  To see the run: ");
         if (k->o->look.rediscover > 0)

@@ -3,6 +3,7 @@
  * fuzz_shards.c - --shard, a range of the independent samples, and --merge, the union of such parts in any order.
  */
 #include "reports/fuzz_part.h"
+#include "reports/template.h"
 
 #include <stdlib.h>
 
@@ -13,11 +14,7 @@ static int say_shards(const struct shards *all)
     for (uint32_t i = 0; i < all->n; i++) {
         char statement[256];
         (void)shard_statement(&all->row[i], statement, sizeof statement);
-        text_add(&t, "case ");
-        text_shown(&t, all->row[i].case_name);
-        text_add(&t, ": ");
-        text_add(&t, statement);
-        text_char(&t, '\n');
+        SAY(&t, "case {:shown}: {}\n", all->row[i].case_name, statement);
         status = all->row[i].n_findings > 0 ? STATUS_FAILED : status;
     }
     if (status == STATUS_FAILED)

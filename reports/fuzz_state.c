@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "fuzz/saved.h"
+#include "reports/template.h"
 
 #define SAVE_EVERY NS_PER_S
 
@@ -70,9 +71,7 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
         status = front_worse(status, complain_keep(k, result));
     } else if (made.text != NULL) {
         finding_add_words(&said, &made.of);
-        text_add(&said, "  saved as ");
-        text_shown(&said, k->keep->path);
-        text_char(&said, '\n');
+        SAY(&said, "  saved as {:shown}\n", k->keep->path);
         (void)front_put_complaint(&said);
     }
     finding_unmake(&made);

@@ -3,6 +3,7 @@
  * fuzz_words.c - what `fencepost fuzz` says of a search: what was covered, and what follows from it.
  */
 #include "reports/fuzz_part.h"
+#include "reports/template.h"
 
 /* --- what was covered ------------------------------------------------------------------------------------ */
 
@@ -12,14 +13,9 @@ static void add_arms(struct text *t, const struct search *s)
     for (int arm = 0; arm < ARMS; arm++) {
         if (s->played_by[arm] == 0)
             continue;
-        text_add(t, first ? "  Schedules by strategy: " : ", ");
-        text_add(t, arm_name[arm]);
-        text_char(t, ' ');
-        text_grouped(t, s->played_by[arm]);
-        if (arm == ARM_SINGLE) {
-            text_add(t, " of ");
-            text_grouped(t, s->n_singles);
-        }
+        SAY(t, "[?  Schedules by strategy:|,] {} {:grouped}", first, arm_name[arm], s->played_by[arm]);
+        if (arm == ARM_SINGLE)
+            SAY(t, " of {:grouped}", s->n_singles);
         first = false;
     }
     text_add(t, first ? "" : ".\n");
@@ -31,11 +27,7 @@ static void add_never(struct text *t, const struct options *o)
     for (uint32_t i = 0; i < SITUATION_CELLS; i++) {
         if (!situation_has(&o->look.reach, i) || situation_never(i) == NULL)
             continue;
-        text_add(t, "  ");
-        text_add(t, situation_name(i));
-        text_add(t, " is never reached: ");
-        text_add(t, situation_never(i));
-        text_char(t, '\n');
+        SAY(t, "  {} is never reached: {}\n", situation_name(i), situation_never(i));
     }
 }
 
@@ -52,17 +44,9 @@ static void add_statement(struct text *t, const struct search *s)
         text_add(t, n == 0 ? "  There were no random samples, so this says nothing about other schedules.\n" : "");
         return;
     }
-    text_add(t, "  Of ");
-    text_grouped(t, n);
-    text_add(t, n == 1 ? " random sample" : " random samples");
-    text_add(t, s->o.reach != NULL ? ", none reached it." : ", none failed.");
-    if (n <= 3) { /* fewer than 3 in 3 */
-        text_add(t, " That is too few to say more.\n");
-        return;
-    }
-    text_add(t, " With 95 % confidence, fewer than 3 in ");
-    text_grouped(t, n);
-    text_add(t, " such samples do.\n");
+    SAY(t, "  Of {:grouped} random sample[?s], none [?reached it|failed]. ", n, n != 1, s->o.reach != NULL);
+    SAY(t, "[?That is too few to say more|With 95 % confidence, fewer than 3 in {:grouped} such samples do].\n", n <= 3,
+        n);
 }
 
 static void add_covered(struct text *t, const struct looked *k)
@@ -70,20 +54,13 @@ static void add_covered(struct text *t, const struct looked *k)
     const struct search *s = k->search;
     add_statement(t, s);
     add_never(t, k->o);
-    if (s->errors > 0) {
-        text_add(t, "  ");
-        text_count(t, s->errors, "schedule", "schedules");
-        text_add(t, " stopped at an error or a limit, and gave no verdict.\n");
-    }
+    if (s->errors > 0)
+        SAY(t, "  {#schedule|schedules} stopped at an error or a limit, and gave no verdict.\n", s->errors);
     looking_add_limits(t, s->sp);
     add_arms(t, s);
-    if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH)) {
-        text_add(t, "  The search saw ");
-        text_count(t, s->n_reached, "kind of state", "kinds of state");
-        text_add(t, ". The last new one came in schedule ");
-        text_grouped(t, s->reached_at);
-        text_add(t, ".\n");
-    }
+    if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH))
+        SAY(t, "  The search saw {#kind of state|kinds of state}. The last new one came in schedule {:grouped}.\n",
+            s->n_reached, s->reached_at);
 }
 
 static const char *end_word(const struct looked *k)
@@ -99,26 +76,17 @@ static void add_findings(struct text *t, const struct looked *k)
 {
     if (k->n_found == 0)
         return;
-    text_add(t, "; ");
-    text_count(t, k->n_found, "finding", "findings");
-    text_add(t, " in ");
-    text_shown(t, k->o->look.state);
+    SAY(t, "; {#finding|findings} in {:shown}", k->n_found, k->o->look.state);
     for (uint32_t i = 0; i < k->n_found; i++) {
-        text_add(t, i == 0 ? ": " : ", ");
-        text_add(t, culprit_name(k->search->sp, k->found[i].culprit));
+        SAY(t, "[?:|,] {}", i == 0, culprit_name(k->search->sp, k->found[i].culprit));
         finding_add_whom(t, k->search->sp, k->found[i].culprit);
     }
 }
 
 static void add_nothing(struct text *t, const struct looked *k)
 {
-    text_add(t, "case ");
-    text_shown(t, k->target.name);
-    text_add(t, ": ");
-    text_add(t, end_word(k));
-    text_add(t, looking_stopped() || k->timed_out || k->n_found > 0 ? " after " : " in ");
-    text_grouped(t, k->search->played);
-    text_add(t, k->search->played == 1 ? " schedule" : " schedules");
+    SAY(t, "case {:shown}: {} [?after|in] {:grouped} [?schedule|schedules]", k->target.name, end_word(k),
+        looking_stopped() || k->timed_out || k->n_found > 0, k->search->played, k->search->played == 1);
     add_findings(t, k);
     text_char(t, '\n');
     add_covered(t, k);

@@ -15,6 +15,7 @@
 #include "reports/line.h"
 #include "reports/page.h"
 #include "reports/problem.h"
+#include "reports/template.h"
 #include "reports/verdict.h"
 
 const char *const grade_name[GRADES] = {
@@ -40,7 +41,7 @@ const char *const grade_words[GRADES] = {
 /* --- lines --------------------------------------------------------------------------------------------------- */
 
 /* `node db wall +1m30s`: no blanks around it, and one where several stand. */
-static void quote_line(struct text *t, const struct scenario *s, uint32_t number)
+static struct text quoted_line(const struct scenario *s, uint32_t number)
 {
     size_t n = 0;
     const char *line = scenario_line(s, number, &n);
@@ -48,34 +49,21 @@ static void quote_line(struct text *t, const struct scenario *s, uint32_t number
     for (size_t i = 0; i < n; i++)
         if (line[i] != ' ' || (shown.n > 0 && i + 1 < n && line[i + 1] != ' '))
             text_char(&shown, line[i]);
-    text_char(t, '`');
-    text_shown(t, text_c(&shown));
-    text_char(t, '`');
-    text_done(t, &shown);
+    return PHRASE("`{:shown}`", shown);
 }
 
 /* Where the two files part. */
 static void tell_difference(struct text *t, const struct scenario *given, const struct scenario *handed_in,
                             const struct lesson_difference *d)
 {
-    if (d->handed_in == 0) {
-        text_add(t, "the file lacks ");
-        quote_line(t, given, d->given);
-    } else if (d->given == 0) {
-        text_add(t, "line ");
-        text_u64(t, d->handed_in);
-        text_add(t, " was added: ");
-        quote_line(t, handed_in, d->handed_in);
-    } else {
-        text_add(t, "line ");
-        text_u64(t, d->handed_in);
-        text_add(t, " is ");
-        quote_line(t, handed_in, d->handed_in);
-        text_add(t, " and was ");
-        quote_line(t, given, d->given);
-    }
-    text_add(t, "; the line to change is ");
-    quote_line(t, given, scenario_change(given));
+    if (d->handed_in == 0)
+        SAY(t, "the file lacks {}", quoted_line(given, d->given));
+    else if (d->given == 0)
+        SAY(t, "line {} was added: {}", d->handed_in, quoted_line(handed_in, d->handed_in));
+    else
+        SAY(t, "line {} is {} and was {}", d->handed_in, quoted_line(handed_in, d->handed_in),
+            quoted_line(given, d->given));
+    SAY(t, "; the line to change is {}", quoted_line(given, scenario_change(given)));
 }
 
 /* --- the cases that stay --------------------------------------------------------------------------------------- */
@@ -118,10 +106,8 @@ static int compare_case(struct graded *g, const struct scenario *given, uint32_t
     struct run *r = play(handed_in, name, &c, &status);
     if (r != NULL && r->digest != wanted) {
         g->grade = GRADE_OTHER_RUN;
-        text_add(&g->why, "case ");
-        text_shown(&g->why, name);
-        text_add(&g->why, " runs differently now; your line must apply only to case ");
-        text_shown(&g->why, scenario_case_name(given, (uint32_t)scenario_to_mend(given)));
+        SAY(&g->why, "case {:shown} runs differently now; your line must apply only to case {:shown}", name,
+            scenario_case_name(given, (uint32_t)scenario_to_mend(given)));
     } else if (r == NULL && status == STATUS_GOOD) {
         g->grade = GRADE_WRONG;
     }
@@ -187,8 +173,7 @@ static bool tell_failure(struct text *t, const struct compiled *given, const str
     if (r->verdict == VERDICT_ERROR) {
         outcome_error(t, &l->file, r);
     } else if (broken != NONE32) {
-        text_add(t, invariant_table[r->violation[broken].invariant].name);
-        text_add(t, ": ");
+        SAY(t, "{}: ", invariant_table[r->violation[broken].invariant].name);
         verdict_sentence(t, r, &r->violation[broken]);
     } else if (r->n_misses > 0) {
         page_miss(t, &l->file, r, &r->misses[0]);
@@ -209,9 +194,8 @@ static void judge_run(struct graded *g, const struct compiled *given, const stru
     g->digest = r->digest;
     if (gate >= 0) {
         g->grade = GRADE_LESS_GUARDED;
-        text_add(&g->why, "the line switches off ");
-        text_add(&g->why, gate_table[gate].name);
-        text_add(&g->why, gate_on(&given->model, (enum gate)gate) ? "; leave it on" : " in a different way");
+        SAY(&g->why, "the line switches off {}[?; leave it on| in a different way]", gate_table[gate].name,
+            gate_on(&given->model, (enum gate)gate));
     } else if (tell_failure(&g->why, given, l, r)) {
         g->grade = GRADE_NOT_MENDED;
     }
@@ -245,8 +229,7 @@ int grade_lesson(struct graded *g, const struct scenario *given, const struct lo
         tell_difference(&g->why, given, handed_in->scenario, &d);
     } else if (!d.changed) {
         g->grade = GRADE_UNTOUCHED;
-        text_add(&g->why, "the line to change is ");
-        quote_line(&g->why, given, scenario_change(given));
+        SAY(&g->why, "the line to change is {}", quoted_line(given, scenario_change(given)));
     } else {
         status = compare_cases(g, given, handed_in);
         if (status == STATUS_GOOD && g->grade == GRADE_MENDED)

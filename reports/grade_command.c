@@ -12,6 +12,7 @@
  */
 #include "reports/grade.h"
 #include "reports/lessons.h"
+#include "reports/template.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -92,8 +93,7 @@ static uint32_t lesson_of(const struct course *course, const char *path, const s
 
 static void add_stranger(struct sheet *sheet, const char *path)
 {
-    text_add(&sheet->others, sheet->n_others > 0 ? ", " : "");
-    text_shown(&sheet->others, path);
+    SAY(&sheet->others, "[?, ]{:shown}", sheet->n_others > 0, path);
     text_comma(&sheet->strangers);
     text_json(&sheet->strangers, path);
     sheet->n_others++;
@@ -105,9 +105,7 @@ static void add_again(struct row *row, const char *path)
     text_clear(&row->g.why);
     row->g.grade = GRADE_TWICE;
     row->g.ran = false;
-    text_shown(&row->g.why, row->path);
-    text_add(&row->g.why, " and ");
-    text_shown(&row->g.why, path);
+    SAY(&row->g.why, "{:shown} and {:shown}", row->path, path);
 }
 
 static int grade_file(const struct course *course, struct sheet *sheet, const char *path)
@@ -158,27 +156,18 @@ static void tell_row(struct course *course, const struct sheet *sheet, uint32_t 
     text_style(t, row->g.grade == GRADE_MENDED ? STYLE_GOOD : STYLE_BAD);
     text_add(t, grade_words[row->g.grade]);
     text_style(t, STYLE_PLAIN);
-    text_add(t, row->g.why.n > 0 ? ": " : "");
-    text_bytes(t, row->g.why.n > 0 ? row->g.why.bytes : "", row->g.why.n);
-    text_char(t, '\n');
+    SAY(t, "[?: ]{}\n", row->g.why.n > 0, &row->g.why);
     if (row->g.grade != GRADE_NOT_MENDED)
         return;
-    text_add(t, "    to see the run: ");
-    text_shell(t, course->o->program);
-    text_add(t, " run --case ");
-    text_shell(t, scenario_case_name(course->given[i], (uint32_t)scenario_to_mend(course->given[i])));
-    text_add(t, row->path[0] == '-' ? " -- " : " ");
-    text_shell(t, row->path);
-    text_char(t, '\n');
+    SAY(t, "    to see the run: {:shell} run --case {:shell} [?-- ]{:shell}\n", course->o->program,
+        scenario_case_name(course->given[i], (uint32_t)scenario_to_mend(course->given[i])), row->path[0] == '-',
+        row->path);
 }
 
 /* "8 of 10 lessons fixed" */
 static void tell_score(struct text *t, uint32_t mended, uint32_t asked)
 {
-    text_u64(t, mended);
-    text_add(t, " of ");
-    text_count(t, asked, "lesson", "lessons");
-    text_add(t, " fixed\n");
+    SAY(t, "{} of {#lesson|lessons} fixed\n", mended, asked);
 }
 
 static void tell_sheet(struct course *course, struct sheet *sheet)
@@ -194,11 +183,8 @@ static void tell_sheet(struct course *course, struct sheet *sheet)
     for (uint32_t i = 0; i < lessons_n; i++)
         if (is_asked(sheet, i) && !(course->o->quiet && sheet->row[i].g.grade == GRADE_MENDED))
             tell_row(course, sheet, i);
-    if (sheet->n_others > 0) {
-        text_add(t, sheet->n_others == 1 ? "  not a lesson: " : "  not lessons: ");
-        text_bytes(t, sheet->others.bytes, sheet->others.n);
-        text_char(t, '\n');
-    }
+    if (sheet->n_others > 0)
+        SAY(t, "  not [?a lesson:|lessons:] {}\n", sheet->n_others == 1, &sheet->others);
 }
 
 static void row_json(struct course *course, struct sheet *sheet, uint32_t i)
@@ -221,13 +207,10 @@ static void row_json(struct course *course, struct sheet *sheet, uint32_t i)
     else
         text_add(t, "null");
     text_key(t, "digest");
-    if (row->g.ran) {
-        text_char(t, '"');
-        text_digest(t, row->g.digest);
-        text_char(t, '"');
-    } else {
+    if (row->g.ran)
+        SAY(t, "\"{:digest}\"", row->g.digest);
+    else
         text_add(t, "null");
-    }
     text_char(t, '}');
 }
 

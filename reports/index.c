@@ -8,6 +8,7 @@
 #include "reports/embedded.h"
 #include "reports/html.h"
 #include "reports/page.h"
+#include "reports/template.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -83,8 +84,7 @@ static void broken(struct index *x, const struct run *r)
         if (r->role[i] > ROLE_UNEXPECTED)
             continue;
         const char *name = invariant_table[r->violation[i].invariant].name;
-        text_add(&x->verdicts, before);
-        text_add(&x->verdicts, name);
+        SAY(&x->verdicts, "{}{}", before, name);
         list_item(&x->words, name);
         before = ", ";
     }
@@ -92,10 +92,7 @@ static void broken(struct index *x, const struct run *r)
 
 void index_case(struct index *x, const struct run *r)
 {
-    text_add(&x->verdicts, "<li>");
-    html_text(&x->verdicts, r->c->name);
-    text_add(&x->verdicts, ": ");
-    text_add(&x->verdicts, verdict_name[r->verdict]);
+    SAY(&x->verdicts, "<li>{:html}: {}", r->c->name, verdict_name[r->verdict]);
     list_item(&x->words, verdict_name[r->verdict]);
     broken(x, r);
     text_add(&x->verdicts, r->as_expected ? "</li>" : " <b class=\"bad\">NOT as expected</b></li>");
@@ -126,11 +123,7 @@ static struct index_row *new_row(struct index *x, const char *name)
 
 static void attribute(struct text *t, const char *key, const struct text *value)
 {
-    text_add(t, " data-");
-    text_add(t, key);
-    text_add(t, "=\"");
-    html_bytes(t, value->n > 0 ? value->bytes : "", value->n);
-    text_char(t, '"');
+    SAY(t, " data-{}=\"{:html}\"", key, value);
 }
 
 /* What a scenario can be filtered by; the deciding gate is among its gates. */
@@ -151,11 +144,7 @@ static void attributes(struct index *x, struct text *t, const struct scenario *s
     text_done(t, &system);
 }
 
-static void cell(struct text *t, const char *string)
-{
-    text_add(t, "</td><td>");
-    html_text(t, string == NULL ? "" : string);
-}
+static void cell(struct text *t, const char *string) { SAY(t, "</td><td>{:html}", string); }
 
 void index_add(struct index *x, const struct scenario *s, const char *name)
 {
@@ -166,21 +155,11 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
     int32_t gate = scenario_decided_by(s);
     text_add(t, "<tr");
     attributes(x, t, s);
-    text_add(&row->link, "<a href=\"");
-    html_link(&row->link, name);
-    text_add(&row->link, "\">");
-    html_text(&row->link, scenario_title(s));
-    text_add(&row->link, "</a>");
-    text_add(t, "><td>");
-    text_add(t, text_c(&row->link));
-    if (scenario_lesson(s) != NULL) {
-        text_add(t, "<p>");
-        html_text(t, scenario_lesson(s));
-        text_add(t, "</p>");
-    }
-    text_add(t, "</td><td><ul>");
-    text_bytes(t, x->verdicts.n > 0 ? x->verdicts.bytes : "", x->verdicts.n);
-    text_add(t, "</ul>");
+    SAY(&row->link, "<a href=\"{:link}\">{:html}</a>", name, scenario_title(s));
+    SAY(t, "><td>{}", &row->link);
+    if (scenario_lesson(s) != NULL)
+        SAY(t, "<p>{:html}</p>", scenario_lesson(s));
+    SAY(t, "</td><td><ul>{}</ul>", &x->verdicts);
     cell(t, gate >= 0 ? gate_table[gate].name : "");
     cell(t, scenario_source(s));
     text_add(t, "</td></tr>\n");
@@ -194,11 +173,7 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
 
 void index_also(struct index *x, const char *link, const char *words)
 {
-    text_add(&x->also, "<li><a href=\"");
-    html_link(&x->also, link);
-    text_add(&x->also, "\">");
-    html_text(&x->also, words);
-    text_add(&x->also, "</a></li>\n");
+    SAY(&x->also, "<li><a href=\"{:link}\">{:html}</a></li>\n", link, words);
     x->failed = x->failed || x->also.failed;
 }
 
@@ -268,22 +243,16 @@ static void put_head(struct text *t, const struct index *x)
     text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
     text_add(t, "</style>\n</head>\n<body class=\"index\">\n");
     index_front(t, x);
-    text_add(t, "<h2>All scenarios</h2>\n<p>");
-    text_count(t, x->n, "scenario", "scenarios");
-    text_add(t, ", ");
-    text_count(t, x->cases, "case", "cases");
-    text_add(t, ": ");
-    if (x->unexpected == 0) {
-        text_add(t, "all as expected");
-    } else {
-        text_u64(t, x->unexpected);
-        text_add(t, " not as expected");
-    }
-    text_add(t, ". Each scenario shows a lock or a job queue in trouble. Its cases run the same story with different "
-                "safeguards switched on.</p>\n");
-    text_add(t, x->incidents > 0 && x->unexpected == 0 ? "<details id=\"list\">" : "<details id=\"list\" open>");
-    text_add(t, "<summary>The list, by folder</summary>\n<form id=\"filters\" hidden></form>\n<p id=\"shown\" "
-                "role=\"status\"></p>\n");
+    SAY(t,
+        "<h2>All scenarios</h2>\n"
+        "<p>{#scenario|scenarios}, {#case|cases}: [?all|{} not] as expected. Each scenario shows a lock or a job queue "
+        "in trouble. Its cases run the same story with different safeguards switched on.</p>\n",
+        x->n, x->cases, x->unexpected == 0, x->unexpected);
+    SAY(t,
+        "<details id=\"list\"[? open]><summary>The list, by folder</summary>\n"
+        "<form id=\"filters\" hidden></form>\n"
+        "<p id=\"shown\" role=\"status\"></p>\n",
+        x->incidents == 0 || x->unexpected > 0);
 }
 
 static void put_section(struct text *t, const char *name, size_t n)
@@ -309,8 +278,7 @@ void index_end(struct index *x, struct text *out)
         text_bytes(out, x->row[i].html.n > 0 ? x->row[i].html.bytes : "", x->row[i].html.n);
         out->failed = out->failed || x->row[i].html.failed;
     }
-    text_add(out, x->n > 0 ? "</tbody></table>\n</section>\n" : "");
-    text_add(out, "</details>\n</main>\n<script>\n");
+    SAY(out, "[?</tbody></table>\n</section>\n]</details>\n</main>\n<script>\n", x->n > 0);
     text_bytes(out, (const char *)embedded_index_js, embedded_index_js_n);
     text_add(out, "</script>\n</body>\n</html>\n");
     out->failed = out->failed || x->failed;

@@ -6,6 +6,7 @@
 #include "reports/html.h"
 #include "reports/index.h"
 #include "reports/lesson_report.h"
+#include "reports/template.h"
 #include "reports/timeline_svg.h"
 
 #include <string.h>
@@ -60,15 +61,9 @@ void index_story(struct index *x, const struct scenario *s, const struct run *r,
     text_add(t, "<figure>\n");
     timeline_svg(t, r, SVG_WIDE);
     timeline_svg(t, r, SVG_NARROW);
-    text_add(t, "<figcaption><b>");
-    html_text(t, scenario_title(s));
-    text_add(t, "</b><br>");
+    SAY(t, "<figcaption><b>{:html}</b><br>", scenario_title(s));
     timeline_caption(t, r);
-    text_add(t, " <a href=\"");
-    html_link(t, name);
-    text_add(t, "#case=");
-    html_link(t, r->c->name);
-    text_add(t, "\">Step through it</a></figcaption>\n</figure>\n");
+    SAY(t, " <a href=\"{:link}#case={:link}\">Step through it</a></figcaption>\n</figure>\n", name, r->c->name);
     x->failed = x->failed || t->failed;
 }
 
@@ -76,16 +71,16 @@ static void put_ways(struct text *t, const struct index *x)
 {
     text_add(t, "<nav class=\"ways\">\n<div><b>Try your own lock</b><code>fencepost new redis-lock &gt; my.fence</code>"
                 "<code>fencepost run my.fence</code></div>\n");
-    if (x->lessons > 0) {
-        text_add(t, "<a href=\"" LESSON_LIST "\"><b>Start with lesson 1</b>");
-        text_count(t, x->lessons, "lesson", "lessons");
-        text_add(t, " with worksheets and answers. Predict the failure, then fix it.</a>\n");
-    }
-    if (x->incidents > 0) {
-        text_add(t, "<a href=\"#incidents\"><b>Find your failure</b>");
-        text_count(t, x->incidents, "incident", "incidents");
-        text_add(t, " from bug reports, post-mortems and manuals, by system.</a>\n");
-    }
+    if (x->lessons > 0)
+        SAY(t,
+            "<a href=\"{}\"><b>Start with lesson 1</b>{#lesson|lessons} with worksheets and answers. Predict the "
+            "failure, then fix it.</a>\n",
+            LESSON_LIST, x->lessons);
+    if (x->incidents > 0)
+        SAY(t,
+            "<a href=\"#incidents\"><b>Find your failure</b>{#incident|incidents} from bug reports, post-mortems and "
+            "manuals, by system.</a>\n",
+            x->incidents);
     text_add(t, "</nav>\n");
 }
 
@@ -95,15 +90,9 @@ static void put_system(struct text *t, const struct index *x, const char *system
     for (uint32_t i = 0; i < x->n; i++) {
         if (x->row[i].incident_of != system)
             continue;
-        if (n++ == 0) {
-            text_add(t, "<section><h3>");
-            text_add(t, system);
-            text_add(t, "</h3><ul>\n");
-        }
-        text_add(t, "<li>");
-        text_add(t, text_c(&x->row[i].link));
-        text_add(t, "</li>\n");
-        t->failed = t->failed || x->row[i].link.failed;
+        if (n++ == 0)
+            SAY(t, "<section><h3>{}</h3><ul>\n", system);
+        SAY(t, "<li>{}</li>\n", &x->row[i].link);
     }
     text_add(t, n > 0 ? "</ul></section>\n" : "");
 }
@@ -114,11 +103,8 @@ void index_front(struct text *t, const struct index *x)
                 "does so in production.</p>\n");
     text_bytes(t, x->story.n > 0 ? x->story.bytes : "", x->story.n);
     put_ways(t, x);
-    if (x->also.n > 0) {
-        text_add(t, "<ul class=\"also\">\n");
-        text_bytes(t, x->also.bytes, x->also.n);
-        text_add(t, "</ul>\n");
-    }
+    if (x->also.n > 0)
+        SAY(t, "<ul class=\"also\">\n{}</ul>\n", &x->also);
     text_add(t, "</header>\n<main>\n");
     if (x->incidents == 0)
         return;

@@ -7,6 +7,7 @@
  */
 #include "reports/export.h"
 #include "reports/export_run.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -39,22 +40,13 @@ static void attribute(struct text *t, const char *name, const char *value)
 {
     struct text shown = {0};
     text_shown(&shown, value == NULL ? "" : value);
-    text_char(t, ' ');
-    text_add(t, name);
-    text_add(t, "=\"");
+    SAY(t, " {}=\"", name);
     escaped(t, shown.bytes, shown.n);
     text_char(t, '"');
     text_done(t, &shown);
 }
 
-static void number(struct text *t, const char *name, uint64_t n)
-{
-    text_char(t, ' ');
-    text_add(t, name);
-    text_add(t, "=\"");
-    text_u64(t, n);
-    text_char(t, '"');
-}
+static void number(struct text *t, const char *name, uint64_t n) { SAY(t, " {}=\"{}\"", name, n); }
 
 static void counts(struct text *t, uint64_t n, uint64_t failed, uint64_t wrong)
 {
@@ -67,8 +59,7 @@ static void counts(struct text *t, uint64_t n, uint64_t failed, uint64_t wrong)
 static void trouble(struct text *t, const struct test_point *point)
 {
     const char *element = point->status == STATUS_WRONG ? "error" : "failure";
-    text_add(t, ">\n      <");
-    text_add(t, element);
+    SAY(t, ">\n      <{}", element);
     attribute(t, "message", point->message);
     attribute(t, "type", element);
     text_char(t, '>');
@@ -78,9 +69,7 @@ static void trouble(struct text *t, const struct test_point *point)
         escaped(t, point->again, strlen(point->again));
         text_char(t, '\n');
     }
-    text_add(t, "</");
-    text_add(t, element);
-    text_add(t, ">\n    </testcase>\n");
+    SAY(t, "</{}>\n    </testcase>\n", element);
 }
 
 void junit_case(struct text *t, const struct test_point *point)

@@ -9,6 +9,7 @@
 #include "reports/page.h"
 #include "reports/problem.h"
 #include "reports/prose.h"
+#include "reports/template.h"
 #include "reports/verdict.h"
 #include "scenarios/files.h"
 
@@ -20,10 +21,7 @@
 
 static void begin_article(struct text *t, const struct lesson_page *x, const char *what)
 {
-    text_add(t, "<article>\n<h1>");
-    html_text(t, x->title);
-    text_add(t, what);
-    text_add(t, "</h1>\n");
+    SAY(t, "<article>\n<h1>{:html}{}</h1>\n", x->title, what);
 }
 
 /* A section of the words between two pieces of HTML. False: there is no such section, and nothing was added. */
@@ -33,11 +31,8 @@ static bool put_section(struct text *t, const struct lesson_page *x, const char 
     struct text words = {0};
     prose_add(&words, x->words, x->n_words, heading);
     bool any = words.n > 0;
-    if (any) {
-        text_add(t, before);
-        text_bytes(t, words.bytes, words.n);
-        text_add(t, after);
-    }
+    if (any)
+        SAY(t, "{}{}{}", before, &words, after);
     text_done(t, &words);
     return any;
 }
@@ -49,55 +44,35 @@ void lesson_page_about(struct text *t, const struct lesson_page *x)
 
 static void put_summary(struct text *t, const struct lesson_page *x)
 {
-    if (scenario_lesson(x->file->scenario) == NULL)
-        return;
-    text_add(t, "<h2>Remember</h2>\n<p>");
-    html_text(t, scenario_lesson(x->file->scenario));
-    text_add(t, "</p>\n");
+    SAY(t, "[<h2>Remember</h2>\n<p>{:html}</p>\n]", scenario_lesson(x->file->scenario));
 }
 
 void lesson_page_link(struct text *t, const char *name, const char *fragment, const char *words)
 {
-    text_add(t, "<a href=\"");
-    html_link(t, name);
-    text_add(t, fragment);
-    text_add(t, "\">");
-    html_text(t, words);
-    text_add(t, "</a>");
+    SAY(t, "<a href=\"{:link}{}\">{:html}</a>", name, fragment, words);
 }
 
 static void put_source(struct text *t, const struct lesson_page *x)
 {
     if (scenario_source(x->file->scenario) == NULL)
         return;
-    text_add(t, "<p class=\"source\">Source: ");
-    html_text(t, scenario_source(x->file->scenario));
-    text_add(t, ". We chose the times, tokens and names that the source does not give.</p>\n");
+    SAY(t,
+        "<p class=\"source\">Source: {:html}. We chose the times, tokens and names that the source does not "
+        "give.</p>\n",
+        scenario_source(x->file->scenario));
 }
 
 /* fencepost WORDS PATH */
 static void put_command(struct text *t, const struct lesson_page *x, const char *words)
 {
-    struct text command = {0};
-    text_add(&command, "fencepost ");
-    text_add(&command, words);
-    text_add(&command, x->path[0] == '-' ? " -- " : " ");
-    text_shell(&command, x->path);
-    html_bytes(t, command.n > 0 ? command.bytes : "", command.n);
-    text_char(t, '\n');
-    text_done(t, &command);
+    SAY(t, "fencepost {:html} [?-- ]{:html}\n", words, x->path[0] == '-', PHRASE("{:shell}", x->path));
 }
 
 /* Whoever edits the file itself has no lesson left, and a library that is installed cannot be edited. */
 static void put_copy(struct text *t, const struct lesson_page *x)
 {
-    struct text command = {0};
     char place[PLACE_BYTES];
-    text_add(&command, x->path[0] == '-' ? "cp -- " : "cp ");
-    text_shell(&command, file_on_disk(x->path, place));
-    html_bytes(t, command.n > 0 ? command.bytes : "", command.n);
-    text_add(t, " mine.fence\n");
-    text_done(t, &command);
+    SAY(t, "cp [?-- ]{:html} mine.fence\n", x->path[0] == '-', PHRASE("{:shell}", file_on_disk(x->path, place)));
 }
 
 /* The line of the file without its indentation. */
@@ -189,9 +164,7 @@ static void put_events(struct text *t, const struct run *r, ns from, ns to, uint
             continue;
         if (++shown > most)
             continue;
-        text_add(t, "<tr><td>");
-        text_time(t, records[i].at);
-        text_add(t, "<td>");
+        SAY(t, "<tr><td>{:time}<td>", records[i].at);
         struct text event = {0};
         lesson_event(&event, r, &records[i]);
         html_text(t, text_c(&event));
@@ -201,9 +174,7 @@ static void put_events(struct text *t, const struct run *r, ns from, ns to, uint
     text_add(t, "</tbody></table>\n");
     if (shown <= most)
         return;
-    text_add(t, "<p>The timeline shows ");
-    text_u64(t, shown - most);
-    text_add(t, " more.</p>\n");
+    SAY(t, "<p>The timeline shows {} more.</p>\n", shown - most);
 }
 
 /* --- questions ----------------------------------------------------------------------------------- */
@@ -214,18 +185,11 @@ static void put_question(struct text *t, const struct lesson_page *x, uint32_t i
     const struct compiled *c = x->before->c;
     const struct ask *ask = &c->asks[i];
     text_add(t, "<li><p>");
-    if (i == 0 || ask->at != ask[-1].at) {
-        text_add(t, "The time is ");
-        text_time(t, ask->at);
-        text_add(t, ". ");
-    }
-    html_text(t, line_name(&c->sim, ask->question));
-    text_add(t, "</p>\n<ul class=\"choices\">\n");
-    for (uint32_t k = 0; k < ask->n_choices; k++) {
-        text_add(t, "<li>");
-        html_text(t, line_name(&c->sim, c->choices[ask->first_choice + k].text));
-        text_add(t, "</li>\n");
-    }
+    if (i == 0 || ask->at != ask[-1].at)
+        SAY(t, "The time is {:time}. ", ask->at);
+    SAY(t, "{:html}</p>\n<ul class=\"choices\">\n", line_name(&c->sim, ask->question));
+    for (uint32_t k = 0; k < ask->n_choices; k++)
+        SAY(t, "<li>{:html}</li>\n", line_name(&c->sim, c->choices[ask->first_choice + k].text));
     text_add(t, "</ul></li>\n");
 }
 
@@ -241,9 +205,7 @@ static void put_questions(struct text *t, const struct lesson_page *x)
 
 static void put_heading(struct text *t, const struct lesson_page *x, const char *heading)
 {
-    text_add(t, "<h2>");
-    text_add(t, heading);
-    text_add(t, "</h2>\n");
+    SAY(t, "<h2>{}</h2>\n", heading);
     prose_add(t, x->words, x->n_words, heading);
 }
 
@@ -263,9 +225,7 @@ static void put_predict(struct text *t, const struct lesson_page *x)
 
 static void put_run(struct text *t, const struct lesson_page *x)
 {
-    struct text trace = {0};
-    text_add(&trace, "trace --case ");
-    text_shell(&trace, x->before->c->name);
+    struct text trace = PHRASE("trace --case {:shell}", x->before->c->name);
     put_heading(t, x, "Run");
     text_add(t, "<pre>");
     put_command(t, x, "run");
@@ -283,9 +243,8 @@ static void put_change(struct text *t, const struct lesson_page *x)
     put_heading(t, x, "Change one line");
     text_add(t, "<pre>");
     put_line(t, line, n, true);
-    text_add(t, "</pre>\n<p>This is line ");
-    text_u64(t, scenario_change(x->file->scenario));
-    text_add(t, ". Copy the file, change only this line, and check your fix:</p>\n<pre>");
+    SAY(t, "</pre>\n<p>This is line {}. Copy the file, change only this line, and check your fix:</p>\n<pre>",
+        scenario_change(x->file->scenario));
     put_copy(t, x);
     text_add(t, "fencepost run --grade mine.fence\n</pre>\n");
 }
@@ -296,14 +255,10 @@ static void put_reach(struct text *t, const struct lesson_page *x)
     if (scenario_reach(x->file->scenario) == NULL)
         return;
     text_add(t, "<h2>Go further</h2>\n");
-    if (!put_section(t, x, "", "Reach", "")) {
-        text_add(t, "<p>");
-        html_text(t, scenario_reach_words(x->file->scenario));
-        text_add(t, "</p>\n");
-    }
+    if (!put_section(t, x, "", "Reach", ""))
+        SAY(t, "<p>{:html}</p>\n", scenario_reach_words(x->file->scenario));
     text_add(t, "<pre>");
-    text_add(&words, "fuzz --reach ");
-    text_add(&words, scenario_reach(x->file->scenario));
+    SAY(&words, "fuzz --reach {}", scenario_reach(x->file->scenario));
     put_command(t, x, text_c(&words));
     text_add(t, "</pre>\n");
     text_done(t, &words);
@@ -329,9 +284,7 @@ void lesson_page_read(struct text *t, const struct lesson_page *x)
 /* Room to write in. */
 static void put_room(struct text *t, const char *label, uint32_t lines)
 {
-    text_add(t, "<p class=\"room\">");
-    text_add(t, label);
-    text_add(t, "</p>\n");
+    SAY(t, "<p class=\"room\">{}</p>\n", label);
     for (uint32_t i = 0; i < lines; i++)
         text_add(t, "<div class=\"rule\"></div>\n");
 }
@@ -366,18 +319,18 @@ void lesson_page_worksheet(struct text *t, const struct lesson_page *x)
 static void put_answer(struct text *t, const struct run *r, uint32_t i)
 {
     uint32_t k = r == NULL || i >= r->c->n_asks ? NONE32 : run_answer(r, i);
-    text_add(t, "<td>");
-    html_text(t, k == NONE32 ? "" : line_name(&r->c->sim, r->c->choices[k].text));
+    SAY(t, "<td>{:html}", k == NONE32 ? "" : line_name(&r->c->sim, r->c->choices[k].text));
 }
 
 static void put_answers(struct text *t, const struct lesson_page *x)
 {
     const struct compiled *c = x->before->c;
-    text_add(t, "<table><thead><tr><th scope=\"col\">Question<th scope=\"col\">Answer");
-    text_add(t, x->mended != NULL ? "<th scope=\"col\">With the fix</thead><tbody>\n" : "</thead><tbody>\n");
+    SAY(t,
+        "<table><thead><tr><th scope=\"col\">Question<th scope=\"col\">Answer[?<th scope=\"col\">With the "
+        "fix]</thead><tbody>\n",
+        x->mended != NULL);
     for (uint32_t i = 0; i < c->n_asks; i++) {
-        text_add(t, "<tr><td>");
-        html_text(t, line_name(&c->sim, c->asks[i].question));
+        SAY(t, "<tr><td>{:html}", line_name(&c->sim, c->asks[i].question));
         put_answer(t, x->before, i);
         if (x->mended != NULL)
             put_answer(t, x->mended, i);
@@ -394,11 +347,7 @@ static void put_violations(struct text *t, const struct run *r)
             continue;
         struct text s = {0};
         verdict_sentence(&s, r, &r->violation[i]);
-        text_add(t, "<li>");
-        text_add(t, invariant_table[r->violation[i].invariant].name);
-        text_add(t, ": ");
-        html_bytes(t, s.n > 0 ? s.bytes : "", s.n);
-        text_add(t, "</li>\n");
+        SAY(t, "<li>{}: {:html}</li>\n", invariant_table[r->violation[i].invariant].name, &s);
         text_done(t, &s);
     }
     text_add(t, "</ul>\n");

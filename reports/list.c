@@ -7,6 +7,7 @@
 #include "reports/front.h"
 #include "reports/situations.h"
 
+#include "reports/template.h"
 #include "scenarios/language/scenario.h"
 
 #include <stdlib.h>
@@ -45,8 +46,7 @@ static void group(struct text *t, enum word_group g)
             continue;
         text_add(t, "  ");
         text_pad(t, w[i].name, (int)width);
-        text_add(t, "  ");
-        text_add(t, w[i].sentence);
+        SAY(t, "  {}", w[i].sentence);
         text_add(t, w[i].built                  ? "\n"
                     : w[i].group == WORDS_VERBS ? " (a note: no fault can wait for it)\n"
                                                 : " (not in this version yet)\n");
@@ -69,8 +69,7 @@ static void line(struct text *t, const char *label, const char *what)
         return;
     text_add(t, "  ");
     text_pad(t, label, 12);
-    text_add(t, what);
-    text_char(t, '\n');
+    SAY(t, "{}\n", what);
 }
 
 /* What a gate does, and what happens without it, are two lines; elsewhere they are one. */
@@ -104,8 +103,7 @@ static void one(struct text *t, const struct word *w)
     text_style(t, STYLE_BOLD);
     text_add(t, w->name);
     text_style(t, STYLE_PLAIN);
-    text_add(t, " (");
-    text_add(t, word_group_title((enum word_group)w->group));
+    SAY(t, " ({}", word_group_title((enum word_group)w->group));
     text_add(t, w->built                  ? ")\n"
                 : w->group == WORDS_VERBS ? "), a note: no fault can wait for it\n"
                                           : "), not in this version yet\n");
@@ -129,9 +127,7 @@ static void formats(struct text *t)
     for (int i = 0; i < FORMATS; i++) {
         text_add(t, "  ");
         text_pad(t, format_table[i].name, 8);
-        text_add(t, "  ");
-        text_add(t, format_table[i].sentence);
-        text_char(t, '\n');
+        SAY(t, "  {}\n", format_table[i].sentence);
     }
 }
 
@@ -148,9 +144,7 @@ static void situations(struct text *t)
         text_add(t, "  ");
         text_pad(t, situation_name(i), 46);
         situation_words(t, i);
-        text_add(t, situation_never(i) != NULL ? " (never: " : "");
-        text_add(t, situation_never(i) != NULL ? situation_never(i) : "");
-        text_add(t, situation_never(i) != NULL ? ")\n" : "\n");
+        SAY(t, "[ (never: {})]\n", situation_never(i));
     }
 }
 

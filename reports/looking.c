@@ -15,6 +15,7 @@
 
 #include "fuzz/shard.h"
 #include "reports/bench.h"
+#include "reports/template.h"
 
 /* --- options ---------------------------------------------------------------------------------------------- */
 
@@ -371,38 +372,24 @@ bool looking_goes_on(const struct options *o, int status)
 
 void looking_add_options(struct text *t, const struct options *o)
 {
-    for (uint32_t i = 0; i < o->n_settings; i++) {
-        text_add(t, " --set ");
-        text_shell(t, o->setting[i].name);
-        text_char(t, '=');
-        text_shell(t, o->setting[i].value);
-    }
+    for (uint32_t i = 0; i < o->n_settings; i++)
+        SAY(t, " --set {:shell}={:shell}", o->setting[i].name, o->setting[i].value);
     bool all = front_without_all(o);
     text_add(t, all ? " --without all" : "");
     for (uint32_t g = 0; g < GATES; g++)
-        if (((all ? 0 : o->without) | o->put_back) >> g & 1) {
-            text_add(t, o->put_back >> g & 1 ? " --with " : " --without ");
-            text_add(t, gate_table[g].name);
-        }
+        if (((all ? 0 : o->without) | o->put_back) >> g & 1)
+            SAY(t, " [?--with|--without] {}", o->put_back >> g & 1, gate_table[g].name);
     for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (o->look.find >> i & 1) {
-            text_add(t, " --find ");
-            text_add(t, invariant_table[i].name);
-        }
+        if (o->look.find >> i & 1)
+            SAY(t, " --find {}", invariant_table[i].name);
     for (uint32_t i = 0; i < SITUATION_CELLS; i++)
-        if (situation_has(&o->look.reach, i)) {
-            text_add(t, " --reach ");
-            text_add(t, situation_name(i));
-        }
-    if (o->look.rediscover > 0) {
-        text_add(t, " --rediscover ");
-        text_add(t, rediscover_name[o->look.rediscover - 1]);
-    }
+        if (situation_has(&o->look.reach, i))
+            SAY(t, " --reach {}", situation_name(i));
+    if (o->look.rediscover > 0)
+        SAY(t, " --rediscover {}", rediscover_name[o->look.rediscover - 1]);
     for (int i = 0; i < ARMS; i++)
-        if (o->look.arms == 1u << i) {
-            text_add(t, " --strategy ");
-            text_add(t, arm_name[i]);
-        }
+        if (o->look.arms == 1u << i)
+            SAY(t, " --strategy {}", arm_name[i]);
 }
 
 /* --- records of shards ---------------------------------------------------------------------------- */

@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 
 #include "reports/folder.h"
+#include "reports/template.h"
 
 /* The folder of a file's name; "." where it names none. False: it is too long. */
 static bool folder_of(const char *path, char *out, size_t size)
@@ -76,12 +77,11 @@ static int write_output(const char *path, const struct text *t)
 
 void looking_add_limits(struct text *t, const struct space *sp)
 {
-    text_add(t, "  The search chose from ");
-    text_count(t, sp->n_offers, "possible fault", "possible faults");
-    text_add(t, sp->said ? " (the `may` lines)" : " (all but `losing everything`)");
-    text_add(t, ", within ");
-    text_duration(t, sp->horizon);
-    text_add(t, " of simulated time.\n  It did not reorder events that happen at the same instant.\n");
+    SAY(t,
+        "  The search chose from {#possible fault|possible faults} [?(the `may` lines)|(all but `losing everything`)], "
+        "within {:duration} of simulated time.\n"
+        "  It did not reorder events that happen at the same instant.\n",
+        sp->n_offers, sp->said, sp->horizon);
 }
 
 /* What cannot be written where it should go is not lost. */

@@ -8,6 +8,7 @@
 
 #include "reports/looking.h"
 #include "reports/reason.h"
+#include "reports/template.h"
 
 #define SCENARIO_CASES_MAX 64
 
@@ -23,16 +24,9 @@ static void add_command(struct text *t, const struct target *target, const struc
     *other = *o;
     other->without |= gates;
     other->put_back &= ~gates;
-    text_add(t, faults == NONE32 ? "fencepost fuzz " : "fencepost exhaust ");
-    text_shell(t, target->l->file.path);
-    text_add(t, " --case ");
-    text_shell(t, target->name);
+    SAY(t, "fencepost [?fuzz|exhaust] {:shell} --case {:shell}", faults == NONE32, target->l->file.path, target->name);
     looking_add_options(t, other);
-    if (faults != NONE32) {
-        text_add(t, " --faults ");
-        text_u64(t, faults);
-    }
-    text_char(t, '\n');
+    SAY(t, "[? --faults {}]\n", faults != NONE32, faults);
     free(other);
 }
 
@@ -65,11 +59,8 @@ static void add_notes(struct text *t, const struct target *target)
     struct run *r = run_case(target->sp->whole, &changed);
     if (r != NULL)
         reason_read_trace(&reason, r);
-    for (uint32_t i = 0; i < reason.n_notes; i++) {
-        text_add(t, "  Note: without any added fault, ");
-        text_add(t, text_c(&reason.note[i]));
-        text_add(t, ".\n");
-    }
+    for (uint32_t i = 0; i < reason.n_notes; i++)
+        SAY(t, "  Note: without any added fault, {}.\n", &reason.note[i]);
     t->failed |= r == NULL;
     reason_done(t, &reason);
     run_free(r);
@@ -107,13 +98,9 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
     add_skipped(t, target, o);
     add_notes(t, target);
     for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
-        text_add(t, "  ");
-        text_add(t, gate_table[g].name);
-        text_add(t, " was needed in ");
-        text_grouped(t, needed.in[g]);
-        text_add(t, " of ");
-        text_grouped(t, needed.schedules);
-        text_add(t, " sampled schedules: does your system have it? If not:\n      ");
+        SAY(t,
+            "  {} was needed in {:grouped} of {:grouped} sampled schedules: does your system have it? If not:\n      ",
+            gate_table[g].name, needed.in[g], needed.schedules);
         add_command(t, target, o, faults, UINT32_C(1) << g);
         needed.in[g] = 0;
     }

@@ -5,6 +5,7 @@
 #include "reports/line.h"
 #include "reports/page.h"
 #include "reports/problem.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -12,17 +13,8 @@
 
 static void stated(struct text *t, const struct compiled *c, const struct expected_violation *e)
 {
-    text_add(t, invariant_table[e->invariant].name);
-    if (e->by != NONE16) {
-        text_add(t, " by ");
-        text_shown(t, line_name(&c->sim, e->by));
-    }
-    if (e->from >= 0) {
-        text_add(t, " at ");
-        text_duration(t, e->from);
-        text_add(t, "..");
-        text_duration(t, e->to);
-    }
+    SAY(t, "{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, invariant_table[e->invariant].name, e->by,
+        e->from >= 0, e->from, e->to);
 }
 
 void page_expects(struct text *t, const struct compiled *c)
@@ -33,12 +25,9 @@ void page_expects(struct text *t, const struct compiled *c)
         stated(t, c, &c->expected[i]);
     }
     text_add(t, c->to_mend ? " until mended" : "");
-    for (int i = 0; i < INVARIANTS && !c->violates; i++) {
-        if (!(c->signs >> i & 1))
-            continue;
-        text_add(t, " and ");
-        text_add(t, invariant_table[i].name);
-    }
+    for (int i = 0; i < INVARIANTS && !c->violates; i++)
+        if (c->signs >> i & 1)
+            SAY(t, " and {}", invariant_table[i].name);
 }
 
 static void options_of(const struct model_plan *p, void (*each)(struct text *t, const char *word), struct text *t)
@@ -78,9 +67,7 @@ void page_miss(struct text *t, const struct outcome_file *f, const struct run *r
     }
     while (n > 0 && (line[n - 1] == ' ' || line[n - 1] == '\r'))
         n--;
-    text_add(t, "line ");
-    text_u64(t, number);
-    text_add(t, ": ");
+    SAY(t, "line {}: ", number);
     text_bytes(t, line == NULL ? "" : line, line == NULL ? 0 : n);
     text_add(t, ": found ");
     outcome_found(t, r, m);
@@ -88,120 +75,39 @@ void page_miss(struct text *t, const struct outcome_file *f, const struct run *r
 
 /* --- a bar ------------------------------------------------------------------------------------------- */
 
-struct said {
-    struct text *t;
-    const struct timeline *line;
-    const struct bar *b;
-};
-
-static void name(const struct said *s, name_id id)
+static const char *bar_words(enum bar_kind kind)
 {
-    text_shown(s->t, id == NONE16 ? "" : line_name(&s->line->run->c->sim, id));
-}
-
-static void who(const struct said *s)
-{
-    if (s->b->who == NONE16)
-        text_add(s->t, "somebody");
-    else
-        name(s, s->line->lanes[s->b->who].name);
-}
-
-static void lane(const struct said *s) { name(s, s->line->lanes[s->b->lane].name); }
-
-static void value(const struct said *s, struct value v) { line_value(s->t, &s->line->run->c->sim, v); }
-
-/* ", token 1" */
-static void token(const struct said *s, const char *word)
-{
-    if (s->b->token.tag == TAG_NONE)
-        return;
-    text_add(s->t, word);
-    value(s, s->b->token);
-}
-
-/* WHO does OBJECT, token 1 */
-static void does(const struct said *s, const char *verb)
-{
-    who(s);
-    text_add(s->t, verb);
-    name(s, s->b->of);
-    token(s, ", token ");
-}
-
-static void votes(const struct said *s)
-{
-    lane(s);
-    text_add(s->t, " votes for ");
-    who(s);
-    token(s, ", epoch ");
-}
-
-static void attempt(const struct said *s)
-{
-    does(s, " runs ");
-    text_add(s->t, s->b->lapsed ? "; its lease is over" : "");
-}
-
-static void state(const struct said *s, const char *word, bool by)
-{
-    name(s, s->b->of);
-    text_add(s->t, word);
-    if (!by || s->b->who == NONE16)
-        return;
-    text_add(s->t, ", by ");
-    who(s);
-}
-
-static void mark(const struct said *s)
-{
-    text_add(s->t, "the highest token seen");
-    text_add(s->t, s->b->of == NONE16 ? "" : " from ");
-    name(s, s->b->of);
-    text_add(s->t, " rises to ");
-    value(s, s->b->token);
-}
-
-static void stopped(const struct said *s, const char *word)
-{
-    if (s->b->of != NONE16)
-        name(s, s->b->of);
-    else
-        lane(s);
-    text_add(s->t, word);
-}
-
-static void quantity(const struct said *s, const char *before, const char *behind)
-{
-    lane(s);
-    text_add(s->t, before);
-    value(s, s->b->value);
-    text_add(s->t, behind);
+    switch (kind) {
+    case BAR_HOLDS: return "{who:name} holds {of}[, token {token}]";
+    case BAR_VOTES: return "{lane} votes for {who:name}[, epoch {token}]";
+    case BAR_ATTEMPT: return "{who:name} runs {of}[, token {token}][; {lapsed}]";
+    case BAR_WAITING: return "{of} can be claimed";
+    case BAR_DONE: return "{of} is done[, by {who:name}]";
+    case BAR_DEAD: return "{of} is given up";
+    case BAR_VALUE: return "{value}";
+    case BAR_MARK: return "the highest token seen[ from {of}] rises to {token}";
+    case BAR_BELIEVES: return "{who:name} thinks it holds {of}[, token {token}]";
+    case BAR_HAS: return "{who:name} has {of}[, token {token}]";
+    case BAR_ACTS: return "{who:name} acts as the holder of {of}[, token {token}]";
+    case BAR_WORKS: return "{lane} works for {value}";
+    case BAR_WAITS: return "{who:name} waits for {of}[, token {token}]";
+    case BAR_PAUSED: return "[{of}|{lane}] is paused";
+    case BAR_SUSPENDED: return "[{of}|{lane}]'s machine is suspended";
+    case BAR_DOWN: return "[{of}|{lane}] is down";
+    case BAR_SLOW: return "{lane} answers {value} late";
+    case BAR_PARTITION:
+    case BAR_CUT: return "{of}";
+    case BAR_KINDS: break;
+    }
+    return "";
 }
 
 void page_bar(struct text *t, const struct timeline *line, const struct bar *b)
 {
-    const struct said s = {t, line, b};
-    switch ((enum bar_kind)b->kind) {
-    case BAR_HOLDS: does(&s, " holds "); break;
-    case BAR_VOTES: votes(&s); break;
-    case BAR_ATTEMPT: attempt(&s); break;
-    case BAR_WAITING: state(&s, " can be claimed", false); break;
-    case BAR_DONE: state(&s, " is done", true); break;
-    case BAR_DEAD: state(&s, " is given up", false); break;
-    case BAR_VALUE: value(&s, b->value); break;
-    case BAR_MARK: mark(&s); break;
-    case BAR_BELIEVES: does(&s, " thinks it holds "); break;
-    case BAR_HAS: does(&s, " has "); break;
-    case BAR_ACTS: does(&s, " acts as the holder of "); break;
-    case BAR_WORKS: quantity(&s, " works for ", ""); break;
-    case BAR_WAITS: does(&s, " waits for "); break;
-    case BAR_PAUSED: stopped(&s, " is paused"); break;
-    case BAR_SUSPENDED: stopped(&s, "'s machine is suspended"); break;
-    case BAR_DOWN: stopped(&s, " is down"); break;
-    case BAR_SLOW: quantity(&s, " answers ", " late"); break;
-    case BAR_PARTITION:
-    case BAR_CUT: name(&s, b->of); break;
-    case BAR_KINDS: break;
-    }
+    const struct sim_plan *plan = &line->run->c->sim;
+    name_id who = b->who == NONE16 ? NONE16 : line->lanes[b->who].name;
+    name_id lane = b->lane == NONE16 ? NONE16 : line->lanes[b->lane].name;
+    SAY(t, bar_words((enum bar_kind)b->kind), plan, NAMED("who", who), NAMED("lane", PHRASE("[{:name}]", plan, lane)),
+        NAMED("of", PHRASE("[{:name}]", plan, b->of)), NAMED("token", b->token), NAMED("value", b->value),
+        NAMED("lapsed", b->lapsed ? "its lease is over" : ""));
 }

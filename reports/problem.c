@@ -4,6 +4,7 @@
  * SHOWN of it around the column are printed, what is no character, or a control character, as '?'.
  */
 #include "reports/problem.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -76,22 +77,16 @@ static void head(struct text *t, const char *file, uint32_t line, uint32_t colum
 {
     text_style(t, STYLE_BOLD);
     text_shown(t, file);
-    if (line > 0) {
-        text_char(t, ':');
-        text_u64(t, line);
-    }
-    if (line > 0 && column > 0) {
-        text_char(t, ':');
-        text_u64(t, column);
-    }
+    if (line > 0)
+        SAY(t, ":{}", line);
+    if (line > 0 && column > 0)
+        SAY(t, ":{}", column);
     text_add(t, ": ");
     text_style(t, STYLE_PLAIN);
     text_style(t, level == DIAG_ERROR ? STYLE_BAD : STYLE_BOLD);
-    text_add(t, level_name[level]);
-    text_add(t, ": ");
+    SAY(t, "{}: ", level_name[level]);
     text_style(t, STYLE_PLAIN);
-    text_shown(t, what);
-    text_char(t, '\n');
+    SAY(t, "{:shown}\n", what);
 }
 
 static void show(struct text *t, const char *source, size_t n, uint32_t line, uint32_t column, uint32_t length)
@@ -110,11 +105,9 @@ void problem_list(struct text *t, const char *file, const char *source, size_t n
         show(t, source, n, d->line, d->column, d->column == 0 ? 0 : d->length == 0 ? 1 : d->length);
     }
     if (diags->total > diags->n) {
-        text_shown(t, file);
-        text_add(t, ": and");
+        SAY(t, "{:shown}: and", file);
         if (diags->row[0].level == DIAG_ERROR) { /* warnings that are not kept are counted again in each case */
-            text_char(t, ' ');
-            text_u64(t, diags->total - diags->n);
+            SAY(t, " {}", diags->total - diags->n);
         }
         text_add(t, " more\n");
     }

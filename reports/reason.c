@@ -13,31 +13,32 @@
 #include "model/gate.h"
 #include "model/statement.h"
 #include "reports/line.h"
+#include "reports/template.h"
 
 #define NAMES_MAX 3 /* in one clause */
 
-/* What a gate did. @ stands for the nodes that it concerned. */
+/* What a gate did. {who} stands for the nodes that it concerned. */
 static const char *const gate_did[GATES] = {
-    [GATE_STORE_TOKEN] = "the store refused the late write of @",
-    [GATE_ATOMIC_CHECK] = "the server checked the write of @ at the moment of writing, and refused it",
+    [GATE_STORE_TOKEN] = "the store refused the late write of {who}",
+    [GATE_ATOMIC_CHECK] = "the server checked the write of {who} at the moment of writing, and refused it",
     [GATE_LASTING_FENCE] = "the store remembered the highest token after a delete",
-    [GATE_STRICT_MAJORITY] = "@ got no majority of the voters",
+    [GATE_STRICT_MAJORITY] = "{who} got no majority of the voters",
     [GATE_DURABLE_GRANT] = "the service kept its promises across a crash",
     [GATE_MONOTONIC_TOKEN] = "the token counter did not start again",
-    [GATE_FRESH_IDENTITY] = "the service told @ from another process of the same name",
-    [GATE_RELEASE_TOKEN] = "the lock refused the late release or renewal of @",
-    [GATE_DRAIN_FIRST] = "the lock was not passed on while @ could still be working",
+    [GATE_FRESH_IDENTITY] = "the service told {who} from another process of the same name",
+    [GATE_RELEASE_TOKEN] = "the lock refused the late release or renewal of {who}",
+    [GATE_DRAIN_FIRST] = "the lock was not passed on while {who} could still be working",
     [GATE_FENCE_FIRST] = "the old primary was stopped first",
-    [GATE_LEASE_CHECK] = "@ checked the lease, found it over and stopped",
+    [GATE_LEASE_CHECK] = "{who} checked the lease, found it over and stopped",
     [GATE_SAFE_CLOCK] = "the lease was measured on a clock that neither jumps nor stops",
-    [GATE_ONE_CLOCK] = "the service went by its own clock, not by the timestamp of @",
-    [GATE_STOP_ON_LOSS] = "@ stopped when the lease could not be renewed",
-    [GATE_ATOMIC_CLAIM] = "the queue did not give @ a job that another had just taken",
-    [GATE_HEARTBEAT_TOKEN] = "the queue refused the late heartbeat of @",
-    [GATE_COMPLETE_TOKEN] = "the queue refused the late result of @",
-    [GATE_VERDICT_TOKEN] = "the queue refused an outdated request of @ to put a job back",
-    [GATE_LEASE_COVERS_WORK] = "heartbeats extended the lease while @ worked",
-    [GATE_EFFECT_KEY] = "the receiver dropped the repeated side effect of @",
+    [GATE_ONE_CLOCK] = "the service went by its own clock, not by the timestamp of {who}",
+    [GATE_STOP_ON_LOSS] = "{who} stopped when the lease could not be renewed",
+    [GATE_ATOMIC_CLAIM] = "the queue did not give {who} a job that another had just taken",
+    [GATE_HEARTBEAT_TOKEN] = "the queue refused the late heartbeat of {who}",
+    [GATE_COMPLETE_TOKEN] = "the queue refused the late result of {who}",
+    [GATE_VERDICT_TOKEN] = "the queue refused an outdated request of {who} to put a job back",
+    [GATE_LEASE_COVERS_WORK] = "heartbeats extended the lease while {who} worked",
+    [GATE_EFFECT_KEY] = "the receiver dropped the repeated side effect of {who}",
 };
 
 struct stop {
@@ -102,7 +103,7 @@ static bool held_back(const struct model_plan *p, const struct record *r)
 
 static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked)
 {
-    static const char by_condition[] = "a condition refused a step of @";
+    static const char by_condition[] = "a condition refused a step of {who}";
     const struct model_plan *p = &asked->c->model;
     uint32_t n;
     const struct record *r = sim_trace(asked->sim, &n);
@@ -114,7 +115,7 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
             if (gates >> g & 1)
                 add_stop(&out->gate[g], p, r,
                          r->verb == V_FAILED ? by_condition
-                         : bare              ? "the store refused a write of @ that had no token"
+                         : bare              ? "the store refused a write of {who} that had no token"
                                              : gate_did[g]);
         if (r->verb == V_FAILED && held_back(p, r))
             add_stop(&out->own, p, r, by_condition);
@@ -163,18 +164,11 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
 
 static void add_clause(struct text *t, const struct sim_plan *plan, const struct stop *stop)
 {
-    for (const char *c = stop->did != NULL ? stop->did : "the file's own lines prevented a failure"; *c != '\0'; c++) {
-        if (*c != '@')
-            text_char(t, *c);
-        else if (stop->n == 0)
-            text_add(t, "a worker");
-        else
-            line_names(t, plan, stop->node, stop->n, NAMES_MAX);
-    }
-    if (stop->line == 0)
-        return;
-    text_add(t, " in line ");
-    text_u64(t, stop->line);
+    struct text who = {0};
+    line_names(&who, plan, stop->node, stop->n, NAMES_MAX);
+    SAY(t, stop->did != NULL ? stop->did : "the file's own lines prevented a failure",
+        NAMED("who", PHRASE("[{}|a worker]", who)));
+    SAY(t, "[? in line {}]", stop->line > 0, stop->line);
 }
 
 /* The gate that the sentence tells of. Every ordinary race needs the atomic ones, so they say least about this run. */
@@ -186,22 +180,21 @@ static uint32_t leading_gate(uint32_t gates)
     return gates >> GATE_ATOMIC_CLAIM & 1 ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK;
 }
 
+static struct text gate_names(uint32_t gates)
+{
+    struct text names = {0};
+    for (uint32_t g = 0; g < GATES; g++)
+        if (gates >> g & 1)
+            SAY(&names, "[?, ]{}", names.n > 0, gate_table[g].name);
+    return names;
+}
+
 static void add_gates(struct text *t, const struct sim_plan *plan, const struct stops *stops, uint32_t gates)
 {
     uint32_t lead = leading_gate(stops->decisive != 0 ? stops->decisive : gates);
-    const char *before = "; also ";
     text_add(t, ", because ");
     add_clause(t, plan, &stops->gate[lead]);
-    text_add(t, " (");
-    text_add(t, gate_table[lead].name);
-    for (uint32_t g = 0; g < GATES; g++) {
-        if (g == lead || !(gates >> g & 1))
-            continue;
-        text_add(t, before);
-        text_add(t, gate_table[g].name);
-        before = ", ";
-    }
-    text_char(t, ')');
+    SAY(t, " ({}[; also {}])", gate_table[lead].name, gate_names(gates & ~(UINT32_C(1) << lead)));
 }
 
 static void write_sentence(struct reason *out, const struct stops *stops, const struct outcome_file *f,
@@ -215,19 +208,13 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     } else if (stops->own.did != NULL) {
         text_add(t, ", because ");
         add_clause(t, &r->c->sim, &stops->own);
-        for (uint32_t g = 0; g < GATES; g++) {
-            if (!(out->gates >> g & 1))
-                continue;
-            text_add(t, out->gates & ((UINT32_C(1) << g) - 1) ? ", " : " (also ");
-            text_add(t, gate_table[g].name);
-        }
-        text_add(t, out->gates != 0 ? ")" : "");
+        SAY(t, "[ (also {})]", gate_names(out->gates));
     } else if (out->n_overlaps == 0) {
         bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
-        text_add(t, doubts ? ", because this run broke no built-in rule" : ", because nothing went wrong in this run");
-        text_add(t, stops->faults && !doubts ? ", despite its faults; `" : "; `");
-        text_add(t, f->search != NULL ? f->search : "fencepost fuzz");
-        text_add(t, "` searches for a run that fails");
+        SAY(t,
+            ", because [?this run broke no built-in rule|nothing went wrong in this run[?, despite its faults]]; "
+            "`[{}|fencepost fuzz]` searches for a run that fails",
+            doubts, stops->faults, f->search);
     }
     if (out->n_overlaps == 0)
         return;

@@ -8,6 +8,7 @@
 #include "model/invariant.h"
 #include "reports/line.h"
 #include "reports/reason.h"
+#include "reports/template.h"
 
 #define NAMES_MAX 4
 #define OVERLAPS_TOLD 3
@@ -88,16 +89,10 @@ static void thread_ends(const struct reading *k, uint32_t client, ns at)
 void reason_add_overlap(struct text *t, const struct run *r, const struct overlap *o)
 {
     const struct model_plan *p = &r->c->model;
-    line_names(t, p->sim, (const name_id[]){o->first, o->second}, 2, 2);
-    text_add(t,
-             is_job(p, o->resource) || is_queue_row(p, o->resource) ? " worked at once on " : " worked at once under ");
-    text_shown(t, line_name(p->sim, resource_name(p, o->resource)));
-    text_add(t, o->from == o->to ? " at " : " from ");
-    text_time(t, o->from);
-    if (o->from == o->to)
-        return;
-    text_add(t, " to ");
-    text_time(t, o->to);
+    bool job = is_job(p, o->resource) || is_queue_row(p, o->resource);
+    SAY(t, "{:name} and {:name} worked at once [?on|under] {:name} ", p->sim, o->first, o->second, job,
+        resource_name(p, o->resource));
+    SAY(t, "[?at {:time}|from {:time} to {:time}]", o->from == o->to, o->from, o->from, o->to);
 }
 
 /* --- the trace -------------------------------------------------------------------------------------------- */
@@ -109,10 +104,9 @@ static void read_of_node(const struct reading *k, const struct record *r, name_i
         if (node_of(k->p, i) != node)
             continue;
         if (r->verb == V_ACQUIRES || r->verb == V_GRANTS) {
-            struct value of = line_field(k->p->sim, r, "of");
-            uint16_t resource = r->verb == V_ACQUIRES ? k->names[r->object].lock
-                                : of.tag == TAG_NAME  ? k->names[of.v].lock
-                                                      : NONE16;
+            uint16_t resource = r->verb == V_ACQUIRES           ? k->names[r->object].lock
+                                : r->tag[GRANTS_OF] == TAG_NAME ? k->names[r->field[GRANTS_OF]].lock
+                                                                : NONE16;
             if (resource != NONE16)
                 work_of(k, i, resource)->begun = work_of(k, i, resource)->to == NS_NEVER;
             continue;
@@ -194,23 +188,21 @@ static void note_nothing_written(const struct reading *k)
         return;
     struct text *t = new_note(k);
     line_names(t, k->p->sim, who, n, NAMES_MAX);
-    text_add(t, n == 1 ? " was stopped early" : n == 2 ? " were both stopped early" : " were all stopped early");
-    if (error != NONE16) {
-        text_add(t, " by ");
-        text_add(t, line_name(k->p->sim, error));
-    }
-    text_add(t, ", and nothing was written");
+    SAY(t, " {} stopped early[ by {:name}], and nothing was written",
+        n == 1   ? "was"
+        : n == 2 ? "were both"
+                 : "were all",
+        k->p->sim, error);
     if (error == k->p->error_name[ERR_LEASE_LOST])
         text_add(t, "; if your workers would carry on, run it `--without all`");
 }
 
 /* An effect that effect-once compares with no other node's: it has no job, and no key that names a thing. */
-static bool is_unjudged(const struct reading *k, const struct record *r)
+static bool is_unjudged(const struct record *r)
 {
-    const struct sim_plan *plan = k->p->sim;
-    return r->verb == V_EFFECTS && line_field(plan, r, "job").tag == TAG_NONE &&
-           (line_field(plan, r, "key").tag == TAG_NONE || line_field(plan, r, "varies").tag != TAG_NONE ||
-            line_field(plan, r, "attempt").tag != TAG_NONE);
+    return r->verb == V_EFFECTS && r->tag[EFFECTS_JOB] == TAG_NONE &&
+           (r->tag[EFFECTS_KEY] == TAG_NONE || r->tag[EFFECTS_VARIES] != TAG_NONE ||
+            r->tag[EFFECTS_ATTEMPT] != TAG_NONE);
 }
 
 static bool is_counted(const struct run *r, name_id effect)
@@ -227,27 +219,17 @@ static void note_effect(const struct reading *k, name_id effect)
     const char *name = line_name(k->p->sim, effect);
     uint32_t n = 0;
     for (const struct record *r = k->records; r < k->records + k->n; r++)
-        if (r->field[EFFECTS_VALUE] == effect && is_unjudged(k, r) && n++ < 2)
+        if (r->field[EFFECTS_VALUE] == effect && is_unjudged(r) && n++ < 2)
             first[n - 1] = r;
     if (n < 2 || is_counted(k->r, effect))
         return;
     struct text *t = new_note(k);
-    text_quoted(t, name);
-    text_add(t, n == 2 ? " happened twice" : " happened ");
-    if (n > 2)
-        text_count(t, n, "time", "times");
-    for (uint32_t i = 0; i < 2; i++) {
-        text_add(t, i == 0 ? " (" : ", ");
-        text_shown(t, line_name(k->p->sim, first[i]->actor));
-        text_add(t, " at ");
-        text_time(t, first[i]->at);
-    }
-    text_add(t, n > 2 ? ", ...)" : ")");
-    text_add(
-        t, ", and no rule judges it without a key that stays the same; to check that it happens once, write `effect ");
-    text_quoted(t, name);
-    text_add(t, " key \"once\"`");
-    text_add(t, gate_on(k->p, GATE_EFFECT_KEY) ? " in a case `without effect-key`" : "");
+    SAY(t, "{:quoted} happened [?twice|{} times] ({actor} at {at}, {b.actor} at {b.at}[?, ...]), ", name, n == 2, n,
+        k->p->sim, first[0], first[1], n > 2);
+    SAY(t,
+        "and no rule judges it without a key that stays the same; to check that it happens once, "
+        "write `effect {:quoted} key \"once\"`[? in a case `without effect-key`]",
+        name, gate_on(k->p, GATE_EFFECT_KEY));
 }
 
 static void note_effects(const struct reading *k)
@@ -273,14 +255,11 @@ static void note_early_end(const struct reading *k)
         if (plan->horizon != NS_NEVER && k->r->end_ns >= plan->horizon)
             return;
         struct text *t = new_note(k);
-        text_add(t, "the run ended at ");
-        text_time(t, k->r->end_ns);
-        text_add(t, ", because the `repeat every` of ");
-        text_shown(t, line_name(plan, node_of(k->p, i)));
-        text_add(t, " does not keep it going; to see more, add `node timer` and `timer: wait ");
-        text_duration(t, plan->horizon != NS_NEVER ? plan->horizon
-                                                   : (k->r->end_ns / (600 * NS_PER_S) + 1) * 600 * NS_PER_S);
-        text_char(t, '`');
+        SAY(t,
+            "the run ended at {:time}, because the `repeat every` of {:shown} does not keep it going; to see more, add "
+            "`node timer` and `timer: wait {:duration}`",
+            k->r->end_ns, line_name(plan, node_of(k->p, i)),
+            plan->horizon != NS_NEVER ? plan->horizon : (k->r->end_ns / (600 * NS_PER_S) + 1) * 600 * NS_PER_S);
         return;
     }
 }
@@ -296,10 +275,10 @@ static void note_no_lease(const struct reading *k)
         if (!taken || table == NONE16 || k->p->tables[table].until != NONE16)
             continue;
         struct text *t = new_note(k);
-        text_add(t, "the rules see no lease, because the `as` line of ");
-        text_shown(t, line_name(k->p->sim, k->p->tables[table].name));
-        text_add(t, " names no `until` column; if you take rows back after a timeout, set a column to `now + TIMEOUT` "
-                    "and name it there");
+        SAY(t,
+            "the rules see no lease, because the `as` line of {:shown} names no `until` column; if you take rows back "
+            "after a timeout, set a column to `now + TIMEOUT` and name it there",
+            line_name(k->p->sim, k->p->tables[table].name));
         return;
     }
 }
@@ -310,7 +289,7 @@ static void note_no_token(const struct reading *k)
         const struct record *write = &k->records[k->r->violation[i].record - 1];
         bool in_store = write->verb == V_COMMITS || write->verb == V_REMOVES;
         if (k->r->violation[i].invariant == INV_NO_STALE_WRITE && in_store &&
-            line_field(k->p->sim, write, "token").tag == TAG_NONE)
+            write->tag[write->verb == V_COMMITS ? COMMITS_TOKEN : REMOVES_TOKEN] == TAG_NONE)
             text_add(new_note(k), "store-token is on, but it cannot help: this write carries no fencing token");
     }
 }

@@ -14,6 +14,7 @@
 #include "reports/page.h"
 #include "reports/problem.h"
 #include "reports/report.h"
+#include "reports/template.h"
 #include "reports/timeline_svg.h"
 #include "reports/words_page.h"
 
@@ -100,12 +101,8 @@ static int judge_case(struct report *p, const struct loaded *l, const struct run
         return front_no_memory();
     if (r->as_expected)
         return STATUS_GOOD;
-    struct text again = {0};
-    text_shell(&again, p->o->program);
-    text_add(&again, " run --case ");
-    text_shell(&again, r->c->name);
-    text_add(&again, l->file.path[0] == '-' ? " -- " : " ");
-    text_shell(&again, l->file.path);
+    struct text again = PHRASE("{:shell} run --case {:shell} [?-- ]{:shell}", p->o->program, r->c->name,
+                               l->file.path[0] == '-', l->file.path);
     front_complain("%s: case %s is not as expected: %s", l->file.path, r->c->name, text_c(&again));
     int status = again.failed ? front_no_memory() : front_status_of(r);
     text_free(&again);
@@ -371,10 +368,7 @@ static int write_index(struct report *p)
     if (status != STATUS_GOOD || !isatty(2))
         return status;
     struct text said = front_report(2);
-    text_count(&said, p->index.n, "page", "pages");
-    text_add(&said, " and index.html in ");
-    text_shown(&said, p->o->output);
-    text_char(&said, '\n');
+    SAY(&said, "{#page|pages} and index.html in {:shown}\n", p->index.n, p->o->output);
     status = front_put_complaint(&said);
     text_free(&said);
     return status;

@@ -3,6 +3,7 @@
  * search_report.c - see search_report.h: as text and as JSON.
  */
 #include "reports/search_report.h"
+#include "reports/template.h"
 
 const char *search_strategy(uint32_t by) { return by == TOGETHER ? "portfolio" : arm_name[by]; }
 
@@ -35,8 +36,7 @@ static void add_unseen(struct text *t, uint32_t by, const struct growth *g)
     }
     struct text share = {0};
     uint64_t ppm = growth_unseen(g);
-    text_u64(&share, ppm / 1000000);
-    text_char(&share, '.');
+    SAY(&share, "{}.", ppm / 1000000);
     for (uint64_t digit = 100000; digit > 0; digit /= 10)
         text_char(&share, (char)('0' + ppm / digit % 10));
     text_pad(t, text_c(&share), -11);
@@ -63,23 +63,18 @@ static void add_growth(struct text *t, uint32_t by, const struct growth *g)
 
 void search_row_text(struct text *t, const struct search_row *row)
 {
-    text_shown(t, row->file);
-    text_add(t, "  case ");
-    text_shown(t, row->case_name);
-    text_add(t, "\n  strategy   schedules  states  last new   new rate after 10      100     1000    10000   100000\n");
+    SAY(t,
+        "{:shown}  case {:shown}\n"
+        "  strategy   schedules  states  last new   new rate after 10      100     1000    10000   100000\n",
+        row->file, row->case_name);
     for (uint32_t by = 0; by <= ARMS; by++)
         add_growth(t, by == 0 ? TOGETHER : by - 1, &row->by[by == 0 ? TOGETHER : by - 1]);
-    text_add(t, "  The searches chose from ");
-    text_count(t, row->offers, "possible fault", "possible faults");
-    text_add(t, ", within ");
-    text_duration(t, row->horizon);
-    text_add(t, " (seed ");
-    text_u64(t, row->seed);
-    text_add(
-        t, ").\n"
-           "  `states` counts the kinds of state seen. The last five columns count them after that many schedules.\n"
-           "  `last new` is the last schedule that saw a new kind. If it is near the end, search longer.\n"
-           "  `new rate` estimates the new kinds in the next schedule. It is sound only for swarm, uniform and pct.\n");
+    SAY(t,
+        "  The searches chose from {#possible fault|possible faults}, within {:duration} (seed {}).\n"
+        "  `states` counts the kinds of state seen. The last five columns count them after that many schedules.\n"
+        "  `last new` is the last schedule that saw a new kind. If it is near the end, search longer.\n"
+        "  `new rate` estimates the new kinds in the next schedule. It is sound only for swarm, uniform and pct.\n",
+        row->offers, row->horizon, row->seed);
 }
 
 static void json_growth(struct text *t, uint32_t by, const struct growth *g)
@@ -98,11 +93,7 @@ static void json_growth(struct text *t, uint32_t by, const struct growth *g)
     text_char(t, '[');
     for (uint32_t i = 0; i < g->n; i++) {
         text_comma(t);
-        text_char(t, '[');
-        text_u64(t, g->point[i].schedules);
-        text_char(t, ',');
-        text_u64(t, g->point[i].states);
-        text_char(t, ']');
+        SAY(t, "\\[{},{}\\]", g->point[i].schedules, g->point[i].states);
     }
     text_add(t, "]}");
 }

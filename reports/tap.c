@@ -15,6 +15,7 @@
  */
 #include "reports/export.h"
 #include "reports/export_run.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -35,20 +36,14 @@ static void key(struct text *t, const char *name, const char *value)
 {
     if (value == NULL)
         return;
-    text_add(t, "  ");
-    text_add(t, name);
-    text_add(t, ": ");
-    text_json(t, value);
-    text_char(t, '\n');
+    SAY(t, "  {}: {:json}\n", name, value);
 }
 
 static void block(struct text *t, const char *name, const char *lines)
 {
     if (lines == NULL || lines[0] == '\0')
         return;
-    text_add(t, "  ");
-    text_add(t, name);
-    text_add(t, ": |\n");
+    SAY(t, "  {}: |\n", name);
     lines += strspn(lines, " \n");
     while (*lines != '\0') {
         size_t n = strcspn(lines, "\n");
@@ -61,10 +56,7 @@ static void block(struct text *t, const char *name, const char *lines)
 
 void tap_point(struct text *t, const struct test_point *point, uint64_t n)
 {
-    struct text raw = {0};
-    text_add(&raw, point->status == STATUS_GOOD ? "ok " : "not ok ");
-    text_u64(&raw, n);
-    text_add(&raw, " - ");
+    struct text raw = PHRASE("[?ok|not ok] {} - ", point->status == STATUS_GOOD, n);
     description(&raw, point->file);
     text_add(&raw, point->name != NULL ? " " : "");
     description(&raw, point->name != NULL ? point->name : "");
@@ -82,16 +74,8 @@ void tap_point(struct text *t, const struct test_point *point, uint64_t n)
 
 void tap_whole(struct text *t, struct text *points, uint64_t n)
 {
-    text_add(t, "TAP version 13\n1..");
-    text_u64(t, n);
-    text_char(t, '\n');
-    text_bytes(t, points->bytes, points->n);
-    text_done(t, points);
+    SAY(t, "TAP version 13\n1..{}\n{}", n, points);
+    text_free(points);
 }
 
-void tap_bail_out(struct text *t, const char *why)
-{
-    text_add(t, "TAP version 13\nBail out! ");
-    text_add(t, why);
-    text_char(t, '\n');
-}
+void tap_bail_out(struct text *t, const char *why) { SAY(t, "TAP version 13\nBail out! {}\n", why); }

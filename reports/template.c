@@ -14,7 +14,7 @@
 #define NESTING_MAX 6
 #define GAP_MAX 96 /* bytes between the braces */
 
-#define ARG(kind, member, v) ((struct template_arg){kind, {.member = (v)}})
+#define ARG(kind, member, v) ((struct template_arg){kind, {.member = (v)}, NULL})
 struct template_arg template_string(const char *v) { return ARG(FILL_STRING, pointer, v); }
 struct template_arg template_signed(int64_t v) { return ARG(FILL_SIGNED, number, (uint64_t)v); }
 struct template_arg template_unsigned(uint64_t v) { return ARG(FILL_UNSIGNED, number, v); }
@@ -24,10 +24,17 @@ struct template_arg template_owned(struct text v) { return ARG(FILL_OWNED, text,
 struct template_arg template_plan(const struct sim_plan *v) { return ARG(FILL_PLAN, pointer, v); }
 struct template_arg template_record(const struct record *v) { return ARG(FILL_RECORD, pointer, v); }
 struct template_arg template_vocabulary(struct vocabulary v) { return ARG(FILL_VOCABULARY, vocabulary, v); }
+struct template_arg template_same(struct template_arg v) { return v; }
+
+struct template_arg template_named(const char *name, struct template_arg v)
+{
+    v.name = name;
+    return v;
+}
 
 struct filling {
     struct text *t;
-    const struct template_arg *next;
+    const struct template_arg *args, *next;
     const struct sim_plan *plan;
     const struct record *record[2];
     struct vocabulary vocabulary;
@@ -44,9 +51,21 @@ struct bracket {
 
 static const struct template_arg *take(struct filling *f)
 {
-    while (f->next->type == FILL_PLAN || f->next->type == FILL_RECORD || f->next->type == FILL_VOCABULARY)
+    while (f->next->name != NULL || f->next->type == FILL_PLAN || f->next->type == FILL_RECORD ||
+           f->next->type == FILL_VOCABULARY)
         f->next++;
     return f->next->type == FILL_END ? f->next : f->next++;
+}
+
+/* The argument of a gap whose name has n bytes. NULL: there is none, so the gap reads a record. */
+static const struct template_arg *argument_of(struct filling *f, const char *name, size_t n)
+{
+    if (n == 0)
+        return take(f);
+    for (const struct template_arg *arg = f->args; arg->type != FILL_END; arg++)
+        if (arg->name != NULL && strncmp(arg->name, name, n) == 0 && arg->name[n] == '\0')
+            return arg;
+    return NULL;
 }
 
 static uint64_t number(const struct template_arg *arg)
@@ -179,12 +198,13 @@ static const char *fill_gap(struct filling *f, struct bracket *in, const char *s
 {
     char gap[GAP_MAX] = "";
     size_t n = strcspn(s, "}"), before = f->t->n;
-    ASSERT(s[n] == '}' && n < sizeof gap);
+    ASSERT(s[n] == '}' && n + 1 < sizeof gap);
     memcpy(gap, s, n);
-    const struct template_arg *arg = n == 0 || gap[0] == ':' || gap[0] == '#' ? take(f) : NULL;
+    size_t n_name = strcspn(gap, ":#");
+    const struct template_arg *arg = argument_of(f, gap, n_name);
     ASSERT(arg == NULL || arg->type != FILL_END);
     if (!in->skipping) {
-        bool has_value = arg != NULL ? add_argument(f, gap, arg) : add_from_record(f, gap);
+        bool has_value = arg != NULL ? add_argument(f, gap + n_name, arg) : add_from_record(f, gap);
         if ((!has_value || f->t->n == before) && !in->conditional) {
             f->t->n = in->start;
             in->skipping = true;
@@ -226,7 +246,7 @@ static void fill(struct filling *f, const char *s)
 void template_fill(struct text *t, struct template_arg *args)
 {
     ASSERT(args->type == FILL_STRING);
-    struct filling f = {.t = t, .next = args + 1};
+    struct filling f = {.t = t, .args = args, .next = args + 1};
     unsigned records = 0;
     for (const struct template_arg *arg = args; arg->type != FILL_END; arg++) {
         if (arg->type == FILL_PLAN) {

@@ -7,17 +7,18 @@
  *
  * These gaps each take the next argument, also in a part that is left out:
  *
- *     {}                          a string, an integer, a struct value, or a struct text
- *     {:shown} {:quoted} {:shell} {:json}       a string or a struct text, as text_shown() and so on print it
- *     {:html} {:link}             the same, as html_text() and html_link() print it
- *     {:<18} {:>9}                a string, an integer or a struct text, at the left or right of a column
- *     {:time} {:duration} {:grouped} {:digest}  an integer, as text_time() and so on print it
- *     {:name}                     a name_id
- *     {#case|cases}               "1 case", "2 cases"
- *     [?this] [?this|that]        a condition
+ *     {}                                         a string, an integer, a struct value, or a struct text
+ *     {:shown} {:quoted} {:shell} {:json}        a string or text, as text_shown() and so on print it
+ *     {:html} {:link}                            the same, as html_text() and html_link() print it
+ *     {:<18} {:>9}                               a string, integer or text, at the left or right of a column
+ *     {:time} {:duration} {:grouped} {:digest}   an integer, as text_time() and so on print it
+ *     {:name}                                    a name_id
+ *     {#case|cases}                              "1 case", "2 cases"
+ *     [?this] [?this|that]                       a condition
  *
- * Those gaps pass over a plan, up to two records, and a vocabulary. These gaps read them:
+ * Those gaps pass over named arguments, a plan, up to two records, and a vocabulary. These gaps read them:
  *
+ *     {who} {length:duration}     NAMED("who", ...): for templates in a table, which each use what they need
  *     {actor} {object} {at}       of the first record; {b.actor} and so on are of the second
  *     {event}                     the whole record, as line_words() prints it
  *     {token} {value} ...         a field, by the name that it has in JSON; or a word of the vocabulary
@@ -37,6 +38,7 @@
 #define SAY(t, ...) template_fill(t, TEMPLATE_ARGS(__VA_ARGS__))
 /* The same as a new struct text, usually to be the argument of another template. */
 #define PHRASE(...) template_phrase(TEMPLATE_ARGS(__VA_ARGS__))
+#define NAMED(name, x) template_named(name, TEMPLATE_1(x))
 
 /* More words for gaps. `add` is asked first, and returns false if the word is not its own. r is the record that the
  * gap is about; if that is NULL, the gap is empty and `add` is not asked. */
@@ -67,6 +69,7 @@ struct template_arg {
         struct text text;
         struct vocabulary vocabulary;
     } as;
+    const char *name;
 };
 
 void template_fill(struct text *t, struct template_arg *args);
@@ -81,6 +84,8 @@ struct template_arg template_owned(struct text v);
 struct template_arg template_plan(const struct sim_plan *v);
 struct template_arg template_record(const struct record *v);
 struct template_arg template_vocabulary(struct vocabulary v);
+struct template_arg template_named(const char *name, struct template_arg v);
+struct template_arg template_same(struct template_arg v);
 
 /* clang-format off */
 #define TEMPLATE_1(x) _Generic((x),                                           \
@@ -90,6 +95,7 @@ struct template_arg template_vocabulary(struct vocabulary v);
     struct text *: template_text, const struct text *: template_text,         \
     struct sim_plan *: template_plan, const struct sim_plan *: template_plan, \
     struct record *: template_record, const struct record *: template_record, \
+    struct template_arg: template_same,                                       \
     struct vocabulary: template_vocabulary, default: template_signed)(x)
 #define TEMPLATE_2(x, ...) TEMPLATE_1(x), TEMPLATE_1(__VA_ARGS__)
 #define TEMPLATE_3(x, ...) TEMPLATE_1(x), TEMPLATE_2(__VA_ARGS__)

@@ -36,6 +36,17 @@ TEST("arguments and escaped characters are not read as a template")
     is(PHRASE("\\[{}\\] | \\{}", "[{}|"), "[[{}|] | {}");
 }
 
+TEST("a named argument fills any number of gaps")
+{
+    is(PHRASE("{n:duration} {} {n}[ {no}]", NAMED("no", ""), NAMED("n", 1000), NAMED("unused", PHRASE("x")), 2),
+       "1us 2 1000");
+}
+
+TEST("a phrase is escaped as a whole")
+{
+    is(PHRASE("{:html} {:link} {:shell}", PHRASE("<{}>", 1), "a b", PHRASE("")), "&lt;1&gt; a%20b ''");
+}
+
 TEST("gaps read two records")
 {
     is(PHRASE("{object} wrote {value} at {at}; {b.event}", &plan, &commit, &stop),
