@@ -531,10 +531,11 @@ void client_turn(struct m *m, uint16_t client, const struct message *msg)
 static void note_answer(struct m *m, uint16_t client, const struct call *c, const struct message *msg)
 {
     bool wrote = msg->tags == ANS_OK && (c->kind == REQ_WRITE || c->kind == REQ_DELETE);
-    struct value f[3] = {value_name(msg->what), wrote ? value_name(m->p->registers[c->reg].name) : value_none(),
-                         wrote ? value_int(msg->arg[REPLY_VERSION]) : value_none()};
+    struct value f[V_HEARS_FIELDS] = {[HEARS_VALUE] = value_name(msg->what),
+                                      [HEARS_KEY] = wrote ? value_name(m->p->registers[c->reg].name) : value_none(),
+                                      [HEARS_VERSION] = wrote ? value_int(msg->arg[REPLY_VERSION]) : value_none()};
     name_id from = c->service == NONE16 ? NONE16 : service_name(m, c->service);
-    client_record(m, client, V_HEARS, from, f, 3);
+    client_record(m, client, V_HEARS, from, f, V_HEARS_FIELDS);
 }
 
 static void asked_answer(struct m *m, uint16_t client, uint16_t call, const struct message *msg)

@@ -185,9 +185,9 @@ static void note_acts(struct m *m, uint16_t client, uint16_t verb)
     for (uint16_t i = 0; i < m->resources; i++) {
         if (!(c->acting_on >> i & 1))
             continue;
-        struct value f[2] = {shown_token(m, i, holding_of(m, c->acting_owner, i)->token),
-                             value_name(client_node(m, client))};
-        record(m, client_process(m, client), client_name(m, client), verb, resource_name(m->p, i), f, 2, 0);
+        struct value f[V_ACTS_FIELDS] = {[ACTS_TOKEN] = shown_token(m, i, holding_of(m, c->acting_owner, i)->token),
+                                         [ACTS_PROCESS] = value_name(client_node(m, client))};
+        record(m, client_process(m, client), client_name(m, client), verb, resource_name(m->p, i), f, V_ACTS_FIELDS, 0);
     }
 }
 

@@ -236,9 +236,11 @@ static void renewed(struct m *m, uint16_t client, uint16_t resource)
     struct holding *g = holding_of(m, client, resource);
     uint16_t keeper = keeper_of(m, client);
     bool quorum = is_quorum(m, resource);
-    struct value f[2] = {shown_token(m, resource, g->token), quorum ? value_int((int64_t)g->votes) : value_none()};
+    struct value f[V_RENEWED_FIELDS] = {[RENEWED_TOKEN] = shown_token(m, resource, g->token),
+                                        [RENEWED_VOTERS] = quorum ? value_int((int64_t)g->votes) : value_none()};
     uint64_t votes = g->votes;
-    record(m, client_process(m, client), client_name(m, keeper), V_RENEWED, resource_name(m->p, resource), f, 2, 0);
+    record(m, client_process(m, client), client_name(m, keeper), V_RENEWED, resource_name(m->p, resource), f,
+           V_RENEWED_FIELDS, 0);
     renewal_over(m, client, resource);
     gate_clock_got(m, client, keeper, resource);
     gate_note(m, GATE_STOP_ON_LOSS, by_client(keeper, resource), 0);

@@ -102,18 +102,20 @@ void act_effect(struct m *m, uint16_t client, const struct instr *k)
         return;
     }
     struct effect_state *e = &m->effects[i];
-    struct value f[5] = {value_text(k->text), key, job, value_none(), value_none()};
+    struct value f[V_EFFECTS_FIELDS] = {
+        [EFFECTS_VALUE] = value_text(k->text), [EFFECTS_KEY] = key, [EFFECTS_JOB] = job};
     if (k->expr != NONE32 && expr_origin(m, client, k->expr) != ORIGIN_PLAIN)
-        f[is_attempt(m, client, &m->p->exprs[k->expr]) ? 3 : 4] = (struct value){1, TAG_BOOL};
+        f[is_attempt(m, client, &m->p->exprs[k->expr]) ? EFFECTS_ATTEMPT : EFFECTS_VARIES] = (struct value){1,
+                                                                                                            TAG_BOOL};
     bool has_key = key.tag != TAG_NONE, seen = e->count > 0;
     if (has_key && !gate_lets(m, GATE_EFFECT_KEY, by_client(client, NONE16), conjunct_bit(C_KEY_NEW, seen))) {
-        client_record(m, client, V_REPEATS, NONE16, f, 2);
+        client_record(m, client, V_REPEATS, NONE16, f, V_REPEATS_FIELDS);
     } else {
         e->name = (uint16_t)(k->text + 1);
         e->tag = (uint16_t)identity.tag;
         e->key = identity.v;
         e->count++;
-        client_record(m, client, V_EFFECTS, NONE16, f, 5);
+        client_record(m, client, V_EFFECTS, NONE16, f, V_EFFECTS_FIELDS);
     }
     client_next(m, client);
 }

@@ -109,8 +109,8 @@ void act_write(struct m *m, uint16_t client, const struct instr *k)
     if (c->arg[ARG_BASED] < 0)
         c->looked = k->flags & WRITE_IF_UNCHANGED ? (uint32_t)c->arg[ARG_UNCHANGED] + 1
                                                   : expr_looked(m, client, k, k->reg);
-    struct value f[2] = {value_token(a.token), v};
-    client_send(m, client, verb, reg->name, f, is_delete ? 1 : 2, REQUEST_TIMEOUT_NS);
+    struct value f[V_WRITES_FIELDS] = {[WRITES_TOKEN] = value_token(a.token), [WRITES_VALUE] = v};
+    client_send(m, client, verb, reg->name, f, is_delete ? V_DELETES_FIELDS : V_WRITES_FIELDS, REQUEST_TIMEOUT_NS);
 }
 
 void act_fence(struct m *m, uint16_t client, const struct instr *k)

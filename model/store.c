@@ -150,16 +150,16 @@ static void commit(struct store *w, uint16_t call)
         for (uint32_t i = 0; i < issuers(w); i++)
             marks[i] = 0;
     struct value v = is_delete ? value_none() : (struct value){k->arg[ARG_VALUE], k->tag};
-    struct value f[8] = {token_of(k),
-                         key_of(w, k->reg),
-                         v,
-                         value_int(r->version),
-                         value_token(k->arg[ARG_BASED]),
-                         issuer_name(w, k->issuer),
-                         value_int(k->start),
-                         source_name(w, k)};
-    record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f, 8,
-           k->line);
+    struct value f[V_COMMITS_FIELDS] = {[COMMITS_TOKEN] = token_of(k),
+                                        [COMMITS_KEY] = key_of(w, k->reg),
+                                        [COMMITS_VALUE] = v,
+                                        [COMMITS_VERSION] = value_int(r->version),
+                                        [COMMITS_BASED] = value_token(k->arg[ARG_BASED]),
+                                        [COMMITS_ISSUER] = issuer_name(w, k->issuer),
+                                        [COMMITS_START] = value_int(k->start),
+                                        [COMMITS_SOURCE] = source_name(w, k)};
+    record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f,
+           V_COMMITS_FIELDS, k->line);
     bool builds_on = k->flags & CALL_UNCHANGED && k->arg[ARG_BASED] == (int64_t)r->version - 1;
     holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked, k->about == NONE16 && !builds_on);
     k->reply[REPLY_VERSION] = r->version;
