@@ -58,7 +58,7 @@ static inline int64_t latest_token(const struct m *m, uint32_t resource)
         return m->locks[resource].granted ? m->locks[resource].last_token : -1;
     if (is_job(m->p, resource)) {
         const struct job_state *job = &m->jobs[resource - m->p->n_locks];
-        return job->granted ? job->last_token : -1;
+        return job->granted ? job->lease.token : -1;
     }
     const struct row_state *row = &m->rows[resource - m->p->n_locks - m->p->n_jobs];
     return row->granted ? row->token : -1;
@@ -152,7 +152,8 @@ static bool votes_stand(const struct m *m, uint16_t client, uint32_t lock, const
 {
     for (uint16_t i = 0; i < m->p->locks[lock].voters; i++) {
         const struct voter_state *v = &m->voters[m->p->locks[lock].service + i];
-        if (g->rests_on >> i & 1 && (v->holder != client || v->voted_epoch != g->token || v->lapse_timer == NONE32))
+        if (g->rests_on >> i & 1 &&
+            (v->lease.holder != client || v->lease.token != g->token || v->lease.lapse_timer == NONE32))
             return false;
     }
     return true;
@@ -166,12 +167,12 @@ static inline bool borne_out(const struct m *m, uint16_t client, uint32_t resour
         const struct lock_state *l = &m->locks[resource];
         if (p->locks[resource].kind == LOCK_QUORUM)
             return votes_stand(m, client, resource, g);
-        return l->holder == client && l->token == g->token && l->lapse_timer != NONE32;
+        return l->lease.holder == client && l->lease.token == g->token && l->lease.lapse_timer != NONE32;
     }
     if (is_job(p, resource)) {
         const struct job_state *job = &m->jobs[resource - p->n_locks];
-        return job->phase == JOB_RUNNING && job->holder == client && job->token == g->token &&
-               job->lapse_timer != NONE32;
+        return job->phase == JOB_RUNNING && job->lease.holder == client && job->token == g->token &&
+               job->lease.lapse_timer != NONE32;
     }
     const struct row_state *row = &m->rows[resource - p->n_locks - p->n_jobs];
     return row->held && row->holder == client && row->token == g->token && row->lapse_timer != NONE32;
@@ -275,14 +276,14 @@ static uint64_t look_at_voters(const struct look *l, uint32_t lock)
     uint64_t votes = 0, current = 0, down = 0, struck = 0;
     int64_t latest = 0;
     for (uint32_t i = 0; i < plan->voters; i++, v++) {
-        bool runs = v->holder != NONE16 && v->lapse_timer != NONE32;
-        if (v->voted_epoch > latest) {
-            latest = v->voted_epoch;
+        bool runs = v->lease.holder != NONE16 && v->lease.lapse_timer != NONE32;
+        if (v->lease.token > latest) {
+            latest = v->lease.token;
             current = 0;
         }
         votes += runs;
-        current += runs && v->voted_epoch == latest;
-        uint64_t condition = v->quarantined ? CONDITION_DOWN : condition_of(l, plan->service + i);
+        current += runs && v->lease.token == latest;
+        uint64_t condition = v->lease.delayed ? CONDITION_DOWN : condition_of(l, plan->service + i);
         down += condition & CONDITION_DOWN;
         struck += condition != 0 && !(condition & CONDITION_DOWN);
     }
@@ -297,9 +298,9 @@ static inline uint64_t look_at_lock(const struct look *l, uint32_t lock)
     uint64_t word = state->granted;
     if (l->m->p->locks[lock].kind == LOCK_QUORUM)
         return word | look_at_voters(l, lock) << 8;
-    if (state->holder != NONE16)
-        word |= state->lapse_timer != NONE32 ? 2 : 4;
-    word |= (uint64_t)state->delayed << 3 | line_length(l, state->in_line) << 4;
+    if (state->lease.holder != NONE16)
+        word |= state->lease.lapse_timer != NONE32 ? 2 : 4;
+    word |= (uint64_t)state->lease.delayed << 3 | line_length(l, state->in_line) << 4;
     return word | condition_of(l, l->m->p->locks[lock].service) << 8;
 }
 
@@ -311,7 +312,7 @@ static uint64_t look_at_jobs(const struct look *l, uint32_t queue)
     for (uint32_t i = plan->first_job; i < (uint32_t)plan->first_job + plan->jobs; i++) {
         const struct job_state *job = &m->jobs[i];
         uint64_t word = job->phase | (uint64_t)(job->phase == JOB_RUNNING && job->expired) << 3 |
-                        (uint64_t)(job->phase == JOB_RUNNING && job->lapse_timer == NONE32) << 4;
+                        (uint64_t)(job->phase == JOB_RUNNING && job->lease.lapse_timer == NONE32) << 4;
         sum += mixed(1, word | at_most(job->attempts, l->fine ? 15 : l->medium ? 2 : 1) << 8);
     }
     return sum;

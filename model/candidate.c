@@ -17,7 +17,7 @@
  *
  * Sources: Corosync votequorum(5) for the count over configured votes.
  */
-#include "model/state.h"
+#include "model/client.h"
 
 static unsigned count(uint64_t bits)
 {
@@ -101,9 +101,8 @@ static bool canvass_ask(struct m *m, uint16_t client, const struct instr *k, str
 }
 
 /* One voter an event, so that a fault can strike between two of them. */
-void canvass_begin(struct m *m, uint16_t client)
+void canvass_begin(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct instr *k = client_instr(m, client);
     struct client_state *c = &m->clients[client];
     if (!canvass_ask(m, client, k, holding_of(m, client, k->lock)))
         return;
@@ -256,4 +255,29 @@ void canvass_answer(struct m *m, uint16_t client, uint16_t call, const struct me
         quorum_note(m, client, lock, votes);
     if (wins)
         canvass_won(m, client, k, g);
+}
+
+void votes_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner)
+{
+    const struct lock_plan *plan = &m->p->locks[k->lock];
+    int64_t epoch = holding_of(m, owner, k->lock)->token;
+    struct value f = shown_token(m, k->lock, epoch);
+    client_record(m, client, V_RELEASES, plan->name, &f, 1);
+    votes_give_back(m, client, k->lock, (UINT64_C(1) << (plan->voters - 1) << 1) - 1, epoch);
+    release_sent(m, owner, k->lock);
+    client_next(m, client);
+}
+
+void votes_force(struct m *m, uint16_t client, const struct instr *k)
+{
+    const struct lock_plan *plan = &m->p->locks[k->lock];
+    client_record(m, client, V_FORCE_RELEASES, plan->name, NULL, 0);
+    for (uint16_t i = 0; i < plan->voters; i++) {
+        uint16_t call = call_new(m, client, (uint16_t)(plan->service + i), REQ_FORCE, k->line);
+        if (call == NONE16)
+            return;
+        call_send(m, call);
+        m->calls[call].waiting = 0;
+    }
+    client_next(m, client);
 }

@@ -43,6 +43,7 @@ void act_keep(struct m *m, uint16_t client, const struct instr *k);
 void act_check(struct m *m, uint16_t client, const struct instr *k);
 void act_release(struct m *m, uint16_t client, const struct instr *k);
 void act_force_release(struct m *m, uint16_t client, const struct instr *k);
+void release_sent(struct m *m, uint16_t client, uint16_t lock); /* the client stops renewing and believing */
 /* The grant has reached the client: its record, its holding. */
 void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on);
 

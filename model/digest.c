@@ -228,13 +228,13 @@ static void digest_voters(const struct m *m, uint32_t first, uint32_t n, int clo
     for (uint32_t i = first; i < first + n; i++) {
         const struct voter_state *v = &m->voters[i];
         hash_word(h, (uint64_t)v->promised);
-        hash_word(h, (uint64_t)v->voted_epoch);
-        hash_word(h, (uint64_t)as_client(m, v->voted) << 48 | (uint64_t)v->voted_start << 32 |
-                         (uint64_t)as_client(m, v->holder) << 16 | v->quarantined);
-        if (v->holder != NONE16)
-            hash_word(h, left(m, m->p->services[i].thread, clock, v->until));
-        if (v->quarantined)
-            hash_word(h, left(m, m->p->services[i].thread, m->p->lease_clock, v->quarantine_until));
+        hash_word(h, (uint64_t)v->lease.token);
+        hash_word(h, (uint64_t)as_client(m, v->voted) << 48 | (uint64_t)v->lease.holder_start << 32 |
+                         (uint64_t)as_client(m, v->lease.holder) << 16 | v->lease.delayed);
+        if (v->lease.holder != NONE16)
+            hash_word(h, left(m, m->p->services[i].thread, clock, v->lease.until));
+        if (v->lease.delayed)
+            hash_word(h, left(m, m->p->services[i].thread, m->p->lease_clock, v->lease.delay_until));
     }
 }
 
@@ -251,14 +251,14 @@ static void digest_locks(struct m *m, struct hasher *h)
             continue;
         }
         hash_word(h, (uint64_t)l->counter);
-        hash_word(h, (uint64_t)as_client(m, l->holder) << 48 | (uint64_t)l->holder_start << 32 |
-                         (uint64_t)l->delayed << 16 | l->in_line);
-        if (l->holder != NONE16) {
-            hash_word(h, (uint64_t)l->token);
-            hash_word(h, left(m, thread, clock, l->until));
+        hash_word(h, (uint64_t)as_client(m, l->lease.holder) << 48 | (uint64_t)l->lease.holder_start << 32 |
+                         (uint64_t)l->lease.delayed << 16 | l->in_line);
+        if (l->lease.holder != NONE16) {
+            hash_word(h, (uint64_t)l->lease.token);
+            hash_word(h, left(m, thread, clock, l->lease.until));
         }
-        if (l->delayed)
-            hash_word(h, left(m, thread, p->lease_clock, l->delay_until));
+        if (l->lease.delayed)
+            hash_word(h, left(m, thread, p->lease_clock, l->lease.delay_until));
         if (l->in_line) {
             struct line line = line_of_lock(m, (uint16_t)i);
             digest_line(m, &line, h);
@@ -319,13 +319,13 @@ static void digest_jobs(struct m *m, struct hasher *h)
         const struct job_state *job = &m->jobs[i];
         const struct queue_plan *q = &p->queues[p->jobs[i].queue];
         hash_word(h, (uint64_t)job->token);
-        hash_word(h, (uint64_t)job->last_token);
+        hash_word(h, (uint64_t)job->lease.token);
         pair(h, job_rank(m, q, job), (uint32_t)job->phase << 16 | (uint32_t)job->expired << 8 | job->granted);
-        pair(h, (uint32_t)as_client(m, job->holder) << 16 | job->holder_start,
+        pair(h, (uint32_t)as_client(m, job->lease.holder) << 16 | job->lease.holder_start,
              (uint32_t)job->attempts << 16 | as_process(m, job->finisher));
         if (job->phase == JOB_RUNNING)
-            hash_word(h,
-                      left(m, p->services[q->service].thread, (int)judging_clock(p, job_resource(p, i)), job->until));
+            hash_word(h, left(m, p->services[q->service].thread, (int)judging_clock(p, job_resource(p, i)),
+                              job->lease.until));
     }
 }
 

@@ -35,7 +35,7 @@ struct value query_token(struct sim *s, uint16_t resource)
         return m.locks[resource].granted ? value_int(m.locks[resource].last_token) : value_none();
     if (is_job(m.p, resource)) {
         const struct job_state *job = &m.jobs[resource - m.p->n_locks];
-        return job->granted ? value_int(job->last_token) : value_none();
+        return job->granted ? value_int(job->lease.token) : value_none();
     }
     const struct row_state *row = &m.rows[resource - m.p->n_locks - m.p->n_jobs];
     return row->granted ? (struct value){row->token, row->timed ? TAG_NS : TAG_INT} : value_none();
@@ -57,7 +57,7 @@ bool query_job(struct sim *s, uint16_t job, enum job_phase phase, uint16_t proce
         return true;
     if (phase == JOB_DONE)
         return j->finisher == process;
-    return j->holder != NONE16 && client_process(&m, j->holder) == process;
+    return j->lease.holder != NONE16 && client_process(&m, j->lease.holder) == process;
 }
 
 /* --- who holds, by the service's word ------------------------------------------------------ */
@@ -71,8 +71,8 @@ static bool passed(const struct m *m, uint32_t resource, uint16_t service, ns de
 static bool central_holds(const struct m *m, uint16_t lock, uint16_t process)
 {
     const struct lock_state *l = &m->locks[lock];
-    return l->holder != NONE16 && client_process(m, l->holder) == process &&
-           !passed(m, lock, m->p->locks[lock].service, l->until);
+    return l->lease.holder != NONE16 && client_process(m, l->lease.holder) == process &&
+           !passed(m, lock, m->p->locks[lock].service, l->lease.until);
 }
 
 /* The votes that a client's latest winning count rested on; 0: it does not lead. A lease ends when the first of
@@ -85,7 +85,8 @@ static uint64_t leading_votes(const struct m *m, uint16_t lock, uint16_t client)
     for (uint16_t i = 0; i < m->p->locks[lock].voters; i++) {
         uint16_t service = (uint16_t)(m->p->locks[lock].service + i);
         const struct voter_state *v = &m->voters[service];
-        bool stands = v->holder == client && v->voted_epoch == g->token && !passed(m, lock, service, v->until);
+        bool stands = v->lease.holder == client && v->lease.token == g->token &&
+                      !passed(m, lock, service, v->lease.until);
         if (g->rests_on >> i & 1 && !stands)
             return 0;
     }
@@ -108,8 +109,8 @@ static uint64_t process_votes(const struct m *m, uint16_t lock, uint16_t process
 static bool job_holds(const struct m *m, uint32_t job, uint16_t process)
 {
     const struct job_state *j = &m->jobs[job];
-    return j->phase == JOB_RUNNING && j->holder != NONE16 && client_process(m, j->holder) == process &&
-           !passed(m, job_resource(m->p, job), m->p->queues[m->p->jobs[job].queue].service, j->until);
+    return j->phase == JOB_RUNNING && j->lease.holder != NONE16 && client_process(m, j->lease.holder) == process &&
+           !passed(m, job_resource(m->p, job), m->p->queues[m->p->jobs[job].queue].service, j->lease.until);
 }
 
 static bool row_holds(const struct m *m, uint32_t row, uint16_t process)

@@ -25,8 +25,8 @@
  * Sources: PostgreSQL's FOR UPDATE SKIP LOCKED and SQLite's UPDATE .. RETURNING as queues; BullMQ's and Temporal's
  * fencing by attempt; SQS's maxReceiveCount for the dead letter.
  */
+#include "model/lease.h"
 #include "model/line.h"
-#include "model/service.h"
 
 #include <string.h>
 
@@ -50,11 +50,6 @@ static struct queue queue_of(struct m *m, uint16_t service)
     return q;
 }
 
-static ns server_clock(const struct queue *q, int clock)
-{
-    return thread_clock(q->m->s, q->thread, (enum clock_kind)clock);
-}
-
 /* Jobs by their place in this queue, from 0. */
 static struct job_state *job_at(const struct queue *q, uint32_t i) { return &q->m->jobs[q->plan->first_job + i]; }
 static uint32_t job_of(const struct queue *q, const struct call *k)
@@ -67,15 +62,6 @@ static struct value job_name(const struct queue *q, uint32_t i)
     return value_text(q->m->p->jobs[q->plan->first_job + i].name);
 }
 
-static uint32_t timer_at(struct queue *q, enum timer_kind kind, int clock, ns deadline, int64_t subject)
-{
-    return timer_set(q->m->s, &(struct timer){.thread = q->thread,
-                                              .clock = (uint8_t)clock,
-                                              .kind = (uint16_t)kind,
-                                              .subject = subject,
-                                              .deadline = deadline});
-}
-
 static void enter(struct queue *q, struct job_state *job)
 {
     job->phase = JOB_WAITING;
@@ -86,8 +72,8 @@ void jobs_ready(struct m *m)
 {
     for (uint32_t i = 0; i < m->p->n_jobs; i++) {
         struct job_state *job = &m->jobs[i];
-        job->expiry_timer = job->lapse_timer = NONE32;
-        job->holder = job->finisher = NONE16;
+        job->lease = LEASE_FREE;
+        job->finisher = NONE16;
         if (!m->p->jobs[i].listed)
             continue;
         job->phase = JOB_WAITING;
@@ -106,15 +92,15 @@ struct touch {
 static struct touch touch_of(const struct queue *q, const struct job_state *job, const struct call *k)
 {
     const struct m *m = q->m;
-    bool ran = job->holder != NONE16;
+    bool ran = job->lease.holder != NONE16;
     bool names = k->kind == REQ_HEARTBEAT || k->kind == REQ_COMPLETE || k->kind == REQ_FAIL;
-    bool own = ran && names && client_process(m, job->holder) == client_process(m, k->client) &&
-               job->holder_start == k->start && job->last_token == k->arg[ARG_TOKEN];
+    bool own = ran && names && client_process(m, job->lease.holder) == client_process(m, k->client) &&
+               job->lease.holder_start == k->start && job->lease.token == k->arg[ARG_TOKEN];
     struct touch t;
-    t.node = client_node(m, ran ? job->holder : k->client);
-    t.token = job->granted ? value_int(job->last_token) : value_none();
+    t.node = client_node(m, ran ? job->lease.holder : k->client);
+    t.token = job->granted ? value_int(job->lease.token) : value_none();
     t.by = own ? value_none() : value_name(client_node(m, k->client));
-    t.start = ran ? value_int(job->holder_start) : value_none();
+    t.start = ran ? value_int(job->lease.holder_start) : value_none();
     t.by_start = value_int(k->start);
     t.by_token = names ? value_int(k->arg[ARG_TOKEN]) : value_none();
     return t;
@@ -122,8 +108,10 @@ static struct touch touch_of(const struct queue *q, const struct job_state *job,
 
 static void record_end(struct queue *q, uint32_t i, uint16_t verb, const struct touch *t, uint32_t line)
 {
-    struct value f[6] = {t->token, t->by, t->start, t->by_start, t->by_token, job_name(q, i)};
-    record(q->m, q->process, q->plan->name, verb, t->node, f, 6, line);
+    struct value f[V_FINISHES_FIELDS] = {[FINISHES_TOKEN] = t->token,       [FINISHES_BY] = t->by,
+                                         [FINISHES_START] = t->start,       [FINISHES_BY_START] = t->by_start,
+                                         [FINISHES_BY_TOKEN] = t->by_token, [FINISHES_OF] = job_name(q, i)};
+    record(q->m, q->process, q->plan->name, verb, t->node, f, V_FINISHES_FIELDS, line);
 }
 
 static void refuse(struct queue *q, uint16_t call, enum error e)
@@ -140,37 +128,22 @@ static void refuse(struct queue *q, uint16_t call, enum error e)
 
 /* --- leases --------------------------------------------------------------------------------------- */
 
-/* All jobs of a queue have the same one. */
-static enum clock_kind lease_clock(const struct queue *q)
+static struct grantor grantor_at(const struct queue *q, uint32_t i)
 {
-    return judging_clock(q->m->p, job_resource(q->m->p, q->plan->first_job));
-}
-
-static bool lease_over(const struct queue *q, const struct job_state *job)
-{
-    return clock_passed(q->m->s, thread_machine(q->m->s, q->thread), lease_clock(q), job->until);
+    return grantor_of(q->m, q->service, job_resource(q->m->p, q->plan->first_job + i));
 }
 
 static void lease_begins(struct queue *q, uint32_t i, const struct call *k)
 {
-    struct job_state *job = job_at(q, i);
-    int clock = (int)lease_clock(q);
-    uint16_t resource = job_resource(q->m->p, q->plan->first_job + i);
-    ns from = counts_from_stamp(q->m->p, resource) ? k->arg[ARG_STAMP] : server_clock(q, clock);
-    gate_note_stamp(q->m, k, resource);
-    gate_clock_gives(q->m, q->service, resource);
-    job->until = from + q->plan->lease;
-    job->expired = 0;
-    timer_stop(q->m, &job->expiry_timer);
-    job->expiry_timer = timer_at(q, T_EXPIRE, clock, job->until, i);
-    set_lapse(q->m, q->service, &job->lapse_timer, lapse_of_job(job->last_token, i, job->holder), clock, job->until);
+    struct grantor g = grantor_at(q, i);
+    job_at(q, i)->expired = 0;
+    lease_begin(&g, k);
 }
 
 /* The attempt is over: nothing is left to expire. */
 static void attempt_ends(struct queue *q, struct job_state *job)
 {
-    timer_stop(q->m, &job->expiry_timer);
-    timer_stop(q->m, &job->lapse_timer);
+    lease_stop_timers(q->m, &job->lease);
     job->expired = 0;
 }
 
@@ -190,34 +163,23 @@ static uint32_t how_many_claimable(const struct queue *q)
 
 static void call_next(struct queue *q) { line_call(&q->line, how_many_claimable(q)); }
 
-static void expire(struct queue *q, uint32_t i)
+static void expire_if_over(struct queue *q, uint32_t i)
 {
     struct job_state *job = job_at(q, i);
-    struct value f[V_EXPIRES_FIELDS] = {[EXPIRES_TOKEN] = value_int(job->last_token),
-                                        [EXPIRES_START] = value_int(job->holder_start),
-                                        [EXPIRES_OF] = job_name(q, i)};
-    record(q->m, q->process, q->plan->name, V_EXPIRES, client_node(q->m, job->holder), f, V_EXPIRES_FIELDS, 0);
-    timer_stop(q->m, &job->expiry_timer);
-    job->expired = 1;
+    if (job->phase != JOB_RUNNING || job->expired)
+        return;
+    struct grantor g = grantor_at(q, i);
+    lease_note_clock(&g);
+    if (lease_is_over(&g)) {
+        lease_expire(&g);
+        job->expired = 1;
+    }
 }
 
-static void note_clock(struct queue *q, uint32_t i)
-{
-    gate_clock_judged(q->m, q->service, job_resource(q->m->p, q->plan->first_job + i), job_at(q, i)->until);
-}
-
-/* What the clock says counts, also before the timer of the same instant has fired. */
 static void expire_all(struct queue *q)
 {
-    for (uint32_t i = 0; i < q->plan->jobs; i++) {
-        struct job_state *job = job_at(q, i);
-        if (job->phase != JOB_RUNNING || job->expired)
-            continue;
-        if (q->m->asides)
-            note_clock(q, i);
-        if (lease_over(q, job))
-            expire(q, i);
-    }
+    for (uint32_t i = 0; i < q->plan->jobs; i++)
+        expire_if_over(q, i);
 }
 
 static bool attempts_used_up(const struct queue *q, const struct job_state *job)
@@ -288,11 +250,11 @@ static void give(struct queue *q, uint32_t i, struct call *k, bool again)
         job->attempts++;
     }
     attempt_ends(q, job);
-    job->last_token = job->token;
+    job->lease.token = job->token;
     job->phase = JOB_RUNNING;
     job->granted = 1;
-    job->holder = k->client;
-    job->holder_start = k->start;
+    job->lease.holder = k->client;
+    job->lease.holder_start = k->start;
     job->finisher = NONE16;
     struct value f[V_GRANTS_FIELDS] = {[GRANTS_TOKEN] = value_int(job->token),
                                        [GRANTS_START] = value_int(k->start),
@@ -327,8 +289,9 @@ static uint64_t own_already(const struct queue *q, const struct call *k)
     uint64_t own = 0;
     for (uint32_t i = 0; i < q->plan->jobs && !gate_on(q->m->p, GATE_FRESH_IDENTITY); i++) {
         const struct job_state *job = job_at(q, i);
-        bool other = job->holder != NONE16 && (job->holder != k->client || job->holder_start != k->start);
-        if (job->phase == JOB_RUNNING && other && same_identity(q->m, job->holder, k->client))
+        bool other = job->lease.holder != NONE16 &&
+                     (job->lease.holder != k->client || job->lease.holder_start != k->start);
+        if (job->phase == JOB_RUNNING && other && same_identity(q->m, job->lease.holder, k->client))
             own |= UINT64_C(1) << i;
     }
     return own;
@@ -340,7 +303,7 @@ static void note_identities(struct queue *q, const struct call *k)
     for (uint32_t i = 0; i < q->plan->jobs && q->m->asides; i++) {
         const struct job_state *job = job_at(q, i);
         if (job->phase == JOB_RUNNING)
-            gate_note_identity(q->m, k, job->holder, job->holder_start);
+            gate_note_identity(q->m, k, job->lease.holder, job->lease.holder_start);
     }
 }
 
@@ -412,9 +375,9 @@ static void serve_heartbeat(struct queue *q, uint16_t call)
     record(q->m, q->process, q->plan->name, V_EXTENDS, t.node, f, V_EXTENDS_FIELDS, k->line);
     if (job->phase == JOB_WAITING) {
         job->phase = JOB_RUNNING;
-        if (job->holder == NONE16) { /* forgotten by a crash */
-            job->holder = k->client;
-            job->holder_start = k->start;
+        if (job->lease.holder == NONE16) { /* forgotten by a crash */
+            job->lease.holder = k->client;
+            job->lease.holder_start = k->start;
         }
     }
     if (job->phase == JOB_RUNNING)
@@ -511,7 +474,7 @@ static void serve_reap(struct queue *q, uint16_t call)
             continue;
         found |= UINT64_C(1) << i;
         n++;
-        carried_attempts(q->m, call)[i].v = job->last_token; /* the attempt that it saw */
+        carried_attempts(q->m, call)[i].v = job->lease.token; /* the attempt that it saw */
     }
     struct value f = value_int(n);
     record(q->m, q->process, q->plan->name, V_LISTS, client_name(q->m, k->client), &f, 1, k->line);
@@ -523,7 +486,7 @@ static void serve_reap(struct queue *q, uint16_t call)
  * can be said whether it is. */
 static uint64_t verdict_fails(const struct job_state *job, const struct call *k)
 {
-    bool runs = job->phase == JOB_RUNNING, current = job->last_token == k->arg[ARG_TOKEN];
+    bool runs = job->phase == JOB_RUNNING, current = job->lease.token == k->arg[ARG_TOKEN];
     return conjunct_bit(C_VERDICT_RUNNING, !runs) | conjunct_bit(C_VERDICT_CURRENT, !current) |
            conjunct_bit(C_VERDICT_EXPIRED, runs && current && !job->expired);
 }
@@ -619,15 +582,10 @@ static void queue_timer(struct m *m, const struct timer *t)
         line_turn_over(&q.line, (uint16_t)t->subject);
     } else {
         ASSERT(t->kind == T_EXPIRE);
-        uint32_t i = (uint32_t)t->subject;
-        struct job_state *job = job_at(&q, i);
-        job->expiry_timer = NONE32;
-        if (!sim_before(m->s, q.thread, q.plan->name, V_EXPIRES, client_node(m, job->holder)))
+        struct grantor g = grantor_of(m, q.service, (uint16_t)t->subject);
+        if (!lease_timer_fired(&g))
             return;
-        if (job->phase == JOB_RUNNING && !job->expired && lease_over(&q, job)) {
-            note_clock(&q, i);
-            expire(&q, i);
-        }
+        expire_if_over(&q, (uint32_t)(g.resource - job_resource(m->p, q.plan->first_job)));
     }
     call_next(&q);
 }
@@ -637,7 +595,7 @@ static void queue_timer(struct m *m, const struct timer *t)
 static void note_crash(struct queue *q, const struct job_state *job, enum losing losing)
 {
     bool given = job->phase == JOB_RUNNING, promised = given || job->phase == JOB_DONE || job->phase == JOB_DEAD;
-    struct asked_by by = by_service(q->service, job->holder);
+    struct asked_by by = by_service(q->service, job->lease.holder);
     if (losing == LOSING_EVERYTHING)
         return;
     gate_note(q->m, GATE_DURABLE_GRANT, by, conjunct_bit(C_ON_DISK, promised));
@@ -648,29 +606,27 @@ static void note_crash(struct queue *q, const struct job_state *job, enum losing
 static void job_crashed(struct queue *q, uint32_t i, enum losing losing)
 {
     struct job_state *job = job_at(q, i);
-    bool durable = gate_on(q->m->p, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
-    job->expiry_timer = NONE32;
+    job->lease.expiry_timer = NONE32;
     note_crash(q, job, losing);
-    if (!durable) {
+    if (!grants_survive(q->m->p, losing)) {
         if (job->phase != JOB_ABSENT)
             job->phase = losing == LOSING_EVERYTHING ? JOB_ABSENT : JOB_WAITING;
-        job->holder = job->finisher = NONE16;
+        job->lease.holder = job->finisher = NONE16;
         job->attempts = 0;
         job->expired = 0;
-        job->lapse_timer = NONE32; /* the trace's, which goes on */
+        job->lease.lapse_timer = NONE32; /* the trace's, which goes on */
     }
-    if (!gate_on(q->m->p, GATE_MONOTONIC_TOKEN) || losing == LOSING_EVERYTHING)
+    if (!tokens_survive(q->m->p, losing))
         job->token = 0;
 }
 
 static void queue_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct queue q = queue_of(m, service);
-    bool durable = gate_on(m->p, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
     line_forget(&q.line);
     for (uint32_t i = 0; i < q.plan->jobs; i++)
         job_crashed(&q, i, losing);
-    call_forget_served(m, service, !durable);
+    call_forget_served(m, service, !grants_survive(m->p, losing));
 }
 
 static void queue_restarted(struct m *m, uint16_t service)
@@ -678,16 +634,10 @@ static void queue_restarted(struct m *m, uint16_t service)
     struct queue q = queue_of(m, service);
     for (uint32_t i = 0; i < q.plan->jobs; i++) {
         struct job_state *job = job_at(&q, i);
+        struct grantor g = grantor_at(&q, i);
         if (job->phase == JOB_RUNNING && !job->expired)
-            job->expiry_timer = timer_at(&q, T_EXPIRE, (int)lease_clock(&q), job->until, i);
+            lease_set_expiry_timer(&g);
     }
-}
-
-static struct lapse queue_lapsed(struct m *m, uint16_t service, int64_t subject)
-{
-    uint32_t job = m->p->queues[m->p->services[service].queue].first_job + (uint32_t)(subject >> 16 & 0xff);
-    return (struct lapse){&m->jobs[job].lapse_timer, (uint16_t)subject, value_int(subject >> 24), value_none(),
-                          value_text(m->p->jobs[job].name)};
 }
 
 const struct service queue_service = {
@@ -697,5 +647,5 @@ const struct service queue_service = {
     .again = queue_again,
     .timer = queue_timer,
     .restarted = queue_restarted,
-    .lapsed = queue_lapsed,
+    .lapsed = lease_lapsed,
 };

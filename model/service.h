@@ -28,6 +28,10 @@ struct service {
     void (*restarted)(struct m *m, uint16_t service);
     /* Decodes the subject that the service gave to set_lapse(). NULL if it grants no leases. */
     struct lapse (*lapsed)(struct m *m, uint16_t service, int64_t subject);
+    /* The client's half of a lock; NULL for other services. `owner` is the thread whose grant is released. */
+    void (*acquire)(struct m *m, uint16_t client, const struct instr *k);
+    void (*release)(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
+    void (*force_release)(struct m *m, uint16_t client, const struct instr *k);
 };
 
 extern const struct service central_service, voter_service, store_service, queue_service, table_service;

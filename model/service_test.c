@@ -17,5 +17,7 @@ TEST("every kind of service has a complete row")
         CHECK((row->timer == NULL) == (row->restarted == NULL));
         CHECK(row->again == NULL || row->timer != NULL); /* a turn in the line ends by a timer */
         CHECK((row->lapsed == NULL) == (kind == ACTOR_STORE));
+        int client_steps = (row->acquire != NULL) + (row->release != NULL) + (row->force_release != NULL);
+        CHECK_EQ(client_steps, kind == ACTOR_CENTRAL || kind == ACTOR_VOTER ? 3 : 0);
     }
 }

@@ -8,6 +8,8 @@
  */
 #include "model/state.h"
 
+#include "model/lease.h"
+
 #include <string.h>
 
 struct room {
@@ -117,16 +119,10 @@ uint32_t model_bytes(const struct model_plan *p)
 /* The world is zero at first; here is what must not be. */
 static void make_ready(struct m *m)
 {
-    for (uint32_t i = 0; i < m->p->n_locks; i++) {
-        struct lock_state *l = &m->locks[i];
-        l->holder = NONE16;
-        l->expiry_timer = l->delay_timer = l->lapse_timer = NONE32;
-    }
-    for (uint32_t i = 0; i < m->p->n_services; i++) {
-        struct voter_state *v = &m->voters[i];
-        v->voted = v->holder = NONE16;
-        v->expiry_timer = v->lapse_timer = NONE32;
-    }
+    for (uint32_t i = 0; i < m->p->n_locks; i++)
+        m->locks[i].lease = LEASE_FREE;
+    for (uint32_t i = 0; i < m->p->n_services; i++)
+        m->voters[i] = (struct voter_state){.lease = LEASE_FREE, .voted = NONE16};
     for (uint32_t i = 0; i < m->p->n_clients; i++) {
         struct client_state *c = &m->clients[i];
         c->stage = STAGE_ENDED;

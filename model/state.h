@@ -112,19 +112,24 @@ _Static_assert(sizeof(struct cell_value) == 16, "struct cell_value has no paddin
 
 /* --- services ------------------------------------------------------------------------------ */
 
-struct lock_state {     /* central; last_token and the grant of a quorum too, for `token leader` */
+struct lease {      /* see lease.h */
+    int64_t token;  /* of the last grant; a vote's epoch */
+    ns until;       /* its end, on the clock that judges it */
+    ns delay_until; /* the end of the lock-delay, or of the wait after a lost disk */
+    uint32_t expiry_timer, lapse_timer;
+    uint16_t holder; /* client index; NONE16: free. A job keeps the holder of its last claim */
+    uint16_t holder_start;
+    uint32_t delayed; /* 1: nothing is granted before delay_until */
+};
+_Static_assert(sizeof(struct lease) == 40, "struct lease has no padding");
+
+struct lock_state { /* central; last_token and the grant of a quorum too, for `token leader` */
+    struct lease lease;
     int64_t counter;    /* the last token, on disk with monotonic-token */
     int64_t last_token; /* of the last grant ever, for expectations; 0: none */
-    int64_t token;      /* of the current grant */
-    ns until;           /* the lease's end, on the clock that judges it */
-    ns delay_until;     /* lock-delay, or quarantine after an amnesiac restart */
-    uint32_t expiry_timer, delay_timer, lapse_timer;
-    uint32_t issued; /* for token modes that are no counter */
-    uint16_t holder; /* client index, NONE16: free */
-    uint16_t holder_start;
-    uint16_t in_line; /* rows used of its line */
-    uint8_t delayed;  /* delay_until has not come */
-    uint8_t granted;  /* grants so far were not zero: last_token counts */
+    uint32_t issued;    /* for token modes that are no counter */
+    uint16_t in_line;   /* rows used of its line */
+    uint16_t granted;   /* grants so far were not zero: last_token counts */
 };
 _Static_assert(sizeof(struct lock_state) == 64, "struct lock_state has no padding");
 
@@ -138,14 +143,9 @@ struct place { /* in a line of waiters, see line.h */
 _Static_assert(sizeof(struct place) == 12, "struct place has no padding");
 
 struct job_state {
-    int64_t last_token; /* of the last claim ever: which attempt that was, whatever a crash has made of the row */
+    struct lease lease; /* no crash takes its token: the trace needs it to name the attempt */
     int64_t token;      /* of the last claim, on disk with monotonic-token; 0: never claimed */
-    ns until;           /* the lease's end, on the clock that judges it */
     uint32_t order;     /* of its arrival in the queue: the smallest is claimed first */
-    uint32_t expiry_timer, lapse_timer;
-    uint32_t spare;
-    uint16_t holder; /* client index of the last claim; NONE16: never claimed, or forgotten */
-    uint16_t holder_start;
     uint16_t attempts;
     uint16_t finisher; /* process that finished it, NONE16 */
     uint8_t phase;     /* enum job_phase */
@@ -153,7 +153,7 @@ struct job_state {
     uint8_t expired;   /* running, and its lease is over */
     uint8_t spare2[5];
 };
-_Static_assert(sizeof(struct job_state) == 56, "struct job_state has no padding");
+_Static_assert(sizeof(struct job_state) == 64, "struct job_state has no padding");
 
 struct queue_state {
     uint32_t next_order;
@@ -187,17 +187,12 @@ struct cell_state {
 _Static_assert(sizeof(struct cell_state) == 16, "struct cell_state has no padding");
 
 struct voter_state {
-    int64_t promised; /* the largest epoch promised */
-    int64_t voted_epoch;
-    ns until; /* the vote's lease, on the lease clock */
-    ns quarantine_until;
-    uint32_t expiry_timer, lapse_timer;
-    uint16_t voted; /* client index, NONE16 */
-    uint16_t voted_start;
-    uint16_t holder; /* whose lease runs, NONE16 */
-    uint16_t quarantined;
+    int64_t promised;   /* the largest epoch promised */
+    struct lease lease; /* the vote */
+    uint16_t voted;     /* the client that it last voted for, also when that lease is over; NONE16 */
+    uint16_t spare[3];
 };
-_Static_assert(sizeof(struct voter_state) == 48, "struct voter_state has no padding");
+_Static_assert(sizeof(struct voter_state) == 56, "struct voter_state has no padding");
 
 struct register_state {
     int64_t value;
@@ -482,8 +477,8 @@ enum timer_kind {
     T_KEEP_STEP,  /* keeper: send to the next voter; subject = lock */
     T_KEEP_RETRY, /* keeper: no answer in time, send again; subject = lock */
     T_SERVE,      /* service: synced (and slow enough); subject = call */
-    T_EXPIRE,     /* service, voter: the lease is over; queue: subject = job */
-    T_LAPSE,      /* observer: the promised lease is over; subject = token << 16 | client; table: row */
+    T_EXPIRE,     /* service: the lease is over; subject = resource */
+    T_LAPSE,      /* observer: the promised lease is over; subject: see lease_begin(); table: row */
     T_TURN,       /* central, queue: a called client did not come; subject = client */
     T_DELAY       /* central: the lock-delay or quarantine is over; voter: the quarantine is */
 };
@@ -507,15 +502,10 @@ void conn_broken(const struct m *m, uint16_t client, uint16_t service);  /* one 
 void call_forget_served(struct m *m, uint16_t service, bool everything); /* the service crashed */
 name_id call_what(const struct m *m, enum request kind);
 
-/* central.c, for all services that grant leases */
+/* lease.c, for all services that grant leases */
 bool same_identity(const struct m *m, uint16_t client_a, uint16_t client_b); /* without fresh-identity */
 /* Observes the end of a promised lease in the stead of what *slot observed. */
 void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, int clock, ns deadline);
-static inline int64_t lapse_subject(int64_t token, uint16_t client) { return token << 16 | client; }
-static inline int64_t lapse_of_job(int64_t token, uint32_t job, uint16_t client)
-{
-    return token << 24 | (int64_t)job << 16 | client;
-}
 
 /* queue.c, table.c */
 void jobs_ready(struct m *m); /* what is there from the start */
@@ -528,7 +518,9 @@ enum change { CHANGE_NONE, CHANGE_REWRITE, CHANGE_FINISH, CHANGE_GRANT, CHANGE_E
 void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row);
 
 /* candidate.c */
-void canvass_begin(struct m *m, uint16_t client); /* stage ACT of OP_ACQUIRE on a quorum lock */
+void canvass_begin(struct m *m, uint16_t client, const struct instr *k);
+void votes_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
+void votes_force(struct m *m, uint16_t client, const struct instr *k);
 void canvass_answer(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
 void canvass_over(struct m *m, uint16_t client); /* T_CANVASS */
 void votes_give_back(struct m *m, uint16_t client, uint16_t lock, uint64_t voters, int64_t epoch);

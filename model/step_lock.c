@@ -3,14 +3,17 @@
  * step_lock.c - what a program does with a lock: acquire, keep, check, release.
  */
 #include "model/client.h"
+#include "model/service.h"
+
+static const struct service *service_of_lock(const struct m *m, uint16_t lock)
+{
+    return service_on(m, m->p->services[m->p->locks[lock].service].thread);
+}
 
 void act_acquire(struct m *m, uint16_t client, const struct instr *k)
 {
     ask_within(m, client, k);
-    if (m->p->locks[k->lock].kind == LOCK_QUORUM)
-        canvass_begin(m, client);
-    else
-        act_ask(m, client, k);
+    service_of_lock(m, k->lock)->acquire(m, client, k);
 }
 
 void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on)
@@ -93,7 +96,7 @@ void client_drain_check(struct m *m, uint16_t process)
     }
 }
 
-static void release_sent(struct m *m, uint16_t client, uint16_t lock)
+void release_sent(struct m *m, uint16_t client, uint16_t lock)
 {
     keeper_end(m, client, lock);
     holding_end(m, client, lock);
@@ -115,42 +118,12 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
         m->clients[client].stage = STAGE_WAIT;
         return;
     }
-    if (!client_before(m, client, V_RELEASES, plan->name))
-        return;
-    if (plan->kind == LOCK_QUORUM) {
-        struct value f = shown_token(m, k->lock, g->token);
-        client_record(m, client, V_RELEASES, plan->name, &f, 1);
-        votes_give_back(m, client, k->lock, (UINT64_C(1) << (plan->voters - 1) << 1) - 1, g->token);
-        release_sent(m, owner, k->lock);
-        client_next(m, client);
-        return;
-    }
-    uint16_t call = client_call(m, client, plan->service, REQ_RELEASE);
-    if (call == NONE16)
-        return;
-    m->calls[call].arg[ARG_TOKEN] = g->token;
-    struct value f = shown_token(m, k->lock, g->token);
-    client_send(m, client, V_RELEASES, plan->name, &f, 1, REQUEST_TIMEOUT_NS);
-    release_sent(m, owner, k->lock);
+    if (client_before(m, client, V_RELEASES, plan->name))
+        service_of_lock(m, k->lock)->release(m, client, k, owner);
 }
 
 void act_force_release(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct lock_plan *plan = &m->p->locks[k->lock];
-    if (!client_before(m, client, V_FORCE_RELEASES, plan->name))
-        return;
-    if (plan->kind == LOCK_CENTRAL) {
-        if (client_call(m, client, plan->service, REQ_FORCE) != NONE16)
-            client_send(m, client, V_FORCE_RELEASES, plan->name, NULL, 0, REQUEST_TIMEOUT_NS);
-        return;
-    }
-    client_record(m, client, V_FORCE_RELEASES, plan->name, NULL, 0);
-    for (uint16_t i = 0; i < plan->voters; i++) {
-        uint16_t call = call_new(m, client, (uint16_t)(plan->service + i), REQ_FORCE, k->line);
-        if (call == NONE16)
-            return;
-        call_send(m, call);
-        m->calls[call].waiting = 0;
-    }
-    client_next(m, client);
+    if (client_before(m, client, V_FORCE_RELEASES, m->p->locks[k->lock].name))
+        service_of_lock(m, k->lock)->force_release(m, client, k);
 }

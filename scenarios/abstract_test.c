@@ -124,7 +124,7 @@ TEST("an abstract state tells who is struck by what, and whether the network is 
 static void check_lock_and_client(struct sim *s)
 {
     struct m *m = m_of(s);
-    uint16_t holder = m->locks[0].holder;
+    uint16_t holder = m->locks[0].lease.holder;
     CHECK(holder != NONE16);
     struct holding *g = holding_of(m, holder, 0);
     CHECK(g->held && g->believed);
@@ -135,16 +135,16 @@ static void check_lock_and_client(struct sim *s)
     TELLS_APART(ABSTRACT_MEDIUM, g->renewing, 1);
     TELLS_APART(ABSTRACT_MEDIUM, g->lost, 1);
     TELLS_APART(ABSTRACT_MEDIUM, g->draining, 1);
-    TELLS_APART(ABSTRACT_COARSE, m->locks[0].token, 1); /* the service's word */
+    TELLS_APART(ABSTRACT_COARSE, m->locks[0].lease.token, 1); /* the service's word */
     TELLS_APART(ABSTRACT_MEDIUM, m->locks[0].in_line, 1);
     TELLS_APART(ABSTRACT_COARSE, m->locks[0].in_line, -1);
-    TELLS_APART(ABSTRACT_COARSE, m->locks[0].delayed, 1);
+    TELLS_APART(ABSTRACT_COARSE, m->locks[0].lease.delayed, 1);
     TELLS_APART(ABSTRACT_COARSE, m->clients[holder].pc, 1);
     TELLS_APART(ABSTRACT_COARSE, m->clients[holder].stage, -1);
-    uint32_t lapse = m->locks[0].lapse_timer;
-    TELLS_APART(ABSTRACT_COARSE, m->locks[0].lapse_timer, NONE32 - lapse);
+    uint32_t lapse = m->locks[0].lease.lapse_timer;
+    TELLS_APART(ABSTRACT_COARSE, m->locks[0].lease.lapse_timer, NONE32 - lapse);
     TELLS_NOT(g->deadline, 1);
-    TELLS_NOT(m->locks[0].until, 1);
+    TELLS_NOT(m->locks[0].lease.until, 1);
     TELLS_NOT(m->locks[0].counter, 1);
     TELLS_NOT(m->clients[holder].generation, 1);
 }
@@ -195,7 +195,7 @@ TEST("an abstract state tells what has become of jobs, whichever of a queue's th
         TELLS_APART(ABSTRACT_COARSE, m->jobs[1].attempts, 1);
         TELLS_APART(ABSTRACT_COARSE, m->queues[0].in_line, 1);
         TELLS_APART(ABSTRACT_COARSE, m->jobs[0].token, 1);
-        TELLS_NOT(m->jobs[0].until, 1);
+        TELLS_NOT(m->jobs[0].lease.until, 1);
         TELLS_NOT(m->jobs[1].order, 1);
     }
     told_free(&t);
@@ -227,12 +227,12 @@ TEST("an abstract state counts the voters of the latest epoch and those that are
     if (s) {
         struct m *m = m_of(s);
         run_to(s, at);
-        CHECK(m->voters[1].holder != NONE16);
-        uint16_t away = (uint16_t)(NONE16 - m->voters[1].holder);
-        TELLS_APART(ABSTRACT_COARSE, m->voters[1].voted_epoch, -1);
-        TELLS_APART(ABSTRACT_COARSE, m->voters[1].holder, away);
-        TELLS_APART(ABSTRACT_MEDIUM, m->voters[1].quarantined, 1);
-        TELLS_NOT(m->voters[1].until, 1);
+        CHECK(m->voters[1].lease.holder != NONE16);
+        uint16_t away = (uint16_t)(NONE16 - m->voters[1].lease.holder);
+        TELLS_APART(ABSTRACT_COARSE, m->voters[1].lease.token, -1);
+        TELLS_APART(ABSTRACT_COARSE, m->voters[1].lease.holder, away);
+        TELLS_APART(ABSTRACT_MEDIUM, m->voters[1].lease.delayed, 1);
+        TELLS_NOT(m->voters[1].lease.until, 1);
         TELLS_NOT(m->voters[1].promised, 1);
     }
     told_free(&t);

@@ -120,9 +120,9 @@ TEST("generations, the order of grants and stamps that nobody reads are no state
         STATE_CHANGES(m->clients[0].acting_owner, 1);
         STATE_CHANGES(m->vars[m->p->clients[0].first_var].token, 1);
         STATE_CHANGES(m->read_version[0], 1);
-        STATE_CHANGES(m->locks[0].token, 1);
+        STATE_CHANGES(m->locks[0].lease.token, 1);
         STATE_CHANGES(m->locks[0].counter, 1);
-        STATE_CHANGES(m->locks[0].until, 1);
+        STATE_CHANGES(m->locks[0].lease.until, 1);
         STATE_CHANGES(m->marks[0], 1);
         STATE_CHANGES(m->registers[0].version, 1);
     }
@@ -174,7 +174,7 @@ TEST("jobs count in the order in which they came, whatever numbers that order ha
         STATE_KEEPS(m->jobs[1].order, 5);
         STATE_CHANGES(m->jobs[0].order, 5);
         STATE_CHANGES(m->jobs[0].token, 1);
-        STATE_CHANGES(m->jobs[0].until, 1);
+        STATE_CHANGES(m->jobs[0].lease.until, 1);
         STATE_CHANGES(m->jobs[0].attempts, 1);
         STATE_CHANGES(m->jobs[1].phase, 2);
     }

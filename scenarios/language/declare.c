@@ -268,6 +268,14 @@ static int64_t take_voters(struct compile *c)
     return c->bad ? 1 : n;
 }
 
+static bool is_lock_kind(const struct token *word)
+{
+    for (const struct lock_service *kind = lock_services; kind->word != NULL; kind++)
+        if (token_is(word, kind->word))
+            return true;
+    return false;
+}
+
 static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_line *l)
 {
     static const char *const words[] = {"ttl",        "voters", "margin", "service-margin",
@@ -299,7 +307,7 @@ static void lock_option(struct compile *c, struct lock_plan *lock, struct lock_l
     } else if (take_word(c, "token")) {
         need_word(c, "none");
         lock->tokenless = 1;
-    } else if (token_is(word, "central") || token_is(word, "quorum") || token_is(word, "redis")) {
+    } else if (is_lock_kind(word)) {
         complain(c, word, "a lock has one kind; keep '%s' or '%s'", lock_services[lock->row].word, word->text);
     } else if (c->t->kind == T_WORD) {
         complain_unknown(c, c->t, "option of a lock", words, 8);
