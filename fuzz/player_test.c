@@ -399,7 +399,7 @@ TEST("what is known is passed over, and hides nothing else that the same run bre
 {
     struct searched s = searched(searched_writers, "open");
     uint32_t points = calm_points(s.player), alone = 0, others = 0;
-    s.player->wanted = ~(uint64_t)SIGNS_OF_NOTES;
+    s.player->wanted = ~(uint64_t)RULES_ON_REQUEST;
     for (uint64_t seed = 0; seed < 2000 && (alone < 3 || others < 3); seed++) {
         s.player->n_known = 0;
         play_sample(s.player, SAMPLE_SWARM, seed, points);

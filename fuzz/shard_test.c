@@ -44,7 +44,7 @@ static struct space *space_of(const char *case_name, uint64_t *scenario)
 /* The record of these samples, added to f. */
 static void play(struct shards *f, struct space *sp, uint64_t scenario, struct shard_range range)
 {
-    uint64_t wanted = player_verdict(sp) | (UINT64_C(0xffffffff) & ~SIGNS_OF_NOTES);
+    uint64_t wanted = player_verdict(sp) | (UINT64_C(0xffffffff) & ~RULES_ON_REQUEST);
     struct search_options o = {.seed = 11, .workers = 1, .wanted = wanted};
     struct shard r;
     enum round_end end;

@@ -8,7 +8,7 @@
  * time before that end counts as quiet. One without an end is lasting: a closed link until the same words `heal`, all
  * others for the rest of the run, but not a crash: what is gone asks for nothing.
  */
-#include "model/invariant.h"
+#include "model/rule.h"
 
 /* --- asking --------------------------------------------------------------------------------------- */
 
@@ -35,8 +35,9 @@ static void asks(struct judge *j, const struct record *r, uint32_t number)
         *a = (struct inv_asker){r->at, number, what, 0};
 }
 
-static void answered(struct judge *j, const struct record *r)
+static void answered(struct judge *j, const struct record *r, uint32_t number)
 {
+    (void)number;
     struct inv_asker *a = asker_of(j, r);
     if (a)
         a->what = a->in_line = 0;
@@ -70,43 +71,86 @@ static void services_are(struct judge *j, name_id process, bool down)
 }
 
 /* A process is gone: its threads ask for nothing. */
-static void crashes(struct judge *j, name_id process, uint16_t start)
+static void crashes(struct judge *j, const struct record *r, uint32_t number)
 {
+    name_id process = r->actor;
+    (void)number;
     for (uint32_t i = 0; i < j->p->n_clients; i++) {
         if (judge_client_node(j, i) != process)
             continue;
         j->m.askers[i].what = j->m.askers[i].in_line = 0;
-        j->m.crashed[i] = start;
+        j->m.crashed[i] = r->start;
     }
     services_are(j, process, true);
 }
 
 /* The lock or job is kept for whoever was called, also if it has given up meanwhile. */
-static void calls(struct judge *j, const struct record *r)
+static void calls(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct judge_name *name = &j->names[r->actor];
     uint16_t service = name->queue != NONE16 ? j->p->queues[name->queue].service : j->p->locks[name->lock].service;
     j->m.voters[service].called_at = r->at;
+    in_line(j, asked_of(j, r->actor), r->object, false, number);
 }
 
-void inv_remember_asking(struct judge *j, const struct record *r, uint32_t number)
+static void restarts(struct judge *j, const struct record *r, uint32_t number)
 {
-    switch (r->verb) {
-    case V_ASKS:
-    case V_CLAIMS: asks(j, r, number); break;
-    case V_QUEUES: in_line(j, asked_of(j, r->actor), r->object, true, number); break;
-    case V_CALLS:
-        in_line(j, asked_of(j, r->actor), r->object, false, number);
-        calls(j, r);
-        break;
-    case V_GRANTS: in_line(j, judge_asked(j, judge_resource(j, r)), r->object, false, number); break;
-    case V_CRASHES: crashes(j, r->actor, r->start); break;
-    case V_RESTARTS: services_are(j, r->actor, false); break;
-    default:
-        ASSERT(r->verb == V_ACQUIRES || r->verb == V_FAILED || r->verb == V_STOPS || r->verb == V_ENDS);
-        answered(j, r);
-        break;
-    }
+    (void)number;
+    services_are(j, r->actor, false);
+}
+
+static void queues(struct judge *j, const struct record *r, uint32_t number)
+{
+    in_line(j, asked_of(j, r->actor), r->object, true, number);
+}
+
+static void grants(struct judge *j, const struct record *r, uint32_t number)
+{
+    in_line(j, judge_asked(j, judge_resource(j, r)), r->object, false, number);
+}
+
+const struct rule memory_of_askers = {
+    .hears = HEARS({V_ASKS, asks}, {V_CLAIMS, asks}, {V_CALLS, calls}, {V_CRASHES, crashes}, {V_RESTARTS, restarts},
+                   {V_ACQUIRES, answered}, {V_FAILED, answered}, {V_STOPS, answered}, {V_ENDS, answered}),
+};
+
+const struct rule memory_of_lines = {
+    .needs = HAS_QUEUE,
+    .hears = HEARS({V_QUEUES, queues}, {V_GRANTS, grants}),
+};
+
+/* A quorum is down when too few voters are left for a majority. */
+static bool lock_is_down(const struct judge *j, const struct lock_plan *l)
+{
+    uint32_t down = 0;
+    if (l->kind == LOCK_CENTRAL)
+        return j->m.voters[l->service].down;
+    for (uint32_t i = 0; i < l->voters; i++)
+        down += j->m.voters[l->service + i].down;
+    return 2 * (l->voters - down) <= l->voters;
+}
+
+/* The service that grants it; of a quorum the first voter. */
+static uint16_t service_of(const struct model_plan *p, uint32_t resource)
+{
+    if (is_lock(p, resource))
+        return p->locks[resource].service;
+    if (is_job(p, resource))
+        return p->queues[p->jobs[resource - p->n_locks].queue].service;
+    return p->tables[p->rows[resource - p->n_locks - p->n_jobs].table].service;
+}
+
+bool judge_is_down(const struct judge *j, uint32_t resource)
+{
+    if (is_lock(j->p, resource))
+        return lock_is_down(j, &j->p->locks[resource]);
+    return j->m.voters[service_of(j->p, resource)].down;
+}
+
+ns judge_offered_until(const struct judge *j, uint32_t resource)
+{
+    ns called_at = j->m.voters[service_of(j->p, resource)].called_at;
+    return called_at > 0 ? called_at + REQUEST_TIMEOUT_NS : 0;
 }
 
 /* --- faults --------------------------------------------------------------------------------------- */
@@ -129,7 +173,7 @@ static void lasts(struct invariant_state *state, const struct record *r)
     }
 }
 
-void inv_remember_fault(struct judge *j, const struct record *r, uint32_t number)
+static void fault(struct judge *j, const struct record *r, uint32_t number)
 {
     struct invariant_state *state = j->m.state;
     uint32_t field = for_field[r->verb];
@@ -144,3 +188,10 @@ void inv_remember_fault(struct judge *j, const struct record *r, uint32_t number
     if (r->verb == V_HEALS && state->closed == 1 + r->field[HEALS_VALUE])
         state->closed = 0;
 }
+
+const struct rule memory_of_faults = {
+    .hears = HEARS({V_CRASHES, fault}, {V_RESTARTS, fault}, {V_PAUSES, fault}, {V_RESUMES, fault}, {V_SUSPENDS, fault},
+                   {V_PARTITIONS, fault}, {V_CUTS, fault}, {V_HEALS, fault}, {V_LOSES, fault}, {V_HOLDS, fault},
+                   {V_DELAYS, fault}, {V_DUPLICATES, fault}, {V_REORDERS, fault}, {V_SLOWS, fault}, {V_RECOVERS, fault},
+                   {V_JUMPS, fault}, {V_DRIFTS, fault}, {V_SLEWS, fault}),
+};

@@ -6,36 +6,7 @@
  * how long ago they were, up to what a judgement can depend on. Rows that are looked up by what is in them are added up
  * in whatever order they stand.
  */
-#include "model/invariant.h"
-
-/* Tags of this memory, behind those of digest.c: what, and which of them. */
-enum {
-    FEED_SERVICE = 32,
-    FEED_MARK,
-    FEED_REGISTER,
-    FEED_EFFECT,
-    FEED_BELIEVER,
-    FEED_ACT,
-    FEED_ASKER,
-    FEED_WRITER,
-    FEED_LEASE
-};
-
-static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
-{
-    hash_tagged(h, what << 32 | which, word);
-}
-
-static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 | b; }
-static inline void pair(struct hasher *h, uint32_t a, uint32_t b) { hash_word(h, both(a, b)); }
-
-static inline name_id as_name(const struct renaming *as, name_id name) { return as == NULL ? name : as->name[name]; }
-
-/* Nobody has start 0. */
-static inline uint32_t who(const struct renaming *as, struct who w)
-{
-    return w.start == 0 ? 0 : (uint32_t)as_name(as, w.name) << 16 | w.start;
-}
+#include "model/rule.h"
 
 static inline uint64_t left(ns now, ns at) { return at > now ? (uint64_t)(at - now) : 0; }
 
@@ -71,7 +42,7 @@ static void digest_past(const struct inv_lock *l, struct asks asks, const struct
  * after it lapsed. */
 static void digest_lock(const struct inv_lock *l, struct asks asks, ns now, const struct renaming *as, struct hasher *h)
 {
-    hash_word(h, both(who(as, l->holder),
+    hash_word(h, both(as_who(as, l->holder),
                       (uint32_t)(l->let_go && !judge_free(l)) << 16 | (uint32_t)l->grants << 8 | l->ended));
     if (l->grants == 0)
         return;
@@ -87,7 +58,7 @@ static void digest_lock(const struct inv_lock *l, struct asks asks, ns now, cons
 static void digest_voter(const struct inv_voter *v, ns ttl, ns now, const struct renaming *as, struct hasher *h)
 {
     uint32_t rows = v->votes < PAST_GRANTS ? v->votes : PAST_GRANTS;
-    hash_word(h, both(who(as, v->who), rows << 8 | v->ended));
+    hash_word(h, both(as_who(as, v->who), rows << 8 | v->ended));
     if (rows == 0)
         return;
     hash_word(h, left(now, v->voted_at + ttl));
@@ -95,7 +66,7 @@ static void digest_voter(const struct inv_voter *v, ns ttl, ns now, const struct
     for (uint32_t i = 0; i < rows; i++) {
         uint32_t row = (v->votes - rows + i) % PAST_GRANTS;
         hash_word(h, (uint64_t)v->past_epoch[row]);
-        hash_word(h, who(as, v->past_who[row]));
+        hash_word(h, as_who(as, v->past_who[row]));
     }
 }
 
@@ -121,41 +92,13 @@ static void digest_locks(const struct judge *j, ns now, const struct renaming *a
 static void digest_stores(const struct judge *j, const struct renaming *as, struct hasher *h)
 {
     const struct model_plan *p = j->p;
-    for (uint32_t i = 0; i < p->n_stores * n_issuers(p); i++)
-        if (j->m.marks[i].token)
-            feed(h, FEED_MARK, i, j->m.marks[i].token);
-    for (uint32_t i = 0; i < j->m.n_data * n_resources(p); i++)
-        if (j->m.writers[i].grant)
-            feed(h, FEED_WRITER, i, j->m.writers[i].grant);
     for (uint32_t i = 0; i < p->n_registers + p->n_cells; i++) {
         const struct inv_register *r = &j->m.registers[i];
         if ((r->version | r->acked_version | r->lost_version) == 0)
             continue;
         feed(h, FEED_REGISTER, 4 * i, both(r->version, r->other_version));
         feed(h, FEED_REGISTER, 4 * i + 1, both(r->acked_version, r->lost_version));
-        feed(h, FEED_REGISTER, 4 * i + 2, who(as, r->who));
-    }
-    for (uint32_t i = 0; i < p->effects && j->m.effects[i].tag; i++) {
-        const struct inv_effect *e = &j->m.effects[i];
-        uint64_t key = e->tag == TAG_NAME ? as_name(as, (name_id)e->key) : (uint64_t)e->key;
-        feed(h, FEED_EFFECT, 0, hash_mix(key) ^ both(e->name, e->tag));
-    }
-}
-
-static void digest_holders(const struct judge *j, const struct renaming *as, struct hasher *h)
-{
-    const struct model_plan *p = j->p;
-    for (uint32_t i = 0; i < p->n_locks * p->n_clients; i++) {
-        const struct inv_believer *b = &j->m.believers[i];
-        if (b->threads)
-            feed(h, FEED_BELIEVER, i / p->n_clients, both(who(as, b->who), b->threads));
-    }
-    for (uint32_t i = 0; i < n_resources(p) * p->n_clients; i++) {
-        const struct inv_act *a = &j->m.acts[i];
-        if (a->lock)
-            feed(h, FEED_ACT, 0,
-                 hash_mix((uint64_t)a->token) ^
-                     ((uint64_t)as_name(as, a->thread) << 32 | (uint64_t)a->lock << 16 | as_name(as, a->process)));
+        feed(h, FEED_REGISTER, 4 * i + 2, as_who(as, r->who));
     }
 }
 
@@ -216,11 +159,11 @@ static void digest_job(const struct judge *j, uint32_t i, struct span span, stru
 static void digest_waits(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     const struct invariant_state *state = j->m.state;
-    ns stated = j->p->progress, longest = 2 * judge_longest_lease(j);
+    ns stated = j->longest_stated, longest = 2 * judge_longest_lease(j);
     struct span span = {now, state->quiet_from, stated > longest ? stated : longest};
     hash_word(h, left(now, state->quiet_from));
     hash_word(h, (uint64_t)state->longest);
-    pair(h, state->closed, state->lasting);
+    hash_word(h, both(state->closed, state->lasting));
     for (uint32_t i = 0; i < j->p->n_clients; i++)
         digest_asker(j, i, as == NULL ? i : ((const uint16_t *)as->model)[i], span, h);
     for (uint32_t i = 0; i < j->p->n_jobs + j->p->n_rows; i++)
@@ -232,7 +175,8 @@ void invariants_digest_at(const struct judge *j, ns now, const struct renaming *
     hash_word(h, j->m.state->broken);
     digest_locks(j, now, as, h);
     digest_stores(j, as, h);
-    digest_holders(j, as, h);
+    for (const struct rule *const *rule = j->digested; *rule != NULL; rule++)
+        (*rule)->digest(j, now, as, h);
     digest_waits(j, now, as, h);
 }
 

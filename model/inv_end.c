@@ -5,44 +5,33 @@
  * query_end() and query_undecided() stand here, and not with the other questions, since they ask the judge and no
  * model; state.h is wanted for where he sits, and for nothing else.
  */
-#include "model/invariant.h"
-#include "model/query.h"
+#include "model/rule.h"
 #include "model/state.h"
 
 void invariants_end(struct judge *j, ns now, bool idle)
 {
     if (j->m.state->over)
         return;
-    inv_nobody_was_called(j);
+    static const struct record end = {.at = NS_NEVER};
+    for (uint32_t i = 0; i < j->n_ending; i++)
+        if (rule_table[j->ending[i]]->before_each != NULL)
+            rule_table[j->ending[i]]->before_each(j, &end, 0);
     j->m.state->over = 1;
-    inv_no_lost_job_at_end(j, now, idle);
-    inv_progress_at_end(j, now, idle);
-}
-
-struct list {
-    struct undecided *out;
-    uint32_t n, most;
-};
-
-static void add(struct list *list, enum invariant i, name_id resource, enum undecided_why why)
-{
-    if (list->n < list->most)
-        list->out[list->n] = (struct undecided){i, resource, (uint16_t)why};
-    list->n++;
+    for (uint32_t i = 0; i < j->n_ending; i++)
+        rule_table[j->ending[i]]->at_end(j, now, idle);
 }
 
 uint32_t invariants_undecided(const struct judge *j, struct undecided *out, uint32_t most)
 {
-    struct list list = {out, 0, most};
-    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++) {
-        uint32_t why = judge_job(j, (uint16_t)i)->undecided;
-        if (why)
-            add(&list, INV_NO_LOST_JOB, resource_name(j->p, i), (enum undecided_why)(why - 1));
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < j->n_ending; i++) {
+        for (uint32_t resource = 0; resource < n_resources(j->p); resource++) {
+            uint32_t why = rule_table[j->ending[i]]->undecided(j, (uint16_t)resource);
+            if (why != 0 && n++ < most)
+                out[n - 1] = (struct undecided){j->ending[i], resource_name(j->p, resource), (uint16_t)(why - 1)};
+        }
     }
-    for (uint32_t i = 0; i < n_resources(j->p); i++)
-        if (j->m.locks[i].unsaid)
-            add(&list, INV_PROGRESS, resource_name(j->p, i), WHY_HORIZON);
-    return list.n;
+    return n;
 }
 
 void query_end(struct sim *s, bool idle) { invariants_end(&scratch_of(s)->judge, sim_now(s), idle); }

@@ -1,27 +1,24 @@
 /* SPDX-License-Identifier: MIT
  *
- * inv_job.c - invariants about how a job, or a row of a table `as queue`, ends: owner-completes, final-stays-final;
- * and what single-claim, no-lost-job and progress must know of that.
+ * inv_job.c - the rules' shared memory of how a job, or a row of a table `as queue`, ends.
  *
  * An *attempt* begins with a grant. It has ended when its worker finished or failed the job, or when somebody put it
  * back; its lease may lapse before or after that. A job is *final* when it was finished or given up on record. An
  * operator's word (`why operator`) makes it anew and is nobody's violation; so does a row that was deleted when it was
  * final and is inserted again. A queue that adds a job which it had finished has forgotten it: that stays final.
  */
-#include "model/invariant.h"
-
-static bool has(const struct record *r, int field) { return record_has(r, field); }
+#include "model/rule.h"
 
 /* NONE16: the row of a table that says nothing of jobs, or a lock. */
-static uint16_t job_of(const struct judge *j, const struct record *r)
+uint16_t judge_job_of(const struct judge *j, const struct record *r)
 {
     uint16_t resource = judge_resource(j, r);
     return resource != NONE16 && judge_is_job(j, resource) ? resource : NONE16;
 }
 
-static bool by_operator(const struct judge *j, const struct record *r)
+bool judge_by_operator(const struct judge *j, const struct record *r)
 {
-    return r->verb == V_RETURNS && has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == j->p->why_operator;
+    return r->verb == V_RETURNS && record_has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == j->p->why_operator;
 }
 
 uint32_t judge_last_word(const struct judge *j, uint16_t resource)
@@ -31,64 +28,11 @@ uint32_t judge_last_word(const struct judge *j, uint16_t resource)
     return end ? end : j->m.locks[resource].record;
 }
 
-/* --- owner-completes ---------------------------------------------------------------------------- */
-
-/* A claim that finds the attempts used up gives the job up: it speaks for no attempt. */
-static bool at_a_claim(const struct record *r)
-{
-    return r->verb == V_DEAD_LETTERS && !has(r, RETURNS_BY) && !has(r, RETURNS_BY_TOKEN);
-}
-
-static bool by_owner(const struct judge *j, const struct inv_lock *l, const struct record *r)
+bool judge_by_owner(const struct judge *j, const struct inv_lock *l, const struct record *r)
 {
     bool own = l->record && same_who(judge_doer(j, r), l->holder) && record_token(r, RETURNS_BY_TOKEN) == l->last_token;
     return (own || judge_for_holder(j, r)) && l->ended != INV_RELEASED;
 }
-
-/* Whether a worker speaks of an attempt of its own. A reaper's verdict carries the token of another's. */
-static bool by_a_worker(const struct judge *j, uint16_t job, const struct record *r)
-{
-    if (is_row(j->p, job))
-        return has(r, RETURNS_BY_TOKEN) || j->m.state->speaks == SPEAKS_FOR_OWN;
-    return has(r, RETURNS_BY_TOKEN) &&
-           !(r->verb == V_RETURNS && has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == j->p->why_expired);
-}
-
-static bool may_end(const struct judge *j, uint16_t job, const struct record *r)
-{
-    const struct inv_lock *l = &j->m.locks[job];
-    bool no_lease = !l->record || judge_job(j, job)->lapsed;
-    if (by_owner(j, l, r) || (no_lease && r->verb != V_FINISHES))
-        return true;
-    if (at_a_claim(r))
-        return l->ended != INV_RUNNING;
-    return !by_a_worker(j, job, r) && (no_lease || l->ended == INV_RELEASED || judge_is_dead(j, l->holder));
-}
-
-/* While a worker has a job, only that attempt ends it. If nobody has it, its worker has died or its lease is over,
- * anybody may, except a worker whose own attempt was failed, put back or given to another. */
-void inv_owner_completes(struct judge *j, const struct record *r, uint32_t number)
-{
-    uint16_t job = job_of(j, r);
-    ASSERT(job != NONE16);
-    if (!by_operator(j, r) && !may_end(j, job, r))
-        violated(j, INV_OWNER_COMPLETES, r, number, judge_last_word(j, job), judge_doer(j, r).name,
-                 judge_resource_name(j, r));
-}
-
-/* --- final-stays-final -------------------------------------------------------------------------- */
-
-/* A finished job is never written again. */
-void inv_final_stays_final(struct judge *j, const struct record *r, uint32_t number)
-{
-    uint16_t job = job_of(j, r);
-    if (job == NONE16 || judge_phase(j, job) != INV_FINAL || by_operator(j, r))
-        return;
-    name_id node = r->verb == V_GRANTS ? r->object : judge_doer(j, r).name;
-    violated(j, INV_FINAL_STAYS_FINAL, r, number, judge_job(j, job)->final_record, node, judge_resource_name(j, r));
-}
-
-/* --- remembering -------------------------------------------------------------------------------- */
 
 static void remember_final(struct judge *j, uint16_t job, uint32_t number)
 {
@@ -116,13 +60,13 @@ static void begin_anew(struct judge *j, uint16_t job)
 static void remember_return(struct judge *j, uint16_t job, const struct record *r, uint32_t number)
 {
     struct inv_job *row = judge_job(j, job);
-    if (row->erased && by_owner(j, &j->m.locks[job], r)) { /* its worker is done, and deletes it */
+    if (row->erased && judge_by_owner(j, &j->m.locks[job], r)) { /* its worker is done, and deletes it */
         row->phase = INV_ABSENT;
         remember_end(j, job, r, INV_FINISHED);
         return;
     }
     row->end_record = number;
-    if (by_operator(j, r) && judge_phase(j, job) == INV_FINAL)
+    if (judge_by_operator(j, r) && judge_phase(j, job) == INV_FINAL)
         begin_anew(j, job);
     remember_end(j, job, r, INV_RELEASED);
 }
@@ -135,8 +79,9 @@ static void remember_lapse(struct judge *j, uint16_t job, const struct record *r
         judge_job(j, job)->lapsed = 1;
 }
 
-static void remember_added(struct judge *j, const struct record *r)
+static void remember_added(struct judge *j, const struct record *r, uint32_t number)
 {
+    (void)number;
     uint16_t job = judge_lock(j, r->object);
     if (job == NONE16 || !judge_is_job(j, job))
         return;
@@ -186,8 +131,11 @@ static void remember_erased(struct judge *j, uint16_t job)
         judge_job(j, job)->erased = 1;
 }
 
-static void remember(struct judge *j, uint16_t job, const struct record *r, uint32_t number)
+static void remember(struct judge *j, const struct record *r, uint32_t number)
 {
+    uint16_t job = judge_job_of(j, r);
+    if (job == NONE16)
+        return;
     if (r->verb != V_LAPSES && r->verb != V_ERASES)
         judge_job(j, job)->asked_record = 0;
     switch (r->verb) {
@@ -207,15 +155,9 @@ static void remember(struct judge *j, uint16_t job, const struct record *r, uint
     }
 }
 
-void inv_remember_job(struct judge *j, const struct record *r, uint32_t number)
-{
-    if (r->verb == V_ADDS) {
-        remember_added(j, r);
-    } else if (r->verb == V_SETS) {
-        remember_state(j, r, number);
-    } else {
-        uint16_t job = job_of(j, r);
-        if (job != NONE16)
-            remember(j, job, r, number);
-    }
-}
+const struct rule memory_of_jobs = {
+    .needs = HAS_QUEUE | HAS_TABLE,
+    .hears = HEARS({V_ADDS, remember_added}, {V_SETS, remember_state}, {V_GRANTS, remember}, {V_EXTENDS, remember},
+                   {V_RETURNS, remember}, {V_LAPSES, remember}, {V_ERASES, remember}, {V_FINISHES, remember},
+                   {V_DEAD_LETTERS, remember}),
+};

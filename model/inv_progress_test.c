@@ -57,7 +57,7 @@ TEST("progress: who fails, stops or crashes asks no more, and the case may say w
 {
     static struct world w;
     only_invoice(&w);
-    w.model.progress = 2 * S;
+    w.model.stated[INV_PROGRESS] = 2 * S;
     asks(&w, 1 * S, W2);
     fails(&w, 2 * S, W2);
     asks(&w, 2 * S, W1);

@@ -2,7 +2,7 @@
  *
  * invariant.h - what must be true, judged from the trace alone.
  *
- * Each invariant is one function over records. It shares no variable with the code it judges: its
+ * Each rule is one file with a row: see rule.h. It shares no variable with the code it judges: its
  * memory below is its own, filled from records, and the models never look at it. Two witnesses come
  * from the kernel's clocks rather than from a model: `lapses` (a promised lease is over on the clock that
  * promised it) and `believes`/`doubts` (what a node's own check would say), both set as observer
@@ -108,13 +108,6 @@ struct inv_voter {
 };
 _Static_assert(sizeof(struct inv_voter) == 112, "struct inv_voter has no padding");
 
-struct inv_mark {   /* one store and issuer */
-    uint64_t token; /* largest committed + 1; 0: none */
-    uint32_t record;
-    uint32_t spare;
-};
-_Static_assert(sizeof(struct inv_mark) == 16, "struct inv_mark has no padding");
-
 struct inv_register { /* or a cell of a table */
     uint32_t version; /* the latest commit's */
     uint32_t record;
@@ -129,52 +122,16 @@ struct inv_register { /* or a cell of a table */
 };
 _Static_assert(sizeof(struct inv_register) == 40, "struct inv_register has no padding");
 
-struct inv_writer { /* one register or cell, and one resource: the latest grant that wrote there */
-    uint32_t grant;
-    uint32_t record;
-};
-_Static_assert(sizeof(struct inv_writer) == 8, "struct inv_writer has no padding");
-
-struct inv_believer { /* one lock, one node */
-    struct who who;
-    uint32_t threads; /* how many of its threads believe; 0: the row is free */
-    uint32_t record;
-};
-_Static_assert(sizeof(struct inv_believer) == 12, "struct inv_believer has no padding");
-
-struct inv_act { /* one thread that acts */
-    int64_t token;
-    name_id thread;
-    uint16_t lock; /* index + 1; 0: the row is free */
-    name_id process;
-    uint16_t start;
-    uint32_t record;
-    uint32_t spare;
-};
-_Static_assert(sizeof(struct inv_act) == 24, "struct inv_act has no padding");
-
-struct inv_effect {
-    int64_t key; /* or, where it has none, the job */
-    name_id name;
-    uint16_t tag; /* TAG_NONE: the row is free */
-    uint32_t record;
-};
-_Static_assert(sizeof(struct inv_effect) == 16, "struct inv_effect has no padding");
-
 /* Pointers into the world, beside the models' own. */
 struct invariant_memory {
     struct invariant_state *state;
     struct inv_lock *locks;         /* [n_resources] */
     struct inv_voter *voters;       /* [service] */
-    struct inv_mark *marks;         /* [store][n_issuers] */
     struct inv_register *registers; /* registers, then cells */
-    struct inv_believer *believers; /* [lock][n_clients] */
-    struct inv_act *acts;           /* [n_clients * n_resources] */
-    struct inv_effect *effects;     /* [effects] */
     struct inv_job *jobs;           /* [n_jobs + n_rows] */
     struct inv_asker *askers;       /* [n_clients] */
-    struct inv_writer *writers;     /* [n_data][n_resources] */
     uint16_t *crashed;              /* [n_clients]: the latest start of its process that has crashed */
+    uint8_t *own;                   /* what the rules keep for themselves, one after the other */
     uint32_t n_data, spare;         /* see judge_data_count() */
 };
 
@@ -194,11 +151,28 @@ struct judge_name {
 };
 _Static_assert(sizeof(struct judge_name) == 22, "struct judge_name has no padding");
 
+struct judge;
+typedef void (*hear_fn)(struct judge *j, const struct record *r, uint32_t number);
+
+struct listener { /* in the list of one verb */
+    hear_fn hear;
+    const struct listener *next;
+};
+enum { LISTENERS_MAX = 192 };
+
 struct judge { /* what an invariant function gets */
     struct sim *s;
     const struct model_plan *p;
     struct invariant_memory m;
     const struct judge_name *names; /* [name_id] */
+    /* From here on: filled by invariants_prepare(), with the rules that apply to the plan. */
+    void *own[INVARIANTS]; /* where the memory of each rule begins */
+    ns longest_stated;
+    const struct rule *digested[INVARIANTS + 1]; /* ends with NULL */
+    uint32_t n_ending;
+    uint8_t ending[INVARIANTS]; /* the rules that judge the end of a run */
+    const struct listener *first[VERBS];
+    struct listener listeners[LISTENERS_MAX];
 };
 
 /* How many places hold the data that locks protect: registers, and the cells of tables without `as`. */
@@ -206,9 +180,15 @@ uint32_t judge_data_count(const struct model_plan *p);
 /* Fills a table of p->sim->names->n rows, which follows from the plan alone. */
 void judge_prepare(const struct model_plan *p, struct judge_name *names);
 
-/* Whether any judges or remembers records with this verb, under this struct model_plan. */
-bool invariants_hear(const void *plan, uint16_t verb);
-void invariants_on_record(struct judge *j, const struct record *r, uint32_t number);
+/* rule.c: works out who hears what under j->p. */
+void invariants_prepare(struct judge *j);
+uint32_t invariants_own_bytes(const struct model_plan *p);
+
+static inline void invariants_on_record(struct judge *j, const struct record *r, uint32_t number)
+{
+    for (const struct listener *l = j->first[r->verb]; l != NULL; l = l->next)
+        l->hear(j, r, number);
+}
 
 /* inv_digest.c: what of their memory is state, at true time `now`, or the sim's, under a renaming or, NULL, none */
 void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
@@ -256,40 +236,13 @@ bool judge_is_dead(const struct judge *j, struct who who); /* this start of the 
 /* Whether the statement behind this record speaks for the current grant of its row, whoever sent it. */
 bool judge_for_holder(const struct judge *j, const struct record *r);
 
-/* inv_store.c, inv_lock.c, inv_job.c, inv_lost.c, inv_progress.c, inv_holder.c */
-void inv_no_stale_write(struct judge *j, const struct record *r, uint32_t number);
-void inv_no_lost_update(struct judge *j, const struct record *r, uint32_t number);
-void inv_overwrites(struct judge *j, const struct record *r, uint32_t number); /* both, from the aside of a write */
-void inv_forget_effects(struct judge *j, uint16_t row);                        /* the row is a new job */
-void inv_no_lost_ack(struct judge *j, const struct record *r, uint32_t number);
-void inv_no_zombie_write(struct judge *j, const struct record *r, uint32_t number);
-void inv_effect_once(struct judge *j, const struct record *r, uint32_t number);
-void inv_token_order(struct judge *j, const struct record *r, uint32_t number);
-void inv_single_grant(struct judge *j, const struct record *r, uint32_t number); /* and single-claim */
-void inv_no_early_regrant(struct judge *j, const struct record *r, uint32_t number);
-void inv_one_vote(struct judge *j, const struct record *r, uint32_t number);
-void inv_one_leader_per_term(struct judge *j, const struct record *r, uint32_t number);
-void inv_owner_releases(struct judge *j, const struct record *r, uint32_t number);
-void inv_owner_extends(struct judge *j, const struct record *r, uint32_t number);
 /* The latest record that says whose a resource is: the grant, or what put that attempt back. */
 uint32_t judge_last_word(const struct judge *j, uint16_t resource);
-void inv_owner_completes(struct judge *j, const struct record *r, uint32_t number);
-void inv_final_stays_final(struct judge *j, const struct record *r, uint32_t number);
-void inv_no_lost_job(struct judge *j, const struct record *r, uint32_t number);
-void inv_nobody_was_called(struct judge *j); /* the instant of lined_up_at is over */
-void inv_no_lost_job_at_end(struct judge *j, ns now, bool idle);
-void inv_progress(struct judge *j, const struct record *r, uint32_t number);
-void inv_progress_at_end(struct judge *j, ns now, bool idle);
-void inv_single_holder(struct judge *j, const struct record *r, uint32_t number);
-void inv_single_actor(struct judge *j, const struct record *r, uint32_t number);
-void inv_remember_lock(struct judge *j, const struct record *r, uint32_t number); /* after those that judge locks */
-void inv_remember_release(struct judge *j, const struct record *r, uint32_t number);
-void inv_remember_store(struct judge *j, const struct record *r, uint32_t number);
-void inv_remember_update(struct judge *j, const struct record *r, uint32_t number);
-void inv_remember_job(struct judge *j, const struct record *r, uint32_t number);
-/* inv_asking.c: who asks for what, which services are down, when the last fault was */
-void inv_remember_asking(struct judge *j, const struct record *r, uint32_t number);
-void inv_remember_fault(struct judge *j, const struct record *r, uint32_t number);
+uint16_t judge_job_of(const struct judge *j, const struct record *r);
+bool judge_by_operator(const struct judge *j, const struct record *r);
+bool judge_by_owner(const struct judge *j, const struct inv_lock *l, const struct record *r);
+struct inv_register *judge_written(const struct judge *j, const struct record *r); /* by a commit, or by `sets` */
+void inv_forget_effects(struct judge *j, uint16_t row);                            /* the row is a new job */
 
 /* helpers: see struct judge_name */
 static inline uint16_t judge_lock(const struct judge *j, name_id name) { return j->names[name].lock; }

@@ -123,7 +123,7 @@ static inline uint32_t claims(struct world *w, ns at, int thread)
 static inline uint32_t queue_says(struct world *w, ns at, uint16_t verb, int node)
 {
     uint32_t number = happens(w, at, JOBS, verb, node, NULL, 0);
-    inv_nobody_was_called(&w->j); /* nothing else happens in this instant */
+    rule_no_lost_job.before_each(&w->j, &(struct record){.at = NS_NEVER}, 0); /* nothing else happens in this instant */
     return number;
 }
 static inline uint32_t fails(struct world *w, ns at, int thread)

@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-#include "model/invariant.h"
 #include "model/naming.h"
+#include "model/rule.h"
 #include "model/state.h"
 
 enum { JUDGED_NAMES_MAX = 64 };
@@ -43,7 +43,8 @@ static inline void world_of(struct world *w, const char *const *text, uint32_t n
     w->model.sim = &w->sim;
     ASSERT(model_bytes(&w->model) <= sizeof w->memory);
     judge_prepare(&w->model, w->rows);
-    w->j = (struct judge){NULL, &w->model, m_layout(NULL, &w->model, w->memory, NULL).inv, w->rows};
+    w->j = (struct judge){.p = &w->model, .m = m_layout(NULL, &w->model, w->memory, NULL).inv, .names = w->rows};
+    invariants_prepare(&w->j);
 }
 
 /* --- records by hand ---------------------------------------------------------------------------- */

@@ -81,6 +81,8 @@ static void on_restarted(struct sim *s, uint16_t process)
         service->restarted(m, a->service);
 }
 
+static bool hears(struct sim *s, uint16_t verb) { return scratch_of(s)->judge.first[verb] != NULL; }
+
 static void on_record(struct sim *s, const struct record *r, uint32_t index)
 {
     invariants_on_record(&scratch_of(s)->judge, r, index + 1);
@@ -116,7 +118,8 @@ static void prepare(struct sim *s)
     abstract_prepare(m->p, m->kin);
     digest_prepare(m->p, m->is_round);
     judge_prepare(m->p, names);
-    scratch->judge = (struct judge){s, m->p, m->inv, names};
+    scratch->judge = (struct judge){.s = s, .p = m->p, .m = m->inv, .names = names};
+    invariants_prepare(&scratch->judge);
 }
 
 static void on_digest(struct sim *s, struct hasher *h)
@@ -139,7 +142,7 @@ const struct sim_model fencepost_model = {
     .crashed = on_crashed,
     .restarted = on_restarted,
     .recorded = on_record,
-    .hears = invariants_hear,
+    .hears = hears,
     .scratch_bytes = scratch_bytes,
     .prepare = prepare,
     .digest = on_digest,

@@ -334,13 +334,13 @@ struct handler {
 struct model_plan {
     const struct sim_plan *sim;
     uint32_t removed;     /* bit GATE_x: the case runs without it */
-    uint32_t unjudged;    /* bits of SIGNS_OF_NOTES that nobody asks for: no note is made for their sake */
+    uint32_t unjudged;    /* bits of RULES_ON_REQUEST that nobody asks for: no note is made for their sake */
     uint16_t lease_clock; /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */
     uint16_t token_mode;  /* enum token_mode */
     uint16_t count_mode;  /* enum count_mode */
     uint16_t endless;     /* 1: every main program repeats for ever, so the run lasts until its horizon */
     uint16_t spare[2];
-    ns progress; /* within which time `progress` must show; 0: twice the longest lease */
+    ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: the rule's default */
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;
     uint32_t n_queues, n_jobs, n_tables, n_columns, n_rows, n_cells;
     uint32_t captures_max, columns_max; /* of one statement; of one table */

@@ -85,16 +85,12 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.inv.state = m.state ? &m.state->inv : NULL;
     m.inv.locks = take(&room, resources, sizeof *m.inv.locks);
     m.inv.voters = take(&room, p->n_services, sizeof *m.inv.voters);
-    m.inv.marks = take(&room, p->n_stores * issuers, sizeof *m.inv.marks);
     m.inv.registers = take(&room, n_sources(p), sizeof *m.inv.registers);
-    m.inv.believers = take(&room, p->n_locks * p->n_clients, sizeof *m.inv.believers);
-    m.inv.acts = take(&room, resources * p->n_clients, sizeof *m.inv.acts);
-    m.inv.effects = take(&room, p->effects, sizeof *m.inv.effects);
     m.inv.jobs = take(&room, p->n_jobs + p->n_rows, sizeof *m.inv.jobs);
     m.inv.askers = take(&room, p->n_clients, sizeof *m.inv.askers);
     m.inv.n_data = judge_data_count(p);
-    m.inv.writers = take(&room, m.inv.n_data * resources, sizeof *m.inv.writers);
     m.inv.crashed = take(&room, p->n_clients, sizeof *m.inv.crashed);
+    m.inv.own = take(&room, 1, invariants_own_bytes(p));
     m.flights = m.kin = m.call_name = NULL;
     m.is_round = NULL;
     m.gaps = NULL;

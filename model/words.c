@@ -11,7 +11,7 @@ const struct verb verb_table[VERBS] = {SIM_VERB_TABLE(VERB_ROW, VERB_FIELD_NAME)
 const struct gate_word gate_table[GATES] = {GATE_TABLE(X)};
 #undef X
 
-#define X(id, name, kind, built, holds_when, not_promised) {name, holds_when, not_promised, kind, built},
+#define X(id, row, name, kind, built, holds_when, not_promised) {name, holds_when, not_promised, kind, built},
 const struct invariant_word invariant_table[INVARIANTS] = {INVARIANT_TABLE(X)};
 #undef X
 

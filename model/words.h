@@ -260,64 +260,66 @@ static inline const char *invariant_kind_title(uint32_t kind)
     return kind == INV_HARM ? "failure" : kind == INV_SIGN ? "warning" : "protocol";
 }
 
-/* X(ID, name, kind, built, holds when, what it does not promise). Order of design.md 4. */
-#define INVARIANT_TABLE(X)                                                                                        \
-    X(INV_NO_STALE_WRITE, "no-stale-write", INV_HARM, 1,                                                          \
-      "an earlier holder never writes after a later one (judged by their tokens, or else by what is "             \
-      "overwritten)",                                                                                             \
-      "an old holder may still write before the new holder does")                                                 \
-    X(INV_NO_LOST_UPDATE, "no-lost-update", INV_HARM, 1,                                                          \
-      "a write that depends on a read never overwrites what another thread wrote after that read",                \
-      "a blind write that uses nothing it read may overwrite anything")                                           \
-    X(INV_NO_LOST_ACK, "no-lost-ack", INV_HARM, 1, "an acknowledged write stays until another write replaces it", \
-      "a write whose answer was lost may be there or not")                                                        \
-    X(INV_OWNER_COMPLETES, "owner-completes", INV_HARM, 1,                                                        \
-      "while a worker has a job, only that worker and attempt completes it, fails it or puts it back",            \
-      "the work itself may still be done twice")                                                                  \
-    X(INV_FINAL_STAYS_FINAL, "final-stays-final", INV_HARM, 1, "a finished job is never written again",           \
-      "it may have been finished by the wrong worker")                                                            \
-    X(INV_NO_LOST_JOB, "no-lost-job", INV_HARM, 1, "every job is finished in the end, or is marked dead",         \
-      "a job counts as lost only if a worker asks for work and does not get it")                                  \
-    X(INV_EFFECT_ONCE, "effect-once", INV_HARM, 1, "each side effect of a job happens at most once",              \
-      "it may never happen; side effects with no key and no job are not compared")                                \
-    X(INV_LINEARIZABLE, "linearizable", INV_HARM, 1,                                                              \
-      "the reads and writes of each key behave as if they ran one at a time, in real-time order",                 \
-      "reads from a named replica are not checked")                                                               \
-    X(INV_SINGLE_GRANT, "single-grant", INV_PROTOCOL, 1,                                                          \
-      "a lock is granted only after the previous lease was released or has expired on the service's clock",       \
-      "the previous holder may still believe that it has the lock")                                               \
-    X(INV_TOKEN_ORDER, "token-order", INV_PROTOCOL, 1,                                                            \
-      "each grant of a lock has a larger token than the one before, even after a restart",                        \
-      "tokens of two locks are never compared")                                                                   \
-    X(INV_ONE_VOTE, "one-vote", INV_PROTOCOL, 1,                                                                  \
-      "a voter votes for at most one candidate in an epoch; two winning quorums share a voter",                   \
-      "leaders of different epochs may both believe that they lead")                                              \
-    X(INV_ONE_LEADER_PER_TERM, "one-leader-per-term", INV_PROTOCOL, 1, "at most one node is elected in an epoch", \
-      "leaders of different epochs may overlap")                                                                  \
-    X(INV_NO_EARLY_REGRANT, "no-early-regrant", INV_PROTOCOL, 1,                                                  \
-      "a lock is not granted again until the previous lease, minus the client's margin, has ended in simulated "  \
-      "time",                                                                                                     \
-      "a slow clock may make a lease last longer")                                                                \
-    X(INV_OWNER_RELEASES, "owner-releases", INV_PROTOCOL, 1, "a client releases only its own lock",               \
-      "an operator's force-release is not checked")                                                               \
-    X(INV_SINGLE_CLAIM, "single-claim", INV_PROTOCOL, 1,                                                          \
-      "a job is never given to a worker while another worker has it",                                             \
-      "a worker whose lease has expired may still be working")                                                    \
-    X(INV_OWNER_EXTENDS, "owner-extends", INV_PROTOCOL, 1, "only the current owner's renewal extends a lease",    \
-      "the owner's renewal may come late")                                                                        \
-    X(INV_SINGLE_PRIMARY, "single-primary", INV_PROTOCOL, 0,                                                      \
-      "two nodes never acknowledge writes while both count themselves primary", "reads are not checked")          \
-    X(INV_SINGLE_HOLDER, "single-holder", INV_SIGN, 1,                                                            \
-      "two nodes never believe at the same time that they hold the same lock",                                    \
-      "a node that pauses after its check may still act after its deadline")                                      \
-    X(INV_SINGLE_ACTOR, "single-actor", INV_SIGN, 1,                                                              \
-      "no node works as the lock holder after the lock has gone to another",                                      \
-      "such work may do no damage, because a store that checks tokens can reject it")                             \
-    X(INV_NO_ZOMBIE_WRITE, "no-zombie-write", INV_SIGN, 1,                                                        \
-      "no write is accepted after a newer token has been granted",                                                \
-      "fencing tokens ensure this only once the store has seen the newer token")                                  \
-    X(INV_PROGRESS, "progress", INV_SIGN, 1,                                                                      \
-      "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                  \
+/* X(ID, its row (see rule.h), name, kind, built, holds when, what it does not promise). A new rule goes last. */
+#define INVARIANT_TABLE(X)                                                                                             \
+    X(INV_NO_STALE_WRITE, rule_no_stale_write, "no-stale-write", INV_HARM, 1,                                          \
+      "an earlier holder never writes after a later one (judged by their tokens, or else by what is "                  \
+      "overwritten)",                                                                                                  \
+      "an old holder may still write before the new holder does")                                                      \
+    X(INV_NO_LOST_UPDATE, rule_no_lost_update, "no-lost-update", INV_HARM, 1,                                          \
+      "a write that depends on a read never overwrites what another thread wrote after that read",                     \
+      "a blind write that uses nothing it read may overwrite anything")                                                \
+    X(INV_NO_LOST_ACK, rule_no_lost_ack, "no-lost-ack", INV_HARM, 1,                                                   \
+      "an acknowledged write stays until another write replaces it",                                                   \
+      "a write whose answer was lost may be there or not")                                                             \
+    X(INV_OWNER_COMPLETES, rule_owner_completes, "owner-completes", INV_HARM, 1,                                       \
+      "while a worker has a job, only that worker and attempt completes it, fails it or puts it back",                 \
+      "the work itself may still be done twice")                                                                       \
+    X(INV_FINAL_STAYS_FINAL, rule_final_stays_final, "final-stays-final", INV_HARM, 1,                                 \
+      "a finished job is never written again", "it may have been finished by the wrong worker")                        \
+    X(INV_NO_LOST_JOB, rule_no_lost_job, "no-lost-job", INV_HARM, 1,                                                   \
+      "every job is finished in the end, or is marked dead",                                                           \
+      "a job counts as lost only if a worker asks for work and does not get it")                                       \
+    X(INV_EFFECT_ONCE, rule_effect_once, "effect-once", INV_HARM, 1, "each side effect of a job happens at most once", \
+      "it may never happen; side effects with no key and no job are not compared")                                     \
+    X(INV_LINEARIZABLE, rule_linearizable, "linearizable", INV_HARM, 1,                                                \
+      "the reads and writes of each key behave as if they ran one at a time, in real-time order",                      \
+      "reads from a named replica are not checked")                                                                    \
+    X(INV_SINGLE_GRANT, rule_single_grant, "single-grant", INV_PROTOCOL, 1,                                            \
+      "a lock is granted only after the previous lease was released or has expired on the service's clock",            \
+      "the previous holder may still believe that it has the lock")                                                    \
+    X(INV_TOKEN_ORDER, rule_token_order, "token-order", INV_PROTOCOL, 1,                                               \
+      "each grant of a lock has a larger token than the one before, even after a restart",                             \
+      "tokens of two locks are never compared")                                                                        \
+    X(INV_ONE_VOTE, rule_one_vote, "one-vote", INV_PROTOCOL, 1,                                                        \
+      "a voter votes for at most one candidate in an epoch; two winning quorums share a voter",                        \
+      "leaders of different epochs may both believe that they lead")                                                   \
+    X(INV_ONE_LEADER_PER_TERM, rule_one_leader_per_term, "one-leader-per-term", INV_PROTOCOL, 1,                       \
+      "at most one node is elected in an epoch", "leaders of different epochs may overlap")                            \
+    X(INV_NO_EARLY_REGRANT, rule_no_early_regrant, "no-early-regrant", INV_PROTOCOL, 1,                                \
+      "a lock is not granted again until the previous lease, minus the client's margin, has ended in simulated "       \
+      "time",                                                                                                          \
+      "a slow clock may make a lease last longer")                                                                     \
+    X(INV_OWNER_RELEASES, rule_owner_releases, "owner-releases", INV_PROTOCOL, 1,                                      \
+      "a client releases only its own lock", "an operator's force-release is not checked")                             \
+    X(INV_SINGLE_CLAIM, rule_single_claim, "single-claim", INV_PROTOCOL, 1,                                            \
+      "a job is never given to a worker while another worker has it",                                                  \
+      "a worker whose lease has expired may still be working")                                                         \
+    X(INV_OWNER_EXTENDS, rule_owner_extends, "owner-extends", INV_PROTOCOL, 1,                                         \
+      "only the current owner's renewal extends a lease", "the owner's renewal may come late")                         \
+    X(INV_SINGLE_PRIMARY, rule_not_built, "single-primary", INV_PROTOCOL, 0,                                           \
+      "two nodes never acknowledge writes while both count themselves primary", "reads are not checked")               \
+    X(INV_SINGLE_HOLDER, rule_single_holder, "single-holder", INV_SIGN, 1,                                             \
+      "two nodes never believe at the same time that they hold the same lock",                                         \
+      "a node that pauses after its check may still act after its deadline")                                           \
+    X(INV_SINGLE_ACTOR, rule_single_actor, "single-actor", INV_SIGN, 1,                                                \
+      "no node works as the lock holder after the lock has gone to another",                                           \
+      "such work may do no damage, because a store that checks tokens can reject it")                                  \
+    X(INV_NO_ZOMBIE_WRITE, rule_no_zombie_write, "no-zombie-write", INV_SIGN, 1,                                       \
+      "no write is accepted after a newer token has been granted",                                                     \
+      "fencing tokens ensure this only once the store has seen the newer token")                                       \
+    X(INV_PROGRESS, rule_progress, "progress", INV_SIGN, 1,                                                            \
+      "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                       \
       "it is not checked while a fault lasts")
 
 enum invariant {
@@ -327,8 +329,13 @@ enum invariant {
         INVARIANTS
 };
 
-/* Signs that are read from notes which nothing else hears. */
-#define SIGNS_OF_NOTES (UINT32_C(1) << INV_SINGLE_HOLDER | UINT32_C(1) << INV_SINGLE_ACTOR)
+_Static_assert(INVARIANTS < 32, "a set of rules fits into 32 bits");
+
+/* A search judges these warnings only if it is asked to. Two need notes that nothing else hears. All that come after
+ * `progress` are newer than version 1 of the language, and their memory would change what an old search counts. */
+#define RULES_ON_REQUEST                                                  \
+    (UINT32_C(1) << INV_SINGLE_HOLDER | UINT32_C(1) << INV_SINGLE_ACTOR | \
+     ((UINT32_C(1) << INVARIANTS) - (UINT32_C(2) << INV_PROGRESS)))
 
 struct invariant_word {
     const char *name;

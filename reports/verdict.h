@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * verdict.h - a violation as a sentence: who did what to what, when, and the earlier fact that it
- * conflicts with. Made from the two records of the trace and nothing else; one function an invariant.
+ * conflicts with. Made from the two records of the trace and nothing else.
  */
 #ifndef FENCEPOST_REPORTS_VERDICT_H
 #define FENCEPOST_REPORTS_VERDICT_H
@@ -13,6 +13,9 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
 /* The same from the two records themselves; b NULL: there is no second fact. */
 void verdict_words(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a,
                    const struct record *b);
+
+/* The short form: "ledger accepted a stale write from w1". a broke the rule. */
+void verdict_result(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a);
 
 /* The name of a side effect, in quotes. */
 void verdict_effect(struct text *t, const struct sim_plan *plan, const struct record *r);

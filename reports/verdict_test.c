@@ -264,9 +264,6 @@ TEST("progress names what was free, and who asked for it")
     a.at = 4 * NS_PER_MS;
     check_of(INV_PROGRESS, N_JOB_OBJECT, &c, &a,
              "jobs granted w2 token 1 of \"mail-7\" at 0.900s, too late, after w2 asked leader at 0.004s");
-    check(INV_PROGRESS, &c, &a,
-          "leader had waited too long when jobs granted w2 token 1 of \"mail-7\" at 0.900s, after w2 asked leader at "
-          "0.004s");
 }
 
 TEST("what was said of locks is said of jobs and rows, with a token or without")
@@ -307,6 +304,8 @@ TEST("every invariant has a sentence, with one fact as with two")
         struct violation v = {a.at, (uint32_t)i, 2, 1, N_W1, N_LEADER};
         verdict_words(&t, &plan, &v, &a, &b);
         verdict_words(&t, &plan, &v, &a, NULL);
+        if (invariant_table[i].built)
+            verdict_result(&t, &plan, &v, &a);
         CHECK(t.n > 0 && !t.failed);
         text_free(&t);
     }

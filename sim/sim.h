@@ -404,8 +404,8 @@ struct sim_model {
     void (*restarted)(struct sim *s, uint16_t process);
     /* Every record, notes too: for invariants. */
     void (*recorded)(struct sim *s, const struct record *r, uint32_t index);
-    /* Whether recorded() is called for this verb; asked by sim_new(). NULL: for every one. */
-    bool (*hears)(const void *model_plan, uint16_t verb);
+    /* Whether recorded() is called for this verb; asked once, after prepare(). NULL: for every one. */
+    bool (*hears)(struct sim *s, uint16_t verb);
     /* Memory beside the world for what follows from the plan alone. NULL: none. */
     size_t (*scratch_bytes)(const void *model_plan);
     /* Once, when the world is at time 0 for the first time; what it sets there, a reset sets again. May be NULL. */

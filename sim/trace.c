@@ -31,13 +31,11 @@ static uint32_t uses_of(const struct sim *s, uint16_t verb)
     bool note = flags & VERB_NOTE;
     uint32_t uses = note ? USE_NOTE : 0;
     if (flags & VERB_ASIDE && !(s->options & SIM_ASIDES))
-        return s->model->hears != NULL && s->model->hears(s->model_plan, verb) ? USE_NOTE | USE_HEARD : USE_NOTE;
+        return USE_NOTE;
     if (!note || s->options & SIM_NOTES)
         uses |= USE_LISTED;
     if (!note && s->options & SIM_DIGEST)
         uses |= USE_FOLDED;
-    if (s->model->recorded != NULL && (s->model->hears == NULL || s->model->hears(s->model_plan, verb)))
-        uses |= USE_HEARD;
     if (!note && flags & VERB_AFTER)
         uses |= USE_POINT;
     return uses;
@@ -61,6 +59,15 @@ void trace_prepare(struct sim *s)
         s->verbs[v].uses = uses_of(s, (uint16_t)v);
         s->verbs[v].fields = (uint16_t)(s->plan->verbs[v].fields - (s->plan->verbs[v].flags & VERB_EXTRA ? 1 : 0));
         s->verbs[v].fixed = (uint16_t)(s->verbs[v].fields - s->plan->verbs[v].flags / VERB_TAIL);
+    }
+}
+
+void trace_ask_model(struct sim *s)
+{
+    for (uint16_t v = 0; v < s->plan->n_verbs && s->model->recorded != NULL; v++) {
+        bool left_out = s->plan->verbs[v].flags & VERB_ASIDE && !(s->options & SIM_ASIDES);
+        if (s->model->hears != NULL ? s->model->hears(s, v) : !left_out)
+            s->verbs[v].uses |= USE_HEARD;
     }
 }
 

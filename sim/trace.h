@@ -9,6 +9,7 @@
 
 /* Works out the constants of the digest: hashes of verbs and of kinds of values. */
 void trace_prepare(struct sim *s);
+void trace_ask_model(struct sim *s); /* which verbs it hears */
 
 /* One record folded into a digest. */
 uint64_t trace_fold(const struct sim *s, uint64_t digest, const struct record *r);

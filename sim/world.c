@@ -171,6 +171,7 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     begin_events(s);
     if (model->prepare != NULL)
         model->prepare(s);
+    trace_ask_model(s);
     sim_snapshot(s, s->initial, sim_snapshot_size(s));
     sim_reset(s, NULL, 0);
     return s;

@@ -250,7 +250,7 @@ static void set_modes(struct compile *c)
     const struct case_row *row = &c->s->cases.row[c->case_index];
     m->removed = c->removed;
     m->endless = all_repeat_for_ever(c);
-    m->progress = row->progress;
+    memcpy(m->stated, row->stated, sizeof m->stated);
     m->lease_clock = CLOCK_BOOTTIME;
     if (!gate_on(m, GATE_SAFE_CLOCK))
         m->lease_clock = row->clock != NONE16 ? row->clock : CLOCK_MONOTONIC;

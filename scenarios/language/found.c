@@ -270,12 +270,15 @@ static void write_options(struct writer *g, const struct case_row *row)
         out_text(&g->out, value);
         before = " ";
     }
-    if (row->progress == 0)
-        return;
-    struct token progress = {.kind = T_DURATION, .value = row->progress};
-    out_text(&g->out, before);
-    out_text(&g->out, "progress ");
-    out_token(&g->out, &progress);
+    for (uint32_t i = 0; i < INVARIANTS; i++) {
+        if (row->stated[i] == 0)
+            continue;
+        out_text(&g->out, before);
+        out_text(&g->out, invariant_table[i].name);
+        out_text(&g->out, " ");
+        out_token(&g->out, &(struct token){.kind = T_DURATION, .value = row->stated[i]});
+        before = " ";
+    }
 }
 
 static void write_until(struct writer *g)

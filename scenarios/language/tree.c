@@ -9,6 +9,8 @@
 #include "scenarios/language/bounds.h"
 #include "scenarios/situations.h"
 
+#include "model/rule.h"
+
 const struct token *line_start(const struct scenario *s, const struct line *line)
 {
     const struct token *t = line_token(s, line, 0);
@@ -149,7 +151,7 @@ static const struct option_row options[] = {
 
 static void option_unknown(const struct token *option, const struct token *value, uint32_t removed, struct diags *d)
 {
-    const char *words[OPTIONS + 1 + GATES];
+    const char *words[OPTIONS + INVARIANTS + GATES];
     uint32_t n = 0;
     bool known = false;
     for (size_t i = 0; i < OPTIONS; i++)
@@ -159,8 +161,9 @@ static void option_unknown(const struct token *option, const struct token *value
             words[n++] = options[i].value;
         else if (!known && (n == 0 || strcmp(words[n - 1], options[i].option) != 0))
             words[n++] = options[i].option;
-    if (!known)
-        words[n++] = "progress";
+    for (uint32_t i = 0; i < INVARIANTS && !known; i++)
+        if (rule_table[i]->takes_time)
+            words[n++] = invariant_table[i].name;
     for (uint32_t g = 0; g < GATES && !known; g++)
         if (removed >> g & 1)
             words[n++] = gate_table[g].name;
@@ -189,14 +192,16 @@ bool case_option(const struct case_row *row, uint32_t removed, uint32_t i, const
     return false;
 }
 
-/* progress D: within which time it must show. */
-static const struct token *read_progress(struct case_row *row, const struct token *value, struct diags *d)
+/* RULE DURATION: the time that the rule allows. */
+static const struct token *read_stated_time(struct case_row *row, uint32_t rule, const struct token *value,
+                                            struct diags *d)
 {
     if (value->kind != T_DURATION || value->value == 0)
-        diag_add(d, token_place(value), "expected a duration longer than 0s, as in with progress 1m");
-    else if (row->progress != 0)
-        diag_add(d, token_place(value - 1), "'progress' appears twice; remove one");
-    row->progress = value->value;
+        diag_add(d, token_place(value), "expected a duration longer than 0s, as in with %s 1m",
+                 invariant_table[rule].name);
+    else if (row->stated[rule] != 0)
+        diag_add(d, token_place(value - 1), "'%s' appears twice; remove one", invariant_table[rule].name);
+    row->stated[rule] = value->value;
     return value->kind == T_END ? value : value + 1;
 }
 
@@ -219,8 +224,9 @@ static void put_back(struct case_row *row, const struct token *t, uint32_t gate,
 static const struct token *read_option(struct case_row *row, const struct token *t, struct diags *d)
 {
     const struct token *value = t->kind == T_END ? t : t + 1;
-    if (token_is(t, "progress"))
-        return read_progress(row, value, d);
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (rule_table[i]->takes_time && token_is(t, invariant_table[i].name))
+            return read_stated_time(row, i, value, d);
     if (token_is(t, "token") && token_is(value, "none")) {
         diag_add(d, token_place(t), "'token none' belongs to a lock, as in 'lock redis central ttl 30s token none'");
         return value + 1;

@@ -19,8 +19,8 @@ struct case_row {
     uint32_t result;                        /* token index of `holds` or `violates` */
     uint16_t clock, token_mode, count_mode; /* NONE16, or what `with` chose */
     bool without_all;
-    bool to_mend; /* `until mended` */
-    ns progress;  /* `with progress D`; 0: not said */
+    bool to_mend;          /* `until mended` */
+    ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: not said */
 };
 
 /* A name that nothing uses. */

@@ -17,12 +17,12 @@
      "case NAME without " name " ...",       \
      with "; without it: " without,          \
      "case other without " name " holds"},
-#define INVARIANT(id, name, kind, built, holds_when, not_promised) \
-    {name,                                                         \
-     WORDS_INVARIANTS,                                             \
-     built,                                                        \
-     "case NAME ... violates " name,                               \
-     holds_when "; not promised: " not_promised,                   \
+#define INVARIANT(id, row, name, kind, built, holds_when, not_promised) \
+    {name,                                                              \
+     WORDS_INVARIANTS,                                                  \
+     built,                                                             \
+     "case NAME ... violates " name,                                    \
+     holds_when "; not promised: " not_promised,                        \
      "case other violates " name},
 #define ERROR(id, name, sentence) \
     {name, WORDS_ERRORS, 1, "on " name ": STEPS", sentence, "at end: expect not w1 failed " name},

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * inv_lost.c - no-lost-job: every job is finished or given up on record.
+ * rule_no_lost_job.c - every job is finished or given up on record.
  *
  * One is lost when, twice the longest lease after the last fault and after its own lease, a worker has asked and got
  * none. A worker has asked a queue that put it in line while it asked, or refused its `try`; whoever stands in line
@@ -11,14 +11,7 @@
  * Only the leases of the job's own queue or table count. Without a lease there is no time after which a job is due, so
  * it is judged at the end: it is lost if its worker is dead or its row deleted, and a worker has asked in vain since.
  */
-#include "model/invariant.h"
-
-enum {
-    E_ERROR,
-    E_TOKEN,
-    E_EPOCH,
-    E_CLAIM
-}; /* V_REFUSES. E_CLAIM, of a table: the lease of what would have been a grant */
+#include "model/rule.h"
 
 static bool is_open(const struct judge *j, uint32_t resource)
 {
@@ -82,9 +75,12 @@ static void nobody_got(struct judge *j, const struct record *r, uint32_t number,
 }
 
 /* A worker that is put in line and called in the same instant has not asked in vain. */
-void inv_nobody_was_called(struct judge *j)
+static void check_line(struct judge *j, const struct record *r, uint32_t number)
 {
     ns at = j->m.state->lined_up_at;
+    (void)number;
+    if (at == 0 || r->at <= at)
+        return;
     j->m.state->lined_up_at = 0;
     for (uint32_t i = j->p->n_locks; i < j->p->n_locks + j->p->n_jobs; i++) {
         struct inv_job *job = judge_job(j, (uint16_t)i);
@@ -127,23 +123,27 @@ static void asked_table(struct judge *j, const struct record *r, uint32_t number
 
 static bool refuses_a_job(const struct judge *j, const struct record *r)
 {
-    return r->field[E_ERROR] == j->p->error_name[ERR_REFUSED] && judge_resource(j, r) == NONE16;
+    return r->field[REFUSES_VALUE] == j->p->error_name[ERR_REFUSED] && judge_resource(j, r) == NONE16;
 }
 
 /* A service tells a worker that there is none. */
-void inv_no_lost_job(struct judge *j, const struct record *r, uint32_t number)
+static void check(struct judge *j, const struct record *r, uint32_t number)
 {
-    if (r->verb == V_SPEAKS) {
-        nobody_got(j, r, number, judge_lock(j, r->object), judge_process(j, r->actor));
-        return;
-    }
     const struct judge_name *service = &j->names[r->actor];
     if (service->queue != NONE16 && (r->verb == V_QUEUES || refuses_a_job(j, r)))
         asked_queue(j, r, number, service->queue);
-    if (service->table == NONE16 || r->verb != V_REFUSES || !record_has(r, E_CLAIM))
+    if (service->table == NONE16 || r->verb != V_REFUSES || !record_has(r, REFUSES_CLAIM))
         return;
-    judge_lease_seen(j, r, r->tag[E_CLAIM] == TAG_NS ? r->field[E_CLAIM] : 0);
+    judge_lease_seen(j, r, r->tag[REFUSES_CLAIM] == TAG_NS ? r->field[REFUSES_CLAIM] : 0);
     asked_table(j, r, number, service->table);
+}
+
+/* A restarted worker asks for the row that still bears its name. */
+static void check_heir(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    if (r->field[SPEAKS_FOR] == SPEAKS_IN_VAIN)
+        nobody_got(j, r, j->m.state->latest, judge_lock(j, r->object), judge_process(j, r->actor));
 }
 
 /* --- the end of a run --------------------------------------------------------------------------- */
@@ -193,9 +193,25 @@ static void ends_open(struct judge *j, uint32_t resource, ns now, bool idle)
 }
 
 /* idle: the time comes, since nothing else does. */
-void inv_no_lost_job_at_end(struct judge *j, ns now, bool idle)
+static void at_end(struct judge *j, ns now, bool idle)
 {
     for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++)
         if (is_open(j, i))
             ends_open(j, i, now, idle);
 }
+
+static uint32_t undecided(const struct judge *j, uint16_t resource)
+{
+    return is_lock(j->p, resource) ? 0 : judge_job(j, resource)->undecided;
+}
+
+const struct rule rule_no_lost_job = {
+    .needs = HAS_QUEUE | HAS_TABLE,
+    .hears = HEARS({V_QUEUES, check}, {V_REFUSES, check}, {V_SPEAKS, check_heir}),
+    .before_each = check_line,
+    .at_end = at_end,
+    .undecided = undecided,
+    .result = "job {resource} was lost: it was not finished, and no worker got it",
+    .says = SAYS(
+        {ANY_VERB, ANY_VERB, "{resource} is lost: [{asker} asked for a job and got none|{did}] at {at}" SAY_AFTER}),
+};

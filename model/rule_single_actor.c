@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_single_actor.c - no node acts under a grant while a later grant of that lock, or a later claim of that job, is
+ * current. Grants without a token are told apart by their holders alone.
+ */
+#include "model/rule.h"
+
+struct inv_act { /* one thread that acts */
+    int64_t token;
+    name_id thread;
+    uint16_t lock; /* index + 1; 0: the row is free */
+    name_id process;
+    uint16_t start;
+    uint32_t record;
+    uint32_t spare;
+};
+_Static_assert(sizeof(struct inv_act) == 24, "struct inv_act has no padding");
+
+static size_t bytes(const struct model_plan *p) { return sizeof(struct inv_act) * n_resources(p) * p->n_clients; }
+static struct inv_act *acts(const struct judge *j) { return j->own[INV_SINGLE_ACTOR]; }
+
+static uint32_t act_rows(const struct judge *j) { return n_resources(j->p) * j->p->n_clients; }
+
+static void act_ends(struct judge *j, name_id thread, uint16_t lock)
+{
+    for (uint32_t i = 0; i < act_rows(j); i++)
+        if (acts(j)[i].lock == lock + 1 && acts(j)[i].thread == thread)
+            acts(j)[i].lock = 0;
+}
+
+static void acts_end_in(struct judge *j, name_id process)
+{
+    for (uint32_t i = 0; i < act_rows(j); i++)
+        if (acts(j)[i].process == process)
+            acts(j)[i].lock = 0;
+}
+
+static void act_begins(struct judge *j, const struct record *r, uint16_t lock, uint32_t number)
+{
+    const struct inv_lock *l = &j->m.locks[lock];
+    name_id process = (name_id)r->field[ACTS_PROCESS];
+    bool own = l->holder.name == process && l->last_token == record_token(r, ACTS_TOKEN);
+    if (!judge_free(l) && !own)
+        violated(j, INV_SINGLE_ACTOR, r, number, l->record, process, r->object);
+    for (uint32_t i = 0; i < act_rows(j); i++) {
+        struct inv_act *a = &acts(j)[i];
+        if (a->lock)
+            continue;
+        *a = (struct inv_act){
+            record_token(r, ACTS_TOKEN), r->actor, (uint16_t)(lock + 1), process, r->start, number, 0};
+        return;
+    }
+    ASSERT(false && "a row for each thread and lock");
+}
+
+static void others_act(struct judge *j, const struct record *r, uint16_t lock, uint32_t number)
+{
+    for (uint32_t i = 0; i < act_rows(j); i++) {
+        const struct inv_act *a = &acts(j)[i];
+        bool own = a->process == r->object && a->token == record_token(r, ACTS_TOKEN);
+        if (a->lock == lock + 1 && !own)
+            violated(j, INV_SINGLE_ACTOR, r, number, a->record, a->process, judge_resource_name(j, r));
+    }
+}
+
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    if (r->verb == V_CRASHES) {
+        acts_end_in(j, r->actor);
+        return;
+    }
+    uint16_t lock = r->verb == V_GRANTS ? judge_resource(j, r) : judge_lock(j, r->object);
+    ASSERT(lock != NONE16);
+    if (r->verb == V_RESTS)
+        act_ends(j, r->actor, lock);
+    else if (r->verb == V_ACTS)
+        act_begins(j, r, lock, number);
+    else
+        others_act(j, r, lock, number);
+}
+
+static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    const struct model_plan *p = j->p;
+    (void)now;
+    for (uint32_t i = 0; i < n_resources(p) * p->n_clients; i++) {
+        const struct inv_act *a = &acts(j)[i];
+        if (a->lock)
+            feed(h, FEED_ACT, 0,
+                 hash_mix((uint64_t)a->token) ^
+                     ((uint64_t)as_name(as, a->thread) << 32 | (uint64_t)a->lock << 16 | as_name(as, a->process)));
+    }
+}
+
+const struct rule rule_single_actor = {
+    .hears = HEARS({V_ACTS, check}, {V_RESTS, check}, {V_GRANTS, check}, {V_CRASHES, check}),
+    .bytes = bytes,
+    .digest = digest,
+    .result = "{node} was still working under an old lease on {resource}, which had been granted again",
+    .says = SAYS({V_GRANTS, ANY_VERB, "{did} at {at}[, while {b.actor} had been working {b.with_token} since {b.at}]"},
+                 {ANY_VERB, ANY_VERB, "{actor} was still working {with_token} at {at}" SAY_AFTER}),
+};
