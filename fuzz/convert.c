@@ -215,16 +215,6 @@ static uint16_t find_process(const struct pair *k, uint16_t process)
 
 /* --- faults --------------------------------------------------------------------------------------------- */
 
-static bool is_message_fault(const struct fault_plan *f)
-{
-    return f->kind == FAULT_DELAY || f->kind == FAULT_DROP || f->kind == FAULT_DUPLICATE || f->kind == FAULT_REORDER;
-}
-
-static bool strikes_machines(const struct fault_plan *f)
-{
-    return f->kind == FAULT_SUSPEND || f->kind == FAULT_WALL_JUMP || f->kind == FAULT_DRIFT || f->kind == FAULT_SLEW;
-}
-
 static bool same_thread(const struct pair *k, uint16_t file, uint16_t plan)
 {
     if (file == NONE16 || plan == NONE16)
@@ -237,14 +227,14 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
 {
     if (file->kind != offer->kind || file->losing != offer->losing)
         return false;
-    if (is_message_fault(file))
+    if (fault_hits(file, HITS_MESSAGE))
         return true; /* where it stands says which */
     if (file->holding != offer->holding || !same_thread(k, file->thread, offer->thread))
         return false;
     if (file->kind == FAULT_PARTITION)
         return same_sides(k, file->a, offer->a);
-    if (!same_list(k, file->a, offer->a, strikes_machines(file)) || (file->amount < 0) != (offer->amount < 0) ||
-        (file->ppb < 0) != (offer->ppb < 0))
+    if (!same_list(k, file->a, offer->a, fault_hits(file, HITS_MACHINES)) ||
+        (file->amount < 0) != (offer->amount < 0) || (file->ppb < 0) != (offer->ppb < 0))
         return false;
     return file->kind != FAULT_CUT || (file->both_ways == offer->both_ways && same_list(k, file->b, offer->b, false));
 }
@@ -382,7 +372,7 @@ static uint32_t bring(const struct pair *k, const struct fault_plan *f, uint32_t
     own.at = -1;
     own.text = NONE16;
     bool sides = f->kind == FAULT_PARTITION;
-    if (f->thread != NONE16 || f->kind == FAULT_HEAL || f->kind == FAULT_RESUME_ORDER || is_message_fault(f))
+    if (f->thread != NONE16 || f->kind == FAULT_HEAL || f->kind == FAULT_RESUME_ORDER || fault_hits(f, HITS_MESSAGE))
         return NONE32;
     if (!(sides ? bring_sides(k, f->a, &own.a) : bring_ids(k, f->a, &own.a)) || !bring_ids(k, f->b, &own.b))
         return NONE32;
@@ -470,7 +460,7 @@ static void convert_dated(const struct pair *k, const struct watch *w, const str
 {
     const struct passed *q = dated_point(w, f->at);
     struct fault_plan longer = *f;
-    bool closes = f->kind == FAULT_PARTITION || f->kind == FAULT_CUT;
+    bool closes = fault_hits(f, HITS_LINKS);
     if (closes && f->duration == NS_NEVER && healed_at(k->file, f->at) != NS_NEVER)
         longer.duration = healed_at(k->file, f->at) - f->at;
     if (q != NULL && longer.duration != NS_NEVER && q->at <= f->at)
@@ -497,9 +487,9 @@ bool convert_from_file(struct space *sp, const struct compiled *file, bool exact
         const struct trigger_plan *t = trigger_of(&file->sim, i);
         if (case_has(&k, i) || (f->kind == FAULT_HEAL && t == NULL))
             continue; /* a dated heal is the end of what it heals */
-        if (t != NULL && !is_message_fault(f))
+        if (t != NULL && !fault_hits(f, HITS_MESSAGE))
             convert(&k, f, trigger_point(&w, t), out);
-        else if (t == NULL && is_message_fault(f))
+        else if (t == NULL && fault_hits(f, HITS_MESSAGE))
             convert(&k, f, message_point(&w, &file->sim, f, NULL), out);
         else if (t == NULL)
             convert_dated(&k, &w, f, out);

@@ -276,24 +276,13 @@ static void scan(struct explaining *e, struct fault_fact *row, enum window_of of
 static void scan_fault(struct explaining *e, struct fault_fact *row)
 {
     enum fault_kind kind = (enum fault_kind)e->x->c->sim.faults[row->fault].kind;
-    bool message = kind == FAULT_DELAY || kind == FAULT_DROP || kind == FAULT_DUPLICATE || kind == FAULT_REORDER;
-    switch (kind) {
-    case FAULT_PAUSE:
-    case FAULT_SUSPEND:
-    case FAULT_CRASH:
-    case FAULT_PARTITION:
-    case FAULT_CUT: scan(e, row, WINDOW_LENGTH); break;
-    case FAULT_SLOW:
+    bool message = fault_table[kind].hits == HITS_MESSAGE;
+    if (fault_table[kind].sizes & SIZE_AMOUNT)
         scan(e, row, WINDOW_AMOUNT);
+    if (fault_table[kind].sizes & SIZE_LENGTH)
         scan(e, row, WINDOW_LENGTH);
-        break;
-    case FAULT_DELAY:
-    case FAULT_DUPLICATE:
-    case FAULT_WALL_JUMP:
-    case FAULT_SLEW: scan(e, row, WINDOW_AMOUNT); break;
-    case FAULT_DRIFT: scan(e, row, WINDOW_RATE); break;
-    default: break;
-    }
+    if (fault_table[kind].sizes & SIZE_RATE)
+        scan(e, row, WINDOW_RATE);
     if (row->trigger != NONE32 && kind != FAULT_RESUME_ORDER)
         scan(e, row, WINDOW_MOMENT);
     else if (row->trigger == NONE32 && (!message || row->at > 0))

@@ -14,17 +14,12 @@
 
 static uint64_t cost_of_fault(const struct space *sp, uint32_t fault)
 {
-    static const uint8_t harsh[FAULTS] = {
-        [FAULT_REORDER] = 1,   [FAULT_DELAY] = 2,  [FAULT_DUPLICATE] = 3,  [FAULT_DROP] = 4,
-        [FAULT_SLOW] = 5,      [FAULT_PAUSE] = 6,  [FAULT_CUT] = 7,        [FAULT_CRASH] = 8,
-        [FAULT_PARTITION] = 9, [FAULT_DRIFT] = 10, [FAULT_WALL_JUMP] = 11, [FAULT_SUSPEND] = 12,
-    };
     const struct fault_plan *f = &sp->faults[fault];
-    ns size = f->kind == FAULT_DELAY || f->kind == FAULT_DUPLICATE || f->kind == FAULT_SLOW ? f->amount
-              : f->kind == FAULT_WALL_JUMP ? f->amount < 0 ? -f->amount : f->amount
-              : f->duration == NS_NEVER    ? NS_MAX / 8
-                                           : f->duration;
-    return (uint64_t)harsh[f->kind] << 56 | (uint64_t)f->losing << 55 | (uint64_t)(size / NS_PER_MS);
+    const struct fault_row *row = &fault_table[f->kind];
+    ns size = f->duration == NS_NEVER ? NS_MAX / 8 : f->duration;
+    if (row->sizes & SIZE_AMOUNT)
+        size = f->amount < 0 ? -f->amount : f->amount;
+    return (uint64_t)row->harsh << 56 | (uint64_t)f->losing << 55 | (uint64_t)(size / NS_PER_MS);
 }
 
 uint64_t shrink_cost(const struct space *sp, const struct schedule *s)

@@ -26,18 +26,8 @@ bool shrink_is_round(ns d)
 /* The magnitude that a fault of this kind has; NULL: none. */
 static ns *magnitude_of(struct fault_plan *f)
 {
-    switch (f->kind) {
-    case FAULT_PAUSE:
-    case FAULT_SUSPEND:
-    case FAULT_CRASH:
-    case FAULT_PARTITION:
-    case FAULT_CUT: return &f->duration;
-    case FAULT_DELAY:
-    case FAULT_DUPLICATE:
-    case FAULT_SLOW:
-    case FAULT_WALL_JUMP: return &f->amount;
-    default: return NULL;
-    }
+    unsigned sizes = fault_table[f->kind].sizes;
+    return sizes & SIZE_AMOUNT ? &f->amount : sizes & SIZE_LENGTH ? &f->duration : NULL;
 }
 
 /* Rounds deviation i to this size; the fault is a made-up one in that place. Keeps it if that breaks the same. */

@@ -278,8 +278,7 @@ uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan
 {
     ASSERT(place < OWN_ROOM);
     uint32_t fault = sp->room + place;
-    bool message = f->kind == FAULT_DELAY || f->kind == FAULT_DROP || f->kind == FAULT_DUPLICATE ||
-                   f->kind == FAULT_REORDER;
+    bool message = fault_hits(f, HITS_MESSAGE);
     uint16_t victim = f->kind == FAULT_PARTITION || f->a.n == 0 ? NONE16 : sp->ids[f->a.first];
     sp->faults[fault] = *f;
     sp->offers[fault - sp->own] = (struct offer){.kind = f->kind,

@@ -39,29 +39,14 @@ static void add_line(struct stripping *z, const char *text)
 
 static void allow(struct stripping *z, const struct fault_plan *f)
 {
-    static const char *const losing[] = {"", " losing unsynced", " losing everything"};
+    const struct fault_row *row = &fault_table[f->kind];
     char text[LINE_BYTES];
-    const char *holding = f->holding ? " holding" : "";
-    int64_t ppb = f->ppb < 0 ? -f->ppb : f->ppb;
-    switch ((enum fault_kind)f->kind) {
-    case FAULT_PAUSE: add_line(z, "may pause"); return;
-    case FAULT_SUSPEND: add_line(z, "may suspend"); return;
-    case FAULT_CRASH: (void)snprintf(text, sizeof text, "may crash%s", losing[f->losing]); break;
-    case FAULT_PARTITION: (void)snprintf(text, sizeof text, "may partition%s", holding); break;
-    case FAULT_CUT: (void)snprintf(text, sizeof text, "may cut%s", holding); break;
-    case FAULT_DELAY: add_line(z, "may delay"); return;
-    case FAULT_DROP: add_line(z, "may drop"); return;
-    case FAULT_DUPLICATE: add_line(z, "may duplicate"); return;
-    case FAULT_REORDER: add_line(z, "may reorder"); return;
-    case FAULT_WALL_JUMP: add_line(z, "may step wall"); return;
-    case FAULT_DRIFT: z->drift_ppb = ppb > z->drift_ppb ? ppb : z->drift_ppb; return;
-    case FAULT_SLOW: add_line(z, "may slow"); return;
-    case FAULT_HEAL:
-    case FAULT_SLEW:
-    case FAULT_RESUME_ORDER:
-    case FAULTS: return; /* what no `may` line says: a slew is a slow drift, heals end what has an end of its own */
+    if (row->sizes & SIZE_RATE) {
+        z->drift_ppb = llabs(f->ppb) > z->drift_ppb ? llabs(f->ppb) : z->drift_ppb;
+    } else if (row->may != NULL) {
+        (void)snprintf(text, sizeof text, "may %s%s%s", row->may, losing_text[f->losing], f->holding ? " holding" : "");
+        add_line(z, text);
     }
-    add_line(z, text);
 }
 
 /* In whole millionths, and 0 is none: that ends a drift. */
@@ -74,23 +59,16 @@ static void allow_drift(struct stripping *z)
     add_line(z, text);
 }
 
-/* It has a date, and strikes no message. */
-static bool has_time(const struct fault_plan *f)
-{
-    bool message = f->kind == FAULT_DELAY || f->kind == FAULT_DROP || f->kind == FAULT_DUPLICATE ||
-                   f->kind == FAULT_REORDER;
-    return f->at >= 0 && !message;
-}
-
 static void strip(struct stripping *z, const struct compiled *c, enum strip_may may)
 {
     bool kinds = may != STRIP_ALL && c->n_mays == 0;
     for (uint32_t i = 0; i < c->sim.n_faults; i++) {
-        if (may == STRIP_LOOSE && has_time(&c->sim.faults[i]))
+        const struct fault_plan *f = &c->sim.faults[i];
+        if (fault_table[f->kind].stays || (may == STRIP_LOOSE && f->at >= 0 && !fault_hits(f, HITS_MESSAGE)))
             continue;
-        drop_line(z, c->sim.faults[i].line);
+        drop_line(z, f->line);
         if (kinds)
-            allow(z, &c->sim.faults[i]);
+            allow(z, f);
     }
     allow_drift(z);
 }

@@ -114,33 +114,6 @@ struct text told_outcome(const struct explanation *x, const struct replayed *r)
                   NAMED("rule", rule_name(x, r->invariant)), r->at);
 }
 
-/* What a fault is called in a sentence, and whether whom it strikes stands behind `of`. */
-static const struct {
-    const char *noun;
-    bool of;
-} fault_noun[FAULTS] = {[FAULT_PAUSE] = {"pause", true},
-                        [FAULT_SUSPEND] = {"suspension", true},
-                        [FAULT_CRASH] = {"crash", true},
-                        [FAULT_PARTITION] = {"partition", false},
-                        [FAULT_CUT] = {"cut", true},
-                        [FAULT_HEAL] = {"healing", false},
-                        [FAULT_DELAY] = {"delay", true},
-                        [FAULT_DROP] = {"loss", true},
-                        [FAULT_DUPLICATE] = {"duplicate", true},
-                        [FAULT_REORDER] = {"reordering", true},
-                        [FAULT_WALL_JUMP] = {"clock jump", true},
-                        [FAULT_DRIFT] = {"drift", true},
-                        [FAULT_SLEW] = {"slew", true},
-                        [FAULT_SLOW] = {"slowness", true},
-                        [FAULT_RESUME_ORDER] = {"wake-up order", false}};
-
-struct text told_fault(const struct explanation *x, const struct fault_fact *row)
-{
-    const struct fault_plan *f = &x->c->sim.faults[row->fault];
-    return PHRASE("the {}[ of {:name}]", &x->c->sim, fault_noun[f->kind].noun,
-                  fault_noun[f->kind].of ? f->text : NONE16);
-}
-
 /* --- all of it ------------------------------------------------------------------------------------- */
 
 void telling_make(struct telling *k, const struct explanation *x, const struct outcome_file *file,

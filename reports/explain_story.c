@@ -23,30 +23,19 @@ static const struct record *record_at(const struct explanation *x, uint32_t reco
 
 /* --- what went wrong -------------------------------------------------------------------------------- */
 
-static const char *const fault_words[FAULTS] = {
-    [FAULT_PAUSE] = "{who} paused[ for {length}]",
-    [FAULT_SUSPEND] = "the machine of {who} was suspended[ for {length}]",
-    [FAULT_CRASH] = "{who} crashed",
-    [FAULT_PARTITION] = "the network split ({who})[ for {length}]",
-    [FAULT_CUT] = "the link {who} was cut[ for {length}]",
-    [FAULT_HEAL] = "the network healed",
-    [FAULT_DELAY] = "a message ({who}) was delayed by {size:duration}",
-    [FAULT_DROP] = "a message ({who}) was lost",
-    [FAULT_DUPLICATE] = "a message ({who}) was duplicated",
-    [FAULT_REORDER] = "a message ({who}) was held back",
-    [FAULT_WALL_JUMP] = "the wall clock of {who} jumped {size:duration} {direction}",
-    [FAULT_DRIFT] = "the clock of {who} began to drift",
-    [FAULT_SLEW] = "the clock of {who} began to shift {size:duration} {direction}",
-    [FAULT_SLOW] = "{who} became slow[ for {length}]",
-    [FAULT_RESUME_ORDER] = "the wake-up order of {who} was changed",
-};
-
-static void add_fault(struct text *t, const struct explanation *x, const struct fault_fact *row)
+static void add_fault(struct text *t, const struct explanation *x, const struct fault_plan *f, const char *words)
 {
-    const struct fault_plan *f = &x->c->sim.faults[row->fault];
-    SAY(t, fault_words[f->kind], NAMED("who", name_words(x, f->text)),
+    SAY(t, words, NAMED("who", name_words(x, f->text)),
         NAMED("length", PHRASE("[?{:duration}]", f->duration != NS_NEVER, f->duration)),
         NAMED("size", f->amount < 0 ? -f->amount : f->amount), NAMED("direction", f->amount < 0 ? "back" : "ahead"));
+}
+
+struct text told_fault(const struct explanation *x, const struct fault_fact *row)
+{
+    const struct fault_plan *f = &x->c->sim.faults[row->fault];
+    struct text t = {0};
+    add_fault(&t, x, f, fault_table[f->kind].noun);
+    return t;
 }
 
 /* A fault that waits for a message may never get one. Then it leaves no event. */
@@ -94,7 +83,8 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
         ns at = row->record > 0 ? record_at(x, row->record)->at : row->at;
         more = more || (n == 1 && lost != NULL && lost->at >= at);
         SAY(t, "{:time} ", at);
-        add_fault(t, x, row);
+        const struct fault_plan *f = &x->c->sim.faults[row->fault];
+        add_fault(t, x, f, fault_table[f->kind].story);
     }
     text_add(t, more ? ", and " : "");
     if (named < n)

@@ -57,16 +57,13 @@ uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f)
 {
     uint64_t h = hash_step(f->kind, (uint64_t)(f->thread != NONE16) << 16 | (uint64_t)f->holding << 8 | f->both_ways);
     h = hash_step(h, (uint64_t)f->amount);
-    switch (f->kind) {
-    case FAULT_SLEW: return hash_step(h, (uint64_t)f->duration);
-    case FAULT_PARTITION: return hash_step(h, hash_sides(s, f->a));
-    case FAULT_CUT:
-    case FAULT_DELAY:
-    case FAULT_DROP:
-    case FAULT_DUPLICATE:
-    case FAULT_REORDER: return hash_step(hash_step(h, hash_processes(s, f->a)), hash_processes(s, f->b));
-    default: return h;
-    }
+    if (f->kind == FAULT_SLEW)
+        return hash_step(h, (uint64_t)f->duration);
+    if (f->kind == FAULT_PARTITION)
+        return hash_step(h, hash_sides(s, f->a));
+    if (fault_hits(f, HITS_LINKS) || fault_hits(f, HITS_MESSAGE))
+        return hash_step(hash_step(h, hash_processes(s, f->a)), hash_processes(s, f->b));
+    return h;
 }
 
 uint64_t sim_fault_kin(struct sim *s, uint32_t fault, const struct renaming *as)
@@ -81,8 +78,7 @@ void sim_refault(struct sim *s, uint32_t fault)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
     s->steps_wall |= f->kind == FAULT_WALL_JUMP;
-    s->clocks_change |= f->kind == FAULT_SUSPEND || f->kind == FAULT_WALL_JUMP || f->kind == FAULT_DRIFT ||
-                        f->kind == FAULT_SLEW;
+    s->clocks_change |= fault_hits(f, HITS_MACHINES);
     s->fault_kin[fault] = fault_kin_of(s, f);
 }
 
@@ -112,26 +108,20 @@ static const struct value nothing = {0, TAG_NONE};
 
 /* --- processes and threads ----------------------------------------------------------- */
 
-static void pause_thread(struct sim *s, uint32_t fault)
+static void begin_pause(struct sim *s, uint32_t fault, uint16_t process)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
-    if (!thread_pause(s, f->thread))
+    bool alone = f->thread != NONE16;
+    if (alone ? !thread_pause(s, f->thread) : !process_pause(s, process))
         return;
-    emit(s, f, process_of(s, f->thread), s->plan->threads[f->thread].alone, V_PAUSES, value_ns(f->duration), nothing);
-    end_later(s, fault, f->thread);
+    name_id name = alone ? s->plan->threads[f->thread].alone : s->plan->processes[process].name;
+    emit(s, f, process, name, V_PAUSES, value_ns(f->duration), nothing);
+    end_later(s, fault, alone ? f->thread : process);
 }
 
-static void pause_process(struct sim *s, uint32_t fault, uint16_t process)
+static void end_pause(struct sim *s, uint32_t fault, uint16_t target)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
-    if (!process_pause(s, process))
-        return;
-    emit(s, f, process, s->plan->processes[process].name, V_PAUSES, value_ns(f->duration), nothing);
-    end_later(s, fault, process);
-}
-
-static void end_pause(struct sim *s, const struct fault_plan *f, uint16_t target)
-{
     bool alone = f->thread != NONE16;
     uint16_t process = alone ? process_of(s, target) : target;
     if (alone ? !thread_unpause(s, target) : !process_unpause(s, target))
@@ -153,8 +143,9 @@ static void crash(struct sim *s, uint32_t fault, uint16_t process)
         s->model->crashed(s, process, (enum losing)f->losing);
 }
 
-static void end_crash(struct sim *s, const struct fault_plan *f, uint16_t process)
+static void end_crash(struct sim *s, uint32_t fault, uint16_t process)
 {
+    const struct fault_plan *f = &s->plan->faults[fault];
     process_restart(s, process);
     emit(s, f, process, s->plan->processes[process].name, V_RESTARTS, nothing, nothing);
     if (s->model->restarted != NULL)
@@ -170,8 +161,9 @@ static void slow(struct sim *s, uint32_t fault, uint16_t process)
     end_later(s, fault, process);
 }
 
-static void end_slow(struct sim *s, const struct fault_plan *f, uint16_t process)
+static void end_slow(struct sim *s, uint32_t fault, uint16_t process)
 {
+    const struct fault_plan *f = &s->plan->faults[fault];
     s->processes[process].slow -= f->amount;
     if (s->processes[process].slow == 0)
         emit(s, f, process, s->plan->processes[process].name, V_RECOVERS, nothing, nothing);
@@ -192,8 +184,9 @@ static void suspend(struct sim *s, uint32_t fault, uint16_t machine)
     end_later(s, fault, machine);
 }
 
-static void end_suspend(struct sim *s, const struct fault_plan *f, uint16_t machine)
+static void end_suspend(struct sim *s, uint32_t fault, uint16_t machine)
 {
+    const struct fault_plan *f = &s->plan->faults[fault];
     if (!process_unsuspend(s, machine))
         return;
     emit(s, f, NONE16, s->plan->machines[machine].name, V_RESUMES, nothing, nothing);
@@ -236,6 +229,12 @@ static void slew(struct sim *s, uint32_t fault, uint16_t machine)
     end_later(s, fault, machine);
 }
 
+static void end_slew(struct sim *s, uint32_t fault, uint16_t machine)
+{
+    const struct fault_plan *f = &s->plan->faults[fault];
+    turn_slew(s, machine, -clock_slew_ppb(f->amount, f->duration));
+}
+
 /* --- links ---------------------------------------------------------------------------- */
 
 /* Where the closure of this fault stands, or would. */
@@ -253,7 +252,7 @@ static struct value text_of(const struct sim *s, const struct fault_plan *f)
     return (struct value){f->text == NONE16 ? s->plan->net_name : f->text, TAG_TEXT};
 }
 
-static void close_links(struct sim *s, uint32_t fault)
+static void close_links(struct sim *s, uint32_t fault, uint16_t target)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
     struct world *w = s->world;
@@ -269,7 +268,7 @@ static void close_links(struct sim *s, uint32_t fault)
     w->closed++;
     emit(s, f, NONE16, s->plan->net_name, f->kind == FAULT_CUT ? V_CUTS : V_PARTITIONS, text_of(s, f),
          value_ns(f->duration));
-    end_later(s, fault, NONE16);
+    end_later(s, fault, target);
 }
 
 static bool closed_in_words(const struct sim *s, name_id text)
@@ -292,8 +291,9 @@ static void open_links(struct sim *s, uint32_t at)
         emit(s, f, NONE16, s->plan->net_name, V_HEALS, text_of(s, f), nothing);
 }
 
-static void end_close(struct sim *s, uint32_t fault)
+static void end_close(struct sim *s, uint32_t fault, uint16_t target)
 {
+    ASSERT(target == NONE16);
     uint32_t at = closure_at(s, fault);
     ASSERT(at < s->world->closures_n && s->closures[at].fault == fault);
     if (s->closures[at].times > 1) {
@@ -308,14 +308,13 @@ static void end_close(struct sim *s, uint32_t fault)
 static bool ends_closure(const struct sim *s, const struct event *e, uint32_t who)
 {
     (void)who;
-    if (e->type != EVENT_END)
-        return false;
-    uint8_t kind = s->plan->faults[e->subject].kind;
-    return kind == FAULT_PARTITION || kind == FAULT_CUT;
+    return e->type == EVENT_END && fault_hits(&s->plan->faults[e->subject], HITS_LINKS);
 }
 
-static void heal(struct sim *s, uint32_t cause)
+static void heal(struct sim *s, uint32_t fault, uint16_t target)
 {
+    uint32_t cause = s->cause;
+    ASSERT(s->plan->faults[fault].kind == FAULT_HEAL && target == NONE16);
     if (s->world->closed == 0)
         return;
     event_filter(s, ends_closure, 0);
@@ -326,18 +325,63 @@ static void heal(struct sim *s, uint32_t cause)
     net_opened(s);
 }
 
+static void arm(struct sim *s, uint32_t fault, uint16_t target)
+{
+    ASSERT(target == NONE16);
+    net_arm(s, fault);
+}
+
 /* --- the table -------------------------------------------------------------------------- */
 
-typedef void (*strike_fn)(struct sim *s, uint32_t fault, uint16_t target);
-
-static void strike_processes(struct sim *s, uint32_t fault, uint32_t cause, strike_fn strike)
-{
-    struct ids ids = s->plan->faults[fault].a;
-    for (uint32_t i = 0; i < ids.n; i++) {
-        s->cause = cause;
-        strike(s, fault, s->plan->ids[ids.first + i]);
-    }
-}
+// clang-format off
+const struct fault_row fault_table[FAULTS] = {
+    [FAULT_PAUSE] = {.form = "pause {whom}{for}", .may = "pause",
+        .noun = "the pause of {who}", .story = "{who} paused[ for {length}]",
+        .strike = begin_pause, .end = end_pause, .hits = HITS_PROCESSES, .sizes = SIZE_LENGTH, .harsh = 6},
+    [FAULT_SUSPEND] = {.form = "suspend {whom}{for}", .may = "suspend",
+        .noun = "the suspension of {who}", .story = "the machine of {who} was suspended[ for {length}]",
+        .strike = suspend, .end = end_suspend, .hits = HITS_MACHINES, .sizes = SIZE_LENGTH, .harsh = 12},
+    [FAULT_CRASH] = {.form = "crash {whom}{for}{losing}", .may = "crash",
+        .noun = "the crash of {who}", .story = "{who} crashed",
+        .strike = crash, .end = end_crash, .hits = HITS_PROCESSES, .sizes = SIZE_LENGTH, .harsh = 8},
+    [FAULT_PARTITION] = {.form = "partition {whom}{for}{holding}", .may = "partition",
+        .noun = "the partition", .story = "the network split ({who})[ for {length}]",
+        .strike = close_links, .end = end_close, .hits = HITS_LINKS, .sizes = SIZE_LENGTH, .harsh = 9},
+    [FAULT_CUT] = {.form = "cut {whom}{for}{holding}", .may = "cut",
+        .noun = "the cut of {who}", .story = "the link {who} was cut[ for {length}]",
+        .strike = close_links, .end = end_close, .hits = HITS_LINKS, .sizes = SIZE_LENGTH, .harsh = 7},
+    [FAULT_HEAL] = {.form = "heal",
+        .noun = "the healing", .story = "the network healed",
+        .strike = heal, .hits = HITS_NETWORK},
+    [FAULT_DELAY] = {.form = "delay {whom} by {amount}", .may = "delay",
+        .noun = "the delay of {who}", .story = "a message ({who}) was delayed by {size:duration}",
+        .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .harsh = 2},
+    [FAULT_DROP] = {.form = "drop {whom}", .may = "drop",
+        .noun = "the loss of {who}", .story = "a message ({who}) was lost",
+        .strike = arm, .hits = HITS_MESSAGE, .harsh = 4},
+    [FAULT_DUPLICATE] = {.form = "duplicate {whom} after {amount}", .may = "duplicate",
+        .noun = "the duplicate of {who}", .story = "a message ({who}) was duplicated",
+        .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .harsh = 3},
+    [FAULT_REORDER] = {.form = "reorder {whom}", .may = "reorder",
+        .noun = "the reordering of {who}", .story = "a message ({who}) was held back",
+        .strike = arm, .hits = HITS_MESSAGE, .harsh = 1},
+    [FAULT_WALL_JUMP] = {.form = "wall {whom} jumps {signed}", .may = "step wall",
+        .noun = "the clock jump of {who}", .story = "the wall clock of {who} jumped {size:duration} {direction}",
+        .strike = jump, .hits = HITS_MACHINES, .sizes = SIZE_AMOUNT, .harsh = 11},
+    [FAULT_DRIFT] = {.form = "clock {whom} drifts {rate}", .may = "drift",
+        .noun = "the drift of {who}", .story = "the clock of {who} began to drift",
+        .strike = drift, .hits = HITS_MACHINES, .sizes = SIZE_RATE, .harsh = 10},
+    [FAULT_SLEW] = {.form = "clock {whom} slews {signed} over {length}",
+        .noun = "the slew of {who}", .story = "the clock of {who} began to shift {size:duration} {direction}",
+        .strike = slew, .end = end_slew, .hits = HITS_MACHINES, .sizes = SIZE_AMOUNT},
+    [FAULT_SLOW] = {.form = "slow {whom} by {amount}{for}", .may = "slow",
+        .noun = "the slowness of {who}", .story = "{who} became slow[ for {length}]",
+        .strike = slow, .end = end_slow, .hits = HITS_SERVICES, .sizes = SIZE_AMOUNT | SIZE_LENGTH, .harsh = 5},
+    [FAULT_RESUME_ORDER] = {.form = "{order} first",
+        .noun = "the wake-up order", .story = "the wake-up order of {who} was changed",
+        .strike = set_order, .hits = HITS_PROCESSES},
+};
+// clang-format on
 
 static bool machine_struck_before(const struct sim *s, struct ids ids, uint32_t n, uint16_t machine)
 {
@@ -347,63 +391,33 @@ static bool machine_struck_before(const struct sim *s, struct ids ids, uint32_t 
     return false;
 }
 
-static void strike_machines(struct sim *s, uint32_t fault, uint32_t cause, strike_fn strike)
-{
-    struct ids ids = s->plan->faults[fault].a;
-    for (uint32_t i = 0; i < ids.n; i++) {
-        uint16_t machine = machine_of(s, s->plan->ids[ids.first + i]);
-        s->cause = cause;
-        if (!machine_struck_before(s, ids, i, machine))
-            strike(s, fault, machine);
-    }
-}
-
 void fault_apply(struct sim *s, uint32_t fault, uint32_t cause)
 {
     ASSERT(fault < s->plan->n_faults);
     const struct fault_plan *f = &s->plan->faults[fault];
     ASSERT(f->kind < FAULTS);
+    const struct fault_row *row = &fault_table[f->kind];
+    bool network = row->hits == HITS_LINKS || row->hits == HITS_MESSAGE || row->hits == HITS_NETWORK;
     s->cause = cause;
-    switch ((enum fault_kind)f->kind) {
-    case FAULT_PAUSE:
-        if (f->thread != NONE16)
-            pause_thread(s, fault);
-        else
-            strike_processes(s, fault, cause, pause_process);
-        break;
-    case FAULT_SUSPEND: strike_machines(s, fault, cause, suspend); break;
-    case FAULT_CRASH: strike_processes(s, fault, cause, crash); break;
-    case FAULT_PARTITION:
-    case FAULT_CUT: close_links(s, fault); break;
-    case FAULT_HEAL: heal(s, cause); break;
-    case FAULT_DELAY:
-    case FAULT_DROP:
-    case FAULT_DUPLICATE:
-    case FAULT_REORDER: net_arm(s, fault); break;
-    case FAULT_WALL_JUMP: strike_machines(s, fault, cause, jump); break;
-    case FAULT_DRIFT: strike_machines(s, fault, cause, drift); break;
-    case FAULT_SLEW: strike_machines(s, fault, cause, slew); break;
-    case FAULT_SLOW: strike_processes(s, fault, cause, slow); break;
-    case FAULTS:
-    case FAULT_RESUME_ORDER: strike_processes(s, fault, cause, set_order); break;
+    if (network || f->thread != NONE16) {
+        row->strike(s, fault, network ? NONE16 : process_of(s, f->thread));
+        return;
+    }
+    for (uint32_t i = 0; i < f->a.n; i++) {
+        uint16_t process = s->plan->ids[f->a.first + i], machine = machine_of(s, process);
+        s->cause = cause;
+        if (row->hits != HITS_MACHINES)
+            row->strike(s, fault, process);
+        else if (!machine_struck_before(s, f->a, i, machine))
+            row->strike(s, fault, machine);
     }
 }
 
 void fault_end(struct sim *s, uint32_t fault, uint16_t target)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
-    switch (f->kind) {
-    case FAULT_PAUSE: end_pause(s, f, target); break;
-    case FAULT_SUSPEND: end_suspend(s, f, target); break;
-    case FAULT_CRASH: end_crash(s, f, target); break;
-    case FAULT_PARTITION:
-    case FAULT_CUT: end_close(s, fault); break;
-    case FAULT_SLEW: turn_slew(s, target, -clock_slew_ppb(f->amount, f->duration)); break;
-    default:
-        ASSERT(f->kind == FAULT_SLOW);
-        end_slow(s, f, target);
-        break;
-    }
+    const struct fault_row *row = &fault_table[s->plan->faults[fault].kind];
+    ASSERT(row->end != NULL);
+    row->end(s, fault, target);
 }
 
 /* --- faults that wait for the handler's end ----------------------------------------------- */

@@ -291,3 +291,13 @@ TEST("a second pause of an interrupted step, and a pause of no length, change no
                            "3.500 a acts thing\n3.500 a pauses for 0.000\n3.500 a resumes\n3.500 a acts thing\n"
                            "3.500 a acts thing\n");
 }
+
+TEST("every fault has a complete row")
+{
+    for (const struct fault_row *row = fault_table; row < fault_table + FAULTS; row++) {
+        CHECK(row->form != NULL && row->noun != NULL && row->story != NULL);
+        CHECK(row->strike != NULL && row->hits != 0);
+        CHECK(row->end != NULL || !(row->sizes & SIZE_LENGTH));
+        CHECK((row->may != NULL) == (row->harsh != 0));
+    }
+}

@@ -223,6 +223,32 @@ struct fault_plan {
     uint16_t spare2[3];
 };
 
+enum fault_target { HITS_PROCESSES = 1, HITS_SERVICES, HITS_MACHINES, HITS_LINKS, HITS_MESSAGE, HITS_NETWORK };
+enum fault_size { SIZE_LENGTH = 1, SIZE_AMOUNT = 2, SIZE_RATE = 4 };
+
+struct sim;
+
+/* All that is known about a kind of fault. The table is in fault.c. */
+struct fault_row {
+    const char *form;  /* its line in a scenario; scenarios/language/fault_text.c fills the gaps */
+    const char *may;   /* the word after `may`; NULL: no search adds it */
+    const char *noun;  /* for `explain`, as the story is */
+    const char *story; /* reports/explain_story.c fills the gaps */
+    /* Called for each process or machine that it hits; else once, with NONE16. */
+    void (*strike)(struct sim *s, uint32_t fault, uint16_t target);
+    void (*end)(struct sim *s, uint32_t fault, uint16_t target); /* NULL: it does not last */
+    uint16_t hits;                                               /* enum fault_target */
+    uint16_t sizes; /* enum fault_size: the numbers that `explain` and shrinking vary */
+    uint16_t harsh; /* shrinking prefers a lower number */
+    uint16_t stays; /* 1: `--rediscover` keeps its line, because no fault of a search can stand in for it */
+};
+extern const struct fault_row fault_table[FAULTS];
+
+static inline bool fault_hits(const struct fault_plan *f, enum fault_target target)
+{
+    return fault_table[f->kind].hits == target;
+}
+
 /* A trigger waits for the ordinal-th record (or sim_before()) with this actor, verb and object.
  * It fires once: it applies its fault, or only notes the time for the runner (an `after EVENT: expect`). */
 struct trigger_plan {

@@ -147,12 +147,9 @@ static uint16_t target_of(const struct sim *s, const struct event *e)
     if (e->type != EVENT_END)
         return s->as->thread[e->target];
     const struct fault_plan *f = &s->plan->faults[e->subject];
-    switch (f->kind) {
-    case FAULT_PAUSE: return f->thread != NONE16 ? s->as->thread[e->target] : s->as->process[e->target];
-    case FAULT_SUSPEND:
-    case FAULT_SLEW: return s->as->machine[e->target];
-    default: return s->as->process[e->target];
-    }
+    if (f->thread != NONE16)
+        return s->as->thread[e->target];
+    return fault_hits(f, HITS_MACHINES) ? s->as->machine[e->target] : s->as->process[e->target];
 }
 
 /* at: when it is due; a held one was before now. */

@@ -255,120 +255,71 @@ static void say_sides(struct said *s, struct ids sides)
     s->unsayable |= said < 2;
 }
 
-static void say_closure(struct said *s, const struct fault_plan *f)
-{
-    bool cut = f->kind == FAULT_CUT;
-    say(s, cut ? "cut " : "partition ");
-    if (f->text != NONE16)
-        say_name(s, f->text);
-    else if (cut)
-        say_link(s, f);
-    else
-        say_sides(s, f->a);
-    say_for(s, f->duration);
-    say(s, f->holding ? " holding" : "");
-}
+/* --- the form of a fault's row ------------------------------------------------------------------------------ */
 
-static void say_message(struct said *s, const char *word, const struct fault_plan *f, const char *amount)
+static void say_whom(struct said *s, const struct fault_plan *f)
 {
-    s->unsayable |= f->both_ways;
-    say(s, word);
-    say_link(s, f);
-    say_number(s, f->ordinal);
-    if (amount != NULL)
-        say_duration(s, amount, f->amount);
-}
-
-/* --- one kind each ------------------------------------------------------------------------------------------- */
-
-static void say_pause(struct said *s, const struct fault_plan *f)
-{
-    say(s, "pause ");
-    if (f->thread == NONE16) {
-        say_processes(s, f->a);
-    } else {
+    if (f->thread != NONE16) {
         const struct thread_plan *t = &s->plan->threads[f->thread];
         s->unsayable |= t->alone == s->plan->processes[t->process].name; /* a service's, or of no program */
         say_name(s, t->alone);
+        return;
     }
-    say_for(s, f->duration);
+    switch ((enum fault_target)fault_table[f->kind].hits) {
+    case HITS_PROCESSES: say_processes(s, f->a); break;
+    case HITS_SERVICES: say_services(s, f->a); break;
+    case HITS_MACHINES: say_machines(s, f->a); break;
+    case HITS_LINKS:
+        if (f->text != NONE16)
+            say_name(s, f->text);
+        else if (f->kind == FAULT_CUT)
+            say_link(s, f);
+        else
+            say_sides(s, f->a);
+        break;
+    case HITS_MESSAGE:
+        s->unsayable |= f->both_ways;
+        say_link(s, f);
+        say_number(s, f->ordinal);
+        break;
+    case HITS_NETWORK: break;
+    }
 }
 
-static void say_crash(struct said *s, const struct fault_plan *f)
-{
-    say(s, "crash ");
-    say_processes(s, f->a);
-    say_for(s, f->duration);
-    if (f->losing != LOSING_VOLATILE)
-        say(s, f->losing == LOSING_UNSYNCED ? " losing unsynced" : " losing everything");
-}
+const char *const losing_text[3] = {"", " losing unsynced", " losing everything"};
 
-static void say_wall(struct said *s, const struct fault_plan *f)
+static bool take_gap(const char **form, const char *gap)
 {
-    say(s, "wall ");
-    say_machines(s, f->a);
-    say(s, " jumps ");
-    say_signed(s, f->amount);
-}
-
-static void say_drift(struct said *s, const struct fault_plan *f)
-{
-    say(s, "clock ");
-    say_machines(s, f->a);
-    say(s, " drifts ");
-    say_rate(s, f->ppb);
-}
-
-static void say_slew(struct said *s, const struct fault_plan *f)
-{
-    say(s, "clock ");
-    say_machines(s, f->a);
-    say(s, " slews ");
-    say_signed(s, f->amount);
-    say_duration(s, " over ", f->duration);
-}
-
-static void say_suspend(struct said *s, const struct fault_plan *f)
-{
-    say(s, "suspend ");
-    say_machines(s, f->a);
-    say_for(s, f->duration);
-}
-
-static void say_slow(struct said *s, const struct fault_plan *f)
-{
-    say(s, "slow ");
-    say_services(s, f->a);
-    say_duration(s, " by ", f->amount);
-    say_for(s, f->duration);
-}
-
-static void say_order(struct said *s, const struct fault_plan *f)
-{
-    s->unsayable |= f->order == RESUME_MERGED;
-    say(s, f->order == RESUME_TIMERS_FIRST ? "timers first" : "messages first");
+    bool is_next = strncmp(*form, gap, strlen(gap)) == 0;
+    *form += is_next ? strlen(gap) : 0;
+    return is_next;
 }
 
 static void say_fault(struct said *s, const struct fault_plan *f)
 {
     ASSERT(f->kind < FAULTS);
-    switch ((enum fault_kind)f->kind) {
-    case FAULT_PAUSE: say_pause(s, f); break;
-    case FAULT_SUSPEND: say_suspend(s, f); break;
-    case FAULT_CRASH: say_crash(s, f); break;
-    case FAULT_PARTITION:
-    case FAULT_CUT: say_closure(s, f); break;
-    case FAULT_HEAL: say(s, "heal"); break;
-    case FAULT_DELAY: say_message(s, "delay ", f, " by "); break;
-    case FAULT_DROP: say_message(s, "drop ", f, NULL); break;
-    case FAULT_DUPLICATE: say_message(s, "duplicate ", f, " after "); break;
-    case FAULT_REORDER: say_message(s, "reorder ", f, NULL); break;
-    case FAULT_WALL_JUMP: say_wall(s, f); break;
-    case FAULT_DRIFT: say_drift(s, f); break;
-    case FAULT_SLEW: say_slew(s, f); break;
-    case FAULT_SLOW: say_slow(s, f); break;
-    case FAULTS:
-    case FAULT_RESUME_ORDER: say_order(s, f); break;
+    s->unsayable = f->kind == FAULT_RESUME_ORDER && f->order == RESUME_MERGED;
+    for (const char *form = fault_table[f->kind].form; *form != '\0';) {
+        if (take_gap(&form, "{whom}"))
+            say_whom(s, f);
+        else if (take_gap(&form, "{for}"))
+            say_for(s, f->duration);
+        else if (take_gap(&form, "{length}"))
+            say_duration(s, "", f->duration);
+        else if (take_gap(&form, "{amount}"))
+            say_duration(s, "", f->amount);
+        else if (take_gap(&form, "{signed}"))
+            say_signed(s, f->amount);
+        else if (take_gap(&form, "{rate}"))
+            say_rate(s, f->ppb);
+        else if (take_gap(&form, "{losing}"))
+            say(s, losing_text[f->losing]);
+        else if (take_gap(&form, "{holding}"))
+            say(s, f->holding ? " holding" : "");
+        else if (take_gap(&form, "{order}"))
+            say(s, f->order == RESUME_TIMERS_FIRST ? "timers" : "messages");
+        else
+            say(s, (char[]){*form++, '\0'});
     }
 }
 

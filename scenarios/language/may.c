@@ -5,6 +5,8 @@
  * Names stand for what they stand for in a fault (fault.c), and a fault that cannot strike somebody cannot be
  * allowed to either. A line without a name allows everything of its kind.
  */
+#include <string.h>
+
 #include "scenarios/language/compile.h"
 #include "scenarios/language/words.h"
 
@@ -54,145 +56,61 @@ static void take_longest(struct compile *c)
         c->may.up_to = take_duration(c, 1);
 }
 
-/* `up to D`, `holding`: in any order, each once. */
-static void take_longest_holding(struct compile *c)
+static void take_fastest(struct compile *c)
 {
-    take_longest(c);
-    c->may.holding = take_word(c, "holding");
-    take_longest(c);
-}
-
-/* --- one function a kind ---------------------------------------------------------------------------------- */
-
-static void may_pause(struct compile *c)
-{
-    const struct token *from = ++c->t;
-    c->may.kind = FAULT_PAUSE;
-    c->may.all = !name_is_next(c);
-    if (!c->may.all) {
-        c->may.processes = take_stoppable(c, visit_only_processes);
-        c->t = c->bad ? c->t : from;
-        c->may.threads = take_stoppable(c, visit_only_threads);
-    }
-    take_longest(c);
-}
-
-static void may_suspend(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_SUSPEND;
-    c->may.all = !name_is_next(c);
-    if (!c->may.all)
-        c->may.processes = take_machines(c);
-    take_longest(c);
-}
-
-static void may_crash(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_CRASH;
-    c->may.all = !name_is_next(c);
-    if (!c->may.all)
-        c->may.processes = take_processes(c, "node or service");
-    take_losing(c, &c->may.losing);
-    take_longest(c);
-    take_losing(c, &c->may.losing);
-}
-
-static void may_partition(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_PARTITION;
-    c->may.all = !name_is_next(c);
-    if (!c->may.all)
-        c->may.processes = take_machines(c);
-    take_longest_holding(c);
-}
-
-/* [A -> B | A - B] */
-static void take_links(struct compile *c)
-{
-    c->may.all = !name_is_next(c);
-    if (c->may.all)
-        return;
-    struct link_ends ends = take_link(c, true);
-    c->may.processes = ends.from;
-    c->may.to = ends.to;
-    c->may.both_ways = ends.both_ways;
-}
-
-static void may_cut(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_CUT;
-    take_links(c);
-    take_longest_holding(c);
-}
-
-static void may_delay(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_DELAY;
-    take_links(c);
-    take_longest(c);
-}
-
-static void may_reorder(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_REORDER;
-    take_links(c);
-}
-
-static void may_drop(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_DROP;
-    take_links(c);
-}
-
-static void may_duplicate(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_DUPLICATE;
-    take_links(c);
-    take_longest(c);
-}
-
-static void may_slow(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_SLOW;
-    c->may.all = !name_is_next(c);
-    if (!c->may.all)
-        c->may.processes = take_services(c);
-    take_longest(c);
-}
-
-static void may_step(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_WALL_JUMP;
-    need_word(c, "wall");
-    c->may.all = !name_is_next(c);
-    if (!c->may.all && !c->bad)
-        c->may.processes = take_machines(c);
-    take_longest(c);
-}
-
-static void may_drift(struct compile *c)
-{
-    c->t++;
-    c->may.kind = FAULT_DRIFT;
-    c->may.all = !name_is_next(c);
-    if (!c->may.all)
-        c->may.processes = take_machines(c);
     if (!take_up_to(c))
         return;
     const struct token *at = c->t;
     c->may.up_to_ppb = take_ppb(c);
     if (!c->bad && c->may.up_to_ppb <= 0)
         complain(c, at, "this must be more than 0ppm; a search tries both fast and slow clocks");
+}
+
+/* --- one fault, read by its row ---------------------------------------------------------------------------- */
+
+static void take_whom(struct compile *c, const struct fault_row *row)
+{
+    const struct token *from = c->t;
+    if (c->may.kind == FAULT_PAUSE) {
+        c->may.processes = take_stoppable(c, visit_only_processes);
+        c->t = c->bad ? c->t : from;
+        c->may.threads = take_stoppable(c, visit_only_threads);
+    } else if (row->hits == HITS_PROCESSES) {
+        c->may.processes = take_processes(c, "node or service");
+    } else if (row->hits == HITS_SERVICES) {
+        c->may.processes = take_services(c);
+    } else if (row->hits == HITS_MACHINES || c->may.kind == FAULT_PARTITION) {
+        c->may.processes = take_machines(c);
+    } else {
+        struct link_ends ends = take_link(c, true);
+        c->may.processes = ends.from;
+        c->may.to = ends.to;
+        c->may.both_ways = ends.both_ways;
+    }
+}
+
+static void may_fault(struct compile *c)
+{
+    const struct fault_row *row = fault_table;
+    for (; row->may == NULL || strncmp(row->may, c->t->text, strlen(c->t->text)) != 0; row++)
+        ASSERT(row + 1 < fault_table + FAULTS);
+    c->t++;
+    const char *space = strchr(row->may, ' ');
+    if (space != NULL)
+        need_word(c, space + 1);
+    c->may.kind = (uint8_t)(row - fault_table);
+    c->may.all = !name_is_next(c);
+    if (!c->may.all)
+        take_whom(c, row);
+    if (row->sizes & SIZE_RATE)
+        take_fastest(c);
+    if (!(row->sizes & (SIZE_LENGTH | SIZE_AMOUNT)))
+        return;
+    take_longest(c); /* `up to` may stand before or after the other option */
+    if (c->may.kind == FAULT_CRASH)
+        take_losing(c, &c->may.losing);
+    c->may.holding = row->hits == HITS_LINKS && take_word(c, "holding");
+    take_longest(c);
 }
 
 /* --- the lines ---------------------------------------------------------------------------------------------- */

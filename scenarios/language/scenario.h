@@ -257,6 +257,7 @@ bool scenario_line_is_part(const struct scenario *s, uint32_t number);
  * a partition without anybody). ids, thread and what else the kind uses say what is struck; of `text` only a
  * partition's or cut's counts, for the trace has it: whoever changes whom one of these strikes sets text to NONE16. */
 size_t fault_text(const struct sim_plan *plan, const struct fault_plan *f, char *out, size_t size);
+extern const char *const losing_text[3]; /* by enum losing: how the line of a crash ends */
 /* `before w1 writes ledger #2`; `#1` is left out. Names as the printed trace has them. */
 size_t trigger_text(const struct sim_plan *plan, const struct trigger_plan *t, char *out, size_t size);
 
