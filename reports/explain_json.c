@@ -2,8 +2,8 @@
  *
  * explain_json.c - an explanation as one JSON object, on one line.
  *
- *     {"v":1,"file":..,"scenario":..,"case":..,"verdict":..,"as_expected":..,
- *      "explains":"rule","invariant":"no-stale-write","at_ns":..,"digest":..,"story":..,"replays":62,
+ *     {"v":1,"file":..,"scenario":.., the fields of description.h,
+ *      "explains":"rule","invariant":"no-stale-write","at_ns":..,"story":..,"replays":62,
  *      "chain":[{"record":2,"why":"cause","told":true}, ..],           record: its index, as `trace --json` counts
  *      "faults":[{"line":25,"came":true,"at_ns":..,"need":"needed","other_line":null,
  *                 "windows":[{"of":"length","own":12000000000,"tried":[[10000000000,"holds"], ..]}]}],
@@ -17,6 +17,8 @@
  */
 #include "reports/explain.h"
 
+#include "reports/description.h"
+#include "reports/json.h"
 #include "reports/lease.h"
 
 static const char *const outcome_word[] = {"unasked", "holds", "same", "other", "no end", "long", "impossible"};
@@ -25,95 +27,60 @@ static const char *const why_word[] = {"broke", "conflict", "cause", "state", "a
 static const char *const need_word[] = {"unasked", "needed", "not needed", "either"};
 static const char *const window_word[] = {"length", "amount", "rate", "time", "moment", "message"};
 
-static void key_number(struct text *t, const char *key, int64_t v)
-{
-    text_key(t, key);
-    text_i64(t, v);
-}
-
-/* NONE32: null. */
-static void key_line(struct text *t, const char *key, uint32_t line)
-{
-    text_key(t, key);
-    if (line == NONE32)
-        text_add(t, "null");
-    else
-        text_u64(t, line);
-}
-
 static void key_invariant(struct text *t, const struct explanation *x, uint32_t invariant)
 {
-    text_key(t, "invariant");
-    if (invariant < INVARIANTS) {
-        text_json(t, invariant_table[invariant].name);
-    } else if (invariant == NONE32) {
-        text_add(t, "null");
-    } else {
-        struct text always = {0};
-        text_add(&always, "always ");
-        text_u64(&always, x->c->expectations[invariant - INVARIANTS].line);
-        text_json_bytes(t, always.n == 0 ? "" : always.bytes, always.n);
-        text_done(t, &always);
-    }
+    if (invariant < INVARIANTS)
+        JSON_FIELDS(t, "invariant", invariant_table[invariant].name);
+    else if (invariant == NONE32)
+        JSON_FIELDS(t, "invariant", JSON_NULL);
+    else
+        JSON_FIELDS(t, "invariant", PHRASE("always {}", x->c->expectations[invariant - INVARIANTS].line));
 }
 
 static void add_chain(struct text *t, const struct explanation *x)
 {
-    text_key(t, "chain");
-    text_char(t, '[');
+    json_open(t, "chain", '[');
     for (uint32_t i = 0; i < x->n_links; i++) {
-        text_comma(t);
-        text_char(t, '{');
-        key_number(t, "record", x->link[i].record - 1);
-        text_key_text(t, "why", why_word[x->link[i].why]);
+        JSON_BEGIN(t, "record", x->link[i].record - 1, "why", why_word[x->link[i].why]);
         text_key_bool(t, "told", x->link[i].told);
         text_char(t, '}');
     }
     text_char(t, ']');
 }
 
+/* The line of a fault; NONE32: null. */
+static void key_line(struct text *t, const char *key, const struct explanation *x, uint32_t fault)
+{
+    uint32_t line = fault == NONE32 ? NONE32 : x->fault[fault].line;
+    json_number_or_null(t, key, line != NONE32, line);
+}
+
 static void add_window(struct text *t, const struct scanned *w, uint32_t of)
 {
-    text_comma(t);
-    text_char(t, '{');
-    text_key_text(t, "of", window_word[of]);
-    text_key(t, "own");
-    text_u64(t, w->own);
-    text_key(t, "tried");
-    text_char(t, '[');
+    JSON_BEGIN(t, "of", window_word[of], "own", (uint64_t)w->own);
+    json_open(t, "tried", '[');
     for (uint32_t i = 0; i < w->n; i++) {
-        text_comma(t);
-        text_char(t, '[');
         if (w->tried[i].value == NS_NEVER)
-            text_add(t, "null");
+            JSON_ARRAY(t, JSON_NULL, outcome_word[w->tried[i].replay.end]);
         else
-            text_i64(t, w->tried[i].value);
-        text_add(t, ",");
-        text_json(t, outcome_word[w->tried[i].replay.end]);
-        text_char(t, ']');
+            JSON_ARRAY(t, w->tried[i].value, outcome_word[w->tried[i].replay.end]);
     }
     text_add(t, "]}");
 }
 
 static void add_faults(struct text *t, const struct explanation *x)
 {
-    text_key(t, "faults");
-    text_char(t, '[');
+    json_open(t, "faults", '[');
     for (uint32_t i = 0; i < x->n_faults; i++) {
         const struct fault_fact *f = &x->fault[i];
         text_comma(t);
         text_char(t, '{');
-        key_line(t, "line", f->line);
+        key_line(t, "line", x, i);
         text_key_bool(t, "came", f->came);
-        text_key(t, "at_ns");
-        if (f->came)
-            text_i64(t, f->at);
-        else
-            text_add(t, "null");
-        text_key_text(t, "need", need_word[f->need]);
-        key_line(t, "other_line", f->need == NEED_EITHER ? x->fault[f->other].line : NONE32);
-        text_key(t, "windows");
-        text_char(t, '[');
+        json_number_or_null(t, "at_ns", f->came, f->at);
+        JSON_FIELDS(t, "need", need_word[f->need]);
+        key_line(t, "other_line", x, f->need == NEED_EITHER ? f->other : NONE32);
+        json_open(t, "windows", '[');
         for (uint32_t of = 0; of < WINDOWS; of++)
             if (f->window[of].n > 0)
                 add_window(t, &f->window[of], of);
@@ -124,13 +91,9 @@ static void add_faults(struct text *t, const struct explanation *x)
 
 static void add_gates(struct text *t, const struct explanation *x)
 {
-    text_key(t, "gates");
-    text_char(t, '[');
+    json_open(t, "gates", '[');
     for (uint32_t i = 0; i < x->n_gates; i++) {
-        text_comma(t);
-        text_char(t, '{');
-        text_key_text(t, "gate", gate_table[x->gate[i].gate].name);
-        text_key_text(t, "outcome", outcome_word[x->gate[i].replay.end]);
+        JSON_BEGIN(t, "gate", gate_table[x->gate[i].gate].name, "outcome", outcome_word[x->gate[i].replay.end]);
         text_key_bool(t, "same_trace", x->gate[i].replay.same_trace);
         text_char(t, '}');
     }
@@ -146,21 +109,13 @@ static void add_line(struct text *t, const struct telling *k, const struct told 
     const struct text *said = row->kind == TOLD_EVENT ? &words : &row->words;
     if (row->kind == TOLD_EVENT)
         lease_words(&words, x->run, &records[row->record - 1]);
-    text_comma(t);
-    text_char(t, '{');
-    text_key_text(t, "part", told_part_name[row->part]);
-    text_key(t, "text");
-    text_json_bytes(t, said->n == 0 ? "" : said->bytes, said->n);
-    if (row->kind == TOLD_EVENT) {
-        key_number(t, "record", row->record - 1);
-        key_number(t, "at_ns", records[row->record - 1].at);
-    }
+    JSON_BEGIN(t, "part", told_part_name[row->part], "text", said);
+    if (row->kind == TOLD_EVENT)
+        JSON_FIELDS(t, "record", row->record - 1, "at_ns", records[row->record - 1].at);
     if (row->replay != NULL) {
-        text_key_text(t, "outcome", outcome_word[row->replay->end]);
+        JSON_FIELDS(t, "outcome", outcome_word[row->replay->end]);
         key_invariant(t, x, replay_breaks(row->replay) ? row->replay->invariant : NONE32);
-        text_key_text(t, "case", scenario_case_name(x->scenario, row->case_index));
-        text_key(t, "command");
-        text_json_bytes(t, row->command.n == 0 ? "" : row->command.bytes, row->command.n);
+        JSON_FIELDS(t, "case", scenario_case_name(x->scenario, row->case_index), "command", &row->command);
     }
     text_char(t, '}');
     text_done(t, &words);
@@ -169,26 +124,18 @@ static void add_line(struct text *t, const struct telling *k, const struct told 
 void explain_json(struct text *t, const struct telling *k)
 {
     const struct explanation *x = k->x;
-    text_char(t, '{');
-    key_number(t, "v", 1);
-    text_key_text(t, "file", k->file->path);
-    text_key_text(t, "scenario", scenario_title(x->scenario));
-    text_key_text(t, "case", x->c->name);
-    text_key_text(t, "verdict", verdict_name[x->run->verdict]);
-    text_key_bool(t, "as_expected", x->run->as_expected);
-    text_key_text(t, "explains", explains_word[x->what]);
+    description_begin(t, k->file->path, x->scenario);
+    description_fields(t, k->file, x->run);
+    JSON_FIELDS(t, "explains", explains_word[x->what]);
     key_invariant(t, x, x->invariant);
     if (x->what == EXPLAINED_RULE)
-        key_number(t, "at_ns", x->run->violation[x->index].at);
-    text_key(t, "story");
-    text_json_bytes(t, k->story.n == 0 ? "" : k->story.bytes, k->story.n);
-    key_number(t, "replays", x->replays);
+        JSON_FIELDS(t, "at_ns", x->run->violation[x->index].at);
+    JSON_FIELDS(t, "story", &k->story, "replays", x->replays);
     add_chain(t, x);
     add_faults(t, x);
     add_gates(t, x);
-    key_line(t, "no_return_line", x->no_return == NONE32 ? NONE32 : x->fault[x->no_return].line);
-    text_key(t, "lines");
-    text_char(t, '[');
+    key_line(t, "no_return_line", x, x->no_return);
+    json_open(t, "lines", '[');
     for (uint32_t i = 0; i < k->n; i++)
         add_line(t, k, &k->row[i]);
     text_add(t, "]}\n");

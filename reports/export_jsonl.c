@@ -9,16 +9,14 @@
  */
 #include "reports/export_clock.h"
 
+#include "reports/description.h"
 #include "reports/line.h"
 
 #include <string.h>
 
 static void head(struct text *t, const struct exported *x)
 {
-    text_add(t, "{\"v\":1,\"file\":");
-    text_json(t, export_path(x->f->path));
-    text_key(t, "scenario");
-    text_json(t, scenario_title(x->f->scenario));
+    description_begin(t, export_path(x->f->path), x->f->scenario);
     text_key(t, "case");
     text_json(t, x->r->c->name);
     text_key(t, "tool");
@@ -102,8 +100,8 @@ static void broken(struct text *t, const struct exported *x)
 static void summary(struct text *t, const struct exported *x)
 {
     static const char *const end[] = {"idle", "horizon", "events", "full", "failed"};
-    outcome_case_json(t, x->f, x->r);
-    reopen(t);
+    text_char(t, '{');
+    description_fields(t, x->f, x->r);
     broken(t, x);
     text_key(t, "end");
     text_json(t, end[x->r->end]);

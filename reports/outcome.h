@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * outcome.h - what `fencepost run` says of a case and of a file: as text, and as JSON.
+ * outcome.h - what `fencepost run` says of a case and of a file, in words. description.h has it as data.
  *
  *     advisory  violates  as expected  no-stale-write: w1 wrote ledger with token 1 at 13.005s, after ...
  *     fenced    holds     as expected
@@ -25,9 +25,14 @@ struct outcome_file {
 
 /* One case, one line and what hangs below it. again: the command that shows it again, NULL: none. */
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
-/* One object of "cases". */
-void outcome_case_json(struct text *t, const struct outcome_file *f, const struct run *r);
 
+/* The violation that stands for the case: the first predicted one, else the first that fails it. NONE32: none. */
+uint32_t outcome_headline(const struct run *r);
+/* "no-stale-write: w1 wrote ..." and "no-stale-write by w1 at 13s..14s". The caller frees them. */
+struct text outcome_violation(const struct run *r, uint32_t i);
+struct text outcome_prediction(const struct compiled *c, const struct expected_violation *e);
+/* If the command line changed the case, only a failed `always` counts. */
+bool outcome_miss_counts(const struct run *r, const struct miss *m);
 /* "as expected", "NOT as expected"; of a case that says `until mended` "to fix", "fixed". */
 const char *outcome_as_expected(const struct run *r);
 /* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */
@@ -41,6 +46,7 @@ void outcome_error_line(struct text *t, const struct outcome_file *f, const stru
 uint64_t outcome_raised(const char *word, uint64_t limit, uint64_t times);
 /* What the run left undecided, and why: `no-lost-job "mail-7": no worker asked late enough`. */
 void outcome_open(struct text *t, const struct run *r, const struct undecided *u);
+const char *outcome_open_why(const struct undecided *u);
 /* Why question i has not one answer: `this question has no answer ...`. */
 void outcome_unanswered(struct text *t, const struct run *r, uint32_t i);
 /* The sentence that says that a trigger is idle or a question's time never comes, or that `decided-by` does not

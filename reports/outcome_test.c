@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "reports/outcome.h"
 
+#include "reports/description.h"
 #include "reports/diff.h"
 #include "reports/trace.h"
 #include "scenarios/played.h"
@@ -162,7 +163,7 @@ TEST("what stays undecided is said with its reason, and a job in JSON by its tex
     say_undecided(&t, say_trace);
     has(&t, "\nverdict holds\nundecided no-lost-job \"mail\": the job is unfinished, and no worker "
             "asked late enough to tell if it is lost\nundecided linearizable ");
-    say_undecided(&t, outcome_case_json);
+    say_undecided(&t, description_object);
     has(&t, "],\"undecided\":[{\"invariant\":\"no-lost-job\",\"resource\":\"mail\",\"text\":\"the job is "
             "unfinished, and no worker asked late "
             "enough to tell if it is lost\"},{\"invariant\":\"linearizable\",");
@@ -222,7 +223,7 @@ TEST("a case in JSON is the object that is promised")
     struct outcome_file f = file_of(&p, played_example);
     struct text t = {0};
     if (p.run != NULL) {
-        outcome_case_json(&t, &f, p.run);
+        description_object(&t, &f, p.run);
         has(&t, "{\"case\":\"advisory\",\"verdict\":\"violates\",\"as_expected\":true,\"violations\":[{\"invariant\":");
         has(&t,
             "{\"invariant\":\"no-stale-write\",\"kind\":\"harm\",\"node\":\"w1\",\"resource\":\"ledger\",\"at_ns\":");
@@ -243,7 +244,7 @@ static void say_asked(struct text *t, const char *question, const char *name, bo
     f.quiet = quiet;
     text_clear(t);
     if (p.run != NULL && json)
-        outcome_case_json(t, &f, p.run);
+        description_object(t, &f, p.run);
     else if (p.run != NULL)
         outcome_case(t, &f, p.run, "again");
     played_free(&p);

@@ -7,6 +7,7 @@
 
 #include "reports/embedded.h"
 #include "reports/html.h"
+#include "reports/json.h"
 
 #include <string.h>
 
@@ -55,14 +56,10 @@ static void decided(struct text *t, const struct page *p, uint32_t case_index)
     const struct decision *d = p->decision;
     if (d == NULL)
         return;
-    if (d->how == DECIDED_PUT_BACK && d->failing == (int32_t)case_index) {
-        text_add(t, "switching it on makes case ");
-        text_add(t, scenario_case_name(p->file->scenario, case_index));
-        text_add(t, " hold");
-    } else if (d->how == DECIDED_TAKEN && d->holding == (int32_t)case_index) {
-        text_add(t, "switching it off breaks case ");
-        text_add(t, scenario_case_name(p->file->scenario, case_index));
-    }
+    if (d->how == DECIDED_PUT_BACK && d->failing == (int32_t)case_index)
+        SAY(t, "switching it on makes case {} hold", scenario_case_name(p->file->scenario, case_index));
+    else if (d->how == DECIDED_TAKEN && d->holding == (int32_t)case_index)
+        SAY(t, "switching it off breaks case {}", scenario_case_name(p->file->scenario, case_index));
 }
 
 void page_case(struct page *p, const struct run *r, uint32_t case_index)
@@ -70,15 +67,17 @@ void page_case(struct page *p, const struct run *r, uint32_t case_index)
     struct timeline line;
     struct window w;
     struct text words = {0};
+    struct outcome_file file = *p->file;
+    file.path = p->name; /* an error must not put a path of this machine on the page */
     timeline_make(&line, r);
     window_make(&w, r, p->most);
     decided(&words, p, case_index);
     if (line.failed || w.failed) {
         p->failed = true;
     } else {
-        page_data_case(&p->data, p->file, &line, &w, text_c(&words));
+        page_data_case(&p->data, &file, &line, &w, text_c(&words));
         page_static_summary(&p->summary, r, p->added);
-        page_static_section(&p->sections, p->file, &line, &w, p->added);
+        page_static_section(&p->sections, &file, &line, &w, p->added);
     }
     p->added++;
     text_done(&p->data, &words);
@@ -100,44 +99,16 @@ static void put_head(struct text *t, const struct page *p)
 
 static const char *or_nothing(const char *s) { return s == NULL ? "" : s; }
 
-static void paragraph(struct text *t, const char *before, const char *string)
-{
-    if (string == NULL)
-        return;
-    text_add(t, before);
-    html_text(t, string);
-    text_add(t, "</p>\n");
-}
-
-static void put_decider(struct text *t, const struct page *p)
-{
-    int32_t gate = scenario_decided_by(p->file->scenario);
-    if (gate < 0)
-        return;
-    text_add(t, "<p>Prevented by <b>");
-    text_add(t, gate_table[gate].name);
-    text_add(t, "</b>: ");
-    html_text(t, gate_table[gate].with);
-    text_add(t, ". Without it: ");
-    html_text(t, gate_table[gate].without);
-    text_add(t, ".</p>\n");
-}
-
 static void put_title(struct text *t, const struct page *p)
 {
-    text_add(t, "<header>\n<p>");
-    if (p->index[0] != '\0') {
-        text_add(t, "<a href=\"");
-        html_link(t, p->index);
-        text_add(t, "\">All scenarios</a>: ");
-    }
-    html_text(t, p->name);
-    text_add(t, "</p>\n<h1>");
-    html_text(t, scenario_title(p->file->scenario));
-    text_add(t, "</h1>\n");
-    paragraph(t, "<p class=\"lesson\">", scenario_lesson(p->file->scenario));
-    paragraph(t, "<p>Source: ", scenario_source(p->file->scenario));
-    put_decider(t, p);
+    const struct scenario *s = p->file->scenario;
+    int32_t gate = scenario_decided_by(s);
+    SAY(t, "<header>\n<p>[<a href=\"{:link}\">All scenarios</a>: ]{:html}</p>\n", p->index, p->name);
+    SAY(t, "<h1>{:html}</h1>\n", scenario_title(s));
+    SAY(t, "[<p class=\"lesson\">{:html}</p>\n][<p>Source: {:html}</p>\n]", scenario_lesson(s), scenario_source(s));
+    if (gate >= 0)
+        SAY(t, "<p>Prevented by <b>{}</b>: {:html}. Without it: {:html}.</p>\n", gate_table[gate].name,
+            gate_table[gate].with, gate_table[gate].without);
     text_add(t, "</header>\n<noscript><p>Turn on JavaScript to see the run as a timeline.</p></noscript>\n");
 }
 
@@ -160,10 +131,7 @@ static void put_static(struct text *t, const struct page *p)
              "<table><caption>Verdicts</caption><thead><tr><th scope=\"col\">Case</th><th scope=\"col\">Safeguards</th>"
              "<th scope=\"col\">Verdict</th><th scope=\"col\">Expected</th><th scope=\"col\">What broke</th></tr>"
              "</thead><tbody>\n");
-    text_bytes(t, p->summary.n > 0 ? p->summary.bytes : "", p->summary.n);
-    text_add(t, "</tbody></table>\n");
-    text_bytes(t, p->sections.n > 0 ? p->sections.bytes : "", p->sections.n);
-    text_add(t, "<section>\n<h2>The scenario</h2>\n<pre>");
+    SAY(t, "{}</tbody></table>\n{}<section>\n<h2>The scenario</h2>\n<pre>", &p->summary, &p->sections);
     size_t n, at = 0;
     for (const char *line = next_line(p, &at, &n); line != NULL; line = next_line(p, &at, &n)) {
         html_bytes(t, line, n);
@@ -175,19 +143,12 @@ static void put_static(struct text *t, const struct page *p)
 static void put_lines(struct text *t, const struct page *p)
 {
     size_t n, at = 0;
-    text_key(t, "lines");
-    text_char(t, '[');
+    json_open(t, "lines", '[');
     for (const char *line = next_line(p, &at, &n); line != NULL; line = next_line(p, &at, &n)) {
         text_comma(t);
         text_json_bytes(t, line, n);
     }
     text_char(t, ']');
-}
-
-static void put_key(struct text *t, const char *key, const char *string)
-{
-    text_key(t, key);
-    text_json(t, string);
 }
 
 static void data(struct text *t, const struct page *p)
@@ -196,21 +157,14 @@ static void data(struct text *t, const struct page *p)
     struct text name = {0};
     int32_t gate = scenario_decided_by(s);
     html_visible(&name, p->name, strlen(p->name));
-    text_char(t, '{');
-    text_key(t, "v");
-    text_u64(t, 1);
-    put_key(t, "file", text_c(&name));
-    put_key(t, "index", p->index);
-    put_key(t, "title", scenario_title(s));
-    put_key(t, "source", or_nothing(scenario_source(s)));
-    put_key(t, "lesson", or_nothing(scenario_lesson(s)));
-    put_key(t, "decidedBy", gate < 0 ? "" : gate_table[gate].name);
+    JSON_BEGIN(t, "v", 2, "file", name, "index", p->index, "title", scenario_title(s));
+    JSON_FIELDS(t, "source", or_nothing(scenario_source(s)), "lesson", or_nothing(scenario_lesson(s)));
+    JSON_FIELDS(t, "decidedBy", gate < 0 ? "" : gate_table[gate].name);
     put_lines(t, p);
-    text_key(t, "cases");
-    text_char(t, '[');
-    text_bytes(t, p->data.n > 0 ? p->data.bytes : "", p->data.n);
+    json_open(t, "cases", '[');
+    SAY(t, "{}", &p->data);
     text_add(t, "]}");
-    text_done(t, &name);
+    t->failed |= p->failed;
 }
 
 void page_end(struct page *p, struct text *out)
@@ -218,17 +172,22 @@ void page_end(struct page *p, struct text *out)
     struct text json = {0};
     put_head(out, p);
     put_static(out, p);
-    if (p->why != NULL && p->why->n > 0) {
-        text_add(out, "<div id=\"why\" class=\"spoils\">\n");
-        text_bytes(out, p->why->bytes, p->why->n);
-        text_add(out, "</div>\n");
-    }
+    if (p->why != NULL)
+        SAY(out, "[<div id=\"why\" class=\"spoils\">\n{}</div>\n]", p->why);
     text_add(out, "<script type=\"application/json\" id=\"run\">");
     data(&json, p);
     html_json(out, &json);
     text_add(out, "</script>\n<script>\n");
     embed(out, embedded_viewer_js, embedded_viewer_js_n);
     text_add(out, "</script>\n</body>\n</html>\n");
-    out->failed = out->failed || p->failed || p->data.failed || p->summary.failed || p->sections.failed;
     text_done(out, &json);
+}
+
+void page_json(struct text *out, const struct outcome_file *file, const struct run *r)
+{
+    struct page p;
+    page_begin(&p, file, PAGE_EVENTS);
+    page_case(&p, r, (uint32_t)scenario_case_find(file->scenario, r->c->name));
+    data(out, &p);
+    page_free(&p);
 }

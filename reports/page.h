@@ -50,6 +50,8 @@ size_t page_bytes(const struct page *p);
 /* The whole page; afterwards only page_free() may be called. */
 void page_end(struct page *p, struct text *out);
 void page_free(struct page *p);
+/* The data of a page with this one case, as the viewer reads it. It touches no file. Sets out->failed if memory runs out. */
+void page_json(struct text *out, const struct outcome_file *file, const struct run *r);
 
 /* --- its parts, for page.c and tests --------------------------------------------------------------- */
 
@@ -60,8 +62,6 @@ void page_data_case(struct text *t, const struct outcome_file *f, const struct t
 void page_static_summary(struct text *t, const struct run *r, uint32_t number);
 void page_static_section(struct text *t, const struct outcome_file *f, const struct timeline *line,
                          const struct window *w, uint32_t number);
-/* Which violation stands for the case: the first named one, else the first that fails it; NONE32: none. */
-uint32_t page_headline(const struct run *r);
 /* An event without its actor, which has a column of its own. */
 void page_event(struct text *t, const struct run *run, const struct record *r);
 /* page_words.c: "violates no-stale-write by w1 and one-vote"; "store-token, lease-check"; one gate or option a call of
@@ -70,8 +70,6 @@ void page_expects(struct text *t, const struct compiled *c);
 void page_removed(const struct compiled *c, bool with, void (*each)(struct text *t, const char *word), struct text *t);
 /* `line 33: at end: expect ledger = 1: found ledger was 2` */
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m);
-/* Whether a failed expectation counts in this run. */
-bool page_miss_counts(const struct run *r, const struct miss *m);
 /* What a bar says: `w1 holds leader, token 1`. */
 void page_bar(struct text *t, const struct timeline *line, const struct bar *b);
 

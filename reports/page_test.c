@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "reports/page.h"
 
+#include "reports/description.h"
 #include "reports/embedded.h"
 #include "reports/folder.h"
 #include "reports/html.h"
@@ -169,7 +170,8 @@ TEST("a case that is not as it says is told with what was found instead")
         "x.fence", 2000);
     CHECK(strstr(text_c(&page), "holds</td><td class=\"bad\">NOT as expected") != NULL);
     CHECK(strstr(text_c(&page), "failed expectation, line 8: at end: expect s = 2: found s was 1") != NULL);
-    CHECK(strstr(text_c(&page), "\"misses\":[\"line 8: at end: expect s = 2: found s was 1 at 0.003s\"]") != NULL);
+    CHECK(strstr(text_c(&page), "\"line\":8,\"text\":\"at end: expect s = 2\",\"found\":\"s was 1 at 0.003s\"") !=
+          NULL);
     text_free(&page);
 }
 
@@ -179,8 +181,8 @@ TEST("a question comes with its choices and, from the run, its answer")
         "fencepost 1\nscenario \"x\"\ncase a holds\nstore s\nnode w1\nw1:\n  wait 2s\n  write s 1\n"
         "ask at 1s \"What will it be?\"\n  \"none\" if s = none\n  \"one\" if s = 1\n";
     struct text page = make_page(asks, "x.fence", 2000);
-    CHECK(strstr(text_c(&page), "\"asks\":[{\"at\":1000000000,\"line\":9,\"question\":\"What will it be?\","
-                                "\"choices\":[\"none\",\"one\"],\"answer\":1}]") != NULL);
+    CHECK(strstr(text_c(&page), "\"asks\":[{\"at_ns\":1000000000,\"question\":\"What will it be?\","
+                                "\"choices\":[\"none\",\"one\"],\"answer\":\"one\"}]") != NULL);
     text_free(&page);
 }
 
@@ -222,6 +224,24 @@ static void compare(const char *data, const char *path)
         test_failed(path, 0, "differs, where the new one is right: make bless\n  new ...%.60s\n  old ...%.60s",
                     data + at, blessed + at);
     free(blessed);
+}
+
+TEST("one call gives the data of a page, and it holds the description of the run")
+{
+    static const char text[] = "fencepost 1\nscenario \"x\"\ncase a holds\nstore s\nnode w1\nw1:\n  write s 1\n";
+    struct played_case p = played(text, NULL, 0);
+    const struct outcome_file file = {.path = "x.fence", .source = text, .n = strlen(text), .scenario = p.scenario};
+    struct text page = make_page(text, file.path, PAGE_EVENTS), json = {0}, description = {0};
+    char *data = data_of(&page);
+    page_json(&json, &file, p.run);
+    description_object(&description, &file, p.run);
+    CHECK_STR(text_c(&json), data);
+    CHECK(strstr(data, text_c(&description)) != NULL);
+    free(data);
+    text_free(&description);
+    text_free(&json);
+    text_free(&page);
+    played_free(&p);
 }
 
 TEST("the data of the example's page is what was blessed")

@@ -51,11 +51,6 @@ void page_removed(const struct compiled *c, bool with, void (*each)(struct text 
             each(t, gate_table[g].name);
 }
 
-bool page_miss_counts(const struct run *r, const struct miss *m)
-{
-    return r->plain || r->c->expectations[m->expectation].when == EXPECT_ALWAYS;
-}
-
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m)
 {
     uint32_t number = r->c->expectations[m->expectation].line;

@@ -27,10 +27,10 @@ COUNT = """(async () => {
   if (!data) return {drawn: document.documentElement.dataset.drawn, scripts: document.scripts.length, counts};
   for (const c of JSON.parse(data.textContent).cases) {
     const come = new Promise(done => addEventListener("hashchange", done, {once: true}));
-    location.hash = "case=" + encodeURIComponent(c.name) + "&visit=" + counts.length;
+    location.hash = "case=" + encodeURIComponent(c.run.case) + "&visit=" + counts.length;
     await come;
     await new Promise(done => setTimeout(done));
-    counts.push([c.name, c.events.length, document.querySelectorAll("tr[data-event]").length]);
+    counts.push([c.run.case, c.events.length, document.querySelectorAll("tr[data-event]").length]);
   }
   return {drawn: document.documentElement.dataset.drawn, scripts: document.scripts.length, counts};
 })()"""

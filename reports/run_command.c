@@ -6,9 +6,11 @@
  * whole (a trigger that no case fires, a `decided-by` that does not decide) is judged only when all of its
  * cases ran as they stand. As TAP or JUnit XML all files are one report, which is written at the end.
  */
+#include "reports/description.h"
 #include "reports/export.h"
 #include "reports/export_run.h"
 #include "reports/front.h"
+#include "reports/json.h"
 #include "reports/problem.h"
 #include "reports/trace.h"
 
@@ -128,12 +130,14 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     file.search = o->n_revisions == 0 ? text_c(&search) : NULL; /* a search takes no --fault */
     if (o->points)
         trace_points(t, &l->file, r);
-    if (is_points(o))
+    if (is_points(o)) {
         add_case_point(totals, o, l, aside->path, r);
-    else if (o->format == FORMAT_JSON)
-        outcome_case_json(t, &file, r);
-    else if (!r->as_expected || !(o->quiet || o->points))
+    } else if (o->format == FORMAT_JSON) {
+        text_comma(t);
+        description_object(t, &file, r);
+    } else if (!r->as_expected || !(o->quiet || o->points)) {
         outcome_case(t, &file, r, text_c(&again));
+    }
     text_done(t, &search);
     text_done(t, &again);
     t->failed = t->failed || !tally_add(tally, r);
@@ -151,14 +155,7 @@ static void put_aside(struct aside *aside, const struct loaded *l, uint32_t line
 {
     struct text *reason = &aside->reason;
     problem_line(&aside->errors, l->file.path, l->bytes, l->file.n, line, text_c(what));
-    text_add(reason, reason->n > 0 ? "; " : "");
-    text_shown(reason, l->file.path);
-    if (line > 0) {
-        text_char(reason, ':');
-        text_u64(reason, line);
-    }
-    text_add(reason, ": error: ");
-    text_bytes(reason, what->bytes, what->n);
+    SAY(reason, "[?; ]{:shown}[?:{}]: error: {}", reason->n > 0, l->file.path, line > 0, line, what);
     text_done(&aside->errors, what);
 }
 
@@ -180,11 +177,9 @@ static int idle_triggers(const struct loaded *l, const struct tally *tally, stru
 
 static void decided_text(struct text *t, const struct loaded *l, const struct decision *d)
 {
-    text_add(t, "  decided by ");
-    text_add(t, gate_table[d->gate].name);
-    text_add(t, ": case ");
-    text_add(t, scenario_case_name(l->scenario, (uint32_t)(d->how == DECIDED_PUT_BACK ? d->failing : d->holding)));
-    text_add(t, d->how == DECIDED_PUT_BACK ? " would hold with it\n" : " would fail without it\n");
+    bool put_back = d->how == DECIDED_PUT_BACK;
+    SAY(t, "  decided by {}: case {} would [?hold with|fail without] it\n", gate_table[d->gate].name,
+        scenario_case_name(l->scenario, (uint32_t)(put_back ? d->failing : d->holding)), put_back);
 }
 
 static int check_decided(const struct loaded *l, const struct options *o, struct text *t, struct aside *aside)
@@ -217,9 +212,7 @@ static void title(struct text *t, const struct loaded *l)
     text_style(t, STYLE_BOLD);
     text_shown(t, l->file.path);
     text_style(t, STYLE_PLAIN);
-    text_add(t, ": ");
-    text_shown(t, scenario_title(l->scenario));
-    text_char(t, '\n');
+    SAY(t, ": {:shown}\n", scenario_title(l->scenario));
 }
 
 /* All wanted cases of a file, then what the file as a whole must show. */
@@ -265,22 +258,13 @@ static int put_errors(struct aside *aside, int status)
 static int run_json(const struct loaded *l, const struct options *o, struct text *t, struct totals *totals)
 {
     struct aside aside = {.errors = front_report(2), .path = l->file.path};
-    text_char(t, '{');
-    text_key(t, "v");
-    text_u64(t, 1);
-    text_key(t, "file");
-    text_json(t, l->file.path);
-    text_key(t, "scenario");
-    text_json(t, scenario_title(l->scenario));
-    text_key(t, "cases");
-    text_char(t, '[');
+    description_begin(t, l->file.path, l->scenario);
+    json_open(t, "cases", '[');
     int status = run_cases(l, o, t, &aside, totals);
     text_char(t, ']');
     problem_warnings_json(t, scenario_warnings(l->scenario));
-    if (aside.reason.n > 0) {
-        text_key(t, "error");
-        text_json_bytes(t, aside.reason.bytes, aside.reason.n);
-    }
+    if (aside.reason.n > 0)
+        JSON_FIELDS(t, "error", &aside.reason);
     t->failed = t->failed || aside.reason.failed;
     text_key(t, "as_expected");
     text_add(t, status == STATUS_GOOD ? "true}\n" : "false}\n");
@@ -354,9 +338,8 @@ static int run_file(const char *path, const struct options *o, struct text *t, s
         test_points_end_file(&totals->points, export_path(path));
         text_free(&why);
         if (o->format == FORMAT_JSON && !o->dry && status == STATUS_WRONG) {
-            text_add(t, "{\"v\":1,\"file\":");
-            text_json(t, path);
-            text_add(t, ",\"scenario\":null,\"cases\":[],\"as_expected\":false}\n");
+            description_begin(t, path, NULL);
+            text_add(t, ",\"cases\":[],\"as_expected\":false}\n");
             status = front_worse(status, front_put(t));
         }
         return status;
@@ -378,21 +361,15 @@ static int run_file(const char *path, const struct options *o, struct text *t, s
 /* One number of the summary, if it is one. */
 static void summand(struct text *t, size_t start, uint64_t n, const char *one, const char *many)
 {
-    if (n == 0)
-        return;
-    text_add(t, t->n > start ? ", " : "");
-    text_u64(t, n);
-    text_add(t, n == 1 ? one : many);
+    if (n > 0)
+        SAY(t, "[?, ]{}{}", t->n > start, n, n == 1 ? one : many);
 }
 
 /* "47 scenarios, 121 cases: all as expected"; "3 cases: 1 not as expected, 1 file with errors". What is not as
  * expected makes the status 1, what has an error 2. */
 static void summary(struct text *t, const struct options *o, const struct totals *totals)
 {
-    text_count(t, totals->scenarios, "scenario", "scenarios");
-    text_add(t, ", ");
-    text_count(t, totals->cases, "case", "cases");
-    text_add(t, ": ");
+    SAY(t, "{#scenario|scenarios}, {#case|cases}: ", totals->scenarios, totals->cases);
     size_t start = t->n;
     summand(t, start, totals->unexpected, " not as expected", " not as expected");
     summand(t, start, totals->undecided, " file not as expected", " files not as expected");

@@ -381,7 +381,7 @@ static void put_picture(struct picture *p)
 void timeline_caption(struct text *t, const struct run *r)
 {
     struct text words = {0};
-    uint32_t i = page_headline(r);
+    uint32_t i = outcome_headline(r);
     if (i != NONE32) {
         verdict_sentence(&words, r, &r->violation[i]);
     } else {
@@ -397,7 +397,7 @@ void timeline_caption(struct text *t, const struct run *r)
 
 void timeline_svg(struct text *t, const struct run *r, int width)
 {
-    uint32_t failure = page_headline(r);
+    uint32_t failure = outcome_headline(r);
     struct picture p = {.t = t, .failure = failure == NONE32 ? NULL : &r->violation[failure]};
     struct window w;
     timeline_make(&p.line, r);

@@ -6,17 +6,13 @@
 
 #include "reports/export.h"
 #include "reports/lease.h"
-#include "reports/verdict.h"
+#include "reports/template.h"
 
 #include <string.h>
 
 static void head(struct text *t, const struct outcome_file *f, const struct run *r)
 {
-    text_add(t, "scenario ");
-    text_quoted(t, scenario_title(f->scenario));
-    text_add(t, "\ncase ");
-    text_add(t, r->c->name);
-    text_add(t, "\n\n");
+    SAY(t, "scenario {:quoted}\ncase {}\n\n", scenario_title(f->scenario), r->c->name);
 }
 
 /* The marks of what the record broke; a sign that the case does not name is a sign, not a violation. */
@@ -29,10 +25,7 @@ static void marks(struct text *t, const struct run *r, uint32_t record, size_t i
             continue;
         text_repeat(t, ' ', indent);
         text_style(t, r->role[i] == ROLE_WARNING ? STYLE_DIM : STYLE_BAD);
-        text_add(t, word[r->role[i]]);
-        text_add(t, invariant_table[v->invariant].name);
-        text_add(t, ": ");
-        verdict_sentence(t, r, v);
+        SAY(t, "{}{}", word[r->role[i]], outcome_violation(r, i));
         text_style(t, STYLE_PLAIN);
         text_char(t, '\n');
     }
@@ -49,16 +42,10 @@ static bool is_broken(const struct run *r, uint32_t record)
 /* The verdict, with the names of what was broken by it, and what stays undecided. */
 static void foot(struct text *t, const struct outcome_file *f, const struct run *r)
 {
-    text_add(t, "\nverdict ");
-    text_add(t, verdict_name[r->verdict]);
-    const char *before = " ";
-    for (uint32_t i = 0; r->verdict == VERDICT_VIOLATES && i < r->n_violations; i++) {
-        if (r->role[i] == ROLE_WARNING)
-            continue;
-        text_add(t, before);
-        text_add(t, invariant_table[r->violation[i].invariant].name);
-        before = " and ";
-    }
+    SAY(t, "\nverdict {}", verdict_name[r->verdict]);
+    for (uint32_t i = 0, n = 0; r->verdict == VERDICT_VIOLATES && i < r->n_violations; i++)
+        if (r->role[i] != ROLE_WARNING)
+            SAY(t, "[? and] {}", n++ > 0, invariant_table[r->violation[i].invariant].name);
     if (r->verdict == VERDICT_ERROR) {
         text_add(t, ": ");
         outcome_error(t, f, r);
@@ -72,9 +59,7 @@ static void foot(struct text *t, const struct outcome_file *f, const struct run 
         outcome_open(t, r, &r->undecided[i]);
         text_char(t, '\n');
     }
-    text_add(t, "digest ");
-    text_digest(t, r->digest);
-    text_char(t, '\n');
+    SAY(t, "digest {:digest}\n", r->digest);
 }
 
 static bool is_shown(const struct run *r, const struct record *records, uint32_t i, bool notes)
@@ -125,24 +110,13 @@ static void point(struct text *t, const struct run *r, const struct record *one)
 {
     const struct sim_plan *plan = &r->c->sim;
     int64_t kind = point_field(r, one, "kind"), what = point_field(r, one, "what");
-    const char *actor = line_name(plan, one->actor);
-    const char *peer = one->object == NONE16 ? NULL : line_name(plan, one->object);
     if (kind == CHOICE_BEFORE || kind == CHOICE_AFTER) {
         ASSERT(what >= 0 && (uint32_t)what < plan->n_verbs);
-        text_add(t, kind == CHOICE_BEFORE ? "before " : "after ");
-        text_shown(t, actor);
-        text_char(t, ' ');
-        text_add(t, plan->verbs[what].name);
-        text_add(t, peer == NULL ? "" : " ");
-        text_shown(t, peer == NULL ? "" : peer);
+        SAY(t, "[?before|after] {actor} {}[ {object}]", plan, one, kind == CHOICE_BEFORE, plan->verbs[what].name);
     } else if (kind == CHOICE_RESUME) {
-        text_shown(t, actor);
-        text_add(t, " resumes");
+        SAY(t, "{actor} resumes", plan, one);
     } else {
-        text_add(t, kind == CHOICE_DELAY ? "delay " : "");
-        text_shown(t, actor);
-        text_add(t, " -> ");
-        text_shown(t, peer == NULL ? "" : peer);
+        SAY(t, "[?delay ]{actor} -> [{object}]", plan, one, kind == CHOICE_DELAY);
     }
     text_add(t, " #");
     text_i64(t, point_field(r, one, "#"));
@@ -166,7 +140,5 @@ void trace_points(struct text *t, const struct outcome_file *f, const struct run
         point(t, r, &records[i]);
         text_char(t, '\n');
     }
-    text_char(t, '\n');
-    text_count(t, count, "decision point", "decision points");
-    text_char(t, '\n');
+    SAY(t, "\n{#decision point|decision points}\n", count);
 }

@@ -6,7 +6,19 @@
  *  2. Nothing behind `limit` can be seen, chosen or stepped to while a question waits for its answer.
  */
 
+/* Joins the description of a run, as `run --json` prints it, with what the page adds for drawing. */
+function caseOf({ run, broken, ...drawing }) {
+  return {
+    ...run, ...drawing, name: run.case, end: run.end_ns, asExpected: run.as_expected,
+    said: run.violations.map((v, i) => ({ ...v, ...broken[i], at: v.at_ns })),
+    undecided: run.undecided.map(u => `${u.invariant} ${u.resource}: ${u.text}`),
+    misses: run.failed_expectations.map(m => `line ${m.line}: ${m.text.trim()}: found ${m.found}`),
+    asks: (run.asks || []).map(a => ({ ...a, at: a.at_ns, answer: a.choices.indexOf(a.answer) })),
+  };
+}
+
 const data = JSON.parse(document.getElementById("run").textContent);
+data.cases = data.cases.map(caseOf);
 const NAMES = 150;        /* pixels for the lanes' names, as in viewer.css */
 const WIDE_FROM = 760;    /* pixels of width from which time runs to the right */
 const SQUEEZE = 0.55;     /* how far the natural length may shrink before the picture scrolls */

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcome_error.c - errors that only running a file shows: a limit is reached, a step fails, a line has no effect,
+ * or `decided-by` names the wrong safeguard.
+ */
+#include "reports/outcome.h"
+
+#include "reports/problem.h"
+#include "reports/template.h"
+
+#include <string.h>
+
+/* The most that the language takes for a limit. ORDER scenarios/language/top.c */
+static uint64_t most_of(const char *word)
+{
+    static const struct {
+        const char *word;
+        uint32_t most;
+    } rows[] = {{"events", 1000000000}, {"pending", 1000000}, {"messages", 1000000}, {"records", 10000000},
+                {"labels", 10000000},   {"calls", 65000},     {"effects", 65000}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        if (strcmp(rows[i].word, word) == 0)
+            return rows[i].most;
+    return 0;
+}
+
+uint64_t outcome_raised(const char *word, uint64_t limit, uint64_t times)
+{
+    uint64_t most = most_of(word);
+    return limit >= most ? 0 : limit > most / times ? most : limit * times;
+}
+
+static void full(struct text *t, const struct run *r, const char *what, const char *word, uint64_t limit)
+{
+    SAY(t, "the limit of {} {} was reached at {:time}", limit, what, r->end_ns);
+    if (word == NULL)
+        return;
+    uint64_t raised = outcome_raised(word, limit, 2);
+    SAY(t, "[?; `limit {} {}` raises it|, and cannot be raised further]", raised > 0, word, raised);
+}
+
+/* The kernel's capacities by the words of `limit`: its events, those that wait, are `pending` there, where `events`
+ * are those that have run. */
+static void full_kernel(struct text *t, const struct run *r)
+{
+    const char *what = r->full_name;
+    if (strcmp(what, "events") == 0)
+        full(t, r, "pending events", "pending", r->full_limit);
+    else if (strcmp(what, "faults") == 0)
+        full(t, r, "faults at one time", NULL, r->full_limit);
+    else
+        full(t, r, what, what, r->full_limit);
+}
+
+static void failed(struct text *t, const struct outcome_file *f, const struct run *r)
+{
+    if (r->fail_code == FAIL_CALLS)
+        full(t, r, "calls", "calls", r->c->model.calls);
+    else if (r->fail_code == FAIL_EFFECTS)
+        full(t, r, "effects", "effects", r->c->model.effects);
+    else
+        SAY(t, "{:shown}:{}: error: {}, at {:time}", f->path, r->fail_line,
+            model_failure_text((enum model_failure)r->fail_code), r->end_ns);
+}
+
+void outcome_error(struct text *t, const struct outcome_file *f, const struct run *r)
+{
+    if (r->end == END_STEPS) {
+        uint64_t raised = outcome_raised("events", r->full_limit, 10);
+        SAY(t, "still running after {#event|events}, at {:time}; ", r->full_limit, r->end_ns);
+        SAY(t, "[?if that is meant, `limit events {}` raises the limit|the limit cannot be raised further]", raised > 0,
+            raised);
+    } else if (r->end == END_FULL) {
+        full_kernel(t, r);
+    } else if (r->end == END_FAILED) {
+        failed(t, f, r);
+    }
+}
+
+void outcome_error_line(struct text *t, const struct outcome_file *f, const struct run *r, size_t indent)
+{
+    if (r->end == END_FAILED && r->fail_code != FAIL_CALLS && r->fail_code != FAIL_EFFECTS)
+        problem_show_word(t, f->source, f->n, r->fail_line, indent);
+}
+
+void outcome_idle(struct text *t, const struct idle_line *line)
+{
+    if (line->wanted == 0)
+        SAY(t, "the time of this question, {:time}, is never reached: the longest case ends at {:time}", line->at,
+            line->latest);
+    else if (line->came > 0)
+        SAY(t, "this line waits for #{}, but its event happens only {#time|times}", line->wanted, line->came);
+    else
+        SAY(t,
+            "this event never happens, so the line has no effect; "
+            "[?the nearest one that happens is '{}'|'fencepost trace' lists the events]",
+            line->likeness > 0, line->nearest);
+}
+
+void outcome_undecided(struct text *t, const struct scenario *s, const struct decision *d)
+{
+    SAY(t, "decided-by {}: ", gate_table[d->gate].name);
+    if (d->failing < 0)
+        text_add(t, "no failing case runs without it");
+    else if (d->still == 0)
+        SAY(t, "case {} does not violate anything without it", scenario_case_name(s, (uint32_t)d->failing));
+    else
+        SAY(t, "with it, case {} still violates {}", scenario_case_name(s, (uint32_t)d->failing),
+            invariant_table[d->still - 1].name);
+    text_add(t, ". No passing case breaks that rule without it, either. Name another safeguard");
+}
