@@ -29,8 +29,8 @@ static void mark_lanes(struct believing *b)
 {
     const struct explanation *x = b->k->x;
     for (uint32_t i = 0; i < x->n_links; i++) {
-        const struct record *r = &b->line.records[x->link[i].record - 1];
-        uint16_t lane = timeline_lane(&b->line, r);
+        const struct record *r = &b->line.h.records[x->link[i].record - 1];
+        uint16_t lane = history_lane(&b->line.h, r);
         if (lane != NONE16)
             b->in_chain[lane] = 1;
     }
@@ -39,23 +39,23 @@ static void mark_lanes(struct believing *b)
 /* --- how wrong a belief was ------------------------------------------------------------------------- */
 
 /* The first stretch of a bar, before it broke, in which the service's word is another; false: there is none. */
-static bool first_wrong(const struct believing *b, const struct bar *bar, struct span *wrong)
+static bool first_wrong(const struct believing *b, const struct span *bar, struct interval *wrong)
 {
     ns from = bar->from;
-    for (uint32_t i = 0; i < bar->n_truth; i++) {
-        const struct span *truth = &b->line.truths[bar->truth + i];
+    for (uint32_t i = 0; i < bar->truth.n; i++) {
+        const struct interval *truth = &bar->truth.row[i];
         if (truth->from > from)
             break;
         from = truth->to > from ? truth->to : from;
     }
-    *wrong = (struct span){from, bar->to};
-    for (uint32_t i = 0; i < bar->n_truth; i++)
-        if (b->line.truths[bar->truth + i].from > from && b->line.truths[bar->truth + i].from < wrong->to)
-            wrong->to = b->line.truths[bar->truth + i].from;
+    *wrong = (struct interval){from, bar->to};
+    for (uint32_t i = 0; i < bar->truth.n; i++)
+        if (bar->truth.row[i].from > from && bar->truth.row[i].from < wrong->to)
+            wrong->to = bar->truth.row[i].from;
     return from < wrong->to && from < b->until;
 }
 
-static bool is_belief(const struct bar *b) { return b->kind == BAR_BELIEVES || b->kind == BAR_HAS; }
+static bool is_belief(const struct span *b) { return b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS; }
 
 /* --- one sentence each -------------------------------------------------------------------------------- */
 
@@ -77,18 +77,18 @@ static void add_reading(struct text *t, enum clock_kind clock, ns reading)
 }
 
 /* " (239.757s to 249.654s by its boottime clock)"; to < 0: one reading. */
-static void add_clock(struct text *t, const struct believing *b, const struct bar *bar, ns from, ns to)
+static void add_clock(struct text *t, const struct believing *b, const struct span *bar, ns from, ns to)
 {
     static const char *const clock_name[CLOCKS] = {"monotonic", "boottime", "wall"};
-    uint16_t machine = b->line.lanes[bar->lane].machine;
+    uint16_t machine = b->line.h.lanes[bar->lane].machine;
     enum clock_kind clock = (enum clock_kind)b->k->x->c->model.lease_clock;
     if (machine == NONE16)
         return;
     text_add(t, " (");
-    add_reading(t, clock, timeline_clock(&b->line, machine, clock, from));
+    add_reading(t, clock, history_clock(&b->line.h, machine, clock, from, NONE32));
     if (to >= 0) {
         text_add(t, " to ");
-        add_reading(t, clock, timeline_clock(&b->line, machine, clock, to));
+        add_reading(t, clock, history_clock(&b->line.h, machine, clock, to, NONE32));
     }
     text_add(t, " by its ");
     text_add(t, clock_name[clock]);
@@ -100,7 +100,7 @@ static void add_name(struct text *t, const struct believing *b, name_id name)
     text_shown(t, line_name(&b->k->x->c->sim, name));
 }
 
-static void add_token(struct text *t, const struct believing *b, const struct bar *bar)
+static void add_token(struct text *t, const struct believing *b, const struct span *bar)
 {
     if (bar->token.tag == TAG_NONE)
         return;
@@ -109,12 +109,13 @@ static void add_token(struct text *t, const struct believing *b, const struct ba
 }
 
 /* The first refusal that told the node of its loss while the bar went on; NULL: there was none. */
-static const struct record *ignored_refusal(const struct believing *b, const struct bar *bar, const struct span *wrong)
+static const struct record *ignored_refusal(const struct believing *b, const struct span *bar,
+                                            const struct interval *wrong)
 {
-    const struct record *all = b->line.records;
+    const struct record *all = b->line.h.records;
     const struct model_plan *p = &b->k->x->c->model;
-    for (const struct record *r = all + bar->a; r < all + b->line.n_records && r->at < wrong->to; r++) {
-        if (r->verb != V_FAILED || r->at < wrong->from || timeline_lane(&b->line, r) != bar->lane)
+    for (const struct record *r = all + bar->first; r < all + b->line.h.n_records && r->at < wrong->to; r++) {
+        if (r->verb != V_FAILED || r->at < wrong->from || history_lane(&b->line.h, r) != bar->lane)
             continue;
         const struct record *asked = r;
         while (asked->cause > 0 && (asked == r || asked->actor != r->actor || line_is_note(p->sim, asked)))
@@ -126,15 +127,15 @@ static const struct record *ignored_refusal(const struct believing *b, const str
     return NULL;
 }
 
-static void tell_belief(struct believing *b, const struct bar *bar)
+static void tell_belief(struct believing *b, const struct span *bar)
 {
-    struct span wrong;
+    struct interval wrong;
     struct told *row = telling_add(b->k, TOLD_BELIEFS, TOLD_SENTENCE);
     if (row == NULL)
         return;
     struct text *t = &row->words;
-    add_name(t, b, b->line.lanes[bar->lane].name);
-    text_add(t, bar->kind == BAR_HAS ? " believed that it was the owner of " : " believed that it held ");
+    add_name(t, b, b->line.h.lanes[bar->lane].name);
+    text_add(t, bar->kind == SPAN_HAS ? " believed that it was the owner of " : " believed that it held ");
     add_name(t, b, bar->of);
     add_token(t, b, bar);
     text_add(t, " from ");
@@ -168,7 +169,7 @@ static void tell_both(struct believing *b)
 {
     for (uint32_t i = 0; i < b->line.n_bars; i++)
         for (uint32_t j = i + 1; j < b->line.n_bars; j++) {
-            const struct bar *p = &b->line.bars[i], *q = &b->line.bars[j];
+            const struct span *p = &b->line.bars[i], *q = &b->line.bars[j];
             ns from = p->from > q->from ? p->from : q->from, to = p->to < q->to ? p->to : q->to;
             if (!is_belief(p) || !is_belief(q) || p->of != q->of || p->lane == q->lane || from >= to ||
                 !b->in_chain[p->lane] || !b->in_chain[q->lane])
@@ -186,13 +187,13 @@ static void tell_both(struct believing *b)
 }
 
 /* When the lease ended under which this bar acts, wrongly at `at`. A row's renewals may have raised its token. */
-static ns wrong_since(const struct believing *b, const struct bar *bar, ns at)
+static ns wrong_since(const struct believing *b, const struct span *bar, ns at)
 {
-    bool row = is_row(&b->k->x->c->model, b->line.places[bar->of].resource);
+    bool row = is_row(&b->k->x->c->model, b->line.h.names[bar->of].resource);
     ns since = -1;
     for (uint32_t i = 0; i < b->line.n_bars; i++) {
-        const struct bar *word = &b->line.bars[i];
-        bool held = (word->kind == BAR_HOLDS || word->kind == BAR_ATTEMPT) && !word->lapsed;
+        const struct span *word = &b->line.bars[i];
+        bool held = (word->kind == SPAN_HOLDS || word->kind == SPAN_ATTEMPT) && !word->lapsed;
         bool same = word->token.v == bar->token.v || (row && word->from == since);
         if (held && same && word->who == bar->lane && word->of == bar->of && word->to <= at && word->to > since)
             since = word->to;
@@ -201,14 +202,14 @@ static ns wrong_since(const struct believing *b, const struct bar *bar, ns at)
 }
 
 /* It acted under a grant that was over, whether or not it still believed in it. */
-static void tell_act(struct believing *b, const struct bar *bar, const struct span *wrong)
+static void tell_act(struct believing *b, const struct span *bar, const struct interval *wrong)
 {
     struct told *row = telling_add(b->k, TOLD_BELIEFS, TOLD_SENTENCE);
     if (row == NULL)
         return;
     struct text *t = &row->words;
     ns since = wrong_since(b, bar, wrong->from);
-    add_name(t, b, b->line.lanes[bar->lane].name);
+    add_name(t, b, b->line.h.lanes[bar->lane].name);
     text_add(t, " was still working as the holder of ");
     add_name(t, b, bar->of);
     add_token(t, b, bar);
@@ -223,14 +224,14 @@ static void tell_act(struct believing *b, const struct bar *bar, const struct sp
 }
 
 /* The bar of this kind that was wrong for longest before it broke, of those not told so far; n_bars: there is none. */
-static uint32_t most_wrong(const struct believing *b, const uint8_t *told, bool acts, struct span *out)
+static uint32_t most_wrong(const struct believing *b, const uint8_t *told, bool acts, struct interval *out)
 {
     uint32_t best = b->line.n_bars;
     ns most = 0;
     for (uint32_t i = 0; i < b->line.n_bars; i++) {
-        const struct bar *bar = &b->line.bars[i];
-        struct span wrong;
-        bool kind = acts ? bar->kind == BAR_ACTS : is_belief(bar);
+        const struct span *bar = &b->line.bars[i];
+        struct interval wrong;
+        bool kind = acts ? bar->kind == SPAN_ACTS : is_belief(bar);
         if (!kind || told[i] || !b->in_chain[bar->lane] || !first_wrong(b, bar, &wrong))
             continue;
         ns to = wrong.to < b->until ? wrong.to : b->until;
@@ -258,7 +259,7 @@ static const struct record *last_deed(const struct believing *b)
 {
     const struct explanation *x = b->k->x;
     for (uint32_t i = x->n_links; i-- > 0;) {
-        const struct record *r = &b->line.records[x->link[i].record - 1];
+        const struct record *r = &b->line.h.records[x->link[i].record - 1];
         if (is_deed(r->verb))
             return r;
     }
@@ -268,7 +269,7 @@ static const struct record *last_deed(const struct believing *b)
 static void tell_last_look(struct believing *b)
 {
     const struct record *deed = last_deed(b), *look = NULL;
-    for (const struct record *r = b->line.records; deed != NULL && r < deed; r++)
+    for (const struct record *r = b->line.h.records; deed != NULL && r < deed; r++)
         if (is_look(r->verb) && r->actor == deed->actor && r->start == deed->start)
             look = r;
     if (look == NULL || deed->at - look->at < LATE)
@@ -302,10 +303,10 @@ static ns broke_at(const struct explanation *x, const struct record *records)
 }
 
 /* What two threads of a node believe at the same time is told once. */
-static void mark_told(const struct believing *b, uint8_t *told, const struct bar *bar)
+static void mark_told(const struct believing *b, uint8_t *told, const struct span *bar)
 {
     for (uint32_t i = 0; i < b->line.n_bars; i++) {
-        const struct bar *other = &b->line.bars[i];
+        const struct span *other = &b->line.bars[i];
         if (is_belief(other) && other->lane == bar->lane && other->of == bar->of && other->from < bar->to &&
             bar->from < other->to)
             told[i] = 1;
@@ -314,7 +315,7 @@ static void mark_told(const struct believing *b, uint8_t *told, const struct bar
 
 static void tell_all(struct believing *b, uint8_t *told)
 {
-    struct span wrong = {0, 0};
+    struct interval wrong = {0, 0};
     uint32_t n = 0;
     for (; n < BELIEFS_TOLD; n++) {
         uint32_t i = most_wrong(b, told, false, &wrong);
@@ -324,7 +325,7 @@ static void tell_all(struct believing *b, uint8_t *told)
         tell_belief(b, &b->line.bars[i]);
     }
     for (uint32_t i = 0; i < b->line.n_bars && n < BELIEFS_TOLD; i++) {
-        const struct bar *bar = &b->line.bars[i];
+        const struct span *bar = &b->line.bars[i];
         if (!is_belief(bar) || told[i] || !b->in_chain[bar->lane] || bar->to == bar->from || bar->from > b->until)
             continue;
         mark_told(b, told, bar);
@@ -344,12 +345,12 @@ void tell_beliefs(struct telling *k)
     if (k->x->n_links == 0)
         return;
     timeline_make(&b.line, k->x->run);
-    b.in_chain = calloc(b.line.n_lanes + 1, 1);
+    b.in_chain = calloc(b.line.h.n_lanes + 1, 1);
     uint8_t *told = calloc(b.line.n_bars + 1, 1);
     k->failed |= b.line.failed || b.in_chain == NULL || told == NULL;
     if (!k->failed) {
         mark_lanes(&b);
-        b.until = broke_at(k->x, b.line.records);
+        b.until = broke_at(k->x, b.line.h.records);
         tell_all(&b, told);
     }
     free(told);

@@ -71,6 +71,6 @@ void page_removed(const struct compiled *c, bool with, void (*each)(struct text 
 /* `line 33: at end: expect ledger = 1: found ledger was 2` */
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m);
 /* What a bar says: `w1 holds leader, token 1`. */
-void page_bar(struct text *t, const struct timeline *line, const struct bar *b);
+void page_bar(struct text *t, const struct timeline *line, const struct span *b);
 
 #endif

@@ -76,8 +76,8 @@ static void overview(const struct data *d)
 {
     uint32_t count[OVERVIEW] = {0};
     ns step = d->r->end_ns / OVERVIEW + 1;
-    for (uint32_t i = 0; i < d->line->n_records; i++)
-        count[d->line->records[i].at / step]++;
+    for (uint32_t i = 0; i < d->line->h.n_records; i++)
+        count[d->line->h.records[i].at / step]++;
     open(d, "overview");
     for (uint32_t i = 0; i < OVERVIEW; i++)
         JSON_ITEMS(d->t, count[i]);
@@ -175,10 +175,10 @@ static void lane(const struct data *d, const struct lane *one)
 
 static void event(const struct data *d, uint32_t which)
 {
-    const struct record *r = &d->line->records[which - 1];
+    const struct record *r = &d->line->h.records[which - 1];
     struct text words = {0};
-    lease_words(&words, d->line->run, r);
-    JSON_ARRAY(d->t, r->at, index_or_none(timeline_lane(d->line, r)), d->sim->verbs[r->verb].name, words,
+    lease_words(&words, d->line->h.run, r);
+    JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
                window_index(d->w, r->cause), r->line, line_is_note(d->sim, r), named(d, r->actor));
 }
 
@@ -192,25 +192,25 @@ static void message(const struct data *d, const struct flight *f)
     text_char(d->t, '}');
 }
 
-static void truth(const struct data *d, const struct bar *b)
+static void truth(const struct data *d, const struct span *b)
 {
     open(d, "truth");
-    for (uint32_t i = 0; i < b->n_truth; i++) {
-        const struct span *s = &d->line->truths[b->truth + i];
+    for (uint32_t i = 0; i < b->truth.n; i++) {
+        const struct interval *s = &b->truth.row[i];
         JSON_ARRAY(d->t, s->from, s->to);
     }
     close(d);
 }
 
 /* Of a run that is shown in part: what begins or ends in it, and what was so all the while. */
-static bool bar_is_shown(const struct data *d, const struct bar *b)
+static bool bar_is_shown(const struct data *d, const struct span *b)
 {
-    if (window_is_whole(d->w) || window_index(d->w, b->a) >= 0 || window_index(d->w, b->b) >= 0)
+    if (window_is_whole(d->w) || window_index(d->w, b->first) >= 0 || window_index(d->w, b->last) >= 0)
         return true;
-    return b->from <= d->line->records[d->w->first].at && b->to >= d->line->records[d->w->last].at;
+    return b->from <= d->line->h.records[d->w->first].at && b->to >= d->line->h.records[d->w->last].at;
 }
 
-static void bar(const struct data *d, const struct bar *b)
+static void bar(const struct data *d, const struct span *b)
 {
     struct text words = {0}, token = {0};
     bool network = b->lane == NONE16;
@@ -221,11 +221,11 @@ static void bar(const struct data *d, const struct bar *b)
         line_value(&token, d->sim, b->token);
     JSON_BEGIN(d->t, "lane", index_or_none(b->lane), "kind", bar_kind_name[b->kind]);
     JSON_FIELDS(d->t, "of", named(d, network ? NONE16 : b->of), "who", index_or_none(b->who), "token", token);
-    JSON_FIELDS(d->t, "from", b->from, "to", b->to, "text", words, "a", window_index(d->w, b->a));
-    JSON_FIELDS(d->t, "b", window_index(d->w, b->b));
+    JSON_FIELDS(d->t, "from", b->from, "to", b->to, "text", words, "a", window_index(d->w, b->first));
+    JSON_FIELDS(d->t, "b", window_index(d->w, b->last));
     if (b->lapsed)
         JSON_FIELDS(d->t, "lapsed", 1);
-    if (b->kind == BAR_BELIEVES || b->kind == BAR_HAS || b->kind == BAR_ACTS)
+    if (b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS || b->kind == SPAN_ACTS)
         truth(d, b);
     text_char(d->t, '}');
 }
@@ -233,9 +233,9 @@ static void bar(const struct data *d, const struct bar *b)
 static void mark(const struct data *d, const struct mark *m)
 {
     static const char *const kind[] = {"jump", "drift", "slew"};
-    const struct record *r = &d->line->records[m->record - 1];
+    const struct record *r = &d->line->h.records[m->record - 1];
     struct text words = {0};
-    lease_words(&words, d->line->run, r);
+    lease_words(&words, d->line->h.run, r);
     JSON_BEGIN(d->t, "lane", m->lane, "at", r->at, "kind", kind[r->verb == V_JUMPS ? 0 : r->verb == V_DRIFTS ? 1 : 2]);
     JSON_FIELDS(d->t, "text", words, "event", window_index(d->w, m->record));
     text_char(d->t, '}');
@@ -248,8 +248,8 @@ static void machines_and_lanes(const struct data *d)
         machine(d, i);
     close(d);
     open(d, "lanes");
-    for (uint32_t i = 0; i < d->line->n_lanes; i++)
-        lane(d, &d->line->lanes[i]);
+    for (uint32_t i = 0; i < d->line->h.n_lanes; i++)
+        lane(d, &d->line->h.lanes[i]);
     close(d);
 }
 
@@ -276,7 +276,7 @@ static void what_happened(const struct data *d)
 void page_data_case(struct text *t, const struct outcome_file *f, const struct timeline *line, const struct window *w,
                     const char *decided)
 {
-    const struct run *r = line->run;
+    const struct run *r = line->h.run;
     const struct data d = {t, line, w, r, &r->c->sim, &r->c->model};
     text_comma(t);
     text_char(t, '{');

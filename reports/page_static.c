@@ -95,19 +95,19 @@ void page_event(struct text *t, const struct run *run, const struct record *r)
 
 static void row(struct text *t, const struct timeline *line, const struct window *w, uint32_t number, uint32_t i)
 {
-    const struct sim_plan *sim = &line->run->c->sim;
-    const struct record *r = &line->records[w->number[i] - 1];
-    bool broken = breaks(line->run, w->number[i]);
+    const struct sim_plan *sim = &line->h.run->c->sim;
+    const struct record *r = &line->h.records[w->number[i] - 1];
+    bool broken = breaks(line->h.run, w->number[i]);
     if (line_is_note(sim, r) && !broken)
         return;
     SAY(t, "<tr id=r{}-{}[? class=bad]><td>{:time}<td>{:html}<td>", number, i, broken, r->at, line_name(sim, r->actor));
-    page_event(t, line->run, r);
+    page_event(t, line->h.run, r);
     text_char(t, '\n');
 }
 
 static void events(struct text *t, const struct timeline *line, const struct window *w, uint32_t number)
 {
-    SAY(t, "<details[? open]><summary>Events of {:html}</summary>\n", number == 0, line->run->c->name);
+    SAY(t, "<details[? open]><summary>Events of {:html}</summary>\n", number == 0, line->h.run->c->name);
     if (!window_is_whole(w))
         SAY(t,
             "<p>The run has {#event|events}. This page shows {}: numbers {} to {}, and those that led to the "
@@ -123,7 +123,7 @@ static void events(struct text *t, const struct timeline *line, const struct win
 void page_static_section(struct text *t, const struct outcome_file *f, const struct timeline *line,
                          const struct window *w, uint32_t number)
 {
-    const struct run *r = line->run;
+    const struct run *r = line->h.run;
     SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[r->verdict],
         outcome_as_expected(r));
     SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", conditions(r->c), sentences(f, r));

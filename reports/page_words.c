@@ -70,39 +70,42 @@ void page_miss(struct text *t, const struct outcome_file *f, const struct run *r
 
 /* --- a bar ------------------------------------------------------------------------------------------- */
 
-static const char *bar_words(enum bar_kind kind)
+static const char *bar_words(enum span_kind kind)
 {
     switch (kind) {
-    case BAR_HOLDS: return "{who:name} holds {of}[, token {token}]";
-    case BAR_VOTES: return "{lane} votes for {who:name}[, epoch {token}]";
-    case BAR_ATTEMPT: return "{who:name} runs {of}[, token {token}][; {lapsed}]";
-    case BAR_WAITING: return "{of} can be claimed";
-    case BAR_DONE: return "{of} is done[, by {who:name}]";
-    case BAR_DEAD: return "{of} is given up";
-    case BAR_VALUE: return "{value}";
-    case BAR_MARK: return "the highest token seen[ from {of}] rises to {token}";
-    case BAR_BELIEVES: return "{who:name} thinks it holds {of}[, token {token}]";
-    case BAR_HAS: return "{who:name} has {of}[, token {token}]";
-    case BAR_ACTS: return "{who:name} acts as the holder of {of}[, token {token}]";
-    case BAR_WORKS: return "{lane} works for {value}";
-    case BAR_WAITS: return "{who:name} waits for {of}[, token {token}]";
-    case BAR_PAUSED: return "[{of}|{lane}] is paused";
-    case BAR_SUSPENDED: return "[{of}|{lane}]'s machine is suspended";
-    case BAR_DOWN: return "[{of}|{lane}] is down";
-    case BAR_SLOW: return "{lane} answers {value} late";
-    case BAR_PARTITION:
-    case BAR_CUT: return "{of}";
-    case BAR_KINDS: break;
+    case SPAN_HOLDS: return "{who:name} holds {of}[, token {token}]";
+    case SPAN_VOTES: return "{lane} votes for {who:name}[, epoch {token}]";
+    case SPAN_ATTEMPT: return "{who:name} runs {of}[, token {token}][; {lapsed}]";
+    case SPAN_WAITING: return "{of} can be claimed";
+    case SPAN_DONE: return "{of} is done[, by {who:name}]";
+    case SPAN_DEAD: return "{of} is given up";
+    case SPAN_VALUE: return "{value}";
+    case SPAN_MARK: return "the highest token seen[ from {of}] rises to {token}";
+    case SPAN_BELIEVES: return "{who:name} thinks it holds {of}[, token {token}]";
+    case SPAN_HAS: return "{who:name} has {of}[, token {token}]";
+    case SPAN_ACTS: return "{who:name} acts as the holder of {of}[, token {token}]";
+    case SPAN_WORKS: return "{lane} works for {value}";
+    case SPAN_WAITS: return "{who:name} waits for {of}[, token {token}]";
+    case SPAN_PAUSED: return "[{of}|{lane}] is paused";
+    case SPAN_SUSPENDED: return "[{of}|{lane}]'s machine is suspended";
+    case SPAN_DOWN: return "[{of}|{lane}] is down";
+    case SPAN_SLOW: return "{lane} answers {value} late";
+    case SPAN_PARTITION:
+    case SPAN_CUT: return "{of}";
+    case SPAN_LEASE:
+    case SPAN_ELECTED:
+    case SPAN_RUNS:
+    case SPAN_KINDS: break;
     }
     return "";
 }
 
-void page_bar(struct text *t, const struct timeline *line, const struct bar *b)
+void page_bar(struct text *t, const struct timeline *line, const struct span *b)
 {
-    const struct sim_plan *plan = &line->run->c->sim;
-    name_id who = b->who == NONE16 ? NONE16 : line->lanes[b->who].name;
-    name_id lane = b->lane == NONE16 ? NONE16 : line->lanes[b->lane].name;
-    SAY(t, bar_words((enum bar_kind)b->kind), plan, NAMED("who", who), NAMED("lane", PHRASE("[{:name}]", plan, lane)),
+    const struct sim_plan *plan = &line->h.run->c->sim;
+    name_id who = b->who == NONE16 ? NONE16 : line->h.lanes[b->who].name;
+    name_id lane = b->lane == NONE16 ? NONE16 : line->h.lanes[b->lane].name;
+    SAY(t, bar_words((enum span_kind)b->kind), plan, NAMED("who", who), NAMED("lane", PHRASE("[{:name}]", plan, lane)),
         NAMED("of", PHRASE("[{:name}]", plan, b->of)), NAMED("token", b->token), NAMED("value", b->value),
         NAMED("lapsed", b->lapsed ? "its lease is over" : ""));
 }

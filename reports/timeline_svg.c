@@ -76,22 +76,23 @@ static int most(int a, int b) { return a > b ? a : b; }
 
 static const char *lane_name(const struct picture *p, uint32_t lane)
 {
-    return lane < p->line.n_lanes ? line_name(&p->line.run->c->sim, p->line.lanes[lane].name) : "network";
+    return lane < p->line.h.n_lanes ? line_name(&p->line.h.run->c->sim, p->line.h.lanes[lane].name) : "network";
 }
 
 static bool is_storage(const struct picture *p, uint32_t lane)
 {
-    return lane < p->line.n_lanes && (p->line.lanes[lane].kind == LANE_STORE || p->line.lanes[lane].kind == LANE_TABLE);
+    return lane < p->line.h.n_lanes &&
+           (p->line.h.lanes[lane].kind == LANE_STORE || p->line.h.lanes[lane].kind == LANE_TABLE);
 }
 
 static const char *hue(const struct picture *p, uint16_t lane)
 {
     static const char *const hues[HUES] = {"h0", "h1", "h2", "h3"};
     uint32_t before = 0;
-    if (lane == NONE16 || p->line.lanes[lane].kind != LANE_CLIENT)
+    if (lane == NONE16 || p->line.h.lanes[lane].kind != LANE_CLIENT)
         return "soft";
     for (uint32_t i = 0; i < lane; i++)
-        before += p->line.lanes[i].kind == LANE_CLIENT;
+        before += p->line.h.lanes[i].kind == LANE_CLIENT;
     return hues[before % HUES];
 }
 
@@ -109,9 +110,9 @@ static int weight(ns gap)
 static void lay_time(struct picture *p, const struct window *w)
 {
     uint32_t n = 1;
-    p->instant[0] = w->first == 0 ? 0 : p->line.records[w->first].at;
+    p->instant[0] = w->first == 0 ? 0 : p->line.h.records[w->first].at;
     for (uint32_t i = w->first; i <= w->last && i < w->total && n < EVENTS; i++) {
-        ns at = p->line.records[i].at;
+        ns at = p->line.h.records[i].at;
         if (at <= p->instant[n - 1])
             continue;
         p->x[n] = p->x[n - 1] + weight(at - p->instant[n - 1]);
@@ -141,9 +142,9 @@ static bool in_view(const struct picture *p, ns from, ns to)
 }
 
 /* A bar that nothing ended goes on to the edge. */
-static int end_of(const struct picture *p, const struct bar *b, ns to)
+static int end_of(const struct picture *p, const struct span *b, ns to)
 {
-    return b->b == 0 && to == p->line.run->end_ns ? p->right : x_of(p, to);
+    return b->last == 0 && to == p->line.h.run->end_ns ? p->right : x_of(p, to);
 }
 
 /* Puts each bar of a lane into the first free row below `top`. Returns the number of rows. */
@@ -152,10 +153,10 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
     int end[ROWS] = {0}, rows = 0;
     for (uint32_t i = 0; i < 2 * p->line.n_bars; i++) {
         uint32_t k = i % p->line.n_bars;
-        const struct bar *b = &p->line.bars[k];
-        bool detail = b->kind == BAR_MARK || b->kind == BAR_ACTS || b->kind == BAR_WAITS;
+        const struct span *b = &p->line.bars[k];
+        bool detail = b->kind == SPAN_MARK || b->kind == SPAN_ACTS || b->kind == SPAN_WAITS;
         bool second_pass = i != k; /* work and faults go below the leases */
-        if (b->lane != lane || detail || (b->kind >= BAR_WORKS) != second_pass || !in_view(p, b->from, b->to))
+        if (b->lane != lane || detail || (b->kind >= SPAN_WORKS) != second_pass || !in_view(p, b->from, b->to))
             continue;
         int row = 0;
         while (row < ROWS && end[row] > x_of(p, b->from))
@@ -173,8 +174,8 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
 static void lay_lanes(struct picture *p)
 {
     int y = AXIS;
-    for (uint32_t i = 0; i <= p->line.n_lanes; i++) {
-        bool network = i == p->line.n_lanes, below = is_storage(p, i);
+    for (uint32_t i = 0; i <= p->line.h.n_lanes; i++) {
+        bool network = i == p->line.h.n_lanes, below = is_storage(p, i);
         int rows = lay_bars(p, network ? NONE16 : (uint16_t)i, below ? y + ROW : y);
         if (network && rows == 0)
             break;
@@ -243,7 +244,7 @@ static void put_axis(struct picture *p)
 
 static void put_lanes(const struct picture *p)
 {
-    for (uint32_t i = 0; i <= p->line.n_lanes && p->lane_y[i] != 0; i++) {
+    for (uint32_t i = 0; i <= p->line.h.n_lanes && p->lane_y[i] != 0; i++) {
         put_text(p, MARGIN, p->lane_y[i] + 2, "name", lane_name(p, i));
         put(p, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[i], p->right});
     }
@@ -252,7 +253,7 @@ static void put_lanes(const struct picture *p)
 static bool brings_failure(const struct picture *p, const struct flight *f)
 {
     uint32_t record = p->failure == NULL ? 0 : p->failure->record;
-    return record != 0 && f->b != 0 && (f->b == record || f->b == p->line.records[record - 1].cause);
+    return record != 0 && f->b != 0 && (f->b == record || f->b == p->line.h.records[record - 1].cause);
 }
 
 static void put_arrow(struct picture *p, const struct flight *f)
@@ -278,8 +279,8 @@ static void put_failure(struct picture *p)
 {
     if (p->failure == NULL || p->failure->record == 0)
         return;
-    const struct record *r = &p->line.records[p->failure->record - 1];
-    uint16_t lane = timeline_lane(&p->line, r);
+    const struct record *r = &p->line.h.records[p->failure->record - 1];
+    uint16_t lane = history_lane(&p->line.h, r);
     if (lane == NONE16 || !in_view(p, r->at, r->at))
         return;
     struct text words = {0};
@@ -298,11 +299,11 @@ static void put_failure(struct picture *p)
 
 static void put_mark(struct picture *p, const struct mark *m)
 {
-    const struct record *r = &p->line.records[m->record - 1];
+    const struct record *r = &p->line.h.records[m->record - 1];
     struct text words = {0};
     if (m->lane == NONE16 || !in_view(p, r->at, r->at))
         return;
-    lease_words(&words, p->line.run, r);
+    lease_words(&words, p->line.h.run, r);
     put(p, "<path d=\"M% %v16\"/>\n", (int[]){x_of(p, r->at), p->lane_y[m->lane]});
     (void)label(p, x_of(p, r->at) + 5, p->right, p->lane_y[m->lane] + 15, "", text_c(&words));
     text_done(p->t, &words);
@@ -316,40 +317,40 @@ static const char *without_subject(const char *words, const char *lane)
 }
 
 /* One stretch of a bar, with the longest label that fits. `wrong`: the service disagrees with the client. */
-static void put_part(struct picture *p, const struct bar *b, struct span s, bool wrong)
+static void put_part(struct picture *p, const struct span *b, struct interval s, bool wrong)
 {
     int x0 = x_of(p, s.from), x1 = end_of(p, b, s.to), y = p->bar_y[b - p->line.bars];
     struct text words = {0}, plain = {0};
     if (x1 <= x0 || (wrong && s.from == s.to))
         return;
-    begin(p, "<rect", wrong || b->lapsed ? "bar dashed " : "bar ", b->kind >= BAR_WORKS ? "soft" : hue(p, b->who));
+    begin(p, "<rect", wrong || b->lapsed ? "bar dashed " : "bar ", b->kind >= SPAN_WORKS ? "soft" : hue(p, b->who));
     put(p, " x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"4\"/>\n", (int[]){x0, y, x1 - x0, BAR});
-    if (b->kind == BAR_VALUE && b->of != NONE16) {
-        const char *name = line_name(&p->line.run->c->sim, b->of), *key = strchr(name, '/');
+    if (b->kind == SPAN_VALUE && b->of != NONE16) {
+        const char *name = line_name(&p->line.h.run->c->sim, b->of), *key = strchr(name, '/');
         text_add(&words, key == NULL ? name : key + 1);
         text_add(&words, " = ");
     }
     page_bar(&plain, &p->line, b);
     text_add(&words, without_subject(text_c(&plain), lane_name(p, b->lane)));
-    const char *brief = b->kind <= BAR_ATTEMPT && b->who != NONE16 ? lane_name(p, b->who) : bar_kind_name[b->kind];
-    if (b->kind == BAR_VALUE || b->kind == BAR_BELIEVES)
-        brief = b->kind == BAR_VALUE ? text_c(&plain) : "holds it";
+    const char *brief = b->kind <= SPAN_ATTEMPT && b->who != NONE16 ? lane_name(p, b->who) : bar_kind_name[b->kind];
+    if (b->kind == SPAN_VALUE || b->kind == SPAN_BELIEVES)
+        brief = b->kind == SPAN_VALUE ? text_c(&plain) : "holds it";
     if (!label(p, x0 + 6, x1, y + 14, "", wrong ? "still thinks so, wrongly" : text_c(&words)))
         (void)label(p, x0 + 6, x1, y + 14, "", wrong ? "has lost it" : brief);
     text_done(p->t, &words);
     text_done(p->t, &plain);
 }
 
-static void put_bar(struct picture *p, const struct bar *b)
+static void put_bar(struct picture *p, const struct span *b)
 {
     ns from = b->from;
-    for (uint32_t i = 0; i < b->n_truth; i++) {
-        struct span s = p->line.truths[b->truth + i];
-        put_part(p, b, (struct span){from, s.from}, true);
+    for (uint32_t i = 0; i < b->truth.n; i++) {
+        struct interval s = b->truth.row[i];
+        put_part(p, b, (struct interval){from, s.from}, true);
         put_part(p, b, s, false);
         from = s.to;
     }
-    put_part(p, b, (struct span){from, b->to}, b->kind == BAR_BELIEVES || b->kind == BAR_HAS);
+    put_part(p, b, (struct interval){from, b->to}, b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS);
 }
 
 static void put_picture(struct picture *p)
@@ -359,7 +360,7 @@ static void put_picture(struct picture *p)
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"timeline\" role=\"img\" width=\"%\" height=\"%\" "
         "viewBox=\"0 0 % %\">\n<title>",
         (int[]){width, p->height, width, p->height});
-    timeline_caption(p->t, p->line.run);
+    timeline_caption(p->t, p->line.h.run);
     text_add(p->t, "</title>\n");
     text_add(p->t, styles);
     put(p, "<rect class=\"ground\" width=\"%\" height=\"%\" rx=\"10\"/>\n", (int[]){width, p->height});
@@ -402,14 +403,14 @@ void timeline_svg(struct text *t, const struct run *r, int width)
     struct window w;
     timeline_make(&p.line, r);
     window_make(&w, r, EVENTS - 1);
-    int *y = calloc((size_t)p.line.n_lanes + 1 + p.line.n_bars, sizeof *y);
+    int *y = calloc((size_t)p.line.h.n_lanes + 1 + p.line.n_bars, sizeof *y);
     if (p.line.failed || w.failed || y == NULL) {
         t->failed = true;
     } else {
         p.lane_y = y;
-        p.bar_y = y + p.line.n_lanes + 1;
+        p.bar_y = y + p.line.h.n_lanes + 1;
         p.partial = !window_is_whole(&w);
-        for (uint32_t i = 0; i <= p.line.n_lanes; i++)
+        for (uint32_t i = 0; i <= p.line.h.n_lanes; i++)
             p.left = most(p.left, 2 * MARGIN + width_of(lane_name(&p, i)) * 8 / 7);
         p.right = most(width - MARGIN, 2 * p.left);
         lay_time(&p, &w);

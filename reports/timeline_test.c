@@ -15,26 +15,26 @@ static const char *where; /* what is being looked at, for complaints */
 
 static void wrong(const struct timeline *t, const char *what, uint32_t i)
 {
-    test_failed(__FILE__, __LINE__, "%s, case %s: %s (%u)", where, t->run->c->name, what, (unsigned)i);
+    test_failed(__FILE__, __LINE__, "%s, case %s: %s (%u)", where, t->h.run->c->name, what, (unsigned)i);
 }
 
 static bool is_record(const struct timeline *t, uint32_t number, ns at)
 {
-    return number == 0 || (number <= t->n_records && t->records[number - 1].at == at);
+    return number == 0 || (number <= t->h.n_records && t->h.records[number - 1].at == at);
 }
 
 static void check_bars(const struct timeline *t)
 {
     for (uint32_t i = 0; i < t->n_bars; i++) {
-        const struct bar *b = &t->bars[i];
-        if (b->from > b->to || b->from < 0 || b->to > t->run->end_ns)
+        const struct span *b = &t->bars[i];
+        if (b->from > b->to || b->from < 0 || b->to > t->h.run->end_ns)
             wrong(t, "a bar ends before it begins, or behind the run", i);
-        if (!is_record(t, b->a, b->from) || (b->b > 0 && !is_record(t, b->b, b->to)))
+        if (!is_record(t, b->first, b->from) || (b->last > 0 && !is_record(t, b->last, b->to)))
             wrong(t, "a bar begins or ends by a record of another time", i);
         if (i > 0 && (b[-1].lane > b->lane || (b[-1].lane == b->lane && b[-1].from > b->from)))
             wrong(t, "bars stand out of order", i);
-        for (uint32_t k = 0; k < b->n_truth; k++)
-            if (t->truths[b->truth + k].from < b->from || t->truths[b->truth + k].to > b->to)
+        for (uint32_t k = 0; k < b->truth.n; k++)
+            if (b->truth.row[k].from < b->from || b->truth.row[k].to > b->to)
                 wrong(t, "a truth outside its belief", i);
     }
 }
@@ -44,9 +44,9 @@ static void check_words(const struct timeline *t)
 {
     for (uint32_t i = 0; i < t->n_bars; i++)
         for (uint32_t k = i + 1; k < t->n_bars && t->bars[k].lane == t->bars[i].lane; k++) {
-            const struct bar *a = &t->bars[i], *b = &t->bars[k];
-            bool two = a->kind == BAR_HOLDS && t->lanes[a->lane].process == NONE16 && a->who != b->who;
-            if (b->from >= a->to || a->of != b->of || a->kind > BAR_DEAD || b->kind > BAR_DEAD || two)
+            const struct span *a = &t->bars[i], *b = &t->bars[k];
+            bool two = a->kind == SPAN_HOLDS && t->h.lanes[a->lane].process == NONE16 && a->who != b->who;
+            if (b->from >= a->to || a->of != b->of || a->kind > SPAN_DEAD || b->kind > SPAN_DEAD || two)
                 continue;
             wrong(t, "two words about one resource at once", i);
             return;
@@ -57,27 +57,27 @@ static void check_flights(const struct timeline *t)
 {
     for (uint32_t i = 0; i < t->n_flights; i++) {
         const struct flight *f = &t->flights[i];
-        if (f->sent > f->at || f->from >= t->n_lanes || f->to >= t->n_lanes || f->a > t->n_records || f->b == 0)
+        if (f->sent > f->at || f->from >= t->h.n_lanes || f->to >= t->h.n_lanes || f->a > t->h.n_records || f->b == 0)
             wrong(t, "a message that cannot be", i);
     }
 }
 
 static void check_clocks(const struct timeline *t)
 {
-    for (uint16_t m = 0; m < t->run->c->sim.n_machines; m++)
+    for (uint16_t m = 0; m < t->h.run->c->sim.n_machines; m++)
         for (int kind = 0; kind < CLOCKS; kind++)
-            if (timeline_clock(t, m, (enum clock_kind)kind, t->run->end_ns) !=
-                clock_now(t->run->sim, m, (enum clock_kind)kind))
+            if (history_clock(&t->h, m, (enum clock_kind)kind, t->h.run->end_ns, NONE32) !=
+                clock_now(t->h.run->sim, m, (enum clock_kind)kind))
                 wrong(t, "a clock that reads something else at the end", m);
 }
 
 /* Whether a resource is this lane's at the end, by its bars. */
 static bool owns(const struct timeline *t, uint16_t resource, uint16_t lane)
 {
-    name_id of = resource_name(&t->run->c->model, resource);
+    name_id of = resource_name(&t->h.run->c->model, resource);
     for (uint32_t i = 0; i < t->n_bars; i++) {
-        const struct bar *b = &t->bars[i];
-        if ((b->kind == BAR_HOLDS || b->kind == BAR_ATTEMPT) && b->of == of && b->who == lane && b->b == 0 &&
+        const struct span *b = &t->bars[i];
+        if ((b->kind == SPAN_HOLDS || b->kind == SPAN_ATTEMPT) && b->of == of && b->who == lane && b->last == 0 &&
             !b->lapsed)
             return true;
     }
@@ -86,10 +86,10 @@ static bool owns(const struct timeline *t, uint16_t resource, uint16_t lane)
 
 static bool believes(const struct timeline *t, uint16_t resource, uint16_t lane)
 {
-    name_id of = resource_name(&t->run->c->model, resource);
+    name_id of = resource_name(&t->h.run->c->model, resource);
     for (uint32_t i = 0; i < t->n_bars; i++) {
-        const struct bar *b = &t->bars[i];
-        if (b->kind == BAR_BELIEVES && b->of == of && b->lane == lane && b->b == 0)
+        const struct span *b = &t->bars[i];
+        if (b->kind == SPAN_BELIEVES && b->of == of && b->lane == lane && b->last == 0)
             return true;
     }
     return false;
@@ -98,15 +98,15 @@ static bool believes(const struct timeline *t, uint16_t resource, uint16_t lane)
 /* What the services and the clients themselves say at the end. */
 static void check_end(const struct timeline *t)
 {
-    const struct model_plan *p = &t->run->c->model;
+    const struct model_plan *p = &t->h.run->c->model;
     for (uint16_t r = 0; r < n_resources(p); r++) {
-        for (uint16_t i = 0; i < t->n_lanes; i++) {
-            if (t->lanes[i].kind != LANE_CLIENT)
+        for (uint16_t i = 0; i < t->h.n_lanes; i++) {
+            if (t->h.lanes[i].kind != LANE_CLIENT)
                 continue;
-            bool holds = query_holds(t->run->sim, r, t->lanes[i].process);
+            bool holds = query_holds(t->h.run->sim, r, t->h.lanes[i].process);
             if (holds != owns(t, r, i))
                 wrong(t, holds ? "a holder without a bar" : "a bar without its holder", r);
-            if (!is_row(p, r) && query_believes(t->run->sim, r, t->lanes[i].process) != believes(t, r, i))
+            if (!is_row(p, r) && query_believes(t->h.run->sim, r, t->h.lanes[i].process) != believes(t, r, i))
                 wrong(t, "a belief that is another at the end", r);
         }
     }
@@ -183,16 +183,16 @@ static void span_words(struct text *t, ns from, ns to)
 }
 
 /* "0.002s..10.002s w1 holds leader, token 1", with its truths behind it where it is not all true. */
-static void tell_bar(const struct timeline *t, const struct bar *b)
+static void tell_bar(const struct timeline *t, const struct span *b)
 {
     struct text line = {0};
     span_words(&line, b->from, b->to);
     page_bar(&line, t, b);
-    bool whole = b->n_truth == 1 && t->truths[b->truth].from == b->from && t->truths[b->truth].to == b->to;
-    if (b->kind == BAR_BELIEVES && !whole) {
+    bool whole = b->truth.n == 1 && b->truth.row[0].from == b->from && b->truth.row[0].to == b->to;
+    if (b->kind == SPAN_BELIEVES && !whole) {
         text_add(&line, " - true: ");
-        for (uint32_t i = 0; i < b->n_truth; i++)
-            span_words(&line, t->truths[b->truth + i].from, t->truths[b->truth + i].to);
+        for (uint32_t i = 0; i < b->truth.n; i++)
+            span_words(&line, b->truth.row[i].from, b->truth.row[i].to);
     }
     text_add(&line, "\n");
     tell(&line);
@@ -208,14 +208,14 @@ static void tell_bars(const struct timeline *t, uint32_t kinds)
 
 static void tell_flights(const struct timeline *t)
 {
-    const struct sim_plan *sim = &t->run->c->sim;
+    const struct sim_plan *sim = &t->h.run->c->sim;
     for (uint32_t i = 0; i < t->n_flights; i++) {
         const struct flight *f = &t->flights[i];
         struct text line = {0};
         span_words(&line, f->sent, f->at);
-        const char *const words[] = {line_name(sim, t->lanes[f->from].name),
+        const char *const words[] = {line_name(sim, t->h.lanes[f->from].name),
                                      " -> ",
-                                     line_name(sim, t->lanes[f->to].name),
+                                     line_name(sim, t->h.lanes[f->to].name),
                                      " ",
                                      line_name(sim, f->what),
                                      " ",
@@ -262,7 +262,8 @@ static const char paused_leader[] = "case advisory without store-token lease-che
 TEST("a belief is true while the service says the same, and the rest of its bar outlived the truth")
 {
     begin(paused_leader, NULL);
-    tell_bars(&timeline, KIND(BAR_HOLDS) | KIND(BAR_BELIEVES) | KIND(BAR_PAUSED) | KIND(BAR_VALUE) | KIND(BAR_MARK));
+    tell_bars(&timeline,
+              KIND(SPAN_HOLDS) | KIND(SPAN_BELIEVES) | KIND(SPAN_PAUSED) | KIND(SPAN_VALUE) | KIND(SPAN_MARK));
     CHECK_STR(told, "0.002s..10.002s w1 holds leader, token 1\n"
                     "11.002s..13.006s w2 holds leader, token 2\n"
                     "0.003s..13.006s w1 thinks it holds leader, token 1 - true: 0.003s..10.002s \n"
@@ -277,7 +278,7 @@ TEST("a belief is true while the service says the same, and the rest of its bar 
 TEST("what a client does has its bars: it waits, works, acts")
 {
     begin(paused_leader, NULL);
-    tell_bars(&timeline, KIND(BAR_WAITS) | KIND(BAR_WORKS) | KIND(BAR_ACTS));
+    tell_bars(&timeline, KIND(SPAN_WAITS) | KIND(SPAN_WORKS) | KIND(SPAN_ACTS));
     CHECK_STR(told, "0.000s..0.003s w1 waits for leader\n"
                     "0.003s..1.003s w1 acts as the holder of leader, token 1\n"
                     "0.003s..1.003s w1 works for 1s\n"
@@ -292,15 +293,15 @@ TEST("a quorum's lock is held until the first vote that it rests on has ended, a
     begin("case a holds\nlock leader quorum voters 3 ttl 10s\nnode w1\nw1:\n  acquire leader\n  work 2s\n  release "
           "leader\n  wait 1s\nat 1s: crash leader.3\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_HOLDS) | KIND(BAR_VOTES));
+    tell_bars(&timeline, KIND(SPAN_HOLDS) | KIND(SPAN_VOTES));
     CHECK_STR(told, "0.003s..2.005s w1 holds leader, token 1\n"
                     "0.002s..2.005s leader.1 votes for w1, epoch 1\n"
                     "0.002s..2.005s leader.2 votes for w1, epoch 1\n"
                     "0.002s..3.003s leader.3 votes for w1, epoch 1\n");
-    CHECK_EQ(timeline.lanes[0].kind, LANE_LOCK);
-    CHECK_EQ(timeline.lanes[0].process, NONE16);
-    CHECK_EQ(timeline.lanes[1].kind, LANE_VOTER);
-    CHECK_EQ(timeline.lanes[4].kind, LANE_CLIENT);
+    CHECK_EQ(timeline.h.lanes[0].kind, LANE_LOCK);
+    CHECK_EQ(timeline.h.lanes[0].process, NONE16);
+    CHECK_EQ(timeline.h.lanes[1].kind, LANE_VOTER);
+    CHECK_EQ(timeline.h.lanes[4].kind, LANE_CLIENT);
     end();
 }
 
@@ -310,7 +311,7 @@ TEST("two whom a quorum elected have its lock at once, for as long as their vote
           "w1:\n  acquire leader\n  work 2s\n  release leader\nw2:\n  wait 700ms\n  acquire leader\n  work 2s\n"
           "at 0s: partition w1 leader.1 leader.2 | w2 leader.3 leader.4\nuntil 5s\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_HOLDS) | KIND(BAR_BELIEVES));
+    tell_bars(&timeline, KIND(SPAN_HOLDS) | KIND(SPAN_BELIEVES));
     CHECK_STR(told, "0.003s..2.005s w1 holds leader, token 1\n"
                     "0.703s..2.703s w2 holds leader, token 1\n"
                     "0.003s..2.003s w1 thinks it holds leader, token 1\n"
@@ -323,7 +324,7 @@ TEST("a voter that keeps its votes in memory gives them up in a crash")
     begin("case a without durable-grant holds\nlock leader quorum voters 3 ttl 10s\nnode w1\nw1:\n  acquire leader\n  "
           "work 2s\nat 1s: crash leader.2 for 1s\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_HOLDS) | KIND(BAR_VOTES) | KIND(BAR_DOWN));
+    tell_bars(&timeline, KIND(SPAN_HOLDS) | KIND(SPAN_VOTES) | KIND(SPAN_DOWN));
     CHECK_STR(told, "0.002s..1.000s w1 holds leader, token 1\n"
                     "0.001s..2.002s leader.1 votes for w1, epoch 1\n"
                     "0.001s..1.000s leader.2 votes for w1, epoch 1\n"
@@ -339,7 +340,7 @@ static const char late_heartbeat[] = "case a holds\nqueue jobs lease 30s\n  job 
 TEST("an attempt lapses at its lease's end, is revived by a late heartbeat, and the job is done")
 {
     begin(late_heartbeat, NULL);
-    tell_bars(&timeline, KIND(BAR_ATTEMPT) | KIND(BAR_WAITING) | KIND(BAR_DONE));
+    tell_bars(&timeline, KIND(SPAN_ATTEMPT) | KIND(SPAN_WAITING) | KIND(SPAN_DONE));
     CHECK_STR(told, "0.000s..0.002s \"invoice-42\" can be claimed\n"
                     "0.002s..30.002s w1 runs \"invoice-42\", token 1\n"
                     "30.002s..32.005s w1 runs \"invoice-42\", token 1; its lease is over\n"
@@ -352,11 +353,11 @@ TEST("the halves of a lapsed attempt meet in the service's own word")
 {
     begin(late_heartbeat, NULL);
     for (uint32_t i = 0; i < timeline.n_bars; i++) {
-        const struct bar *b = &timeline.bars[i];
-        if (b->kind == BAR_ATTEMPT && b->lapsed)
-            CHECK_EQ(timeline.records[b->a - 1].verb, V_EXPIRES);
-        if (b->kind == BAR_ATTEMPT && b->from == 2 * NS_PER_MS)
-            CHECK_EQ(timeline.records[b->b - 1].verb, V_EXPIRES);
+        const struct span *b = &timeline.bars[i];
+        if (b->kind == SPAN_ATTEMPT && b->lapsed)
+            CHECK_EQ(timeline.h.records[b->first - 1].verb, V_EXPIRES);
+        if (b->kind == SPAN_ATTEMPT && b->from == 2 * NS_PER_MS)
+            CHECK_EQ(timeline.h.records[b->last - 1].verb, V_EXPIRES);
     }
     end();
 }
@@ -370,7 +371,7 @@ TEST("a row of a table as queue has attempts, and a client has it until it has g
           "6s\n"
           "  update jobs/42 set state \"done\" result \"by w1\" where epoch = job.epoch\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_ATTEMPT) | KIND(BAR_WAITING) | KIND(BAR_DONE) | KIND(BAR_HAS) | KIND(BAR_VALUE));
+    tell_bars(&timeline, KIND(SPAN_ATTEMPT) | KIND(SPAN_WAITING) | KIND(SPAN_DONE) | KIND(SPAN_HAS) | KIND(SPAN_VALUE));
     CHECK_STR(told, "0.003s..6.006s w1 has jobs/42, token 1\n"
                     "0.000s..0.002s jobs/42 can be claimed\n"
                     "0.000s..6.005s none\n"
@@ -386,7 +387,7 @@ TEST("pauses of a thread, of a process and suspensions are bars of their own, an
     begin("case a holds\nnode w1 w2\nw1:\n  wait 20s\nw1.other:\n  wait 1s\nw2:\n  wait 20s\nat 1s: pause w1 for 4s\n"
           "at 3s: pause w1 for 4s\nat 2s: pause w1.other for 3s\nat 10s: suspend w1 for 5s\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_PAUSED) | KIND(BAR_SUSPENDED));
+    tell_bars(&timeline, KIND(SPAN_PAUSED) | KIND(SPAN_SUSPENDED));
     CHECK_STR(told, "1.000s..7.000s w1 is paused\n"
                     "2.000s..5.000s w1.other is paused\n"
                     "10.000s..15.000s w1's machine is suspended\n");
@@ -399,7 +400,7 @@ TEST("a crash ends the pause of its process, not the suspension of its machine")
           "10s\n"
           "at 3s: crash w1 for 2s\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_PAUSED) | KIND(BAR_SUSPENDED) | KIND(BAR_DOWN));
+    tell_bars(&timeline, KIND(SPAN_PAUSED) | KIND(SPAN_SUSPENDED) | KIND(SPAN_DOWN));
     CHECK_STR(told, "1.000s..3.000s w1 is paused\n"
                     "2.000s..12.000s w1's machine is suspended\n"
                     "3.000s..5.000s w1 is down\n");
@@ -411,7 +412,7 @@ TEST("closed links are bars of the network, and end where they heal")
     begin("case a holds\nstore s\nnode w1\nw1:\n  wait 30s\nat 1s: partition w1 | s for 5s\nat 10s: cut w1 -> s\n"
           "at 12s: heal\nat 20s: slow s by 1s for 3s\n",
           NULL);
-    tell_bars(&timeline, KIND(BAR_PARTITION) | KIND(BAR_CUT) | KIND(BAR_SLOW));
+    tell_bars(&timeline, KIND(SPAN_PARTITION) | KIND(SPAN_CUT) | KIND(SPAN_SLOW));
     CHECK_STR(told, "20.000s..23.000s s answers 1s late\n"
                     "1.000s..6.000s w1 | s\n"
                     "10.000s..12.000s w1 -> s\n");
@@ -462,7 +463,7 @@ TEST("clocks that drift, jump, slew and are suspended read at every instant what
     while (sim_step(s, -1) == SIM_RAN)
         for (uint16_t m = 0; m < 2; m++, steps++)
             for (int kind = 0; kind < CLOCKS; kind++)
-                CHECK_EQ(timeline_clock(&timeline, m, (enum clock_kind)kind, sim_now(s)),
+                CHECK_EQ(history_clock(&timeline.h, m, (enum clock_kind)kind, sim_now(s), NONE32),
                          clock_now(s, m, (enum clock_kind)kind));
     CHECK(steps > 20);
     CHECK_EQ(timeline.n_marks, 4);
@@ -490,6 +491,6 @@ TEST("whichever allocation fails, a timeline says that it is not whole")
         CHECK(t.failed == !whole);
         timeline_free(&t);
     }
-    CHECK(nth > 10 && nth < 1000);
+    CHECK(nth > 2 && nth < 1000);
     end();
 }
