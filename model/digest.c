@@ -521,7 +521,6 @@ uint64_t digest_process(const struct m *m, uint16_t process)
 /* What its parts are fed by follows from the plan. */
 void model_digest(struct m *m, struct hasher *h)
 {
-    struct judge j = {m->s, m->p, m->inv, NULL};         /* no record is judged */
     hash_word(h, left(m, 0, CLOCK_TRUE, m->last_until)); /* until then, `wait until` tells when it is */
     digest_calls(m, h);
     digest_locks(m, h);
@@ -529,5 +528,5 @@ void model_digest(struct m *m, struct hasher *h)
     digest_jobs(m, h);
     digest_tables(m, h);
     digest_clients(m, h);
-    invariants_digest(&j, m->as, h);
+    invariants_digest(&scratch_of(m->s)->judge, m->as, h);
 }
