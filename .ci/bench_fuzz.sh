@@ -20,11 +20,7 @@ clang -fsanitize=fuzzer,address,undefined -o "$BUILD/log/empty" "$BUILD/log/empt
 
 work=$BUILD/bench_fuzz
 build() { # name, flags
-    dir=$work/$1
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$dir" CC=clang CFLAGS="$2" "$dir/schedule_driver" || exit 3
-    clang -std=c11 -I. -D_POSIX_C_SOURCE=200809L $2 $FUZZED -c -o "$dir/schedule_target.o" fuzz/schedule_fuzz.c &&
-        clang $2 -fsanitize=fuzzer -o "$dir/schedule_fuzzer" "$dir/schedule_target.o" $(find "$dir"/*/ -name '*.o' |
-            grep -Ev '_(test|fuzz|seeds)\.o|_fuzz_|/driver\.o|/test\.o' | LC_ALL=C sort) || exit 3
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$work/$1" CC=clang CFLAGS="$2" FUZZ_CFLAGS="$FUZZED" "$work/$1/schedule_fuzzer" || exit 3
 }
 build states '-O2 -g'
 build sanitized "-O2 $SANITIZE"

@@ -1,56 +1,77 @@
 #!/bin/sh
-# make coverage-tests: lines and branches of sim/ and model/ that the tests and the library reach, by lcov; pages in
-# build/coverage/tests. Assertions are left out: their second branch is a bug. NEVER() is a constant in this build.
+# make coverage: pages of what the scenarios have shown, all below build/coverage; begin with index.html. Of the code (by
+# gcov, a test a scenario; also as lcov shows it), of the gates and whatever else `fencepost coverage` knows, of searches.
+# SCENARIOS: files or folders, the library. OUT: the folder. Two runs write the same bytes: .ci/coverage_twice.sh.
 . .ci/steps.sh
+. .ci/searched.sh
 
-LINES_MIN=${LINES_MIN:-95}
-BRANCHES_MIN=${BRANCHES_MIN:-90}
+SCENARIOS=${SCENARIOS:-scenarios}
+out=${OUT:-$BUILD/coverage}
+cover=$BUILD/cover
+work=$out.work
 
-have lcov && have genhtml || { echo "skipped: no lcov here (make deps)"; exit 0; }
-# gcov reads only what a gcc of its own version wrote.
-have gcc && can gcc --coverage || { echo "skipped: no gcc that counts here"; exit 0; }
+$MAKE -s -j"$JOBS" SAY=@ "$BUILD/fencepost" || exit 1
+rm -rf "$out/pages" "$out/code" "$out/lcov" "$out/gates" "$work"
+mkdir -p "$out" "$work/notes" "$cover"
+work=$(cd "$work" && pwd -P) cover=$(cd "$cover" && pwd -P)
+"$BUILD/fencepost" report -o "$out/pages" $SCENARIOS || exit 1
+"$BUILD/fencepost" growth -n 3000 -o "$out" --pages pages $SEARCHED >/dev/null || exit 1
+set -- --pages pages --see 'search.html=What searches cover'
+[ -s "$out/tests/index.html" ] && set -- "$@" --see 'tests/index.html=What the tests and the library reach of sim/ and model/, as lcov shows it'
 
-dir=$BUILD/cover
-info=$BUILD/coverage.info
-$MAKE -s -j"$JOBS" SAY=@ BUILD="$dir" CC=gcc CFLAGS='-O0 -g --coverage -DFENCEPOST_COVERAGE' LDFLAGS= \
-    "$dir/fencepost" "$dir/tests" || exit 1
-find "$dir" -name '*.gcda' -exec rm -f {} +
-# A test that fails is make test's to report; what it reached counts.
-# The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
-"$dir/tests" sim/ model/ scenarios/ fuzz/alike fuzz/protocol fuzz/player fuzz/small >"$dir/tests.log" 2>&1 ||
-    grep '^FAIL' "$dir/tests.log"
-FENCEPOST=$dir/fencepost sh scenarios/verdicts_test.sh | grep '^FAIL'
-"$dir/fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
-
-# lcov 2 gave the same settings new names, and is stricter about what it does not know.
-case $(lcov --version) in
-*" 1."*) rc='--rc lcov_branch_coverage=1 --rc lcov_excl_br_line=ASSERT\(|NEVER\(' ;;
-*) rc='--rc branch_coverage=1 --rc lcov_excl_br_line=ASSERT\(|NEVER\( --ignore-errors unused,mismatch,negative,inconsistent' ;;
-esac
-quiet() { "$@" >"$dir/lcov.log" 2>&1 || { cat "$dir/lcov.log"; exit 1; }; }
-quiet lcov -q $rc --capture --directory "$dir/sim" --directory "$dir/model" --base-directory . --no-external \
-    --output-file "$info.all"
-quiet lcov -q $rc --extract "$info.all" "$PWD/sim/*" "$PWD/model/*" --output-file "$info.rooms"
-quiet lcov -q $rc --remove "$info.rooms" '*_test.c' '*/sim/test.c' '*/sim/toy.h' '*/sim/bench*' --output-file "$info"
-export SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 # the same bytes each time
-quiet genhtml -q $rc --branch-coverage --output-directory "$BUILD/coverage/tests" "$info"
-
-# Per file, from the tracefile itself, the same whatever the version of lcov prints.
-awk -F: -v lines_min="$LINES_MIN" -v branches_min="$BRANCHES_MIN" '
-function permille(hit, found) { return found ? int(hit * 1000 / found) : 1000 }
-function row(name, lh, lf, bh, bf) {
-    printf "%-32s lines %5d of %5d  %5.1f %%   branches %5d of %5d  %5.1f %%\n", name,
-        lh, lf, permille(lh, lf) / 10, bh, bf, permille(bh, bf) / 10
+# Pages of lcov with the same bytes each time: genhtml orders rows by a hash, and writes the date.
+genhtml_() {
+    SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 genhtml -q $rc --branch-coverage --legend --show-details \
+        --keep-descriptions --description-file "$work/titles" "$@" >"$work/genhtml.log" 2>&1 || { cat "$work/genhtml.log"; exit 1; }
 }
-$1 == "SF" { file = $2; sub(/.*\/sim\//, "sim/", file); sub(/.*\/model\//, "model/", file) }
-$1 == "LF" { lf = $2 } $1 == "LH" { lh = $2 } $1 == "BRF" { bf = $2 } $1 == "BRH" { bh = $2 }
-$1 == "end_of_record" {
-    row(file, lh, lf, bh, bf)
-    LF += lf; LH += lh; BF += bf; BH += bh
-    lf = lh = bf = bh = 0
+
+# One tracefile with a record a scenario and source.
+code_info() {
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 -g --coverage -DFENCEPOST_COVERAGE' LDFLAGS= \
+        "$BUILD/cover/fencepost" || return 1
+    # gcov wants the compiler's notes beside the counters.
+    (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
+    for file in $files; do
+        find "$work/notes" -name '*.gcda' -exec rm {} +
+        GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$(echo "$cover" | tr -dc / | wc -c) "$cover/fencepost" run "$file" >/dev/null
+        [ $? -le 1 ] || return 1
+        objects=$(cd "$work/notes" && find sim model scenarios -name '*.gcda' | LC_ALL=C sort)
+        test=$(echo "$file" | tr -c 'A-Za-z0-9\n' _)
+        gcov -t -b -c $(echo "$objects" | sed "s|^|$work/notes/|") 2>/dev/null |
+            awk -v test="$test" -f .ci/gcov_info.awk || return 1
+    done >"$work/code.info"
 }
-END {
-    row("sim/ and model/", LH, LF, BH, BF)
-    printf "wanted: lines %d %%, branches %d %%\n", lines_min, branches_min
-    exit !LF || permille(LH, LF) < lines_min * 10 || permille(BH, BF) < branches_min * 10
-}' "$info"
+
+files=$(find $SCENARIOS -name '*.fence' | LC_ALL=C sort)
+for file in $files; do
+    echo "$file" | tr -c 'A-Za-z0-9\n' _
+    sed -n 's/^scenario "\(.*\)"$/\t\1/p' "$file"
+done >"$work/titles.txt"
+
+lcov_there=
+if have lcov && have genhtml; then
+    lcov_there=yes
+    case $(lcov --version) in
+    *" 1."*) rc='--rc lcov_branch_coverage=1' ;;
+    *) rc='--rc branch_coverage=1 --ignore-errors unused,mismatch,negative,inconsistent,category' ;;
+    esac
+    gendesc -o "$work/titles" "$work/titles.txt" >/dev/null || exit 1
+else
+    echo "skipped: pages as lcov shows them: no lcov here (make deps)"
+fi
+
+if have gcov && have gcc && can gcc --coverage; then
+    code_info || exit 1
+    set -- "$@" --code "$work/code.info"
+    if [ -n "$lcov_there" ]; then
+        genhtml_ -t 'Code, by scenario' -o "$out/lcov" "$work/code.info"
+        set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
+    fi
+else
+    echo "skipped: code by scenario: no gcc that counts here"
+fi
+[ -n "$lcov_there" ] && set -- "$@" --see 'gates/index.html=Gates and lines of scenarios, as lcov shows them'
+"$BUILD/fencepost" coverage -o "$out" "$@" $SCENARIOS >"$out/summary.txt" || exit 1
+[ -z "$lcov_there" ] || genhtml_ -t 'Gates, by scenario' -o "$out/gates" "$out/protocol.info"
+tail -n 1 "$out/summary.txt"
+echo "$out/index.html"

@@ -7,9 +7,9 @@ export SEARCHED=scenarios/seeds/f1-paused-leader.fence
 export OUT="$BUILD/coverage-twice" BUILD
 export SCENARIOS='scenarios/seeds/f1-paused-leader.fence scenarios/seeds/j3-late-heartbeat.fence'
 rm -rf "$OUT" "$OUT.first"
-sh .ci/coverage_pages.sh || exit 1
+sh .ci/coverage.sh || exit 1
 cp -r "$OUT" "$OUT.first"
-sh .ci/coverage_pages.sh >/dev/null || exit 1
+sh .ci/coverage.sh >/dev/null || exit 1
 diff -r "$OUT.first" "$OUT" || exit 1
 # What two scenarios come to cannot be little.
 for page in index.html protocol.html protocol.info situations.html search.html; do

@@ -2,6 +2,7 @@
 # deps.sh test [ci]: installs what is missing, by apt where there is apt; elsewhere says what is missing.
 # Apart from make, nothing that it installs is needed to build or to replay, and no test fails for want of it.
 set -u
+[ $# -gt 0 ] || set -- test
 . .ci/steps.sh
 
 want() { missing="$missing $*"; }

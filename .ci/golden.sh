@@ -3,6 +3,7 @@
 # seeds, against what is kept in scenarios/. The command is a fencepost, perhaps under an emulator.
 # With digests as its first argument it prints them and nothing else.
 set -eu
+[ $# -gt 0 ] || set -- compare "${BUILD:-build}/fencepost"
 what=$1
 shift
 golden=scenarios/golden.digests

@@ -77,7 +77,6 @@ if [ "${PART:-plain}" = plain ]; then
     for script in $(find sim model scenarios fuzz reports -name '*_test.sh' | LC_ALL=C sort); do
         step "$script" env FENCEPOST="$fencepost" sh "$script"
     done
-    step "seeded bugs that need several faults" $MAKE -s SAY=@ CC="${CC:-cc}" BUILD="$BUILD" fuzz-selftest
     step "tidy" sh .ci/tidy.sh .
     step "tidy can fail" sh .ci/tidy_selftest.sh
 fi

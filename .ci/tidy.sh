@@ -45,7 +45,7 @@ function allowed(group) {
     if (group == "stdio")  # below the front door only those who read or keep files
         return FILENAME ~ /^(scenarios|fuzz|reports)\// || FILENAME == "fencepost.c"
     if (group == "clock" || group == "float")  # only who measures this machine
-        return FILENAME ~ /^reports\/bench/ || FILENAME == "fuzz/selftest_clock.c"
+        return FILENAME ~ /^reports\/bench/
     if (group == "env")
         return FILENAME == "fencepost.c" || FILENAME ~ /^reports\//
     return 0

@@ -15,7 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/language_fuzz_mutate.h"
 #include "fuzz/target.h"
 #include "model/query.h"
 #include "scenarios/language/scenario.h"
@@ -162,26 +161,89 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 /* --- how inputs are made ------------------------------------------------------------------------- */
 
-#define BLIND_PERCENT 4   /* of changes that know nothing of lines and words */
-#define REPAIR_PERCENT 30 /* of changes after which the file has to read again */
+/* Changing bytes nearly always breaks the syntax. Moving whole lines and words often gives a scenario that runs. */
 
-/* An input that was kept because it is broken in a new way would only lead to others that are broken. */
-static size_t finished(uint8_t *data, size_t size, size_t max_size, unsigned seed)
+struct piece {
+    size_t from, to;
+};
+
+static size_t random_below(uint64_t *state, size_t n)
 {
-    return hash_bytes(&seed, sizeof seed) % 100 < REPAIR_PERCENT ? language_repair(data, size, max_size) : size;
+    *state = hash_bytes(state, sizeof *state);
+    return (size_t)(*state % n);
+}
+
+/* A line with its newline, or a word. */
+static struct piece random_piece(uint64_t *state, const uint8_t *text, size_t size, bool line)
+{
+    const char *ends = line ? "\n" : " \n";
+    struct piece p;
+    p.from = p.to = random_below(state, size + 1);
+    while (p.from > 0 && strchr(ends, text[p.from - 1]) == NULL)
+        p.from--;
+    while (p.to < size && strchr(ends, text[p.to]) == NULL)
+        p.to++;
+    p.to += line && p.to < size;
+    return p;
+}
+
+/* Returns the new size. The edit is left out if it does not fit. */
+static size_t edit(uint8_t *text, size_t size, size_t max_size, const uint8_t *donor, size_t donor_size, uint64_t seed)
+{
+    enum { DELETE_LINE, INSERT_LINE, REPLACE_LINE, REPLACE_WORD, MUTATE_WORD, EDITS };
+    size_t kind = random_below(&seed, EDITS);
+    struct piece old = random_piece(&seed, text, size, kind <= REPLACE_LINE);
+    struct piece taken = random_piece(&seed, donor, donor_size, kind <= REPLACE_LINE);
+    if (kind == INSERT_LINE)
+        old.to = old.from;
+    if (kind == MUTATE_WORD) {
+        donor = text;
+        taken = old;
+    }
+    uint8_t bytes[256];
+    size_t n = kind == DELETE_LINE ? 0 : at_most((uint32_t)(taken.to - taken.from), sizeof bytes);
+    memcpy(bytes, donor + taken.from, n);
+    if (kind == MUTATE_WORD)
+        n = LLVMFuzzerMutate(bytes, n, sizeof bytes);
+    size_t rest = size - old.to;
+    if (old.from + n + rest > max_size)
+        return size;
+    memmove(text + old.from + n, text + old.to, rest);
+    memcpy(text + old.from, bytes, n);
+    return old.from + n + rest;
+}
+
+/* An edit rarely repairs a broken input. So most edits of one go to the last input that was a scenario instead. */
+static size_t prefer_a_scenario(uint8_t *text, size_t size, size_t max_size, unsigned seed)
+{
+    static uint8_t last[INPUT_MAX];
+    static size_t last_size;
+    struct diags diags = {0};
+    struct scenario *s = scenario_parse((const char *)text, size, "input", NULL, 0, &diags);
+    if (s != NULL && size <= INPUT_MAX) {
+        last_size = size;
+        memcpy(last, text, size);
+    } else if (last_size > 0 && last_size <= max_size && seed % 8 != 0) {
+        size = last_size;
+        memcpy(text, last, size);
+    }
+    scenario_free(s);
+    return size;
 }
 
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t max_size, unsigned seed)
 {
-    if (size == 0 || seed % 100 < BLIND_PERCENT)
-        return LLVMFuzzerMutate(data, size, max_size);
-    return finished(data, language_mutate(data, size, max_size, seed), max_size, seed);
+    size = prefer_a_scenario(data, size < max_size ? size : max_size, max_size, seed);
+    size = edit(data, size, max_size, data, size, seed);
+    return size > 0 ? size : LLVMFuzzerMutate(data, size, max_size);
 }
 
 size_t LLVMFuzzerCustomCrossOver(const uint8_t *data1, size_t size1, const uint8_t *data2, size_t size2, uint8_t *out,
                                  size_t max_out_size, unsigned seed)
 {
-    return finished(out, language_cross(data1, size1, data2, size2, out, max_out_size, seed), max_out_size, seed);
+    size_t size = size1 < max_out_size ? size1 : max_out_size;
+    memcpy(out, data1, size);
+    return edit(out, prefer_a_scenario(out, size, max_out_size, seed), max_out_size, data2, size2, seed);
 }
 
 /* --- what it was worth ----------------------------------------------------------------------------- */

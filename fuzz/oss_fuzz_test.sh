@@ -37,9 +37,8 @@ targets=$(cd fuzz && ls *_fuzz.c | sed 's/_fuzz\.c$//')
 # --- the files are where each service looks for them --------------------------------------------
 
 expect "build.sh is a shell script" sh -n fuzz/oss-fuzz/build.sh
-for file in build.sh project.yaml; do
-    expect ".clusterfuzzlite/$file is fuzz/oss-fuzz/$file" cmp .clusterfuzzlite/$file fuzz/oss-fuzz/$file
-done
+expect "both have the same project.yaml" cmp .clusterfuzzlite/project.yaml fuzz/oss-fuzz/project.yaml
+expect "ClusterFuzzLite takes the same build.sh" grep -q '^COPY fuzz/oss-fuzz/build.sh ' .clusterfuzzlite/Dockerfile
 # One clones the tree and has build.sh beside its Dockerfile, the other copies both.
 for where in fuzz/oss-fuzz .clusterfuzzlite; do
     grep -Ev '^RUN git clone|^COPY ' $where/Dockerfile >"$work/$(basename $where).docker"
@@ -55,7 +54,7 @@ done
 build() { # name CC CXX CFLAGS engine
     src=$work/$1/src out=$work/$1/out
     mkdir -p "$src/fencepost" "$out" "$work/$1/work"
-    for room in sim model scenarios fuzz; do cp -R "$tree/$room" "$src/fencepost/"; done
+    for room in Makefile .ci sim model scenarios fuzz; do cp -R "$tree/$room" "$src/fencepost/"; done
     (cd / && env -i PATH="$PATH" HOME=/nowhere SRC="$src" OUT="$out" WORK="$work/$1/work" CC="$2" CXX="$3" \
         CFLAGS="$4" CXXFLAGS="$4" LIB_FUZZING_ENGINE="$5" sh "$src/fencepost/fuzz/oss-fuzz/build.sh")
 }

@@ -12,6 +12,7 @@
 #include "reports/embedded.h"
 #include "reports/folder.h"
 #include "reports/html.h"
+#include "reports/json.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -106,24 +107,7 @@ static void add_name(struct text *t, const struct tracefile *f, uint32_t source)
     text_add(t, "code/");
     for (const char *s = f->source[source].path; *s != '\0'; s++)
         text_char(t, in_name(*s));
-    if (nth > 1) {
-        text_char(t, '-');
-        text_u64(t, nth);
-    }
-    text_add(t, ".html");
-}
-
-static void put_number(struct text *t, uint32_t n, const char *shade)
-{
-    text_add(t, "<td");
-    if (n > 0 && shade != NULL) {
-        text_add(t, " class=\"");
-        text_add(t, shade);
-        text_char(t, '"');
-    }
-    text_char(t, '>');
-    text_u64(t, n);
-    text_add(t, "</td>");
+    SAY(t, "[?-{}].html", nth > 1, nth);
 }
 
 static int by_path(const void *left, const void *right)
@@ -152,16 +136,10 @@ void covered_lines_list(struct text *t, const struct covered *c)
         struct counts k = count(f, source);
         struct text name = {0};
         add_name(&name, f, source);
-        text_add(t, "<tr><th scope=\"row\"><a href=\"");
-        html_link(t, text_c(&name));
-        text_add(t, "\">");
-        html_text(t, sorted[i]->path);
-        text_add(t, "</a></th>");
-        put_number(t, k.lines, NULL);
-        put_number(t, k.none, "none");
-        put_number(t, k.one, "one");
-        text_add(t, "</tr>\n");
-        text_done(t, &name);
+        SAY(t,
+            "<tr><th scope=\"row\"><a href=\"{:link}\">{:html}</a></th><td>{}</td>"
+            "<td[? class=\"none\"]>{}</td><td[? class=\"one\"]>{}</td></tr>\n",
+            name, sorted[i]->path, k.lines, k.none > 0, k.none, k.one > 0, k.one);
     }
     free(sorted);
     text_add(t, "</tbody>\n</table>\n");
@@ -210,21 +188,10 @@ static uint32_t scenario_of(const struct covered *c, const char *test)
 static void json_test(struct text *t, const struct covered *c, const char *test)
 {
     uint32_t file = scenario_of(c, test);
-    struct text link = {0};
-    text_comma(t);
-    text_char(t, '{');
-    text_key(t, "name");
-    text_json(t, file == NONE32 ? test : c->file[file].path);
-    if (file != NONE32 && c->pages != NULL && c->file[file].page != NULL) {
-        text_add(&link, "../");
-        html_link(&link, c->pages);
-        text_char(&link, '/');
-        html_link(&link, c->file[file].page);
-        text_key(t, "link");
-        text_json(t, text_c(&link));
-    }
+    JSON_BEGIN(t, "name", file == NONE32 ? test : c->file[file].path);
+    if (file != NONE32 && c->pages != NULL && c->file[file].page != NULL)
+        JSON_FIELDS(t, "link", PHRASE("../{:link}/{:link}", c->pages, c->file[file].page));
     text_char(t, '}');
-    text_done(t, &link);
 }
 
 static void put_data(struct text *t, const struct covered *c, uint32_t source, const struct sets *sets)
@@ -237,12 +204,9 @@ static void put_data(struct text *t, const struct covered *c, uint32_t source, c
     for (uint32_t i = 0; i < sets->n; i++) {
         text_comma(&json);
         text_char(&json, '[');
-        for (uint32_t test = 0; test < c->code.n_tests; test++) {
-            if (!tracefile_runs(&c->code, source, sets->line[i], test))
-                continue;
-            text_comma(&json);
-            text_u64(&json, test);
-        }
+        for (uint32_t test = 0; test < c->code.n_tests; test++)
+            if (tracefile_runs(&c->code, source, sets->line[i], test))
+                JSON_ITEMS(&json, test);
         text_char(&json, ']');
     }
     text_add(&json, "]}");
@@ -259,22 +223,9 @@ static void put_line(struct text *t, const struct tracefile *f, uint32_t source,
 {
     bool code = line <= f->source[source].lines && f->source[source].has_code[line];
     uint32_t tests = code ? tracefile_count(f, source, line) : 0;
-    text_add(t, "<tr id=\"L");
-    text_u64(t, line);
-    text_add(t, code && tests < 2 ? "\" class=\"" : "\"");
-    text_add(t, code && tests < 2 ? coverage_shade(tests) : "");
-    text_add(t, code && tests < 2 ? "\"><td>" : "><td>");
-    text_u64(t, line);
-    if (tests > 0) {
-        text_add(t, "</td><td data-set=\"");
-        text_u64(t, set_of(sets, f, source, line));
-        text_add(t, "\">");
-    } else {
-        text_add(t, "</td><td>");
-    }
-    if (code)
-        text_u64(t, tests);
-    text_add(t, "</td><td>");
+    SAY(t, "<tr id=\"L{}\"[? class=\"{}\"]><td>{}</td>", line, code && tests < 2, coverage_shade(tests), line);
+    SAY(t, "<td[? data-set=\"{}\"]>[?{}]</td><td>", tests > 0, tests > 0 ? set_of(sets, f, source, line) : 0, code,
+        tests);
     html_bytes(t, bytes, n);
     text_add(t, "</td></tr>\n");
 }
@@ -285,14 +236,11 @@ static void put_source(struct text *t, const struct covered *c, uint32_t source,
     const char *path = c->code.source[source].path;
     struct counts k = count(&c->code, source);
     coverage_begin(t, path, "../covered-lines.html");
-    text_add(t, "<p>");
-    text_count(t, k.lines, "line", "lines");
-    text_add(t, " with code: <span class=\"none\">");
-    text_u64(t, k.none);
-    text_add(t, " that no scenario runs</span>, <span class=\"one\">");
-    text_u64(t, k.one);
-    text_add(t, " that one alone runs</span>. The second column counts the scenarios. Click it to list them.</p>\n"
-                "</header>\n<main>\n<div class=\"wide\"><table class=\"code\">\n");
+    SAY(t,
+        "<p>{#line|lines} with code: <span class=\"none\">{} that no scenario runs</span>, "
+        "<span class=\"one\">{} that one alone runs</span>. The second column counts the scenarios. "
+        "Click it to list them.</p>\n</header>\n<main>\n<div class=\"wide\"><table class=\"code\">\n",
+        k.lines, k.none, k.one);
     const char *at = bytes, *end = bytes + n;
     for (uint32_t line = 1; at < end; line++) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));

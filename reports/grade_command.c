@@ -10,8 +10,8 @@
  *       01-a-lock-that-stops-nobody   fixed
  *       02-seventy-nine-seconds       not fixed: no-lost-update: rs-b wrote wal at 90.002s ...
  */
+#include "reports/embedded.h"
 #include "reports/grade.h"
-#include "reports/lessons.h"
 #include "reports/template.h"
 
 #include <stdlib.h>

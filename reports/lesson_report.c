@@ -8,7 +8,6 @@
 #include "reports/export.h"
 #include "reports/html.h"
 #include "reports/lesson_page.h"
-#include "reports/lessons.h"
 #include "reports/problem.h"
 #include "reports/prose.h"
 #include "reports/report.h"

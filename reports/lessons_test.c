@@ -3,7 +3,7 @@
  * lessons_test.c - every lesson has what a class needs: two questions, a line to change and how it is mended, a
  * situation to reach, and words that go with them.
  */
-#include "reports/lessons.h"
+#include "reports/embedded.h"
 
 #include "reports/prose.h"
 #include "scenarios/files.h"

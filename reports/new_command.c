@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "reports/embedded.h"
 #include "reports/front.h"
-#include "reports/lessons.h"
 
 #define KINDS_MAX 32
 
@@ -36,7 +36,7 @@ static int complain_kind(const struct options *o)
 }
 
 /* Never over another file, and whole or not at all. */
-static int write_new(const char *path, const struct handed_out *file)
+static int write_new(const char *path, const struct embedded_file *file)
 {
     FILE *f = fopen(path, "wbx");
     if (f == NULL && errno == EEXIST) {
@@ -54,7 +54,7 @@ static int write_new(const char *path, const struct handed_out *file)
 
 int command_new(const struct options *o)
 {
-    const struct handed_out *file = NULL;
+    const struct embedded_file *file = NULL;
     for (uint32_t i = 0; i < starters_n && o->n_operands == 1; i++)
         if (strcmp(starters[i].name, o->operand[0]) == 0)
             file = &starters[i];

@@ -3,7 +3,7 @@
  * placeholder.c - see placeholder.h.
  */
 #include "reports/placeholder.h"
-#include "reports/lessons.h"
+#include "reports/embedded.h"
 
 #include "reports/bench.h"
 #include "reports/completion.h"

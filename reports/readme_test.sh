@@ -66,7 +66,7 @@ exists() { # page
     done
     grep -oE '(^    |`)make [a-z-]+( [a-z-]+)?' "$1" | sed 's/.*make //' | tr ' ' '\n' | LC_ALL=C sort -u |
         while read -r target; do
-            grep -qE "^([a-z-]+ )*$target( [a-z-]+)*:" Makefile || echo "there is no make $target"
+            MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 || echo "there is no make $target"
         done
 }
 

@@ -39,9 +39,9 @@ broken_links() {
             }')
 }
 
-OUT="$work/one" BUILD=$BUILD sh .ci/site.sh >/dev/null || bad 'make report'
+OUT="$work/one" BUILD=$BUILD sh .ci/report.sh >/dev/null || bad 'make report'
 mv "$work/one" "$work/two"
-OUT="$work/one" BUILD=$BUILD sh .ci/site.sh >/dev/null || bad 'make report, again'
+OUT="$work/one" BUILD=$BUILD sh .ci/report.sh >/dev/null || bad 'make report, again'
 if diff -r "$work/one" "$work/two" >"$work/diff"; then good; else
     bad 'two sites differ'
     head -n 5 "$work/diff"

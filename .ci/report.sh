@@ -1,6 +1,7 @@
 #!/bin/sh
 # make report: writes the site to build/site. Its pages link only to each other, so they work from a folder or from any
 # address. SCENARIOS: files or folders. OUT: another folder to write to.
+# shellcheck disable=SC2086 # SCENARIOS is a list of paths
 set -eu
 BUILD=${BUILD:-build} SCENARIOS=${SCENARIOS:-scenarios}
 out=${OUT:-$BUILD/site}

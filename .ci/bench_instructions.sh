@@ -1,7 +1,7 @@
 #!/bin/sh
 # make bench-instructions (B3): one lease cluster, run by callgrind, in instructions: the trace digest on over
 # off, and with the trace kept over off.
-fencepost=$1
+fencepost=${BUILD:-build}/fencepost
 command -v valgrind >/dev/null 2>&1 || { echo "skipped: no valgrind here (make deps-ci)"; exit 0; }
 
 # A run of N rounds less a run of none: what start and loading cost falls out.

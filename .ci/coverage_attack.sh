@@ -1,13 +1,13 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# coverage_attack.sh [SCHEDULES]: searches for what no run can reach (situation_never() in model/situation.c), in one
+# make coverage-attack SCHEDULES=N: searches for what no run can reach (situation_never() in model/situation.c), in one
 # case of each file of scenarios/moments, which have every kind of victim, and in two in which a disk may be lost and
 # everything may be slow. Each search looks for every such situation at once: so many schedules of each case are so many
-# for each of them. Ends with "N schedules of N cases reach none". FENCEPOST names the command.
+# for each of them. Ends with "N schedules of N cases reach none".
 set -u
-fencepost=${FENCEPOST:-build/fencepost}
-schedules=${1:-100000}
+fencepost=${BUILD:-build}/fencepost
+schedules=${SCHEDULES:-100000}
 work=$(mktemp -d) || exit 3
 trap 'rm -rf "$work"' EXIT
 

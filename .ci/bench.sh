@@ -1,0 +1,3 @@
+#!/bin/sh
+# make bench: measures speed.
+exec "${BUILD:?}/fencepost" bench
