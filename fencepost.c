@@ -10,7 +10,8 @@
 #include "reports/bench.h"
 #include "reports/front.h"
 #include "reports/looking.h"
-#include "reports/tables.h"
+#include "reports/template.h"
+#include "reports/usage.h"
 #include "scenarios/language/hints.h"
 
 #include <inttypes.h>
@@ -292,18 +293,9 @@ static void help_all(struct text *t)
                 "  $ fencepost run mine.fence\n"
                 "  $ fencepost explain mine.fence\n"
                 "\ncommon commands\n");
-    for (size_t i = 0; i < COMMANDS; i++) {
-        struct text use = {0};
-        text_add(t, commands[i].bit == ON_DIFF ? "\nother commands\n" : "");
-        text_add(&use, "fencepost ");
-        text_add(&use, commands[i].name);
-        text_char(&use, ' ');
-        text_add(&use, commands[i].operands);
-        text_add(t, "  ");
-        text_pad(t, text_c(&use), 33);
-        text_add(t, commands[i].sentence);
-        text_char(t, '\n');
-        text_done(t, &use);
+    for (const struct command *c = commands; c < commands + COMMANDS; c++) {
+        text_add(t, c->bit == ON_DIFF ? "\nother commands\n" : "");
+        SAY(t, "  {:<33}{}\n", PHRASE("fencepost {} {}", c->name, c->operands), c->sentence);
     }
     text_add(t, "\n`fencepost COMMAND --help` shows a command's options and an example.\n"
                 "Use - as FILE to read standard input.\n");
@@ -336,18 +328,6 @@ static void help_row(struct text *t, const char *term, const char *sentence)
     help_wrapped(t, sentence, 2 + HELP_TERM);
 }
 
-static void help_formats(struct text *t, const struct command *c)
-{
-    if (!(c->bit & (FORMAT_OF_RUN | FORMAT_OF_TRACE)))
-        return;
-    text_add(t, "\nformats\n");
-    for (uint32_t i = 0; i < FORMATS; i++) {
-        if (!(format_table[i].of & c->bit))
-            continue;
-        help_row(t, format_table[i].name, format_table[i].sentence);
-    }
-}
-
 static void help_status(struct text *t, unsigned bit)
 {
     text_add(t, "\nexit status\n");
@@ -373,36 +353,18 @@ static void help_status(struct text *t, unsigned bit)
 
 static void help_one(struct text *t, const struct command *c)
 {
-    text_add(t, "fencepost ");
-    text_add(t, c->name);
-    text_add(t, c->operands[0] != '\0' ? " " : "");
-    text_add(t, c->operands);
-    text_add(t, "\n  ");
-    text_add(t, c->sentence);
-    text_add(t, "\n\n");
+    const struct usage u = usage_of(&tables, c);
+    SAY(t, "fencepost {}[ {}]\n  {}\n\n", c->name, c->operands, c->sentence);
     help_wrapped(t, c->detail, 0);
-    text_add(t, "\nexample\n  ");
-    text_add(t, c->example);
-    text_add(t, c->more != NULL ? "\n  " : "");
-    text_add(t, c->more != NULL ? c->more : "");
-    text_add(t, "\n\noptions\n");
-    for (size_t i = 0; i < OPTIONS; i++) {
-        const struct option_word *w = &options_table[i];
-        struct text use = {0};
-        if (!(w->on & c->bit))
-            continue;
-        if (w->letter != 0) {
-            text_char(&use, '-');
-            text_char(&use, w->letter);
-            text_add(&use, ", ");
-        }
-        text_add(&use, w->name);
-        text_add(&use, w->value != NULL ? " " : "");
-        text_add(&use, w->value != NULL ? w->value : "");
-        help_row(t, text_c(&use), w->sentence);
-        text_done(t, &use);
+    SAY(t, "\nexample\n  {}[\n  {}]\n\noptions\n", c->example, c->more);
+    for (const struct usage_option *o = u.option; o < u.option + u.n_options; o++) {
+        struct text term = PHRASE("[-{}, ]{}[ {}]", o->letter, o->name, o->value.word);
+        help_row(t, text_c(&term), o->sentence);
+        text_done(t, &term);
     }
-    help_formats(t, c);
+    text_add(t, u.n_formats > 0 ? "\nformats\n" : "");
+    for (uint32_t i = 0; i < u.n_formats; i++)
+        help_row(t, u.format[i]->name, u.format[i]->sentence);
     help_status(t, c->bit);
 }
 

@@ -7,7 +7,8 @@
  */
 #include "reports/front.h"
 #include "reports/roff.h"
-#include "reports/tables.h"
+#include "reports/template.h"
+#include "reports/usage.h"
 
 #include <string.h>
 
@@ -30,70 +31,46 @@ static void put_operands(struct text *t, const char *operands)
     }
 }
 
-/* -o, --output DIR */
-static void put_option(struct text *t, const struct option_word *w)
+static struct text escaped(const char *string)
 {
-    const char letter[] = {w->letter, '\0'};
-    text_add(t, ".It");
-    if (w->letter != 0) {
-        text_add(t, " Fl ");
-        text_add(t, letter);
-        text_add(t, " ,");
-    }
-    text_add(t, " Fl ");
-    roff_text(t, w->name + 1); /* Fl is the first dash */
-    if (w->value != NULL) {
-        text_add(t, " Ar ");
-        roff_text(t, w->value);
-    }
-    text_char(t, '\n');
-    roff_sentence(t, w->sentence);
+    struct text t = {0};
+    roff_text(&t, string == NULL ? "" : string);
+    return t;
 }
 
-/* Those of the command with this bit, but for those that every command has; 0: just these. */
-static void put_options(struct text *t, const struct tables *tables, unsigned bit)
+/* Either the options that every command has, or the others. */
+static void put_options(struct text *t, const struct usage *u, bool common)
 {
-    unsigned all = 0;
-    bool any = false;
-    for (uint32_t i = 0; i < tables->n_commands; i++)
-        all |= tables->command[i].bit;
-    for (uint32_t i = 0; i < tables->n_options; i++) {
-        const struct option_word *w = &tables->option[i];
-        if (bit == 0 ? w->on != all : !(w->on & bit) || w->on == all)
+    struct text list = {0};
+    for (const struct usage_option *o = u->option; o < u->option + u->n_options; o++) {
+        if (o->common != common)
             continue;
-        text_add(t, any ? "" : ".Bl -tag -width Ds\n");
-        any = true;
-        put_option(t, w);
+        /* Fl is the first dash. */
+        SAY(&list, ".It[ Fl {} ,] Fl {}[ Ar {}]\n", o->letter, escaped(o->name + 1), escaped(o->value.word));
+        roff_sentence(&list, o->sentence);
     }
-    text_add(t, any ? ".El\n" : "");
+    SAY(t, "[.Bl -tag -width Ds\n{}.El\n]", list);
 }
 
-static void put_formats(struct text *t, const struct command *c)
+static void put_formats(struct text *t, const struct usage *u)
 {
-    bool any = false;
-    for (int i = 0; i < FORMATS; i++) {
-        if (!(format_table[i].of & c->bit))
-            continue;
-        if (!any)
-            text_add(t, ".Pp\nOutput formats:\n.Bl -tag -width perfetto -offset indent -compact\n");
-        any = true;
-        roff_macro(t, "It Cm", format_table[i].name);
-        roff_sentence(t, format_table[i].sentence);
+    struct text list = {0};
+    for (uint32_t i = 0; i < u->n_formats; i++) {
+        roff_macro(&list, "It Cm", u->format[i]->name);
+        roff_sentence(&list, u->format[i]->sentence);
     }
-    text_add(t, any ? ".El\n" : "");
+    SAY(t, "[.Pp\nOutput formats:\n.Bl -tag -width perfetto -offset indent -compact\n{}.El\n]", list);
 }
 
 static void put_command(struct text *t, const struct tables *tables, const struct command *c)
 {
-    text_add(t, ".Ss ");
-    text_add(t, c->name);
-    text_add(t, c->operands[0] != '\0' ? " " : "");
-    roff_text(t, c->operands);
+    const struct usage u = usage_of(tables, c);
+    SAY(t, ".Ss {}[ {}]", c->name, escaped(c->operands));
     text_add(t, "\\&\n"); /* its dots end no sentence */
     roff_sentence(t, c->sentence);
     roff_prose(t, c->detail);
-    put_options(t, tables, c->bit);
-    put_formats(t, c);
+    put_options(t, &u, false);
+    put_formats(t, &u);
     text_add(t, ".Pp\nFor example:\n");
     roff_literal_begin(t);
     roff_literal(t, c->example);
@@ -132,13 +109,7 @@ static void put_description(struct text *t, const struct tables *tables, const c
                   "tokens. Every safeguard is on unless the case turns it off. To begin, run `fencepost new`.");
     text_add(t, ".Pp\n");
     roff_prose(t, "The guide to the language is");
-    struct text readme = {0};
-    text_add(&readme, library);
-    text_add(&readme, "/README.md");
-    text_add(t, ".Pa ");
-    roff_text(t, text_c(&readme));
-    text_add(t, " ,\n");
-    text_done(t, &readme);
+    SAY(t, ".Pa {}/README.md ,\n", escaped(library));
     roff_prose(t, "and `fencepost list` describes every word.");
     text_add(t, ".Pp\n");
     roff_prose(t, "The command comes first. Options and operands follow in any order. Give an option's value as the "
@@ -158,9 +129,7 @@ static void put_gates(struct text *t)
             continue;
         roff_macro(t, "It Cm", gate_table[i].name);
         roff_sentence(t, gate_table[i].with);
-        struct text without = {0};
-        text_add(&without, "without it: ");
-        text_add(&without, gate_table[i].without);
+        struct text without = PHRASE("without it: {}", gate_table[i].without);
         roff_sentence(t, text_c(&without));
         text_done(t, &without);
     }
@@ -179,9 +148,7 @@ static void put_invariants(struct text *t)
             continue;
         text_add(t, ".It Cm ");
         roff_text(t, invariant_table[i].name);
-        text_add(t, " Pq ");
-        text_add(t, invariant_kind_title(invariant_table[i].kind));
-        text_char(t, '\n');
+        SAY(t, " Pq {}\n", invariant_kind_title(invariant_table[i].kind));
         roff_sentence(t, invariant_table[i].holds_when);
     }
     text_add(t, ".El\n");
@@ -215,9 +182,7 @@ static void put_status(struct text *t)
     roff_prose(t, "If several apply, the largest is returned.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (uint64_t i = 0; i < sizeof status_sentence / sizeof *status_sentence; i++) {
-        text_add(t, ".It ");
-        text_u64(t, i);
-        text_char(t, '\n');
+        SAY(t, ".It {}\n", i);
         roff_prose(t, status_sentence[i]);
     }
     text_add(t, ".El\n.Pp\n");
@@ -238,12 +203,8 @@ static const struct {
 
 static void put_walk(struct text *t, const char *library)
 {
-    struct text all = {0}, one = {0};
-    text_add(&all, "fencepost run ");
-    text_shell(&all, library);
-    text_add(&one, "one=");
-    text_shell(&one, library);
-    text_add(&one, "/seeds/f1-paused-leader.fence");
+    struct text all = PHRASE("fencepost run {:shell}", library);
+    struct text one = PHRASE("one={:shell}/seeds/f1-paused-leader.fence", library);
     text_add(t, ".Sh EXAMPLES\nReplay the library, and choose one of its files:\n");
     roff_literal_begin(t);
     roff_literal(t, text_c(&all));
@@ -269,7 +230,8 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
     put_synopsis(t, tables);
     put_description(t, tables, library);
     text_add(t, ".Sh COMMANDS\nEvery command has this option:\n");
-    put_options(t, tables, 0);
+    const struct usage first = usage_of(tables, tables->command);
+    put_options(t, &first, true);
     for (uint32_t i = 0; i < tables->n_commands; i++)
         put_command(t, tables, &tables->command[i]);
     put_gates(t);
@@ -277,9 +239,7 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
     put_surroundings(t, library);
     put_status(t);
     put_walk(t, library);
-    text_add(t, ".Sh SEE ALSO\n.Xr prove 1\n.Sh VERSION\nThis page describes fencepost ");
-    text_add(t, tables->version);
-    text_add(t, ".\n.Sh CAVEATS\n");
+    SAY(t, ".Sh SEE ALSO\n.Xr prove 1\n.Sh VERSION\nThis page describes fencepost {}.\n.Sh CAVEATS\n", tables->version);
     roff_prose(t, "A search puts faults at events, not at arbitrary times. It derives their durations from the "
                   "constants in the file. It can miss a failure that needs other timing. An exhaustive search prints "
                   "the bounds within which it is complete.");

@@ -148,18 +148,6 @@ const struct placeholder *placeholder_of_operands(const struct command *c)
     return length == 0 ? NULL : placeholder_find(at, length, true);
 }
 
-bool placeholder_is_used(const struct placeholder *p, const struct tables *tables, const struct command *c)
-{
-    if (placeholder_of_operands(c) == p)
-        return true;
-    for (uint32_t i = 0; i < tables->n_options; i++) {
-        const struct option_word *w = &tables->option[i];
-        if ((w->on & c->bit) && w->value != NULL && placeholder_of_option(w) == p)
-            return true;
-    }
-    return false;
-}
-
 void placeholder_words(const struct placeholder *p, unsigned bit, struct word_list *out)
 {
     ASSERT(p->kind == TAKES_WORDS);

@@ -18,7 +18,8 @@ enum placeholder_kind {
     TAKES_PARAM,    /* NAME=, of a `param` of theirs */
     TAKES_SCENARIO, /* a scenario file, or a folder of them; FILE:CASE too */
     TAKES_FILE,
-    TAKES_FOLDER
+    TAKES_FOLDER,
+    TAKES_KINDS
 };
 
 struct word_meaning {
@@ -48,8 +49,6 @@ extern const struct placeholder placeholder_table[PLACEHOLDERS];
 const struct placeholder *placeholder_of_option(const struct option_word *w);
 /* Of a command's operands, all of them alike; NULL: it takes none. */
 const struct placeholder *placeholder_of_operands(const struct command *c);
-/* Whether an option of the command takes it, or its operands are it. */
-bool placeholder_is_used(const struct placeholder *p, const struct tables *tables, const struct command *c);
 /* The list of a TAKES_WORDS for the command with this bit. */
 void placeholder_words(const struct placeholder *p, unsigned bit, struct word_list *out);
 void word_list_add(struct word_list *to, const char *name, const char *sentence);
