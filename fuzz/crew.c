@@ -13,6 +13,7 @@
 
 #include "fuzz/interrupt.h"
 #include "fuzz/worker.h"
+#include "scenarios/language/arena.h"
 
 #define CREW_LEAST 256 /* schedules of a round that are worth starting processes for */
 #define CREW_MOST 256
@@ -131,14 +132,9 @@ static enum crew_end take_all(struct bytes *told, uint32_t n_told, bool (*take)(
         for (size_t at = 0; at < told[i].n;) {
             struct head h;
             memcpy(&h, told[i].row + at, sizeof h);
-            if (n == room) {
-                room = room == 0 ? 256 : 2 * room;
-                struct place *grown = realloc(places, room * sizeof *grown);
-                if (grown == NULL) {
-                    free(places);
-                    return CREW_NO_MEMORY;
-                }
-                places = grown;
+            if (!LIST_ROOM(places, n, room)) {
+                free(places);
+                return CREW_NO_MEMORY;
             }
             places[n++] = (struct place){h.task, told[i].row + at};
             at += size_of(&h);

@@ -21,6 +21,7 @@
 
 #include "fuzz/alike.h"
 #include "fuzz/interrupt.h"
+#include "scenarios/language/arena.h"
 
 #define EVENT_POINTS_MAX 256 /* of one event */
 #define TICK_STEPS (UINT64_C(1) << 18)
@@ -212,15 +213,9 @@ static enum stepped play_event(struct explorer *x)
 
 static void tread(struct explorer *x, uint64_t digest, uint32_t left)
 {
-    if (x->path_n == x->path_max) {
-        uint32_t room = x->path_max == 0 ? 256 : 2 * x->path_max;
-        struct trod *grown = realloc(x->path, room * sizeof *grown);
-        if (grown == NULL) {
-            stop(x, EXPLORE_NO_MEMORY);
-            return;
-        }
-        x->path = grown;
-        x->path_max = room;
+    if (!LIST_ROOM(x->path, x->path_n, x->path_max)) {
+        stop(x, EXPLORE_NO_MEMORY);
+        return;
     }
     x->path[x->path_n++] = (struct trod){digest, sim_now(x->run->sim), left, false};
 }

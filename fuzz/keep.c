@@ -21,6 +21,7 @@
 #include "fuzz/found.h"
 #include "fuzz/saved.h"
 #include "scenarios/files.h"
+#include "scenarios/language/arena.h"
 
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"
@@ -435,27 +436,13 @@ static void read_counts(struct reading *r, struct kept *t)
     t->reached_at = read_one(r, "reached-at");
 }
 
-/* Room for one more row of so many bytes; NULL: no memory. */
-static void *grown(struct kept *t, void *row, uint32_t n, uint32_t *max, size_t size)
-{
-    if (n < *max)
-        return row;
-    uint32_t room = *max == 0 ? 64 : 2 * *max;
-    void *more = realloc(row, room * size);
-    t->no_memory |= more == NULL;
-    if (more != NULL)
-        *max = room;
-    return more;
-}
-
 static void read_entries(struct reading *r, struct kept *t)
 {
     while (reading_next_is(r, "entry") && !t->no_memory) {
-        struct entry *more = grown(t, t->entries, t->n_entries, &t->entries_max, sizeof *more);
-        if (more == NULL)
+        t->no_memory = !LIST_ROOM(t->entries, t->n_entries, t->entries_max);
+        if (t->no_memory)
             return;
-        t->entries = more;
-        struct entry *e = &more[t->n_entries];
+        struct entry *e = &t->entries[t->n_entries];
         reading_line(r, "entry");
         *e = (struct entry){.n_passed = (uint32_t)reading_u64(r, UINT32_MAX)};
         reading_schedule(r, t->s->sp->own, t->s->sp->n_offers, &e->schedule);
@@ -488,11 +475,10 @@ static void read_cells(struct reading *r, struct kept *t)
 static void read_endless(struct reading *r, struct kept *t)
 {
     while (reading_next_is(r, "endless") && !t->no_memory) {
-        uint64_t *more = grown(t, t->endless, t->n_endless, &t->endless_max, sizeof *more);
-        if (more == NULL)
+        t->no_memory = !LIST_ROOM(t->endless, t->n_endless, t->endless_max);
+        if (t->no_memory)
             return;
-        t->endless = more;
-        more[t->n_endless] = read_one(r, "endless");
+        t->endless[t->n_endless] = read_one(r, "endless");
         t->n_endless += !r->bad;
     }
 }
@@ -500,12 +486,11 @@ static void read_endless(struct reading *r, struct kept *t)
 static void read_known(struct reading *r, struct kept *t)
 {
     while (reading_next_is(r, "known") && !t->no_memory) {
-        struct culprit *more = grown(t, t->known, t->n_known, &t->known_max, sizeof *more);
-        if (more == NULL)
+        t->no_memory = !LIST_ROOM(t->known, t->n_known, t->known_max);
+        if (t->no_memory)
             return;
-        t->known = more;
         reading_line(r, "known");
-        more[t->n_known] = t->read_culprit(r, t->s->sp);
+        t->known[t->n_known] = t->read_culprit(r, t->s->sp);
         reading_line_over(r);
         t->n_known += !r->bad;
     }
@@ -514,11 +499,10 @@ static void read_known(struct reading *r, struct kept *t)
 static void read_found(struct reading *r, struct kept *t)
 {
     while (reading_next_is(r, "found") && !t->no_memory) {
-        struct discovery *more = grown(t, t->found, t->n_found, &t->found_max, sizeof *more);
-        if (more == NULL)
+        t->no_memory = !LIST_ROOM(t->found, t->n_found, t->found_max);
+        if (t->no_memory)
             return;
-        t->found = more;
-        struct discovery *d = &more[t->n_found];
+        struct discovery *d = &t->found[t->n_found];
         reading_line(r, "found");
         *d = (struct discovery){.culprit = t->read_culprit(r, t->s->sp)};
         d->at = (ns)reading_u64(r, (uint64_t)NS_MAX);

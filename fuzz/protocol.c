@@ -3,6 +3,7 @@
  * protocol.c - see protocol.h.
  */
 #include "fuzz/protocol.h"
+#include "scenarios/language/arena.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -77,19 +78,6 @@ uint32_t protocol_row_of(enum gate gate, bool on, uint64_t fails)
 }
 
 /* --- what a run came to ----------------------------------------------------------------------------------- */
-
-static bool grow(void **rows, uint32_t n, uint32_t *most, size_t size)
-{
-    if (n < *most)
-        return true;
-    uint32_t more = *most == 0 ? 1024 : 2 * *most;
-    void *bigger = realloc(*rows, more * size);
-    if (bigger == NULL)
-        return false;
-    *rows = bigger;
-    *most = more;
-    return true;
-}
 
 /* The tally of one run: a cell and a line a place, so that what is kept comes out sorted. */
 struct counting {
@@ -209,7 +197,7 @@ static bool keep_cells(struct counting *k, uint32_t run)
     for (uint32_t i = 0; i < protocol_rows() * (COLUMN_ANY + 1); i++) {
         if (k->cell[i].times == 0)
             continue;
-        if (!grow((void **)&p->seen, p->n_seen, &p->seen_max, sizeof *p->seen))
+        if (!LIST_ROOM(p->seen, p->n_seen, p->seen_max))
             return false;
         struct protocol_seen *seen = &p->seen[p->n_seen++];
         *seen = k->cell[i];
@@ -226,7 +214,7 @@ static bool keep_lines(struct counting *k, uint32_t run)
     for (uint32_t i = 1; i < k->lines; i++) {
         if (k->line[i].run == 0)
             continue;
-        if (!grow((void **)&p->line, p->n_lines, &p->lines_max, sizeof *p->line))
+        if (!LIST_ROOM(p->line, p->n_lines, p->lines_max))
             return false;
         p->line[p->n_lines++] = (struct protocol_line){run, i, k->line[i].times};
     }

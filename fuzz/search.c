@@ -20,6 +20,7 @@
 #include "fuzz/crew.h"
 #include "fuzz/interrupt.h"
 #include "fuzz/mutate.h"
+#include "scenarios/language/arena.h"
 
 const char *const arm_name[ARMS] = {"single", "swarm", "guided", "branch", "uniform", "pct"};
 
@@ -39,17 +40,6 @@ static bool improves(const struct search *s, const struct schedule *schedule, ui
     return owner == 0 || s->entries[owner - 1].schedule.n > schedule->n;
 }
 
-static bool grow_entries(struct search *s)
-{
-    uint32_t room = s->entries_max == 0 ? 64 : 2 * s->entries_max;
-    struct entry *grown = realloc(s->entries, room * sizeof *grown);
-    if (grown == NULL)
-        return false;
-    s->entries = grown;
-    s->entries_max = room;
-    return true;
-}
-
 /* In the first place that is free: behind all others only if each of them owns a state. So there are never more than
  * there are states, whatever is found. */
 static uint32_t new_entry(struct search *s, const struct schedule *schedule, uint32_t n_passed)
@@ -59,7 +49,7 @@ static uint32_t new_entry(struct search *s, const struct schedule *schedule, uin
         i++;
     s->no_free_below = i;
     ASSERT(i <= ABSTRACT_SLOTS);
-    if (i == s->entries_max && !grow_entries(s))
+    if (!LIST_ROOM(s->entries, i, s->entries_max))
         return 0;
     s->entries[i] = (struct entry){.schedule = *schedule, .n_passed = n_passed};
     s->n_entries += i == s->n_entries;
@@ -491,14 +481,8 @@ struct taking {
 
 static bool note_endless(struct search *s, uint64_t number)
 {
-    if (s->n_endless == s->endless_max) {
-        uint32_t room = s->endless_max == 0 ? 64 : 2 * s->endless_max;
-        uint64_t *grown = realloc(s->endless, room * sizeof *grown);
-        if (grown == NULL)
-            return false;
-        s->endless = grown;
-        s->endless_max = room;
-    }
+    if (!LIST_ROOM(s->endless, s->n_endless, s->endless_max))
+        return false;
     s->endless[s->n_endless++] = number;
     return true;
 }

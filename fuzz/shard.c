@@ -15,6 +15,7 @@
 #include "fuzz/keep.h"
 #include "fuzz/saved.h"
 #include "fuzz/shard_part.h"
+#include "scenarios/language/arena.h"
 
 const char *shard_result_text(enum shard_result result)
 {
@@ -53,14 +54,8 @@ bool shard_set_append(struct shard_set *set, struct shard_range range)
         last->to = last->to > range.to ? last->to : range.to;
         return true;
     }
-    if (set->n == set->max) {
-        uint32_t room = set->max == 0 ? 8 : 2 * set->max;
-        struct shard_range *grown = realloc(set->row, room * sizeof *grown);
-        if (grown == NULL)
-            return false;
-        set->row = grown;
-        set->max = room;
-    }
+    if (!LIST_ROOM(set->row, set->n, set->max))
+        return false;
     set->row[set->n++] = range;
     return true;
 }
@@ -240,19 +235,6 @@ static int by_sample(const struct shard_finding *a, const struct shard_finding *
     return order != 0 ? order : strcmp(a->lines, b->lines);
 }
 
-static bool finding_room(struct shard *r)
-{
-    if (r->n_findings < r->findings_max)
-        return true;
-    uint32_t room = r->findings_max == 0 ? 8 : 2 * r->findings_max;
-    struct shard_finding *grown = realloc(r->findings, room * sizeof *grown);
-    if (grown == NULL)
-        return false;
-    r->findings = grown;
-    r->findings_max = room;
-    return true;
-}
-
 /* Takes it over, into its place. False: no memory, and it is freed. */
 bool shard_put_finding(struct shard *r, struct shard_finding *f)
 {
@@ -260,7 +242,7 @@ bool shard_put_finding(struct shard *r, struct shard_finding *f)
     while (i < r->n_findings && shard_by_culprit(&r->findings[i], f) < 0)
         i++;
     bool there = i < r->n_findings && shard_by_culprit(&r->findings[i], f) == 0;
-    bool room = there || finding_room(r);
+    bool room = there || LIST_ROOM(r->findings, r->n_findings, r->findings_max);
     if (!room || (there && by_sample(&r->findings[i], f) <= 0)) {
         shard_finding_free(f);
         return room;
@@ -392,19 +374,6 @@ static bool unite(const struct shard *a, const struct shard *b, struct shard *ou
     return false;
 }
 
-static bool shard_room(struct shards *f)
-{
-    if (f->n < f->max)
-        return true;
-    uint32_t room = f->max == 0 ? 4 : 2 * f->max;
-    struct shard *grown = realloc(f->row, room * sizeof *grown);
-    if (grown == NULL)
-        return false;
-    f->row = grown;
-    f->max = room;
-    return true;
-}
-
 enum shard_result shards_add(struct shards *f, struct shard *r)
 {
     uint32_t i = 0;
@@ -415,7 +384,7 @@ enum shard_result shards_add(struct shards *f, struct shard *r)
     struct shard both;
     if (result != SHARD_OK)
         return result;
-    if (there ? !unite(&f->row[i], r, &both) : !shard_room(f))
+    if (there ? !unite(&f->row[i], r, &both) : !LIST_ROOM(f->row, f->n, f->max))
         return SHARD_NO_MEMORY;
     if (there) {
         shard_free(&f->row[i]);

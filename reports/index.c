@@ -9,6 +9,7 @@
 #include "reports/html.h"
 #include "reports/page.h"
 #include "reports/template.h"
+#include "scenarios/language/arena.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -107,15 +108,9 @@ void index_case(struct index *x, const struct run *r)
 /* A new row; NULL: no memory. */
 static struct index_row *new_row(struct index *x, const char *name)
 {
-    if (x->n == x->capacity) {
-        uint32_t capacity = x->capacity == 0 ? 64 : 2 * x->capacity;
-        struct index_row *grown = realloc(x->row, capacity * sizeof *grown);
-        if (grown == NULL) {
-            x->failed = true;
-            return NULL;
-        }
-        x->row = grown;
-        x->capacity = capacity;
+    if (!LIST_ROOM(x->row, x->n, x->capacity)) {
+        x->failed = true;
+        return NULL;
     }
     x->row[x->n] = (struct index_row){.name = name, .order = x->n};
     return &x->row[x->n++];

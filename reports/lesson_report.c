@@ -12,6 +12,7 @@
 #include "reports/prose.h"
 #include "reports/report.h"
 #include "scenarios/encoding.h"
+#include "scenarios/language/arena.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -160,14 +161,8 @@ static const char *in_folder(const char *name)
 /* Room for one more row, which counts once its lesson has run; NULL: no memory. */
 static struct lesson_row *new_row(struct lesson_report *x)
 {
-    if (x->n == x->capacity) {
-        uint32_t capacity = x->capacity == 0 ? 16 : 2 * x->capacity;
-        struct lesson_row *grown = realloc(x->row, capacity * sizeof *grown);
-        if (grown == NULL)
-            return NULL;
-        x->row = grown;
-        x->capacity = capacity;
-    }
+    if (!LIST_ROOM(x->row, x->n, x->capacity))
+        return NULL;
     x->row[x->n] = (struct lesson_row){0};
     return &x->row[x->n];
 }

@@ -3,6 +3,7 @@
  * replay.c - see replay.h.
  */
 #include "scenarios/replay.h"
+#include "scenarios/language/arena.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,14 +15,8 @@ static struct idle_line *find_line(struct tally *t, uint32_t line)
     for (uint32_t i = 0; i < t->n; i++)
         if (t->row[i].line == line)
             return &t->row[i];
-    if (t->n == t->capacity) {
-        uint32_t capacity = t->capacity == 0 ? 16 : 2 * t->capacity;
-        struct idle_line *grown = realloc(t->row, capacity * sizeof *grown);
-        if (grown == NULL)
-            return NULL;
-        t->row = grown;
-        t->capacity = capacity;
-    }
+    if (!LIST_ROOM(t->row, t->n, t->capacity))
+        return NULL;
     uint32_t i = t->n++;
     for (; i > 0 && t->row[i - 1].line > line; i--)
         t->row[i] = t->row[i - 1];

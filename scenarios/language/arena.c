@@ -84,6 +84,16 @@ void *list_grow(struct arena *a, void *row, uint32_t *cap, size_t size)
     return grown;
 }
 
+void *list_realloc(void *rows, uint32_t *cap, size_t size)
+{
+    uint32_t more = *cap == 0 ? 8 : *cap * 2;
+    void *grown = more < *cap || more > SIZE_MAX / size ? NULL : realloc(rows, more * size);
+    if (grown == NULL)
+        return rows;
+    *cap = more;
+    return grown;
+}
+
 /* The slot where the text stands, or where it would. */
 static uint32_t interner_slot(const struct interner *in, const char *text, size_t n, uint64_t hash)
 {

@@ -38,6 +38,11 @@ void arena_free(struct arena *a);
 /* Twice the room, the old rows copied; without memory the old list, and *cap as it was. */
 void *list_grow(struct arena *a, void *row, uint32_t *cap, size_t size);
 
+/* For an array that has no arena, and that its owner gives to free(): makes room for rows[n], where n <= cap.
+ * False: no memory, and the array is as it was. */
+#define LIST_ROOM(rows, n, cap) ((n) < (cap) || ((rows) = list_realloc((rows), &(cap), sizeof *(rows)), (n) < (cap)))
+void *list_realloc(void *rows, uint32_t *cap, size_t size);
+
 /* Texts with dense numbers, in the order in which they came. */
 struct interner {
     LIST(const char *) text;
