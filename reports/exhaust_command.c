@@ -4,6 +4,7 @@
  */
 #include "fuzz/ordinary.h"
 #include "reports/finding.h"
+#include "reports/json.h"
 #include "reports/template.h"
 
 #include <inttypes.h>
@@ -139,28 +140,17 @@ static void json_exhausted(struct text *t, const struct exhausted *e)
     static const char *const ends[] = {"complete", "found", "steps", "memory", "interrupted", "memory", "limits"};
     const struct explored *x = &e->x;
     text_char(t, '{');
-    text_key(t, "file");
-    text_json(t, e->target.l->file.path);
-    text_key(t, "case");
-    text_json(t, e->target.name);
-    text_key(t, "end");
-    text_json(t, x->end == EXPLORE_STOPPED && e->timed_out ? "out of time" : ends[x->end]);
-    text_key(t, "complete");
-    text_add(t, x->end == EXPLORE_COMPLETE ? "true" : "false");
-    text_key_u64(t, "bound", x->bound);
-    text_key_u64(t, "schedules", x->schedules);
-    text_key_u64(t, "states", x->states);
-    text_key_u64(t, "events", x->steps);
+    JSON_FIELDS(t, "file", e->target.l->file.path, "case", e->target.name);
+    JSON_FIELDS(t, "end", x->end == EXPLORE_STOPPED && e->timed_out ? "out of time" : ends[x->end]);
+    text_key_bool(t, "complete", x->end == EXPLORE_COMPLETE);
+    JSON_FIELDS(t, "bound", x->bound, "schedules", x->schedules, "states", x->states, "events", x->steps);
     if (e->o->look.enumerate)
         text_key_u64(t, "events_from_start", x->whole);
-    text_key_u64(t, "bytes", x->bytes);
-    text_key_u64(t, "menu", e->target.sp->n_offers);
-    text_key_u64(t, "horizon_ns", (uint64_t)e->target.sp->horizon);
-    text_key_u64(t, "capped", x->capped);
+    JSON_FIELDS(t, "bytes", x->bytes, "menu", e->target.sp->n_offers, "horizon_ns", e->target.sp->horizon);
+    JSON_FIELDS(t, "capped", x->capped);
     json_twins(t, e);
-    text_key(t, "invariant");
-    text_json(t, x->found ? culprit_name(e->target.sp, x->culprit) : NULL);
-    text_key_u64(t, "faults", x->found ? x->schedule.n : 0);
+    JSON_FIELDS(t, "invariant", x->found ? culprit_name(e->target.sp, x->culprit) : NULL);
+    JSON_FIELDS(t, "faults", x->found ? x->schedule.n : 0);
 }
 
 /* --- one case ---------------------------------------------------------------------------------------------------- */

@@ -75,8 +75,7 @@ static int put_calm(const struct looked *k, struct culprit c)
 {
     struct text t = front_report(1);
     fuzz_add_object(&t, k);
-    text_key(&t, "calm");
-    text_json(&t, culprit_name(k->search->sp, c));
+    text_key_text(&t, "calm", culprit_name(k->search->sp, c));
     text_add(&t, "}\n");
     int status = front_worse(STATUS_FAILED, front_put(&t));
     text_free(&t);

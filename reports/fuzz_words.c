@@ -3,6 +3,7 @@
  * fuzz_words.c - what `fencepost fuzz` says of a search: what was covered, and what follows from it.
  */
 #include "reports/fuzz_part.h"
+#include "reports/json.h"
 #include "reports/template.h"
 
 /* --- what was covered ------------------------------------------------------------------------------------ */
@@ -98,25 +99,17 @@ void fuzz_add_object(struct text *t, const struct looked *k)
 {
     const struct search *s = k->search;
     text_char(t, '{');
-    text_key_text(t, "file", k->target.l->file.path);
-    text_key_text(t, "case", k->target.name);
-    text_key_text(t, "end", s->found || k->n_found > 0 ? "found" : end_word(k));
-    text_key_u64(t, "findings", k->n_found > 0 ? k->n_found : s->found);
-    text_key_u64(t, "seed", s->o.seed);
-    text_key_u64(t, "schedules", s->played);
-    text_key(t, "arms");
-    text_char(t, '{');
+    JSON_FIELDS(t, "file", k->target.l->file.path, "case", k->target.name);
+    JSON_FIELDS(t, "end", s->found || k->n_found > 0 ? "found" : end_word(k));
+    JSON_FIELDS(t, "findings", k->n_found > 0 ? k->n_found : s->found, "seed", s->o.seed, "schedules", s->played);
+    json_open(t, "arms", '{');
     for (int arm = 0; arm < ARMS; arm++)
         if (s->played_by[arm] > 0)
             text_key_u64(t, arm_name[arm], s->played_by[arm]);
     text_char(t, '}');
-    text_key_u64(t, "singles", s->n_singles);
-    text_key_u64(t, "abstract_states", s->n_reached);
-    text_key_u64(t, "menu", s->sp->n_offers);
-    text_key_u64(t, "horizon_ns", (uint64_t)s->sp->horizon);
-    text_key_u64(t, "events", s->steps);
-    text_key_u64(t, "without_end", s->errors);
-    text_key_u64(t, "own_faults", k->target.own_faults);
+    JSON_FIELDS(t, "singles", s->n_singles, "abstract_states", s->n_reached, "menu", s->sp->n_offers);
+    JSON_FIELDS(t, "horizon_ns", s->sp->horizon, "events", s->steps, "without_end", s->errors);
+    JSON_FIELDS(t, "own_faults", k->target.own_faults);
 }
 
 int fuzz_put_nothing(const struct looked *k)

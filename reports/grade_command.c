@@ -12,6 +12,7 @@
  */
 #include "reports/embedded.h"
 #include "reports/grade.h"
+#include "reports/json.h"
 #include "reports/template.h"
 
 #include <stdlib.h>
@@ -191,16 +192,8 @@ static void row_json(struct course *course, struct sheet *sheet, uint32_t i)
 {
     struct text *t = &course->out;
     struct row *row = &sheet->row[i];
-    text_comma(t);
-    text_char(t, '{');
-    text_key(t, "lesson");
-    text_json(t, lessons[i].name);
-    text_key(t, "file");
-    text_json(t, row->path);
-    text_key(t, "grade");
-    text_json(t, grade_name[row->g.grade]);
-    text_key(t, "mended");
-    text_add(t, row->g.grade == GRADE_MENDED ? "true" : "false");
+    JSON_BEGIN(t, "lesson", lessons[i].name, "file", row->path, "grade", grade_name[row->g.grade]);
+    text_key_bool(t, "mended", row->g.grade == GRADE_MENDED);
     text_key(t, "why");
     if (row->g.why.n > 0)
         text_json_bytes(t, row->g.why.bytes, row->g.why.n);
@@ -219,20 +212,15 @@ static void sheet_json(struct course *course, struct sheet *sheet, bool good)
     struct text *t = &course->out;
     text_add(t, "{\"v\":1,\"handed_in\":");
     text_json(t, sheet->name);
-    text_key(t, "lessons");
-    text_char(t, '[');
+    json_open(t, "lessons", '[');
     for (uint32_t i = 0; i < lessons_n; i++)
         if (is_asked(sheet, i))
             row_json(course, sheet, i);
     text_char(t, ']');
-    text_key(t, "no_lessons");
-    text_char(t, '[');
+    json_open(t, "no_lessons", '[');
     text_bytes(t, sheet->n_others > 0 ? sheet->strangers.bytes : "", sheet->strangers.n);
     text_char(t, ']');
-    text_key(t, "mended");
-    text_u64(t, sheet->mended);
-    text_key(t, "of");
-    text_u64(t, sheet->asked);
+    JSON_FIELDS(t, "mended", sheet->mended, "of", sheet->asked);
     text_key(t, "good");
     text_add(t, good ? "true}\n" : "false}\n");
 }

@@ -67,9 +67,7 @@ static void line(struct text *t, const char *label, const char *what)
 {
     if (what == NULL || what[0] == '\0')
         return;
-    text_add(t, "  ");
-    text_pad(t, label, 12);
-    SAY(t, "{}\n", what);
+    SAY(t, "  {:<12}{}\n", label, what);
 }
 
 /* What a gate does, and what happens without it, are two lines; elsewhere they are one. */
@@ -125,9 +123,7 @@ static void formats(struct text *t)
     text_style(t, STYLE_PLAIN);
     text_char(t, '\n');
     for (int i = 0; i < FORMATS; i++) {
-        text_add(t, "  ");
-        text_pad(t, format_table[i].name, 8);
-        SAY(t, "  {}\n", format_table[i].sentence);
+        SAY(t, "  {:<8}  {}\n", format_table[i].name, format_table[i].sentence);
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include <stdlib.h>
 
+#include "reports/json.h"
 #include "reports/looking.h"
 #include "reports/reason.h"
 #include "reports/template.h"
@@ -32,11 +33,9 @@ static void add_command(struct text *t, const struct target *target, const struc
 
 static void add_json(struct text *t, const struct needed *needed)
 {
-    text_key(t, "needed");
-    text_char(t, '{');
+    json_open(t, "needed", '{');
     text_key_u64(t, "samples", needed->schedules);
-    text_key(t, "gates");
-    text_char(t, '{');
+    json_open(t, "gates", '{');
     for (uint32_t g = 0; g < GATES; g++)
         if (needed->in[g] > 0)
             text_key_u64(t, gate_table[g].name, needed->in[g]);

@@ -4,6 +4,7 @@
  * SHOWN of it around the column are printed, what is no character, or a control character, as '?'.
  */
 #include "reports/problem.h"
+#include "reports/json.h"
 #include "reports/template.h"
 
 #include <string.h>
@@ -117,20 +118,9 @@ void problem_warnings_json(struct text *t, const struct diags *warnings)
 {
     if (warnings->n == 0)
         return;
-    text_key(t, "file_warnings");
-    text_char(t, '[');
+    json_open(t, "file_warnings", '[');
     for (const struct diag *d = warnings->row; d < warnings->row + warnings->n; d++) {
-        text_comma(t);
-        text_char(t, '{');
-        text_key(t, "level");
-        text_json(t, level_name[d->level]);
-        text_key(t, "line");
-        text_u64(t, d->line);
-        text_key(t, "column");
-        text_u64(t, d->column);
-        text_key(t, "text");
-        text_json(t, d->text);
-        text_char(t, '}');
+        JSON_OBJECT(t, "level", level_name[d->level], "line", d->line, "column", d->column, "text", d->text);
     }
     text_char(t, ']');
 }

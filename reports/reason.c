@@ -12,6 +12,7 @@
 #include "fuzz/needed.h"
 #include "model/gate.h"
 #include "model/statement.h"
+#include "reports/json.h"
 #include "reports/line.h"
 #include "reports/template.h"
 
@@ -254,8 +255,7 @@ static void json_overlap(struct text *t, const struct model_plan *p, const struc
     text_char(t, ']');
     text_key(t, "resource");
     line_json_name(t, p, resource_name(p, o->resource));
-    text_key_u64(t, "from_ns", (uint64_t)o->from);
-    text_key_u64(t, "to_ns", (uint64_t)o->to);
+    JSON_FIELDS(t, "from_ns", o->from, "to_ns", o->to);
     text_char(t, '}');
 }
 
@@ -268,16 +268,14 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
     for (uint32_t g = 0; g < GATES; g++) {
         if (!(reason.gates >> g & 1))
             continue;
-        text_comma(t);
-        text_json(t, gate_table[g].name);
+        JSON_ITEMS(t, gate_table[g].name);
     }
     text_add(t, "],\"at_once\":[");
     for (uint32_t i = 0; i < reason.n_overlaps; i++)
         json_overlap(t, &r->c->model, &reason.overlap[i]);
     text_add(t, "],\"notes\":[");
     for (uint32_t i = 0; i < reason.n_notes; i++) {
-        text_comma(t);
-        text_json(t, text_c(&reason.note[i]));
+        JSON_ITEMS(t, text_c(&reason.note[i]));
     }
     text_char(t, ']');
     reason_done(t, &reason);

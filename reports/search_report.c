@@ -3,6 +3,7 @@
  * search_report.c - see search_report.h: as text and as JSON.
  */
 #include "reports/search_report.h"
+#include "reports/json.h"
 #include "reports/template.h"
 
 const char *search_strategy(uint32_t by) { return by == TOGETHER ? "portfolio" : arm_name[by]; }
@@ -79,21 +80,13 @@ void search_row_text(struct text *t, const struct search_row *row)
 
 static void json_growth(struct text *t, uint32_t by, const struct growth *g)
 {
-    text_comma(t);
-    text_char(t, '{');
-    text_key(t, "strategy");
-    text_json(t, search_strategy(by));
-    text_key_u64(t, "schedules", g->schedules);
-    text_key_u64(t, "states", g->states);
-    text_key_u64(t, "last_new", g->last_new);
-    text_key_u64(t, "once", g->once);
+    JSON_BEGIN(t, "strategy", search_strategy(by), "schedules", g->schedules, "states", g->states);
+    JSON_FIELDS(t, "last_new", g->last_new, "once", g->once);
     if (by != ARM_SINGLE)
         text_key_u64(t, "unseen_ppm", growth_unseen(g));
-    text_key(t, "curve");
-    text_char(t, '[');
+    json_open(t, "curve", '[');
     for (uint32_t i = 0; i < g->n; i++) {
-        text_comma(t);
-        SAY(t, "\\[{},{}\\]", g->point[i].schedules, g->point[i].states);
+        JSON_ARRAY(t, g->point[i].schedules, g->point[i].states);
     }
     text_add(t, "]}");
 }
@@ -101,15 +94,9 @@ static void json_growth(struct text *t, uint32_t by, const struct growth *g)
 void search_row_json(struct text *t, const struct search_row *row)
 {
     text_char(t, '{');
-    text_key(t, "file");
-    text_json(t, row->file);
-    text_key(t, "case");
-    text_json(t, row->case_name);
-    text_key_u64(t, "seed", row->seed);
-    text_key_u64(t, "menu", row->offers);
-    text_key_u64(t, "horizon_ns", (uint64_t)row->horizon);
-    text_key(t, "strategies");
-    text_char(t, '[');
+    JSON_FIELDS(t, "file", row->file, "case", row->case_name, "seed", row->seed, "menu", row->offers);
+    JSON_FIELDS(t, "horizon_ns", row->horizon);
+    json_open(t, "strategies", '[');
     for (uint32_t by = 0; by <= ARMS; by++)
         json_growth(t, by, &row->by[by]);
     text_add(t, "]}\n");

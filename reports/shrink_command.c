@@ -7,6 +7,7 @@
 #include "fuzz/input.h"
 #include "fuzz/shard.h"
 #include "reports/finding.h"
+#include "reports/json.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -269,8 +270,7 @@ static int put_file(const struct shrinking *k, const struct shrunk *z, const str
     struct text t = front_report(json ? 1 : 2);
     if (json) {
         text_char(&t, '{');
-        text_key_text(&t, "file", k->l.file.path);
-        text_key_text(&t, "case", k->target.name);
+        JSON_FIELDS(&t, "file", k->l.file.path, "case", k->target.name);
     }
     int status = finding_put(&f, &t);
     text_free(&t);
