@@ -5,7 +5,6 @@
  */
 #include "reports/template.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "reports/html.h"
@@ -120,6 +119,17 @@ static void write_in_form(struct text *t, const char *gap, const struct template
     }
 }
 
+/* Of ":<18" or ":>9", as text_pad() takes it. */
+static int column_width(const char *gap)
+{
+    int width = 0;
+    for (const char *digit = gap + 2; *digit != '\0'; digit++) {
+        ASSERT(*digit >= '0' && *digit <= '9' && width < 100);
+        width = 10 * width + (*digit - '0');
+    }
+    return gap[1] == '<' ? width : -width;
+}
+
 /* Columns and the forms of a string need their argument as a string first. */
 static void write_as_string(struct text *t, const char *gap, const struct template_arg *arg)
 {
@@ -130,7 +140,7 @@ static void write_as_string(struct text *t, const char *gap, const struct templa
         write_in_form(&plain, "", arg);
     const struct template_arg string = template_string(text_c(&plain));
     if (gap[1] == '<' || gap[1] == '>')
-        text_pad(t, string.as.pointer, (gap[1] == '<' ? 1 : -1) * (int)strtol(gap + 2, NULL, 10));
+        text_pad(t, string.as.pointer, column_width(gap));
     else
         write_in_form(t, gap, &string);
     text_done(t, &plain);
