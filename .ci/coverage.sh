@@ -27,8 +27,7 @@ genhtml_() {
 
 # One tracefile with a record a scenario and source.
 code_info() {
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 -g --coverage -DFENCEPOST_COVERAGE' LDFLAGS= \
-        "$BUILD/cover/fencepost" || return 1
+    build_counted "$BUILD/cover/fencepost" || return 1
     # gcov wants the compiler's notes beside the counters.
     (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
     for file in $files; do

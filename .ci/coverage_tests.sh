@@ -13,8 +13,7 @@ BRANCHES_MIN=${BRANCHES_MIN:-90}
 
 dir=$BUILD/cover
 info=$BUILD/coverage.info
-$MAKE -s -j"$JOBS" SAY=@ BUILD="$dir" CC=gcc CFLAGS='-O0 -g --coverage -DFENCEPOST_COVERAGE' LDFLAGS= \
-    "$dir/fencepost" "$dir/tests" || exit 1
+build_counted "$dir/fencepost" "$dir/tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
 # A test that fails is make test's to report; what it reached counts.
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.

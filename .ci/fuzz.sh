@@ -35,17 +35,17 @@ clang -fsanitize=fuzzer,address,undefined -o "$BUILD/log/empty" "$BUILD/log/empt
     { echo "skipped: this clang has no libFuzzer (make deps)"; exit 0; }
 
 if [ "$FLAVOUR" = sanitized ]; then
-    flags="-O2 $FUZZED $SANITIZE" own=
+    flags=$FUZZED_SANITIZED own=
 else
     flags='-O2 -g' own=$FUZZED
 fi
 fuzzer=$BUILD/fuzz/$FLAVOUR/${TARGET}_fuzzer
 $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/fuzz/$FLAVOUR" CC=clang CFLAGS="$flags" FUZZ_CFLAGS="$own" \
-    LDFLAGS= "$fuzzer" || exit 3
+    COLD_CFLAGS=-O0 LDFLAGS= "$fuzzer" || exit 3
 
 [ "${FRESH:-}" != yes ] || rm -rf "$work/corpus"
 mkdir -p "$work/corpus" "$work/found"
-BUILD="$BUILD/fuzz/seeds" sh .ci/fuzz_seeds.sh "$TARGET" "$work" || exit 3
+BUILD="$BUILD/fuzz/seeds" CFLAGS=-O0 sh .ci/fuzz_seeds.sh "$TARGET" "$work" || exit 3
 
 # What clusters are told, too: "name = value" below [libfuzzer].
 options=

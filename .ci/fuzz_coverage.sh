@@ -7,10 +7,9 @@
 LINES_MIN=${LINES_MIN:-90}
 have gcc && have gcov && can gcc --coverage || { echo "skipped: no gcc that counts here"; exit 0; }
 
-dir=$BUILD/fuzz/cover
+dir=$BUILD/cover
 corpus=$BUILD/fuzz/language/corpus
-$MAKE -s -j"$JOBS" SAY=@ BUILD="$dir" CC=gcc CFLAGS='-O0 -g --coverage -DFENCEPOST_COVERAGE' LDFLAGS= \
-    "$dir/language_driver" || exit 1
+build_counted "$dir/language_driver" || exit 1
 BUILD=$BUILD MAKE=$MAKE sh .ci/fuzz_seeds.sh language "$BUILD/fuzz/language" || exit 1
 mkdir -p "$corpus"
 find "$dir" -name '*.gcda' -exec rm -f {} +

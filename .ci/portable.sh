@@ -9,19 +9,18 @@ golden=scenarios/golden.digests
 
 # name | compiler | emulator | flags | folder below build/, if another target builds the same
 #
-# The sanitizers of gcc are in make test, which builds its tests with them. Two things are tried in one build where a
-# difference would show which it was: without optimising, chars are unsigned. The builds for another libc, word size or
-# byte order optimise little: compiling takes far longer than their runs.
+# Compiling takes far longer than the runs, so only the -O3 builds optimise the Makefile's COLD files. musl-gcc is gcc
+# with another libc, so one build tries both. gcc's sanitizers are in make test.
 variants() {
+    can musl-gcc -static || echo 'gcc -O0, char unsigned|gcc||-O0 -funsigned-char|'
     cat <<END
-gcc -O0, char unsigned|gcc||-O0 -funsigned-char|
 gcc -O3|gcc||-O3|
 clang -O0|clang||-O0|
 clang -O3|clang||-O3|
-musl|musl-gcc||-O0 -static|
+musl, gcc -O0, char unsigned|musl-gcc||-O0 -funsigned-char -static|
 i686 (32 bits)|i686-linux-gnu-gcc||-O1 -static|
 s390x (big-endian)|s390x-linux-gnu-gcc|$(emulator s390x)|-O1 -static|
-clang sanitizers|clang||-O2 $FUZZED $SANITIZE|fuzz/sanitized
+clang sanitizers|clang||$FUZZED_SANITIZED|fuzz/sanitized
 END
 }
 
@@ -38,10 +37,12 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     can_run=$3
     can "$2" $4 || { echo "skipped: $2 $4 makes nothing that runs here"; return 77; }
     case $2 in
-    gcc | clang) warnings=${WERROR:-} ;;
+    gcc | musl-gcc | clang) warnings=${WERROR:-} ;;
     *) warnings= ;;
     esac
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" LDFLAGS= WERROR="$warnings" "$5/fencepost" || return 1
+    case $4 in -O3) cold= ;; *) cold=-O0 ;; esac
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" COLD_CFLAGS=$cold LDFLAGS= WERROR="$warnings" \
+        "$5/fencepost" || return 1
     mkdir -p "$1"
     BUILD=$1 sh .ci/golden.sh digests $3 "$5/fencepost" >"$1/digests" || return 1
     diff "$golden" "$1/digests" || return 1

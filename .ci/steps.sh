@@ -15,11 +15,18 @@ SANITIZE='-g1 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-f
 # Tracing each comparison costs more than what is compared, and tracing calls through pointers makes a run depend on where
 # the program is loaded.
 FUZZED='-fsanitize=fuzzer-no-link -fno-sanitize-coverage=trace-cmp,indirect-calls'
+# Both `make fuzz` and `make portable` use this build.
+FUZZED_SANITIZED="-O1 $FUZZED $SANITIZE"
 # A run reserves its trace whole: the shadow of 97 MB is then kept, not given back and faulted in again for each run.
 export ASAN_OPTIONS=clear_shadow_mmap_threshold=1000000000:${ASAN_OPTIONS:-}
 export UBSAN_OPTIONS=print_stacktrace=1:${UBSAN_OPTIONS:-}
 
 have() { command -v "$1" >/dev/null 2>&1; }
+
+# build_counted TARGET...: builds below $BUILD/cover, which all coverage scripts share.
+build_counted() {
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 --coverage -DFENCEPOST_COVERAGE' LDFLAGS= "$@"
+}
 
 # Can compiler $1 build and run a program with the flags that follow?
 can() {

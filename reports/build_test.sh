@@ -47,6 +47,32 @@ else
     skip "there is one"
 fi
 builds "several goals are made one after the other" alone "$work/built/fencepost" "$work/built/tests"
+
+# optimises FILE LEVEL [VARIABLE=VALUE]: the last -O on the file's command line is this one.
+optimises() {
+    name="$1.c gets $2 ${3:-by default}"
+    env -i PATH="$PATH" ${3:+"$3"} "$make" -C "$tree" -n BUILD="$work/dry" "$work/dry/$1.o" >out 2>err
+    got=$(sed -n '/ -c /s/.* \(-O.\) .*/\1/p' out)
+    if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
+}
+for file in sim/sim sim/bench_floor reports/bench scenarios/language/lexer fuzz/search; do optimises $file -O2; done
+optimises reports/page -O1
+optimises reports/page -Os CFLAGS=-Os
+optimises sim/sim -Os CFLAGS=-Os
+
+name="one line embeds a folder"
+mkdir files
+printf 'a "b"\n' >files/x-1.fence
+: >files/empty.fence
+printf '#include "scenarios/embedded.h"\nEMBED_FOLDER(mine, "files");\n' >mine.h
+cat >main.c <<'END'
+#include "mine.h"
+#include <stdio.h>
+int main(void) { printf("%u %s %zu %s %s", mine_n, mine[0].name, mine[0].n, mine[1].name, mine[1].text); }
+END
+sh "$tree/.ci/embed.sh" ./mine.h mine.c && ${CC:-cc} -I"$tree" -o mine main.c mine.c && ./mine >out
+says '2 empty 0 x-1 a "b"'
+
 # What is installed first is no compiler here: all others come behind it, as many at a time as there are cores.
 mkdir bin
 printf '#!/bin/sh\n[ "$1" = .ci/deps.sh ] || exec /bin/sh "$@"\nsleep 0.3\n: >"%s/installed"\n' "$work" >bin/sh

@@ -22,8 +22,8 @@ struct embedded_file {
     extern const uint32_t name##_n
 
 /* The bytes of a file. */
-#define EMBED_FILE(name, path)         \
-    extern const unsigned char name[]; \
+#define EMBED_FILE(name, path)          \
+    extern const unsigned char(name)[]; \
     extern const size_t name##_n
 
 /* Scripts or styles, joined in this order, without comment lines and indentation. They never contain `</`. */
