@@ -77,7 +77,8 @@ static void follow_word(struct chain *k, uint32_t i)
         const struct record *q = &k->records[j];
         if (q->actor != r->actor)
             continue;
-        if (q->verb == V_CRASHES || q->verb == V_RESTARTS || q->verb == V_FORGETS)
+        if (q->verb == V_CRASHES || q->verb == V_RESTARTS || q->verb == V_FORGETS ||
+            (q->verb == V_REVERTS && (of.tag != TAG_NAME || q->object == of.v)))
             chain_add(k, j + 1, LINK_STATE);
         if (wants_renewal && q->verb == V_EXTENDS && same_value(field(k, q, "of"), of)) {
             chain_add(k, j + 1, LINK_STATE);

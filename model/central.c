@@ -19,6 +19,7 @@
  * Sources: M. Kleppmann, "How to do distributed locking" (2016); the lock-delay is that of Chubby (OSDI 2006, 2.4) and
  * Consul.
  */
+#include "model/backup.h"
 #include "model/client.h"
 #include "model/lease.h"
 #include "model/line.h"
@@ -203,6 +204,27 @@ static void central_crashed(struct m *m, uint16_t service, enum losing losing)
         m->owner_tokens[c.lock * m->p->n_clients + i] = 0;
 }
 
+static struct datum lock_datum(const struct m *m, uint16_t lock)
+{
+    const struct lock_state *l = &m->locks[lock];
+    int64_t token = m->p->token_mode == TOKEN_COUNTER ? l->counter : l->lease.token;
+    return datum_of_grant(m, l->lease.holder, shown_token(m, lock, token));
+}
+
+static void central_data(const struct copy *c)
+{
+    const struct model_plan *p = c->to->p;
+    uint16_t lock = p->services[c->service].lock;
+    struct datum lost = lock_datum(c->to, lock);
+    bool differs = copy_lease(&c->to->locks[lock].lease, &c->from->locks[lock].lease);
+    if (!p->locks[lock].tokenless) { /* as in a crash */
+        c->to->locks[lock].counter = c->from->locks[lock].counter;
+        for (uint32_t i = 0; i < p->n_clients && p->token_mode == TOKEN_PER_OWNER; i++)
+            c->to->owner_tokens[lock * p->n_clients + i] = c->from->owner_tokens[lock * p->n_clients + i];
+    }
+    copy_note(c, p->locks[lock].name, lost, lock_datum(c->to, lock), differs);
+}
+
 /* --- the client's half ---------------------------------------------------------------------------- */
 
 static void send_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner)
@@ -228,6 +250,7 @@ const struct service central_service = {
     .arrived = call_serve_later,
     .serve = central_serve,
     .crashed = central_crashed,
+    .data = central_data,
     .again = central_again,
     .timer = central_timer,
     .restarted = lock_lease_restarted,

@@ -16,6 +16,7 @@
  */
 #include "model/digest.h"
 
+#include "model/backup.h"
 #include "model/line.h"
 
 /* The models' tags: what, and which of them. Two numbers of one thing stand side by side. */
@@ -518,15 +519,30 @@ uint64_t digest_process(const struct m *m, uint16_t process)
     return h.h;
 }
 
+static void digest_services(struct m *m, struct hasher *h)
+{
+    digest_locks(m, h);
+    digest_stores(m, h);
+    digest_jobs(m, h);
+    digest_tables(m, h);
+}
+
+COLD static uint64_t digest_backup(const struct m *m, uint32_t backup)
+{
+    struct m b = backup_open(m, backup);
+    struct hasher h = {0, 0};
+    digest_services(&b, &h);
+    return h.h;
+}
+
 /* What its parts are fed by follows from the plan. */
 void model_digest(struct m *m, struct hasher *h)
 {
     hash_word(h, left(m, 0, CLOCK_TRUE, m->last_until)); /* until then, `wait until` tells when it is */
     digest_calls(m, h);
-    digest_locks(m, h);
-    digest_stores(m, h);
-    digest_jobs(m, h);
-    digest_tables(m, h);
+    digest_services(m, h);
+    for (uint32_t i = 0; i < m->p->sim->n_backups; i++)
+        hash_word(h, m->backup_states[i].services == 0 ? 0 : digest_backup(m, i));
     digest_clients(m, h);
     invariants_digest(&scratch_of(m->s)->judge, m->as, h);
 }

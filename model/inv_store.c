@@ -41,6 +41,23 @@ static void remember_write(struct judge *j, const struct record *r, uint32_t num
     reg->version = (uint32_t)r->field[r->verb == V_SETS ? SETS_VERSION : COMMITS_VERSION];
     reg->record = number;
     reg->who = who;
+    if (reg->lost_version == reg->version) /* after a restore, the number is used again */
+        reg->lost_version = 0;
+}
+
+/* Writes that a restore has undone can no longer be overwritten. */
+static void remember_revert(struct judge *j, const struct record *r, uint32_t number)
+{
+    if (!record_has(r, REVERTS_VERSION))
+        return;
+    struct inv_register *reg = &j->m.registers[judge_register(j, r->object)];
+    reg->version = (uint32_t)r->field[REVERTS_VERSION];
+    (void)number;
+    reg->record = 0;
+    if (reg->other_version >= reg->version) {
+        reg->other_version = reg->other_record = 0;
+        reg->who = (struct who){NONE16, 0};
+    }
 }
 
 static void remember_speaker(struct judge *j, const struct record *r, uint32_t number)
@@ -56,11 +73,11 @@ static void remember_speaker(struct judge *j, const struct record *r, uint32_t n
 
 const struct rule memory_of_stores = {
     .needs = HAS_STORE,
-    .hears = HEARS({V_COMMITS, remember_write}, {V_REMOVES, remember_write}),
+    .hears = HEARS({V_COMMITS, remember_write}, {V_REMOVES, remember_write}, {V_REVERTS, remember_revert}),
 };
 
 const struct rule memory_of_tables = {
     .needs = HAS_TABLE,
     .hears = HEARS({V_SETS, remember_write}, {V_ERASES, remember_latest}, {V_REFUSES, remember_refusal},
-                   {V_SPEAKS, remember_speaker}),
+                   {V_SPEAKS, remember_speaker}, {V_REVERTS, remember_revert}),
 };

@@ -118,7 +118,8 @@ struct inv_register { /* or a cell of a table */
     struct who who;
     uint32_t lost_version; /* the latest that a crash took; 0: none */
     uint32_t lost_record;
-    uint32_t spare;
+    name_id acked_by; /* the node that heard of acked_version */
+    uint16_t spare;
 };
 _Static_assert(sizeof(struct inv_register) == 40, "struct inv_register has no padding");
 

@@ -460,7 +460,8 @@ enum model_failure {
     FAIL_KEY,          /* the key of an effect is none */
     FAIL_CALLS,        /* capacity `calls` */
     FAIL_EFFECTS,      /* capacity `effects` */
-    FAIL_UNTIL         /* the end of a row's lease is too far away to count with */
+    FAIL_UNTIL,        /* the end of a row's lease is too far away to count with */
+    FAIL_BACKUP
 };
 const char *model_failure_text(enum model_failure f);
 

@@ -25,6 +25,7 @@
  * Sources: PostgreSQL's FOR UPDATE SKIP LOCKED and SQLite's UPDATE .. RETURNING as queues; BullMQ's and Temporal's
  * fencing by attempt; SQS's maxReceiveCount for the dead letter.
  */
+#include "model/backup.h"
 #include "model/lease.h"
 #include "model/line.h"
 
@@ -640,10 +641,30 @@ static void queue_restarted(struct m *m, uint16_t service)
     }
 }
 
+static struct datum job_datum(const struct m *m, const struct job_state *job)
+{
+    return datum_of_grant(m, job->phase == JOB_WAITING ? NONE16 : job->lease.holder,
+                          job->phase == JOB_ABSENT ? value_none() : value_int(job->token));
+}
+
+static void queue_data(const struct copy *c)
+{
+    const struct model_plan *p = c->to->p;
+    const struct queue_plan *plan = &p->queues[p->services[c->service].queue];
+    for (uint32_t i = plan->first_job; i < (uint32_t)plan->first_job + plan->jobs; i++) {
+        struct job_state *job = &c->to->jobs[i], lost = *job;
+        *job = c->from->jobs[i];
+        job->lease = lost.lease;
+        bool differs = copy_lease(&job->lease, &c->from->jobs[i].lease) || job->phase != lost.phase;
+        copy_note(c, p->jobs[i].object, job_datum(c->to, &lost), job_datum(c->to, job), differs);
+    }
+}
+
 const struct service queue_service = {
     .arrived = queue_arrived,
     .serve = queue_serve,
     .crashed = queue_crashed,
+    .data = queue_data,
     .again = queue_again,
     .timer = queue_timer,
     .restarted = queue_restarted,

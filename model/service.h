@@ -16,11 +16,14 @@ struct lapse {
     struct value token, voter, of;
 };
 
+struct copy;
+
 struct service {
-    /* Every service has these three. `sync`: the answer has to wait for the disk. */
+    /* Every service has these four. `sync`: the answer has to wait for the disk. */
     void (*arrived)(struct m *m, uint16_t call, bool sync);
     void (*serve)(struct m *m, uint16_t call);
     void (*crashed)(struct m *m, uint16_t service, enum losing losing);
+    void (*data)(const struct copy *c); /* copies its data to or from a backup: see backup.h */
     /* A client that stands in line has sent its request again. NULL if the service has no line. */
     void (*again)(struct m *m, uint16_t call);
     /* A crash cancels timers, so a service that has timers sets them again at its restart. Else both are NULL. */

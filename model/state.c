@@ -8,6 +8,7 @@
  */
 #include "model/state.h"
 
+#include "model/backup.h"
 #include "model/lease.h"
 
 #include <string.h>
@@ -75,6 +76,9 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.registers = take(&room, p->n_registers, sizeof *m.registers);
     m.marks = take(&room, p->n_stores * issuers, sizeof *m.marks);
     m.key_marks = take(&room, p->n_registers * issuers, sizeof *m.key_marks);
+    m.service_bytes = room.used - sizeof *m.state;
+    m.backups = take(&room, p->sim->n_backups, (uint32_t)m.service_bytes);
+    m.backup_states = take(&room, p->sim->n_backups, sizeof *m.backup_states);
     m.effects = take(&room, p->effects, sizeof *m.effects);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
@@ -131,6 +135,7 @@ static void make_ready(struct m *m)
     }
     jobs_ready(m);
     rows_ready(m);
+    backups_ready(m);
 }
 
 void m_prepare(struct sim *s)
@@ -163,6 +168,7 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_KEY: return "the key of an effect is none: a read has left it empty";
     case FAIL_UNTIL:
         return "the lease of this row ends more than 146 years away; for a lease without an end, set it to none";
+    case FAIL_BACKUP: return "this restore comes before its backup is taken; write an earlier time after `to`";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";
     }

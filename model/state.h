@@ -175,8 +175,11 @@ struct row_state {
     uint8_t token_reused; /* its token is not above all earlier ones */
     uint8_t spare[3];
     uint64_t tokens_below; /* 1 + the largest token of any grant */
+    int64_t lost_token;    /* a grant that a restore took away: the rules still wait for it to lapse */
+    uint32_t lost_timer;
+    uint16_t lost_holder, lost_tag;
 };
-_Static_assert(sizeof(struct row_state) == 40, "struct row_state has no padding");
+_Static_assert(sizeof(struct row_state) == 56, "struct row_state has no padding");
 
 struct cell_state {
     int64_t v;
@@ -201,6 +204,11 @@ struct register_state {
     uint16_t exists;
 };
 _Static_assert(sizeof(struct register_state) == 16, "struct register_state has no padding");
+
+struct backup_state {
+    ns taken;
+    uint64_t services; /* how many it holds that it has not restored yet */
+};
 
 struct effect_state {
     int64_t key;
@@ -323,8 +331,11 @@ struct m {
     struct row_state *rows;
     struct cell_state *cells;
     struct register_state *registers;
-    uint64_t *marks;     /* [store][n_issuers]: largest token + 1; 0: none seen */
-    uint64_t *key_marks; /* [register][n_issuers] */
+    uint64_t *marks;      /* [store][n_issuers]: largest token + 1; 0: none seen */
+    uint64_t *key_marks;  /* [register][n_issuers] */
+    size_t service_bytes; /* from locks to here */
+    uint8_t *backups;     /* [backup][service_bytes] */
+    struct backup_state *backup_states;
     struct effect_state *effects;
     struct client_state *clients;
     struct var_state *vars;

@@ -15,6 +15,7 @@
  * Known weakness: the mark opens no earlier than the first sight of a token. A stale write that comes before
  * the newer holder's first one commits: fence first, then read, then work.
  */
+#include "model/backup.h"
 #include "model/service.h"
 
 struct store {
@@ -266,8 +267,37 @@ static void store_crashed(struct m *m, uint16_t service, enum losing losing)
     }
 }
 
+static void copy_marks(const struct copy *c, name_id name, uint64_t *to, const uint64_t *from)
+{
+    struct store w = store_of(c->to, c->service);
+    for (uint32_t i = 0; i < issuers(&w); i++) {
+        struct datum back = {.token = value_token((int64_t)(from[i] - 1)), .issuer = issuer_name(&w, i)};
+        copy_note(c, name, (struct datum){.token = value_token((int64_t)(to[i] - 1))}, back, false);
+        to[i] = from[i];
+    }
+}
+
+static struct datum register_datum(const struct register_state *r)
+{
+    return (struct datum){.value = {r->value, r->tag}, .version = value_int(r->version)};
+}
+
+static void store_data(const struct copy *c)
+{
+    struct store w = store_of(c->to, c->service);
+    size_t n = issuers(&w);
+    for (uint32_t i = w.plan->first_register; i < (uint32_t)w.plan->first_register + w.plan->registers; i++) {
+        name_id name = w.m->p->registers[i].name;
+        copy_note(c, name, register_datum(&c->to->registers[i]), register_datum(&c->from->registers[i]), false);
+        c->to->registers[i] = c->from->registers[i];
+        copy_marks(c, name, &c->to->key_marks[i * n], &c->from->key_marks[i * n]);
+    }
+    copy_marks(c, w.plan->name, &c->to->marks[w.store * n], &c->from->marks[w.store * n]);
+}
+
 const struct service store_service = {
     .arrived = store_arrived,
     .serve = store_serve,
     .crashed = store_crashed,
+    .data = store_data,
 };

@@ -16,6 +16,7 @@
  * Sources: HA controllers that canvass their peers; the delayed restart of Redlock for voters that lost their
  * memory.
  */
+#include "model/backup.h"
 #include "model/lease.h"
 
 static struct grantor voter_of(struct m *m, uint16_t service)
@@ -113,10 +114,23 @@ static void voter_crashed(struct m *m, uint16_t service, enum losing losing)
         v->promised = 0;
 }
 
+static void voter_data(const struct copy *c)
+{
+    struct voter_state *to = &c->to->voters[c->service];
+    const struct voter_state *from = &c->from->voters[c->service];
+    struct datum lost = datum_of_grant(c->to, to->lease.holder, value_int(to->promised));
+    bool differs = copy_lease(&to->lease, &from->lease);
+    to->promised = from->promised;
+    to->voted = from->voted;
+    copy_note(c, service_name(c->to, c->service), lost,
+              datum_of_grant(c->to, to->lease.holder, value_int(to->promised)), differs);
+}
+
 const struct service voter_service = {
     .arrived = call_serve_later,
     .serve = voter_serve,
     .crashed = voter_crashed,
+    .data = voter_data,
     .timer = voter_timer,
     .restarted = lock_lease_restarted,
     .lapsed = lease_lapsed,

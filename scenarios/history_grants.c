@@ -270,6 +270,11 @@ void history_grants(struct history *h, const struct record *r)
     case V_DEAD_LETTERS: of_service(h, r, true); break;
     case V_RENEWED: renewed(h, r); break;
     case V_CRASHES: crashed(h, r); break;
+    case V_REVERTS:
+        if (h->lanes[history_lane(h, r)].kind == LANE_VOTER && object->latest != NULL &&
+            object->latest->who != lane_of(h, field_name(r, REVERTS_TO)))
+            end_vote(h, object->latest);
+        break;
     case V_SETS: column_set(h, object, field_value(r, SETS_VALUE)); break;
     case V_RELEASES:
         if (history_is_quorum(h, object->resource))

@@ -94,6 +94,52 @@ static void erased(struct history *h, uint16_t resource)
             span_end(h, s);
 }
 
+/* A register, cell, lock, vote, job or row is again what it was when the backup was taken. */
+static void revert_state(struct history *h, const struct record *r)
+{
+    ns taken = r->field[REVERTS_TAKEN];
+    const struct span *old = h->names[r->object].latest;
+    while (old != NULL && old->first != 0 && old->from >= taken)
+        old = old->before;
+    bool existed = old != NULL && (span_is_open(old) || old->to >= taken);
+    span_end(h, h->names[r->object].latest);
+    if (!existed)
+        return;
+    uint8_t lane = (uint8_t)h->lanes[old->lane].kind;
+    if (lane != LANE_STORE && lane != LANE_TABLE && !gate_on(h->plan, GATE_DURABLE_GRANT)) { /* no grant was on disk */
+        if (lane == LANE_QUEUE)
+            span_replace(h, r->object, span_begin(h, SPAN_WAITING, old->lane, NONE16, old->of));
+        return;
+    }
+    struct span *s = span_replace(h, r->object, span_begin(h, old->kind, old->lane, old->who, old->of));
+    s->token = old->token;
+    s->first_token = old->first_token;
+    s->value = old->value;
+    s->lapsed = old->lapsed;
+}
+
+static void revert_mark(struct history *h, const struct record *r)
+{
+    uint32_t key = mark_key(h, r, h->names[r->object].reg);
+    name_id issuer = field_name(r, REVERTS_ISSUER);
+    FOR_OPEN (s, h, SPAN_MARK)
+        if (s->key == key && s->of == issuer)
+            span_end(h, s);
+    if (r->tag[REVERTS_TOKEN] == TAG_NONE || key == NONE16)
+        return;
+    struct span *mark = span_begin(h, SPAN_MARK, history_lane(h, r), NONE16, issuer);
+    mark->token = field_value(r, REVERTS_TOKEN);
+    mark->key = key;
+}
+
+static void reverted(struct history *h, const struct record *r)
+{
+    if (h->lanes[history_lane(h, r)].kind == LANE_STORE && r->tag[REVERTS_VERSION] == TAG_NONE)
+        revert_mark(h, r);
+    else
+        revert_state(h, r);
+}
+
 void history_stores(struct history *h, const struct record *r)
 {
     switch (r->verb) {
@@ -101,6 +147,7 @@ void history_stores(struct history *h, const struct record *r)
     case V_REMOVES: removed(h, r); break;
     case V_RAISES: raise_mark(h, r, store_of(h, r)->first_register, RAISES_SOURCE, RAISES_ISSUER); break;
     case V_FORGETS: forgot(h, r); break;
+    case V_REVERTS: reverted(h, r); break;
     case V_SETS: set_cell(h, r->object, field_name(r, SETS_BY), field_value(r, SETS_VALUE)); break;
     case V_ERASES: erased(h, history_resource(h, r)); break;
     default: break;

@@ -282,7 +282,7 @@ struct sim_plan {
     const struct fault_plan *faults;
     const struct trigger_plan *triggers;
     const uint16_t *ids; /* what struct ids points into */
-    uint32_t n_ids, spare;
+    uint32_t n_ids, n_backups;
     name_id net_name;       /* the actor "net" */
     name_id losing_name[3]; /* names of enum losing: NONE16, "unsynced", "everything" */
     uint32_t n_conns;       /* connections (streams), numbered from 0 by the model */

@@ -84,7 +84,8 @@ static const struct token *path_end(const struct token *t)
 static bool verb_of_job(uint32_t verb)
 {
     return verb == V_ACQUIRES || verb == V_KEEPS || verb == V_RENEWS || verb == V_RENEWED || verb == V_CHECKS ||
-           verb == V_BELIEVES || verb == V_DOUBTS || verb == V_ACTS || verb == V_RESTS || verb == V_ADDS;
+           verb == V_BELIEVES || verb == V_DOUBTS || verb == V_ACTS || verb == V_RESTS || verb == V_ADDS ||
+           verb == V_REVERTS;
 }
 static bool verb_of_job_alone(uint32_t verb)
 {
@@ -120,6 +121,12 @@ name_id take_row_name(struct compile *c, bool cell)
     return c->bad ? NONE16 : name_of(c, tokens_text(c->arena, at, c->t));
 }
 
+/* TABLE/ROW.COLUMN */
+static bool names_cell(const struct token *t)
+{
+    return t[1].kind == T_SLASH && t[2].kind != T_END && t[3].kind == T_DOT;
+}
+
 name_id take_object(struct compile *c, uint32_t verb)
 {
     if (verb == V_FAILED)
@@ -132,7 +139,7 @@ name_id take_object(struct compile *c, uint32_t verb)
     }
     bool row = verb_of_register(verb) || verb == V_INSERTS || verb == V_SETS || c->t[1].kind == T_SLASH;
     if (row && table_at(c, c->t) != NONE16)
-        return take_row_name(c, verb == V_SETS);
+        return take_row_name(c, verb == V_SETS || (verb == V_REVERTS && names_cell(c->t)));
     uint32_t store = symbol_find(c, c->t->text);
     bool is_store = store != NONE32 && symbol_at(c, store)->kinds & SYM_STORE;
     if (path_end(c->t)->kind == T_SLASH || (verb_of_register(verb) && is_store))
