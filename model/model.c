@@ -3,6 +3,7 @@
  * model.c - the table of functions that the kernel calls: who gets which event.
  */
 #include "model/abstract.h"
+#include "model/backup.h"
 #include "model/digest.h"
 #include "model/service.h"
 
@@ -141,6 +142,8 @@ const struct sim_model fencepost_model = {
     .timer = on_timer,
     .crashed = on_crashed,
     .restarted = on_restarted,
+    .back_up = backup_take,
+    .restore = backup_put_back,
     .recorded = on_record,
     .hears = hears,
     .scratch_bytes = scratch_bytes,

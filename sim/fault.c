@@ -153,6 +153,16 @@ static void end_crash(struct sim *s, uint32_t fault, uint16_t process)
     process_start_threads(s, process);
 }
 
+/* A running service stops for it and starts again in the same instant. One that is down stays down. */
+static void restore(struct sim *s, uint32_t fault, uint16_t process)
+{
+    const struct fault_plan *f = &s->plan->faults[fault];
+    ASSERT(f->duration == 0 && s->model->restore != NULL);
+    emit(s, f, process, s->plan->processes[process].name, V_RESTORES, value_ns(f->amount), nothing);
+    crash(s, fault, process);
+    s->model->restore(s, process, f->backup, f->line);
+}
+
 static void slow(struct sim *s, uint32_t fault, uint16_t process)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
@@ -380,6 +390,9 @@ const struct fault_row fault_table[FAULTS] = {
     [FAULT_RESUME_ORDER] = {.form = "{order} first",
         .noun = "the wake-up order", .story = "the wake-up order of {who} was changed",
         .strike = set_order, .hits = HITS_PROCESSES},
+    [FAULT_RESTORE] = {.form = "restore {whom} to {amount}",
+        .noun = "the restore of {who}", .story = "{who} was restored from a backup taken at {size:duration}",
+        .strike = restore, .end = end_crash, .hits = HITS_SERVICES, .stays = 1},
 };
 // clang-format on
 

@@ -128,12 +128,22 @@ COLD static void run_fault(struct sim *s, uint32_t slot)
     fault_apply(s, fault, 0);
 }
 
+COLD static void run_backup(struct sim *s, uint32_t slot)
+{
+    const struct fault_plan *f = &s->plan->faults[s->events[slot].subject];
+    ASSERT(f->backup < s->plan->n_backups);
+    event_free(s, slot);
+    for (uint32_t i = 0; i < f->a.n; i++)
+        s->model->back_up(s, s->plan->ids[f->a.first + i], f->backup);
+}
+
 COLD static void run_end(struct sim *s, uint32_t slot, struct key key)
 {
     struct event *e = &s->events[slot];
     uint32_t fault = (uint32_t)e->subject;
     uint16_t target = e->target;
-    if (s->plan->faults[fault].kind == FAULT_CRASH && !event_may_run(s, e)) {
+    uint8_t kind = s->plan->faults[fault].kind;
+    if ((kind == FAULT_CRASH || kind == FAULT_RESTORE) && !event_may_run(s, e)) {
         event_hold(s, slot, key); /* nothing starts on a suspended machine */
         return;
     }
@@ -155,6 +165,7 @@ COLD static void run_rare(struct sim *s, uint32_t slot, struct key key)
     switch ((enum event_type)s->events[slot].type) {
     case EVENT_START: run_start(s, slot, key); break;
     case EVENT_FAULT: run_fault(s, slot); break;
+    case EVENT_BACKUP: run_backup(s, slot); break;
     case EVENT_END: run_end(s, slot, key); break;
     case EVENT_FREE:
     case EVENT_TIMER:

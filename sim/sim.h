@@ -107,6 +107,7 @@ struct verb {
       F(DRIFTS_PPM, "ppm") F(DRIFTS_PPB, "ppb"))                                                                       \
     X(V_SLEWS, "slews", "a machine's clocks are adjusted gradually", VERB_AFTER,                                       \
       F(SLEWS_BY, "by") F(SLEWS_OVER, "over"))                                                                         \
+    X(V_RESTORES, "restores", "a service gets its data back from a backup", VERB_AFTER, F(RESTORES_TO, "to"))          \
     X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE,                                                          \
       F(RECEIVES_FROM, "from") F(RECEIVES_WHAT, "what") F(RECEIVES_CALL, ".call"))                                     \
     /* kind: enum choice_kind; what: a verb, or a message's name */                                                    \
@@ -196,6 +197,7 @@ enum fault_kind {
     FAULT_SLEW,
     FAULT_SLOW,
     FAULT_RESUME_ORDER,
+    FAULT_RESTORE,
     FAULTS
 };
 
@@ -208,16 +210,16 @@ struct fault_plan {
     uint8_t holding;   /* partition, cut: messages are kept, not dropped */
     uint8_t both_ways; /* cut: closes both directions */
     uint8_t order;     /* resume order: enum resume_order */
-    uint8_t spare[1];
-    uint16_t thread;  /* pause: this one thread only, else NONE16 */
-    struct ids a;     /* processes struck (suspend, clock faults: their machines); message faults
+    uint8_t backup;    /* restore: which of the plan's backups; `amount` says when it is taken */
+    uint16_t thread;   /* pause: this one thread only, else NONE16 */
+    struct ids a;      /* processes struck (suspend, clock faults: their machines); message faults
                               and cut: senders. Partition: one id a machine: its side from 1, 0 sees all */
-    struct ids b;     /* cut, message faults: receivers */
-    ns at;            /* dated faults: >= 0. A triggered one: -1 */
-    ns duration;      /* pause, suspend, crash, partition, cut, slow, slew: how long; NS_NEVER: for ever */
-    ns amount;        /* delay, duplicate: by; slow: by; jump: by; slew: by. Message delay >= 0 */
-    int64_t ppb;      /* drift */
-    uint32_t ordinal; /* message faults: the ordinal-th message from now on, from 1 */
+    struct ids b;      /* cut, message faults: receivers */
+    ns at;             /* dated faults: >= 0. A triggered one: -1 */
+    ns duration;       /* pause, suspend, crash, partition, cut, slow, slew: how long; NS_NEVER: for ever */
+    ns amount;         /* delay, duplicate: by; slow: by; jump: by; slew: by. Message delay >= 0 */
+    int64_t ppb;       /* drift */
+    uint32_t ordinal;  /* message faults: the ordinal-th message from now on, from 1 */
     uint32_t line;
     name_id text; /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
     uint16_t spare2[3];
@@ -428,6 +430,9 @@ struct sim_model {
     void (*crashed)(struct sim *s, uint16_t process, enum losing losing);
     /* A process starts again; its threads have not yet. */
     void (*restarted)(struct sim *s, uint16_t process);
+    /* A backup of a process is taken, or put back while the process is down. Only plans with backups need these. */
+    void (*back_up)(struct sim *s, uint16_t process, uint32_t backup);
+    void (*restore)(struct sim *s, uint16_t process, uint32_t backup, uint32_t line);
     /* Every record, notes too: for invariants. */
     void (*recorded)(struct sim *s, const struct record *r, uint32_t index);
     /* Whether recorded() is called for this verb; asked once, after prepare(). NULL: for every one. */

@@ -66,7 +66,8 @@ static void lay_out_fixed(struct sim *s, struct room *room)
 static void lay_out(struct sim *s, struct room *room)
 {
     const struct sim_plan *plan = s->plan;
-    uint64_t initial = (uint64_t)(plan->n_faults + plan->n_threads) * (sizeof(struct key) + sizeof(struct event));
+    uint64_t initial = (uint64_t)(plan->n_faults + plan->n_backups + plan->n_threads) *
+                       (sizeof(struct key) + sizeof(struct event));
     align(room, 0);
     lay_out_fixed(s, room);
     align(room, LINE - sizeof(struct key)); /* so that four siblings share a line */
@@ -136,6 +137,9 @@ static void begin_plan(struct sim *s)
 
 static void begin_events(struct sim *s)
 {
+    for (uint32_t i = 0; i < s->plan->n_faults; i++) /* a backup comes before all else in its instant */
+        if (s->plan->faults[i].kind == FAULT_RESTORE)
+            event_add(s, EVENT_BACKUP, NONE16, i, s->plan->faults[i].amount);
     for (uint32_t i = 0; i < s->plan->n_faults; i++)
         if (s->plan->faults[i].at >= 0)
             event_add(s, EVENT_FAULT, NONE16, i, s->plan->faults[i].at);

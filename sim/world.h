@@ -28,7 +28,8 @@ enum event_type {
     EVENT_MESSAGE, /* subject: message slot */
     EVENT_FAULT,   /* subject: index of a dated fault */
     EVENT_END,     /* a fault ends; subject: its index, target: what it struck */
-    EVENT_RELEASE  /* held events that may run are queued again */
+    EVENT_RELEASE, /* held events that may run are queued again */
+    EVENT_BACKUP   /* subject: the restore that needs it */
 };
 
 enum event_mark {

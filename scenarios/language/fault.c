@@ -283,6 +283,48 @@ static void fault_slow(struct compile *c)
     take_for(c);
 }
 
+#define RESTORES_MAX 16u /* each has a copy of the services' data in every snapshot */
+
+static void visit_restored(struct compile *c, uint32_t symbol, void *first_id)
+{
+    const struct symbol *s = symbol_at(c, symbol);
+    bool any = s->kinds & SYM_SERVICE;
+    if (any)
+        visit_service(c, symbol, first_id);
+    for (uint32_t i = 0; i < c->services.n && !(s->kinds & SYM_SERVICE) && !c->arena->failed; i++) {
+        uint16_t process = c->threads.row[c->services.row[i].thread].process;
+        if (c->processes.row[process].machine != s->machine)
+            continue;
+        name_used(c, name_text(c, c->processes.row[process].name));
+        ids_add_process(c, *(const uint32_t *)first_id, process);
+        any = true;
+    }
+    if (!any)
+        complain(c, c->t - 1, "'%.40s' has no data to restore; name a lock, queue, store or table, or its server",
+                 name_text(c, s->name));
+}
+
+static void fault_restore(struct compile *c)
+{
+    const struct token *from = ++c->t;
+    uint32_t first = c->ids.n;
+    c->fault.kind = FAULT_RESTORE;
+    c->fault.duration = 0;
+    take_paths(c, SYM_PLACE, "service or server", visit_restored, &first);
+    c->fault.a = (struct ids){first, c->ids.n - first};
+    note_text(c, from);
+    if (!take_word(c, "to"))
+        complain_expected(c, "'to' and the time of the backup");
+    const struct token *time = c->t;
+    c->fault.amount = take_duration(c, 0);
+    if (c->fault.at >= 0 && c->fault.amount > c->fault.at)
+        complain(c, time, "this backup would be taken after the restore; write an earlier time");
+    if (c->out->sim.n_backups == RESTORES_MAX)
+        complain(c, from - 1, "a case can have at most %u restores", RESTORES_MAX);
+    if (!c->bad)
+        c->fault.backup = (uint8_t)c->out->sim.n_backups++;
+}
+
 static void fault_order(struct compile *c)
 {
     uint32_t first = c->ids.n;

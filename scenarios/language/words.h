@@ -190,6 +190,9 @@
       "all clocks of a machine run fast or slow", "at 5s: clock w1 slews +2s over 10m")                                \
     X("slow", WORDS_FAULTS, 1, fault_slow, "slow SERVICE... by D [for D]", "a service answers late",                   \
       "at 5s: slow ledger by 3s for 10s")                                                                              \
+    X("restore", WORDS_FAULTS, 1, fault_restore, "restore NAME... to TIME",                                            \
+      "a service or a whole server restarts with the data and tokens that it had at that time",                        \
+      "at 5s: restore ledger to 2s")                                                                                   \
     X("timers", WORDS_FAULTS, 1, fault_order, "after NAME resumes: timers first",                                      \
       "after a pause, overdue timers run before waiting messages", "after w1 resumes: timers first")                   \
     X("messages", WORDS_FAULTS, 1, fault_order, "after NAME resumes: messages first",                                  \
