@@ -80,7 +80,7 @@ static void add_seconds(struct text *t, ns at)
 static void add_event(struct text *t, const struct exported *x, uint32_t i)
 {
     const struct record *r = &x->record[i];
-    struct text words = {0}, broken = {0};
+    struct text words = {0}, broken = export_marks(x, i);
     text_u64(t, i);
     add_seconds(t, r->at);
     add_name(t, line_name(x->sim, r->actor));
@@ -92,7 +92,6 @@ static void add_event(struct text *t, const struct exported *x, uint32_t i)
     add_value(t, x, line_field(x->sim, r, ""));
     line_words(&words, x->sim, r);
     add_cell(t, &words);
-    export_marks(&broken, x, i);
     add_cell(t, &broken);
     add_value(t, x, (struct value){(int64_t)r->cause - 1, r->cause > 0 ? TAG_INT : TAG_NONE});
     add_value(t, x, (struct value){r->line, r->line > 0 ? TAG_INT : TAG_NONE});

@@ -7,7 +7,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/lease.h"
+#include "reports/template.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,20 +15,20 @@
 #define EVENTS_MAX 40u
 
 /* As the inside of a double-quoted string; takes over raw. */
-static void quoted(struct text *t, struct text *raw)
+static void quoted(struct text *t, struct text raw)
 {
     text_char(t, '"');
-    for (size_t i = 0; i < raw->n; i++) {
-        if (raw->bytes[i] == '"' || raw->bytes[i] == '\\')
+    for (size_t i = 0; i < raw.n; i++) {
+        if (raw.bytes[i] == '"' || raw.bytes[i] == '\\')
             text_char(t, '\\');
-        if (raw->bytes[i] == '\n')
+        if (raw.bytes[i] == '\n')
             text_char(t, '\\');
-        text_char(t, raw->bytes[i] == '\n' ? 'n' : raw->bytes[i]);
-        if (raw->bytes[i] == '&') /* Graphviz reads HTML entities in labels */
+        text_char(t, raw.bytes[i] == '\n' ? 'n' : raw.bytes[i]);
+        if (raw.bytes[i] == '&') /* Graphviz reads HTML entities in labels */
             text_add(t, "amp;");
     }
     text_char(t, '"');
-    text_done(t, raw);
+    text_done(t, &raw);
 }
 
 /* --- what is drawn ----------------------------------------------------------------------------------------- */
@@ -83,51 +83,25 @@ static void find_drawn(const struct exported *x, uint8_t *drawn)
 
 /* --- nodes and edges --------------------------------------------------------------------------------------- */
 
-static void node_name(struct text *t, uint32_t i)
-{
-    text_char(t, 'e');
-    text_u64(t, i);
-}
-
 static void node(struct text *t, const struct exported *x, uint32_t i)
 {
-    struct text raw = {0};
-    text_add(t, "    ");
-    node_name(t, i);
-    text_add(t, " [label=");
-    text_time(&raw, x->record[i].at);
-    text_char(&raw, '\n');
-    lease_words(&raw, x->r, &x->record[i]);
-    if (export_is_broken(x, i)) {
-        text_char(&raw, '\n');
-        export_marks(&raw, x, i);
-    }
-    quoted(t, &raw);
+    SAY(t, "    e{} \\[label=", i);
+    quoted(t, PHRASE("{:time}\n{}[\n{}]", x->record[i].at, export_words(x, i), export_marks(x, i)));
     text_add(t, export_is_broken(x, i) ? ", color=red, penwidth=2];\n" : "];\n");
 }
 
 /* The chain of a lane, with its name at the beginning. */
 static void lane_chain(struct text *t, const struct exported *x, const uint8_t *drawn, uint32_t lane)
 {
-    struct text name = {0};
     uint32_t last = NONE32;
-    text_add(t, "  lane");
-    text_u64(t, lane);
-    text_add(t, " [shape=plaintext, label=");
-    text_add(&name, export_lane_name(x, lane));
-    quoted(t, &name);
+    SAY(t, "  lane{} \\[shape=plaintext, label=", lane);
+    quoted(t, PHRASE("{}", export_lane_name(x, lane)));
     text_add(t, "];\n");
     for (uint32_t i = 0; i < x->n; i++) {
         if (!drawn[i] || x->lane[i] != lane)
             continue;
         node(t, x, i);
-        text_add(t, last == NONE32 ? "  lane" : "  ");
-        if (last == NONE32)
-            text_u64(t, lane);
-        else
-            node_name(t, last);
-        text_add(t, " -> ");
-        node_name(t, i);
+        SAY(t, "  [?lane{}|e{}] -> e{}", last == NONE32, lane, last, i);
         text_add(t, " [weight=100, penwidth=2, arrowhead=none];\n");
         last = i;
     }
@@ -154,33 +128,24 @@ static uint32_t arrival_of(const struct exported *x, const uint8_t *drawn, uint3
 static void message(struct text *t, const struct exported *x, const uint8_t *drawn, uint32_t event)
 {
     uint32_t arrival = arrival_of(x, drawn, event), sender = arrival == NONE32 ? NONE32 : export_sender(x, arrival);
-    struct text what = {0};
     if (sender == NONE32 || !drawn[sender])
         return;
-    text_add(t, "  ");
-    node_name(t, sender);
-    text_add(t, " -> ");
-    node_name(t, event);
-    text_add(t, " [label=");
-    text_shown(&what, export_what(x, arrival) == NULL ? "" : export_what(x, arrival));
-    quoted(t, &what);
+    SAY(t, "  e{} -> e{} \\[label=", sender, event);
+    quoted(t, PHRASE("{:shown}", export_what(x, arrival)));
     text_add(t, x->record[arrival].verb == V_LOSES ? ", style=dashed];\n" : "];\n");
 }
 
 void export_dot(struct text *t, const struct exported *x)
 {
     uint8_t *drawn = calloc((size_t)x->n + 1, 1);
-    struct text raw = {0}, title = {0};
+    struct text raw = {0};
     if (drawn == NULL) {
         t->failed = true;
         return;
     }
     find_drawn(x, drawn);
     text_add(&raw, "digraph trace {\n  rankdir=LR;\n  node [shape=box, fontsize=10];\n  edge [fontsize=9];\n  label=");
-    text_shown(&title, scenario_title(x->f->scenario));
-    text_add(&title, ", case ");
-    text_shown(&title, x->r->c->name);
-    quoted(&raw, &title);
+    quoted(&raw, PHRASE("{:shown}, case {:shown}", scenario_title(x->f->scenario), x->r->c->name));
     text_add(&raw, ";\n");
     for (uint32_t lane = 0; lane < x->lanes; lane++)
         if (lane_is_drawn(x, drawn, lane))

@@ -11,7 +11,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/lease.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -37,36 +37,30 @@ static bool is_end(const struct text *t, size_t i)
     return word && (i == 0 || !is_letter(t->bytes[i - 1])) && (i + 3 == t->n || !is_letter(t->bytes[i + 3]));
 }
 
-/* Takes over a text, and adds it as the label of an arrow or a note. */
-static void label(struct text *t, struct text *raw)
+/* Takes over a text, and adds it as the label that ends a line. */
+static void label(struct text *t, struct text raw)
 {
     static const char own[] = ";#<>&%\"`{}[]\\$";
-    for (size_t i = 0; i < raw->n; i++) {
-        char c = raw->bytes[i];
-        if (strchr(own, c) == NULL && !is_end(raw, i)) {
-            text_char(t, c);
-            continue;
-        }
-        text_char(t, '#');
-        text_u64(t, (unsigned char)c);
-        text_char(t, ';');
+    for (size_t i = 0; i < raw.n; i++) {
+        if (strchr(own, raw.bytes[i]) == NULL && !is_end(&raw, i))
+            text_char(t, raw.bytes[i]);
+        else
+            SAY(t, "#{};", (unsigned char)raw.bytes[i]);
     }
-    text_done(t, raw);
+    text_char(t, '\n');
+    text_done(t, &raw);
 }
 
 /* "13.005s", and what the record says: its words without the actor's where that is the lane's own name. */
-static void words(struct text *t, const struct exported *x, uint32_t i, uint32_t at)
+static struct text words(const struct exported *x, uint32_t i, uint32_t at)
 {
-    struct text raw = {0}, said = {0};
+    struct text raw = PHRASE("{:time} ", x->record[at].at), said = export_words(x, i);
     const char *lane = export_lane_name(x, x->lane[i]);
-    lease_words(&said, x->r, &x->record[i]);
-    text_time(&raw, x->record[at].at);
-    text_char(&raw, ' ');
     size_t skip = strlen(lane);
     bool own = !said.failed && said.n > skip && memcmp(said.bytes, lane, skip) == 0 && said.bytes[skip] == ' ';
     text_bytes(&raw, said.n > 0 ? said.bytes + (own ? skip + 1 : 0) : "", said.n - (own ? skip + 1 : 0));
     text_done(&raw, &said);
-    label(t, &raw);
+    return raw;
 }
 
 /* --- the window ------------------------------------------------------------------------------------------ */
@@ -109,12 +103,6 @@ static struct window find_window(const struct exported *x)
 
 /* --- lines ----------------------------------------------------------------------------------------------- */
 
-static void lane_id(struct text *t, uint32_t lane)
-{
-    text_char(t, 'p');
-    text_u64(t, lane + 1);
-}
-
 static bool is_service(const struct exported *x, uint32_t lane)
 {
     return lane != export_net(x) && x->model->actor_of[x->sim->processes[lane].first_thread].kind != ACTOR_CLIENT;
@@ -124,71 +112,35 @@ static void arrow(struct text *t, const struct exported *x, uint32_t i)
 {
     uint32_t sender = export_sender(x, i), from = x->lane[sender], to = x->lane[i];
     bool lost = x->record[i].verb == V_LOSES;
-    if (lost) {
-        struct value name = line_field(x->sim, &x->record[i], "to");
-        to = x->process_of[name.v] == NONE16 ? to : x->process_of[name.v];
-    }
-    text_add(t, "  ");
-    lane_id(t, from);
-    text_add(t, lost ? (is_service(x, from) ? "--x" : "-x") : is_service(x, from) ? "-->>" : "->>");
-    lane_id(t, to);
-    text_add(t, ": ");
-    if (!export_is_note(x, sender)) {
-        words(t, x, sender, i);
-    } else {
-        struct text raw = {0};
-        text_time(&raw, x->record[i].at);
-        text_char(&raw, ' ');
-        text_shown(&raw, export_what(x, i) == NULL ? "" : export_what(x, i));
-        label(t, &raw);
-    }
-    text_char(t, '\n');
+    if (lost && x->h.names[x->record[i].field[LOSES_TO]].process != NONE16)
+        to = x->h.names[x->record[i].field[LOSES_TO]].process;
+    SAY(t, "  p{}[?--|-][?x|>>]p{}: ", from + 1, is_service(x, from), lost, to + 1);
+    if (export_is_note(x, sender))
+        label(t, PHRASE("{:time} {:shown}", x->record[i].at, export_what(x, i)));
+    else
+        label(t, words(x, sender, i));
 }
 
-static void note_begin(struct text *t, uint32_t lane)
+static void note(struct text *t, uint32_t lane, struct text raw)
 {
-    text_add(t, "  Note over ");
-    lane_id(t, lane);
-    text_add(t, ": ");
+    SAY(t, "  Note over p{}: ", lane + 1);
+    label(t, raw);
 }
 
-static void note(struct text *t, const struct exported *x, uint32_t i)
+static void activation(struct text *t, const struct exported *x, const struct span *lease, const char *word)
 {
-    note_begin(t, x->lane[i]);
-    words(t, x, i, i);
-    text_char(t, '\n');
-}
-
-static void broken(struct text *t, const struct exported *x, uint32_t i)
-{
-    struct text raw = {0};
-    text_time(&raw, x->record[i].at);
-    text_char(&raw, ' ');
-    export_marks(&raw, x, i);
-    note_begin(t, x->lane[i]);
-    label(t, &raw);
-    text_char(t, '\n');
-}
-
-static void activation(struct text *t, const struct exported *x, const struct lease *l, const char *word)
-{
-    if (x->process_of[l->holder] == NONE16)
-        return;
-    text_add(t, "  ");
-    text_add(t, word);
-    text_char(t, ' ');
-    lane_id(t, x->process_of[l->holder]);
-    text_char(t, '\n');
+    if (lease->who != NONE16)
+        SAY(t, "  {} p{}\n", word, x->h.lanes[lease->who].process + 1);
 }
 
 /* Leases that begin or end at a record of the window. Only what was activated is deactivated. */
 static void activations(struct text *t, const struct exported *x, uint32_t i)
 {
-    for (uint32_t k = 0; k < x->n_leases && x->lease[k].first <= i; k++) {
-        if (x->lease[k].first == i)
-            activation(t, x, &x->lease[k], "activate");
-        if (x->lease[k].last == i)
-            activation(t, x, &x->lease[k], "deactivate");
+    for (uint32_t k = 0; k < x->leases.n && x->leases.row[k]->first <= i + 1; k++) {
+        if (x->leases.row[k]->first == i + 1)
+            activation(t, x, x->leases.row[k], "activate");
+        if (x->leases.row[k]->last == i + 1)
+            activation(t, x, x->leases.row[k], "deactivate");
     }
 }
 
@@ -213,11 +165,11 @@ static void tell(struct text *t, const struct exported *x, struct window *w, uin
     if (is_message(x, i))
         arrow(t, x, i);
     else if (!export_is_note(x, i) && !x->sends[i])
-        note(t, x, i);
+        note(t, x->lane[i], words(x, i, i));
     if (!opens)
         closures(t, w, verb);
     if (export_is_broken(x, i))
-        broken(t, x, i);
+        note(t, x->lane[i], PHRASE("{:time} {}", x->record[i].at, export_marks(x, i)));
     activations(t, x, i);
 }
 
@@ -227,28 +179,9 @@ static void participants(struct text *t, const struct exported *x)
         bool seen = lane != export_net(x);
         for (uint32_t i = 0; i < x->n && !seen; i++)
             seen = x->lane[i] == lane;
-        if (!seen)
-            continue;
-        text_add(t, "  participant ");
-        lane_id(t, lane);
-        text_add(t, " as ");
-        text_add(t, export_lane_name(x, lane));
-        text_char(t, '\n');
+        if (seen)
+            SAY(t, "  participant p{} as {}\n", lane + 1, export_lane_name(x, lane));
     }
-}
-
-static void window_note(struct text *t, const struct window *w)
-{
-    struct text raw = {0};
-    text_add(&raw, "messages ");
-    text_u64(&raw, w->from);
-    text_add(&raw, " to ");
-    text_u64(&raw, w->to);
-    text_add(&raw, " of ");
-    text_u64(&raw, w->messages);
-    note_begin(t, 0);
-    label(t, &raw);
-    text_char(t, '\n');
 }
 
 /* What holds already where the window begins. */
@@ -261,25 +194,20 @@ static void begin_window(struct text *t, const struct exported *x, struct window
     }
     if (w->closed > 0)
         text_add(t, "  rect rgba(122, 79, 163, 0.1)\n");
-    for (uint32_t k = 0; k < x->n_leases; k++)
-        if (x->lease[k].first < w->first && x->lease[k].last >= w->first)
-            activation(t, x, &x->lease[k], "activate");
+    for (uint32_t k = 0; k < x->leases.n; k++)
+        if (x->leases.row[k]->first <= w->first &&
+            (span_is_open(x->leases.row[k]) || x->leases.row[k]->last > w->first))
+            activation(t, x, x->leases.row[k], "activate");
 }
 
 void export_mermaid(struct text *t, const struct exported *x)
 {
     struct window w = find_window(x);
-    struct text raw = {0}, title = {0};
-    text_add(&raw, "sequenceDiagram\n");
-    text_shown(&title, scenario_title(x->f->scenario));
-    text_add(&title, ", case ");
-    text_shown(&title, x->r->c->name);
-    text_add(&raw, "  title ");
-    label(&raw, &title);
-    text_char(&raw, '\n');
+    struct text raw = PHRASE("sequenceDiagram\n  title ");
+    label(&raw, PHRASE("{:shown}, case {:shown}", scenario_title(x->f->scenario), x->r->c->name));
     participants(&raw, x);
     if (w.from > 1 || w.to < w.messages)
-        window_note(&raw, &w);
+        note(&raw, 0, PHRASE("messages {} to {} of {}", w.from, w.to, w.messages));
     begin_window(&raw, x, &w);
     for (uint32_t i = w.first; i < w.end; i++)
         tell(&raw, x, &w, i);

@@ -11,10 +11,13 @@
  */
 #include "reports/export.h"
 
-#include "reports/lease.h"
+#include "reports/json.h"
+#include "reports/line.h"
+#include "reports/verdict.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 struct entry {
     ns at;
@@ -31,10 +34,9 @@ struct stop {
 struct sheet {
     const struct exported *x;
     struct text body; /* entries, one behind the other */
-    struct entry *entry;
-    size_t n, room;
-    struct stop *stop;
-    size_t stops, stop_room;
+    struct arena arena;
+    LIST(struct entry) entries;
+    LIST(struct stop) stops;
 };
 
 /* --- entries ----------------------------------------------------------------------------------------- */
@@ -48,34 +50,13 @@ static void time_of(struct text *t, const char *key, ns at)
         text_char(t, (char)('0' + at % 1000 / place % 10));
 }
 
-static bool room_for_entry(struct sheet *s)
-{
-    if (s->n < s->room)
-        return true;
-    size_t room = s->room == 0 ? 64 : 2 * s->room;
-    struct entry *more = realloc(s->entry, room * sizeof *more);
-    if (more == NULL) {
-        s->body.failed = true;
-        return false;
-    }
-    s->entry = more;
-    s->room = room;
-    return true;
-}
-
 /* Begins an entry of this phase ("X", "i") on a lane; more keys may follow, and done() ends it. */
 static struct text *begin(struct sheet *s, const char *phase, uint32_t lane, ns at)
 {
     struct text *t = &s->body;
-    if (room_for_entry(s))
-        s->entry[s->n++] = (struct entry){at, t->n, 0};
+    *LIST_ADD(&s->arena, &s->entries) = (struct entry){at, t->n, 0};
     text_char(t, '{');
-    text_key(t, "ph");
-    text_json(t, phase);
-    text_key(t, "pid");
-    text_u64(t, 1);
-    text_key(t, "tid");
-    text_u64(t, lane + 1);
+    JSON_FIELDS(t, "ph", phase, "pid", 1, "tid", lane + 1);
     time_of(t, "ts", at);
     return t;
 }
@@ -83,289 +64,160 @@ static struct text *begin(struct sheet *s, const char *phase, uint32_t lane, ns 
 static void done(struct sheet *s)
 {
     text_char(&s->body, '}');
-    if (!s->body.failed)
-        s->entry[s->n - 1].n = s->body.n - s->entry[s->n - 1].from;
+    if (s->arena.failed)
+        return;
+    struct entry *last = &s->entries.row[s->entries.n - 1];
+    last->n = s->body.n - last->from;
 }
 
-static void words_key(struct text *t, const char *key, const struct exported *x, uint32_t record)
+static void hex_id(struct text *t, const char *key, uint32_t id)
 {
-    struct text words = {0};
-    lease_words(&words, x->r, &x->record[record]);
-    text_key(t, key);
-    text_json_bytes(t, words.n > 0 ? words.bytes : "", words.n);
-    text_done(t, &words);
+    char hex[sizeof "0xffffffff"];
+    (void)snprintf(hex, sizeof hex, "0x%" PRIx32, id);
+    JSON_FIELDS(t, key, hex);
 }
 
-static void name_key(struct text *t, const char *a, const char *b)
-{
-    struct text name = {0};
-    text_add(&name, a);
-    text_add(&name, b);
-    text_key(t, "name");
-    text_json_bytes(t, name.n > 0 ? name.bytes : "", name.n);
-    text_done(t, &name);
-}
-
-static void category(struct text *t, const char *name)
-{
-    text_key(t, "cat");
-    text_json(t, name);
-}
-
-static void hex_id(struct text *t, const char *key, const char *prefix, uint64_t id)
-{
-    static const char digit[] = "0123456789abcdef";
-    int shift = 60;
-    text_key(t, key);
-    text_char(t, '"');
-    text_add(t, prefix);
-    while (shift > 0 && id >> shift == 0)
-        shift -= 4;
-    for (; shift >= 0; shift -= 4)
-        text_char(t, digit[id >> shift & 15]);
-    text_char(t, '"');
-}
-
-/* --- what stands still --------------------------------------------------------------------------------- */
+/* --- what stands still ------------------------------------------------------------------------------- */
 
 /* Into its place by `from`, behind those of the same time. */
 static void add_stop(struct sheet *s, struct stop stop)
 {
-    if (s->stops == s->stop_room) {
-        size_t room = s->stop_room == 0 ? 64 : 2 * s->stop_room;
-        struct stop *more = realloc(s->stop, room * sizeof *more);
-        if (more == NULL) {
-            s->body.failed = true;
-            return;
-        }
-        s->stop = more;
-        s->stop_room = room;
-    }
-    size_t i = s->stops++;
-    for (; i > 0 && s->stop[i - 1].from > stop.from; i--)
-        s->stop[i] = s->stop[i - 1];
-    s->stop[i] = stop;
+    struct stop *place = LIST_ADD(&s->arena, &s->stops);
+    for (; !s->arena.failed && place > s->stops.row && place[-1].from > stop.from; place--)
+        *place = place[-1];
+    *place = stop;
 }
 
-/* The end of what stops at record i: by its duration, by a crash of its process, or by the end of the run. A crash
- * itself ends by its restart. */
-static ns stop_end(const struct exported *x, uint32_t i, uint32_t lane)
+/* A stop ends no later than the slices that are open on its lane. The rest of it becomes a later stop. */
+static void put_stop(struct sheet *s, uint32_t i)
 {
-    const struct record *r = &x->record[i];
-    struct value lasts = line_field(x->sim, r, "for");
-    ns end = lasts.tag == TAG_NS && lasts.v < x->r->end_ns - r->at ? r->at + lasts.v : x->r->end_ns;
-    for (uint32_t k = i + 1; r->verb == V_PAUSES && k < x->n && x->record[k].at < end; k++)
-        if (x->record[k].verb == V_CRASHES && x->lane[k] == lane)
-            return x->record[k].at;
-    return end < r->at ? r->at : end;
-}
-
-static void stops_of(struct sheet *s, uint32_t i)
-{
-    const struct exported *x = s->x;
-    const struct sim_plan *sim = x->sim;
-    uint32_t lane = x->lane[i];
-    bool all = x->record[i].verb == V_SUSPENDS; /* every process of the machine */
-    for (uint32_t p = 0; p < sim->n_processes; p++)
-        if (p == lane || (all && sim->processes[p].machine == sim->processes[lane].machine))
-            add_stop(s, (struct stop){x->record[i].at, stop_end(x, i, p), p, i});
-}
-
-static void put_stop(struct sheet *s, const struct stop *stop)
-{
-    struct text *t = begin(s, "X", stop->lane, stop->from);
-    time_of(t, "dur", stop->to - stop->from);
-    category(t, "stop");
-    words_key(t, "name", s->x, stop->record);
+    struct stop stop = s->stops.row[i], rest = stop;
+    for (const struct stop *outer = s->stops.row; outer < s->stops.row + i; outer++)
+        if (outer->lane == stop.lane && outer->to > stop.from && outer->to < stop.to)
+            stop.to = outer->to;
+    s->stops.row[i].to = rest.from = stop.to;
+    if (rest.from < rest.to)
+        add_stop(s, rest);
+    struct text *t = begin(s, "X", stop.lane, stop.from);
+    time_of(t, "dur", stop.to - stop.from);
+    JSON_FIELDS(t, "cat", "stop", "name", export_words(s->x, stop.record));
     done(s);
 }
 
-/* The latest slice that is open on its lane when a stop begins, NULL: none. Those before i are whole. */
-static const struct stop *inner(const struct sheet *s, size_t i)
-{
-    const struct stop *found = NULL;
-    for (size_t k = 0; k < i; k++)
-        if (s->stop[k].lane == s->stop[i].lane && s->stop[k].to > s->stop[i].from)
-            found = found == NULL || s->stop[k].to <= found->to ? &s->stop[k] : found;
-    return found;
-}
-
-/* In order of their beginnings; what would reach out of an earlier one goes on as a slice of its own. */
 static void put_stops(struct sheet *s)
 {
-    for (uint32_t i = 0; i < s->x->n; i++) {
-        uint16_t verb = s->x->record[i].verb;
-        if (verb == V_PAUSES || verb == V_SUSPENDS || verb == V_CRASHES)
-            stops_of(s, i);
-    }
-    for (size_t i = 0; i < s->stops; i++) { /* each cut leaves a later beginning: it ends */
-        const struct stop *outer = inner(s, i);
-        if (outer != NULL && outer->to < s->stop[i].to) {
-            struct stop rest = s->stop[i];
-            rest.from = s->stop[i].to = outer->to;
-            add_stop(s, rest);
+    const struct history *h = &s->x->h;
+    for (const struct span *span = h->spans; span != NULL; span = span->next)
+        if (span->kind == SPAN_PAUSED || span->kind == SPAN_SUSPENDED || span->kind == SPAN_DOWN)
+            add_stop(s, (struct stop){span->from, span->to, h->lanes[span->lane].process, span->first - 1});
+    for (uint32_t i = 0; i < s->stops.n; i++)
+        put_stop(s, i);
+}
+
+/* --- leases and beliefs ------------------------------------------------------------------------------ */
+
+static name_id granted(const struct record *grant)
+{
+    return grant->tag[GRANTS_OF] == TAG_NONE ? grant->actor : field_name(grant, GRANTS_OF);
+}
+
+static void put_span(struct sheet *s, const struct span *span, uint32_t id)
+{
+    const struct exported *x = s->x;
+    const struct record *r = history_record(&x->h, span->first);
+    bool lease = span->kind == SPAN_LEASE;
+    for (int end = 0; end < 2; end++) {
+        struct text *t = begin(s, end ? "e" : "b", x->lane[span->first - 1], end ? span->to : span->from);
+        JSON_FIELDS(t, "cat", lease ? "lease" : "belief");
+        hex_id(t, "id", id);
+        JSON_FIELDS(t, "name",
+                    PHRASE("{:name}[ token {}] of {:name}", x->sim, lease ? granted(r) : r->object, span->token,
+                           lease ? r->object : r->actor));
+        if (lease && !end) {
+            json_open(t, "args", '{');
+            JSON_FIELDS(t, "token", r->field[GRANTS_TOKEN]);
+            text_char(t, '}');
         }
-        put_stop(s, &s->stop[i]);
-    }
-}
-
-/* --- messages ------------------------------------------------------------------------------------------ */
-
-static void put_end(struct sheet *s, uint32_t arrival, uint32_t record, bool out)
-{
-    const char *what = export_what(s->x, arrival);
-    struct text *t = begin(s, "X", s->x->lane[record], s->x->record[record].at);
-    time_of(t, "dur", 1);
-    category(t, "message");
-    name_key(t, out ? "send " : "receive ", what == NULL ? "" : what);
-    hex_id(t, "bind_id", "0x", arrival + UINT64_C(1));
-    text_add(t, out ? ",\"flow_out\":true" : ",\"flow_in\":true");
-    text_add(t, ",\"args\":{");
-    words_key(t, "record", s->x, record);
-    text_char(t, '}');
-    done(s);
-}
-
-static void put_message(struct sheet *s, uint32_t i)
-{
-    uint32_t sender = export_sender(s->x, i);
-    if (sender == NONE32)
-        return;
-    put_end(s, i, sender, true);
-    put_end(s, i, i, false);
-}
-
-static void put_instant(struct sheet *s, uint32_t i)
-{
-    struct text *t = begin(s, "i", s->x->lane[i], s->x->record[i].at);
-    text_add(t, ",\"s\":\"t\"");
-    category(t, "record");
-    words_key(t, "name", s->x, i);
-    done(s);
-}
-
-/* --- leases and beliefs ---------------------------------------------------------------------------------- */
-
-/* "leader token 1 of w1" */
-static void span_name(struct text *t, const struct exported *x, name_id what, struct value token, name_id who)
-{
-    struct text name = {0};
-    text_shown(&name, what == NONE16 ? "lease" : line_name(x->sim, what));
-    if (token.tag != TAG_NONE) {
-        text_add(&name, " token ");
-        line_value(&name, x->sim, token);
-    }
-    text_add(&name, " of ");
-    text_shown(&name, line_name(x->sim, who));
-    text_key(t, "name");
-    text_json_bytes(t, name.n > 0 ? name.bytes : "", name.n);
-    text_done(t, &name);
-}
-
-static void put_lease(struct sheet *s, uint32_t k, bool end)
-{
-    const struct exported *x = s->x;
-    const struct lease *l = &x->lease[k];
-    ns at = !end ? x->record[l->first].at : l->last == NONE32 ? x->r->end_ns : x->record[l->last].at;
-    struct text *t = begin(s, end ? "e" : "b", x->lane[l->first], at);
-    category(t, "lease");
-    hex_id(t, "id", "0x", k + UINT64_C(1));
-    span_name(t, x, l->what, line_field(x->sim, &x->record[l->first], "token"), l->holder);
-    if (!end) {
-        text_add(t, ",\"args\":{\"token\":");
-        text_i64(t, l->token);
-        text_char(t, '}');
-    }
-    done(s);
-}
-
-static void put_belief(struct sheet *s, uint32_t first, ns end)
-{
-    const struct exported *x = s->x;
-    const struct record *r = &x->record[first];
-    for (int side = 0; side < 2; side++) {
-        struct text *t = begin(s, side == 0 ? "b" : "e", x->lane[first], side == 0 ? r->at : end);
-        category(t, "belief");
-        hex_id(t, "id", "0x", first + UINT64_C(1));
-        span_name(t, x, r->object, line_field(x->sim, r, "token"), r->actor);
         done(s);
     }
 }
 
-/* A belief lasts until the same node doubts, or believes anew. */
-static void put_beliefs(struct sheet *s, uint32_t i)
+/* --- records ----------------------------------------------------------------------------------------- */
+
+static void put_message_end(struct sheet *s, uint32_t arrival, uint32_t record, bool out)
+{
+    struct text *t = begin(s, "X", s->x->lane[record], s->x->record[record].at);
+    time_of(t, "dur", 1);
+    JSON_FIELDS(t, "cat", "message", "name", PHRASE("[?send|receive] {}", out, export_what(s->x, arrival)));
+    hex_id(t, "bind_id", arrival + 1);
+    text_key_bool(t, out ? "flow_out" : "flow_in", true);
+    json_open(t, "args", '{');
+    JSON_FIELDS(t, "record", export_words(s->x, record));
+    text_char(t, '}');
+    done(s);
+}
+
+static void put_counter(struct sheet *s, const char *title, name_id name, uint32_t i)
+{
+    const struct exported *x = s->x;
+    struct value token = field_value(&x->record[i], FIELD_TOKEN);
+    if (token.tag != TAG_INT)
+        return;
+    struct text *t = begin(s, "C", x->lane[i], x->record[i].at);
+    JSON_FIELDS(t, "name", PHRASE("{} {}", title, line_name(x->sim, name)));
+    json_open(t, "args", '{');
+    JSON_FIELDS(t, "token", token.v);
+    text_char(t, '}');
+    done(s);
+}
+
+static void put_record(struct sheet *s, uint32_t i)
 {
     const struct exported *x = s->x;
     const struct record *r = &x->record[i];
-    for (uint32_t k = i + 1; k < x->n; k++) {
-        const struct record *o = &x->record[k];
-        if ((o->verb == V_DOUBTS || o->verb == V_BELIEVES) && o->actor == r->actor && o->object == r->object) {
-            put_belief(s, i, o->at);
-            return;
-        }
+    if (r->verb == V_RECEIVES && export_sender(x, i) != NONE32) {
+        put_message_end(s, i, export_sender(x, i), true);
+        put_message_end(s, i, i, false);
+    } else if (!export_is_note(x, i) && !x->sends[i]) {
+        JSON_FIELDS(begin(s, "i", x->lane[i], r->at), "s", "t", "cat", "record", "name", export_words(x, i));
+        done(s);
     }
-    put_belief(s, i, x->r->end_ns);
-}
-
-/* --- counters and violations ------------------------------------------------------------------------------ */
-
-static void put_counter(struct sheet *s, const char *a, name_id name, uint32_t i)
-{
-    const struct exported *x = s->x;
-    struct value token = line_field(x->sim, &x->record[i], "token");
-    if (token.tag != TAG_INT || name == NONE16)
-        return;
-    struct text *t = begin(s, "C", x->lane[i], x->record[i].at);
-    name_key(t, a, line_name(x->sim, name));
-    text_add(t, ",\"args\":{\"token\":");
-    text_i64(t, token.v);
-    text_char(t, '}');
-    done(s);
+    if (r->verb == V_GRANTS)
+        put_counter(s, "token of", granted(r), i);
+    if (r->verb == V_COMMITS || r->verb == V_REMOVES || r->verb == V_RAISES)
+        put_counter(s, "token at", r->actor, i);
 }
 
 static void put_violation(struct sheet *s, uint32_t k)
 {
     const struct violation *v = &s->x->r->violation[k];
-    struct text sentence = {0};
+    const char *rule = invariant_table[v->invariant].name;
+    struct text sentence = PHRASE("{}: ", rule);
+    verdict_sentence(&sentence, s->x->r, v);
     struct text *t = begin(s, "i", s->x->lane[v->record - 1], v->at);
-    text_add(t, ",\"s\":\"g\"");
-    category(t, "violation");
-    name_key(t, s->x->r->role[k] == ROLE_WARNING ? "sign " : "VIOLATION ", invariant_table[v->invariant].name);
-    export_sentence(&sentence, s->x, v);
-    text_add(t, ",\"args\":{\"text\":");
-    text_json_bytes(t, sentence.n > 0 ? sentence.bytes : "", sentence.n);
-    text_done(t, &sentence);
+    JSON_FIELDS(t, "s", "g", "cat", "violation", "name",
+                PHRASE("[?sign|VIOLATION] {}", s->x->r->role[k] == ROLE_WARNING, rule));
+    json_open(t, "args", '{');
+    JSON_FIELDS(t, "text", sentence);
     text_char(t, '}');
     done(s);
 }
 
-/* --- the whole -------------------------------------------------------------------------------------------- */
-
-static void put_record(struct sheet *s, uint32_t i)
-{
-    const struct record *r = &s->x->record[i];
-    if (r->verb == V_RECEIVES)
-        put_message(s, i);
-    else if (r->verb == V_BELIEVES)
-        put_beliefs(s, i);
-    else if (!export_is_note(s->x, i) && !s->x->sends[i])
-        put_instant(s, i);
-    if (r->verb == V_GRANTS)
-        put_counter(s, "token of ", export_resource(s->x, r), i);
-    if (r->verb == V_COMMITS || r->verb == V_REMOVES || r->verb == V_RAISES)
-        put_counter(s, "token at ", r->actor, i);
-}
+/* --- the whole --------------------------------------------------------------------------------------- */
 
 static void put_all(struct sheet *s)
 {
     const struct exported *x = s->x;
+    const struct span *span = x->h.spans;
     put_stops(s);
-    for (uint32_t k = 0; k < x->n_leases; k++) {
-        put_lease(s, k, false);
-        put_lease(s, k, true);
-    }
-    for (uint32_t i = 0; i < x->n; i++)
+    for (uint32_t k = 0; k < x->leases.n; k++)
+        put_span(s, x->leases.row[k], k + 1);
+    for (uint32_t i = 0; i < x->n; i++) {
+        for (; span != NULL && span->first <= i + 1; span = span->next)
+            if (span->kind == SPAN_BELIEVES)
+                put_span(s, span, span->first);
         put_record(s, i);
+    }
     for (uint32_t k = 0; k < x->r->n_violations; k++)
         put_violation(s, k);
 }
@@ -381,18 +233,13 @@ static void head(struct text *t, const struct exported *x)
 {
     text_add(t, "{\"displayTimeUnit\":\"ns\",\"traceEvents\":[\n");
     text_add(t, "{\"ph\":\"M\",\"pid\":1,\"name\":\"process_name\",\"args\":{");
-    struct text name = {0};
-    text_add(&name, scenario_title(x->f->scenario));
-    text_add(&name, ", case ");
-    text_add(&name, x->r->c->name);
-    name_key(t, text_c(&name), "");
-    text_done(t, &name);
+    JSON_FIELDS(t, "name", PHRASE("{}, case {}", scenario_title(x->f->scenario), x->r->c->name));
     text_add(t, "}}");
     for (uint32_t i = 0; i < x->lanes; i++) {
         text_add(t, ",\n{\"ph\":\"M\",\"pid\":1,\"tid\":");
         text_u64(t, i + 1);
         text_add(t, ",\"name\":\"thread_name\",\"args\":{");
-        name_key(t, export_lane_name(x, i), "");
+        JSON_FIELDS(t, "name", export_lane_name(x, i));
         text_add(t, "}},\n{\"ph\":\"M\",\"pid\":1,\"tid\":");
         text_u64(t, i + 1);
         text_add(t, ",\"name\":\"thread_sort_index\",\"args\":{\"sort_index\":");
@@ -406,16 +253,16 @@ void export_perfetto(struct text *t, const struct exported *x)
     struct sheet s = {.x = x};
     struct text raw = {0};
     put_all(&s);
-    if (s.n > 0)
-        qsort(s.entry, s.n, sizeof *s.entry, by_time);
+    s.body.failed |= s.arena.failed;
+    if (s.entries.n > 0)
+        qsort(s.entries.row, s.entries.n, sizeof *s.entries.row, by_time);
     head(&raw, x);
-    for (size_t i = 0; i < s.n && !s.body.failed; i++) {
+    for (size_t i = 0; i < s.entries.n && !s.body.failed; i++) {
         text_add(&raw, ",\n");
-        text_bytes(&raw, s.body.bytes + s.entry[i].from, s.entry[i].n);
+        text_bytes(&raw, s.body.bytes + s.entries.row[i].from, s.entries.row[i].n);
     }
     text_add(&raw, "]}\n");
     text_done(&raw, &s.body);
-    free(s.entry);
-    free(s.stop);
+    arena_free(&s.arena);
     export_json_safe(t, &raw);
 }

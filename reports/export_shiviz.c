@@ -10,7 +10,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/lease.h"
+#include "reports/json.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -56,21 +56,12 @@ static const char *host(const struct exported *x, uint32_t lane)
 
 static void event(struct text *t, const struct exported *x, uint32_t i, const uint32_t *entry)
 {
-    text_add(t, host(x, x->lane[i]));
-    text_char(t, ' ');
-    text_i64(t, x->record[i].at);
-    text_add(t, " {");
-    for (uint32_t lane = 0; lane < x->lanes; lane++) {
-        if (entry[lane] == 0)
-            continue;
-        text_key(t, host(x, lane));
-        text_u64(t, entry[lane]);
-    }
-    text_add(t, "}\n");
-    export_marks(t, x, i); /* first, because ShiViz shows only about 40 characters of an event */
-    text_add(t, export_is_broken(x, i) ? ": " : "");
-    lease_words(t, x->r, &x->record[i]);
-    text_char(t, '\n');
+    SAY(t, "{} {} \\{", host(x, x->lane[i]), x->record[i].at);
+    for (uint32_t lane = 0; lane < x->lanes; lane++)
+        if (entry[lane] != 0)
+            JSON_FIELDS(t, host(x, lane), entry[lane]);
+    /* What broke comes first, because ShiViz shows only about 40 characters of an event. */
+    SAY(t, "\\}\n[{}: ]{}\n", export_marks(x, i), export_words(x, i));
 }
 
 static bool open_vectors(struct vectors *v, const struct exported *x)

@@ -3,7 +3,6 @@
  * The formats word for word, where a person can check them; export_test.sh has the rules of their readers.
  */
 #include "reports/export.h"
-#include "reports/export_clock.h"
 #include "reports/export_run.h"
 #include "reports/line.h"
 #include "reports/trace.h"
@@ -224,16 +223,11 @@ static void check_clocks(struct played_case *p, const char *text)
 {
     struct outcome_file f = {"a.fence", text, strlen(text), p->scenario, 1, false, true, NULL};
     struct exported x;
-    struct export_clocks c;
     CHECK(export_open(&x, &f, p->run));
-    CHECK(export_clocks_open(&c, &x));
-    if (x.n > 0)
-        export_clocks_go(&c, x.n - 1);
     for (uint16_t m = 0; m < x.sim->n_machines; m++)
         for (int kind = 0; kind < CLOCKS; kind++)
-            CHECK_EQ(export_clocks_read(&c, m, (enum clock_kind)kind, p->run->end_ns),
+            CHECK_EQ(history_clock(&x.h, m, (enum clock_kind)kind, p->run->end_ns, x.n),
                      clock_now(p->run->sim, m, (enum clock_kind)kind));
-    export_clocks_close(&c);
     export_close(&x);
 }
 

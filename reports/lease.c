@@ -4,13 +4,15 @@
  */
 #include "reports/lease.h"
 
+#include "scenarios/history.h"
+
 /* The cell with the end of a row's lease; NULL: `of` names no such row. */
 static const struct cell_plan *until_cell(const struct model_plan *p, struct value of)
 {
     for (uint32_t row = 0; row < p->n_rows && of.tag == TAG_NAME; row++) {
         const struct table_plan *table = &p->tables[p->rows[row].table];
         if (p->rows[row].name == of.v && table->until != NONE16)
-            return &p->cells[table->first_cell + (row - table->first_row) * table->columns + table->until];
+            return &p->cells[cell_at(p, row, table->until)];
     }
     return NULL;
 }
@@ -23,8 +25,7 @@ static bool sets(const struct record *r, const struct cell_plan *cell)
 /* The column's values are compared, not true times: the table's clock may have jumped in between. */
 bool lease_shortened(const struct run *run, const struct record *r)
 {
-    const struct sim_plan *plan = &run->c->sim;
-    const struct cell_plan *cell = r->verb == V_EXTENDS ? until_cell(&run->c->model, line_field(plan, r, "of")) : NULL;
+    const struct cell_plan *cell = r->verb == V_EXTENDS ? until_cell(&run->c->model, field_value(r, EXTENDS_OF)) : NULL;
     if (cell == NULL)
         return false;
     uint32_t n;
@@ -33,8 +34,8 @@ bool lease_shortened(const struct run *run, const struct record *r)
         before--;
     while (after < first + n && !sets(after, cell))
         after++;
-    struct value was = sets(before, cell) ? line_field(plan, before, "") : (struct value){cell->v, cell->tag};
-    struct value is = after < first + n ? line_field(plan, after, "") : was;
+    struct value was = sets(before, cell) ? field_value(before, SETS_VALUE) : (struct value){cell->v, cell->tag};
+    struct value is = after < first + n ? field_value(after, SETS_VALUE) : was;
     return was.tag == TAG_NS && is.tag == TAG_NS && is.v < was.v;
 }
 

@@ -169,6 +169,9 @@ bool history_is_quorum(const struct history *h, uint16_t resource);
 /* What a clock reads at a time. Changes after record `number` do not count: a clock can jump within one instant. */
 ns history_clock(const struct history *h, uint16_t machine, enum clock_kind clock, ns at, uint32_t number);
 
+/* Verbs that share a function also share the positions of these fields. history_test.c checks that. */
+enum { FIELD_TOKEN = GRANTS_TOKEN, FIELD_BY = FINISHES_BY };
+
 /* A field by its number. An empty one is 0, so that "no token" equals "no token". */
 static inline struct value field_value(const struct record *r, int field)
 {

@@ -30,7 +30,4 @@ struct span *span_find(const struct history *h, enum span_kind kind, uint32_t ke
 
 static inline uint16_t lane_of(const struct history *h, name_id name) { return history_name(h, name)->lane; }
 
-/* Verbs that share a function also share the positions of these fields. history_test.c checks that. */
-enum { FIELD_TOKEN = GRANTS_TOKEN, FIELD_BY = FINISHES_BY };
-
 #endif
