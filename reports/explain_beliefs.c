@@ -8,11 +8,10 @@
  * when it acted on that.
  */
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "reports/explain_part.h"
 #include "reports/line.h"
+#include "reports/template.h"
 #include "reports/timeline.h"
 
 #define BELIEFS_TOLD 2
@@ -41,72 +40,35 @@ static void mark_lanes(struct believing *b)
 /* The first stretch of a bar, before it broke, in which the service's word is another; false: there is none. */
 static bool first_wrong(const struct believing *b, const struct span *bar, struct interval *wrong)
 {
-    ns from = bar->from;
-    for (uint32_t i = 0; i < bar->truth.n; i++) {
-        const struct interval *truth = &bar->truth.row[i];
-        if (truth->from > from)
-            break;
-        from = truth->to > from ? truth->to : from;
-    }
-    *wrong = (struct interval){from, bar->to};
-    for (uint32_t i = 0; i < bar->truth.n; i++)
-        if (bar->truth.row[i].from > from && bar->truth.row[i].from < wrong->to)
-            wrong->to = bar->truth.row[i].from;
-    return from < wrong->to && from < b->until;
+    uint32_t next = bar->truth.n > 0 && bar->truth.row[0].from == bar->from;
+    wrong->from = next == 0 ? bar->from : bar->truth.row[0].to;
+    wrong->to = next < bar->truth.n ? bar->truth.row[next].from : bar->to;
+    return wrong->from < wrong->to && wrong->from < b->until;
 }
 
 static bool is_belief(const struct span *b) { return b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS; }
 
 /* --- one sentence each -------------------------------------------------------------------------------- */
 
-/* True time, in whole milliseconds: who believes what is no matter of less. */
-static void add_time(struct text *t, ns at) { text_time(t, at / NS_PER_MS * NS_PER_MS); }
+static ns whole_ms(ns at) { return at / NS_PER_MS * NS_PER_MS; }
 
-/* A reading, in milliseconds; that of a wall clock counts from midnight: 12:00:05.003. */
-static void add_reading(struct text *t, enum clock_kind clock, ns reading)
+static struct text *sentence(struct believing *b) { return telling_sentence(b->k, TOLD_BELIEFS, NULL); }
+
+/* What the node's lease clock read. A wall clock counts from midnight: 12:00:05.003. */
+static struct text reading(const struct history *h, const struct span *bar, ns at)
 {
-    int64_t s = reading / NS_PER_S;
+    enum clock_kind clock = (enum clock_kind)h->plan->lease_clock;
+    ns read = history_clock(h, h->lanes[bar->lane].machine, clock, at, h->n_records);
+    if (clock != CLOCK_WALL || read < 0)
+        return PHRASE("{:time}", whole_ms(read));
+    int64_t s = read / NS_PER_S;
     char text[48];
-    if (clock != CLOCK_WALL || reading < 0) {
-        add_time(t, reading);
-        return;
-    }
     (void)snprintf(text, sizeof text, "%02d:%02d:%02d.%03d", (int)(s / 3600 % 24), (int)(s / 60 % 60), (int)(s % 60),
-                   (int)(reading / NS_PER_MS % 1000));
-    text_add(t, text);
+                   (int)(read / NS_PER_MS % 1000));
+    return PHRASE("{}", text);
 }
 
-/* " (239.757s to 249.654s by its boottime clock)"; to < 0: one reading. */
-static void add_clock(struct text *t, const struct believing *b, const struct span *bar, ns from, ns to)
-{
-    static const char *const clock_name[CLOCKS] = {"monotonic", "boottime", "wall"};
-    uint16_t machine = b->line.h.lanes[bar->lane].machine;
-    enum clock_kind clock = (enum clock_kind)b->k->x->c->model.lease_clock;
-    if (machine == NONE16)
-        return;
-    text_add(t, " (");
-    add_reading(t, clock, history_clock(&b->line.h, machine, clock, from, NONE32));
-    if (to >= 0) {
-        text_add(t, " to ");
-        add_reading(t, clock, history_clock(&b->line.h, machine, clock, to, NONE32));
-    }
-    text_add(t, " by its ");
-    text_add(t, clock_name[clock]);
-    text_add(t, " clock)");
-}
-
-static void add_name(struct text *t, const struct believing *b, name_id name)
-{
-    text_shown(t, line_name(&b->k->x->c->sim, name));
-}
-
-static void add_token(struct text *t, const struct believing *b, const struct span *bar)
-{
-    if (bar->token.tag == TAG_NONE)
-        return;
-    text_add(t, " with token ");
-    line_value(t, &b->k->x->c->sim, bar->token);
-}
+static const char *const clock_name[CLOCKS] = {"monotonic", "boottime", "wall"};
 
 /* The first refusal that told the node of its loss while the bar went on; NULL: there was none. */
 static const struct record *ignored_refusal(const struct believing *b, const struct span *bar,
@@ -129,39 +91,23 @@ static const struct record *ignored_refusal(const struct believing *b, const str
 
 static void tell_belief(struct believing *b, const struct span *bar)
 {
+    const struct history *h = &b->line.h;
     struct interval wrong;
-    struct told *row = telling_add(b->k, TOLD_BELIEFS, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    struct text *t = &row->words;
-    add_name(t, b, b->line.h.lanes[bar->lane].name);
-    text_add(t, bar->kind == SPAN_HAS ? " believed that it was the owner of " : " believed that it held ");
-    add_name(t, b, bar->of);
-    add_token(t, b, bar);
-    text_add(t, " from ");
-    add_time(t, bar->from);
-    text_add(t, " to ");
-    add_time(t, bar->to);
-    add_clock(t, b, bar, bar->from, bar->to);
+    struct text *t = sentence(b);
+    SAY(t, "{:name} believed that it [?was the owner of|held] {:name}[ with token {}]", h->plan->sim,
+        h->lanes[bar->lane].name, bar->kind == SPAN_HAS, bar->of, bar->token);
+    SAY(t, " from {:time} to {:time} ({} to {} by its {} clock).", whole_ms(bar->from), whole_ms(bar->to),
+        reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[h->plan->lease_clock]);
     if (!first_wrong(b, bar, &wrong)) {
-        text_add(t, ". The service agreed.");
+        text_add(t, " The service agreed.");
         return;
     }
-    text_add(t, ". The service disagreed from ");
-    add_time(t, wrong.from);
-    text_add(t, wrong.to < bar->to ? " to " : " on.");
-    if (wrong.to < bar->to) {
-        add_time(t, wrong.to);
-        text_char(t, '.');
-    }
+    SAY(t, " The service disagreed from {:time} [?to {:time}|on].", whole_ms(wrong.from), wrong.to < bar->to,
+        whole_ms(wrong.to));
     const struct record *refusal = ignored_refusal(b, bar, &wrong);
-    if (refusal == NULL)
-        return;
-    text_add(t, " The node was told so at ");
-    add_time(t, refusal->at);
-    text_add(t, " (");
-    line_words(t, &b->k->x->c->sim, refusal);
-    text_add(t, "), and ignored that.");
+    if (refusal != NULL)
+        SAY(t, " The node was told so at {:time} ({event}), and ignored that.", h->plan->sim, refusal,
+            whole_ms(refusal->at));
 }
 
 /* Two nodes that believed it at one time, whatever the service said. */
@@ -174,14 +120,7 @@ static void tell_both(struct believing *b)
             if (!is_belief(p) || !is_belief(q) || p->of != q->of || p->lane == q->lane || from >= to ||
                 !b->in_chain[p->lane] || !b->in_chain[q->lane])
                 continue;
-            struct told *row = telling_add(b->k, TOLD_BELIEFS, TOLD_SENTENCE);
-            if (row == NULL)
-                return;
-            text_add(&row->words, "From ");
-            add_time(&row->words, from);
-            text_add(&row->words, " to ");
-            add_time(&row->words, to);
-            text_add(&row->words, " both believed it.");
+            SAY(sentence(b), "From {:time} to {:time} both believed it.", whole_ms(from), whole_ms(to));
             return;
         }
 }
@@ -193,9 +132,9 @@ static ns wrong_since(const struct believing *b, const struct span *bar, ns at)
     ns since = -1;
     for (uint32_t i = 0; i < b->line.n_bars; i++) {
         const struct span *word = &b->line.bars[i];
-        bool held = (word->kind == SPAN_HOLDS || word->kind == SPAN_ATTEMPT) && !word->lapsed;
         bool same = word->token.v == bar->token.v || (row && word->from == since);
-        if (held && same && word->who == bar->lane && word->of == bar->of && word->to <= at && word->to > since)
+        if (span_is_grant(word) && same && word->who == bar->lane && word->of == bar->of && word->to <= at &&
+            word->to > since)
             since = word->to;
     }
     return since < 0 ? at : since;
@@ -204,23 +143,13 @@ static ns wrong_since(const struct believing *b, const struct span *bar, ns at)
 /* It acted under a grant that was over, whether or not it still believed in it. */
 static void tell_act(struct believing *b, const struct span *bar, const struct interval *wrong)
 {
-    struct told *row = telling_add(b->k, TOLD_BELIEFS, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    struct text *t = &row->words;
+    const struct history *h = &b->line.h;
     ns since = wrong_since(b, bar, wrong->from);
-    add_name(t, b, b->line.h.lanes[bar->lane].name);
-    text_add(t, " was still working as the holder of ");
-    add_name(t, b, bar->of);
-    add_token(t, b, bar);
-    text_add(t, " at ");
-    add_time(t, bar->to);
-    add_clock(t, b, bar, bar->to, -1);
-    text_add(t, ". That was ");
-    text_duration(t, (bar->to - since) / NS_PER_MS * NS_PER_MS);
-    text_add(t, " after it lost its lease at ");
-    add_time(t, since);
-    text_char(t, '.');
+    struct text *t = sentence(b);
+    SAY(t, "{:name} was still working as the holder of {:name}[ with token {}] at {:time} ({} by its {} clock).",
+        h->plan->sim, h->lanes[bar->lane].name, bar->of, bar->token, whole_ms(bar->to), reading(h, bar, bar->to),
+        clock_name[h->plan->lease_clock]);
+    SAY(t, " That was {:duration} after it lost its lease at {:time}.", whole_ms(bar->to - since), whole_ms(since));
 }
 
 /* The bar of this kind that was wrong for longest before it broke, of those not told so far; n_bars: there is none. */
@@ -274,20 +203,8 @@ static void tell_last_look(struct believing *b)
             look = r;
     if (look == NULL || deed->at - look->at < LATE)
         return;
-    struct told *row = telling_add(b->k, TOLD_BELIEFS, TOLD_SENTENCE);
-    if (row == NULL)
-        return;
-    struct text *t = &row->words;
-    add_name(t, b, deed->actor);
-    text_add(t, " last checked at ");
-    text_time(t, look->at);
-    text_add(t, " (");
-    line_words(t, &b->k->x->c->sim, look);
-    text_add(t, "). It acted on the answer at ");
-    text_time(t, deed->at);
-    text_add(t, ", ");
-    text_duration(t, (deed->at - look->at) / NS_PER_MS * NS_PER_MS);
-    text_add(t, " later.");
+    SAY(sentence(b), "{actor} last checked at {at} ({event}). It acted on the answer at {b.at}, {:duration} later.",
+        b->line.h.plan->sim, look, deed, whole_ms(deed->at - look->at));
 }
 
 /* --- all --------------------------------------------------------------------------------------------------- */
@@ -345,15 +262,13 @@ void tell_beliefs(struct telling *k)
     if (k->x->n_links == 0)
         return;
     timeline_make(&b.line, k->x->run);
-    b.in_chain = calloc(b.line.h.n_lanes + 1, 1);
-    uint8_t *told = calloc(b.line.n_bars + 1, 1);
+    b.in_chain = arena_alloc(&b.line.h.arena, b.line.h.n_lanes);
+    uint8_t *told = arena_alloc(&b.line.h.arena, b.line.n_bars);
     k->failed |= b.line.failed || b.in_chain == NULL || told == NULL;
     if (!k->failed) {
         mark_lanes(&b);
         b.until = broke_at(k->x, b.line.h.records);
         tell_all(&b, told);
     }
-    free(told);
-    free(b.in_chain);
     timeline_free(&b.line);
 }
