@@ -173,17 +173,11 @@ static size_t say_claim(const struct run *r, const struct space *sp, struct culp
 }
 
 /* What its name says is reached there as well. *no_memory: nobody could look. */
-static bool reaches(const struct compiled *c, const struct run *r, uint32_t cell, bool *no_memory)
+static bool reaches(const struct run *r, uint32_t cell, bool *no_memory)
 {
-    uint32_t n = 0;
-    struct situation_reader *reader = situation_reader_new(c);
-    *no_memory = reader == NULL;
-    const struct reached *reached = reader == NULL ? NULL : situations_of_run(reader, r, &n);
-    bool found = false;
-    for (uint32_t i = 0; i < n; i++)
-        found = found || reached[i].cell == cell;
-    situation_reader_free(reader);
-    return found;
+    struct situations reached;
+    *no_memory = !situations_of_run(&reached, r);
+    return !*no_memory && situation_has(&reached.set, cell);
 }
 
 /* The file does what it says: it reads, and its case breaks what was found. *no_memory: it could not be asked. */
@@ -201,7 +195,7 @@ static bool check_file(const char *text, size_t length, struct space *sp, struct
                         (c.node == NONE16 ||
                          strcmp(compiled->sim.names->text[r->violation[i].node], sp->c.sim.names->text[c.node]) == 0));
     if (is_reached(c))
-        good = says_so && reaches(compiled, r, c.invariant - REACHED, no_memory);
+        good = says_so && reaches(r, c.invariant - REACHED, no_memory);
     else
         good = good || (r != NULL && c.invariant >= INVARIANTS && r->n_misses > 0);
     run_free(r);

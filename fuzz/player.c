@@ -252,13 +252,13 @@ static bool judge_broken(struct player *p)
 /* The first wanted situation of the run. */
 static bool judge_reached(struct player *p)
 {
-    uint32_t n;
-    const struct reached *reached = situations_of_run(p->reader, p->run, &n);
-    for (uint32_t i = 0; i < n; i++) {
-        if (!situation_has(&p->reach, reached[i].cell))
+    struct situations reached;
+    p->failed = !situations_of_run(&reached, p->run);
+    for (uint32_t i = 0; i < reached.n && !p->failed; i++) {
+        if (!situation_has(&p->reach, reached.row[i].cell))
             continue;
-        p->culprit = (struct culprit){REACHED + reached[i].cell, NONE16};
-        p->found_at = reached[i].at;
+        p->culprit = (struct culprit){REACHED + reached.row[i].cell, NONE16};
+        p->found_at = reached.row[i].at;
         if (is_news(p, p->culprit))
             return true;
     }
@@ -278,13 +278,12 @@ static struct player *new_player(struct space *sp, uint64_t wanted, const struct
     p->run = reach == NULL ? run_new_brief(&sp->c) : run_new(&sp->c, 0);
     if (reach != NULL) {
         p->reach = *reach;
-        p->reader = situation_reader_new(&sp->c);
+        p->reaching = true;
     }
     p->slots = calloc(ABSTRACT_SLOTS, sizeof *p->slots);
     p->slot_event = calloc(ABSTRACT_SLOTS, sizeof *p->slot_event);
     p->slot_seen = calloc(ABSTRACT_SLOTS, 1);
-    bool reads = reach == NULL || p->reader != NULL;
-    if (p->run != NULL && reads && p->slots != NULL && p->slot_event != NULL && p->slot_seen != NULL)
+    if (p->run != NULL && p->slots != NULL && p->slot_event != NULL && p->slot_seen != NULL)
         return p;
     player_free(p);
     return NULL;
@@ -302,7 +301,6 @@ void player_free(struct player *p)
     if (p == NULL)
         return;
     run_free(p->run);
-    situation_reader_free(p->reader);
     free(p->points);
     free(p->kept);
     free(p->slots);
@@ -331,8 +329,8 @@ static bool judge(struct player *p, bool played)
         return false;
     p->whole = p->run->verdict != VERDICT_ERROR;
     bool fails = p->run->end == END_FAILED || p->run->end == END_FULL;
-    p->found = (p->reader != NULL ? judge_reached(p) : judge_broken(p)) && !(fails && p->found_at >= p->run->end_ns);
-    return true;
+    p->found = (p->reaching ? judge_reached(p) : judge_broken(p)) && !(fails && p->found_at >= p->run->end_ns);
+    return !p->failed;
 }
 
 static bool listens(const struct player *p) { return p->note_states || p->keep_at > 0; }

@@ -105,7 +105,7 @@ struct player {
      * from then on the schedule does nothing */
     uint32_t from_event;
     /* within one run */
-    struct situation_reader *reader; /* NULL: no situation is looked for */
+    bool reaching; /* it looks for situations */
     const struct schedule *schedule;
     uint64_t mask;
     bool failed; /* no memory */

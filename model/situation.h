@@ -10,7 +10,7 @@
  *     messages   what they are: an ask, a grant, a write, ... A closed link strikes what it loses or holds
  *     clocks     whether a lease stands on them, and whose
  *
- * Which cells a run reached is read from its trace, and from the plan what names stand for: situation_watch.c. Some
+ * scenarios/situations.c reads from the history of a run which cells it reached. Some
  * cells no run can reach, by how things are made; situation_never() has the reason, and a test attacks it.
  */
 #ifndef FENCEPOST_MODEL_SITUATION_H
@@ -165,15 +165,5 @@ static inline void situation_add(struct situation_set *s, uint32_t cell)
 {
     s->word[cell / 64] |= UINT64_C(1) << cell % 64;
 }
-
-/* --- reading a trace ------------------------------------------------------------------------- */
-
-/* What is remembered of a trace while it is read. It lies in a block of its caller's. */
-struct situations;
-size_t situations_bytes(const struct model_plan *p);
-/* Nothing has happened yet. memory: situations_bytes() of it, aligned for a uint64_t; the plan outlives it. */
-struct situations *situations_begin(const struct model_plan *p, void *memory);
-/* The next record, with notes (SIM_NOTES), number 1 + its index. Adds to *hit what it is a fault upon. */
-void situations_take(struct situations *w, const struct record *r, uint32_t number, struct situation_set *hit);
 
 #endif

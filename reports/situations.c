@@ -65,17 +65,14 @@ static void take(struct situation_table *t, const struct run *r, const struct re
 
 void situation_table_case(struct situation_table *t, const struct run *r)
 {
-    struct situation_reader *reader = t->n_files == 0 ? NULL : situation_reader_new(r->c);
-    uint32_t n = 0;
-    if (reader == NULL) {
+    struct situations reached;
+    if (t->n_files == 0 || !situations_of_run(&reached, r)) {
         t->failed = true;
         return;
     }
-    const struct reached *reached = situations_of_run(reader, r, &n);
-    for (uint32_t i = 0; i < n; i++)
-        take(t, r, &reached[i]);
+    for (uint32_t i = 0; i < reached.n; i++)
+        take(t, r, &reached.row[i]);
     t->cases++;
-    situation_reader_free(reader);
 }
 
 /* --- counts ------------------------------------------------------------------------------------------------ */

@@ -112,8 +112,8 @@ static void stopped(struct messages *k, const struct record *r, uint32_t number,
     struct flight f = {.at = r->at,
                        .b = number,
                        .from = history_name(k->h, r->object)->lane,
-                       .to = history_name(k->h, field_name(r, LOSES_TO))->lane,
-                       .what = field_name(r, LOSES_WHAT),
+                       .to = history_name(k->h, field_name(r, FIELD_TO))->lane,
+                       .what = field_name(r, FIELD_WHAT),
                        .fate = (uint16_t)fate};
     if (f.from == NONE16 || f.to == NONE16)
         return;

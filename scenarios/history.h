@@ -144,6 +144,8 @@ void history_free(struct history *h);
 bool history_start(struct history *h, const struct run *r);
 bool history_step(struct history *h);
 
+/* An open span; NULL: there is none. */
+struct span *span_find(const struct history *h, enum span_kind kind, uint32_t key, name_id of);
 /* The body may end the span. */
 #define FOR_OPEN(s, h, kind) for (struct span *s = (h)->open[kind]; s != NULL; s = s->next_open) /* NOLINT */
 
@@ -170,7 +172,7 @@ bool history_is_quorum(const struct history *h, uint16_t resource);
 ns history_clock(const struct history *h, uint16_t machine, enum clock_kind clock, ns at, uint32_t number);
 
 /* Verbs that share a function also share the positions of these fields. history_test.c checks that. */
-enum { FIELD_TOKEN = GRANTS_TOKEN, FIELD_BY = FINISHES_BY };
+enum { FIELD_TOKEN = GRANTS_TOKEN, FIELD_BY = FINISHES_BY, FIELD_TO = LOSES_TO, FIELD_WHAT = LOSES_WHAT };
 
 /* A field by its number. An empty one is 0, so that "no token" equals "no token". */
 static inline struct value field_value(const struct record *r, int field)

@@ -25,8 +25,6 @@ struct span *span_begin(struct history *h, enum span_kind kind, uint16_t lane, u
 void span_end(struct history *h, struct span *s);
 /* Makes s the latest state of a name, and ends the state before it. Returns s. */
 struct span *span_replace(struct history *h, name_id name, struct span *s);
-/* An open span; NULL: there is none. */
-struct span *span_find(const struct history *h, enum span_kind kind, uint32_t key, name_id of);
 
 static inline uint16_t lane_of(const struct history *h, name_id name) { return history_name(h, name)->lane; }
 

@@ -20,11 +20,13 @@ struct reached {
     uint32_t record; /* 1 + its index in the trace */
 };
 
-/* Reads runs of one case, one behind the other. */
-struct situation_reader;
-struct situation_reader *situation_reader_new(const struct compiled *c); /* NULL: no memory. The case outlives it */
-void situation_reader_free(struct situation_reader *k);
-/* The cells that a run reached, in the order in which it did; the run keeps notes (run_new). Good until the next. */
-const struct reached *situations_of_run(struct situation_reader *k, const struct run *r, uint32_t *n);
+struct situations {
+    struct situation_set set;
+    uint32_t n;
+    struct reached row[SITUATION_CELLS]; /* in the order in which the run reached them */
+};
+
+/* The run must keep its notes (run_new). False: no memory. */
+bool situations_of_run(struct situations *out, const struct run *r);
 
 #endif

@@ -15,21 +15,16 @@
 static void reached_by(const char *text, char out[1024])
 {
     char whole[4096];
-    struct situation_set set = {{0}};
-    uint32_t n = 0;
+    struct situations found = {0};
     (void)snprintf(whole, sizeof whole, "fencepost 1\nscenario \"x\"\ncase a holds\n%s", text);
     struct played_case p = played(whole, NULL, 0);
-    struct situation_reader *k = p.run == NULL ? NULL : situation_reader_new(p.compiled);
-    const struct reached *row = k == NULL ? NULL : situations_of_run(k, p.run, &n);
-    for (uint32_t i = 0; i < n; i++)
-        situation_add(&set, row[i].cell);
+    CHECK(p.run != NULL && situations_of_run(&found, p.run));
     out[0] = '\0';
     for (uint32_t i = 0; i < SITUATION_CELLS; i++)
-        if (situation_has(&set, i)) {
+        if (situation_has(&found.set, i)) {
             strcat(out, out[0] == '\0' ? "" : " ");
             strcat(out, situation_is(i) ? situation_name(i) : "none");
         }
-    situation_reader_free(k);
     played_free(&p);
 }
 
@@ -193,16 +188,13 @@ static void collect(const char *path, const struct scenario *s, uint32_t i, void
     struct diags diags = {0};
     struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     struct run *r = c == NULL ? NULL : run_case(c, NULL);
-    struct situation_reader *k = r == NULL ? NULL : situation_reader_new(c);
-    uint32_t n = 0;
-    const struct reached *row = k == NULL ? NULL : situations_of_run(k, r, &n);
-    for (uint32_t m = 0; m < n; m++) {
-        if (!situation_is(row[m].cell) || situation_never(row[m].cell) != NULL)
+    struct situations found = {0};
+    CHECK(r != NULL && situations_of_run(&found, r));
+    for (uint32_t m = 0; m < found.n; m++) {
+        if (!situation_is(found.row[m].cell) || situation_never(found.row[m].cell) != NULL)
             test_failed(path, 0, "case %s reaches what none can", scenario_case_name(s, i));
-        situation_add(all, row[m].cell);
+        situation_add(all, found.row[m].cell);
     }
-    CHECK(k != NULL);
-    situation_reader_free(k);
     run_free(r);
     if (c != NULL)
         compiled_free(c);
