@@ -119,16 +119,16 @@ static void name_actors(struct history *h)
     const struct sim_plan *sim = h->plan->sim;
     for (uint16_t i = 0; i < sim->n_machines; i++)
         h->names[sim->machines[i].name].machine = i;
-    for (uint16_t i = 0; i < h->n_lanes; i++) {
+    for (uint32_t i = 0; i < h->n_lanes; i++) {
         if (h->lanes[i].machine == NONE16)
             continue;
         struct name_ref *n = &h->names[sim->machines[h->lanes[i].machine].name];
-        n->lane = i < n->lane ? i : n->lane;
+        n->lane = i < n->lane ? (uint16_t)i : n->lane;
         n->process = h->lanes[i].process < n->process ? h->lanes[i].process : n->process;
     }
-    for (uint16_t i = 0; i < h->n_lanes; i++) {
+    for (uint32_t i = 0; i < h->n_lanes; i++) {
         struct name_ref *n = &h->names[h->lanes[i].name];
-        n->lane = i;
+        n->lane = (uint16_t)i;
         n->process = h->lanes[i].process;
         if (h->lanes[i].kind <= LANE_VOTER)
             n->resource = h->lanes[i].index;
@@ -180,7 +180,7 @@ bool history_start(struct history *h, const struct run *r)
     history_grants_start(h);
     history_stores_start(h);
     history_faults_start(h);
-    for (uint16_t i = 0; i < h->n_lanes; i++)
+    for (uint32_t i = 0; i < h->n_lanes; i++)
         history_clients_start(h, i);
     return !h->arena.failed;
 }

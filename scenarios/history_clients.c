@@ -84,7 +84,7 @@ static void hears(struct history *h, uint16_t client, const struct record *r)
 
 /* --- programs ---------------------------------------------------------------------------------------- */
 
-void history_clients_start(struct history *h, uint16_t lane)
+void history_clients_start(struct history *h, uint32_t lane)
 {
     for (uint32_t i = 0; i < h->plan->n_clients; i++) {
         name_id thread = h->plan->sim->threads[h->plan->clients[i].thread].name;

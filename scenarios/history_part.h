@@ -11,7 +11,7 @@ void history_grants_start(struct history *h);
 void history_grants(struct history *h, const struct record *r);
 void history_stores_start(struct history *h);
 void history_stores(struct history *h, const struct record *r);
-void history_clients_start(struct history *h, uint16_t lane);
+void history_clients_start(struct history *h, uint32_t lane);
 void history_clients(struct history *h, const struct record *r);
 void history_faults_start(struct history *h);
 void history_faults(struct history *h, const struct record *r);

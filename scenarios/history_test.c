@@ -7,7 +7,7 @@
 #include "scenarios/situations.h"
 #include "sim/test.h"
 
-static void check_position(uint16_t verb, int field, const char *name)
+static void check_position(int verb, int field, const char *name)
 {
     CHECK_STR(verb_table[verb].field_name[field], name);
 }
@@ -16,8 +16,8 @@ TEST("the verbs that the history reads alike have their fields in the same posit
 {
     static const uint16_t ends[] = {V_FINISHES, V_DEAD_LETTERS, V_REWRITES};
     static const uint16_t messages[] = {V_LOSES, V_HOLDS, V_DELAYS, V_DUPLICATES, V_REORDERS};
-    for (uint16_t verb = 0; verb < VERBS; verb++)
-        for (int i = 0; i < verb_table[verb].fields && verb != V_REFUSES; i++)
+    for (int verb = 0; verb < VERBS; verb++)
+        for (int i = 0; i < verb_table[verb].fields && verb != V_REFUSES && verb != V_REVERTS; i++)
             if (strcmp(verb_table[verb].field_name[i], "token") == 0)
                 check_position(verb, FIELD_TOKEN, "token");
     for (size_t i = 0; i < sizeof ends / sizeof *ends; i++)

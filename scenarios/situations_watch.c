@@ -239,7 +239,7 @@ bool watch_start(struct watch *w, const struct run *r)
     w->grants = arena_alloc(&w->h.arena, sizeof *w->grants * p->n_clients * n_resources(p));
     w->calls = arena_alloc(&w->h.arena, p->calls * sizeof *w->calls);
     w->jobs = w->sent = 0;
-    for (uint16_t i = 0; i < n_resources(p); i++)
+    for (uint32_t i = 0; i < n_resources(p); i++)
         if (is_job(p, i) || is_queue_row(p, i))
             w->jobs |= resource_mask(i);
     return !w->h.arena.failed;

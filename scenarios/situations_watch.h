@@ -47,7 +47,7 @@ static inline uint16_t client_lane(const struct history *h, uint32_t client)
     return h->names[h->plan->sim->threads[h->plan->clients[client].thread].name].lane;
 }
 
-static inline uint64_t resource_mask(uint16_t resource) { return resource < 64 ? UINT64_C(1) << resource : 0; }
+static inline uint64_t resource_mask(uint32_t resource) { return resource < 64 ? UINT64_C(1) << resource : 0; }
 
 static inline bool is_asking(const struct watched_thread *t)
 {
