@@ -214,7 +214,7 @@ uint64_t player_verdict(const struct space *sp)
 {
     uint64_t wanted = ALWAYS_WANTED;
     for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (invariant_table[i].kind != INV_SIGN || sp->c.signs >> i & 1)
+        if (rule_of(&sp->c.model, i)->kind != INV_SIGN || sp->c.signs >> i & 1)
             wanted |= UINT64_C(1) << i;
     return wanted;
 }

@@ -379,6 +379,13 @@ struct model_plan {
     name_id why_failed, why_expired, why_operator, why_enqueued; /* of V_RETURNS: "failed", "expired" ... */
 };
 
+/* The name, kind and meaning of a rule that runs of this plan can break. */
+static inline const struct invariant_word *rule_of(const struct model_plan *p, uint32_t rule)
+{
+    ASSERT(p != NULL && rule < INVARIANTS);
+    return &invariant_table[rule];
+}
+
 static inline bool gate_on(const struct model_plan *p, enum gate g) { return !(p->removed >> g & 1); }
 
 /* Behind the last instruction of a client's program: its steps, then its handlers, then the next program. */

@@ -16,8 +16,8 @@ static void add_violation(struct text *t, const struct run *r, const struct viol
 {
     struct text sentence = {0};
     verdict_sentence(&sentence, r, v);
-    JSON_BEGIN(t, "invariant", invariant_table[v->invariant].name);
-    JSON_FIELDS(t, "kind", invariant_kind_name[invariant_table[v->invariant].kind], "node", name(r, v->node));
+    JSON_BEGIN(t, "invariant", rule_of(&r->c->model, v->invariant)->name);
+    JSON_FIELDS(t, "kind", invariant_kind_name[rule_of(&r->c->model, v->invariant)->kind], "node", name(r, v->node));
     text_key(t, "resource");
     line_json_name(t, &r->c->model, v->resource);
     JSON_FIELDS(t, "at_ns", v->at, "text", sentence);
@@ -26,7 +26,7 @@ static void add_violation(struct text *t, const struct run *r, const struct viol
 
 static void add_undecided(struct text *t, const struct run *r, const struct undecided *u)
 {
-    JSON_BEGIN(t, "invariant", invariant_table[u->invariant].name);
+    JSON_BEGIN(t, "invariant", rule_of(&r->c->model, u->invariant)->name);
     text_key(t, "resource");
     line_json_name(t, &r->c->model, u->resource);
     JSON_FIELDS(t, "text", outcome_open_why(u));

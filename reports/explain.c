@@ -96,7 +96,7 @@ struct text *telling_sentence(struct telling *k, enum told_part part, const stru
 static struct text rule_name(const struct explanation *x, uint32_t invariant)
 {
     if (invariant < INVARIANTS)
-        return PHRASE("{}", invariant_table[invariant].name);
+        return PHRASE("{}", rule_of(&x->c->model, invariant)->name);
     return PHRASE("the `always` of line {}", x->c->expectations[invariant - INVARIANTS].line);
 }
 

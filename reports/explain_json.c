@@ -30,7 +30,7 @@ static const char *const window_word[] = {"length", "amount", "rate", "time", "m
 static void key_invariant(struct text *t, const struct explanation *x, uint32_t invariant)
 {
     if (invariant < INVARIANTS)
-        JSON_FIELDS(t, "invariant", invariant_table[invariant].name);
+        JSON_FIELDS(t, "invariant", rule_of(&x->c->model, invariant)->name);
     else if (invariant == NONE32)
         JSON_FIELDS(t, "invariant", JSON_NULL);
     else

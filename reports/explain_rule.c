@@ -24,7 +24,8 @@ static struct text *add(struct telling *k) { return telling_sentence(k, TOLD_RUL
 
 static void tell_violation(struct telling *k, const struct violation *v)
 {
-    SAY(add(k), "The rule {} says: {}.", invariant_table[v->invariant].name, invariant_table[v->invariant].holds_when);
+    SAY(add(k), "The rule {} says: {}.", rule_of(&k->x->c->model, v->invariant)->name,
+        rule_of(&k->x->c->model, v->invariant)->holds_when);
     struct text facts = {0};
     verdict_sentence(&facts, k->x->run, v);
     SAY(add(k), "But {}.", facts);
@@ -38,7 +39,7 @@ static void tell_and_then(struct telling *k)
     for (uint32_t i = 0; i < r->n_violations; i++) {
         if (i == k->x->index || !run_counts(r, i))
             continue;
-        SAY(&list, "[?, ]{} at {:time}", list.n > 0, invariant_table[r->violation[i].invariant].name,
+        SAY(&list, "[?, ]{} at {:time}", list.n > 0, rule_of(&r->c->model, r->violation[i].invariant)->name,
             r->violation[i].at);
     }
     if (list.n > 0)

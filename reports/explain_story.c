@@ -126,38 +126,10 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
 
 /* --- what came of it -------------------------------------------------------------------------------- */
 
-static const char *const result_words[INVARIANTS] = {
-    [INV_NO_STALE_WRITE] = "{resource} accepted a stale write from {node}",
-    [INV_NO_LOST_UPDATE] = "{node} overwrote a change in {resource} that it had not seen",
-    [INV_NO_LOST_ACK] = "a write of {node} was gone, although {resource} had confirmed it",
-    [INV_OWNER_COMPLETES] = "{node} changed the status of job {resource} without a current claim on it",
-    [INV_FINAL_STAYS_FINAL] = "job {resource} was changed, although it had already ended",
-    [INV_NO_LOST_JOB] = "job {resource} was lost: it was not finished, and no worker got it",
-    [INV_EFFECT_ONCE] = "{node} repeated the side effect {effect}",
-    [INV_LINEARIZABLE] = "{node} read a value from {resource} that contradicts the other reads and writes",
-    [INV_SINGLE_GRANT] = "{node} got {resource} while an earlier lease on it was still running",
-    [INV_TOKEN_ORDER] = "{node} got a token for {resource} that was no higher than an earlier one",
-    [INV_ONE_VOTE] = "{resource} backed two candidates where only one was allowed",
-    [INV_ONE_LEADER_PER_TERM] = "{node} was elected in an epoch that already had a leader",
-    [INV_NO_EARLY_REGRANT] = "{node} got {resource} before the previous lease was really over",
-    [INV_OWNER_RELEASES] = "{node} released {resource}, although the current lease was not its own",
-    [INV_SINGLE_CLAIM] = "{node} got job {resource} while another claim on it was still valid",
-    [INV_OWNER_EXTENDS] = "{node} changed the end of a lease on {resource} without a current claim on it",
-    [INV_SINGLE_PRIMARY] = "two primaries of {resource} were confirming writes",
-    [INV_SINGLE_HOLDER] = "{node} and another process both believed that they held {resource}",
-    [INV_SINGLE_ACTOR] = "{node} was still working under an old lease on {resource}, which had been granted again",
-    [INV_NO_ZOMBIE_WRITE] = "{resource} accepted a write from {node}, although a newer token had been granted",
-    [INV_PROGRESS] = "{resource} had been free for too long, although a worker wanted it",
-};
-
 static void add_violation(struct text *t, const struct explanation *x, const struct violation *v)
 {
-    ASSERT(result_words[v->invariant] != NULL);
-    struct text effect = {0};
-    verdict_effect(&effect, &x->c->sim, record_at(x, v->record));
     SAY(t, "At {:time} ", v->at);
-    SAY(t, result_words[v->invariant], NAMED("node", name_words(x, v->node)),
-        NAMED("resource", name_words(x, v->resource)), NAMED("effect", effect));
+    verdict_result(t, &x->c->sim, v, record_at(x, v->record));
 }
 
 static void add_miss(struct text *t, const struct explanation *x, const struct miss *m)

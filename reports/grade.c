@@ -173,7 +173,7 @@ static bool tell_failure(struct text *t, const struct compiled *given, const str
     if (r->verdict == VERDICT_ERROR) {
         outcome_error(t, &l->file, r);
     } else if (broken != NONE32) {
-        SAY(t, "{}: ", invariant_table[r->violation[broken].invariant].name);
+        SAY(t, "{}: ", rule_of(&r->c->model, r->violation[broken].invariant)->name);
         verdict_sentence(t, r, &r->violation[broken]);
     } else if (r->n_misses > 0) {
         page_miss(t, &l->file, r, &r->misses[0]);

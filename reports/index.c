@@ -84,7 +84,7 @@ static void broken(struct index *x, const struct run *r)
     for (uint32_t i = 0; i < r->n_violations; i++) {
         if (r->role[i] > ROLE_UNEXPECTED)
             continue;
-        const char *name = invariant_table[r->violation[i].invariant].name;
+        const char *name = rule_of(&r->c->model, r->violation[i].invariant)->name;
         SAY(&x->verdicts, "{}{}", before, name);
         list_item(&x->words, name);
         before = ", ";

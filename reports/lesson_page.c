@@ -347,7 +347,7 @@ static void put_violations(struct text *t, const struct run *r)
             continue;
         struct text s = {0};
         verdict_sentence(&s, r, &r->violation[i]);
-        SAY(t, "<li>{}: {:html}</li>\n", invariant_table[r->violation[i].invariant].name, &s);
+        SAY(t, "<li>{}: {:html}</li>\n", rule_of(&r->c->model, r->violation[i].invariant)->name, &s);
         text_done(t, &s);
     }
     text_add(t, "</ul>\n");

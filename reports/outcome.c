@@ -116,15 +116,15 @@ uint32_t outcome_headline(const struct run *r)
 
 struct text outcome_violation(const struct run *r, uint32_t i)
 {
-    struct text t = PHRASE("{}: ", invariant_table[r->violation[i].invariant].name);
+    struct text t = PHRASE("{}: ", rule_of(&r->c->model, r->violation[i].invariant)->name);
     verdict_sentence(&t, r, &r->violation[i]);
     return t;
 }
 
 struct text outcome_prediction(const struct compiled *c, const struct expected_violation *e)
 {
-    return PHRASE("{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, invariant_table[e->invariant].name, e->by,
-                  e->from >= 0, e->from, e->to);
+    return PHRASE("{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, rule_of(&c->model, e->invariant)->name,
+                  e->by, e->from >= 0, e->from, e->to);
 }
 
 /* Frees the words. */
@@ -169,7 +169,7 @@ const char *outcome_open_why(const struct undecided *u)
 
 void outcome_open(struct text *t, const struct run *r, const struct undecided *u)
 {
-    SAY(t, "{} {:name}: {}", &r->c->sim, invariant_table[u->invariant].name, u->resource, outcome_open_why(u));
+    SAY(t, "{} {:name}: {}", &r->c->sim, rule_of(&r->c->model, u->invariant)->name, u->resource, outcome_open_why(u));
 }
 
 static void undecided_text(struct text *t, const struct run *r, int indent)

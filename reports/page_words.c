@@ -13,7 +13,7 @@
 
 static void stated(struct text *t, const struct compiled *c, const struct expected_violation *e)
 {
-    SAY(t, "{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, invariant_table[e->invariant].name, e->by,
+    SAY(t, "{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, rule_of(&c->model, e->invariant)->name, e->by,
         e->from >= 0, e->from, e->to);
 }
 
@@ -25,9 +25,9 @@ void page_expects(struct text *t, const struct compiled *c)
         stated(t, c, &c->expected[i]);
     }
     text_add(t, c->to_mend ? " until mended" : "");
-    for (int i = 0; i < INVARIANTS && !c->violates; i++)
+    for (uint32_t i = 0; i < INVARIANTS && !c->violates; i++)
         if (c->signs >> i & 1)
-            SAY(t, " and {}", invariant_table[i].name);
+            SAY(t, " and {}", rule_of(&c->model, i)->name);
 }
 
 static void options_of(const struct model_plan *p, void (*each)(struct text *t, const char *word), struct text *t)

@@ -45,7 +45,7 @@ static void foot(struct text *t, const struct outcome_file *f, const struct run 
     SAY(t, "\nverdict {}", verdict_name[r->verdict]);
     for (uint32_t i = 0, n = 0; r->verdict == VERDICT_VIOLATES && i < r->n_violations; i++)
         if (r->role[i] != ROLE_WARNING)
-            SAY(t, "[? and] {}", n++ > 0, invariant_table[r->violation[i].invariant].name);
+            SAY(t, "[? and] {}", n++ > 0, rule_of(&r->c->model, r->violation[i].invariant)->name);
     if (r->verdict == VERDICT_ERROR) {
         text_add(t, ": ");
         outcome_error(t, f, r);

@@ -146,7 +146,7 @@ static bool names_violation(const struct expected_violation *e, const struct vio
 static enum role role_of(const struct run *r, const struct violation *v, bool named, bool behind)
 {
     const struct compiled *c = r->c;
-    uint32_t kind = invariant_table[v->invariant].kind;
+    uint32_t kind = rule_of(&c->model, v->invariant)->kind;
     if (named)
         return ROLE_EXPECTED;
     for (uint32_t i = 0; i < c->n_expected; i++)
@@ -207,7 +207,7 @@ static bool judge_violations(struct run *r)
 /* Does this violation make the verdict of the run? */
 static bool counts(const struct compiled *c, const struct violation *v)
 {
-    if (invariant_table[v->invariant].kind != INV_SIGN || c->signs >> v->invariant & 1)
+    if (rule_of(&c->model, v->invariant)->kind != INV_SIGN || c->signs >> v->invariant & 1)
         return true;
     for (uint32_t i = 0; i < c->n_expected; i++)
         if (c->expected[i].invariant == v->invariant)
