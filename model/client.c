@@ -531,6 +531,8 @@ void client_turn(struct m *m, uint16_t client, const struct message *msg)
 static void note_answer(struct m *m, uint16_t client, const struct call *c, const struct message *msg)
 {
     bool wrote = msg->tags == ANS_OK && (c->kind == REQ_WRITE || c->kind == REQ_DELETE);
+    if (!wrote && !m->all_answers)
+        return;
     struct value f[V_HEARS_FIELDS] = {[HEARS_VALUE] = value_name(msg->what),
                                       [HEARS_KEY] = wrote ? value_name(m->p->registers[c->reg].name) : value_none(),
                                       [HEARS_VERSION] = wrote ? value_int(msg->arg[REPLY_VERSION]) : value_none()};

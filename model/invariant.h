@@ -172,6 +172,7 @@ struct judge { /* what an invariant function gets */
     const struct rule *digested[INVARIANTS + 1]; /* ends with NULL */
     uint32_t n_ending;
     uint8_t ending[INVARIANTS]; /* the rules that judge the end of a run */
+    hear_fn entry[VERBS];       /* a shortcut: the verb's only listener, or else invariants_on_record() */
     const struct listener *first[VERBS];
     struct listener listeners[LISTENERS_MAX];
 };
@@ -184,12 +185,7 @@ void judge_prepare(const struct model_plan *p, struct judge_name *names);
 /* rule.c: works out who hears what under j->p. */
 void invariants_prepare(struct judge *j);
 uint32_t invariants_own_bytes(const struct model_plan *p);
-
-static inline void invariants_on_record(struct judge *j, const struct record *r, uint32_t number)
-{
-    for (const struct listener *l = j->first[r->verb]; l != NULL; l = l->next)
-        l->hear(j, r, number);
-}
+void invariants_on_record(struct judge *j, const struct record *r, uint32_t number);
 
 /* inv_digest.c: what of their memory is state, at true time `now`, or the sim's, under a renaming or, NULL, none */
 void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);

@@ -86,7 +86,8 @@ static bool hears(struct sim *s, uint16_t verb) { return scratch_of(s)->judge.fi
 
 static void on_record(struct sim *s, const struct record *r, uint32_t index)
 {
-    invariants_on_record(&scratch_of(s)->judge, r, index + 1);
+    struct judge *j = &scratch_of(s)->judge;
+    j->entry[r->verb](j, r, index + 1);
 }
 
 /* --- what follows from the plan alone ------------------------------------------------------- */

@@ -50,11 +50,18 @@ static uint32_t rows_in_order(const struct model_plan *p, const struct rule **ro
     return n + MEMORIES;
 }
 
+void invariants_on_record(struct judge *j, const struct record *r, uint32_t number)
+{
+    for (const struct listener *l = j->first[r->verb]; l != NULL; l = l->next)
+        l->hear(j, r, number);
+}
+
 static void listen_first(struct judge *j, uint32_t slot, uint32_t verb, hear_fn hear)
 {
     ASSERT(slot < LISTENERS_MAX);
     ASSERT(verb < VERBS);
     j->listeners[slot] = (struct listener){hear, j->first[verb]};
+    j->entry[verb] = j->first[verb] == NULL ? hear : invariants_on_record;
     j->first[verb] = &j->listeners[slot];
 }
 

@@ -21,62 +21,50 @@ static struct inv_act *acts(const struct judge *j) { return j->own[INV_SINGLE_AC
 
 static uint32_t act_rows(const struct judge *j) { return n_resources(j->p) * j->p->n_clients; }
 
-static void act_ends(struct judge *j, name_id thread, uint16_t lock)
+static void act_ends(struct judge *j, const struct record *r, uint32_t number)
 {
+    uint16_t lock = judge_lock(j, r->object);
+    struct inv_act *a = acts(j), *end = a + act_rows(j);
+    (void)number;
+    while (a < end && (a->lock != lock + 1 || a->thread != r->actor))
+        a++;
+    if (a < end)
+        a->lock = 0;
+}
+
+static void crashes(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
     for (uint32_t i = 0; i < act_rows(j); i++)
-        if (acts(j)[i].lock == lock + 1 && acts(j)[i].thread == thread)
+        if (acts(j)[i].process == r->actor)
             acts(j)[i].lock = 0;
 }
 
-static void acts_end_in(struct judge *j, name_id process)
+static void act_begins(struct judge *j, const struct record *r, uint32_t number)
 {
-    for (uint32_t i = 0; i < act_rows(j); i++)
-        if (acts(j)[i].process == process)
-            acts(j)[i].lock = 0;
-}
-
-static void act_begins(struct judge *j, const struct record *r, uint16_t lock, uint32_t number)
-{
+    uint16_t lock = judge_lock(j, r->object);
+    ASSERT(lock != NONE16);
     const struct inv_lock *l = &j->m.locks[lock];
     name_id process = (name_id)r->field[ACTS_PROCESS];
-    bool own = l->holder.name == process && l->last_token == record_token(r, ACTS_TOKEN);
-    if (!judge_free(l) && !own)
-        violated(j, INV_SINGLE_ACTOR, r, number, l->record, process, r->object);
-    for (uint32_t i = 0; i < act_rows(j); i++) {
-        struct inv_act *a = &acts(j)[i];
-        if (a->lock)
-            continue;
-        *a = (struct inv_act){
-            record_token(r, ACTS_TOKEN), r->actor, (uint16_t)(lock + 1), process, r->start, number, 0};
-        return;
+    struct inv_act *a = acts(j);
+    while (a->lock != 0) {
+        a++;
+        ASSERT(a < acts(j) + act_rows(j)); /* there is a row for each thread and lock */
     }
-    ASSERT(false && "a row for each thread and lock");
+    *a = (struct inv_act){record_token(r, ACTS_TOKEN), r->actor, (uint16_t)(lock + 1), process, r->start, number, 0};
+    if ((l->holder.name != process || l->last_token != a->token) && !judge_free(l))
+        violated(j, INV_SINGLE_ACTOR, r, number, l->record, process, r->object);
 }
 
-static void others_act(struct judge *j, const struct record *r, uint16_t lock, uint32_t number)
+static void others_act(struct judge *j, const struct record *r, uint32_t number)
 {
+    uint16_t lock = judge_resource(j, r);
     for (uint32_t i = 0; i < act_rows(j); i++) {
         const struct inv_act *a = &acts(j)[i];
         bool own = a->process == r->object && a->token == record_token(r, ACTS_TOKEN);
         if (a->lock == lock + 1 && !own)
             violated(j, INV_SINGLE_ACTOR, r, number, a->record, a->process, judge_resource_name(j, r));
     }
-}
-
-static void check(struct judge *j, const struct record *r, uint32_t number)
-{
-    if (r->verb == V_CRASHES) {
-        acts_end_in(j, r->actor);
-        return;
-    }
-    uint16_t lock = r->verb == V_GRANTS ? judge_resource(j, r) : judge_lock(j, r->object);
-    ASSERT(lock != NONE16);
-    if (r->verb == V_RESTS)
-        act_ends(j, r->actor, lock);
-    else if (r->verb == V_ACTS)
-        act_begins(j, r, lock, number);
-    else
-        others_act(j, r, lock, number);
 }
 
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
@@ -93,7 +81,7 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
 }
 
 const struct rule rule_single_actor = {
-    .hears = HEARS({V_ACTS, check}, {V_RESTS, check}, {V_GRANTS, check}, {V_CRASHES, check}),
+    .hears = HEARS({V_ACTS, act_begins}, {V_RESTS, act_ends}, {V_GRANTS, others_act}, {V_CRASHES, crashes}),
     .bytes = bytes,
     .digest = digest,
     .result = "{node} was still working under an old lease on {resource}, which had been granted again",

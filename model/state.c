@@ -63,6 +63,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.resources = resources;
     m.carry = carry;
     m.asides = s != NULL && sim_makes(s, V_GUARDS);
+    m.all_answers = s != NULL && (sim_lists(s, V_HEARS) || p->n_queues > 0); /* no-lost-job reads their times */
     m.state = take(&room, 1, sizeof *m.state);
     m.locks = take(&room, p->n_locks, sizeof *m.locks);
     m.line = take(&room, (p->n_locks + p->n_queues) * p->n_clients, sizeof *m.line);

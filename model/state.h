@@ -317,11 +317,12 @@ struct m {
     const struct model_plan *p;
     struct model_state *state;
     struct call *calls;
-    uint64_t *flights;  /* beside the world: a bit a call, see calls_look() */
-    uint32_t calls_at;  /* where the calls begin in the model's bytes */
-    uint32_t resources; /* n_resources() of the plan */
-    uint32_t carry;     /* values that go with a call */
-    uint32_t asides;    /* 1: somebody asks for V_GUARDS and V_TAKES */
+    uint64_t *flights;    /* beside the world: a bit a call, see calls_look() */
+    uint32_t calls_at;    /* where the calls begin in the model's bytes */
+    uint32_t resources;   /* n_resources() of the plan */
+    uint32_t carry;       /* values that go with a call */
+    uint16_t all_answers; /* 1: V_HEARS is wanted for every answer, and not just for those of writes */
+    uint16_t asides;      /* 1: somebody asks for V_GUARDS and V_TAKES */
     struct lock_state *locks;
     struct place *line;         /* [lock, then queue][n_clients]: clients in line, first first */
     int64_t *owner_tokens;      /* [lock][n_clients] */

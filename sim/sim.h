@@ -594,6 +594,7 @@ uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t ver
 /* Whether anybody would see a record with this verb: what only such a record needs can be left undone. The same in all
  * runs of a sim. */
 bool sim_makes(const struct sim *s, uint16_t verb);
+bool sim_lists(const struct sim *s, uint16_t verb); /* whether they get a place in the trace */
 uint32_t sim_cause(const struct sim *s);
 void sim_set_cause(struct sim *s, uint32_t cause);
 

@@ -176,6 +176,8 @@ uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t ver
 
 bool sim_makes(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses != USE_NOTE; }
 
+bool sim_lists(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses & USE_LISTED; }
+
 struct value record_field(const struct sim_plan *plan, const struct record *r, const char *name)
 {
     const struct verb *verb = &plan->verbs[r->verb];
