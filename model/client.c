@@ -90,7 +90,7 @@ static const struct handler *find_handler(const struct m *m, struct ids rows, en
     return NULL;
 }
 
-static uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g);
+static inline uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g);
 
 /* The locks and jobs that the thread could act for, and whose lease is over: a bit each. */
 static uint64_t lost_leases(const struct m *m, uint16_t client)
@@ -253,7 +253,7 @@ static bool is_asked(const struct instr *k)
 static bool is_act(const struct instr *k) { return k->op != OP_CHECK && k->op != OP_COMPLETE; }
 
 /* What lease-check has against a step. Who holds nothing has no deadline. */
-static uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g)
+static inline uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g)
 {
     uint16_t machine = thread_machine(m->s, client_thread(m, owner));
     bool late = g->held && clock_passed(m->s, machine, (enum clock_kind)m->p->lease_clock, g->deadline);

@@ -182,8 +182,9 @@ static void note_acts(struct m *m, uint16_t client, uint16_t verb)
     struct client_state *c = &m->clients[client];
     if (!sim_makes(m->s, verb))
         return;
-    for (uint16_t i = 0; i < m->resources; i++) {
-        if (!(c->acting_on >> i & 1))
+    uint16_t i = 0;
+    for (uint64_t left = c->acting_on; left != 0; left >>= 1, i++) {
+        if (!(left & 1))
             continue;
         struct value f[V_ACTS_FIELDS] = {[ACTS_TOKEN] = shown_token(m, i, holding_of(m, c->acting_owner, i)->token),
                                          [ACTS_PROCESS] = value_name(client_node(m, client))};

@@ -296,7 +296,7 @@ void sim_model_use(struct sim *s, uint32_t first, uint32_t last)
     s->world->model_tail = last;
 }
 
-void *sim_model_scratch(struct sim *s) { return s->model_scratch; }
+_Static_assert(offsetof(struct sim, model_scratch) == 0, "sim_model_scratch() reads the first member");
 
 uint16_t thread_machine(const struct sim *s, uint16_t thread) { return machine_of(s, process_of(s, thread)); }
 

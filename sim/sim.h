@@ -541,7 +541,8 @@ void *sim_model_state(struct sim *s); /* plan->model_bytes of the world; it neve
 /* Says that the first and the last so many of them are in use now, together no more than there are: snapshots copy no
  * others. All are, unless the model says less. */
 void sim_model_use(struct sim *s, uint32_t first, uint32_t last);
-void *sim_model_scratch(struct sim *s); /* model->scratch_bytes(); zero at first, in no snapshot */
+/* model->scratch_bytes(); zero at first, in no snapshot. It is inline because every event asks for it. */
+static inline void *sim_model_scratch(struct sim *s) { return *(void **)(void *)s; }
 uint16_t sim_start_count(const struct sim *s, uint16_t process); /* which start it is in, from 1 */
 bool sim_process_up(const struct sim *s, uint16_t process);
 bool sim_thread_runs(const struct sim *s, uint16_t thread); /* up and not stopped */

@@ -121,7 +121,7 @@ static inline void fill_fields(struct record *r, const struct value *fields, uin
 {
     memset(r->tag, TAG_NONE, sizeof r->tag);
     memset(r->field, 0, sizeof r->field);
-    for (uint32_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         r->tag[i] = (uint8_t)fields[i].tag;
         r->field[i] = fields[i].v;
     }

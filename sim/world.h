@@ -190,7 +190,8 @@ struct struck {
 _Static_assert(sizeof(struct struck) == 8, "struct struck has no padding");
 
 struct sim {
-    void *block; /* the allocation that holds all */
+    void *model_scratch; /* first: see sim_model_scratch() */
+    void *block;         /* the allocation that holds all */
     /* the run's block */
     struct world *world;
     struct machine *machines;
@@ -228,7 +229,6 @@ struct sim {
     uint64_t trigger_verbs[2];  /* verbs that some trigger waits for, by verb mod 64 */
     uint64_t trigger_actors[2]; /* and actors */
     void *initial;              /* snapshot of time 0 */
-    void *model_scratch;
     size_t scratch_bytes;
 
     /* this run */
