@@ -60,7 +60,7 @@ static uint64_t hash_fault(const struct menu *m, uint32_t fault, const struct re
     h = hash_step(h, (uint64_t)thread << 48 | (uint64_t)f->losing << 40 | (uint64_t)f->holding << 32 |
                          (uint64_t)f->both_ways << 24 | (uint64_t)f->order << 16);
     h = hash_step(hash_step(h, (uint64_t)f->at), (uint64_t)f->duration);
-    return hash_step(hash_step(h, (uint64_t)f->ppb), f->ordinal);
+    return hash_step(h, f->ordinal);
 }
 
 static int by_value(const void *a, const void *b)

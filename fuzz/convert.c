@@ -233,8 +233,7 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
         return false;
     if (file->kind == FAULT_PARTITION)
         return same_sides(k, file->a, offer->a);
-    if (!same_list(k, file->a, offer->a, fault_hits(file, HITS_MACHINES)) ||
-        (file->amount < 0) != (offer->amount < 0) || (file->ppb < 0) != (offer->ppb < 0))
+    if (!same_list(k, file->a, offer->a, fault_hits(file, HITS_MACHINES)) || (file->amount < 0) != (offer->amount < 0))
         return false;
     return file->kind != FAULT_CUT || (file->both_ways == offer->both_ways && same_list(k, file->b, offer->b, false));
 }
@@ -257,7 +256,7 @@ static uint32_t nearest_offer(const struct pair *k, const struct fault_plan *f, 
         const struct fault_plan *offer = &k->sp->faults[k->sp->own + i];
         if (!alike(k, f, offer) || !space_offers(k->sp, p, i))
             continue;
-        uint64_t d = apart(f->duration, offer->duration) + apart(f->amount, offer->amount) + apart(f->ppb, offer->ppb);
+        uint64_t d = apart(f->duration, offer->duration) + apart(f->amount, offer->amount);
         if (d < *distance) {
             best = k->sp->own + i;
             *distance = d;
@@ -366,7 +365,6 @@ static uint32_t bring(const struct pair *k, const struct fault_plan *f, uint32_t
     struct fault_plan own = nearest != NONE32 ? k->sp->faults[nearest] : *f;
     own.duration = f->duration;
     own.amount = f->amount;
-    own.ppb = f->ppb;
     if (nearest != NONE32)
         return space_own(k->sp, OWN_ROOM - 1 - n, nearest, &own);
     own.at = -1;

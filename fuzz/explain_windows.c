@@ -40,8 +40,8 @@ static void set_value(struct scan *s, int64_t value)
     struct fault_plan *f = &s->fault;
     switch (s->of) {
     case WINDOW_LENGTH: f->duration = value; break;
+    case WINDOW_RATE:
     case WINDOW_AMOUNT: f->amount = f->amount < 0 ? -value : value; break;
-    case WINDOW_RATE: f->ppb = f->ppb < 0 ? -value : value; break;
     case WINDOW_MESSAGE: f->ordinal = (uint32_t)value; break;
     default: f->at = value;
     }
@@ -260,13 +260,13 @@ static void scan(struct explaining *e, struct fault_fact *row, enum window_of of
     struct scan s = {e, row, of, plan->faults[row->fault], NULL, &row->window[of]};
     if (row->trigger != NONE32)
         s.trigger = &plan->triggers[row->trigger];
-    int64_t length = s.fault.duration, amount = size_of(s.fault.amount), rate = size_of(s.fault.ppb);
+    int64_t length = s.fault.duration, amount = size_of(s.fault.amount);
     switch (of) {
     case WINDOW_LENGTH: scan_values(&s, length, reach_of(x, row, length), NS_MAX); break;
     case WINDOW_AMOUNT:
         scan_values(&s, amount, reach_of(x, row, amount), s.fault.kind == FAULT_SLEW ? length / 2 : NS_MAX);
         break;
-    case WINDOW_RATE: scan_values(&s, rate, 2 * rate, PPB_MOST); break;
+    case WINDOW_RATE: scan_values(&s, amount, 2 * amount, PPB_MOST); break;
     case WINDOW_TIME: scan_values(&s, s.fault.at, broke_at(x), NS_MAX); break;
     case WINDOW_MESSAGE: scan_messages(&s); break;
     default: scan_moments(&s, broke_at(x));

@@ -46,7 +46,7 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
     *LIST_ADD(b->arena, &b->faults) = *f;
     *LIST_ADD(b->arena, &b->offers) = (struct offer){
         .kind = f->kind,
-        .at_message = MESSAGE_KINDS >> f->kind & 1,
+        .at_message = fault_hits(f, HITS_MESSAGE),
         .size = size,
         .may = (uint8_t)(b->may_index < 255 ? b->may_index : 255),
         .family = b->family,
@@ -56,10 +56,15 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
     };
 }
 
+static ns most_allowed(const struct build *b)
+{
+    return b->may == NULL || b->may->amount == 0 ? NS_NEVER : b->may->amount;
+}
+
 /* A family: one for each duration up to what the line says. last: one without an end, too. */
 void menu_durations(struct build *b, struct fault_plan f, uint16_t victim, uint16_t peer, bool last)
 {
-    ns up_to = b->may == NULL || b->may->up_to == 0 ? NS_NEVER : b->may->up_to;
+    ns up_to = most_allowed(b);
     uint8_t size = 0;
     ns longest = 0;
     for (uint32_t i = 0; i < b->n_stops && b->stop[i] <= up_to; i++) {
@@ -79,17 +84,9 @@ void menu_durations(struct build *b, struct fault_plan f, uint16_t victim, uint1
 
 /* --- whom a line names --------------------------------------------------------------------------- */
 
-static bool names(const struct build *b, struct ids ids, uint16_t id)
-{
-    for (uint32_t i = 0; i < ids.n; i++)
-        if (b->c->sim.ids[ids.first + i] == id)
-            return true;
-    return false;
-}
-
 bool menu_may_process(const struct build *b, uint16_t process)
 {
-    return b->may == NULL || b->may->all || names(b, b->may->processes, process);
+    return b->may == NULL || b->may->all || ids_hold(&b->c->sim, b->may->a, process);
 }
 
 /* Some process of the machine is named; the first one stands for it. NONE16: none is. */
@@ -123,7 +120,7 @@ static void menu_pause_threads(struct build *b, uint16_t process)
     const struct process_plan *p = &b->c->sim.processes[process];
     for (uint16_t k = 0; k < p->threads; k++) {
         uint16_t thread = (uint16_t)(p->first_thread + k);
-        bool named = b->may == NULL || b->may->all ? p->threads > 1 : names(b, b->may->threads, thread);
+        bool named = b->may == NULL || b->may->all ? p->threads > 1 : ids_hold(&b->c->sim, b->may->b, thread);
         struct fault_plan f = menu_blank(FAULT_PAUSE);
         f.thread = thread;
         f.a = menu_one(b, process);
@@ -164,7 +161,7 @@ static void menu_crash_of(struct build *b, uint16_t process, enum losing losing)
     f.a = menu_process(b, process);
     f.losing = (uint8_t)losing;
     f.duration = b->lease[0] / 5 < NS_PER_S ? round_up(b->lease[0] / 5) : NS_PER_S;
-    if (b->may == NULL || b->may->up_to == 0 || b->may->up_to > f.duration)
+    if (most_allowed(b) > f.duration)
         add_offer(b, &f, 0, process, NONE16);
     menu_durations(b, f, process, NONE16, true);
 }
@@ -191,7 +188,7 @@ static void menu_slow(struct build *b)
     for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
         if (menu_is_client(b, p) || !menu_does_something(b, p) || !menu_may_process(b, p))
             continue;
-        ns up_to = b->may == NULL || b->may->up_to == 0 ? NS_NEVER : b->may->up_to;
+        ns up_to = most_allowed(b);
         for (uint32_t i = 0; i < n; i++) {
             struct fault_plan f = menu_blank(FAULT_SLOW);
             f.a = menu_process(b, p);
@@ -209,7 +206,7 @@ static void menu_slow(struct build *b)
 
 static void menu_amounts(struct build *b, enum fault_kind kind)
 {
-    ns up_to = b->may == NULL || b->may->up_to == 0 ? NS_NEVER : b->may->up_to;
+    ns up_to = most_allowed(b);
     struct fault_plan f = menu_blank(kind);
     ns amounts[DURATIONS_MAX + 1];
     uint32_t n = 0;
@@ -250,7 +247,7 @@ static void menu_reorder(struct build *b) { menu_single(b, FAULT_REORDER); }
 
 static void menu_step(struct build *b)
 {
-    ns up_to = b->may == NULL || b->may->up_to == 0 ? NS_NEVER : b->may->up_to;
+    ns up_to = most_allowed(b);
     ns sizes[MAGNITUDES_MAX];
     uint32_t n = 0;
     for (uint32_t i = 0; i < b->n_stops; i++)
@@ -276,16 +273,16 @@ static void menu_step(struct build *b)
 /* NTP slews by at most 500 ppm: what no line mentions drifts no faster. */
 static void menu_drift(struct build *b)
 {
-    bool said = b->may != NULL && b->may->up_to_ppb > 0;
+    bool said = b->may != NULL && b->may->amount > 0;
     for (uint16_t m = 0; m < b->c->sim.n_machines; m++) {
         uint16_t process = menu_may_machine(b, m);
         for (int sign = 1; process != NONE16 && sign >= -1; sign -= 2) {
-            int64_t most = said ? b->may->up_to_ppb : 500000;
+            int64_t most = said ? b->may->amount : 500000;
             for (uint8_t i = 0; i < (said ? 3 : 1); i++) {
                 struct fault_plan f = menu_blank(FAULT_DRIFT);
                 f.a = menu_one(b, process);
-                f.ppb = sign * (said ? most / (3 - i) / 1000 * 1000 : most);
-                if (f.ppb != 0)
+                f.amount = sign * (said ? most / (3 - i) / 1000 * 1000 : most);
+                if (f.amount != 0)
                     add_offer(b, &f, i, process, NONE16);
             }
             b->family++;
@@ -310,8 +307,8 @@ static const struct {
 static bool same_fault(const struct build *b, const struct fault_plan *x, const struct fault_plan *y)
 {
     return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->holding == y->holding &&
-           x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->ppb == y->ppb &&
-           x->text == y->text && x->a.n == y->a.n && x->a.n > 0 &&
+           x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->text == y->text &&
+           x->a.n == y->a.n && x->a.n > 0 &&
            memcmp(&b->ids.row[x->a.first], &b->ids.row[y->a.first], x->a.n * sizeof(uint16_t)) == 0;
 }
 

@@ -23,8 +23,8 @@ struct build {
     uint32_t n_leases;
     ns stop[DURATIONS_MAX]; /* how long machines stop and links close, ascending */
     uint32_t n_stops;
-    const struct may_plan *may; /* the line that is being worked out; NULL: there are none, everything may */
-    uint32_t may_index;         /* 1 + its number */
+    const struct fault_plan *may; /* the line that is being worked out; NULL: there are none, everything may */
+    uint32_t may_index;           /* 1 + its number */
     uint16_t family;
 };
 

@@ -27,21 +27,6 @@ static bool they_talk(const struct build *b, uint16_t from, uint16_t to)
            menu_does_something(b, from) && menu_does_something(b, to);
 }
 
-static bool may_link(const struct may_plan *may, const uint16_t *ids, uint16_t from, uint16_t to)
-{
-    bool there = false, here = false;
-    for (uint32_t i = 0; i < may->processes.n; i++) {
-        here |= ids[may->processes.first + i] == from;
-        there |= ids[may->processes.first + i] == to;
-    }
-    bool forth = false, back = false;
-    for (uint32_t i = 0; i < may->to.n; i++) {
-        forth |= ids[may->to.first + i] == to;
-        back |= ids[may->to.first + i] == from;
-    }
-    return may->all || (here && forth) || (may->both_ways && there && back);
-}
-
 static void menu_cut_of(struct build *b, uint16_t from, uint16_t to, bool both_ways, bool holding)
 {
     char text[TEXT_MAX];
@@ -57,9 +42,8 @@ static void menu_cut_of(struct build *b, uint16_t from, uint16_t to, bool both_w
 
 static void menu_cut_ways(struct build *b, uint16_t from, uint16_t to, bool holding)
 {
-    const uint16_t *ids = b->c->sim.ids;
-    bool forth = b->may == NULL || may_link(b->may, ids, from, to);
-    bool back = b->may == NULL || may_link(b->may, ids, to, from);
+    bool forth = b->may == NULL || fault_covers_link(&b->c->sim, b->may, from, to);
+    bool back = b->may == NULL || fault_covers_link(&b->c->sim, b->may, to, from);
     if (forth && back)
         menu_cut_of(b, from, to, true, holding);
     if (forth)

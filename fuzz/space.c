@@ -86,9 +86,9 @@ static uint64_t hash_links(const struct build *b, uint64_t h, const struct offer
 {
     if (!o->at_message || o->may == 0)
         return hash_step(h, 0);
-    const struct may_plan *may = &b->c->mays[o->may - 1];
+    const struct fault_plan *may = &b->c->mays[o->may - 1];
     h = hash_step(h, 1u + (uint64_t)may->all + 2u * (uint64_t)may->both_ways);
-    return hash_ids(b, hash_ids(b, h, may->processes), may->to);
+    return hash_ids(b, hash_ids(b, h, may->a), may->b);
 }
 
 static uint64_t key_of(const struct build *b)
@@ -97,7 +97,7 @@ static uint64_t key_of(const struct build *b)
     for (uint32_t i = b->sp->own; i < b->faults.n; i++) {
         const struct fault_plan *f = &b->faults.row[i];
         h = hash_step(h, (uint64_t)f->kind << 32 | (uint64_t)f->losing << 24 | (uint64_t)f->holding << 16 | f->thread);
-        h = hash_step(hash_step(h, (uint64_t)f->duration), (uint64_t)f->amount ^ (uint64_t)f->ppb);
+        h = hash_step(hash_step(h, (uint64_t)f->duration), (uint64_t)f->amount);
         h = hash_step(h, f->text == NONE16 ? 0 : b->names.hash.row[f->text]);
         h = hash_links(b, hash_ids(b, h, f->a), &b->offers.row[i - b->sp->own]);
     }
@@ -237,21 +237,6 @@ void space_free(struct space *sp)
 
 /* --- where an offer may strike ------------------------------------------------------------------------ */
 
-static bool has_id(const struct space *sp, struct ids ids, uint16_t id)
-{
-    for (uint32_t i = 0; i < ids.n; i++)
-        if (sp->c.sim.ids[ids.first + i] == id)
-            return true;
-    return false;
-}
-
-static bool line_allows(const struct space *sp, const struct may_plan *may, uint16_t from, uint16_t to)
-{
-    if (may->all || (has_id(sp, may->processes, from) && has_id(sp, may->to, to)))
-        return true;
-    return may->both_ways && has_id(sp, may->processes, to) && has_id(sp, may->to, from);
-}
-
 bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i)
 {
     const struct offer *o = &sp->offers[i];
@@ -262,7 +247,7 @@ bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t
     const struct process_plan *processes = sp->c.sim.processes;
     if (processes[p->from].machine == processes[p->to].machine)
         return false;
-    return o->may == 0 || line_allows(sp, &sp->c.mays[o->may - 1], p->from, p->to);
+    return o->may == 0 || fault_covers_link(&sp->c.sim, &sp->c.mays[o->may - 1], p->from, p->to);
 }
 
 uint32_t space_own(struct space *sp, uint32_t place, uint32_t like, const struct fault_plan *f)

@@ -104,7 +104,7 @@ static bool same_fault(const struct space *a, const struct fault_plan *x, const 
 {
     return x->kind == y->kind && x->losing == y->losing && x->holding == y->holding && x->both_ways == y->both_ways &&
            x->order == y->order && x->thread == y->thread && x->duration == y->duration && x->amount == y->amount &&
-           x->ppb == y->ppb && same_ids(a, x->a, b, y->a) && same_ids(a, x->b, b, y->b);
+           same_ids(a, x->a, b, y->a) && same_ids(a, x->b, b, y->b);
 }
 
 /* The fault of the menu that is the same; NONE32: there is none. A menu's magnitudes depend on how long the calm run

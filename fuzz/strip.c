@@ -42,7 +42,7 @@ static void allow(struct stripping *z, const struct fault_plan *f)
     const struct fault_row *row = &fault_table[f->kind];
     char text[LINE_BYTES];
     if (row->sizes & SIZE_RATE) {
-        z->drift_ppb = llabs(f->ppb) > z->drift_ppb ? llabs(f->ppb) : z->drift_ppb;
+        z->drift_ppb = llabs(f->amount) > z->drift_ppb ? llabs(f->amount) : z->drift_ppb;
     } else if (row->may != NULL) {
         (void)snprintf(text, sizeof text, "may %s%s%s", row->may, losing_text[f->losing], f->holding ? " holding" : "");
         add_line(z, text);

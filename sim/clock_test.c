@@ -226,7 +226,7 @@ TEST("a step back puts wall deadlines off")
 TEST("drift changes all three clocks, and neither true time nor running time")
 {
     toy_begin();
-    toy_fault(FAULT_DRIFT, A, 2000)->ppb = 250000000; /* 8 s of its time pass in 6.4 s */
+    toy_fault(FAULT_DRIFT, A, 2000)->amount = 250000000; /* 8 s of its time pass in 6.4 s */
     CHECK_STR(ten_seconds(), "8.400 a timer 0\n8.400 a timer 1\n8.400 a timer 2\n10.000 a timer 3\n"
                              "10.000 a timer 4\n10.000 b timer 9\n");
 }

@@ -29,6 +29,12 @@ bool ids_hold(const struct sim_plan *plan, struct ids ids, uint16_t id)
     return false;
 }
 
+bool fault_covers_link(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to)
+{
+    return f->all || (ids_hold(plan, f->a, from) && ids_hold(plan, f->b, to)) ||
+           (f->both_ways && ids_hold(plan, f->a, to) && ids_hold(plan, f->b, from));
+}
+
 /* Processes, in whatever order they are listed. */
 static uint64_t hash_processes(const struct sim *s, struct ids ids)
 {
@@ -217,11 +223,12 @@ static void drift(struct sim *s, uint32_t fault, uint16_t machine)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
     struct machine *m = &s->machines[machine];
-    machine_set_rate(m, f->ppb, m->slew_ppb, s->world->now);
+    machine_set_rate(m, f->amount, m->slew_ppb, s->world->now);
     timer_rekey(s);
-    bool whole = f->ppb % 1000 == 0; /* as the language says it */
+    bool whole = f->amount % 1000 == 0; /* as the language says it */
     emit(s, f, NONE16, s->plan->machines[machine].name, V_DRIFTS,
-         whole ? (struct value){f->ppb / 1000, TAG_INT} : nothing, whole ? nothing : (struct value){f->ppb, TAG_INT});
+         whole ? (struct value){f->amount / 1000, TAG_INT} : nothing,
+         whole ? nothing : (struct value){f->amount, TAG_INT});
 }
 
 static void turn_slew(struct sim *s, uint16_t machine, int64_t ppb)

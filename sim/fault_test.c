@@ -223,7 +223,7 @@ TEST("dated faults at one instant strike in the order of the plan, each on every
     static const uint16_t all[] = {S, B, A};
     toy_fault(FAULT_SUSPEND, C, 1000)->a = toy_ids(3, all);
     toy_fault(FAULT_CRASH, C, 1000)->a = toy_ids(3, all);
-    toy_fault(FAULT_DRIFT, C, 500)->ppb = 200;
+    toy_fault(FAULT_DRIFT, C, 500)->amount = 200;
     toy_new();
     toy_run();
     CHECK_STR(toy_trace(), "0.500 c drifts ppb 200\n1.000 a suspends\n1.000 b suspends\n1.000 s crashes\n"

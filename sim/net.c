@@ -82,9 +82,7 @@ bool plan_closes(const struct sim_plan *plan, const struct fault_plan *f, uint16
         uint16_t a = side[plan->processes[from].machine], b = side[plan->processes[to].machine];
         return a != 0 && b != 0 && a != b;
     }
-    if (ids_hold(plan, f->a, from) && ids_hold(plan, f->b, to))
-        return true;
-    return f->both_ways && ids_hold(plan, f->b, from) && ids_hold(plan, f->a, to);
+    return fault_covers_link(plan, f, from, to);
 }
 
 enum gate { GATE_OPEN, GATE_HOLDS, GATE_DROPS };

@@ -204,6 +204,8 @@ enum fault_kind {
 enum losing { LOSING_VOLATILE, LOSING_UNSYNCED, LOSING_EVERYTHING };
 enum resume_order { RESUME_MERGED, RESUME_TIMERS_FIRST, RESUME_MESSAGES_FIRST };
 
+/* A fault of the file, or of a search's menu. A `may` line is the harshest fault that it allows: its `amount` is what
+ * follows `up to`, or 0; `a` lists who may be hit, also for a partition; `b` of a pause lists single threads. */
 struct fault_plan {
     uint8_t kind;      /* enum fault_kind */
     uint8_t losing;    /* crash: enum losing */
@@ -217,12 +219,12 @@ struct fault_plan {
     struct ids b;      /* cut, message faults: receivers */
     ns at;             /* dated faults: >= 0. A triggered one: -1 */
     ns duration;       /* pause, suspend, crash, partition, cut, slow, slew: how long; NS_NEVER: for ever */
-    ns amount;         /* delay, duplicate: by; slow: by; jump: by; slew: by. Message delay >= 0 */
-    int64_t ppb;       /* drift */
+    int64_t amount;    /* delay, duplicate, slow, jump, slew: by how many ns. Drift: ppb. Restore: the backup's time */
     uint32_t ordinal;  /* message faults: the ordinal-th message from now on, from 1 */
     uint32_t line;
     name_id text; /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
-    uint16_t spare2[3];
+    uint16_t all; /* a `may` line that names nobody: it allows every target */
+    uint16_t spare2[2];
 };
 
 enum fault_target { HITS_PROCESSES = 1, HITS_SERVICES, HITS_MACHINES, HITS_LINKS, HITS_MESSAGE, HITS_NETWORK };
@@ -294,6 +296,10 @@ struct sim_plan {
     uint32_t clocks_are_read; /* bit enum clock_kind: some program reads this clock, so its readings are state */
     uint32_t model_bytes;     /* size of the model's part of the world, a multiple of 8; zeroed at reset */
 };
+
+bool ids_hold(const struct sim_plan *plan, struct ids ids, uint16_t id);
+/* Whether a cut, a message fault or such a `may` line covers the link between two processes. */
+bool fault_covers_link(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to);
 
 /* --- messages and events -------------------------------------------------------------- */
 

@@ -46,7 +46,7 @@ static struct sim *begin_busy(void)
     f->duration = 300 * NS_PER_MS;
     toy_link_fault(FAULT_DELAY, S, A, 0)->amount = 500 * NS_PER_MS;
     toy_link_fault(FAULT_REORDER, C, A, 0);
-    toy_fault(FAULT_DRIFT, S, 600)->ppb = 100000000;
+    toy_fault(FAULT_DRIFT, S, 600)->amount = 100000000;
     toy_fault(FAULT_PAUSE, S, -1)->duration = 77 * NS_PER_MS;
     toy_trigger(true, N_S, V_ACTS, N_THING, 3);
     toy.plan.limits.records = 10000;

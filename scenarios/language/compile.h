@@ -228,7 +228,7 @@ struct compile {
     LIST(struct expr_op) exprs;
     LIST(struct handler) handlers;
     LIST(struct expectation) expectations;
-    LIST(struct may_plan) mays;
+    LIST(struct fault_plan) mays;
     LIST(uint32_t) inert; /* lines; see variant.c */
     LIST(struct ask) asks;
     LIST(struct place) ask_places; /* of their times */
@@ -258,7 +258,7 @@ struct compile {
     uint32_t parentheses, stack; /* of the expression being compiled */
     bool has_at_most;
     uint32_t at_most;
-    struct may_plan may;     /* in the making */
+    struct fault_plan may;   /* in the making */
     struct fault_plan fault; /* likewise */
     const struct event *fault_event;
 };

@@ -303,7 +303,7 @@ TEST("faults strike whom their names stand for")
     CHECK_EQ(c->sim.triggers[0].fault, 7);
     CHECK(f[8].kind == FAULT_SLEW && f[8].amount == -2 * NS_PER_S && f[8].duration == 600 * NS_PER_S);
     CHECK(f[9].kind == FAULT_SLOW && f[9].amount == 3 * NS_PER_S && f[9].duration == 10 * NS_PER_S);
-    CHECK(f[10].kind == FAULT_DRIFT && f[10].ppb == -500000);
+    CHECK(f[10].kind == FAULT_DRIFT && f[10].amount == -500000);
     CHECK_EQ(f[11].kind, FAULT_HEAL);
 }
 

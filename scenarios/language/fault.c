@@ -263,7 +263,7 @@ static void fault_clock(struct compile *c)
     c->fault.a = take_machines(c);
     note_text(c, from);
     if (take_word(c, "drifts"))
-        c->fault.ppb = take_ppb(c);
+        c->fault.amount = take_ppb(c);
     else if (take_word(c, "slews"))
         take_slew(c);
     else if (c->t->kind == T_WORD)

@@ -311,7 +311,7 @@ static void say_fault(struct said *s, const struct fault_plan *f)
         else if (take_gap(&form, "{signed}"))
             say_signed(s, f->amount);
         else if (take_gap(&form, "{rate}"))
-            say_rate(s, f->ppb);
+            say_rate(s, f->amount);
         else if (take_gap(&form, "{losing}"))
             say(s, losing_text[f->losing]);
         else if (take_gap(&form, "{holding}"))

@@ -31,7 +31,7 @@ static bool same_fault(const struct compiled *a, const struct compiled *b, uint3
     const struct fault_plan *f = &a->sim.faults[i], *g = &b->sim.faults[i];
     return f->kind == g->kind && f->holding == g->holding && f->losing == g->losing && f->both_ways == g->both_ways &&
            f->order == g->order && f->thread == g->thread && f->at == g->at && f->duration == g->duration &&
-           f->amount == g->amount && f->ppb == g->ppb && f->ordinal == g->ordinal && same_ids(a, f->a, b, g->a) &&
+           f->amount == g->amount && f->ordinal == g->ordinal && same_ids(a, f->a, b, g->a) &&
            same_ids(a, f->b, b, g->b) &&
            (!texts || (f->kind != FAULT_CUT && f->kind != FAULT_PARTITION) ||
             strcmp(name_in(a, f->text), name_in(b, g->text)) == 0);

@@ -52,8 +52,8 @@ static bool take_up_to(struct compile *c)
 
 static void take_longest(struct compile *c)
 {
-    if (c->may.up_to == 0 && take_up_to(c))
-        c->may.up_to = take_duration(c, 1);
+    if (c->may.amount == 0 && take_up_to(c))
+        c->may.amount = take_duration(c, 1);
 }
 
 static void take_fastest(struct compile *c)
@@ -61,8 +61,8 @@ static void take_fastest(struct compile *c)
     if (!take_up_to(c))
         return;
     const struct token *at = c->t;
-    c->may.up_to_ppb = take_ppb(c);
-    if (!c->bad && c->may.up_to_ppb <= 0)
+    c->may.amount = take_ppb(c);
+    if (!c->bad && c->may.amount <= 0)
         complain(c, at, "this must be more than 0ppm; a search tries both fast and slow clocks");
 }
 
@@ -72,19 +72,19 @@ static void take_whom(struct compile *c, const struct fault_row *row)
 {
     const struct token *from = c->t;
     if (c->may.kind == FAULT_PAUSE) {
-        c->may.processes = take_stoppable(c, visit_only_processes);
+        c->may.a = take_stoppable(c, visit_only_processes);
         c->t = c->bad ? c->t : from;
-        c->may.threads = take_stoppable(c, visit_only_threads);
+        c->may.b = take_stoppable(c, visit_only_threads);
     } else if (row->hits == HITS_PROCESSES) {
-        c->may.processes = take_processes(c, "node or service");
+        c->may.a = take_processes(c, "node or service");
     } else if (row->hits == HITS_SERVICES) {
-        c->may.processes = take_services(c);
+        c->may.a = take_services(c);
     } else if (row->hits == HITS_MACHINES || c->may.kind == FAULT_PARTITION) {
-        c->may.processes = take_machines(c);
+        c->may.a = take_machines(c);
     } else {
         struct link_ends ends = take_link(c, true);
-        c->may.processes = ends.from;
-        c->may.to = ends.to;
+        c->may.a = ends.from;
+        c->may.b = ends.to;
         c->may.both_ways = ends.both_ways;
     }
 }
@@ -123,7 +123,7 @@ void compile_may(struct compile *c)
 #undef X
     };
     c->t++;
-    c->may = (struct may_plan){.line = c->line->number};
+    c->may = (struct fault_plan){.line = c->line->number};
     ids_fit(c);
     if (!c->bad)
         dispatch_word(c, rows, sizeof rows / sizeof *rows, "fault that may happen");

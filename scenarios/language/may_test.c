@@ -95,12 +95,11 @@ TEST("each word behind `may` says what may happen, to whom, and for how long")
             test_failed(__FILE__, __LINE__, "%s: %u lines", row->line, c == NULL ? 0 : c->n_mays);
             continue;
         }
-        const struct may_plan *m = &c->mays[0];
-        CHECK(m->kind == row->kind && m->all == row->all && m->up_to == row->up_to);
-        CHECK(m->losing == LOSING_VOLATILE && !m->holding && !m->both_ways && m->up_to_ppb == 0);
-        CHECK_STR(list(c, m->processes, false), row->whom);
-        CHECK_STR(list(c, m->threads, true), row->threads);
-        CHECK_STR(list(c, m->to, false), row->to);
+        const struct fault_plan *m = &c->mays[0];
+        CHECK(m->kind == row->kind && m->all == row->all && m->amount == row->up_to);
+        CHECK(m->losing == LOSING_VOLATILE && !m->holding && !m->both_ways);
+        CHECK_STR(list(c, m->a, false), row->whom);
+        CHECK_STR(list(c, m->b, m->kind == FAULT_PAUSE), m->kind == FAULT_PAUSE ? row->threads : row->to);
     }
 }
 
@@ -112,15 +111,15 @@ TEST("what may be lost, kept, closed both ways or drift is said behind the names
                                          "may drift up to 500ppm\nmay drop w1 - ledger");
     if (c == NULL)
         return;
-    const struct may_plan *m = c->mays;
+    const struct fault_plan *m = c->mays;
     CHECK_EQ(c->n_mays, 8);
     CHECK(m[0].losing == LOSING_UNSYNCED && m[0].all && m[0].line == 15);
-    CHECK(m[1].losing == LOSING_EVERYTHING && m[1].up_to == 2 * NS_PER_S);
-    CHECK(m[2].losing == LOSING_EVERYTHING && m[2].up_to == 2 * NS_PER_S);
-    CHECK(m[3].holding && m[3].up_to == 2 * NS_PER_S);
-    CHECK(m[4].holding && m[4].both_ways && m[4].up_to == 2 * NS_PER_S);
+    CHECK(m[1].losing == LOSING_EVERYTHING && m[1].amount == 2 * NS_PER_S);
+    CHECK(m[2].losing == LOSING_EVERYTHING && m[2].amount == 2 * NS_PER_S);
+    CHECK(m[3].holding && m[3].amount == 2 * NS_PER_S);
+    CHECK(m[4].holding && m[4].both_ways && m[4].amount == 2 * NS_PER_S);
     CHECK(!m[5].holding && !m[5].both_ways);
-    CHECK(m[6].up_to_ppb == 500000);
+    CHECK(m[6].amount == 500000);
     CHECK(m[7].both_ways && m[7].line == 22);
 }
 
@@ -130,10 +129,10 @@ TEST("a node's name allows what it would strike: its program, and the service of
                                          "may slow db\nmay suspend db\nmay pause w1.*");
     if (c == NULL)
         return;
-    CHECK_EQ(c->mays[0].processes.n, 2);
-    CHECK_EQ(c->mays[1].processes.n, 1);
-    CHECK_EQ(c->mays[2].processes.n, 1);
-    CHECK_STR(list(c, c->mays[3].threads, true), "w1.more w1.keeper w1.main");
+    CHECK_EQ(c->mays[0].a.n, 2);
+    CHECK_EQ(c->mays[1].a.n, 1);
+    CHECK_EQ(c->mays[2].a.n, 1);
+    CHECK_STR(list(c, c->mays[3].b, true), "w1.more w1.keeper w1.main");
 }
 
 TEST("a case has the `may` lines that it keeps, and no word of how many faults unless the file says it")
@@ -163,7 +162,7 @@ TEST("in a variant a `may` that names what is not there is inert")
     CHECK(c != NULL && c->n_mays == 1);
     if (c != NULL && c->n_mays == 1) {
         CHECK(c->mays[0].kind == FAULT_CRASH && c->at_most == 2);
-        CHECK_STR(list(c, c->mays[0].processes, false), "w1");
+        CHECK_STR(list(c, c->mays[0].a, false), "w1");
     }
     compiled_free(c);
     scenario_free(s);

@@ -149,5 +149,5 @@ void find_warnings(struct compile *c)
     for (uint32_t i = 0; i < c->faults.n; i++)
         warn_of_idle_target(c, c->faults.row[i].kind, c->faults.row[i].a, c->faults.row[i].line);
     for (uint32_t i = 0; i < c->mays.n; i++)
-        warn_of_idle_target(c, c->mays.row[i].kind, c->mays.row[i].processes, c->mays.row[i].line);
+        warn_of_idle_target(c, c->mays.row[i].kind, c->mays.row[i].a, c->mays.row[i].line);
 }
