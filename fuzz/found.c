@@ -180,6 +180,16 @@ static bool reaches(const struct run *r, uint32_t cell, bool *no_memory)
     return !*no_memory && situation_has(&reached.set, cell);
 }
 
+bool found_in_run(const struct run *r, const struct space *sp, struct culprit c)
+{
+    for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
+        if (v->invariant == c.invariant &&
+            (c.node == NONE16 ||
+             (v->node != NONE16 && strcmp(r->c->sim.names->text[v->node], sp->c.sim.names->text[c.node]) == 0)))
+            return true;
+    return false;
+}
+
 /* The file does what it says: it reads, and its case breaks what was found. *no_memory: it could not be asked. */
 static bool check_file(const char *text, size_t length, struct space *sp, struct culprit c, bool *no_memory)
 {
@@ -190,19 +200,15 @@ static bool check_file(const char *text, size_t length, struct space *sp, struct
     bool good = false;
     *no_memory = diags.no_memory || (compiled != NULL && r == NULL);
     bool says_so = r != NULL && (r->as_expected || r->n_misses > 0); /* no case line can predict a false `always` */
-    for (uint32_t i = 0; says_so && c.invariant < INVARIANTS && i < r->n_violations; i++)
-        good = good || (r->violation[i].invariant == c.invariant &&
-                        (c.node == NONE16 ||
-                         strcmp(compiled->sim.names->text[r->violation[i].node], sp->c.sim.names->text[c.node]) == 0));
     if (is_reached(c))
         good = says_so && reaches(r, c.invariant - REACHED, no_memory);
+    else if (c.invariant < INVARIANTS)
+        good = says_so && found_in_run(r, sp, c);
     else
-        good = good || (r != NULL && c.invariant >= INVARIANTS && r->n_misses > 0);
+        good = r != NULL && r->n_misses > 0;
     run_free(r);
-    if (compiled != NULL)
-        compiled_free(compiled);
-    if (s != NULL)
-        scenario_free(s);
+    compiled_free(compiled);
+    scenario_free(s);
     return good;
 }
 
@@ -219,12 +225,11 @@ static uint32_t list_idle(const struct player *p, const struct found_file *f, ui
     return n;
 }
 
-char *found_text(const struct scenario *s, uint32_t case_index, struct player *p, const struct schedule *schedule,
-                 struct culprit culprit, const struct found_file *f, size_t *length, bool *good)
+struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
+                                const struct schedule *schedule, struct culprit culprit, const struct found_file *f)
 {
     char claim[64 + INVARIANTS * 32 + NAME_ROOM];
     struct found_lines lines;
-    *good = false;
     if (!lines_until(p, schedule, true, &lines)) {
         found_free(&lines);
         return NULL;
@@ -249,10 +254,19 @@ char *found_text(const struct scenario *s, uint32_t case_index, struct player *p
                                        : f->until > 0 ? f->until
                                        : capped       ? p->sp->horizon
                                                       : 0};
-    char *text = scenario_print_found(s, case_index, &finding, length);
+    struct scenario *found = scenario_edited(s, case_index, &finding);
+    found_free(&lines);
+    return found;
+}
+
+char *found_text(const struct scenario *s, uint32_t case_index, struct player *p, const struct schedule *schedule,
+                 struct culprit culprit, const struct found_file *f, size_t *length, bool *good)
+{
+    struct scenario *found = found_scenario(s, case_index, p, schedule, culprit, f);
+    char *text = found == NULL ? NULL : scenario_print(found, length);
+    scenario_free(found);
     bool no_memory = false;
     *good = text != NULL && check_file(text, *length, p->sp, culprit, &no_memory);
-    found_free(&lines);
     if (no_memory) {
         free(text);
         text = NULL;

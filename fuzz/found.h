@@ -39,5 +39,11 @@ struct found_file {
  * case does what it says; *good says whether that was so (it is a bug if it is not). */
 char *found_text(const struct scenario *s, uint32_t case_index, struct player *p, const struct schedule *schedule,
                  struct culprit culprit, const struct found_file *f, size_t *length, bool *good);
+/* The same as a scenario, neither printed nor checked. The caller frees it. */
+struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
+                                const struct schedule *schedule, struct culprit culprit, const struct found_file *f);
+
+/* Whether a run of another scenario breaks the same rule, by a node of the same name. */
+bool found_in_run(const struct run *r, const struct space *sp, struct culprit c);
 
 #endif

@@ -77,18 +77,12 @@ static struct scenario *read_stripped(const struct scenario *s, uint32_t case_in
                                       struct diags *diags)
 {
     const char *lines[MAY_MAX];
-    size_t length;
     for (uint32_t i = 0; i < z->n_lines; i++)
         lines[i] = z->line[i];
     const struct finding found = {
         .claim = "holds", .lines = lines, .n_lines = z->n_lines, .dropped = z->dropped, .n_dropped = z->n_dropped};
-    char *text = scenario_print_found(s, case_index, &found, &length);
-    if (text == NULL) {
-        diags->no_memory = true;
-        return NULL;
-    }
-    struct scenario *stripped = scenario_parse(text, length, "stripped", NULL, 0, diags);
-    free(text);
+    struct scenario *stripped = scenario_edited(s, case_index, &found);
+    diags->no_memory |= stripped == NULL;
     return stripped;
 }
 

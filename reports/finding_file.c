@@ -48,22 +48,17 @@ static char *scenario_text_of(const struct finding_told *f, uint32_t without, ui
 
 /* --- fewer programs and jobs ----------------------------------------------------------------------------------- */
 
-/* The file as it stands, parsed again with all taken out that it breaks without. False: it needs all of it. */
+/* The finding without the parts that it does not need. False: it needs all of it. */
 static bool leave_out(const struct finding_told *f, struct loaded *l)
 {
     const struct culprit c = f->z->culprit;
     const struct target *target = f->target;
     const struct found_file plain = {.without = f->o->without, .put_back = f->o->put_back};
-    const struct parts_break what = {c.invariant, c.node == NONE16 ? NULL : target->sp->c.sim.names->text[c.node]};
-    struct diags diags = {0};
-    uint32_t left_out;
-    size_t n;
-    bool good;
-    char *text = found_text(target->scenario, target->case_index, f->player, &f->z->schedule, c, &plain, &n, &good);
+    struct scenario *whole = found_scenario(target->scenario, target->case_index, f->player, &f->z->schedule, c,
+                                            &plain);
+    l->scenario = whole == NULL ? NULL : parts_leave_out(whole, target->sp, c);
+    scenario_free(whole);
     l->file = target->l->file;
-    l->bytes = text == NULL ? NULL : parts_leave_out(text, n, &what, &n, &left_out);
-    free(text);
-    l->scenario = l->bytes == NULL ? NULL : scenario_parse(l->bytes, n, l->file.path, NULL, 0, &diags);
     l->file.scenario = l->scenario;
     return l->scenario != NULL;
 }

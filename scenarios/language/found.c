@@ -34,13 +34,17 @@ struct writer {
 
 /* --- which lines --------------------------------------------------------------------------------------- */
 
-bool scenario_line_is_part(const struct scenario *s, uint32_t number)
+uint32_t scenario_part_before(const struct scenario *s, uint32_t number)
 {
-    const struct line *line = source_line(&s->src, number);
-    if (line == NULL || line->n == 0)
-        return false;
-    const struct token *t = line_start(s, line);
-    return line_is_program(s, line) || (line->depth > 0 && token_is(t, "job") && t[1].kind == T_STRING);
+    for (uint32_t i = s->src.lines.n; i-- > 0;) {
+        const struct line *line = &s->src.lines.row[i];
+        if (line->n == 0 || line->number >= number)
+            continue;
+        const struct token *t = line_start(s, line);
+        if (line_is_program(s, line) || (line->depth > 0 && token_is(t, "job") && t[1].kind == T_STRING))
+            return line->number;
+    }
+    return 0;
 }
 
 /* Where what is below the line ends: comments in front of the next line, at the depth of this one, are not below it. */
@@ -493,7 +497,7 @@ static struct scenario *settle(struct writer *g)
     return NULL;
 }
 
-static char *print_found(struct writer *g, size_t *length)
+static struct scenario *edit(struct writer *g)
 {
     g->dropped = arena_alloc(&g->arena, g->s->src.lines.n + 1);
     g->gone = arena_alloc(&g->arena, g->s->src.tokens.n + 1);
@@ -501,20 +505,16 @@ static char *print_found(struct writer *g, size_t *length)
         return NULL;
     choose_lines(g);
     drop_inert(g);
-    struct scenario *s = g->failed ? NULL : settle(g);
-    char *text = s == NULL ? NULL : scenario_print(s, length);
-    scenario_free(s);
-    return text;
+    return g->failed ? NULL : settle(g);
 }
 
-char *scenario_print_found(const struct scenario *s, uint32_t case_index, const struct finding *f, size_t *length)
+struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, const struct finding *f)
 {
     ASSERT(case_index < s->cases.n);
     struct diags d;
     struct compiled *c = scenario_compile(s, case_index, f->without, f->put_back, &d);
-    char *text = NULL;
-    *length = 0;
-    for (int attempt = 0; attempt < 4 && c != NULL && text == NULL; attempt++) {
+    struct scenario *edited = NULL;
+    for (int attempt = 0; attempt < 4 && c != NULL && edited == NULL; attempt++) {
         struct writer g = {.s = s,
                            .f = f,
                            .c = c,
@@ -522,10 +522,19 @@ char *scenario_print_found(const struct scenario *s, uint32_t case_index, const 
                            .removed = c->model.removed,
                            .guards = attempt < 2,
                            .variables = attempt % 2 == 1};
-        text = print_found(&g, length);
+        edited = edit(&g);
         free(g.out.text);
         arena_free(&g.arena);
     }
     compiled_free(c);
+    return edited;
+}
+
+char *scenario_print_found(const struct scenario *s, uint32_t case_index, const struct finding *f, size_t *length)
+{
+    struct scenario *edited = scenario_edited(s, case_index, f);
+    *length = 0;
+    char *text = edited == NULL ? NULL : scenario_print(edited, length);
+    scenario_free(edited);
     return text;
 }

@@ -226,9 +226,11 @@ struct finding {
  * file are left out, for they are of another finding; a person's comments stay. NULL: no memory; or no file says
  * it, for a line to be added does not read, or a step names what a turned gate took away. */
 char *scenario_print_found(const struct scenario *s, uint32_t case_index, const struct finding *f, size_t *length);
+/* The same as a scenario, to be run or edited again. The caller frees it. */
+struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, const struct finding *f);
 
-/* Whether the line of this number begins a program or lists jobs: a part that a finding may not need. */
-bool scenario_line_is_part(const struct scenario *s, uint32_t number);
+/* The last line above this one that begins a program or lists jobs: a part that a finding may not need. 0: none. */
+uint32_t scenario_part_before(const struct scenario *s, uint32_t number);
 
 /* --- single lines ------------------------------------------------------------------------------- */
 
