@@ -209,6 +209,7 @@ struct backup_state {
     ns taken;
     uint64_t services; /* how many it holds that it has not restored yet */
 };
+_Static_assert(sizeof(struct backup_state) == 16, "struct backup_state has no padding");
 
 struct effect_state {
     int64_t key;

@@ -234,7 +234,7 @@ TEST("slips in faults and triggers are told where they stand")
         {"after w1 failed timeuot: pause w1", "1:17: unknown error 'timeuot'; did you mean 'timeout'?"},
         {"after w1 believes leader: pause w1",
          "1:10: unknown verb 'believes'; expected pauses, resumes, suspends, crashes, restarts, partitions, cuts, "
-         "heals, loses, holds, delays, duplicates, reorders, slows, recovers, jumps, drifts, slews, asks, acquires "
+         "heals, loses, holds, delays, duplicates, reorders, slows, recovers, jumps, drifts, slews, restores, asks "
          "..."},
         {"may explode w1", "1:5: unknown fault that may happen 'explode'; expected pause, suspend, crash, partition, "
                            "cut, delay, reorder, drop, duplicate, slow, step or drift"},

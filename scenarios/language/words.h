@@ -202,23 +202,23 @@
 #define MAY_WORDS(X)                                                                                                   \
     X("pause", WORDS_MAY, 1, may_fault, "may pause [NAME...] [up to D]", "processes or threads may stop",              \
       "may pause w1 w2 w1.keeper up to 30s")                                                                           \
-    X("suspend", WORDS_MAY, 1, may_fault, "may suspend [NAME...] [up to D]", "machines may be suspended",            \
+    X("suspend", WORDS_MAY, 1, may_fault, "may suspend [NAME...] [up to D]", "machines may be suspended",              \
       "may suspend w1 up to 1h")                                                                                       \
     X("crash", WORDS_MAY, 1, may_fault, "may crash [NAME...] [up to D] [losing unsynced | everything]",                \
       "processes may crash", "may crash leader.*")                                                                     \
-    X("partition", WORDS_MAY, 1, may_fault, "may partition [NAME...] [up to D] [holding]",                         \
+    X("partition", WORDS_MAY, 1, may_fault, "may partition [NAME...] [up to D] [holding]",                             \
       "the network may split", "may partition")                                                                        \
-    X("cut", WORDS_MAY, 1, may_fault, "may cut [A -> B | A - B] [up to D] [holding]", "links may close", "may cut")      \
+    X("cut", WORDS_MAY, 1, may_fault, "may cut [A -> B | A - B] [up to D] [holding]", "links may close", "may cut")    \
     X("delay", WORDS_MAY, 1, may_fault, "may delay [A -> B | A - B] [up to D]", "messages may be late",                \
       "may delay up to 20s")                                                                                           \
-    X("reorder", WORDS_MAY, 1, may_fault, "may reorder [A -> B | A - B]", "messages may arrive out of order",        \
+    X("reorder", WORDS_MAY, 1, may_fault, "may reorder [A -> B | A - B]", "messages may arrive out of order",          \
       "may reorder")                                                                                                   \
-    X("drop", WORDS_MAY, 1, may_fault, "may drop [A -> B | A - B]", "messages may be lost", "may drop")                 \
-    X("duplicate", WORDS_MAY, 1, may_fault, "may duplicate [A -> B | A - B] [up to D]",                            \
+    X("drop", WORDS_MAY, 1, may_fault, "may drop [A -> B | A - B]", "messages may be lost", "may drop")                \
+    X("duplicate", WORDS_MAY, 1, may_fault, "may duplicate [A -> B | A - B] [up to D]",                                \
       "messages may arrive twice", "may duplicate")                                                                    \
-    X("slow", WORDS_MAY, 1, may_fault, "may slow [SERVICE...] [up to D]", "services may answer late",                   \
+    X("slow", WORDS_MAY, 1, may_fault, "may slow [SERVICE...] [up to D]", "services may answer late",                  \
       "may slow ledger up to 5s")                                                                                      \
-    X("step", WORDS_MAY, 1, may_fault, "may step wall [NAME...] [up to D]", "wall clocks may jump",                     \
+    X("step", WORDS_MAY, 1, may_fault, "may step wall [NAME...] [up to D]", "wall clocks may jump",                    \
       "may step wall up to 1h")                                                                                        \
     X("drift", WORDS_MAY, 1, may_fault, "may drift [NAME...] [up to Nppm]", "clocks may run fast or slow",             \
       "may drift up to 500ppm")
