@@ -324,7 +324,10 @@ static inline const char *invariant_kind_title(uint32_t kind)
       "fencing tokens ensure this only once the store has seen the newer token")                                       \
     X(INV_PROGRESS, rule_progress, "progress", INV_SIGN, 1,                                                            \
       "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                       \
-      "it is not checked while a fault lasts")
+      "it is not checked while a fault lasts")                                                                         \
+    X(INV_NO_LOCK_FOREVER, rule_no_lock_forever, "no-lock-forever", INV_SIGN, 1,                                       \
+      "a lock whose holder has crashed is free again within a stated time (by default two leases)",                    \
+      "a holder that is alive may keep its lock for ever")
 
 enum invariant {
 #define X(id, ...) id,
