@@ -2,16 +2,16 @@
  *
  * coverage.h - what a set of scenarios has shown, and what not yet: a page for each kind of coverage.
  *
- * Every case of every file is played once, with SIM_ASIDES, and shown to each kind; at the end each kind says what it
- * saw. A new kind is one row of coverage_kinds[] (coverage_command.c), what it keeps a member of struct covered, and a
- * file of its own for its page.
+ * `fencepost coverage` and `fencepost situations` play every case once and count it in a struct covered. Each file
+ * that `coverage` writes is a row of coverage_kinds[] in coverage_command.c.
  */
 #ifndef FENCEPOST_REPORTS_COVERAGE_H
 #define FENCEPOST_REPORTS_COVERAGE_H
 
 #include "fuzz/protocol.h"
+#include "reports/folder.h"
 #include "reports/front.h"
-#include "reports/situations.h"
+#include "reports/matrix.h"
 #include "reports/tracefile.h"
 
 /* A case that was played. */
@@ -22,7 +22,7 @@ struct covered_run {
 
 struct covered_file {
     char *path;       /* as the command line has it; owned */
-    const char *page; /* of `fencepost report`, within its folder; owned by whoever gave it */
+    const char *page; /* of `fencepost report`, within its folder; owned by covered.names */
     char *bytes;      /* its text; owned */
     size_t n;
     char *title;        /* owned */
@@ -39,17 +39,22 @@ struct covered {
     struct covered_file *file;
     uint32_t n_files, files_max;
     const char *folder; /* that the pages are written to, as the command line has it */
-    const char *pages;  /* link from there to the folder of `fencepost report`'s pages; NULL: there is none */
+    const char *pages;  /* link from there to the pages of `fencepost report`; "": the same folder; NULL: none */
     struct see_also link[SEE_ALSO_MAX]; /* for the list of pages */
     uint32_t n_links;
-    /* what each kind keeps */
+    struct folder_names names;
+    bool situations_only; /* the command `situations`: it leaves `protocol` empty, and goes on after a wrong file */
     struct protocol protocol;
-    struct situation_table *situations; /* owned; NULL: no case yet */
-    struct tracefile code;              /* of `--code` */
+    struct matrix_cell situation[SITUATION_CELLS];
+    struct tracefile code; /* of `--code` */
 };
 
-/* "scenarios/seeds/f1-paused-leader.fence, case fenced" */
-void covered_name(struct text *t, const struct covered *c, uint32_t run);
+/* Plays and counts all cases of the operands. Returns a status. */
+int covered_play(struct covered *c, const struct options *o);
+/* Its steps: a file found below `root`, then each of its runs. False: no memory. */
+bool covered_add_file(struct covered *c, const char *root, const struct outcome_file *file);
+bool covered_add_run(struct covered *c, const struct run *r);
+void covered_free(struct covered *c);
 /* What a scenario is called as a test in a tracefile: letters, digits and '_'. */
 void covered_test(struct text *t, const char *path);
 
@@ -58,10 +63,9 @@ void covered_test(struct text *t, const char *path);
 struct coverage_kind {
     const char *name; /* of what is written: "protocol.html" */
     const char *title, *sentence;
-    bool (*is_there)(const struct covered *c);                         /* NULL: always */
-    bool (*add)(struct covered *c, const struct run *r, uint32_t run); /* a case; false: no memory. NULL: nothing */
-    void (*page)(struct text *t, const struct covered *c);             /* NULL: it is in no list of pages, */
-    void (*data)(struct text *t, const struct covered *c);             /* and this is what is written */
+    bool (*is_there)(const struct covered *c);             /* NULL: always */
+    void (*page)(struct text *t, const struct covered *c); /* NULL: it is in no list of pages, */
+    void (*data)(struct text *t, const struct covered *c); /* and this is what is written */
 };
 
 /* --- coverage_page.c: for every page --------------------------------------------------------------------- */
@@ -70,13 +74,7 @@ struct coverage_kind {
  * `</header><main>`. */
 void coverage_begin(struct text *t, const char *title, const char *up);
 void coverage_end(struct text *t);
-void coverage_legend(struct text *t);       /* what the colours of cells say */
 const char *coverage_shade(uint32_t cases); /* the class of a cell: none, one, more */
-bool coverage_has_link(const struct covered *c, uint32_t run);
-/* The address of a run's page, at a time; -1: none. Only where there is one. */
-void coverage_link(struct text *t, const struct covered *c, uint32_t run, ns at);
-/* These words as a link to the run, which the title names; NULL: the name itself. */
-void coverage_witness(struct text *t, const struct covered *c, uint32_t run, ns at, const char *words);
 /* Writes a file of the folder, whole or not at all; returns a status. */
 int coverage_write(const char *folder, const char *name, struct text *t);
 void coverage_index(struct text *t, const struct covered *c, const struct coverage_kind *kind, uint32_t n);
@@ -94,5 +92,23 @@ void protocol_json(struct text *t, const struct covered *c);
 void protocol_page(struct text *t, const struct covered *c); /* protocol_page.c */
 void protocol_spec(struct text *t, const struct covered *c); /* protocol_info.c: the pseudo-source, a row a line ... */
 void protocol_info(struct text *t, const struct covered *c); /* ... and the tracefile about it and the scenarios */
+
+/* --- situation coverage ----------------------------------------------------------------------------------- */
+
+/* situations.c */
+struct situation_count {
+    uint32_t reachable, reached, never;
+};
+struct situation_count situation_table_count(const struct covered *c, enum situation_side side); /* SIDES: all */
+/* A cell that was reached although situation_never() says that no run can: a bug. NONE32: none. */
+uint32_t situation_table_contradiction(const struct covered *c);
+struct text situation_words(uint32_t cell); /* "pause, between check and act"; the caller frees it */
+void situation_table_text(struct text *t, const struct covered *c);
+void situation_table_json(struct text *t, const struct covered *c);
+
+/* situation_page.c */
+void situation_summary(struct text *t, const struct covered *c); /* "2 of 267 situations reached, by ..." */
+void situation_matrices(struct text *t, const struct covered *c);
+void situation_page(struct text *t, const struct covered *c);
 
 #endif

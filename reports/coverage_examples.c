@@ -5,30 +5,20 @@
  */
 #include "reports/coverage.h"
 #include "reports/html.h"
+#include "reports/template.h"
 
 enum { SHOWN = 3 }; /* scenarios of a safeguard; the rest are folded */
 
 static void put_link(struct text *t, const struct covered *c, const char *page, const char *words)
 {
-    if (c->pages != NULL) {
-        text_add(t, "<a href=\"");
-        html_link(t, c->pages);
-        text_char(t, '/');
-        html_link(t, page);
-        text_add(t, "\">");
-    }
-    html_text(t, words);
-    text_add(t, c->pages != NULL ? "</a>" : "");
+    SAY(t, "[<a href=\"{:link}/{:link}\">{:html}</a>|{:html}]", c->pages, page, words, words);
 }
 
 static void put_safeguard(struct text *t, const struct covered *c, int32_t gate)
 {
     uint32_t n = 0;
-    text_add(t, "<section class=\"example\"><div><h3>");
-    text_add(t, gate_table[gate].name);
-    text_add(t, "</h3><p class=\"sentence\">");
-    html_text(t, gate_table[gate].with);
-    text_add(t, ".</p></div><div>\n");
+    SAY(t, "<section class=\"example\"><div><h3>{}</h3><p class=\"sentence\">{:html}.</p></div><div>\n",
+        gate_table[gate].name, gate_table[gate].with);
     for (uint32_t i = 0; i < c->n_files; i++) {
         if (c->file[i].decided_by != gate)
             continue;
@@ -52,7 +42,6 @@ void coverage_examples(struct text *t, const struct covered *c)
         if (gate_table[gate].built)
             put_safeguard(t, c, gate);
     text_add(t, "<h2 id=\"faults\">Faults</h2>\n");
-    if (c->situations != NULL)
-        situation_matrices(t, c->situations);
+    situation_matrices(t, c);
     coverage_end(t);
 }

@@ -3,6 +3,7 @@
  * gates_command.c - `fencepost gates`: remove each gate in turn: what breaks, and how soon.
  */
 #include "fuzz/gates.h"
+#include "reports/json.h"
 #include "reports/looking.h"
 
 #include <inttypes.h>
@@ -66,81 +67,57 @@ static const char *only_word(const struct looked_at *l)
     return "-";
 }
 
-static void add_covers(struct text *t, uint32_t bits)
-{
-    bool first = true;
-    for (uint32_t g = 0; g < GATES; g++) {
-        if (!(bits >> g & 1))
-            continue;
-        text_add(t, first ? "" : ", ");
-        text_add(t, gate_table[g].name);
-        first = false;
-    }
-    if (first)
-        text_char(t, '-');
-}
-
 /* --- the table --------------------------------------------------------------------------------------------- */
 
-/* ">2000": fewer than half of the seeds found it, or none, and exhaustive search did. */
-static void add_found(struct text *t, const struct looked_at *l, uint32_t seeds)
+static struct text covers(uint32_t bits)
 {
-    struct text cell = {0};
-    text_add(&cell, 2 * l->missed >= seeds ? ">" : "");
-    text_u64(&cell, l->median);
-    text_pad(t, l->what == LOOKED_FOUND ? text_c(&cell) : l->what == LOOKED_CALM ? "0" : "-", -9);
-    text_clear(&cell);
-    text_u64(&cell, l->faults);
-    text_pad(t, breaks(l) ? text_c(&cell) : "-", -8);
-    text_add(t, l->what == LOOKED_FOUND && !l->minimal ? "?  " : "   ");
-    text_done(t, &cell);
+    struct text t = {0};
+    for (uint32_t g = 0; g < GATES; g++)
+        if (bits >> g & 1)
+            SAY(&t, "[?, ]{}", t.n > 0, gate_table[g].name);
+    return t;
 }
 
-static void add_row(struct text *t, const struct gate_row *r, uint32_t seeds)
+/* ">2000": at least half of the seeds did not find it. */
+static struct text schedules(const struct looked_at *l, uint32_t seeds)
 {
-    text_add(t, "  ");
-    text_pad(t, gate_table[r->gate].name, 18);
-    text_style(t, breaks(&r->alone) ? STYLE_BAD : STYLE_PLAIN);
+    if (l->what != LOOKED_FOUND)
+        return PHRASE("[?0|-]", l->what == LOOKED_CALM);
+    return PHRASE("[?>]{}", 2 * l->missed >= seeds, l->median);
+}
+
+static void add_row(struct text *t, const struct tabled *k, const struct gate_row *r)
+{
+    const struct looked_at *l = &r->alone;
+    SAY(t, "  {:<18}", gate_table[r->gate].name);
+    text_style(t, breaks(l) ? STYLE_BAD : STYLE_PLAIN);
     text_pad(t, need_word(r), 11);
     text_style(t, STYLE_PLAIN);
-    text_pad(t, breaks(&r->alone) ? r->alone.invariant : r->covered != 0 ? r->pair_breaks : "-", 20);
-    add_found(t, &r->alone, seeds);
-    text_pad(t, only_word(&r->only), 9);
-    add_covers(t, r->covered);
-    text_char(t, '\n');
+    text_pad(t, breaks(l) ? l->invariant : r->covered != 0 ? r->pair_breaks : "-", 20);
+    SAY(t, "{:>9}{:>8}", schedules(l, k->o->look.seeds), PHRASE("[?{}|-]", breaks(l), l->faults));
+    text_add(t, l->what == LOOKED_FOUND && !l->minimal ? "?  " : "   ");
+    SAY(t, "{:<9}[{}|-]\n", only_word(&r->only), covers(r->covered));
 }
 
 static void add_table(struct text *t, const struct tabled *k)
 {
     const struct gates *g = &k->g;
-    text_shown(t, k->path);
-    text_add(t, "  case ");
-    text_shown(t, k->case_name);
+    SAY(t, "{:shown}  case {:shown}", k->path, k->case_name);
     text_add(t, "\n  safeguard         result     without it, breaks  schedules  faults   enough   covered by\n");
     for (uint32_t i = 0; i < g->n; i++)
-        add_row(t, &g->row[i], k->o->look.seeds);
+        add_row(t, k, &g->row[i]);
     text_add(t, g->stopped ? "  The search was interrupted, so the table is not complete.\n" : "");
-    text_add(t, "  Each search tries ");
-    text_u64(t, k->o->look.schedules);
-    text_add(t, " schedules, then all with at most ");
-    text_count(t, g->faults, "fault", "faults");
-    text_add(t, " out of ");
-    text_u64(t, g->offers);
-    text_add(t, " possible");
-    text_add(t, ", within ");
-    text_duration(t, g->horizon);
+    SAY(t,
+        "  Each search tries {} schedules, then all with at most {#fault|faults} out of {} possible, within "
+        "{:duration}",
+        k->o->look.schedules, g->faults, g->offers, g->horizon);
     if (g->n_fallen > 0) {
         text_add(t, ".\n  The table leaves out what breaks even with every safeguard on: ");
-        for (uint32_t i = 0; i < g->n_fallen; i++) {
-            text_add(t, i > 0 ? ", " : "");
-            text_add(t, standing_name(g->fallen[i]));
-        }
+        for (uint32_t i = 0; i < g->n_fallen; i++)
+            SAY(t, "[?, ]{}", i > 0, standing_name(g->fallen[i]));
     }
-    if (g->none.what != LOOKED_NOT) {
-        text_add(t, ".\n  With every safeguard off, ");
-        text_add(t, breaks(&g->none) ? g->none.invariant : "nothing");
-        text_add(t, " breaks");
-    }
+    if (g->none.what != LOOKED_NOT)
+        SAY(t, ".\n  With every safeguard off, {} breaks", breaks(&g->none) ? g->none.invariant : "nothing");
     text_add(t, ".\n");
 }
 
@@ -150,23 +127,12 @@ static const char *const looked_word[] = {"not asked", "found", "calm", "nothing
 
 static void json_looked(struct text *t, const char *key, const struct looked_at *l)
 {
-    text_key(t, key);
-    text_char(t, '{');
-    text_key(t, "result");
-    text_json(t, looked_word[l->what]);
-    text_key(t, "invariant");
-    text_json(t, breaks(l) ? l->invariant : NULL);
+    json_open(t, key, '{');
+    JSON_FIELDS(t, "result", looked_word[l->what], "invariant", breaks(l) ? l->invariant : NULL);
     if (l->what == LOOKED_FOUND && l->median > 0) {
-        text_key(t, "schedules_median");
-        text_u64(t, l->median);
-        text_key(t, "seeds_missed");
-        text_u64(t, l->missed);
-        text_key(t, "faults");
-        text_u64(t, l->faults);
-        text_key(t, "minimal");
-        text_add(t, l->minimal ? "true" : "false");
-        text_key(t, "scenario");
-        text_json(t, l->text);
+        JSON_FIELDS(t, "schedules_median", l->median, "seeds_missed", l->missed, "faults", l->faults);
+        text_key_bool(t, "minimal", l->minimal);
+        JSON_FIELDS(t, "scenario", l->text);
     }
     text_char(t, '}');
 }
@@ -174,47 +140,23 @@ static void json_looked(struct text *t, const char *key, const struct looked_at 
 static void json_table(struct text *t, const struct tabled *k)
 {
     const struct gates *g = &k->g;
-    text_char(t, '{');
-    text_key(t, "file");
-    text_json(t, k->path);
-    text_key(t, "case");
-    text_json(t, k->case_name);
-    text_key(t, "end");
-    text_json(t, g->stopped ? "interrupted" : "complete");
-    text_key(t, "schedules");
-    text_u64(t, k->o->look.schedules);
-    text_key(t, "faults");
-    text_u64(t, g->faults);
-    text_key(t, "menu");
-    text_u64(t, g->offers);
-    text_key(t, "horizon_ns");
-    text_i64(t, g->horizon);
-    text_key(t, "whatever_the_gates");
-    text_char(t, '[');
-    for (uint32_t i = 0; i < g->n_fallen; i++) {
-        text_comma(t);
-        text_json(t, standing_name(g->fallen[i]));
-    }
+    JSON_BEGIN(t, "file", k->path, "case", k->case_name, "end", g->stopped ? "interrupted" : "complete");
+    JSON_FIELDS(t, "schedules", k->o->look.schedules, "faults", g->faults, "menu", g->offers);
+    JSON_FIELDS(t, "horizon_ns", g->horizon);
+    json_open(t, "whatever_the_gates", '[');
+    for (uint32_t i = 0; i < g->n_fallen; i++)
+        JSON_ITEMS(t, standing_name(g->fallen[i]));
     text_char(t, ']');
     json_looked(t, "with_none", &g->none);
-    text_key(t, "gates");
-    text_char(t, '[');
+    json_open(t, "gates", '[');
     for (uint32_t i = 0; i < g->n; i++) {
-        text_comma(t);
-        text_char(t, '{');
-        text_key(t, "gate");
-        text_json(t, gate_table[g->row[i].gate].name);
-        text_key(t, "verdict");
-        text_json(t, need_word(&g->row[i]));
+        JSON_BEGIN(t, "gate", gate_table[g->row[i].gate].name, "verdict", need_word(&g->row[i]));
         json_looked(t, "without", &g->row[i].alone);
         json_looked(t, "only", &g->row[i].only);
-        text_key(t, "covered_by");
-        text_char(t, '[');
+        json_open(t, "covered_by", '[');
         for (uint32_t c = 0; c < GATES; c++)
-            if (g->row[i].covered >> c & 1) {
-                text_comma(t);
-                text_json(t, gate_table[c].name);
-            }
+            if (g->row[i].covered >> c & 1)
+                JSON_ITEMS(t, gate_table[c].name);
         text_add(t, "]}");
     }
     text_add(t, "]}\n");
@@ -238,14 +180,6 @@ static void count(struct totals *all, const struct gates *g)
     }
 }
 
-static void pad_number(struct text *t, uint32_t v)
-{
-    struct text cell = {0};
-    text_u64(&cell, v);
-    text_pad(t, text_c(&cell), -9);
-    text_done(t, &cell);
-}
-
 static void add_totals(struct totals *all, const struct totals *more)
 {
     all->cases += more->cases;
@@ -265,44 +199,24 @@ static void add_totals(struct totals *all, const struct totals *more)
 
 static void add_fallen(struct text *t, const struct totals *all)
 {
-    const char *between = ": ";
-    if (all->fell == 0)
-        return;
-    text_add(t, "  Rules break even with every safeguard on, in ");
-    text_count(t, all->fell, "case", "cases");
-    for (uint32_t i = 0; i <= INVARIANTS; i++) {
-        if (all->fallen[i] == 0)
-            continue;
-        text_add(t, between);
-        text_add(t, standing_name(i));
-        text_char(t, ' ');
-        text_u64(t, all->fallen[i]);
-        between = ", ";
-    }
-    text_char(t, '\n');
+    struct text list = {0};
+    for (uint32_t i = 0; i <= INVARIANTS; i++)
+        if (all->fallen[i] > 0)
+            SAY(&list, "[?, ]{} {}", list.n > 0, standing_name(i), all->fallen[i]);
+    SAY(t, "[  Rules break even with every safeguard on, in {#case|cases}: {}\n]", all->fell, list);
 }
 
-/* of: a folder; NULL: the whole command line. */
-static int put_totals(const struct totals *all, const char *of)
+/* Frees the heading. */
+static int put_totals(const struct totals *all, struct text heading)
 {
     struct text t = front_report(1);
-    if (of != NULL)
-        text_shown(&t, of);
-    text_add(&t, of != NULL ? ": " : "all ");
-    text_count(&t, all->cases, "case", "cases");
+    SAY(&t, "{} {#case|cases}", heading, all->cases);
     text_add(&t, "\n  safeguard          in cases   needed  covered   enough  sampled only\n");
     for (uint32_t g = 0; g < GATES; g++) {
         const struct total *row = &all->gate[g];
-        if (row->asked == 0)
-            continue;
-        text_add(&t, "  ");
-        text_pad(&t, gate_table[g].name, 18);
-        pad_number(&t, row->asked);
-        pad_number(&t, row->needed);
-        pad_number(&t, row->covered);
-        pad_number(&t, row->enough);
-        pad_number(&t, row->unproved);
-        text_char(&t, '\n');
+        if (row->asked > 0)
+            SAY(&t, "  {:<18}{:>9}{:>9}{:>9}{:>9}{:>9}\n", gate_table[g].name, row->asked, row->needed, row->covered,
+                row->enough, row->unproved);
     }
     add_fallen(&t, all);
     int status = front_put(&t);
@@ -326,14 +240,9 @@ static bool same_folder(const char *a, const char *b)
 
 static int put_folder(const struct totals *of, const char *path)
 {
-    char *folder = malloc(folder_length(path) + 2);
-    if (folder == NULL)
-        return front_no_memory();
-    memcpy(folder, path, folder_length(path));
-    folder[folder_length(path)] = '\0';
-    int status = put_totals(of, folder[0] == '\0' ? "." : folder);
-    free(folder);
-    return status;
+    struct text folder = {0};
+    text_bytes(&folder, path, folder_length(path));
+    return put_totals(of, PHRASE("[{:shown}|.]:", folder));
 }
 
 /* --- one case ---------------------------------------------------------------------------------------------------- */
@@ -435,7 +344,7 @@ static int table_files(const struct files *files, const struct options *o)
         first = i + 1;
     }
     if (status < STATUS_WRONG && all->cases > 1 && text)
-        status = front_worse(status, put_totals(all, NULL));
+        status = front_worse(status, put_totals(all, PHRASE("all")));
     if (status < STATUS_WRONG && all->cases > 0 && text)
         status = front_worse(status, put_legend());
     free(all);

@@ -4,8 +4,8 @@
  */
 #include "reports/list.h"
 
+#include "reports/coverage.h"
 #include "reports/front.h"
-#include "reports/situations.h"
 
 #include "reports/template.h"
 #include "scenarios/language/scenario.h"
@@ -139,7 +139,7 @@ static void situations(struct text *t)
             continue;
         text_add(t, "  ");
         text_pad(t, situation_name(i), 46);
-        situation_words(t, i);
+        SAY(t, "{}", situation_words(i));
         SAY(t, "[ (never: {})]\n", situation_never(i));
     }
 }

@@ -11,6 +11,7 @@
  * tracefiles reads this: genhtml, and the services that show coverage.
  */
 #include "reports/coverage.h"
+#include "reports/template.h"
 
 #include <stdlib.h>
 
@@ -37,20 +38,15 @@ void protocol_spec(struct text *t, const struct covered *c)
     text_add(
         t,
         "# What the gates can say. The branches of each line are the faults that were active then, in this order:\n# ");
-    for (uint32_t column = 0; column < ACTIVE_KINDS; column++) {
-        text_add(t, column > 0 ? ", " : "");
-        text_add(t, active_name[column]);
-    }
+    for (uint32_t column = 0; column < ACTIVE_KINDS; column++)
+        SAY(t, "[?, ]{}", column > 0, active_name[column]);
     text_add(t, "\n\n");
     uint32_t gate = GATES;
     for (uint32_t i = 0; i < protocol_rows(); i++) {
         struct protocol_row row = protocol_row(i);
         if (row.gate != gate) {
             gate = row.gate;
-            text_add(t, gate_table[gate].name);
-            text_add(t, ": ");
-            text_add(t, gate_table[gate].with);
-            text_char(t, '\n');
+            SAY(t, "{}: {}\n", gate_table[gate].name, gate_table[gate].with);
         }
         text_add(t, "  ");
         protocol_said(t, &row);
@@ -67,25 +63,6 @@ void covered_test(struct text *t, const char *path)
         bool good = (*s >= 'a' && *s <= 'z') || (*s >= 'A' && *s <= 'Z') || (*s >= '0' && *s <= '9');
         text_char(t, good ? *s : '_');
     }
-}
-
-static void entry(struct text *t, const char *key, uint64_t a, uint64_t b)
-{
-    text_add(t, key);
-    text_u64(t, a);
-    text_char(t, ',');
-    text_u64(t, b);
-    text_char(t, '\n');
-}
-
-static void total(struct text *t, const char *found, uint64_t n, const char *hit, uint64_t m)
-{
-    text_add(t, found);
-    text_u64(t, n);
-    text_char(t, '\n');
-    text_add(t, hit);
-    text_u64(t, m);
-    text_char(t, '\n');
 }
 
 /* How often the cases of one scenario came to each cell. NULL: no memory. */
@@ -119,25 +96,17 @@ static void put_functions(struct text *t, const uint64_t *count)
     for (uint32_t gate = 0; gate < GATES; gate++) {
         if (!gate_table[gate].built)
             continue;
-        text_add(t, "FN:");
-        text_u64(t, line_of_gate(gate));
-        text_char(t, ',');
-        text_add(t, gate_table[gate].name);
-        text_char(t, '\n');
+        SAY(t, "FN:{},{}\n", line_of_gate(gate), gate_table[gate].name);
         found++;
     }
     for (uint32_t gate = 0; gate < GATES; gate++) {
         if (!gate_table[gate].built)
             continue;
         uint64_t times = askings(count, gate);
-        text_add(t, "FNDA:");
-        text_u64(t, times);
-        text_char(t, ',');
-        text_add(t, gate_table[gate].name);
-        text_char(t, '\n');
+        SAY(t, "FNDA:{},{}\n", times, gate_table[gate].name);
         hit += times > 0;
     }
-    total(t, "FNF:", found, "FNH:", hit);
+    SAY(t, "FNF:{}\nFNH:{}\n", found, hit);
 }
 
 static void put_branches(struct text *t, const uint64_t *count)
@@ -147,53 +116,40 @@ static void put_branches(struct text *t, const uint64_t *count)
         bool said = times_in(count, row, COLUMN_ANY) > 0;
         for (uint32_t column = 0; column < ACTIVE_KINDS; column++) {
             uint64_t times = said ? times_in(count, row, column) : 0;
-            text_add(t, "BRDA:");
-            text_u64(t, line_of_row(row));
-            text_add(t, ",0,");
-            text_u64(t, column);
-            text_char(t, ',');
-            if (said)
-                text_u64(t, times);
-            else
-                text_char(t, '-');
-            text_char(t, '\n');
+            SAY(t, "BRDA:{},0,{},[?{}|-]\n", line_of_row(row), column, said, times);
             hit += times > 0;
         }
     }
-    total(t, "BRF:", (uint64_t)protocol_rows() * ACTIVE_KINDS, "BRH:", hit);
+    SAY(t, "BRF:{}\nBRH:{}\n", (uint64_t)protocol_rows() * ACTIVE_KINDS, hit);
 }
 
 static void put_gates(struct text *t, const struct covered *c, const uint64_t *count)
 {
     uint32_t hit = 0;
-    text_add(t, "SF:");
-    text_add(t, c->folder);
-    text_add(t, "/protocol.spec\n");
+    SAY(t, "SF:{}/protocol.spec\n", c->folder);
     put_functions(t, count);
     put_branches(t, count);
     for (uint32_t row = 0; row < protocol_rows(); row++) {
         uint64_t times = times_in(count, row, COLUMN_ANY);
-        entry(t, "DA:", line_of_row(row), times);
+        SAY(t, "DA:{},{}\n", line_of_row(row), times);
         hit += times > 0;
     }
-    total(t, "LF:", protocol_rows(), "LH:", hit);
+    SAY(t, "LF:{}\nLH:{}\n", protocol_rows(), hit);
     text_add(t, "end_of_record\n");
 }
 
 static void put_scenario(struct text *t, const struct covered_file *f)
 {
     uint32_t found = 0, hit = 0;
-    text_add(t, "SF:");
-    text_add(t, f->path);
-    text_char(t, '\n');
+    SAY(t, "SF:{}\n", f->path);
     for (uint32_t line = 1; line <= f->lines; line++) {
         if (f->times[line] == LINE_IS_NONE)
             continue;
-        entry(t, "DA:", line, f->times[line]);
+        SAY(t, "DA:{},{}\n", line, f->times[line]);
         found++;
         hit += f->times[line] > 0;
     }
-    total(t, "LF:", found, "LH:", hit);
+    SAY(t, "LF:{}\nLH:{}\n", found, hit);
     text_add(t, "end_of_record\n");
 }
 

@@ -5,29 +5,26 @@
  */
 #include "reports/coverage.h"
 #include "reports/html.h"
+#include "reports/problem.h"
+#include "reports/template.h"
 
 #include <string.h>
 
 /* --- the matrix --------------------------------------------------------------------------------------------- */
 
-static void put_cell(struct text *t, const struct covered *c, uint32_t row, uint32_t column)
+static struct matrix_cell cell_of(const struct covered *c, uint32_t row, uint32_t column)
 {
     struct protocol_cell cell = protocol_cell(&c->protocol, row, column);
-    struct text number = {0};
-    if (cell.runs == 0 && column != COLUMN_ANY) {
+    return (struct matrix_cell){cell.runs, cell.first_run, cell.first};
+}
+
+static void put_cell(struct text *t, const struct covered *c, uint32_t row, uint32_t column)
+{
+    struct matrix_cell cell = cell_of(c, row, column);
+    if (cell.cases == 0 && column != COLUMN_ANY)
         text_add(t, "<td></td>");
-        return;
-    }
-    text_add(t, "<td class=\"");
-    text_add(t, coverage_shade(cell.runs));
-    text_add(t, "\">");
-    text_u64(&number, cell.runs);
-    if (cell.runs > 0)
-        coverage_witness(t, c, cell.first_run, cell.first, text_c(&number));
     else
-        text_char(t, '0');
-    text_add(t, "</td>");
-    text_done(t, &number);
+        matrix_count(t, c, cell);
 }
 
 static const char *never(const struct protocol_row *row)
@@ -38,14 +35,12 @@ static const char *never(const struct protocol_row *row)
 static void put_row(struct text *t, const struct covered *c, uint32_t i)
 {
     struct protocol_row row = protocol_row(i);
-    text_add(t, "<tr><th scope=\"row\"");
-    text_add(t, never(&row) != NULL ? " class=\"cannot\">" : ">");
+    SAY(t, "<tr><th scope=\"row\"[? class=\"cannot\">|>]", never(&row) != NULL);
     protocol_said(t, &row);
     text_add(t, "</th>");
     if (never(&row) != NULL) {
-        text_add(t, "<td class=\"cannot\">cannot</td><td class=\"cannot\" colspan=\"15\">");
-        html_text(t, never(&row));
-        text_add(t, "</td></tr>\n");
+        SAY(t, "<td class=\"cannot\">cannot</td><td class=\"cannot\" colspan=\"{}\">{:html}</td></tr>\n", ACTIVE_KINDS,
+            never(&row));
         return;
     }
     put_cell(t, c, i, COLUMN_ANY);
@@ -62,69 +57,39 @@ static bool is_shown(const struct covered *c, uint32_t i)
     return !many || protocol_cell(&c->protocol, i, COLUMN_ANY).runs > 0;
 }
 
-_Static_assert(ACTIVE_KINDS == 15, "the reason why a row cannot be has the width of its cells");
-
 static void put_matrix(struct text *t, const struct covered *c)
 {
-    uint32_t gate = GATES;
+    const char *columns[1 + ACTIVE_KINDS] = {"cases"};
+    for (uint32_t i = 0; i < ACTIVE_KINDS; i++)
+        columns[1 + i] = active_name[i];
     text_add(t, "<h2>What the safeguards decided, and under which faults</h2>\n");
-    coverage_legend(t);
+    matrix_legend(t);
     text_add(t, "<p>A fault counts as active while it lasts, and then for the length of the longest lease. A changed "
-                "clock stays active. A check during two faults counts for both.</p>\n<div class=\"wide\"><table "
-                "class=\"matrix\">\n<thead><tr><th scope=\"col\">Safeguard</th>"
-                "<th scope=\"col\">cases</th>");
-    for (uint32_t column = 0; column < ACTIVE_KINDS; column++) {
-        text_add(t, "<th scope=\"col\">");
-        text_add(t, active_name[column]);
-        text_add(t, "</th>");
-    }
-    text_add(t, "</tr></thead>\n");
+                "clock stays active. A check during two faults counts for both.</p>\n");
+    matrix_begin(t, "Safeguard", columns, 1 + ACTIVE_KINDS);
     for (uint32_t i = 0; i < protocol_rows(); i++) {
-        if (!is_shown(c, i))
-            continue;
-        if (protocol_row(i).gate != gate) {
-            text_add(t, gate == GATES ? "<tbody>\n<tr><th class=\"gate\" colspan=\"17\"><a href=\"#"
-                                      : "</tbody>\n<tbody>\n<tr><th class=\"gate\" colspan=\"17\"><a href=\"#");
-            gate = protocol_row(i).gate;
-            text_add(t, gate_table[gate].name);
-            text_add(t, "\">");
-            text_add(t, gate_table[gate].name);
-            text_add(t, "</a></th></tr>\n");
-        }
-        put_row(t, c, i);
+        enum gate gate = (enum gate)protocol_row(i).gate;
+        if (i == protocol_first_row(gate))
+            SAY(t, "[?</tbody>\n<tbody>\n]<tr><th class=\"gate\" colspan=\"{}\"><a href=\"#{}\">{}</a></th></tr>\n",
+                i > 0, 2 + ACTIVE_KINDS, gate_table[gate].name, gate_table[gate].name);
+        if (is_shown(c, i))
+            put_row(t, c, i);
     }
-    text_add(t, "</tbody>\n</table></div>\n");
+    matrix_end(t);
 }
 
 /* --- gates ---------------------------------------------------------------------------------------------------- */
 
-static void put_witness(struct text *t, const struct covered *c, uint32_t row)
-{
-    struct protocol_cell cell = protocol_cell(&c->protocol, row, COLUMN_ANY);
-    text_add(t, "<td class=\"");
-    text_add(t, coverage_shade(cell.runs));
-    text_add(t, "\">");
-    if (cell.runs == 0)
-        text_add(t, "no case");
-    else
-        coverage_witness(t, c, cell.first_run, cell.first, NULL);
-    text_add(t, "</td>");
-}
-
 static void put_conjunct(struct text *t, const struct covered *c, enum conjunct k)
 {
     enum gate gate = (enum gate)conjunct_table[k].gate;
-    text_add(t, "<tr><th scope=\"row\">");
-    html_text(t, conjunct_table[k].holds);
-    text_add(t, "</th>");
+    SAY(t, "<tr><th scope=\"row\">{:html}</th>", conjunct_table[k].holds);
     if (protocol_never(k) != NULL) {
-        text_add(t, "<td class=\"cannot\">");
-        html_text(t, protocol_never(k));
-        text_add(t, "</td>");
+        SAY(t, "<td class=\"cannot\">{:html}</td>", protocol_never(k));
     } else {
-        put_witness(t, c, protocol_row_of(gate, true, conjunct_bit(k, true)));
+        matrix_named(t, c, cell_of(c, protocol_row_of(gate, true, conjunct_bit(k, true)), COLUMN_ANY));
     }
-    put_witness(t, c, protocol_row_of(gate, false, conjunct_bit(k, true)));
+    matrix_named(t, c, cell_of(c, protocol_row_of(gate, false, conjunct_bit(k, true)), COLUMN_ANY));
     text_add(t, "</tr>\n");
 }
 
@@ -154,59 +119,28 @@ static void put_unseen(struct text *t, const struct covered *c, uint32_t gate)
 
 static void put_gate(struct text *t, const struct covered *c, uint32_t gate)
 {
-    text_add(t, "<h3 id=\"");
-    text_add(t, gate_table[gate].name);
-    text_add(t, "\">");
-    text_add(t, gate_table[gate].name);
-    text_add(t, "</h3>\n<p>");
-    html_text(t, gate_table[gate].with);
-    text_add(t, ". Without it: ");
-    html_text(t, gate_table[gate].without);
+    SAY(t, "<h3 id=\"{}\">{}</h3>\n<p>{:html}. Without it: {:html}", gate_table[gate].name, gate_table[gate].name,
+        gate_table[gate].with, gate_table[gate].without);
     text_add(t, ".</p>\n<table>\n<thead><tr><th scope=\"col\">Accepts when</th><th scope=\"col\">Refuses by this "
                 "alone</th><th scope=\"col\">Switched off, but would have refused</th></tr></thead>\n<tbody>\n");
     for (uint32_t k = 0; k < CONJUNCTS; k++)
         if (conjunct_table[k].gate == gate)
             put_conjunct(t, c, (enum conjunct)k);
     text_add(t, "</tbody>\n</table>\n<p>It accepts a request: ");
-    struct protocol_cell yes = protocol_cell(&c->protocol, protocol_row_of((enum gate)gate, true, 0), COLUMN_ANY);
-    if (yes.runs == 0)
-        text_add(t, "in no case");
-    else
-        coverage_witness(t, c, yes.first_run, yes.first, NULL);
-    text_add(t, ".</p>\n");
+    SAY(t, "[{}|in no case].</p>\n",
+        matrix_example(c, cell_of(c, protocol_row_of((enum gate)gate, true, 0), COLUMN_ANY)));
     put_unseen(t, c, gate);
 }
 
 /* --- lines ---------------------------------------------------------------------------------------------------- */
 
-static const char *line_at(const struct covered_file *f, uint32_t line, size_t *n)
-{
-    const char *at = f->bytes, *end = f->bytes + f->n;
-    for (uint32_t i = 1; i < line && at < end; i++) {
-        const char *newline = memchr(at, '\n', (size_t)(end - at));
-        at = newline == NULL ? end : newline + 1;
-    }
-    const char *newline = at < end ? memchr(at, '\n', (size_t)(end - at)) : NULL;
-    *n = (size_t)((newline == NULL ? end : newline) - at);
-    return at;
-}
-
 static void put_idle_line(struct text *t, const struct covered *c, uint32_t file, uint32_t line, bool first)
 {
-    size_t n;
-    const char *bytes = line_at(&c->file[file], line, &n);
-    struct text number = {0};
-    if (first) {
-        text_add(t, "<h3>");
-        html_text(t, c->file[file].path);
-        text_add(t, "</h3>\n<pre>");
-    }
-    text_u64(&number, line);
-    text_pad(t, text_c(&number), -5);
-    text_add(t, "  ");
+    size_t n = 0;
+    const char *bytes = problem_source_line(c->file[file].bytes, c->file[file].n, line, &n);
+    SAY(t, "[?<h3>{:html}</h3>\n<pre>]{:>5}  ", first, c->file[file].path, line);
     html_bytes(t, bytes, n);
     text_char(t, '\n');
-    text_done(t, &number);
 }
 
 static void put_lines(struct text *t, const struct covered *c)
@@ -226,13 +160,9 @@ static void put_lines(struct text *t, const struct covered *c)
         }
         text_add(&list, first ? "" : "</pre>\n");
     }
-    text_add(t, "<h2 id=\"lines\">Lines of the scenarios that never ran</h2>\n<p>");
-    text_u64(t, idle);
-    text_add(t, " of ");
-    text_count(t, all, "line", "lines");
+    SAY(t, "<h2 id=\"lines\">Lines of the scenarios that never ran</h2>\n<p>{} of {#line|lines}", idle, all);
     text_add(t, " that are steps, faults, expectations or questions.</p>\n");
-    text_bytes(t, list.n > 0 ? list.bytes : "", list.n);
-    text_done(t, &list);
+    SAY(t, "{}", list);
 }
 
 /* --- the page ------------------------------------------------------------------------------------------------- */
@@ -241,16 +171,9 @@ void protocol_page(struct text *t, const struct covered *c)
 {
     uint32_t out_of, alone = protocol_alone_count(&c->protocol, &out_of);
     coverage_begin(t, "Safeguards in detail", "index.html");
-    text_add(t, "<p>");
-    text_count(t, c->n_files, "scenario", "scenarios");
-    text_add(t, ", ");
-    text_count(t, c->n_runs, "case", "cases");
-    text_add(t, ". The safeguards were checked ");
-    text_u64(t, c->protocol.askings);
-    text_add(t, " times. A safeguard accepts a request only if all of its conditions are met. ");
-    text_u64(t, alone);
-    text_add(t, " of ");
-    text_u64(t, out_of);
+    SAY(t, "<p>{#scenario|scenarios}, {#case|cases}. The safeguards were checked {}", c->n_files, c->n_runs,
+        c->protocol.askings);
+    SAY(t, " times. A safeguard accepts a request only if all of its conditions are met. {} of {}", alone, out_of);
     text_add(t, " conditions have been tested one by one.</p>\n"
                 "</header>\n<main>\n");
     put_matrix(t, c);

@@ -9,6 +9,7 @@
 #include "reports/coverage.h"
 #include "reports/html.h"
 #include "reports/search_report.h"
+#include "reports/template.h"
 
 /* --- a picture ---------------------------------------------------------------------------------------------- */
 
@@ -47,41 +48,22 @@ static uint64_t y_of(const struct chart *c, uint64_t y) { return TOP + HIGH - y 
 
 static void add_point(const struct chart *c, uint64_t schedules, uint64_t y)
 {
-    text_u64(c->t, x_of(c, schedules));
-    text_char(c->t, ',');
-    text_u64(c->t, y_of(c, y));
-    text_char(c->t, ' ');
+    SAY(c->t, "{},{} ", x_of(c, schedules), y_of(c, y));
 }
 
 static void add_label(const struct chart *c, uint64_t x, uint64_t y, const char *anchor, uint64_t v)
 {
-    text_add(c->t, "<text x=\"");
-    text_u64(c->t, x);
-    text_add(c->t, "\" y=\"");
-    text_u64(c->t, y);
-    text_add(c->t, "\" text-anchor=\"");
-    text_add(c->t, anchor);
-    text_add(c->t, "\">");
-    text_u64(c->t, v);
-    text_add(c->t, "</text>");
+    SAY(c->t, "<text x=\"{}\" y=\"{}\" text-anchor=\"{}\">{}</text>", x, y, anchor, v);
 }
 
 static void add_line(const struct chart *c, uint64_t x1, uint64_t y1, uint64_t x2, uint64_t y2)
 {
-    const uint64_t at[] = {x1, y1, x2, y2};
-    static const char *const name[] = {"<line x1=\"", "\" y1=\"", "\" x2=\"", "\" y2=\""};
-    for (int i = 0; i < 4; i++) {
-        text_add(c->t, name[i]);
-        text_u64(c->t, at[i]);
-    }
-    text_add(c->t, "\"/>");
+    SAY(c->t, "<line x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\"/>", x1, y1, x2, y2);
 }
 
 static void chart_begin(struct chart *c, const char *words)
 {
-    text_add(c->t, "<svg viewBox=\"0 0 640 262\" role=\"img\" aria-label=\"");
-    html_text(c->t, words);
-    text_add(c->t, "\"><g class=\"axis\">");
+    SAY(c->t, "<svg viewBox=\"0 0 640 262\" role=\"img\" aria-label=\"{:html}\"><g class=\"axis\">", words);
     for (uint64_t n = 1; n <= c->x_max; n *= 10) {
         add_line(c, x_of(c, n), TOP, x_of(c, n), TOP + HIGH);
         add_label(c, x_of(c, n), TOP + HIGH + 16, "middle", n);
@@ -98,16 +80,12 @@ static void chart_begin(struct chart *c, const char *words)
 
 static void curve_begin(const struct chart *c, uint32_t i)
 {
-    text_add(c->t, "<polyline class=\"c");
-    text_u64(c->t, i % CURVES);
-    text_add(c->t, "\" points=\"");
+    SAY(c->t, "<polyline class=\"c{}\" points=\"", i % CURVES);
 }
 
 static void curve_end(const struct chart *c, const char *name)
 {
-    text_add(c->t, "\"><title>");
-    html_text(c->t, name);
-    text_add(c->t, "</title></polyline>");
+    SAY(c->t, "\"><title>{:html}</title></polyline>", name);
 }
 
 static void chart_end(const struct chart *c) { text_add(c->t, "</svg>\n"); }
@@ -115,17 +93,11 @@ static void chart_end(const struct chart *c) { text_add(c->t, "</svg>\n"); }
 /* How the curve of a table's row looks. */
 static void add_swatch(struct text *t, uint32_t i)
 {
-    text_add(t, "<svg class=\"swatch\" viewBox=\"0 0 36 10\" aria-hidden=\"true\"><polyline class=\"c");
-    text_u64(t, i % CURVES);
+    SAY(t, "<svg class=\"swatch\" viewBox=\"0 0 36 10\" aria-hidden=\"true\"><polyline class=\"c{}", i % CURVES);
     text_add(t, "\" points=\"0,5 36,5\"/></svg> ");
 }
 
-static void cell_u64(struct text *t, uint64_t v)
-{
-    text_add(t, "<td class=\"n\">");
-    text_u64(t, v);
-    text_add(t, "</td>");
-}
+static void cell_u64(struct text *t, uint64_t v) { SAY(t, "<td class=\"n\">{}</td>", v); }
 
 /* --- abstract states ------------------------------------------------------------------------------------------ */
 
@@ -159,8 +131,7 @@ static void table_growth(struct text *t, const struct search_row *row)
         const struct growth *g = &row->by[by];
         text_add(t, "<tr><th scope=\"row\">");
         add_swatch(t, by);
-        html_text(t, search_strategy(by));
-        text_add(t, "</th>");
+        SAY(t, "{:html}</th>", search_strategy(by));
         cell_u64(t, g->schedules);
         cell_u64(t, g->states);
         cell_u64(t, g->last_new);
@@ -235,11 +206,8 @@ static void put_gate(struct text *t, const struct gate_row *r, uint32_t *drawn)
     text_add(t, "<tr><th scope=\"row\">");
     if (was_sampled(r))
         add_swatch(t, (*drawn)++);
-    html_text(t, gate_table[r->gate].name);
-    text_add(t, "</th><td>");
-    html_text(t, says(&r->alone));
-    text_add(t, "</td><td>");
-    html_text(t, r->alone.what == LOOKED_FOUND || r->alone.what == LOOKED_CALM ? r->alone.invariant : "");
+    SAY(t, "{:html}</th><td>{:html}</td><td>{:html}", gate_table[r->gate].name, says(&r->alone),
+        r->alone.what == LOOKED_FOUND || r->alone.what == LOOKED_CALM ? r->alone.invariant : "");
     text_add(t, "</td>");
     if (was_sampled(r)) {
         put_quantile(t, s, 50);
@@ -276,16 +244,8 @@ static void put_gates(struct text *t, const struct search_row *row)
 
 void search_section(struct text *t, const struct search_row *row)
 {
-    text_add(t, "<section>\n<h2>");
-    html_text(t, row->file);
-    text_add(t, ", case ");
-    html_text(t, row->case_name);
-    text_add(t, "</h2>\n<p>");
-    text_count(t, row->offers, "fault", "faults");
-    text_add(t, " possible, within ");
-    text_duration(t, row->horizon);
-    text_add(t, ", seed ");
-    text_u64(t, row->seed);
+    SAY(t, "<section>\n<h2>{:html}, case {:html}</h2>\n<p>{#fault|faults} possible, within {:duration}, seed {}",
+        row->file, row->case_name, row->offers, row->horizon, row->seed);
     text_add(t, ".</p>\n<h3>Kinds of state</h3>\n");
     draw_growth(t, row);
     table_growth(t, row);
@@ -297,11 +257,8 @@ void search_section(struct text *t, const struct search_row *row)
 void search_page(struct text *t, const struct text *sections, const char *pages)
 {
     coverage_begin(t, "What searches cover", NULL);
-    if (pages != NULL) {
-        text_add(t, "<p><a href=\"");
-        html_link(t, pages);
-        text_add(t, "/index.html\">All scenarios</a></p>\n");
-    }
+    if (pages != NULL)
+        SAY(t, "<p><a href=\"{:link}/index.html\">All scenarios</a></p>\n", pages);
     text_add(t, "<p>The charts show how many kinds of state a search has seen (up) after a number of schedules "
                 "(across). A kind of state leaves out times and names. A flat curve means that the search finds "
                 "nothing new. After N schedules, f1 kinds were seen only once. The next schedule should then find f1/N "

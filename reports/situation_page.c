@@ -6,7 +6,7 @@
  */
 #include "reports/coverage.h"
 #include "reports/html.h"
-#include "reports/situations.h"
+#include "reports/template.h"
 
 #include <string.h>
 
@@ -20,101 +20,37 @@ static bool kind_strikes(uint32_t kind, enum situation_side side)
     return situation_kind_table[kind].side >> side & 1;
 }
 
-/* --- the run that reached a cell first --------------------------------------------------------------------- */
-
-/* "scenarios/seeds/f1-paused-leader.fence, case fenced, 1.003s" */
-static void add_first(struct text *t, const struct situation_table *table, const struct situation_row *row)
-{
-    text_add(t, table->file[row->file].path);
-    text_add(t, ", case ");
-    text_add(t, row->case_name == NULL ? "" : row->case_name);
-    text_add(t, ", ");
-    text_time(t, row->at);
-}
-
-/* The address of its page, at that time. */
-static void add_link(struct text *t, const struct situation_table *table, const struct situation_row *row)
-{
-    struct text when = {0};
-    text_time(&when, row->at);
-    html_link(t, table->file[row->file].page);
-    text_add(t, "#case=");
-    html_link(t, row->case_name == NULL ? "" : row->case_name);
-    text_add(t, "&amp;t=");
-    text_bytes(t, when.bytes, when.n > 0 ? when.n - 1 : 0); /* seconds, without their unit */
-    text_done(t, &when);
-}
-
-/* words NULL: the run itself. */
-static void put_first(struct text *t, const struct situation_table *table, const struct situation_row *row,
-                      const char *words)
-{
-    struct text first = {0}, href = {0};
-    add_first(&first, table, row);
-    if (table->file[row->file].page != NULL)
-        add_link(&href, table, row);
-    html_witness(t, &href, words, &first);
-    text_done(t, &href);
-    text_done(t, &first);
-}
-
 /* --- the matrices ------------------------------------------------------------------------------------------- */
 
-static void put_cell(struct text *t, const struct situation_table *table, uint32_t cell)
+static void put_cell(struct text *t, const struct covered *c, uint32_t cell)
 {
-    const struct situation_row *row = &table->row[cell];
-    struct text number = {0};
-    if (situation_never(cell) != NULL) {
-        text_add(t, "<td class=\"cannot\" title=\"");
-        html_text(t, situation_never(cell));
-        text_add(t, "\">cannot</td>");
-        return;
-    }
-    text_add(t, row->cases == 0   ? "<td class=\"none\">"
-                : row->cases == 1 ? "<td class=\"one\">"
-                                  : "<td class=\"more\">");
-    text_u64(&number, row->cases);
-    if (row->cases > 0)
-        put_first(t, table, row, text_c(&number));
+    if (situation_never(cell) != NULL)
+        SAY(t, "<td class=\"cannot\" title=\"{:html}\">cannot</td>", situation_never(cell));
     else
-        text_char(t, '0');
-    text_add(t, "</td>");
-    text_done(t, &number);
+        matrix_count(t, c, c->situation[cell]);
 }
 
-static void put_matrix(struct text *t, const struct situation_table *table, enum situation_side side)
+static void put_matrix(struct text *t, const struct covered *c, enum situation_side side)
 {
-    text_add(t, "<div class=\"wide\"><table class=\"matrix\"><thead><tr><th scope=\"col\">when it happened</th>");
-    for (uint32_t kind = 0; kind < SITUATION_KINDS; kind++) {
-        if (!kind_strikes(kind, side))
-            continue;
-        text_add(t, "<th scope=\"col\">");
-        html_text(t, situation_kind_table[kind].words);
-        text_add(t, "</th>");
-    }
-    text_add(t, "</tr></thead><tbody>\n");
+    const char *columns[SITUATION_KINDS];
+    uint32_t n = 0;
+    for (uint32_t kind = 0; kind < SITUATION_KINDS; kind++)
+        if (kind_strikes(kind, side))
+            columns[n++] = situation_kind_table[kind].words;
+    matrix_begin(t, "when it happened", columns, n);
     for (uint32_t phase = 0; phase < SITUATION_PHASES; phase++) {
         if (situation_phase_table[phase].side != (uint64_t)side)
             continue;
-        text_add(t, "<tr><th scope=\"row\">");
-        html_text(t, situation_phase_table[phase].words);
-        text_add(t, "</th>");
+        SAY(t, "<tr><th scope=\"row\">{:html}</th>", situation_phase_table[phase].words);
         for (uint32_t kind = 0; kind < SITUATION_KINDS; kind++)
             if (kind_strikes(kind, side))
-                put_cell(t, table, situation_cell((enum situation_kind)kind, (enum situation_phase)phase));
+                put_cell(t, c, situation_cell((enum situation_kind)kind, (enum situation_phase)phase));
         text_add(t, "</tr>\n");
     }
-    text_add(t, "</tbody></table></div>\n");
+    matrix_end(t);
 }
 
-static void put_count(struct text *t, struct situation_count n)
-{
-    text_u64(t, n.reached);
-    text_add(t, " of ");
-    text_u64(t, n.reachable);
-}
-
-static void put_side(struct text *t, const struct situation_table *table, enum situation_side side)
+static void put_side(struct text *t, const struct covered *c, enum situation_side side)
 {
     static const char *const said[SIDES] = {
         [SIDE_PROGRAM] = "The rows say what the node was doing. A fault counts once for each of its threads.",
@@ -122,32 +58,18 @@ static void put_side(struct text *t, const struct situation_table *table, enum s
         [SIDE_MESSAGE] = "The rows say which message was hit. A cut link hits the messages that it loses or holds.",
         [SIDE_CLOCK] = "The rows say whose lease the clock was measuring.",
     };
-    text_add(t, "<section id=\"");
-    text_add(t, situation_side_name[side]);
-    text_add(t, "\">\n<h2>Faults that hit ");
-    text_add(t, situation_side_name[side]);
-    text_add(t, ": ");
-    put_count(t, situation_table_count(table, side));
-    text_add(t, "</h2>\n<p>");
-    text_add(t, said[side]);
-    text_add(t, "</p>\n");
-    put_matrix(t, table, side);
+    struct situation_count n = situation_table_count(c, side);
+    SAY(t, "<section id=\"{}\">\n<h2>Faults that hit {}: {} of {}</h2>\n<p>{}</p>\n", situation_side_name[side],
+        situation_side_name[side], n.reached, n.reachable, said[side]);
+    put_matrix(t, c, side);
     text_add(t, "</section>\n");
 }
 
 /* --- lists --------------------------------------------------------------------------------------------------- */
 
-static void put_words(struct text *t, uint32_t cell)
+static void put_missing(struct text *t, const struct covered *c)
 {
-    struct text words = {0};
-    situation_words(&words, cell);
-    html_text(t, text_c(&words));
-    text_done(t, &words);
-}
-
-static void put_missing(struct text *t, const struct situation_table *table)
-{
-    struct situation_count n = situation_table_total(table);
+    struct situation_count n = situation_table_count(c, SIDES);
     text_add(t, "<section id=\"missing\">\n<h2>Reached by no scenario</h2>\n");
     if (n.reached == n.reachable) {
         text_add(t, "<p>The scenarios reach every possible situation.</p>\n</section>\n");
@@ -155,13 +77,9 @@ static void put_missing(struct text *t, const struct situation_table *table)
     }
     text_add(t, "<p>A search finds one: <code>fencepost fuzz --reach SITUATION FILE</code>.</p>\n<ul>\n");
     for (uint32_t cell = 0; cell < SITUATION_CELLS; cell++) {
-        if (!situation_is(cell) || situation_never(cell) != NULL || table->row[cell].cases > 0)
+        if (!situation_is(cell) || situation_never(cell) != NULL || c->situation[cell].cases > 0)
             continue;
-        text_add(t, "<li>");
-        put_words(t, cell);
-        text_add(t, ": <code>");
-        html_text(t, situation_name(cell));
-        text_add(t, "</code></li>\n");
+        SAY(t, "<li>{:html}: <code>{:html}</code></li>\n", situation_words(cell), situation_name(cell));
     }
     text_add(t, "</ul>\n</section>\n");
 }
@@ -169,19 +87,10 @@ static void put_missing(struct text *t, const struct situation_table *table)
 /* One reason stands for many cells: each is said once, with what it is about. */
 static void put_reason(struct text *t, uint32_t first)
 {
-    const char *reason = situation_never(first);
-    bool more = false;
-    text_add(t, "<li>");
-    html_text(t, reason);
-    text_add(t, ": ");
-    for (uint32_t cell = first; cell < SITUATION_CELLS; cell++) {
-        if (!situation_is(cell) || situation_never(cell) != reason)
-            continue;
-        text_add(t, more ? ", <code>" : "<code>");
-        html_text(t, situation_name(cell));
-        text_add(t, "</code>");
-        more = true;
-    }
+    SAY(t, "<li>{:html}: ", situation_never(first));
+    for (uint32_t cell = first; cell < SITUATION_CELLS; cell++)
+        if (situation_is(cell) && situation_never(cell) == situation_never(first))
+            SAY(t, "[?, ]<code>{:html}</code>", cell > first, situation_name(cell));
     text_add(t, "</li>\n");
 }
 
@@ -202,7 +111,7 @@ static void put_never(struct text *t)
     text_add(t, "</ul>\n</section>\n");
 }
 
-static void put_firsts(struct text *t, const struct situation_table *table)
+static void put_firsts(struct text *t, const struct covered *c)
 {
     text_add(t,
              "<section id=\"first\">\n<h2>The first scenario that reaches each</h2>\n<div class=\"wide\"><table><thead>"
@@ -210,48 +119,40 @@ static void put_firsts(struct text *t, const struct situation_table *table)
              "<tbody>\n");
     for (uint32_t side = 0; side < SIDES; side++)
         for (uint32_t cell = 0; cell < SITUATION_CELLS; cell++) {
-            if (!is_of(cell, (enum situation_side)side) || table->row[cell].cases == 0)
+            if (!is_of(cell, (enum situation_side)side) || c->situation[cell].cases == 0)
                 continue;
-            text_add(t, "<tr><td>");
-            put_words(t, cell);
-            text_add(t, "</td><td>");
-            text_u64(t, table->row[cell].cases);
-            text_add(t, "</td><td>");
-            put_first(t, table, &table->row[cell], NULL);
-            text_add(t, "</td></tr>\n");
+            SAY(t, "<tr><td>{:html}</td><td>{}</td><td>{}</td></tr>\n", situation_words(cell), c->situation[cell].cases,
+                matrix_example(c, c->situation[cell]));
         }
     text_add(t, "</tbody></table></div>\n</section>\n");
 }
 
 /* --- the page ------------------------------------------------------------------------------------------------- */
 
-void situation_summary(struct text *t, const struct situation_table *table)
+void situation_summary(struct text *t, const struct covered *c)
 {
-    put_count(t, situation_table_total(table));
-    text_add(t, " situations reached, by ");
-    text_count(t, table->n_files, "scenario", "scenarios");
-    text_add(t, " with ");
-    text_count(t, table->cases, "case", "cases");
+    struct situation_count n = situation_table_count(c, SIDES);
+    SAY(t, "{} of {} situations reached, by {#scenario|scenarios} with {#case|cases}", n.reached, n.reachable,
+        c->n_files, c->n_runs);
 }
 
-void situation_matrices(struct text *t, const struct situation_table *table)
+void situation_matrices(struct text *t, const struct covered *c)
 {
     text_add(t, "<p>Each column is a kind of fault. Each row says what was going on when it happened.</p>\n");
-    coverage_legend(t);
+    matrix_legend(t);
     for (int side = 0; side < SIDES; side++)
-        put_side(t, table, (enum situation_side)side);
-    t->failed = t->failed || table->failed;
+        put_side(t, c, (enum situation_side)side);
 }
 
-void situation_page(struct text *t, const struct situation_table *table, const char *up)
+void situation_page(struct text *t, const struct covered *c)
 {
-    coverage_begin(t, "Situations", up);
+    coverage_begin(t, "Situations", c->situations_only ? NULL : "index.html");
     text_add(t, "<p>");
-    situation_summary(t, table);
+    situation_summary(t, c);
     text_add(t, ".</p>\n</header>\n<main>\n");
-    situation_matrices(t, table);
-    put_missing(t, table);
+    situation_matrices(t, c);
+    put_missing(t, c);
     put_never(t);
-    put_firsts(t, table);
+    put_firsts(t, c);
     coverage_end(t);
 }
