@@ -108,7 +108,7 @@ static const struct command commands[] = {
     {"gates", "FILE...", "turn off each safeguard and see what breaks",
      "fencepost gates scenarios/seeds/f1-paused-leader.fence", NULL,
      "It shows how soon a search finds each failure, and whether another safeguard prevents it too. Some failures "
-     "happen even with every safeguard on. They are listed below each table, and the table leaves them out.",
+     "happen even with every safeguard on. They are listed above each table, and the table leaves them out.",
      command_gates, ON_GATES, 1},
     {"coverage", "FILE...", "show which safeguards the scenarios test", "fencepost coverage -o coverage scenarios",
      "fencepost coverage --json scenarios > coverage.json",
@@ -499,6 +499,21 @@ static int take_case(struct options *o, const struct command *c, const char *val
     return STATUS_GOOD;
 }
 
+/* The last format wins. name is NULL for --json, which commands without --format have too. */
+static int take_format(struct options *o, const struct command *c, const char *name)
+{
+    enum format earlier = o->format;
+    if (name == NULL)
+        o->format = FORMAT_JSON;
+    else if (front_take_format(o, c->name, c->bit, name) != STATUS_GOOD)
+        return STATUS_WRONG;
+    if (o->format_given && o->format != earlier)
+        front_complain("warning: %s%s overrides the earlier format, %s", name == NULL ? "--" : "--format ",
+                       format_table[o->format].name, format_table[earlier].name);
+    o->format_given = true;
+    return STATUS_GOOD;
+}
+
 static int take_small(const char *option, const char *value, uint32_t least, uint32_t most, uint32_t *out)
 {
     uint64_t v;
@@ -537,8 +552,8 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_POINTS: o->points = true; break;
     case OPT_GRADE: o->grade = true; break;
     case OPT_NOTES: o->notes = true; break;
-    case OPT_FORMAT: return front_take_format(o, c->name, c->bit, value);
-    case OPT_JSON: o->format = FORMAT_JSON; break;
+    case OPT_FORMAT: return take_format(o, c, value);
+    case OPT_JSON: return take_format(o, c, NULL);
     case OPT_QUIET: o->quiet = true; break;
     case OPT_OUTPUT: o->output = strcmp(value, "-") == 0 && (c->bit & (ON_LOOKING | ON_NEW)) ? NULL : value; break;
     case OPT_SCHEDULES: return looking_take_number("--schedules", value, 1, UINT64_C(1) << 50, &o->look.schedules);

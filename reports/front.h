@@ -76,6 +76,7 @@ struct options {
     bool quiet, warnings, dry, points, notes, help;
     bool grade; /* run: what was handed in for the lessons */
     enum format format;
+    bool format_given;
     bool without_all;  /* counts only while the command line is read */
     uint32_t without;  /* bits GATE_x */
     uint32_t put_back; /* the same, of --with */

@@ -137,6 +137,13 @@ check "no answers with -q" 0 run -q asked.fence
 if [ "$(wc -l <out)" -eq 1 ]; then good; else bad "more than the summary"; fi
 check "answers in JSON" 0 run --json asked.fence
 says '"asks":[{"at_ns":12000000000,"question":"What will the ledger say at the end?","choices":["from w1","from w2"],"answer":"from w1"}]'
+check "--json wins over an earlier format, and says so" 0 run --format tap --json asked.fence
+says '{"v":1,'
+complains 'warning: --json overrides the earlier format, tap'
+check "--format wins over an earlier --json, and says so" 0 run --json --format tap asked.fence
+complains 'warning: --format tap overrides the earlier format, json'
+check "the same format twice needs no warning" 0 run --format json --json asked.fence
+silent
 check "the canonical form of a question" 0 run --format fence asked.fence
 says '  "from w1" if ledger = "from w1"'
 check "no answers in a trace" 0 trace --case fenced asked.fence
