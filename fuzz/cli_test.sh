@@ -837,7 +837,9 @@ EOF
 sed '/effect/d; s/case safe/case quiet/' all/mails/mail.fence >all/mails/quiet.fence
 sed '/effect/d' all/mails/mail.fence >all/books/book.fence
 check "gates says what falls whatever they are, and decides the rest" 0 gates all/mails/mail.fence --seeds 1
-says '  The table leaves out what breaks even with every safeguard on: effect-once.'
+says '  This case is not safe: effect-once breaks even with every safeguard on.'
+says 'unclear    no other rule'
+if grep -q '^  [a-z-]\{1,\} *not needed' out; then bad 'a row says: not needed'; else good; fi
 says 'With every safeguard off,'
 says '  complete-token    needed     owner-completes'
 silent
@@ -846,6 +848,7 @@ if grep -q 'even with every safeguard on' out; then bad "something falls"; else 
 check "gates as JSON" 0 gates all/mails/mail.fence --seeds 1 --json
 json
 says '"whatever_the_gates":["effect-once"]'
+says '"verdict":"not needed"'
 check "gates of several folders: totals of each that has more than one case, then of all" 0 gates all --seeds 1
 says 'all/mails: 2 cases'
 says 'all 3 cases'

@@ -89,21 +89,27 @@ static struct text schedules(const struct looked_at *l, uint32_t seeds)
 static void add_row(struct text *t, const struct tabled *k, const struct gate_row *r)
 {
     const struct looked_at *l = &r->alone;
+    /* The searches ignore a rule that breaks anyway, so they cannot say that nothing breaks. */
+    bool unsafe = k->g.n_fallen > 0, unclear = unsafe && l->what == LOOKED_NOTHING && r->covered == 0;
     SAY(t, "  {:<18}", gate_table[r->gate].name);
     text_style(t, breaks(l) ? STYLE_BAD : STYLE_PLAIN);
-    text_pad(t, need_word(r), 11);
+    text_pad(t, unclear ? "unclear" : need_word(r), 11);
     text_style(t, STYLE_PLAIN);
-    text_pad(t, breaks(l) ? l->invariant : r->covered != 0 ? r->pair_breaks : "-", 20);
+    text_pad(t, breaks(l) ? l->invariant : r->covered != 0 ? r->pair_breaks : unclear ? "no other rule" : "-", 20);
     SAY(t, "{:>9}{:>8}", schedules(l, k->o->look.seeds), PHRASE("[?{}|-]", breaks(l), l->faults));
     text_add(t, l->what == LOOKED_FOUND && !l->minimal ? "?  " : "   ");
-    SAY(t, "{:<9}[{}|-]\n", only_word(&r->only), covers(r->covered));
+    SAY(t, "{:<9}[{}|-]\n", unsafe && r->only.what == LOOKED_NOTHING ? "partly" : only_word(&r->only),
+        covers(r->covered));
 }
 
 static void add_table(struct text *t, const struct tabled *k)
 {
     const struct gates *g = &k->g;
-    SAY(t, "{:shown}  case {:shown}", k->path, k->case_name);
-    text_add(t, "\n  safeguard         result     without it, breaks  schedules  faults   enough   covered by\n");
+    SAY(t, "{:shown}  case {:shown}\n", k->path, k->case_name);
+    for (uint32_t i = 0; i < g->n_fallen; i++)
+        SAY(t, "  This case is not safe: {} breaks even with every safeguard on.\n", standing_name(g->fallen[i]));
+    text_add(t, g->n_fallen > 0 ? "  `fencepost fuzz` shows how. The table is about the other rules.\n" : "");
+    text_add(t, "  safeguard         result     without it, breaks  schedules  faults   enough   covered by\n");
     for (uint32_t i = 0; i < g->n; i++)
         add_row(t, k, &g->row[i]);
     text_add(t, g->stopped ? "  The search was interrupted, so the table is not complete.\n" : "");
@@ -111,13 +117,9 @@ static void add_table(struct text *t, const struct tabled *k)
         "  Each search tries {} schedules, then all with at most {#fault|faults} out of {} possible, within "
         "{:duration}",
         k->o->look.schedules, g->faults, g->offers, g->horizon);
-    if (g->n_fallen > 0) {
-        text_add(t, ".\n  The table leaves out what breaks even with every safeguard on: ");
-        for (uint32_t i = 0; i < g->n_fallen; i++)
-            SAY(t, "[?, ]{}", i > 0, standing_name(g->fallen[i]));
-    }
     if (g->none.what != LOOKED_NOT)
-        SAY(t, ".\n  With every safeguard off, {} breaks", breaks(&g->none) ? g->none.invariant : "nothing");
+        SAY(t, ".\n  With every safeguard off, [{}|[?no other rule|nothing]] breaks",
+            breaks(&g->none) ? g->none.invariant : NULL, g->n_fallen > 0);
     text_add(t, ".\n");
 }
 
@@ -175,7 +177,7 @@ static void count(struct totals *all, const struct gates *g)
         t->asked += g->row[i].alone.what != LOOKED_NOT;
         t->needed += breaks(&g->row[i].alone);
         t->covered += !breaks(&g->row[i].alone) && g->row[i].covered != 0;
-        t->enough += g->row[i].only.what == LOOKED_NOTHING;
+        t->enough += g->row[i].only.what == LOOKED_NOTHING && g->n_fallen == 0;
         t->unproved += g->row[i].alone.what == LOOKED_SAMPLES;
     }
 }
@@ -305,7 +307,7 @@ static int table_file(const char *path, bool alone, const struct options *o, str
     return front_worse(worst, status);
 }
 
-static int put_legend(void)
+static int put_legend(bool unsafe)
 {
     struct text t = front_report(1);
     text_add(&t,
@@ -318,6 +320,9 @@ static int put_legend(void)
              "  schedules   The median search found the failure after this many schedules (>: it did not).\n"
              "  faults      The failure needs this many faults (?: fewer may be enough).\n"
              "  enough      This says yes if nothing breaks when only this safeguard is on.\n");
+    if (unsafe)
+        text_add(&t, "  unclear     A rule breaks with and without it. Fix that first, then ask again.\n"
+                     "  partly      When only this safeguard is on, no rule breaks but those that break anyway.\n");
     int status = front_put(&t);
     text_free(&t);
     return status;
@@ -346,7 +351,7 @@ static int table_files(const struct files *files, const struct options *o)
     if (status < STATUS_WRONG && all->cases > 1 && text)
         status = front_worse(status, put_totals(all, PHRASE("all")));
     if (status < STATUS_WRONG && all->cases > 0 && text)
-        status = front_worse(status, put_legend());
+        status = front_worse(status, put_legend(all->fell > 0));
     free(all);
     return status;
 }

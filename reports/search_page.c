@@ -178,12 +178,13 @@ static void draw_survivals(struct text *t, const struct search_row *row)
     chart_end(&c);
 }
 
-static const char *says(const struct looked_at *l)
+static const char *says(const struct looked_at *l, bool unsafe)
 {
     switch (l->what) {
     case LOOKED_FOUND: return "a schedule breaks it";
     case LOOKED_CALM: return "it breaks without a fault";
-    case LOOKED_NOTHING: return "nothing breaks it, within the bound";
+    case LOOKED_NOTHING:
+        return unsafe ? "it breaks even with every safeguard on" : "nothing breaks it, within the bound";
     case LOOKED_SAMPLES: return "no sample breaks it; not exhausted";
     case LOOKED_IMPOSSIBLE: return "a part of the case";
     case LOOKED_NOT: break;
@@ -200,13 +201,13 @@ static void put_quantile(struct text *t, const struct survival *s, uint32_t perc
         cell_u64(t, after);
 }
 
-static void put_gate(struct text *t, const struct gate_row *r, uint32_t *drawn)
+static void put_gate(struct text *t, const struct gate_row *r, bool unsafe, uint32_t *drawn)
 {
     const struct survival *s = &r->alone.survival;
     text_add(t, "<tr><th scope=\"row\">");
     if (was_sampled(r))
         add_swatch(t, (*drawn)++);
-    SAY(t, "{:html}</th><td>{:html}</td><td>{:html}", gate_table[r->gate].name, says(&r->alone),
+    SAY(t, "{:html}</th><td>{:html}</td><td>{:html}", gate_table[r->gate].name, says(&r->alone, unsafe),
         r->alone.what == LOOKED_FOUND || r->alone.what == LOOKED_CALM ? r->alone.invariant : "");
     text_add(t, "</td>");
     if (was_sampled(r)) {
@@ -236,7 +237,7 @@ static void put_gates(struct text *t, const struct search_row *row)
                 "<th scope=\"col\">Half of the searches found it after</th><th scope=\"col\">90 %</th>"
                 "<th scope=\"col\">Never</th><th scope=\"col\">Covered by</th></tr></thead><tbody>\n");
     for (uint32_t i = 0; i < row->gates->n; i++)
-        put_gate(t, &row->gates->row[i], &drawn);
+        put_gate(t, &row->gates->row[i], row->gates->n_fallen > 0, &drawn);
     text_add(t, "</tbody></table></div>\n");
 }
 
