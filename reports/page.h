@@ -50,7 +50,7 @@ size_t page_bytes(const struct page *p);
 /* The whole page; afterwards only page_free() may be called. */
 void page_end(struct page *p, struct text *out);
 void page_free(struct page *p);
-/* The data of a page with this one case, as the viewer reads it. It touches no file. Sets out->failed if memory runs out. */
+/* The data of a page with this one case, as the viewer reads it. Sets out->failed if memory runs out. */
 void page_json(struct text *out, const struct outcome_file *file, const struct run *r);
 
 /* --- its parts, for page.c and tests --------------------------------------------------------------- */

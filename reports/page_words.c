@@ -11,18 +11,12 @@
 
 /* --- a case ------------------------------------------------------------------------------------------ */
 
-static void stated(struct text *t, const struct compiled *c, const struct expected_violation *e)
-{
-    SAY(t, "{}[ by {:name}][? at {:duration}..{:duration}]", &c->sim, rule_of(&c->model, e->invariant)->name, e->by,
-        e->from >= 0, e->from, e->to);
-}
-
 void page_expects(struct text *t, const struct compiled *c)
 {
     text_add(t, c->violates ? "violates " : "holds");
     for (uint32_t i = 0; c->violates && i < c->n_expected; i++) {
         text_add(t, i > 0 ? " and " : "");
-        stated(t, c, &c->expected[i]);
+        SAY(t, "{}", outcome_prediction(c, &c->expected[i]));
     }
     text_add(t, c->to_mend ? " until mended" : "");
     for (uint32_t i = 0; i < INVARIANTS && !c->violates; i++)

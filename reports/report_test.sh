@@ -53,7 +53,7 @@ check "no such file" 2 report -o mixed2 lib/nowhere.fence
 is_not_there mixed2/index.html
 
 check "one case" 0 report -o one-case --case fenced "$library/seeds/f1-paused-leader.fence"
-holds one-case/f1-paused-leader.html '"name":"fenced"'
+holds one-case/f1-paused-leader.html '"case":"fenced"'
 check "a case that nobody has" 2 report -o no-case --case nobody lib/two
 complains "no file has a case 'nobody'"
 check "another value" 1 report -o valued --set v=2 lib/two
