@@ -48,7 +48,7 @@ static uint32_t set_based(const struct m *m, uint16_t client, const struct state
 }
 
 /* The latest reading of a cell that the statement depends on, through the conditions above it or through its WHERE.
- * A WHERE that reads the column looks at it again on the server: see looked_at() in table.c. */
+ * A WHERE that reads the column looks at it again on the server: see looked_at() in table_change.c. */
 static uint32_t cell_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t column, uint32_t source)
 {
     const struct statement_plan *statement = &m->p->statements[k->statement];

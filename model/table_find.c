@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table_find.c - finds the row of a statement, and works out its new values.
+ */
+#include "model/table.h"
+
+bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t expr, struct value *out,
+                    enum model_failure *failure)
+{
+    struct expr_scope scope = {first_cell(t, row), call, t->thread};
+    return expr_on_server(t->m, &scope, expr, out, failure);
+}
+
+bool table_broken(const struct table *t, uint16_t call, enum model_failure failure)
+{
+    sim_fail(t->m->s, (int32_t)failure, t->m->calls[call].line);
+    return false;
+}
+
+bool table_would_take(const struct table *t, uint16_t call, uint32_t row, bool *yes, enum model_failure *failure)
+{
+    uint32_t where = statement_of(t, &t->m->calls[call])->where;
+    struct value v = {1, TAG_BOOL};
+    *failure = FAIL_TYPE;
+    *yes = false;
+    if (!t->m->rows[row].exists)
+        return true;
+    if (where != NONE32 && !table_evaluate(t, call, row, where, &v, failure))
+        return false;
+    *yes = v.tag == TAG_BOOL && v.v != 0;
+    return v.tag == TAG_BOOL;
+}
+
+bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes)
+{
+    enum model_failure failure;
+    return table_would_take(t, call, row, yes, &failure) || table_broken(t, call, failure);
+}
+
+bool table_find(const struct table *t, uint16_t call, uint32_t *found)
+{
+    const struct call *k = &t->m->calls[call];
+    uint32_t from = k->reg != NONE16 ? k->reg : t->plan->first_row;
+    uint32_t to = k->reg != NONE16 ? k->reg + 1u : t->plan->first_row + (uint32_t)t->plan->rows;
+    *found = 0;
+    for (uint32_t row = from; row < to && *found == 0; row++) {
+        bool yes;
+        if (!table_takes(t, call, row, &yes))
+            return false;
+        if (yes)
+            *found = row + 1;
+    }
+    return true;
+}
+
+bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum model_failure *failure)
+{
+    const struct call *k = &t->m->calls[call];
+    struct cell_value *after = carried_row(t->m, call);
+    const struct statement_plan *statement = statement_of(t, k);
+    for (uint16_t i = 0; i < t->plan->columns; i++) {
+        struct value v = k->kind == REQ_UPDATE ? column_before(t, row, i) : value_none();
+        after[i].v = v.v;
+        after[i].tag = (uint16_t)v.tag;
+    }
+    for (uint32_t i = 0; i < statement->sets.n; i++) {
+        const struct set_plan *set = &t->m->p->sets[statement->sets.first + i];
+        struct value v;
+        if (!table_evaluate(t, call, row, set->expr, &v, failure))
+            return false;
+        after[set->column].v = v.v;
+        after[set->column].tag = (uint16_t)v.tag;
+    }
+    return true;
+}
+
+uint32_t table_early_row(const struct table *t, uint16_t call)
+{
+    const struct call *k = &t->m->calls[call];
+    uint32_t from = k->reg != NONE16 ? k->reg : t->plan->first_row;
+    uint32_t to = k->reg != NONE16 ? k->reg + 1u : t->plan->first_row + (uint32_t)t->plan->rows;
+    enum model_failure failure;
+    bool yes = false;
+    if (k->kind == REQ_INSERT || k->kind == REQ_GET)
+        return k->kind == REQ_INSERT && !t->m->rows[k->reg].exists ? k->reg + 1u : 0;
+    for (uint32_t row = from; row < to; row++)
+        if (!table_would_take(t, call, row, &yes, &failure) || yes)
+            return yes ? row + 1 : 0;
+    return 0;
+}
