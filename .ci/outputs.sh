@@ -5,7 +5,7 @@ dir=$1
 shift
 rm -rf "$dir"
 "$@" report -o "$dir" scenarios/seeds || exit 1
-for format in jsonl shiviz perfetto edn mermaid dot; do
+for format in jsonl csv shiviz perfetto edn mermaid dot; do
     "$@" trace --format "$format" --case checked scenarios/seeds/f1-paused-leader.fence >"$dir/f1.$format" || exit 1
 done
 # What a search finds, and how many states there are.

@@ -95,7 +95,7 @@ bool lease_timer_fired(const struct grantor *g)
     return sim_before(g->m->s, g->thread, g->name, V_EXPIRES, holder_node(g));
 }
 
-void lease_expire(const struct grantor *g)
+void lease_record_expiry(const struct grantor *g)
 {
     ASSERT(g->lease->holder != NONE16);
     struct value f[V_EXPIRES_FIELDS] = {[EXPIRES_TOKEN] = token_field(g),
@@ -134,7 +134,7 @@ static void lock_expires(const struct grantor *g)
     struct lease *l = g->lease;
     struct asked_by by = by_service(g->service, l->holder);
     ns delay = lock_of(g)->lock_delay;
-    lease_expire(g);
+    lease_record_expiry(g);
     forget_holder(l);
     if (gate_lets(g->m, GATE_DRAIN_FIRST, by, conjunct_bit(C_NO_DELAY, delay > 0)))
         return;

@@ -57,7 +57,8 @@ static inline void lease_note_clock(const struct grantor *g)
 }
 /* For T_EXPIRE, whose subject is the resource. False: a fault has stopped the service just before the expiry. */
 bool lease_timer_fired(const struct grantor *g);
-void lease_expire(const struct grantor *g);
+/* What follows differs: see lock_expires() in lease.c, and expire_if_over() in queue.c. */
+void lease_record_expiry(const struct grantor *g);
 void lease_stop_timers(const struct m *m, struct lease *lease);
 struct lapse lease_lapsed(struct m *m, uint16_t service, int64_t subject);
 

@@ -172,7 +172,7 @@ static void expire_if_over(struct queue *q, uint32_t i)
     struct grantor g = grantor_at(q, i);
     lease_note_clock(&g);
     if (lease_is_over(&g)) {
-        lease_expire(&g);
+        lease_record_expiry(&g);
         job->expired = 1;
     }
 }

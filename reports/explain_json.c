@@ -19,7 +19,7 @@
 
 #include "reports/description.h"
 #include "reports/json.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 
 static const char *const outcome_word[] = {"unasked", "holds", "same", "other", "no end", "long", "impossible"};
 static const char *const explains_word[] = {"rule", "always", "expectation", "end", "nothing"};

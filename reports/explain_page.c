@@ -8,7 +8,7 @@
 #include "reports/explain.h"
 
 #include "reports/html.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/template.h"
 
 static void add_commands(struct text *t, const struct telling *k)

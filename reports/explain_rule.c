@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "reports/explain_part.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/page.h"
 #include "reports/reason.h"
 #include "reports/template.h"

@@ -5,7 +5,7 @@
  */
 #include "reports/explain.h"
 
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/page.h"
 #include "reports/template.h"
 

@@ -8,7 +8,7 @@
  */
 #include "reports/export.h"
 
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/template.h"
 
 #include <string.h>

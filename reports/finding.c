@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * finding.c - see finding.h: the words, and JSON. finding_file.c has the file.
+ * finding.c - see finding.h: the words, and JSON. finding_text.c makes the scenario text.
  */
 #include "reports/finding.h"
 
@@ -226,7 +226,7 @@ int finding_put(const struct finding_told *f, struct text *said)
         status = front_worse(status, front_put(said));
     }
     if (made.text != NULL && (!json || f->o->output != NULL))
-        status = front_worse(status, looking_put(f->o, made.text, made.length));
+        status = front_worse(status, write_result_file(f->o, made.text, made.length));
     if (status == STATUS_GOOD && !json && !is_reached(f->z->culprit))
         say_next(f->o);
     finding_unmake(&made);

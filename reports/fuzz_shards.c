@@ -28,7 +28,7 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
 {
     struct lines out = {0};
     shards_print(all, &out);
-    int status = out.failed ? front_no_memory() : looking_put(o, out.bytes, out.n);
+    int status = out.failed ? front_no_memory() : write_result_file(o, out.bytes, out.n);
     free(out.bytes);
     return front_worse(status, say_shards(all));
 }

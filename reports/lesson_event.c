@@ -4,7 +4,7 @@
  */
 #include "reports/lesson_event.h"
 
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 
 #include <string.h>
 

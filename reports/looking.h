@@ -93,7 +93,7 @@ int looking_tell_all(void);
 int looking_check_output(const struct options *o);
 /* To standard output, or whole or not at all to the file of -o; if that fails, to standard output, unless JSON has it
  * already. */
-int looking_put(const struct options *o, const char *text, size_t length);
+int write_result_file(const struct options *o, const char *text, size_t length);
 
 /* The lines that say which faults a search could add, and what it leaves out. */
 void looking_add_limits(struct text *t, const struct space *sp);

@@ -84,7 +84,6 @@ void looking_add_limits(struct text *t, const struct space *sp)
         sp->n_offers, sp->said, sp->horizon);
 }
 
-/* What cannot be written where it should go is not lost. */
 static struct text told;
 
 int looking_tell(const struct options *o, struct text *t)
@@ -109,7 +108,8 @@ int looking_tell_all(void)
     return status;
 }
 
-int looking_put(const struct options *o, const char *text, size_t length)
+/* If the file cannot be written, the text goes to standard output, so it is not lost. */
+int write_result_file(const struct options *o, const char *text, size_t length)
 {
     bool json = o->format == FORMAT_JSON;
     struct text t = {0};

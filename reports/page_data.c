@@ -18,7 +18,7 @@
  */
 #include "reports/description.h"
 #include "reports/json.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/page.h"
 
 #include <string.h>

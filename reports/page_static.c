@@ -4,7 +4,7 @@
  * are the viewer's; those that broke something stand here too.
  */
 #include "reports/html.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/page.h"
 #include "reports/reason.h"
 #include "reports/template.h"

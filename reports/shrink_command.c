@@ -246,7 +246,7 @@ static int put_input(const struct shrinking *k, const struct schedule *s)
     int status = check_menu(k, s);
     if (status != STATUS_GOOD)
         return status;
-    return looking_put(k->o, (const char *)bytes, input_write(k->target.sp, s, bytes, sizeof bytes));
+    return write_result_file(k->o, (const char *)bytes, input_write(k->target.sp, s, bytes, sizeof bytes));
 }
 
 /* Again while the last proof came upon something smaller: what the result says of its proof is then what shrinking it

@@ -5,7 +5,7 @@
 #include "reports/timeline_svg.h"
 
 #include "reports/html.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/page.h"
 #include "reports/verdict.h"
 

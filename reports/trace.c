@@ -5,7 +5,7 @@
 #include "reports/trace.h"
 
 #include "reports/export.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/template.h"
 
 #include <string.h>

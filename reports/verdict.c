@@ -6,7 +6,7 @@
 
 #include "fuzz/explain.h"
 #include "model/rule.h"
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 #include "reports/template.h"
 
 #include <string.h>

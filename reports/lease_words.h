@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * lease.h - what a record did to a lease, where only the rest of the trace can tell.
+ * lease_words.h - what a record did to a lease, where only the rest of the trace can tell.
  *
  * The trace has one verb, `extends`, for every statement that moves the end of a lease. Digests and `expect` lines
  * depend on it. Stories and pictures say `shortens` where the end moves to an earlier time.
  */
-#ifndef FENCEPOST_REPORTS_LEASE_H
-#define FENCEPOST_REPORTS_LEASE_H
+#ifndef FENCEPOST_REPORTS_LEASE_WORDS_H
+#define FENCEPOST_REPORTS_LEASE_WORDS_H
 
 #include "reports/line.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * finding_file.c - the scenario file of a finding: see finding.h.
+ * finding_text.c - the scenario text of a finding: see finding.h.
  */
 #include "reports/finding.h"
 

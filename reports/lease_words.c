@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * lease.c - see lease.h. Only a row's lease can get shorter: the built-in services renew by a fixed time.
+ * lease_words.c - see lease_words.h. Only a row's lease can get shorter: the built-in services renew by a fixed time.
  */
-#include "reports/lease.h"
+#include "reports/lease_words.h"
 
 #include "scenarios/history.h"
 
