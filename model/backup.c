@@ -69,10 +69,14 @@ void copy_note(const struct copy *c, name_id name, struct datum lost, struct dat
     differs |= !same(lost.value, back.value) || !same(lost.token, back.token) || !same(lost.version, back.version);
     if (!c->restores || !differs)
         return;
-    struct value f[V_REVERTS_FIELDS] = {
-        [REVERTS_TO] = back.value,           [REVERTS_TOKEN] = back.token,   [REVERTS_LOST] = lost.value,
-        [REVERTS_LOST_TOKEN] = lost.token,   [REVERTS_ISSUER] = back.issuer, [REVERTS_VERSION] = back.version,
-        [REVERTS_TAKEN] = value_ns(c->taken)};
+    struct value f[V_REVERTS_FIELDS] = {[REVERTS_TO] = back.value,
+                                        [REVERTS_TOKEN] = back.token,
+                                        [REVERTS_LOST] = lost.value,
+                                        [REVERTS_LOST_TOKEN] = lost.token,
+                                        [REVERTS_ISSUER] = back.issuer,
+                                        [REVERTS_VERSION] = back.version,
+                                        [REVERTS_TAKEN] = value_ns(c->taken),
+                                        [REVERTS_START] = back.start};
     record(c->to, service_process(c->to, c->service), service_name(c->to, c->service), V_REVERTS, name, f,
            V_REVERTS_FIELDS, c->line);
 }

@@ -20,6 +20,7 @@ void backup_put_back(struct sim *s, uint16_t process, uint32_t backup, uint32_t 
 /* What the trace shows of a lock, vote, job, row, register or mark. */
 struct datum {
     struct value value, token, version, issuer;
+    struct value start; /* of a row's holder */
 };
 
 struct copy {

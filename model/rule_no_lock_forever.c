@@ -17,12 +17,13 @@ enum { FREE, HELD, ORPHANED };
 
 struct watch { /* one lock or row */
     ns since;
-    uint32_t record; /* the crash, or the late grant */
-    uint16_t state;
+    uint32_t record;  /* the crash, or the late grant */
+    name_id restored; /* 1 + the holder that a backup has brought back; 0: none */
+    uint8_t state;
     uint8_t refused; /* the time was up, and the table still turned somebody away */
-    uint8_t undecided;
+    uint64_t undecided;
 };
-_Static_assert(sizeof(struct watch) == 16, "struct watch has no padding");
+_Static_assert(sizeof(struct watch) == 24, "struct watch has no padding");
 
 static size_t bytes(const struct model_plan *p) { return n_resources(p) * sizeof(struct watch); }
 
@@ -35,6 +36,18 @@ static struct watch *watch_of(const struct judge *j, uint32_t lock)
 static bool is_quorum(const struct model_plan *p, uint32_t lock)
 {
     return is_lock(p, lock) && p->locks[lock].kind == LOCK_QUORUM;
+}
+
+static const struct table_plan *table_of_row(const struct model_plan *p, uint32_t row)
+{
+    ASSERT(is_row(p, row));
+    return &p->tables[p->rows[row - row_resource(p, 0)].table];
+}
+
+static name_id holder(const struct judge *j, uint32_t lock)
+{
+    name_id restored = watch_of(j, lock)->restored;
+    return restored != 0 ? (name_id)(restored - 1) : j->m.locks[lock].holder.name;
 }
 
 /* How long the service keeps the lock closed after a lease has run out. */
@@ -50,8 +63,7 @@ static ns allowed(const struct judge *j, uint32_t lock)
         return p->stated[INV_NO_LOCK_FOREVER];
     if (is_lock(p, lock))
         return 2 * p->locks[lock].ttl + delay(p, lock);
-    ASSERT(is_row(p, lock));
-    ns lease = j->m.voters[p->tables[p->rows[lock - row_resource(p, 0)].table].service].longest;
+    ns lease = j->m.voters[table_of_row(p, lock)->service].longest;
     return lease > 0 ? 2 * lease : WITHOUT_LEASE_NS;
 }
 
@@ -64,6 +76,8 @@ static bool is_late(const struct judge *j, uint32_t lock, ns at)
 static bool is_blocked(const struct judge *j, uint32_t lock)
 {
     const struct inv_lock *l = &j->m.locks[lock];
+    if (watch_of(j, lock)->restored != 0) /* a restored lease is old: only a refusal shows that it blocks */
+        return table_of_row(j->p, lock)->until == NONE16;
     if (!is_quorum(j->p, lock))
         return !judge_free(l);
     const struct lock_plan *plan = &j->p->locks[lock];
@@ -77,15 +91,44 @@ static bool is_blocked(const struct judge *j, uint32_t lock)
 static void stuck(struct judge *j, uint32_t lock, ns at, uint32_t number)
 {
     ASSERT(watch_of(j, lock)->state == ORPHANED);
-    violated_at_end(j, INV_NO_LOCK_FOREVER, at, number, watch_of(j, lock)->record, j->m.locks[lock].holder.name,
+    violated_at_end(j, INV_NO_LOCK_FOREVER, at, number, watch_of(j, lock)->record, holder(j, lock),
                     resource_name(j->p, lock));
+}
+
+static void row_is_lost(struct judge *j, uint32_t row, ns at)
+{
+    if (is_late(j, row, at) && is_blocked(j, row))
+        stuck(j, row, at, 0);
+    *watch_of(j, row) = (struct watch){.state = FREE};
 }
 
 static void crashes(struct judge *j, const struct record *r, uint32_t number)
 {
-    for (uint32_t i = 0; i < n_resources(j->p); i++)
-        if (watch_of(j, i)->state == HELD && j->m.locks[i].holder.name == r->actor)
-            *watch_of(j, i) = (struct watch){.since = r->at, .record = number, .state = ORPHANED};
+    bool loses_disk = record_has(r, CRASHES_LOSING) &&
+                      r->field[CRASHES_LOSING] == j->p->sim->losing_name[LOSING_EVERYTHING];
+    for (uint32_t i = 0; i < n_resources(j->p); i++) {
+        struct watch *w = watch_of(j, i);
+        if (loses_disk && is_row(j->p, i) && table_of_row(j->p, i)->name == r->actor)
+            row_is_lost(j, i, r->at);
+        else if (w->state == HELD && holder(j, i) == r->actor)
+            *w = (struct watch){.since = r->at, .record = number, .restored = w->restored, .state = ORPHANED};
+    }
+}
+
+/* A backup can free a row, or give it back to a holder that has died since. */
+static void reverts(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t row = record_has(r, REVERTS_START) ? judge_lock(j, r->object) : NONE16;
+    if (row == NONE16 || judge_is_job(j, row) || r->field[REVERTS_TO] == r->field[REVERTS_LOST])
+        return;
+    row_is_lost(j, row, r->at);
+    if (!record_has(r, REVERTS_TO))
+        return;
+    struct who back = {(name_id)r->field[REVERTS_TO], (uint16_t)r->field[REVERTS_START]};
+    *watch_of(j, row) = (struct watch){.since = r->at,
+                                       .record = number,
+                                       .restored = (name_id)(back.name + 1),
+                                       .state = judge_is_dead(j, back) ? ORPHANED : HELD};
 }
 
 static void changes(struct judge *j, const struct record *r, uint32_t number)
@@ -147,11 +190,12 @@ static uint32_t undecided(const struct judge *j, uint16_t lock)
 
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
-    (void)as;
     for (uint32_t i = 0; i < n_resources(j->p); i++) {
         const struct watch *w = watch_of(j, i);
         ns age = w->state != ORPHANED ? 0 : is_late(j, i, now) ? -1 : now - w->since;
-        feed(h, FEED_RULE + INV_NO_LOCK_FOREVER, i, hash_mix((uint64_t)age) ^ both(w->state, w->refused));
+        uint32_t restored = w->restored != 0 && as != NULL ? as->name[w->restored - 1] + 1U : w->restored;
+        feed(h, FEED_RULE + INV_NO_LOCK_FOREVER, i,
+             hash_mix((uint64_t)age) ^ both(restored << 8 | w->state, w->refused));
     }
 }
 
@@ -160,15 +204,19 @@ const struct rule rule_no_lock_forever = {
     .takes_time = true,
     .hears = HEARS({V_CRASHES, crashes}, {V_GRANTS, changes}, {V_LAPSES, changes}, {V_EXPIRES, changes},
                    {V_FREES, changes}, {V_FORCES, changes}, {V_ERASES, changes}, {V_SPEAKS, speaks},
-                   {V_REFUSES, refuses}),
+                   {V_REFUSES, refuses}, {V_REVERTS, reverts}),
     .bytes = bytes,
     .digest = digest,
     .at_end = at_end,
     .undecided = undecided,
-    .result = "{resource} was still locked for {node}, which had crashed",
+    .result = "{resource} was still locked for {node}, which had crashed, and nothing freed it in time",
     .says = SAYS(
         {ANY_VERB, V_CRASHES, "{node} crashed at {b.at} while it held {resource}, which was still locked at {at}"},
         {ANY_VERB, V_GRANTS, "{node} got {resource} at {b.at}, after it had crashed, and it was still locked at {at}"},
+        {ANY_VERB, V_REVERTS,
+         "a backup gave {resource} back to the crashed {node} at {b.at}, and it was still locked at {at}"},
+        {V_REVERTS, ANY_VERB,
+         "a backup gave {resource} back to the crashed {node} at {at}, and nothing freed it in time"},
         {V_GRANTS, ANY_VERB, "{node} got {resource} at {at}, after it had crashed, and nothing freed it in time"},
         {ANY_VERB, ANY_VERB, "{node} crashed at {at} while it held {resource}, and nothing freed it in time"}),
 };

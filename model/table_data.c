@@ -61,7 +61,10 @@ static void watch_lost_lease(struct m *m, uint16_t service, uint32_t row)
 
 static struct datum row_datum(const struct m *m, uint32_t row)
 {
-    return datum_of_grant(m, m->rows[row].held ? m->rows[row].holder : NONE16, row_token(m, row));
+    const struct row_state *r = &m->rows[row];
+    struct datum d = datum_of_grant(m, r->held ? r->holder : NONE16, row_token(m, row));
+    d.start = value_int(r->holder_start);
+    return d;
 }
 
 static void copy_row(const struct copy *c, uint32_t row)

@@ -108,7 +108,8 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     /* to, lost: a value or a holder. Only registers and cells have a .version. .taken: the time of the backup */      \
     X(V_REVERTS, "reverts", "a backup replaces a value, a grant or a store's highest token", LATER,                    \
       F(REVERTS_TO, "to") F(REVERTS_TOKEN, "token") F(REVERTS_LOST, "lost") F(REVERTS_LOST_TOKEN, "lost-token")        \
-      F(REVERTS_ISSUER, "issuer") F(REVERTS_VERSION, ".version") F(REVERTS_TAKEN, ".taken"))                           \
+      F(REVERTS_ISSUER, "issuer") F(REVERTS_VERSION, ".version") F(REVERTS_TAKEN, ".taken")                            \
+      F(REVERTS_START, ".start"))                                                                                      \
     /* stores. .source: the lock or row that the token came from, where .issuer only names the store's guard */        \
     X(V_COMMITS, "commits", "a write takes effect", BOTH | VERB_EXTRA,                                                 \
       F(COMMITS_TOKEN, "token") F(COMMITS_KEY, "key") F(COMMITS_VALUE, "") F(COMMITS_VERSION, ".version")              \

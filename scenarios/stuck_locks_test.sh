@@ -57,6 +57,13 @@ story "a second statement takes the expired row" "$holds" "$crash" \
 lock='table l\n  as lock owner o\n  row 1 o none'
 take='update l/1 set o me where o = none'
 story "a row without a lease stays locked" "$breaks" "$crash"
+story "a backup brings a dead holder back" "violates owner-releases and $rule by a" \
+    "$crash\nat 20s: restore l to 5s\nb.sweeper:\n  wait 10s\n  update l/1 set o none"
+says "a backup gave l/1 back"
+story "a backup frees the row" "$holds" "$crash\nat 5s: restore l to 0s"
+story "so does a lost disk" "$holds" "$crash\nat 5s: crash l for 1s losing everything"
+story "a time alone does not ask for the rule" "with $rule 5s holds" "$crash"
+complains "write 'holds and $rule'"
 story "it is only a warning" holds "$crash"
 story "the run ends too early to tell" "$holds" "$crash\nuntil 30s"
 says "undecided  $rule l/1"

@@ -415,4 +415,9 @@ void compile_case_line(struct compile *c)
     if (c->out->to_mend)
         need_word(c, "mended");
     statement_end(c);
+    for (uint32_t i = 0; i < INVARIANTS && !c->out->violates && c->checks != NULL; i++)
+        if (row->stated[i] != 0 && !(c->out->signs >> i & 1))
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&c->s->src.tokens.row[row->result]),
+                      "'with' only sets the time of this warning; to check it, write 'holds and %s'",
+                      invariant_table[i].name);
 }

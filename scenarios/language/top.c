@@ -242,9 +242,11 @@ static void take_top(struct compile *c)
 {
     const struct line *line = c->line;
     if (line_is_block(c->s, line) && !at_word(c, "ask") && line->end > (uint32_t)(line - c->s->src.lines.row) + 1) {
+        bool declares = at_word(c, "table") || at_word(c, "queue") || at_word(c, "lock") || at_word(c, "store");
         c->t = line_token(c->s, line, line->n - 1);
         complain(c, line_start(c->s, line),
-                 "this statement takes no indented lines; continue on the same line after ':'");
+                 declares ? "a declaration has no ':' at its end; remove it"
+                          : "this statement takes no indented lines; continue on the same line after ':'");
         return;
     }
     if (at_word(c, "expect"))
