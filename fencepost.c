@@ -12,7 +12,6 @@
 #include "reports/looking.h"
 #include "reports/template.h"
 #include "reports/usage.h"
-#include "scenarios/language/hints.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -382,34 +381,6 @@ static int put_help(const struct command *c)
 
 /* --- reading the command line ------------------------------------------------------------------------------ */
 
-/* Adds a gate to *gates, the one list of the two; it stands in one alone. */
-static int take_gate(const struct options *o, uint32_t *gates, const char *name)
-{
-    const char *names[GATES];
-    for (int g = 0; g < GATES; g++) {
-        names[g] = gate_table[g].name;
-        if (strcmp(name, names[g]) != 0)
-            continue;
-        if (!gate_table[g].built) {
-            front_complain("safeguard '%s' is not in this version yet", name);
-            return STATUS_WRONG;
-        }
-        *gates |= UINT32_C(1) << g;
-        if (!(o->without & o->put_back))
-            return STATUS_GOOD;
-        front_complain("--with %s contradicts --without %s; remove one", name, name);
-        return STATUS_WRONG;
-    }
-    const char *near = nearest_word(name, strlen(name), names, GATES);
-    if (hint_for_word("safeguard", name) != NULL)
-        front_complain("unknown safeguard '%s'; %s", name, hint_for_word("safeguard", name));
-    else if (near != NULL)
-        front_complain("unknown safeguard '%s'; did you mean '%s'?", name, near);
-    else
-        front_complain("unknown safeguard '%s'; `fencepost list safeguards` shows all", name);
-    return STATUS_WRONG;
-}
-
 /* value is NAME=VALUE, and is cut in two. */
 static int take_setting(struct options *o, char *value)
 {
@@ -538,12 +509,12 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_SET: return take_setting(o, value);
     case OPT_WITHOUT:
         if (strcmp(value, "all") != 0)
-            return take_gate(o, &o->without, value);
+            return front_take_gate(o, &o->without, value);
         o->without_all = true;
         return STATUS_GOOD;
     case OPT_WITH:
         if (strcmp(value, "all") != 0)
-            return take_gate(o, &o->put_back, value);
+            return front_take_gate(o, &o->put_back, value);
         front_complain("--with takes one safeguard at a time; only --without takes 'all'");
         return STATUS_WRONG;
     case OPT_FAULT: return take_fault(o, value);

@@ -158,8 +158,8 @@ struct explanation {
     /* of a case that broke: gates that it lacks, each put back alone, and if none helps alone, pairs; of one that did
      * not: gates that it has, each taken away alone, and if none shows alone, pairs */
     uint32_t n_gates, n_pairs;
-    struct gate_fact gate[GATES];
-    struct gate_pair pair[GATES];
+    struct gate_fact gate[GATES_MAX];
+    struct gate_pair pair[GATES_MAX];
     struct replayed idle; /* of a case that did not break: all those away together that change nothing alone, if that
                              changes nothing either */
     /* what the file says of its gate, where that is not among the gates above */

@@ -28,7 +28,7 @@ static bool shows(const struct explanation *x, const struct replayed *r)
 static void ask_each(struct explaining *e, uint32_t gates)
 {
     struct explanation *x = e->x;
-    for (uint32_t g = 0; g < GATES; g++) {
+    for (uint32_t g = 0; g < GATES_MAX; g++) {
         if (!(gates >> g & 1))
             continue;
         struct gate_fact *row = &x->gate[x->n_gates++];
@@ -55,7 +55,7 @@ static void ask_pairs(struct explaining *e)
 {
     struct explanation *x = e->x;
     for (uint32_t i = 0; i < x->n_gates; i++)
-        for (uint32_t k = i + 1; k < x->n_gates && x->n_pairs < GATES; k++) {
+        for (uint32_t k = i + 1; k < x->n_gates && x->n_pairs < GATES_MAX; k++) {
             struct gate_pair *pair = &x->pair[x->n_pairs];
             const struct change change = turn(x, UINT32_C(1) << x->gate[i].gate | UINT32_C(1) << x->gate[k].gate);
             *pair = (struct gate_pair){.a = x->gate[i].gate, .b = x->gate[k].gate};
@@ -121,22 +121,12 @@ static void ask_decided(struct explaining *e, uint32_t gate)
     }
 }
 
-/* The gates that a case lacks and that this version has. */
-static uint32_t lacking(const struct compiled *c)
-{
-    uint32_t bits = 0;
-    for (uint32_t g = 0; g < GATES; g++)
-        if (gate_table[g].built && !gate_on(&c->model, (enum gate)g))
-            bits |= UINT32_C(1) << g;
-    return bits;
-}
-
 void explain_gates(struct explaining *e)
 {
     struct explanation *x = e->x;
     if (x->what == EXPLAINED_EXPECTATION || x->what == EXPLAINED_END)
         return;
-    ask_each(e, is_broken(x) ? lacking(x->c) : gates_of(x->c));
+    ask_each(e, is_broken(x) ? x->c->model.removed : gates_of(x->c));
     if (!any_shows(x))
         ask_pairs(e);
     if (!is_broken(x))

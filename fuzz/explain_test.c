@@ -350,12 +350,13 @@ static void check_broken(const char *path, const struct scenario *s, const struc
     int32_t gate = scenario_decided_by(s);
     bool helps = false;
     if (gate >= 0 && !names_gate(x, (uint32_t)gate))
-        test_failed(path, 0, "case %s: nothing is said of %s", x->c->name, gate_table[gate].name);
+        test_failed(path, 0, "case %s: nothing is said of %s", x->c->name, scenario_gate_name(s, (uint32_t)gate));
     for (uint32_t i = 0; i < x->n_gates; i++)
         helps |= x->gate[i].replay.end == REPLAY_HOLDS;
     if (gate >= 0 && gate_of(x, (uint32_t)gate) != NULL && gate_of(x, (uint32_t)gate)->end != REPLAY_HOLDS && !helps &&
         x->n_pairs == 0 && x->decided_in == NONE32)
-        test_failed(path, 0, "case %s: %s decides, and nothing shows it", x->c->name, gate_table[gate].name);
+        test_failed(path, 0, "case %s: %s decides, and nothing shows it", x->c->name,
+                    scenario_gate_name(s, (uint32_t)gate));
     for (uint32_t i = 0; i < x->n_faults; i++) {
         const struct fault_fact *f = &x->fault[i];
         if (f->need == NEED_NEEDED && f->record != 0 && !in_chain(x, f->record))

@@ -69,16 +69,15 @@ bool gate_could_matter(const struct model_plan *p, enum gate gate)
     case GATE_VERDICT_TOKEN: return does_op(p, OP_REAP) || p->n_tables > 0;
     case GATE_EFFECT_KEY: return has_key(p);
     case GATE_FENCE_FIRST: return false;
-    default: return grants;
+    default: return grants || gate >= GATES;
     }
 }
 
 uint32_t gates_of(const struct compiled *c)
 {
     uint32_t bits = 0;
-    for (uint32_t gate = 0; gate < GATES; gate++)
-        if (gate_table[gate].built && gate_on(&c->model, (enum gate)gate) &&
-            gate_could_matter(&c->model, (enum gate)gate))
+    for (uint32_t gate = 0; gate < GATES + c->own_gates.n; gate++)
+        if (gate_is_built(gate) && gate_on(&c->model, (enum gate)gate) && gate_could_matter(&c->model, (enum gate)gate))
             bits |= UINT32_C(1) << gate;
     return bits;
 }
@@ -271,7 +270,7 @@ static void look_only(struct looker *k)
     for (uint32_t i = 0; i < g->n; i++) /* but what the case cannot be without */
         all |= g->row[i].alone.what == LOOKED_IMPOSSIBLE ? 0 : UINT32_C(1) << g->row[i].gate;
     look(k, all, 0, EFFORT_BRIEF, &g->none);
-    for (uint32_t i = 0; i < g->n && goes_on(k, gate_table[g->row[i].gate].name); i++)
+    for (uint32_t i = 0; i < g->n && goes_on(k, gate_name(&g->own, g->row[i].gate)); i++)
         if (all >> g->row[i].gate & 1)
             look(k, all & ~(UINT32_C(1) << g->row[i].gate), 0, EFFORT_BRIEF, &g->row[i].only);
 }
@@ -281,7 +280,8 @@ static void list_gates(struct looker *k, const struct compiled *c)
     struct gates *g = k->out;
     uint32_t of = gates_of(c);
     g->n = 0;
-    for (uint32_t gate = 0; gate < GATES; gate++)
+    g->own = c->own_gates;
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
         if (of >> gate & 1)
             g->row[g->n++] = (struct gate_row){.gate = gate};
 }
@@ -305,7 +305,7 @@ static void look_all(struct looker *k)
 {
     struct gates *g = k->out;
     k->fell = false;
-    for (uint32_t i = 0; i < g->n && goes_on(k, gate_table[g->row[i].gate].name); i++)
+    for (uint32_t i = 0; i < g->n && goes_on(k, gate_name(&g->own, g->row[i].gate)); i++)
         look(k, UINT32_C(1) << g->row[i].gate, 0, EFFORT_WHOLE, &g->row[i].alone);
     if (k->o->pairs) {
         look_pairs(k);

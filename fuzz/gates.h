@@ -58,7 +58,7 @@ struct looked_at {
 };
 
 struct gate_row {
-    uint32_t gate;           /* enum gate */
+    uint32_t gate;           /* built in, or one of gates.own */
     struct looked_at alone;  /* without it */
     struct looked_at only;   /* without all others */
     uint32_t covered;        /* bits of gates: with one of these away as well, its absence shows */
@@ -67,7 +67,8 @@ struct gate_row {
 
 struct gates {
     uint32_t n;
-    struct gate_row row[GATES];
+    struct gate_row row[GATES_MAX];
+    struct own_gates own;
     struct looked_at none; /* all of them away */
     uint32_t n_fallen;     /* what breaks with every gate in place, and is not looked for: see standing.h */
     uint32_t fallen[INVARIANTS + 1];

@@ -35,7 +35,7 @@ static void count_run(const struct scenario *s, const struct run *r, struct need
         gates |= needed_at(s, &r->c->model, &records[i]);
     if (!gives_tokens(&r->c->model))
         gates &= ~(UINT32_C(1) << GATE_MONOTONIC_TOKEN);
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         out->in[g] += gates >> g & 1;
     out->schedules++;
 }

@@ -13,8 +13,8 @@
 uint32_t needed_at(const struct scenario *s, const struct model_plan *p, const struct record *r);
 
 struct needed {
-    uint32_t schedules; /* that were played */
-    uint32_t in[GATES]; /* in how many of them each gate was needed */
+    uint32_t schedules;     /* that were played */
+    uint32_t in[GATES_MAX]; /* in how many of them each gate was needed */
 };
 
 /* Plays independent samples of at most so many faults: `most` of them, or fewer where runs are long. A search does not

@@ -56,7 +56,7 @@ static uint32_t index_of(const char *name, const char *const *list, uint32_t n)
 
 uint64_t saved_gates_key(uint32_t gates)
 {
-    uint64_t key = 0;
+    uint64_t key = (uint64_t)(gates >> GATES) << 32; /* a file's own count by their order in it */
     for (uint32_t i = 0; i < GATES; i++) {
         if (!(gates >> i & 1))
             continue;

@@ -149,10 +149,10 @@ static uint32_t find_gates(void)
     uint32_t bits = 0;
     while (names != NULL && *names != '\0') {
         size_t n = strcspn(names, ",");
-        uint32_t gate = 0;
-        while (gate < GATES && (strlen(gate_table[gate].name) != n || strncmp(gate_table[gate].name, names, n) != 0))
-            gate++;
-        if (gate == GATES)
+        char name[GATE_NAME_MAX + 2];
+        (void)snprintf(name, sizeof name, "%.*s", (int)n, names);
+        int32_t gate = gate_find(scenario_gates(scenario), name);
+        if (gate < 0)
             give_up("no such gate in", names);
         bits |= UINT32_C(1) << gate;
         names += n + (names[n] == ',');

@@ -20,7 +20,8 @@ struct played {
     struct loaded l;
     struct compiled *c;
     struct run *r;
-    char *path; /* owned */
+    char *path;       /* owned */
+    uint32_t without; /* the gates that --without took away */
 };
 
 static void unplay(struct played *p)
@@ -46,7 +47,7 @@ static int find_case(const struct loaded *l, const char *name, uint32_t *i)
 }
 
 /* Plays one case; complains itself. p is to be unplayed in any case. */
-static int play(struct played *p, const char *operand, const char *name, uint32_t without, const struct options *o)
+static int play(struct played *p, const char *operand, const char *name, bool without, const struct options *o)
 {
     uint32_t i;
     memset(p, 0, sizeof *p);
@@ -60,10 +61,11 @@ static int play(struct played *p, const char *operand, const char *name, uint32_
         status = find_case(&p->l, behind_colon != NULL ? behind_colon : name, &i);
     if (status != STATUS_GOOD)
         return status;
-    p->c = front_compile(&p->l, i, without, o->put_back, &status);
+    p->without = without ? front_without(o, p->l.scenario) : 0;
+    p->c = front_compile(&p->l, i, p->without, front_put_back(o, p->l.scenario), &status);
     if (p->c == NULL)
         return status;
-    const struct run_options how = {.plain = without == 0 && o->put_back == 0 && o->n_revisions == 0};
+    const struct run_options how = {.plain = p->without == 0 && o->put_back == 0 && o->n_revisions == 0};
     p->r = run_case(p->c, &how);
     return p->r == NULL ? front_no_memory() : STATUS_GOOD;
 }
@@ -83,7 +85,7 @@ int command_trace(const struct options *o)
         front_complain("trace takes one file, and here are %" PRIu32, o->n_operands);
         return STATUS_WRONG;
     }
-    int status = play(&p, o->operand[0], o->n_cases > 0 ? o->case_name[0] : NULL, o->without, o);
+    int status = play(&p, o->operand[0], o->n_cases > 0 ? o->case_name[0] : NULL, true, o);
     if (status == STATUS_GOOD) {
         struct text t = front_report(1);
         if (o->format == FORMAT_TEXT)
@@ -105,7 +107,7 @@ int command_trace(const struct options *o)
 /* What the two sides are, from the operands and --case. */
 struct sides {
     const char *operand[2], *name[2];
-    uint32_t without[2];
+    bool without[2]; /* --without applies to this side */
 };
 
 /* One file: two of its cases, or one case with a gate and without it. */
@@ -115,7 +117,7 @@ static void sides_of_one_file(struct sides *s, const struct options *o)
     if (o->n_cases == 2)
         s->name[1] = o->case_name[1];
     else
-        s->without[0] = 0;
+        s->without[0] = false;
 }
 
 static int find_sides(struct sides *s, const struct options *o)
@@ -127,7 +129,7 @@ static int find_sides(struct sides *s, const struct options *o)
     }
     *s = (struct sides){{o->operand[0], o->operand[o->n_operands - 1]},
                         {first, o->n_cases == 2 ? o->case_name[1] : first},
-                        {o->without, o->without}};
+                        {true, true}};
     if (o->n_operands == 2)
         return STATUS_GOOD;
     if (o->n_cases < 2 && o->without == 0) {
@@ -138,12 +140,12 @@ static int find_sides(struct sides *s, const struct options *o)
     return STATUS_GOOD;
 }
 
-static void label_side(struct text *t, const struct played *p, uint32_t without)
+static void label_side(struct text *t, const struct played *p)
 {
     SAY(t, "{} {}", p->l.file.path, p->c->name);
-    for (int g = 0; g < GATES; g++)
-        if (without >> g & 1)
-            SAY(t, " without {}", gate_table[g].name);
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (p->without >> g & 1)
+            SAY(t, " without {}", gate_name(&p->c->own_gates, g));
 }
 
 int command_diff(const struct options *o)
@@ -157,8 +159,8 @@ int command_diff(const struct options *o)
         status = play(&b, s.operand[1], s.name[1], s.without[1], o);
     if (status == STATUS_GOOD) {
         struct text t = front_report(1), one = {0}, other = {0};
-        label_side(&one, &a, s.without[0]);
-        label_side(&other, &b, s.without[1]);
+        label_side(&one, &a);
+        label_side(&other, &b);
         const struct diff_side x = {text_c(&one), a.r}, y = {text_c(&other), b.r};
         bool differ = diff_runs(&t, &x, &y);
         text_done(&t, &one);

@@ -45,10 +45,9 @@ struct told *telling_add(struct telling *k, enum told_part part, enum told_kind 
 }
 
 /* The command line's change and another: the second counts. */
-static void add_change(struct options *o, const struct change *c)
+static void add_change(struct options *o, const struct scenario *s, const struct change *c)
 {
-    o->without = (o->without & ~c->put_back) | c->without;
-    o->put_back = (o->put_back & ~c->without) | c->put_back;
+    front_turn_gates(o, s, c->without, c->put_back);
     for (uint32_t i = 0; i < c->n; i++) {
         uint32_t at = 0;
         while (at < o->n_revisions && o->revision[at].line != c->revision[i].line)
@@ -68,7 +67,7 @@ static void add_command(struct text *t, const struct telling *k, const struct ch
         return;
     }
     *o = *k->o;
-    add_change(o, change);
+    add_change(o, k->x->scenario, change);
     front_add_command(t, k->program, "run", o, scenario_case_name(k->x->scenario, case_index), k->file->path);
     free(o);
 }

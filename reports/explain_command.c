@@ -17,7 +17,8 @@ static int find_case(const struct loaded *l, const struct options *o, uint32_t *
     int32_t found = o->n_cases > 0 ? scenario_case_find(s, o->case_name[0]) : -1;
     int status = STATUS_GOOD;
     for (uint32_t k = 0; o->n_cases == 0 && k < scenario_cases(s) && found < 0; k++) {
-        struct compiled *c = front_compile(l, k, o->without, o->put_back, &status);
+        struct compiled *c = front_compile(l, k, front_without(o, l->scenario), front_put_back(o, l->scenario),
+                                           &status);
         if (c == NULL)
             return status;
         found = c->violates || scenario_cases(s) == 1 ? (int32_t)k : -1;
@@ -47,7 +48,8 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
 static int explain_loaded(const struct loaded *l, const struct options *o)
 {
     static struct diags diags;
-    const struct change change = {o->without, o->put_back, o->n_revisions, o->revision};
+    const struct change change = {front_without(o, l->scenario), front_put_back(o, l->scenario), o->n_revisions,
+                                  o->revision};
     uint32_t i = 0;
     int status = find_case(l, o, &i);
     if (status != STATUS_GOOD)

@@ -19,18 +19,18 @@ static struct text *add(struct telling *k, const struct replayed *r) { return te
 static void tell_put_back(struct telling *k, const struct gate_fact *g)
 {
     const struct replayed *r = &g->replay;
-    const char *sentence = r->end == REPLAY_HOLDS   ? "{gate} would have stopped it: {how}."
+    const char *sentence = r->end == REPLAY_HOLDS   ? "{gate} would have stopped it: {how:shown}."
                            : r->end == REPLAY_OTHER ? "{gate} would have stopped this, but then {outcome}."
                            : r->end != REPLAY_SAME  ? "{gate} gives no verdict when it is switched on alone: {outcome}."
                            : r->same_trace          ? "{gate} would have changed nothing."
                                                     : "{gate} would not have stopped it: {outcome}.";
-    SAY(add(k, r), sentence, NAMED("gate", gate_table[g->gate].name), NAMED("how", gate_table[g->gate].with),
-        NAMED("outcome", told_outcome(k->x, r)));
+    SAY(add(k, r), sentence, NAMED("gate", scenario_gate_name(k->x->scenario, g->gate)),
+        NAMED("how", scenario_gate_text(k->x->scenario, g->gate)), NAMED("outcome", told_outcome(k->x, r)));
 }
 
 static void tell_pair(struct telling *k, const struct gate_pair *p)
 {
-    const char *a = gate_table[p->a].name, *b = gate_table[p->b].name;
+    const char *a = scenario_gate_name(k->x->scenario, p->a), *b = scenario_gate_name(k->x->scenario, p->b);
     struct text *t = add(k, &p->replay);
     if (is_broken(k->x))
         SAY(t, "Two safeguards together would have stopped it: {} and {}.", a, b);
@@ -47,7 +47,7 @@ static void tell_decided(struct telling *k)
     if (x->decided_by < 0 || r->end == REPLAY_UNASKED)
         return;
     struct text *t = &telling_add_replay(k, TOLD_GATES, TOLD_SENTENCE, r, there ? x->decided_in : x->case_index)->words;
-    SAY(t, "The file says that {} decides the result. ", gate_table[x->decided_by].name);
+    SAY(t, "The file says that {} decides the result. ", scenario_gate_name(k->x->scenario, (uint32_t)x->decided_by));
     if (there)
         SAY(t, "Case {:shown} holds with it, and fails in the same way without it: {}.",
             scenario_case_name(x->scenario, x->decided_in), told_outcome(x, r));
@@ -71,7 +71,7 @@ static bool writes_with_token(const struct explanation *x)
 static bool is_listed(const struct explanation *x, const struct gate_fact *g)
 {
     const struct model_plan *p = &x->c->model;
-    if (g->replay.end != REPLAY_SAME || (int32_t)g->gate == x->decided_by)
+    if (g->replay.end != REPLAY_SAME || (int32_t)g->gate == x->decided_by || g->gate >= GATES)
         return true;
     if (x->n_gates > GATES_LISTED)
         return false;
@@ -148,8 +148,8 @@ static void tell_taken(struct telling *k, const struct gate_fact *g)
                        : r->end != REPLAY_HOLDS ? "It may need {}."
                        : r->same_trace          ? "This run does not need {}."
                                                 : "This run uses {}, but does not need it.";
-    SAY(add(k, r), "{} Without it, [?the run is the same|{}].", PHRASE(need, gate_table[g->gate].name), r->same_trace,
-        told_outcome(k->x, r));
+    SAY(add(k, r), "{} Without it, [?the run is the same|{}].",
+        PHRASE(need, scenario_gate_name(k->x->scenario, g->gate)), r->same_trace, told_outcome(k->x, r));
 }
 
 static void tell_idle(struct telling *k)
@@ -165,7 +165,7 @@ static void tell_idle(struct telling *k)
     for (uint32_t i = 0; i < x->n_gates; i++) {
         if (!x->gate[i].replay.same_trace)
             continue;
-        text_add(t, gate_table[x->gate[i].gate].name);
+        text_add(t, scenario_gate_name(k->x->scenario, x->gate[i].gate));
         text_add(t, --left > 1 ? ", " : left == 1 ? " and " : "");
     }
     text_char(t, '.');

@@ -93,7 +93,8 @@ static void add_gates(struct text *t, const struct explanation *x)
 {
     json_open(t, "gates", '[');
     for (uint32_t i = 0; i < x->n_gates; i++) {
-        JSON_BEGIN(t, "gate", gate_table[x->gate[i].gate].name, "outcome", outcome_word[x->gate[i].replay.end]);
+        JSON_BEGIN(t, "gate", scenario_gate_name(x->scenario, x->gate[i].gate), "outcome",
+                   outcome_word[x->gate[i].replay.end]);
         text_key_bool(t, "same_trace", x->gate[i].replay.same_trace);
         text_char(t, '}');
     }

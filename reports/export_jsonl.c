@@ -18,9 +18,9 @@ static void head(struct text *t, const struct exported *x)
     description_begin(t, export_path(x->f->path), x->f->scenario);
     JSON_FIELDS(t, "case", x->r->c->name, "tool", "fencepost", "unit", "ns");
     json_open(t, "removed", '[');
-    for (int g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (!gate_on(x->model, (enum gate)g))
-            JSON_ITEMS(t, gate_table[g].name);
+            JSON_ITEMS(t, gate_name(&x->r->c->own_gates, g));
     text_char(t, ']');
     json_open(t, "lanes", '[');
     for (uint32_t i = 0; i < x->lanes; i++)

@@ -53,7 +53,8 @@ static bool leave_out(const struct finding_told *f, struct loaded *l)
 {
     const struct culprit c = f->z->culprit;
     const struct target *target = f->target;
-    const struct found_file plain = {.without = f->o->without, .put_back = f->o->put_back};
+    const struct found_file plain = {.without = front_without(f->o, target->scenario),
+                                     .put_back = front_put_back(f->o, target->scenario)};
     struct scenario *whole = found_scenario(target->scenario, target->case_index, f->player, &f->z->schedule, c,
                                             &plain);
     l->scenario = whole == NULL ? NULL : parts_leave_out(whole, target->sp, c);
@@ -73,6 +74,7 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     how.look.rediscover = f->o->look.rediscover > 0 ? f->o->look.rediscover : 1 + STRIP_ALL;
     how.n_cases = 0;
     how.without = how.put_back = 0;
+    how.without_all = false;
     if (invariant_table[invariant].kind == INV_SIGN) /* the file says `violates`, and not which signs are looked for */
         how.look.signs |= UINT32_C(1) << invariant;
     struct compiled *c = scenario_compile(w->l.scenario, 0, 0, 0, &diags);
@@ -127,7 +129,8 @@ int finding_make(const struct finding_told *f, struct finding_made *out)
 {
     int status = STATUS_GOOD;
     *out = (struct finding_made){.of = *f};
-    out->text = scenario_text_of(f, f->o->without, f->o->put_back, &out->length, &status);
+    out->text = scenario_text_of(f, front_without(f->o, f->target->scenario), front_put_back(f->o, f->target->scenario),
+                                 &out->length, &status);
     if (status == STATUS_GOOD && !f->so->as_is && f->z->culprit.invariant < INVARIANTS)
         status = take_fewer(out);
     return status;

@@ -242,7 +242,12 @@ int front_load_kept(struct loaded *l, const char *path, const struct options *o,
 
 int front_load(struct loaded *l, const char *path, const struct options *o)
 {
-    return front_load_kept(l, path, o, NULL);
+    int status = front_load_kept(l, path, o, NULL);
+    if (status == STATUS_GOOD)
+        status = front_check_gates(o, l);
+    if (status != STATUS_GOOD)
+        front_unload(l);
+    return status;
 }
 
 /* Compiles a case; complains itself. NULL: *status says why. */
@@ -275,22 +280,22 @@ int front_unknown_case(const struct scenario *s, const char *path, const char *n
     return status;
 }
 
-static void add_gates(struct text *t, const char *option, uint32_t gates)
+static void add_gates(struct text *t, const struct options *o, const char *option, uint32_t gates)
 {
-    for (int g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (gates >> g & 1)
-            SAY(t, "{}{} ", option, gate_table[g].name);
+            SAY(t, "{}{} ", option, gate_name(&o->own_gates, g));
 }
 
 void front_add_options(struct text *t, const struct options *o)
 {
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, "--set {:shell} ", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));
-    if (front_without_all(o))
+    if (o->without_all)
         text_add(t, "--without all ");
     else
-        add_gates(t, "--without ", o->without);
-    add_gates(t, "--with ", o->put_back);
+        add_gates(t, o, "--without ", o->without);
+    add_gates(t, o, "--with ", o->put_back);
     for (uint32_t i = 0; i < o->n_revisions; i++)
         SAY(t, "--fault {:shell} ", PHRASE("{}={}", o->revision[i].line, o->revision[i].fault));
 }

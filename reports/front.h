@@ -77,9 +77,9 @@ struct options {
     bool grade; /* run: what was handed in for the lessons */
     enum format format;
     bool format_given;
-    bool without_all;  /* counts only while the command line is read */
-    uint32_t without;  /* bits GATE_x */
-    uint32_t put_back; /* the same, of --with */
+    bool without_all;
+    uint32_t without, put_back; /* of --without and --with, a bit each. For a file, ask front_without() */
+    struct own_gates own_gates; /* the names among them that are not built in */
     uint32_t n_settings, n_revisions, n_cases, n_operands;
     struct setting setting[SETTINGS_MAX];
     struct revision revision[REVISIONS_MAX];
@@ -139,7 +139,7 @@ struct loaded {
 
 /* Reads and checks a file. On success l is to be unloaded. */
 int front_load(struct loaded *l, const char *path, const struct options *o);
-/* The same; what is complained of, now and later, also stands in *why. */
+/* The same, but for front_check_gates(). What is complained of, now and later, also stands in *why. */
 int front_load_kept(struct loaded *l, const char *path, const struct options *o, struct text *why);
 void front_unload(struct loaded *l);
 /* The plan of a case, without these gates and with those put back. NULL: *status says why. */
@@ -149,11 +149,16 @@ static inline bool front_changes(const struct options *o)
 {
     return o->without != 0 || o->put_back != 0 || o->n_revisions > 0;
 }
-/* Whether `--without all`, with the gates of `--with`, says the same. */
-static inline bool front_without_all(const struct options *o)
-{
-    return gates_are_most(o->without) && (o->without | o->put_back) == ALL_GATES;
-}
+
+/* front_gates.c. Adds a gate to *gates, which is o->without or o->put_back. */
+int front_take_gate(struct options *o, uint32_t *gates, const char *name);
+/* Complains if the command line names a gate that the file does not have. */
+int front_check_gates(const struct options *o, const struct loaded *l);
+/* The gates of --without and of --with, as this scenario numbers them. */
+uint32_t front_without(const struct options *o, const struct scenario *s);
+uint32_t front_put_back(const struct options *o, const struct scenario *s);
+/* Makes o the command line that also switches these gates of s off and on. */
+void front_turn_gates(struct options *o, const struct scenario *s, uint32_t without, uint32_t put_back);
 
 /* The options of a run as words for a shell, each with a blank behind it: --set, --without, --with, --fault. */
 void front_add_options(struct text *t, const struct options *o);

@@ -50,8 +50,8 @@ int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struc
         status = fuzz_complain_calm(&k, c);
     } else if (status == STATUS_GOOD) {
         enum shard_result result = SHARD_NO_MEMORY;
-        if (keep_scenario(k.target.scenario, o->setting, o->n_settings, o->without, o->put_back, target_signs(o),
-                          &scenario))
+        if (keep_scenario(k.target.scenario, o->setting, o->n_settings, front_without(o, k.target.scenario),
+                          front_put_back(o, k.target.scenario), target_signs(o), &scenario))
             result = shard_begin(&r, k.search, scenario_title(k.target.scenario), scenario, o->look.schedules);
         if (result == SHARD_OK)
             result = shard_play(&r, k.search, looking_stopped, &k.end);

@@ -213,8 +213,8 @@ int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep
 {
     struct looked k = {.o = o, .keep = keep};
     struct keep_what what = {.seed = o->look.seed, .arms = o->look.arms};
-    if (!keep_scenario(l->scenario, o->setting, o->n_settings, o->without, o->put_back, target_signs(o),
-                       &what.scenario))
+    if (!keep_scenario(l->scenario, o->setting, o->n_settings, front_without(o, l->scenario),
+                       front_put_back(o, l->scenario), target_signs(o), &what.scenario))
         return front_no_memory();
     if (o->look.reaches)
         what.scenario = saved_situations_key(what.scenario, &o->look.reach);

@@ -5,6 +5,7 @@
 #include "fuzz/gates.h"
 #include "reports/json.h"
 #include "reports/looking.h"
+#include "scenarios/language/arena.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -12,13 +13,18 @@
 
 #define TARGETS_MAX 1024
 
+/* Own gates of several files count as one if they have the same name. */
+struct total {
+    char name[GATE_NAME_MAX + 1];
+    uint32_t asked, needed, enough, covered, unproved;
+};
+
 /* Over all cases of the command line, or of one of its folders. */
 struct totals {
     uint32_t cases;
-    uint32_t fell; /* of which something breaks whatever the gates */
-    struct total {
-        uint32_t asked, needed, enough, covered, unproved;
-    } gate[GATES];
+    uint32_t fell;      /* of which something breaks whatever the gates */
+    struct total *gate; /* owned; the built-in gates first, in their order */
+    uint32_t n_gates, room;
     uint32_t fallen[INVARIANTS + 1]; /* in so many cases each; the last: what `always` says */
 };
 
@@ -69,12 +75,18 @@ static const char *only_word(const struct looked_at *l)
 
 /* --- the table --------------------------------------------------------------------------------------------- */
 
-static struct text covers(uint32_t bits)
+/* A long name gets a line of its own, so that the columns stay in place. */
+static struct text name_cell(const char *name)
+{
+    return strlen(name) < 18 ? PHRASE("{:<18}", name) : PHRASE("{}\n{:<20}", name, " ");
+}
+
+static struct text covers(const struct tabled *k, uint32_t bits)
 {
     struct text t = {0};
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (bits >> g & 1)
-            SAY(&t, "[?, ]{}", t.n > 0, gate_table[g].name);
+            SAY(&t, "[?, ]{}", t.n > 0, gate_name(&k->g.own, g));
     return t;
 }
 
@@ -91,7 +103,7 @@ static void add_row(struct text *t, const struct tabled *k, const struct gate_ro
     const struct looked_at *l = &r->alone;
     /* The searches ignore a rule that breaks anyway, so they cannot say that nothing breaks. */
     bool unsafe = k->g.n_fallen > 0, unclear = unsafe && l->what == LOOKED_NOTHING && r->covered == 0;
-    SAY(t, "  {:<18}", gate_table[r->gate].name);
+    SAY(t, "  {}", name_cell(gate_name(&k->g.own, r->gate)));
     text_style(t, breaks(l) ? STYLE_BAD : STYLE_PLAIN);
     text_pad(t, unclear ? "unclear" : need_word(r), 11);
     text_style(t, STYLE_PLAIN);
@@ -99,7 +111,7 @@ static void add_row(struct text *t, const struct tabled *k, const struct gate_ro
     SAY(t, "{:>9}{:>8}", schedules(l, k->o->look.seeds), PHRASE("[?{}|-]", breaks(l), l->faults));
     text_add(t, l->what == LOOKED_FOUND && !l->minimal ? "?  " : "   ");
     SAY(t, "{:<9}[{}|-]\n", unsafe && r->only.what == LOOKED_NOTHING ? "partly" : only_word(&r->only),
-        covers(r->covered));
+        covers(k, r->covered));
 }
 
 static void add_table(struct text *t, const struct tabled *k)
@@ -152,13 +164,13 @@ static void json_table(struct text *t, const struct tabled *k)
     json_looked(t, "with_none", &g->none);
     json_open(t, "gates", '[');
     for (uint32_t i = 0; i < g->n; i++) {
-        JSON_BEGIN(t, "gate", gate_table[g->row[i].gate].name, "verdict", need_word(&g->row[i]));
+        JSON_BEGIN(t, "gate", gate_name(&k->g.own, g->row[i].gate), "verdict", need_word(&g->row[i]));
         json_looked(t, "without", &g->row[i].alone);
         json_looked(t, "only", &g->row[i].only);
         json_open(t, "covered_by", '[');
-        for (uint32_t c = 0; c < GATES; c++)
+        for (uint32_t c = 0; c < GATES_MAX; c++)
             if (g->row[i].covered >> c & 1)
-                JSON_ITEMS(t, gate_table[c].name);
+                JSON_ITEMS(t, gate_name(&k->g.own, c));
         text_add(t, "]}");
     }
     text_add(t, "]}\n");
@@ -166,37 +178,57 @@ static void json_table(struct text *t, const struct tabled *k)
 
 /* --- all cases -------------------------------------------------------------------------------------------------- */
 
-static void count(struct totals *all, const struct gates *g)
+/* Adds to the row of this name, or begins one. False: no memory. */
+static bool add_total(struct totals *all, const char *name, struct total more)
+{
+    uint32_t i = 0;
+    while (i < all->n_gates && strcmp(all->gate[i].name, name) != 0)
+        i++;
+    if (!LIST_ROOM(all->gate, i, all->room))
+        return false;
+    struct total *t = &all->gate[i];
+    if (i == all->n_gates) {
+        *t = (struct total){0};
+        memcpy(t->name, name, strlen(name) + 1);
+        all->n_gates++;
+    }
+    t->asked += more.asked;
+    t->needed += more.needed;
+    t->enough += more.enough;
+    t->covered += more.covered;
+    t->unproved += more.unproved;
+    return true;
+}
+
+static bool count(struct totals *all, const struct gates *g)
 {
     all->cases++;
     all->fell += g->n_fallen > 0;
     for (uint32_t i = 0; i < g->n_fallen; i++)
         all->fallen[g->fallen[i]]++;
-    for (uint32_t i = 0; i < g->n; i++) {
-        struct total *t = &all->gate[g->row[i].gate];
-        t->asked += g->row[i].alone.what != LOOKED_NOT;
-        t->needed += breaks(&g->row[i].alone);
-        t->covered += !breaks(&g->row[i].alone) && g->row[i].covered != 0;
-        t->enough += g->row[i].only.what == LOOKED_NOTHING && g->n_fallen == 0;
-        t->unproved += g->row[i].alone.what == LOOKED_SAMPLES;
-    }
+    bool good = true;
+    for (uint32_t i = 0; i < GATES && good; i++)
+        good = add_total(all, gate_name(&g->own, i), (struct total){0});
+    for (const struct gate_row *r = g->row; r < g->row + g->n && good; r++)
+        good = add_total(all, gate_name(&g->own, r->gate),
+                         (struct total){.asked = r->alone.what != LOOKED_NOT,
+                                        .needed = breaks(&r->alone),
+                                        .covered = !breaks(&r->alone) && r->covered != 0,
+                                        .enough = r->only.what == LOOKED_NOTHING && g->n_fallen == 0,
+                                        .unproved = r->alone.what == LOOKED_SAMPLES});
+    return good;
 }
 
-static void add_totals(struct totals *all, const struct totals *more)
+static int add_totals(struct totals *all, const struct totals *more)
 {
     all->cases += more->cases;
     all->fell += more->fell;
-    for (uint32_t g = 0; g < GATES; g++) {
-        struct total *t = &all->gate[g];
-        const struct total *m = &more->gate[g];
-        t->asked += m->asked;
-        t->needed += m->needed;
-        t->enough += m->enough;
-        t->covered += m->covered;
-        t->unproved += m->unproved;
-    }
+    for (uint32_t g = 0; g < more->n_gates; g++)
+        if (!add_total(all, more->gate[g].name, more->gate[g]))
+            return front_no_memory();
     for (uint32_t i = 0; i <= INVARIANTS; i++)
         all->fallen[i] += more->fallen[i];
+    return STATUS_GOOD;
 }
 
 static void add_fallen(struct text *t, const struct totals *all)
@@ -214,10 +246,10 @@ static int put_totals(const struct totals *all, struct text heading)
     struct text t = front_report(1);
     SAY(&t, "{} {#case|cases}", heading, all->cases);
     text_add(&t, "\n  safeguard          in cases   needed  covered   enough  sampled only\n");
-    for (uint32_t g = 0; g < GATES; g++) {
+    for (uint32_t g = 0; g < all->n_gates; g++) {
         const struct total *row = &all->gate[g];
         if (row->asked > 0)
-            SAY(&t, "  {:<18}{:>9}{:>9}{:>9}{:>9}{:>9}\n", gate_table[g].name, row->asked, row->needed, row->covered,
+            SAY(&t, "  {}{:>9}{:>9}{:>9}{:>9}{:>9}\n", name_cell(row->name), row->asked, row->needed, row->covered,
                 row->enough, row->unproved);
     }
     add_fallen(&t, all);
@@ -281,9 +313,7 @@ static int table_case(const struct loaded *l, uint32_t i, const struct options *
                                      .context = k};
     bool good = gates_look(l->scenario, i, &go, &k->g);
     looking_progress_end();
-    int status = good ? put_table(k) : front_no_memory();
-    if (good)
-        count(totals, &k->g);
+    int status = good && count(totals, &k->g) ? put_table(k) : front_no_memory();
     gates_free(&k->g);
     free(k);
     return status;
@@ -332,8 +362,8 @@ static int put_legend(bool unsafe)
  * is. */
 static int table_files(const struct files *files, const struct options *o)
 {
-    struct totals *all = calloc(2, sizeof *all), *folder = all + 1;
-    int status = all == NULL ? front_no_memory() : STATUS_GOOD;
+    struct totals totals[2] = {0}, *all = &totals[0], *folder = &totals[1];
+    int status = STATUS_GOOD;
     size_t first = 0;
     bool text = o->format != FORMAT_JSON;
     for (size_t i = 0; i < files->n && status < STATUS_WRONG && !looking_stopped(); i++) {
@@ -344,7 +374,8 @@ static int table_files(const struct files *files, const struct options *o)
         bool only = first == 0 && i + 1 == files->n;
         if (status < STATUS_WRONG && folder->cases > 1 && text && !only)
             status = front_worse(status, put_folder(folder, files->path[i]));
-        add_totals(all, folder);
+        status = front_worse(status, add_totals(all, folder));
+        free(folder->gate);
         memset(folder, 0, sizeof *folder);
         first = i + 1;
     }
@@ -352,7 +383,8 @@ static int table_files(const struct files *files, const struct options *o)
         status = front_worse(status, put_totals(all, PHRASE("all")));
     if (status < STATUS_WRONG && all->cases > 0 && text)
         status = front_worse(status, put_legend(all->fell > 0));
-    free(all);
+    free(all->gate);
+    free(folder->gate);
     return status;
 }
 

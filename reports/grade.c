@@ -131,7 +131,7 @@ static int compare_cases(struct graded *g, const struct scenario *given, const s
 static int more_is_gone(const struct compiled *given, const struct compiled *c)
 {
     const struct model_plan *a = &given->model, *b = &c->model;
-    for (int gate = 0; gate < GATES; gate++)
+    for (int gate = 0; gate < GATES_MAX; gate++)
         if (!gate_on(b, (enum gate)gate) && gate_on(a, (enum gate)gate))
             return gate;
     if (!gate_on(b, GATE_SAFE_CLOCK) && a->lease_clock != b->lease_clock)
@@ -194,8 +194,8 @@ static void judge_run(struct graded *g, const struct compiled *given, const stru
     g->digest = r->digest;
     if (gate >= 0) {
         g->grade = GRADE_LESS_GUARDED;
-        SAY(&g->why, "the line switches off {}[?; leave it on| in a different way]", gate_table[gate].name,
-            gate_on(&given->model, (enum gate)gate));
+        SAY(&g->why, "the line switches off {}[?; leave it on| in a different way]",
+            scenario_gate_name(l->scenario, (uint32_t)gate), gate_on(&given->model, (enum gate)gate));
     } else if (tell_failure(&g->why, given, l, r)) {
         g->grade = GRADE_NOT_MENDED;
     }

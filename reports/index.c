@@ -127,8 +127,8 @@ static void attributes(struct index *x, struct text *t, const struct scenario *s
     struct text decider = {0}, system = {0};
     int32_t gate = scenario_decided_by(s);
     if (gate >= 0) {
-        text_add(&decider, gate_table[gate].name);
-        list_item(&x->gates, gate_table[gate].name);
+        text_add(&decider, scenario_gate_name(s, (uint32_t)gate));
+        list_item(&x->gates, scenario_gate_name(s, (uint32_t)gate));
     }
     index_system(&system, scenario_source(s) == NULL ? "" : scenario_source(s));
     attribute(t, "gate", &x->gates);
@@ -155,7 +155,7 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
     if (scenario_lesson(s) != NULL)
         SAY(t, "<p>{:html}</p>", scenario_lesson(s));
     SAY(t, "</td><td><ul>{}</ul>", &x->verdicts);
-    cell(t, gate >= 0 ? gate_table[gate].name : "");
+    cell(t, gate >= 0 ? scenario_gate_name(s, (uint32_t)gate) : "");
     cell(t, scenario_source(s));
     text_add(t, "</td></tr>\n");
     row->fails = x->its_failures > 0;

@@ -303,8 +303,8 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         t->scenario = t->stripped;
         t->case_index = 0;
     }
-    enum space_problem problem = space_new(t->scenario, t->case_index, o->without, o->put_back, target_signs(o), &diags,
-                                           &t->sp);
+    enum space_problem problem = space_new(t->scenario, t->case_index, front_without(o, t->scenario),
+                                           front_put_back(o, t->scenario), target_signs(o), &diags, &t->sp);
     if (problem != SPACE_OK)
         return complain_space(t, problem, &diags);
     t->wanted = o->look.reaches ? 0 : o->look.find != 0 ? o->look.find : player_verdict(t->sp);
@@ -374,11 +374,11 @@ void looking_add_options(struct text *t, const struct options *o)
 {
     for (uint32_t i = 0; i < o->n_settings; i++)
         SAY(t, " --set {:shell}={:shell}", o->setting[i].name, o->setting[i].value);
-    bool all = front_without_all(o);
+    bool all = o->without_all;
     text_add(t, all ? " --without all" : "");
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (((all ? 0 : o->without) | o->put_back) >> g & 1)
-            SAY(t, " [?--with|--without] {}", o->put_back >> g & 1, gate_table[g].name);
+            SAY(t, " [?--with|--without] {}", o->put_back >> g & 1, gate_name(&o->own_gates, g));
     for (uint32_t i = 0; i < INVARIANTS; i++)
         if (o->look.find >> i & 1)
             SAY(t, " --find {}", invariant_table[i].name);

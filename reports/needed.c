@@ -23,29 +23,28 @@ static void add_command(struct text *t, const struct target *target, const struc
         return;
     }
     *other = *o;
-    other->without |= gates;
-    other->put_back &= ~gates;
+    front_turn_gates(other, target->scenario, gates, 0);
     SAY(t, "fencepost [?fuzz|exhaust] {:shell} --case {:shell}", faults == NONE32, target->l->file.path, target->name);
     looking_add_options(t, other);
     SAY(t, "[? --faults {}]\n", faults != NONE32, faults);
     free(other);
 }
 
-static void add_json(struct text *t, const struct needed *needed)
+static void add_json(struct text *t, const struct own_gates *own, const struct needed *needed)
 {
     json_open(t, "needed", '{');
     text_key_u64(t, "samples", needed->schedules);
     json_open(t, "gates", '{');
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (needed->in[g] > 0)
-            text_key_u64(t, gate_table[g].name, needed->in[g]);
+            text_key_u64(t, gate_name(own, g), needed->in[g]);
     text_add(t, "}}");
 }
 
 static uint32_t most_needed(const struct needed *needed)
 {
     uint32_t most = 0;
-    for (uint32_t g = 1; g < GATES; g++)
+    for (uint32_t g = 1; g < GATES_MAX; g++)
         most = needed->in[g] > needed->in[most] ? g : most;
     return most;
 }
@@ -86,25 +85,33 @@ static void add_skipped(struct text *t, const struct target *target, const struc
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
                         uint64_t played)
 {
+    const struct own_gates *own = scenario_gates(target->scenario);
     struct needed needed;
     if (looking_stopped() || o->look.reaches)
         return;
     t->failed |= !needed_count(target->scenario, target->sp, o->look.seed, faults, played, &needed);
     if (o->format == FORMAT_JSON) {
-        add_json(t, &needed);
+        add_json(t, own, &needed);
         return;
     }
     add_skipped(t, target, o);
     add_notes(t, target);
+    for (uint32_t g = GATES; g < GATES + own->n; g++) {
+        /* The samples count refusals, and a file's own gate may help without one. */
+        if (needed.in[g] > 0 || target->sp->c.model.removed >> g & 1)
+            continue;
+        SAY(t, "  {} was on: does your system have it? If not:\n      ", gate_name(own, g));
+        add_command(t, target, o, faults, UINT32_C(1) << g);
+    }
     for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
         SAY(t,
             "  {} was needed in {:grouped} of {:grouped} sampled schedules: does your system have it? If not:\n      ",
-            gate_table[g].name, needed.in[g], needed.schedules);
+            gate_name(own, g), needed.in[g], needed.schedules);
         add_command(t, target, o, faults, UINT32_C(1) << g);
         needed.in[g] = 0;
     }
-    if (target->sp->c.model.removed == ALL_GATES)
+    if (target->sp->c.model.removed == gates_all(own))
         return;
     text_add(t, "  One safeguard can cover for another. To search without any:\n      ");
-    add_command(t, target, o, faults, ALL_GATES);
+    add_command(t, target, o, faults, gates_all(own));
 }

@@ -99,7 +99,7 @@ void outcome_idle(struct text *t, const struct idle_line *line)
 
 void outcome_undecided(struct text *t, const struct scenario *s, const struct decision *d)
 {
-    SAY(t, "decided-by {}: ", gate_table[d->gate].name);
+    SAY(t, "decided-by {}: ", scenario_gate_name(s, d->gate));
     if (d->failing < 0)
         text_add(t, "no failing case runs without it");
     else if (d->still == 0)

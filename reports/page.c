@@ -107,8 +107,9 @@ static void put_title(struct text *t, const struct page *p)
     SAY(t, "<h1>{:html}</h1>\n", scenario_title(s));
     SAY(t, "[<p class=\"lesson\">{:html}</p>\n][<p>Source: {:html}</p>\n]", scenario_lesson(s), scenario_source(s));
     if (gate >= 0)
-        SAY(t, "<p>Prevented by <b>{}</b>: {:html}. Without it: {:html}.</p>\n", gate_table[gate].name,
-            gate_table[gate].with, gate_table[gate].without);
+        SAY(t, "<p>Prevented by <b>{}</b>: {:html}.[ Without it: {:html}.]</p>\n",
+            scenario_gate_name(s, (uint32_t)gate), scenario_gate_text(s, (uint32_t)gate),
+            gate < GATES ? gate_table[gate].without : NULL);
     text_add(t, "</header>\n<noscript><p>Turn on JavaScript to see the run as a timeline.</p></noscript>\n");
 }
 
@@ -159,7 +160,7 @@ static void data(struct text *t, const struct page *p)
     html_visible(&name, p->name, strlen(p->name));
     JSON_BEGIN(t, "v", 2, "file", name, "index", p->index, "title", scenario_title(s));
     JSON_FIELDS(t, "source", or_nothing(scenario_source(s)), "lesson", or_nothing(scenario_lesson(s)));
-    JSON_FIELDS(t, "decidedBy", gate < 0 ? "" : gate_table[gate].name);
+    JSON_FIELDS(t, "decidedBy", gate < 0 ? "" : scenario_gate_name(s, (uint32_t)gate));
     put_lines(t, p);
     json_open(t, "cases", '[');
     SAY(t, "{}", &p->data);

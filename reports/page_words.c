@@ -40,9 +40,9 @@ void page_removed(const struct compiled *c, bool with, void (*each)(struct text 
         options_of(&c->model, each, t);
         return;
     }
-    for (int g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (!gate_on(&c->model, (enum gate)g))
-            each(t, gate_table[g].name);
+            each(t, gate_name(&c->own_gates, g));
 }
 
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m)

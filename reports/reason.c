@@ -50,7 +50,7 @@ struct stop {
 };
 
 struct stops {
-    struct stop gate[GATES];
+    struct stop gate[GATES_MAX];
     struct stop own;   /* by a condition of the file that no gate marks */
     uint32_t decisive; /* gates without which a rule breaks */
     bool faults;
@@ -156,7 +156,7 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
         read_stops(stops, s, asked);
     run_free(asked);
     uint32_t marked = scenario_gates_marked(s, 0) & ~r->c->model.removed;
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (stops->gate[g].did != NULL || marked >> g & 1)
             try_without(out, stops, s, r, g);
 }
@@ -175,27 +175,31 @@ static void add_clause(struct text *t, const struct sim_plan *plan, const struct
 /* The gate that the sentence tells of. Every ordinary race needs the atomic ones, so they say least about this run. */
 static uint32_t leading_gate(uint32_t gates)
 {
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (gates >> g & 1 && g != GATE_ATOMIC_CHECK && g != GATE_ATOMIC_CLAIM)
             return g;
     return gates >> GATE_ATOMIC_CLAIM & 1 ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK;
 }
 
-static struct text gate_names(uint32_t gates)
+static struct text gate_names(const struct scenario *s, uint32_t gates)
 {
     struct text names = {0};
-    for (uint32_t g = 0; g < GATES; g++)
+    for (uint32_t g = 0; g < GATES_MAX; g++)
         if (gates >> g & 1)
-            SAY(&names, "[?, ]{}", names.n > 0, gate_table[g].name);
+            SAY(&names, "[?, ]{}", names.n > 0, scenario_gate_name(s, g));
     return names;
 }
 
-static void add_gates(struct text *t, const struct sim_plan *plan, const struct stops *stops, uint32_t gates)
+static void add_gates(struct text *t, const struct scenario *s, const struct sim_plan *plan, const struct stops *stops,
+                      uint32_t gates)
 {
     uint32_t lead = leading_gate(stops->decisive != 0 ? stops->decisive : gates);
     text_add(t, ", because ");
-    add_clause(t, plan, &stops->gate[lead]);
-    SAY(t, " ({}[; also {}])", gate_table[lead].name, gate_names(gates & ~(UINT32_C(1) << lead)));
+    if (lead >= GATES && stops->decisive != 0)
+        text_shown(t, scenario_gate_text(s, lead));
+    else
+        add_clause(t, plan, &stops->gate[lead]);
+    SAY(t, " ({}[; also {}])", scenario_gate_name(s, lead), gate_names(s, gates & ~(UINT32_C(1) << lead)));
 }
 
 static void write_sentence(struct reason *out, const struct stops *stops, const struct outcome_file *f,
@@ -205,11 +209,11 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     text_add(t, "holds");
     bool races_only = (out->gates & ~(UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)) == 0;
     if (out->gates != 0 && !(races_only && stops->own.did != NULL)) {
-        add_gates(t, &r->c->sim, stops, out->gates);
+        add_gates(t, f->scenario, &r->c->sim, stops, out->gates);
     } else if (stops->own.did != NULL) {
         text_add(t, ", because ");
         add_clause(t, &r->c->sim, &stops->own);
-        SAY(t, "[ (also {})]", gate_names(out->gates));
+        SAY(t, "[ (also {})]", gate_names(f->scenario, out->gates));
     } else if (out->n_overlaps == 0) {
         bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
         SAY(t,
@@ -265,10 +269,10 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
     reason_make(&reason, f, r);
     text_key_text(t, "reason", reason.sentence.n > 0 ? text_c(&reason.sentence) : NULL);
     text_add(t, ",\"rests_on\":[");
-    for (uint32_t g = 0; g < GATES; g++) {
+    for (uint32_t g = 0; g < GATES_MAX; g++) {
         if (!(reason.gates >> g & 1))
             continue;
-        JSON_ITEMS(t, gate_table[g].name);
+        JSON_ITEMS(t, scenario_gate_name(f->scenario, g));
     }
     text_add(t, "],\"at_once\":[");
     for (uint32_t i = 0; i < reason.n_overlaps; i++)

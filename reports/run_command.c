@@ -35,6 +35,7 @@ struct totals {
     uint64_t unexpected, broken; /* cases not as expected; with an error, which is status 2 */
     uint64_t undecided, wrong;   /* files whose `decided-by` does not decide; with errors, which is status 2 */
     bool found;                  /* some file has the case of --case */
+    bool refused;                /* a file lacks a gate that the command line names: the command ends */
     struct test_points points;   /* with --format tap or junit */
 };
 
@@ -106,7 +107,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
                    struct totals *totals, struct aside *aside)
 {
     int status = STATUS_GOOD;
-    struct compiled *c = front_compile(l, i, o->without, o->put_back, &status);
+    struct compiled *c = front_compile(l, i, front_without(o, l->scenario), front_put_back(o, l->scenario), &status);
     if (c == NULL) {
         aside->wrong = true;
         if (is_points(o) && status == STATUS_WRONG)
@@ -178,7 +179,7 @@ static int idle_triggers(const struct loaded *l, const struct tally *tally, stru
 static void decided_text(struct text *t, const struct loaded *l, const struct decision *d)
 {
     bool put_back = d->how == DECIDED_PUT_BACK;
-    SAY(t, "  decided by {}: case {} would [?hold with|fail without] it\n", gate_table[d->gate].name,
+    SAY(t, "  decided by {}: case {} would [?hold with|fail without] it\n", scenario_gate_name(l->scenario, d->gate),
         scenario_case_name(l->scenario, (uint32_t)(put_back ? d->failing : d->holding)), put_back);
 }
 
@@ -315,7 +316,8 @@ static int run_dry(const struct loaded *l, const struct options *o, struct text 
     for (uint32_t i = 0; i < scenario_cases(l->scenario) && status == STATUS_GOOD; i++) {
         if (!case_is_wanted(o, scenario_case_name(l->scenario, i)))
             continue;
-        struct compiled *c = front_compile(l, i, o->without, o->put_back, &status);
+        struct compiled *c = front_compile(l, i, front_without(o, l->scenario), front_put_back(o, l->scenario),
+                                           &status);
         if (c != NULL)
             compiled_free(c);
         totals->found = true;
@@ -344,7 +346,9 @@ static int run_file(const char *path, const struct options *o, struct text *t, s
         }
         return status;
     }
-    if (has_wanted_case(&l, o)) {
+    status = front_check_gates(o, &l);
+    totals->refused = status != STATUS_GOOD;
+    if (!totals->refused && has_wanted_case(&l, o)) {
         totals->scenarios++;
         status = o->dry                      ? run_dry(&l, o, t, totals)
                  : o->format == FORMAT_FENCE ? run_fence(&l, t)
@@ -439,25 +443,27 @@ int command_run(const struct options *o)
     struct totals totals = {.points.format = o->format};
     struct text t = front_report(1);
     int status = find_files(&files, o);
-    bool found_files = status == STATUS_GOOD;
+    bool goes_on = status == STATUS_GOOD;
     if (is_text_only(o)) {
         front_complain("%s prints only text; leave out the format", o->points ? "--points" : "--dry");
         status = STATUS_WRONG;
-        found_files = false;
+        goes_on = false;
     }
-    if (found_files && o->format == FORMAT_FENCE && files.n != 1) {
+    if (goes_on && o->format == FORMAT_FENCE && files.n != 1) {
         front_complain("--format fence prints one file, but you named %zu", files.n);
         status = STATUS_WRONG;
-        found_files = false;
+        goes_on = false;
     }
-    for (size_t i = 0; found_files && i < files.n && status < STATUS_BROKEN; i++)
+    for (size_t i = 0; goes_on && i < files.n && status < STATUS_BROKEN; i++) {
         status = front_worse(status, run_file(files.path[i], o, &t, &totals));
-    if (found_files && o->n_cases > 0 && !totals.found && totals.wrong == 0 && status == STATUS_GOOD &&
+        goes_on = !totals.refused;
+    }
+    if (goes_on && o->n_cases > 0 && !totals.found && totals.wrong == 0 && status == STATUS_GOOD &&
         o->format != FORMAT_FENCE) {
         status = case_not_found(&files, o);
-    } else if (found_files && is_points(o)) {
+    } else if (goes_on && is_points(o)) {
         status = put_points(&t, o, &totals, status);
-    } else if (found_files && status < STATUS_BROKEN && o->format == FORMAT_TEXT && !o->points) {
+    } else if (goes_on && status < STATUS_BROKEN && o->format == FORMAT_TEXT && !o->points) {
         summary(&t, o, &totals);
         status = front_worse(status, front_put(&t));
     }

@@ -174,7 +174,7 @@ static void draw_survivals(struct text *t, const struct search_row *row)
     chart_begin(&c, "searches that have not found a missing safeguard, over schedules");
     for (uint32_t i = 0; i < g->n; i++)
         if (was_sampled(&g->row[i]))
-            draw_survival(&c, drawn++, &g->row[i].alone.survival, gate_table[g->row[i].gate].name);
+            draw_survival(&c, drawn++, &g->row[i].alone.survival, gate_name(&g->own, g->row[i].gate));
     chart_end(&c);
 }
 
@@ -201,13 +201,13 @@ static void put_quantile(struct text *t, const struct survival *s, uint32_t perc
         cell_u64(t, after);
 }
 
-static void put_gate(struct text *t, const struct gate_row *r, bool unsafe, uint32_t *drawn)
+static void put_gate(struct text *t, const struct gates *g, const struct gate_row *r, uint32_t *drawn)
 {
     const struct survival *s = &r->alone.survival;
     text_add(t, "<tr><th scope=\"row\">");
     if (was_sampled(r))
         add_swatch(t, (*drawn)++);
-    SAY(t, "{:html}</th><td>{:html}</td><td>{:html}", gate_table[r->gate].name, says(&r->alone, unsafe),
+    SAY(t, "{:html}</th><td>{:html}</td><td>{:html}", gate_name(&g->own, r->gate), says(&r->alone, g->n_fallen > 0),
         r->alone.what == LOOKED_FOUND || r->alone.what == LOOKED_CALM ? r->alone.invariant : "");
     text_add(t, "</td>");
     if (was_sampled(r)) {
@@ -218,10 +218,10 @@ static void put_gate(struct text *t, const struct gate_row *r, bool unsafe, uint
         text_add(t, "<td></td><td></td><td></td>");
     }
     text_add(t, "<td>");
-    for (uint32_t k = 0, n = 0; k < GATES; k++)
+    for (uint32_t k = 0, n = 0; k < GATES_MAX; k++)
         if (r->covered >> k & 1) {
             text_add(t, n++ > 0 ? ", " : "");
-            html_text(t, gate_table[k].name);
+            html_text(t, gate_name(&g->own, k));
         }
     text_add(t, "</td></tr>\n");
 }
@@ -237,7 +237,7 @@ static void put_gates(struct text *t, const struct search_row *row)
                 "<th scope=\"col\">Half of the searches found it after</th><th scope=\"col\">90 %</th>"
                 "<th scope=\"col\">Never</th><th scope=\"col\">Covered by</th></tr></thead><tbody>\n");
     for (uint32_t i = 0; i < row->gates->n; i++)
-        put_gate(t, &row->gates->row[i], row->gates->n_fallen > 0, &drawn);
+        put_gate(t, row->gates, &row->gates->row[i], &drawn);
     text_add(t, "</tbody></table></div>\n");
 }
 

@@ -219,7 +219,7 @@ void replay_decided_by(const struct scenario *s, struct decision *d, struct diag
     *d = (struct decision){DECIDED_UNSAID, 0, -1, -1, 0};
     if (gate < 0)
         return;
-    ASSERT(gate < GATES);
+    ASSERT(gate < GATES_MAX);
     d->gate = (uint32_t)gate;
     uint32_t invariants;
     if (!find_failing(s, d, &invariants, diags))

@@ -252,14 +252,14 @@ static bool write_param(struct writer *g, const struct line *line)
 static void write_gates(struct writer *g)
 {
     bool all = gates_are_most(g->removed);
-    uint32_t named = all ? ALL_GATES & ~g->removed : g->removed;
+    uint32_t named = all ? gates_all(&g->s->own_gates) & ~g->removed : g->removed;
     const char *before = all ? " with " : " without ";
     out_text(&g->out, all ? " without all" : "");
-    for (uint32_t gate = 0; gate < GATES; gate++) {
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++) {
         if (!(named >> gate & 1))
             continue;
         out_text(&g->out, before);
-        out_text(&g->out, gate_table[gate].name);
+        out_text(&g->out, scenario_gate_name(g->s, gate));
         before = " ";
     }
 }

@@ -76,6 +76,7 @@ static struct compiled *compile_case(const struct scenario *s, uint32_t i, uint3
     }
     const struct case_row *row = &s->cases.row[i];
     *out = (struct compiled){.name = row->name, .line = s->src.lines.row[row->line].number, .arena = arena};
+    out->own_gates = s->own_gates;
     c->s = s;
     c->case_index = i;
     c->removed = removed;
@@ -131,11 +132,11 @@ static void check_turned(const struct scenario *s, struct checks *checks, struct
         if (line->n == 0 || checks->seen[i])
             continue;
         for (const struct token *t = line_token(s, line, 0); t < line_start(s, line); t++)
-            for (uint32_t g = 0; g < GATES; g++)
-                if (token_is(t, gate_table[g].name))
+            for (uint32_t g = 0; g < GATES + s->own_gates.n; g++)
+                if (token_is(t, scenario_gate_name(s, g)))
                     gates |= UINT32_C(1) << g;
     }
-    for (uint32_t g = 0; g < GATES && d->total == 0; g++)
+    for (uint32_t g = 0; g < GATES_MAX && d->total == 0; g++)
         if (gates >> g & 1)
             check_case(s, 0, s->cases.row[0].removed ^ (UINT32_C(1) << g), checks, d);
 }
@@ -172,6 +173,7 @@ static void check_all(struct scenario *s, struct diags *d)
         check_ask_times(&checks, d);
     if (d->total == 0 && !d->no_memory)
         check_unused(s, &checks, d);
+    tree_warn_of_idle_gates(s);
     diag_sort(&s->warnings);
 }
 

@@ -12,6 +12,7 @@
 #define FENCEPOST_SCENARIO_H
 
 #include "model/plan.h"
+#include "scenarios/language/gate_names.h"
 #include "sim/sim.h"
 
 /* --- problems -------------------------------------------------------------------------- */
@@ -123,6 +124,7 @@ struct compiled {
     uint32_t n_mays;
     const struct fault_plan *mays; /* in file order */
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
+    struct own_gates own_gates;
     void *arena;
 };
 
@@ -145,10 +147,14 @@ const struct diags *scenario_warnings(const struct scenario *s);
 const char *scenario_title(const struct scenario *s);
 const char *scenario_source(const struct scenario *s); /* NULL: none */
 const char *scenario_lesson(const struct scenario *s);
-int32_t scenario_decided_by(const struct scenario *s);      /* enum gate, or -1 */
+int32_t scenario_decided_by(const struct scenario *s);      /* a gate, or -1 */
 const char *scenario_reach(const struct scenario *s);       /* the situation `KIND:PLACE` of `reach`, NULL: none */
 const char *scenario_reach_words(const struct scenario *s); /* and what it is; NULL: none */
 bool scenario_asks(const struct scenario *s);               /* whether it asks something, in whichever case */
+const struct own_gates *scenario_gates(const struct scenario *s);
+/* The name of a gate, built in or the file's own, and what it does. */
+const char *scenario_gate_name(const struct scenario *s, uint32_t gate);
+const char *scenario_gate_text(const struct scenario *s, uint32_t gate);
 /* The gates that stand in brackets in the statement of this line, a bit each; line 0: anywhere in the file. */
 uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number);
 uint32_t scenario_cases(const struct scenario *s);

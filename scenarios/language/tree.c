@@ -23,14 +23,6 @@ const struct token *line_start(const struct scenario *s, const struct line *line
     return t;
 }
 
-static int32_t gate_find(const char *name)
-{
-    for (int32_t g = 0; g < GATES; g++)
-        if (strcmp(gate_table[g].name, name) == 0)
-            return g;
-    return -1;
-}
-
 static int32_t case_find(const struct scenario *s, const char *name)
 {
     for (uint32_t i = 0; i < s->cases.n; i++)
@@ -86,24 +78,22 @@ uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number)
 
 static void prefix_unknown(struct scenario *s, const struct token *t, struct diags *d)
 {
-    const char *words[CASES_MAX + GATES];
+    const char *words[CASES_MAX + GATES_MAX];
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->cases.n; i++)
         words[n++] = s->cases.row[i].name;
-    for (uint32_t g = 0; g < GATES; g++)
-        if (gate_table[g].built)
-            words[n++] = gate_table[g].name;
+    n += gates_list(&s->own_gates, gates_all(&s->own_gates), words + n);
     diag_unknown(d, token_place(t), "case or safeguard", t->text, words, n);
 }
 
 /* The token's value becomes 1 + the case, or -1 - the gate. */
 static void check_prefix_name(struct scenario *s, struct token *t, bool minus, struct diags *d)
 {
-    int32_t gate = gate_find(t->text), named = case_find(s, t->text);
+    int32_t gate = gate_find(&s->own_gates, t->text), named = case_find(s, t->text);
     t->value = named >= 0 && !minus ? 1 + named : gate >= 0 ? -1 - gate : 0;
     if (named >= 0 && !minus)
         return;
-    if (gate >= 0 && !gate_table[gate].built)
+    if (gate >= 0 && !gate_is_built((uint32_t)gate))
         diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
     else if (named >= 0 && gate < 0)
         diag_add(d, token_place(t), "only a safeguard can take a minus; '%.60s' is a case", t->text);
@@ -149,9 +139,10 @@ static const struct option_row options[] = {
 };
 #define OPTIONS (sizeof options / sizeof *options)
 
-static void option_unknown(const struct token *option, const struct token *value, uint32_t removed, struct diags *d)
+static void option_unknown(const struct scenario *s, const struct token *option, const struct token *value,
+                           uint32_t removed, struct diags *d)
 {
-    const char *words[OPTIONS + INVARIANTS + GATES];
+    const char *words[OPTIONS + INVARIANTS + GATES_MAX];
     uint32_t n = 0;
     bool known = false;
     for (size_t i = 0; i < OPTIONS; i++)
@@ -164,9 +155,7 @@ static void option_unknown(const struct token *option, const struct token *value
     for (uint32_t i = 0; i < INVARIANTS && !known; i++)
         if (rule_table[i]->takes_time)
             words[n++] = invariant_table[i].name;
-    for (uint32_t g = 0; g < GATES && !known; g++)
-        if (removed >> g & 1)
-            words[n++] = gate_table[g].name;
+    n += gates_list(&s->own_gates, known ? 0 : removed, words + n);
     if (!known)
         diag_unknown(d, token_place(option), "option", option->text, words, n);
     else
@@ -209,7 +198,7 @@ static const struct token *read_stated_time(struct case_row *row, uint32_t rule,
 static void put_back(struct case_row *row, const struct token *t, uint32_t gate, struct diags *d)
 {
     const char *option, *value;
-    if (!gate_table[gate].built)
+    if (!gate_is_built(gate))
         diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
     else if (!(row->removed >> gate & 1))
         diag_add(d, token_place(t), "'%s' is already on; to keep only some safeguards, write 'without all with %s'",
@@ -221,7 +210,8 @@ static void put_back(struct case_row *row, const struct token *t, uint32_t gate,
     row->removed &= ~(UINT32_C(1) << gate);
 }
 
-static const struct token *read_option(struct case_row *row, const struct token *t, struct diags *d)
+static const struct token *read_option(const struct scenario *s, struct case_row *row, const struct token *t,
+                                       struct diags *d)
 {
     const struct token *value = t->kind == T_END ? t : t + 1;
     for (uint32_t i = 0; i < INVARIANTS; i++)
@@ -231,7 +221,7 @@ static const struct token *read_option(struct case_row *row, const struct token 
         diag_add(d, token_place(t), "'token none' belongs to a lock, as in 'lock redis central ttl 30s token none'");
         return value + 1;
     }
-    int32_t gate = t->kind == T_WORD ? gate_find(t->text) : -1;
+    int32_t gate = t->kind == T_WORD ? gate_find(&s->own_gates, t->text) : -1;
     if (gate >= 0) {
         put_back(row, t, (uint32_t)gate, d);
         return t + 1;
@@ -248,7 +238,7 @@ static const struct token *read_option(struct case_row *row, const struct token 
         row->count_mode = o->count_mode != NONE16 ? o->count_mode : row->count_mode;
         return value + 1;
     }
-    option_unknown(t, value, row->removed, d);
+    option_unknown(s, t, value, row->removed, d);
     return t;
 }
 
@@ -258,44 +248,53 @@ static bool case_clause_ends(const struct token *t)
            token_is(t, "violates");
 }
 
-static void gate_unknown(const struct token *t, struct diags *d)
+bool is_case_word(const struct token *t)
 {
-    const char *words[GATES];
-    uint32_t n = 0;
-    for (uint32_t g = 0; g < GATES; g++)
-        if (gate_table[g].built)
-            words[n++] = gate_table[g].name;
+    for (size_t i = 0; i < OPTIONS; i++)
+        if (token_is(t, options[i].option))
+            return true;
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (rule_table[i]->takes_time && token_is(t, invariant_table[i].name))
+            return true;
+    return case_clause_ends(t) || token_is(t, "all");
+}
+
+static void gate_unknown(const struct scenario *s, const struct token *t, struct diags *d)
+{
+    const char *words[GATES_MAX];
+    uint32_t n = gates_list(&s->own_gates, gates_all(&s->own_gates), words);
     diag_unknown(d, token_place(t), "safeguard", t->text, words, n);
 }
 
 /* -1 and a problem, if the token names no gate that is built. */
-static int32_t read_gate(const struct token *t, struct diags *d)
+static int32_t read_gate(const struct scenario *s, const struct token *t, struct diags *d)
 {
-    int32_t gate = gate_find(t->text);
-    if (gate >= 0 && !gate_table[gate].built) {
+    int32_t gate = gate_find(&s->own_gates, t->text);
+    if (gate >= 0 && !gate_is_built((uint32_t)gate)) {
         diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
         return -1;
     }
     if (gate < 0)
-        gate_unknown(t, d);
+        gate_unknown(s, t, d);
     return gate;
 }
 
-static const struct token *read_gates(struct case_row *row, const struct token *t, struct diags *d)
+static const struct token *read_gates(const struct scenario *s, struct case_row *row, const struct token *t,
+                                      struct diags *d)
 {
     if (case_clause_ends(t))
         diag_add(d, token_place(t), "expected the name of a safeguard after 'without'");
     for (; !case_clause_ends(t); t++) {
         if (token_is(t, "all")) {
-            row->removed = ALL_GATES;
+            row->removed = gates_all(&s->own_gates);
             row->without_all = true;
             continue;
         }
-        int32_t gate = read_gate(t, d);
+        int32_t gate = read_gate(s, t, d);
         if (gate >= 0 && (row->removed >> gate & 1))
             diag_add(d, token_place(t),
-                     row->removed == ALL_GATES ? "'all' includes '%s'; to keep this safeguard, write 'with' before it"
-                                               : "'%s' appears twice; remove one",
+                     row->without_all ? "'all' includes '%s'; to keep this safeguard, write 'with' before it"
+                                      : "'%s' appears twice; remove one",
                      t->text);
         if (gate >= 0)
             row->removed |= UINT32_C(1) << gate;
@@ -303,14 +302,15 @@ static const struct token *read_gates(struct case_row *row, const struct token *
     return t;
 }
 
-static const struct token *read_clauses(struct case_row *row, const struct token *t, struct diags *d)
+static const struct token *read_clauses(const struct scenario *s, struct case_row *row, const struct token *t,
+                                        struct diags *d)
 {
     uint32_t before = d->total;
     while ((token_is(t, "without") || token_is(t, "with")) && d->total == before) {
         bool with = token_is(t, "with");
-        t = with ? read_option(row, t + 1, d) : read_gates(row, t + 1, d);
+        t = with ? read_option(s, row, t + 1, d) : read_gates(s, row, t + 1, d);
         while (with && !case_clause_ends(t) && d->total == before)
-            t = read_option(row, t, d);
+            t = read_option(s, row, t, d);
     }
     return t;
 }
@@ -321,6 +321,9 @@ static void check_case_name(struct scenario *s, const struct token *t, struct di
         diag_add(d, token_place(t), "expected the name of the case");
     else if (case_find(s, t->text) >= 0)
         diag_add(d, token_place(t), "case '%.60s' already exists", t->text);
+    else if (gate_find(&s->own_gates, t->text) >= GATES)
+        diag_add(d, token_place(t), "'%s' is also a safeguard, so [%s] could mean both; rename the case", t->text,
+                 t->text);
 }
 
 static void read_case(struct scenario *s, struct line *line, struct diags *d)
@@ -337,7 +340,7 @@ static void read_case(struct scenario *s, struct line *line, struct diags *d)
                                  .clock = NONE16,
                                  .token_mode = NONE16,
                                  .count_mode = NONE16};
-        t = read_clauses(row, t + 1, d);
+        t = read_clauses(s, row, t + 1, d);
         row->result = (uint32_t)(t - s->src.tokens.row);
         const struct token *last = line_token(s, line, line->n - 1);
         row->to_mend = token_is(t, "violates") && token_is(last, "mended") && token_is(last - 1, "until");
@@ -374,7 +377,7 @@ static void read_decided_by(struct scenario *s, const struct token *t, struct di
     else if (t[2].kind != T_END)
         diag_add(d, token_place(&t[2]), "expected the end of the line");
     else
-        s->decided_by = read_gate(&t[1], d);
+        s->decided_by = read_gate(s, &t[1], d);
 }
 
 static void situation_unknown(const struct token *t, const char *cell, struct diags *d)
@@ -520,6 +523,7 @@ void tree_read_header(struct scenario *s, struct diags *d)
     read_version(s, d);
     if (d->total > 0)
         return;
+    tree_read_gates(s, d);
     read_cases(s, d);
     for (uint32_t i = 0; i < s->src.lines.n; i++) {
         struct line *line = &s->src.lines.row[i];

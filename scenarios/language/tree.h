@@ -31,16 +31,23 @@ struct unused {
     const char *of; /* the table, of a column; the line of the program, of a variable; else "" */
 };
 
+struct gate_line {
+    struct place name;
+    const char *text;
+};
+
 struct scenario {
     struct arena arena;
     struct source src;
     const char *file, *title, *cites, *lesson;
-    int32_t decided_by;                   /* enum gate, or -1 */
+    int32_t decided_by;                   /* a gate, or -1 */
     const char *reach_cell, *reach_words; /* `reach`; NULL: it has none */
     int32_t to_mend;                      /* the case that says `until mended`, or -1 */
     uint32_t change;                      /* index of the one line to change, NONE32: nothing is to be mended */
     uint32_t version;                     /* index of the line `fencepost 1` */
     LIST(struct case_row) cases;
+    struct own_gates own_gates;
+    struct gate_line gate_line[OWN_GATES_MAX];
     const struct setting *settings;
     uint32_t n_settings;
     LIST(struct token) setting_values; /* one a setting, as read */
@@ -69,6 +76,12 @@ bool case_option(const struct case_row *row, uint32_t removed, uint32_t i, const
 /* The version, the cases, the title: what stands in no case. */
 void tree_read_header(struct scenario *s, struct diags *d);
 
+/* Whether the word has a meaning behind `with` or `without`, so that it cannot name a gate. */
+bool is_case_word(const struct token *t);
+
+/* own_gate.c */
+void tree_read_gates(struct scenario *s, struct diags *d);
+void tree_warn_of_idle_gates(struct scenario *s);
 /* lesson.c: which case is to be mended, and which line to be changed for that. */
 void tree_read_lesson(struct scenario *s, struct diags *d);
 /* expect.c: whether the line, from behind its prefixes, says what must be true. */

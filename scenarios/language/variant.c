@@ -120,12 +120,12 @@ void take_step(struct compile *c, word_handler take)
 /* --- when there is none ----------------------------------------------------------------------------------- */
 
 /* "without a and b", "with c put back" */
-static void name_gates(uint32_t gates, char *out, size_t size)
+static void name_gates(const struct scenario *s, uint32_t gates, char *out, size_t size)
 {
     size_t n = 0;
-    for (uint32_t g = 0; g < GATES && n < size; g++)
+    for (uint32_t g = 0; g < GATES_MAX && n < size; g++)
         if (gates >> g & 1)
-            n += (size_t)snprintf(out + n, size - n, "%s%s", n == 0 ? "" : " and ", gate_table[g].name);
+            n += (size_t)snprintf(out + n, size - n, "%s%s", n == 0 ? "" : " and ", scenario_gate_name(s, g));
 }
 
 void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, struct diags *diags)
@@ -137,7 +137,7 @@ void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, str
     if (gates_are_most(taken))
         snprintf(gates, sizeof gates, "these gates");
     else
-        name_gates(taken != 0 ? taken : back, gates, sizeof gates);
+        name_gates(s, taken != 0 ? taken : back, gates, sizeof gates);
     for (uint32_t k = 0; k < diags->n; k++) {
         memcpy(text, diags->row[k].text, sizeof text);
         diag_reword(&diags->row[k], "case '%.40s' cannot run %s %s%s: %s", s->cases.row[i].name,

@@ -25,6 +25,9 @@
       "NODE] [at T1..T2] [and ...] [until mended]",                                                                    \
       "names one run and predicts its result; with `until mended` (for lessons), the case also passes once it "        \
       "is fixed", "case fenced holds")                                                                                 \
+    X("gate", WORDS_DECLARATIONS, 1, top_header, "gate NAME \"TEXT\"",                                                 \
+      "declares a safeguard of your own; lines marked `[NAME]` count only with it, `[-NAME]` only without it",         \
+      "gate read-again \"the worker reads the price again before it prints\"")                                         \
     X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
       "names a number, duration or text that `--set NAME=VALUE` can change", "param ttl = 10s")                        \
     X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME",                                                         \
