@@ -8,12 +8,28 @@
 
 /* --- one offer --------------------------------------------------------------------------------- */
 
+/* A `server` line makes its services fail together, unless the `may` line leaves one of them out. */
+bool menu_hits_server(const struct build *b, uint16_t process)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    uint16_t machine = plan->processes[process].machine;
+    bool whole = false;
+    for (uint32_t i = 0; i < b->c->model.n_servers; i++)
+        whole |= b->c->model.servers[i].declared && b->c->model.servers[i].machine == machine;
+    for (uint16_t p = 0; whole && p < plan->n_processes; p++)
+        whole = plan->processes[p].machine != machine || menu_may_process(b, p) ||
+                (b->may->kind == FAULT_CUT && ids_hold(plan, b->may->b, p));
+    return whole;
+}
+
 struct ids menu_process(struct build *b, uint16_t process)
 {
     const struct sim_plan *plan = &b->c->sim;
     uint32_t first = b->ids.n;
+    bool server = menu_hits_server(b, process);
     for (uint16_t p = 0; p < plan->n_processes; p++)
-        if (plan->processes[p].name == plan->processes[process].name)
+        if (plan->processes[p].name == plan->processes[process].name ||
+            (server && plan->processes[p].machine == plan->processes[process].machine))
             *LIST_ADD(b->arena, &b->ids) = p;
     return (struct ids){first, b->ids.n - first};
 }

@@ -48,6 +48,7 @@ void menu_durations(struct build *b, struct fault_plan f, uint16_t victim, uint1
 /* Whom the line names; a machine by the first of its processes, NONE16: none of them is named. */
 bool menu_may_process(const struct build *b, uint16_t process);
 uint16_t menu_may_machine(const struct build *b, uint16_t machine);
+bool menu_hits_server(const struct build *b, uint16_t process);
 bool menu_is_client(const struct build *b, uint16_t process);
 /* A node without a program has nothing to stop. */
 bool menu_does_something(const struct build *b, uint16_t process);

@@ -16,7 +16,8 @@
 static const char *process_name(const struct build *b, uint16_t process)
 {
     const struct sim_plan *plan = &b->c->sim;
-    return plan->names->text[plan->processes[process].name];
+    const struct process_plan *p = &plan->processes[process];
+    return plan->names->text[menu_hits_server(b, process) ? plan->machines[p->machine].name : p->name];
 }
 
 /* Programs talk to services, and services to nobody but those who asked. */

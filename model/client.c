@@ -11,6 +11,7 @@
  *     an older one are stale, so that nothing that a pause still holds can go on where the program has left.
  */
 #include "model/client.h"
+#include "model/connection.h"
 #include "model/statement.h"
 
 #include <string.h>
@@ -80,6 +81,7 @@ void client_end(struct m *m, uint16_t client)
     }
     call_abandon_all(m, client, NONE16);
     client_record(m, client, V_ENDS, NONE16, NULL, 0);
+    connections_look(m);
 }
 
 static const struct handler *find_handler(const struct m *m, struct ids rows, enum error e)

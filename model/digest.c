@@ -17,6 +17,7 @@
 #include "model/digest.h"
 
 #include "model/backup.h"
+#include "model/connection.h"
 #include "model/line.h"
 
 /* The models' tags: what, and which of them. Two numbers of one thing stand side by side. */
@@ -544,5 +545,7 @@ void model_digest(struct m *m, struct hasher *h)
     for (uint32_t i = 0; i < m->p->sim->n_backups; i++)
         hash_word(h, m->backup_states[i].services == 0 ? 0 : digest_backup(m, i));
     digest_clients(m, h);
+    if (m->p->n_connections > 0)
+        connections_digest(m, h);
     invariants_digest(&scratch_of(m->s)->judge, m->as, h);
 }

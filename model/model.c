@@ -4,6 +4,7 @@
  */
 #include "model/abstract.h"
 #include "model/backup.h"
+#include "model/connection.h"
 #include "model/digest.h"
 #include "model/service.h"
 
@@ -56,6 +57,8 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         call_serve(m, (uint16_t)t->subject);
     else if (t->kind == T_LAPSE)
         lapse(m, slot, t);
+    else if (t->kind == T_CONNECTION)
+        connection_timer(m, t);
     else
         service_on(m, t->thread)->timer(m, t);
 }
@@ -71,7 +74,10 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
         else if (a->kind != ACTOR_IDLE)
             service_table[a->kind]->crashed(m, a->service, losing);
     }
+    connections_crashed(m, process);
 }
+
+static void on_faulted(struct sim *s) { connections_look(m_of(s)); }
 
 static void on_restarted(struct sim *s, uint16_t process)
 {
@@ -143,6 +149,7 @@ const struct sim_model fencepost_model = {
     .timer = on_timer,
     .crashed = on_crashed,
     .restarted = on_restarted,
+    .faulted = on_faulted,
     .back_up = backup_take,
     .restore = backup_put_back,
     .recorded = on_record,

@@ -148,10 +148,21 @@ struct table_plan {
     uint16_t first_row, rows;
     /* which of its columns (from 0) means what; NONE16: none does. TABLE_PLAIN: all NONE16 */
     uint16_t owner, token, until, state;
-    uint16_t spare[2];
+    uint16_t server;
+    uint16_t spare;
     uint32_t first_cell;
     struct ids running; /* rows of plan->words: the values of `state` that mean a running attempt */
     struct ids done;    /* and those that mean a finished job */
+};
+
+/* A machine with tables, or one that a `server` line names. */
+struct server_plan {
+    name_id name;
+    uint16_t machine;
+    uint16_t service;  /* of its first table; NONE16: it has none */
+    uint16_t declared; /* 1: it has a `server` line */
+    ns keepalive;
+    ns idle, lock_wait; /* NS_NEVER: no limit */
 };
 
 struct column_plan {
@@ -353,6 +364,8 @@ struct model_plan {
     const struct queue_plan *queues;
     const struct job_plan *jobs;
     const struct table_plan *tables;
+    const struct server_plan *servers;
+    uint32_t n_servers, n_connections;
     const struct column_plan *columns;
     const struct row_plan *rows;
     const struct cell_plan *cells;

@@ -9,6 +9,7 @@
 #include "model/state.h"
 
 #include "model/backup.h"
+#include "model/connection.h"
 #include "model/lease.h"
 
 #include <string.h>
@@ -81,6 +82,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.backups = take(&room, p->sim->n_backups, (uint32_t)m.service_bytes);
     m.backup_states = take(&room, p->sim->n_backups, sizeof *m.backup_states);
     m.effects = take(&room, p->effects, sizeof *m.effects);
+    m.connections = take(&room, p->n_connections, sizeof *m.connections);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.holdings = take(&room, p->n_clients * resources, sizeof *m.holdings);

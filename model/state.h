@@ -339,6 +339,7 @@ struct m {
     uint8_t *backups;     /* [backup][service_bytes] */
     struct backup_state *backup_states;
     struct effect_state *effects;
+    struct connection *connections;
     struct client_state *clients;
     struct var_state *vars;
     struct holding *holdings;  /* [client][resource] */
@@ -493,7 +494,8 @@ enum timer_kind {
     T_EXPIRE,     /* service: the lease is over; subject = resource */
     T_LAPSE,      /* observer: the promised lease is over; subject: see lease_begin(); table: row */
     T_TURN,       /* central, queue: a called client did not come; subject = client */
-    T_DELAY       /* central: the lock-delay or quarantine is over; voter: the quarantine is */
+    T_DELAY,      /* central: the lock-delay or quarantine is over; voter: the quarantine is */
+    T_CONNECTION  /* server: a connection is over; subject = connection */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */

@@ -411,7 +411,7 @@ static bool machine_struck_before(const struct sim *s, struct ids ids, uint32_t 
     return false;
 }
 
-void fault_apply(struct sim *s, uint32_t fault, uint32_t cause)
+static void strike_targets(struct sim *s, uint32_t fault, uint32_t cause)
 {
     ASSERT(fault < s->plan->n_faults);
     const struct fault_plan *f = &s->plan->faults[fault];
@@ -433,11 +433,20 @@ void fault_apply(struct sim *s, uint32_t fault, uint32_t cause)
     }
 }
 
+void fault_apply(struct sim *s, uint32_t fault, uint32_t cause)
+{
+    strike_targets(s, fault, cause);
+    if (s->model->faulted != NULL)
+        s->model->faulted(s);
+}
+
 void fault_end(struct sim *s, uint32_t fault, uint16_t target)
 {
     const struct fault_row *row = &fault_table[s->plan->faults[fault].kind];
     ASSERT(row->end != NULL);
     row->end(s, fault, target);
+    if (s->model->faulted != NULL)
+        s->model->faulted(s);
 }
 
 /* --- faults that wait for the handler's end ----------------------------------------------- */

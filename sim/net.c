@@ -496,6 +496,12 @@ bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to)
     return s->threads[to].runs && gate_of(s, &out) == GATE_OPEN && gate_of(s, &home) == GATE_OPEN;
 }
 
+ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to)
+{
+    struct way way = way_of(s, &(struct message){.from = from, .to = to});
+    return gate_of(s, &way) == GATE_OPEN ? way.link->delay_min : NS_NEVER;
+}
+
 uint32_t sim_closures(const struct sim *s) { return s->world->closed; }
 
 uint32_t sim_held(const struct sim *s)

@@ -436,6 +436,8 @@ struct sim_model {
     void (*crashed)(struct sim *s, uint16_t process, enum losing losing);
     /* A process starts again; its threads have not yet. */
     void (*restarted)(struct sim *s, uint16_t process);
+    /* A fault has begun or ended. May be NULL. */
+    void (*faulted)(struct sim *s);
     /* A backup of a process is taken, or put back while the process is down. Only plans with backups need these. */
     void (*back_up)(struct sim *s, uint16_t process, uint32_t backup);
     void (*restore)(struct sim *s, uint16_t process, uint32_t backup, uint32_t line);
@@ -580,6 +582,8 @@ void sim_conn_break(struct sim *s, uint16_t conn);
 /* Whether a message sent now would reach a running thread and its answer come back: the process is up and not
  * stopped, and nothing closes the link either way. */
 bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to);
+/* The least time that a message between two threads takes; NS_NEVER while the link is closed. */
+ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to);
 /* Whether some trigger still waits for a record with this verb. */
 bool sim_waits_for(const struct sim *s, uint16_t verb);
 /* Whether a message of this call slot travels or waits (a copy, a held one, an answer). */

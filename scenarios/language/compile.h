@@ -205,6 +205,7 @@ struct compile {
     LIST(struct queue_plan) queues;
     LIST(struct job_plan) jobs; /* sorted by queue when the programs have been looked through */
     LIST(struct table_plan) tables;
+    LIST(struct server_plan) servers;
     LIST(struct column) columns; /* these two by table, likewise */
     LIST(struct row_plan) rows;
     LIST(struct cell_start) cell_starts;
@@ -413,6 +414,12 @@ void column_used(struct compile *c, uint16_t table, uint32_t column);
 /* What goes into a column: complains if it holds something else; what is not known yet is now. */
 void column_holds(struct compile *c, const struct token *at, uint16_t table, uint32_t column, uint8_t type);
 bool statement_on_row(struct compile *c, const struct token *step, uint16_t *table); /* of `update`, `read` */
+
+/* --- server.c --------------------------------------------------------------------------------- */
+
+void declare_server(struct compile *c);
+void layout_servers(struct compile *c);
+uint16_t take_server(struct compile *c); /* one that has a table; else NONE16 and a problem */
 
 /* --- layout.c --------------------------------------------------------------------------------- */
 

@@ -569,5 +569,6 @@ void declare_all(struct compile *c)
     each_line(c, "store", declare_store_guard);
     each_line(c, "queue", declare_queue);
     each_line(c, "table", declare_table);
+    each_line(c, "server", declare_server);
     each_line(c, "group", top_group);
 }

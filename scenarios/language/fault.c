@@ -129,14 +129,16 @@ static void visit_service(struct compile *c, uint32_t symbol, void *first_id)
     uint32_t first = *(const uint32_t *)first_id;
     if (is_quorum(c, s))
         visit_voters(c, &c->locks.row[s->lock], first);
-    else
+    else if (s->kinds & SYM_SERVICE)
         ids_add_process(c, first, s->service_process);
+    else
+        visit_services_on(c, s->machine, first);
 }
 
 struct ids take_services(struct compile *c)
 {
     uint32_t first = c->ids.n;
-    take_paths(c, SYM_SERVICE, "service", visit_service, &first);
+    take_paths(c, SYM_SERVICE | SYM_MACHINE, "service", visit_service, &first);
     return (struct ids){first, c->ids.n - first};
 }
 

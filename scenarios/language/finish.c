@@ -182,6 +182,8 @@ static void set_tables(struct compile *c)
     struct model_plan *m = &c->out->model;
     m->n_tables = c->tables.n;
     m->tables = c->tables.row;
+    m->n_servers = c->servers.n;
+    m->servers = c->servers.row;
     m->n_columns = c->column_plans.n;
     m->columns = c->column_plans.row;
     m->n_rows = c->rows.n;

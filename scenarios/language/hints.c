@@ -44,7 +44,7 @@ static const struct {
      "a crash is a fault: write 'at 5s: crash NODE for 10s' on a line outside the programs"},
     {{"statement"}, "mutex lease", "declare a lock as in 'lock NAME central ttl 30s'"},
     {{"statement"}, "redis", "declare a lock as in 'lock NAME redis ttl 30s'"},
-    {{"statement"}, "worker workers client server process pod", "did you mean 'node'?"},
+    {{"statement"}, "worker workers client process pod", "did you mean 'node'?"},
     {{"statement"}, "database db", "did you mean 'store' (keys and values) or 'table' (rows and columns)?"},
     {{"statement"}, "set let const var", "name a value as in 'param ttl = 10s'"},
     {{"statement"}, "timeout", "use 'until 5m' to end the run, or 'ttl 30s' on the line of a lock"},

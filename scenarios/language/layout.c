@@ -350,4 +350,5 @@ void layout_all(struct compile *c)
         if (symbol_at(c, i)->kinds & SYM_NODE)
             layout_node(c, i);
     layout_services(c);
+    layout_servers(c);
 }

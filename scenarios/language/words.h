@@ -73,6 +73,9 @@
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
       "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
+    X("server", WORDS_TABLES, 1, pass_over, "server NAME [keepalive D] [idle D] [lock-wait D]",                        \
+      "sets how long a database waits for a silent client (2h11m15s), an idle transaction and a locked row",           \
+      "server db keepalive 30s\ntable tasks at db\n  row 42 epoch 0")                                                  \
     X("table", WORDS_TABLES, 1, top_table, "table NAME [at NODE], below it as ..., row ...",                           \
       "declares an SQL-like table; its statements run on the server",                                                  \
       "table tasks at w2\n  row 42 state \"ready\" epoch 0")
