@@ -153,7 +153,7 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
 void client_fail(struct m *m, uint16_t client, enum error e)
 {
     const struct instr *k = client_instr(m, client);
-    bool hidden = k->op == OP_READ && k->jump != NONE32;
+    bool hidden = (k->op == OP_READ || k->op == OP_GET) && k->jump != NONE32;
     if (k->op == OP_CLAIM || (statement_claims(m->p, k) && m->p->tables[k->table].kind == TABLE_QUEUE))
         claim_failed(m, client, k);
     fail(m, client, e, hidden ? k->jump : m->clients[client].pc + 1);

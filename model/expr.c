@@ -8,7 +8,7 @@
  * A variable remembers, for each register, the version of the read that its value was made from, so that a write can
  * say what it was based on (no-lost-update). Of several reads the oldest counts.
  */
-#include "model/state.h"
+#include "model/scan.h"
 
 static bool is_number(struct value v) { return v.tag == TAG_INT || v.tag == TAG_NS; }
 static bool is_word(struct value v) { return v.tag == TAG_TEXT || v.tag == TAG_NAME; }
@@ -122,13 +122,15 @@ struct value client_identity(const struct m *m, uint16_t client)
 static bool push_on_server(const struct m *m, const struct expr_scope *scope, const struct expr_op *op,
                            struct value *out)
 {
+    if (op->code == EX_NOW) {
+        *out = value_ns(thread_clock(m->s, m->p->services[m->p->tables[op->arg].service].thread, CLOCK_WALL));
+        return true;
+    }
     if (scope == NULL)
         return false;
     if (op->code == EX_COLUMN) {
         const struct cell_state *cell = &m->cells[scope->first_cell + op->arg];
         *out = (struct value){cell->v, cell->tag};
-    } else if (op->code == EX_NOW) {
-        *out = value_ns(thread_clock(m->s, scope->thread, CLOCK_WALL));
     } else if (op->code == EX_CAPTURE) {
         const struct cell_value *c = &captured(m, scope->call)[op->arg];
         *out = (struct value){c->v, c->tag};
@@ -163,10 +165,18 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
     }
 }
 
+static bool gives_none(const struct expr_op *op, struct value *a, struct value b)
+{
+    bool none = op->code != EX_AND && op->code != EX_OR && (a->tag == TAG_NONE || b.tag == TAG_NONE);
+    *a = value_none();
+    return none;
+}
+
 static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op, struct value *out,
                 enum model_failure *failure)
 {
     struct value stack[EXPR_STACK];
+    struct scan scan = {.depth = 0};
     uint32_t n = 0;
     const struct names *names = m->p->sim->names;
     for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
@@ -178,10 +188,16 @@ static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, ui
             ASSERT(n >= 1);
             if (!unary(op->code, &stack[n - 1], failure))
                 return false;
+        } else if (is_scan_op(op)) {
+            *failure = FAIL_TYPE;
+            op = scan_step(m, &scan, op, stack, &n);
+            if (op == NULL)
+                return false;
         } else {
             ASSERT(n >= 2);
             n--;
-            if (!binary(names, op->code, stack[n - 1], stack[n], &stack[n - 1], failure))
+            if (!binary(names, op->code, stack[n - 1], stack[n], &stack[n - 1], failure) &&
+                !(scan.begun && gives_none(op, &stack[n - 1], stack[n])))
                 return false;
         }
     }

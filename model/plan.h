@@ -200,12 +200,19 @@ struct statement_plan {
     uint32_t where;      /* on the server; NONE32: always */
     struct ids sets;     /* rows of plan->sets */
     struct ids captures; /* rows of plan->captures: values of the client at sending, each the index of a first op */
+    uint32_t key;        /* `TABLE/[EXPR]`, on the client; NONE32: the row is named in another way */
+    uint32_t value;      /* on the server: what a read asks for in place of a row; NONE32 */
+    uint16_t by;         /* the column that orders the rows for `first`; NONE16 */
+    uint16_t next;       /* the capture that the server fills with its next number; NONE16 */
+    uint16_t down;       /* 1: the largest comes first */
+    uint16_t waits;      /* 1: `wait for` */
 };
 
 /* --- expressions --------------------------------------------------------------------------- */
 
 /* Postfix; each op pushes one value or works on the top of a stack of at most EXPR_STACK. */
 #define EXPR_STACK 32
+#define SCANS_MAX 3 /* `some`, `no` and `count` inside each other */
 
 enum expr_code {
     EX_CONST,       /* imm, tag */
@@ -237,8 +244,13 @@ enum expr_code {
                       process is who finished it, for a running one who runs it */
     /* only in statements: on the server */
     EX_COLUMN,  /* arg = column of the table: of the row looked at, before the statement */
-    EX_NOW,     /* the server's wall clock */
+    EX_NOW,     /* arg = table: the wall clock of its server */
     EX_CAPTURE, /* arg = which of the statement's captures */
+    /* wherever tables can be seen: model/scan.h */
+    EX_SCAN, /* arg = table. A condition follows, then EX_SCAN_END: how many rows meet it. imm = distance to that */
+    EX_SCAN_COLUMN, /* arg = column of the row that a scan is at; imm = how many scans are around that one */
+    EX_CELL_AT,     /* arg = table, imm = column: replaces a key by that row's cell; none where the row is not there */
+    EX_SCAN_END,    /* arg and imm as of its EX_SCAN */
     EX_END
 };
 

@@ -102,7 +102,8 @@ static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_
             return false;
         captured(m, call)[i] = (struct cell_value){v.v, 0, (uint16_t)v.tag, 0};
     }
-    note_based(m, client, k, call, m->calls[call].reg);
+    if (k->op != OP_GET)
+        note_based(m, client, k, call, m->calls[call].reg);
     return true;
 }
 
@@ -121,7 +122,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     struct call *c = &m->calls[call];
     c->reg = row;
-    if (k->op != OP_GET && !capture(m, client, k, call))
+    if (!capture(m, client, k, call))
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
@@ -185,6 +186,16 @@ static void take_change(struct m *m, uint16_t client, const struct call *c, uint
         g->held = 0;
 }
 
+static void value_answered(struct m *m, uint16_t client, const struct instr *k, const struct message *msg)
+{
+    struct value v = {msg->arg[REPLY_VALUE], (uint64_t)msg->arg[REPLY_TAG]};
+    ASSERT(k->op == OP_GET);
+    client_record(m, client, V_GETS, m->p->tables[k->table].name, &v, 1);
+    if (k->var != NONE16)
+        client_set(m, client, k->var, (struct var_state){.v = v.v, .token = -1, .tag = (uint8_t)v.tag});
+    client_next(m, client);
+}
+
 void statement_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg)
 {
     const struct instr *k = client_instr(m, client);
@@ -194,6 +205,10 @@ void statement_answered(struct m *m, uint16_t client, uint16_t call, const struc
         if (c->reg != NONE16 && statement_claims(m->p, k) && !query_holds(m->s, c->about, client_process(m, client)))
             holding_of(m, client, c->about)->held = 0;
         client_fail(m, client, (enum error)msg->arg[REPLY_ERROR]);
+        return;
+    }
+    if (m->p->statements[k->statement].value != NONE32) {
+        value_answered(m, client, k, msg);
         return;
     }
     const struct holding *g = holding_of(m, client, row_resource(m->p, row));

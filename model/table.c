@@ -18,16 +18,31 @@
  */
 #include "model/table.h"
 
+static void read_value(struct table *t, uint16_t call)
+{
+    struct call *k = &t->m->calls[call];
+    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_START] = value_int(k->start)};
+    if (!table_value(t, call, &f[ANSWERS_VALUE]))
+        return;
+    record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, V_ANSWERS_FIELDS, k->line);
+    k->reply[REPLY_VALUE] = f[ANSWERS_VALUE].v;
+    k->reply[REPLY_TAG] = (int64_t)f[ANSWERS_VALUE].tag;
+    call_answer(t->m, call, ANS_VALUE);
+}
+
 void table_read(struct table *t, uint16_t call)
 {
     struct call *k = &t->m->calls[call];
-    if (!t->m->rows[k->reg].exists) {
-        table_refuse(t, call);
+    uint32_t row;
+    if (statement_of(t, k)->value != NONE32) {
+        read_value(t, call);
         return;
     }
-    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_KEY] = row_name(t, k->reg), [ANSWERS_START] = value_int(k->start)};
+    if (!table_check(t, call, &row))
+        return;
+    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_KEY] = row_name(t, row), [ANSWERS_START] = value_int(k->start)};
     record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, V_ANSWERS_FIELDS, k->line);
-    table_carry_back(t, k->reg, call);
+    table_carry_back(t, row, call);
     call_answer(t->m, call, ANS_VALUE);
 }
 

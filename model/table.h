@@ -56,6 +56,8 @@ static inline struct value column_before(const struct table *t, uint32_t row, ui
 
 static inline struct value row_name(const struct table *t, uint32_t row) { return value_name(t->m->p->rows[row].name); }
 
+static inline bool is_text(struct value v) { return v.tag == TAG_TEXT || v.tag == TAG_NAME; }
+
 /* --- table_find.c --- */
 
 bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t expr, struct value *out,
@@ -68,6 +70,10 @@ bool table_would_take(const struct table *t, uint16_t call, uint32_t row, bool *
 bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes);
 /* The row that a statement is about: 1 + its index; 0: none matches. False: the run is over. */
 bool table_find(const struct table *t, uint16_t call, uint32_t *found);
+/* The order in which `first` takes rows. */
+bool table_comes_before(const struct table *t, uint16_t call, uint32_t row, uint32_t other);
+/* What a read asks for in place of a row. False: the run is over. */
+bool table_value(const struct table *t, uint16_t call, struct value *out);
 /* Puts the row as the statement leaves it into carried_row(). The versions that it is based on stay there. */
 bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum model_failure *failure);
 /* 1 + the row that a statement would change now; 0: no row, or it cannot be worked out. */

@@ -455,13 +455,17 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
         record_change(t, row, V_RETURNS, &x, &is, k);
     if (k->kind == REQ_UPDATE || verb != V_CHANGES)
         record_change(t, row, verb, &x, &is, k);
+    bool returns_old = k->kind == REQ_ERASE && instr_of(t, k)->var != NONE16;
+    if (returns_old)
+        table_carry_back(t, row, call);
     t->m->rows[row].exists = k->kind != REQ_ERASE;
     set_cells(t, row, call);
     remember(t, row, change, &is);
     bool handed = x.grantee != k->client;
     if (change == CHANGE_GRANT || speaks == SPEAKS_AS_HEIR)
         set_holder(t, row, x.grantee, x.grantee_start, handed || speaks == SPEAKS_AS_HEIR);
-    table_carry_back(t, row, call);
+    if (!returns_old)
+        table_carry_back(t, row, call);
     k->reply[REPLY_GRANT] = t->m->rows[row].token;
     k->reply[REPLY_CHANGE] = handed || change == CHANGE_END ? (x.own ? CHANGE_END : CHANGE_NONE) : change;
     call_answer(t->m, call, ANS_OK);

@@ -4,6 +4,8 @@
  */
 #include "model/table.h"
 
+#include <string.h>
+
 bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t expr, struct value *out,
                     enum model_failure *failure)
 {
@@ -37,20 +39,52 @@ bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes)
     return table_would_take(t, call, row, yes, &failure) || table_broken(t, call, failure);
 }
 
-bool table_find(const struct table *t, uint16_t call, uint32_t *found)
+/* Rows without a value come last in both directions. */
+bool table_comes_before(const struct table *t, uint16_t call, uint32_t row, uint32_t other)
+{
+    const struct statement_plan *statement = statement_of(t, &t->m->calls[call]);
+    struct value a = column_before(t, row, statement->by), b = column_before(t, other, statement->by);
+    const char *const *text = t->m->p->sim->names->text;
+    if ((a.tag == TAG_NONE) != (b.tag == TAG_NONE))
+        return b.tag == TAG_NONE;
+    if (is_text(a) != is_text(b))
+        return is_text(b);
+    int order = a.tag == TAG_NONE ? 0 : is_text(a) ? strcmp(text[a.v], text[b.v]) : (a.v > b.v) - (a.v < b.v);
+    if (order != 0)
+        return (order > 0) == statement->down;
+    return row < other;
+}
+
+static bool search(const struct table *t, uint16_t call, uint32_t *found, enum model_failure *failure)
 {
     const struct call *k = &t->m->calls[call];
     uint32_t from = k->reg != NONE16 ? k->reg : t->plan->first_row;
     uint32_t to = k->reg != NONE16 ? k->reg + 1u : t->plan->first_row + (uint32_t)t->plan->rows;
+    bool ordered = statement_of(t, k)->by != NONE16;
     *found = 0;
-    for (uint32_t row = from; row < to && *found == 0; row++) {
+    for (uint32_t row = from; row < to && (*found == 0 || ordered); row++) {
         bool yes;
-        if (!table_takes(t, call, row, &yes))
+        if (!table_would_take(t, call, row, &yes, failure))
             return false;
-        if (yes)
+        if (yes && (*found == 0 || table_comes_before(t, call, row, *found - 1)))
             *found = row + 1;
     }
     return true;
+}
+
+bool table_find(const struct table *t, uint16_t call, uint32_t *found)
+{
+    enum model_failure failure;
+    return search(t, call, found, &failure) || table_broken(t, call, failure);
+}
+
+bool table_value(const struct table *t, uint16_t call, struct value *out)
+{
+    struct expr_scope scope = {.call = call};
+    uint32_t value = statement_of(t, &t->m->calls[call])->value;
+    enum model_failure failure;
+    ASSERT(value != NONE32);
+    return expr_on_server(t->m, &scope, value, out, &failure) || table_broken(t, call, failure);
 }
 
 bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum model_failure *failure)
@@ -77,14 +111,9 @@ bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum mod
 uint32_t table_early_row(const struct table *t, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];
-    uint32_t from = k->reg != NONE16 ? k->reg : t->plan->first_row;
-    uint32_t to = k->reg != NONE16 ? k->reg + 1u : t->plan->first_row + (uint32_t)t->plan->rows;
     enum model_failure failure;
-    bool yes = false;
+    uint32_t found;
     if (k->kind == REQ_INSERT || k->kind == REQ_GET)
-        return k->kind == REQ_INSERT && !t->m->rows[k->reg].exists ? k->reg + 1u : 0;
-    for (uint32_t row = from; row < to; row++)
-        if (!table_would_take(t, call, row, &yes, &failure) || yes)
-            return yes ? row + 1 : 0;
-    return 0;
+        return k->kind == REQ_INSERT && k->reg != NONE16 && !t->m->rows[k->reg].exists ? k->reg + 1u : 0;
+    return search(t, call, &found, &failure) ? found : 0;
 }

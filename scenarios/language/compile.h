@@ -11,6 +11,7 @@
  * declare.c    params, net, node, lock, store, group, limits
  * queue.c      queues and their jobs;  job_steps.c  what workers, reapers and operators do with them
  * table.c      tables, their columns and rows;  statement.c  the statements on them
+ * query.c      what expressions ask of tables
  * layout.c     machines, processes, threads, services, clients: rules 1 to 4 of model/plan.h
  * expr.c       expressions, folded and checked
  * program.c    blocks, handlers and loops;  steps.c  the steps
@@ -129,6 +130,12 @@ struct cell_start {
     name_id row;
     uint16_t column;
     struct word_value value;
+};
+
+/* A `some`, `no` or `count` in a program: the table is asked before the step runs. */
+struct hidden_query {
+    const struct token *at;
+    uint16_t var;
 };
 
 struct hidden_read {
@@ -252,6 +259,10 @@ struct compile {
     bool in_statement;                     /* columns of statement_table may; what is the client's is captured */
     bool has_row;                          /* and there is a row, whose columns have values */
     uint16_t statement_table;
+    struct statement_plan statement; /* in the making */
+    uint16_t scanned[SCANS_MAX];     /* the tables of the `some`, `no` and `count` that are open */
+    uint16_t scans;
+    LIST(struct hidden_query) hidden_queries;
     LIST(struct expr_op) leaves; /* of the statement being compiled: what its client gives it */
     bool in_notes;               /* what only `trace --notes` prints may */
     bool has_above;              /* an expectation stands above */
@@ -421,6 +432,12 @@ void declare_server(struct compile *c);
 void layout_servers(struct compile *c);
 uint16_t take_server(struct compile *c); /* one that has a table; else NONE16 and a problem */
 
+bool first_is_next(struct compile *c, const struct token *t); /* `first TABLE` */
+bool is_order_down(const struct token *t); /* `by COL down`, where that cannot be columns and values */
+void statement_start(struct compile *c, uint16_t table, bool has_row);
+uint32_t statement_add(struct compile *c);                    /* c->statement, with its sets and captures */
+uint32_t take_column_name(struct compile *c, uint16_t table); /* as take_column(), without the dot */
+
 /* --- layout.c --------------------------------------------------------------------------------- */
 
 void layout_programs(struct compile *c); /* finds the program headers */
@@ -439,11 +456,21 @@ struct expr {
     int64_t value; /* a constant's */
 };
 struct expr take_expr(struct compile *c);
+struct expr take_inner_expr(struct compile *c); /* a part of the expression under way */
+struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
 bool holds_is_next(struct compile *c); /* NODE holds|believes LOCK, job "NAME" or row */
 uint32_t variable_find(const struct compile *c, const char *name);
 void variable_used(struct compile *c, uint32_t variable);
 uint16_t take_register(struct compile *c);
 uint16_t register_get(struct compile *c, uint16_t store, const char *key); /* key NULL: the lone one */
+
+/* --- query.c ---------------------------------------------------------------------------------- */
+
+bool query_is_next(struct compile *c); /* `some`, `no` or `count`, and a table */
+/* A value that only tables have. False: none is next. */
+bool take_table_value(struct compile *c, struct expr *out);
+void emit_hidden_queries(struct compile *c);                   /* those of the expression that has just ended */
+void finish_hidden_queries(struct compile *c, uint32_t start); /* those of the step whose code began there */
 
 /* --- program.c, steps.c ------------------------------------------------------------------------- */
 

@@ -137,7 +137,7 @@ name_id take_object(struct compile *c, uint32_t verb)
         complain(c, c->t, "expected a job's name in double quotes, as in %s \"%.60s\"", c->t[-1].text, c->t->text);
         return NONE16;
     }
-    bool row = verb_of_register(verb) || verb == V_INSERTS || verb == V_SETS || c->t[1].kind == T_SLASH;
+    bool row = verb == V_WRITES || verb == V_SETS || c->t[1].kind == T_SLASH;
     if (row && table_at(c, c->t) != NONE16)
         return take_row_name(c, verb == V_SETS || (verb == V_REVERTS && names_cell(c->t)));
     uint32_t store = symbol_find(c, c->t->text);

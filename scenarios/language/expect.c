@@ -247,6 +247,8 @@ static void take_no_leader(struct compile *c, struct expectation *e)
 static bool pattern_is_next(struct compile *c)
 {
     const struct token *t = c->t;
+    if (query_is_next(c))
+        return false;
     if (t->kind == T_DURATION && (t[1].kind == T_WORD || t[1].kind == T_LPAREN))
         return true;
     if (t->kind != T_WORD || token_is(t, "not") || token_is(t, "token") || token_is(t, "none") || holds_is_next(c))
@@ -272,7 +274,7 @@ static void take_what(struct compile *c, struct expectation *e)
         complain_expected(c, "a condition or an event");
     else if (at_word(c, "effect"))
         take_effect(c, e);
-    else if (at_word(c, "no"))
+    else if (at_word(c, "no") && !query_is_next(c))
         take_no_leader(c, e);
     else if (at_word(c, "job") && c->t[1].kind == T_STRING)
         take_condition(c, e);

@@ -507,8 +507,11 @@ static struct expr unknown_value(struct compile *c)
 {
     const char *words[72 + COLUMNS_MAX];
     uint32_t n = 0;
-    for (uint32_t k = 0; c->in_statement && c->has_row && k < c->tables.row[c->statement_table].columns; k++)
-        words[n++] = name_text(c, column_at(c, c->statement_table, k)->name);
+    uint16_t table = c->scans > 0                    ? c->scanned[c->scans - 1]
+                     : c->in_statement && c->has_row ? c->statement_table
+                                                     : NONE16;
+    for (uint32_t k = 0; table != NONE16 && k < c->tables.row[table].columns; k++)
+        words[n++] = name_text(c, column_at(c, table, k)->name);
     uint32_t most = n + 64;
     for (uint32_t i = 0; i < c->vars.n && n < most; i++)
         if (c->vars.row[i].name[0] != '\0')
@@ -545,13 +548,16 @@ static struct expr primary_node(struct compile *c, uint32_t index)
 
 static struct expr primary_word(struct compile *c)
 {
+    struct expr of_table;
+    if (c->tables.n > 0 && take_table_value(c, &of_table))
+        return of_table;
     uint32_t column = column_here(c);
     if (column != NONE32)
         return primary_column(c, column);
     if (c->bad)
         return expr_none();
     if (c->in_statement && take_word(c, "now"))
-        return push_arg(c, EX_NOW, 0, TYPE_NS);
+        return push_arg(c, EX_NOW, c->statement_table, TYPE_NS);
     uint32_t variable = c->in_expectation ? NONE32 : variable_find(c, c->t->text);
     if (variable != NONE32)
         return primary_variable(c, variable);
@@ -672,10 +678,15 @@ static struct expr parse_or(struct compile *c)
     return e;
 }
 
+struct expr take_inner_expr(struct compile *c) { return parse_or(c); }
+
+struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type) { return push(c, op, type); }
+
 struct expr take_expr(struct compile *c)
 {
     c->parentheses = c->stack = 0;
     struct expr e = parse_or(c);
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};
+    emit_hidden_queries(c);
     return c->bad ? expr_none() : e;
 }

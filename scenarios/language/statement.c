@@ -2,11 +2,11 @@
  *
  * statement.c - the statements that a program sends to a table: update, insert, delete, read.
  *
- *     update TABLE/KEY | first TABLE set COL EXPR ... [where EXPR] [as NAME]
- *     update ROW set COL EXPR ... [where EXPR]        ROW: a variable, as `update first` gives one
- *     insert TABLE/KEY COL EXPR ...
- *     delete TABLE/KEY | ROW [where EXPR]
- *     read TABLE/KEY [as NAME]
+ *     update ROW set COL EXPR ... [where EXPR] [by COL [down]] [as NAME]
+ *     read ROW, delete ROW        with the same options
+ *     insert TABLE/KEY COL EXPR ... [as NAME]
+ *
+ * ROW is TABLE/KEY, `first TABLE`, or a variable that holds a row.
  *
  * A statement runs on the server: columns are read there, and so is `now`. What is the client's, a variable
  * or `me`, is worked out when the statement leaves, and goes with it: each such leaf is an expression of
@@ -21,18 +21,21 @@
  */
 #include "scenarios/language/compile.h"
 
-static void statement_start(struct compile *c, uint16_t table, bool has_row)
+void statement_start(struct compile *c, uint16_t table, bool has_row)
 {
     c->in_statement = true;
     c->has_row = has_row;
     c->statement_table = table;
     c->leaves.n = 0;
+    c->statement = (struct statement_plan){
+        .where = NONE32, .sets = {c->sets.n, 0}, .key = NONE32, .value = NONE32, .by = NONE16, .next = NONE16};
 }
 
-/* The statement with what it captures; its sets are those from first_set on. */
-static uint32_t statement_add(struct compile *c, uint32_t first_set, uint32_t where)
+uint32_t statement_add(struct compile *c)
 {
-    struct statement_plan s = {where, {first_set, c->sets.n - first_set}, {c->captures.n, c->leaves.n}};
+    struct statement_plan s = c->statement;
+    s.sets.n = c->sets.n - s.sets.first;
+    s.captures = (struct ids){c->captures.n, c->leaves.n};
     for (uint32_t i = 0; i < c->leaves.n; i++) {
         *LIST_ADD(c->arena, &c->captures) = c->exprs.n;
         *LIST_ADD(c->arena, &c->exprs) = c->leaves.row[i];
@@ -73,13 +76,13 @@ static uint32_t take_where(struct compile *c)
 }
 
 /* COL EXPR: one set. */
-static void take_set(struct compile *c, uint32_t first_set)
+static void take_set(struct compile *c)
 {
     const struct token *name = take_name(c, "a column and its new value");
     uint32_t column = c->bad ? NONE32 : column_find(c, c->statement_table, name->text);
     if (!c->bad && column == NONE32)
         complain(c, name, "'%s' is a reserved word; expected a column and its new value", name->text);
-    for (uint32_t i = first_set; i < c->sets.n && !c->bad; i++)
+    for (uint32_t i = c->statement.sets.first; i < c->sets.n && !c->bad; i++)
         if (c->sets.row[i].column == column)
             complain(c, name, "column '%.60s' appears twice; remove one", name->text);
     const struct token *value = c->t;
@@ -92,11 +95,11 @@ static void take_set(struct compile *c, uint32_t first_set)
     *LIST_ADD(c->arena, &c->sets) = (struct set_plan){column, e.first};
 }
 
-static void take_sets(struct compile *c, uint32_t first_set)
+static void take_sets(struct compile *c)
 {
     do
-        take_set(c, first_set);
-    while (!c->bad && c->t->kind == T_WORD && !at_word(c, "where") && !at_word(c, "as"));
+        take_set(c);
+    while (!c->bad && c->t->kind == T_WORD && !at_word(c, "where") && !at_word(c, "as") && !is_order_down(c->t));
 }
 
 /* TABLE/KEY into the instruction. */
@@ -112,17 +115,6 @@ bool row_variable_is_next(const struct compile *c)
     return index != NONE32 && c->vars.row[index].type == TYPE_ROW;
 }
 
-/* The same, or a variable: which row it is shows when the step runs. */
-static void take_some_row(struct compile *c, struct instr *i)
-{
-    if (!row_variable_is_next(c)) {
-        take_own_row(c, i);
-        return;
-    }
-    i->job_var = take_held(c, 1u << TYPE_ROW, "a row");
-    i->table = c->bad ? NONE16 : c->vars.row[i->job_var].table;
-}
-
 /* first TABLE: whichever row matches first. */
 static void take_first(struct compile *c, struct instr *i)
 {
@@ -130,81 +122,97 @@ static void take_first(struct compile *c, struct instr *i)
     uint32_t index = take_path(c, SYM_TABLE, "table");
     i->table = index == NONE32 ? NONE16 : symbol_at(c, index)->table;
     if (!c->bad && c->t->kind == T_SLASH)
-        complain(c, c->t, "'first' searches a whole table; to change one row, leave it out, as in update %.60s/...",
-                 c->t[-1].text);
+        complain(c, c->t, "'first' searches a whole table; to %s one row, leave it out, as in %s %.60s/...",
+                 i->op == OP_GET ? "read" : "change", c->t[-3].text, c->t[-1].text);
+}
+
+/* Takes what the statement is about, and opens the statement. */
+static bool take_target(struct compile *c, struct instr *i)
+{
+    if (i->op != OP_INSERT && first_is_next(c, c->t)) {
+        take_first(c, i);
+    } else if (i->op != OP_INSERT && row_variable_is_next(c)) {
+        i->job_var = take_held(c, 1u << TYPE_ROW, "a row");
+        i->table = c->bad ? NONE16 : c->vars.row[i->job_var].table;
+    } else {
+        take_own_row(c, i);
+    }
+    if (!c->bad && i->op != OP_INSERT)
+        check_lines(c);
+    if (!c->bad)
+        statement_start(c, i->table, i->op != OP_INSERT);
+    return !c->bad;
+}
+
+static bool take_order(struct compile *c, const struct instr *i)
+{
+    if (c->statement.by != NONE16 || !take_word(c, "by"))
+        return false;
+    if (i->row != NONE16 || i->job_var != NONE16 || c->statement.key != NONE32)
+        complain(c, c->t - 1, "'by' chooses among rows, so it needs 'first', as in read first jobs by priority");
+    c->statement.by = (uint16_t)take_column_name(c, i->table);
+    c->statement.down = take_word(c, "down");
+    return true;
+}
+
+static bool take_option(struct compile *c, struct instr *i)
+{
+    if (i->op != OP_INSERT && c->statement.where == NONE32 && take_word(c, "where"))
+        c->statement.where = take_where(c);
+    else if (i->var == NONE16 && take_word(c, "as"))
+        i->var = take_variable(c);
+    else
+        return i->op != OP_INSERT && take_order(c, i);
+    return true;
+}
+
+/* Takes the options, in any order, and emits the statement. */
+static void take_rest(struct compile *c, struct instr *i)
+{
+    static const char *const words[] = {"as", "where", "by"};
+    while (!c->bad && c->t->kind != T_END)
+        if (!take_option(c, i))
+            no_option(c, words, i->op == OP_INSERT ? 1 : 3);
+    i->statement = statement_add(c);
+    emit_instr(c, *i);
 }
 
 void step_update(struct compile *c)
 {
-    static const char *const words[] = {"where", "as"};
     struct instr i = instr_none(OP_UPDATE);
-    uint32_t where = NONE32, first_set = c->sets.n;
     c->t++;
-    if (at_word(c, "first") && c->t[1].kind == T_WORD)
-        take_first(c, &i);
-    else
-        take_some_row(c, &i);
-    if (!c->bad)
-        check_lines(c);
-    need_word(c, "set");
-    if (c->bad)
+    if (!take_target(c, &i))
         return;
-    statement_start(c, i.table, true);
-    take_sets(c, first_set);
-    while (!c->bad && c->t->kind != T_END) {
-        if (where == NONE32 && take_word(c, "where"))
-            where = take_where(c);
-        else if (i.var == NONE16 && i.job_var == NONE16 && take_word(c, "as"))
-            i.var = take_variable(c);
-        else
-            no_option(c, words, i.job_var == NONE16 ? 2 : 1);
-    }
-    i.statement = statement_add(c, first_set, where);
-    emit_instr(c, i);
+    take_order(c, &i);
+    need_word(c, "set");
+    take_sets(c);
+    take_rest(c, &i);
 }
 
 void step_insert(struct compile *c)
 {
     struct instr i = instr_none(OP_INSERT);
-    uint32_t first_set = c->sets.n;
     c->t++;
-    take_own_row(c, &i);
+    if (!take_target(c, &i))
+        return;
     if (at_word(c, "set"))
         complain(c, c->t, "'insert' takes no 'set'; write the columns and values right after the row");
-    if (c->bad)
-        return;
-    statement_start(c, i.table, false);
-    take_sets(c, first_set);
-    i.statement = statement_add(c, first_set, NONE32);
-    emit_instr(c, i);
+    take_sets(c);
+    take_rest(c, &i);
 }
 
-/* delete TABLE/KEY | ROW [where EXPR]; c->t is behind `delete`. */
+/* c->t is behind `delete`. */
 void step_erase(struct compile *c)
 {
-    static const char *const words[] = {"where"};
     struct instr i = instr_none(OP_ERASE);
-    uint32_t where = NONE32;
-    take_some_row(c, &i);
-    if (!c->bad)
-        check_lines(c);
-    if (c->bad)
-        return;
-    statement_start(c, i.table, true);
-    if (take_word(c, "where"))
-        where = take_where(c);
-    else if (c->t->kind != T_END)
-        no_option(c, words, 1);
-    i.statement = statement_add(c, c->sets.n, where);
-    emit_instr(c, i);
+    if (take_target(c, &i))
+        take_rest(c, &i);
 }
 
-/* read TABLE/KEY [as NAME]; c->t is behind `read`. */
+/* c->t is behind `read`. */
 void step_get(struct compile *c)
 {
     struct instr i = instr_none(OP_GET);
-    take_own_row(c, &i);
-    if (take_word(c, "as"))
-        i.var = take_variable(c);
-    emit_instr(c, i);
+    if (take_target(c, &i))
+        take_rest(c, &i);
 }

@@ -215,7 +215,7 @@ static void step_read(struct compile *c)
 {
     struct instr i = instr_none(OP_READ);
     c->t++;
-    if (row_is_next(c)) {
+    if (first_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
         step_get(c);
         return;
     }
@@ -261,7 +261,7 @@ static void step_delete(struct compile *c)
 {
     struct instr i = instr_none(OP_DELETE);
     c->t++;
-    if (row_variable_is_next(c) || row_is_next(c)) {
+    if (first_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
         step_erase(c);
         return;
     }
@@ -423,10 +423,12 @@ static void dispatch_plain_step(struct compile *c)
 
 void compile_step(struct compile *c)
 {
+    uint32_t start = c->code.n;
     uint32_t index = (uint32_t)(c->line - c->s->src.lines.row);
     if (at_word(c, "if") || at_word(c, "repeat") || at_word(c, "for"))
         dispatch_step(c);
     else
         take_step(c, dispatch_plain_step);
+    finish_hidden_queries(c, start);
     variables_set(c, index, index + 1);
 }

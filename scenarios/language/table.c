@@ -396,10 +396,16 @@ static const struct token *skip_expr(const struct token *t)
     return t;
 }
 
+bool is_order_down(const struct token *t)
+{
+    return token_is(t, "by") && t[1].kind == T_WORD && token_is(&t[2], "down") &&
+           (t[3].kind == T_END || token_is(&t[3], "as") || token_is(&t[3], "where"));
+}
+
 /* COL EXPR ...; named: by a statement that only sets them, so that somebody has to read them. */
 static void find_columns(struct compile *c, uint16_t table, const struct token *t, bool named)
 {
-    while (t->kind == T_WORD && !column_reserved(t->text)) {
+    while (t->kind == T_WORD && !column_reserved(t->text) && !is_order_down(t)) {
         char key[NAME_BYTES_MAX * 2 + 2];
         uint32_t column = column_make(c, t, table);
         if (column == NONE32)
@@ -425,11 +431,25 @@ uint16_t table_at(struct compile *c, const struct token *t)
     return index == NONE32 ? NONE16 : symbol_at(c, index)->table;
 }
 
+bool first_is_next(struct compile *c, const struct token *t)
+{
+    if (!token_is(t, "first") || t[1].kind != T_WORD)
+        return false;
+    /* A store or a variable may be called `first`. */
+    return table_at(c, &t[1]) != NONE16 || (symbol_find(c, t->text) == NONE32 && variable_find(c, t->text) == NONE32);
+}
+
 bool statement_on_row(struct compile *c, const struct token *step, uint16_t *table)
 {
-    bool update = token_is(step, "update");
-    bool first = update && token_is(&step[1], "first") && step[2].kind == T_WORD;
-    *table = update || token_is(step, "read") ? table_at(c, &step[1 + first]) : NONE16;
+    *table = NONE16;
+    if (token_is(step, "wait") && token_is(&step[1], "for") && token_is(&step[2], "some"))
+        *table = table_at(c, &step[3]);
+    if (token_is(step, "update") || token_is(step, "read") || token_is(step, "insert") || token_is(step, "delete")) {
+        uint32_t var = step[1].kind == T_WORD ? variable_find(c, step[1].text) : NONE32;
+        *table = table_at(c, &step[1 + first_is_next(c, &step[1])]);
+        if (*table == NONE16 && var != NONE32 && c->vars.row[var].type == TYPE_ROW)
+            *table = c->vars.row[var].table;
+    }
     return *table != NONE16;
 }
 
@@ -552,11 +572,10 @@ uint16_t take_row(struct compile *c)
     return row;
 }
 
-uint32_t take_column(struct compile *c, uint16_t table)
+uint32_t take_column_name(struct compile *c, uint16_t table)
 {
     const char *words[COLUMNS_MAX];
     uint32_t n = c->tables.row[table].columns;
-    need_symbol(c, T_DOT);
     const struct token *name = take_name(c, "the name of a column");
     uint32_t column = c->bad ? NONE32 : column_find(c, table, name->text);
     if (column != NONE32)
@@ -566,4 +585,10 @@ uint32_t take_column(struct compile *c, uint16_t table)
     if (column == NONE32)
         complain_unknown(c, name, "column", words, n);
     return column;
+}
+
+uint32_t take_column(struct compile *c, uint16_t table)
+{
+    need_symbol(c, T_DOT);
+    return take_column_name(c, table);
 }

@@ -259,6 +259,21 @@
     X("row", WORDS_TABLES, 1, "row KEY COLUMN VALUE ...",                                                              \
       "gives the table a row at the start; columns that it leaves out are `none`",                                     \
       "table tasks\n  row 42 state \"ready\" epoch 0")                                                                 \
+    X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
+      "takes the first row that matches, or fails with `refused`",                                                     \
+      "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
+    X("by", WORDS_TABLES, 1, "... first TABLE ... by COLUMN [down]",                                                   \
+      "takes the row with the smallest value in this column; with `down`, the largest",                                \
+      "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  read first tasks by rank down")                        \
+    X("some", WORDS_TABLES, 1, "some TABLE [where EXPR]",                                                              \
+      "is true if a row matches; in a program it asks the server",                                                     \
+      "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect some tasks where rank = 1")                        \
+    X("no", WORDS_TABLES, 1, "no TABLE [where EXPR]",                                                                  \
+      "is true if no row matches",                                                                                     \
+      "table tasks\n  row 42 state \"ready\" rank 1\nalways: expect no tasks where rank > 1")                          \
+    X("count", WORDS_TABLES, 1, "count TABLE [where EXPR]",                                                            \
+      "is the number of rows that match; put it in parentheses if more follows its `where`",                           \
+      "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
     X("now", WORDS_TABLES, 1, "update ... until now + D", "reads the server's wall clock inside a statement",          \
       "table tasks\n  row 42 until 0s\nw2.two:\n  update tasks/42 set until now + 30s\n    where until < now")         \
     X("replicas", WORDS_STORES, 0, "store NAME replicas N async | sync | quorum", "a replicated store", "")            \

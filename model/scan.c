@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * scan.c - see scan.h. A scan is a loop in the postfix code, with its count on the stack.
+ */
+#include "model/scan.h"
+
+#include "model/table.h"
+
+/* Moves the innermost scan to the first row from this one on that exists. False: the scan is over. */
+static bool move_to(const struct m *m, struct scan *scan, const struct table_plan *table, uint32_t row)
+{
+    ASSERT(scan->depth > 0 && scan->depth <= SCANS_MAX);
+    for (; row < (uint32_t)table->first_row + table->rows; row++)
+        if (m->rows[row].exists) {
+            scan->row[scan->depth - 1] = (uint16_t)row;
+            return true;
+        }
+    scan->depth--;
+    return false;
+}
+
+static struct value cell_value(const struct m *m, uint16_t row, uint32_t column)
+{
+    if (row == NONE16 || !m->rows[row].exists)
+        return value_none();
+    const struct cell_state *cell = &m->cells[cell_at(m->p, row, column)];
+    return (struct value){cell->v, cell->tag};
+}
+
+const struct expr_op *scan_step(const struct m *m, struct scan *scan, const struct expr_op *op, struct value *stack,
+                                uint32_t *n)
+{
+    scan->begun = true;
+    if (op->code == EX_SCAN_COLUMN) {
+        ASSERT(*n < EXPR_STACK && op->imm < scan->depth);
+        stack[(*n)++] = cell_value(m, scan->row[op->imm], op->arg);
+        return op;
+    }
+    const struct table_plan *table = &m->p->tables[op->arg];
+    if (op->code == EX_SCAN) {
+        ASSERT(*n < EXPR_STACK);
+        stack[(*n)++] = value_int(0);
+        scan->depth++;
+        return move_to(m, scan, table, table->first_row) ? op : op + op->imm;
+    }
+    ASSERT(op->code == EX_SCAN_END && *n >= 2);
+    struct value met = stack[--*n];
+    if (met.tag != TAG_BOOL)
+        return NULL;
+    stack[*n - 1].v += met.v;
+    return move_to(m, scan, table, scan->row[scan->depth - 1] + 1u) ? op - op->imm : op;
+}
