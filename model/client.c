@@ -136,12 +136,15 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     client_record(m, client, V_FAILED, m->p->error_name[e], NULL, 0);
     if ((own || wide) && (e == ERR_LEASE_LOST || e == ERR_ZOMBIE))
         c->lost = lost_leases(m, client);
+    else if ((own || wide) && m->p->code[(own ? own : wide)->code].flags & ~k->flags & STEP_AFTER_LOSS)
+        c->lost = 0; /* `on failure:` has taken another error, which excuses no lost lease */
     if (own) {
         leave_step(m, client);
         client_go_to(m, client, own->code);
     } else if (wide) {
         leave_step(m, client);
-        c->resume_pc = goes_on_at;
+        const struct instr *next = &m->p->code[goes_on_at];
+        c->resume_pc = goes_on_at + (next != k && next->op == OP_JUMP && next->mode == JUMP_OK);
         c->in_handler = 1;
         client_go_to(m, client, wide->code);
     } else {
@@ -354,12 +357,29 @@ uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum reques
     return call;
 }
 
+void client_limit(struct m *m, uint16_t client, ns within)
+{
+    struct client_state *c = &m->clients[client];
+    ASSERT(within > 0);
+    if (c->within_timer != NONE32)
+        return;
+    c->within_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
+                                                      .clock = CLOCK_MONOTONIC,
+                                                      .flags = TIMER_KEEPS,
+                                                      .kind = T_WITHIN,
+                                                      .deadline = client_clock(m, client, CLOCK_MONOTONIC) + within});
+}
+
 void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n,
                  ns timeout)
 {
     client_record(m, client, verb, object, f, n);
     call_send(m, m->clients[client].call);
-    client_call_timer(m, client, m->clients[client].call, timeout, TIMER_KEEPS);
+    ns within = client_instr(m, client)->within;
+    if (within > 0)
+        client_limit(m, client, within);
+    else
+        client_call_timer(m, client, m->clients[client].call, timeout, TIMER_KEEPS);
 }
 
 static void step_act(struct m *m, uint16_t client, const struct instr *k)
@@ -394,7 +414,7 @@ static void step_act(struct m *m, uint16_t client, const struct instr *k)
     case OP_FOR_NEXT: act_for_next(m, client, k); break;
     case OP_PING: act_ping(m, client, k); break;
     case OP_LET: act_let(m, client, k); break;
-    case OP_JUMP: client_go_to(m, client, k->jump); break;
+    case OP_JUMP: act_jump(m, client, k); break;
     case OP_UNLESS: act_unless(m, client, k); break;
     case OP_LOOP_INIT: act_loop_init(m, client, k); break;
     case OP_LOOP_NEXT: act_loop_next(m, client, k); break;

@@ -19,6 +19,7 @@ void client_broken(struct m *m, uint16_t client, enum model_failure f);
 /* A call of this step: the step waits for it. NONE16: no room, which was noted. */
 uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum request kind);
 void client_call_timer(struct m *m, uint16_t client, uint16_t call, ns after, unsigned flags);
+void client_limit(struct m *m, uint16_t client, ns within); /* begins the time limit of a step, unless it has begun */
 /* Sends the call of this step, with its record. */
 void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n,
                  ns timeout);
@@ -76,6 +77,7 @@ void act_ping(struct m *m, uint16_t client, const struct instr *k);
 void act_require(struct m *m, uint16_t client, const struct instr *k);
 void act_let(struct m *m, uint16_t client, const struct instr *k);
 void act_unless(struct m *m, uint16_t client, const struct instr *k);
+void act_jump(struct m *m, uint16_t client, const struct instr *k);
 void act_loop_init(struct m *m, uint16_t client, const struct instr *k);
 void act_loop_next(struct m *m, uint16_t client, const struct instr *k);
 void act_every_init(struct m *m, uint16_t client, const struct instr *k);

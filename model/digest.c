@@ -33,7 +33,8 @@ enum {
     FEED_CLIENT,
     FEED_CALL,
     FEED_PROGRAM,
-    FEED_GRANTS
+    FEED_GRANTS,
+    FEED_UNIQUES
 };
 
 static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
@@ -547,5 +548,7 @@ void model_digest(struct m *m, struct hasher *h)
     digest_clients(m, h);
     if (m->p->n_connections > 0)
         connections_digest(m, h);
+    if (m->state->uniques != 0)
+        feed(h, FEED_UNIQUES, 0, m->state->uniques);
     invariants_digest(&scratch_of(m->s)->judge, m->as, h);
 }

@@ -47,30 +47,58 @@ static bool compare(const struct names *names, uint16_t code, struct value a, st
     return true;
 }
 
+static uint64_t magnitude(int64_t v) { return v < 0 ? 0 - (uint64_t)v : (uint64_t)v; }
+
+static bool overflows(enum expr_code code, int64_t a, int64_t b)
+{
+    switch (code) {
+    case EX_ADD: return b > 0 ? a > INT64_MAX - b : a < INT64_MIN - b;
+    case EX_SUB: return b < 0 ? a > INT64_MAX + b : a < INT64_MIN + b;
+    case EX_MUL: return b != 0 && magnitude(a) > magnitude((a < 0) == (b < 0) ? INT64_MAX : INT64_MIN) / magnitude(b);
+    default: ASSERT(code == EX_DIV); return a == INT64_MIN && b == -1;
+    }
+}
+
+int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out)
+{
+    if (overflows(code, a, b))
+        return FAIL_OVERFLOW;
+    if (code != EX_DIV)
+        *out = code == EX_ADD ? a + b : code == EX_SUB ? a - b : a * b;
+    else if (b != 0)
+        *out = a / b;
+    else
+        return FAIL_DIVISION;
+    return 0;
+}
+
+/* TAG_NONE: the operator does not take these two. */
+static uint64_t result_tag(uint16_t code, struct value a, struct value b)
+{
+    if (!is_number(a) || !is_number(b))
+        return TAG_NONE;
+    if (code == EX_ADD || code == EX_SUB)
+        return a.tag == b.tag ? a.tag : TAG_NONE;
+    if (b.tag == TAG_INT)
+        return a.tag;
+    if (code == EX_MUL)
+        return a.tag == TAG_INT ? TAG_NS : TAG_NONE;
+    return a.tag == TAG_NS ? TAG_INT : TAG_NONE;
+}
+
 static bool arithmetic(uint16_t code, struct value a, struct value b, struct value *out, enum model_failure *failure)
 {
-    bool over;
-    if (!is_number(a) || a.tag != b.tag) {
-        *failure = FAIL_TYPE;
-        return false;
-    }
-    out->tag = a.tag;
-    if (code == EX_ADD)
-        over = b.v > 0 ? a.v > INT64_MAX - b.v : a.v < INT64_MIN - b.v;
-    else
-        over = b.v < 0 ? a.v > INT64_MAX + b.v : a.v < INT64_MIN + b.v;
-    if (over) {
-        *failure = FAIL_OVERFLOW;
-        return false;
-    }
-    out->v = code == EX_ADD ? a.v + b.v : a.v - b.v;
-    return true;
+    out->tag = result_tag(code, a, b);
+    int failed = out->tag == TAG_NONE ? FAIL_TYPE : expr_calculate((enum expr_code)code, a.v, b.v, &out->v);
+    if (failed)
+        *failure = (enum model_failure)failed;
+    return !failed;
 }
 
 static bool binary(const struct names *names, uint16_t code, struct value a, struct value b, struct value *out,
                    enum model_failure *failure)
 {
-    if (code == EX_ADD || code == EX_SUB)
+    if (code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV)
         return arithmetic(code, a, b, out, failure);
     if (code == EX_AND || code == EX_OR) {
         if (a.tag != TAG_BOOL || b.tag != TAG_BOOL) {
@@ -140,6 +168,14 @@ static bool push_on_server(const struct m *m, const struct expr_scope *scope, co
     return true;
 }
 
+/* Ten digits, in no order, so that it cannot serve as a fencing token. The stride shares no factor with the range. */
+static struct value next_unique(struct m *m)
+{
+    const uint64_t least = 1000000000, range = 9 * least, stride = 3437694103;
+    m->state->uniques++;
+    return value_int((int64_t)(least + m->state->uniques * stride % range));
+}
+
 static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct value *out)
 {
     *out = value_none();
@@ -150,6 +186,7 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
     case EX_VAR_VERSION: *out = variable(m, client, op); return true;
     case EX_ME: *out = client_identity(m, client); return true;
     case EX_CLOCK: *out = value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg)); return true;
+    case EX_UNIQUE: *out = next_unique(m); return true;
     case EX_REGISTER: *out = query_register(m->s, op->arg); return true;
     case EX_MARK: *out = query_mark(m->s, op->arg); return true;
     case EX_LOCK_TOKEN: *out = query_token(m->s, op->arg); return true;
@@ -267,7 +304,7 @@ uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, 
 static uint8_t op_origin(const struct m *m, uint16_t client, const struct expr_op *op)
 {
     if (op->code != EX_VAR && op->code != EX_VAR_TOKEN)
-        return op->code == EX_ME || op->code == EX_CLOCK ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
+        return op->code == EX_ME || op->code == EX_CLOCK || op->code == EX_UNIQUE ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
     const struct var_state *var = &m->vars[m->p->clients[client].first_var + op->arg];
     if (op->code == EX_VAR || var->origin != ORIGIN_PLAIN)
         return var->origin;

@@ -251,6 +251,9 @@ enum expr_code {
     EX_SCAN_COLUMN, /* arg = column of the row that a scan is at; imm = how many scans are around that one */
     EX_CELL_AT,     /* arg = table, imm = column: replaces a key by that row's cell; none where the row is not there */
     EX_SCAN_END,    /* arg and imm as of its EX_SCAN */
+    EX_MUL,
+    EX_DIV,
+    EX_UNIQUE, /* a number that no other reading gives */
     EX_END
 };
 
@@ -297,7 +300,7 @@ enum op {
     OP_ERASE,         /* table; row; statement (no sets): `delete jobs/42 where ...` */
     OP_GET,           /* table; row; var as for OP_UPDATE: `read jobs/42 as row`. No such row is ERR_REFUSED */
     OP_PING,          /* target process; ns = `within`, REQUEST_TIMEOUT_NS by default */
-    OP_LET,           /* var; expr */
+    OP_LET,           /* var; expr; count: how many variables behind var it empties */
     OP_JUMP,          /* jump */
     OP_UNLESS,        /* expr false: jump */
     OP_LOOP_INIT,     /* var (hidden) = expr: a count. Negative or not a number is an error of the scenario */
@@ -314,6 +317,15 @@ enum op {
 };
 
 enum acquire_mode { ACQUIRE_BLOCK, ACQUIRE_TRY, ACQUIRE_WITHIN };
+/* The mode of an OP_JUMP. */
+enum jump_mode {
+    JUMP_PLAIN,
+    JUMP_BREAK,
+    JUMP_CONTINUE,
+    JUMP_AGAIN, /* to the next round of `repeat:` */
+    JUMP_OK     /* to `on ok:`. After a failure the program goes on with the next instruction instead */
+};
+enum every_mode { EVERY_PLAIN, EVERY_POLLS /* the loop has a `break`, so the run waits for it */ };
 enum step_flag {
     WRITE_IF_UNCHANGED = 1,
     WRITE_TOKEN_EXPR = 2,
@@ -346,6 +358,7 @@ struct instr {
     uint32_t line;      /* of the scenario file, for the trace and for errors */
     uint32_t condition; /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
     ns duration;
+    ns within;           /* the time limit of a request other than acquire, claim and ping; 0: none is given */
     struct ids handlers; /* `on ERROR:` blocks of this step: rows of plan->handlers */
 };
 
@@ -493,8 +506,12 @@ enum model_failure {
     FAIL_CALLS,        /* capacity `calls` */
     FAIL_EFFECTS,      /* capacity `effects` */
     FAIL_UNTIL,        /* the end of a row's lease is too far away to count with */
-    FAIL_BACKUP
+    FAIL_BACKUP,
+    FAIL_DIVISION,
+    FAIL_SPIN,
 };
+/* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
+int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);
 const char *model_failure_text(enum model_failure f);
 
 #endif

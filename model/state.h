@@ -308,9 +308,12 @@ _Static_assert(sizeof(struct early) == 16, "struct early has no padding");
 struct model_state {
     uint32_t next_order; /* for holdings */
     uint32_t calls_used; /* slots of calls ever used: the first so many */
+    uint32_t uniques;    /* readings of `unique` so far */
+    uint32_t rounds;     /* of `repeat:` loops at the instant rounds_at; only an error depends on these two */
+    ns rounds_at;
     struct invariant_state inv;
 };
-_Static_assert(sizeof(struct model_state) == 8 + sizeof(struct invariant_state), "struct model_state has no padding");
+_Static_assert(sizeof(struct model_state) == 24 + sizeof(struct invariant_state), "struct model_state has no padding");
 
 /* Pointers into the world, which stays where it is: made once for a sim, in its scratch. */
 struct m {

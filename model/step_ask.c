@@ -25,15 +25,8 @@ static name_id ask_object(const struct m *m, const struct instr *k)
 
 void ask_within(struct m *m, uint16_t client, const struct instr *k)
 {
-    struct client_state *c = &m->clients[client];
-    if (k->mode != ACQUIRE_WITHIN || c->within_timer != NONE32)
-        return;
-    c->within_timer = timer_set(m->s,
-                                &(struct timer){.thread = client_thread(m, client),
-                                                .clock = CLOCK_MONOTONIC,
-                                                .flags = TIMER_KEEPS,
-                                                .kind = T_WITHIN,
-                                                .deadline = client_clock(m, client, CLOCK_MONOTONIC) + k->duration});
+    if (k->mode == ACQUIRE_WITHIN)
+        client_limit(m, client, k->duration);
 }
 
 static bool ask_new(struct m *m, uint16_t client, const struct instr *k)

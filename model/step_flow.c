@@ -189,6 +189,8 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
     }
     *client_variable(m, client, k->var) = (struct var_state){
         .v = v.v, .token = -1, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
+    for (uint16_t i = 1; i <= k->count; i++)
+        client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
     client_next(m, client);
 }
 
@@ -215,6 +217,25 @@ void act_unless(struct m *m, uint16_t client, const struct instr *k)
     note_choice(m, client, k);
     if (yes)
         client_next(m, client);
+    else
+        client_go_to(m, client, k->jump);
+}
+
+#define ROUNDS_AT_ONCE_MAX 10000
+
+static bool spins(struct m *m)
+{
+    struct model_state *state = m->state;
+    ASSERT(state->rounds_at <= sim_now(m->s));
+    state->rounds = state->rounds_at == sim_now(m->s) ? state->rounds + 1 : 1;
+    state->rounds_at = sim_now(m->s);
+    return state->rounds > ROUNDS_AT_ONCE_MAX;
+}
+
+void act_jump(struct m *m, uint16_t client, const struct instr *k)
+{
+    if (k->mode == JUMP_AGAIN && spins(m))
+        client_broken(m, client, FAIL_SPIN);
     else
         client_go_to(m, client, k->jump);
 }
@@ -260,7 +281,10 @@ void act_every_next(struct m *m, uint16_t client, const struct instr *k)
     if (v->v <= now) /* else it is still to come: a loss interrupted the waiting */
         v->v += (missed > 1 ? missed : 1) * k->duration;
     m->clients[client].stage = STAGE_WAIT;
-    client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v, m->p->endless ? TIMER_KEEPS : 0);
+    client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v,
+                     m->p->endless            ? TIMER_KEEPS
+                     : k->mode == EVERY_POLLS ? TIMER_RETRY
+                                              : 0);
 }
 
 void act_resume(struct m *m, uint16_t client)

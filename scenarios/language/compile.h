@@ -76,6 +76,7 @@ struct program {
     struct ids handlers;
     bool keeps;
     bool timeless; /* repeats without end or `stop` */
+    bool restless; /* and does so by `repeat:`, which keeps the run going on any thread */
     struct place repeats;
 };
 
@@ -105,10 +106,10 @@ struct variable {
     uint8_t type;     /* enum value_type */
     uint8_t reads;    /* a read set it: .token and .version may stand behind it */
     uint8_t set;      /* a line that was compiled before, or one of the loop around, sets it */
-    uint8_t spare;
-    uint16_t sets;  /* how many lines set it */
-    uint16_t table; /* TYPE_ROW: whose; TYPE_BATCH: which queue. Those of its columns, or jobs, follow it */
-    uint16_t lock;  /* TYPE_GRANT: of which lock */
+    uint8_t empty;    /* so far only `let NAME = none` sets it */
+    uint16_t sets;    /* how many lines set it */
+    uint16_t table;   /* TYPE_ROW: whose; TYPE_BATCH: which queue. Those of its columns, or jobs, follow it */
+    uint16_t lock;    /* TYPE_GRANT: of which lock */
 };
 
 /* What a line makes of a variable. */
@@ -251,6 +252,9 @@ struct compile {
     struct program *program;
     struct block *block;
     uint32_t condition;                    /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
+    uint32_t loops;                        /* around the next instruction */
+    uint8_t within_is;                     /* see time_limit.c */
+    bool in_constant;                      /* only literals and params may stand in expressions */
     bool after_loss;                       /* below `on lease-lost:` or `on zombie:` */
     LIST(struct hidden_read) hidden_reads; /* of the `require` being compiled */
     bool in_expectation;                   /* registers and locks may stand in expressions */
@@ -459,6 +463,8 @@ struct expr take_expr(struct compile *c);
 struct expr take_inner_expr(struct compile *c); /* a part of the expression under way */
 struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
 bool holds_is_next(struct compile *c); /* NODE holds|believes LOCK, job "NAME" or row */
+bool is_operator(const struct token *t);      /* + - * /, with a space behind it */
+struct expr take_constant(struct compile *c); /* arithmetic on literals and params; it leaves no code */
 uint32_t variable_find(const struct compile *c, const char *name);
 void variable_used(struct compile *c, uint32_t variable);
 uint16_t take_register(struct compile *c);
@@ -479,6 +485,8 @@ void step_repeat(struct compile *c);
 void step_if(struct compile *c);
 void step_else(struct compile *c);
 void step_on(struct compile *c);
+void step_leave(struct compile *c); /* break, continue */
+void step_let(struct compile *c);
 void step_for(struct compile *c);
 struct instr instr_none(enum op op);
 struct instr *emit(struct compile *c, enum op op);
@@ -504,6 +512,12 @@ void step_insert(struct compile *c);
 void step_get(struct compile *c);
 bool row_variable_is_next(const struct compile *c); /* a variable that holds a row */
 void step_erase(struct compile *c);
+
+/* --- time_limit.c ------------------------------------------------------------------------------- */
+
+/* The tokens of a step without its `within D`; *limit: where that stood, NULL: it has none. */
+const struct token *without_time_limit(struct compile *c, const struct token *step, const struct token **limit);
+void take_with_time_limit(struct compile *c, word_handler take); /* `take` reads the rest of the step */
 
 /* --- top.c, event.c, fault.c, expect.c, ask.c ------------------------------------------------------- */
 

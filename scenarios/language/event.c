@@ -118,7 +118,15 @@ name_id take_row_name(struct compile *c, bool cell)
     c->in_expectation = before;
     if (!c->bad && cell)
         take_column(c, symbol_at(c, symbol_find(c, at->text))->table);
-    return c->bad ? NONE16 : name_of(c, tokens_text(c->arena, at, c->t));
+    if (c->bad)
+        return NONE16;
+    struct token path[5]; /* TABLE / KEY . COLUMN: the name has no spaces, however it was written */
+    size_t n = 0;
+    for (; at + n < c->t && n < sizeof path / sizeof *path; n++) {
+        path[n] = at[n];
+        path[n].glued = 1;
+    }
+    return name_of(c, tokens_text(c->arena, path, path + n));
 }
 
 /* TABLE/ROW.COLUMN */

@@ -3,7 +3,7 @@
  * expr.c - expressions: read by precedence, folded where constant, checked where a type is known,
  * and left as postfix code.
  *
- *     or  <  and  <  not  <  = != < <= > >=  <  + -
+ *     or  <  and  <  not  <  = != < <= > >=  <  + -  <  * and /
  *
  * What may stand in one depends on where it stands: variables in programs; registers and locks in
  * expectations; registers in `require`, which reads them first; clocks in `let`; columns in statements.
@@ -54,6 +54,15 @@ static struct expr push_client(struct compile *c, enum expr_code code, uint16_t 
 
 static bool is_number(uint8_t type) { return type == TYPE_INT || type == TYPE_NS || type == TYPE_ANY; }
 
+static enum value_type product_type(struct compile *c, const struct token *at, enum expr_code op, uint8_t a, uint8_t b)
+{
+    if (!is_number(a) || !is_number(b) || (b == TYPE_NS && a == (op == EX_MUL ? TYPE_NS : TYPE_INT)))
+        complain(c, at, "'%s' cannot be used between %s and %s", at->text, type_names[a], type_names[b]);
+    if (b == TYPE_NS)
+        return op == EX_MUL ? TYPE_NS : TYPE_INT;
+    return b == TYPE_INT ? (enum value_type)a : TYPE_ANY;
+}
+
 /* The operator's types; complains if they cannot work together. */
 static enum value_type check_types(struct compile *c, const struct token *at, enum expr_code op, struct expr a,
                                    struct expr b)
@@ -79,16 +88,6 @@ static enum value_type check_types(struct compile *c, const struct token *at, en
 static bool fold(enum expr_code op, int64_t a, int64_t b, int64_t *out)
 {
     switch (op) {
-    case EX_ADD:
-        if (b > 0 ? a > INT64_MAX - b : a < INT64_MIN - b)
-            return false;
-        *out = a + b;
-        return true;
-    case EX_SUB:
-        if (b < 0 ? a > INT64_MAX + b : a < INT64_MIN + b)
-            return false;
-        *out = a - b;
-        return true;
     case EX_EQ: *out = a == b; return true;
     case EX_NE: *out = a != b; return true;
     case EX_LT: *out = a < b; return true;
@@ -97,7 +96,7 @@ static bool fold(enum expr_code op, int64_t a, int64_t b, int64_t *out)
     case EX_GE: *out = a >= b; return true;
     case EX_AND: *out = a && b; return true;
     case EX_OR: *out = a || b; return true;
-    default: return false;
+    default: return expr_calculate(op, a, b, out) == 0;
     }
 }
 
@@ -123,9 +122,12 @@ static struct expr binary(struct compile *c, const struct token *at, enum expr_c
 {
     if (c->bad)
         return a;
-    enum value_type type = check_types(c, at, op, a, b);
+    bool product = op == EX_MUL || op == EX_DIV;
+    enum value_type type = product ? product_type(c, at, op, a.type, b.type) : check_types(c, at, op, a, b);
+    if (op == EX_DIV && b.constant && b.value == 0)
+        complain(c, at, "division by zero");
     bool plain = (a.type == TYPE_INT || a.type == TYPE_NS || a.type == TYPE_BOOL) && a.type == b.type;
-    if (!c->bad && a.constant && b.constant && plain)
+    if (!c->bad && a.constant && b.constant && (plain || product))
         return fold_binary(c, at, op, a, b, type);
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){(uint16_t)op, 0, 0, 0};
     c->stack--;
@@ -214,7 +216,8 @@ static uint16_t take_store_key(struct compile *c, const char **key)
 {
     uint32_t index = take_path(c, SYM_STORE, "store");
     *key = NULL;
-    if (take_symbol(c, T_SLASH))
+    bool divides = is_operator(c->t) && c->t[1].kind != T_WORD && (c->in_expectation || c->in_require);
+    if (!divides && take_symbol(c, T_SLASH))
         *key = take_name(c, "a key after '/'")->text;
     return index == NONE32 ? NONE16 : symbol_at(c, index)->store;
 }
@@ -339,7 +342,8 @@ static struct expr primary_variable(struct compile *c, uint32_t index)
  * yet. */
 static uint32_t column_here(struct compile *c)
 {
-    if (!c->in_statement || c->t[1].kind == T_DOT || c->t[1].kind == T_SLASH)
+    if (!c->in_statement || c->t[1].kind == T_DOT ||
+        (c->t[1].kind == T_SLASH && table_at(c, c->t) != NONE16 && c->t->glued))
         return NONE32;
     uint32_t column = column_find(c, c->statement_table, c->t->text);
     if (c->has_row || column == NONE32)
@@ -580,6 +584,8 @@ static struct expr primary_word(struct compile *c)
         return primary_cell(c);
     if (index != NONE32 && symbol_at(c, index)->kinds & SYM_NODE)
         return primary_node(c, index);
+    if (!c->in_expectation && take_word(c, "unique"))
+        return push_client(c, EX_UNIQUE, 0, TYPE_ANY);
     return unknown_value(c);
 }
 
@@ -603,6 +609,10 @@ static struct expr parse_value(struct compile *c)
         return parenthesis(c);
     if (literal != NULL)
         return primary_literal(c, literal);
+    if (c->in_constant) {
+        complain_expected(c, "a number, a duration or a param");
+        return expr_none();
+    }
     return c->t->kind == T_WORD ? primary_word(c) : unknown_value(c);
 }
 
@@ -619,14 +629,31 @@ static struct expr parse_primary(struct compile *c)
     return c->bad ? expr_none() : unary(c, at, EX_NEG, parse_value(c));
 }
 
-static struct expr parse_sum(struct compile *c)
+bool is_operator(const struct token *t)
+{
+    return (t->kind == T_PLUS || t->kind == T_MINUS || t->kind == T_STAR || t->kind == T_SLASH) && !t->glued;
+}
+
+static struct expr parse_product(struct compile *c)
 {
     struct expr e = parse_primary(c);
+    while (!c->bad && (c->t->kind == T_STAR || c->t->kind == T_SLASH)) {
+        const struct token *op = c->t++;
+        if (op->glued || op[-1].glued)
+            complain(c, op, "put a space on each side of '%s'", op->text);
+        e = binary(c, op, op->kind == T_STAR ? EX_MUL : EX_DIV, e, parse_primary(c));
+    }
+    return e;
+}
+
+static struct expr parse_sum(struct compile *c)
+{
+    struct expr e = parse_product(c);
     while (!c->bad && (c->t->kind == T_PLUS || c->t->kind == T_MINUS)) {
         const struct token *op = c->t++;
         if (op->glued)
             complain(c, op, "put a space on each side of '%s'", op->text);
-        e = binary(c, op, op->kind == T_PLUS ? EX_ADD : EX_SUB, e, parse_primary(c));
+        e = binary(c, op, op->kind == T_PLUS ? EX_ADD : EX_SUB, e, parse_product(c));
     }
     return e;
 }
@@ -688,5 +715,16 @@ struct expr take_expr(struct compile *c)
     struct expr e = parse_or(c);
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};
     emit_hidden_queries(c);
+    return c->bad ? expr_none() : e;
+}
+
+struct expr take_constant(struct compile *c)
+{
+    uint32_t first = c->exprs.n;
+    c->parentheses = c->stack = 0;
+    c->in_constant = true;
+    struct expr e = parse_sum(c);
+    c->in_constant = false;
+    c->exprs.n = first;
     return c->bad ? expr_none() : e;
 }

@@ -48,7 +48,7 @@ static void check_until(struct compile *c)
 {
     for (uint32_t i = 0; i < c->runners.n && c->until == 0; i++) {
         const struct program *p = &c->programs.row[c->runners.row[i].program];
-        if (p->timeless && c->runners.row[i].thread == NULL)
+        if (p->restless || (p->timeless && c->runners.row[i].thread == NULL))
             diag_add(c->diags, p->repeats,
                      "this loop never ends; add 'stop' to it, or end the run with a line such as 'until 5m'");
     }

@@ -117,10 +117,10 @@ void statements_below(struct compile *c, const struct line *line, line_take take
 /* A step begins its statement, or stands behind a ':'. The header of a program is none. */
 static void visit_line(struct compile *c, const struct line *line, step_visit visit, void *context)
 {
-    const struct token *start = statement_tokens(c, line);
+    const struct token *start = statement_tokens(c, line), *limit;
     for (const struct token *t = start; t->kind != T_END; t++)
         if (t->kind == T_WORD && (t == start ? !line_is_program(c->s, line) : t[-1].kind == T_COLON))
-            visit(c, t, context);
+            visit(c, without_time_limit(c, t, &limit), context);
 }
 
 void visit_steps(struct compile *c, uint32_t from, uint32_t to, step_visit visit, void *context)
@@ -271,12 +271,20 @@ int64_t take_count(struct compile *c, int64_t least, int64_t most, const char *w
 
 ns take_duration(struct compile *c, ns least)
 {
-    const struct token *at = c->t, *t = take_literal(c, T_DURATION, "a duration, as in 10s");
-    if (t == NULL)
-        return least;
-    if (t->value < least)
+    const struct token *at = c->t;
+    ns value = least;
+    if (at->kind == T_LPAREN || (at->kind != T_END && is_operator(at + 1))) {
+        struct expr e = take_constant(c);
+        if (e.type != TYPE_NS)
+            complain(c, at, "expected a duration, as in 10s, but this does not give one");
+        value = c->bad ? least : e.value;
+    } else {
+        const struct token *t = take_literal(c, T_DURATION, "a duration, as in 10s");
+        value = t == NULL ? least : t->value;
+    }
+    if (value < least)
         complain(c, at, least > 0 ? "this has to be longer than 0s" : "this cannot be less than 0s");
-    return t->value;
+    return value;
 }
 
 /* The sign that stands right before the next literal: 1 or -1. */

@@ -3,7 +3,8 @@
  * print.c - the canonical form: the file's own lines, in their order, evenly spaced.
  *
  * Two spaces a depth; one space between words, none around '.', '/' and '..'; durations in their
- * simplest form; one blank line at most; comments kept. It walks tokens and knows no word, so there is
+ * simplest form; one blank line at most; comments kept. A '/' between spaces keeps them, for it may divide.
+ * It walks tokens and knows no word, so there is
  * nothing in the language that it could forget.
  */
 #include "scenarios/language/print.h"
@@ -71,11 +72,16 @@ static bool glues_right(uint8_t kind)
 
 static bool is_sign(const struct token *t) { return (t->kind == T_MINUS || t->kind == T_PLUS) && t->glued; }
 
+static bool is_division(const struct token *t) { return t->kind == T_SLASH && !t->glued && !t[-1].glued; }
+
 void out_tokens(struct out *o, const struct token *from, const struct token *to)
 {
     for (const struct token *t = from; t < to; t++) {
         out_token(o, t);
-        if (t + 1 < to && !glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t))
+        if (t + 1 == to)
+            break;
+        bool divides = (t > from && is_division(t)) || is_division(t + 1);
+        if (divides || (!glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t)))
             out_text(o, " ");
     }
 }

@@ -52,7 +52,7 @@ TEST("signs, paths, ranges, ordinals, texts and parentheses print as they are re
                  "net w1->s delay 80ms..120ms datagram\n"
                  "w1,w2:\n"
                  "  acquire l\n"
-                 "  read s / x as x\n"
+                 "  read s /x as x\n"
                  "  if ( x + 1 > -3 ) and not x = none:\n"
                  "    write s/x x - 1\n"
                  "w1.two:\n"

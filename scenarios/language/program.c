@@ -135,6 +135,26 @@ static void check_kind(struct compile *c, const struct token *t, const struct va
         complain(c, t, "'%.60s' is used for batches of two queues; use two names", t->text);
 }
 
+/* Finds or adds the variable. `let NAME = none` fits every kind, so the other lines decide. */
+static uint32_t variable_of_kind(struct compile *c, const struct token *t, struct variable_kind kind)
+{
+    bool empties = t[1].kind == T_EQ && token_is(&t[2], "none") && t[3].kind == T_END;
+    uint32_t known = variable_find(c, t->text);
+    if (known != NONE32 && empties)
+        return known;
+    bool replaces = known != NONE32 && c->vars.row[known].empty && kind.type >= TYPE_GRANT;
+    if (replaces)
+        c->vars.row[known].name = ""; /* it has no room behind it for columns */
+    if (known == NONE32 || replaces)
+        known = variable_add(c, t->text, kind);
+    struct variable *v = known < c->vars.n ? &c->vars.row[known] : &c->vars.spare;
+    check_kind(c, t, v, kind);
+    v->reads = (v->reads || v->empty) && kind.reads;
+    v->empty = empties;
+    v->sets += replaces;
+    return known;
+}
+
 static void variable_declare(struct compile *c, const struct token *t, struct variable_kind kind)
 {
     char key[NAME_BYTES_MAX + 16];
@@ -146,12 +166,8 @@ static void variable_declare(struct compile *c, const struct token *t, struct va
         complain_declared(c, t, index, 0);
     if (c->bad)
         return;
-    uint32_t known = variable_find(c, t->text);
-    if (known == NONE32)
-        known = variable_add(c, t->text, kind);
+    uint32_t known = variable_of_kind(c, t, kind);
     struct variable *v = known < c->vars.n ? &c->vars.row[known] : &c->vars.spare;
-    check_kind(c, t, v, kind);
-    v->reads &= kind.reads;
     v->sets++;
     if (known >= c->vars.n)
         return;
@@ -235,6 +251,24 @@ static void find_variables(struct compile *c, const struct line *line)
         diag_add(c->diags, (struct place){line->number, 1, 1}, "a program has at most %u variables", VARIABLES_MAX);
 }
 
+void step_let(struct compile *c)
+{
+    struct instr i = instr_none(OP_LET);
+    c->t++;
+    i.var = take_variable(c);
+    need_symbol(c, T_EQ);
+    c->in_let = true;
+    struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
+    c->in_let = false;
+    i.expr = e.first;
+    if (!c->bad && i.var < c->vars.n) {
+        struct variable *v = &c->vars.row[i.var];
+        v->type = v->sets == 1 ? e.type : v->type;
+        i.count = (uint16_t)variables_behind(c, (struct variable_kind){(enum value_type)v->type, false, v->table});
+    }
+    emit_instr(c, i);
+}
+
 /* --- blocks -------------------------------------------------------------------------------------------- */
 
 /* The next line of the block that the case keeps, or the end. */
@@ -285,38 +319,63 @@ static void compile_body(struct compile *c)
 
 /* --- handlers --------------------------------------------------------------------------------------------- */
 
+enum { ON_FAILURE = ERRORS, ON_OK, OUTCOMES };
+
+/* The `on` lines that stand together. */
 struct handler_rows {
-    struct handler row[ERRORS];
-    uint32_t jump[ERRORS];
+    struct handler row[OUTCOMES];
+    uint32_t jump[OUTCOMES];
     uint32_t n;
 };
 
-static int32_t take_error(struct compile *c)
+/* NONE32: no line names it. */
+static uint32_t handler_code(const struct handler_rows *h, uint32_t outcome)
 {
-    const char *words[ERRORS];
-    for (int32_t e = 0; e < ERRORS; e++) {
-        words[e] = error_table[e].name;
+    for (uint32_t i = 0; i < h->n; i++)
+        if (h->row[i].error == outcome)
+            return h->row[i].code;
+    return NONE32;
+}
+
+static uint32_t take_outcome(struct compile *c)
+{
+    const char *words[OUTCOMES];
+    for (uint32_t e = 0; e < OUTCOMES; e++) {
+        words[e] = e < ERRORS ? error_table[e].name : e == ON_OK ? "ok" : "failure";
         if (take_word(c, words[e]))
             return e;
     }
     if (c->t->kind == T_WORD)
-        complain_unknown(c, c->t, "error", words, ERRORS);
+        complain_unknown(c, c->t, "error", words, OUTCOMES);
     else
         complain_expected(c, "the name of an error");
-    return -1;
+    return NONE32;
+}
+
+/* ERROR, ERROR ...; true: a lost lease is among them. */
+static bool take_outcomes(struct compile *c, struct handler_rows *h, bool program_wide)
+{
+    bool loss = false;
+    do {
+        const struct token *word = c->t;
+        uint32_t outcome = take_outcome(c);
+        if (handler_code(h, outcome) != NONE32)
+            complain(c, word, "there is already an 'on %s' above", word->text);
+        if (outcome == ON_OK && program_wide)
+            complain(c, word, "'on ok' must follow a step or a block");
+        if (!c->bad)
+            h->row[h->n++] = (struct handler){outcome, c->code.n};
+        loss = loss || outcome == ERR_LEASE_LOST || outcome == ERR_ZOMBIE || outcome == ON_FAILURE;
+    } while (take_symbol(c, T_COMMA));
+    return loss;
 }
 
 /* One `on ERROR:` and its lines; end: how they end. */
 static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
 {
-    const struct token *word = ++c->t;
-    int32_t error = take_error(c);
-    for (uint32_t i = 0; i < h->n; i++)
-        if (error >= 0 && h->row[i].error == (uint32_t)error)
-            complain(c, word, "there is already an 'on %s' above", word->text);
-    bool store = !c->bad && h->n < ERRORS;
-    if (store)
-        h->row[h->n] = (struct handler){(uint32_t)error, c->code.n};
+    uint32_t first = h->n;
+    c->t++;
+    bool loss = take_outcomes(c, h, end == OP_RESUME);
     if (c->t->kind == T_COLON && token_is(&c->t[1], "go") && !c->bad) {
         c->t += 2;
         need_word(c, "on");
@@ -324,37 +383,75 @@ static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
     } else {
         uint32_t condition = c->condition;
         bool after_loss = c->after_loss;
-        c->after_loss = after_loss || error == ERR_LEASE_LOST || error == ERR_ZOMBIE;
+        c->after_loss = after_loss || loss;
         compile_body(c);
         c->after_loss = after_loss;
         c->condition = condition;
     }
     uint32_t jump = emit_jump(c, end, NONE32);
-    if (store)
-        h->jump[h->n++] = jump;
+    for (uint32_t i = first; i < h->n; i++)
+        h->jump[i] = jump;
 }
 
-static struct ids handlers_add(struct compile *c, const struct handler_rows *h)
+/* A row for each error that is handled: by the inner handlers, or else by h. */
+static struct ids handlers_add(struct compile *c, struct ids inner, const struct handler_rows *h)
 {
-    struct ids ids = {c->handlers.n, h->n};
+    struct handler_rows all = {.n = 0};
+    for (uint32_t i = inner.first; i < inner.first + inner.n && i < c->handlers.n; i++)
+        all.row[all.n++] = c->handlers.row[i];
     for (uint32_t i = 0; i < h->n; i++)
-        *LIST_ADD(c->arena, &c->handlers) = h->row[i];
+        if (h->row[i].error < ERRORS && handler_code(&all, h->row[i].error) == NONE32)
+            all.row[all.n++] = h->row[i];
+    uint32_t otherwise = handler_code(h, ON_FAILURE);
+    for (uint32_t e = 0; e < ERRORS && otherwise != NONE32; e++)
+        if (handler_code(&all, e) == NONE32)
+            all.row[all.n++] = (struct handler){e, otherwise};
+    struct ids ids = {c->handlers.n, all.n};
+    for (uint32_t i = 0; i < all.n; i++)
+        *LIST_ADD(c->arena, &c->handlers) = all.row[i];
     return ids;
 }
 
-/* The `on` lines behind a step whose code began at `start`. */
-static void attach_handlers(struct compile *c, struct block *b, uint32_t start, bool plain)
+static void cover_code(struct compile *c, uint32_t start, uint32_t end, const struct handler_rows *h)
+{
+    struct ids alone = handlers_add(c, (struct ids){0, 0}, h);
+    for (uint32_t i = start; i < end && i < c->code.n; i++) {
+        struct ids *own = &c->code.row[i].handlers;
+        *own = own->n == 0 ? alone : handlers_add(c, *own, h);
+    }
+}
+
+static bool code_can_fail(const struct compile *c, uint32_t start)
+{
+    for (uint32_t i = start; i < c->code.n; i++)
+        if (can_fail(c->code.row[i].op))
+            return true;
+    return start == c->code.n; /* the step had a problem of its own */
+}
+
+static bool ok_follows(struct compile *c, struct block b)
+{
+    for (; next_is(c, &b, "on"); b.at = c->s->src.lines.row[b.at].end)
+        for (const struct token *t = line_start(c->s, &c->s->src.lines.row[b.at]);
+             t->kind == T_WORD || t->kind == T_COMMA; t++)
+            if (token_is(t, "ok"))
+                return true;
+    return false;
+}
+
+/* The `on` lines behind a step or block whose code began at `start`. */
+static void attach_handlers(struct compile *c, struct block *b, uint32_t start)
 {
     struct handler_rows h = {.n = 0};
     if (!next_is(c, b, "on"))
         return;
     uint32_t end = c->code.n;
-    if (!plain || (end > start && !can_fail(c->code.row[end - 1].op))) {
+    if (!code_can_fail(c, start)) {
         block_take(c, b);
-        complain(c, c->t,
-                 "'on' must follow a step that can fail, with the same indentation, or come first in a program");
+        step_on(c);
         return;
     }
+    uint32_t ok = ok_follows(c, *b) ? emit_jump(c, OP_JUMP, NONE32) : NONE32;
     uint32_t over = emit_jump(c, OP_JUMP, NONE32);
     while (next_is(c, b, "on")) {
         block_take(c, b);
@@ -363,19 +460,20 @@ static void attach_handlers(struct compile *c, struct block *b, uint32_t start, 
     jump_here(c, over);
     for (uint32_t i = 0; i < h.n; i++)
         jump_here(c, h.jump[i]);
-    struct ids ids = handlers_add(c, &h);
-    for (uint32_t i = start; i < end && i < c->code.n; i++)
-        c->code.row[i].handlers = ids;
+    if (ok < c->code.n) {
+        c->code.row[ok].mode = JUMP_OK;
+        c->code.row[ok].jump = handler_code(&h, ON_OK);
+    }
+    cover_code(c, start, end, &h);
 }
 
 static void compile_lines(struct compile *c, struct block *b)
 {
     while (block_next(c, b) < b->end && !c->arena->failed) {
         uint32_t start = c->code.n;
-        bool plain = !line_is_block(c->s, &c->s->src.lines.row[b->at]);
         block_take(c, b);
         compile_step(c);
-        attach_handlers(c, b, start, plain);
+        attach_handlers(c, b, start);
     }
 }
 
@@ -391,13 +489,14 @@ void step_else(struct compile *c)
     complain(c, c->t, "'else' must follow an 'if' block, with the same indentation as the 'if'");
 }
 
-/* True: the branch ends with `stop`. */
+/* True: the branch ends with `stop`, `break` or `continue`. */
 static bool compile_branch(struct compile *c)
 {
     uint32_t condition = c->condition;
     compile_body(c);
     c->condition = condition;
-    return c->code.n > 0 && c->code.row[c->code.n - 1].op == OP_STOP;
+    const struct instr *last = c->code.n > 0 ? &c->code.row[c->code.n - 1] : &c->code.spare;
+    return last->op == OP_STOP || (last->op == OP_JUMP && last->jump == NONE32);
 }
 
 void step_if(struct compile *c)
@@ -424,36 +523,87 @@ void step_if(struct compile *c)
         c->condition = outer;
 }
 
-/* What a round sets the next one may use. */
-static void loop_variables(struct compile *c)
+void step_leave(struct compile *c)
 {
-    variables_set(c, (uint32_t)(c->line - c->s->src.lines.row), c->line->end);
+    if (c->loops == 0)
+        complain(c, c->t, "'%s' must stand inside a 'repeat' or a 'for'", c->t->text);
+    emit(c, OP_JUMP)->mode = token_is(c->t, "break") ? JUMP_BREAK : JUMP_CONTINUE;
+    c->t++;
+}
+
+/* Points each `break`, or each `continue`, that no inner loop has taken at the next instruction. False: none. */
+static bool land_jumps(struct compile *c, uint32_t start, enum jump_mode mode)
+{
+    bool found = false;
+    for (uint32_t i = start; i < c->code.n; i++) {
+        struct instr *k = &c->code.row[i];
+        if (k->op == OP_JUMP && k->mode == mode && k->jump == NONE32) {
+            k->jump = c->code.n;
+            found = true;
+        }
+    }
+    return found;
+}
+
+/* The body of a loop, and `back`, which leads to its next round at `again`. True: it has a `break`. */
+static bool compile_loop(struct compile *c, struct instr back, uint32_t again)
+{
+    const struct line *line = c->line;
+    uint32_t condition = c->condition;
+    variables_set(c, (uint32_t)(line - c->s->src.lines.row), line->end); /* what a round sets, the next may use */
+    c->loops++;
+    compile_body(c);
+    c->loops--;
+    c->line = line;
+    bool continues = land_jumps(c, again, JUMP_CONTINUE);
+    back.jump = again;
+    emit_instr(c, back);
+    bool breaks = land_jumps(c, again, JUMP_BREAK);
+    if (continues && !breaks) /* `if ...: continue` decides nothing behind the loop */
+        c->condition = condition;
+    return breaks;
+}
+
+/* Of a loop that has no count and no `break`. */
+static void note_endless(struct compile *c, struct place at, bool restless)
+{
+    struct program *p = c->program;
+    if (block_says(c, c->line, "stop"))
+        return;
+    p->repeats = p->timeless ? p->repeats : at;
+    p->timeless = true;
+    p->restless = p->restless || restless;
 }
 
 static void repeat_every(struct compile *c)
 {
     struct place at = token_place(&c->t[-2]);
-    ns every = take_duration(c, 1);
-    if (!block_says(c, c->line, "stop") && !c->program->timeless) {
-        c->program->timeless = true;
-        c->program->repeats = at;
-    }
-    uint16_t var = hidden_variable(c);
-    emit(c, OP_EVERY_INIT)->var = var;
-    uint32_t again = c->code.n;
-    loop_variables(c);
-    const struct line *line = c->line;
-    compile_body(c);
-    c->line = line;
-    struct instr *next = emit(c, OP_EVERY_NEXT);
-    next->var = var;
-    next->duration = every;
-    next->jump = again;
+    struct instr next = instr_none(OP_EVERY_NEXT);
+    next.duration = take_duration(c, 1);
+    next.var = hidden_variable(c);
+    emit(c, OP_EVERY_INIT)->var = next.var;
+    if (compile_loop(c, next, c->code.n))
+        c->code.row[c->code.n - 1].mode = EVERY_POLLS;
+    else
+        note_endless(c, at, false);
+}
+
+static void repeat_for_ever(struct compile *c)
+{
+    struct place at = token_place(&c->t[-1]);
+    struct instr back = instr_none(OP_JUMP);
+    back.mode = JUMP_AGAIN;
+    if (!compile_loop(c, back, c->code.n) && !next_is(c, c->block, "on"))
+        note_endless(c, at, true);
 }
 
 void step_repeat(struct compile *c)
 {
     c->t++;
+    if (c->t->kind == T_COLON) {
+        repeat_for_ever(c);
+        return;
+    }
     if (take_word(c, "every")) {
         repeat_every(c);
         return;
@@ -469,11 +619,7 @@ void step_repeat(struct compile *c)
     uint32_t next = emit_jump(c, OP_LOOP_NEXT, NONE32);
     if (next < c->code.n)
         c->code.row[next].var = var;
-    const struct line *line = c->line;
-    loop_variables(c);
-    compile_body(c);
-    c->line = line;
-    emit_jump(c, OP_JUMP, next);
+    compile_loop(c, instr_none(OP_JUMP), next);
     jump_here(c, next);
 }
 
@@ -495,11 +641,7 @@ void step_for(struct compile *c)
         c->code.row[next].job_var = job;
         c->code.row[next].for_var = batch;
     }
-    const struct line *line = c->line;
-    loop_variables(c);
-    compile_body(c);
-    c->line = line;
-    emit_jump(c, OP_JUMP, next);
+    compile_loop(c, instr_none(OP_JUMP), next);
     jump_here(c, next);
 }
 
@@ -530,7 +672,7 @@ static void compile_lines_of_program(struct compile *c, const struct line *line)
         block_take(c, &handlers);
         compile_on(c, &h, OP_RESUME);
     }
-    c->program->handlers = handlers_add(c, &h);
+    c->program->handlers = handlers_add(c, (struct ids){0, 0}, &h);
     c->block = NULL;
 }
 

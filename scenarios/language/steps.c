@@ -382,21 +382,6 @@ static void step_wait(struct compile *c)
     emit_instr(c, i);
 }
 
-static void step_let(struct compile *c)
-{
-    struct instr i = instr_none(OP_LET);
-    c->t++;
-    i.var = take_variable(c);
-    need_symbol(c, T_EQ);
-    c->in_let = true;
-    struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
-    c->in_let = false;
-    i.expr = e.first;
-    if (!c->bad && i.var < c->vars.n && c->vars.row[i.var].sets == 1)
-        c->vars.row[i.var].type = e.type;
-    emit_instr(c, i);
-}
-
 static void step_stop(struct compile *c)
 {
     c->t++;
@@ -416,7 +401,7 @@ static void dispatch_step(struct compile *c)
 static void dispatch_plain_step(struct compile *c)
 {
     const struct line *line = c->line;
-    dispatch_step(c);
+    take_with_time_limit(c, dispatch_step);
     if (c->line == line)
         statement_end(c);
 }

@@ -386,7 +386,8 @@ static const struct token *skip_expr(const struct token *t)
             open -= open > 0;
         else if (value)
             value = sign || token_is(t, "not");
-        else if (sign || (t->kind >= T_EQ && t->kind <= T_GE) || token_is(t, "and") || token_is(t, "or"))
+        else if (sign || is_operator(t) || (t->kind >= T_EQ && t->kind <= T_GE) || token_is(t, "and") ||
+                 token_is(t, "or"))
             value = true;
         else if (t->kind == T_DOT || t->kind == T_SLASH)
             t += t[1].kind != T_END;

@@ -461,7 +461,7 @@ TEST("a file of tables prints as a fixed point, gates inside statements too")
     static const char text[] = "fencepost 1\ncase a holds\ntable jobs   at db\n"
                                "     as queue   owner owner   done state =\"done\" or \"dead\"  token epoch\n"
                                "     row 42   state \"ready\"   epoch -1   until 0.5s # first\nnode w1\nw1:\n"
-                               "   update jobs / 42 set   state \"running\" owner  me epoch   epoch  +  1\n"
+                               "   update jobs /42 set   state \"running\" owner  me epoch   epoch  +  1\n"
                                "       where (state = \"ready\" or until<now)   as job\n"
                                "   update jobs/42 set state \"done\"\n"
                                "         where state = \"running\"\n"

@@ -126,14 +126,19 @@
       "frees the lock whoever holds it, as an operator would", "force-release leader")                                 \
     X("let", WORDS_STEPS, 1, step_let, "let NAME = EXPR",                                                              \
       "sets a variable; the values `wall`, `monotonic` and `boottime` read this node's clocks", "let t = wall")        \
-    X("repeat", WORDS_STEPS, 1, step_repeat, "repeat EXPR: | repeat every D:",                                         \
-      "runs the lines below a number of times, or at a fixed interval", "repeat 3:\n  work 1s")                        \
+    X("repeat", WORDS_STEPS, 1, step_repeat, "repeat EXPR: | repeat every D: | repeat:",                               \
+      "runs the lines below a number of times, at a fixed interval, or without end", "repeat 3:\n  work 1s")           \
+    X("break", WORDS_STEPS, 1, step_leave, "break", "leaves the nearest `repeat` or `for`",                            \
+      "repeat:\n  ping w2\n  on ok: break\n  on failure: wait 1s")                                                     \
+    X("continue", WORDS_STEPS, 1, step_leave, "continue", "begins the next round of the nearest `repeat` or `for`",    \
+      "repeat 3:\n  ping w2\n  on failure: continue\n  work 1s")                                                       \
     X("if", WORDS_STEPS, 1, step_if, "if EXPR: ... else:", "runs the lines below if the condition is true",            \
       "if x = 3:\n  stop\nelse:\n  work 1s")                                                                           \
     X("else", WORDS_STEPS, 1, step_else, "else:", "runs the lines below if the condition of the `if` is false",        \
       "if x != none:\n  work 1s\nelse:\n  stop")                                                                       \
-    X("on", WORDS_STEPS, 1, step_on, "on ERROR: STEPS, on ERROR: go on",                                               \
-      "handles an error of the step above; at the top of a program, it covers every step",                             \
+    X("on", WORDS_STEPS, 1, step_on, "on ERROR[, ERROR] | failure | ok: STEPS, on ERROR: go on",                       \
+      "handles an error of the step or block above; at the top of a program, it covers every step; `failure` is "      \
+      "any other error, and `ok` is success",                                                                          \
       "ping w2 within 1s\non timeout:\n  wait 1s")                                                                     \
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("promote", WORDS_STEPS, 0, NULL, "promote REPLICA", "makes a replica the primary", "")                           \

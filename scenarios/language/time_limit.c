@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * time_limit.c - `within D` at the end of a request. It is taken off before the step is read.
+ *
+ * A column may be called `within`, so `set a 1 within 5s` has two readings. It sets that column if the file uses the
+ * word as a name anywhere else.
+ */
+#include "scenarios/language/compile.h"
+
+enum { WITHIN_UNKNOWN, WITHIN_KEYWORD, WITHIN_COLUMN };
+
+static bool is_among(const struct token *t, const char *const *words)
+{
+    while (*words != NULL && !token_is(t, *words))
+        words++;
+    return *words != NULL;
+}
+
+/* acquire, claim and ping read their own `within`. */
+static bool is_request(const struct token *step)
+{
+    static const char *const words[] = {"read",          "write",     "delete",   "fence", "require", "release",
+                                        "force-release", "heartbeat", "complete", "fail",  "enqueue", "reap",
+                                        "requeue",       "update",    "insert",   NULL};
+    return is_among(step, words);
+}
+
+/* Behind `within D`, if that stands at t and ends a step; else NULL. */
+static const struct token *limit_end(const struct token *t)
+{
+    static const char *const before_column[] = {"set", "where", "and", "or", "not", NULL};
+    uint8_t before = t[-1].kind;
+    if (is_among(t - 1, before_column) || (before > T_COLON && before != T_CLOSE && before != T_RPAREN))
+        return NULL;
+    do {
+        for (t++; t->kind == T_LPAREN;)
+            t++;
+        if (t->kind != T_WORD && t->kind != T_NUMBER && t->kind != T_DURATION)
+            return NULL;
+        for (t++; t->kind == T_RPAREN;)
+            t++;
+    } while (is_operator(t));
+    return t->kind == T_END || t->kind == T_COLON || token_is(t, "as") ? t : NULL;
+}
+
+static bool line_names_column(const struct token *start)
+{
+    bool declares = token_is(start, "row") || token_is(start, "as");
+    for (const struct token *t = start; t->kind != T_END; t++) {
+        if (!token_is(t, "within") || t[-1].kind == T_SLASH)
+            continue;
+        bool first_of_insert = t - start >= 4 && token_is(t - 4, "insert");
+        bool no_time = (t[1].kind == T_NUMBER && !is_operator(t + 2)) || token_is(t + 1, "now") ||
+                       token_is(t + 1, "me");
+        if (declares || first_of_insert || no_time || limit_end(t) == NULL)
+            return true;
+    }
+    return false;
+}
+
+static bool file_names_column(struct compile *c)
+{
+    const struct source *src = &c->s->src;
+    if (c->within_is == WITHIN_UNKNOWN) {
+        c->within_is = WITHIN_KEYWORD;
+        for (uint32_t i = 1; i < src->lines.n; i++)
+            if (src->lines.row[i].n > 0 && line_names_column(line_start(c->s, &src->lines.row[i])))
+                c->within_is = WITHIN_COLUMN;
+    }
+    return c->within_is == WITHIN_COLUMN;
+}
+
+static const struct token *find_limit(struct compile *c, const struct token *step)
+{
+    bool among_columns = token_is(step, "update") || token_is(step, "insert");
+    for (const struct token *t = step + 1; t->kind != T_END; t++) {
+        among_columns = among_columns && !token_is(t, "where") && !token_is(t, "as");
+        if (token_is(t, "within") && limit_end(t) != NULL && !(among_columns && file_names_column(c)))
+            return t;
+    }
+    return NULL;
+}
+
+const struct token *without_time_limit(struct compile *c, const struct token *step, const struct token **limit)
+{
+    *limit = is_request(step) ? find_limit(c, step) : NULL;
+    if (*limit == NULL)
+        return step;
+    LIST(struct token) rest = {0};
+    for (const struct token *t = step;; t++) {
+        if (t == *limit)
+            t = limit_end(t);
+        *LIST_ADD(c->arena, &rest) = *t;
+        if (t->kind == T_END)
+            return c->arena->failed ? step : rest.row;
+    }
+}
+
+void take_with_time_limit(struct compile *c, word_handler take)
+{
+    const struct token *limit, *step = without_time_limit(c, c->t, &limit);
+    uint32_t start = c->code.n;
+    c->t = step;
+    take(c);
+    if (limit == NULL || c->bad)
+        return;
+    const struct token *end = c->t;
+    c->t = limit + 1;
+    ns within = take_duration(c, 1);
+    if (c->t != limit_end(limit))
+        complain_expected(c, "the end of the line");
+    c->t = end;
+    for (uint32_t i = start; i < c->code.n; i++)
+        c->code.row[i].within = within;
+}
