@@ -59,13 +59,13 @@ struct variant {
 };
 
 /* As written, in half of the inputs; else with one gate less, or one more. */
-static struct variant choose(uint64_t hash, uint32_t cases)
+static struct variant choose(uint64_t hash, const struct scenario *s)
 {
-    struct variant v = {(uint32_t)(hash % cases), 0, 0};
-    uint32_t gate = (uint32_t)(hash >> 32) % GATES;
-    if (gate_table[gate].built && (hash >> 24) % 4 == 0)
+    struct variant v = {(uint32_t)(hash % scenario_cases(s)), 0, 0};
+    uint32_t gate = (uint32_t)(hash >> 32) % (GATES + scenario_gates(s)->n);
+    if (gate_is_built(gate) && (hash >> 24) % 4 == 0)
         v.without = UINT32_C(1) << gate;
-    else if (gate_table[gate].built && (hash >> 24) % 4 == 1)
+    else if (gate_is_built(gate) && (hash >> 24) % 4 == 1)
         v.put_back = UINT32_C(1) << gate;
     return v;
 }
@@ -125,7 +125,7 @@ static void run_a_case(const struct scenario *s, const struct scenario *again, u
 {
     uint32_t cases = scenario_cases(s);
     if (cases > 0) {
-        struct variant v = choose(hash, cases);
+        struct variant v = choose(hash, s);
         must(same(run_case(s, v), run_case(again, v)));
     }
 }

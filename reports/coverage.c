@@ -32,6 +32,7 @@ bool covered_add_file(struct covered *c, const char *root, const struct outcome_
                                .bytes = text_copied(file->source, file->n),
                                .n = file->n,
                                .title = copy(scenario_title(file->scenario)),
+                               .own_gates = *scenario_gates(file->scenario),
                                .decided_by = scenario_decided_by(file->scenario)};
     return f->path != NULL && f->page != NULL && f->bytes != NULL && f->title != NULL;
 }
@@ -56,6 +57,7 @@ bool covered_add_run(struct covered *c, const struct run *r)
     if (!grow((void **)&c->run, c->n_runs, &c->runs_max, sizeof *c->run))
         return false;
     uint32_t run = c->n_runs++;
+    coverage_own_count(&c->file[c->n_files - 1], r);
     c->run[run] = (struct covered_run){c->n_files - 1, copy(r->c->name)};
     return c->run[run].name != NULL && add_situations(c, r, run) &&
            (c->situations_only || protocol_add(&c->protocol, r, run));

@@ -20,6 +20,10 @@ struct covered_run {
     char *name;    /* of the case; owned */
 };
 
+struct covered_cases {
+    uint32_t cases, failing;
+};
+
 struct covered_file {
     char *path;       /* as the command line has it; owned */
     const char *page; /* of `fencepost report`, within its folder; owned by covered.names */
@@ -27,6 +31,8 @@ struct covered_file {
     size_t n;
     char *title;        /* owned */
     int32_t decided_by; /* a gate; -1: none */
+    struct own_gates own_gates;
+    struct covered_cases on[OWN_GATES_MAX], off[OWN_GATES_MAX]; /* the cases with each of these, and without it */
     /* by line, from 1: how often the cases came to it, LINE_IS_NONE where there is nothing to come to; owned */
     uint64_t *times;
     uint32_t lines; /* the last with something */
@@ -57,6 +63,12 @@ bool covered_add_run(struct covered *c, const struct run *r);
 void covered_free(struct covered *c);
 /* What a scenario is called as a test in a tracefile: letters, digits and '_'. */
 void covered_test(struct text *t, const char *path);
+
+/* coverage_own.c: the gates that the files declare. */
+void coverage_own_count(struct covered_file *f, const struct run *r);
+void coverage_own_text(struct text *t, const struct covered *c);
+void coverage_own_html(struct text *t, const struct covered *c);
+void coverage_own_json(struct text *t, const struct covered *c);
 
 /* --- kinds of coverage ------------------------------------------------------------------------------------ */
 

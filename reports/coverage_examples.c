@@ -30,6 +30,23 @@ static void put_safeguard(struct text *t, const struct covered *c, int32_t gate)
     text_add(t, n > SHOWN ? "</details></div></section>\n" : "</div></section>\n");
 }
 
+static void put_own_safeguards(struct text *t, const struct covered *c)
+{
+    struct text links = {0};
+    for (uint32_t i = 0; i < c->n_files; i++) {
+        const struct covered_file *f = &c->file[i];
+        if (f->decided_by < GATES)
+            continue;
+        SAY(&links, "<p>{}: ", gate_name(&f->own_gates, (uint32_t)f->decided_by));
+        put_link(&links, c, f->page, f->title);
+        text_add(&links, "</p>\n");
+    }
+    SAY(t,
+        "[<section class=\"example\"><div><h3>Other safeguards</h3><p class=\"sentence\">These scenarios declare "
+        "their own.</p></div><div>\n{}</div></section>\n]",
+        links);
+}
+
 void coverage_examples(struct text *t, const struct covered *c)
 {
     coverage_begin(t, "Examples for teachers", NULL);
@@ -41,6 +58,7 @@ void coverage_examples(struct text *t, const struct covered *c)
     for (int32_t gate = 0; gate < GATES; gate++)
         if (gate_table[gate].built)
             put_safeguard(t, c, gate);
+    put_own_safeguards(t, c);
     text_add(t, "<h2 id=\"faults\">Faults</h2>\n");
     situation_matrices(t, c);
     coverage_end(t);

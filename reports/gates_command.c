@@ -129,7 +129,9 @@ static void add_table(struct text *t, const struct tabled *k)
         "  Each search tries {} schedules, then all with at most {#fault|faults} out of {} possible, within "
         "{:duration}",
         k->o->look.schedules, g->faults, g->offers, g->horizon);
-    if (g->none.what != LOOKED_NOT)
+    if (g->none.what == LOOKED_IMPOSSIBLE)
+        text_add(t, ".\n  With every safeguard off, the case cannot run");
+    else if (g->none.what != LOOKED_NOT)
         SAY(t, ".\n  With every safeguard off, [{}|[?no other rule|nothing]] breaks",
             breaks(&g->none) ? g->none.invariant : NULL, g->n_fallen > 0);
     text_add(t, ".\n");

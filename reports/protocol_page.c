@@ -181,6 +181,7 @@ void protocol_page(struct text *t, const struct covered *c)
     for (uint32_t gate = 0; gate < GATES; gate++)
         if (gate_table[gate].built)
             put_gate(t, c, gate);
+    coverage_own_html(t, c);
     put_lines(t, c);
     coverage_end(t);
 }

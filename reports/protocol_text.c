@@ -61,6 +61,7 @@ void protocol_summary(struct text *t, const struct covered *c)
         }
         add_row(t, c, i);
     }
+    coverage_own_text(t, c);
     SAY(t, "{} of {#condition|conditions} of safeguards tested one by one, in {#case|cases}\n", alone, out_of,
         c->n_runs);
 }
@@ -139,6 +140,7 @@ void protocol_json(struct text *t, const struct covered *c)
     json_runs(t, c);
     json_conjuncts(t, c);
     json_rows(t, c);
+    coverage_own_json(t, c);
     json_lines(t, c);
     text_add(t, "}\n");
 }

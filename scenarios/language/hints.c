@@ -11,6 +11,8 @@
 /* --- words ---------------------------------------------------------------------------------------- */
 
 #define FAULT "fault", "fault that may happen"
+#define NO_REPLICAS \
+    "replicas are not in this version yet; for a failover that loses writes, use 'at 5m: restore NAME to 4m'"
 
 static const struct {
     const char *what[3]; /* where the words are typed, as the message names it: "unknown WHAT 'word'" */
@@ -62,6 +64,12 @@ static const struct {
     {{FAULT}, "gc sleep freeze stall hang", "did you mean 'pause'?"},
     {{FAULT}, "kill restart reboot die stop", "did you mean 'crash'?"},
     {{FAULT}, "split isolate disconnect", "did you mean 'partition' or 'cut'?"},
+    {{FAULT}, "promote demote failover", NO_REPLICAS},
+    {{"statement"}, "replica replicas promote demote", NO_REPLICAS},
+    {{"kind of lock"}, "patroni", NO_REPLICAS},
+    {{"option of a lock", "option of a queue"}, "replica replicas", NO_REPLICAS},
+    {{"statement"}, "safeguard guard", "declare a safeguard as in 'gate NAME \"what it does\"'"},
+    {{"step", "word below 'scenario'"}, "gate", "a 'gate' line begins at the left margin"},
     {{"verb"}, "locks", "did you mean 'acquires'?"},
     {{"verb"}, "unlocks", "did you mean 'releases'?"},
 };

@@ -147,7 +147,10 @@ void statement_end(struct compile *c)
 {
     if (c->bad || c->t->kind == T_END || (c->t->line != c->line->number && complain_of_choice(c)))
         return;
-    complain_expected(c, "the end of the line");
+    if (at_word(c, "replicas") && c->t[1].kind == T_NUMBER)
+        complain(c, c->t, "'replicas' is not in this version yet");
+    else
+        complain_expected(c, "the end of the line");
 }
 
 void dispatch_word(struct compile *c, const struct dispatch *rows, uint32_t n, const char *what)

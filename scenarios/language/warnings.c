@@ -142,8 +142,27 @@ static void warn_of_idle_target(struct compile *c, uint8_t kind, struct ids stru
     }
 }
 
+/* --- a kind of token where there are no tokens ---------------------------------------------------------- */
+
+static void warn_of_token_mode(struct compile *c)
+{
+    const struct case_row *row = &c->s->cases.row[c->case_index];
+    if (row->token_mode == NONE16 || c->removed != row->removed || c->locks.n == 0)
+        return;
+    for (uint32_t i = 0; i < c->locks.n; i++)
+        if (!c->locks.row[i].tokenless)
+            return;
+    for (const struct token *t = line_token(c->s, &c->s->src.lines.row[row->line], 2); t->kind != T_END; t++)
+        if (token_is(t, "token"))
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(t),
+                      "'with token %s' is about fencing tokens, and no lock of this case gives any; remove it. The "
+                      "safeguard release-token models a random value that marks the owner",
+                      t[1].text);
+}
+
 void find_warnings(struct compile *c)
 {
+    warn_of_token_mode(c);
     for (uint32_t i = 0; i < c->tables.n; i++)
         note_unwatched_table(c, i);
     for (uint32_t i = 0; i < c->faults.n; i++)

@@ -73,6 +73,25 @@ silent
 runs "a node without a program" 0 'store s at a' 'at 1s: crash a' 'at 2s: expect not s crashes'
 complains "does not stop 's'"
 
+for mode in random per-owner; do
+    dice="case dice without monotonic-token with token $mode holds"
+    for lock in 'redis ttl 9s' 'central ttl 9s token none'; do
+        runs "$mode tokens and $lock" 0 "$dice" "lock l $lock" 'a: acquire l'
+        complains "a.fence:5:40: warning: 'with token $mode' is about fencing tokens"
+        warns_once
+    done
+    runs "one lock gives $mode tokens" 0 "$dice" 'lock l redis ttl 9s' 'lock m central ttl 9s' 'a:' '  acquire l' '  acquire m'
+    silent
+done
+
+for line in 'store s replicas 3' 'table t replicas 3' 'queue q lease 9s replicas 3' 'lock l redis ttl 9s replicas 1' \
+    'server db replicas 3' 'lock l patroni ttl 30s' 'a: promote db.2' 'a: demote db.1' 'at 5s: promote db.2' 'may demote db.1' 'promote db.2'; do
+    runs "there are no replicas: $line" 2 "$line" 'table jobs at db' 'at 1s: crash jobs'
+    complains "not in this version yet"
+done
+runs "the advice for replicas works, and their words are free as names" 0 'store replicas' 'node patroni promote' \
+    'a, patroni, promote: write replicas 1' 'at 5m: restore replicas to 4m'
+
 check "the library has no warnings" 0 run --dry "$tree/scenarios"
 silent
 runs "a renewal that is due too late" 0 'lock l redis ttl 30s renew 1m' 'a: acquire l'
