@@ -532,7 +532,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_SEED: return looking_take_number("--seed", value, 0, INT64_MAX, &o->look.seed);
     case OPT_JOBS: return take_small("--jobs", value, 1, 64, &o->look.jobs);
     case OPT_STRATEGY: return looking_take_arm(value, &o->look.arms);
-    case OPT_FIND: return looking_take_find(value, &o->look.find);
+    case OPT_FIND: return looking_take_find(value, o);
     case OPT_REACH: return looking_take_reach(value, &o->look);
     case OPT_REDISCOVER: return looking_take_rediscover(value, &o->look.rediscover);
     case OPT_FAULTS: return take_small("--faults", value, 0, EXPLORE_FAULTS_MAX, &o->look.faults);

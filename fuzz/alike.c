@@ -130,11 +130,35 @@ static bool same_expectations(const struct compiled *c, uint16_t a, uint16_t b)
     return true;
 }
 
+static bool moves_pattern(const struct renaming *swap, const struct pattern *p)
+{
+    for (uint32_t i = 0; i < p->n_fields; i++)
+        if ((p->tag[i] == TAG_NAME || p->tag[i] == TAG_TEXT) && moves(swap, (name_id)p->value[i]))
+            return true;
+    return moves(swap, p->actor) || moves(swap, p->object);
+}
+
+static bool same_rules(const struct model_plan *p, uint16_t a, uint16_t b, const struct renaming *swap)
+{
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+        const struct own_line *l = &p->own_lines[i];
+        if (twins_named(p, l->expr, a, b) || (l->when == OWN_AFTER && moves_pattern(swap, &l->after)))
+            return false;
+        for (uint32_t k = 0; k < l->facts.n; k++) {
+            const struct fact *f = &p->facts[l->facts.first + k];
+            if (f->kind == FACT_NO_LEADER ? ids_hold(p->sim, f->among, a) != ids_hold(p->sim, f->among, b)
+                                          : moves_pattern(swap, &f->pattern))
+                return false;
+        }
+    }
+    return true;
+}
+
 static bool may_swap(const struct menu *menu, uint16_t a, uint16_t b, const struct renaming *swap)
 {
     const struct compiled *c = &menu->sp->c;
-    return same_triggers(&c->sim, swap) && same_expectations(c, a, b) && same_faults(menu, swap) &&
-           same_messages(menu, swap);
+    return same_triggers(&c->sim, swap) && same_expectations(c, a, b) && same_rules(&c->model, a, b, swap) &&
+           same_faults(menu, swap) && same_messages(menu, swap);
 }
 
 /* --- groups -------------------------------------------------------------------------------------------------- */

@@ -33,8 +33,9 @@ static void say_claim(const struct player *p, char *out, size_t size)
         if (!run_counts(r, i))
             continue;
         n = said == 0 ? 0 : n;
-        n += (size_t)snprintf(out + n, n < size ? size - n : 0, "%s%s%s%s", before, invariant_table[v->invariant].name,
-                              v->node == NONE16 ? "" : " by ", v->node == NONE16 ? "" : p->sp->names.text[v->node]);
+        n += (size_t)snprintf(out + n, n < size ? size - n : 0, "%s%s%s%s", before,
+                              rule_of(&r->c->model, v->invariant)->name, v->node == NONE16 ? "" : " by ",
+                              v->node == NONE16 ? "" : p->sp->names.text[v->node]);
         before = " and ";
         said++;
     }

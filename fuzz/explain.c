@@ -55,7 +55,7 @@ static bool choose_miss(struct explanation *x, bool always)
             continue;
         found = true;
         x->index = i;
-        x->invariant = is_always ? INVARIANTS + m->expectation : NONE32;
+        x->invariant = is_always ? RULES + m->expectation : NONE32;
     }
     return found;
 }

@@ -43,7 +43,7 @@ struct replayed {
     struct change change;
     uint16_t end;       /* enum replay_end */
     bool same_trace;    /* nothing at all is different; asked of gates alone */
-    uint32_t invariant; /* SAME, OTHER: what broke first; INVARIANTS and more: an `always` line */
+    uint32_t invariant; /* SAME, OTHER: what broke first; RULES and more: an `always` line */
     ns at;              /* and when */
     const char *node;   /* and whose it was; NULL: nobody's */
 };
@@ -146,7 +146,7 @@ struct explanation {
     struct run *run;    /* played, with trace and notes */
     enum explained what;
     uint32_t index;     /* see enum explained */
-    uint32_t invariant; /* what re-runs are asked for; INVARIANTS + i: expectation i; NONE32: whatever counts */
+    uint32_t invariant; /* what re-runs are asked for; RULES + i: expectation i; NONE32: whatever counts */
     uint32_t n_links;
     struct chain_link *link; /* in the order of the trace */
     uint32_t n_faults;

@@ -189,17 +189,9 @@ static uint32_t last_write(const struct chain *k, const struct miss *m)
 {
     const struct model_plan *p = &k->x->c->model;
     for (uint32_t f = 0; f < m->n_found; f++) {
-        const struct expr_op *op = &p->exprs[m->found[f].op];
-        if (op->code != EX_REGISTER)
-            continue;
-        const struct register_plan *reg = &p->registers[op->arg];
-        for (uint32_t i = m->records < k->n ? m->records : k->n; i-- > 0;) {
-            const struct record *r = &k->records[i];
-            struct value key = field(k, r, "key");
-            if ((r->verb == V_COMMITS || r->verb == V_REMOVES) && r->actor == p->stores[reg->store].name &&
-                (key.tag == TAG_NONE ? reg->lone != 0 : (name_id)key.v == reg->name))
-                return i + 1;
-        }
+        uint32_t write = last_change(p, &m->found[f], k->records, m->records < k->n ? m->records : k->n);
+        if (write != 0 && p->exprs[m->found[f].op].code == EX_REGISTER)
+            return write;
     }
     return 0;
 }
@@ -240,6 +232,14 @@ uint32_t explain_conflict(const struct run *run, const struct violation *v)
     return v->other;
 }
 
+/* The events that gave a rule of the file the values that broke it. */
+static void add_evidence(struct chain *k, const struct violation *v)
+{
+    const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
+    for (uint32_t i = 0; i < e->n_found; i++)
+        chain_add(k, last_change(&k->x->c->model, &e->found[i], k->records, v->record), LINK_CONFLICT);
+}
+
 static void begin(struct chain *k)
 {
     const struct explanation *x = k->x;
@@ -248,6 +248,8 @@ static void begin(struct chain *k)
     if (x->what == EXPLAINED_RULE) {
         chain_add(k, x->run->violation[x->index].record, LINK_BROKE);
         chain_add(k, explain_conflict(x->run, &x->run->violation[x->index]), LINK_CONFLICT);
+        if (x->invariant >= INVARIANTS)
+            add_evidence(k, &x->run->violation[x->index]);
     } else if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION) {
         const struct miss *m = &x->run->misses[x->index];
         uint32_t at = m->near != 0 ? m->near : last_write(k, m);

@@ -146,9 +146,9 @@ static void note_break(struct replayed *out, uint32_t invariant, ns at, const ch
 /* An `always` line of a re-run is another index, if other lines read: it is known by its line. */
 static bool same_always(const struct explanation *x, const struct run *r, uint32_t expectation)
 {
-    if (x->what != EXPLAINED_ALWAYS || x->invariant < INVARIANTS)
+    if (x->what != EXPLAINED_ALWAYS || x->invariant < RULES)
         return false;
-    return x->c->expectations[x->invariant - INVARIANTS].line == r->c->expectations[expectation].line;
+    return x->c->expectations[x->invariant - RULES].line == r->c->expectations[expectation].line;
 }
 
 static void read_outcome(struct explanation *x, const struct run *r, struct replayed *out)
@@ -165,7 +165,7 @@ static void read_outcome(struct explanation *x, const struct run *r, struct repl
     for (uint32_t i = 0; i < r->n_misses; i++) {
         uint32_t expectation = r->misses[i].expectation;
         if (r->c->expectations[expectation].when == EXPECT_ALWAYS)
-            note_break(out, INVARIANTS + expectation, r->misses[i].at, NULL, same_always(x, r, expectation));
+            note_break(out, RULES + expectation, r->misses[i].at, NULL, same_always(x, r, expectation));
     }
 }
 

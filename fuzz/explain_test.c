@@ -246,7 +246,7 @@ TEST("an `always` line that was false is explained as a rule is; an expectation 
 {
     struct told_why w = why(WORLD "always: expect not ledger = 2\n", NULL);
     if (w.x != NULL) {
-        CHECK(w.x->what == EXPLAINED_ALWAYS && w.x->invariant == INVARIANTS);
+        CHECK(w.x->what == EXPLAINED_ALWAYS && w.x->invariant == RULES);
         CHECK(has_link(w.x, V_COMMITS, LINK_BROKE) && w.x->n_gates == 2);
     }
     why_free(&w);

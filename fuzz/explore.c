@@ -101,7 +101,7 @@ static bool broken(struct explorer *x, struct culprit *out, ns *at)
     uint32_t n = run_broken(x->run, &v);
     ASSERT(!(x->o->wanted & RULES_ON_REQUEST & ~(uint64_t)x->sp->c.signs)); /* or nobody would tell: run_new_brief() */
     for (uint32_t i = 0; i < n; i++) {
-        if (!(x->o->wanted >> v[i].invariant & 1))
+        if (!(x->o->wanted >> v[i].invariant & 1) || space_cut_short(x->sp, x->run, &v[i]))
             continue;
         *out = (struct culprit){v[i].invariant, v[i].node};
         *at = v[i].at;
@@ -109,7 +109,7 @@ static bool broken(struct explorer *x, struct culprit *out, ns *at)
     }
     uint32_t first;
     if (x->o->wanted & ALWAYS_WANTED && x->sp->c.n_expectations > 0 && run_missed(x->run, &first) > 0) {
-        *out = (struct culprit){INVARIANTS + first, NONE16};
+        *out = (struct culprit){RULES + first, NONE16};
         *at = sim_now(x->run->sim);
         return true;
     }
@@ -119,7 +119,7 @@ static bool broken(struct explorer *x, struct culprit *out, ns *at)
 static void note_broken(struct explorer *x, struct culprit c, ns at)
 {
     struct explored *out = x->out;
-    out->broke |= c.invariant < INVARIANTS ? UINT64_C(1) << c.invariant : ALWAYS_WANTED;
+    out->broke |= c.invariant < RULES ? UINT64_C(1) << c.invariant : ALWAYS_WANTED;
     if (out->found)
         return;
     out->found = true;

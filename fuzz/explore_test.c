@@ -448,7 +448,7 @@ TEST("`always` lines are judged, and what breaks them is found")
     struct explored x = run_explore(2);
     CHECK_EQ(x.end, EXPLORE_FOUND);
     CHECK_EQ(x.bound, 0);
-    CHECK_EQ(x.culprit.invariant, INVARIANTS + 2);
+    CHECK_EQ(x.culprit.invariant, RULES + 2);
     struct explore_options o = {
         .faults = 2, .wanted = player_verdict(space) & ~ALWAYS_WANTED, .memory = MEMORY, .go_on = true};
     explore(space, &o, &x);

@@ -140,10 +140,9 @@ void found_free(struct found_lines *f)
 
 const char *culprit_name(const struct space *sp, struct culprit c)
 {
-    (void)sp;
-    return is_reached(c)              ? situation_name(c.invariant - REACHED)
-           : c.invariant < INVARIANTS ? invariant_table[c.invariant].name
-                                      : "always";
+    return is_reached(c)         ? situation_name(c.invariant - REACHED)
+           : c.invariant < RULES ? rule_of(&sp->c.model, c.invariant)->name
+                                 : "always";
 }
 
 /* "violates no-stale-write by w1"; a broken sign is named as one. What breaks besides is named too: the file's case
@@ -152,21 +151,21 @@ static size_t say_claim(const struct run *r, const struct space *sp, struct culp
 {
     size_t n = 0;
     const char *before = "violates";
-    if (c.invariant >= INVARIANTS && !is_reached(c))
+    if (c.invariant >= RULES && !is_reached(c))
         return (size_t)snprintf(out, size, "holds");
     if (!is_reached(c)) {
-        n += (size_t)snprintf(out, size, "violates %s", invariant_table[c.invariant].name);
+        n += (size_t)snprintf(out, size, "violates %s", rule_of(&sp->c.model, c.invariant)->name);
         before = " and";
     }
     if (c.node != NONE16)
         n += (size_t)snprintf(out + n, size - n, " by %s", sp->c.sim.names->text[c.node]);
     for (uint32_t i = 0; i < r->n_violations; i++) {
         uint32_t k = r->violation[i].invariant;
-        bool sign = invariant_table[k].kind == INV_SIGN && !(sp->whole->signs >> k & 1);
+        bool sign = rule_of(&sp->c.model, k)->kind == INV_SIGN && !(sp->whole->signs >> k & 1);
         bool comes = until == 0 || r->violation[i].at <= until;
         if (k == c.invariant || sign || !comes)
             continue;
-        n += (size_t)snprintf(out + n, size - n, "%s %s", before, invariant_table[k].name);
+        n += (size_t)snprintf(out + n, size - n, "%s %s", before, rule_of(&sp->c.model, k)->name);
         before = " and";
     }
     return n > 0 ? n : (size_t)snprintf(out, size, "holds");
@@ -202,7 +201,7 @@ static bool check_file(const char *text, size_t length, struct space *sp, struct
     bool says_so = r != NULL && (r->as_expected || r->n_misses > 0); /* no case line can predict a false `always` */
     if (is_reached(c))
         good = says_so && reaches(r, c.invariant - REACHED, no_memory);
-    else if (c.invariant < INVARIANTS)
+    else if (c.invariant < RULES)
         good = says_so && found_in_run(r, sp, c);
     else
         good = r != NULL && r->n_misses > 0;
@@ -228,7 +227,7 @@ static uint32_t list_idle(const struct player *p, const struct found_file *f, ui
 struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
                                 const struct schedule *schedule, struct culprit culprit, const struct found_file *f)
 {
-    char claim[64 + INVARIANTS * 32 + NAME_ROOM];
+    char claim[64 + RULES * NAME_ROOM + NAME_ROOM];
     struct found_lines lines;
     if (!lines_until(p, schedule, true, &lines)) {
         found_free(&lines);

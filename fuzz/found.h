@@ -22,7 +22,7 @@ struct found_lines {
 bool found_lines(struct player *p, const struct schedule *s, struct found_lines *out);
 void found_free(struct found_lines *f);
 
-/* "no-stale-write", "always", or a situation. Lasts. */
+/* "no-stale-write", "always", or a situation. It lasts as long as the scenario. */
 const char *culprit_name(const struct space *sp, struct culprit c);
 
 struct found_file {

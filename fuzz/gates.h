@@ -71,7 +71,7 @@ struct gates {
     struct own_gates own;
     struct looked_at none; /* all of them away */
     uint32_t n_fallen;     /* what breaks with every gate in place, and is not looked for: see standing.h */
-    uint32_t fallen[INVARIANTS + 1];
+    uint32_t fallen[RULES + 1];
     uint32_t offers;
     uint32_t faults; /* of a schedule at most: of the options, or of the file's `at most` */
     ns horizon;

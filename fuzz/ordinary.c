@@ -27,8 +27,8 @@ static const struct {
 static uint64_t harms(void)
 {
     uint64_t bits = ALWAYS_WANTED;
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        bits |= (uint64_t)(invariant_table[i].kind == INV_HARM) << i;
+    for (uint32_t i = 0; i < RULES; i++)
+        bits |= (uint64_t)(i >= INVARIANTS || invariant_table[i].kind == INV_HARM) << i;
     return bits;
 }
 

@@ -213,7 +213,7 @@ static void after_event(void *context, struct sim *s)
 uint64_t player_verdict(const struct space *sp)
 {
     uint64_t wanted = ALWAYS_WANTED;
-    for (uint32_t i = 0; i < INVARIANTS; i++)
+    for (uint32_t i = 0; i < n_rules(&sp->c.model); i++)
         if (rule_of(&sp->c.model, i)->kind != INV_SIGN || sp->c.signs >> i & 1)
             wanted |= UINT64_C(1) << i;
     return wanted;
@@ -237,11 +237,12 @@ static bool judge_broken(struct player *p)
     for (uint32_t i = 0; i < r->n_violations; i++) {
         p->culprit = (struct culprit){r->violation[i].invariant, r->violation[i].node};
         p->found_at = r->violation[i].at;
-        if (p->wanted >> r->violation[i].invariant & 1 && is_news(p, p->culprit))
+        if (p->wanted >> r->violation[i].invariant & 1 && is_news(p, p->culprit) &&
+            !space_cut_short(p->sp, r, &r->violation[i]))
             return true;
     }
     for (uint32_t i = 0; p->wanted & ALWAYS_WANTED && i < r->n_misses; i++) {
-        p->culprit = (struct culprit){INVARIANTS + r->misses[i].expectation, NONE16};
+        p->culprit = (struct culprit){RULES + r->misses[i].expectation, NONE16};
         p->found_at = r->misses[i].at;
         if (is_news(p, p->culprit))
             return true;

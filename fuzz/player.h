@@ -37,7 +37,7 @@ uint64_t schedule_hash(const struct schedule *s);
 /* An invariant and whose message, grant ... broke it; or an `always` line; or a situation, which is found where it is
  * reached. */
 struct culprit {
-    uint32_t invariant; /* enum invariant; INVARIANTS + i: expectation i of the space's case; REACHED + i: cell i */
+    uint32_t invariant; /* enum invariant; RULES + i: expectation i of the space's case; REACHED + i: cell i */
     name_id node;
 };
 static inline bool same_culprit(struct culprit a, struct culprit b)

@@ -131,6 +131,8 @@ static uint32_t last_line(const struct compiled *c)
         last = c->sim.faults[i].line > last ? c->sim.faults[i].line : last;
     for (uint32_t i = 0; i < c->n_expectations; i++)
         last = c->expectations[i].line > last ? c->expectations[i].line : last;
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++)
+        last = c->model.own_lines[i].line > last ? c->model.own_lines[i].line : last;
     for (uint32_t i = 0; i < c->n_asks; i++)
         last = c->asks[i].line > last ? c->asks[i].line : last;
     return last;
@@ -146,6 +148,10 @@ static void count_expectations(struct counting *k)
         bool waits = e->when == EXPECT_AFTER;
         could_come(k, e->line);
         came(k, e->line, waits ? sim_trigger_fired(k->r->sim, e->trigger, NULL) : whole);
+    }
+    for (uint32_t i = 0; i < c->model.n_own_lines; i++) {
+        could_come(k, c->model.own_lines[i].line);
+        came(k, c->model.own_lines[i].line, whole);
     }
     for (uint32_t i = 0; i < c->n_asks; i++) {
         could_come(k, c->asks[i].line);

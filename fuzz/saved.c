@@ -70,6 +70,7 @@ uint64_t saved_rules_key(uint64_t wanted)
 {
     uint64_t key = wanted & ALWAYS_WANTED;
     bool all_rules = key != 0; /* a search for all rules stays the same search when a rule is added */
+    key ^= (wanted & ~ALWAYS_WANTED) >> INVARIANTS << 32; /* the file's own rules, by their place in the file */
     for (uint32_t i = 0; i < INVARIANTS; i++) {
         if (!(wanted >> i & 1))
             continue;
@@ -107,22 +108,22 @@ uint64_t saved_situations_key(uint64_t key, const struct situation_set *set)
 void saved_write_culprit(struct lines *l, const struct space *sp, struct culprit c)
 {
     lines_word(l, culprit_name(sp, c));
-    if (c.invariant >= INVARIANTS && !is_reached(c))
-        lines_u64(l, c.invariant - INVARIANTS);
+    if (c.invariant >= RULES && !is_reached(c))
+        lines_u64(l, c.invariant - RULES);
     lines_word(l, c.node == NONE16 ? "-" : sp->names.text[c.node]);
 }
 
 static uint32_t always_line(struct reading *r, const struct space *sp, uint32_t index)
 {
     r->bad |= index >= sp->c.n_expectations;
-    return INVARIANTS + index;
+    return RULES + index;
 }
 
-static uint32_t rule_or_situation(struct reading *r, const char *name)
+static uint32_t rule_or_situation(struct reading *r, const struct space *sp, const char *name)
 {
-    for (uint32_t i = 0; i < INVARIANTS; i++)
-        if (strcmp(invariant_table[i].name, name) == 0)
-            return i;
+    uint32_t rule = rule_named(&sp->c.model, name);
+    if (rule != NONE32)
+        return rule;
     uint32_t cell = situation_find(name);
     r->bad |= cell == NONE32;
     return REACHED + cell;
@@ -149,7 +150,7 @@ struct culprit saved_read_culprit(struct reading *r, const struct space *sp)
         size_t n;
         const char *word = reading_word(r, &n);
         memcpy(name, word, n < sizeof name ? n : 0);
-        c.invariant = rule_or_situation(r, name);
+        c.invariant = rule_or_situation(r, sp, name);
     }
     c.node = read_node(r, sp);
     return c;
@@ -175,7 +176,7 @@ struct culprit saved_read_numbered_culprit(struct reading *r, const struct space
     uint32_t node = (uint32_t)reading_u64(r, NONE16);
     struct culprit c = {.node = NONE16};
     if (rule < LENGTH(old_rules)) {
-        c.invariant = rule_or_situation(r, old_rules[rule]);
+        c.invariant = rule_or_situation(r, sp, old_rules[rule]);
     } else if (rule < OLD_REACHED) {
         c.invariant = always_line(r, sp, rule - LENGTH(old_rules));
     } else {
@@ -183,7 +184,7 @@ struct culprit saved_read_numbered_culprit(struct reading *r, const struct space
         uint32_t cell = rule - OLD_REACHED;
         (void)snprintf(name, sizeof name, "%s:%s", old_kinds[cell / LENGTH(old_phases)],
                        old_phases[cell % LENGTH(old_phases)]);
-        c.invariant = rule_or_situation(r, name);
+        c.invariant = rule_or_situation(r, sp, name);
     }
     if (node != NONE16) {
         const char *name = old_name(sp, node);

@@ -275,7 +275,7 @@ INVARIANT_TABLE(X)
 
 __attribute__((noinline)) static void broke_always(void)
 {
-    fprintf(stderr, "an `always` line\n");
+    fprintf(stderr, "a rule of the file, or an `always` line\n");
     abort();
 }
 

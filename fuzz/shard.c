@@ -258,10 +258,10 @@ bool shard_put_finding(struct shard *r, struct shard_finding *f)
 static char *invariant_of(const struct space *sp, struct culprit c)
 {
     char name[96];
-    if (c.invariant < INVARIANTS)
+    if (c.invariant < RULES)
         return copy_text(culprit_name(sp, c));
     (void)snprintf(name, sizeof name, "%s:%u", culprit_name(sp, c),
-                   (unsigned)sp->c.expectations[c.invariant - INVARIANTS].line);
+                   (unsigned)sp->c.expectations[c.invariant - RULES].line);
     return copy_text(name);
 }
 

@@ -354,7 +354,7 @@ bool shrink(struct player *p, const struct schedule *schedule, struct culprit cu
     if (z == NULL)
         return false;
     *z = (struct shrinker){.p = p, .sp = p->sp, .o = o, .out = out, .until = o->replays, .steps_until = UINT64_MAX};
-    p->wanted = culprit.invariant < INVARIANTS ? UINT64_C(1) << culprit.invariant : ALWAYS_WANTED;
+    p->wanted = culprit.invariant < RULES ? UINT64_C(1) << culprit.invariant : ALWAYS_WANTED;
     if (is_reached(culprit)) {
         p->reach = (struct situation_set){{0}};
         situation_add(&p->reach, culprit.invariant - REACHED);

@@ -66,7 +66,7 @@ static struct shrunk shrinks(const struct schedule *s, struct culprit c)
 static bool breaks(const struct schedule *s, uint32_t invariant)
 {
     uint64_t wanted = player->wanted;
-    player->wanted = invariant < INVARIANTS ? UINT64_C(1) << invariant : ALWAYS_WANTED;
+    player->wanted = invariant < RULES ? UINT64_C(1) << invariant : ALWAYS_WANTED;
     struct schedule copy = *s;
     CHECK(player_play(player, &copy));
     player->wanted = wanted;
@@ -130,8 +130,8 @@ static void check_one_less(const struct shrunk *z)
 static void check_minimum(const struct shrunk *z)
 {
     struct explore_options o = {.faults = z->schedule.n,
-                                .wanted = z->culprit.invariant < INVARIANTS ? UINT64_C(1) << z->culprit.invariant
-                                                                            : ALWAYS_WANTED,
+                                .wanted = z->culprit.invariant < RULES ? UINT64_C(1) << z->culprit.invariant
+                                                                       : ALWAYS_WANTED,
                                 .memory = MEMORY};
     struct explored x;
     explore(space, &o, &x);

@@ -170,6 +170,11 @@ static void set_horizon(struct build *b)
     ns longest = b->stop[b->n_stops - 1];
     ns horizon = 2 * sp->calm_end + 4 * (longest < NS_MAX / 16 ? longest : NS_MAX / 16);
     uint64_t steps = 64 * sp->calm_steps + 4096;
+    ns wait = 0; /* the file's rules need this much more time, and the events in it */
+    for (uint32_t i = 0; i < sp->c.model.n_own_lines; i++)
+        wait = sp->c.model.own_lines[i].within > wait ? sp->c.model.own_lines[i].within : wait;
+    steps *= 1 + (uint64_t)(wait / (horizon + NS_PER_S));
+    horizon += wait;
     sp->file_horizon = sp->c.sim.horizon;
     sp->horizon = horizon < sp->c.sim.horizon ? round_up(horizon) : sp->c.sim.horizon;
     sp->c.sim.horizon = sp->horizon;

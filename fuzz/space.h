@@ -96,4 +96,11 @@ uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan
 /* Keeps a list of processes, or of sides. n 0: there is no room for it. */
 struct ids space_ids(struct space *sp, const uint16_t *list, uint32_t n);
 
+/* Whether an `at end` rule broke only because the search stopped the run before its end. */
+static inline bool space_cut_short(const struct space *sp, const struct run *r, const struct violation *v)
+{
+    return v->invariant >= INVARIANTS && v->at == sp->horizon && sp->horizon < sp->file_horizon &&
+           r->end == END_HORIZON;
+}
+
 #endif

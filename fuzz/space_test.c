@@ -634,7 +634,7 @@ TEST("of what a file expects, `always` lines alone are judged")
     CHECK_EQ(s.space->c.n_expectations, 1);
     CHECK(player_play(s.player, NULL));
     CHECK(s.player->found);
-    CHECK_EQ(s.player->culprit.invariant, INVARIANTS);
+    CHECK_EQ(s.player->culprit.invariant, RULES);
     s.player->wanted &= ~ALWAYS_WANTED;
     CHECK(player_play(s.player, NULL));
     CHECK(!s.player->found);

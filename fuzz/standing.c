@@ -10,11 +10,14 @@
 #include "fuzz/explore.h"
 #include "fuzz/search.h"
 
-static uint32_t place_of(struct culprit c) { return c.invariant < INVARIANTS ? c.invariant : INVARIANTS; }
+static uint32_t place_of(struct culprit c) { return c.invariant < RULES ? c.invariant : RULES; }
 
-static uint64_t bit_of(uint32_t fallen) { return fallen < INVARIANTS ? UINT64_C(1) << fallen : ALWAYS_WANTED; }
+static uint64_t bit_of(uint32_t fallen) { return fallen < RULES ? UINT64_C(1) << fallen : ALWAYS_WANTED; }
 
-const char *standing_name(uint32_t fallen) { return fallen < INVARIANTS ? invariant_table[fallen].name : "always"; }
+const char *standing_name(const struct scenario *s, uint32_t fallen)
+{
+    return fallen < RULES ? scenario_rule_name(s, fallen) : "always";
+}
 
 static void fall(struct standing *st, uint32_t what)
 {
@@ -65,7 +68,7 @@ static bool exhaust_all(struct standing *st, const struct standing_options *o)
         explore(st->sp, &eo, x);
         again = x->found;
         st->complete = x->end == EXPLORE_COMPLETE;
-        for (uint32_t i = 0; i <= INVARIANTS; i++)
+        for (uint32_t i = 0; i <= RULES; i++)
             if (x->broke & bit_of(i))
                 fall(st, i);
         if (x->end == EXPLORE_NO_MEMORY) {

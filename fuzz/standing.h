@@ -25,12 +25,12 @@ struct standing_options {
 };
 
 struct standing {
-    struct space *sp;      /* every gate in place; the caller's. NULL: nothing was looked for, nothing falls */
-    struct player *player; /* of it */
-    uint64_t gone;         /* what fell: bits, see player.h */
-    uint32_t n;            /* the same, in the order in which it was found: enum invariant; */
-    uint32_t fallen[INVARIANTS + 1]; /* INVARIANTS: what `always` says */
-    bool complete;                   /* the exhaustive search was */
+    struct space *sp;           /* every gate in place; the caller's. NULL: nothing was looked for, nothing falls */
+    struct player *player;      /* of it */
+    uint64_t gone;              /* what fell: bits, see player.h */
+    uint32_t n;                 /* the same, in the order in which it was found: enum invariant; */
+    uint32_t fallen[RULES + 1]; /* RULES: what `always` says */
+    bool complete;              /* the exhaustive search was */
 };
 
 /* What is looked for in a space of that case. */
@@ -46,6 +46,6 @@ bool standing_look(struct space *sp, const struct standing_options *o, struct st
 bool standing_falls(struct standing *st, const struct space *found_in, const struct schedule *s, struct culprit c);
 void standing_free(struct standing *st);
 
-const char *standing_name(uint32_t fallen);
+const char *standing_name(const struct scenario *s, uint32_t fallen);
 
 #endif

@@ -70,8 +70,8 @@ TEST("an `always` line falls as an invariant does")
     struct searched s = searched(two_texts(mailer, always), "safe");
     struct standing st;
     CHECK(standing_look(s.space, &few, &st));
-    CHECK(fell(&st, INVARIANTS) && !(standing_wanted(&st, s.space) & ALWAYS_WANTED));
-    CHECK_STR(standing_name(INVARIANTS), "always");
+    CHECK(fell(&st, RULES) && !(standing_wanted(&st, s.space) & ALWAYS_WANTED));
+    CHECK_STR(standing_name(NULL, RULES), "always");
     standing_free(&st);
     searched_free(&s);
 }

@@ -196,6 +196,7 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
                                         op->imm >> 8 ? (uint16_t)((op->imm >> 8) - 1) : NONE16),
                               TAG_BOOL};
         return true;
+    case EX_FACT: *out = (struct value){own_fact(m->s, op->arg), TAG_BOOL}; return true;
     case EX_HOLDS: *out = (struct value){query_holds(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL}; return true;
     case EX_BELIEVES: *out = (struct value){query_believes(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL}; return true;
     default: return false;

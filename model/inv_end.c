@@ -34,14 +34,18 @@ uint32_t invariants_undecided(const struct judge *j, struct undecided *out, uint
     return n;
 }
 
-void query_end(struct sim *s, bool idle) { invariants_end(&scratch_of(s)->judge, sim_now(s), idle); }
+void query_end(struct sim *s, bool idle)
+{
+    invariants_end(&scratch_of(s)->judge, sim_now(s), idle);
+    own_rules_end(s);
+}
 
 uint32_t query_broken_with(struct sim *s, uint32_t invariant)
 {
-    return scratch_of(s)->judge.m.state->together[invariant];
+    return invariant < INVARIANTS ? scratch_of(s)->judge.m.state->together[invariant] : 0;
 }
 
 uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most)
 {
-    return invariants_undecided(&scratch_of(s)->judge, out, most);
+    return own_rules_undecided(s, out, invariants_undecided(&scratch_of(s)->judge, out, most), most);
 }

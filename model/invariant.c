@@ -223,8 +223,17 @@ static void note_together(struct invariant_state *state, enum invariant i, ns at
     state->broke_by = node;
     state->broke |= UINT32_C(1) << i;
     for (uint32_t k = 0; k < state->n_violations && !state->over; k++)
-        if (state->violations[k].at == at && state->violations[k].node == node)
+        if (state->violations[k].at == at && state->violations[k].node == node &&
+            state->violations[k].invariant < INVARIANTS)
             state->together[state->violations[k].invariant] |= state->broke;
+}
+
+void violation_add(struct judge *j, struct violation v)
+{
+    struct invariant_state *state = j->m.state;
+    ASSERT(state->n_violations < RULES);
+    state->broken |= UINT64_C(1) << v.invariant;
+    state->violations[state->n_violations++] = v;
 }
 
 void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
@@ -232,18 +241,10 @@ void violated(struct judge *j, enum invariant i, const struct record *r, uint32_
 {
     struct invariant_state *state = j->m.state;
     note_together(state, i, r->at, node);
-    if (state->broken >> i & 1)
+    if ((state->broken | j->p->hidden_rules) >> i & 1)
         return;
     state->together[i] = state->broke;
-    state->broken |= UINT64_C(1) << i;
-    ASSERT(state->n_violations < INVARIANTS);
-    struct violation *v = &state->violations[state->n_violations++];
-    v->at = r->at;
-    v->invariant = i;
-    v->record = number;
-    v->other = other;
-    v->node = node;
-    v->resource = resource;
+    violation_add(j, (struct violation){r->at, i, number, other, node, resource});
 }
 
 void violated_at_end(struct judge *j, enum invariant i, ns now, uint32_t one, uint32_t another, name_id node,

@@ -11,6 +11,7 @@
 #ifndef FENCEPOST_MODEL_INVARIANT_H
 #define FENCEPOST_MODEL_INVARIANT_H
 
+#include "model/own_rule.h"
 #include "model/plan.h"
 #include "model/query.h"
 
@@ -36,10 +37,10 @@ struct invariant_state {
     ns broke_at;     /* the latest breach of any rule, also a repeated one: when, by whom, and of which rules */
     uint32_t broke_by, broke;
     uint32_t together[INVARIANTS + INVARIANTS % 2]; /* by rule: the rules that broke with its violation, a bit each */
-    struct violation violations[INVARIANTS];
+    struct violation violations[RULES];
 };
 _Static_assert(sizeof(struct invariant_state) ==
-                   64 + 4 * (INVARIANTS + INVARIANTS % 2) + INVARIANTS * sizeof(struct violation),
+                   64 + 4 * (INVARIANTS + INVARIANTS % 2) + RULES * sizeof(struct violation),
                "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */
@@ -159,7 +160,7 @@ struct listener { /* in the list of one verb */
     hear_fn hear;
     const struct listener *next;
 };
-enum { LISTENERS_MAX = 192 };
+enum { LISTENERS_MAX = 192 + VERBS };
 
 struct judge { /* what an invariant function gets */
     struct sim *s;
@@ -169,12 +170,17 @@ struct judge { /* what an invariant function gets */
     /* From here on: filled by invariants_prepare(), with the rules that apply to the plan. */
     void *own[INVARIANTS]; /* where the memory of each rule begins */
     ns longest_stated;
-    const struct rule *digested[INVARIANTS + 1]; /* ends with NULL */
+    const struct rule *digested[INVARIANTS + 2]; /* ends with NULL */
     uint32_t n_ending;
     uint8_t ending[INVARIANTS]; /* the rules that judge the end of a run */
     hear_fn entry[VERBS];       /* a shortcut: the verb's only listener, or else invariants_on_record() */
     const struct listener *first[VERBS];
     struct listener listeners[LISTENERS_MAX];
+    /* For own_rule.c. */
+    struct own_memory *own_memory;
+    uint32_t facts_seen; /* by the line that is being evaluated */
+    breach_fn report;
+    void *report_context;
 };
 
 /* How many places hold the data that locks protect: registers, and the cells of tables without `as`. */
@@ -195,6 +201,7 @@ void invariants_digest(const struct judge *j, const struct renaming *as, struct 
 void invariants_end(struct judge *j, ns now, bool idle);
 uint32_t invariants_undecided(const struct judge *j, struct undecided *out, uint32_t most);
 
+void violation_add(struct judge *j, struct violation v);
 /* Notes that an invariant broke at this record, once a run. */
 void violated(struct judge *j, enum invariant i, const struct record *r, uint32_t number, uint32_t other, name_id node,
               name_id resource);

@@ -254,6 +254,7 @@ enum expr_code {
     EX_MUL,
     EX_DIV,
     EX_UNIQUE, /* a number that no other reading gives */
+    EX_FACT,   /* only in rules; arg = fact: see own_rule.h */
     EX_END
 };
 
@@ -405,9 +406,15 @@ struct model_plan {
     uint32_t n_exprs;
     const struct handler *handlers;
     uint32_t n_handlers;
-    uint32_t n_vars;  /* of all clients together */
-    uint32_t calls;   /* capacity: calls under way; `limit calls` */
-    uint32_t effects; /* capacity: distinct effects; `limit effects`, default 32 */
+    uint32_t n_vars;                   /* of all clients together */
+    uint32_t calls;                    /* capacity: calls under way; `limit calls` */
+    uint32_t effects;                  /* capacity: distinct effects; `limit effects`, default 32 */
+    uint32_t n_own_rules, n_own_lines; /* see own_rule.h */
+    const struct invariant_word *own_rules;
+    const struct own_line *own_lines;
+    const struct fact *facts;
+    uint32_t hidden_rules; /* built-in rules whose names the file has taken */
+    name_id own_rule_name[OWN_RULES_MAX];
     name_id error_name[ERRORS];
     name_id what_ask, what_grant, what_turn, what_queued, what_refusal, what_renew, what_extended, what_release,
         what_freed, what_read, what_value, what_write, what_written, what_delete, what_fence, what_ping, what_pong,
@@ -417,11 +424,14 @@ struct model_plan {
     name_id why_failed, why_expired, why_operator, why_enqueued; /* of V_RETURNS: "failed", "expired" ... */
 };
 
+static inline uint32_t n_rules(const struct model_plan *p) { return INVARIANTS + p->n_own_rules; }
+uint32_t rule_named(const struct model_plan *p, const char *name); /* NONE32: there is none */
+
 /* The name, kind and meaning of a rule that runs of this plan can break. */
 static inline const struct invariant_word *rule_of(const struct model_plan *p, uint32_t rule)
 {
-    ASSERT(p != NULL && rule < INVARIANTS);
-    return &invariant_table[rule];
+    ASSERT(p != NULL && rule < n_rules(p));
+    return rule < INVARIANTS ? &invariant_table[rule] : &p->own_rules[rule - INVARIANTS];
 }
 
 static inline bool gate_on(const struct model_plan *p, enum gate g) { return !(p->removed >> g & 1); }
@@ -507,6 +517,7 @@ enum model_failure {
     FAIL_EFFECTS,      /* capacity `effects` */
     FAIL_UNTIL,        /* the end of a row's lease is too far away to count with */
     FAIL_BACKUP,
+    FAIL_RULE,
     FAIL_DIVISION,
     FAIL_SPIN,
 };

@@ -12,6 +12,14 @@ const struct rule rule_not_built = {.says = SAYS({ANY_VERB, ANY_VERB, "{did} at 
 const struct rule *const rule_table[INVARIANTS] = {INVARIANT_TABLE(X)};
 #undef X
 
+uint32_t rule_named(const struct model_plan *p, const char *name)
+{
+    for (uint32_t i = n_rules(p); i-- > 0;)
+        if (strcmp(rule_of(p, i)->name, name) == 0)
+            return i;
+    return NONE32;
+}
+
 /* When one event breaks several rules, the first to hear it heads the verdict. The others follow in table order. */
 static const uint8_t heard_first[] = {INV_OWNER_COMPLETES, INV_FINAL_STAYS_FINAL,   INV_TOKEN_ORDER,
                                       INV_SINGLE_GRANT,    INV_SINGLE_CLAIM,        INV_NO_EARLY_REGRANT,
@@ -71,6 +79,9 @@ static void list_listeners(struct judge *j, uint32_t parts)
     const struct rule *rows[INVARIANTS + MEMORIES];
     bool named[VERBS] = {0};
     uint32_t n = rows_in_order(j->p, rows), used = 0;
+    for (uint32_t verb = 0; verb < VERBS && j->p->n_own_lines > 0; verb++)
+        if (own_rules_hear(j->p, verb))
+            listen_first(j, used++, verb, own_rules_on_record);
     for (uint32_t i = n; i-- > 0;) {
         for (const struct hearing *h = rows[i]->hears; h != NULL && h->hear != NULL; h++) {
             named[h->verb] = true;
@@ -94,7 +105,7 @@ static uint32_t own_bytes(const struct rule *rule, const struct model_plan *p)
 
 uint32_t invariants_own_bytes(const struct model_plan *p)
 {
-    uint32_t bytes = 0;
+    uint32_t bytes = own_rules_bytes(p);
     for (uint32_t i = 0; i < INVARIANTS; i++)
         bytes += own_bytes(rule_table[i], p);
     return bytes;
@@ -118,4 +129,8 @@ void invariants_prepare(struct judge *j)
         if (j->p->stated[i] > j->longest_stated)
             j->longest_stated = j->p->stated[i];
     }
+    static const struct rule own_rules = {.digest = own_rules_digest};
+    j->own_memory = (void *)(j->m.own + offset);
+    if (j->p->n_own_lines > 0)
+        j->digested[digested] = &own_rules;
 }

@@ -174,6 +174,9 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_BACKUP: return "this restore comes before its backup is taken; write an earlier time after `to`";
     case FAIL_DIVISION: return "division by zero";
     case FAIL_SPIN: return "this loop repeats without letting time pass; add a step such as 'wait 1s' to every round";
+    case FAIL_RULE:
+        return "this rule is false before anything has happened (a value is none until it is written); allow for that, "
+               "or use `always within` or `after`";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";
     }

@@ -147,7 +147,8 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind"))                                                     \
     /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
     X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
-      F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))
+      F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))                                                                 \
+    X(V_BREAKS, "breaks", "a rule of the file breaks; the actor is the first one that its line names", VERB_NOTE, )
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
@@ -337,7 +338,10 @@ enum invariant {
         INVARIANTS
 };
 
-_Static_assert(INVARIANTS < 32, "a set of rules fits into 32 bits");
+/* A file's own rules follow the built-in ones: see own_rule.h. */
+#define OWN_RULES_MAX 8
+#define RULES (INVARIANTS + OWN_RULES_MAX)
+_Static_assert(RULES <= 32, "a set of rules fits into 32 bits");
 
 /* A search judges these warnings only if it is asked to. Two need notes that nothing else hears. All that come after
  * `progress` are newer than version 1 of the language, and their memory would change what an old search counts. */

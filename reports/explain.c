@@ -94,9 +94,9 @@ struct text *telling_sentence(struct telling *k, enum told_part part, const stru
 
 static struct text rule_name(const struct explanation *x, uint32_t invariant)
 {
-    if (invariant < INVARIANTS)
+    if (invariant < RULES)
         return PHRASE("{}", rule_of(&x->c->model, invariant)->name);
-    return PHRASE("the `always` of line {}", x->c->expectations[invariant - INVARIANTS].line);
+    return PHRASE("the `always` of line {}", x->c->expectations[invariant - RULES].line);
 }
 
 struct text told_outcome(const struct explanation *x, const struct replayed *r)

@@ -29,12 +29,12 @@ static const char *const window_word[] = {"length", "amount", "rate", "time", "m
 
 static void key_invariant(struct text *t, const struct explanation *x, uint32_t invariant)
 {
-    if (invariant < INVARIANTS)
+    if (invariant < RULES)
         JSON_FIELDS(t, "invariant", rule_of(&x->c->model, invariant)->name);
     else if (invariant == NONE32)
         JSON_FIELDS(t, "invariant", JSON_NULL);
     else
-        JSON_FIELDS(t, "invariant", PHRASE("always {}", x->c->expectations[invariant - INVARIANTS].line));
+        JSON_FIELDS(t, "invariant", PHRASE("always {}", x->c->expectations[invariant - RULES].line));
 }
 
 static void add_chain(struct text *t, const struct explanation *x)

@@ -22,6 +22,34 @@ static const struct record *record_of(const struct telling *k, uint32_t record)
 
 static struct text *add(struct telling *k) { return telling_sentence(k, TOLD_RULE, NULL); }
 
+/* Where a value that a rule of the file read came from. r: the last event that changed it, or NULL. */
+static void tell_source(struct telling *k, const struct found *found, const struct record *r)
+{
+    const struct model_plan *p = &k->x->c->model;
+    const struct expr_op *op = &p->exprs[found->op];
+    struct text value = {0};
+    if (op->code == EX_FACT) {
+        if (r != NULL)
+            SAY(add(k), "The last such event was `{event}` at {at}.", p->sim, r);
+        return;
+    }
+    outcome_value(&value, k->x->run, found);
+    SAY(add(k),
+        r == NULL              ? "{}: nothing had changed that since the start."
+        : r->verb == V_COMMITS ? "{}: {object} wrote last, at {at}."
+        : r->verb == V_SETS    ? "{}: [{by}|{actor}] set {object} to {value} at {at}."
+                               : "{}: the last change was `{event}` at {at}.",
+        value, p->sim, r);
+}
+
+static void tell_evidence(struct telling *k, const struct violation *v)
+{
+    const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
+    SAY(add(k), "Line {} expects `{}`.", e->breach.line->line, e->breach.line->text);
+    for (const struct found *f = e->found; f < e->found + e->n_found; f++)
+        tell_source(k, f, record_of(k, last_change(&k->x->c->model, f, record_of(k, 1), v->record)));
+}
+
 static void tell_violation(struct telling *k, const struct violation *v)
 {
     SAY(add(k), "The rule {} says: {}.", rule_of(&k->x->c->model, v->invariant)->name,
@@ -29,6 +57,8 @@ static void tell_violation(struct telling *k, const struct violation *v)
     struct text facts = {0};
     verdict_sentence(&facts, k->x->run, v);
     SAY(add(k), "But {}.", facts);
+    if (v->invariant >= INVARIANTS)
+        tell_evidence(k, v);
 }
 
 /* What else broke, and counts. */
@@ -192,7 +222,11 @@ static bool moves_clock(uint16_t verb)
 static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record);
-    if (link->why == LINK_BROKE)
+    if (r->verb == V_BREAKS)
+        SAY(t, "the rule in line {}", r->line);
+    else if (link->why == LINK_CONFLICT && k->x->invariant >= INVARIANTS)
+        text_add(t, "the rule looks at this");
+    else if (link->why == LINK_BROKE)
         text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "the file did not expect this"
                     : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
                                                         : "this broke the rule");

@@ -116,7 +116,7 @@ struct text export_marks(const struct exported *x, uint32_t record)
         if (x->r->violation[i].record != record + 1)
             continue;
         SAY(&t, "[? and ][?warning|violates] {}", t.n > 0, x->r->role[i] == ROLE_WARNING,
-            invariant_table[x->r->violation[i].invariant].name);
+            rule_of(x->model, x->r->violation[i].invariant)->name);
     }
     return t;
 }

@@ -57,7 +57,7 @@ static void broken(struct text *t, const struct exported *x)
     json_open(t, "broken", '[');
     for (uint32_t i = 0; i < x->r->n_violations; i++) {
         const struct violation *v = &x->r->violation[i];
-        JSON_BEGIN(t, "invariant", invariant_table[v->invariant].name, "record", v->record - 1);
+        JSON_BEGIN(t, "invariant", rule_of(x->model, v->invariant)->name, "record", v->record - 1);
         json_number_or_null(t, "other", v->other > 0, (int64_t)v->other - 1);
         JSON_FIELDS(t, "as", as[x->r->role[i]]);
         text_char(t, '}');

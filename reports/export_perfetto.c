@@ -191,7 +191,7 @@ static void put_record(struct sheet *s, uint32_t i)
 static void put_violation(struct sheet *s, uint32_t k)
 {
     const struct violation *v = &s->x->r->violation[k];
-    const char *rule = invariant_table[v->invariant].name;
+    const char *rule = rule_of(s->x->model, v->invariant)->name;
     struct text sentence = PHRASE("{}: ", rule);
     verdict_sentence(&sentence, s->x->r, v);
     struct text *t = begin(s, "i", s->x->lane[v->record - 1], v->at);

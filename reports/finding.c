@@ -37,10 +37,10 @@ uint32_t finding_line(const struct target *target, struct culprit c)
 {
     const struct scenario *whole = target->l->scenario;
     struct diags diags = {0};
-    if (c.invariant < INVARIANTS || is_reached(c))
+    if (c.invariant < RULES || is_reached(c))
         return 0;
     struct compiled *k = scenario_compile(whole, (uint32_t)scenario_case_find(whole, target->name), 0, 0, &diags);
-    uint32_t line = k == NULL ? 0 : k->expectations[c.invariant - INVARIANTS].line;
+    uint32_t line = k == NULL ? 0 : k->expectations[c.invariant - RULES].line;
     if (k != NULL)
         compiled_free(k);
     return line;
@@ -51,13 +51,13 @@ void finding_add_break(struct text *t, const struct space *sp, struct culprit c,
     if (is_reached(c)) {
         text_add(t, culprit_name(sp, c));
         text_add(t, " is reached");
-    } else if (c.invariant >= INVARIANTS) {
+    } else if (c.invariant >= RULES) {
         text_add(t, line > 0 ? "the `always` in line " : "an `always` line");
         if (line > 0)
             text_u64(t, line);
         text_add(t, " is false");
     } else {
-        text_add(t, invariant_table[c.invariant].name);
+        text_add(t, rule_of(&sp->c.model, c.invariant)->name);
         text_add(t, " is broken");
     }
     finding_add_whom(t, sp, c);

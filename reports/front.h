@@ -38,13 +38,14 @@ struct looking {
     uint32_t jobs;
     uint32_t shard, shards; /* shard from 1; 0: none */
     bool merge, keep_going, enumerate;
-    bool as_is, to_input; /* shrink */
-    uint32_t seeds;       /* gates: that the median is of */
-    const char *state;    /* folder, NULL: none */
-    unsigned arms;        /* bits of enum arm */
-    uint64_t find;        /* bits INV_x; 0: what makes the verdict */
-    uint32_t signs;       /* bits INV_x of signs that count besides */
-    bool reaches;         /* looks for situations: */
+    bool as_is, to_input;                /* shrink */
+    uint32_t seeds;                      /* gates: that the median is of */
+    const char *state;                   /* folder, NULL: none */
+    unsigned arms;                       /* bits of enum arm */
+    uint64_t find;                       /* bits INV_x; 0: what makes the verdict */
+    const char *find_own[OWN_RULES_MAX]; /* names that only a file can know; name i is bit INVARIANTS + i of `find` */
+    uint32_t signs;                      /* bits INV_x of signs that count besides */
+    bool reaches;                        /* looks for situations: */
     struct situation_set reach;
     uint32_t rediscover; /* 0: no; 1 + enum strip_may */
     uint32_t faults;     /* exhaust, gates: the bound */

@@ -114,7 +114,7 @@ int fuzz_complain_calm(const struct looked *k, struct culprit c)
 bool fuzz_calm_breaks(struct looked *k, struct culprit *c)
 {
     while (search_calm_breaks(k->search, c)) {
-        uint64_t others = c->invariant < INVARIANTS ? k->target.wanted & ~(UINT64_C(1) << c->invariant) : 0;
+        uint64_t others = c->invariant < RULES ? k->target.wanted & ~(UINT64_C(1) << c->invariant) : 0;
         if (k->o->look.find == 0 || others == 0)
             return true;
         (void)say_calm(k, *c, true);

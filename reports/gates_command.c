@@ -25,12 +25,13 @@ struct totals {
     uint32_t fell;      /* of which something breaks whatever the gates */
     struct total *gate; /* owned; the built-in gates first, in their order */
     uint32_t n_gates, room;
-    uint32_t fallen[INVARIANTS + 1]; /* in so many cases each; the last: what `always` says */
+    uint32_t fallen[RULES + 1]; /* in so many cases each; the last: what `always` says */
 };
 
 struct tabled {
     const struct options *o;
     const char *path;
+    const struct scenario *scenario;
     const char *case_name;
     struct gates g;
     struct totals *totals;
@@ -119,7 +120,8 @@ static void add_table(struct text *t, const struct tabled *k)
     const struct gates *g = &k->g;
     SAY(t, "{:shown}  case {:shown}\n", k->path, k->case_name);
     for (uint32_t i = 0; i < g->n_fallen; i++)
-        SAY(t, "  This case is not safe: {} breaks even with every safeguard on.\n", standing_name(g->fallen[i]));
+        SAY(t, "  This case is not safe: {} breaks even with every safeguard on.\n",
+            standing_name(k->scenario, g->fallen[i]));
     text_add(t, g->n_fallen > 0 ? "  `fencepost fuzz` shows how. The table is about the other rules.\n" : "");
     text_add(t, "  safeguard         result     without it, breaks  schedules  faults   enough   covered by\n");
     for (uint32_t i = 0; i < g->n; i++)
@@ -161,7 +163,7 @@ static void json_table(struct text *t, const struct tabled *k)
     JSON_FIELDS(t, "horizon_ns", g->horizon);
     json_open(t, "whatever_the_gates", '[');
     for (uint32_t i = 0; i < g->n_fallen; i++)
-        JSON_ITEMS(t, standing_name(g->fallen[i]));
+        JSON_ITEMS(t, standing_name(k->scenario, g->fallen[i]));
     text_char(t, ']');
     json_looked(t, "with_none", &g->none);
     json_open(t, "gates", '[');
@@ -207,7 +209,7 @@ static bool count(struct totals *all, const struct gates *g)
     all->cases++;
     all->fell += g->n_fallen > 0;
     for (uint32_t i = 0; i < g->n_fallen; i++)
-        all->fallen[g->fallen[i]]++;
+        all->fallen[g->fallen[i] > INVARIANTS && g->fallen[i] < RULES ? INVARIANTS : g->fallen[i]]++;
     bool good = true;
     for (uint32_t i = 0; i < GATES && good; i++)
         good = add_total(all, gate_name(&g->own, i), (struct total){0});
@@ -228,7 +230,7 @@ static int add_totals(struct totals *all, const struct totals *more)
     for (uint32_t g = 0; g < more->n_gates; g++)
         if (!add_total(all, more->gate[g].name, more->gate[g]))
             return front_no_memory();
-    for (uint32_t i = 0; i <= INVARIANTS; i++)
+    for (uint32_t i = 0; i <= RULES; i++)
         all->fallen[i] += more->fallen[i];
     return STATUS_GOOD;
 }
@@ -236,9 +238,13 @@ static int add_totals(struct totals *all, const struct totals *more)
 static void add_fallen(struct text *t, const struct totals *all)
 {
     struct text list = {0};
-    for (uint32_t i = 0; i <= INVARIANTS; i++)
+    for (uint32_t i = 0; i <= RULES; i++)
         if (all->fallen[i] > 0)
-            SAY(&list, "[?, ]{} {}", list.n > 0, standing_name(i), all->fallen[i]);
+            SAY(&list, "[?, ]{} {}", list.n > 0,
+                i < INVARIANTS ? invariant_table[i].name
+                : i < RULES    ? "rules of the files"
+                               : "always",
+                all->fallen[i]);
     SAY(t, "[  Rules break even with every safeguard on, in {#case|cases}: {}\n]", all->fell, list);
 }
 
@@ -295,13 +301,31 @@ static int put_table(const struct tabled *k)
     return status;
 }
 
+/* A rule of the file counts anyway, but a mistyped name is an error. */
+static int check_find(const struct loaded *l, uint32_t i, const struct options *o)
+{
+    int status = STATUS_GOOD;
+    uint64_t rules = 0;
+    struct compiled *c = o->look.find_own[0] == NULL ? NULL : front_compile(l, i, 0, 0, &status);
+    if (c != NULL)
+        status = target_rules(&c->model, o, &rules);
+    compiled_free(c);
+    return status;
+}
+
 static int table_case(const struct loaded *l, uint32_t i, const struct options *o, struct totals *totals)
 {
+    int status = check_find(l, i, o);
+    if (status != STATUS_GOOD)
+        return status;
     struct tabled *k = calloc(1, sizeof *k);
     if (k == NULL)
         return front_no_memory();
-    *k = (struct tabled){
-        .o = o, .path = l->file.path, .case_name = scenario_case_name(l->scenario, i), .totals = totals};
+    *k = (struct tabled){.o = o,
+                         .scenario = l->scenario,
+                         .path = l->file.path,
+                         .case_name = scenario_case_name(l->scenario, i),
+                         .totals = totals};
     const struct gates_options go = {.schedules = o->look.schedules,
                                      .faults = o->look.faults,
                                      .steps = o->look.steps,
@@ -315,7 +339,7 @@ static int table_case(const struct loaded *l, uint32_t i, const struct options *
                                      .context = k};
     bool good = gates_look(l->scenario, i, &go, &k->g);
     looking_progress_end();
-    int status = good && count(totals, &k->g) ? put_table(k) : front_no_memory();
+    status = good && count(totals, &k->g) ? put_table(k) : front_no_memory();
     gates_free(&k->g);
     free(k);
     return status;

@@ -117,22 +117,36 @@ int looking_take_arm(const char *value, unsigned *arms)
 
 #define BIT(invariant) (UINT64_C(1) << (invariant))
 
-int looking_take_find(const char *value, uint64_t *find)
+static const char *name_to_find(const struct options *o, uint32_t bit)
 {
-    const char *names[INVARIANTS + 1] = {"split-brain"};
+    return bit < INVARIANTS ? invariant_table[bit].name : o->look.find_own[bit - INVARIANTS];
+}
+
+int looking_take_find(const char *value, struct options *o)
+{
     if (strcmp(value, "split-brain") == 0) {
-        *find |= BIT(INV_SINGLE_GRANT) | BIT(INV_ONE_LEADER_PER_TERM) | BIT(INV_SINGLE_PRIMARY) |
-                 BIT(INV_SINGLE_HOLDER) | BIT(INV_SINGLE_ACTOR);
+        o->look.find |= BIT(INV_SINGLE_GRANT) | BIT(INV_ONE_LEADER_PER_TERM) | BIT(INV_SINGLE_PRIMARY) |
+                        BIT(INV_SINGLE_HOLDER) | BIT(INV_SINGLE_ACTOR);
         return STATUS_GOOD;
     }
-    for (int i = 0; i < INVARIANTS; i++) {
-        names[i + 1] = invariant_table[i].name;
-        if (strcmp(value, names[i + 1]) == 0) {
-            *find |= BIT(i);
+    for (uint32_t i = 0; i < RULES; i++) {
+        if (name_to_find(o, i) == NULL)
+            o->look.find_own[i - INVARIANTS] = value;
+        if (strcmp(value, name_to_find(o, i)) == 0) {
+            o->look.find |= BIT(i);
             return STATUS_GOOD;
         }
     }
-    const char *near = nearest_word(value, strlen(value), names, INVARIANTS + 1);
+    front_complain("--find names more than %d rules that are not built in; no file has so many", OWN_RULES_MAX);
+    return STATUS_WRONG;
+}
+
+static int complain_no_rule(const struct model_plan *p, const char *value)
+{
+    const char *names[RULES + 1] = {"split-brain"};
+    for (uint32_t i = 0; i < n_rules(p); i++)
+        names[i + 1] = rule_of(p, i)->name;
+    const char *near = nearest_word(value, strlen(value), names, n_rules(p) + 1);
     if (near != NULL)
         front_complain("no rule '%s'; did you mean '%s'?", value, near);
     else
@@ -289,6 +303,19 @@ uint32_t target_signs(const struct options *o)
     return signs;
 }
 
+int target_rules(const struct model_plan *p, const struct options *o, uint64_t *rules)
+{
+    for (uint32_t i = 0; i < RULES; i++) {
+        if (!(o->look.find >> i & 1))
+            continue;
+        uint32_t rule = rule_named(p, name_to_find(o, i));
+        if (rule == NONE32)
+            return complain_no_rule(p, name_to_find(o, i));
+        *rules |= BIT(rule);
+    }
+    return STATUS_GOOD;
+}
+
 int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o)
 {
     static struct diags diags;
@@ -307,8 +334,8 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
                                            front_put_back(o, t->scenario), target_signs(o), &diags, &t->sp);
     if (problem != SPACE_OK)
         return complain_space(t, problem, &diags);
-    t->wanted = o->look.reaches ? 0 : o->look.find != 0 ? o->look.find : player_verdict(t->sp);
-    return STATUS_GOOD;
+    t->wanted = o->look.reaches || o->look.find != 0 ? 0 : player_verdict(t->sp);
+    return target_rules(&t->sp->c.model, o, &t->wanted);
 }
 
 void target_close(struct target *t)
@@ -379,9 +406,9 @@ void looking_add_options(struct text *t, const struct options *o)
     for (uint32_t g = 0; g < GATES_MAX; g++)
         if (((all ? 0 : o->without) | o->put_back) >> g & 1)
             SAY(t, " [?--with|--without] {}", o->put_back >> g & 1, gate_name(&o->own_gates, g));
-    for (uint32_t i = 0; i < INVARIANTS; i++)
+    for (uint32_t i = 0; i < RULES; i++)
         if (o->look.find >> i & 1)
-            SAY(t, " --find {}", invariant_table[i].name);
+            SAY(t, " --find {}", name_to_find(o, i));
     for (uint32_t i = 0; i < SITUATION_CELLS; i++)
         if (situation_has(&o->look.reach, i))
             SAY(t, " --reach {}", situation_name(i));

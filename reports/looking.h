@@ -23,7 +23,7 @@ int looking_take_number(const char *option, const char *value, uint64_t least, u
 int looking_take_time(const char *option, const char *value, ns *out);        /* 90s, 5m */
 int looking_take_bytes(const char *option, const char *value, uint64_t *out); /* 512M, 2G */
 int looking_take_arm(const char *value, unsigned *arms);
-int looking_take_find(const char *value, uint64_t *find);        /* an invariant, or split-brain; adds to *find */
+int looking_take_find(const char *value, struct options *o);     /* a rule, or split-brain */
 int looking_take_reach(const char *value, struct looking *look); /* a situation, or `never`; adds to look->reach */
 int looking_take_shard(const char *value, uint32_t *shard, uint32_t *shards);
 int looking_take_rediscover(const char *value, uint32_t *out);
@@ -56,6 +56,8 @@ struct target {
 
 /* Bits INV_x of the signs among what is to be found. */
 uint32_t target_signs(const struct options *o);
+/* Adds the rules that --find names to *rules. Complains of a name that the file does not have. */
+int target_rules(const struct model_plan *p, const struct options *o, uint64_t *rules);
 /* The space of a case; complains itself. t is to be closed in any case. */
 int target_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
 void target_close(struct target *t);

@@ -106,6 +106,6 @@ void outcome_undecided(struct text *t, const struct scenario *s, const struct de
         SAY(t, "case {} does not violate anything without it", scenario_case_name(s, (uint32_t)d->failing));
     else
         SAY(t, "with it, case {} still violates {}", scenario_case_name(s, (uint32_t)d->failing),
-            invariant_table[d->still - 1].name);
+            scenario_rule_name(s, d->still - 1));
     text_add(t, ". No passing case breaks that rule without it, either. Name another safeguard");
 }

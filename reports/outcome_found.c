@@ -24,7 +24,12 @@ static struct text resource_text(const struct model_plan *plan, uint16_t resourc
     return PHRASE("[?job ]{:name}", plan->sim, is_job(plan, resource), resource_name(plan, resource));
 }
 
-static void found_leaf(struct text *t, const struct run *r, const struct found *found)
+static void found_fact(struct text *t, const struct fact *f, bool yes)
+{
+    SAY(t, f->kind == FACT_EVENT ? "`{}` [?had|had not] happened" : "`{}` was [?true|false]", f->text, yes);
+}
+
+void outcome_value(struct text *t, const struct run *r, const struct found *found)
 {
     const struct model_plan *plan = &r->c->model;
     const struct sim_plan *sim = &r->c->sim;
@@ -35,6 +40,7 @@ static void found_leaf(struct text *t, const struct run *r, const struct found *
     case EX_CELL: SAY(t, "{:name} was {}", sim, plan->cells[op->arg].name, v); break;
     case EX_MARK: SAY(t, "{:name}.token was {}", sim, plan->stores[op->arg].name, v); break;
     case EX_LOCK_TOKEN: SAY(t, "token {} was {}", sim, resource_text(plan, op->arg), v); break;
+    case EX_FACT: found_fact(t, &plan->facts[op->arg], v.v != 0); break;
     case EX_JOB: found_job(t, r, op->arg, v); break;
     default:
         ASSERT(op->code == EX_HOLDS || op->code == EX_BELIEVES);
@@ -52,7 +58,7 @@ static struct text found_all(const struct run *r, const struct found *found, uin
     struct text t = {0};
     for (uint32_t i = 0; i < n; i++) {
         text_add(&t, separator(i, n));
-        found_leaf(&t, r, &found[i]);
+        outcome_value(&t, r, &found[i]);
     }
     return t;
 }
@@ -101,6 +107,23 @@ void outcome_found(struct text *t, const struct run *r, const struct miss *m)
         break;
     default: SAY(t, "[{}|it was false] {}", found_all(r, m->found, m->n_found), when(m));
     }
+}
+
+void outcome_breach(struct text *t, const struct run *r, const struct violation *v)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    const struct evidence *e = &r->evidence[v->invariant - INVARIANTS];
+    const struct own_line *line = e->breach.line;
+    ASSERT(line->rule == v->invariant && v->other <= n);
+    SAY(t, "[after `{event}` at {at}, ]", &r->c->sim, v->other > 0 ? &records[v->other - 1] : NULL);
+    SAY(t, "[{}|`{}` was false]", found_all(r, e->found, e->n_found), line->text);
+    if (e->breach.since >= 0)
+        SAY(t, " when the {:duration} from {:time} ran out", line->within, e->breach.since);
+    if (line->when != OWN_AFTER || line->within > 0)
+        SAY(t, "[? when the run ended] at {:time}", line->when == OWN_END, v->at);
+    if (e->breach.failure != 0)
+        SAY(t, " ({})", model_failure_text((enum model_failure)e->breach.failure));
 }
 
 static struct text choice_text(const struct run *r, uint32_t k)

@@ -170,12 +170,10 @@ static int from_input(struct shrinking *k)
 }
 
 /* What a record names: bit INV_x, or ALWAYS_WANTED. */
-static uint64_t bit_named(const char *invariant)
+static uint64_t bit_named(const struct space *sp, const char *name)
 {
-    for (int i = 0; i < INVARIANTS; i++)
-        if (strcmp(invariant_table[i].name, invariant) == 0)
-            return UINT64_C(1) << i;
-    return ALWAYS_WANTED;
+    uint32_t rule = rule_named(&sp->c.model, name);
+    return rule == NONE32 ? ALWAYS_WANTED : UINT64_C(1) << rule;
 }
 
 /* The first finding of this case that breaks what is looked for. */
@@ -193,7 +191,7 @@ static int from_record(struct shrinking *k)
         k->schedule = r->findings[i].schedule;
         for (uint32_t f = 0; f < k->schedule.n; f++)
             k->schedule.row[f].fault += k->target.sp->own;
-        uint64_t wanted = k->target.wanted & bit_named(r->findings[i].invariant);
+        uint64_t wanted = k->target.wanted & bit_named(k->target.sp, r->findings[i].invariant);
         if (wanted != 0 && finds_break(k, wanted))
             return STATUS_GOOD;
     }

@@ -285,7 +285,7 @@ static void put_failure(struct picture *p)
         return;
     struct text words = {0};
     text_add(&words, "violates ");
-    text_add(&words, invariant_table[p->failure->invariant].name);
+    text_add(&words, rule_of(p->line.h.plan, p->failure->invariant)->name);
     int x = x_of(p, r->at), y = p->lane_y[lane], width = width_of(text_c(&words));
     put(p, "<circle class=\"alarm\" cx=\"%\" cy=\"%\" r=\"8\"/>\n", (int[]){x, y});
     put(p, "<path class=\"alarm\" d=\"M% %l6 6m0 -6l-6 6\"/>\n", (int[]){x - 3, y - 3});

@@ -7,6 +7,7 @@
 #include "fuzz/explain.h"
 #include "model/rule.h"
 #include "reports/lease_words.h"
+#include "reports/outcome.h"
 #include "reports/template.h"
 
 #include <string.h>
@@ -131,7 +132,8 @@ static void tell(struct text *t, const struct facts *f)
 
 void verdict_result(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a)
 {
-    fill(t, &(struct facts){plan, v, a, NULL, NULL}, rule_table[v->invariant]->result, a);
+    const char *result = v->invariant < INVARIANTS ? rule_table[v->invariant]->result : "the rule {object} broke";
+    fill(t, &(struct facts){plan, v, a, NULL, NULL}, result, a);
 }
 
 void verdict_words(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a,
@@ -146,6 +148,10 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
     const struct record *records = sim_trace(r->sim, &n);
     ASSERT(v->record > 0 && v->record <= n);
     ASSERT(v->other < v->record);
+    if (v->invariant >= INVARIANTS) {
+        outcome_breach(t, r, v);
+        return;
+    }
     uint32_t other = explain_conflict(r, v);
     tell(t, &(struct facts){&r->c->sim, v, &records[v->record - 1], other > 0 ? &records[other - 1] : NULL, r});
 }

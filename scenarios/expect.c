@@ -42,18 +42,6 @@ static bool names_match(const struct record *r, name_id actor, uint16_t verb, na
     return r->verb == verb && r->actor == actor && (object == NONE16 || r->object == object);
 }
 
-static bool pattern_matches(const struct pattern *p, const struct record *r)
-{
-    if (!names_match(r, p->actor, p->verb, p->object) || (p->at >= 0 && p->at != r->at))
-        return false;
-    for (uint16_t i = 0; i < p->n_fields; i++) {
-        ASSERT(p->which[i] < RECORD_FIELDS);
-        if (r->tag[p->which[i]] != p->tag[i] || r->field[p->which[i]] != p->value[i])
-            return false;
-    }
-    return true;
-}
-
 /* A note is what a pattern means only if it says so. */
 static bool is_meant(const struct sim_plan *plan, const struct pattern *p, const struct record *r)
 {
@@ -154,6 +142,7 @@ static bool leaf_value(struct sim *s, const struct expr_op *op, struct value *ou
     case EX_LOCK_TOKEN: v = query_token(s, op->arg); break;
     case EX_CELL: v = query_cell(s, op->arg); break;
     case EX_JOB: v = job_now(s, op->arg); break;
+    case EX_FACT: v.v = own_fact(s, op->arg); break;
     case EX_HOLDS: v.v = query_holds(s, op->arg, (uint16_t)op->imm); break;
     case EX_BELIEVES: v.v = query_believes(s, op->arg, (uint16_t)op->imm); break;
     default: return false;

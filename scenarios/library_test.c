@@ -180,7 +180,7 @@ static void decide(const char *path, const struct scenario *s, uint32_t i, void 
     for (uint32_t k = 0; r && k < r->n_undecided; k++)
         if (names(c, r->undecided[k].invariant))
             test_failed(path, 0, "case %s names %s, which stays undecided", scenario_case_name(s, i),
-                        invariant_table[r->undecided[k].invariant].name);
+                        rule_of(&r->c->model, r->undecided[k].invariant)->name);
     *named += c && (names(c, INV_NO_LOST_JOB) || names(c, INV_LINEARIZABLE));
     run_free(r);
     compiled_free(c);

@@ -17,6 +17,14 @@ struct sim *run_under_way(void) { return under_way; }
 
 /* --- life ------------------------------------------------------------------------------------ */
 
+static void keep_evidence(void *run, const struct breach *b)
+{
+    struct run *r = run;
+    struct evidence *e = &r->evidence[b->line->rule - INVARIANTS];
+    e->breach = *b;
+    e->n_found = expect_found(r->c, r->sim, b->line->expr, e->found, 0);
+}
+
 static struct run *new_with(const struct compiled *c, unsigned options, uint32_t unjudged)
 {
     struct run *r = calloc(1, sizeof *r);
@@ -33,6 +41,7 @@ static struct run *new_with(const struct compiled *c, unsigned options, uint32_t
         run_free(r);
         return NULL;
     }
+    own_rules_report_to(r->sim, keep_evidence, r);
     return r;
 }
 
@@ -69,6 +78,7 @@ static bool make_long(struct run *r)
         return false;
     sim_free(r->sim);
     r->sim = all;
+    own_rules_report_to(r->sim, keep_evidence, r);
     r->options = options;
     return true;
 }
@@ -116,8 +126,27 @@ static bool judge_step(struct run *r, enum sim_status status, ns until, enum run
     return false;
 }
 
+/* While a rule of the file waits, the run goes on: up to the horizon, even if nothing more happens. */
+APART static bool step_with_rules(struct run *r, enum run_end *end)
+{
+    ns until = jury_until(r->jury);
+    enum sim_status status = sim_step(r->sim, own_rules_wait(r->sim) ? NS_NEVER : until);
+    if (status == SIM_RAN)
+        own_rules_after_event(r->sim);
+    if (status == SIM_EMPTY && own_rules_wait(r->sim)) {
+        sim_pass_time(r->sim, r->c->sim.horizon);
+        status = SIM_HORIZON;
+    }
+    bool more = judge_step(r, status, until, end);
+    if (status == SIM_RAN)
+        own_rules_expire(r->sim);
+    return more;
+}
+
 static bool step(struct run *r, enum run_end *end)
 {
+    if (r->model.n_own_lines > 0)
+        return step_with_rules(r, end);
     ns until = jury_until(r->jury);
     return judge_step(r, sim_step(r->sim, until), until, end);
 }
@@ -295,7 +324,7 @@ uint32_t run_answer(const struct run *r, uint32_t i)
 /* Into its place among the others, which are in order of the records that broke them; behind those of its own. */
 static void add_violation(struct run *r, const struct violation *v)
 {
-    ASSERT(r->n_violations < INVARIANTS);
+    ASSERT(r->n_violations < RULES);
     uint32_t i = r->n_violations++;
     for (; i > 0 && r->violation[i - 1].record > v->record; i--)
         r->violation[i] = r->violation[i - 1];
@@ -371,6 +400,8 @@ void run_begin(struct run *r, const struct run_options *options)
     sim_choose(r->sim, options == NULL ? NULL : options->choose, options == NULL ? NULL : options->context);
     sim_reset(r->sim, options == NULL ? NULL : options->deviations, options == NULL ? 0 : options->n_deviations);
     jury_reset(r->jury, r->c);
+    if (r->model.n_own_lines > 0)
+        own_rules_begin(r->sim);
 }
 
 bool run_step(struct run *r) { return step(r, &r->end); }
@@ -401,7 +432,7 @@ static bool go_on(struct run *r, const struct run_options *options)
 {
     bool watched = options != NULL && options->after != NULL;
     under_way = r->sim;
-    if (!watched && r->c->n_expectations == 0)
+    if (!watched && r->c->n_expectations == 0 && r->model.n_own_lines == 0)
         run_through(r);
     else
         while (run_step(r))

@@ -27,6 +27,7 @@
 #ifndef FENCEPOST_SCENARIOS_RUN_H
 #define FENCEPOST_SCENARIOS_RUN_H
 
+#include "scenarios/breach.h"
 #include "scenarios/expect.h"
 #include "scenarios/language/scenario.h"
 
@@ -84,9 +85,10 @@ struct run {
     int32_t fail_code;
     uint32_t fail_line;
     uint32_t n_violations;
-    struct violation violation[INVARIANTS];
-    enum role role[INVARIANTS];         /* of each violation */
+    struct violation violation[RULES];
+    enum role role[RULES];              /* of each violation */
     uint32_t broken_by[VIOLATIONS_MAX]; /* expected violation i: 1 + the violation that it names, 0: it did not break */
+    struct evidence evidence[OWN_RULES_MAX]; /* for each rule of the file that broke */
     uint32_t n_undecided;
     struct undecided undecided[UNDECIDED_MAX]; /* only of a run that came to its own end */
     uint32_t n_misses;

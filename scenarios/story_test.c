@@ -43,7 +43,7 @@ static void tell(const struct scenario *s, const struct compiled *c, const struc
         tell_miss(s, c, &r->misses[k]);
     for (uint32_t k = 0; k < r->n_violations; k++)
         test_failed(__FILE__, __LINE__, "case %s: broke %s at %" PRId64 " ns", c->name,
-                    invariant_table[r->violation[k].invariant].name, r->violation[k].at);
+                    rule_of(&r->c->model, r->violation[k].invariant)->name, r->violation[k].at);
     test_failed(__FILE__, __LINE__, "case %s: verdict %s, end %d, at %" PRId64 " ns", c->name, verdict_name[r->verdict],
                 (int)r->end, r->end_ns);
 }

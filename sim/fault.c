@@ -468,6 +468,14 @@ void fault_apply_later_ones(struct sim *s)
     s->struck_n = 0;
 }
 
+bool sim_fault_lasts(const struct sim *s)
+{
+    for (uint32_t i = 0; i < s->world->queue_n; i++)
+        if (s->events[key_slot(s->keys[i])].type == EVENT_END)
+            return true;
+    return false;
+}
+
 bool sim_faults_outstanding(const struct sim *s)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++) {

@@ -240,6 +240,15 @@ enum sim_status sim_step(struct sim *s, ns until)
 
 ns sim_next_at(const struct sim *s) { return s->world->queue_n == 0 ? NS_NEVER : s->keys[0].at; }
 
+void sim_pass_time(struct sim *s, ns to)
+{
+    ASSERT(!s->in_handler);
+    ASSERT(to >= s->world->now && to <= sim_next_at(s));
+    s->world->now = to;
+}
+
+bool sim_in_handler(const struct sim *s) { return s->in_handler; }
+
 /* --- how it ended ----------------------------------------------------------------------------- */
 
 const char *sim_full_name(const struct sim *s)

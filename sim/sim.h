@@ -511,7 +511,8 @@ uint32_t sim_deviations_inert(const struct sim *s);
 /* Processes the next event. SIM_IDLE and SIM_HORIZON process nothing; SIM_IDLE can be overridden:
  * with until >= 0 the run goes on through idle events due at or before `until`. */
 enum sim_status sim_step(struct sim *s, ns until);
-ns sim_next_at(const struct sim *s); /* NS_NEVER: none */
+ns sim_next_at(const struct sim *s);      /* NS_NEVER: none */
+void sim_pass_time(struct sim *s, ns to); /* between two events: no event may be due before that time */
 
 /* Snapshots. Size depends on what is in use now. */
 size_t sim_snapshot_size(const struct sim *s);
@@ -539,6 +540,8 @@ int32_t sim_fail_code(const struct sim *s);
 bool sim_trigger_fired(const struct sim *s, uint32_t trigger, ns *at); /* at may be NULL */
 uint32_t sim_triggers_fired(const struct sim *s);                      /* how many so far */
 bool sim_faults_outstanding(const struct sim *s); /* a dated fault or the end of one is still to come */
+bool sim_fault_lasts(const struct sim *s);        /* a fault with a duration has begun and not ended */
+bool sim_in_handler(const struct sim *s);
 
 /* --- for models: to be called inside a handler -------------------------------------------------- */
 

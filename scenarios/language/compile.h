@@ -237,6 +237,10 @@ struct compile {
     LIST(struct expr_op) exprs;
     LIST(struct handler) handlers;
     LIST(struct expectation) expectations;
+    LIST(struct own_line) own_lines;
+    LIST(struct fact) facts;
+    struct own_line *own_line; /* the line of a rule that is being read; else NULL */
+    const struct token *every; /* a rule's `every`, which needs `until` */
     LIST(struct fault_plan) mays;
     LIST(uint32_t) inert; /* lines; see variant.c */
     LIST(struct ask) asks;
@@ -462,7 +466,7 @@ struct expr {
 struct expr take_expr(struct compile *c);
 struct expr take_inner_expr(struct compile *c); /* a part of the expression under way */
 struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
-bool holds_is_next(struct compile *c); /* NODE holds|believes LOCK, job "NAME" or row */
+bool holds_is_next(struct compile *c);        /* NODE holds|believes LOCK, job "NAME" or row */
 bool is_operator(const struct token *t);      /* + - * /, with a space behind it */
 struct expr take_constant(struct compile *c); /* arithmetic on literals and params; it leaves no code */
 uint32_t variable_find(const struct compile *c, const char *name);
@@ -560,6 +564,18 @@ struct link_ends {
     bool both_ways;
 };
 struct link_ends take_link(struct compile *c, bool both_allowed);
+
+/* --- rule.c, and what it shares with expect.c ------------------------------------------------------- */
+
+void compile_rule(struct compile *c);
+void finish_rules(struct compile *c);
+bool fact_is_next(struct compile *c);
+uint16_t take_fact(struct compile *c);
+bool pattern_is_next(struct compile *c);
+void take_pattern(struct compile *c, struct expectation *e);
+void take_no_leader(struct compile *c, struct expectation *e);
+uint32_t take_times(struct compile *c); /* `once`, or N `times` */
+void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level);
 
 /* --- variant.c ---------------------------------------------------------------------------------------- */
 

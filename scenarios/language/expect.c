@@ -15,7 +15,7 @@
 #define EFFECTS_NAMED 64 /* of which the nearest is looked for */
 
 /* Reports a name that no step has in any case: such an effect never happens. */
-static void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level)
+void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level)
 {
     const char *names[EFFECTS_NAMED] = {0};
     const struct token *tokens = c->s->src.tokens.row;
@@ -135,10 +135,17 @@ static struct value take_field_value(struct compile *c)
     return (struct value){literal->value, literal->kind == T_DURATION ? TAG_NS : TAG_INT};
 }
 
+static bool pattern_ends(const struct compile *c)
+{
+    bool goes_on = c->t->kind == T_COLON || c->t->kind == T_ORDINAL || at_word(c, "and") || at_word(c, "or") ||
+                   at_word(c, "within");
+    return c->t->kind == T_END || c->t->kind == T_RPAREN || (c->own_line != NULL && goes_on);
+}
+
 static void take_fields(struct compile *c, struct pattern *p)
 {
     const struct verb *verb = &verb_table[p->verb];
-    for (uint32_t j = 0; !c->bad && c->t->kind != T_END && c->t->kind != T_RPAREN;) {
+    for (uint32_t j = 0; !c->bad && !pattern_ends(c);) {
         uint32_t k = find_field(c, verb, j);
         if (k == NONE32 || p->n_fields == RECORD_FIELDS) {
             field_unknown(c, verb, j);
@@ -166,7 +173,7 @@ static bool at_field_name(const struct compile *c, const struct verb *verb)
     return false;
 }
 
-static void take_pattern(struct compile *c, struct expectation *e)
+void take_pattern(struct compile *c, struct expectation *e)
 {
     struct pattern *p = &e->pattern;
     uint32_t symbol;
@@ -184,7 +191,7 @@ static void take_pattern(struct compile *c, struct expectation *e)
         return;
     p->verb = (uint16_t)verb;
     bool value = at_word(c, "true") || at_word(c, "false") || at_word(c, "none");
-    if (object_is_next(c, verb) && !value && !at_field_name(c, &verb_table[verb]))
+    if (object_is_next(c, verb) && !value && !pattern_ends(c) && !at_field_name(c, &verb_table[verb]))
         p->object = take_object(c, verb);
     take_fields(c, p);
     if (note)
@@ -193,21 +200,24 @@ static void take_pattern(struct compile *c, struct expectation *e)
 
 /* --- the other forms --------------------------------------------------------------------------------------- */
 
+uint32_t take_times(struct compile *c)
+{
+    if (take_word(c, "once"))
+        return 1;
+    if (!c->bad && peek_literal(c) == NULL)
+        complain_expected(c, "'once', or a number and 'times'");
+    uint32_t count = (uint32_t)take_count(c, 0, COUNT_MAX, "a number of times");
+    need_word(c, "times");
+    return count;
+}
+
 uint32_t take_effects(struct compile *c, name_id *effect, bool negated)
 {
     need_word(c, "effect");
     const struct token *at = c->t;
     const char *name = take_text(c);
-    uint32_t count = 1;
     *effect = name_of(c, name);
-    if (negated && c->t->kind == T_END) {
-        count = NONE32;
-    } else if (!take_word(c, "once")) {
-        if (!c->bad && peek_literal(c) == NULL)
-            complain_expected(c, "'once', or a number and 'times'");
-        count = (uint32_t)take_count(c, 0, COUNT_MAX, "a number of times");
-        need_word(c, "times");
-    }
+    uint32_t count = negated && c->t->kind == T_END ? NONE32 : take_times(c);
     check_effect(c, at, name, negated == (count == 0) ? DIAG_ERROR : DIAG_WARNING);
     return count;
 }
@@ -232,7 +242,7 @@ static void visit_leader(struct compile *c, uint32_t symbol, void *first_id)
         visit_processes(c, symbol, first_id);
 }
 
-static void take_no_leader(struct compile *c, struct expectation *e)
+void take_no_leader(struct compile *c, struct expectation *e)
 {
     c->t++;
     e->what = EXPECT_NO_LEADER;
@@ -244,7 +254,7 @@ static void take_no_leader(struct compile *c, struct expectation *e)
 }
 
 /* Behind a path: a word that is no operator is a verb. */
-static bool pattern_is_next(struct compile *c)
+bool pattern_is_next(struct compile *c)
 {
     const struct token *t = c->t;
     if (query_is_next(c))
@@ -346,17 +356,18 @@ void compile_expectation(struct compile *c, enum expect_when when, ns time, cons
 
 static uint32_t take_invariant(struct compile *c, bool sign)
 {
-    const char *words[INVARIANTS];
+    const char *words[RULES];
     const struct token *at = c->t;
     uint32_t n = 0;
-    for (uint32_t i = 0; i < INVARIANTS; i++) {
-        const struct invariant_word *w = &invariant_table[i];
+    for (uint32_t i = 0; i < c->s->n_rules + INVARIANTS; i++) {
+        bool own = i < c->s->n_rules; /* these come first, because they hide built-in rules */
+        const struct invariant_word *w = own ? &c->s->rules[i] : &invariant_table[i - c->s->n_rules];
         if (take_word(c, w->name)) {
             if (!w->built)
                 complain(c, at, "'%s' is not in this version yet", w->name);
             else if (sign && w->kind != INV_SIGN)
                 complain(c, at, "'holds' already includes '%s'; name only warnings here", w->name);
-            return i;
+            return own ? INVARIANTS + i : i - c->s->n_rules;
         }
         if (w->built && (!sign || w->kind == INV_SIGN))
             words[n++] = w->name;
@@ -377,6 +388,8 @@ static void take_violation(struct compile *c)
     for (uint32_t i = 0; i < c->out->n_expected; i++)
         if (c->out->expected[i].invariant == v.invariant)
             complain(c, at, "'%s' appears twice; remove one", at->text);
+    if (v.invariant >= INVARIANTS && at_word(c, "by"))
+        complain(c, c->t, "a rule of the file blames no node; remove 'by' and the name");
     if (take_word(c, "by"))
         v.by = take_actor(c, &symbol);
     if (take_word(c, "at"))
@@ -386,7 +399,7 @@ static void take_violation(struct compile *c)
     if (c->bad)
         return;
     c->out->expected[c->out->n_expected++] = v;
-    if (invariant_table[v.invariant].kind == INV_SIGN)
+    if (v.invariant < INVARIANTS && invariant_table[v.invariant].kind == INV_SIGN)
         c->out->signs |= UINT32_C(1) << v.invariant;
 }
 

@@ -605,6 +605,8 @@ static struct expr parenthesis(struct compile *c)
 static struct expr parse_value(struct compile *c)
 {
     const struct token *literal = peek_literal(c);
+    if (fact_is_next(c))
+        return push_arg(c, EX_FACT, take_fact(c), TYPE_BOOL);
     if (c->t->kind == T_LPAREN)
         return parenthesis(c);
     if (literal != NULL)

@@ -278,6 +278,7 @@ static void note_clocks(struct compile *c)
 void finish_plan(struct compile *c)
 {
     check_until(c);
+    finish_rules(c);
     check_size(c);
     note_ask_times(c);
     if (c->diags->total > 0 || c->arena->failed)

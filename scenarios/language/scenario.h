@@ -11,6 +11,7 @@
 #ifndef FENCEPOST_SCENARIO_H
 #define FENCEPOST_SCENARIO_H
 
+#include "model/own_rule.h"
 #include "model/plan.h"
 #include "scenarios/language/gate_names.h"
 #include "sim/sim.h"
@@ -51,17 +52,6 @@ enum expect_what {
     EXPECT_EVENT,     /* such a record has happened (WITHIN: happens in the window) */
     EXPECT_NO_LEADER, /* `no leader among A B`: ids = processes */
     EXPECT_EFFECT     /* effect `text` happened `count` times */
-};
-
-/* A record pattern: a line of the printed trace, with or without its details. */
-struct pattern {
-    ns at;                 /* -1: whenever (a pasted line may begin with its time) */
-    name_id actor, object; /* object NONE16: none named (any) */
-    uint16_t verb;
-    uint16_t n_fields;
-    uint8_t which[RECORD_FIELDS]; /* field index in the verb table */
-    uint8_t tag[RECORD_FIELDS];
-    int64_t value[RECORD_FIELDS];
 };
 
 struct expectation {
@@ -157,6 +147,7 @@ const char *scenario_gate_name(const struct scenario *s, uint32_t gate);
 const char *scenario_gate_text(const struct scenario *s, uint32_t gate);
 /* The gates that stand in brackets in the statement of this line, a bit each; line 0: anywhere in the file. */
 uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number);
+const char *scenario_rule_name(const struct scenario *s, uint32_t rule); /* built in, or the file's own */
 uint32_t scenario_cases(const struct scenario *s);
 const char *scenario_case_name(const struct scenario *s, uint32_t i);
 int32_t scenario_case_find(const struct scenario *s, const char *name);             /* -1: none */

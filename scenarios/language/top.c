@@ -249,7 +249,9 @@ static void take_top(struct compile *c)
                           : "this statement takes no indented lines; continue on the same line after ':'");
         return;
     }
-    if (at_word(c, "expect"))
+    if (at_word(c, "every") || (at_word(c, "always") && token_is(&c->t[1], "within")))
+        complain(c, c->t, "this is a line of a rule; indent it below rule NAME \"TEXT\"");
+    else if (at_word(c, "expect"))
         complain(c, c->t, "an expectation must follow 'at TIME:', 'at end:', 'after EVENT:', 'within D:' or 'always:'");
     else if (c->t->kind == T_WORD && is_fault_word(c->t->text))
         complain(c, c->t, "a fault must follow 'at TIME:', 'before EVENT:' or 'after EVENT:'");

@@ -514,6 +514,8 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
         diag_add(d, token_place(t), "'%s' applies to every case; remove the [...] before it", word->text);
     else if (token_is(t, "scenario"))
         read_scenario(s, line, d);
+    else if (token_is(word, "rule"))
+        tree_read_rule(s, line, d);
     else if (token_is(t, "fencepost") && index > s->version)
         diag_add(d, token_place(t), "'fencepost' is allowed only as the first statement");
 }

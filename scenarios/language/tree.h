@@ -56,6 +56,8 @@ struct scenario {
     bool lists_unused; /* names that nothing uses are listed here; else they are reported */
     LIST(struct unused) unused;
     struct diags warnings;
+    struct invariant_word rules[OWN_RULES_MAX];
+    uint32_t n_rules, hidden_rules; /* as in struct model_plan */
 };
 
 static inline const struct token *line_token(const struct scenario *s, const struct line *line, uint32_t i)
@@ -82,6 +84,8 @@ bool is_case_word(const struct token *t);
 /* own_gate.c */
 void tree_read_gates(struct scenario *s, struct diags *d);
 void tree_warn_of_idle_gates(struct scenario *s);
+/* rule.c: a line at the margin that begins with `rule`. */
+void tree_read_rule(struct scenario *s, struct line *line, struct diags *d);
 /* lesson.c: which case is to be mended, and which line to be changed for that. */
 void tree_read_lesson(struct scenario *s, struct diags *d);
 /* expect.c: whether the line, from behind its prefixes, says what must be true. */

@@ -62,7 +62,11 @@
       "expects something within this time of the expectation above",                                                   \
       "at 5s: expect w1 holds leader\nwithin 20s: expect w2 acquires leader")                                          \
     X("always", WORDS_EXPECTATIONS, 1, top_always, "always: expect EXPR",                                              \
-      "adds a rule of your own, which is checked after every event", "always: expect not ledger = 3")                  \
+      "expects something after every event; searches judge it too", "always: expect not ledger = 3")                  \
+    X("rule", WORDS_EXPECTATIONS, 1, compile_rule, \
+      "rule NAME \"TEXT\", below it always [within D]: | after EVENT [within D]: | every D: | at end: expect ...", \
+      "adds a rule of your own, which every command treats like a built-in one", \
+      "rule saved \"a holder saves its work\"\n  after w1 acquires leader within 1m: expect ledger commits w1") \
     X("ask", WORDS_EXPECTATIONS, 1, top_ask, "ask at TIME \"QUESTION\", below it \"CHOICE\" if EXPR ...",              \
       "asks students a question; the answer is the choice that is true at the end",                                    \
       "ask at 5s \"What will it say at the end?\"\n  \"one\" if ledger = 1\n  \"another\" if not ledger = 1")          \

@@ -1,0 +1,345 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * own_rule.c - see own_rule.h.
+ *
+ * A window is a line that waits for its condition. `after` opens one at each of its events; `always within` and `every`
+ * have one open while their condition is false. A line without a time keeps the events of the whole run in its first
+ * window.
+ */
+#include "model/own_rule.h"
+
+#include "model/rule.h"
+#include "model/state.h"
+
+struct window {
+    ns since;
+    uint32_t record; /* the event at which it began */
+    uint16_t seen;   /* the facts that have happened since then */
+    uint16_t open;
+};
+_Static_assert(sizeof(struct window) == 16 && LINE_FACTS_MAX <= 16, "struct window has no padding, and a bit a fact");
+
+struct own_memory {
+    uint32_t struck; /* a fault began or ended in this event */
+    uint32_t frozen; /* a fault with `for` lasts */
+    struct window windows[];
+};
+
+uint32_t own_rules_bytes(const struct model_plan *p)
+{
+    if (p->n_own_lines == 0)
+        return 0;
+    const struct own_line *last = &p->own_lines[p->n_own_lines - 1];
+    size_t windows = last->first_window + own_line_windows(last);
+    return (uint32_t)(sizeof(struct own_memory) + windows * sizeof(struct window));
+}
+
+static struct judge *judge_of(struct sim *s) { return &scratch_of(s)->judge; }
+
+static struct window *windows_of(const struct judge *j, const struct own_line *l)
+{
+    return &j->own_memory->windows[l->first_window];
+}
+
+static bool is_broken(const struct judge *j, const struct own_line *l) { return j->m.state->broken >> l->rule & 1; }
+
+/* --- conditions --------------------------------------------------------------------------------- */
+
+bool pattern_matches(const struct pattern *p, const struct record *r)
+{
+    if (r->verb != p->verb || (p->actor != NONE16 && r->actor != p->actor) ||
+        (p->object != NONE16 && r->object != p->object) || (p->at >= 0 && p->at != r->at))
+        return false;
+    for (uint16_t i = 0; i < p->n_fields; i++) {
+        ASSERT(p->which[i] < RECORD_FIELDS);
+        if (r->tag[p->which[i]] != p->tag[i] || r->field[p->which[i]] != p->value[i])
+            return false;
+    }
+    return true;
+}
+
+bool own_fact(struct sim *s, uint32_t fact)
+{
+    const struct judge *j = judge_of(s);
+    const struct fact *f = &j->p->facts[fact];
+    if (f->kind == FACT_EVENT)
+        return j->facts_seen & f->bit;
+    if (f->kind == FACT_EFFECTS)
+        return query_effects(s, (name_id)f->pattern.value[0]) == f->count;
+    ASSERT(f->kind == FACT_NO_LEADER);
+    return !query_leader_among(s, j->p->sim->ids + f->among.first, f->among.n);
+}
+
+/* A condition that cannot be evaluated, such as a sum with `none`, is not true. */
+static bool is_true(struct judge *j, const struct own_line *l, uint16_t seen)
+{
+    struct value v;
+    enum model_failure failure;
+    ASSERT(seen >> l->facts.n == 0);
+    j->facts_seen = seen;
+    return expr_eval(j->s, NONE16, l->expr, &v, &failure) && v.v != 0;
+}
+
+/* `after A within D: expect not B` would always be true at once. It means that B does not happen in all of D. */
+static bool forbids(struct judge *j, const struct own_line *l)
+{
+    if (l->when != OWN_AFTER)
+        return false;
+    for (const struct expr_op *op = &j->p->exprs[l->expr]; op->code != EX_END; op++) {
+        bool joins = op->code == EX_NOT || op->code == EX_AND || op->code == EX_OR;
+        if (!joins && (op->code != EX_FACT || j->p->facts[op->arg].kind != FACT_EVENT))
+            return false;
+    }
+    return is_true(j, l, 0);
+}
+
+static void break_rule(struct judge *j, const struct own_line *l, const struct window *w, ns since)
+{
+    struct value v;
+    enum model_failure failure;
+    ASSERT(l->rule >= INVARIANTS && !is_broken(j, l));
+    ASSERT(j->report != NULL);
+    j->facts_seen = w->seen;
+    bool evaluated = expr_eval(j->s, NONE16, l->expr, &v, &failure);
+    if (since >= 0 || l->when == OWN_END)
+        sim_set_cause(j->s, w->record);
+    name_id name = j->p->own_rule_name[l->rule - INVARIANTS];
+    uint32_t number = sim_record(j->s, NONE16, l->about, V_BREAKS, name, NULL, 0, l->line);
+    if (number == 0 && sim_lists(j->s, V_BREAKS))
+        return; /* the trace is full, and that has ended the run */
+    uint32_t other = l->when == OWN_AFTER ? w->record : 0;
+    violation_add(j, (struct violation){sim_now(j->s), l->rule, number, other, NONE16, l->about});
+    j->report(j->report_context, &(struct breach){l, since, evaluated ? 0 : (int32_t)failure});
+}
+
+void own_rules_report_to(struct sim *s, breach_fn report, void *context)
+{
+    judge_of(s)->report = report;
+    judge_of(s)->report_context = context;
+}
+
+/* --- during an event ---------------------------------------------------------------------------- */
+
+/* What a closed link does to each message is not a new fault. Otherwise a cut for ever would excuse everything. */
+static bool is_fault(const struct judge *j, const struct record *r)
+{
+    return r->verb < V_RECEIVES && r->verb != V_HOLDS && (r->verb != V_LOSES || sim_in_handler(j->s));
+}
+
+bool own_rules_hear(const struct model_plan *p, uint32_t verb)
+{
+    ASSERT(verb < VERBS);
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
+        if ((l->within > 0 && verb < V_RECEIVES) || (l->when == OWN_AFTER && l->after.verb == verb))
+            return true;
+        for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
+            if (p->facts[i].kind == FACT_EVENT && p->facts[i].pattern.verb == verb)
+                return true;
+    }
+    return false;
+}
+
+/* Moves the open windows to the front, oldest first, and returns how many there are. Of those that have seen the same
+ * events only the strictest stays: the oldest, or the newest if the line forbids events. */
+static uint32_t merge_windows(struct judge *j, const struct own_line *l)
+{
+    struct window *w = windows_of(j, l);
+    uint32_t n = 0;
+    ASSERT(l->when == OWN_AFTER && l->within > 0);
+    for (uint32_t i = 0; i < own_line_windows(l); i++) {
+        struct window one = w[i];
+        w[i] = (struct window){0};
+        if (one.open && (n == 0 || w[n - 1].seen != one.seen))
+            w[n++] = one;
+        else if (one.open && forbids(j, l))
+            w[n - 1] = one;
+    }
+    ASSERT(n < own_line_windows(l));
+    return n;
+}
+
+static void line_hears(struct judge *j, const struct own_line *l, const struct record *r, uint32_t number)
+{
+    struct window *w = windows_of(j, l);
+    for (uint32_t i = 0; i < l->facts.n; i++) {
+        const struct fact *f = &j->p->facts[l->facts.first + i];
+        if (f->kind != FACT_EVENT || !pattern_matches(&f->pattern, r))
+            continue;
+        for (uint32_t k = 0; k < own_line_windows(l); k++)
+            w[k].seen |= (uint16_t)f->bit;
+    }
+    if (l->when != OWN_AFTER || !pattern_matches(&l->after, r))
+        return;
+    if (l->within > 0)
+        w[merge_windows(j, l)] = (struct window){r->at, number, 0, true};
+    else
+        *w = (struct window){r->at, number, w->seen, true};
+}
+
+void own_rules_on_record(struct judge *j, const struct record *r, uint32_t number)
+{
+    ASSERT(j->p->n_own_lines > 0);
+    j->own_memory->struck |= is_fault(j, r);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++)
+        line_hears(j, &j->p->own_lines[i], r, number);
+}
+
+/* --- between two events ------------------------------------------------------------------------- */
+
+static void judge_at_once(struct judge *j, const struct own_line *l)
+{
+    struct window *w = windows_of(j, l);
+    ASSERT(l->within == 0);
+    if ((l->when == OWN_ALWAYS || w->open) && !is_true(j, l, w->seen))
+        break_rule(j, l, w, -1);
+    w->open = false;
+}
+
+static void judge_after_within(struct judge *j, const struct own_line *l, bool anew)
+{
+    struct window *w = windows_of(j, l);
+    bool forbidding = w->open && forbids(j, l);
+    for (uint32_t i = 0; i < own_line_windows(l) && w[i].open && !is_broken(j, l); i++) {
+        bool yes = is_true(j, l, w[i].seen);
+        if (forbidding && !yes)
+            break_rule(j, l, &w[i], -1);
+        w[i].open = forbidding || !yes;
+        if (anew && !forbidding)
+            w[i].since = sim_now(j->s);
+    }
+    merge_windows(j, l);
+}
+
+/* Events that have made the condition true are used up, so the next wait may begin at once. */
+static void judge_always_within(struct judge *j, const struct own_line *l, bool anew)
+{
+    struct window *w = windows_of(j, l);
+    ASSERT(l->within > 0 && own_line_windows(l) == 1);
+    if (is_true(j, l, w->seen))
+        *w = (struct window){sim_now(j->s), sim_cause(j->s), 0, w->seen != 0 && !is_true(j, l, 0)};
+    else if (!w->open)
+        *w = (struct window){sim_now(j->s), sim_cause(j->s), w->seen, true};
+    else if (anew)
+        w->since = sim_now(j->s);
+}
+
+void own_rules_after_event(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    struct own_memory *memory = j->own_memory;
+    bool anew = memory->struck || memory->frozen;
+    ASSERT(j->p->n_own_lines > 0);
+    ASSERT(!sim_in_handler(s));
+    memory->frozen = anew && sim_fault_lasts(s);
+    memory->struck = false;
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        if (is_broken(j, l))
+            continue;
+        if (l->within == 0)
+            judge_at_once(j, l);
+        else if (l->when == OWN_AFTER)
+            judge_after_within(j, l, anew);
+        else
+            judge_always_within(j, l, anew);
+    }
+}
+
+void own_rules_begin(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    ASSERT(sim_steps(s) == 0);
+    sim_set_cause(s, 0);
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        if (l->when == OWN_ALWAYS && l->within == 0 && !is_true(j, l, 0))
+            sim_fail(s, FAIL_RULE, l->line);
+        else if (l->when != OWN_AFTER && l->within > 0)
+            judge_always_within(j, l, false);
+    }
+    own_rules_expire(s);
+}
+
+static bool waits(const struct judge *j, const struct own_line *l)
+{
+    return windows_of(j, l)->open && !is_broken(j, l);
+}
+
+/* The line whose time runs out first, before *due, which becomes that time. NULL: there is none. */
+static const struct own_line *first_due(struct judge *j, ns *due)
+{
+    const struct own_line *first = NULL;
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        ns at = windows_of(j, l)->since + l->within;
+        if (waits(j, l) && at < *due && at <= j->p->sim->horizon && (!j->own_memory->frozen || forbids(j, l))) {
+            first = l;
+            *due = at;
+        }
+    }
+    return first;
+}
+
+void own_rules_expire(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    const struct own_line *l;
+    for (ns due = sim_next_at(s); (l = first_due(j, &due)) != NULL; due = sim_next_at(s)) {
+        struct window *w = windows_of(j, l);
+        ASSERT(l->within > 0);
+        w->open = false;
+        if (!forbids(j, l)) {
+            sim_pass_time(s, due);
+            break_rule(j, l, w, w->since);
+        }
+        if (l->when == OWN_AFTER)
+            merge_windows(j, l);
+    }
+}
+
+bool own_rules_wait(struct sim *s)
+{
+    const struct judge *j = judge_of(s);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++)
+        if (waits(j, &j->p->own_lines[i]))
+            return true;
+    return false;
+}
+
+void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    (void)as; /* nodes that a rule names are never renamed */
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        if (is_broken(j, l))
+            continue;
+        const struct window *w = windows_of(j, l);
+        for (uint32_t i = 0; i < own_line_windows(l); i++) {
+            hash_word(h, both(w[i].open, w[i].seen));
+            hash_word(h, w[i].open ? (uint64_t)(now - w[i].since) : 0);
+        }
+        for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
+            if (j->p->facts[i].kind == FACT_EFFECTS)
+                hash_word(h, query_effects(j->s, (name_id)j->p->facts[i].pattern.value[0]));
+    }
+}
+
+/* --- the end of the run ------------------------------------------------------------------------- */
+
+void own_rules_end(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
+        const struct own_line *l = &j->p->own_lines[i];
+        if (l->when == OWN_END && !is_broken(j, l) && !is_true(j, l, windows_of(j, l)->seen))
+            break_rule(j, l, windows_of(j, l), -1);
+    }
+}
+
+/* An `every` line always waits for its next event, so that is not worth a word. */
+uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most)
+{
+    const struct judge *j = judge_of(s);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
+        const struct own_line *l = &j->p->own_lines[i];
+        if (l->when != OWN_EVERY && waits(j, l) && n++ < most)
+            out[n - 1] = (struct undecided){l->rule, l->about, WHY_HORIZON};
+    }
+    return n;
+}
