@@ -413,6 +413,8 @@ static void step_act(struct m *m, uint16_t client, const struct instr *k)
     case OP_FOR_INIT: act_for_init(m, client, k); break;
     case OP_FOR_NEXT: act_for_next(m, client, k); break;
     case OP_PING: act_ping(m, client, k); break;
+    case OP_EXIT: act_exit(m, client, k); break;
+    case OP_SHARE:
     case OP_LET: act_let(m, client, k); break;
     case OP_JUMP: act_jump(m, client, k); break;
     case OP_UNLESS: act_unless(m, client, k); break;
@@ -441,6 +443,13 @@ static void step(struct m *m, uint16_t client)
         step_act(m, client, k);
 }
 
+static void empty_variables(struct m *m, uint32_t first, uint32_t n)
+{
+    ASSERT(first + n <= m->p->n_vars);
+    memset(&m->vars[first], 0, sizeof(struct var_state) * n);
+    memset(&m->var_based[first * n_sources(m->p)], 0, sizeof(uint32_t) * n * n_sources(m->p));
+}
+
 /* The first step is an event of its own: a start that a fault interrupted would begin the program twice. */
 void client_start(struct m *m, uint16_t client)
 {
@@ -448,8 +457,7 @@ void client_start(struct m *m, uint16_t client)
     uint32_t generation = c->generation + 1;
     const struct client_plan *plan = &m->p->clients[client];
     memset(c, 0, sizeof *c);
-    memset(&m->vars[plan->first_var], 0, sizeof(struct var_state) * plan->vars);
-    memset(&m->var_based[plan->first_var * n_sources(m->p)], 0, sizeof(uint32_t) * plan->vars * n_sources(m->p));
+    empty_variables(m, plan->first_var, plan->vars);
     c->generation = generation;
     c->pc = plan->code;
     c->timer = c->within_timer = NONE32;
@@ -512,6 +520,10 @@ void client_timer(struct m *m, uint16_t client, const struct timer *t)
     }
     if (t->kind == T_CALL) {
         no_answer(m, client, (uint16_t)t->subject);
+        return;
+    }
+    if (t->kind == T_RESTART) {
+        sim_restart(m->s, client_process(m, client), (uint32_t)t->subject);
         return;
     }
     if (t->kind == T_WITHIN) {
@@ -640,6 +652,7 @@ void client_crashed(struct m *m, uint16_t client)
     c->call = NONE16;
     c->acting = 0;
     c->acting_on = c->todo = 0;
+    empty_variables(m, first_shared(m, client), m->p->n_shared);
     c->last_job = 0;
     c->stage = STAGE_ENDED;
     c->generation++;

@@ -69,6 +69,10 @@ bool job_answered(struct m *m, uint16_t client, uint16_t call, const struct mess
 void act_statement(struct m *m, uint16_t client, const struct instr *k); /* update, insert, delete and read of a row */
 void statement_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
 
+/* named.c: what `[EXPR]` of a step names. NONE16: the step has failed, or an error of the scenario was noted. */
+uint16_t named_process(struct m *m, uint16_t client, const struct instr *k);
+uint16_t named_register(struct m *m, uint16_t client, const struct instr *k);
+
 /* step_flow.c */
 void act_work(struct m *m, uint16_t client, const struct instr *k);
 void act_wait(struct m *m, uint16_t client, const struct instr *k);
@@ -83,6 +87,7 @@ void act_loop_next(struct m *m, uint16_t client, const struct instr *k);
 void act_every_init(struct m *m, uint16_t client, const struct instr *k);
 void act_every_next(struct m *m, uint16_t client, const struct instr *k);
 void act_resume(struct m *m, uint16_t client);
+void act_exit(struct m *m, uint16_t client, const struct instr *k);
 void act_stop(struct m *m, uint16_t client);
 struct var_state *client_variable(struct m *m, uint16_t client, uint16_t var);
 uint32_t *client_based(struct m *m, uint16_t client, uint16_t var); /* [n_sources] */

@@ -205,6 +205,7 @@ uint64_t digest_subject(const struct m *m, const struct timer *t)
         const struct holding *g = holding_of(m, m->p->clients[client].keeps_for, (uint16_t)t->subject);
         return (uint64_t)t->subject << 1 | (t->deadline == g->beat);
     }
+    case T_RESTART: return 0;
     case T_TURN: return as_client(m, (uint16_t)t->subject);
     case T_LAPSE:
         if (m->as == NULL || m->p->actor_of[t->thread].kind == ACTOR_TABLE)
@@ -454,12 +455,11 @@ static uint64_t var_value(const struct m *m, uint16_t client, uint32_t var)
                             : as_value(m, v, m->vars[var].tag);
 }
 
-static void digest_vars(const struct m *m, uint16_t client, struct hasher *h)
+static inline void digest_values(const struct m *m, uint16_t client, uint32_t first, uint32_t n, struct hasher *h)
 {
-    const struct client_plan *plan = &m->p->clients[client];
-    uint32_t sources = n_sources(m->p), first = plan->first_var;
-    const uint32_t *based = &m->var_based[first * sources], *read = &m->read_version[client * m->p->n_registers];
-    for (uint32_t i = 0; i < plan->vars; i++) {
+    uint32_t sources = n_sources(m->p);
+    const uint32_t *based = &m->var_based[first * sources];
+    for (uint32_t i = 0; i < n; i++) {
         const struct var_state *v = &m->vars[first + i];
         if (v->v == 0 && v->token == 0 && v->version == 0 && v->tag == TAG_NONE && v->resource == 0)
             continue;
@@ -467,9 +467,23 @@ static void digest_vars(const struct m *m, uint16_t client, struct hasher *h)
         feed(h, FEED_VAR, 4 * i + 1, (uint64_t)v->token);
         feed(h, FEED_VAR, 4 * i + 2, both(v->version, (uint32_t)v->resource << 16 | (uint32_t)v->origin << 8 | v->tag));
     }
-    for (uint32_t i = 0; i < plan->vars * sources; i++)
+    for (uint32_t i = 0; i < n * sources; i++)
         if (based[i])
             feed(h, FEED_BASED, i, based[i]);
+}
+
+/* They outlast the program that set them. */
+COLD static uint64_t digest_shared(const struct m *m, uint16_t client)
+{
+    struct hasher h = {0, 0};
+    digest_values(m, client, first_shared(m, client), m->p->n_shared, &h);
+    return h.h;
+}
+
+static void digest_vars(const struct m *m, uint16_t client, struct hasher *h)
+{
+    const uint32_t *read = &m->read_version[client * m->p->n_registers];
+    digest_values(m, client, m->p->clients[client].first_var, m->p->clients[client].vars, h);
     for (uint32_t i = 0; i < m->p->n_registers; i++)
         if (read[i])
             feed(h, FEED_READ_VERSION, i, read[i]);
@@ -503,6 +517,8 @@ static uint64_t digest_client(const struct m *m, uint16_t client)
     else
         digest_program(m, client, &own);
     digest_holdings(m, client, &own);
+    if (m->p->n_shared > 0)
+        hash_word(&own, digest_shared(m, client));
     return hash_mix(own.h);
 }
 

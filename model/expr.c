@@ -129,9 +129,16 @@ static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
     return false;
 }
 
+static uint32_t variable_at(const struct m *m, uint16_t client, const struct expr_op *op)
+{
+    return (op->code == EX_SHARED ? first_shared(m, client) : m->p->clients[client].first_var) + op->arg;
+}
+
+static bool is_variable(const struct expr_op *op) { return op->code == EX_SHARED || op->code == EX_VAR; }
+
 static struct value variable(const struct m *m, uint16_t client, const struct expr_op *op)
 {
-    const struct var_state *var = &m->vars[m->p->clients[client].first_var + op->arg];
+    const struct var_state *var = &m->vars[variable_at(m, client, op)];
     if (op->code == EX_VAR_TOKEN)
         return value_token(var->token);
     if (op->code == EX_VAR_VERSION)
@@ -182,6 +189,7 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
     switch (op->code) {
     case EX_CONST: *out = (struct value){op->imm, op->tag}; return true;
     case EX_VAR:
+    case EX_SHARED:
     case EX_VAR_TOKEN:
     case EX_VAR_VERSION: *out = variable(m, client, op); return true;
     case EX_ME: *out = client_identity(m, client); return true;
@@ -268,9 +276,9 @@ uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t 
 {
     uint32_t oldest = 0;
     for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++) {
-        if (op->code != EX_VAR && op->code != EX_VAR_TOKEN && op->code != EX_VAR_VERSION)
+        if (!is_variable(op) && op->code != EX_VAR_TOKEN && op->code != EX_VAR_VERSION)
             continue;
-        uint32_t var = m->p->clients[client].first_var + op->arg;
+        uint32_t var = variable_at(m, client, op);
         uint32_t based = m->var_based[var * n_sources(m->p) + source];
         if (based && !(based & BASED_BY_CHOICE) && (!oldest || based < oldest))
             oldest = based;
@@ -280,11 +288,12 @@ uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t 
 
 uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source)
 {
-    uint32_t latest = 0, first = m->p->clients[client].first_var;
+    uint32_t latest = 0;
     for (; expr != NONE32 && m->p->exprs[expr].code != EX_END; expr++) {
         const struct expr_op *op = &m->p->exprs[expr];
-        bool looks = op->code == EX_VAR || op->code == EX_VAR_VERSION;
-        uint32_t based = looks ? m->var_based[(first + op->arg) * n_sources(m->p) + source] & ~BASED_BY_CHOICE : 0;
+        bool looks = is_variable(op) || op->code == EX_VAR_VERSION;
+        uint32_t based = looks ? m->var_based[variable_at(m, client, op) * n_sources(m->p) + source] & ~BASED_BY_CHOICE
+                               : 0;
         latest = based > latest ? based : latest;
     }
     return latest;
@@ -304,10 +313,10 @@ uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, 
 
 static uint8_t op_origin(const struct m *m, uint16_t client, const struct expr_op *op)
 {
-    if (op->code != EX_VAR && op->code != EX_VAR_TOKEN)
+    if (!is_variable(op) && op->code != EX_VAR_TOKEN)
         return op->code == EX_ME || op->code == EX_CLOCK || op->code == EX_UNIQUE ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
-    const struct var_state *var = &m->vars[m->p->clients[client].first_var + op->arg];
-    if (op->code == EX_VAR || var->origin != ORIGIN_PLAIN)
+    const struct var_state *var = &m->vars[variable_at(m, client, op)];
+    if (is_variable(op) || var->origin != ORIGIN_PLAIN)
         return var->origin;
     return var->resource != 0 ? (uint8_t)var->resource : ORIGIN_ATTEMPT;
 }

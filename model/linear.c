@@ -535,7 +535,8 @@ static void judge_registers(struct search *s, struct finding *f)
 static bool can_read(const struct model_plan *p, uint16_t reg)
 {
     for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == OP_READ && (reg == NONE16 || p->code[i].reg == reg))
+        if (p->code[i].op == OP_READ &&
+            (reg == NONE16 || p->code[i].reg == reg || p->code[i].store == p->registers[reg].store))
             return true;
     return false;
 }

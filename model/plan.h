@@ -255,6 +255,7 @@ enum expr_code {
     EX_DIV,
     EX_UNIQUE, /* a number that no other reading gives */
     EX_FACT,   /* only in rules; arg = fact: see own_rule.h */
+    EX_SHARED, /* arg = which `my.` variable */
     EX_END
 };
 
@@ -314,6 +315,8 @@ enum op {
     OP_RESUME,        /* end of a program-wide handler: goes on behind the step that failed */
     OP_STOP,
     OP_END,
+    OP_SHARE, /* `let my.NAME`: count = which; expr */
+    OP_EXIT,  /* ns: until it starts again, or NS_NEVER */
     OPS
 };
 
@@ -355,6 +358,7 @@ struct instr {
     uint32_t statement;
     uint32_t expr; /* index of its first struct expr_op (the last is EX_END), or NONE32 */
     uint32_t token_expr;
+    uint32_t name_expr; /* `[EXPR]`: whom to ping, or which key of `store`; NONE32: `process` or `reg` says it */
     uint32_t jump;
     uint32_t line;      /* of the scenario file, for the trace and for errors */
     uint32_t condition; /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
@@ -406,7 +410,8 @@ struct model_plan {
     uint32_t n_exprs;
     const struct handler *handlers;
     uint32_t n_handlers;
-    uint32_t n_vars;                   /* of all clients together */
+    uint32_t n_vars;                   /* of all clients together; then n_shared for each process */
+    uint32_t n_shared;                 /* names of `my.` variables */
     uint32_t calls;                    /* capacity: calls under way; `limit calls` */
     uint32_t effects;                  /* capacity: distinct effects; `limit effects`, default 32 */
     uint32_t n_own_rules, n_own_lines; /* see own_rule.h */
@@ -520,6 +525,8 @@ enum model_failure {
     FAIL_RULE,
     FAIL_DIVISION,
     FAIL_SPIN,
+    FAIL_NO_PROCESS,
+    FAIL_NO_REGISTER,
 };
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);

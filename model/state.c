@@ -177,6 +177,8 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_RULE:
         return "this rule is false before anything has happened (a value is none until it is written); allow for that, "
                "or use `always within` or `after`";
+    case FAIL_NO_PROCESS: return "the value in brackets is not the name of a node or service";
+    case FAIL_NO_REGISTER: return "the value in brackets is not a key; use a node, a job, a row, or a text of one word";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";
     }

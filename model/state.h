@@ -405,6 +405,11 @@ static inline uint16_t client_process(const struct m *m, uint16_t client)
 {
     return m->p->sim->threads[m->p->clients[client].thread].process;
 }
+/* Where the `my.` variables of the client's process begin among the world's variables. */
+static inline uint32_t first_shared(const struct m *m, uint16_t client)
+{
+    return m->p->n_vars - (m->p->sim->n_processes - client_process(m, client)) * m->p->n_shared;
+}
 /* The program thread that a call speaks for: a keeper renews what its program was granted. */
 static inline uint16_t principal(const struct m *m, uint16_t client)
 {
@@ -498,7 +503,8 @@ enum timer_kind {
     T_LAPSE,      /* observer: the promised lease is over; subject: see lease_begin(); table: row */
     T_TURN,       /* central, queue: a called client did not come; subject = client */
     T_DELAY,      /* central: the lock-delay or quarantine is over; voter: the quarantine is */
-    T_CONNECTION  /* server: a connection is over; subject = connection */
+    T_CONNECTION, /* server: a connection is over; subject = connection */
+    T_RESTART,    /* observer: the time of `exit for` is over; subject = line */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */

@@ -122,13 +122,16 @@ void act_effect(struct m *m, uint16_t client, const struct instr *k)
 
 void act_ping(struct m *m, uint16_t client, const struct instr *k)
 {
-    name_id name = process_name(m, k->process);
+    uint16_t process = k->name_expr == NONE32 ? k->process : named_process(m, client, k);
+    if (process == NONE16)
+        return;
+    name_id name = process_name(m, process);
     if (!client_before(m, client, V_PINGS, name))
         return;
     uint16_t call = client_call(m, client, NONE16, REQ_PING);
     if (call == NONE16)
         return;
-    m->calls[call].arg[ARG_VALUE] = m->p->sim->processes[k->process].first_thread;
+    m->calls[call].arg[ARG_VALUE] = m->p->sim->processes[process].first_thread;
     client_send(m, client, V_PINGS, name, NULL, 0, k->duration);
 }
 
@@ -180,16 +183,17 @@ void client_set(struct m *m, uint16_t client, uint16_t var, struct var_state val
 void act_let(struct m *m, uint16_t client, const struct instr *k)
 {
     struct value v;
-    uint32_t *based = client_based(m, client, k->var);
+    uint32_t var = k->op == OP_SHARE ? first_shared(m, client) + k->count : m->p->clients[client].first_var + k->var;
+    uint32_t *based = &m->var_based[var * n_sources(m->p)];
     if (!expr_value(m, client, k->expr, k->line, &v))
         return;
     for (uint16_t i = 0; i < n_sources(m->p); i++) { /* right also where the variable stands in its own expression */
         uint32_t made = expr_based(m, client, k->expr, i), looked = made != 0 ? 0 : expr_looked(m, client, k, i);
         based[i] = looked != 0 ? looked | BASED_BY_CHOICE : made;
     }
-    *client_variable(m, client, k->var) = (struct var_state){
+    m->vars[var] = (struct var_state){
         .v = v.v, .token = -1, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
-    for (uint16_t i = 1; i <= k->count; i++)
+    for (uint16_t i = 1; i <= k->count && k->op == OP_LET; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
     client_next(m, client);
 }
@@ -297,4 +301,21 @@ void act_stop(struct m *m, uint16_t client)
 {
     client_record(m, client, V_STOPS, NONE16, NULL, 0);
     client_end(m, client);
+}
+
+/* The monotonic clock stands still on a suspended machine, where nothing may start. */
+void act_exit(struct m *m, uint16_t client, const struct instr *k)
+{
+    ASSERT(k->duration > 0);
+    if (!client_before(m, client, V_EXITS, NONE16))
+        return;
+    client_record(m, client, V_EXITS, NONE16, NULL, 0);
+    sim_exit(m->s, client_process(m, client), k->duration, k->line);
+    if (k->duration != NS_NEVER)
+        timer_set(m->s, &(struct timer){.thread = client_thread(m, principal(m, client)),
+                                        .clock = CLOCK_MONOTONIC,
+                                        .flags = TIMER_OBSERVER | TIMER_KEEPS,
+                                        .kind = T_RESTART,
+                                        .subject = k->line,
+                                        .deadline = client_clock(m, client, CLOCK_MONOTONIC) + k->duration});
 }

@@ -81,7 +81,10 @@ static void authorise(struct call *c, const struct authority *a)
 
 void act_write(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct register_plan *reg = &m->p->registers[k->reg];
+    uint16_t key = k->name_expr == NONE32 ? k->reg : named_register(m, client, k);
+    if (key == NONE16)
+        return;
+    const struct register_plan *reg = &m->p->registers[key];
     bool is_delete = k->op == OP_DELETE;
     uint16_t verb = is_delete ? V_DELETES : V_WRITES;
     struct value v = value_none();
@@ -96,19 +99,19 @@ void act_write(struct m *m, uint16_t client, const struct instr *k)
     if (call == NONE16)
         return;
     struct call *c = &m->calls[call];
-    uint32_t read = m->read_version[client * m->p->n_registers + k->reg];
-    c->reg = k->reg;
+    uint32_t read = m->read_version[client * m->p->n_registers + key];
+    c->reg = key;
     authorise(c, &a);
     holding_sign(m, c, a.under);
     c->tag = (uint8_t)v.tag;
     c->arg[ARG_VALUE] = v.v;
-    c->arg[ARG_BASED] = is_delete ? -1 : (int64_t)expr_based(m, client, k->expr, k->reg) - 1;
+    c->arg[ARG_BASED] = is_delete ? -1 : (int64_t)expr_based(m, client, k->expr, key) - 1;
     c->arg[ARG_UNCHANGED] = read ? read - 1 : 0;
     if (k->flags & WRITE_IF_UNCHANGED)
         c->flags |= CALL_UNCHANGED;
     if (c->arg[ARG_BASED] < 0)
         c->looked = k->flags & WRITE_IF_UNCHANGED ? (uint32_t)c->arg[ARG_UNCHANGED] + 1
-                                                  : expr_looked(m, client, k, k->reg);
+                                                  : expr_looked(m, client, k, key);
     struct value f[V_WRITES_FIELDS] = {[WRITES_TOKEN] = value_token(a.token), [WRITES_VALUE] = v};
     client_send(m, client, verb, reg->name, f, is_delete ? V_DELETES_FIELDS : V_WRITES_FIELDS, REQUEST_TIMEOUT_NS);
 }
@@ -129,22 +132,26 @@ void act_fence(struct m *m, uint16_t client, const struct instr *k)
 
 void act_read(struct m *m, uint16_t client, const struct instr *k)
 {
-    const struct register_plan *reg = &m->p->registers[k->reg];
+    uint16_t key = k->name_expr == NONE32 ? k->reg : named_register(m, client, k);
+    if (key == NONE16)
+        return;
+    const struct register_plan *reg = &m->p->registers[key];
     if (!client_before(m, client, V_READS, reg->name))
         return;
     uint16_t call = client_call(m, client, m->p->stores[reg->store].service, REQ_READ);
     if (call == NONE16)
         return;
-    m->calls[call].reg = k->reg;
+    m->calls[call].reg = key;
     client_send(m, client, V_READS, reg->name, NULL, 0, REQUEST_TIMEOUT_NS);
 }
 
 void read_answered(struct m *m, uint16_t client, const struct message *msg)
 {
     const struct instr *k = client_instr(m, client);
+    uint16_t key = m->calls[msg->call].reg;
     struct value v = {msg->arg[REPLY_VALUE], (uint64_t)msg->arg[REPLY_TAG]};
-    client_record(m, client, V_GETS, m->p->registers[k->reg].name, &v, 1);
-    m->read_version[client * m->p->n_registers + k->reg] = (uint32_t)msg->arg[REPLY_VERSION] + 1;
+    client_record(m, client, V_GETS, m->p->registers[key].name, &v, 1);
+    m->read_version[client * m->p->n_registers + key] = (uint32_t)msg->arg[REPLY_VERSION] + 1;
     if (k->var == NONE16)
         return;
     client_set(m, client, k->var,
@@ -152,5 +159,5 @@ void read_answered(struct m *m, uint16_t client, const struct message *msg)
                                   .token = msg->arg[REPLY_TOKEN],
                                   .version = (uint32_t)msg->arg[REPLY_VERSION],
                                   .tag = (uint8_t)v.tag});
-    client_based(m, client, k->var)[k->reg] = (uint32_t)msg->arg[REPLY_VERSION] + 1;
+    client_based(m, client, k->var)[key] = (uint32_t)msg->arg[REPLY_VERSION] + 1;
 }

@@ -244,6 +244,8 @@ static bool program_names_one(const struct pair *x, uint32_t client)
     uint32_t end = c->keeps_for == NONE16 ? program_end(p, client) : c->code;
     for (uint32_t i = c->code; i < end; i++) {
         const struct instr *k = &p->code[i];
+        if (k->name_expr != NONE32) /* it can name anybody, and a renaming moves no keys */
+            return true;
         if (expr_names_one(x, k->expr) || expr_names_one(x, k->token_expr) || (!own && is_one(x, k->process)) ||
             (k->statement != NONE32 && statement_names_one(x, k->statement)))
             return true;

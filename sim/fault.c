@@ -137,26 +137,42 @@ static void end_pause(struct sim *s, uint32_t fault, uint16_t target)
     process_release(s, process);
 }
 
-static void crash(struct sim *s, uint32_t fault, uint16_t process)
+/* fault: whose end restarts the process; NONE32: none. */
+static void go_down(struct sim *s, const struct fault_plan *f, uint32_t fault, uint16_t process)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
     if (!process_crash(s, process))
         return;
     emit(s, f, process, s->plan->processes[process].name, V_CRASHES, value_ns(f->duration),
          value_name(s->plan->losing_name[f->losing]));
-    end_later(s, fault, process);
+    if (fault != NONE32)
+        end_later(s, fault, process);
     if (s->model->crashed != NULL)
         s->model->crashed(s, process, (enum losing)f->losing);
 }
 
-static void end_crash(struct sim *s, uint32_t fault, uint16_t process)
+static void crash(struct sim *s, uint32_t fault, uint16_t process)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    go_down(s, &s->plan->faults[fault], fault, process);
+}
+
+void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line)
+{
+    ASSERT(s->in_handler && s->processes[process].up);
+    go_down(s, &(struct fault_plan){.losing = LOSING_VOLATILE, .duration = duration, .line = line}, NONE32, process);
+}
+
+void sim_restart(struct sim *s, uint16_t process, uint32_t line)
+{
     process_restart(s, process);
-    emit(s, f, process, s->plan->processes[process].name, V_RESTARTS, nothing, nothing);
+    sim_record(s, process, s->plan->processes[process].name, V_RESTARTS, NONE16, NULL, 0, line);
     if (s->model->restarted != NULL)
         s->model->restarted(s, process);
     process_start_threads(s, process);
+}
+
+static void end_crash(struct sim *s, uint32_t fault, uint16_t process)
+{
+    sim_restart(s, process, s->plan->faults[fault].line);
 }
 
 /* A running service stops for it and starts again in the same instant. One that is down stays down. */

@@ -539,6 +539,9 @@ uint32_t sim_fail_line(const struct sim *s); /* what sim_fail() was given */
 int32_t sim_fail_code(const struct sim *s);
 bool sim_trigger_fired(const struct sim *s, uint32_t trigger, ns *at); /* at may be NULL */
 uint32_t sim_triggers_fired(const struct sim *s);                      /* how many so far */
+/* A process ends itself, as by a crash. Unless `duration` is NS_NEVER, the model restarts it after that time. */
+void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line);
+void sim_restart(struct sim *s, uint16_t process, uint32_t line);
 bool sim_faults_outstanding(const struct sim *s); /* a dated fault or the end of one is still to come */
 bool sim_fault_lasts(const struct sim *s);        /* a fault with a duration has begun and not ended */
 bool sim_in_handler(const struct sim *s);

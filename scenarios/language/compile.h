@@ -252,6 +252,7 @@ struct compile {
     uint64_t limit[8]; /* enum limit_kind; 0: not said */
 
     LIST(struct variable) vars; /* of the program being compiled */
+    LIST(const char *) shared;  /* the names of `my.` variables */
     uint32_t hidden_vars;
     struct program *program;
     struct block *block;
@@ -516,6 +517,14 @@ void step_insert(struct compile *c);
 void step_get(struct compile *c);
 bool row_variable_is_next(const struct compile *c); /* a variable that holds a row */
 void step_erase(struct compile *c);
+
+/* --- shared.c, named.c -------------------------------------------------------------------------- */
+
+bool shared_is_next(struct compile *c); /* my.NAME */
+uint16_t take_shared(struct compile *c);
+uint32_t take_name_expr(struct compile *c);                  /* [EXPR] */
+void take_step_register(struct compile *c, struct instr *i); /* STORE, STORE/KEY or STORE/[EXPR] */
+void add_named_registers(struct compile *c);                 /* when all programs are compiled */
 
 /* --- time_limit.c ------------------------------------------------------------------------------- */
 

@@ -565,6 +565,8 @@ static struct expr primary_word(struct compile *c)
     uint32_t variable = c->in_expectation ? NONE32 : variable_find(c, c->t->text);
     if (variable != NONE32)
         return primary_variable(c, variable);
+    if (shared_is_next(c))
+        return push_client(c, EX_SHARED, take_shared(c), TYPE_ANY);
     if (take_word(c, "none"))
         return push_const(c, TAG_NONE, 0, TYPE_NONE);
     if (!c->in_expectation && take_word(c, "me"))

@@ -231,6 +231,8 @@ static void set_lists(struct compile *c)
     m->n_handlers = c->handlers.n;
     for (uint32_t i = 0; i < c->clients.n; i++)
         m->n_vars += c->clients.row[i].vars;
+    m->n_shared = c->shared.n;
+    m->n_vars += c->shared.n * c->processes.n;
 }
 
 static bool all_repeat_for_ever(const struct compile *c)

@@ -37,6 +37,7 @@ struct instr instr_none(enum op op)
                           .statement = NONE32,
                           .expr = NONE32,
                           .token_expr = NONE32,
+                          .name_expr = NONE32,
                           .jump = NONE32};
 }
 
@@ -227,7 +228,7 @@ static void step_variables(struct compile *c, const struct token *step, void *co
 {
     const variable_visit *visit = context;
     struct variable_kind kind;
-    if (token_is(step, "let") && step[1].kind == T_WORD)
+    if (token_is(step, "let") && step[1].kind == T_WORD && step[2].kind != T_DOT)
         (*visit)(c, &step[1], (struct variable_kind){TYPE_ANY, false, NONE16});
     else if (token_is(step, "for") && step[1].kind == T_WORD)
         (*visit)(c, &step[1], (struct variable_kind){TYPE_JOB, false, NONE16});
@@ -255,7 +256,12 @@ void step_let(struct compile *c)
 {
     struct instr i = instr_none(OP_LET);
     c->t++;
-    i.var = take_variable(c);
+    if (shared_is_next(c)) {
+        i.op = OP_SHARE;
+        i.count = take_shared(c);
+    } else {
+        i.var = take_variable(c);
+    }
     need_symbol(c, T_EQ);
     c->in_let = true;
     struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
@@ -489,14 +495,14 @@ void step_else(struct compile *c)
     complain(c, c->t, "'else' must follow an 'if' block, with the same indentation as the 'if'");
 }
 
-/* True: the branch ends with `stop`, `break` or `continue`. */
+/* True: the branch ends with `stop`, `exit`, `break` or `continue`. */
 static bool compile_branch(struct compile *c)
 {
     uint32_t condition = c->condition;
     compile_body(c);
     c->condition = condition;
     const struct instr *last = c->code.n > 0 ? &c->code.row[c->code.n - 1] : &c->code.spare;
-    return last->op == OP_STOP || (last->op == OP_JUMP && last->jump == NONE32);
+    return last->op == OP_STOP || last->op == OP_EXIT || (last->op == OP_JUMP && last->jump == NONE32);
 }
 
 void step_if(struct compile *c)
@@ -568,7 +574,7 @@ static bool compile_loop(struct compile *c, struct instr back, uint32_t again)
 static void note_endless(struct compile *c, struct place at, bool restless)
 {
     struct program *p = c->program;
-    if (block_says(c, c->line, "stop"))
+    if (block_says(c, c->line, "stop") || (restless && block_says(c, c->line, "exit")))
         return;
     p->repeats = p->timeless ? p->repeats : at;
     p->timeless = true;
@@ -711,6 +717,7 @@ void compile_programs(struct compile *c)
     uint32_t first_var = 0;
     for (uint32_t i = 0; i < c->programs.n && !c->arena->failed; i++)
         compile_program(c, &c->programs.row[i]);
+    add_named_registers(c);
     for (uint32_t i = 0; i < c->clients.n && !c->arena->failed; i++) {
         struct client_plan *client = &c->clients.row[i];
         const struct program *p = &c->programs.row[c->program_of.row[i]];

@@ -80,6 +80,8 @@ static bool take_authority(struct compile *c, struct instr *i)
 
 uint16_t take_variable(struct compile *c)
 {
+    if (shared_is_next(c))
+        complain(c, c->t, "only 'let' sets a 'my.' variable; use a plain name here, then copy it");
     const struct token *t = take_name(c, "the name of a variable");
     uint32_t index = c->bad ? NONE32 : variable_find(c, t->text);
     return index == NONE32 ? NONE16 : (uint16_t)index;
@@ -219,7 +221,7 @@ static void step_read(struct compile *c)
         step_get(c);
         return;
     }
-    i.reg = take_register(c);
+    take_step_register(c, &i);
     if (take_word(c, "as"))
         i.var = take_variable(c);
     else if (!c->bad)
@@ -234,7 +236,7 @@ static void step_write(struct compile *c)
     c->t++;
     if (table_at(c, c->t) != NONE16)
         complain(c, c->t, "'%.40s' is a table; change its rows with 'update'", c->t->text);
-    i.reg = take_register(c);
+    take_step_register(c, &i);
     if (!c->bad && c->t->kind == T_END)
         complain_expected(c, "the value to write");
     i.expr = c->bad ? NONE32 : take_expr(c).first;
@@ -265,7 +267,7 @@ static void step_delete(struct compile *c)
         step_erase(c);
         return;
     }
-    i.reg = take_register(c);
+    take_step_register(c, &i);
     take_authorities(c, &i);
     emit_instr(c, i);
 }
@@ -347,7 +349,9 @@ static void step_ping(struct compile *c)
     struct instr i = instr_none(OP_PING);
     const struct token *at = ++c->t;
     i.duration = REQUEST_TIMEOUT_NS;
-    uint32_t index = take_path(c, SYM_NODE | SYM_SERVICE, "node or service");
+    if (at->kind == T_OPEN)
+        i.name_expr = take_name_expr(c);
+    uint32_t index = at->kind == T_OPEN ? NONE32 : take_path(c, SYM_NODE | SYM_SERVICE, "node or service");
     if (index != NONE32) {
         const struct symbol *s = symbol_at(c, index);
         i.process = s->kinds & SYM_NODE ? s->program : s->service_process;
@@ -386,6 +390,14 @@ static void step_stop(struct compile *c)
 {
     c->t++;
     emit_instr(c, instr_none(OP_STOP));
+}
+
+static void step_exit(struct compile *c)
+{
+    struct instr i = instr_none(OP_EXIT);
+    c->t++;
+    i.duration = take_word(c, "for") ? take_duration(c, 1) : NS_NEVER;
+    emit_instr(c, i);
 }
 
 static void dispatch_step(struct compile *c)

@@ -145,6 +145,8 @@
       "any other error, and `ok` is success",                                                                          \
       "ping w2 within 1s\non timeout:\n  wait 1s")                                                                     \
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
+    X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
+      "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
     X("promote", WORDS_STEPS, 0, NULL, "promote REPLICA", "makes a replica the primary", "")                           \
     X("demote", WORDS_STEPS, 0, NULL, "demote REPLICA", "makes a primary a replica", "")                               \
     X("claim", WORDS_QUEUES, 1, step_claim, "claim QUEUE [N] [try | within D] [as NAME]",                              \
@@ -248,6 +250,15 @@
     X("redis", WORDS_LOCKS, 1, "lock NAME redis ttl D", \
       "one Redis server: it gives no token, expires the key by its wall clock, and releases by value", \
       "lock cache redis ttl 30s") \
+    X("within", WORDS_STEPS, 1, "STEP ... within D",                                                                   \
+      "limits the time of a request; after a `timeout`, nobody knows if it was done", "write ledger/x 1 within 50ms")  \
+    X("my.NAME", WORDS_STEPS, 1, "let my.NAME = EXPR",                                                                 \
+      "a variable that all threads of the process share; it is `none` at the start and after a crash",                 \
+      "let my.count = 1")                                                                                              \
+    X("unique", WORDS_STEPS, 1, "let NAME = unique", "a new value each time, in no order, like a UUID",                \
+      "write ledger/x unique")                                                                                         \
+    X("[EXPR]", WORDS_STEPS, 1, "ping [EXPR], STORE/[EXPR]", "uses a value as the name of a node or as a key",         \
+      "write ledger/[me] 1")                                                                                           \
     X("single", WORDS_STORES, 1, "store NAME", "a single server holds the data", "store archive")                      \
     X("marks per key", WORDS_STORES, 1, "store NAME marks per key",                                                    \
       "the store tracks the highest token per key, so an old holder can still write other keys",                       \
