@@ -164,7 +164,7 @@ static void follow(struct chain *k, uint32_t i)
         follow_word(k, i);
     if (r->verb == V_ANSWERS)
         follow_read(k, i);
-    if (r->verb == V_EXPIRES || r->verb == V_LAPSES)
+    if (r->verb == V_EXPIRES || r->verb == V_LAPSES || r->verb == V_DISMISSES)
         follow_clock(k, i);
 }
 
@@ -282,6 +282,8 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     case V_ASKS:
     case V_ACQUIRES:
     case V_CLAIMS:
+    case V_OPENS:
+    case V_ADMITS:
     case V_KEEPS:
     case V_WORKS:
     case V_CHECKS:
@@ -293,6 +295,8 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     case V_ADDS:
     case V_ENQUEUES:
     case V_REAPS: return 4;
+    case V_BEATS:
+    case V_PROLONGS:
     case V_RENEWS:
     case V_RENEWED:
     case V_HEARTBEATS: return 3;

@@ -64,6 +64,8 @@ static void collect_leases(struct build *b)
         add_lease(b, p->locks[i].ttl);
     for (uint32_t i = 0; i < p->n_queues; i++)
         add_lease(b, p->queues[i].lease);
+    for (uint32_t i = 0; i < p->n_opens; i++)
+        add_lease(b, p->opens[i].ttl);
     collect_row_leases(b);
     if (b->n_leases == 0)
         add_lease(b, REQUEST_TIMEOUT_NS);

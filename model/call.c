@@ -10,6 +10,7 @@
  *  4. Only `acquire`, `claim` and `keep` send again; the lease counts from the first sending.
  */
 #include "model/service.h"
+#include "model/session.h"
 
 #include <string.h>
 
@@ -45,6 +46,9 @@ name_id call_what(const struct m *m, enum request kind)
     case REQ_ERASE: return p->what_delete;
     case REQ_GET: return p->what_read;
     case REQ_PING: return p->what_ping;
+    case REQ_OPEN: return p->session_words[SESSION_OPEN];
+    case REQ_BEAT: return p->session_words[SESSION_BEAT];
+    case REQ_CLOSE: return p->session_words[SESSION_CLOSE];
     }
     return NONE16;
 }
@@ -66,6 +70,9 @@ static name_id yes_what(const struct model_plan *p, enum request kind)
     case REQ_INSERT:
     case REQ_ERASE: return p->what_changed;
     case REQ_PING: return p->what_pong;
+    case REQ_OPEN:
+    case REQ_BEAT: return p->session_words[SESSION_ANSWER];
+    case REQ_CLOSE: return p->session_words[SESSION_CLOSED];
     default: return p->what_written;
     }
 }
@@ -194,7 +201,10 @@ void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)
 static void serve_now(struct m *m, uint16_t call)
 {
     uint16_t thread = m->p->services[m->calls[call].service].thread;
-    service_on(m, thread)->serve(m, call);
+    if (is_session_call(&m->calls[call]))
+        session_serve(m, call);
+    else
+        service_on(m, thread)->serve(m, call);
 }
 
 void call_serve(struct m *m, uint16_t call)
@@ -231,6 +241,7 @@ static bool needs_sync(const struct m *m, const struct call *c)
     switch (c->kind) {
     case REQ_READ:
     case REQ_REAP:
+    case REQ_BEAT:
     case REQ_GET: return false;
     case REQ_ENQUEUE: return true;
     default: return c->kind >= REQ_READ || gate_on(m->p, GATE_DURABLE_GRANT);
@@ -262,7 +273,10 @@ void call_deliver(struct m *m, const struct message *msg)
             call_answer_again(m, msg->call);
         return;
     }
-    service_on(m, msg->to)->arrived(m, msg->call, needs_sync(m, c));
+    if (is_session_call(c))
+        call_serve_later(m, msg->call, needs_sync(m, c));
+    else
+        service_on(m, msg->to)->arrived(m, msg->call, needs_sync(m, c));
 }
 
 void conn_broken(const struct m *m, uint16_t client, uint16_t service)

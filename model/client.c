@@ -12,6 +12,7 @@
  */
 #include "model/client.h"
 #include "model/connection.h"
+#include "model/session.h"
 #include "model/statement.h"
 
 #include <string.h>
@@ -81,6 +82,7 @@ void client_end(struct m *m, uint16_t client)
     }
     call_abandon_all(m, client, NONE16);
     client_record(m, client, V_ENDS, NONE16, NULL, 0);
+    handles_end(m, client);
     connections_look(m);
 }
 
@@ -412,6 +414,9 @@ static void step_act(struct m *m, uint16_t client, const struct instr *k)
     case OP_GET: act_statement(m, client, k); break;
     case OP_FOR_INIT: act_for_init(m, client, k); break;
     case OP_FOR_NEXT: act_for_next(m, client, k); break;
+    case OP_OPEN: act_open(m, client, k); break;
+    case OP_KEEP_SESSION: act_keep_session(m, client, k); break;
+    case OP_CLOSE: act_close(m, client, k); break;
     case OP_PING: act_ping(m, client, k); break;
     case OP_EXIT: act_exit(m, client, k); break;
     case OP_SHARE:
@@ -620,6 +625,8 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
     }
     if (c->kind == REQ_READ)
         read_answered(m, client, msg);
+    else if (c->kind == REQ_OPEN)
+        open_answered(m, client, msg);
     client_next(m, client);
 }
 
@@ -658,6 +665,7 @@ void client_crashed(struct m *m, uint16_t client)
     c->generation++;
     for (uint16_t i = 0; i < m->p->n_services; i++)
         conn_broken(m, client, i);
+    handles_end(m, client);
     for (uint32_t i = 0; i < m->p->n_registers; i++)
         m->read_version[client * m->p->n_registers + i] = 0;
     for (uint16_t i = 0; i < m->state->calls_used; i++)

@@ -3,6 +3,7 @@
  * connection.c - see connection.h.
  */
 #include "model/connection.h"
+#include "model/session.h"
 
 enum phase {
     PHASE_ALIVE,
@@ -15,6 +16,7 @@ enum phase {
 /* After END_SERVER_CRASH some tables of the server are down, and their timers are gone. */
 static void (*const lost[CONNECTION_USES])(struct m *m, uint16_t id, enum connection_end why) = {
     [CONNECTION_FREE] = NULL,
+    [CONNECTION_SESSION] = session_disconnected,
 };
 
 static void enter(struct m *m, struct connection *c, enum phase phase, ns length)

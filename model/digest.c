@@ -19,6 +19,7 @@
 #include "model/backup.h"
 #include "model/connection.h"
 #include "model/line.h"
+#include "model/session.h"
 
 /* The models' tags: what, and which of them. Two numbers of one thing stand side by side. */
 enum {
@@ -132,7 +133,7 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
               (uint64_t)as_client(m, c->client) << 48 | (uint64_t)c->service << 32 | (uint64_t)c->reg << 16 | c->about);
     hash_word(&h, (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
                       (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
-    hash_word(&h, c->waiting ? age(m, c->client, c->first_sent) : 0);
+    hash_word(&h, c->waiting || c->kind == REQ_BEAT ? age(m, c->client, c->first_sent) : 0);
     if (c->grant | c->looked)
         hash_tagged(&h, c->under, both(c->grant, c->looked));
     for (uint32_t k = 0; k < 4; k++)
@@ -519,6 +520,8 @@ static uint64_t digest_client(const struct m *m, uint16_t client)
     digest_holdings(m, client, &own);
     if (m->p->n_shared > 0)
         hash_word(&own, digest_shared(m, client));
+    if (m->p->n_opens > 0)
+        handles_digest(m, client, &own);
     return hash_mix(own.h);
 }
 
@@ -543,6 +546,8 @@ static void digest_services(struct m *m, struct hasher *h)
     digest_stores(m, h);
     digest_jobs(m, h);
     digest_tables(m, h);
+    if (m->p->n_opens > 0)
+        sessions_digest(m, h);
 }
 
 COLD static uint64_t digest_backup(const struct m *m, uint32_t backup)

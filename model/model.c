@@ -7,6 +7,7 @@
 #include "model/connection.h"
 #include "model/digest.h"
 #include "model/service.h"
+#include "model/session.h"
 
 static void on_start(struct sim *s, uint16_t thread)
 {
@@ -27,6 +28,8 @@ static void on_deliver(struct sim *s, const struct message *msg)
     ASSERT(a->kind == ACTOR_CLIENT);
     if (msg->kind == MSG_TURN)
         client_turn(m, a->client, msg);
+    else if (m->p->n_opens > 0 && m->calls[msg->call].kind == REQ_BEAT)
+        beat_answered(m, msg);
     else if (m->p->clients[a->client].keeps_for != NONE16)
         keeper_answer(m, a->client, msg->call, msg);
     else
@@ -49,7 +52,9 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
 {
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[t->thread];
-    if (a->kind == ACTOR_CLIENT && m->p->clients[a->client].keeps_for == NONE16)
+    if (t->kind == T_SESSION_BEAT || t->kind == T_SESSION_WATCHDOG)
+        handle_timer(m, slot, t);
+    else if (a->kind == ACTOR_CLIENT && m->p->clients[a->client].keeps_for == NONE16)
         client_timer(m, a->client, t);
     else if (a->kind == ACTOR_CLIENT)
         keeper_timer(m, a->client, t);
@@ -59,6 +64,8 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         lapse(m, slot, t);
     else if (t->kind == T_CONNECTION)
         connection_timer(m, t);
+    else if (t->kind == T_SESSION)
+        session_expires(m, t);
     else
         service_on(m, t->thread)->timer(m, t);
 }
@@ -86,6 +93,8 @@ static void on_restarted(struct sim *s, uint16_t process)
     const struct service *service = service_table[a->kind];
     if (service != NULL && service->restarted != NULL)
         service->restarted(m, a->service);
+    if (a->kind == ACTOR_TABLE)
+        sessions_restarted(m, a->service);
 }
 
 static bool hears(struct sim *s, uint16_t verb) { return scratch_of(s)->judge.first[verb] != NULL; }

@@ -165,6 +165,30 @@ struct server_plan {
     ns idle, lock_wait; /* NS_NEVER: no limit */
 };
 
+/* An `open` step. */
+struct open_plan {
+    ns ttl, renew, trust; /* all 0: the session lasts as long as its connection */
+    uint16_t server;
+    uint16_t handle; /* the first `open` with the same variable */
+    uint32_t spare;
+};
+#define SESSIONS_PER_THREAD 8u /* at one server, which refuses more */
+
+/* For the trace: four messages, then why a session ends. */
+enum session_word {
+    SESSION_OPEN,
+    SESSION_BEAT,
+    SESSION_CLOSE,
+    SESSION_ANSWER,
+    SESSION_CLOSED,
+    SESSION_EXPIRED,
+    SESSION_DISCONNECTED,
+    SESSION_KEEPALIVE,
+    SESSION_CRASH,
+    SESSION_RESTORE,
+    SESSION_WORDS
+};
+
 struct column_plan {
     name_id name; /* `epoch` */
     uint16_t table;
@@ -317,6 +341,9 @@ enum op {
     OP_END,
     OP_SHARE, /* `let my.NAME`: count = which; expr */
     OP_EXIT,  /* ns: until it starts again, or NS_NEVER */
+    OP_OPEN,  /* count: index into opens, also for the next two; var */
+    OP_KEEP_SESSION,
+    OP_CLOSE,
     OPS
 };
 
@@ -396,6 +423,8 @@ struct model_plan {
     const struct table_plan *tables;
     const struct server_plan *servers;
     uint32_t n_servers, n_connections;
+    const struct open_plan *opens;
+    uint32_t n_opens, sessions_per_server;
     const struct column_plan *columns;
     const struct row_plan *rows;
     const struct cell_plan *cells;
@@ -421,6 +450,7 @@ struct model_plan {
     uint32_t hidden_rules; /* built-in rules whose names the file has taken */
     name_id own_rule_name[OWN_RULES_MAX];
     name_id error_name[ERRORS];
+    name_id session_words[SESSION_WORDS];
     name_id what_ask, what_grant, what_turn, what_queued, what_refusal, what_renew, what_extended, what_release,
         what_freed, what_read, what_value, what_write, what_written, what_delete, what_fence, what_ping, what_pong,
         what_vote; /* names of messages: "ask", "grant" ... for the trace */

@@ -11,6 +11,7 @@
 #include "model/backup.h"
 #include "model/connection.h"
 #include "model/lease.h"
+#include "model/session.h"
 
 #include <string.h>
 
@@ -42,6 +43,8 @@ static ns longest_lease(const struct model_plan *p)
         longest = p->locks[i].ttl > longest ? p->locks[i].ttl : longest;
     for (uint32_t i = 0; i < p->n_queues; i++)
         longest = p->queues[i].lease > longest ? p->queues[i].lease : longest;
+    for (uint32_t i = 0; i < p->n_opens; i++)
+        longest = p->opens[i].trust > longest ? p->opens[i].trust : longest;
     return longest;
 }
 
@@ -75,6 +78,8 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.jobs = take(&room, p->n_jobs, sizeof *m.jobs);
     m.rows = take(&room, p->n_rows, sizeof *m.rows);
     m.cells = take(&room, p->n_cells, sizeof *m.cells);
+    m.sessions = take(&room, n_sessions(p), sizeof *m.sessions);
+    m.row_sessions = take(&room, p->n_opens > 0 ? p->n_rows : 0, sizeof *m.row_sessions);
     m.registers = take(&room, p->n_registers, sizeof *m.registers);
     m.marks = take(&room, p->n_stores * issuers, sizeof *m.marks);
     m.key_marks = take(&room, p->n_registers * issuers, sizeof *m.key_marks);
@@ -83,6 +88,8 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.backup_states = take(&room, p->sim->n_backups, sizeof *m.backup_states);
     m.effects = take(&room, p->effects, sizeof *m.effects);
     m.connections = take(&room, p->n_connections, sizeof *m.connections);
+    m.last_session = take(&room, p->n_opens > 0, sizeof *m.last_session);
+    m.handles = take(&room, p->n_clients * p->n_opens, sizeof *m.handles);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.holdings = take(&room, p->n_clients * resources, sizeof *m.holdings);

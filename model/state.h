@@ -41,7 +41,10 @@ enum request {
     REQ_INSERT,
     REQ_ERASE,
     REQ_GET,
-    REQ_PING
+    REQ_PING,
+    REQ_OPEN, /* sessions */
+    REQ_BEAT,
+    REQ_CLOSE
 };
 enum answer { ANS_NONE, ANS_GRANT, ANS_QUEUED, ANS_VOTE, ANS_OK, ANS_REFUSED, ANS_VALUE };
 enum message_kind { MSG_REQUEST, MSG_ANSWER, MSG_TURN };
@@ -79,6 +82,8 @@ enum call_arg {
     ARG_VALUE,
     ARG_BASED,
     ARG_UNCHANGED,
+    ARG_SESSION = ARG_TOKEN,   /* beat, close: its number */
+    ARG_OPEN = ARG_BASED,      /* open, beat: index into opens */
     ARG_STAMP = ARG_VALUE,     /* ask, renew, claim, heartbeat: shipped wall time */
     ARG_COUNT = ARG_BASED,     /* claim: at most so many */
     ARG_JOB = ARG_UNCHANGED,   /* claim, without atomic-claim: 1 + the job that was looked up */
@@ -343,6 +348,10 @@ struct m {
     struct backup_state *backup_states;
     struct effect_state *effects;
     struct connection *connections;
+    struct session *sessions; /* [server][sessions_per_server] */
+    uint32_t *row_sessions;   /* [row]: the number of the session that it goes with; 0: none */
+    uint32_t *last_session;
+    struct session_handle *handles; /* [client][open] */
     struct client_state *clients;
     struct var_state *vars;
     struct holding *holdings;  /* [client][resource] */
@@ -486,25 +495,28 @@ static inline struct value shown_token(const struct m *m, uint32_t resource, int
 /* --- timers of the model --------------------------------------------------------------------------- */
 
 enum timer_kind {
-    T_STEP,       /* client: go on; subject = generation */
-    T_WORK,       /* client: work is done; subject = generation */
-    T_WAIT,       /* client: wait is over; subject = generation */
-    T_CALL,       /* client: no answer in time; subject = call */
-    T_WITHIN,     /* client: `within` is over; cancelled whenever the step is left */
-    T_CANVASS,    /* candidate: a tenth of the lease is over; subject = generation */
-    T_RETRY,      /* candidate: canvass again; subject = generation */
-    T_WATCHDOG,   /* program thread: the lease less the margin is over; subject = lock */
-    T_BELIEF,     /* observer: the node's own check turns to no; subject = lock */
-    T_BEAT,       /* keeper: a renewal is due; subject = lock */
-    T_KEEP_STEP,  /* keeper: send to the next voter; subject = lock */
-    T_KEEP_RETRY, /* keeper: no answer in time, send again; subject = lock */
-    T_SERVE,      /* service: synced (and slow enough); subject = call */
-    T_EXPIRE,     /* service: the lease is over; subject = resource */
-    T_LAPSE,      /* observer: the promised lease is over; subject: see lease_begin(); table: row */
-    T_TURN,       /* central, queue: a called client did not come; subject = client */
-    T_DELAY,      /* central: the lock-delay or quarantine is over; voter: the quarantine is */
-    T_CONNECTION, /* server: a connection is over; subject = connection */
-    T_RESTART,    /* observer: the time of `exit for` is over; subject = line */
+    T_STEP,             /* client: go on; subject = generation */
+    T_WORK,             /* client: work is done; subject = generation */
+    T_WAIT,             /* client: wait is over; subject = generation */
+    T_CALL,             /* client: no answer in time; subject = call */
+    T_WITHIN,           /* client: `within` is over; cancelled whenever the step is left */
+    T_CANVASS,          /* candidate: a tenth of the lease is over; subject = generation */
+    T_RETRY,            /* candidate: canvass again; subject = generation */
+    T_WATCHDOG,         /* program thread: the lease less the margin is over; subject = lock */
+    T_BELIEF,           /* observer: the node's own check turns to no; subject = lock */
+    T_BEAT,             /* keeper: a renewal is due; subject = lock */
+    T_KEEP_STEP,        /* keeper: send to the next voter; subject = lock */
+    T_KEEP_RETRY,       /* keeper: no answer in time, send again; subject = lock */
+    T_SERVE,            /* service: synced (and slow enough); subject = call */
+    T_EXPIRE,           /* service: the lease is over; subject = resource */
+    T_LAPSE,            /* observer: the promised lease is over; subject: see lease_begin(); table: row */
+    T_TURN,             /* central, queue: a called client did not come; subject = client */
+    T_DELAY,            /* central: the lock-delay or quarantine is over; voter: the quarantine is */
+    T_CONNECTION,       /* server: a connection is over; subject = connection */
+    T_RESTART,          /* observer: the time of `exit for` is over; subject = line */
+    T_SESSION,          /* server: the ttl is over; subject = slot */
+    T_SESSION_BEAT,     /* keeper; subject = index into opens */
+    T_SESSION_WATCHDOG, /* program thread: it no longer trusts the session; the same subject */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */

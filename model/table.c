@@ -17,6 +17,7 @@
  * Sources: conditional updates, SKIP LOCKED and RETURNING as PostgreSQL and SQLite have them.
  */
 #include "model/table.h"
+#include "model/session.h"
 
 static void read_value(struct table *t, uint16_t call)
 {
@@ -117,7 +118,7 @@ static void table_serve(struct m *m, uint16_t call)
     note_row(&t, call);
     if (k->kind == REQ_GET)
         table_read(&t, call);
-    else if (checked && k->kind != REQ_INSERT && !m->rows[row].exists)
+    else if (k->kind == REQ_INSERT ? session_is_gone(m, call) : checked && !m->rows[row].exists)
         table_refuse(&t, call);
     else if (checked || table_check(&t, call, &row))
         table_apply(&t, call, row);

@@ -2,6 +2,7 @@
  *
  * table_change.c - changes a row, and tells what that does to its grant.
  */
+#include "model/session.h"
 #include "model/table.h"
 
 /* --- what a row says --------------------------------------------------------------------------- */
@@ -460,6 +461,8 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
         table_carry_back(t, row, call);
     t->m->rows[row].exists = k->kind != REQ_ERASE;
     set_cells(t, row, call);
+    if (t->m->p->n_opens > 0 && k->kind != REQ_UPDATE)
+        session_takes_row(t->m, call, row);
     remember(t, row, change, &is);
     bool handed = x.grantee != k->client;
     if (change == CHANGE_GRANT || speaks == SPEAKS_AS_HEIR)

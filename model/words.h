@@ -149,7 +149,15 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
       F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))                                                                 \
     X(V_BREAKS, "breaks", "a rule of the file breaks; the actor is the first one that its line names", VERB_NOTE, )    \
-    X(V_EXITS, "exits", "a program reached `exit`; its process then crashes", BOTH, )
+    X(V_EXITS, "exits", "a program reached `exit`; its process then crashes", BOTH, )                                  \
+    /* sessions */                                                                                                     \
+    X(V_OPENS, "opens", "a client asks a server for a session", BOTH, )                                                \
+    X(V_BEATS, "beats", "a renewal thread sends a sign of life for a session", BOTH, F(BEATS_SESSION, "session"))      \
+    X(V_CLOSES, "closes", "a client asks a server to end its session", BOTH, F(CLOSES_SESSION, "session"))             \
+    X(V_ADMITS, "admits", "a server begins a session", LATER, F(ADMITS_SESSION, "session"))                            \
+    X(V_PROLONGS, "prolongs", "a server counts the ttl of a session anew", LATER, F(PROLONGS_SESSION, "session"))      \
+    X(V_DISMISSES, "dismisses", "a server ends a session and deletes its rows", LATER,                                 \
+      F(DISMISSES_SESSION, "session") F(DISMISSES_WHY, "why"))
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)

@@ -19,6 +19,7 @@ static const struct {
     {V_GRANTS, "grants {of} to @"},
     {V_GRANTS, "is granted to @"},
     {V_QUEUES, "puts @ on its waiting list"},
+    {V_DISMISSES, "ends the session of @"},
     {V_EXPIRES, "ends the expired lease of @"},
     {V_EXTENDS, "extends the lease of @ on {of}"},
     {V_EXTENDS, "extends the lease of @"},
@@ -51,7 +52,8 @@ static const struct {
 
 bool lesson_event_matters(const struct run *run, const struct record *r)
 {
-    static const uint16_t routine[] = {V_READS, V_ANSWERS, V_RENEWS, V_RENEWED, V_HEARTBEATS, V_CHANGES, V_CALLS};
+    static const uint16_t routine[] = {V_READS,   V_ANSWERS, V_RENEWS, V_RENEWED, V_HEARTBEATS,
+                                       V_CHANGES, V_CALLS,   V_BEATS,  V_PROLONGS};
     for (size_t i = 0; i < sizeof routine / sizeof *routine; i++)
         if (r->verb == routine[i])
             return false;

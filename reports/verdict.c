@@ -52,6 +52,7 @@ static const struct {
     {"did", V_FORCES, "{actor} was forced by an operator to release the lock of {holder}"},
     {"did", V_EXTENDS, "{actor} [{shortened}|extended] the lease of {holder}"},
     {"did", V_EXPIRES, "{actor} ended the lease of {holder}"},
+    {"did", V_DISMISSES, "{actor} ended the session of {object}"},
     {"did", V_ASKS, "{actor} asked {object}"},
     {"did", V_CLAIMS, "{actor} asked {object}"},
     {"did", V_UPDATES, "{actor} asked {object}"},

@@ -98,7 +98,8 @@ enum value_type {
     TYPE_GRANT, /* from here on no values: what a variable can hold besides */
     TYPE_JOB,
     TYPE_BATCH,
-    TYPE_ROW
+    TYPE_ROW,
+    TYPE_SESSION /* the variable's `table` is its first `open` */
 };
 
 struct variable {
@@ -214,6 +215,9 @@ struct compile {
     LIST(struct job_plan) jobs; /* sorted by queue when the programs have been looked through */
     LIST(struct table_plan) tables;
     LIST(struct server_plan) servers;
+    LIST(struct open_plan) opens;
+    LIST(struct place) open_places;
+    bool has_sessions;
     LIST(struct column) columns; /* these two by table, likewise */
     LIST(struct row_plan) rows;
     LIST(struct cell_start) cell_starts;
@@ -446,6 +450,17 @@ bool is_order_down(const struct token *t); /* `by COL down`, where that cannot b
 void statement_start(struct compile *c, uint16_t table, bool has_row);
 uint32_t statement_add(struct compile *c);                    /* c->statement, with its sets and captures */
 uint32_t take_column_name(struct compile *c, uint16_t table); /* as take_column(), without the dot */
+
+/* --- session.c -------------------------------------------------------------------------------- */
+
+void step_open(struct compile *c);
+void step_close(struct compile *c);
+bool session_is_next(const struct compile *c);
+uint16_t take_session(struct compile *c); /* its first `open`; else NONE16 and a problem */
+void emit_session_step(struct compile *c, enum op op);
+bool is_session_clause(const struct compile *c, const struct token *t); /* `of SESSION` */
+void take_session_clause(struct compile *c, struct instr *i);           /* into token_expr */
+void finish_sessions(struct compile *c);
 
 /* --- layout.c --------------------------------------------------------------------------------- */
 

@@ -309,7 +309,10 @@ static struct expr whole_variable(struct compile *c, const struct token *at, uin
         complain(c, at, "'%.40s' is a grant, not a value; write %.40s.token for its token", at->text, at->text);
     else if (v->type == TYPE_BATCH)
         complain(c, at, "'%.40s' is a batch: take its jobs one by one, as in for job in %.40s:", at->text, at->text);
-    return push_client(c, EX_VAR, (uint16_t)index, named ? TYPE_TEXT : (enum value_type)v->type);
+    return push_client(c, EX_VAR, (uint16_t)index,
+                       named                     ? TYPE_TEXT
+                       : v->type == TYPE_SESSION ? TYPE_INT
+                                                 : (enum value_type)v->type);
 }
 
 static struct expr primary_variable(struct compile *c, uint32_t index)

@@ -287,6 +287,7 @@ void finish_plan(struct compile *c)
         return;
     sort_registers(c);
     set_names(c);
+    finish_sessions(c);
     set_sim(c);
     set_lists(c);
     set_modes(c);

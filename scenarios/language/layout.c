@@ -114,6 +114,8 @@ static void note_step(struct compile *c, const struct token *step, void *context
         note_acquired(c, step);
     else if (token_is(step, "keep"))
         p->keeps = true;
+    else if (token_is(step, "open"))
+        c->has_sessions = true;
     if (c->queues.n > 0)
         step_finds_job(c, step);
     if (c->tables.n > 0)

@@ -70,7 +70,7 @@ static void jump_here(struct compile *c, uint32_t from)
 }
 
 /* The steps stand first in enum op. */
-static bool can_fail(uint8_t op) { return op <= OP_PING; }
+static bool can_fail(uint8_t op) { return op <= OP_PING || (op >= OP_OPEN && op <= OP_CLOSE); }
 
 /* --- variables --------------------------------------------------------------------------------------- */
 
@@ -97,11 +97,12 @@ typedef void (*variable_visit)(struct compile *c, const struct token *t, struct 
 
 static const char *kind_name(uint8_t type)
 {
-    return type == TYPE_GRANT   ? "a grant"
-           : type == TYPE_JOB   ? "a job"
-           : type == TYPE_BATCH ? "a batch"
-           : type == TYPE_ROW   ? "a row"
-                                : "a value";
+    return type == TYPE_GRANT     ? "a grant"
+           : type == TYPE_JOB     ? "a job"
+           : type == TYPE_SESSION ? "a session"
+           : type == TYPE_BATCH   ? "a batch"
+           : type == TYPE_ROW     ? "a row"
+                                  : "a value";
 }
 
 /* How many variables stand behind one: of a row those of its columns, of a batch those of the queue's jobs. */
@@ -214,6 +215,8 @@ static bool kind_of_as(struct compile *c, const struct token *step, struct varia
         kind_of_acquire(c, step, kind);
     else if (token_is(step, "claim"))
         kind_of_claim(c, step, kind);
+    else if (token_is(step, "open"))
+        kind->type = TYPE_SESSION;
     else if (c->tables.n > 0 && statement_on_row(c, step, &kind->table))
         kind->type = TYPE_ROW;
     else if (token_is(step, "read"))

@@ -99,7 +99,8 @@ static void take_sets(struct compile *c)
 {
     do
         take_set(c);
-    while (!c->bad && c->t->kind == T_WORD && !at_word(c, "where") && !at_word(c, "as") && !is_order_down(c->t));
+    while (!c->bad && c->t->kind == T_WORD && !is_session_clause(c, c->t) && !at_word(c, "where") &&
+           !at_word(c, "as") && !is_order_down(c->t));
 }
 
 /* TABLE/KEY into the instruction. */
@@ -197,7 +198,10 @@ void step_insert(struct compile *c)
         return;
     if (at_word(c, "set"))
         complain(c, c->t, "'insert' takes no 'set'; write the columns and values right after the row");
-    take_sets(c);
+    if (!is_session_clause(c, c->t))
+        take_sets(c);
+    if (is_session_clause(c, c->t))
+        take_session_clause(c, &i);
     take_rest(c, &i);
 }
 

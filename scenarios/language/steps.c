@@ -36,9 +36,10 @@ static void complain_held(struct compile *c, const struct variable *v, const cha
         complain(c, c->t, "'%.40s' is a row of a table, not %s; change it with 'update'", name, what);
     else
         complain(c, c->t, "'%.40s' is %s, not %s", name,
-                 v->type == TYPE_GRANT ? "a grant"
-                 : v->type == TYPE_JOB ? "a job"
-                                       : "a value",
+                 v->type == TYPE_GRANT     ? "a grant"
+                 : v->type == TYPE_SESSION ? "a session"
+                 : v->type == TYPE_JOB     ? "a job"
+                                           : "a value",
                  what);
 }
 
@@ -191,6 +192,10 @@ static void step_lock(struct compile *c)
         if (at_word(c, ops[k].word))
             i.op = (uint8_t)ops[k].op;
     c->t++;
+    if (i.op == OP_KEEP && session_is_next(c)) {
+        emit_session_step(c, OP_KEEP_SESSION);
+        return;
+    }
     bool job = i.op == OP_KEEP || i.op == OP_CHECK;
     if (job)
         i.job_var = take_held(c, 1u << TYPE_JOB, "a job");

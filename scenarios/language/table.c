@@ -406,7 +406,7 @@ bool is_order_down(const struct token *t)
 /* COL EXPR ...; named: by a statement that only sets them, so that somebody has to read them. */
 static void find_columns(struct compile *c, uint16_t table, const struct token *t, bool named)
 {
-    while (t->kind == T_WORD && !column_reserved(t->text) && !is_order_down(t)) {
+    while (t->kind == T_WORD && !is_session_clause(c, t) && !column_reserved(t->text) && !is_order_down(t)) {
         char key[NAME_BYTES_MAX * 2 + 2];
         uint32_t column = column_make(c, t, table);
         if (column == NONE32)

@@ -21,7 +21,7 @@ static bool is_request(const struct token *step)
 {
     static const char *const words[] = {"read",          "write",     "delete",   "fence", "require", "release",
                                         "force-release", "heartbeat", "complete", "fail",  "enqueue", "reap",
-                                        "requeue",       "update",    "insert",   NULL};
+                                        "requeue",       "update",    "insert",   "open",  "close",   NULL};
     return is_among(step, words);
 }
 

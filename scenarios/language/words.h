@@ -101,7 +101,7 @@
     X("acquire", WORDS_STEPS, 1, step_acquire, "acquire LOCK [try | within D] [as NAME]",                              \
       "waits for the lock; `try` fails if it is taken; with `as NAME`, the token is NAME.token",                       \
       "acquire leader within 5s as first")                                                                             \
-    X("keep", WORDS_STEPS, 1, step_lock, "keep LOCK | JOB",                                                            \
+    X("keep", WORDS_STEPS, 1, step_lock, "keep LOCK | JOB | SESSION",                                                  \
       "renews the lease in the background, on the thread NODE.keeper", "keep leader")                                  \
     X("check", WORDS_STEPS, 1, step_lock, "check LOCK | JOB",                                                          \
       "checks on the client's own clock that the lease is still valid", "check leader")                                \
@@ -167,6 +167,10 @@
       "puts the job back whoever has it, as an operator would", "requeue job \"invoice-42\"")                          \
     X("for", WORDS_QUEUES, 1, step_for, "for JOB in BATCH:", "runs the lines below for each job of a batch",           \
       "claim jobs 10 as batch\nfor mine in batch:\n  work 1s\n  complete mine")                                        \
+    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D]] as NAME",                           \
+      "begins a session, which ends one ttl after the last beat of `keep NAME`, or else with its connection",          \
+      "open lease ttl 10s as s\nkeep s")                                                                               \
+    X("close", WORDS_TABLES, 1, step_close, "close SESSION", "ends a session", "open lease as s\nclose s")             \
     X("update", WORDS_TABLES, 1, step_update,                                                                          \
       "update TABLE/KEY | first TABLE | ROW set COLUMN EXPR ... [where EXPR] [as NAME]",                               \
       "changes one row atomically if it matches `where`, or else fails with `refused`; `first` takes the first "       \
@@ -294,6 +298,8 @@
     X("count", WORDS_TABLES, 1, "count TABLE [where EXPR]",                                                            \
       "is the number of rows that match; put it in parentheses if more follows its `where`",                           \
       "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
+    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "the server deletes the row when the session ends",    \
+      "w2.two:\n  open lease as s\n  insert lease/b owner me of s")                                                    \
     X("now", WORDS_TABLES, 1, "update ... until now + D", "reads the server's wall clock inside a statement",          \
       "table tasks\n  row 42 until 0s\nw2.two:\n  update tasks/42 set until now + 30s\n    where until < now")         \
     X("replicas", WORDS_STORES, 0, "store NAME replicas N async | sync | quorum", "a replicated store", "")            \

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * session.c - the words for sessions.
+ *
+ *     open SERVER [ttl D [renew D] [trust D]] as NAME
+ *     keep NAME,  close NAME,  insert ... of NAME
+ */
+#include "scenarios/language/compile.h"
+
+#define OPENS_MAX 64u
+#define SESSIONS_MAX 30000u
+
+static void open_option(struct compile *c, struct open_plan *open, struct instr *i, uint32_t *seen)
+{
+    static const char *const words[] = {"ttl", "renew", "trust", "as"};
+    option_once(c, words, 4, seen);
+    if (take_word(c, "ttl"))
+        open->ttl = take_duration(c, 1);
+    else if (take_word(c, "renew"))
+        open->renew = take_duration(c, 1);
+    else if (take_word(c, "trust"))
+        open->trust = take_duration(c, 1);
+    else if (take_word(c, "as"))
+        i->var = take_variable(c);
+    else
+        no_option(c, words, 4);
+}
+
+static void settle_times(struct compile *c, const struct token *at, struct open_plan *open)
+{
+    if (open->ttl == 0) {
+        if (open->renew != 0 || open->trust != 0)
+            complain(c, at, "a session without 'ttl' has no beats; add 'ttl', or remove 'renew' and 'trust'");
+        return;
+    }
+    open->renew = open->renew != 0 ? open->renew : (open->ttl + 2) / 3;
+    open->trust = open->trust != 0 ? open->trust : open->ttl - open->ttl / 100;
+    if (open->renew >= open->ttl || open->renew >= open->trust)
+        complain(c, at, "this session is lost before its first beat; make 'renew' shorter than 'ttl' and 'trust'");
+}
+
+void step_open(struct compile *c)
+{
+    const struct token *at = c->t++;
+    struct instr i = instr_none(OP_OPEN);
+    struct open_plan open = {.server = take_server(c)};
+    uint32_t seen = 0;
+    while (!c->bad && c->t->kind != T_END)
+        open_option(c, &open, &i, &seen);
+    if (i.var == NONE16)
+        complain_expected(c, "'as' and a name for the session");
+    settle_times(c, at, &open);
+    if (c->opens.n == OPENS_MAX || c->servers.n * c->runners.n * SESSIONS_PER_THREAD > SESSIONS_MAX)
+        complain(c, at, "too many sessions: a case can have %u 'open' steps, and %u pairs of a thread and a server",
+                 OPENS_MAX, SESSIONS_MAX / SESSIONS_PER_THREAD);
+    if (c->bad || c->arena->failed || c->vars.row[i.var].type != TYPE_SESSION)
+        return;
+    struct variable *v = &c->vars.row[i.var];
+    i.count = (uint16_t)c->opens.n;
+    if (v->table != NONE16 && c->opens.row[v->table].server != open.server)
+        complain(c, at, "'%.40s' is used for sessions of two servers; use two names", v->name);
+    open.handle = v->table = v->table != NONE16 ? v->table : i.count;
+    *LIST_ADD(c->arena, &c->opens) = open;
+    *LIST_ADD(c->arena, &c->open_places) = token_place(at);
+    emit_instr(c, i);
+}
+
+bool session_is_next(const struct compile *c)
+{
+    uint32_t index = c->t->kind == T_WORD ? variable_find(c, c->t->text) : NONE32;
+    return index != NONE32 && c->vars.row[index].type == TYPE_SESSION;
+}
+
+uint16_t take_session(struct compile *c)
+{
+    const struct token *at = c->t;
+    uint16_t var = take_held(c, 1u << TYPE_SESSION, "a session");
+    if (var == NONE16)
+        complain_expected(c, "a session, as in open db as s");
+    else if (c->vars.row[var].table == NONE16 && c->diags->total == 0)
+        complain(c, at, "no line above opens session '%.40s'", at->text);
+    c->bad = c->bad || c->vars.row[var].table >= c->opens.n;
+    return c->bad ? NONE16 : c->vars.row[var].table;
+}
+
+void emit_session_step(struct compile *c, enum op op)
+{
+    struct instr i = instr_none(op);
+    i.count = take_session(c);
+    emit_instr(c, i);
+}
+
+void step_close(struct compile *c)
+{
+    c->t++;
+    emit_session_step(c, OP_CLOSE);
+}
+
+/* In a file without sessions, `of` may be a column. */
+bool is_session_clause(const struct compile *c, const struct token *t) { return c->has_sessions && token_is(t, "of"); }
+
+void take_session_clause(struct compile *c, struct instr *i)
+{
+    const struct token *name = ++c->t;
+    uint16_t open = take_session(c);
+    if (c->bad)
+        return;
+    const struct server_plan *server = &c->servers.row[c->opens.row[open].server];
+    if (c->opens.row[open].server != c->tables.row[i->table].server)
+        complain(c, name, "session '%.40s' is open at '%.40s', but this table is on another server", name->text,
+                 name_text(c, server->name));
+    c->t = name;
+    i->token_expr = take_expr(c).first;
+    if (!c->bad && !c->arena->failed && (c->t != name + 1 || c->exprs.row[i->token_expr].code != EX_CAPTURE))
+        complain(c, name, "'of' takes just the name of a session, and no column may have that name");
+}
+
+static void warn_unless_kept(struct compile *c, uint32_t open)
+{
+    for (uint32_t i = 0; i < c->code.n; i++)
+        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].count == c->opens.row[open].handle)
+            return;
+    diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[open],
+              "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");
+}
+
+void finish_sessions(struct compile *c)
+{
+    static const char *const words[SESSION_WORDS] = {"open",    "beat",         "close",     "session", "closed",
+                                                     "expired", "disconnected", "keepalive", "crash",   "restore"};
+    struct model_plan *m = &c->out->model;
+    if (c->opens.n == 0)
+        return;
+    m->n_opens = c->opens.n;
+    m->opens = c->opens.row;
+    m->sessions_per_server = c->runners.n * SESSIONS_PER_THREAD;
+    for (uint32_t i = 0; i < SESSION_WORDS; i++)
+        m->session_words[i] = name_of(c, words[i]);
+    bool connects = false;
+    for (uint32_t i = 0; i < c->opens.n; i++) {
+        connects |= c->opens.row[i].ttl == 0;
+        if (c->opens.row[i].ttl > 0 && c->checks != NULL)
+            warn_unless_kept(c, i);
+    }
+    m->n_connections += connects ? c->servers.n * m->sessions_per_server : 0;
+}
