@@ -26,6 +26,7 @@ struct m backup_open(const struct m *m, uint32_t backup)
     b.cells = in_backup(m, backup, m->cells);
     b.sessions = in_backup(m, backup, m->sessions);
     b.row_sessions = in_backup(m, backup, m->row_sessions);
+    b.numbers = in_backup(m, backup, m->numbers);
     b.registers = in_backup(m, backup, m->registers);
     b.marks = in_backup(m, backup, m->marks);
     b.key_marks = in_backup(m, backup, m->key_marks);

@@ -13,7 +13,7 @@
 #include "model/client.h"
 #include "model/connection.h"
 #include "model/session.h"
-#include "model/statement.h"
+#include "model/table.h"
 
 #include <string.h>
 
@@ -477,6 +477,10 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
     const struct instr *k = client_instr(m, client);
     ASSERT(m->clients[client].call == call);
     m->calls[call].timer = NONE32;
+    if (step_watches(m->p, k)) {
+        watch_send(m, client);
+        return;
+    }
     if (asks(k) && k->mode != ACQUIRE_TRY) {
         m->clients[client].stage = STAGE_ACT;
         client_soon(m, client);
@@ -600,7 +604,7 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
     const struct instr *k = client_instr(m, client);
     struct call *c = &m->calls[call];
     if (msg->flags & MESSAGE_BOUNCE) {
-        if (asks(k) && k->mode != ACQUIRE_TRY)
+        if ((asks(k) && k->mode != ACQUIRE_TRY) || step_watches(m->p, k))
             return; /* asks again when the time has come */
         client_fail(m, client, ERR_UNREACHABLE);
         return;

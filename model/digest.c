@@ -37,6 +37,7 @@ enum {
     FEED_GRANTS,
     FEED_UNIQUES
 };
+enum { FEED_NUMBER = 200, FEED_KEY }; /* above the tags of the rules */
 
 static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
 {
@@ -346,6 +347,12 @@ static void digest_tables(struct m *m, struct hasher *h)
              (uint32_t)row->exists << 16 | (uint32_t)row->held << 8 | row->granted);
         hash_word(h, row->holder != NONE16 ? left(m, thread, CLOCK_WALL, row->promised) : 0);
     }
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        if (m->numbers[i] != 0)
+            feed(h, FEED_NUMBER, i, (uint64_t)m->numbers[i]);
+    for (uint32_t i = 0; i < p->n_keys; i++)
+        if (m->keys[i].tag != TAG_NONE)
+            feed(h, FEED_KEY, (uint64_t)i * TAGS + m->keys[i].tag, (uint64_t)m->keys[i].v);
     for (uint32_t i = 0; i < p->n_cells; i++) {
         hash_word(h, as_value(m, m->cells[i].v, m->cells[i].tag));
         pair(h, m->cells[i].version, m->cells[i].tag);

@@ -159,11 +159,15 @@ static bool push_on_server(const struct m *m, const struct expr_scope *scope, co
 {
     if (op->code == EX_NOW) {
         *out = value_ns(thread_clock(m->s, m->p->services[m->p->tables[op->arg].service].thread, CLOCK_WALL));
+        out->v += scope == NULL ? 0 : scope->ahead;
         return true;
     }
     if (scope == NULL)
         return false;
-    if (op->code == EX_COLUMN) {
+    if (op->code == EX_COLUMN && scope->after) {
+        const struct cell_value *c = &carried_row(m, scope->call)[op->arg];
+        *out = (struct value){c->v, c->tag};
+    } else if (op->code == EX_COLUMN) {
         const struct cell_state *cell = &m->cells[scope->first_cell + op->arg];
         *out = (struct value){cell->v, cell->tag};
     } else if (op->code == EX_CAPTURE) {

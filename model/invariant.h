@@ -272,4 +272,6 @@ static inline bool judge_free(const struct inv_lock *l) { return !l->record || l
 /* What the verbs that end, move or extend a grant have in common: their first four fields. */
 enum { T_TOKEN, T_BY, T_START, T_BY_START };
 
+void inv_forget_writers(struct judge *j, name_id cell); /* it now belongs to another row */
+
 #endif

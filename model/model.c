@@ -6,8 +6,8 @@
 #include "model/backup.h"
 #include "model/connection.h"
 #include "model/digest.h"
-#include "model/service.h"
 #include "model/session.h"
+#include "model/table.h"
 
 static void on_start(struct sim *s, uint16_t thread)
 {
@@ -23,6 +23,8 @@ static void on_deliver(struct sim *s, const struct message *msg)
     const struct actor *a = &m->p->actor_of[msg->to];
     if (msg->kind == MSG_REQUEST && !(msg->flags & MESSAGE_BOUNCE)) {
         call_deliver(m, msg);
+        if (m->p->watched && a->kind == ACTOR_TABLE)
+            tables_changed(m);
         return;
     }
     ASSERT(a->kind == ACTOR_CLIENT);
@@ -60,6 +62,8 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         keeper_timer(m, a->client, t);
     else if (t->kind == T_SERVE)
         call_serve(m, (uint16_t)t->subject);
+    else if (t->kind == T_WATCH)
+        watch_timer(m, slot, t);
     else if (t->kind == T_LAPSE)
         lapse(m, slot, t);
     else if (t->kind == T_CONNECTION)
@@ -68,6 +72,8 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         session_expires(m, t);
     else
         service_on(m, t->thread)->timer(m, t);
+    if (a->kind == ACTOR_TABLE && m->p->watched)
+        tables_changed(m);
 }
 
 static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
@@ -84,7 +90,12 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
     connections_crashed(m, process);
 }
 
-static void on_faulted(struct sim *s) { connections_look(m_of(s)); }
+static void on_faulted(struct sim *s)
+{
+    connections_look(m_of(s));
+    if (m_of(s)->p->watched)
+        watches_faulted(m_of(s));
+}
 
 static void on_restarted(struct sim *s, uint16_t process)
 {
@@ -95,6 +106,8 @@ static void on_restarted(struct sim *s, uint16_t process)
         service->restarted(m, a->service);
     if (a->kind == ACTOR_TABLE)
         sessions_restarted(m, a->service);
+    if (m->p->watched && a->kind == ACTOR_TABLE)
+        tables_changed(m);
 }
 
 static bool hears(struct sim *s, uint16_t verb) { return scratch_of(s)->judge.first[verb] != NULL; }

@@ -151,8 +151,11 @@ struct table_plan {
     uint16_t server;
     uint16_t spare;
     uint32_t first_cell;
-    struct ids running; /* rows of plan->words: the values of `state` that mean a running attempt */
-    struct ids done;    /* and those that mean a finished job */
+    uint32_t alive;      /* on the server: a grant lasts while this is true of its row; NONE32 */
+    uint16_t spare_rows; /* the last so many rows take keys that have no row of their own: model/table_key.c */
+    uint16_t keyed;      /* 1: some line names a row by a value */
+    struct ids running;  /* rows of plan->words: the values of `state` that mean a running attempt */
+    struct ids done;     /* and those that mean a finished job */
 };
 
 /* A machine with tables, or one that a `server` line names. */
@@ -412,6 +415,8 @@ struct model_plan {
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;
     uint32_t n_queues, n_jobs, n_tables, n_columns, n_rows, n_cells;
     uint32_t captures_max, columns_max; /* of one statement; of one table */
+    uint32_t n_keys;                    /* n_rows if some table has spare rows, else 0 */
+    uint32_t watched;                   /* 1: there is a `wait for` or an `alive` */
     const struct actor *actor_of;       /* one a thread */
     const struct service_plan *services;
     const struct client_plan *clients; /* program threads and keepers, ascending by thread */
@@ -557,6 +562,9 @@ enum model_failure {
     FAIL_SPIN,
     FAIL_NO_PROCESS,
     FAIL_NO_REGISTER,
+    FAIL_ROW_KEY,
+    FAIL_NO_ROW,
+    FAIL_ROWS
 };
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);

@@ -67,6 +67,13 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
                  j->m.state->service);
 }
 
+void inv_forget_writers(struct judge *j, name_id cell)
+{
+    uint16_t data = j->names[cell].data;
+    for (uint32_t i = 0; data != NONE16 && i < n_resources(j->p); i++)
+        writers(j)[data * n_resources(j->p) + i] = (struct inv_writer){0, 0};
+}
+
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     (void)now;

@@ -43,6 +43,10 @@ const struct expr_op *scan_step(const struct m *m, struct scan *scan, const stru
         scan->depth++;
         return move_to(m, scan, table, table->first_row) ? op : op + op->imm;
     }
+    if (op->code == EX_CELL_AT) {
+        stack[*n - 1] = cell_value(m, row_with_key(m, op->arg, stack[*n - 1]), (uint32_t)op->imm);
+        return op;
+    }
     ASSERT(op->code == EX_SCAN_END && *n >= 2);
     struct value met = stack[--*n];
     if (met.tag != TAG_BOOL)

@@ -80,12 +80,14 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.cells = take(&room, p->n_cells, sizeof *m.cells);
     m.sessions = take(&room, n_sessions(p), sizeof *m.sessions);
     m.row_sessions = take(&room, p->n_opens > 0 ? p->n_rows : 0, sizeof *m.row_sessions);
+    m.numbers = take(&room, p->n_tables, sizeof *m.numbers);
     m.registers = take(&room, p->n_registers, sizeof *m.registers);
     m.marks = take(&room, p->n_stores * issuers, sizeof *m.marks);
     m.key_marks = take(&room, p->n_registers * issuers, sizeof *m.key_marks);
     m.service_bytes = room.used - sizeof *m.state;
     m.backups = take(&room, p->sim->n_backups, (uint32_t)m.service_bytes);
     m.backup_states = take(&room, p->sim->n_backups, sizeof *m.backup_states);
+    m.keys = take(&room, p->n_keys, sizeof *m.keys);
     m.effects = take(&room, p->effects, sizeof *m.effects);
     m.connections = take(&room, p->n_connections, sizeof *m.connections);
     m.last_session = take(&room, p->n_opens > 0, sizeof *m.last_session);
@@ -186,6 +188,9 @@ const char *model_failure_text(enum model_failure f)
                "or use `always within` or `after`";
     case FAIL_NO_PROCESS: return "the value in brackets is not the name of a node or service";
     case FAIL_NO_REGISTER: return "the value in brackets is not a key; use a node, a job, a row, or a text of one word";
+    case FAIL_ROW_KEY: return "the key of a row must be a name, a text or a number";
+    case FAIL_NO_ROW: return "this value names no row: no line lists it, and no program inserts it";
+    case FAIL_ROWS: return "the table has no room for another row; delete old rows, or raise `limit rows`";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";
     }

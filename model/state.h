@@ -48,6 +48,7 @@ enum request {
 };
 enum answer { ANS_NONE, ANS_GRANT, ANS_QUEUED, ANS_VOTE, ANS_OK, ANS_REFUSED, ANS_VALUE };
 enum message_kind { MSG_REQUEST, MSG_ANSWER, MSG_TURN };
+enum { CALL_WATCHES = 128 }; /* a flag of a call: see table_watch.c */
 enum call_flag { CALL_TRY = 1, CALL_UNCHANGED = 2, CALL_CHECKED = 4, CALL_STANDS = 8 /* in a line */ };
 
 /* A slot is free when nobody waits for it, no service works on it, none keeps it in line and no copy of it travels. */
@@ -340,12 +341,14 @@ struct m {
     struct job_state *jobs;
     struct row_state *rows;
     struct cell_state *cells;
+    int64_t *numbers; /* [table]: the last that `next` gave for it */
     struct register_state *registers;
     uint64_t *marks;      /* [store][n_issuers]: largest token + 1; 0: none seen */
     uint64_t *key_marks;  /* [register][n_issuers] */
     size_t service_bytes; /* from locks to here */
     uint8_t *backups;     /* [backup][service_bytes] */
     struct backup_state *backup_states;
+    struct value *keys; /* [row]: the key that a spare row stands for */
     struct effect_state *effects;
     struct connection *connections;
     struct session *sessions; /* [server][sessions_per_server] */
@@ -517,6 +520,7 @@ enum timer_kind {
     T_SESSION,          /* server: the ttl is over; subject = slot */
     T_SESSION_BEAT,     /* keeper; subject = index into opens */
     T_SESSION_WATCHDOG, /* program thread: it no longer trusts the session; the same subject */
+    T_WATCH       /* table: what a client waits for has come; subject = client */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */
@@ -671,9 +675,10 @@ bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out
 struct expr_scope {
     uint32_t first_cell;
     uint16_t call;
-    uint16_t thread;
+    uint16_t after; /* 1: the columns are those that the call is about to write */
+    ns ahead;       /* added to `now`, to see what will be true later */
 };
-_Static_assert(sizeof(struct expr_scope) == 8, "struct expr_scope has no padding");
+_Static_assert(sizeof(struct expr_scope) == 16, "struct expr_scope has no padding");
 bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
                     enum model_failure *failure);
 /* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:

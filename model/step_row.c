@@ -8,7 +8,7 @@
  *     process was given.
  */
 #include "model/client.h"
-#include "model/statement.h"
+#include "model/table.h"
 
 static uint16_t statement_verb(const struct instr *k)
 {
@@ -107,9 +107,25 @@ static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_
     return true;
 }
 
+/* The row of `TABLE/[EXPR]`. False: the step has failed, or the run is over. */
+static bool row_by_value(struct m *m, uint16_t client, const struct instr *k, uint16_t *row)
+{
+    struct value key;
+    if (!expr_value(m, client, m->p->statements[k->statement].key, k->line, &key))
+        return false;
+    if (key.tag == TAG_NONE && k->op != OP_INSERT) {
+        client_fail(m, client, ERR_REFUSED);
+        return false;
+    }
+    *row = row_for_key(m, k->table, key, k->line);
+    return *row != NONE16;
+}
+
 void act_statement(struct m *m, uint16_t client, const struct instr *k)
 {
     uint16_t row = statement_row(m, client, k);
+    if (m->p->statements[k->statement].key != NONE32 && !row_by_value(m, client, k, &row))
+        return;
     name_id object = statement_object(m, k, row);
     if (k->job_var != NONE16 && row == NONE16) {
         client_fail(m, client, ERR_NOT_HOLDER); /* a statement that was refused left the variable empty */
@@ -139,7 +155,10 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     if (row != NONE16 && statement_gives_up(m->p, k))
         holding_of(m, client, c->about)->held = 0; /* whatever the answer is, it works under this grant no more */
     struct value none = value_none();
-    client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
+    if (step_watches(m->p, k))
+        watch_send(m, client);
+    else
+        client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
 }
 
 /* The owner, the end of the lease and whatever a claim counts up differ from attempt to attempt. */
@@ -159,8 +178,10 @@ static void take_row(struct m *m, uint16_t client, const struct instr *k, uint16
     uint32_t cell = m->p->n_registers + table->first_cell + (row - table->first_row) * (uint32_t)table->columns;
     uint16_t resource = row_resource(m->p, row);
     client_set(m, client, k->var,
-               (struct var_state){
-                   .v = m->p->rows[row].key, .token = token, .tag = TAG_TEXT, .resource = (uint16_t)(resource + 1)});
+               (struct var_state){.v = row_key(m, row).v,
+                                  .token = token,
+                                  .tag = (uint8_t)row_key(m, row).tag,
+                                  .resource = (uint16_t)(resource + 1)});
     for (uint16_t i = 0; i < table->columns; i++) {
         const struct cell_value *c = &carried_row(m, call)[i];
         uint16_t var = (uint16_t)(k->var + 1 + i);

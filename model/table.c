@@ -35,6 +35,8 @@ void table_read(struct table *t, uint16_t call)
 {
     struct call *k = &t->m->calls[call];
     uint32_t row;
+    if (statement_of(t, k)->waits && watch_holds_back(t, call))
+        return;
     if (statement_of(t, k)->value != NONE32) {
         read_value(t, call);
         return;
@@ -71,6 +73,8 @@ static bool is_claim(const struct table *t, const struct call *k)
 
 static bool looks_first(const struct table *t, const struct call *k)
 {
+    if (k->kind == REQ_INSERT && k->reg == NONE16) /* `[next]` has no row yet */
+        return false;
     return !gate_on(t->m->p, GATE_ATOMIC_CHECK) || (is_claim(t, k) && !gate_on(t->m->p, GATE_ATOMIC_CLAIM));
 }
 
@@ -115,6 +119,8 @@ static void table_serve(struct m *m, uint16_t call)
     struct table t = table_of(m, k->service);
     uint32_t row = (uint32_t)k->arg[ARG_FOUND];
     bool checked = k->flags & CALL_CHECKED;
+    if (!table_take_number(&t, call))
+        return;
     note_row(&t, call);
     if (k->kind == REQ_GET)
         table_read(&t, call);

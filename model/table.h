@@ -83,10 +83,50 @@ uint32_t table_early_row(const struct table *t, uint16_t call);
 
 /* Updates, inserts or deletes the row, and answers the call. */
 void table_apply(struct table *t, uint16_t call, uint32_t row);
+void table_set_lease(struct table *t, uint32_t row, struct value until);
 void table_refuse(struct table *t, uint16_t call);
 /* Puts the row into the answer of the call. */
 void table_carry_back(struct table *t, uint32_t row, uint16_t call);
 void table_clear_cells(struct table *t, uint32_t row);
+
+/* --- table_key.c --- */
+
+static inline bool is_spare_row(const struct model_plan *p, uint32_t row)
+{
+    const struct table_plan *t = &p->tables[p->rows[row].table];
+    return row + t->spare_rows >= (uint32_t)t->first_row + t->rows;
+}
+
+struct value row_key(const struct m *m, uint32_t row);
+uint16_t row_with_key(const struct m *m, uint16_t table, struct value key); /* NONE16: no row stands for it */
+/* The same, but a new key gets a spare row. NONE16: the run is over. */
+uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t line);
+/* Fills in `next`, and the row of `insert TABLE/[next]`. False: the run is over. */
+bool table_take_number(const struct table *t, uint16_t call);
+void table_return_number(const struct table *t, uint16_t call); /* the statement is refused */
+
+/* --- table_watch.c --- */
+
+static inline bool step_watches(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_GET && p->statements[k->statement].waits;
+}
+
+/* In how long a condition will have this value if no row changes: 0 if it has it now, or NS_NEVER.
+ * scope.ahead may hold a guess. */
+ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted);
+void watch_send(struct m *m, uint16_t client);         /* sends the call of a `wait for`, or sends it again */
+bool watch_holds_back(struct table *t, uint16_t call); /* false: it is to be answered now */
+void watch_timer(struct m *m, uint32_t slot, const struct timer *timer);
+void watches_faulted(struct m *m); /* a fault began or ended */
+void watches_crashed(struct m *m, uint16_t service);
+void tables_changed(struct m *m); /* after an event that may have changed rows: for watches and `alive` */
+
+/* --- table_alive.c --- */
+
+/* The end of the grant that this call makes; none: it has no end yet. */
+struct value alive_until(const struct table *t, uint16_t call);
+void alive_update(struct table *t);
 
 /* --- table.c --- */
 

@@ -184,7 +184,7 @@ static void record_change(struct table *t, uint32_t row, uint16_t verb, const st
 
 /* --- the grant of a row ---------------------------------------------------------------------------------- */
 
-static void watch_lease(struct table *t, uint32_t row, struct value until)
+void table_set_lease(struct table *t, uint32_t row, struct value until)
 {
     struct row_state *r = &t->m->rows[row];
     r->promised = until.tag == TAG_NS ? until.v : NS_NEVER;
@@ -219,9 +219,9 @@ static void remember(struct table *t, uint32_t row, enum change change, const st
         r->timed = is->token.tag == TAG_NS;
         r->token_reused = r->token < 0 || (uint64_t)r->token < r->tokens_below;
         r->tokens_below = r->token_reused ? r->tokens_below : (uint64_t)r->token + 1;
-        watch_lease(t, row, is->until);
+        table_set_lease(t, row, is->until);
     } else if (change == CHANGE_EXTEND) {
-        watch_lease(t, row, is->until);
+        table_set_lease(t, row, is->until);
     } else if (change == CHANGE_END || change == CHANGE_FINISH) {
         timer_stop(t->m, &r->lapse_timer);
         r->promised = 0;
@@ -291,6 +291,7 @@ void table_refuse(struct table *t, uint16_t call)
                                         [REFUSES_OF] = k->reg != NONE16 ? row_name(t, k->reg) : value_none()};
     record(t->m, t->process, t->plan->name, V_REFUSES, client_name(t->m, k->client), f, V_REFUSES_FIELDS, k->line);
     record_heirs(t, call);
+    table_return_number(t, call);
     k->reply[REPLY_ERROR] = ERR_REFUSED;
     call_answer(t->m, call, ANS_REFUSED);
 }
@@ -362,8 +363,9 @@ void table_carry_back(struct table *t, uint32_t row, uint16_t call)
 static void record_presence(struct table *t, uint32_t row, const struct call *k)
 {
     if (k->kind == REQ_INSERT) {
-        struct value f = value_name(client_node(t->m, k->client));
-        record(t->m, t->process, t->plan->name, V_ADDS, t->m->p->rows[row].name, &f, 1, k->line);
+        struct value f[V_ADDS_FIELDS] = {[ADDS_BY] = value_name(client_node(t->m, k->client)),
+                                         [ADDS_KEY] = is_spare_row(t->m->p, row) ? row_key(t->m, row) : value_none()};
+        record(t->m, t->process, t->plan->name, V_ADDS, t->m->p->rows[row].name, f, V_ADDS_FIELDS, k->line);
     } else if (k->kind == REQ_ERASE) {
         struct value f = row_name(t, row);
         record(t->m, t->process, t->plan->name, V_ERASES, client_name(t->m, k->client), &f, 1, k->line);
@@ -440,6 +442,8 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
     struct meaning is = meaning_after(t, carried_row(t->m, call));
     row_is_found(t, row, k);
     enum change change = change_by(t, call, row, &is);
+    if (change == CHANGE_GRANT && t->plan->alive != NONE32)
+        is.until = alive_until(t, call);
     if ((change == CHANGE_GRANT || change == CHANGE_EXTEND) && !in_range(is.until)) {
         table_broken(t, call, FAIL_UNTIL);
         return;

@@ -30,6 +30,9 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
     struct table t = table_of(m, service);
     call_forget_served(m, service, losing == LOSING_EVERYTHING);
     sessions_crashed(m, service, losing);
+    watches_crashed(m, service);
+    if (losing == LOSING_EVERYTHING)
+        m->numbers[t.table] = 0;
     for (uint32_t i = 0; i < t.plan->rows && losing == LOSING_EVERYTHING; i++) {
         uint32_t row = t.plan->first_row + i;
         m->rows[row].exists = m->rows[row].held = m->rows[row].granted = 0; /* what was promised lapses all the same */
@@ -97,6 +100,7 @@ void table_data(const struct copy *c)
 {
     struct table t = table_of(c->to, c->service);
     sessions_data(c);
+    c->to->numbers[t.table] = c->from->numbers[t.table];
     for (uint32_t row = t.plan->first_row; row < (uint32_t)t.plan->first_row + t.plan->rows; row++) {
         copy_row(c, row);
         for (uint32_t i = first_cell(&t, row); i < first_cell(&t, row) + t.plan->columns; i++) {

@@ -9,7 +9,7 @@
 bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t expr, struct value *out,
                     enum model_failure *failure)
 {
-    struct expr_scope scope = {first_cell(t, row), call, t->thread};
+    struct expr_scope scope = {.first_cell = first_cell(t, row), .call = call};
     return expr_on_server(t->m, &scope, expr, out, failure);
 }
 
@@ -39,19 +39,27 @@ bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes)
     return table_would_take(t, call, row, yes, &failure) || table_broken(t, call, failure);
 }
 
+/* Numbers come before texts. */
+static int value_order(const struct m *m, struct value a, struct value b)
+{
+    const char *const *text = m->p->sim->names->text;
+    if (is_text(a) != is_text(b))
+        return is_text(a) ? 1 : -1;
+    return is_text(a) ? strcmp(text[a.v], text[b.v]) : (a.v > b.v) - (a.v < b.v);
+}
+
 /* Rows without a value come last in both directions. */
 bool table_comes_before(const struct table *t, uint16_t call, uint32_t row, uint32_t other)
 {
     const struct statement_plan *statement = statement_of(t, &t->m->calls[call]);
     struct value a = column_before(t, row, statement->by), b = column_before(t, other, statement->by);
-    const char *const *text = t->m->p->sim->names->text;
     if ((a.tag == TAG_NONE) != (b.tag == TAG_NONE))
         return b.tag == TAG_NONE;
-    if (is_text(a) != is_text(b))
-        return is_text(b);
-    int order = a.tag == TAG_NONE ? 0 : is_text(a) ? strcmp(text[a.v], text[b.v]) : (a.v > b.v) - (a.v < b.v);
+    int order = a.tag == TAG_NONE ? 0 : value_order(t->m, a, b);
     if (order != 0)
         return (order > 0) == statement->down;
+    if (is_spare_row(t->m->p, row) && is_spare_row(t->m->p, other))
+        return value_order(t->m, t->m->keys[row], t->m->keys[other]) < 0;
     return row < other;
 }
 
@@ -60,7 +68,7 @@ static bool search(const struct table *t, uint16_t call, uint32_t *found, enum m
     const struct call *k = &t->m->calls[call];
     uint32_t from = k->reg != NONE16 ? k->reg : t->plan->first_row;
     uint32_t to = k->reg != NONE16 ? k->reg + 1u : t->plan->first_row + (uint32_t)t->plan->rows;
-    bool ordered = statement_of(t, k)->by != NONE16;
+    bool ordered = statement_of(t, k)->by != NONE16 || t->plan->spare_rows > 0;
     *found = 0;
     for (uint32_t row = from; row < to && (*found == 0 || ordered); row++) {
         bool yes;

@@ -257,6 +257,8 @@ static bool are_named(const struct pair *x)
 {
     const struct model_plan *p = x->p;
     bool named = false;
+    for (uint32_t i = 0; i < p->n_tables; i++) /* a renaming does not move the row `keys/[me]` */
+        named = named || p->tables[i].keyed || expr_names_one(x, p->tables[i].alive);
     for (uint32_t i = 0; i < p->n_cells; i++)
         named = named || names_one(x, p->cells[i].v, p->cells[i].tag);
     for (uint32_t i = 0; i < p->n_clients; i++)

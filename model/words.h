@@ -78,7 +78,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(FREES_TOKEN, "token") F(FREES_BY, "by") F(FREES_START, ".start") F(FREES_BY_START, ".by_start")                \
       F(FREES_VOTER, ".voter") F(FREES_BY_TOKEN, ".by_token") F(FREES_OF, "of"))                                       \
     /* queues, and tables that say what their columns mean */                                                          \
-    X(V_ADDS, "adds", "a job or row is created", LATER, F(ADDS_BY, "by"))                                              \
+    X(V_ADDS, "adds", "a job or row is created", LATER | VERB_TAIL, F(ADDS_BY, "by") F(ADDS_KEY, "key"))               \
     X(V_FINISHES, "finishes", "a job is done", BOTH,                                                                   \
       F(FINISHES_TOKEN, "token") F(FINISHES_BY, "by") F(FINISHES_START, ".start") F(FINISHES_BY_START, ".by_start")    \
       F(FINISHES_BY_TOKEN, ".by_token") F(FINISHES_OF, "of"))                                                          \

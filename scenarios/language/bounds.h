@@ -35,5 +35,6 @@
 #define CHOICES_MAX 26u      /* of one question */
 #define COUNT_MAX 1000000000 /* of a plain count: an ordinal, a limit */
 #define PENDING_MAX 65000u   /* pending events and messages, unless `limit` says more */
+#define ROWS_LIMIT_MAX 42    /* with their spare rows, more do not fit into RESOURCES_MAX */
 
 #endif

@@ -11,7 +11,7 @@
  * declare.c    params, net, node, lock, store, group, limits
  * queue.c      queues and their jobs;  job_steps.c  what workers, reapers and operators do with them
  * table.c      tables, their columns and rows;  statement.c  the statements on them
- * query.c      what expressions ask of tables
+ * query.c      what expressions ask of tables;  keys.c  rows that a value names
  * layout.c     machines, processes, threads, services, clients: rules 1 to 4 of model/plan.h
  * expr.c       expressions, folded and checked
  * program.c    blocks, handlers and loops;  steps.c  the steps
@@ -138,6 +138,13 @@ struct cell_start {
 struct hidden_query {
     const struct token *at;
     uint16_t var;
+};
+
+/* `alive` names other tables, so it is compiled when all are laid out. */
+struct alive_line {
+    const struct line *line;
+    const struct token *from, *to;
+    uint16_t table;
 };
 
 struct hidden_read {
@@ -275,6 +282,8 @@ struct compile {
     struct statement_plan statement; /* in the making */
     uint16_t scanned[SCANS_MAX];     /* the tables of the `some`, `no` and `count` that are open */
     uint16_t scans;
+    bool may_take_next;
+    LIST(struct alive_line) alive_lines;
     LIST(struct hidden_query) hidden_queries;
     LIST(struct expr_op) leaves; /* of the statement being compiled: what its client gives it */
     bool in_notes;               /* what only `trace --notes` prints may */
@@ -296,6 +305,7 @@ enum limit_kind {
     LIMIT_LABELS,
     LIMIT_CALLS,
     LIMIT_EFFECTS,
+    LIMIT_ROWS,
     LIMITS
 };
 
@@ -446,7 +456,11 @@ void layout_servers(struct compile *c);
 uint16_t take_server(struct compile *c); /* one that has a table; else NONE16 and a problem */
 
 bool first_is_next(struct compile *c, const struct token *t); /* `first TABLE` */
-bool is_order_down(const struct token *t); /* `by COL down`, where that cannot be columns and values */
+bool is_order_down(const struct token *t);          /* `by COL down`, where that cannot be columns and values */
+void take_rest(struct compile *c, struct instr *i); /* the options, in any order; emits the statement */
+void row_foresee(struct compile *c, const struct token *at, uint16_t table,
+                 const char *key);    /* adds it, if it is new */
+void foresee_keys(struct compile *c); /* keys.c: the rows that `insert TABLE/[EXPR]` can make */
 void statement_start(struct compile *c, uint16_t table, bool has_row);
 uint32_t statement_add(struct compile *c);                    /* c->statement, with its sets and captures */
 uint32_t take_column_name(struct compile *c, uint16_t table); /* as take_column(), without the dot */
@@ -492,7 +506,12 @@ uint16_t register_get(struct compile *c, uint16_t store, const char *key); /* ke
 
 /* --- query.c ---------------------------------------------------------------------------------- */
 
-bool query_is_next(struct compile *c); /* `some`, `no` or `count`, and a table */
+void compile_alive(struct compile *c);
+void step_wait_for(struct compile *c); /* c->t is behind `wait for` */
+bool is_own_name(struct compile *c);   /* the file uses the word at c->t as a name, which wins over a newer keyword */
+uint16_t next_capture(struct compile *c);                /* the statement's capture for `next` */
+struct expr take_row_key(struct compile *c, bool inner); /* [EXPR] */
+bool query_is_next(struct compile *c);                   /* `some`, `no` or `count`, and a table */
 /* A value that only tables have. False: none is next. */
 bool take_table_value(struct compile *c, struct expr *out);
 void emit_hidden_queries(struct compile *c);                   /* those of the expression that has just ended */

@@ -148,6 +148,7 @@ void layout_programs(struct compile *c)
     for (uint32_t i = 0; i < c->programs.n && !c->arena->failed; i++)
         visit_steps(c, c->programs.row[i].line, lines[c->programs.row[i].line].end, note_step, &c->programs.row[i]);
     sort_jobs(c);
+    foresee_keys(c);
     sort_rows(c);
 }
 

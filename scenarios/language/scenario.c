@@ -44,6 +44,7 @@ void compile_what_exists(struct compile *c)
         return;
     layout_programs(c);
     layout_all(c);
+    compile_alive(c);
     compile_programs(c);
 }
 

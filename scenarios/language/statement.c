@@ -6,7 +6,7 @@
  *     read ROW, delete ROW        with the same options
  *     insert TABLE/KEY COL EXPR ... [as NAME]
  *
- * ROW is TABLE/KEY, `first TABLE`, or a variable that holds a row.
+ * ROW is TABLE/KEY, TABLE/[EXPR], `first TABLE`, or a variable that holds a row.
  *
  * A statement runs on the server: columns are read there, and so is `now`. What is the client's, a variable
  * or `me`, is worked out when the statement leaves, and goes with it: each such leaf is an expression of
@@ -88,7 +88,9 @@ static void take_set(struct compile *c)
     const struct token *value = c->t;
     if (value->kind == T_EQ)
         complain(c, value, "write columns and values without '=' and commas, as in 'set state \"done\" owner me'");
+    c->may_take_next = true;
     struct expr e = c->bad ? (struct expr){NONE32, TYPE_ANY, false, 0} : take_expr(c);
+    c->may_take_next = false;
     if (c->bad)
         return;
     column_holds(c, value, c->statement_table, column, e.type);
@@ -127,9 +129,33 @@ static void take_first(struct compile *c, struct instr *i)
                  i->op == OP_GET ? "read" : "change", c->t[-3].text, c->t[-1].text);
 }
 
+/* TABLE/[EXPR]. The client works out the key, unless it is `next`. */
+static bool take_keyed_target(struct compile *c, struct instr *i)
+{
+    i->table = table_at(c, c->t);
+    name_used(c, c->t->text);
+    c->t += 3;
+    bool next = at_word(c, "next") && c->t[1].kind == T_CLOSE && !is_own_name(c) && i->op == OP_INSERT;
+    c->t += next ? 2 : -1;
+    uint32_t key = next ? NONE32 : take_row_key(c, false).first;
+    if (!c->bad && i->op != OP_INSERT)
+        check_lines(c);
+    if (c->bad)
+        return false;
+    statement_start(c, i->table, i->op != OP_INSERT);
+    c->statement.key = key;
+    if (next)
+        next_capture(c);
+    else
+        c->tables.row[i->table].keyed = 1;
+    return true;
+}
+
 /* Takes what the statement is about, and opens the statement. */
 static bool take_target(struct compile *c, struct instr *i)
 {
+    if (table_at(c, c->t) != NONE16 && c->t[1].kind == T_SLASH && c->t[2].kind == T_OPEN)
+        return take_keyed_target(c, i);
     if (i->op != OP_INSERT && first_is_next(c, c->t)) {
         take_first(c, i);
     } else if (i->op != OP_INSERT && row_variable_is_next(c)) {
@@ -167,8 +193,7 @@ static bool take_option(struct compile *c, struct instr *i)
     return true;
 }
 
-/* Takes the options, in any order, and emits the statement. */
-static void take_rest(struct compile *c, struct instr *i)
+void take_rest(struct compile *c, struct instr *i)
 {
     static const char *const words[] = {"as", "where", "by"};
     while (!c->bad && c->t->kind != T_END)

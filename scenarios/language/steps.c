@@ -382,6 +382,10 @@ static void step_wait(struct compile *c)
 {
     struct instr i = instr_none(OP_WAIT);
     c->t++;
+    if (take_word(c, "for")) {
+        step_wait_for(c);
+        return;
+    }
     if (take_word(c, "until")) {
         i.op = OP_WAIT_UNTIL;
         i.duration = take_duration(c, 0);

@@ -147,6 +147,12 @@ static void row_add(struct compile *c, const struct token *at, uint16_t table, c
     c->tables.row[table].rows++;
 }
 
+void row_foresee(struct compile *c, const struct token *at, uint16_t table, const char *key)
+{
+    if (!c->bad && row_find(c, row_name(c, table, key)) == NONE16)
+        row_add(c, at, table, key, 0);
+}
+
 static const struct token *take_key(struct compile *c)
 {
     if (!c->bad && (c->t->kind == T_NUMBER || c->t->kind == T_DURATION))
@@ -239,19 +245,83 @@ static void take_states(struct compile *c, uint16_t table, struct ids *words, co
     } while (take_word(c, "or"));
 }
 
+static const struct token *skip_brackets(const struct token *t)
+{
+    uint32_t open = 0;
+    do {
+        open += t->kind == T_OPEN;
+        open -= t->kind == T_CLOSE;
+        t++;
+    } while (open > 0 && t->kind != T_END);
+    return t;
+}
+
+/* Variables are not known yet. But where `count jobs` is a value and a column, another value has to follow. */
+static bool is_query(const struct token *t)
+{
+    if (!(token_is(t, "some") || token_is(t, "no") || token_is(t, "count")) || t[1].kind != T_WORD ||
+        column_reserved(t[1].text))
+        return false;
+    return token_is(&t[2], "where") || token_is(&t[2], "as") || t[2].kind == T_PLUS || t[2].kind == T_END;
+}
+
+/* To the last word of `count TABLE [where]`. */
+static const struct token *skip_query_head(const struct token *t, bool *value_is_due)
+{
+    *value_is_due = token_is(&t[2], "where");
+    return t + 1 + *value_is_due;
+}
+
+/* Behind an expression, whatever it says. */
+static const struct token *skip_expr(const struct token *t)
+{
+    uint32_t open = 0;
+    bool value = true; /* one is due */
+    for (; t->kind != T_END; t++) {
+        bool sign = t->kind == T_MINUS || t->kind == T_PLUS;
+        if (t->kind == T_LPAREN)
+            open++;
+        else if (t->kind == T_RPAREN)
+            open -= open > 0;
+        else if (t->kind == T_SLASH && t[1].kind == T_OPEN)
+            t = skip_brackets(t + 1) - 1;
+        else if (value && is_query(t))
+            t = skip_query_head(t, &value);
+        else if (value)
+            value = sign || token_is(t, "not");
+        else if (sign || is_operator(t) || (t->kind >= T_EQ && t->kind <= T_GE) || token_is(t, "and") ||
+                 token_is(t, "or"))
+            value = true;
+        else if (t->kind == T_DOT || t->kind == T_SLASH)
+            t += t[1].kind != T_END;
+        else if (open == 0)
+            return t;
+    }
+    return t;
+}
+
+static void note_alive(struct compile *c, uint16_t table)
+{
+    struct alive_line alive = {c->line, c->t, skip_expr(c->t), table};
+    *LIST_ADD(c->arena, &c->alive_lines) = alive;
+    c->t = alive.to;
+}
+
 static void take_meanings(struct compile *c, uint16_t table)
 {
-    static const char *const words[] = {"owner", "token", "until", "running", "done"};
+    static const char *const words[] = {"owner", "token", "until", "alive", "running", "done"};
     struct table_plan *t = &c->tables.row[table];
     const struct token *at = c->t;
-    uint32_t known = t->kind == TABLE_QUEUE ? 5 : 3;
+    uint32_t known = t->kind == TABLE_QUEUE ? 6 : 4;
     if (take_word(c, "owner"))
         take_meaning(c, table, &t->owner, TYPE_ANY);
     else if (take_word(c, "token"))
         take_meaning(c, table, &t->token, TYPE_ANY);
+    else if (take_word(c, "alive"))
+        note_alive(c, table);
     else if (take_word(c, "until"))
         take_meaning(c, table, &t->until, TYPE_NS);
-    else if (known == 3 && (at_word(c, "running") || at_word(c, "done")))
+    else if (known == 4 && (at_word(c, "running") || at_word(c, "done")))
         complain(c, at, "'%s' works only with 'as queue', not with 'as lock'", at->text);
     else if (take_word(c, "running"))
         take_states(c, table, &t->running, &t->done);
@@ -345,8 +415,13 @@ static void table_option_line(struct compile *c, void *above)
 
 static struct table_plan table_none(name_id name)
 {
-    return (struct table_plan){
-        .name = name, .service = NONE16, .owner = NONE16, .token = NONE16, .until = NONE16, .state = NONE16};
+    return (struct table_plan){.name = name,
+                               .service = NONE16,
+                               .owner = NONE16,
+                               .token = NONE16,
+                               .until = NONE16,
+                               .state = NONE16,
+                               .alive = NONE32};
 }
 
 void declare_table(struct compile *c)
@@ -372,30 +447,6 @@ void declare_table(struct compile *c)
 }
 
 /* --- what programs name ------------------------------------------------------------------------------------ */
-
-/* Behind an expression, whatever it says. */
-static const struct token *skip_expr(const struct token *t)
-{
-    uint32_t open = 0;
-    bool value = true; /* one is due */
-    for (; t->kind != T_END; t++) {
-        bool sign = t->kind == T_MINUS || t->kind == T_PLUS;
-        if (t->kind == T_LPAREN)
-            open++;
-        else if (t->kind == T_RPAREN)
-            open -= open > 0;
-        else if (value)
-            value = sign || token_is(t, "not");
-        else if (sign || is_operator(t) || (t->kind >= T_EQ && t->kind <= T_GE) || token_is(t, "and") ||
-                 token_is(t, "or"))
-            value = true;
-        else if (t->kind == T_DOT || t->kind == T_SLASH)
-            t += t[1].kind != T_END;
-        else if (open == 0)
-            return t;
-    }
-    return t;
-}
 
 bool is_order_down(const struct token *t)
 {
@@ -464,12 +515,11 @@ void step_finds_row(struct compile *c, const struct token *step)
                 find_columns(c, table, t + 1, true);
                 return;
             }
-    } else if (token_is(step, "insert") && step[2].kind == T_SLASH && step[3].kind == T_WORD) {
-        table = table_at(c, &step[1]);
-        if (table != NONE16 && row_find(c, row_name(c, table, step[3].text)) == NONE16)
-            row_add(c, &step[3], table, step[3].text, 0);
-        if (table != NONE16)
-            find_columns(c, table, &step[4], false);
+    } else if (token_is(step, "insert") && statement_on_row(c, step, &table) && step[2].kind == T_SLASH) {
+        if (step[3].kind == T_WORD)
+            row_foresee(c, &step[3], table, step[3].text);
+        if (step[3].kind == T_WORD || step[3].kind == T_OPEN)
+            find_columns(c, table, step[3].kind == T_WORD ? &step[4] : skip_brackets(&step[3]), false);
     }
 }
 

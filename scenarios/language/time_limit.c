@@ -22,7 +22,7 @@ static bool is_request(const struct token *step)
     static const char *const words[] = {"read",          "write",     "delete",   "fence", "require", "release",
                                         "force-release", "heartbeat", "complete", "fail",  "enqueue", "reap",
                                         "requeue",       "update",    "insert",   "open",  "close",   NULL};
-    return is_among(step, words);
+    return is_among(step, words) || (token_is(step, "wait") && token_is(&step[1], "for"));
 }
 
 /* Behind `within D`, if that stands at t and ends a step; else NULL. */

@@ -300,6 +300,18 @@
       "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
     X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "the server deletes the row when the session ends",    \
       "w2.two:\n  open lease as s\n  insert lease/b owner me of s")                                                    \
+    X("wait for", WORDS_TABLES, 1, "wait for some TABLE [where EXPR] [by COLUMN] as NAME, wait for EXPR",              \
+      "waits until a condition on the tables of one server is true, as a watch or LISTEN does",                        \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1")                                     \
+    X("next", WORDS_TABLES, 1, "insert TABLE/[next] ..., set COLUMN next",                                             \
+      "is the server's next number, as from a sequence; a statement takes only one",                                   \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[next] rank next")                                        \
+    X("TABLE/[EXPR]", WORDS_TABLES, 1, "TABLE/[EXPR], TABLE/[EXPR].COLUMN",                                            \
+      "names a row by a value; a statement can read the cells of any table on its server",                             \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[me] rank tasks/42.rank + 1")                             \
+    X("alive", WORDS_TABLES, 1, "as lock | queue ... alive EXPR",                                                      \
+      "says that a grant lasts while this is true of its row; use it in place of `until`",                             \
+      "table tasks\n  as lock owner who alive seen + 5m > now\n  row 42 who none seen 0s")                             \
     X("now", WORDS_TABLES, 1, "update ... until now + D", "reads the server's wall clock inside a statement",          \
       "table tasks\n  row 42 until 0s\nw2.two:\n  update tasks/42 set until now + 30s\n    where until < now")         \
     X("replicas", WORDS_STORES, 0, "store NAME replicas N async | sync | quorum", "a replicated store", "")            \
@@ -338,6 +350,8 @@
       "limit labels 5000")                                                                                             \
     X("calls", WORDS_LIMITS, 1, "limit calls N", "calls under way at one time", "limit calls 200")                     \
     X("effects", WORDS_LIMITS, 1, "limit effects N", "different side effects (default 32)", "limit effects 64")        \
+    X("rows", WORDS_LIMITS, 1, "limit rows N",                                                                         \
+      "numbered rows of a table whose keys are values, plus half as many spare rows (default 16)", "limit rows 8")     \
     X("link", WORDS_DEFAULTS, 1, "net delay D", "a message takes 1 ms, and messages arrive in order (`stream`)",       \
       "net delay 1ms")                                                                                                 \
     X("disk", WORDS_DEFAULTS, 1, "sync D", "a write to disk takes 1 ms", "sync 1ms")                                   \

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table_alive.c - `alive`: a grant that lasts while a condition is true, such as a heartbeat in another table.
+ *
+ * The moment at which the condition will turn false is the end of the lease. Whatever moves that moment extends the
+ * lease in the holder's name, so the rules judge it like any other lease.
+ */
+#include "model/table.h"
+
+static struct value end_after(const struct table *t, ns left)
+{
+    ASSERT(left >= 0);
+    return left == NS_NEVER ? value_none() : value_ns(server_wall(t) + left);
+}
+
+struct value alive_until(const struct table *t, uint16_t call)
+{
+    return end_after(t, time_until(t->m, (struct expr_scope){.call = call, .after = 1}, t->plan->alive, false));
+}
+
+static void move_end(struct table *t, uint32_t row, ns left)
+{
+    struct m *m = t->m;
+    const struct row_state *r = &m->rows[row];
+    ASSERT(r->held && r->holder != NONE16);
+    struct value f[V_EXTENDS_FIELDS] = {[EXTENDS_TOKEN] = row_token(m, row),
+                                        [EXTENDS_START] = value_int(r->holder_start),
+                                        [EXTENDS_BY_START] = value_int(r->holder_start),
+                                        [EXTENDS_TTL] = left == NS_NEVER ? value_none() : value_ns(left),
+                                        [EXTENDS_BY_TOKEN] = row_token(m, row),
+                                        [EXTENDS_OF] = row_name(t, row)};
+    record(m, t->process, t->plan->name, V_EXTENDS, client_node(m, r->holder), f, V_EXTENDS_FIELDS, 0);
+    table_set_lease(t, row, end_after(t, left));
+}
+
+void alive_update(struct table *t)
+{
+    ns now = server_wall(t);
+    for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
+        const struct row_state *r = &t->m->rows[row];
+        if (!r->exists || !r->held || judge_is_done(t->m->p, t->plan, column_before(t, row, t->plan->state)))
+            continue;
+        ns was = r->promised == NS_NEVER ? NS_NEVER : r->promised > now ? r->promised - now : 0;
+        struct expr_scope scope = {.first_cell = first_cell(t, row), .ahead = was == NS_NEVER ? 0 : was};
+        ns left = time_until(t->m, scope, t->plan->alive, false);
+        if (left != was)
+            move_end(t, row, left);
+    }
+}
