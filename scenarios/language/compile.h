@@ -467,6 +467,7 @@ uint32_t take_column_name(struct compile *c, uint16_t table); /* as take_column(
 
 /* --- session.c -------------------------------------------------------------------------------- */
 
+void note_sessions(struct compile *c); /* some program opens one */
 void step_open(struct compile *c);
 void step_close(struct compile *c);
 bool session_is_next(const struct compile *c);

@@ -115,7 +115,7 @@ static void note_step(struct compile *c, const struct token *step, void *context
     else if (token_is(step, "keep"))
         p->keeps = true;
     else if (token_is(step, "open"))
-        c->has_sessions = true;
+        note_sessions(c);
     if (c->queues.n > 0)
         step_finds_job(c, step);
     if (c->tables.n > 0)

@@ -39,6 +39,15 @@ static void settle_times(struct compile *c, const struct token *at, struct open_
         complain(c, at, "this session is lost before its first beat; make 'renew' shorter than 'ttl' and 'trust'");
 }
 
+void note_sessions(struct compile *c)
+{
+    static const char *const words[SESSION_WORDS] = {"open",    "beat",         "close",     "session", "closed",
+                                                     "expired", "disconnected", "keepalive", "crash",   "restore"};
+    c->has_sessions = true;
+    for (uint32_t i = 0; i < SESSION_WORDS; i++)
+        c->out->model.session_words[i] = name_of(c, words[i]);
+}
+
 void step_open(struct compile *c)
 {
     const struct token *at = c->t++;
@@ -126,16 +135,12 @@ static void warn_unless_kept(struct compile *c, uint32_t open)
 
 void finish_sessions(struct compile *c)
 {
-    static const char *const words[SESSION_WORDS] = {"open",    "beat",         "close",     "session", "closed",
-                                                     "expired", "disconnected", "keepalive", "crash",   "restore"};
     struct model_plan *m = &c->out->model;
     if (c->opens.n == 0)
         return;
     m->n_opens = c->opens.n;
     m->opens = c->opens.row;
     m->sessions_per_server = c->runners.n * SESSIONS_PER_THREAD;
-    for (uint32_t i = 0; i < SESSION_WORDS; i++)
-        m->session_words[i] = name_of(c, words[i]);
     bool connects = false;
     for (uint32_t i = 0; i < c->opens.n; i++) {
         connects |= c->opens.row[i].ttl == 0;
