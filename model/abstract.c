@@ -24,6 +24,7 @@
  */
 #include "model/abstract.h"
 
+#include "model/custom_lock.h"
 #include "model/state.h"
 
 /* --- packing ------------------------------------------------------------------------------------ */
@@ -168,6 +169,8 @@ static inline bool borne_out(const struct m *m, uint16_t client, uint32_t resour
         const struct lock_state *l = &m->locks[resource];
         if (p->locks[resource].kind == LOCK_QUORUM)
             return votes_stand(m, client, resource, g);
+        if (p->locks[resource].kind == LOCK_CUSTOM)
+            return l->lease.holder == client && hold_of(m, client, (uint16_t)resource)->running;
         return l->lease.holder == client && l->lease.token == g->token && l->lease.lapse_timer != NONE32;
     }
     if (is_job(p, resource)) {
@@ -299,6 +302,8 @@ static inline uint64_t look_at_lock(const struct look *l, uint32_t lock)
     uint64_t word = state->granted;
     if (l->m->p->locks[lock].kind == LOCK_QUORUM)
         return word | look_at_voters(l, lock) << 8;
+    if (l->m->p->locks[lock].kind == LOCK_CUSTOM)
+        return word;
     if (state->lease.holder != NONE16)
         word |= state->lease.lapse_timer != NONE32 ? 2 : 4;
     word |= (uint64_t)state->lease.delayed << 3 | line_length(l, state->in_line) << 4;

@@ -14,6 +14,7 @@
 #include "model/connection.h"
 #include "model/session.h"
 #include "model/table.h"
+#include "model/custom_lock.h"
 
 #include <string.h>
 
@@ -57,6 +58,8 @@ static void leave_step(struct m *m, uint16_t client)
     c->todo = 0;
     act_end(m, client);
 }
+
+void client_leave_step(struct m *m, uint16_t client) { leave_step(m, client); }
 
 void client_go_to(struct m *m, uint16_t client, uint32_t pc)
 {
@@ -110,7 +113,7 @@ static uint64_t lost_leases(const struct m *m, uint16_t client)
 
 uint64_t client_handles_loss(const struct m *m, uint16_t client)
 {
-    const struct instr *k = client_instr(m, client);
+    const struct instr *k = in_section(m, client) ? section_caller(m, client) : client_instr(m, client);
     return k->flags & STEP_AFTER_LOSS && k->op != OP_CHECK && k->op != OP_STOP ? m->clients[client].lost : 0;
 }
 
@@ -128,6 +131,17 @@ static void claim_failed(struct m *m, uint16_t client, const struct instr *k)
     c->last_job = 0;
 }
 
+/* No step of the program has failed, so there is no `failed` event, and the program's handlers are not asked. */
+static void fail_in_section(struct m *m, uint16_t client, enum error e, const struct handler *own)
+{
+    if (own == NULL) {
+        section_failed(m, client, e);
+        return;
+    }
+    leave_step(m, client);
+    client_go_to(m, client, own->code);
+}
+
 /* goes_on_at: where the program goes on when a program-wide handler has run. */
 static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at)
 {
@@ -135,6 +149,11 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     const struct instr *k = client_instr(m, client);
     const struct handler *own = find_handler(m, k->handlers, e);
     const struct handler *wide = c->in_handler ? NULL : find_handler(m, m->p->clients[client].handlers, e);
+    if (k->flags & STEP_IN_SECTION) {
+        fail_in_section(m, client, e, own);
+        return;
+    }
+    custom_left(m, client);
     client_record(m, client, V_FAILED, m->p->error_name[e], NULL, 0);
     if ((own || wide) && (e == ERR_LEASE_LOST || e == ERR_ZOMBIE))
         c->lost = lost_leases(m, client);
@@ -172,6 +191,10 @@ void client_interrupt(struct m *m, uint16_t client, enum error e)
     const struct instr *k = client_instr(m, client);
     if (c->stage == STAGE_ENDED)
         return;
+    if (in_section(m, client)) {
+        section_interrupt(m, client, e);
+        return;
+    }
     if (k->op == OP_ACQUIRE) {
         holding_of(m, client, k->lock)->canvassing = 0;
         call_abandon_all(m, client, k->lock);
@@ -428,6 +451,8 @@ static void step_act(struct m *m, uint16_t client, const struct instr *k)
     case OP_EVERY_INIT: act_every_init(m, client, k); break;
     case OP_EVERY_NEXT: act_every_next(m, client, k); break;
     case OP_RESUME: act_resume(m, client); break;
+    case OP_HOLD: act_hold(m, client, k); break;
+    case OP_RETURN: act_return(m, client); break;
     case OP_STOP: act_stop(m, client); break;
     default:
         ASSERT(k->op == OP_END);
@@ -442,7 +467,7 @@ static void step(struct m *m, uint16_t client)
     const struct instr *k = client_instr(m, client);
     if (c->stage == STAGE_FRESH && m->asides)
         client_record(m, client, V_TAKES, NONE16, NULL, 0);
-    if (c->stage == STAGE_FRESH && is_asked(k))
+    if (c->stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))
         step_fresh(m, client, k);
     else
         step_act(m, client, k);
@@ -519,25 +544,15 @@ void client_timer(struct m *m, uint16_t client, const struct timer *t)
             step(m, client);
         return;
     }
-    if (t->kind == T_WATCHDOG) {
-        keeper_too_late(m, client, (uint16_t)t->subject);
-        return;
-    }
-    if (t->kind == T_BELIEF) {
-        holding_belief_over(m, client, (uint16_t)t->subject);
-        return;
-    }
-    if (t->kind == T_CALL) {
-        no_answer(m, client, (uint16_t)t->subject);
-        return;
-    }
-    if (t->kind == T_RESTART) {
-        sim_restart(m->s, client_process(m, client), (uint32_t)t->subject);
-        return;
-    }
-    if (t->kind == T_WITHIN) {
-        within_over(m, client);
-        return;
+    switch (t->kind) {
+    case T_WATCHDOG: keeper_too_late(m, client, (uint16_t)t->subject); return;
+    case T_BELIEF: holding_belief_over(m, client, (uint16_t)t->subject); return;
+    case T_CALL: no_answer(m, client, (uint16_t)t->subject); return;
+    case T_RESTART: sim_restart(m->s, client_process(m, client), (uint32_t)t->subject); return;
+    case T_WITHIN: within_over(m, client); return;
+    case T_HOLD: hold_expire(m, client, (uint16_t)t->subject); return;
+    case T_GIVE_UP: custom_time_is_up(m, client, (uint16_t)t->subject); return;
+    default: break;
     }
     if (t->subject != c->generation)
         return;
@@ -573,7 +588,7 @@ void client_turn(struct m *m, uint16_t client, const struct message *msg)
 
 static void note_answer(struct m *m, uint16_t client, const struct call *c, const struct message *msg)
 {
-    bool wrote = msg->tags == ANS_OK && (c->kind == REQ_WRITE || c->kind == REQ_DELETE);
+    bool wrote = msg->tags == ANS_OK && (c->kind == REQ_WRITE || c->kind == REQ_DELETE) && !in_section(m, client);
     if (!wrote && !m->all_answers)
         return;
     struct value f[V_HEARS_FIELDS] = {[HEARS_VALUE] = value_name(msg->what),
@@ -652,6 +667,8 @@ void client_answer(struct m *m, uint16_t client, const struct message *msg)
 void client_crashed(struct m *m, uint16_t client)
 {
     struct client_state *c = &m->clients[client];
+    if (m->p->has_custom)
+        custom_crashed(m, client);
     for (uint16_t i = 0; i < m->resources; i++) {
         struct holding *g = holding_of(m, client, i);
         if (m->p->clients[client].keeps_for == NONE16)

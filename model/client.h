@@ -13,6 +13,7 @@
 /* client.c */
 uint32_t client_record(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n);
 bool client_before(struct m *m, uint16_t client, uint16_t verb, name_id object);
+void client_leave_step(struct m *m, uint16_t client); /* stops its timers, and no longer waits for its call */
 void client_go_to(struct m *m, uint16_t client, uint32_t pc);
 void client_end(struct m *m, uint16_t client); /* the program is over */
 void client_broken(struct m *m, uint16_t client, enum model_failure f);

@@ -18,6 +18,7 @@
 
 #include "model/backup.h"
 #include "model/connection.h"
+#include "model/custom_lock.h"
 #include "model/line.h"
 #include "model/session.h"
 
@@ -250,7 +251,6 @@ static void digest_locks(struct m *m, struct hasher *h)
     for (uint32_t i = 0; i < p->n_locks; i++) {
         int clock = (int)judging_clock(p, i);
         const struct lock_state *l = &m->locks[i];
-        uint16_t thread = p->services[p->locks[i].service].thread;
         hash_word(h, (uint64_t)l->last_token << 1 | l->granted);
         if (p->locks[i].kind == LOCK_QUORUM) {
             digest_voters(m, p->locks[i].service, p->locks[i].voters, clock, h);
@@ -259,6 +259,9 @@ static void digest_locks(struct m *m, struct hasher *h)
         hash_word(h, (uint64_t)l->counter);
         hash_word(h, (uint64_t)as_client(m, l->lease.holder) << 48 | (uint64_t)l->lease.holder_start << 32 |
                          (uint64_t)l->lease.delayed << 16 | l->in_line);
+        if (p->locks[i].kind == LOCK_CUSTOM)
+            continue;
+        uint16_t thread = p->services[p->locks[i].service].thread;
         if (l->lease.holder != NONE16) {
             hash_word(h, (uint64_t)l->lease.token);
             hash_word(h, left(m, thread, clock, l->lease.until));
@@ -403,6 +406,8 @@ static void digest_canvass(const struct m *m, uint16_t client, const struct hold
 static uint64_t beat_phase(const struct m *m, uint16_t client, uint32_t resource, const struct holding *g)
 {
     ns rhythm = rhythm_of(m->p, resource), late = client_clock(m, client, m->p->lease_clock) - g->beat;
+    if (is_custom(m->p, resource))
+        return (uint64_t)late;
     if (rhythm == 0 || set_back(m, m->p->lease_clock))
         return rhythm == 0 ? 0 : (uint64_t)late;
     if (g->keeps)
@@ -514,12 +519,22 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
     digest_vars(m, client, h);
 }
 
-/* All that is a client's own. A keeper has nothing but its program's grants. */
+/* If a program ends while it holds a lock, another thread may still run `to release` with its variables. */
+COLD static void digest_custom(const struct m *m, uint16_t client, struct hasher *h)
+{
+    custom_digest(m, client, h);
+    if (m->clients[client].stage == STAGE_ENDED && holding_latest(m, client) != NONE16)
+        digest_vars(m, client, h);
+}
+
+/* All that is a client's own. A keeper has nothing, except while it runs `to renew`. */
 static uint64_t digest_client(const struct m *m, uint16_t client)
 {
     struct hasher own = {0, 0};
-    if (m->p->clients[client].keeps_for != NONE16)
+    if (m->p->clients[client].keeps_for != NONE16 && !in_section(m, client))
         return 0;
+    if (m->p->has_custom)
+        digest_custom(m, client, &own);
     if (m->clients[client].stage == STAGE_ENDED)
         hash_word(&own, STAGE_ENDED);
     else

@@ -12,7 +12,7 @@
  *     of whoever wrote the protocol.
  *  5. A grant has not *ended* for its thread until a release was sent; that it expired does not end it.
  */
-#include "model/state.h"
+#include "model/custom_lock.h"
 
 static int lease_clock(const struct m *m) { return m->p->lease_clock; }
 
@@ -63,8 +63,8 @@ void holding_belief_over(struct m *m, uint16_t client, uint16_t resource)
 
 static void deadline_from(struct m *m, uint16_t resource, struct holding *g, ns first_sent)
 {
-    if (is_row(m->p, resource))
-        return; /* what its lease is, only its table knows */
+    if (is_row(m->p, resource) || is_custom(m->p, resource))
+        return; /* only its table knows the lease, or `hold` has set it */
     g->deadline = first_sent + lease_of(m->p, resource) - margin_of(m->p, resource);
 }
 
@@ -114,6 +114,8 @@ void holding_lose(struct m *m, uint16_t client, uint16_t resource)
 uint16_t holding_latest(const struct m *m, uint16_t client)
 {
     uint16_t latest = NONE16;
+    if (in_section(m, client))
+        return NONE16;
     for (uint16_t i = 0; i < m->p->n_locks + m->p->n_jobs; i++) {
         const struct holding *g = holding_of(m, client, i);
         if (g->held && (latest == NONE16 || g->order > holding_of(m, client, latest)->order))
@@ -151,6 +153,8 @@ void holding_sign(struct m *m, struct call *k, uint16_t resource)
 {
     uint16_t owner = resource == NONE16 ? k->client : holding_owner(m, k->client, resource);
     uint32_t order = 0;
+    if (in_section(m, k->client))
+        return;
     for (uint16_t i = 0; i < m->resources && owner != NONE16; i++) {
         const struct holding *g = holding_of(m, owner, i);
         if (g->grant == 0 || g->order < order || (resource != NONE16 && i != resource))
@@ -196,6 +200,8 @@ void act_begin(struct m *m, uint16_t client, uint16_t owner, uint64_t resources)
 {
     struct client_state *c = &m->clients[client];
     ASSERT(!c->acting);
+    if (in_section(m, client))
+        return;
     c->acting = resources != 0;
     c->acting_owner = owner;
     c->acting_on = resources;

@@ -119,10 +119,25 @@ const struct rule memory_of_lines = {
     .hears = HEARS({V_QUEUES, queues}, {V_GRANTS, grants}),
 };
 
+/* Nobody knows how many of its servers a custom lock needs, so any one that is down excuses it. */
+static bool protocol_is_down(const struct judge *j)
+{
+    for (const struct instr *k = j->p->code; k < j->p->code + j->p->n_code; k++) {
+        uint16_t service = k->table != NONE16 ? j->p->tables[k->table].service
+                           : k->reg != NONE16 ? j->p->stores[j->p->registers[k->reg].store].service
+                                              : NONE16;
+        if (k->flags & STEP_IN_SECTION && service != NONE16 && j->m.voters[service].down)
+            return true;
+    }
+    return false;
+}
+
 /* A quorum is down when too few voters are left for a majority. */
 static bool lock_is_down(const struct judge *j, const struct lock_plan *l)
 {
     uint32_t down = 0;
+    if (l->kind == LOCK_CUSTOM)
+        return protocol_is_down(j);
     if (l->kind == LOCK_CENTRAL)
         return j->m.voters[l->service].down;
     for (uint32_t i = 0; i < l->voters; i++)
@@ -149,7 +164,7 @@ bool judge_is_down(const struct judge *j, uint32_t resource)
 
 ns judge_offered_until(const struct judge *j, uint32_t resource)
 {
-    ns called_at = j->m.voters[service_of(j->p, resource)].called_at;
+    ns called_at = is_custom(j->p, resource) ? 0 : j->m.voters[service_of(j->p, resource)].called_at;
     return called_at > 0 ? called_at + REQUEST_TIMEOUT_NS : 0;
 }
 

@@ -140,7 +140,7 @@ static void digest_asker(const struct judge *j, uint32_t client, uint32_t fed_as
     const struct inv_lock *l = &j->m.locks[i];
     if (judge_free(l))
         feed(h, FEED_ASKER, 2 * fed_as + 1,
-             lasted(span, later(later(a->since, l->free_at), offered_until(j, j->p->locks[i].service))));
+             lasted(span, later(later(a->since, l->free_at), judge_offered_until(j, i))));
 }
 
 /* Since when a job could be claimed. Of a finished one nobody asks; but where retries in vain end a run rests on it. */

@@ -14,8 +14,9 @@
  *  4. A quorum renewal needs a majority of votes; it is lost when so many refused that none is left.
  *  5. A job's renewal is its heartbeat; refused, it is `zombie`. Without lease-covers-work
  *     there are no beats, unless the queue says `renew`; the watchdog stays.
+ *  6. For a custom lock the keeper runs `to renew`, and the rhythm counts from the last `hold`.
  */
-#include "model/state.h"
+#include "model/custom_lock.h"
 
 static uint16_t keeper_of(const struct m *m, uint16_t client) { return m->p->clients[client].keeper; }
 
@@ -52,7 +53,7 @@ void keeper_watch(struct m *m, uint16_t client, uint16_t resource)
 static void beat_set(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
-    if (rhythm_of(m->p, resource) == 0)
+    if (is_custom(m->p, resource) ? !m->p->locks[resource].renews : rhythm_of(m->p, resource) == 0)
         return;
     g->beat_timer = keeper_timer_set(m, client, resource, T_BEAT, m->p->lease_clock, g->beat);
 }
@@ -77,11 +78,12 @@ void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
     if (g->keeps)
         return; /* kept already: the rhythm stays */
     g->keeps = 1;
-    ns rhythm = rhythm_of(m->p, resource);
+    bool custom = is_custom(m->p, resource);
+    ns rhythm = custom ? hold_of(m, client, resource)->rhythm : rhythm_of(m->p, resource);
     g->beat += rhythm; /* client_acquired() left the moment of the grant there */
     ns late = client_clock(m, client, m->p->lease_clock) - g->beat;
     if (late > 0 && rhythm > 0)
-        g->beat += (late / rhythm + 1) * rhythm;
+        g->beat += custom ? late : (late / rhythm + 1) * rhythm;
     beat_set(m, client, resource);
     watchdog_set(m, client, resource);
 }
@@ -96,6 +98,8 @@ void keeper_end(struct m *m, uint16_t client, uint16_t resource)
     timer_stop(m, &g->retry_timer);
     call_abandon_all(m, keeper_of(m, client), resource);
     g->keeps = g->renewing = 0;
+    if (is_custom(m->p, resource))
+        custom_stop_renewal(m, keeper_of(m, client), resource);
 }
 
 /* --- renewing ------------------------------------------------------------------------------------ */
@@ -144,7 +148,8 @@ static uint16_t renewal_verb(const struct m *m, uint16_t resource)
 
 static name_id renewal_object(const struct m *m, uint16_t resource, uint16_t voter)
 {
-    return is_lock(m->p, resource) ? service_name(m, renewer(m, resource, voter)) : resource_name(m->p, resource);
+    return is_lock(m->p, resource) && !is_custom(m->p, resource) ? service_name(m, renewer(m, resource, voter))
+                                                                 : resource_name(m->p, resource);
 }
 
 static bool may_renew(struct m *m, uint16_t client, uint16_t resource, uint16_t voter)
@@ -193,6 +198,17 @@ static void renew_send(struct m *m, uint16_t client, uint16_t resource)
     renew_step(m, client, resource);
 }
 
+static void renew_custom(struct m *m, uint16_t client, uint16_t lock)
+{
+    struct holding *g = holding_of(m, client, lock);
+    uint16_t keeper = keeper_of(m, client);
+    struct value f = shown_token(m, lock, g->token);
+    g->renewing = 1;
+    g->sent = client_clock(m, client, m->p->lease_clock);
+    record(m, client_process(m, client), client_name(m, keeper), V_RENEWS, m->p->locks[lock].name, &f, 1, 0);
+    custom_renew(m, keeper);
+}
+
 /* An overdue beat sends at its place among what is overdue: in its own event, not in one that comes after it. */
 static void beat(struct m *m, uint16_t client, uint16_t resource, ns due)
 {
@@ -202,6 +218,10 @@ static void beat(struct m *m, uint16_t client, uint16_t resource, ns due)
     g->beat_timer = NONE32;
     if (!g->renewing && !may_renew(m, client, resource, 0))
         return;
+    if (is_custom(m->p, resource)) {
+        renew_custom(m, client, resource);
+        return;
+    }
     next_beat(m, client, resource);
     if (g->renewing)
         return; /* the one before is still being sent again */
@@ -214,6 +234,10 @@ static void beat(struct m *m, uint16_t client, uint16_t resource, ns due)
 
 void keeper_timer(struct m *m, uint16_t keeper, const struct timer *t)
 {
+    if (t->kind != T_BEAT && t->kind != T_KEEP_STEP && t->kind != T_KEEP_RETRY) {
+        client_timer(m, keeper, t); /* of a step of `to renew` */
+        return;
+    }
     uint16_t client = m->p->clients[keeper].keeps_for;
     uint16_t resource = (uint16_t)t->subject;
     struct holding *g = holding_of(m, client, resource);
@@ -285,14 +309,46 @@ static void refused(struct m *m, uint16_t client, uint16_t resource, int64_t err
         lost(m, client, resource, error == ERR_ZOMBIE ? ERR_ZOMBIE : ERR_LEASE_LOST);
 }
 
+static void beat_after(struct m *m, uint16_t client, uint16_t lock, ns pause)
+{
+    struct holding *g = holding_of(m, client, lock);
+    ASSERT(g->keeps && !g->renewing);
+    timer_stop(m, &g->beat_timer);
+    g->beat = client_clock(m, client, m->p->lease_clock) + pause;
+    beat_set(m, client, lock);
+}
+
+void keeper_held(struct m *m, uint16_t client, uint16_t lock)
+{
+    renewed(m, client, lock);
+    beat_after(m, client, lock, hold_of(m, client, lock)->rhythm);
+}
+
+/* Silence is no refusal: the keeper tries again, and the watchdog ends that. */
+void keeper_missed(struct m *m, uint16_t client, uint16_t lock, enum error e)
+{
+    ns rhythm = hold_of(m, client, lock)->rhythm, retry = m->p->locks[lock].retry;
+    beat_after(m, client, lock, e != ERR_NOT_HOLDER && retry < rhythm ? retry : rhythm);
+    if (e == ERR_NOT_HOLDER)
+        refused(m, client, lock, e);
+    else
+        log_failure(m, keeper_of(m, client), e);
+}
+
 void keeper_answer(struct m *m, uint16_t keeper, uint16_t call, const struct message *msg)
 {
     struct call *c = &m->calls[call];
+    if (call == m->clients[keeper].call) {
+        client_answer(m, keeper, msg); /* to a step of `to renew` */
+        return;
+    }
+    if (!c->waiting)
+        return;
     uint16_t client = m->p->clients[keeper].keeps_for;
     uint16_t resource = c->about;
     struct holding *g = holding_of(m, client, resource);
     uint64_t bit = UINT64_C(1) << (is_quorum(m, resource) ? m->p->services[c->service].voter : 0);
-    if (!c->waiting || !g->renewing || msg->flags & MESSAGE_BOUNCE)
+    if (!g->renewing || msg->flags & MESSAGE_BOUNCE)
         return; /* too late, or nobody there: the request is sent again */
     call_abandon(m, call);
     if (msg->tags == ANS_REFUSED) {

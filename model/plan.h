@@ -65,7 +65,8 @@ struct client_plan {
 
 /* --- services --------------------------------------------------------------------------- */
 
-enum lock_kind { LOCK_CENTRAL, LOCK_QUORUM };
+enum lock_kind { LOCK_CENTRAL, LOCK_QUORUM, LOCK_CUSTOM };
+enum lock_section { SECTION_NONE, SECTION_ACQUIRE, SECTION_RENEW, SECTION_RELEASE, SECTIONS }; /* of a custom lock */
 enum token_mode { TOKEN_COUNTER, TOKEN_PER_OWNER, TOKEN_RANDOM }; /* the last two without monotonic-token */
 enum count_mode { COUNT_CONFIGURED, COUNT_REACHABLE };            /* the last without strict-majority */
 
@@ -83,7 +84,7 @@ extern const struct lock_service lock_services[LOCK_SERVICES_MAX + 1]; /* a row 
 struct lock_plan {
     name_id name;
     uint16_t kind;      /* enum lock_kind */
-    uint16_t service;   /* central: its service; quorum: the first voter's */
+    uint16_t service;   /* central: its service; quorum: the first voter's; custom: NONE16 */
     uint16_t voters;    /* 1..64; central: 0 */
     ns ttl;             /* the lease, > 0 */
     ns margin;          /* the client's, 0 <= margin < ttl; default ttl / 100 */
@@ -92,6 +93,8 @@ struct lock_plan {
     ns renew;           /* a keeper's rhythm; default ttl / 3 */
     uint32_t tokenless; /* 1: `token none`. It still tells its grants apart, but no program gets the number */
     uint32_t row;       /* index into lock_services */
+    ns retry;           /* custom: between two attempts. Its `renew` is 0 where the `hold` decides */
+    uint64_t renews;    /* custom: 1 if it has `to renew` */
 };
 
 struct store_plan {
@@ -347,6 +350,8 @@ enum op {
     OP_OPEN,  /* count: index into opens, also for the next two; var */
     OP_KEEP_SESSION,
     OP_CLOSE,
+    OP_HOLD,   /* lock; expr = how long; token_expr */
+    OP_RETURN, /* ends a section: lock; mode: enum lock_section; jump: its start; var, count: the variables so far */
     OPS
 };
 
@@ -363,7 +368,8 @@ enum every_mode { EVERY_PLAIN, EVERY_POLLS /* the loop has a `break`, so the run
 enum step_flag {
     WRITE_IF_UNCHANGED = 1,
     WRITE_TOKEN_EXPR = 2,
-    STEP_AFTER_LOSS = 4 /* it stands below `on lease-lost:` or `on zombie:` */
+    STEP_IN_SECTION = 128, /* of a custom lock */
+    STEP_AFTER_LOSS = 4    /* it stands below `on lease-lost:` or `on zombie:` */
 };
 
 struct instr {
@@ -410,7 +416,8 @@ struct model_plan {
     uint16_t token_mode;  /* enum token_mode */
     uint16_t count_mode;  /* enum count_mode */
     uint16_t endless;     /* 1: every main program repeats for ever, so the run lasts until its horizon */
-    uint16_t spare[2];
+    uint16_t has_custom;  /* 1: some lock is custom */
+    uint16_t spare;
     ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: the rule's default */
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;
     uint32_t n_queues, n_jobs, n_tables, n_columns, n_rows, n_cells;
@@ -513,6 +520,18 @@ static inline bool is_job(const struct model_plan *p, uint32_t resource)
 static inline bool is_row(const struct model_plan *p, uint32_t resource)
 {
     return resource >= p->n_locks + p->n_jobs && resource < n_resources(p);
+}
+static inline bool is_custom(const struct model_plan *p, uint32_t resource)
+{
+    return is_lock(p, resource) && p->locks[resource].kind == LOCK_CUSTOM;
+}
+/* Whether events of this line are inner steps of a custom lock. */
+static inline bool is_inner_line(const struct model_plan *p, uint32_t line)
+{
+    for (uint32_t i = 0; p->has_custom && i < p->n_code; i++)
+        if (p->code[i].line == line && p->code[i].flags & STEP_IN_SECTION)
+            return true;
+    return false;
 }
 static inline bool is_tokenless(const struct model_plan *p, uint32_t resource)
 {

@@ -4,7 +4,7 @@
  */
 #include "model/query.h"
 
-#include "model/state.h"
+#include "model/custom_lock.h"
 
 struct value query_register(struct sim *s, uint16_t reg)
 {
@@ -68,9 +68,11 @@ static bool passed(const struct m *m, uint32_t resource, uint16_t service, ns de
                         deadline);
 }
 
-static bool central_holds(const struct m *m, uint16_t lock, uint16_t process)
+static bool lock_holds(const struct m *m, uint16_t lock, uint16_t process)
 {
     const struct lock_state *l = &m->locks[lock];
+    if (is_custom(m->p, lock))
+        return hold_runs(m, lock, process);
     return l->lease.holder != NONE16 && client_process(m, l->lease.holder) == process &&
            !passed(m, lock, m->p->locks[lock].service, l->lease.until);
 }
@@ -130,7 +132,7 @@ bool query_holds(struct sim *s, uint16_t lock, uint16_t process)
         return row_holds(&m, lock - m.p->n_locks - m.p->n_jobs, process);
     if (m.p->locks[lock].kind == LOCK_QUORUM)
         return process_votes(&m, lock, process) != 0;
-    return central_holds(&m, lock, process);
+    return lock_holds(&m, lock, process);
 }
 
 bool query_believes(struct sim *s, uint16_t lock, uint16_t process)
@@ -164,7 +166,7 @@ bool query_leader_among(struct sim *s, const uint16_t *procs, uint32_t n)
     for (uint16_t lock = 0; lock < m.p->n_locks; lock++) {
         bool quorum = m.p->locks[lock].kind == LOCK_QUORUM;
         for (uint32_t i = 0; i < n; i++)
-            if (quorum ? process_votes(&m, lock, procs[i]) != 0 : central_holds(&m, lock, procs[i]))
+            if (quorum ? process_votes(&m, lock, procs[i]) != 0 : lock_holds(&m, lock, procs[i]))
                 return true;
         for (uint16_t i = 0; quorum && i < m.p->n_clients; i++)
             if (m.p->clients[i].keeps_for == NONE16 && votes_all_listed(&m, lock, leading_votes(&m, lock, i), procs, n))

@@ -10,7 +10,7 @@ static void check(struct judge *j, const struct record *r, uint32_t write, name_
                   const struct inv_register *reg, struct who who, int64_t read)
 {
     bool by_me = same_who(reg->who, who);
-    if ((by_me ? reg->other_version : reg->version) > read)
+    if ((by_me ? reg->other_version : reg->version) > read && !is_inner_line(j->p, r->line))
         violated(j, INV_NO_LOST_UPDATE, r, write, by_me ? reg->other_record : reg->record, judge_node(j, who), service);
 }
 

@@ -14,4 +14,5 @@ const struct lock_service lock_services[LOCK_SERVICES_MAX + 1] = {
     {.word = "quorum", .kind = LOCK_QUORUM},
     /* SET key value NX PX ttl. Source: the Redis manual, "Distributed Locks with Redis" and EXPIRE. */
     {.word = "redis", .kind = LOCK_CENTRAL, .tokenless = true, .by_own_wall = true, .frees_at_expiry = true},
+    {.word = "custom", .kind = LOCK_CUSTOM},
 };

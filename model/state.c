@@ -10,6 +10,7 @@
 
 #include "model/backup.h"
 #include "model/connection.h"
+#include "model/custom_lock.h"
 #include "model/lease.h"
 #include "model/session.h"
 
@@ -94,6 +95,8 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.handles = take(&room, p->n_clients * p->n_opens, sizeof *m.handles);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
+    m.sections = take(&room, p->has_custom * p->n_clients, sizeof *m.sections);
+    m.holds = take(&room, p->has_custom * p->n_clients * p->n_locks, sizeof *m.holds);
     m.holdings = take(&room, p->n_clients * resources, sizeof *m.holdings);
     m.read_version = take(&room, p->n_clients * p->n_registers, sizeof *m.read_version);
     m.var_based = take(&room, p->n_vars * n_sources(p), sizeof *m.var_based);

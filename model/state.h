@@ -357,6 +357,8 @@ struct m {
     struct session_handle *handles; /* [client][open] */
     struct client_state *clients;
     struct var_state *vars;
+    struct section_run *sections; /* these two: see custom_lock.h */
+    struct hold *holds;
     struct holding *holdings;  /* [client][resource] */
     uint32_t *read_version;    /* [client][register]: version + 1 at its last read; 0: never read */
     uint32_t *var_based;       /* [variable][register, then cell]: version + 1 of the read that its value was made from;
@@ -520,7 +522,9 @@ enum timer_kind {
     T_SESSION,          /* server: the ttl is over; subject = slot */
     T_SESSION_BEAT,     /* keeper; subject = index into opens */
     T_SESSION_WATCHDOG, /* program thread: it no longer trusts the session; the same subject */
-    T_WATCH       /* table: what a client waits for has come; subject = client */
+    T_WATCH,      /* table: what a client waits for has come; subject = client */
+    T_HOLD,       /* observer: the `hold` of a custom lock is over; subject = lock */
+    T_GIVE_UP,    /* client: `within` of a step on a custom lock is over; subject = lock */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */

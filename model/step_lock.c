@@ -3,6 +3,7 @@
  * step_lock.c - what a program does with a lock: acquire, keep, check, release.
  */
 #include "model/client.h"
+#include "model/custom_lock.h"
 #include "model/service.h"
 
 static const struct service *service_of_lock(const struct m *m, uint16_t lock)
@@ -12,6 +13,10 @@ static const struct service *service_of_lock(const struct m *m, uint16_t lock)
 
 void act_acquire(struct m *m, uint16_t client, const struct instr *k)
 {
+    if (is_custom(m->p, k->lock)) {
+        custom_acquire(m, client, k);
+        return;
+    }
     ask_within(m, client, k);
     service_of_lock(m, k->lock)->acquire(m, client, k);
 }
@@ -118,7 +123,11 @@ void act_release(struct m *m, uint16_t client, const struct instr *k)
         m->clients[client].stage = STAGE_WAIT;
         return;
     }
-    if (client_before(m, client, V_RELEASES, plan->name))
+    if (!client_before(m, client, V_RELEASES, plan->name))
+        return;
+    if (plan->kind == LOCK_CUSTOM)
+        custom_release(m, client, k, owner);
+    else
         service_of_lock(m, k->lock)->release(m, client, k, owner);
 }
 

@@ -108,7 +108,7 @@ static void make_lanes(struct history *h)
                 h->lanes[h->n_lanes++] = lane;
         }
         for (uint16_t i = 0; kind == LANE_LOCK && i < p->n_locks; i++)
-            if (history_is_quorum(h, i))
+            if (history_is_quorum(h, i) || is_custom(p, i))
                 h->lanes[h->n_lanes++] = (struct lane){p->locks[i].name, LANE_LOCK, NONE16, NONE16, NONE16, i};
     }
 }

@@ -224,6 +224,21 @@ static void end_leases(struct history *h, name_id of, name_id holder, const stru
     }
 }
 
+/* Each process holds a custom lock by its own word, so two may hold it at once. */
+static void of_custom(struct history *h, const struct record *r)
+{
+    uint16_t who = lane_of(h, r->object);
+    struct span *s = span_find(h, SPAN_HOLDS, who, r->actor);
+    if (r->verb == V_EXTENDS && s != NULL)
+        return;
+    span_end(h, s);
+    if (r->verb != V_GRANTS && r->verb != V_EXTENDS)
+        return;
+    s = span_begin(h, SPAN_HOLDS, history_lane(h, r), who, r->actor);
+    s->token = field_value(r, FIELD_TOKEN);
+    s->first_token = s->token.v;
+}
+
 /* A quorum's lease ends when its first vote runs out, or when its holder releases it. */
 static void of_service(struct history *h, const struct record *r, bool ends_lease)
 {
@@ -238,7 +253,9 @@ static void of_service(struct history *h, const struct record *r, bool ends_leas
     if (quorum ? r->verb == V_LAPSES : ends_lease)
         end_leases(h, name, r->object, r);
 
-    if (quorum && r->verb == V_GRANTS)
+    if (is_custom(h->plan, resource))
+        of_custom(h, r);
+    else if (quorum && r->verb == V_GRANTS)
         elected(h, r);
     else if (quorum)
         of_voter(h, name, r);

@@ -188,12 +188,18 @@ static inline void run_event(struct sim *s, struct key key)
 
 /* --- the loop --------------------------------------------------------------------------------- */
 
-/* Retries go round in circles: the next event is one, and the run was in this very state before. */
+void sim_retry_succeeded(struct sim *s) { s->world->retried = 0; }
+
+/* Retries go round in circles: the next event is one, and the run was in this very state before, or is out of patience. */
 static bool retries_in_vain(struct sim *s, struct key next)
 {
     struct world *w = s->world;
     if (s->events[key_slot(next)].keep != KEEP_RETRY)
         return false;
+    if (s->plan->patience > 0) {
+        w->retried += next.at - w->now > NS_PER_MS ? next.at - w->now : NS_PER_MS;
+        return w->retried > s->plan->patience;
+    }
     ns now = w->now;
     w->now = next.at;
     bool repeats = state_repeats(s);

@@ -291,7 +291,8 @@ struct sim_plan {
     name_id losing_name[3]; /* names of enum losing: NONE16, "unsynced", "everything" */
     uint32_t n_conns;       /* connections (streams), numbered from 0 by the model */
     ns sync_ns;             /* how long `sync` takes */
-    ns horizon;             /* NS_NEVER: none */
+    ns patience; /* for retries that never repeat a state: how long a run waits for them alone; 0: there are none */
+    ns horizon;  /* NS_NEVER: none */
     struct sim_limits limits;
     uint32_t clocks_are_read; /* bit enum clock_kind: some program reads this clock, so its readings are state */
     uint32_t model_bytes;     /* size of the model's part of the world, a multiple of 8; zeroed at reset */
@@ -333,6 +334,8 @@ enum timer_flag {
     TIMER_OBSERVER = 4 /* fires although its thread is stopped or its process gone (the trace's notes
                            about deadlines); removed by nothing but timer_cancel */
 };
+
+void sim_retry_succeeded(struct sim *s); /* the plan's patience begins anew */
 
 /* A timer is identified by its slot (returned by timer_set) until it fires or is cancelled or its process
  * crashes. kind and subject are the model's. */

@@ -124,6 +124,7 @@ struct near_label {
 _Static_assert(sizeof(struct near_label) == 24, "struct near_label has no padding");
 
 struct world {
+    ns retried; /* how much of the plan's patience is used up */
     ns now;
     uint64_t sequence;
     uint64_t steps;
@@ -156,7 +157,7 @@ struct world {
     uint32_t model_used; /* bytes of the model's part that are in use: the first so many */
     uint32_t model_tail; /* and the last so many */
 };
-_Static_assert(sizeof(struct world) == 6 * 8 + 28 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 7 * 8 + 28 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 

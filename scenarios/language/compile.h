@@ -80,6 +80,12 @@ struct program {
     struct place repeats;
 };
 
+/* Indices of the lines of a custom lock. A section that it lacks is 0. */
+struct custom_lock {
+    uint32_t line, section[SECTIONS];
+    bool timed; /* it has a `hold for` */
+};
+
 /* A thread that runs a program. */
 struct runner {
     uint32_t symbol; /* the node */
@@ -216,6 +222,8 @@ struct compile {
     LIST(struct service_plan) services;
     LIST(struct client_plan) clients;
     LIST(struct lock_plan) locks;
+    struct custom_lock custom[LOCKS_MAX];
+    ns patience;            /* see struct sim_plan; 0: no lock is custom */
     LIST(uint8_t) acquired; /* by lock: some program acquires it */
     LIST(struct store_plan) stores;
     LIST(struct queue_plan) queues;
@@ -265,6 +273,9 @@ struct compile {
     LIST(struct variable) vars; /* of the program being compiled */
     LIST(const char *) shared;  /* the names of `my.` variables */
     uint32_t hidden_vars;
+    uint32_t first_variable; /* those before it cannot be named here */
+    uint8_t section;         /* enum lock_section: being compiled, of section_lock */
+    uint16_t section_lock;
     struct program *program;
     struct block *block;
     uint32_t condition;                    /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
@@ -417,6 +428,16 @@ void option_once(struct compile *c, const char *const *words, uint32_t n, uint32
 /* One more lock, job or row: complains if there are too many. */
 bool resource_fits(struct compile *c, const struct token *at);
 
+/* --- custom_lock.c ---------------------------------------------------------------------------- */
+
+void declare_custom_lock(struct compile *c, uint16_t number);
+bool lock_is_custom(const struct compile *c, uint32_t lock);
+void visit_sections(struct compile *c, uint16_t lock, step_visit visit, void *context); /* if it is a custom lock */
+void compile_custom_locks(struct compile *c);                                           /* those that c->program uses */
+void step_hold(struct compile *c);
+void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
+void check_has_server(struct compile *c, const struct token *at, uint32_t symbol);
+
 /* --- queue.c ---------------------------------------------------------------------------------- */
 
 void declare_queue(struct compile *c);
@@ -521,6 +542,9 @@ void finish_hidden_queries(struct compile *c, uint32_t start); /* those of the s
 /* --- program.c, steps.c ------------------------------------------------------------------------- */
 
 void compile_programs(struct compile *c);
+void compile_body(struct compile *c);
+void find_variables(struct compile *c, const struct line *line);
+uint32_t block_next(struct compile *c, struct block *b);
 void step_repeat(struct compile *c);
 void step_if(struct compile *c);
 void step_else(struct compile *c);

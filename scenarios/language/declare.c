@@ -400,6 +400,10 @@ static void top_lock(struct compile *c)
     *lock = (struct lock_plan){.name = symbol_at(c, index)->name, .service = NONE16, .ttl = NS_PER_S};
     symbol_at(c, index)->lock = number;
     take_lock_kind(c, lock);
+    if (lock->kind == LOCK_CUSTOM && !c->arena->failed) {
+        declare_custom_lock(c, number);
+        return;
+    }
     while (!c->bad && c->t->kind != T_END)
         lock_option(c, lock, &l);
     check_lock(c, lock, &l, name);
@@ -469,7 +473,11 @@ void need_token(struct compile *c, const struct token *at, uint32_t lock)
     if (lock >= c->locks.n || !c->locks.row[lock].tokenless)
         return;
     const struct lock_service *service = &lock_services[c->locks.row[lock].row];
-    if (service->tokenless)
+    if (service->kind == LOCK_CUSTOM)
+        complain(c, at,
+                 "lock '%.40s' gives no fencing token, because its 'hold' has none; use 'write ... if unchanged'",
+                 name_text(c, c->locks.row[lock].name));
+    else if (service->tokenless)
         complain(
             c, at,
             "lock '%.40s' gives no fencing token, because %s has none; use a central lock, or 'write ... if unchanged'",

@@ -279,7 +279,7 @@ static struct expr primary_register(struct compile *c)
 /* Names are texts of tokens, which are interned: the same name is the same address. */
 uint32_t variable_find(const struct compile *c, const char *name)
 {
-    for (uint32_t i = 0; i < c->vars.n; i++)
+    for (uint32_t i = c->first_variable; i < c->vars.n; i++)
         if (c->vars.row[i].name == name)
             return i;
     return NONE32;
@@ -609,7 +609,9 @@ static struct expr parenthesis(struct compile *c)
 
 static struct expr parse_value(struct compile *c)
 {
-    const struct token *literal = peek_literal(c);
+    /* A variable of a custom lock hides a param of the file. */
+    bool hidden = c->section != SECTION_NONE && c->t->kind == T_WORD && variable_find(c, c->t->text) != NONE32;
+    const struct token *literal = hidden ? NULL : peek_literal(c);
     if (fact_is_next(c))
         return push_arg(c, EX_FACT, take_fact(c), TYPE_BOOL);
     if (c->t->kind == T_LPAREN)

@@ -73,7 +73,7 @@ void visit_processes(struct compile *c, uint32_t symbol, void *first_id)
         ids_add_process(c, first, s->program);
     if (is_quorum(c, s))
         visit_voters(c, &c->locks.row[s->lock], first);
-    else if (s->kinds & SYM_SERVICE)
+    else if (s->kinds & SYM_SERVICE && !lock_is_custom(c, s->lock))
         ids_add_process(c, first, s->service_process);
     else if (!(s->kinds & SYM_NODE))
         visit_services_on(c, s->machine, first);
@@ -129,7 +129,7 @@ static void visit_service(struct compile *c, uint32_t symbol, void *first_id)
     uint32_t first = *(const uint32_t *)first_id;
     if (is_quorum(c, s))
         visit_voters(c, &c->locks.row[s->lock], first);
-    else if (s->kinds & SYM_SERVICE)
+    else if (s->kinds & SYM_SERVICE && !lock_is_custom(c, s->lock))
         ids_add_process(c, first, s->service_process);
     else
         visit_services_on(c, s->machine, first);

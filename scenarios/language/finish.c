@@ -173,6 +173,7 @@ static void set_sim(struct compile *c)
     s->ids = c->ids.row;
     s->n_ids = c->ids.n;
     s->n_conns = 2 * c->clients.n * c->services.n;
+    s->patience = c->patience;
     s->sync_ns = c->sync_ns;
     s->horizon = c->until != 0 ? c->until : NS_NEVER;
 }
@@ -210,6 +211,7 @@ static void set_lists(struct compile *c)
     m->services = c->services.row;
     m->n_clients = c->clients.n;
     m->clients = c->clients.row;
+    m->has_custom = c->patience > 0;
     m->n_locks = c->locks.n;
     m->locks = c->locks.row;
     m->n_stores = c->stores.n;
@@ -230,7 +232,7 @@ static void set_lists(struct compile *c)
     m->handlers = c->handlers.row;
     m->n_handlers = c->handlers.n;
     for (uint32_t i = 0; i < c->clients.n; i++)
-        m->n_vars += c->clients.row[i].vars;
+        m->n_vars += c->clients.row[i].keeps_for == NONE16 ? c->clients.row[i].vars : 0u;
     m->n_shared = c->shared.n;
     m->n_vars += c->shared.n * c->processes.n;
 }

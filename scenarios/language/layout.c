@@ -99,11 +99,15 @@ bool block_says(struct compile *c, const struct line *line, const char *word)
     return w.found;
 }
 
-static void note_acquired(struct compile *c, const struct token *step)
+static void note_acquired(struct compile *c, const struct token *step, struct program *p)
 {
     uint32_t lock = step[1].kind != T_WORD ? NONE32 : symbol_find(c, step[1].text);
-    if (lock != NONE32 && symbol_at(c, lock)->lock < c->acquired.n)
-        c->acquired.row[symbol_at(c, lock)->lock] = 1;
+    struct wanted keeps = {"keep", p->keeps};
+    if (lock == NONE32 || symbol_at(c, lock)->lock >= c->acquired.n)
+        return;
+    c->acquired.row[symbol_at(c, lock)->lock] = 1;
+    visit_sections(c, symbol_at(c, lock)->lock, look_for_word, &keeps);
+    p->keeps = keeps.found;
 }
 
 /* What a step says exists: a lock's holder, a keeper, a job, a row, a column. */
@@ -111,7 +115,7 @@ static void note_step(struct compile *c, const struct token *step, void *context
 {
     struct program *p = context;
     if (token_is(step, "acquire"))
-        note_acquired(c, step);
+        note_acquired(c, step, p);
     else if (token_is(step, "keep"))
         p->keeps = true;
     else if (token_is(step, "open"))
@@ -147,6 +151,8 @@ void layout_programs(struct compile *c)
             read_program(c, &lines[i], i);
     for (uint32_t i = 0; i < c->programs.n && !c->arena->failed; i++)
         visit_steps(c, c->programs.row[i].line, lines[c->programs.row[i].line].end, note_step, &c->programs.row[i]);
+    for (uint16_t i = 0; i < c->locks.n && !c->arena->failed; i++)
+        visit_sections(c, i, note_step, &(struct program){0});
     sort_jobs(c);
     foresee_keys(c);
     sort_rows(c);
@@ -316,7 +322,7 @@ static void layout_lock(struct compile *c, uint16_t number)
     uint32_t index = symbol_find(c, name_text(c, lock->name));
     if (lock->kind == LOCK_QUORUM)
         layout_quorum(c, number);
-    else if (index != NONE32)
+    else if (index != NONE32 && lock->kind == LOCK_CENTRAL)
         lock->service = service_add(c, index, ACTOR_CENTRAL, (struct service_plan){.lock = number});
     if (index != NONE32 && lock->kind == LOCK_QUORUM && c->services.n > lock->service)
         symbol_at(c, index)->service_process = voter_process(c, lock, 0);

@@ -164,7 +164,7 @@ static void variable_declare(struct compile *c, const struct token *t, struct va
     c->bad = false;
     if (word_reserved(t->text))
         complain(c, t, "'%s' is a reserved word; give the variable another name", t->text);
-    else if (index != NONE32 && symbol_at(c, index)->kinds != 0)
+    else if (index != NONE32 && symbol_at(c, index)->kinds != 0 && c->section == SECTION_NONE)
         complain_declared(c, t, index, 0);
     if (c->bad)
         return;
@@ -247,7 +247,7 @@ void variables_set(struct compile *c, uint32_t from, uint32_t to)
     visit_steps(c, from, to, step_variables, &visit);
 }
 
-static void find_variables(struct compile *c, const struct line *line)
+void find_variables(struct compile *c, const struct line *line)
 {
     variable_visit visit = variable_declare;
     visit_steps(c, (uint32_t)(line - c->s->src.lines.row), line->end, step_variables, &visit);
@@ -281,7 +281,7 @@ void step_let(struct compile *c)
 /* --- blocks -------------------------------------------------------------------------------------------- */
 
 /* The next line of the block that the case keeps, or the end. */
-static uint32_t block_next(struct compile *c, struct block *b)
+uint32_t block_next(struct compile *c, struct block *b)
 {
     const struct line *lines = c->s->src.lines.row;
     while (b->at < b->end && !line_seen(c, &lines[b->at]))
@@ -306,7 +306,7 @@ static void block_take(struct compile *c, struct block *b)
 static void compile_lines(struct compile *c, struct block *b);
 
 /* Behind ':': one step on the same line, or the lines below. Leaves a new statement: c->t is used up. */
-static void compile_body(struct compile *c)
+void compile_body(struct compile *c)
 {
     const struct line *lines = c->s->src.lines.row;
     need_symbol(c, T_COLON);
@@ -711,6 +711,7 @@ static void compile_program(struct compile *c, struct program *p)
         compile_lines_of_program(c, line);
     else
         compile_inline_program(c);
+    compile_custom_locks(c);
     p->vars = c->vars.n;
     c->program = NULL;
 }
@@ -724,6 +725,11 @@ void compile_programs(struct compile *c)
     for (uint32_t i = 0; i < c->clients.n && !c->arena->failed; i++) {
         struct client_plan *client = &c->clients.row[i];
         const struct program *p = &c->programs.row[c->program_of.row[i]];
+        if (client->keeps_for != NONE16 && c->patience > 0) { /* it may run `to renew` */
+            client->code = p->code;
+            client->vars = (uint16_t)p->vars;
+            client->first_var = c->clients.row[client->keeps_for].first_var;
+        }
         if (client->keeps_for != NONE16)
             continue;
         client->code = p->code;

@@ -203,6 +203,7 @@ static void step_lock(struct compile *c)
         complain_no_variable(c);
     if (i.job_var == NONE16)
         i.lock = i.op == OP_FORCE_RELEASE ? take_lock(c) : take_own_lock(c);
+    check_custom_step(c, c->t - 1, &i);
     emit_instr(c, i);
 }
 
@@ -360,6 +361,8 @@ static void step_ping(struct compile *c)
     if (index != NONE32) {
         const struct symbol *s = symbol_at(c, index);
         i.process = s->kinds & SYM_NODE ? s->program : s->service_process;
+        if (i.process == NONE16 && lock_is_custom(c, s->lock))
+            complain(c, at, "lock '%.40s' has no server of its own; ping a table that its protocol uses", at->text);
         if (!(s->kinds & SYM_NODE) && s->kinds & SYM_LOCK && c->locks.row[s->lock].kind == LOCK_QUORUM)
             complain(c, at, "'%.40s' is a quorum: ping one of its voters, as in ping %.40s.1", at->text, at->text);
     }

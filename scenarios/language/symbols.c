@@ -363,9 +363,10 @@ static void visit_text(struct compile *c, const struct token *at, const char *te
         return;
     }
     name_used(c, text);
+    check_has_server(c, at, index);
     if (kinds & SYM_GROUP)
         visit_group(c, at, index, p);
-    else
+    else if (!c->bad)
         p->visit(c, index, p->context);
 }
 

@@ -77,7 +77,7 @@ static struct usage usage_of(struct compile *c, uint32_t table)
     struct usage u = {0};
     for (uint32_t i = 0; i < c->code.n; i++) {
         const struct instr *step = &c->code.row[i];
-        if (step->table != table || step->statement == NONE32)
+        if (step->table != table || step->statement == NONE32 || step->flags & STEP_IN_SECTION)
             continue;
         struct ids sets = c->statements.row[step->statement].sets;
         u.changed = true;

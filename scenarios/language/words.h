@@ -147,6 +147,7 @@
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
+X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]", "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock", "lock mine custom\n  to acquire: hold for 30s token 1") \
     X("promote", WORDS_STEPS, 0, NULL, "promote REPLICA", "makes a replica the primary", "")                           \
     X("demote", WORDS_STEPS, 0, NULL, "demote REPLICA", "makes a primary a replica", "")                               \
     X("claim", WORDS_QUEUES, 1, step_claim, "claim QUEUE [N] [try | within D] [as NAME]",                              \
@@ -263,6 +264,8 @@
       "write ledger/x unique")                                                                                         \
     X("[EXPR]", WORDS_STEPS, 1, "ping [EXPR], STORE/[EXPR]", "uses a value as the name of a node or as a key",         \
       "write ledger/[me] 1")                                                                                           \
+X("custom", WORDS_LOCKS, 1, "lock NAME custom [retry D] [renew D] [ttl D]", "a lock whose steps you write below it; `ttl` only tells searches and rules how long its lease usually is", "lock mine custom retry 2s\n  to acquire: hold for 30s") \
+X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS", "the steps of a custom lock: one attempt, one renewal, and what runs at `release` and after a failed attempt", "lock mine custom\n  to acquire: hold for 30s\n  to renew: hold for 30s") \
     X("single", WORDS_STORES, 1, "store NAME", "a single server holds the data", "store archive")                      \
     X("marks per key", WORDS_STORES, 1, "store NAME marks per key",                                                    \
       "the store tracks the highest token per key, so an old holder can still write other keys",                       \
