@@ -9,6 +9,7 @@
 #include "model/custom_lock.h"
 
 #include "model/client.h"
+#include "model/session.h"
 
 /* --- into a section, and out of it ------------------------------------------------------------------ */
 
@@ -254,14 +255,22 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     leave(m, client);
     custom_left(m, client);
     sim_retry_succeeded(m->s);
-    hold_grant(m, client, k->lock, token, length, client_instr(m, client)->line);
-    holding_given(m, client, k->lock);
+    if (k->expr == NONE32) {
+        hold_grant_while(m, client, k, token);
+    } else {
+        hold_grant(m, client, k->lock, token, length, client_instr(m, client)->line);
+        holding_given(m, client, k->lock);
+    }
     client_acquired(m, client, k->lock, token, 0, 0);
 }
 
 void act_hold(struct m *m, uint16_t client, const struct instr *k)
 {
     struct value length;
+    if (k->expr == NONE32) {
+        act_hold_while(m, client, k);
+        return;
+    }
     if (!expr_value(m, client, k->expr, k->line, &length))
         return;
     if (length.tag != TAG_NS || length.v > NS_MAX)
@@ -291,5 +300,6 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
     hash_word(h, in_section(m, client) ? m->clients[client].lost : 0);
     for (uint16_t lock = 0; lock < m->p->n_locks; lock++)
         if (is_custom(m->p, lock))
-            hash_word(h, (uint64_t)hold_of(m, client, lock)->rhythm << 1 | hold_of(m, client, lock)->running);
+            hash_word(h, ((uint64_t)hold_of(m, client, lock)->rhythm + hold_of(m, client, lock)->session) << 1 |
+                             hold_of(m, client, lock)->running);
 }

@@ -23,8 +23,9 @@ struct hold {  /* one a client and lock */
     ns rhythm; /* of its renewals */
     uint32_t timer;
     uint32_t running; /* 1: the rules count it as a grant */
+    uint64_t session; /* its number after `hold while`, else 0 */
 };
-_Static_assert(sizeof(struct hold) == 16, "struct hold has no padding");
+_Static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
 
 static inline struct hold *hold_of(const struct m *m, uint16_t client, uint16_t lock)
 {
@@ -63,6 +64,7 @@ bool hold_runs(const struct m *m, uint16_t lock, uint16_t process);
 
 /* keeper.c: how `to renew` ended */
 void keeper_held(struct m *m, uint16_t client, uint16_t lock);
+void keeper_lost(struct m *m, uint16_t client, uint16_t resource, enum error e);
 void keeper_missed(struct m *m, uint16_t client, uint16_t lock, enum error e);
 
 #endif

@@ -71,7 +71,7 @@ static uint64_t other_words(const struct m *m, const struct clock_gap *then, str
 void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t resource)
 {
     const struct holding *g = holding_of(m, owner, resource);
-    if (!m->asides || !gate_on(m->p, GATE_LEASE_CHECK) || !g->held || g->lost)
+    if (!m->asides || !gate_on(m->p, GATE_LEASE_CHECK) || !g->held || g->lost || g->deadline == NS_NEVER)
         return;
     ns left = g->deadline - client_clock(m, owner, m->p->lease_clock);
     gate_note(m, GATE_SAFE_CLOCK, by_client(client, resource),

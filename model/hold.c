@@ -29,6 +29,10 @@ static void run_for(struct m *m, uint16_t client, uint16_t lock, ns length)
     ASSERT(length > 0);
     if (h->running)
         timer_stop(m, &h->timer);
+    if (h->session != 0) { /* the server ends it */
+        *h = (struct hold){.timer = NONE32, .running = 1, .session = h->session};
+        return;
+    }
     g->deadline = client_clock(m, client, m->p->lease_clock) + length;
     h->running = 1;
     h->rhythm = m->p->locks[lock].renew > 0 ? m->p->locks[lock].renew : (length + 2) / 3;
@@ -45,7 +49,7 @@ void hold_grant(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns l
     struct lock_state *l = &m->locks[lock];
     struct value f[V_GRANTS_FIELDS] = {[GRANTS_TOKEN] = shown_token(m, lock, token),
                                        [GRANTS_START] = start_of(m, client),
-                                       [GRANTS_TTL] = value_ns(length),
+                                       [GRANTS_TTL] = length == NS_NEVER ? value_none() : value_ns(length),
                                        [GRANTS_MARGIN] = value_ns(0)};
     ASSERT(token >= 0);
     l->lease.holder = client;

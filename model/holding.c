@@ -45,7 +45,7 @@ static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct
         return;
     }
     note_belief(m, client, resource, g, true);
-    if (gate_on(m->p, GATE_LEASE_CHECK))
+    if (gate_on(m->p, GATE_LEASE_CHECK) && g->deadline != NS_NEVER)
         g->belief_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                           .clock = (uint8_t)lease_clock(m),
                                                           .flags = TIMER_OBSERVER,

@@ -17,6 +17,7 @@
  *  6. For a custom lock the keeper runs `to renew`, and the rhythm counts from the last `hold`.
  */
 #include "model/custom_lock.h"
+#include "model/session.h"
 
 static uint16_t keeper_of(const struct m *m, uint16_t client) { return m->p->clients[client].keeper; }
 
@@ -34,7 +35,7 @@ static void watchdog_set(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
     timer_stop(m, &g->watchdog_timer);
-    if (!gate_on(m->p, GATE_STOP_ON_LOSS))
+    if (!gate_on(m->p, GATE_STOP_ON_LOSS) || g->deadline == NS_NEVER)
         return;
     g->watchdog_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                         .clock = (uint8_t)m->p->lease_clock,
@@ -78,6 +79,7 @@ void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
     if (g->keeps)
         return; /* kept already: the rhythm stays */
     g->keeps = 1;
+    hold_kept(m, client, resource);
     bool custom = is_custom(m->p, resource);
     ns rhythm = custom ? hold_of(m, client, resource)->rhythm : rhythm_of(m->p, resource);
     g->beat += rhythm; /* client_acquired() left the moment of the grant there */
@@ -278,7 +280,7 @@ static void log_failure(struct m *m, uint16_t keeper, int64_t error)
 }
 
 /* stop-on-loss: interrupts the program. */
-static void lost(struct m *m, uint16_t client, uint16_t resource, enum error e)
+void keeper_lost(struct m *m, uint16_t client, uint16_t resource, enum error e)
 {
     keeper_end(m, client, resource);
     holding_lose(m, client, resource);
@@ -290,7 +292,7 @@ void keeper_too_late(struct m *m, uint16_t client, uint16_t resource)
 {
     holding_of(m, client, resource)->watchdog_timer = NONE32;
     gate_note(m, GATE_STOP_ON_LOSS, by_client(client, resource), conjunct_bit(C_RENEWED_IN_TIME, true));
-    lost(m, client, resource, ERR_LEASE_LOST);
+    keeper_lost(m, client, resource, ERR_LEASE_LOST);
 }
 
 static void refused(struct m *m, uint16_t client, uint16_t resource, int64_t error)
@@ -306,7 +308,7 @@ static void refused(struct m *m, uint16_t client, uint16_t resource, int64_t err
     log_failure(m, keeper, error);
     enum conjunct which = is_quorum(m, resource) ? C_MAJORITY_LEFT : C_ACCEPTED;
     if (!gate_lets(m, GATE_STOP_ON_LOSS, by_client(keeper, resource), conjunct_bit(which, true)))
-        lost(m, client, resource, error == ERR_ZOMBIE ? ERR_ZOMBIE : ERR_LEASE_LOST);
+        keeper_lost(m, client, resource, error == ERR_ZOMBIE ? ERR_ZOMBIE : ERR_LEASE_LOST);
 }
 
 static void beat_after(struct m *m, uint16_t client, uint16_t lock, ns pause)

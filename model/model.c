@@ -93,6 +93,7 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 static void on_faulted(struct sim *s)
 {
     connections_look(m_of(s));
+    sessions_look(m_of(s));
     if (m_of(s)->p->watched)
         watches_faulted(m_of(s));
 }

@@ -176,7 +176,8 @@ struct open_plan {
     ns ttl, renew, trust; /* all 0: the session lasts as long as its connection */
     uint16_t server;
     uint16_t handle; /* the first `open` with the same variable */
-    uint32_t spare;
+    uint16_t lock;   /* the custom lock whose step it is; NONE16: a program's */
+    uint16_t spare;
 };
 #define SESSIONS_PER_THREAD 8u /* at one server, which refuses more */
 

@@ -41,17 +41,52 @@ static void tell(struct m *m, const struct session *s, uint16_t verb, name_id wh
            verb_table[verb].fields, 0);
 }
 
-static void count_anew(struct m *m, struct session *s)
+static uint16_t thread_of(const struct m *m, const struct session *s)
 {
-    const struct open_plan *plan = plan_of(m, s);
-    uint16_t thread = server_thread(m->p, plan->server);
-    ASSERT(s->number != 0 && plan->ttl > 0);
+    return server_thread(m->p, plan_of(m, s)->server);
+}
+
+static bool is_fading(const struct m *m, const struct session *s)
+{
+    const struct session_handle *h = handle_of(m, s->client, s->plan);
+    return h->number != s->number || !h->keeps ||
+           !sim_reaches(m->s, thread_of(m, s), client_thread(m, m->p->clients[s->client].keeper));
+}
+
+static void set_timer(struct m *m, struct session *s)
+{
+    ASSERT(s->number != 0 && plan_of(m, s)->ttl > 0);
     timer_stop(m, &s->timer);
-    s->timer = timer_set(m->s, &(struct timer){.thread = thread,
+    s->fading = is_fading(m, s);
+    s->timer = timer_set(m->s, &(struct timer){.thread = thread_of(m, s),
                                                .clock = CLOCK_BOOTTIME,
+                                               .flags = s->fading ? TIMER_KEEPS : 0,
                                                .kind = T_SESSION,
                                                .subject = s - m->sessions,
-                                               .deadline = thread_clock(m->s, thread, CLOCK_BOOTTIME) + plan->ttl});
+                                               .deadline = s->until});
+}
+
+static void count_anew(struct m *m, struct session *s)
+{
+    s->until = thread_clock(m->s, thread_of(m, s), CLOCK_BOOTTIME) + plan_of(m, s)->ttl;
+    hold_prolonged(m, s);
+    set_timer(m, s);
+}
+
+void sessions_look(struct m *m)
+{
+    for (struct session *s = m->sessions; s < m->sessions + n_sessions(m->p); s++)
+        if (s->number != 0 && s->timer != NONE32 && !s->fading && is_fading(m, s))
+            set_timer(m, s);
+}
+
+ns session_time_left(const struct m *m, uint32_t number)
+{
+    const struct session *s = find(m, number);
+    if (s == NULL || plan_of(m, s)->ttl == 0)
+        return s == NULL ? 0 : NS_NEVER;
+    ns left = s->timer == NONE32 ? plan_of(m, s)->ttl : s->until - thread_clock(m->s, thread_of(m, s), CLOCK_BOOTTIME);
+    return left > 0 ? left : 1; /* a paused server has not ended it yet */
 }
 
 /* --- rows -------------------------------------------------------------------------------------------- */
@@ -114,6 +149,8 @@ static void drop_rows(struct m *m, name_id who)
         m->rows[row].exists = 0;
         table_clear_cells(&t, row);
     }
+    if (m->p->watched)
+        tables_changed(m);
 }
 
 /* --- the end of a session ---------------------------------------------------------------------------- */
@@ -123,6 +160,7 @@ static void end(struct m *m, struct session *s, enum session_word why)
     name_id who = client_name(m, s->client);
     ASSERT(s->number != 0);
     tell(m, s, V_DISMISSES, m->p->session_words[why]);
+    hold_dismissed(m, s);
     timer_stop(m, &s->timer);
     connection_close(m, CONNECTION_SESSION, (uint16_t)(s - m->sessions));
     *s = (struct session){0};
@@ -171,7 +209,7 @@ static struct session *admit(struct m *m, const struct call *k)
     if (own == SESSIONS_PER_THREAD)
         return NULL;
     ASSERT(s != NULL);
-    *s = (struct session){++*m->last_session, NONE32, (uint16_t)k->arg[ARG_OPEN], k->client, k->start, 0};
+    *s = (struct session){0, ++*m->last_session, NONE32, (uint16_t)k->arg[ARG_OPEN], k->client, k->start, 0};
     tell(m, s, V_ADMITS, NONE16);
     if (plan_of(m, s)->ttl == 0)
         connection_open(m, k, CONNECTION_SESSION, (uint16_t)(s - m->sessions));
@@ -216,7 +254,7 @@ void sessions_crashed(struct m *m, uint16_t service, enum losing losing)
     for (uint32_t i = 0; i < slots_of(m, service); i++) {
         struct session *s = &sessions_of(m, service)[i];
         s->timer = NONE32;
-        if (s->number != 0 && losing == LOSING_EVERYTHING)
+        if (s->number != 0 && plan_of(m, s)->ttl > 0 && losing == LOSING_EVERYTHING)
             end(m, s, SESSION_CRASH);
     }
 }

@@ -18,13 +18,14 @@
 
 /* What the server knows. */
 struct session {
+    ns until;        /* on the server's boottime, while the timer runs */
     uint32_t number; /* 0: the slot is free */
     uint32_t timer;
     uint16_t plan; /* index into plan->opens */
     uint16_t client, start;
-    uint16_t spare;
+    uint16_t fading; /* 1: no beats come, so the run waits for its end */
 };
-_Static_assert(sizeof(struct session) == 16, "struct session has no padding");
+_Static_assert(sizeof(struct session) == 24, "struct session has no padding");
 
 /* What a thread knows of the session in one of its variables. */
 struct session_handle {
@@ -46,6 +47,8 @@ static inline struct session_handle *handle_of(const struct m *m, uint16_t clien
 }
 
 /* session.c */
+ns session_time_left(const struct m *m, uint32_t number); /* 0: it has ended; NS_NEVER: it has no ttl */
+void sessions_look(struct m *m);                          /* beats may have stopped */
 void session_serve(struct m *m, uint16_t call);
 void session_expires(struct m *m, const struct timer *t);
 void session_disconnected(struct m *m, uint16_t slot, enum connection_end why);
@@ -62,8 +65,20 @@ void act_keep_session(struct m *m, uint16_t client, const struct instr *k);
 void act_close(struct m *m, uint16_t client, const struct instr *k);
 void open_answered(struct m *m, uint16_t client, const struct message *msg);
 void beat_answered(struct m *m, const struct message *msg);
+void handle_keep(struct m *m, uint16_t client, struct session_handle *h);
 void handle_timer(struct m *m, uint32_t slot, const struct timer *t);
 void handles_end(struct m *m, uint16_t client); /* its program has ended, or its process has crashed */
 void handles_digest(const struct m *m, uint16_t client, struct hasher *h);
+
+/* hold_session.c */
+void act_hold_while(struct m *m, uint16_t client, const struct instr *k);
+void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64_t token);
+/* The lock that the thread holds while this session lasts; NONE16: none. */
+uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number);
+void hold_prolonged(struct m *m, const struct session *s);
+void hold_dismissed(struct m *m, const struct session *s);
+void hold_trusted(struct m *m, uint16_t keeper, const struct session_handle *h);    /* a beat was answered */
+void hold_distrusted(struct m *m, uint16_t client, const struct session_handle *h); /* of a protocol's session */
+void hold_kept(struct m *m, uint16_t client, uint16_t lock);                        /* `keep LOCK` keeps its session */
 
 #endif

@@ -20,6 +20,7 @@ static void stop_keeping(struct m *m, struct session_handle *h)
     timer_stop(m, &h->beat_timer);
     timer_stop(m, &h->watchdog_timer);
     h->keeps = 0;
+    sessions_look(m);
 }
 
 static void forget(struct m *m, struct session_handle *h)
@@ -33,7 +34,7 @@ void handles_end(struct m *m, uint16_t client)
     for (uint32_t i = 0; i < m->p->n_opens; i++) {
         struct session_handle *h = handle_of(m, client, (uint16_t)i);
         if (!sim_process_up(m->s, client_process(m, client)))
-            h->keeps = 0; /* the crash took its timers */
+            h->beat_timer = h->watchdog_timer = NONE32; /* the crash took them */
         forget(m, h);
     }
 }
@@ -77,9 +78,19 @@ static void give_up_rows(struct m *m, uint16_t client, uint32_t number)
             holding_of(m, client, row_resource(m->p, row))->held = 0;
 }
 
+/* A thread that releases a lock for another closes that thread's session. */
+static struct session_handle *handle_to_close(struct m *m, uint16_t client, const struct instr *k)
+{
+    int64_t number = client_variable(m, client, k->var)->v;
+    for (uint32_t i = 0; number != 0 && i < m->p->n_clients * m->p->n_opens; i++)
+        if (m->handles[i].number == number)
+            return &m->handles[i];
+    return handle_of(m, client, k->count);
+}
+
 void act_close(struct m *m, uint16_t client, const struct instr *k)
 {
-    struct session_handle *h = handle_of(m, client, k->count);
+    struct session_handle *h = handle_to_close(m, client, k);
     const struct server_plan *server = server_for(m, k->count);
     struct value number = value_int(h->number);
     if (h->number == 0) {
@@ -122,20 +133,26 @@ static void watch(struct m *m, uint16_t client, struct session_handle *h)
                                                             .deadline = h->deadline});
 }
 
+void handle_keep(struct m *m, uint16_t client, struct session_handle *h)
+{
+    const struct open_plan *plan = &m->p->opens[h->plan];
+    ASSERT(h->number != 0);
+    if (h->keeps || plan->ttl == 0)
+        return;
+    h->keeps = 1;
+    beat_at(m, client, h, h->deadline - plan->trust + plan->renew);
+    watch(m, client, h);
+}
+
 void act_keep_session(struct m *m, uint16_t client, const struct instr *k)
 {
     struct session_handle *h = handle_of(m, client, k->count);
-    const struct open_plan *plan = &m->p->opens[h->plan];
     if (h->number == 0) {
         client_fail(m, client, ERR_NOT_HOLDER);
         return;
     }
-    if (!h->keeps && plan->ttl > 0) {
-        client_record(m, client, V_KEEPS, server_for(m, h->plan)->name, NULL, 0);
-        h->keeps = 1;
-        beat_at(m, client, h, h->deadline - plan->trust + plan->renew);
-        watch(m, client, h);
-    }
+    client_record(m, client, V_KEEPS, server_for(m, h->plan)->name, NULL, 0);
+    handle_keep(m, client, h);
     client_next(m, client);
 }
 
@@ -153,6 +170,7 @@ static void beat(struct m *m, uint16_t keeper, struct session_handle *h)
     m->calls[call].arg[ARG_OPEN] = h->plan;
     beat_at(m, principal(m, keeper), h, m->calls[call].first_sent + m->p->opens[h->plan].renew);
     record(m, client_process(m, keeper), client_name(m, keeper), V_BEATS, server->name, &number, 1, 0);
+    gate_clock_sends(m, keeper);
     call_send(m, call);
     call_abandon(m, call);
 }
@@ -161,7 +179,12 @@ static void beat(struct m *m, uint16_t keeper, struct session_handle *h)
 static void lose(struct m *m, uint16_t finder, struct session_handle *h, enum conjunct why)
 {
     stop_keeping(m, h);
-    if (!gate_lets(m, GATE_STOP_ON_LOSS, by_client(finder, NONE16), conjunct_bit(why, true)))
+    uint16_t lock = m->p->opens[h->plan].lock;
+    if (gate_lets(m, GATE_STOP_ON_LOSS, by_client(finder, lock), conjunct_bit(why, true)))
+        return;
+    if (lock != NONE16)
+        hold_distrusted(m, principal(m, finder), h);
+    else
         client_interrupt(m, principal(m, finder), ERR_LEASE_LOST);
 }
 
@@ -195,6 +218,7 @@ void beat_answered(struct m *m, const struct message *msg)
     h->deadline = deadline > h->deadline ? deadline : h->deadline;
     gate_note(m, GATE_STOP_ON_LOSS, by_client(k->client, NONE16), 0);
     watch(m, client, h);
+    hold_trusted(m, k->client, h);
 }
 
 void handles_digest(const struct m *m, uint16_t client, struct hasher *h)

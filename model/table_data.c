@@ -29,8 +29,8 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct table t = table_of(m, service);
     call_forget_served(m, service, losing == LOSING_EVERYTHING);
-    sessions_crashed(m, service, losing);
     watches_crashed(m, service);
+    sessions_crashed(m, service, losing);
     if (losing == LOSING_EVERYTHING)
         m->numbers[t.table] = 0;
     for (uint32_t i = 0; i < t.plan->rows && losing == LOSING_EVERYTHING; i++) {

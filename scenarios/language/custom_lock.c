@@ -136,6 +136,14 @@ void step_hold(struct compile *c)
         complain(c, c->t, "'hold' ends 'to %s', so the steps below it never run; put it last",
                  section_words[c->section]);
     c->t++;
+    if (take_word(c, "while")) {
+        if (c->locks.row[i.lock].renews || c->custom[i.lock].timed)
+            complain(c, c->t - 1, "the beats of its session renew this lock; remove 'to renew:' and 'hold for'");
+        i.count = take_session(c);
+        take_hold_token(c, &i);
+        emit_instr(c, i);
+        return;
+    }
     need_word(c, "for");
     if (c->bad)
         return;

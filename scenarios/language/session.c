@@ -48,11 +48,18 @@ void note_sessions(struct compile *c)
         c->out->model.session_words[i] = name_of(c, words[i]);
 }
 
+static void check_section(struct compile *c, const struct token *at, enum op op)
+{
+    if (c->section == SECTION_RENEW || (c->section == SECTION_RELEASE && op != OP_CLOSE))
+        complain(c, at, "a lock opens and keeps its session in 'to acquire:', and closes it in 'to release:'");
+}
+
 void step_open(struct compile *c)
 {
     const struct token *at = c->t++;
     struct instr i = instr_none(OP_OPEN);
-    struct open_plan open = {.server = take_server(c)};
+    struct open_plan open = {.server = take_server(c), .lock = c->section == SECTION_NONE ? NONE16 : c->section_lock};
+    check_section(c, at, OP_OPEN);
     uint32_t seen = 0;
     while (!c->bad && c->t->kind != T_END)
         open_option(c, &open, &i, &seen);
@@ -95,6 +102,8 @@ uint16_t take_session(struct compile *c)
 void emit_session_step(struct compile *c, enum op op)
 {
     struct instr i = instr_none(op);
+    check_section(c, c->t - 1, op);
+    i.var = session_is_next(c) ? (uint16_t)variable_find(c, c->t->text) : NONE16;
     i.count = take_session(c);
     emit_instr(c, i);
 }
@@ -124,10 +133,16 @@ void take_session_clause(struct compile *c, struct instr *i)
         complain(c, name, "'of' takes just the name of a session, and no column may have that name");
 }
 
+static bool keeps(const struct instr *k, const struct open_plan *open)
+{
+    return k->op == OP_KEEP_SESSION ? k->count == open->handle
+                                    : k->op == OP_KEEP && k->lock == open->lock && k->lock != NONE16;
+}
+
 static void warn_unless_kept(struct compile *c, uint32_t open)
 {
     for (uint32_t i = 0; i < c->code.n; i++)
-        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].count == c->opens.row[open].handle)
+        if (keeps(&c->code.row[i], &c->opens.row[open]))
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[open],
               "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");

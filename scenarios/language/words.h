@@ -315,6 +315,9 @@ X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS", "the steps of a c
     X("alive", WORDS_TABLES, 1, "as lock | queue ... alive EXPR",                                                      \
       "says that a grant lasts while this is true of its row; use it in place of `until`",                             \
       "table tasks\n  as lock owner who alive seen + 5m > now\n  row 42 who none seen 0s")                             \
+    X("hold while", WORDS_LOCKS, 1, "hold while SESSION [token EXPR]",                                                 \
+      "ends `to acquire`: the lock is held until the server ends the session",                                         \
+      "lock mine custom\n  to acquire:\n    open lease as s\n    hold while s\nw2.two: acquire mine")                  \
     X("now", WORDS_TABLES, 1, "update ... until now + D", "reads the server's wall clock inside a statement",          \
       "table tasks\n  row 42 until 0s\nw2.two:\n  update tasks/42 set until now + 30s\n    where until < now")         \
     X("replicas", WORDS_STORES, 0, "store NAME replicas N async | sync | quorum", "a replicated store", "")            \
