@@ -55,7 +55,7 @@ bool keep_scenario(const struct scenario *s, const struct setting *settings, uin
     char *text = scenario_print(s, &n);
     if (text == NULL)
         return false;
-    uint64_t h = hash_step(keep_released_text(hash_bytes(text, n)), n_settings);
+    uint64_t h = hash_step(scenario_hash_protocols(s, keep_released_text(hash_bytes(text, n))), n_settings);
     free(text);
     for (uint32_t i = 0; i < n_settings; i++)
         h = hash_step(hash_step(h, hash_text(settings[i].name)), hash_text(settings[i].value));

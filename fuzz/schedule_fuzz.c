@@ -116,7 +116,7 @@ static void read_scenario(void)
     if (problem != FILE_OK)
         give_up(path, file_problem_text(problem, error));
     scenario = path == NULL ? scenario_parse(built_in, sizeof built_in - 1, "built-in", NULL, 0, &diags)
-                            : scenario_parse(text, n, path, NULL, 0, &diags);
+                            : scenario_parse_using(text, n, path, NULL, 0, file_read_used, &diags);
     free(text);
     if (scenario == NULL)
         give_up(path == NULL ? "built-in" : path, diags.n > 0 ? diags.row[0].text : "no memory");

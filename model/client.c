@@ -12,9 +12,9 @@
  */
 #include "model/client.h"
 #include "model/connection.h"
+#include "model/custom_lock.h"
 #include "model/session.h"
 #include "model/table.h"
-#include "model/custom_lock.h"
 
 #include <string.h>
 
@@ -164,6 +164,8 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
         client_go_to(m, client, own->code);
     } else if (wide) {
         leave_step(m, client);
+        if (k->step_end != 0 && goes_on_at != c->pc)
+            goes_on_at = k->step_end;
         const struct instr *next = &m->p->code[goes_on_at];
         c->resume_pc = goes_on_at + (next != k && next->op == OP_JUMP && next->mode == JUMP_OK);
         c->in_handler = 1;

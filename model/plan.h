@@ -313,7 +313,7 @@ enum op {
     OP_FENCE,         /* store; for_lock; token_expr */
     OP_REQUIRE,       /* expr: over variables. The language puts an OP_READ into a hidden variable before it for
                         each `ledger.token` or register it names, whose jump leads behind the whole step (the jump of
-                        any other OP_READ is NONE32). No is ERR_REFUSED */
+                        any other OP_READ is NONE32). No is ERR_REFUSED. count: 1 + the error of a `raise`, or 0 */
     OP_WORK,          /* ns or expr; for_lock */
     OP_WAIT,          /* ns or expr, on monotonic */
     OP_WAIT_UNTIL,    /* ns: true time */
@@ -398,6 +398,7 @@ struct instr {
     uint32_t name_expr; /* `[EXPR]`: whom to ping, or which key of `store`; NONE32: `process` or `reg` says it */
     uint32_t jump;
     uint32_t line;      /* of the scenario file, for the trace and for errors */
+    uint32_t step_end;  /* in a step that a queue's protocol makes: the instruction behind that step; else 0 */
     uint32_t condition; /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
     ns duration;
     ns within;           /* the time limit of a request other than acquire, claim and ping; 0: none is given */

@@ -151,6 +151,11 @@ static bool truth(struct m *m, uint16_t client, const struct instr *k, bool *yes
 void act_require(struct m *m, uint16_t client, const struct instr *k)
 {
     bool yes;
+    if (k->count > 0) {
+        ASSERT(k->count <= ERRORS);
+        client_fail(m, client, (enum error)(k->count - 1));
+        return;
+    }
     if (!client_before(m, client, V_REQUIRES, NONE16) || !truth(m, client, k, &yes))
         return;
     struct value f = {yes, TAG_BOOL};

@@ -207,7 +207,7 @@ static int put_warnings(const struct loaded *l, const char *path)
     return status;
 }
 
-int front_load_kept(struct loaded *l, const char *path, const struct options *o, struct text *why)
+int front_read(struct loaded *l, const char *path, struct text *why)
 {
     int error;
     memset(l, 0, sizeof *l);
@@ -217,9 +217,14 @@ int front_load_kept(struct loaded *l, const char *path, const struct options *o,
         keep_problem(why, path, problem, error);
         return front_complain_file(path, problem, error);
     }
+    return STATUS_GOOD;
+}
+
+int front_parse(struct loaded *l, const char *path, const struct options *o)
+{
     static struct diags diags;
     memset(&diags, 0, sizeof diags);
-    l->scenario = scenario_parse(l->bytes, l->file.n, path, o->setting, o->n_settings, &diags);
+    l->scenario = scenario_parse_using(l->bytes, l->file.n, path, o->setting, o->n_settings, file_read_used, &diags);
     if (l->scenario == NULL) {
         int status = front_complain_diags(l, path, &diags);
         front_unload(l);
@@ -238,6 +243,12 @@ int front_load_kept(struct loaded *l, const char *path, const struct options *o,
     l->file.quiet = o->quiet;
     measure_names(&l->file);
     return STATUS_GOOD;
+}
+
+int front_load_kept(struct loaded *l, const char *path, const struct options *o, struct text *why)
+{
+    int status = front_read(l, path, why);
+    return status == STATUS_GOOD ? front_parse(l, path, o) : status;
 }
 
 int front_load(struct loaded *l, const char *path, const struct options *o)

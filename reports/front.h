@@ -142,6 +142,9 @@ struct loaded {
 int front_load(struct loaded *l, const char *path, const struct options *o);
 /* The same, but for front_check_gates(). What is complained of, now and later, also stands in *why. */
 int front_load_kept(struct loaded *l, const char *path, const struct options *o, struct text *why);
+/* Its two halves. */
+int front_read(struct loaded *l, const char *path, struct text *why);
+int front_parse(struct loaded *l, const char *path, const struct options *o);
 void front_unload(struct loaded *l);
 /* The plan of a case, without these gates and with those put back. NULL: *status says why. */
 struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back, int *status);

@@ -104,7 +104,8 @@ static int play_mended(struct mended *m, const struct loaded *l, const struct op
     int status = STATUS_GOOD;
     struct text name = {0};
     beside(&name, path, ".key");
-    m->l.scenario = scenario_parse(m->source.bytes, m->source.n, text_c(&name), o->setting, o->n_settings, &diags);
+    m->l.scenario = scenario_parse_using(m->source.bytes, m->source.n, text_c(&name), o->setting, o->n_settings,
+                                         file_read_used, &diags);
     m->l.bytes = m->source.bytes;
     m->l.file.n = m->source.n;
     m->l.file.path = text_c(&name);

@@ -8,6 +8,7 @@
 #include "reports/front.h"
 
 #include "reports/template.h"
+#include "scenarios/embedded.h"
 #include "scenarios/language/scenario.h"
 
 #include <stdlib.h>
@@ -144,12 +145,37 @@ static void situations(struct text *t)
     }
 }
 
+static void protocols(struct text *t)
+{
+    text_style(t, STYLE_BOLD);
+    text_add(t, "protocols");
+    text_style(t, STYLE_PLAIN);
+    text_add(t, " (`fencepost list NAME` prints one)\n");
+    for (uint32_t i = 0; i < protocol_files_n; i++) {
+        struct diags d;
+        char *summary = protocol_file_text(protocol_files[i].text, protocol_files[i].n, PROTOCOL_SUMMARY, &d);
+        t->failed |= d.no_memory;
+        text_add(t, summary == NULL ? "" : summary);
+        free(summary);
+    }
+}
+
+static bool protocol_named(struct text *t, const char *word)
+{
+    for (uint32_t i = 0; i < protocol_files_n; i++)
+        if (same(protocol_files[i].name, word)) {
+            text_add(t, protocol_files[i].text);
+            return true;
+        }
+    return false;
+}
+
 /* The nearest of all names of words and groups; NULL: none is near, or no memory to look. */
 static const char *nearest(const char *word)
 {
     uint32_t n, k = 0;
     const struct word *w = words_all(&n);
-    const char **names = malloc((n + WORD_GROUPS + 4) * sizeof *names);
+    const char **names = malloc((n + protocol_files_n + WORD_GROUPS + 5) * sizeof *names);
     if (names == NULL)
         return NULL;
     for (uint32_t i = 0; i < n; i++)
@@ -158,6 +184,9 @@ static const char *nearest(const char *word)
         names[k++] = word_group_name((enum word_group)g);
     names[k++] = word_group_title(WORDS_GATES);
     names[k++] = word_group_title(WORDS_INVARIANTS);
+    for (uint32_t i = 0; i < protocol_files_n; i++)
+        names[k++] = protocol_files[i].name;
+    names[k++] = "protocols";
     names[k++] = "formats";
     names[k++] = "situations";
     const char *near = nearest_word(word, strlen(word), names, k);
@@ -196,6 +225,11 @@ bool list_words(struct text *t, const char *word, const char **near)
         group(t, (enum word_group)g);
         found = true;
     }
+    if (word == NULL || same(word, "protocols")) {
+        text_add(t, found ? "\n" : "");
+        protocols(t);
+        found = true;
+    }
     if (word == NULL || same(word, "formats") || same(word, "format")) {
         text_add(t, found ? "\n" : "");
         formats(t);
@@ -207,7 +241,7 @@ bool list_words(struct text *t, const char *word, const char **near)
     }
     if (word == NULL || found)
         return true;
-    found = all_named(t, word, same) || all_named(t, word, is_plural_of);
+    found = protocol_named(t, word) || all_named(t, word, same) || all_named(t, word, is_plural_of);
     if (!found)
         *near = nearest(word);
     return found;

@@ -328,11 +328,32 @@ static int run_dry(const struct loaded *l, const struct options *o, struct text 
     return status;
 }
 
+/* A protocol has no case to run, so it is only checked. */
+static int run_protocol(struct loaded *l, const char *path, const struct options *o, struct text *t)
+{
+    struct diags d;
+    bool prints = o->format == FORMAT_FENCE;
+    char *text = protocol_file_text(l->bytes, l->file.n, prints ? PROTOCOL_CANONICAL : PROTOCOL_CHECKED_SUMMARY, &d);
+    if (text != NULL && prints)
+        text_add(t, text);
+    else if (text != NULL && o->format == FORMAT_TEXT && !o->quiet)
+        SAY(t, "{:shown}: a protocol without errors. A scenario uses it like this:\n{}", path, text);
+    int status = text == NULL ? front_complain_diags(l, path, &d) : front_put(t);
+    free(text);
+    front_unload(l);
+    return status;
+}
+
 static int run_file(const char *path, const struct options *o, struct text *t, struct totals *totals)
 {
     struct loaded l;
     struct text why = {0};
-    int status = front_load_kept(&l, path, o, is_points(o) ? &why : NULL);
+    int status = front_read(&l, path, is_points(o) ? &why : NULL);
+    bool protocol = status == STATUS_GOOD && text_is_protocol(l.bytes, l.file.n);
+    if (status == STATUS_GOOD)
+        status = protocol ? run_protocol(&l, path, o, t) : front_parse(&l, path, o);
+    if (status == STATUS_GOOD && protocol)
+        return status;
     if (status != STATUS_GOOD) {
         totals->wrong++;
         if (is_points(o) && status == STATUS_WRONG)

@@ -31,5 +31,6 @@ struct embedded_file {
 
 EMBED_FOLDER(lessons, "lessons"); /* grading needs the originals, and a student may have changed the folder */
 EMBED_FOLDER(starters, "start");  /* for `fencepost new` */
+EMBED_FOLDER(protocol_files, "protocols");
 
 #endif

@@ -4,6 +4,7 @@
  */
 #include "scenarios/encoding.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -116,4 +117,18 @@ enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int 
     }
     *n = normalize(*bytes, *n);
     return FILE_OK;
+}
+
+struct used_file file_read_used(const char *scenario_file, const char *name)
+{
+    char path[PLACE_BYTES];
+    const char *slash = strrchr(scenario_file, '/');
+    int folder = slash == NULL ? 0 : (int)(slash + 1 - scenario_file), error = 0;
+    if (snprintf(path, sizeof path, "%.*s%s", folder, scenario_file, name) >= (int)sizeof path)
+        return (struct used_file){.problem = "its path is too long"};
+    struct used_file file = {0};
+    enum file_problem problem = file_read_text(path, &file.text, &file.n, &error);
+    if (problem == FILE_OK)
+        return file;
+    return (struct used_file){.problem = problem == FILE_NO_MEMORY ? NULL : file_problem_text(problem, error)};
 }

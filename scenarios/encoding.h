@@ -6,9 +6,12 @@
 #define FENCEPOST_SCENARIOS_ENCODING_H
 
 #include "scenarios/files.h"
+#include "scenarios/language/scenario.h"
 
 /* Like file_read(), but drops a byte order mark, converts UTF-16 and UTF-32, and turns CRLF and CR into LF.
  * A damaged character stays invalid, so that the lexer can name its line and column. */
 enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int *error);
+/* The file_reader for `use`: reads a file from the folder of a scenario. */
+struct used_file file_read_used(const char *scenario_file, const char *name);
 
 #endif

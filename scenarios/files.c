@@ -11,6 +11,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "scenarios/encoding.h"
+
 void files_free(struct files *f)
 {
     for (size_t i = 0; i < f->n; i++)
@@ -79,6 +81,22 @@ static bool is_scenario(const char *name)
     return n > 6 && strcmp(name + n - 6, ".fence") == 0;
 }
 
+/* A file that cannot be read is kept, so that whoever loads it says why. */
+static enum file_problem push_unless_protocol(struct files *f, char *path)
+{
+    char *text = NULL;
+    size_t n;
+    int error, before = errno;
+    enum file_problem problem = file_read_text(path, &text, &n, &error);
+    bool protocol = problem == FILE_OK && text_is_protocol(text, n);
+    free(text);
+    errno = before;
+    if (!protocol && problem != FILE_NO_MEMORY)
+        return push(f, path);
+    free(path);
+    return problem;
+}
+
 /* A name inside a folder: a scenario goes to f, a folder to `todo`, anything else nowhere. */
 static enum file_problem take(struct files *f, struct files *todo, const char *folder, const char *name)
 {
@@ -93,7 +111,7 @@ static enum file_problem take(struct files *f, struct files *todo, const char *f
             return push(todo, path);
         bool file = S_ISREG(st.st_mode) || (S_ISLNK(st.st_mode) && stat(real, &st) == 0 && S_ISREG(st.st_mode));
         if (file && is_scenario(name))
-            return push(f, path);
+            return push_unless_protocol(f, path);
     }
     free(path);
     return FILE_OK;
@@ -264,7 +282,7 @@ const char *file_problem_text(enum file_problem problem, int error)
     case FILE_MISSING: return "no such file or folder";
     case FILE_UNREADABLE: return error != 0 ? strerror(error) : "cannot be read";
     case FILE_TOO_LARGE: return "too large: a file has at most 64 MiB, a folder 100000 files in 32 levels";
-    case FILE_NONE: return "a folder without scenarios: no *.fence file below it";
+    case FILE_NONE: return "a folder without scenarios: no *.fence file below it, or only protocols";
     case FILE_OK: break;
     }
     return "no problem";

@@ -3,7 +3,7 @@
  * files.h - finding and reading scenario files. Below the front door only this file knows of files.
  *
  * A folder stands for every *.fence below it, sorted byte by byte, so that the order never depends on the
- * machine. Names that begin with a dot are left out, and links to folders are not followed: no walk
+ * machine. Protocols and names that begin with a dot are left out, and links to folders are not followed: no walk
  * goes round in a circle. A file that is named is read whatever it is called; "-" is standard input, which is read
  * once and kept, so that it can be named twice.
  *

@@ -10,9 +10,12 @@
 #define FILE_BYTES_MAX (1u << 20)
 #define LINES_MAX 20000u
 #define LINE_BYTES_MAX 4096u
-#define DEPTH_MAX 32u       /* of indented blocks */
-#define PARENTHESES_MAX 16u /* inside one another */
-#define NAME_BYTES_MAX 64u  /* of one name */
+#define DEPTH_MAX 32u              /* of indented blocks */
+#define PARENTHESES_MAX 16u        /* inside one another */
+#define NAME_BYTES_MAX 64u         /* of one name */
+#define EXPANDED_WORDS_MAX 500000u /* with every `for` and protocol written out */
+#define ARGUMENT_GATES_MAX 4u      /* in the filters of one protocol's arguments */
+#define PARAMETERS_MAX 64u         /* of a protocol */
 #define CASES_MAX 64u
 #define NODES_MAX 1000u
 #define LOCKS_MAX 64u /* a bit each in what a thread acts for */

@@ -393,6 +393,13 @@ void take_paths(struct compile *c, uint16_t kinds, const char *what, symbol_visi
 typedef void (*text_visit)(struct compile *c, const struct token *at, const char *text, void *context);
 void take_names(struct compile *c, text_visit visit, void *context);
 bool word_reserved(const char *text);
+/* w1..w9 */
+struct range {
+    char stem[NAME_BYTES_MAX + 1];
+    int width;
+    int64_t from, to;
+};
+bool range_read(const char *from, const char *to, struct range *r);
 
 /* --- elsewhere.c ------------------------------------------------------------------------------ */
 
@@ -409,6 +416,9 @@ bool thing_elsewhere(struct compile *c, const char *text);
 void compile_what_exists(struct compile *c);
 /* As scenario_parse(), but names that nothing uses are no problem: they stand in `unused`. */
 struct scenario *scenario_read_loosely(const char *text, size_t length, struct diags *diags);
+void scenario_check_protocol(const char *text, size_t length, struct diags *diags);
+/* The expansion of a file, with its header read. It takes over `written`. NULL: no memory. */
+struct scenario *scenario_expanded(struct scenario *written, struct diags *d);
 
 /* --- declare.c -------------------------------------------------------------------------------- */
 
@@ -549,6 +559,7 @@ void step_repeat(struct compile *c);
 void step_if(struct compile *c);
 void step_else(struct compile *c);
 void step_on(struct compile *c);
+void step_raise(struct compile *c);
 void step_leave(struct compile *c); /* break, continue */
 void step_let(struct compile *c);
 void step_for(struct compile *c);
@@ -650,6 +661,7 @@ void check_effect(struct compile *c, const struct token *at, const char *name, e
 /* Runs the handler of a line, or of a step that is no block. In a variant what does not read is inert, or fails. */
 void take_line(struct compile *c, word_handler take);
 void take_step(struct compile *c, word_handler take);
+void emit_failure(struct compile *c, uint16_t raises); /* a false OP_REQUIRE; raises: its count */
 /* Says in each problem which gates of case i were turned; removed: those that are off. */
 void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, struct diags *diags);
 

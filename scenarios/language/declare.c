@@ -105,7 +105,7 @@ static void check_setting(struct scenario *s, const struct setting *setting, str
 {
     const char *names[64];
     uint32_t n = 0;
-    struct place nowhere = {0, 0, 0};
+    struct place nowhere = {0, 0, 0, 0};
     const struct token *param = param_value(s, setting->name, names, &n, 64);
     if (param == NULL && n == 0)
         diag_add(d, nowhere, "--set %.60s: this file has no params", setting->name);

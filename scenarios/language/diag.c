@@ -32,6 +32,7 @@ static struct diag *diag_row(struct diags *d, struct place at)
     row->line = at.line;
     row->column = at.column;
     row->length = at.length;
+    row->origin = at.origin;
     return row;
 }
 
@@ -80,6 +81,16 @@ void diag_reword(struct diag *row, const char *format, ...)
     va_start(args, format);
     row_say(row, format, args);
     va_end(args);
+}
+
+void diag_append(struct diag *row, const char *remark)
+{
+    char text[sizeof row->text];
+    size_t room = sizeof text - strlen(" ()") - (strlen(remark) < sizeof text / 2 ? strlen(remark) : sizeof text / 2);
+    memcpy(text, row->text, sizeof text);
+    if (strlen(text) >= room)
+        cut_text(text, room);
+    diag_reword(row, "%s (%s)", text, remark);
 }
 
 /* Edit distance with neighbours swapped as one edit, or more than `most`. Capitals cost nothing.

@@ -10,6 +10,7 @@
 /* Where in the file. */
 struct place {
     uint32_t line, column, length;
+    uint32_t origin; /* see scenario_origin() */
 };
 
 /* The same place is reported once. */
@@ -23,6 +24,9 @@ void diag_unknown(struct diags *d, struct place at, const char *what, const char
 
 /* Another text for one that is there. */
 void diag_reword(struct diag *row, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* Adds a remark in parentheses. A long text is cut to make room for it. */
+void diag_append(struct diag *row, const char *remark);
 
 /* Ten are there: whoever would work hard for another message need not. */
 static inline bool diags_full(const struct diags *d) { return d->n == DIAGS_MAX; }

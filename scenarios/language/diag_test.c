@@ -35,12 +35,12 @@ TEST("a word that is near to nothing has no suggestion")
 TEST("with no near word all are listed, up to the length of a message")
 {
     struct diags d = {0};
-    diag_unknown(&d, (struct place){1, 1, 7}, "fault", "explode", faults, 5);
+    diag_unknown(&d, (struct place){1, 1, 7, 0}, "fault", "explode", faults, 5);
     CHECK_STR(d.row[0].text, "unknown fault 'explode'; expected pause, suspend, crash, cut or heal");
     const char *many[100];
     for (int i = 0; i < 100; i++)
         many[i] = "some-word";
-    diag_unknown(&d, (struct place){2, 1, 7}, "fault", "explode", many, 100);
+    diag_unknown(&d, (struct place){2, 1, 7, 0}, "fault", "explode", many, 100);
     CHECK(strlen(d.row[1].text) < sizeof d.row[1].text);
     CHECK_STR(d.row[1].text + strlen(d.row[1].text) - 4, " ...");
 }
@@ -49,8 +49,8 @@ TEST("ten problems are kept, all are counted, one for each place, and they are s
 {
     struct diags d = {0};
     for (uint32_t i = 12; i > 0; i--)
-        diag_add(&d, (struct place){i, 1, 1}, "problem %u", i);
-    diag_add(&d, (struct place){12, 1, 1}, "the same place");
+        diag_add(&d, (struct place){i, 1, 1, 0}, "problem %u", i);
+    diag_add(&d, (struct place){12, 1, 1, 0}, "the same place");
     CHECK_EQ(d.n, DIAGS_MAX);
     CHECK_EQ(d.total, 12);
     diag_sort(&d);
@@ -62,7 +62,7 @@ TEST("ten problems are kept, all are counted, one for each place, and they are s
 TEST("a message that is too long is cut between characters, and says so")
 {
     struct diags d = {0};
-    diag_add(&d, (struct place){1, 1, 1}, "%0235d\xc3\xa4\xc3\xa4\xc3\xa4", 0);
+    diag_add(&d, (struct place){1, 1, 1, 0}, "%0235d\xc3\xa4\xc3\xa4\xc3\xa4", 0);
     CHECK_EQ(strlen(d.row[0].text), 238);
     CHECK_STR(d.row[0].text + 232, "000...");
 }

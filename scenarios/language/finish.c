@@ -56,7 +56,7 @@ static void check_until(struct compile *c)
 
 static void check_size(struct compile *c)
 {
-    struct place nowhere = {0, 0, 0};
+    struct place nowhere = {0, 0, 0, 0};
     uint64_t conns = UINT64_C(2) * c->clients.n * c->services.n;
     if (conns > CONNECTIONS_MAX)
         diag_add(c->diags, nowhere,

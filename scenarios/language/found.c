@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/expand.h"
 #include "scenarios/language/print.h"
 
 struct writer {
@@ -36,6 +36,7 @@ struct writer {
 
 uint32_t scenario_part_before(const struct scenario *s, uint32_t number)
 {
+    s = unexpanded(s);
     for (uint32_t i = s->src.lines.n; i-- > 0;) {
         const struct line *line = &s->src.lines.row[i];
         if (line->n == 0 || line->number >= number)
@@ -113,13 +114,32 @@ static uint32_t title_of(const struct scenario *s)
     return NONE32;
 }
 
+/* Whether the line stands at the left margin once `for` is unrolled. */
+static bool is_top_level(const struct scenario *s, const struct line *line)
+{
+    for (uint32_t depth = line->depth; depth > 0; depth--) {
+        while (line->n == 0 || line->depth >= depth)
+            line--;
+        if (!token_is(line_start(s, line), "for"))
+            return false;
+    }
+    return true;
+}
+
+static bool begins_protocol(const struct scenario *s, const struct line *line)
+{
+    return line->depth == 0 && is_protocol_line(source_start(&s->src, line));
+}
+
 /* What a finding has no use for; the case's own line is written anew. */
 static bool is_left_out(const struct writer *g, uint32_t index)
 {
     const struct line *line = &g->s->src.lines.row[index];
     const struct token *t = line_start(g->s, line);
     uint32_t title = title_of(g->s);
-    if (line->depth > 0)
+    if (token_is(t, "for") && find_colon(t)->kind == T_COLON && find_colon(t)[1].kind != T_END)
+        t = find_colon(t) + 1;
+    if (!is_top_level(g->s, line))
         return (token_is(t, "decided-by") || token_is(t, "reach")) && title != NONE32 && index > title &&
                index < g->s->src.lines.row[title].end;
     if (t[1].kind == T_COLON || t[1].kind == T_COMMA || t[1].kind == T_DOT || t[1].kind == T_DOTS)
@@ -142,7 +162,7 @@ static void drop_comments(struct writer *g)
 static void choose_lines(struct writer *g)
 {
     const struct line *lines = g->s->src.lines.row;
-    for (uint32_t i = 0; i < g->s->src.lines.n; i++)
+    for (uint32_t i = 0; i < g->s->src.lines.n; i = begins_protocol(g->s, &lines[i]) ? lines[i].end : i + 1)
         if (lines[i].n > 0 && (!guards_allow(g, &lines[i]) || is_left_out(g, i)))
             drop(g, i);
     for (uint32_t i = 0; i < g->f->n_dropped; i++)
@@ -164,12 +184,17 @@ static void drop_inert(struct writer *g)
 
 /* --- writing --------------------------------------------------------------------------------------------- */
 
+static void count_line(struct writer *g, uint32_t index)
+{
+    *LIST_ADD(&g->arena, &g->comes_of) = index;
+    g->number++;
+}
+
 /* The end of a line, which came of this one of the file. */
 static void end_line(struct writer *g, uint32_t index)
 {
     out_text(&g->out, "\n");
-    *LIST_ADD(&g->arena, &g->comes_of) = index;
-    g->number++;
+    count_line(g, index);
 }
 
 static void begin_line(struct writer *g, uint32_t depth)
@@ -345,6 +370,27 @@ static void write_line(struct writer *g, uint32_t index)
         write_until(g);
 }
 
+/* The protocols that this line defines or uses. They are copied in, so that the file works from any folder. */
+static bool write_protocols(struct writer *g, uint32_t index)
+{
+    bool any = false;
+    for (const struct protocol *p = g->s->protocols; p != NULL; p = p->next) {
+        if (p->used_at == 0 ? p->line != index : p->used_at != g->s->src.lines.row[index].number)
+            continue;
+        uint32_t end = p->used_at == 0 ? block_end(g->s, index) : p->end;
+        for (uint32_t i = p->line; i < end; i++) {
+            struct line line = p->src->lines.row[i];
+            g->blank |= i == p->line || line.blank_before;
+            line.blank_before = 0;
+            begin_line(g, 0);
+            out_line(&g->out, p->src, &line);
+            count_line(g, NONE32);
+        }
+        any = g->blank = true;
+    }
+    return any;
+}
+
 static void write_notes(struct writer *g)
 {
     g->blank |= g->f->n_notes > 0;
@@ -377,7 +423,9 @@ static void write_all(struct writer *g)
     g->blank = false;
     for (uint32_t i = 0; i < g->s->src.lines.n; i++) {
         g->blank |= g->s->src.lines.row[i].blank_before != 0;
-        if (!g->dropped[i] && !line_notes_finding(g->s, i))
+        if (write_protocols(g, i))
+            i = block_end(g->s, i) - 1;
+        else if (!g->dropped[i] && !line_notes_finding(g->s, i))
             write_line(g, i);
         if (i == notes)
             write_notes(g);
@@ -515,7 +563,7 @@ struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, 
     struct compiled *c = scenario_compile(s, case_index, f->without, f->put_back, &d);
     struct scenario *edited = NULL;
     for (int attempt = 0; attempt < 4 && c != NULL && edited == NULL; attempt++) {
-        struct writer g = {.s = s,
+        struct writer g = {.s = unexpanded(s),
                            .f = f,
                            .c = c,
                            .case_index = case_index,

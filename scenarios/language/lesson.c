@@ -74,7 +74,11 @@ void tree_read_lesson(struct scenario *s, struct diags *d)
         find_change(s, d);
 }
 
-uint32_t scenario_change(const struct scenario *s) { return s->to_mend < 0 ? 0 : s->src.lines.row[s->change].number; }
+uint32_t scenario_change(const struct scenario *s)
+{
+    s = unexpanded(s);
+    return s->to_mend < 0 ? 0 : s->src.lines.row[s->change].number;
+}
 
 /* --- what a student sees first ------------------------------------------------------------------------------------ */
 
@@ -88,6 +92,7 @@ static bool hides(const struct scenario *s, const struct line *line)
 
 bool scenario_line_tells(const struct scenario *s, uint32_t number)
 {
+    s = unexpanded(s);
     const struct line *lines = s->src.lines.row, *top = NULL;
     for (uint32_t i = 0; i < s->src.lines.n && lines[i].number <= number; i++) {
         if (lines[i].n > 0 && lines[i].depth == 0)
@@ -158,6 +163,8 @@ static bool is_continued(const struct scenario *s, uint32_t i)
 struct lesson_difference lesson_compare(const struct scenario *given, const struct scenario *handed_in)
 {
     struct lesson_difference out = {false, 0, 0};
+    given = unexpanded(given);
+    handed_in = unexpanded(handed_in);
     ASSERT(given->to_mend >= 0);
     uint32_t i = 0, k = 0;
     for (;; i++, k++) {

@@ -36,7 +36,7 @@ static bool is_name(char c)
 static void complain(struct lexer *l, size_t at, size_t length, const char *text)
 {
     if (!l->bad)
-        diag_add(l->diags, (struct place){l->number, (uint32_t)at + 1, (uint32_t)length}, "%s", text);
+        diag_add(l->diags, (struct place){l->number, (uint32_t)at + 1, (uint32_t)length, 0}, "%s", text);
     l->bad = true;
 }
 
@@ -491,7 +491,7 @@ static bool lex_line(struct lexer *l, struct nesting *open, bool blank_before)
 void source_read(struct source *s, struct arena *a, const char *text, size_t length, struct diags *d)
 {
     if (length > FILE_BYTES_MAX) {
-        diag_add(d, (struct place){0, 0, 0}, "a scenario can have at most %u bytes; this has %zu", FILE_BYTES_MAX,
+        diag_add(d, (struct place){0, 0, 0, 0}, "a scenario can have at most %u bytes; this has %zu", FILE_BYTES_MAX,
                  length);
         return;
     }
@@ -504,7 +504,7 @@ void source_read(struct source *s, struct arena *a, const char *text, size_t len
         const char *end = memchr(s->text + at, '\n', s->length - at);
         size_t n = end == NULL ? s->length - at : (size_t)(end - (s->text + at));
         if (number > LINES_MAX) {
-            diag_add(d, (struct place){number, 1, 1}, "a scenario can have at most %u lines", LINES_MAX);
+            diag_add(d, (struct place){number, 1, 1, 0}, "a scenario can have at most %u lines", LINES_MAX);
             break;
         }
         *LIST_ADD(a, &s->starts) = (uint32_t)at;
@@ -517,8 +517,8 @@ void source_read(struct source *s, struct arena *a, const char *text, size_t len
 
 const struct line *source_line(const struct source *s, uint32_t number)
 {
-    for (uint32_t i = number < s->lines.n ? number : s->lines.n; i-- > 0 && s->lines.row[i].number >= number;)
-        if (s->lines.row[i].number == number)
+    for (uint32_t i = 0; i < s->lines.n; i++)
+        if (s->lines.row[i].number == number && s->lines.row[i].n > 0)
             return &s->lines.row[i];
     return NULL;
 }

@@ -47,6 +47,7 @@ struct token {
     uint8_t glued;   /* nothing stands between it and the next */
     uint16_t length; /* in the file */
     uint32_t line, column;
+    uint32_t origin;  /* see scenario_origin() */
     const char *text; /* as written; a string: what it says, without its quotes */
     int64_t value;    /* number; duration in ns; ppm in ppb; ordinal */
 };
@@ -58,7 +59,8 @@ struct line {
     uint32_t end;    /* index of the first line after it that does not belong to it */
     uint16_t depth;
     uint8_t blank_before;
-    uint8_t bad; /* it has been complained of already */
+    uint8_t bad;      /* it has been complained of already */
+    uint8_t one_step; /* this block stands for one step of the user */
     uint32_t indent;
     const char *comment; /* from its '#', or NULL */
 };
@@ -73,13 +75,24 @@ struct source {
 };
 
 void source_read(struct source *s, struct arena *a, const char *text, size_t length, struct diags *d);
-/* The line of this number; NULL if it is empty or not there. */
+/* The first line of this number that has tokens; NULL if there is none. */
 const struct line *source_line(const struct source *s, uint32_t number);
 
 static inline struct place token_place(const struct token *t)
 {
-    struct place at = {t->line, t->column, t->length > 0 ? t->length : 1};
+    struct place at = {t->line, t->column, t->length > 0 ? t->length : 1, t->origin};
     return at;
+}
+
+/* The first token behind the [...] at the start of a line; a T_END at the latest. */
+static inline const struct token *skip_filters(const struct token *t)
+{
+    while (t->kind == T_OPEN) {
+        while (t->kind != T_CLOSE && t->kind != T_END)
+            t++;
+        t += t->kind == T_CLOSE;
+    }
+    return t;
 }
 
 const char *token_symbol(enum token_kind kind); /* "->"; "" for words and values */

@@ -96,13 +96,13 @@ const char *tokens_text(struct arena *a, const struct token *from, const struct 
     return text;
 }
 
-static void out_line(struct out *o, const struct scenario *s, const struct line *line)
+void out_line(struct out *o, const struct source *src, const struct line *line)
 {
     if (line->blank_before)
         out_text(o, "\n");
     for (uint32_t i = 0; i < line->depth; i++)
         out_text(o, "  ");
-    const struct token *first = line_token(s, line, 0);
+    const struct token *first = &src->tokens.row[line->first];
     if (line->n > 0)
         out_tokens(o, first, first + line->n);
     if (line->n > 0 && line->comment != NULL)
@@ -115,9 +115,10 @@ static void out_line(struct out *o, const struct scenario *s, const struct line 
 char *scenario_print(const struct scenario *s, size_t *length)
 {
     struct out o = {0};
+    s = unexpanded(s);
     out_bytes(&o, "", 0);
     for (uint32_t i = 0; i < s->src.lines.n; i++)
-        out_line(&o, s, &s->src.lines.row[i]);
+        out_line(&o, &s->src, &s->src.lines.row[i]);
     *length = o.n;
     if (!o.failed)
         return o.text;

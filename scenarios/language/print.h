@@ -18,5 +18,6 @@ void out_text(struct out *o, const char *text);
 void out_token(struct out *o, const struct token *t);
 /* Evenly spaced, as the canonical form has them. */
 void out_tokens(struct out *o, const struct token *from, const struct token *to);
+void out_line(struct out *o, const struct source *src, const struct line *line);
 
 #endif

@@ -118,7 +118,7 @@ TEST("slips in what exists are told where they stand")
         {"limit records 10000001", "1:15: expected a capacity from 1 to 10000000"},
         {"until 0s", "1:7: this has to be longer than 0s"},
         {"param p = w1", "1:11: expected a number, a duration, a rate or a text, found 'w1'"},
-        {"protocol p", "1:1: 'protocol' is not in this version yet"},
+        {"protocol p", "1:1: a protocol needs 'to acquire:' for a lock, or 'to claim:' for a queue"},
         {"w3:\n  stop", "1:1: unknown node 'w3'; did you mean 'w1'?"},
         {"w1:\n  stop", "1:1: 'w1' already has a program, on line 6"},
         {"w1.keeper:\n  stop",

@@ -252,7 +252,7 @@ void find_variables(struct compile *c, const struct line *line)
     variable_visit visit = variable_declare;
     visit_steps(c, (uint32_t)(line - c->s->src.lines.row), line->end, step_variables, &visit);
     if (c->vars.n > VARIABLES_MAX)
-        diag_add(c->diags, (struct place){line->number, 1, 1}, "a program has at most %u variables", VARIABLES_MAX);
+        diag_add(c->diags, (struct place){line->number, 1, 1, 0}, "a program has at most %u variables", VARIABLES_MAX);
 }
 
 void step_let(struct compile *c)
@@ -433,7 +433,7 @@ static void cover_code(struct compile *c, uint32_t start, uint32_t end, const st
 static bool code_can_fail(const struct compile *c, uint32_t start)
 {
     for (uint32_t i = start; i < c->code.n; i++)
-        if (can_fail(c->code.row[i].op))
+        if (can_fail(c->code.row[i].op) || c->code.row[i].step_end != 0)
             return true;
     return start == c->code.n; /* the step had a problem of its own */
 }
@@ -481,9 +481,25 @@ static void compile_lines(struct compile *c, struct block *b)
     while (block_next(c, b) < b->end && !c->arena->failed) {
         uint32_t start = c->code.n;
         block_take(c, b);
-        compile_step(c);
+        bool one_step = c->line->one_step;
+        if (one_step && c->t->kind == T_COLON)
+            compile_body(c);
+        else
+            compile_step(c);
+        for (uint32_t i = start; one_step && i < c->code.n; i++)
+            c->code.row[i].step_end = c->code.n;
         attach_handlers(c, b, start);
     }
+}
+
+void step_raise(struct compile *c)
+{
+    const struct token *word = ++c->t;
+    uint32_t error = take_outcome(c);
+    if (error < ERRORS)
+        emit_failure(c, (uint16_t)(1 + error));
+    else
+        complain(c, word, "expected one error, as in raise refused");
 }
 
 void step_on(struct compile *c)

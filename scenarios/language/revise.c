@@ -13,7 +13,7 @@
 
 #include "scenarios/language/compile.h"
 
-static const struct place nowhere = {0, 0, 0};
+static const struct place nowhere = {0, 0, 0, 0};
 
 /* Whether the tokens say a fault: TIME or EVENT, a colon, the fault. */
 static bool says_fault(const struct token *t)
@@ -36,7 +36,7 @@ static bool means_fault(const struct token *t)
 
 static bool is_fault_line(const struct scenario *s, const struct line *line)
 {
-    return line->n > 0 && line->depth == 0 && says_fault(line_start(s, line));
+    return line->n > 0 && (line->depth == 0 || means_fault(line_start(s, line))) && says_fault(line_start(s, line));
 }
 
 /* "lines 25 and 31", of those that hold a fault; the first few. */
@@ -132,12 +132,16 @@ struct scenario *scenario_revised(const struct scenario *s, const struct revisio
         diags->no_memory = true;
         return NULL;
     }
-    *out = *s;
+    *out = *unexpanded(s);
     out->arena = (struct arena){0};
     COPY_LIST(out, out->src.lines);
     COPY_LIST(out, out->src.tokens);
     for (uint32_t i = 0; i < n && !out->arena.failed; i++)
         revise(out, &revisions[i], diags);
+    if (s->written != NULL)
+        out = scenario_expanded(out, diags);
+    if (out == NULL)
+        return NULL;
     out->revisions = revisions;
     out->n_revisions = n;
     diags->no_memory |= out->arena.failed;

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/expand.h"
 
 /* --- one case --------------------------------------------------------------------------------------- */
 
@@ -102,6 +102,7 @@ struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t
     uint32_t removed = (s->cases.row[i].removed & ~put_back) | without;
     struct compiled *out = compile_case(s, i, removed, NULL, diags);
     explain_variant(s, i, removed, diags);
+    explain_origins(s, diags);
     explain_revisions(s, diags);
     diag_sort(diags);
     return out;
@@ -148,6 +149,8 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
         if (checks->declared.row[i].line == 0 || checks->used.row[i])
             continue;
         const char *text = checks->names.text.row[i], *colon = strchr(text, ':');
+        if (checks->declared.row[i].origin != 0 || interner_find(&s->expanded_names, text, strlen(text)) != UINT32_MAX)
+            continue;
         struct unused unused = {checks->declared.row[i], checks->what.row[i], colon == NULL ? text : colon + 1,
                                 arena_text(&s->arena, text, colon == NULL ? 0 : (size_t)(colon - text))};
         if (s->lists_unused)
@@ -180,18 +183,6 @@ static void check_all(struct scenario *s, struct diags *d)
 
 /* --- the door ---------------------------------------------------------------------------------------------- */
 
-static void read_all(struct scenario *s, const char *text, size_t length, struct diags *d)
-{
-    source_read(&s->src, &s->arena, text, length, d);
-    if (s->arena.failed || (d->total > 0 && s->src.lines.n == 0))
-        return;
-    tree_read_header(s, d);
-    tree_read_lesson(s, d);
-    check_settings(s, d);
-    if (s->cases.n > 0 && !s->arena.failed)
-        check_all(s, d);
-}
-
 static void copy_settings(struct scenario *s, const struct setting *settings, uint32_t n)
 {
     struct setting *copy = arena_alloc(&s->arena, (n + 1) * sizeof *copy);
@@ -203,45 +194,121 @@ static void copy_settings(struct scenario *s, const struct setting *settings, ui
     s->n_settings = copy == NULL ? 0 : n;
 }
 
-static struct scenario *scenario_read(const char *text, size_t length, const char *file, const struct setting *settings,
-                                      uint32_t n_settings, bool lists_unused, struct diags *diags)
+static void read_header(struct scenario *s, struct diags *d)
 {
-    *diags = (struct diags){0};
+    if (s->arena.failed || (d->total > 0 && s->src.lines.n == 0))
+        return;
+    tree_read_header(s, d);
+    if (s->written == NULL)
+        tree_read_lesson(s, d);
+    check_settings(s, d);
+}
+
+/* how: the file's name, the settings and the flags. */
+static struct scenario *scenario_new(const struct scenario *how, struct diags *d)
+{
     struct scenario *s = calloc(1, sizeof *s);
     if (s == NULL) {
-        diags->no_memory = true;
+        d->no_memory = true;
         return NULL;
     }
-    s->file = arena_text(&s->arena, file, strlen(file));
+    s->file = arena_text(&s->arena, how->file, strlen(how->file));
     s->decided_by = -1;
     s->to_mend = -1;
     s->change = NONE32;
-    s->lists_unused = lists_unused;
-    copy_settings(s, settings, n_settings);
-    read_all(s, text, length, diags);
-    diags->no_memory |= s->arena.failed;
-    diag_sort(diags);
-    if (diags->total == 0 && !diags->no_memory)
+    s->lists_unused = how->lists_unused;
+    s->checks_protocol = how->checks_protocol;
+    copy_settings(s, how->settings, how->n_settings);
+    return s;
+}
+
+struct scenario *scenario_expanded(struct scenario *written, struct diags *d)
+{
+    struct scenario *s = scenario_new(written, d);
+    if (s == NULL) {
+        scenario_free(written);
+        return NULL;
+    }
+    s->written = written;
+    s->protocols = written->protocols;
+    s->arena.failed |= written->arena.failed;
+    expand(s, d);
+    if (d->total == 0)
+        read_header(s, d);
+    return s;
+}
+
+/* Edits need the header of the written file. The filters of a protocol are checked where it is used. */
+static void read_written(struct scenario *s, file_reader reader, struct diags *d)
+{
+    if (text_is_protocol(s->src.text, s->src.length))
+        diag_add(d, (struct place){0}, "this is a protocol, not a scenario; name a scenario that uses it");
+    protocols_read(s, reader, d);
+    for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
+        for (uint32_t i = p->line; p->used_at == 0 && i < p->end; i++)
+            s->src.lines.row[i].bad = 1;
+    if (d->total == 0)
+        read_header(s, d);
+}
+
+static struct scenario *scenario_read(const char *text, size_t length, const struct scenario *how, file_reader reader,
+                                      struct diags *d)
+{
+    *d = (struct diags){0};
+    struct scenario *s = scenario_new(how, d);
+    if (s == NULL)
+        return NULL;
+    source_read(&s->src, &s->arena, text, length, d);
+    if (d->total == 0 && !s->arena.failed && source_expands(&s->src)) {
+        read_written(s, reader, d);
+        s = scenario_expanded(s, d);
+        if (s == NULL)
+            return NULL;
+    } else {
+        read_header(s, d);
+    }
+    if (s->cases.n > 0 && !s->arena.failed)
+        check_all(s, d);
+    d->no_memory |= s->arena.failed;
+    explain_origins(s, d);
+    explain_origins(s, &s->warnings);
+    diag_sort(d);
+    if (d->total == 0 && !d->no_memory)
         return s;
     scenario_free(s);
     return NULL;
 }
 
+struct scenario *scenario_parse_using(const char *text, size_t length, const char *file, const struct setting *settings,
+                                      uint32_t n_settings, file_reader reader, struct diags *diags)
+{
+    const struct scenario how = {.file = file, .settings = settings, .n_settings = n_settings};
+    return scenario_read(text, length, &how, reader, diags);
+}
+
 struct scenario *scenario_parse(const char *text, size_t length, const char *file, const struct setting *settings,
                                 uint32_t n_settings, struct diags *diags)
 {
-    return scenario_read(text, length, file, settings, n_settings, false, diags);
+    return scenario_parse_using(text, length, file, settings, n_settings, NULL, diags);
 }
 
 struct scenario *scenario_read_loosely(const char *text, size_t length, struct diags *diags)
 {
-    return scenario_read(text, length, "", NULL, 0, true, diags);
+    const struct scenario how = {.file = "", .lists_unused = true};
+    return scenario_read(text, length, &how, NULL, diags);
+}
+
+void scenario_check_protocol(const char *text, size_t length, struct diags *diags)
+{
+    const struct scenario how = {.file = "", .lists_unused = true, .checks_protocol = true};
+    scenario_free(scenario_read(text, length, &how, NULL, diags));
 }
 
 void scenario_free(struct scenario *s)
 {
     if (s == NULL)
         return;
+    scenario_free(s->written);
     arena_free(&s->arena);
     free(s);
 }
@@ -254,7 +321,7 @@ int32_t scenario_decided_by(const struct scenario *s) { return s->decided_by; }
 
 const char *scenario_reach(const struct scenario *s) { return s->reach_cell; }
 const char *scenario_reach_words(const struct scenario *s) { return s->reach_words; }
-int32_t scenario_to_mend(const struct scenario *s) { return s->to_mend; }
+int32_t scenario_to_mend(const struct scenario *s) { return unexpanded(s)->to_mend; }
 
 bool scenario_asks(const struct scenario *s)
 {

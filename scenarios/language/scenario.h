@@ -27,6 +27,7 @@ struct diag {
     uint32_t length;       /* of the word under the caret */
     char text[240];        /* "unknown word 'puase'; expected 'pause', 'crash' ...; did you mean 'pause'?" */
     enum diag_level level;
+    uint32_t origin; /* see scenario_origin() */
 };
 
 struct diags {
@@ -130,6 +131,16 @@ struct scenario;
 /* text need not end in NUL. file is used in messages only. NULL when there are problems (diags->n > 0) or no memory. */
 struct scenario *scenario_parse(const char *text, size_t length, const char *file, const struct setting *settings,
                                 uint32_t n_settings, struct diags *diags);
+/* A file that `use` names. Without a text and a problem, memory ran out. */
+struct used_file {
+    char *text; /* malloc'd */
+    size_t n;
+    const char *problem;
+};
+typedef struct used_file (*file_reader)(const char *scenario_file, const char *name);
+/* As scenario_parse(), where `use` is an error. */
+struct scenario *scenario_parse_using(const char *text, size_t length, const char *file, const struct setting *settings,
+                                      uint32_t n_settings, file_reader reader, struct diags *diags);
 void scenario_free(struct scenario *s);
 /* Warnings and notes, in the order of the file. They change no run. */
 const struct diags *scenario_warnings(const struct scenario *s);
@@ -152,6 +163,18 @@ uint32_t scenario_cases(const struct scenario *s);
 const char *scenario_case_name(const struct scenario *s, uint32_t i);
 int32_t scenario_case_find(const struct scenario *s, const char *name);             /* -1: none */
 const char *scenario_line(const struct scenario *s, uint32_t line, size_t *length); /* the source line, from 1 */
+
+/* --- protocols ----------------------------------------------------------------------------------- */
+
+/* Where an expanded word came from, as in "in redlock.fence:12". NULL for 0: the user wrote it there. */
+const char *scenario_origin(const struct scenario *s, uint32_t origin);
+/* Adds what the protocols say to a hash. A file without protocols leaves it as it is. */
+uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h);
+
+bool text_is_protocol(const char *text, size_t n); /* it has protocols and is no scenario */
+enum protocol_text { PROTOCOL_SUMMARY, PROTOCOL_CHECKED_SUMMARY, PROTOCOL_CANONICAL };
+/* Of a protocol file, malloc'd. A summary has names, titles and parameters. NULL: see the problems. */
+char *protocol_file_text(const char *text, size_t n, enum protocol_text what, struct diags *d);
 
 /* --- a lesson: a file with a case `until mended` ------------------------------------------------- */
 

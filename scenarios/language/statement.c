@@ -52,7 +52,8 @@ static void check_lines(struct compile *c)
     bool where = false, either = false;
     uint32_t open = 0;
     for (const struct token *t = c->t; t->kind != T_END; t++) {
-        bool begins = t > c->t && t->line != t[-1].line, joins = token_is(t, "and") || token_is(t, "or");
+        bool begins = t > c->t && (t->line != t[-1].line || (t->origin != 0 && t->origin != t[-1].origin)),
+             joins = token_is(t, "and") || token_is(t, "or");
         if (begins && joins && !where)
             complain(c, t, "'%s' continues a 'where', but there is no 'where' above it", t->text);
         else if (begins && token_is(t, "and") && either)

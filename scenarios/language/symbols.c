@@ -20,7 +20,7 @@ name_id name_of(struct compile *c, const char *text)
     if (id < NAMES_MAX)
         return (name_id)id;
     if (id != UINT32_MAX) {
-        diag_add(c->diags, (struct place){0, 0, 0}, "a scenario can have at most %u names and texts", NAMES_MAX);
+        diag_add(c->diags, (struct place){0, 0, 0, 0}, "a scenario can have at most %u names and texts", NAMES_MAX);
         c->bad = true;
     }
     return 0;
@@ -246,13 +246,6 @@ uint32_t take_path(struct compile *c, uint16_t kinds, const char *what)
     return index;
 }
 
-/* w1..w9 */
-struct range {
-    char stem[NAME_BYTES_MAX + 1];
-    int width;
-    int64_t from, to;
-};
-
 /* How many of the last characters are digits, nine at the most. */
 static size_t digits_behind(const char *text)
 {
@@ -270,7 +263,7 @@ static int64_t digits_value(const char *digits)
     return value;
 }
 
-static bool range_read(const char *from, const char *to, struct range *r)
+bool range_read(const char *from, const char *to, struct range *r)
 {
     size_t a = digits_behind(from), b = digits_behind(to);
     size_t stem = strlen(from) - a;

@@ -24,6 +24,7 @@ static void top_store(struct compile *c) { pass_over(c); }
 static void top_group(struct compile *c) { pass_over(c); }
 static void top_queue(struct compile *c) { pass_over(c); }
 static void top_table(struct compile *c) { pass_over(c); }
+static void top_protocol(struct compile *c) { complain(c, c->t + 1, "expected the name of the protocol"); }
 static void top_job(struct compile *c) { complain(c, c->t, "indent a job below its queue"); }
 
 /* --- the run ------------------------------------------------------------------------------------------ */

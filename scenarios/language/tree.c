@@ -13,14 +13,7 @@
 
 const struct token *line_start(const struct scenario *s, const struct line *line)
 {
-    const struct token *t = line_token(s, line, 0);
-    while (t->kind == T_OPEN) {
-        while (t->kind != T_CLOSE && t->kind != T_END)
-            t++;
-        if (t->kind == T_CLOSE)
-            t++;
-    }
-    return t;
+    return skip_filters(line_token(s, line, 0));
 }
 
 static int32_t case_find(const struct scenario *s, const char *name)
@@ -61,13 +54,12 @@ bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_
 
 uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number)
 {
-    uint32_t gates = 0, i = 0;
-    while (i < s->src.lines.n && s->src.lines.row[i].number < number)
-        i++;
-    uint32_t end = number > 0 && i < s->src.lines.n ? s->src.lines.row[i].end : s->src.lines.n;
-    for (; i < end; i++) {
+    uint32_t gates = 0, end = number == 0 ? s->src.lines.n : 0;
+    for (uint32_t i = 0; i < s->src.lines.n; i++) {
         const struct line *line = &s->src.lines.row[i];
-        for (uint32_t k = 0; k < line->n && line_token(s, line, k) < line_start(s, line); k++) {
+        if (line->number == number && line->end > end) /* expanded lines share a number */
+            end = line->end;
+        for (uint32_t k = 0; i < end && k < line->n && line_token(s, line, k) < line_start(s, line); k++) {
             const struct token *t = line_token(s, line, k);
             if (t->kind == T_WORD && t->value < 0)
                 gates |= UINT32_C(1) << (-1 - t->value);
@@ -453,7 +445,7 @@ static void read_version(struct scenario *s, struct diags *d)
     while (s->version < s->src.lines.n && s->src.lines.row[s->version].n == 0)
         s->version++;
     const struct line *line = s->version < s->src.lines.n ? &s->src.lines.row[s->version] : NULL;
-    struct place top = {line == NULL ? 1 : line->number, 1, 1};
+    struct place top = {line == NULL ? 1 : line->number, 1, 1, 0};
     if (d->n > 0 && d->row[0].line <= top.line)
         return; /* the version may be on the line that the lexer refused */
     if (line == NULL || !token_is(line_token(s, line, 0), "fencepost")) {
@@ -501,7 +493,7 @@ static void read_cases(struct scenario *s, struct diags *d)
     if (s->cases.n == 0)
         find_mistyped_cases(s, d);
     if (s->cases.n == 0 && d->total == 0)
-        diag_add(d, (struct place){s->src.lines.row[s->version].number, 1, 1},
+        diag_add(d, (struct place){s->src.lines.row[s->version].number, 1, 1, 0},
                  "a scenario needs at least one case, as in 'case plain holds'");
 }
 

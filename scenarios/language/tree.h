@@ -58,7 +58,19 @@ struct scenario {
     struct diags warnings;
     struct invariant_word rules[OWN_RULES_MAX];
     uint32_t n_rules, hidden_rules; /* as in struct model_plan */
+
+    /* See expand.h. */
+    struct scenario *written; /* the file before its expansion, owned; NULL: nothing was expanded */
+    const struct protocol *protocols;
+    struct interner origins;
+    struct interner expanded_names; /* groups and params that the expansion used */
+    bool checks_protocol;           /* problems keep their places in the protocol */
 };
+
+static inline const struct scenario *unexpanded(const struct scenario *s)
+{
+    return s->written != NULL ? s->written : s;
+}
 
 static inline const struct token *line_token(const struct scenario *s, const struct line *line, uint32_t i)
 {

@@ -99,9 +99,10 @@ void take_line(struct compile *c, word_handler take)
         take(c);
 }
 
-static void refuse(struct compile *c)
+void emit_failure(struct compile *c, uint16_t raises)
 {
     struct instr i = instr_none(OP_REQUIRE);
+    i.count = raises;
     i.expr = c->exprs.n;
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_CONST, 0, TAG_BOOL, 0};
     *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};
@@ -114,7 +115,7 @@ void take_step(struct compile *c, word_handler take)
     if (!c->is_variant)
         take(c);
     else if (!try_word(c, take))
-        refuse(c);
+        emit_failure(c, 0);
 }
 
 /* --- when there is none ----------------------------------------------------------------------------------- */

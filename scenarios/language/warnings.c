@@ -100,7 +100,7 @@ static void note_unwatched_table(struct compile *c, uint32_t table)
 {
     const char *name = name_text(c, c->tables.row[table].name);
     const struct line *line = source_line(&c->s->src, symbol_at(c, symbol_find(c, name))->line[1]);
-    if (has_as_line(c->s, line))
+    if (line_start(c->s, line)->origin != 0 || has_as_line(c->s, line))
         return;
     struct usage u = usage_of(c, table);
     bool locks = word_among(last_word(name), "lock locks lease leases mutex mutexes leader shedlock");

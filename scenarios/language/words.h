@@ -70,7 +70,9 @@
     X("ask", WORDS_EXPECTATIONS, 1, top_ask, "ask at TIME \"QUESTION\", below it \"CHOICE\" if EXPR ...",              \
       "asks students a question; the answer is the choice that is true at the end",                                    \
       "ask at 5s \"What will it say at the end?\"\n  \"one\" if ledger = 1\n  \"another\" if not ledger = 1")          \
-    X("protocol", WORDS_DECLARATIONS, 0, NULL, "protocol NAME", "a protocol to be used by other files", "")            \
+    X("protocol", WORDS_DECLARATIONS, 1, top_protocol, "protocol NAME [\"TITLE\"], below it parameters and actions",   \
+      "defines a kind of lock or queue; `fencepost list protocols` shows those of the library",                        \
+      "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
     X("queue", WORDS_QUEUES, 1, top_queue,                                                                             \
       "queue NAME lease D [attempts N] [margin D] [renew D] [at NODE], below it job \"NAME\" ...",                     \
       "declares a job queue; a job is dead after N attempts; `renew` needs a case without lease-covers-work",          \
@@ -164,6 +166,7 @@ X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]", "ends `to acquir
       "adds a job, unless the queue already has one of that name", "enqueue jobs \"mail-9\"")                          \
     X("reap", WORDS_QUEUES, 1, step_reap, "reap QUEUE",                                                                \
       "finds jobs whose lease has expired, then asks the queue to put each back", "reap jobs")                         \
+    X("raise", WORDS_STEPS, 1, step_raise, "raise ERROR", "fails with this error; protocols use it", "raise zombie")   \
     X("requeue", WORDS_QUEUES, 1, step_requeue, "requeue job \"NAME\"",                                                \
       "puts the job back whoever has it, as an operator would", "requeue job \"invoice-42\"")                          \
     X("for", WORDS_QUEUES, 1, step_for, "for JOB in BATCH:", "runs the lines below for each job of a batch",           \
@@ -247,6 +250,11 @@ X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]", "ends `to acquir
 
 /* Words inside lines: X(name, group, built, syntax, sentence, example) */
 #define INNER_WORDS(X)                                                                                                 \
+    X("use", WORDS_DECLARATIONS, 1, "use \"FILE\"", "reads the protocols of a file in this file's folder",             \
+      "use \"mine.fence\"")                                                                                            \
+    X("for", WORDS_DECLARATIONS, 1, "for NAME in NAME...:",                                                            \
+      "repeats the lines below for each name, in a program or at the left margin",                                     \
+      "for w in w1 w2:\n  at 5s: pause w for 1s")                                                                      \
     X("central", WORDS_LOCKS, 1, "lock NAME central ttl D", "one server grants the lease and counts the tokens",       \
       "lock backup central ttl 10s margin 100ms lock-delay 15s renew 3s at w2")                                        \
     X("quorum", WORDS_LOCKS, 1, "lock NAME quorum voters N ttl D",                                                     \
