@@ -47,6 +47,18 @@ struct value query_cell(struct sim *s, uint32_t cell)
     return (struct value){m.cells[cell].v, m.cells[cell].tag};
 }
 
+struct matches query_matches(struct sim *s, uint32_t first_op, uint32_t scan)
+{
+    struct m m = m_open(s);
+    struct matches matches = {scan, 0, NONE16};
+    struct value v;
+    enum model_failure failure;
+    ASSERT(scan >= first_op && m.p->exprs[scan].code == EX_SCAN);
+    m.matches = &matches;
+    (void)expr_run(&m, NONE16, first_op, &v, &failure);
+    return matches;
+}
+
 bool query_job(struct sim *s, uint16_t job, enum job_phase phase, uint16_t process)
 {
     struct m m = m_open(s);

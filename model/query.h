@@ -27,6 +27,13 @@ uint32_t query_effects(struct sim *s, name_id name); /* how often this effect ha
  * expectations). Returns false on overflow or wrong types: *failure says which. */
 bool expr_eval(struct sim *s, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 
+/* The rows that meet the `where` of one outermost EX_SCAN in the expression that begins at first_op. */
+struct matches {
+    uint32_t scan, count;
+    uint16_t first_row; /* NONE16: there is none */
+};
+struct matches query_matches(struct sim *s, uint32_t first_op, uint32_t scan);
+
 /* Whether two values are equal, as `=` says: a name and a text that read alike are. */
 bool value_equal(const struct names *names, struct value a, struct value b);
 

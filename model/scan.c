@@ -52,5 +52,7 @@ const struct expr_op *scan_step(const struct m *m, struct scan *scan, const stru
     if (met.tag != TAG_BOOL)
         return NULL;
     stack[*n - 1].v += met.v;
+    if (met.v && m->matches != NULL && op - op->imm == &m->p->exprs[m->matches->scan] && m->matches->count++ == 0)
+        m->matches->first_row = scan->row[0];
     return move_to(m, scan, table, scan->row[scan->depth - 1] + 1u) ? op - op->imm : op;
 }

@@ -114,6 +114,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.is_round = NULL;
     m.gaps = NULL;
     m.early = NULL;
+    m.matches = NULL;
     m.longest = longest_lease(p);
     m.last_until = last_until(p);
     m.calls_at = (uint32_t)room.used;

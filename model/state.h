@@ -375,6 +375,7 @@ struct m {
     struct cell_value *carried; /* [call][carry]: what goes with a table's call and comes back; the attempts that a
                                    queue's answer tells, by job of the queue */
     struct invariant_memory inv;
+    struct matches *matches; /* NULL, except in query_matches() */
 };
 
 /* Beside the world: made once for a sim from the plan. The table of names follows it. */

@@ -75,8 +75,7 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     how.n_cases = 0;
     how.without = how.put_back = 0;
     how.without_all = false;
-    if (invariant < INVARIANTS &&
-        invariant_table[invariant].kind == INV_SIGN) /* the file says `violates`, and not which signs are looked for */
+    if (invariant_table[invariant].kind == INV_SIGN) /* the file says `violates`, and not which signs are looked for */
         how.look.signs |= UINT32_C(1) << invariant;
     struct compiled *c = scenario_compile(w->l.scenario, 0, 0, 0, &diags);
     bool good = c != NULL && target_open(&w->target, &w->l, 0, &how) == STATUS_GOOD;
@@ -132,7 +131,8 @@ int finding_make(const struct finding_told *f, struct finding_made *out)
     *out = (struct finding_made){.of = *f};
     out->text = scenario_text_of(f, front_without(f->o, f->target->scenario), front_put_back(f->o, f->target->scenario),
                                  &out->length, &status);
-    if (status == STATUS_GOOD && !f->so->as_is && f->z->culprit.invariant < RULES)
+    /* A rule of the file could break just because a program is gone, so its findings keep all parts. */
+    if (status == STATUS_GOOD && !f->so->as_is && f->z->culprit.invariant < INVARIANTS)
         status = take_fewer(out);
     return status;
 }

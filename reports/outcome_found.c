@@ -29,6 +29,15 @@ static void found_fact(struct text *t, const struct fact *f, bool yes)
     SAY(t, f->kind == FACT_EVENT ? "`{}` [?had|had not] happened" : "`{}` was [?true|false]", f->text, yes);
 }
 
+static void found_rows(struct text *t, const struct model_plan *p, const struct found *found)
+{
+    int64_t more = found->value.v - 1;
+    if (more < 0)
+        SAY(t, "no row of {:name} matched", p->sim, p->tables[p->exprs[found->op].arg].name);
+    else
+        SAY(t, "{:name}[? and {#other row|other rows}] matched", p->sim, p->rows[found->row].name, more > 0, more);
+}
+
 void outcome_value(struct text *t, const struct run *r, const struct found *found)
 {
     const struct model_plan *plan = &r->c->model;
@@ -40,6 +49,7 @@ void outcome_value(struct text *t, const struct run *r, const struct found *foun
     case EX_CELL: SAY(t, "{:name} was {}", sim, plan->cells[op->arg].name, v); break;
     case EX_MARK: SAY(t, "{:name}.token was {}", sim, plan->stores[op->arg].name, v); break;
     case EX_LOCK_TOKEN: SAY(t, "token {} was {}", sim, resource_text(plan, op->arg), v); break;
+    case EX_SCAN: found_rows(t, plan, found); break;
     case EX_FACT: found_fact(t, &plan->facts[op->arg], v.v != 0); break;
     case EX_JOB: found_job(t, r, op->arg, v); break;
     default:
@@ -117,7 +127,13 @@ void outcome_breach(struct text *t, const struct run *r, const struct violation 
     const struct own_line *line = e->breach.line;
     ASSERT(line->rule == v->invariant && v->other <= n);
     SAY(t, "[after `{event}` at {at}, ]", &r->c->sim, v->other > 0 ? &records[v->other - 1] : NULL);
-    SAY(t, "[{}|`{}` was false]", found_all(r, e->found, e->n_found), line->text);
+    bool quoted = e->n_found == 0; /* "jobs/7 matched" says little without the condition */
+    for (uint32_t i = 0; i < e->n_found; i++)
+        quoted = quoted || r->c->model.exprs[e->found[i].op].code == EX_SCAN;
+    if (quoted)
+        SAY(t, "`{}` was false[ ({})]", line->text, found_all(r, e->found, e->n_found));
+    else
+        SAY(t, "{}", found_all(r, e->found, e->n_found));
     if (e->breach.since >= 0)
         SAY(t, " when the {:duration} from {:time} ran out", line->within, e->breach.since);
     if (line->when != OWN_AFTER || line->within > 0)

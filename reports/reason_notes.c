@@ -210,6 +210,12 @@ static bool is_counted(const struct run *r, name_id effect)
     for (uint32_t i = 0; i < r->c->n_expectations && r->plain; i++)
         if (r->c->expectations[i].what == EXPECT_EFFECT && r->c->expectations[i].text == effect)
             return true;
+    const struct model_plan *p = &r->c->model;
+    for (uint32_t i = 0; i < p->n_exprs; i++) {
+        const struct fact *f = p->exprs[i].code == EX_FACT ? &p->facts[p->exprs[i].arg] : NULL;
+        if (f != NULL && f->kind == FACT_EFFECTS && f->pattern.value[0] == effect)
+            return true;
+    }
     return false;
 }
 

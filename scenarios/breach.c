@@ -34,6 +34,24 @@ static bool changes_cell(const struct model_plan *p, uint32_t cell, const struct
            (r->verb == V_ERASES && field_is(p, r, "of", p->rows[row].name));
 }
 
+/* The row that matched comes or goes, or gets a new value in a column of the `where`. If none matched: any row. */
+static bool changes_matches(const struct model_plan *p, const struct found *found, const struct record *r)
+{
+    const struct expr_op *scan = &p->exprs[found->op];
+    const struct table_plan *table = &p->tables[scan->arg];
+    for (uint32_t row = table->first_row; row < (uint32_t)table->first_row + table->rows; row++) {
+        name_id name = p->rows[row].name;
+        if (found->row != NONE16 && found->row != row)
+            continue;
+        if ((r->verb == V_ADDS && r->object == name) || (r->verb == V_ERASES && field_is(p, r, "of", name)))
+            return true;
+        for (const struct expr_op *op = scan; op < scan + scan->imm; op++)
+            if (op->code == EX_SCAN_COLUMN && op->imm == 0 && changes_cell(p, cell_at(p, row, op->arg), r))
+                return true;
+    }
+    return false;
+}
+
 static bool changes_holder(const struct model_plan *p, uint32_t resource, const struct record *r)
 {
     name_id name = resource_name(p, resource);
@@ -54,11 +72,13 @@ static bool changes_holder(const struct model_plan *p, uint32_t resource, const 
     }
 }
 
-static bool changes(const struct model_plan *p, const struct expr_op *op, const struct record *r)
+static bool changes(const struct model_plan *p, const struct found *found, const struct record *r)
 {
+    const struct expr_op *op = &p->exprs[found->op];
     switch (op->code) {
     case EX_REGISTER: return changes_register(p, &p->registers[op->arg], r);
     case EX_CELL: return changes_cell(p, op->arg, r);
+    case EX_SCAN: return changes_matches(p, found, r);
     case EX_MARK: return r->actor == p->stores[op->arg].name && (r->verb == V_RAISES || r->verb == V_COMMITS);
     case EX_LOCK_TOKEN: return r->verb == V_GRANTS && changes_holder(p, op->arg, r);
     case EX_HOLDS: return changes_holder(p, op->arg, r);
@@ -73,7 +93,7 @@ static bool changes(const struct model_plan *p, const struct expr_op *op, const 
 
 uint32_t last_change(const struct model_plan *p, const struct found *found, const struct record *records, uint32_t n)
 {
-    while (n > 0 && !changes(p, &p->exprs[found->op], &records[n - 1]))
+    while (n > 0 && !changes(p, found, &records[n - 1]))
         n--;
     return n;
 }

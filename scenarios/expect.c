@@ -160,7 +160,12 @@ static bool same_leaf(const struct expr_op *a, const struct expr_op *b)
 uint32_t expect_found(const struct compiled *c, struct sim *s, uint32_t first, struct found *found, uint32_t n)
 {
     const struct expr_op *ops = c->model.exprs;
-    for (uint32_t k = first; ops[k].code != EX_END && n < FOUND_MAX; k++) {
+    for (uint32_t k = first, scan_end = 0; ops[k].code != EX_END && n < FOUND_MAX; k++) {
+        if (ops[k].code == EX_SCAN && k >= scan_end) {
+            struct matches matches = query_matches(s, first, k);
+            found[n++] = (struct found){k, matches.first_row, {matches.count, TAG_INT}};
+            scan_end = k + (uint32_t)ops[k].imm;
+        }
         bool known = false;
         for (uint32_t i = 0; i < n; i++)
             known = known || same_leaf(&ops[found[i].op], &ops[k]);

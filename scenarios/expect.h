@@ -41,8 +41,8 @@ enum miss_why {
 /* What one leaf of an expression was: `ledger` was "from w2". Of a job (EX_JOB), whatever was asked about it, the value
  * says what it was: see found_phase(), found_process(). */
 struct found {
-    uint32_t op; /* index into model_plan.exprs */
-    uint32_t spare;
+    uint32_t op;  /* index into model_plan.exprs */
+    uint32_t row; /* EX_SCAN: the first row that matched, or NONE16. The value says how many did */
     struct value value;
 };
 

@@ -71,14 +71,11 @@ void tree_read_rule(struct scenario *s, struct line *line, struct diags *d)
 bool fact_is_next(struct compile *c)
 {
     const struct token *t = c->t;
-    if (c->own_line == NULL || c->in_statement || t->kind == T_END)
+    if (c->own_line == NULL || c->scans > 0)
         return false;
     if (t->kind == T_DURATION)
         return t[1].kind == T_WORD && !token_is(&t[1], "and") && !token_is(&t[1], "or");
-    if (at_word(c, "no"))
-        return token_is(&t[1], "leader") && (token_is(&t[2], "among") || table_at(c, &t[1]) == NONE16);
-    bool about_rows = (at_word(c, "some") || at_word(c, "count")) && symbol_find(c, t->text) == NONE32;
-    return at_word(c, "effect") || (!about_rows && pattern_is_next(c));
+    return at_word(c, "effect") || pattern_is_next(c);
 }
 
 /* The side effect of any node. */
