@@ -20,8 +20,9 @@ struct window {
 _Static_assert(sizeof(struct window) == 16 && LINE_FACTS_MAX <= 16, "struct window has no padding, and a bit a fact");
 
 struct own_memory {
-    uint32_t struck; /* a fault began or ended in this event */
-    uint32_t frozen; /* a fault with `for` lasts */
+    uint16_t exiting; /* the last event was `exits` */
+    uint16_t struck;  /* a fault began or ended in this event */
+    uint32_t frozen;  /* a fault with `for` lasts */
     struct window windows[];
 };
 
@@ -120,17 +121,25 @@ void own_rules_report_to(struct sim *s, breach_fn report, void *context)
 
 /* --- during an event ---------------------------------------------------------------------------- */
 
-/* What a closed link does to each message is not a new fault. Otherwise a cut for ever would excuse everything. */
+/* What a closed link does to each message is not a new fault, and neither is a program's own `exit`. Otherwise a cut
+ * for ever, or a crash loop, would excuse everything. The end of a real crash shows in `frozen`. */
 static bool is_fault(const struct judge *j, const struct record *r)
 {
-    return r->verb < V_RECEIVES && r->verb != V_HOLDS && (r->verb != V_LOSES || sim_in_handler(j->s));
+    switch (r->verb) {
+    case V_HOLDS:
+    case V_RESTARTS: return false;
+    case V_LOSES: return sim_in_handler(j->s); /* a `drop` strikes while the sender runs */
+    case V_CRASHES: return !j->own_memory->exiting;
+    default: return r->verb < V_RECEIVES;
+    }
 }
 
 bool own_rules_hear(const struct model_plan *p, uint32_t verb)
 {
     ASSERT(verb < VERBS);
     for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
-        if ((l->within > 0 && verb < V_RECEIVES) || (l->when == OWN_AFTER && l->after.verb == verb))
+        if ((l->within > 0 && (verb < V_RECEIVES || verb == V_EXITS)) ||
+            (l->when == OWN_AFTER && l->after.verb == verb))
             return true;
         for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
             if (p->facts[i].kind == FACT_EVENT && p->facts[i].pattern.verb == verb)
@@ -180,6 +189,7 @@ void own_rules_on_record(struct judge *j, const struct record *r, uint32_t numbe
 {
     ASSERT(j->p->n_own_lines > 0);
     j->own_memory->struck |= is_fault(j, r);
+    j->own_memory->exiting = r->verb == V_EXITS;
     for (uint32_t i = 0; i < j->p->n_own_lines; i++)
         line_hears(j, &j->p->own_lines[i], r, number);
 }

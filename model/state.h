@@ -523,9 +523,9 @@ enum timer_kind {
     T_SESSION,          /* server: the ttl is over; subject = slot */
     T_SESSION_BEAT,     /* keeper; subject = index into opens */
     T_SESSION_WATCHDOG, /* program thread: it no longer trusts the session; the same subject */
-    T_WATCH,      /* table: what a client waits for has come; subject = client */
-    T_HOLD,       /* observer: the `hold` of a custom lock is over; subject = lock */
-    T_GIVE_UP,    /* client: `within` of a step on a custom lock is over; subject = lock */
+    T_WATCH,            /* table: what a client waits for has come; subject = client */
+    T_HOLD,             /* observer: the `hold` of a custom lock is over; subject = lock */
+    T_GIVE_UP,          /* client: `within` of a step on a custom lock is over; subject = lock */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */

@@ -60,6 +60,13 @@ TEST("a cut restarts the time once, a drop restarts it, and a heal lets it run a
           "[healed] at 1s: cut a - db for 1h\n[healed] at 3s: heal\n");
 }
 
+TEST("a process that keeps exiting gains no time, but a crash does")
+{
+    story("case loop violates r at 10s\ncase crashed violates r at 15s\n"
+          "node a\na:\n  work 2s\n  exit for 1s\nuntil 1m\n[crashed] at 4s: crash a for 1s\n" RULE
+          "  every 10s: expect a stops\n");
+}
+
 TEST("a rule can count side effects and ask for a leader")
 {
     story("case twice violates r at 10s\n" TICKER RULE
