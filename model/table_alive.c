@@ -31,6 +31,12 @@ static void move_end(struct table *t, uint32_t row, ns left)
                                         [EXTENDS_OF] = row_name(t, row)};
     record(m, t->process, t->plan->name, V_EXTENDS, client_node(m, r->holder), f, V_EXTENDS_FIELDS, 0);
     table_set_lease(t, row, end_after(t, left));
+    if (left > 0)
+        return;
+    /* The same commit may give the row to another, so the rules cannot wait for a timer. */
+    struct value lapse[V_LAPSES_FIELDS] = {[LAPSES_TOKEN] = row_grant(m, row), [LAPSES_OF] = row_name(t, row)};
+    timer_stop(m, &m->rows[row].lapse_timer);
+    record(m, t->process, t->plan->name, V_LAPSES, client_node(m, r->holder), lapse, V_LAPSES_FIELDS, 0);
 }
 
 void alive_update(struct table *t)

@@ -439,6 +439,8 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
         table_broken(t, call, failure);
         return;
     }
+    if (t->plan->alive != NONE32)
+        alive_update(t);
     struct meaning is = meaning_after(t, carried_row(t->m, call));
     row_is_found(t, row, k);
     enum change change = change_by(t, call, row, &is);

@@ -278,7 +278,7 @@ static void note_no_lease(const struct reading *k)
         uint16_t table = k->names[k->records[v->record - 1].actor].table;
         bool taken = v->invariant == INV_OWNER_COMPLETES || v->invariant == INV_OWNER_RELEASES ||
                      v->invariant == INV_SINGLE_GRANT || v->invariant == INV_SINGLE_CLAIM;
-        if (!taken || table == NONE16 || k->p->tables[table].until != NONE16)
+        if (!taken || table == NONE16 || k->p->tables[table].until != NONE16 || k->p->tables[table].alive != NONE32)
             continue;
         struct text *t = new_note(k);
         SAY(t,

@@ -168,7 +168,7 @@ TEST("a statement knows columns on the server, and takes the client's values wit
         return;
     const struct model_plan *m = &c->model;
     const struct instr *k = &m->code[WORLD_CODE + 1];
-    CHECK(k->op == OP_UPDATE && k->table == 0 && k->row == 0 && k->statement == 0);
+    CHECK(k->op == OP_UPDATE && k->table == 0 && k->row == 0 && k->statement == 1);
     const struct statement_plan *s = &m->statements[k->statement];
     CHECK(s->sets.n == 4 && s->captures.n == 4);
     const struct set_plan *set = &m->sets[s->sets.first];
@@ -212,7 +212,7 @@ TEST("a row variable is followed by its columns; .token is the attempt unless a 
     if (c == NULL)
         return;
     CHECK_EQ(c->model.exprs[c->model.code[1].expr].arg, 1 + 2);
-    const struct statement_plan *s = &c->model.statements[0];
+    const struct statement_plan *s = &c->model.statements[1];
     check_expr(c, c->model.sets[s->sets.first].expr, CODES(EX_COLUMN, EX_CONST, EX_ADD));
     check_expr(c, c->model.sets[s->sets.first + 1].expr, CODES(EX_COLUMN, EX_COLUMN, EX_ADD));
 }
