@@ -88,8 +88,10 @@ void watch_send(struct m *m, uint16_t client)
 {
     const struct instr *k = client_instr(m, client);
     ASSERT(step_watches(m->p, k));
-    client_record(m, client, V_READS, m->p->tables[k->table].name, NULL, 0);
-    call_send(m, m->clients[client].call);
+    if (!sim_flies(m->s, m->clients[client].call)) { /* else copies would pile up at a paused server */
+        client_record(m, client, V_READS, m->p->tables[k->table].name, NULL, 0);
+        call_send(m, m->clients[client].call);
+    }
     int64_t *tries = &m->calls[m->clients[client].call].arg[ARG_TRIES];
     *tries += m->p->sim->clocks_are_read != 0 && *tries < TRIES_MAX;
     ask_again_later(m, m->clients[client].call);

@@ -31,6 +31,8 @@ wrong 'delete t/[next]'
 complains "'next' can only be"
 wrong 'read t/[5s]'
 complains "the key of a row must be"
+wrong 'update t/a set n count t m 1'
+complains "put this value in parentheses"
 wrong 'wait for 5s'
 complains "to sleep, leave out 'for'"
 wrong 'wait for no t as r'

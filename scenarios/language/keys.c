@@ -7,6 +7,7 @@
  */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "scenarios/language/compile.h"
 
@@ -23,10 +24,25 @@ struct origin_search {
     const struct token *step; /* the first that sets it */
 };
 
+/* The steps of each lock count as one more program, after the real ones. */
 static void visit_program(struct compile *c, uint32_t program, step_visit visit, void *context)
 {
+    if (program >= c->programs.n) {
+        visit_sections(c, (uint16_t)(program - c->programs.n), visit, context);
+        return;
+    }
     uint32_t line = c->programs.row[program].line;
     visit_steps(c, line, c->s->src.lines.row[line].end, visit, context);
+}
+
+/* A fault line must be able to name the row, so a key that is no word takes a spare row. */
+static void add_key(struct compile *c, const struct token *at, uint16_t table, const char *key, struct forecast *f)
+{
+    size_t n = strspn(key, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-");
+    if (n > 0 && n <= NAME_BYTES_MAX && key[n] == '\0' && key[0] != '-' && key[n - 1] != '-')
+        row_foresee(c, at, table, key);
+    else
+        f->open[table] = at;
 }
 
 static void find_origin(struct compile *c, const struct token *step, void *context)
@@ -39,49 +55,49 @@ static void find_origin(struct compile *c, const struct token *step, void *conte
 }
 
 /* The `me` of each node that runs the program. Any node may run the steps of a protocol. */
-static void add_nodes(struct compile *c, const struct token *at, uint16_t table, uint32_t program)
+static void add_nodes(struct compile *c, const struct token *at, uint16_t table, struct forecast *f)
 {
     for (uint32_t i = 0; i < c->runners.n; i++) {
         const struct symbol *node = symbol_at(c, c->runners.row[i].symbol);
         name_id identity = node->machine < c->identity_of.n ? c->identity_of.row[node->machine] : NONE16;
-        if (program == NONE32 || c->runners.row[i].program == program)
-            row_foresee(c, at, table, name_text(c, identity != NONE16 ? identity : node->name));
+        if (f->program >= c->programs.n || c->runners.row[i].program == f->program)
+            add_key(c, at, table, name_text(c, identity != NONE16 ? identity : node->name), f);
     }
 }
 
 /* For `me`, a literal or a node. False: the token is none of these. */
-static bool add_exact(struct compile *c, const struct token *t, uint16_t table, uint32_t program)
+static bool add_exact(struct compile *c, const struct token *t, uint16_t table, struct forecast *f)
 {
     c->t = t;
     const struct token *literal = peek_literal(c);
     if (token_is(t, "me"))
-        add_nodes(c, t, table, program);
+        add_nodes(c, t, table, f);
     else if (literal != NULL || (t->kind == T_WORD && symbol_find(c, t->text) != NONE32))
-        row_foresee(c, t, table, literal != NULL ? literal->text : t->text);
+        add_key(c, t, table, literal != NULL ? literal->text : t->text, f);
     else
         return false;
     return true;
 }
 
 /* For a variable. False: it is probably a number. */
-static bool add_likely(struct compile *c, const struct token *t, uint16_t table, uint32_t program)
+static bool add_likely(struct compile *c, const struct token *t, uint16_t table, struct forecast *f)
 {
     struct origin_search search = {t->text, NULL};
     uint16_t from = NONE16;
-    visit_program(c, program, find_origin, &search);
+    visit_program(c, f->program, find_origin, &search);
     const struct token *step = search.step;
     if (step == NULL)
         return token_is(t, "unique");
     if (token_is(step, "let"))
         return step[2].kind == T_EQ && step[3].kind != T_NUMBER &&
-               (token_is(&step[3], "unique") || add_exact(c, &step[3], table, program));
+               (token_is(&step[3], "unique") || add_exact(c, &step[3], table, f));
     bool found = token_is(step, "claim");
     for (uint32_t i = 0; found && i < c->jobs.n; i++)
-        row_foresee(c, t, table, name_text(c, c->jobs.row[i].name));
+        add_key(c, t, table, name_text(c, c->jobs.row[i].name), f);
     statement_on_row(c, step, &from);
     for (uint32_t i = 0, n = c->rows.n; i < n; i++)
         if (c->rows.row[i].table == from) {
-            row_foresee(c, t, table, name_text(c, c->rows.row[i].key));
+            add_key(c, t, table, name_text(c, c->rows.row[i].key), f);
             found = true;
         }
     return found;
@@ -96,10 +112,10 @@ static void note_insert(struct compile *c, const struct token *step, void *conte
     const struct token *key = &step[4];
     bool alone = key[1].kind == T_CLOSE;
     c->bad = false;
-    if (alone && add_exact(c, key, table, f->program))
+    if (alone && add_exact(c, key, table, f))
         return;
     f->open[table] = key;
-    if (!alone || !add_likely(c, key, table, f->program))
+    if (!alone || !add_likely(c, key, table, f))
         f->numbered[table] = true;
 }
 
@@ -160,7 +176,7 @@ void foresee_keys(struct compile *c)
     struct forecast f = {.program = 0};
     if (c->tables.n == 0)
         return;
-    for (; f.program < c->programs.n; f.program++)
+    for (; f.program < c->programs.n + c->locks.n; f.program++)
         visit_program(c, f.program, note_insert, &f);
     c->bad = false;
     uint32_t stated = stated_limit(c), limit = stated != 0 ? stated : limit_that_fits(c, &f);

@@ -81,7 +81,9 @@ static void take_set(struct compile *c)
 {
     const struct token *name = take_name(c, "a column and its new value");
     uint32_t column = c->bad ? NONE32 : column_find(c, c->statement_table, name->text);
-    if (!c->bad && column == NONE32)
+    if (!c->bad && column == NONE32 && table_at(c, &name[-1]) != NONE16)
+        complain(c, &name[-2], "put this value in parentheses, because more columns follow");
+    else if (!c->bad && column == NONE32)
         complain(c, name, "'%s' is a reserved word; expected a column and its new value", name->text);
     for (uint32_t i = c->statement.sets.first; i < c->sets.n && !c->bad; i++)
         if (c->sets.row[i].column == column)
