@@ -133,16 +133,10 @@ void take_session_clause(struct compile *c, struct instr *i)
         complain(c, name, "'of' takes just the name of a session, and no column may have that name");
 }
 
-static bool keeps(const struct instr *k, const struct open_plan *open)
-{
-    return k->op == OP_KEEP_SESSION ? k->count == open->handle
-                                    : k->op == OP_KEEP && k->lock == open->lock && k->lock != NONE16;
-}
-
 static void warn_unless_kept(struct compile *c, uint32_t open)
 {
     for (uint32_t i = 0; i < c->code.n; i++)
-        if (keeps(&c->code.row[i], &c->opens.row[open]))
+        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].count == c->opens.row[open].handle)
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[open],
               "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");
@@ -159,7 +153,7 @@ void finish_sessions(struct compile *c)
     bool connects = false;
     for (uint32_t i = 0; i < c->opens.n; i++) {
         connects |= c->opens.row[i].ttl == 0;
-        if (c->opens.row[i].ttl > 0 && c->checks != NULL)
+        if (c->opens.row[i].ttl > 0 && c->opens.row[i].lock == NONE16 && c->checks != NULL)
             warn_unless_kept(c, i);
     }
     m->n_connections += connects ? c->servers.n * m->sessions_per_server : 0;
