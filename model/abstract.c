@@ -102,6 +102,7 @@ static const uint8_t phase_of_op[OPS] = {
     [OP_ERASE] = PHASE_STATES,       [OP_GET] = PHASE_READS,
     [OP_PING] = PHASE_PINGS,         [OP_EVERY_NEXT] = PHASE_WAITS,
     [OP_OPEN] = PHASE_ASKS,          [OP_CLOSE] = PHASE_GIVES_BACK,
+    [OP_BEGIN] = PHASE_ASKS,         [OP_COMMIT] = PHASE_COMPLETES,
     [OP_STOP] = PHASE_ENDED,         [OP_END] = PHASE_ENDED,
 };
 

@@ -46,6 +46,8 @@ name_id call_what(const struct m *m, enum request kind)
     case REQ_ERASE: return p->what_delete;
     case REQ_GET: return p->what_read;
     case REQ_PING: return p->what_ping;
+    case REQ_BEGIN: return p->what_begin;
+    case REQ_COMMIT: return p->what_commit;
     case REQ_OPEN: return p->session_words[SESSION_OPEN];
     case REQ_BEAT: return p->session_words[SESSION_BEAT];
     case REQ_CLOSE: return p->session_words[SESSION_CLOSE];
@@ -70,6 +72,8 @@ static name_id yes_what(const struct model_plan *p, enum request kind)
     case REQ_INSERT:
     case REQ_ERASE: return p->what_changed;
     case REQ_PING: return p->what_pong;
+    case REQ_BEGIN: return p->what_begun;
+    case REQ_COMMIT: return p->what_committed;
     case REQ_OPEN:
     case REQ_BEAT: return p->session_words[SESSION_ANSWER];
     case REQ_CLOSE: return p->session_words[SESSION_CLOSED];
@@ -97,7 +101,10 @@ void calls_look(const struct m *m)
 }
 
 /* Nobody waits for it, or works on it; but it may travel. */
-static inline bool is_idle(const struct call *c) { return !c->waiting && !c->serving && !(c->flags & CALL_STANDS); }
+static inline bool is_idle(const struct call *c)
+{
+    return !c->waiting && !c->serving && !(c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED));
+}
 
 bool call_is_free(const struct m *m, uint32_t call)
 {
@@ -267,7 +274,7 @@ void call_deliver(struct m *m, const struct message *msg)
     if (c->serving && !forgets)
         return;
     if (c->answer != ANS_NONE && !forgets) {
-        if (c->answer == ANS_QUEUED)
+        if (c->answer == ANS_QUEUED && !(c->flags & CALL_BLOCKED))
             service_on(m, msg->to)->again(m, msg->call);
         else
             call_answer_again(m, msg->call);

@@ -15,6 +15,7 @@
 #include "model/custom_lock.h"
 #include "model/session.h"
 #include "model/table.h"
+#include "model/transaction.h"
 
 #include <string.h>
 
@@ -150,6 +151,8 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     const struct handler *own = find_handler(m, k->handlers, e);
     const struct handler *wide = c->in_handler ? NULL : find_handler(m, m->p->clients[client].handlers, e);
     if (k->flags & STEP_IN_SECTION) {
+        if (own && k->flags & STEP_IN_TRANSACTION)
+            transaction_goes_to(m, client, own->code);
         fail_in_section(m, client, e, own);
         return;
     }
@@ -159,12 +162,16 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
         c->lost = lost_leases(m, client);
     else if ((own || wide) && m->p->code[(own ? own : wide)->code].flags & ~k->flags & STEP_AFTER_LOSS)
         c->lost = 0; /* `on failure:` has taken another error, which excuses no lost lease */
+    if (k->flags & STEP_IN_TRANSACTION && (k->op != OP_BEGIN || goes_on_at != c->pc)) {
+        goes_on_at = transaction_end(m->p, c->pc);
+        transaction_goes_to(m, client, own ? own->code : NONE32);
+    }
     if (own) {
         leave_step(m, client);
         client_go_to(m, client, own->code);
     } else if (wide) {
         leave_step(m, client);
-        if (k->step_end != 0 && goes_on_at != c->pc)
+        if (k->step_end != 0 && goes_on_at != c->pc && !(k->flags & STEP_IN_TRANSACTION))
             goes_on_at = k->step_end;
         const struct instr *next = &m->p->code[goes_on_at];
         c->resume_pc = goes_on_at + (next != k && next->op == OP_JUMP && next->mode == JUMP_OK);
@@ -180,7 +187,8 @@ void client_fail(struct m *m, uint16_t client, enum error e)
 {
     const struct instr *k = client_instr(m, client);
     bool hidden = (k->op == OP_READ || k->op == OP_GET) && k->jump != NONE32;
-    if (k->op == OP_CLAIM || (statement_claims(m->p, k) && m->p->tables[k->table].kind == TABLE_QUEUE))
+    if (k->op == OP_CLAIM || reads_for_update(k) ||
+        (statement_claims(m->p, k) && m->p->tables[k->table].kind == TABLE_QUEUE))
         claim_failed(m, client, k);
     fail(m, client, e, hidden ? k->jump : m->clients[client].pc + 1);
 }
@@ -442,6 +450,8 @@ static void step_act(struct m *m, uint16_t client, const struct instr *k)
     case OP_OPEN: act_open(m, client, k); break;
     case OP_KEEP_SESSION: act_keep_session(m, client, k); break;
     case OP_CLOSE: act_close(m, client, k); break;
+    case OP_BEGIN:
+    case OP_COMMIT: act_transaction(m, client, k); break;
     case OP_PING: act_ping(m, client, k); break;
     case OP_EXIT: act_exit(m, client, k); break;
     case OP_SHARE:
@@ -636,6 +646,8 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
             client_next(m, client);
         return;
     }
+    if (m->p->n_transactions > 0 && k->table != NONE16 && transaction_answered(m, client, msg))
+        return;
     if (c->kind >= REQ_UPDATE && c->kind <= REQ_GET) {
         statement_answered(m, client, call, msg);
         return;

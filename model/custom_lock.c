@@ -10,6 +10,7 @@
 
 #include "model/client.h"
 #include "model/session.h"
+#include "model/transaction.h"
 
 /* --- into a section, and out of it ------------------------------------------------------------------ */
 
@@ -31,6 +32,9 @@ const struct instr *section_caller(const struct m *m, uint16_t client)
 
 static void break_step_off(struct m *m, uint16_t client)
 {
+    uint8_t flags = m->clients[client].stage == STAGE_ENDED ? 0 : client_instr(m, client)->flags;
+    if (flags & STEP_IN_SECTION && flags & STEP_IN_TRANSACTION)
+        transaction_goes_to(m, client, NONE32);
     client_leave_step(m, client);
     m->clients[client].generation++;
 }

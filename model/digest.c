@@ -21,6 +21,7 @@
 #include "model/custom_lock.h"
 #include "model/line.h"
 #include "model/session.h"
+#include "model/transaction.h"
 
 /* The models' tags: what, and which of them. Two numbers of one thing stand side by side. */
 enum {
@@ -109,12 +110,14 @@ static uint64_t stamp_of(const struct m *m, const struct call *c)
     return (uint64_t)(c->arg[ARG_STAMP] - clock_now(m->s, machine, CLOCK_WALL));
 }
 
-static bool carries(const struct call *c)
+static bool is_of_table(const struct call *c)
 {
-    return c->kind == REQ_CLAIM || c->kind == REQ_REAP || (c->kind >= REQ_UPDATE && c->kind <= REQ_GET);
+    const uint32_t kinds = 1u << REQ_UPDATE | 1u << REQ_INSERT | 1u << REQ_ERASE | 1u << REQ_GET | 1u << REQ_BEGIN |
+                           1u << REQ_COMMIT;
+    return kinds >> c->kind & 1;
 }
 
-static bool is_of_table(const struct call *c) { return c->kind >= REQ_UPDATE && c->kind <= REQ_GET; }
+static bool carries(const struct call *c) { return c->kind == REQ_CLAIM || c->kind == REQ_REAP || is_of_table(c); }
 
 static uint64_t argument(const struct m *m, const struct call *c, uint32_t k)
 {
@@ -203,6 +206,8 @@ uint64_t digest_subject(const struct m *m, const struct timer *t)
     case T_CANVASS:
     case T_RETRY: return t->subject == m->clients[client].generation;
     case T_CALL:
+    case T_DEADLOCK:
+    case T_LOCK_WAIT:
     case T_SERVE: return call_name(m, (uint16_t)t->subject);
     case T_BEAT: {
         const struct holding *g = holding_of(m, m->p->clients[client].keeps_for, (uint16_t)t->subject);
@@ -591,6 +596,8 @@ void model_digest(struct m *m, struct hasher *h)
     digest_clients(m, h);
     if (m->p->n_connections > 0)
         connections_digest(m, h);
+    if (m->p->n_transactions > 0)
+        transactions_digest(m, h);
     if (m->state->uniques != 0)
         feed(h, FEED_UNIQUES, 0, m->state->uniques);
     invariants_digest(&scratch_of(m->s)->judge, m->as, h);

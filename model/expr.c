@@ -159,6 +159,8 @@ static bool push_on_server(const struct m *m, const struct expr_scope *scope, co
 {
     if (op->code == EX_NOW) {
         *out = value_ns(thread_clock(m->s, m->p->services[m->p->tables[op->arg].service].thread, CLOCK_WALL));
+        if (m->fixed_now != NULL)
+            out->v = *m->fixed_now;
         out->v += scope == NULL ? 0 : scope->ahead;
         return true;
     }
@@ -202,7 +204,7 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
     case EX_REGISTER: *out = query_register(m->s, op->arg); return true;
     case EX_MARK: *out = query_mark(m->s, op->arg); return true;
     case EX_LOCK_TOKEN: *out = query_token(m->s, op->arg); return true;
-    case EX_CELL: *out = query_cell(m->s, op->arg); return true;
+    case EX_CELL: *out = (struct value){m->cells[op->arg].v, m->cells[op->arg].tag}; return true;
     case EX_JOB:
         *out = (struct value){query_job(m->s, op->arg, (enum job_phase)(op->imm & 0xff),
                                         op->imm >> 8 ? (uint16_t)((op->imm >> 8) - 1) : NONE16),

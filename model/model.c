@@ -8,6 +8,7 @@
 #include "model/digest.h"
 #include "model/session.h"
 #include "model/table.h"
+#include "model/transaction.h"
 
 static void on_start(struct sim *s, uint16_t thread)
 {
@@ -66,6 +67,10 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         watch_timer(m, slot, t);
     else if (t->kind == T_LAPSE)
         lapse(m, slot, t);
+    else if (t->kind == T_IDLE)
+        transaction_idle(m, t);
+    else if (t->kind == T_DEADLOCK || t->kind == T_LOCK_WAIT)
+        row_line_timer(m, t);
     else if (t->kind == T_CONNECTION)
         connection_timer(m, t);
     else if (t->kind == T_SESSION)

@@ -161,6 +161,9 @@ struct table_plan {
     struct ids done;     /* and those that mean a finished job */
 };
 
+/* `as queue locked`: a job belongs to whoever has its row locked. */
+static inline bool is_locked_queue(const struct table_plan *t) { return t->kind == TABLE_QUEUE && t->owner == NONE16; }
+
 /* A machine with tables, or one that a `server` line names. */
 struct server_plan {
     name_id name;
@@ -353,6 +356,8 @@ enum op {
     OP_CLOSE,
     OP_HOLD,   /* lock; expr = how long; token_expr */
     OP_RETURN, /* ends a section: lock; mode: enum lock_section; jump: its start; var, count: the variables so far */
+    OP_BEGIN,  /* table: the one that speaks for its server; mode: enum begin_mode */
+    OP_COMMIT, /* the same table */
     OPS
 };
 
@@ -363,14 +368,32 @@ enum jump_mode {
     JUMP_BREAK,
     JUMP_CONTINUE,
     JUMP_AGAIN, /* to the next round of `repeat:` */
-    JUMP_OK     /* to `on ok:`. After a failure the program goes on with the next instruction instead */
+    JUMP_OK,    /* to `on ok:`. After a failure the program goes on with the next instruction instead */
+    JUMP_ROLLBACK
 };
 enum every_mode { EVERY_PLAIN, EVERY_POLLS /* the loop has a `break`, so the run waits for it */ };
+enum begin_mode { BEGIN_PLAIN, BEGIN_REPEATABLE };
+/* The mode of a statement: what it does at a locked row. By default a change waits, and a read ignores the lock. */
+enum locked_mode { LOCKED_DEFAULT, LOCKED_WAIT, LOCKED_SKIP, LOCKED_NOWAIT };
+/* Why a transaction was undone. */
+enum undo {
+    UNDO_ROLLBACK,
+    UNDO_DISCONNECT,
+    UNDO_KEEPALIVE,
+    UNDO_CRASH,
+    UNDO_IDLE,
+    UNDO_DEADLOCK,
+    UNDO_LOCK_WAIT,
+    UNDO_NOWAIT,
+    UNDO_CHANGED,
+    UNDOS
+};
 enum step_flag {
     WRITE_IF_UNCHANGED = 1,
     WRITE_TOKEN_EXPR = 2,
     STEP_IN_SECTION = 128, /* of a custom lock */
-    STEP_AFTER_LOSS = 4    /* it stands below `on lease-lost:` or `on zombie:` */
+    STEP_AFTER_LOSS = 4,   /* it stands below `on lease-lost:` or `on zombie:` */
+    STEP_IN_TRANSACTION = 32
 };
 
 struct instr {
@@ -405,6 +428,8 @@ struct instr {
     struct ids handlers; /* `on ERROR:` blocks of this step: rows of plan->handlers */
 };
 
+static inline bool reads_for_update(const struct instr *k) { return k->op == OP_GET && k->mode != LOCKED_DEFAULT; }
+
 struct handler {
     uint32_t error; /* enum error */
     uint32_t code;  /* its first instruction. A step's own handler ends by OP_JUMP, a program's by OP_RESUME */
@@ -437,6 +462,8 @@ struct model_plan {
     const struct table_plan *tables;
     const struct server_plan *servers;
     uint32_t n_servers, n_connections;
+    uint32_t n_transactions; /* open at once; 0: no program locks a row */
+    uint32_t snapshots;      /* 1: a transaction or a waiting statement may need the tables as they were */
     const struct open_plan *opens;
     uint32_t n_opens, sessions_per_server;
     const struct column_plan *columns;
@@ -470,6 +497,7 @@ struct model_plan {
         what_vote; /* names of messages: "ask", "grant" ... for the trace */
     name_id what_claim, what_job, what_heartbeat, what_complete, what_finished, what_fail, what_returned, what_enqueue,
         what_added, what_reap, what_list, what_verdict, what_requeue, what_update, what_insert, what_changed, what_row;
+    name_id what_begin, what_begun, what_commit, what_committed, why_undone[UNDOS];
     name_id why_failed, why_expired, why_operator, why_enqueued; /* of V_RETURNS: "failed", "expired" ... */
 };
 
@@ -585,7 +613,10 @@ enum model_failure {
     FAIL_NO_REGISTER,
     FAIL_ROW_KEY,
     FAIL_NO_ROW,
-    FAIL_ROWS
+    FAIL_ROWS,
+    FAIL_TRANSACTIONS,
+    FAIL_NESTED,
+    FAIL_CHANGES
 };
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);

@@ -13,6 +13,7 @@
 #include "model/custom_lock.h"
 #include "model/lease.h"
 #include "model/session.h"
+#include "model/transaction.h"
 
 #include <string.h>
 
@@ -34,7 +35,7 @@ static uint32_t values_carried(const struct model_plan *p)
     uint32_t most = p->captures_max + 2 * p->columns_max;
     for (uint32_t i = 0; i < p->n_queues; i++)
         most = p->queues[i].jobs > most ? p->queues[i].jobs : most;
-    return most;
+    return most + transaction_carry(p);
 }
 
 static ns longest_lease(const struct model_plan *p)
@@ -93,6 +94,10 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.connections = take(&room, p->n_connections, sizeof *m.connections);
     m.last_session = take(&room, p->n_opens > 0, sizeof *m.last_session);
     m.handles = take(&room, p->n_clients * p->n_opens, sizeof *m.handles);
+    m.transactions = take(&room, p->n_transactions, sizeof *m.transactions);
+    m.view_rows = take(&room, p->n_transactions > 0 ? p->n_rows : 0, sizeof *m.view_rows);
+    m.view_cells = take(&room, p->n_transactions > 0 ? p->n_cells : 0, sizeof *m.view_cells);
+    m.fixed_now = NULL;
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.sections = take(&room, p->has_custom * p->n_clients, sizeof *m.sections);
@@ -195,6 +200,10 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_ROW_KEY: return "the key of a row must be a name, a text or a number";
     case FAIL_NO_ROW: return "this value names no row: no line lists it, and no program inserts it";
     case FAIL_ROWS: return "the table has no room for another row; delete old rows, or raise `limit rows`";
+    case FAIL_TRANSACTIONS:
+        return "too many transactions of dead clients are still open; give the server a shorter `keepalive`";
+    case FAIL_NESTED: return "this lock begins a transaction inside another; acquire and release it outside the block";
+    case FAIL_CHANGES: return "a transaction can make at most 64 changes";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";
     }

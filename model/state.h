@@ -44,12 +44,22 @@ enum request {
     REQ_PING,
     REQ_OPEN, /* sessions */
     REQ_BEAT,
-    REQ_CLOSE
+    REQ_CLOSE,
+    REQ_BEGIN, /* transactions */
+    REQ_COMMIT
 };
 enum answer { ANS_NONE, ANS_GRANT, ANS_QUEUED, ANS_VOTE, ANS_OK, ANS_REFUSED, ANS_VALUE };
 enum message_kind { MSG_REQUEST, MSG_ANSWER, MSG_TURN };
 enum { CALL_WATCHES = 128 }; /* a flag of a call: see table_watch.c */
-enum call_flag { CALL_TRY = 1, CALL_UNCHANGED = 2, CALL_CHECKED = 4, CALL_STANDS = 8 /* in a line */ };
+enum call_flag {
+    CALL_TRY = 1,
+    CALL_UNCHANGED = 2,
+    CALL_CHECKED = 4,
+    CALL_STANDS = 8,   /* in a line */
+    CALL_BLOCKED = 16, /* it waits for a locked row */
+    CALL_PINNED = 32,  /* a transaction refers to it */
+    CALL_LOGGED = 64   /* a change that waits for its commit */
+};
 
 /* A slot is free when nobody waits for it, no service works on it, none keeps it in line and no copy of it travels. */
 struct call {
@@ -68,10 +78,13 @@ struct call {
     uint32_t timer;   /* the client's: timeout or sending again; NONE32 */
     uint32_t line;
     /* Of a write, for the rules alone: no service looks at these. */
-    uint32_t looked;  /* 1 + the version of the register that its conditions saw; 0: they saw none */
-    uint32_t grant;   /* which grant of `under` it speaks for, from 1; 0: none */
-    uint32_t under;   /* a resource */
-    uint32_t issuer;  /* as the field `.issuer` has it; `about` is whose mark it meets */
+    uint32_t looked; /* 1 + the version of the register that its conditions saw; 0: they saw none */
+    uint32_t grant;  /* which grant of `under` it speaks for, from 1; 0: none */
+    uint32_t under;  /* a resource */
+    union {
+        uint32_t issuer;     /* as the field `.issuer` has it; `about` is whose mark it meets */
+        uint32_t wait_timer; /* of a statement with CALL_BLOCKED */
+    };
     ns first_sent;    /* the client's lease clock, before the first sending */
     int64_t arg[4];   /* see enum call_arg */
     int64_t reply[4]; /* see enum reply_arg; reply[3] holds a tag */
@@ -351,6 +364,10 @@ struct m {
     struct value *keys; /* [row]: the key that a spare row stands for */
     struct effect_state *effects;
     struct connection *connections;
+    struct transaction *transactions;
+    struct row_state *view_rows; /* room for what a statement sees: see transaction.h */
+    struct cell_state *view_cells;
+    const ns *fixed_now;      /* in such a view, what `now` is; NULL: the clock */
     struct session *sessions; /* [server][sessions_per_server] */
     uint32_t *row_sessions;   /* [row]: the number of the session that it goes with; 0: none */
     uint32_t *last_session;
@@ -526,6 +543,9 @@ enum timer_kind {
     T_WATCH,            /* table: what a client waits for has come; subject = client */
     T_HOLD,             /* observer: the `hold` of a custom lock is over; subject = lock */
     T_GIVE_UP,          /* client: `within` of a step on a custom lock is over; subject = lock */
+    T_IDLE,             /* server: no statement came in time; subject = transaction */
+    T_DEADLOCK,         /* table: a waiting statement looks for a deadlock; subject = call */
+    T_LOCK_WAIT         /* table: it has waited too long; subject = call */
 };
 
 /* --- between the files of model/ --------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
  * step_flow.c - steps that need no lock and no store: work, wait, effects, conditions, variables, loops.
  */
 #include "model/client.h"
+#include "model/transaction.h"
 
 #include <string.h>
 
@@ -243,6 +244,8 @@ static bool spins(struct m *m)
 
 void act_jump(struct m *m, uint16_t client, const struct instr *k)
 {
+    if (k->flags & STEP_IN_TRANSACTION)
+        transaction_goes_to(m, client, k->jump);
     if (k->mode == JUMP_AGAIN && spins(m))
         client_broken(m, client, FAIL_SPIN);
     else

@@ -9,6 +9,7 @@
  */
 #include "model/client.h"
 #include "model/table.h"
+#include "model/transaction.h"
 
 static uint16_t statement_verb(const struct instr *k)
 {
@@ -142,6 +143,8 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
+    if (k->flags & STEP_IN_TRANSACTION)
+        transaction_sends(m, client, call);
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
         holding_sign(m, c, NONE16);
         act_begin(m, client, client, client_rows_held(m, client));

@@ -18,6 +18,7 @@
  */
 #include "model/table.h"
 #include "model/session.h"
+#include "model/transaction.h"
 
 static void read_value(struct table *t, uint16_t call)
 {
@@ -41,8 +42,13 @@ void table_read(struct table *t, uint16_t call)
         read_value(t, call);
         return;
     }
-    if (!table_check(t, call, &row))
-        return;
+    if (table_check(t, call, &row))
+        table_answer_row(t, call, row);
+}
+
+void table_answer_row(struct table *t, uint16_t call, uint32_t row)
+{
+    const struct call *k = &t->m->calls[call];
     struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_KEY] = row_name(t, row), [ANSWERS_START] = value_int(k->start)};
     record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, V_ANSWERS_FIELDS, k->line);
     table_carry_back(t, row, call);
@@ -99,6 +105,8 @@ static void table_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct table t = table_of(m, k->service);
+    if (m->p->n_transactions > 0 && transaction_arrived(m, call))
+        return;
     if (m->asides)
         m->early[call].found = table_early_row(&t, call);
     if (k->kind != REQ_GET && looks_first(&t, k)) {
@@ -119,6 +127,8 @@ static void table_serve(struct m *m, uint16_t call)
     struct table t = table_of(m, k->service);
     uint32_t row = (uint32_t)k->arg[ARG_FOUND];
     bool checked = k->flags & CALL_CHECKED;
+    if (m->p->n_transactions > 0 && transaction_serve(&t, call))
+        return;
     if (!table_take_number(&t, call))
         return;
     note_row(&t, call);

@@ -83,6 +83,11 @@ uint32_t table_early_row(const struct table *t, uint16_t call);
 
 /* Updates, inserts or deletes the row, and answers the call. */
 void table_apply(struct table *t, uint16_t call, uint32_t row);
+/* Its two halves, without the answer. A transaction does the second at its commit. False: it was not done. */
+bool table_prepare(struct table *t, uint16_t call, uint32_t row);
+bool table_change(struct table *t, uint16_t call, uint32_t row);
+/* `as queue locked`: the sender of the call gets the job (CHANGE_GRANT), or gives it back (CHANGE_END). */
+void table_change_holder(struct table *t, const struct call *k, uint32_t row, enum change change);
 void table_set_lease(struct table *t, uint32_t row, struct value until);
 void table_refuse(struct table *t, uint16_t call);
 /* Puts the row into the answer of the call. */
@@ -133,6 +138,7 @@ void alive_update(struct table *t);
 /* A new row must not be there yet; any other must, and match. *row: which; false: refused, or the run is over. */
 bool table_check(struct table *t, uint16_t call, uint32_t *row);
 void table_read(struct table *t, uint16_t call);
+void table_answer_row(struct table *t, uint16_t call, uint32_t row);
 
 /* --- table_data.c: see struct service --- */
 

@@ -431,30 +431,33 @@ static bool may_change(struct table *t, uint16_t verb, const struct touch *x, co
     return sim_before(t->m->s, t->thread, t->plan->name, verb, object_of(t, verb, x, k));
 }
 
-void table_apply(struct table *t, uint16_t call, uint32_t row)
+bool table_prepare(struct table *t, uint16_t call, uint32_t row)
+{
+    enum model_failure failure;
+    if (!table_work_out(t, call, row, &failure))
+        return table_broken(t, call, failure);
+    row_is_found(t, row, &t->m->calls[call]);
+    return true;
+}
+
+bool table_change(struct table *t, uint16_t call, uint32_t row)
 {
     struct call *k = &t->m->calls[call];
-    enum model_failure failure;
-    if (!table_work_out(t, call, row, &failure)) {
-        table_broken(t, call, failure);
-        return;
-    }
     if (t->plan->alive != NONE32)
         alive_update(t);
     struct meaning is = meaning_after(t, carried_row(t->m, call));
-    row_is_found(t, row, k);
     enum change change = change_by(t, call, row, &is);
     if (change == CHANGE_GRANT && t->plan->alive != NONE32)
         is.until = alive_until(t, call);
     if ((change == CHANGE_GRANT || change == CHANGE_EXTEND) && !in_range(is.until)) {
         table_broken(t, call, FAIL_UNTIL);
-        return;
+        return false;
     }
     struct touch x = touch_of(t, row, k, change == CHANGE_GRANT ? row_grantee(t->m, call, is.owner) : k->client);
     enum speaks speaks = speaker_of(t, call, row, change, &x);
     uint16_t verb = verb_of(t, change, &x);
-    if (!may_change(t, verb, &x, k))
-        return;
+    if (!(k->flags & CALL_LOGGED) && !may_change(t, verb, &x, k))
+        return false;
     if (t->plan->kind != TABLE_PLAIN)
         record_speaker(t, row, k, speaks);
     record_presence(t, row, k);
@@ -477,5 +480,25 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
         table_carry_back(t, row, call);
     k->reply[REPLY_GRANT] = t->m->rows[row].token;
     k->reply[REPLY_CHANGE] = handed || change == CHANGE_END ? (x.own ? CHANGE_END : CHANGE_NONE) : change;
-    call_answer(t->m, call, ANS_OK);
+    return true;
+}
+
+void table_apply(struct table *t, uint16_t call, uint32_t row)
+{
+    if (table_prepare(t, call, row) && table_change(t, call, row))
+        call_answer(t->m, call, ANS_OK);
+}
+
+void table_change_holder(struct table *t, const struct call *k, uint32_t row, enum change change)
+{
+    struct meaning is = meaning_before(t, row);
+    struct touch x = touch_of(t, row, k, k->client);
+    ASSERT(is_locked_queue(t->plan) && (change == CHANGE_GRANT || change == CHANGE_END));
+    x.own = true;
+    x.by = value_none();
+    record_speaker(t, row, k, change == CHANGE_END ? SPEAKS_FOR_HOLDER : SPEAKS_FOR_NOBODY);
+    record_change(t, row, verb_of(t, change, &x), &x, &is, k);
+    remember(t, row, change, &is);
+    if (change == CHANGE_GRANT)
+        set_holder(t, row, k->client, k->start, false);
 }

@@ -4,6 +4,7 @@
  */
 #include "model/session.h"
 #include "model/table.h"
+#include "model/transaction.h"
 
 void rows_ready(struct m *m)
 {
@@ -30,6 +31,7 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
     struct table t = table_of(m, service);
     call_forget_served(m, service, losing == LOSING_EVERYTHING);
     watches_crashed(m, service);
+    transactions_crashed(m, service);
     sessions_crashed(m, service, losing);
     if (losing == LOSING_EVERYTHING)
         m->numbers[t.table] = 0;
@@ -86,7 +88,7 @@ static void copy_row(const struct copy *c, uint32_t row)
     to->holder_start = from->holder_start;
     to->exists = from->exists;
     to->granted = from->granted;
-    to->held = from->held;
+    to->held = from->held && !is_locked_queue(&c->to->p->tables[c->to->p->rows[row].table]); /* no backup has locks */
     to->timed = from->timed;
     to->token_reused = from->token_reused;
 }

@@ -3,6 +3,7 @@
  * table_find.c - finds the row of a statement, and works out its new values.
  */
 #include "model/table.h"
+#include "model/transaction.h"
 
 #include <string.h>
 
@@ -74,6 +75,8 @@ static bool search(const struct table *t, uint16_t call, uint32_t *found, enum m
         bool yes;
         if (!table_would_take(t, call, row, &yes, failure))
             return false;
+        if (yes && t->m->p->n_transactions > 0 && row_is_skipped(t->m, call, row))
+            continue;
         if (yes && (*found == 0 || table_comes_before(t, call, row, *found - 1)))
             *found = row + 1;
     }

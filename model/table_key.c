@@ -5,6 +5,7 @@
  * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that any more.
  */
 #include "model/table.h"
+#include "model/transaction.h"
 
 #include <string.h>
 
@@ -72,7 +73,7 @@ static bool is_in_use(const struct m *m, uint32_t row)
         used = used || (m->backup_states[i].services > 0 && backup_open(m, i).rows[row].exists);
     for (uint32_t i = 0; i < m->p->n_clients; i++)
         used = used || is_known_to(m, (uint16_t)i, row_resource(m->p, row));
-    return used || is_in_a_call(m, row);
+    return used || is_in_a_call(m, row) || row_in_transaction(m, row);
 }
 
 /* Under a new key it is another row, so the rules must not compare it with the old one. */

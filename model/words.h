@@ -157,7 +157,17 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_ADMITS, "admits", "a server begins a session", LATER, F(ADMITS_SESSION, "session"))                            \
     X(V_PROLONGS, "prolongs", "a server counts the ttl of a session anew", LATER, F(PROLONGS_SESSION, "session"))      \
     X(V_DISMISSES, "dismisses", "a server ends a session and deletes its rows", LATER,                                 \
-      F(DISMISSES_SESSION, "session") F(DISMISSES_WHY, "why"))
+      F(DISMISSES_SESSION, "session") F(DISMISSES_WHY, "why"))                                                         \
+    /* transactions */                                                                                                 \
+    X(V_BEGINS, "begins", "a client begins a transaction", BOTH, )                                                     \
+    X(V_SENDS_COMMIT, "sends-commit", "a client asks to commit its transaction", BOTH, )                               \
+    X(V_ROLLS_BACK, "rolls-back", "a client leaves its transaction without a commit", LATER, )                         \
+    X(V_LOCKS, "locks", "a table locks a row for a transaction", LATER, F(LOCKS_OF, "of"))                             \
+    X(V_BLOCKS, "blocks", "a statement has to wait for a locked row", LATER,                                           \
+      F(BLOCKS_OF, "of") F(BLOCKS_BEHIND, "behind"))                                                                   \
+    X(V_STAGES, "stages", "a transaction changes a row; others do not see it yet", LATER, F(STAGES_OF, "of"))          \
+    X(V_APPLIES, "applies", "a database commits a transaction", BOTH, F(APPLIES_CHANGES, "changes"))                   \
+    X(V_UNDOES, "undoes", "a database rolls a transaction back", LATER, F(UNDOES_WHY, "why"))
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
@@ -375,8 +385,8 @@ extern const char *const invariant_kind_name[3]; /* "harm", "protocol", "sign" *
     X(ERR_LEASE_LOST, "lease-lost", "the lease ran out on the client's clock, or a renewal was refused")   \
     X(ERR_ZOMBIE, "zombie", "the worker no longer has the job: its token is out of date")                  \
     X(ERR_TIMEOUT, "timeout", "no answer came in time; the request may or may not have taken effect")      \
-    X(ERR_UNREACHABLE, "unreachable", "the other process is not running")                                  \
-    X(ERR_CONFLICT, "conflict", "somebody else changed the value after it was read")                       \
+    X(ERR_UNREACHABLE, "unreachable", "the other process is not running, or has closed the connection")    \
+    X(ERR_CONFLICT, "conflict", "somebody else changed the value after it was read, or locked the row")    \
     X(ERR_NOT_HOLDER, "not-holder", "the client tried to release or renew a lock that it no longer holds") \
     X(ERR_REFUSED, "refused", "a condition was not met, such as a `where` or a `require`")
 

@@ -278,8 +278,11 @@ struct compile {
     uint16_t section_lock;
     struct program *program;
     struct block *block;
-    uint32_t condition;                    /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
-    uint32_t loops;                        /* around the next instruction */
+    uint32_t condition; /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
+    uint32_t loops;     /* around the next instruction */
+    bool in_transaction;
+    uint16_t transaction_server;
+    struct ids handled;                    /* the code that the next `on` line stands beside */
     uint8_t within_is;                     /* see time_limit.c */
     bool in_constant;                      /* only literals and params may stand in expressions */
     bool after_loss;                       /* below `on lease-lost:` or `on zombie:` */
@@ -595,6 +598,17 @@ uint16_t take_shared(struct compile *c);
 uint32_t take_name_expr(struct compile *c);                  /* [EXPR] */
 void take_step_register(struct compile *c, struct instr *i); /* STORE, STORE/KEY or STORE/[EXPR] */
 void add_named_registers(struct compile *c);                 /* when all programs are compiled */
+
+bool ok_follows(struct compile *c, struct block b); /* an `on ok` is among the next lines */
+
+/* --- transaction.c ------------------------------------------------------------------------------ */
+
+void step_transaction(struct compile *c);
+void step_rollback(struct compile *c);
+bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
+void join_transaction(struct compile *c, struct instr *i);
+void check_inner_handler(struct compile *c, const struct token *word);
+void plan_transactions(struct compile *c);
 
 /* --- time_limit.c ------------------------------------------------------------------------------- */
 

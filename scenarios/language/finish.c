@@ -290,6 +290,7 @@ void finish_plan(struct compile *c)
     sort_registers(c);
     set_names(c);
     finish_sessions(c);
+    plan_transactions(c);
     set_sim(c);
     set_lists(c);
     set_modes(c);

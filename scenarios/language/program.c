@@ -46,6 +46,8 @@ void emit_instr(struct compile *c, struct instr i)
     i.line = c->line->number;
     i.condition = c->condition == 0 ? 0 : c->code.n + 1 - c->condition;
     i.flags |= c->after_loss ? STEP_AFTER_LOSS : 0;
+    if (c->in_transaction)
+        join_transaction(c, &i);
     *LIST_ADD(c->arena, &c->code) = i;
     if (i.op == OP_UNLESS || i.op == OP_REQUIRE)
         c->condition = c->code.n;
@@ -70,7 +72,7 @@ static void jump_here(struct compile *c, uint32_t from)
 }
 
 /* The steps stand first in enum op. */
-static bool can_fail(uint8_t op) { return op <= OP_PING || (op >= OP_OPEN && op <= OP_CLOSE); }
+static bool can_fail(uint8_t op) { return op <= OP_PING || op == OP_BEGIN || (op >= OP_OPEN && op <= OP_CLOSE); }
 
 /* --- variables --------------------------------------------------------------------------------------- */
 
@@ -312,7 +314,8 @@ void compile_body(struct compile *c)
     need_symbol(c, T_COLON);
     uint32_t index = (uint32_t)(c->line - lines);
     if (!c->bad && c->t->kind != T_END) {
-        if (at_word(c, "if") || at_word(c, "repeat") || at_word(c, "else") || at_word(c, "on") || at_word(c, "for"))
+        if (at_word(c, "if") || at_word(c, "repeat") || at_word(c, "else") || at_word(c, "on") || at_word(c, "for") ||
+            at_word(c, "transaction"))
             complain(c, c->t, "put '%s' on a line of its own", c->t->text);
         if (!c->bad)
             compile_step(c);
@@ -370,6 +373,8 @@ static bool take_outcomes(struct compile *c, struct handler_rows *h, bool progra
         uint32_t outcome = take_outcome(c);
         if (handler_code(h, outcome) != NONE32)
             complain(c, word, "there is already an 'on %s' above", word->text);
+        if (c->in_transaction && outcome < ERRORS && outcome != ERR_REFUSED)
+            check_inner_handler(c, word);
         if (outcome == ON_OK && program_wide)
             complain(c, word, "'on ok' must follow a step or a block");
         if (!c->bad)
@@ -438,7 +443,7 @@ static bool code_can_fail(const struct compile *c, uint32_t start)
     return start == c->code.n; /* the step had a problem of its own */
 }
 
-static bool ok_follows(struct compile *c, struct block b)
+bool ok_follows(struct compile *c, struct block b)
 {
     for (; next_is(c, &b, "on"); b.at = c->s->src.lines.row[b.at].end)
         for (const struct token *t = line_start(c->s, &c->s->src.lines.row[b.at]);
@@ -464,6 +469,7 @@ static void attach_handlers(struct compile *c, struct block *b, uint32_t start)
     uint32_t over = emit_jump(c, OP_JUMP, NONE32);
     while (next_is(c, b, "on")) {
         block_take(c, b);
+        c->handled = (struct ids){start, end - start};
         compile_on(c, &h, OP_JUMP);
     }
     jump_here(c, over);

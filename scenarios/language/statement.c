@@ -192,7 +192,7 @@ static bool take_option(struct compile *c, struct instr *i)
     else if (i->var == NONE16 && take_word(c, "as"))
         i->var = take_variable(c);
     else
-        return i->op != OP_INSERT && take_order(c, i);
+        return take_locking(c, i) || (i->op != OP_INSERT && take_order(c, i));
     return true;
 }
 

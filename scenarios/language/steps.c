@@ -434,7 +434,7 @@ void compile_step(struct compile *c)
 {
     uint32_t start = c->code.n;
     uint32_t index = (uint32_t)(c->line - c->s->src.lines.row);
-    if (at_word(c, "if") || at_word(c, "repeat") || at_word(c, "for"))
+    if (at_word(c, "if") || at_word(c, "repeat") || at_word(c, "for") || at_word(c, "transaction"))
         dispatch_step(c);
     else
         take_step(c, dispatch_plain_step);

@@ -333,10 +333,10 @@ static void take_meanings(struct compile *c, uint16_t table)
         complain_expected(c, "what a column means, as in owner holder");
 }
 
-static void check_meanings(struct compile *c, const struct table_plan *t)
+static void check_meanings(struct compile *c, const struct table_plan *t, bool locked)
 {
     const uint16_t means[] = {t->owner, t->token, t->until, t->state};
-    if (t->owner == NONE16)
+    if (t->owner == NONE16 && !locked)
         complain_expected(c, "'owner' and the column that says who has the row");
     else if (t->kind == TABLE_QUEUE && t->done.n == 0)
         complain_expected(c, "'done' and the state of a finished job");
@@ -362,10 +362,14 @@ static void table_as(struct compile *c, uint16_t table)
         complain_unknown(c, c->t, "kind of table", words, 2);
     else
         complain_expected(c, "'queue' or 'lock'");
-    while (!c->bad && c->t->kind != T_END)
+    bool locked = t->kind == TABLE_QUEUE && take_word(c, "locked");
+    while (!c->bad && c->t->kind != T_END) {
+        if (locked && !at_word(c, "done"))
+            complain_expected(c, "only 'done' after 'locked', because the row lock says who has the job");
         take_meanings(c, table);
+    }
     if (!c->bad)
-        check_meanings(c, t);
+        check_meanings(c, t, locked);
 }
 
 /* --- the lines ------------------------------------------------------------------------------------------- */

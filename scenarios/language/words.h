@@ -150,6 +150,11 @@
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
 X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]", "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock", "lock mine custom\n  to acquire: hold for 30s token 1") \
+    X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
+      "commits all its changes at once, and keeps their rows locked until then; `repeatable` reads one snapshot",      \
+      "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42")                  \
+    X("rollback", WORDS_TABLES, 1, step_rollback, "rollback", "undoes the transaction and leaves its block",           \
+      "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42\n    rollback")    \
     X("promote", WORDS_STEPS, 0, NULL, "promote REPLICA", "makes a replica the primary", "")                           \
     X("demote", WORDS_STEPS, 0, NULL, "demote REPLICA", "makes a primary a replica", "")                               \
     X("claim", WORDS_QUEUES, 1, step_claim, "claim QUEUE [N] [try | within D] [as NAME]",                              \
@@ -297,6 +302,13 @@ X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS", "the steps of a c
     X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
       "takes the first row that matches, or fails with `refused`",                                                     \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
+    X("for update", WORDS_TABLES, 1, "read ROW ... for update [skip locked | nowait]",                                 \
+      "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`",        \
+      "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n"                                      \
+      "    read first tasks for update skip locked")                                                                   \
+    X("locked", WORDS_TABLES, 1, "as queue locked done COLUMN = VALUE",                                                \
+      "says that a job belongs to whoever has its row locked",                                                         \
+      "table tasks\n  as queue locked done state = \"done\"\n  row 42 state \"ready\"\nw2.two:\n  read tasks/42")      \
     X("by", WORDS_TABLES, 1, "... first TABLE ... by COLUMN [down]",                                                   \
       "takes the row with the smallest value in this column; with `down`, the largest",                                \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  read first tasks by rank down")                        \
