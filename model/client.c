@@ -514,7 +514,7 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
     const struct instr *k = client_instr(m, client);
     ASSERT(m->clients[client].call == call);
     m->calls[call].timer = NONE32;
-    if (step_watches(m->p, k)) {
+    if (step_watches(m->p, k) && !section_only_tries(m, client)) {
         watch_send(m, client);
         return;
     }

@@ -30,6 +30,12 @@ const struct instr *section_caller(const struct m *m, uint16_t client)
     return &m->p->code[m->p->clients[client].code + m->sections[client].caller];
 }
 
+bool section_only_tries(const struct m *m, uint16_t client)
+{
+    return in_section(m, client) && m->sections[client].section == SECTION_ACQUIRE &&
+           section_caller(m, client)->mode == ACQUIRE_TRY;
+}
+
 static void break_step_off(struct m *m, uint16_t client)
 {
     uint8_t flags = m->clients[client].stage == STAGE_ENDED ? 0 : client_instr(m, client)->flags;
@@ -209,7 +215,7 @@ void section_failed(struct m *m, uint16_t client, enum error e)
         custom_stop_renewal(m, client, lock);
         keeper_missed(m, principal(m, client), lock, outer_error(e, ERR_NOT_HOLDER));
     } else if (run->section == SECTION_ACQUIRE) {
-        if (section_caller(m, client)->mode == ACQUIRE_TRY)
+        if (section_only_tries(m, client))
             run->error = (uint8_t)(1 + outer_error(e, ERR_REFUSED));
         undo_attempt(m, client);
     } else {
@@ -258,7 +264,6 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     }
     leave(m, client);
     custom_left(m, client);
-    sim_retry_succeeded(m->s);
     if (k->expr == NONE32) {
         hold_grant_while(m, client, k, token);
     } else {

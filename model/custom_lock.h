@@ -48,6 +48,7 @@ void custom_left(struct m *m, uint16_t client);                        /* an `ac
 void custom_crashed(struct m *m, uint16_t client);
 void custom_digest(const struct m *m, uint16_t client, struct hasher *h);
 const struct instr *section_caller(const struct m *m, uint16_t client);
+bool section_only_tries(const struct m *m, uint16_t client); /* it is in the attempt of an `acquire try` */
 void act_hold(struct m *m, uint16_t client, const struct instr *k);
 void act_return(struct m *m, uint16_t client);
 /* The section succeeds: the process holds the lock for so long. k is the OP_HOLD. */

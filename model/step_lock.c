@@ -25,6 +25,8 @@ void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t toke
 {
     struct value f = shown_token(m, resource, token);
     client_record(m, client, V_ACQUIRES, resource_name(m->p, resource), &f, 1);
+    if (m->p->has_custom && !in_section(m, client))
+        sim_retry_succeeded(m->s);
     gate_clock_got(m, client, client, resource);
     keeper_end(m, client, resource);
     holding_acquired(m, client, resource, token, first_sent, rests_on);

@@ -7,6 +7,7 @@
  *  3. The timer that wakes a watch is the table's. It is kept as the timer of the client's step, and ends with it.
  */
 #include "model/client.h"
+#include "model/custom_lock.h"
 #include "model/table.h"
 
 /* Where a program reads a clock no state comes twice, so the kernel cannot tell that retries are in vain. After so
@@ -88,6 +89,8 @@ void watch_send(struct m *m, uint16_t client)
 {
     const struct instr *k = client_instr(m, client);
     ASSERT(step_watches(m->p, k));
+    if (section_only_tries(m, client))
+        m->calls[m->clients[client].call].flags |= CALL_TRY;
     if (!sim_flies(m->s, m->clients[client].call)) { /* else copies would pile up at a paused server */
         client_record(m, client, V_READS, m->p->tables[k->table].name, NULL, 0);
         call_send(m, m->clients[client].call);
@@ -103,6 +106,10 @@ bool watch_holds_back(struct table *t, uint16_t call)
 {
     struct call *k = &t->m->calls[call];
     if (time_to_answer(t, call) > 0) {
+        if (k->flags & CALL_TRY) {
+            table_refuse(t, call);
+            return true;
+        }
         k->flags |= CALL_WATCHES;
         k->arg[ARG_TRIES] = 0;
         timer_stop(t->m, &k->timer);

@@ -80,7 +80,7 @@ static const struct record *ignored_refusal(const struct believing *b, const str
         if (r->verb != V_FAILED || r->at < wrong->from || history_lane(&b->line.h, r) != bar->lane)
             continue;
         const struct record *asked = r;
-        while (asked->cause > 0 && (asked == r || asked->actor != r->actor || line_is_note(p->sim, asked)))
+        while (asked->cause > 0 && (asked == r || asked->actor != r->actor || line_is_detail(p, asked)))
             asked = &all[asked->cause - 1];
         bool lost = r->object == p->error_name[ERR_NOT_HOLDER] || r->object == p->error_name[ERR_ZOMBIE];
         if (lost && asked->object == bar->of)
@@ -98,12 +98,13 @@ static void tell_belief(struct believing *b, const struct span *bar)
         h->lanes[bar->lane].name, bar->kind == SPAN_HAS, bar->of, bar->token);
     SAY(t, " from {:time} to {:time} ({} to {} by its {} clock).", whole_ms(bar->from), whole_ms(bar->to),
         reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[h->plan->lease_clock]);
+    bool custom = is_custom(h->plan, h->names[bar->of].resource); /* then no service has a say */
     if (!first_wrong(b, bar, &wrong)) {
-        text_add(t, " The service agreed.");
+        text_add(t, custom ? "" : " The service agreed.");
         return;
     }
-    SAY(t, " The service disagreed from {:time} [?to {:time}|on].", whole_ms(wrong.from), wrong.to < bar->to,
-        whole_ms(wrong.to));
+    SAY(t, " [?Its lease was over|The service disagreed] from {:time} [?to {:time}|on].", custom, whole_ms(wrong.from),
+        wrong.to < bar->to, whole_ms(wrong.to));
     const struct record *refusal = ignored_refusal(b, bar, &wrong);
     if (refusal != NULL)
         SAY(t, " The node was told so at {:time} ({event}), and ignored that.", h->plan->sim, refusal,
@@ -189,7 +190,7 @@ static const struct record *last_deed(const struct believing *b)
     const struct explanation *x = b->k->x;
     for (uint32_t i = x->n_links; i-- > 0;) {
         const struct record *r = &b->line.h.records[x->link[i].record - 1];
-        if (is_deed(r->verb))
+        if (is_deed(r->verb) && !line_is_detail(&x->c->model, r))
             return r;
     }
     return NULL;
@@ -199,7 +200,8 @@ static void tell_last_look(struct believing *b)
 {
     const struct record *deed = last_deed(b), *look = NULL;
     for (const struct record *r = b->line.h.records; deed != NULL && r < deed; r++)
-        if (is_look(r->verb) && r->actor == deed->actor && r->start == deed->start)
+        if (is_look(r->verb) && r->actor == deed->actor && r->start == deed->start &&
+            !line_is_detail(b->line.h.plan, r))
             look = r;
     if (look == NULL || deed->at - look->at < LATE)
         return;

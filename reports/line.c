@@ -37,6 +37,11 @@ bool line_is_note(const struct sim_plan *plan, const struct record *r)
     return plan->verbs[r->verb].flags & VERB_NOTE;
 }
 
+bool line_is_detail(const struct model_plan *p, const struct record *r)
+{
+    return line_is_note(p->sim, r) || (r->verb >= SIM_VERBS && is_inner_line(p, r->line));
+}
+
 static struct value field_of(const struct record *r, unsigned i)
 {
     ASSERT(i < RECORD_FIELDS);

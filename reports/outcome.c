@@ -28,7 +28,7 @@ static void lines_around(struct text *t, const struct run *r, uint32_t centre, b
     const struct record *records = sim_trace(r->sim, &n);
     const struct sim_plan *plan = &r->c->sim;
     for (uint32_t i = centre; i > 0 && shown < LINES_BEFORE; i--) {
-        if (!line_is_note(plan, &records[i - 1])) {
+        if (!line_is_detail(&r->c->model, &records[i - 1])) {
             from = i - 1;
             shown++;
         }
@@ -36,7 +36,7 @@ static void lines_around(struct text *t, const struct run *r, uint32_t centre, b
     uint32_t line[LINES_BEFORE + LINES_AFTER], lines = 0;
     size_t width = LINE_TIME_WIDTH;
     for (uint32_t i = from, after = 0; i < n && after < LINES_AFTER; i++) {
-        if ((i != centre || !mark) && line_is_note(plan, &records[i]))
+        if ((i != centre || !mark) && line_is_detail(&r->c->model, &records[i]))
             continue;
         after += i > centre;
         ASSERT(lines < LINES_BEFORE + LINES_AFTER);

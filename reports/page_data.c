@@ -179,7 +179,7 @@ static void event(const struct data *d, uint32_t which)
     struct text words = {0};
     lease_words(&words, d->line->h.run, r);
     JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
-               window_index(d->w, r->cause), r->line, line_is_note(d->sim, r), named(d, r->actor));
+               window_index(d->w, r->cause), r->line, line_is_detail(d->model, r), named(d, r->actor));
 }
 
 static void message(const struct data *d, const struct flight *f)

@@ -98,7 +98,7 @@ static void row(struct text *t, const struct timeline *line, const struct window
     const struct sim_plan *sim = &line->h.run->c->sim;
     const struct record *r = &line->h.records[w->number[i] - 1];
     bool broken = breaks(line->h.run, w->number[i]);
-    if (line_is_note(sim, r) && !broken)
+    if (line_is_detail(line->h.plan, r) && !broken)
         return;
     SAY(t, "<tr id=r{}-{}[? class=bad]><td>{:time}<td>{:html}<td>", number, i, broken, r->at, line_name(sim, r->actor));
     page_event(t, line->h.run, r);

@@ -164,8 +164,8 @@ void history_clients(struct history *h, const struct record *r)
 static bool service_agrees(const struct history *h, const struct span *claim)
 {
     const struct name_ref *of = &h->names[claim->of];
-    const struct span *s = history_is_quorum(h, of->resource) ? span_find(h, SPAN_HOLDS, claim->who, claim->of)
-                                                              : of->latest;
+    bool several = history_is_quorum(h, of->resource) || is_custom(h->plan, of->resource);
+    const struct span *s = several ? span_find(h, SPAN_HOLDS, claim->who, claim->of) : of->latest;
     if (!span_is_open(s) || !span_is_grant(s) || s->who != claim->who)
         return false;
     return claim->token.v == s->token.v || (s->first_token <= claim->token.v && claim->token.v < s->token.v);

@@ -449,6 +449,7 @@ void visit_sections(struct compile *c, uint16_t lock, step_visit visit, void *co
 void compile_custom_locks(struct compile *c);                                           /* those that c->program uses */
 void step_hold(struct compile *c);
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
+ns patience_of_run(const struct compile *c);
 void check_has_server(struct compile *c, const struct token *at, uint32_t symbol);
 
 /* --- queue.c ---------------------------------------------------------------------------------- */

@@ -237,6 +237,22 @@ void compile_custom_locks(struct compile *c)
             compile_sections(c, lock);
 }
 
+/* Whoever waits for a built-in lock or a job must be able to wait out its lease too. */
+ns patience_of_run(const struct compile *c)
+{
+    ns patience = c->patience;
+    for (uint32_t i = 0; i < c->code.n && patience > 0; i++) {
+        const struct instr *k = &c->code.row[i];
+        const struct lock_plan *lock = k->op == OP_ACQUIRE ? &c->locks.row[k->lock] : NULL;
+        ns lease = lock != NULL        ? lock->ttl + lock->service_margin + lock->lock_delay
+                   : k->op == OP_CLAIM ? c->queues.row[k->queue].lease
+                                       : 0;
+        ns wait = LEASES_OF_PATIENCE * (lease + REQUEST_TIMEOUT_NS);
+        patience = wait > patience ? wait : patience;
+    }
+    return patience;
+}
+
 void check_has_server(struct compile *c, const struct token *at, uint32_t symbol)
 {
     const struct symbol *s = symbol_at(c, symbol);

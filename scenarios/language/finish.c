@@ -173,7 +173,7 @@ static void set_sim(struct compile *c)
     s->ids = c->ids.row;
     s->n_ids = c->ids.n;
     s->n_conns = 2 * c->clients.n * c->services.n;
-    s->patience = c->patience;
+    s->patience = patience_of_run(c);
     s->sync_ns = c->sync_ns;
     s->horizon = c->until != 0 ? c->until : NS_NEVER;
 }
