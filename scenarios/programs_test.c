@@ -230,3 +230,63 @@ TEST("a value in brackets names a node, a service or a key")
     story_fails(PLAIN "a:\n  read db/[\"two words\"]\n  read db\n", FAIL_NO_REGISTER, 5);
     story_fails(PLAIN "a:\n  read db as x\n  write db/[x] 1\n  read db\n", FAIL_NO_REGISTER, 6);
 }
+
+TEST("a refused search leaves none, not the row of the last round")
+{
+    story(PLAIN "table t\n"
+                "  row 1 n 5\n"
+                "a:\n"
+                "  repeat 2:\n"
+                "    read first t where n = 5 as row\n"
+                "    on ok: update row set n 6\n"
+                "    on refused: go on\n"
+                "    write db row.n\n"
+                "at end: expect t/1.n = 6 and db = none\n");
+}
+
+TEST("a loop that changes only a my. variable, or only reads unique, is not taken for stuck")
+{
+    story(PLAIN "a:\n"
+                "  let my.n = 0\n"
+                "  repeat every 1s:\n"
+                "    let my.n = my.n + 1\n"
+                "    if my.n = 50: break\n"
+                "  repeat every 1s:\n"
+                "    if unique < 1100000000: break\n"
+                "  write db 1\n"
+                "at end: expect db = 1\n");
+}
+
+TEST("break, continue and handlers work with a for over names")
+{
+    story(PLAIN "a:\n"
+                "  for k in x y z:\n"
+                "    write db/k 1\n"
+                "    on ok: break\n"
+                "  for k in x y z:\n"
+                "    read db/k as v\n"
+                "    if v = 1: continue\n"
+                "    write db/k 2\n"
+                "  for k in x y z:\n"
+                "    require db/k = 2\n"
+                "    write db/k 3\n"
+                "  on refused: write db/left 1\n"
+                "at end: expect db/x = 1 and db/y = 2 and db/z = 2 and db/left = 1\n");
+}
+
+TEST("a renewal can end its process")
+{
+    story(PLAIN "lock l custom\n"
+                "  to acquire:\n"
+                "    hold for 3s\n"
+                "  to renew:\n"
+                "    exit for 1s\n"
+                "    hold for 3s\n"
+                "until 2500ms\n"
+                "a:\n"
+                "  acquire l\n"
+                "  keep l\n"
+                "  wait 9s\n"
+                "  write db 1\n"
+                "at end: expect 2s a restarts\n");
+}
