@@ -178,8 +178,10 @@ static void take_own_line(struct compile *c)
     statement_end(c);
     if (c->bad || c->arena->failed)
         return;
-    const struct own_line *last = c->own_lines.n == 0 ? NULL : &c->own_lines.row[c->own_lines.n - 1];
-    l->first_window = last == NULL ? 0 : last->first_window + own_line_windows(last);
+    if (c->own_lines.n > 0) {
+        const struct own_line *last = &c->own_lines.row[c->own_lines.n - 1];
+        l->first_window = last->first_window + own_line_windows(last);
+    }
     l->expr = condition.first;
     l->about = first_actor(c, from);
     l->text = tokens_text(c->arena, from, c->t);
