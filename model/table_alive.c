@@ -31,12 +31,24 @@ static void move_end(struct table *t, uint32_t row, ns left)
                                         [EXTENDS_OF] = row_name(t, row)};
     record(m, t->process, t->plan->name, V_EXTENDS, client_node(m, r->holder), f, V_EXTENDS_FIELDS, 0);
     table_set_lease(t, row, end_after(t, left));
-    if (left > 0)
-        return;
-    /* The same commit may give the row to another, so the rules cannot wait for a timer. */
+}
+
+/* The same commit may give the row to another, so the rules cannot wait for a timer. */
+static void end_now(struct table *t, uint32_t row)
+{
+    struct m *m = t->m;
+    struct row_state *r = &m->rows[row];
+    ASSERT(r->held && r->holder != NONE16);
     struct value lapse[V_LAPSES_FIELDS] = {[LAPSES_TOKEN] = row_grant(m, row), [LAPSES_OF] = row_name(t, row)};
-    timer_stop(m, &m->rows[row].lapse_timer);
+    struct value f[V_EXPIRES_FIELDS] = {[EXPIRES_TOKEN] = row_token(m, row),
+                                        [EXPIRES_START] = value_int(r->holder_start),
+                                        [EXPIRES_OF] = row_name(t, row)};
+    r->promised = server_wall(t);
+    timer_stop(m, &r->lapse_timer);
     record(m, t->process, t->plan->name, V_LAPSES, client_node(m, r->holder), lapse, V_LAPSES_FIELDS, 0);
+    record(m, t->process, t->plan->name, V_EXPIRES, client_node(m, r->holder), f, V_EXPIRES_FIELDS, 0);
+    /* No clock ended it, so a new grant is not too early. */
+    m->inv.locks[row_resource(m->p, row)].ends_at = sim_now(m->s);
 }
 
 void alive_update(struct table *t)
@@ -49,7 +61,9 @@ void alive_update(struct table *t)
         ns was = r->promised == NS_NEVER ? NS_NEVER : r->promised > now ? r->promised - now : 0;
         struct expr_scope scope = {.first_cell = first_cell(t, row), .ahead = was == NS_NEVER ? 0 : was};
         ns left = time_until(t->m, scope, t->plan->alive, false);
-        if (left != was)
+        if (left == 0 && was != 0)
+            end_now(t, row);
+        else if (left != was)
             move_end(t, row, left);
     }
 }

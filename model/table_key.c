@@ -2,7 +2,7 @@
  *
  * table_key.c - rows that a value names, and the numbers of `next`.
  *
- * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that any more.
+ * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that.
  */
 #include "model/table.h"
 #include "model/transaction.h"

@@ -153,7 +153,7 @@ static void add_series(struct compile *c, const struct token *at, uint16_t table
 {
     for (uint32_t end = c->rows.n + n; c->rows.n < end && !c->bad && !c->arena->failed; first++) {
         char key[32];
-        snprintf(key, sizeof key, "%s%lld", prefix, first);
+        (void)snprintf(key, sizeof key, "%s%lld", prefix, first);
         row_foresee(c, at, table, key);
     }
 }
