@@ -191,6 +191,21 @@ static bool jumped_past(const struct telling *k, const struct record *r, const s
     return false;
 }
 
+/* Why the session behind a lease ended. NULL: this event is not its end, or its ttl ran out. */
+static const char *session_end(struct telling *k, const struct record *r, const struct record *end)
+{
+    static const char *const reasons[SESSION_WORDS] = {
+        [SESSION_CLOSED] = "it closed its session",
+        [SESSION_DISCONNECTED] = "its session ended with its connection",
+        [SESSION_KEEPALIVE] = "the server's keepalive gave up on its connection",
+        [SESSION_CRASH] = "its session ended because the server crashed",
+        [SESSION_RESTORE] = "its session was not in the backup"};
+    for (uint32_t i = 0; i < SESSION_WORDS && r->verb == V_DISMISSES && r->at == end->at; i++)
+        if (r->object == end->object && r->field[DISMISSES_WHY] == k->x->c->model.session_words[i])
+            return reasons[i];
+    return NULL;
+}
+
 /* A lease ends because nobody lengthened it: what was tried, as far as the trace knows. */
 static void add_waiting(struct telling *k, struct text *t, uint32_t record)
 {
@@ -202,7 +217,12 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
             extended = NULL;
         if (r->verb == V_EXTENDS && same_thing(k, r, end))
             extended = r;
-        keeps |= (r->verb == V_RENEWS || r->verb == V_HEARTBEATS) && is_of_node(k, r->actor, end->object);
+        if (session_end(k, r, end) != NULL) {
+            text_add(t, session_end(k, r, end));
+            return;
+        }
+        keeps |= (r->verb == V_RENEWS || r->verb == V_BEATS || r->verb == V_HEARTBEATS) &&
+                 is_of_node(k, r->actor, end->object);
         jumped |= jumped_past(k, r, end);
     }
     if (jumped)

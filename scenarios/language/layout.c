@@ -22,7 +22,7 @@ bool line_is_program(const struct scenario *s, const struct line *line)
         return false;
     uint8_t next = t[1].kind;
     return next == T_COLON || next == T_COMMA || next == T_DOT || next == T_DOTS ||
-           (line_is_block(s, line) && !is_top_word(t->text));
+           (line_is_block(s, line) && (!is_top_word(t->text) || token_is(t, "server")));
 }
 
 struct header {
