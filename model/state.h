@@ -50,7 +50,6 @@ enum request {
 };
 enum answer { ANS_NONE, ANS_GRANT, ANS_QUEUED, ANS_VOTE, ANS_OK, ANS_REFUSED, ANS_VALUE };
 enum message_kind { MSG_REQUEST, MSG_ANSWER, MSG_TURN };
-enum { CALL_WATCHES = 128 }; /* a flag of a call: see table_watch.c */
 enum call_flag {
     CALL_TRY = 1,
     CALL_UNCHANGED = 2,
@@ -58,7 +57,8 @@ enum call_flag {
     CALL_STANDS = 8,   /* in a line */
     CALL_BLOCKED = 16, /* it waits for a locked row */
     CALL_PINNED = 32,  /* a transaction refers to it */
-    CALL_LOGGED = 64   /* a change that waits for its commit */
+    CALL_LOGGED = 64,  /* a change that waits for its commit */
+    CALL_WATCHES = 128 /* a `wait for` that its table holds back */
 };
 
 /* A slot is free when nobody waits for it, no service works on it, none keeps it in line and no copy of it travels. */
