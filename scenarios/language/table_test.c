@@ -256,7 +256,7 @@ TEST("a gate in brackets keeps the rest of a statement, and a condition of its `
         const struct compiled *c = plan_of(text, i);
         if (c == NULL)
             return;
-        const struct statement_plan *s = c->model.statements;
+        const struct statement_plan *s = c->model.statements + 1; /* after the read */
         if (i == 0) {
             CHECK(s[0].where == NONE32 && s[0].captures.n == 0);
             check_expr(c, s[1].where, CODES(EX_COLUMN, EX_CONST, EX_EQ));
@@ -270,7 +270,7 @@ TEST("a gate in brackets keeps the rest of a statement, and a condition of its `
     }
     struct diags d;
     struct compiled *c = scenario_compile(planned.scenario, 1, 1u << GATE_COMPLETE_TOKEN, 0, &d);
-    CHECK(c != NULL && c->model.statements[0].where == NONE32);
+    CHECK(c != NULL && c->model.statements[1].where == NONE32);
     compiled_free(c);
     CHECK_STR(
         problem("fencepost 1\ncase bad without complete-token holds\ntable jobs\n  row 42 state \"ready\"\nnode w1\n"
@@ -327,11 +327,11 @@ TEST("slips in statements are told where they stand")
         {"insert jobs/44 set epoch 1",
          "1:16: 'insert' takes no 'set'; write the columns and values right after the row"},
         {"insert jobs/44 epoch epoch + 1", "1:22: column 'epoch' has no value yet, because the row is new"},
-        {"insert jobs/44 epoch 1 owner me where epoch = 1", "1:33: expected the end of the line, found 'where'"},
+        {"insert jobs/44 epoch 1 owner me where epoch = 1", "1:33: unknown word here 'where'; expected as"},
         {"insert jobs/42 epoch 1", ""},
         {"insert ledger/b epoch 1", "1:8: unknown table 'ledger'; expected jobs"},
         {"delete jobs/42 where", "1:21: expected a value, found the end of the line"},
-        {"delete jobs/42 for mail", "1:16: unknown word here 'for'; expected where"},
+        {"delete jobs/42 for mail", "1:16: unknown word here 'for'; expected as, where or by"},
         {"delete jbos/42", "1:8: unknown store or table 'jbos'; did you mean 'jobs'?"},
         {"read jbos/42 as r", "1:6: unknown store or table 'jbos'; did you mean 'jobs'?"},
         {"read jobs as r", "1:11: expected '/' and the key of a row, found 'as'"},
@@ -427,7 +427,7 @@ TEST("slips in expectations and triggers about rows are told where they stand")
          "1:19: unknown row (no line lists it, no program inserts it) 'jobs/44'; did you mean 'jobs/42'?"},
         {"before w1 updates jobs: heal", ""},
         {"before w1 updates jobs/42 #2: pause w1 for 1s\nafter jobs grants w1: crash jobs\nat 5s: suspend db", ""},
-        {"before w1 reads jobs: heal", "1:21: expected '/' and the key of a row, found ':'"},
+        {"after jobs sets jobs: heal", "1:21: expected '/' and the key of a row, found ':'"},
         {"after jobs sets jobs/42: heal", "1:24: expected '.', found ':'"},
         {"after jobs sets jobs/42.epohc: heal", "1:25: unknown column 'epohc'; did you mean 'epoch'?"},
         {"after jobs sets jobs/42.epoch: heal", ""},
