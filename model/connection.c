@@ -16,7 +16,6 @@ enum phase {
 
 /* After END_SERVER_CRASH some tables of the server are down, and their timers are gone. */
 static void (*const lost[CONNECTION_USES])(struct m *m, uint16_t id, enum connection_end why) = {
-    [CONNECTION_FREE] = NULL,
     [CONNECTION_TRANSACTION] = transaction_lost,
     [CONNECTION_SESSION] = session_disconnected,
 };
@@ -51,8 +50,8 @@ static void look(struct m *m, struct connection *c)
     bool silent = way == NS_NEVER || sim_link_delay(m->s, server, client) == NS_NEVER;
     if (silent != (c->phase == PHASE_SILENT))
         enter(m, c, silent ? PHASE_SILENT : PHASE_ALIVE, m->p->servers[c->server].keepalive);
-    bool rolls_back = c->use == CONNECTION_TRANSACTION && m->transactions[c->id].left && way != NS_NEVER;
-    if (!client_is_gone(m, c) && !rolls_back)
+    bool left = c->use == CONNECTION_TRANSACTION ? m->transactions[c->id].left != 0 : m->sessions[c->id].fading != 0;
+    if (!client_is_gone(m, c) && !(left && way != NS_NEVER)) /* a living client repeats its goodbye */
         return;
     if (way == NS_NEVER)
         c->phase = PHASE_ORPHANED;

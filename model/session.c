@@ -174,6 +174,15 @@ void session_expires(struct m *m, const struct timer *t)
     end(m, &m->sessions[t->subject], SESSION_EXPIRED);
 }
 
+void session_hang_up(struct m *m, uint32_t number)
+{
+    struct session *s = find(m, number);
+    if (s == NULL || plan_of(m, s)->ttl > 0)
+        return;
+    s->fading = 1;
+    connections_look(m);
+}
+
 void session_disconnected(struct m *m, uint16_t slot, enum connection_end why)
 {
     ASSERT(plan_of(m, &m->sessions[slot])->ttl == 0);
@@ -291,7 +300,7 @@ void sessions_digest(const struct m *m, struct hasher *h)
         const struct session *s = &m->sessions[i];
         if (s->number == 0)
             continue;
-        hash_word(h, (uint64_t)i << 32 | s->number);
+        hash_word(h, (uint64_t)i << 33 | (uint64_t)s->fading << 32 | s->number);
         hash_word(h, (uint64_t)s->plan << 32 | (uint64_t)s->start << 16 | (as == NULL ? s->client : as[s->client]));
     }
     for (uint32_t row = 0; row < m->p->n_rows; row++)

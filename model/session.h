@@ -23,7 +23,7 @@ struct session {
     uint32_t timer;
     uint16_t plan; /* index into plan->opens */
     uint16_t client, start;
-    uint16_t fading; /* 1: no beats come, so the run waits for its end */
+    uint16_t fading; /* 1: no beats come, or its client has hung up; the run waits for its end */
 };
 _Static_assert(sizeof(struct session) == 24, "struct session has no padding");
 
@@ -49,6 +49,7 @@ static inline struct session_handle *handle_of(const struct m *m, uint16_t clien
 /* session.c */
 ns session_time_left(const struct m *m, uint32_t number); /* 0: it has ended; NS_NEVER: it has no ttl */
 void sessions_look(struct m *m);                          /* beats may have stopped */
+void session_hang_up(struct m *m, uint32_t number);       /* the client closes the connection, if it has one */
 void session_serve(struct m *m, uint16_t call);
 void session_expires(struct m *m, const struct timer *t);
 void session_disconnected(struct m *m, uint16_t slot, enum connection_end why);

@@ -106,6 +106,7 @@ void act_close(struct m *m, uint16_t client, const struct instr *k)
         return;
     m->calls[call].arg[ARG_SESSION] = number.v;
     client_send(m, client, V_CLOSES, server->name, &number, 1, REQUEST_TIMEOUT_NS);
+    session_hang_up(m, (uint32_t)number.v);
 }
 
 /* --- keep -------------------------------------------------------------------------------------------- */
