@@ -86,7 +86,8 @@ void connection_open(struct m *m, const struct call *k, enum connection_use use,
 static void forget(struct m *m, struct connection *c)
 {
     ASSERT(c->use != CONNECTION_FREE);
-    timer_stop(m, &c->timer);
+    if (!(sim_condition(m->s, server_thread(m->p, c->server)) & CONDITION_DOWN)) /* else the crash took the timer */
+        timer_stop(m, &c->timer);
     *c = (struct connection){0};
 }
 
@@ -132,9 +133,6 @@ void connections_crashed(struct m *m, uint16_t process)
 {
     uint16_t thread = m->p->sim->processes[process].first_thread;
     const struct actor *a = &m->p->actor_of[thread];
-    for (uint32_t i = 0; i < m->p->n_connections; i++)
-        if (server_thread(m->p, m->connections[i].server) == thread)
-            m->connections[i].timer = NONE32;
     for (uint32_t i = 0; i < m->p->n_connections && a->kind == ACTOR_TABLE; i++)
         if (m->connections[i].use != CONNECTION_FREE && m->connections[i].server == server_of(m->p, a->service))
             lose(m, &m->connections[i], END_SERVER_CRASH);
