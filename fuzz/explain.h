@@ -178,5 +178,7 @@ void explain_free(struct explanation *x);
 /* The earlier record that a violation goes back to, as 1 + its index; 0: none. For a lost job whose row was deleted,
  * it is that delete. */
 uint32_t explain_conflict(const struct run *run, const struct violation *v);
+/* 1 + the next `locks` event after this one whose transaction was still open at the violation; 0: there is none. */
+uint32_t explain_open_lock(const struct run *run, const struct violation *v, uint32_t after);
 
 #endif

@@ -232,12 +232,28 @@ uint32_t explain_conflict(const struct run *run, const struct violation *v)
     return v->other;
 }
 
+uint32_t explain_open_lock(const struct run *run, const struct violation *v, uint32_t after)
+{
+    uint32_t n;
+    const struct record *r = sim_trace(run->sim, &n);
+    for (uint32_t i = after; i < v->record; i++) {
+        bool open = r[i].verb == V_LOCKS;
+        for (uint32_t j = i; open && j < v->record; j++)
+            open = (r[j].verb != V_APPLIES && r[j].verb != V_UNDOES) || r[j].object != r[i].object;
+        if (open)
+            return i + 1;
+    }
+    return 0;
+}
+
 /* The events that gave a rule of the file the values that broke it. */
 static void add_evidence(struct chain *k, const struct violation *v)
 {
     const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
     for (uint32_t i = 0; i < e->n_found; i++)
         chain_add(k, last_change(&k->x->c->model, &e->found[i], k->records, v->record), LINK_CONFLICT);
+    for (uint32_t i = explain_open_lock(k->x->run, v, 0); i != 0; i = explain_open_lock(k->x->run, v, i))
+        chain_add(k, i, LINK_STATE);
 }
 
 static void begin(struct chain *k)
@@ -283,6 +299,7 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     case V_ACQUIRES:
     case V_CLAIMS:
     case V_OPENS:
+    case V_BEGINS:
     case V_ADMITS:
     case V_KEEPS:
     case V_WORKS:
@@ -306,6 +323,8 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     case V_RELEASES:
     case V_UPDATES:
     case V_INSERTS:
+    case V_STAGES:
+    case V_SENDS_COMMIT:
     case V_FENCES:
     case V_REQUIRES: return 2;
     default: return 1;

@@ -48,6 +48,9 @@ static void tell_evidence(struct telling *k, const struct violation *v)
     SAY(add(k), "Line {} expects `{}`.", e->breach.line->line, e->breach.line->text);
     for (const struct found *f = e->found; f < e->found + e->n_found; f++)
         tell_source(k, f, record_of(k, last_change(&k->x->c->model, f, record_of(k, 1), v->record)));
+    for (uint32_t i = explain_open_lock(k->x->run, v, 0); i != 0; i = explain_open_lock(k->x->run, v, i))
+        SAY(add(k), "{object} had locked {of} at {at}, and its transaction was still open.", &k->x->c->sim,
+            record_of(k, i));
 }
 
 static void tell_violation(struct telling *k, const struct violation *v)

@@ -58,6 +58,8 @@ static const char *function_of(uint16_t verb)
     case V_DELETES: return "delete";
     case V_UPDATES: return "update";
     case V_INSERTS: return "insert";
+    case V_BEGINS: return "begin";
+    case V_SENDS_COMMIT: return "commit";
     default: return NULL;
     }
 }
@@ -252,7 +254,7 @@ static void heard(struct writer *w, const struct record *r)
 {
     struct client *c = busy_client(w, r->actor);
     struct value what = field_value(r, HEARS_VALUE);
-    if (c == NULL || what.tag == TAG_NONE || what.v == w->x->model->what_refusal)
+    if (c == NULL || what.tag == TAG_NONE || what.v == w->x->model->what_refusal || what.v == w->x->model->what_queued)
         return;
     uint16_t verb = w->x->record[c->invoke].verb;
     if (verb != V_ASKS && verb != V_CLAIMS && verb != V_READS)

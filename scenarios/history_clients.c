@@ -82,6 +82,35 @@ static void hears(struct history *h, uint16_t client, const struct record *r)
             span_end(h, s);
 }
 
+/* At the end of its transaction a thread knows that its row locks are gone, and what its commit gave up. */
+static void leaves_transaction(struct history *h, uint16_t client, bool committed)
+{
+    const struct model_plan *p = h->plan;
+    FOR_OPEN (s, h, SPAN_HAS) {
+        const struct name_ref *row = &h->names[s->of];
+        bool locked = is_locked_queue(&p->tables[p->rows[row->resource - row_resource(p, 0)].table]);
+        bool kept = span_is_open(row->latest) && span_is_grant(row->latest);
+        if (s->key == client && (locked || (committed && !kept)))
+            span_end(h, s);
+    }
+}
+
+static void blocked(struct history *h, const struct record *r)
+{
+    uint16_t client = h->names[r->object].client;
+    if (of_thread(h, SPAN_RUNS, client) != NULL && of_thread(h, SPAN_WAITS, client) == NULL)
+        begin(h, SPAN_WAITS, r->object, field_name(r, BLOCKS_OF));
+}
+
+static void hears_database(struct history *h, uint16_t client, name_id what)
+{
+    struct span *waits = of_thread(h, SPAN_WAITS, client);
+    if (waits != NULL && is_row(h->plan, history_name(h, waits->of)->resource) && what != h->plan->what_queued)
+        span_end(h, waits);
+    if (what == h->plan->what_committed)
+        leaves_transaction(h, client, true);
+}
+
 /* --- programs ---------------------------------------------------------------------------------------- */
 
 void history_clients_start(struct history *h, uint32_t lane)
@@ -140,7 +169,13 @@ static void of_client(struct history *h, uint16_t client, const struct record *r
     case V_DOUBTS: span_end(h, span_find(h, SPAN_BELIEVES, client, of)); break;
     case V_ACTS: begin_claim(h, SPAN_ACTS, r, of); break;
     case V_RESTS: span_end(h, span_find(h, SPAN_ACTS, client, of)); break;
-    case V_HEARS: hears(h, client, r); break;
+    case V_HEARS:
+        hears(h, client, r);
+        if (h->plan->n_transactions > 0)
+            hears_database(h, client, field_name(r, HEARS_VALUE));
+        break;
+    case V_SENDS_COMMIT:
+    case V_ROLLS_BACK: leaves_transaction(h, client, false); break;
     case V_STOPS:
     case V_ENDS: ends(h, client, history_lane(h, r)); break;
     default: break;
@@ -153,6 +188,8 @@ void history_clients(struct history *h, const struct record *r)
         crashed(h, history_lane(h, r));
     else if (r->verb == V_RESTARTS)
         history_clients_start(h, history_lane(h, r));
+    else if (r->verb == V_BLOCKS)
+        blocked(h, r);
     else if (r->verb == V_REFUSES || r->verb == V_ANSWERS)
         answered(h, r);
     else if (h->names[r->actor].client != NONE16)

@@ -6,7 +6,8 @@
 . "$(dirname "$0")/../.ci/outside.sh"
 
 mkdir plain renamed slower beside
-awk '/^fencepost 1/ { close(file); file = "plain/" ++n ".fence" } n { print >file }' "$tree/scenarios/verdicts.stories"
+awk '/^fencepost 1/ { close(file); file = "plain/" ++n ".fence" } n { print >file }' \
+    "$tree/scenarios/verdicts.stories" "$tree/scenarios/transactions.stories"
 
 # Rewrites the words of a file: `names` gives nodes and tables other names, `times` makes every duration three times as long.
 rewrite() {
