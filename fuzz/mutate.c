@@ -142,7 +142,8 @@ void mutate(const struct space *sp, const struct schedule *parent, uint32_t pass
 
 static ns magnitude(const struct fault_plan *f)
 {
-    return f->amount == 0 ? f->duration : f->amount < 0 ? -f->amount : f->amount;
+    bool has_time = f->amount != 0 && fault_table[f->kind].sizes & SIZE_AMOUNT; /* a drift's amount is a rate */
+    return !has_time ? f->duration : f->amount < 0 ? -f->amount : f->amount;
 }
 
 /* The offer of the fault's family that is as long as another fault, if there is. */

@@ -76,4 +76,8 @@ done <files
 { cat "$tree/$(tail -n 1 files)" && echo 'sync 2ms'; } >changed.fence
 check "but not with another scenario" 2 "$@" changed.fence
 complains reworded
+
+# The released program counted these events. The mutations in this search include a clock's drift.
+check "a search takes the steps that it took before" 0 fuzz steps.fence --case today -n 32 --json
+says '"events":2438'
 conclude
