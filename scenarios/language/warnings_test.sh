@@ -92,6 +92,12 @@ done
 runs "the advice for replicas works, and their words are free as names" 0 'store replicas' 'node patroni promote' \
     'a, patroni, promote: write replicas 1' 'at 5m: restore replicas to 4m'
 
+runs "a column named within stays a column" 0 'table t' 'a: insert t/1 n 1 within 1ms' 'at end: expect not a failed timeout'
+complains "put a comma before it"
+warns_once
+runs "after a comma it is a time limit" 0 'table t' 'a: insert t/1 n 1, within 1ms' 'at end: expect a failed timeout'
+silent
+
 check "the library has no warnings" 0 run --dry "$tree/scenarios"
 silent
 runs "a renewal that is due too late" 0 'lock l redis ttl 30s renew 1m' 'a: acquire l'
