@@ -10,8 +10,8 @@
 
 static bool is_step(const struct word *w)
 {
-    static const char *const queues[] = {"claim", "heartbeat", "complete", "fail",   "enqueue",
-                                         "reap",  "requeue",   "for",      "update", "insert"};
+    static const char *const queues[] = {"claim",   "heartbeat", "complete", "fail",   "enqueue", "reap",
+                                         "requeue", "for",       "update",   "insert", "open",    "close"};
     for (size_t i = 0; i < sizeof queues / sizeof *queues; i++)
         if (strcmp(w->name, queues[i]) == 0 && w->group != WORDS_VERBS && w->group != WORDS_DECLARATIONS)
             return true;
