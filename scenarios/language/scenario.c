@@ -145,7 +145,7 @@ static void check_turned(const struct scenario *s, struct checks *checks, struct
 
 static void check_unused(struct scenario *s, const struct checks *checks, struct diags *d)
 {
-    for (uint32_t i = 0; i < checks->used.n; i++) {
+    for (uint32_t i = 0; i < checks->used.n && !s->arena.failed; i++) {
         if (checks->declared.row[i].line == 0 || checks->used.row[i])
             continue;
         const char *text = checks->names.text.row[i], *colon = strchr(text, ':');
