@@ -41,7 +41,7 @@ code_info() {
     done >"$work/code.info"
 }
 
-files=$(find $SCENARIOS -name '*.fence' | LC_ALL=C sort)
+files=$(find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort)
 for file in $files; do
     echo "$file" | tr -c 'A-Za-z0-9\n' _
     sed -n 's/^scenario "\(.*\)"$/\t\1/p' "$file"

@@ -50,6 +50,20 @@ static bool comes_before(const struct fault_fact *a, const struct fault_fact *b)
     return a->came && a->at < b->at;
 }
 
+/* A line below a `for` is left out as a whole, so its first fault stands for all. */
+static void merge_lines(struct explanation *x)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < x->n_faults; i++) {
+        uint32_t k = 0;
+        while (k < n && x->fault[k].line != x->fault[i].line)
+            k++;
+        if (k == n)
+            x->fault[n++] = x->fault[i];
+    }
+    x->n_faults = n;
+}
+
 static void list_faults(struct explaining *e)
 {
     struct explanation *x = e->x;
@@ -63,6 +77,7 @@ static void list_faults(struct explaining *e)
             x->fault[k] = x->fault[k - 1];
         x->fault[k] = row;
     }
+    merge_lines(x);
 }
 
 /* --- which were needed ---------------------------------------------------------------------------- */

@@ -319,11 +319,20 @@ static void find_nearest(struct explanation *x)
         }
 }
 
+/* Below a `for`, --fault cannot change one of a line's faults and keep the others. */
+static bool shares_line(const struct explanation *x, const struct fault_fact *row)
+{
+    for (uint32_t i = 0; i < x->c->sim.n_faults; i++)
+        if (i != row->fault && x->c->sim.faults[i].line == row->line)
+            return true;
+    return false;
+}
+
 void explain_windows(struct explaining *e)
 {
     struct explanation *x = e->x;
     for (uint32_t i = 0; i < x->n_faults; i++)
-        if (x->fault[i].need == NEED_NEEDED)
+        if (x->fault[i].need == NEED_NEEDED && !shares_line(x, &x->fault[i]))
             scan_fault(e, &x->fault[i]);
     find_nearest(x);
 }

@@ -211,6 +211,16 @@ static bool check_file(const char *text, size_t length, struct space *sp, struct
     return good;
 }
 
+/* A line below a `for` has several triggers. */
+static bool line_fired(const struct player *p, uint32_t line)
+{
+    const struct sim_plan *plan = &p->sp->c.sim;
+    for (uint32_t i = 0; i < plan->n_triggers; i++)
+        if (plan->faults[plan->triggers[i].fault].line == line && sim_trigger_fired(p->run->sim, i, NULL))
+            return true;
+    return false;
+}
+
 /* Lines that wait for what does not come in this run: a file in which nothing comes of them is refused. */
 static uint32_t list_idle(const struct player *p, const struct found_file *f, uint32_t *lines)
 {
@@ -219,7 +229,7 @@ static uint32_t list_idle(const struct player *p, const struct found_file *f, ui
     for (uint32_t i = 0; i < f->n_dropped && n < IDLE_MAX; i++)
         lines[n++] = f->dropped[i];
     for (uint32_t i = 0; i < plan->n_triggers && n < IDLE_MAX; i++)
-        if (!sim_trigger_fired(p->run->sim, i, NULL))
+        if (!line_fired(p, plan->faults[plan->triggers[i].fault].line))
             lines[n++] = plan->faults[plan->triggers[i].fault].line;
     return n;
 }

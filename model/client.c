@@ -231,7 +231,7 @@ void client_interrupt(struct m *m, uint16_t client, enum error e)
 
 void client_broken(struct m *m, uint16_t client, enum model_failure f)
 {
-    sim_fail(m->s, (int32_t)f, client_instr(m, client)->line);
+    sim_fail(m->s, (int32_t)f, failing_line(m, client, client_instr(m, client)->line));
 }
 
 /* --- what a step acts for ------------------------------------------------------------------------ */

@@ -274,7 +274,7 @@ bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, stru
     enum model_failure failure;
     if (expr_run(m, client, expr, out, &failure))
         return true;
-    sim_fail(m->s, (int32_t)failure, line);
+    sim_fail(m->s, (int32_t)failure, failing_line(m, client, line));
     return false;
 }
 

@@ -421,6 +421,7 @@ struct instr {
     uint32_t name_expr; /* `[EXPR]`: whom to ping, or which key of `store`; NONE32: `process` or `reg` says it */
     uint32_t jump;
     uint32_t line;      /* of the scenario file, for the trace and for errors */
+    uint32_t origin;    /* which line of a protocol this is, for errors; 0: none */
     uint32_t step_end;  /* in a step that a queue's protocol makes: the instruction behind that step; else 0 */
     uint32_t condition; /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
     ns duration;
@@ -593,6 +594,9 @@ name_id resource_name(const struct model_plan *p, uint32_t resource);
 
 uint32_t model_bytes(const struct model_plan *p); /* of the world; a multiple of 8 */
 extern const struct sim_model fencepost_model;    /* what sim_new() is given */
+
+/* The line that the model gives to sim_fail() is line + origin * FAIL_ORIGIN. */
+#define FAIL_ORIGIN 32768u
 
 /* sim_fail() codes of the model. */
 enum model_failure {

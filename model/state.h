@@ -692,6 +692,13 @@ static inline const struct instr *client_instr(const struct m *m, uint16_t clien
     return &m->p->code[m->clients[client].pc];
 }
 
+/* For sim_fail(): adds the origin of the client's step, if the client is still at that line. */
+static inline uint32_t failing_line(const struct m *m, uint16_t client, uint32_t line)
+{
+    bool there = client != NONE16 && m->clients[client].pc < m->p->n_code && client_instr(m, client)->line == line;
+    return line + (there ? client_instr(m, client)->origin * FAIL_ORIGIN : 0);
+}
+
 /* expr.c */
 /* Evaluates for a client; sim_fail()s and returns false on an error. */
 bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);

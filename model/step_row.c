@@ -118,7 +118,7 @@ static bool row_by_value(struct m *m, uint16_t client, const struct instr *k, ui
         client_fail(m, client, ERR_REFUSED);
         return false;
     }
-    *row = row_for_key(m, k->table, key, k->line);
+    *row = row_for_key(m, k->table, key, failing_line(m, client, k->line));
     return *row != NONE16;
 }
 

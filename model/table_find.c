@@ -16,7 +16,7 @@ bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t
 
 bool table_broken(const struct table *t, uint16_t call, enum model_failure failure)
 {
-    sim_fail(t->m->s, (int32_t)failure, t->m->calls[call].line);
+    sim_fail(t->m->s, (int32_t)failure, failing_line(t->m, t->m->calls[call].client, t->m->calls[call].line));
     return false;
 }
 

@@ -157,7 +157,7 @@ bool table_take_number(const struct table *t, uint16_t call)
     t->m->numbers[t->table] = number;
     captured(t->m, call)[next] = (struct cell_value){.v = number, .tag = TAG_INT};
     if (is_key)
-        k->reg = row_for_key(t->m, t->table, value_int(number), k->line);
+        k->reg = row_for_key(t->m, t->table, value_int(number), failing_line(t->m, k->client, k->line));
     return !is_key || k->reg != NONE16;
 }
 

@@ -59,8 +59,9 @@ static void failed(struct text *t, const struct outcome_file *f, const struct ru
     else if (r->fail_code == FAIL_EFFECTS)
         full(t, r, "effects", "effects", r->c->model.effects);
     else
-        SAY(t, "{:shown}:{}: error: {}, at {:time}", f->path, r->fail_line,
-            model_failure_text((enum model_failure)r->fail_code), r->end_ns);
+        SAY(t, "{:shown}:{}: error: {}, at {:time}[ ({})]", f->path, r->fail_line,
+            model_failure_text((enum model_failure)r->fail_code), r->end_ns,
+            scenario_origin(f->scenario, r->fail_origin));
 }
 
 void outcome_error(struct text *t, const struct outcome_file *f, const struct run *r)

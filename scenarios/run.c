@@ -380,7 +380,8 @@ static bool finish(struct run *r)
     r->full_name = r->end == END_FULL || r->end == END_STEPS ? sim_full_name(s) : NULL;
     r->full_limit = r->end == END_STEPS ? r->c->sim.limits.steps : r->end == END_FULL ? sim_full_limit(s) : 0;
     r->fail_code = r->end == END_FAILED ? sim_fail_code(s) : 0;
-    r->fail_line = r->end == END_FAILED ? sim_fail_line(s) : 0;
+    r->fail_line = r->end == END_FAILED ? sim_fail_line(s) % FAIL_ORIGIN : 0;
+    r->fail_origin = r->end == END_FAILED ? sim_fail_line(s) / FAIL_ORIGIN : 0;
     r->verdict = find_verdict(r);
     judge_asks(r);
     bool good = judge_violations(r);

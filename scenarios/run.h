@@ -83,7 +83,7 @@ struct run {
     const char *full_name;
     uint64_t full_limit;
     int32_t fail_code;
-    uint32_t fail_line;
+    uint32_t fail_line, fail_origin; /* see scenario_origin() */
     uint32_t n_violations;
     struct violation violation[RULES];
     enum role role[RULES];              /* of each violation */

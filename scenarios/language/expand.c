@@ -316,6 +316,8 @@ bool take_filters(struct expander *x, struct scope *in, const struct source *src
 /* The written file and the expanded one must have the same header. */
 static void check_header_word(struct expander *x, struct scope in, const struct token *t)
 {
+    if (in.instance != NULL && (token_is(t, "at") || token_is(t, "before") || token_is(t, "after")))
+        diag_add(x->diags, scope_place(x, in, t), "faults and expectations belong in the scenario, not in a protocol");
     if (t->kind != T_WORD || (t[1].kind != T_WORD && t[1].kind != T_STRING && t[1].kind != T_NUMBER))
         return;
     if (in.instance != NULL && (names_protocol(t) || is_use_line(t)))

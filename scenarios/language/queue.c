@@ -249,8 +249,20 @@ static void complain_no_job(struct compile *c, const struct token *at, const cha
     c->bad = true;
 }
 
+static void complain_job_is_row(struct compile *c)
+{
+    name_id key = c->t->kind == T_STRING && c->s->protocols != NULL ? name_known(c, c->t->text) : NONE16;
+    for (uint32_t i = 0; key != NONE16 && job_find(c, key) == NONE16 && i < c->rows.n; i++) {
+        const struct row_plan *row = &c->rows.row[i];
+        if (row->key == key && c->tables.row[row->table].kind == TABLE_QUEUE)
+            complain(c, c->t, "this job is a row of a table; use %s.COLUMN, or an event such as '%s finishes NODE'",
+                     name_text(c, row->name), name_text(c, c->tables.row[row->table].name));
+    }
+}
+
 uint16_t take_job(struct compile *c)
 {
+    complain_job_is_row(c);
     const struct token *at = c->t;
     if (!c->bad && peek_literal(c) == NULL)
         complain_expected(c, "the name of a job in double quotes, as in \"invoice-42\"");
