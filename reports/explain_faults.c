@@ -43,6 +43,8 @@ static void add_line(struct text *t, const struct telling *k, const struct fault
     for (uint32_t i = 0; i < k->x->base.n; i++)
         if (k->x->base.revision[i].line == row->line)
             base = k->x->base.revision[i].fault;
+    for (; n > 0 && line[0] == ' '; n--)
+        line++;
     while (n > 0 && line[0] == '[') { /* the brackets say which cases have it: this one does */
         const char *close = memchr(line, ']', n);
         size_t skip = close == NULL ? n : (size_t)(close - line) + 1;

@@ -248,7 +248,7 @@ void put_replaced(struct expander *x, struct scope in, const struct token *start
     for (const struct token *t = start; t < end && expander_ok(x);) {
         const struct binding *b = binding_at(in, t);
         move_to(x, in, t);
-        label = !label && is_label(in, t);
+        label = !label && (t == start || !t[-1].glued) && is_label(in, t);
         uint32_t taken = put_phrase(x, in, start, t);
         if (taken == 0 && b != NULL && !label && may_replace(b, start, t, in.depth))
             put_binding(x, b, t, b->kind == BIND_CHOICE);

@@ -135,10 +135,12 @@ static void bind_inner_names(struct expander *x, struct instance *of)
             if (token_is(t, "let") || token_is(t, "as"))
                 bind_inner(x, of, &t[1], true);
     }
-    if (p->is_queue && jobs == NULL)
+    if (!p->is_queue || !expander_ok(x))
+        return;
+    if (jobs == NULL)
         diag_add(x->diags, scope_place(x, of->scope, source_start(p->src, &p->src->lines.row[p->line])),
                  "a protocol for a queue needs a table with 'as queue'");
-    else if (p->is_queue)
+    else
         bind_word(x, &of->scope, jobs, BIND_INNER, of->name->text);
 }
 
