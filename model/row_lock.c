@@ -17,16 +17,16 @@ static const struct transaction *locker_of(const struct m *m, uint32_t row)
     return NULL;
 }
 
-static bool waits_for(const struct m *m, uint16_t call, uint32_t row)
+static bool waits_for(const struct m *m, uint32_t call, uint32_t row)
 {
     return m->calls[call].flags & CALL_BLOCKED && line_place(m, call)->v == row;
 }
 
 static uint16_t first_in_line(const struct m *m, uint32_t row)
 {
-    for (uint16_t i = 0; i < m->state->calls_used; i++)
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
         if (waits_for(m, i, row) && line_place(m, i)->version == 0)
-            return i;
+            return (uint16_t)i;
     return NONE16;
 }
 
@@ -104,7 +104,7 @@ void row_line_join(struct table *t, uint16_t call, uint32_t row)
     ASSERT(row_is_busy(m, call, row));
     row_line_leave(m, call);
     line_place(m, call)->v = row;
-    for (uint16_t i = 0; i < m->state->calls_used; i++)
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
         line_place(m, call)->version += waits_for(m, i, row);
     k->flags |= CALL_BLOCKED;
     uint16_t other = locker != NULL ? locker->client : m->calls[first_in_line(m, row)].client;
@@ -140,7 +140,7 @@ void row_line_leave(struct m *m, uint16_t call)
         return;
     timer_stop(m, &m->calls[call].wait_timer);
     stop_waiting(m, call);
-    for (uint16_t i = 0; i < m->state->calls_used; i++)
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
         if (waits_for(m, i, (uint32_t)place.v) && line_place(m, i)->version > place.version)
             line_place(m, i)->version--;
     call_first(m, (uint32_t)place.v);
@@ -148,9 +148,9 @@ void row_line_leave(struct m *m, uint16_t call)
 
 void row_lines_crashed(struct m *m, uint16_t service)
 {
-    for (uint16_t i = 0; i < m->state->calls_used; i++)
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
         if (m->calls[i].flags & CALL_BLOCKED && m->calls[i].service == service)
-            stop_waiting(m, i);
+            stop_waiting(m, (uint16_t)i);
 }
 
 static bool waits_for_itself(const struct m *m, uint16_t call)
