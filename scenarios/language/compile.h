@@ -516,7 +516,6 @@ void finish_sessions(struct compile *c);
 
 void layout_programs(struct compile *c); /* finds the program headers */
 void layout_all(struct compile *c);
-bool line_is_program(const struct scenario *s, const struct line *line);
 /* Whether the word stands as a step in the kept lines of this block, or behind one of their colons. */
 bool block_says(struct compile *c, const struct line *line, const char *word);
 uint16_t voter_process(const struct compile *c, const struct lock_plan *lock, uint32_t voter);

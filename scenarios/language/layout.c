@@ -13,6 +13,25 @@
 
 /* --- program headers ----------------------------------------------------------------------------- */
 
+/* These words came after version 0.1, so a file may have a node or a group of that name. */
+static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
+{
+    if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "gate"))
+        return false;
+    bool declares = false;
+    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++) {
+        if (line->n == 0)
+            continue;
+        const struct token *t = line_start(s, line);
+        if (line->depth == 0)
+            declares = token_is(t, "node") || token_is(t, "group");
+        for (; declares && t->kind != T_END; t++)
+            if (token_is(t, word->text))
+                return true;
+    }
+    return false;
+}
+
 bool line_is_program(const struct scenario *s, const struct line *line)
 {
     if (line->depth > 0)
@@ -22,7 +41,7 @@ bool line_is_program(const struct scenario *s, const struct line *line)
         return false;
     uint8_t next = t[1].kind;
     return next == T_COLON || next == T_COMMA || next == T_DOT || next == T_DOTS ||
-           (line_is_block(s, line) && (!is_top_word(t->text) || token_is(t, "server")));
+           (line_is_block(s, line) && (!is_top_word(t->text) || is_new_word_as_name(s, t)));
 }
 
 struct header {

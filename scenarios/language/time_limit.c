@@ -64,6 +64,10 @@ static bool line_is_new(const struct line *line, const struct token *start)
     if (line->depth > 0 && (token_is(start, "to") || token_is(start, "transaction")) && start[1].kind == T_WORD &&
         start[2].kind == T_COLON)
         return true;
+    if (start->origin != 0 ||
+        (line->depth > 0 && token_is(start, "on") && (token_is(start + 1, "ok") || token_is(start + 1, "failure")) &&
+         (start[2].kind == T_COLON || start[2].kind == T_COMMA)))
+        return true;
     for (const struct token *t = start; t->kind != T_END; t++)
         if ((t->kind == T_SLASH && t[1].kind == T_OPEN) || (t->kind != T_DOT && t[1].kind == T_STAR))
             return true;

@@ -506,7 +506,7 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
         diag_add(d, token_place(t), "'%s' applies to every case; remove the [...] before it", word->text);
     else if (token_is(t, "scenario"))
         read_scenario(s, line, d);
-    else if (token_is(word, "rule"))
+    else if (token_is(word, "rule") && !line_is_program(s, line))
         tree_read_rule(s, line, d);
     else if (token_is(t, "fencepost") && index > s->version)
         diag_add(d, token_place(t), "'fencepost' is allowed only as the first statement");

@@ -100,6 +100,7 @@ void tree_warn_of_idle_gates(struct scenario *s);
 void tree_read_rule(struct scenario *s, struct line *line, struct diags *d);
 /* lesson.c: which case is to be mended, and which line to be changed for that. */
 void tree_read_lesson(struct scenario *s, struct diags *d);
+bool line_is_program(const struct scenario *s, const struct line *line); /* layout.c */
 /* expect.c: whether the line, from behind its prefixes, says what must be true. */
 bool line_expects(const struct token *t);
 /* notes.c: whether line `index` is a comment that a search wrote at the top of what it found. */
