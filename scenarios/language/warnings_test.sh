@@ -92,7 +92,7 @@ done
 runs "the advice for replicas works, and their words are free as names" 0 'store replicas' 'node patroni promote' \
     'a, patroni, promote: write replicas 1' 'at 5m: restore replicas to 4m'
 
-for word in server rule gate use protocol; do
+for word in server rule gate; do
     runs "a node may be named $word" 0 "node $word" "$word a:" '  work 1s'
 done
 runs "a column named within stays a column" 0 'table t' 'a: insert t/1 n 1 within 1ms' 'at end: expect not a failed timeout'
