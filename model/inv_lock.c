@@ -132,6 +132,13 @@ static void remember_end(struct judge *j, const struct record *r, int voter_fiel
     }
 }
 
+/* An `alive` that time alone cannot make false leaves a grant without a lease. */
+static bool is_alive_without_end(const struct judge *j, const struct record *r)
+{
+    uint16_t table = j->names[r->actor].table;
+    return !record_has(r, EXTENDS_TTL) && table != NONE16 && j->p->tables[table].alive != NONE32;
+}
+
 static void remember_extension(struct judge *j, const struct record *r, uint32_t number)
 {
     (void)number;
@@ -142,7 +149,7 @@ static void remember_extension(struct judge *j, const struct record *r, uint32_t
         v->ended = INV_RUNNING;
     } else if (l->ended <= INV_LAPSED && concerns(l, r, record_token(r, T_TOKEN), ~UINT64_C(0))) {
         remember_longest(j, r, EXTENDS_TTL);
-        l->ends_at = r->at + r->field[EXTENDS_TTL];
+        l->ends_at = is_alive_without_end(j, r) ? 0 : r->at + r->field[EXTENDS_TTL];
         l->ended = INV_RUNNING; /* also after its promised end, within the service's margin */
     }
 }

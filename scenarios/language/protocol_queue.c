@@ -172,6 +172,16 @@ static void put_attempts(struct expander *x, struct scope in, struct scope inner
     put_line(x, in, at, expander_text(x, "wait %s", retry));
 }
 
+static bool in_transaction(const struct expander *x, const struct token *step)
+{
+    const struct line *lines = x->user->lines.row;
+    for (const struct line *line = x->program; line < lines + x->program->end; line++)
+        if (token_is(source_start(x->user, line), "transaction") && line->number <= step->line &&
+            step->line <= lines[line->end - 1].number)
+            return true;
+    return false;
+}
+
 /* claim QUEUE [try | within D] [as NAME] */
 static void put_claim(struct expander *x, struct scope in, struct scope inner)
 {
@@ -192,6 +202,9 @@ static void put_claim(struct expander *x, struct scope in, struct scope inner)
     }
     if (once)
         put_action(x, in, inner);
+    else if (in_transaction(x, inner.site))
+        diag_add(x->diags, token_place(inner.site),
+                 "a claim cannot wait inside a transaction; use 'try', and repeat the whole transaction");
     else
         put_attempts(x, in, inner, within);
 }
