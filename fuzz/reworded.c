@@ -112,12 +112,10 @@ static const struct {
     {0x2b7c5fd94d15067b, 0x3bd0f286da1529eb}, /* incidents/inc-78-bull-completed-twice */
     {0xe3e4fb96a4cf28de, 0x2810f90b51f248a7}, /* incidents/inc-79-occurrent-checkpoint-backwards */
     {0xdf01b20d4cbcd8f5, 0x6e674ef62f53e327}, /* incidents/inc-80-airflow-verdict-applied-thrice */
-    {0xb06a8a0a169b327f, 0x4d84ccd1759cf379}, /* incidents/inc-81-sqs-old-receipt-handle */
     {0x6038261c405dea24, 0x063bf95d51f7840b}, /* incidents/inc-82-kcl-lease-stolen */
     {0x3e7b346a7d0b6b99, 0xb72695ecc64bd2cd}, /* incidents/inc-84-unlock-without-owner-check */
     {0xb179ddfc92630373, 0xb0d402027f51b0e5}, /* incidents/inc-85-release-on-cancel */
     {0x98c44d76c6135dcf, 0x19670d187a6942e0}, /* incidents/inc-90-db-scheduler-heartbeat-stops-first */
-    {0xa3368aba57892f78, 0x178d52769b752fd1}, /* incidents/inc-91-celery-eta-beyond-visibility */
     {0xc68f8317c21768a2, 0xe7b42626fa6622fa}, /* incidents/inc-92-hangfire-thirty-minutes */
     {0x9ab303a903b1d73e, 0x4467fdb7b302ffdc}, /* incidents/inc-98-twilio-recharge-loop */
     {0x0083b151f2ed17f6, 0x0a05aae51b119638}, /* incidents/inc-99-atlasdb-phantom-client */

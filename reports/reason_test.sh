@@ -60,7 +60,10 @@ check "and its advice works" 0 run early.fence
 says_not 'the run ended at'
 says '"tick" happened 6 times'
 
-sed 's/ until deadline / /' "$tree/scenarios/start/sql-jobs.fence" >timeless.fence
+{
+    cat "$tree/scenarios/start/sql-jobs.fence"
+    sed '/^fencepost 1/d; s/ until deadline / /' "$tree/scenarios/protocols/skip-locked.fence"
+} >timeless.fence
 check "a table that times rows out without an until column says why it fails" 1 run timeless.fence
 says 'the `as` line of jobs names no `until` column'
 
