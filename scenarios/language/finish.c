@@ -48,7 +48,8 @@ static void check_until(struct compile *c)
 {
     for (uint32_t i = 0; i < c->runners.n && c->until == 0; i++) {
         const struct program *p = &c->programs.row[c->runners.row[i].program];
-        if (p->restless || (p->timeless && c->runners.row[i].thread == NULL))
+        bool background = c->runners.row[i].thread != NULL || p->repeats.origin != 0; /* a protocol's node, too */
+        if (p->restless || (p->timeless && !background))
             diag_add(c->diags, p->repeats,
                      "this loop never ends; add 'stop' to it, or end the run with a line such as 'until 5m'");
     }
