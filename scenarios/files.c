@@ -87,7 +87,11 @@ static enum file_problem push_unless_protocol(struct files *f, char *path)
     char *text = NULL;
     size_t n;
     int error, before = errno;
-    enum file_problem problem = file_read_text(path, &text, &n, &error);
+    enum file_problem problem = file_read(path, &text, &n, &error);
+    if (problem == FILE_OK && (memchr(text, '\0', n) != NULL || memchr(text, '\n', n) == NULL)) {
+        free(text); /* only UTF-16, UTF-32 and CR line ends are worth converting here */
+        problem = file_read_text(path, &text, &n, &error);
+    }
     bool protocol = problem == FILE_OK && text_is_protocol(text, n);
     free(text);
     errno = before;

@@ -29,7 +29,7 @@ const char *expander_text(struct expander *x, const char *format, ...)
     char text[4 * NAME_BYTES_MAX];
     va_list args;
     va_start(args, format);
-    vsnprintf(text, sizeof text, format, args);
+    (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
     return arena_text(x->arena, text, strlen(text));
 }
@@ -326,6 +326,7 @@ static void check_header_word(struct expander *x, struct scope in, const struct 
         diag_add(x->diags, scope_place(x, in, t), "'%s' cannot stand in a 'for' or a protocol; move it out", t->text);
 }
 
+/* NOLINTBEGIN(misc-no-recursion): blocks nest at most DEPTH_MAX deep */
 void copy_statement(struct expander *x, struct scope in, const struct line *line, const struct token *start)
 {
     line_open(x, in, start);
@@ -360,6 +361,7 @@ void copy_lines(struct expander *x, struct scope in, uint32_t from, uint32_t to)
             *LIST_ADD(x->arena, &x->out.lines) = (struct line){.number = x->place.line, .depth = (uint16_t)in.depth};
     }
 }
+/* NOLINTEND(misc-no-recursion) */
 
 void copy_body(struct expander *x, struct scope in, const struct line *line, const struct token *colon)
 {

@@ -38,7 +38,8 @@ TEST("break, continue and on work on a for over names as on any loop")
 TEST("a protocol takes names and params, and its variables clash with none of the user's names")
 {
     story("case jumped violates single-grant\ncase one holds\n" REDLOCK "param votes = 30s\n"
-          "lock l red servers r1..r3 ttl votes\nnode a id\na, id:\n  if me = id: wait 2s\n  acquire l\n  work 10s\n  release l\n"
+          "lock l red servers r1..r3 ttl votes\nnode a id\na, id:\n  if me = id: wait 2s\n  acquire l\n  work 10s\n  "
+          "release l\n"
           "[jumped] at 1s: wall r1 r2 jumps +1h\n[one] at 1s: wall r1 jumps +1h\nat end: expect id acquires l\n");
 }
 
@@ -97,7 +98,7 @@ TEST("mistakes with for and protocols are told at the user's line")
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char text[2048];
-        snprintf(text, sizeof text, HEAD "%s\n", rows[i][0]);
+        (void)snprintf(text, sizeof text, HEAD "%s\n", rows[i][0]);
         const char *said = problem(text);
         if (!starts_with(said, rows[i][1]))
             test_failed(__FILE__, __LINE__, "%s, not %s", said, rows[i][1]);

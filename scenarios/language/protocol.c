@@ -202,7 +202,7 @@ static void read_other(struct scenario *s, const struct token *at, struct embedd
     protocol_file_read(s, file.name, file.text, file.n, at->kind == T_STRING ? at->line : 0, &inner);
     if (inner.n == 0)
         return;
-    snprintf(origin, sizeof origin, "in %.100s:%u", file.name, inner.row[0].line);
+    (void)snprintf(origin, sizeof origin, "in %.100s:%u", file.name, inner.row[0].line);
     diag_append(&inner.row[0], origin);
     diag_add(d, token_place(at), "%s", inner.row[0].text);
 }
@@ -266,7 +266,7 @@ const struct protocol *protocol_find(struct scenario *s, const struct token *t, 
         char name[2 * NAME_BYTES_MAX];
         if (!token_is(&t[2], file.name) || protocol_known(s, file.name) != NULL)
             continue;
-        snprintf(name, sizeof name, "scenarios/protocols/%s.fence", file.name);
+        (void)snprintf(name, sizeof name, "scenarios/protocols/%s.fence", file.name);
         file.name = arena_text(&s->arena, name, strlen(name));
         read_other(s, &t[2], file, d);
     }

@@ -52,7 +52,7 @@ static void write_program(struct out *o, const struct protocol *p)
             out_pair(o, "\n  ", steps[i][1]);
 }
 
-static void check_with(const struct protocol *p, const struct parameter *chosen, const char *choice, struct diags *d)
+static void check_with(const struct protocol *p, uint32_t chosen, const char *choice, struct diags *d)
 {
     struct out o = {0};
     if (d->total > 0 || d->no_memory)
@@ -61,13 +61,13 @@ static void check_with(const struct protocol *p, const struct parameter *chosen,
     out_pair(&o, p->is_queue ? "queue it " : "lock it ", p->name);
     for (uint32_t i = 0; i < p->parameters.n; i++) {
         const struct parameter *row = &p->parameters.row[i];
-        if (row != chosen && (row->optional || row->fallback != NULL))
+        if (i != chosen && (row->optional || row->fallback != NULL))
             continue;
         out_pair(&o, " ", row->name);
         if (row->kind == BIND_NAME || row->kind == BIND_NAMES)
             out_pair(&o, " its-", row->name);
         else
-            out_pair(&o, " ", row == chosen ? choice : parameter_example(row));
+            out_pair(&o, " ", i == chosen ? choice : parameter_example(row));
     }
     write_program(&o, p);
     if (!o.failed)
@@ -83,10 +83,10 @@ static void check_with(const struct protocol *p, const struct parameter *chosen,
 
 static void check(const struct protocol *p, struct diags *d)
 {
-    check_with(p, NULL, NULL, d);
+    check_with(p, NONE32, "", d);
     for (uint32_t i = 0; i < p->parameters.n; i++)
         for (uint32_t k = 0; k < p->parameters.row[i].choices.n; k++)
-            check_with(p, &p->parameters.row[i], p->parameters.row[i].choices.row[k], d);
+            check_with(p, i, p->parameters.row[i].choices.row[k], d);
 }
 
 static void describe(struct out *o, const struct protocol *p)

@@ -28,6 +28,7 @@ static void list_range(struct expander *x, struct scope in, const struct token *
             .kind = t->kind, .text = expander_text(x, "%s%0*lld", r.stem, r.width, (long long)i), .value = i};
 }
 
+/* NOLINTBEGIN(misc-no-recursion): list_group() bounds the depth */
 static void list_group(struct expander *x, struct scope in, const struct token *at, struct name_list *list)
 {
     const struct line *group = group_line(x->user, at->text);
@@ -71,6 +72,7 @@ const struct token *list_names(struct expander *x, struct scope in, const struct
         diag_add(x->diags, scope_place(x, in, at), "a list can have at most %u names", NODES_MAX);
     return expander_ok(x) ? t + 1 : at;
 }
+/* NOLINTEND(misc-no-recursion) */
 
 /* --- for -------------------------------------------------------------------------------------------- */
 
