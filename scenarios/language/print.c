@@ -74,6 +74,12 @@ static bool is_sign(const struct token *t) { return (t->kind == T_MINUS || t->ki
 
 static bool is_division(const struct token *t) { return t->kind == T_SLASH && !t->glued && !t[-1].glued; }
 
+/* `1 .2` must not become 1.2 */
+static bool would_be_fraction(const struct token *t)
+{
+    return t->kind == T_NUMBER && t[1].kind == T_DOT && t[2].text[0] >= '0' && t[2].text[0] <= '9';
+}
+
 void out_tokens(struct out *o, const struct token *from, const struct token *to)
 {
     for (const struct token *t = from; t < to; t++) {
@@ -81,7 +87,8 @@ void out_tokens(struct out *o, const struct token *from, const struct token *to)
         if (t + 1 == to)
             break;
         bool divides = (t > from && is_division(t)) || is_division(t + 1);
-        if (divides || (!glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t)))
+        if (divides || (t + 2 < to && would_be_fraction(t)) ||
+            (!glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t)))
             out_text(o, " ");
     }
 }
