@@ -1,9 +1,15 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# custom_locks_test.sh: Redlock gives its verdicts and breaks under a search, and a wrong custom lock gets a clear error.
+# custom_locks_test.sh: custom locks give their verdicts, a search breaks Redlock, and a wrong lock gets a clear error.
 # shellcheck source=.ci/outside.sh
 . "$(dirname "$0")/../.ci/outside.sh"
+
+awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/custom_locks.stories"
+for file in story-*.fence; do
+    check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
+    silent
+done
 
 cat >five.fence <<'END'
 fencepost 1
@@ -42,7 +48,8 @@ if [ "$(grep -cE '^(\[.*\] )?(at [0-9]|before|after)' found.fence)" -le 2 ]; the
 wrong() {
     printf 'fencepost 1\nscenario "t"\ncase c holds\nlock m custom%b\nnode a\na:\n  acquire m\n%b\n' "$2" "${3:-}" >wrong.fence
     check "$1" 2 run wrong.fence
-    complains "$1"
+    cat err >>out
+    says "$1"
 }
 good='\n  to acquire: hold for 1s'
 wrong "needs 'to acquire:'" ''
