@@ -22,6 +22,7 @@ find "$dir" -name '*.gcda' -exec rm -f {} +
 FENCEPOST=$dir/fencepost sh scenarios/verdicts_test.sh | grep '^FAIL'
 FENCEPOST=$dir/fencepost sh scenarios/queries_test.sh | grep '^FAIL'
 FENCEPOST=$dir/fencepost sh scenarios/sessions_test.sh | grep '^FAIL'
+FENCEPOST=$dir/fencepost sh scenarios/custom_locks_test.sh | grep '^FAIL'
 "$dir/fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
 # lcov 2 gave the same settings new names, and is stricter about what it does not know.

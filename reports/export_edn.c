@@ -199,10 +199,9 @@ static void invoke(struct writer *w, uint32_t i)
     operation(w, c, "invoke", r->at);
     asked_value(w, r);
     close_line(w, r);
-    if (r->verb == V_RELEASES &&
-        history_is_quorum(&w->x->h,
-                          history_name(&w->x->h, on)->resource)) /* nobody answers: the client has given it up */
-        complete(w, c, r->at, "ok", NULL);
+    uint16_t lock = history_name(&w->x->h, on)->resource;
+    if (r->verb == V_RELEASES && (history_is_quorum(&w->x->h, lock) || is_custom(w->x->model, lock)))
+        complete(w, c, r->at, "ok", NULL); /* nobody answers: the client has given it up */
 }
 
 /* The jobs of one claim, which all arrive at one time: [{:job "a", :fence 1} {:job "b", :fence 4}]. */
@@ -292,7 +291,9 @@ static void failed(struct writer *w, uint32_t i)
     const char *error = line_name(w->x->sim, r->object);
     if (c == NULL)
         return;
-    if (was_refused(w->x, i))
+    /* Without a `hold`, the client of a custom lock knows that it got nothing. */
+    if (was_refused(w->x, i) ||
+        is_custom(w->x->model, history_name(&w->x->h, w->x->record[c->invoke].object)->resource))
         complete(w, c, r->at, "fail", error);
     else
         end_unknown(w, c, error, r->at);
@@ -333,6 +334,8 @@ static void take_in(struct writer *w, uint32_t i)
         nemesis(w, r);
         nemesis(w, r);
     }
+    if (r->verb >= SIM_VERBS && is_inner_line(w->x->model, r->line))
+        return; /* it is part of an acquire, a renewal or a release */
     switch (r->verb) {
     case V_CRASHES: crashed(w, i); break;
     case V_ACQUIRES: acquired(w, i); break;

@@ -38,6 +38,9 @@ says "leader grants w2"
 says_not "/lock"
 says_not "requires"
 says_not "lease was over"
+check "a history has one operation for an acquire" 0 trace --format edn five.fence:steady
+says ':type :ok, :f :acquire, :on "leader"'
+says_not ":info"
 
 grep -v jumped five.fence >calm.fence
 check "a search breaks Redlock without a hint" 1 fuzz -j 1 -n 2000 -o found.fence calm.fence
