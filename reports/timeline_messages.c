@@ -86,6 +86,13 @@ static bool came_back(const struct messages *k, const struct flight *f)
     return caller && f->a > 0 && f->from != f->to && history_lane(k->h, history_record(k->h, f->a)) == f->to;
 }
 
+/* The many messages of a custom lock would hide the story, so only those that are late or lost are drawn. */
+static bool is_routine(const struct messages *k, const struct flight *f)
+{
+    return f->a > 0 && is_inner_line(k->h->plan, history_record(k->h, f->a)->line) &&
+           f->at - f->sent <= delay_between(k, f->from, f->to);
+}
+
 static void received(struct messages *k, const struct record *r, uint32_t number)
 {
     struct flight f = {.at = r->at,
@@ -102,7 +109,7 @@ static void received(struct messages *k, const struct record *r, uint32_t number
     const struct model_plan *p = &k->h->run->c->model;
     if (came_back(k, &f))
         add_bounced(k, r, number, f, p->error_name[ERR_UNREACHABLE]);
-    else
+    else if (!is_routine(k, &f))
         add(k, f);
 }
 

@@ -190,7 +190,7 @@ static inline void run_event(struct sim *s, struct key key)
 
 void sim_retry_succeeded(struct sim *s) { s->world->retried = 0; }
 
-/* Retries go round in circles: the next event is one, and the run was in this very state before, or is out of patience. */
+/* The next event is a retry, and the run was in this very state before, or is out of patience. */
 static bool retries_in_vain(struct sim *s, struct key next)
 {
     struct world *w = s->world;

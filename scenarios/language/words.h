@@ -149,7 +149,9 @@
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
-X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]", "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock", "lock mine custom\n  to acquire: hold for 30s token 1") \
+    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]",                                                    \
+      "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock",     \
+      "lock mine custom\n  to acquire: hold for 30s token 1")                                                          \
     X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
       "commits all its changes at once, and keeps their rows locked until then; `repeatable` reads one snapshot",      \
       "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42")                  \
@@ -277,8 +279,12 @@ X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [token EXPR]", "ends `to acquir
       "write ledger/x unique")                                                                                         \
     X("[EXPR]", WORDS_STEPS, 1, "ping [EXPR], STORE/[EXPR]", "uses a value as the name of a node or as a key",         \
       "write ledger/[me] 1")                                                                                           \
-X("custom", WORDS_LOCKS, 1, "lock NAME custom [retry D] [renew D] [ttl D]", "a lock whose steps you write below it; `ttl` only tells searches and rules how long its lease usually is", "lock mine custom retry 2s\n  to acquire: hold for 30s") \
-X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS", "the steps of a custom lock: one attempt, one renewal, and what runs at `release` and after a failed attempt", "lock mine custom\n  to acquire: hold for 30s\n  to renew: hold for 30s") \
+    X("custom", WORDS_LOCKS, 1, "lock NAME custom [retry D] [renew D] [ttl D]",                                        \
+      "a lock whose steps you write below it; `ttl` only tells searches and rules how long its lease usually is",      \
+      "lock mine custom retry 2s\n  to acquire: hold for 30s")                                                         \
+    X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS",                                                     \
+      "the steps of a custom lock: one attempt, one renewal, and what runs at `release` and after a failed attempt",   \
+      "lock mine custom\n  to acquire: hold for 30s\n  to renew: hold for 30s")                                        \
     X("single", WORDS_STORES, 1, "store NAME", "a single server holds the data", "store archive")                      \
     X("marks per key", WORDS_STORES, 1, "store NAME marks per key",                                                    \
       "the store tracks the highest token per key, so an old holder can still write other keys",                       \
