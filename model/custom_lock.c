@@ -258,7 +258,10 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     gate_clock_sends(m, client);
     if (m->sections[client].section == SECTION_RENEW) {
         custom_stop_renewal(m, client, k->lock);
-        hold_extend(m, principal(m, client), k->lock, token, length);
+        if (length > 0)
+            hold_extend(m, principal(m, client), k->lock, token, length);
+        if (k->duration > 0)
+            hold_trust(m, principal(m, client), k->lock, k->duration);
         keeper_held(m, principal(m, client), k->lock);
         return;
     }
@@ -266,10 +269,14 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     custom_left(m, client);
     if (k->expr == NONE32) {
         hold_grant_while(m, client, k, token);
-    } else {
+    } else if (length > 0) {
         hold_grant(m, client, k->lock, token, length, client_instr(m, client)->line);
         holding_given(m, client, k->lock);
+    } else if (m->locks[k->lock].lease.holder == client) {
+        m->locks[k->lock].lease.holder = NONE16; /* a renewal must not extend an earlier grant */
     }
+    if (k->duration > 0)
+        hold_trust(m, client, k->lock, k->duration);
     client_acquired(m, client, k->lock, token, 0, 0);
 }
 
@@ -284,6 +291,8 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
         return;
     if (length.tag != TAG_NS || length.v > NS_MAX)
         client_broken(m, client, FAIL_DURATION);
+    else if (k->duration > 0)
+        section_holds(m, client, k, length.v < k->duration ? length.v : k->duration);
     else if (length.v <= 0)
         section_failed(m, client, ERR_REFUSED);
     else

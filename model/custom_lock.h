@@ -59,7 +59,8 @@ void section_interrupt(struct m *m, uint16_t client, enum error e); /* the calle
 /* hold.c: the grant as the rules see it. `client` is a program thread. */
 void hold_grant(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length, uint32_t line);
 void hold_extend(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length);
-void hold_expire(struct m *m, uint16_t client, uint16_t lock); /* its timer has fired or was stopped */
+void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length); /* what the holder believes from now on */
+void hold_expire(struct m *m, uint16_t client, uint16_t lock);           /* its timer has fired or was stopped */
 void hold_free(struct m *m, uint16_t client, uint16_t lock, uint32_t line);
 bool hold_runs(const struct m *m, uint16_t lock, uint16_t process);
 

@@ -22,6 +22,13 @@ static struct value token_of(const struct m *m, uint16_t client, uint16_t lock)
     return shown_token(m, lock, holding_of(m, client, lock)->token);
 }
 
+void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length)
+{
+    ASSERT(length > 0);
+    holding_of(m, client, lock)->deadline = client_clock(m, client, m->p->lease_clock) + length;
+    hold_of(m, client, lock)->rhythm = m->p->locks[lock].renew > 0 ? m->p->locks[lock].renew : (length + 2) / 3;
+}
+
 static void run_for(struct m *m, uint16_t client, uint16_t lock, ns length)
 {
     struct hold *h = hold_of(m, client, lock);
@@ -33,9 +40,8 @@ static void run_for(struct m *m, uint16_t client, uint16_t lock, ns length)
         *h = (struct hold){.timer = NONE32, .running = 1, .session = h->session};
         return;
     }
-    g->deadline = client_clock(m, client, m->p->lease_clock) + length;
+    hold_trust(m, client, lock, length);
     h->running = 1;
-    h->rhythm = m->p->locks[lock].renew > 0 ? m->p->locks[lock].renew : (length + 2) / 3;
     h->timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                .clock = (uint8_t)m->p->lease_clock,
                                                .flags = TIMER_OBSERVER,

@@ -254,7 +254,7 @@ enum expr_code {
     EX_VAR_TOKEN,   /* arg = variable: `first.token` (the grant's) or `x.token` (the mark the read saw) */
     EX_VAR_VERSION, /* arg = variable: the version that the read saw */
     EX_ME,          /* the node's identity, a TAG_TEXT or TAG_NAME */
-    EX_CLOCK,       /* arg = enum clock_kind: this node's clock, read now (only in `let`) */
+    EX_CLOCK,       /* arg = enum clock_kind: this node's clock, read now (only in `let` and `hold`) */
     EX_NEG,
     EX_NOT,
     EX_ADD,
@@ -354,7 +354,7 @@ enum op {
     OP_OPEN,  /* count: index into opens, also for the next two; var */
     OP_KEEP_SESSION,
     OP_CLOSE,
-    OP_HOLD,   /* lock; expr = how long; token_expr */
+    OP_HOLD,   /* lock; expr = how long; duration = `trust`, or 0; token_expr */
     OP_RETURN, /* ends a section: lock; mode: enum lock_section; jump: its start; var, count: the variables so far */
     OP_BEGIN,  /* table: the one that speaks for its server; mode: enum begin_mode */
     OP_COMMIT, /* the same table */

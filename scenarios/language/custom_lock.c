@@ -148,10 +148,14 @@ void step_hold(struct compile *c)
     if (c->bad)
         return;
     const struct token *at = c->t;
+    c->in_let = true; /* a pause between a `let` and this step would make the grant too long */
     struct expr e = take_expr(c);
+    c->in_let = false;
     if ((e.type != TYPE_NS && e.type != TYPE_ANY) || (e.constant && e.value <= 0))
         complain(c, at, "'hold for' needs a duration above 0s");
     i.expr = e.first;
+    if (take_word(c, "trust"))
+        i.duration = take_duration(c, 1);
     take_hold_token(c, &i);
     emit_instr(c, i);
 }
