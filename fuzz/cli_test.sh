@@ -604,7 +604,9 @@ check "a case whatever it says" 1 fuzz paused.fence --case open
 complains 'paused.fence: case open breaks no-stale-write before the search adds a fault, so there is nothing to search for'
 complains 'To see the run: fencepost trace --case open paused.fence'
 prints_nothing
-set -- --without all --case fenced "$tree/scenarios/start/kubernetes.fence"
+sed 's/^lock leader .*/lock leader central ttl 15s margin 5s renew 2s/; /^  lease /,/fencing/d' \
+    "$tree/scenarios/start/kubernetes.fence" >central.fence
+set -- --without all --case fenced central.fence
 check "a service breaks a rule before the failure happens" 0 trace "$@"
 says 'verdict violates owner-extends and no-stale-write'
 check "fuzz names the failure" 1 fuzz "$@"

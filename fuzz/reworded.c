@@ -4,6 +4,7 @@
  *
  * A saved search is tied to the text of its scenario. These files still run as they did, so they keep the hash of
  * their released text, and their saved searches still open. A hash is the FNV-1a of `fencepost run --format fence`.
+ * A file that now runs differently must have no row here.
  */
 #include "fuzz/keep.h"
 
@@ -64,8 +65,6 @@ static const struct {
     {0x4cfad5658c045e86, 0x09a4334ecfdfac52}, /* faults/x24-blocked-event-loop */
     {0xc6b54756137ca96e, 0xdd5977ff329a84d6}, /* faults/x26-overrun-attempt */
     {0x6cf55e302f74cc48, 0x10cff2b676114a0c}, /* faults/x27-mark-per-key */
-    {0x82da0a6401f7b9d4, 0xf79c188304931650}, /* incidents/inc-01-hbase-region-server-gc */
-    {0xe63f278c4e607226, 0xc076ee3c1c5bbd81}, /* incidents/inc-02-etcd-lock-demo */
     {0xd42013827b743313, 0xb430cce44e695970}, /* incidents/inc-03-hazelcast-two-services */
     {0x710cc7404447806f, 0xe6a0fb785c93de84}, /* incidents/inc-04-openshift-cpu-saturation */
     {0xf8989c94836d7d7f, 0x6dad6bc9c17263ac}, /* incidents/inc-06-bullmq-blocked-event-loop */
@@ -74,22 +73,14 @@ static const struct {
     {0x29a60f0b5c701b83, 0xce4de47160ff7b74}, /* incidents/inc-10-chubby-delayed-rpc */
     {0xe20cb17999cbc154, 0x856ed3a3b6b9a7d0}, /* incidents/inc-102-bookkeeper-write-after-delete */
     {0xfeb3134888d85540, 0xe6b13bdc6a95d602}, /* incidents/inc-103-bull-failure-path-unfenced */
-    {0xfb3adb6eb09009a0, 0x483d6db8290433e0}, /* incidents/inc-104-consul-lock-is-advisory */
     {0xdad0dd2c2d408fc8, 0xf7123668a8977d02}, /* incidents/inc-12-etcd-late-revoke */
-    {0x70f156803b7ee105, 0xd222e70eafda90ac}, /* incidents/inc-13-shedlock-three-minutes */
     {0xe1a92ed6ec42f497, 0x111a69994f5b7a50}, /* incidents/inc-14-kube-scheduler-plus-one-hour */
     {0x7febdc28b14f53d8, 0x7a762a10fc419228}, /* incidents/inc-15-redis-ttl-wall-clock */
     {0x2cc8f30728ca0a44, 0xdc9d17e00a16fe7f}, /* incidents/inc-16-etcd-lease-system-time */
     {0x0ecc60eccbb5338b, 0x4a182b8ac30caef5}, /* incidents/inc-20-db-scheduler-heartbeat-clock */
     {0x3ec5ee01bbb397bb, 0xc4278e296c29090a}, /* incidents/inc-21-go-monotonic-in-suspend */
-    {0xe68816c32c54824a, 0x504ec29a0042877c}, /* incidents/inc-22-client-go-clock-rate */
     {0xf3a2ee3cb932b0b6, 0xd4d1a4f66e36a4fb}, /* incidents/inc-25-lease-counted-from-reply */
     {0x645526dc930ed80d, 0x4680fe21f1e0a05b}, /* incidents/inc-28-cockroach-vmotion */
-    {0x859c4442a94f0928, 0x47dab23fe66d7911}, /* incidents/inc-30-consul-lock-child */
-    {0x29557e7911a769c5, 0x059f34410920983d}, /* incidents/inc-31-vault-two-active-nodes */
-    {0x2a5df0d65fa3683b, 0x8d5dd915f19980ef}, /* incidents/inc-32-etcd-mutex-no-signal */
-    {0x34f51dc5c1402fb3, 0x4ff5ac1b86751f9e}, /* incidents/inc-33-etcd-dead-waiter */
-    {0xb86c9eefc9dfeca5, 0xdcb1e163bbe3a1d1}, /* incidents/inc-34-redisson-watchdog-lost */
     {0xc56a06094f18b818, 0x5b030da2710e557b}, /* incidents/inc-35-airflow-task-cannot-heartbeat */
     {0x808a8b6ebfae834a, 0x36a9d7fa4c7aa4d4}, /* incidents/inc-40-nomad-allocations */
     {0xe4e1af39f78a3a25, 0xfe194002ed42a460}, /* incidents/inc-42-vespa-blind-writes */
@@ -97,12 +88,9 @@ static const struct {
     {0x02ad82065bc12846, 0x7cc16f5135db9438}, /* incidents/inc-52-tarantool-isolated-leader */
     {0x4e14b37b1dceaa0b, 0x56739e899249e2e8}, /* incidents/inc-53-k8s-statefulset-volume */
     {0xe8351614ebc6f185, 0xff31f2b8c6845ce6}, /* incidents/inc-54-hazelcast-visible-members */
-    {0x8f317f792563fb2d, 0xb218258011d178ef}, /* incidents/inc-55-redlock-amnesiac-restart */
     {0x06020a90d6e62892, 0x0d4c111f481059a2}, /* incidents/inc-56-redis-failover-lock */
     {0x5297d683488101ca, 0x16750cbef6991167}, /* incidents/inc-60-good-job-advisory-locks-vanish */
     {0xc7d42c187495ebbf, 0xc50de8bd832b3211}, /* incidents/inc-64-eventstore-same-owner */
-    {0x1fbf0c52bd2e5e30, 0x4b707d832c816e6f}, /* incidents/inc-65-shared-hostname */
-    {0x66bb1d623ea939f2, 0xf2f144a6d9468f61}, /* incidents/inc-66-dynamodb-unordered-token */
     {0x144b1a0cb9cca227, 0x3d96c455d10fa763}, /* incidents/inc-67-cockroach-lease-resumed */
     {0x4567720da47c753f, 0xc27e9d15ae26439b}, /* incidents/inc-68-linkid-find-then-update */
     {0x93538af68e2383c9, 0x5af352d421495d13}, /* incidents/inc-70-good-job-fetched-but-not-locked */
@@ -113,8 +101,6 @@ static const struct {
     {0xe3e4fb96a4cf28de, 0x2810f90b51f248a7}, /* incidents/inc-79-occurrent-checkpoint-backwards */
     {0xdf01b20d4cbcd8f5, 0x6e674ef62f53e327}, /* incidents/inc-80-airflow-verdict-applied-thrice */
     {0x6038261c405dea24, 0x063bf95d51f7840b}, /* incidents/inc-82-kcl-lease-stolen */
-    {0x3e7b346a7d0b6b99, 0xb72695ecc64bd2cd}, /* incidents/inc-84-unlock-without-owner-check */
-    {0xb179ddfc92630373, 0xb0d402027f51b0e5}, /* incidents/inc-85-release-on-cancel */
     {0x98c44d76c6135dcf, 0x19670d187a6942e0}, /* incidents/inc-90-db-scheduler-heartbeat-stops-first */
     {0xc68f8317c21768a2, 0xe7b42626fa6622fa}, /* incidents/inc-92-hangfire-thirty-minutes */
     {0x9ab303a903b1d73e, 0x4467fdb7b302ffdc}, /* incidents/inc-98-twilio-recharge-loop */

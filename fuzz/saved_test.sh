@@ -66,12 +66,21 @@ done
 # A search of a released file goes on with today's file, whose words may be others: see fuzz/reworded.c.
 sed -n 's|^==> \(scenarios/\)|\1|p' "$released/../scenarios.txt" >files
 awk '/^==> / { close(file); file = $2; gsub("/", "_", file); next } { print >file }' "$released/../scenarios.txt"
+protocols=$(awk '$1 == "protocol" { printf "%s%s", bar, $2; bar = "|" }' "$tree"/scenarios/protocols/*.fence)
 while read -r file; do
     set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary \
         --case "$(awk '$1 == "case" { print $2; exit }' "$tree/$file")"
     rm -rf reworded
     check "a search of the released $file" 0 "$@" "$(echo "$file" | tr / _)"
-    check "goes on with today's $file" 0 "$@" "$tree/$file"
+    if grep -Eq "^(lock|queue) +[^ ]+ +($protocols)( |\$)" "$tree/$file"; then
+        cp -R reworded before
+        check "is refused for today's $file, which uses a protocol" 2 "$@" "$tree/$file"
+        complains reworded
+        for state in before/*.state; do same "$state" "reworded/${state#*/}"; done
+        rm -r before
+    else
+        check "goes on with today's $file" 0 "$@" "$tree/$file"
+    fi
 done <files
 { cat "$tree/$(tail -n 1 files)" && echo 'sync 2ms'; } >changed.fence
 check "but not with another scenario" 2 "$@" changed.fence

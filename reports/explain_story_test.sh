@@ -223,10 +223,10 @@ begins() {
     check "the story of $1 in JSON" 0 explain --json --case "$2" story.fence
     says "\"story\":\"$3 $4"
 }
-begins start/redis-lock today "No fault happened, but worker-1's lease on redis ran out at 30.001s." \
-    'At 40.004s database accepted a stale write from worker-1.'
-begins start/etcd today "At 5.000s worker-1 paused for 1m30s, and worker-1's lease on etcd ran out at 60.002s." \
-    'At 100.005s database accepted a stale write from worker-1.'
+begins start/redis-lock today "No fault happened, but worker-1's lease on redis ran out at 30.000s." \
+    'At 40.005s database accepted a stale write from worker-1.'
+begins start/etcd today "At 5.000s worker-1 paused for 1m30s, and worker-1's lease on mutex ran out at 60.002s." \
+    'At 100.012s database accepted a stale write from worker-1.'
 says '(at 5s: pause worker-1 for 90s) was needed'
 begins start/queue keyed 'At 10.003s worker-1 crashed.' 'The case holds, because the receiver dropped'
 begins faults/verdict-on-a-finished-job by-job \

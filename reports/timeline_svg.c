@@ -171,11 +171,35 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
     return rows;
 }
 
+/* A table that only a lock's protocol uses is left out, unless something goes wrong there. */
+static bool is_left_out(const struct picture *p, uint32_t lane)
+{
+    const struct history *h = &p->line.h;
+    if (!h->plan->has_custom || h->lanes[lane].kind != LANE_TABLE)
+        return false;
+    for (uint32_t i = 0; i < h->n_records; i++) {
+        bool fails = p->failure != NULL && p->failure->record == i + 1;
+        if (history_lane(h, &h->records[i]) == lane && (fails || !line_is_detail(h->plan, &h->records[i])))
+            return false;
+    }
+    for (uint32_t i = 0; i < p->line.n_marks; i++)
+        if (p->line.marks[i].lane == lane)
+            return false;
+    for (uint32_t i = 0; i < p->line.n_flights; i++) {
+        const struct flight *f = &p->line.flights[i];
+        if (f->fate != FATE_ARRIVES && (f->from == lane || f->to == lane))
+            return false;
+    }
+    return true;
+}
+
 static void lay_lanes(struct picture *p)
 {
     int y = AXIS;
     for (uint32_t i = 0; i <= p->line.h.n_lanes; i++) {
         bool network = i == p->line.h.n_lanes, below = is_storage(p, i);
+        if (!network && is_left_out(p, i))
+            continue;
         int rows = lay_bars(p, network ? NONE16 : (uint16_t)i, below ? y + ROW : y);
         if (network && rows == 0)
             break;
@@ -244,7 +268,9 @@ static void put_axis(struct picture *p)
 
 static void put_lanes(const struct picture *p)
 {
-    for (uint32_t i = 0; i <= p->line.h.n_lanes && p->lane_y[i] != 0; i++) {
+    for (uint32_t i = 0; i <= p->line.h.n_lanes; i++) {
+        if (p->lane_y[i] == 0)
+            continue;
         put_text(p, MARGIN, p->lane_y[i] + 2, "name", lane_name(p, i));
         put(p, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[i], p->right});
     }
@@ -261,7 +287,7 @@ static void put_arrow(struct picture *p, const struct flight *f)
     bool lost = f->fate != FATE_ARRIVES, alarm = brings_failure(p, f);
     if (f->from == f->to || f->from == NONE16 || f->to == NONE16 || !in_view(p, f->at, f->at))
         return;
-    if (!lost && !alarm && !is_storage(p, f->to))
+    if ((!lost && !alarm && !is_storage(p, f->to)) || p->lane_y[f->from] == 0 || p->lane_y[f->to] == 0)
         return;
     int x0 = x_of(p, f->sent), x1 = x_of(p, f->at), y0 = p->lane_y[f->from], y1 = p->lane_y[f->to];
     int way = y1 > y0 ? 1 : -1;

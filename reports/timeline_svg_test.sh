@@ -11,6 +11,11 @@ same today/redis-lock.svg "$tree/reports/timeline.svg"
 holds today/redis-lock.svg '>violates no-stale-write<'
 holds today/redis-lock.svg '>still thinks so, wrongly<'
 holds_not today/redis-lock.svg '<script'
+holds_not today/redis-lock.svg '>redis.keys<'
+for fault in restarted jumped unanswered; do
+    check "a protocol's table is drawn if a fault hits it" 0 report -o $fault --case $fault "$tree/scenarios/systems/redis-nx.fence"
+    holds $fault/redis-nx.svg '>leader.keys<'
+done
 
 check "--case chooses the run" 0 report -o fenced --case fenced "$story"
 holds fenced/redis-lock.svg '<title>Case fenced: holds.</title>'
