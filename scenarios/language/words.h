@@ -149,7 +149,7 @@
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
-    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] [token EXPR]",                                                    \
+    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] [token EXPR]",                                          \
       "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock",     \
       "lock mine custom\n  to acquire: hold for 30s token 1")                                                          \
     X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
