@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * app.js - the state of the playground: the text, the chosen case, undo, and the latest result.
+ *
+ * The other scripts change the text through `app` and listen to it. start.js opens the first text.
+ */
+
+/**
+ * @typedef {object} Origin  Where a text came from. All edits of that text share this object.
+ * @property {string} text  the text as it was opened
+ * @property {string} [draft]  its key in the browser's storage, once it has been changed
+ * @property {string} [kept]  what this tab last read or wrote under that key
+ * @property {string} [lesson]  the Markdown of its lesson
+ * @property {boolean} [first]  it is the scenario of the first screen
+ */
+/** @typedef {{text: string, caseName: string, origin: Origin, label: string}} UndoStep */
+/** @typedef {Awaited<ReturnType<typeof engine.play>>} AppResult */
+
+const UNDO_STEPS_MAX = 500;
+
+/** @param {string} id @returns {HTMLElement} */
+function byId(id) {
+  return document.getElementById(id);
+}
+
+const app = {
+  text: "",
+  caseName: "",
+  /** @type {Origin} */
+  origin: { text: "" },
+  /** @type {AppResult | null} The latest result that has a picture. */
+  result: null,
+  /** True if the text has an error, so that `result` belongs to an earlier text. */
+  old: false,
+  playing: false,
+  /** @type {UndoStep[]} */
+  past: [],
+  /** @type {UndoStep[]} */
+  future: [],
+  /** @type {(() => void)[]} */
+  textListeners: [],
+  /** @type {((result: AppResult) => void)[]} */
+  resultListeners: [],
+
+  /** @param {() => void} listener  is called at once after each change of the text */
+  onText(listener) {
+    app.textListeners.push(listener);
+  },
+
+  /** @param {(result: AppResult) => void} listener  gets each result; one with errors has no `page` */
+  onResult(listener) {
+    app.resultListeners.push(listener);
+  },
+
+  /** @param {string} message  is shown and read aloud; "" removes it */
+  say(message) {
+    byId("message").textContent = message;
+    byId("dismiss").hidden = !message;
+  },
+
+  /**
+   * Changes the text, as one undo step.
+   * @param {string} text
+   * @param {string} label  names the step on the Undo button
+   * @param {boolean} [join]  continues the last step if that has the same label, as in typing or dragging
+   */
+  edit(text, label, join = false) {
+    if (text === app.text) return;
+    if (!join || app.future.length || app.past[app.past.length - 1]?.label !== label) app.remember(label);
+    app.restore({ ...app.snapshot(label), text });
+  },
+
+  /** Opens another text. Undo leads back. @param {Origin} origin @param {string} [caseName] */
+  open(origin, caseName = "") {
+    if (app.text) app.remember("open");
+    app.restore({ text: origin.text, caseName, origin, label: "open" });
+  },
+
+  /** @param {string} name */
+  chooseCase(name) {
+    app.caseName = name;
+    app.play();
+  },
+
+  /** @returns {void} */
+  undo() {
+    app.travel(app.past, app.future);
+  },
+
+  /** @returns {void} */
+  redo() {
+    app.travel(app.future, app.past);
+  },
+
+  /** @param {UndoStep[]} from @param {UndoStep[]} to */
+  travel(from, to) {
+    const step = from.pop();
+    if (!step) return;
+    to.push(app.snapshot(step.label));
+    app.say("");
+    app.restore(step);
+  },
+
+  /** @param {string} label @returns {UndoStep} */
+  snapshot(label) {
+    return { text: app.text, caseName: app.caseName, origin: app.origin, label };
+  },
+
+  /** @param {string} label */
+  remember(label) {
+    app.past = [...app.past.slice(1 - UNDO_STEPS_MAX), app.snapshot(label)];
+    app.future = [];
+  },
+
+  /** @param {UndoStep} step */
+  restore({ text, caseName, origin }) {
+    Object.assign(app, { text, caseName, origin });
+    for (const listener of app.textListeners) listener();
+    app.play();
+  },
+
+  /** Runs one text at a time, so that fast typing builds no queue. @returns {Promise<void>} */
+  async play() {
+    if (app.playing) return;
+    const { text, caseName } = app;
+    app.playing = true;
+    document.body.classList.add("playing");
+    const result = await engine.play(text, { caseName }).catch(failedResult);
+    app.playing = false;
+    if (text !== app.text || caseName !== app.caseName) return app.play();
+    document.body.classList.remove("playing");
+    app.publish(result);
+  },
+
+  /** @param {AppResult} result */
+  publish(result) {
+    app.old = !result.page;
+    if (result.page) {
+      const names = result.page.cases.map(each => each.run.case);
+      if (!names.includes(app.caseName)) app.caseName = names[0];
+      app.result = result;
+    }
+    for (const listener of app.resultListeners) listener(result);
+  },
+};
+
+/** @param {Error} error  why the simulator gave no answer @returns {AppResult} */
+function failedResult(error) {
+  const problem = { line: 0, column: 0, length: 0, severity: "error", message: error.message, hint: "" };
+  return /** @type {AppResult} */ ({ problems: [problem], page: null });
+}
