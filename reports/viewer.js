@@ -69,12 +69,10 @@ function buildScrub(figure) {
     moveTo(Math.min(limit(), timeAt(scale, Number(page.slider.value) / 10000 * scale.length)), -1);
   });
   page.time = made(scrub, "span", { class: "mono time" });
-  page.link = made(scrub, "a", { class: "link", href: "#" }, "Link");
-  page.link.setAttribute("aria-label", "Link to this moment");
-  button(scrub, { class: "projector-only" }, "Leave (Esc)", () => setProjector(false));
 }
 
-function buildFigure(root) {
+function buildFigure(root, keys) {
+  page.keys = keys;
   page.figure = made(root, "figure", { tabindex: "0", "aria-label": "The run in time. Arrow keys step from event to event." });
   page.strip = made(page.figure, "div", { class: "strip", hidden: "" });
   page.strip.addEventListener("click", clickStrip);
@@ -91,6 +89,7 @@ function buildFigure(root) {
   page.say = made(page.figure, "div", { class: "say", "aria-live": "polite" });
   page.legend = made(page.figure, "div", { class: "legend", role: "group", "aria-label": "Legend" });
   page.figure.addEventListener("keydown", onKey);
+  page.tip = made(root, "div", { class: "tip", role: "tooltip", hidden: "" });
 }
 
 function buildBelow(root) {
@@ -117,9 +116,13 @@ function buildPage() {
   buildBar(page.root);
   page.about = made(page.root, "p", { class: "about-case" });
   page.quiz = made(page.root, "section", { class: "quiz", "aria-label": "Predict, then look", hidden: "" });
-  buildFigure(page.root);
+  buildFigure(page.root, KEYS);
+  page.link = made(page.scrub, "a", { class: "link", href: "#" }, "Link");
+  page.link.setAttribute("aria-label", "Link to this moment");
+  button(page.scrub, { class: "projector-only" }, "Leave (Esc)", () => setProjector(false));
   buildBelow(page.root);
-  page.tip = made(page.root, "div", { class: "tip", role: "tooltip", hidden: "" });
+  page.onClick = clickPanel;
+  page.onMoment = fillBelow;
 }
 
 /* All that depends on the case and on how it is looked at. */
@@ -140,6 +143,16 @@ function rebuild() {
   redraw();
   showChoices(run);
   showFailingLane();
+}
+
+function fillBelow(run) {
+  const i = eventAt(run, look), key = look.whole ? firstOfInterest(run) : -1;
+  const t = look.whole ? (run.said.some(s => s.role !== "warning") ? run.events[key][0] : run.end) : look.t;
+  page.cardsHead.textContent = "Every lane at " + seconds(t) + (look.whole && key > 0 ? ", when the failure happens" : "");
+  fillCards(page.cards, panels[0].pic, t);
+  markLine(page.lineItems, look.whole || i < 0 ? 0 : run.events[i][5]);
+  page.causeButton.setAttribute("aria-pressed", String(look.cause));
+  writeLink();
 }
 
 function fillAbout(run) {
@@ -173,17 +186,21 @@ function clickTable(ev) {
 const KEY_NAMES = [["\u2190", ""], ["\u2192", "previous and next event"], ["Home", ""], ["End", "first and last"], ["space", "play"],
   ["N", "next case"], ["C", "what led to this"], ["A", "whole run"], ["P", "predict"], ["V", "projector view (there Enter shows the answer)"]];
 
-const KEYS = {
+const STEP_KEYS = {
   ArrowRight: () => step(1), ArrowDown: () => step(1), ArrowLeft: () => step(-1), ArrowUp: () => step(-1),
-  Home: () => goEvent(0), End: () => moveTo(limit(), -1), " ": play,
+  Home: () => current().events.length && goEvent(0), End: () => moveTo(limit(), -1), " ": play,
+};
+
+const KEYS = {
+  ...STEP_KEYS,
   n: () => setCase((look.case + 1) % data.cases.length), c: toggleCause, a: whole, v: () => setProjector(!look.projector),
   p: () => page.predict && !page.predict.hidden && page.predict.click(),
 };
 
 function onKey(ev) {
   if (ev.ctrlKey || ev.metaKey || ev.altKey) return;
-  const tag = ev.target.tagName, act = KEYS[ev.key.length === 1 ? ev.key.toLowerCase() : ev.key];
-  if (!act || tag === "SELECT" || (ev.key === " " && tag !== "FIGURE")) return;
+  const tag = ev.target.tagName, act = page.keys[ev.key.length === 1 ? ev.key.toLowerCase() : ev.key];
+  if (!act || tag === "SELECT" || ((ev.key === " " || ev.key === "Enter") && tag !== "FIGURE")) return;
   if (tag === "INPUT" && ev.key.length > 1 && ev.key !== "ArrowLeft" && ev.key !== "ArrowRight") return;
   ev.preventDefault();
   act();
@@ -210,6 +227,7 @@ function onPaper(width) {
 }
 
 function start() {
+  setData(JSON.parse(document.getElementById("run").textContent));
   buildPage();
   readLink();
   const fixed = document.getElementById("static");
@@ -226,4 +244,5 @@ function start() {
   addEventListener("afterprint", () => onPaper(0));
 }
 
-start();
+/* The playground has no run of its own. It builds only the figure, and brings new data after each edit. */
+if (document.querySelector("script#run")) start();

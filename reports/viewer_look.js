@@ -17,8 +17,12 @@ function caseOf({ run, broken, ...drawing }) {
   };
 }
 
-const data = JSON.parse(document.getElementById("run").textContent);
-data.cases = data.cases.map(caseOf);
+let data = null;
+
+function setData(json) {
+  data = { ...json, cases: json.cases.map(caseOf) };
+}
+
 const NAMES = 150;        /* pixels for the lanes' names, as in viewer.css */
 const WIDE_FROM = 760;    /* pixels of width from which time runs to the right */
 const SQUEEZE = 0.55;     /* how far the natural length may shrink before the picture scrolls */
@@ -29,7 +33,9 @@ const ZOOMS = [1, 1.6, 2.5, 4, 8, 16, 32, 64];
 
 const look = { case: 0, other: -1, t: 0, chosen: -1, whole: true, ask: -1, answered: -1, hide: false, cause: false,
   clocks: false, projector: false, notes: false, even: false, zoom: 0, open: new Set(), theme: 0, middle: -1 };
-const page = { left: 0, shown: 0 };
+/** The figure's elements, and what the page around it sets: onClick(panel, event), onMoment(run) and onDrawn().
+ * @type {Record<string, any>} */
+const page = { left: 0, shown: 0, wideFrom: WIDE_FROM, rows: [], onDrawn() {} };
 let panels = [], scale = null, playing = 0, paper = 0;
 
 function current() {
@@ -139,7 +145,7 @@ function drawCase(run, vertical, room) {
   const pic = pictureOf(run, look.open), view = viewOf(run);
   const p = drawPanel(page.plot, pic, { scale, view, vertical, width: room, clocks: look.clocks, notes: look.notes, words: altText(run),
     tail: vertical ? 40 : TAIL, factor: vertical ? 1.1 * ZOOMS[look.zoom] : factorOf(view, room - LEFT - TAIL - RIGHT) });
-  p.svg.addEventListener("click", ev => clickPanel(p, ev));
+  p.svg.addEventListener("click", ev => page.onClick(p, ev));
   p.svg.addEventListener("pointermove", ev => hoverPanel(p, ev));
   p.svg.addEventListener("pointerleave", hideTip);
   return p;
@@ -147,7 +153,7 @@ function drawCase(run, vertical, room) {
 
 function redraw() {
   const began = performance.now(), full = paper || page.figure.clientWidth - 2, larger = enlargement(full);
-  const width = Math.floor(full / larger), vertical = width < WIDE_FROM;
+  const width = Math.floor(full / larger), vertical = width < page.wideFrom;
   page.scroll.parentNode.style.zoom = larger;
   removeAll(page.plot);
   removeAll(page.names);
@@ -161,6 +167,7 @@ function redraw() {
   else nameAllLanes();
   fillLegend(page.legend, shownCases(), scale);
   drawStrip();
+  page.onDrawn();
   follow();
   document.documentElement.dataset.drawn = Math.max(1, Math.round(performance.now() - began));
 }
@@ -262,7 +269,7 @@ function follow() {
   });
   moveStrip();
   fillMoment(run, kept);
-  writeLink();
+  page.onMoment(run);
 }
 
 /* Only what is new is said: a screen reader repeats whatever is written there. */
@@ -273,17 +280,12 @@ function sayOnce(run, i) {
 }
 
 function fillMoment(run, kept) {
-  const i = eventAt(run, look), key = look.whole ? firstOfInterest(run) : -1;
-  const t = look.whole ? (run.said.some(s => s.role !== "warning") ? run.events[key][0] : run.end) : look.t;
+  const i = eventAt(run, look);
   sayOnce(run, i);
   page.time.textContent = seconds(look.t);
   page.slider.value = String(Math.round(placeOf(scale, look.t) / scale.length * 10000));
   page.slider.setAttribute("aria-valuetext", i >= 0 ? sentenceOf(run, i) : seconds(look.t));
-  page.cardsHead.textContent = "Every lane at " + seconds(t) + (look.whole && key > 0 ? ", when the failure happens" : "");
-  fillCards(page.cards, panels[0].pic, t);
   markRows(look.whole ? -1 : i, kept);
-  markLine(page.lineItems, look.whole || i < 0 ? 0 : run.events[i][5]);
-  page.causeButton.setAttribute("aria-pressed", String(look.cause));
 }
 
 function markRows(chosen, kept) {
