@@ -125,15 +125,6 @@ static void empty_result(struct m *m, uint16_t client, const struct instr *k)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
 }
 
-/* Whether a refusal empties the variable after `as`. Released files may count on the old row after an update, or after
- * a read of a fixed row. */
-static bool refusal_empties(const struct model_plan *p, const struct instr *k)
-{
-    if (k->statement == NONE32 || p->statements[k->statement].value != NONE32)
-        return false;
-    return k->op == OP_UPDATE ? p->statements[k->statement].key != NONE32 : k->op != OP_GET || k->row == NONE16;
-}
-
 /* A claim that failed leaves no job: not in its variable, and not as the job that effects count for. */
 static void claim_failed(struct m *m, uint16_t client, const struct instr *k)
 {
@@ -204,7 +195,7 @@ void client_fail(struct m *m, uint16_t client, enum error e)
     if (k->op == OP_CLAIM || reads_for_update(k) ||
         (statement_claims(m->p, k) && m->p->tables[k->table].kind == TABLE_QUEUE))
         claim_failed(m, client, k);
-    else if (e == ERR_REFUSED && refusal_empties(m->p, k))
+    else if (e == ERR_REFUSED && k->statement != NONE32 && m->p->statements[k->statement].value == NONE32)
         empty_result(m, client, k);
     fail(m, client, e, hidden ? k->jump : m->clients[client].pc + 1);
 }

@@ -379,15 +379,15 @@ extern const struct invariant_word invariant_table[INVARIANTS];
 extern const char *const invariant_kind_name[3]; /* "harm", "protocol", "sign" */
 
 /* X(ID, name, sentence) */
-#define ERROR_TABLE(X)                                                                                     \
-    X(ERR_STALE_TOKEN, "stale-token", "the store has seen a larger token")                                 \
-    X(ERR_QUORUM_LOST, "quorum-lost", "the client did not get a majority of the voters")                   \
-    X(ERR_LEASE_LOST, "lease-lost", "the lease ran out on the client's clock, or a renewal was refused")   \
-    X(ERR_ZOMBIE, "zombie", "the worker no longer has the job: its token is out of date")                  \
-    X(ERR_TIMEOUT, "timeout", "no answer came in time; the request may or may not have taken effect")      \
-    X(ERR_UNREACHABLE, "unreachable", "the other process is not running, or has closed the connection")    \
-    X(ERR_CONFLICT, "conflict", "somebody else changed the value after it was read, or locked the row")    \
-    X(ERR_NOT_HOLDER, "not-holder", "the client tried to release or renew a lock that it no longer holds") \
+#define ERROR_TABLE(X)                                                                                   \
+    X(ERR_STALE_TOKEN, "stale-token", "the store has seen a larger token")                               \
+    X(ERR_QUORUM_LOST, "quorum-lost", "the client did not get a majority of the voters")                 \
+    X(ERR_LEASE_LOST, "lease-lost", "the lease ran out on the client's clock, or a renewal was refused") \
+    X(ERR_ZOMBIE, "zombie", "the worker no longer has the job: its token is out of date")                \
+    X(ERR_TIMEOUT, "timeout", "no answer came in time; the request may or may not have taken effect")    \
+    X(ERR_UNREACHABLE, "unreachable", "the other process is not running, or has closed the connection")  \
+    X(ERR_CONFLICT, "conflict", "somebody else changed the value after it was read, or locked the row")  \
+    X(ERR_NOT_HOLDER, "not-holder", "the step needs a lock, job, row or session that the client lacks")  \
     X(ERR_REFUSED, "refused", "a condition was not met, such as a `where` or a `require`")
 
 enum error {

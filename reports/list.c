@@ -194,14 +194,28 @@ static const char *nearest(const char *word)
     return near;
 }
 
-/* Every word that has this name, by names(). */
-static bool all_named(struct text *t, const char *word, bool (*names)(const char *word, const char *name))
+static bool is_word_part(char c) { return (c >= 'a' && c <= 'z') || c == '-'; }
+
+static bool mentions(const char *text, const char *word)
+{
+    for (const char *at = strstr(text, word); at != NULL && word[0] != '\0'; at = strstr(at + 1, word))
+        if ((at == text || !is_word_part(at[-1])) && !is_word_part(at[strlen(word)]))
+            return true;
+    return false;
+}
+
+static bool by_name(const char *word, const struct word *w) { return same(word, w->name); }
+static bool by_plural(const char *word, const struct word *w) { return is_plural_of(word, w->name); }
+static bool by_syntax(const char *word, const struct word *w) { return mentions(w->syntax, word); }
+static bool by_sentence(const char *word, const struct word *w) { return mentions(w->sentence, word); }
+
+static bool all_named(struct text *t, const char *word, bool (*names)(const char *word, const struct word *w))
 {
     uint32_t n;
     bool found = false;
     const struct word *w = words_all(&n);
     for (uint32_t i = 0; i < n; i++) {
-        if (!names(word, w[i].name))
+        if (!names(word, &w[i]))
             continue;
         if (found)
             text_char(t, '\n');
@@ -241,7 +255,8 @@ bool list_words(struct text *t, const char *word, const char **near)
     }
     if (word == NULL || found)
         return true;
-    found = protocol_named(t, word) || all_named(t, word, same) || all_named(t, word, is_plural_of);
+    found = protocol_named(t, word) || all_named(t, word, by_name) || all_named(t, word, by_plural) ||
+            all_named(t, word, by_syntax) || all_named(t, word, by_sentence);
     if (!found)
         *near = nearest(word);
     return found;

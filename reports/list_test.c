@@ -68,6 +68,15 @@ TEST("the formats of run and trace are listed, each with a sentence")
     }
 }
 
+TEST("a word without an entry finds the entries that mention it")
+{
+    lists("my", "let my.NAME");
+    lists("nowait", "for update");
+    lists("keepalive", "server NAME");
+    lists("deadlock", "conflict");
+    lists("boottime", "let NAME");
+}
+
 TEST("a word that is not there finds its nearest")
 {
     struct text t = {0};

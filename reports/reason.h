@@ -8,7 +8,7 @@
 
 #include "reports/outcome.h"
 
-#define NOTES_MAX 9
+#define NOTES_MAX 10
 
 /* Two nodes that worked under one lock, or on one job, at the same time. */
 struct overlap {

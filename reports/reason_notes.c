@@ -13,7 +13,7 @@
 #define NAMES_MAX 4
 #define OVERLAPS_TOLD 3
 #define EFFECTS_TOLD 3
-_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 3 <= NOTES_MAX, "every note has room");
+_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 4 <= NOTES_MAX, "every note has room");
 
 /* A thread's work under one grant: from the beginning of its first step to the end of its last. */
 struct work {
@@ -300,6 +300,28 @@ static void note_no_token(const struct reading *k)
     }
 }
 
+static bool needs_row_or_session(const struct instr *step)
+{
+    return step->op == OP_KEEP_SESSION || (step->statement != NONE32 && step->job_var != NONE16);
+}
+
+static void note_empty_variable(const struct reading *k)
+{
+    for (const struct record *r = k->records; r < k->records + k->n; r++) {
+        if (r->verb != V_FAILED || r->object != k->p->error_name[ERR_NOT_HOLDER])
+            continue;
+        for (const struct instr *step = k->p->code; step < k->p->code + k->p->n_code; step++) {
+            if (step->line != r->line || step->origin != 0 || !needs_row_or_session(step))
+                continue;
+            struct text *t = new_note(k);
+            SAY(t, "{:name} failed with not-holder in line {}, because {}", k->p->sim, r->actor, r->line,
+                step->op == OP_KEEP_SESSION ? "the session is not open"
+                                            : "the variable holds no row; a refused step leaves `none` after `as`");
+            return;
+        }
+    }
+}
+
 static void read_all(struct reading *k)
 {
     judge_prepare(k->p, k->names);
@@ -311,6 +333,7 @@ static void read_all(struct reading *k)
     for (uint32_t i = holds; i < k->out->n_overlaps && i < OVERLAPS_TOLD; i++)
         reason_add_overlap(new_note(k), k->r, &k->out->overlap[i]);
     note_nothing_written(k);
+    note_empty_variable(k);
     note_effects(k);
     note_no_token(k);
     if (holds)

@@ -204,6 +204,8 @@ struct compile {
     bool is_variant;         /* gates are turned: see variant.c */
     struct compile **others; /* where there are no checks */
 
+    struct compile *turned[GATES_MAX]; /* this case with one gate switched: see elsewhere.c */
+
     struct interner names;
     struct interner used_names;
     LIST(uint32_t) symbol_of; /* by name: 1 + index of symbols */
@@ -595,6 +597,7 @@ void step_erase(struct compile *c);
 
 bool shared_is_next(struct compile *c); /* my.NAME */
 uint16_t take_shared(struct compile *c);
+void complain_node_variable(struct compile *c);              /* if NODE.NAME stands here as a value */
 uint32_t take_name_expr(struct compile *c);                  /* [EXPR] */
 void take_step_register(struct compile *c, struct instr *i); /* STORE, STORE/KEY or STORE/[EXPR] */
 void add_named_registers(struct compile *c);                 /* when all programs are compiled */
@@ -607,6 +610,7 @@ void step_transaction(struct compile *c);
 void step_rollback(struct compile *c);
 bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
 void join_transaction(struct compile *c, struct instr *i);
+void warn_of_inner_failure(struct compile *c, const struct token *word);
 void check_inner_handler(struct compile *c, const struct token *word);
 void plan_transactions(struct compile *c);
 

@@ -152,7 +152,7 @@ void step_hold(struct compile *c)
     struct expr e = take_expr(c);
     c->in_let = false;
     if ((e.type != TYPE_NS && e.type != TYPE_ANY) || (e.constant && e.value <= 0))
-        complain(c, at, "'hold for' needs a duration above 0s");
+        complain(c, at, "'hold for' needs a duration above 0s, with a unit, as in 10s");
     i.expr = e.first;
     if (take_word(c, "trust"))
         i.duration = take_duration(c, 1);

@@ -10,7 +10,7 @@
 
 #include "scenarios/language/compile.h"
 
-static struct compile *other_make(struct compile *c, struct arena *arena, uint32_t i)
+static struct compile *other_make(struct compile *c, struct arena *arena, uint32_t i, uint32_t removed)
 {
     struct compile *other = arena_alloc(arena, sizeof *other);
     struct compiled *out = arena_alloc(arena, sizeof *out);
@@ -21,7 +21,7 @@ static struct compile *other_make(struct compile *c, struct arena *arena, uint32
     unheard->n = DIAGS_MAX; /* full: nobody works for a message */
     other->s = c->s;
     other->case_index = i;
-    other->removed = c->s->cases.row[i].removed;
+    other->removed = removed;
     other->diags = unheard;
     other->arena = arena;
     other->out = out;
@@ -42,7 +42,7 @@ static struct compile *other_case(struct compile *c, uint32_t i)
     if (*others == NULL)
         return NULL;
     if ((*others)[i] == NULL)
-        (*others)[i] = other_make(c, arena, i);
+        (*others)[i] = other_make(c, arena, i, c->s->cases.row[i].removed);
     return (*others)[i];
 }
 
@@ -71,12 +71,30 @@ bool symbol_elsewhere(struct compile *c, const char *text, uint16_t kinds)
     return false;
 }
 
+/* A line that no case keeps can still run under `--without` or `--with`. */
+static bool thing_behind_gate(struct compile *c, const char *text)
+{
+    uint32_t marked = c->is_other ? 0 : scenario_gates_marked(c->s, 0);
+    for (uint32_t g = 0; g < GATES_MAX; g++) {
+        if (marked >> g & 1 && c->turned[g] == NULL)
+            c->turned[g] = other_make(c, c->arena, c->case_index, c->removed ^ UINT32_C(1) << g);
+        if (has_thing(c->turned[g], text))
+            return true;
+    }
+    return false;
+}
+
 bool thing_elsewhere(struct compile *c, const char *text)
 {
-    for (uint32_t i = 0; i < c->s->cases.n; i++)
-        if (line_kept(c->s, c->line, i, c->s->cases.row[i].removed) && has_thing(other_case(c, i), text))
+    bool in_some_case = false;
+    for (uint32_t i = 0; i < c->s->cases.n; i++) {
+        if (!has_thing(other_case(c, i), text))
+            continue;
+        if (line_kept(c->s, c->line, i, c->s->cases.row[i].removed))
             return true;
-    return false;
+        in_some_case = true;
+    }
+    return !in_some_case && thing_behind_gate(c, text);
 }
 
 /* The queue or table below which a line of this other case lists the job or row; NONE16: no line does. */

@@ -65,6 +65,16 @@ struct place scope_place(struct expander *x, struct scope in, const struct token
     return at;
 }
 
+uint32_t parameters_at(const struct scenario *s, uint32_t origin, const char **names, uint32_t room)
+{
+    const char *place = scenario_origin(s, origin);
+    uint32_t n = 0;
+    for (const struct protocol *p = unexpanded(s)->protocols; p != NULL && place != NULL; p = p->next)
+        for (uint32_t i = 0; i < p->parameters.n && n < room && strstr(place, p->file) != NULL; i++)
+            names[n++] = p->parameters.row[i].name;
+    return n;
+}
+
 void explain_origins(const struct scenario *s, struct diags *d)
 {
     for (uint32_t i = 0; i < d->n && !s->checks_protocol; i++)

@@ -86,6 +86,8 @@ static inline bool expander_ok(const struct expander *x) { return x->diags->tota
 bool source_expands(const struct source *src);
 /* Fills s->src from s->written. */
 void expand(struct scenario *s, struct diags *d);
+/* The names of the parameters in the protocol file of this origin. Returns how many it wrote. */
+uint32_t parameters_at(const struct scenario *s, uint32_t origin, const char **names, uint32_t room);
 /* Adds the origin to the text of each problem that has one. */
 void explain_origins(const struct scenario *s, struct diags *d);
 

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/expand.h"
 
 static const char *const type_names[] = {"a value",     "none",    "a number", "a duration", "a text",
                                          "a condition", "a grant", "a job",    "a batch",    "a row"};
@@ -520,6 +520,7 @@ static struct expr unknown_value(struct compile *c)
     for (uint32_t k = 0; table != NONE16 && k < c->tables.row[table].columns; k++)
         words[n++] = name_text(c, column_at(c, table, k)->name);
     uint32_t most = n + 64;
+    n += parameters_at(c->s, c->t->origin, words + n, most - n);
     for (uint32_t i = 0; i < c->vars.n && n < most; i++)
         if (c->vars.row[i].name[0] != '\0')
             words[n++] = c->vars.row[i].name;
@@ -546,6 +547,7 @@ static struct expr unknown_value(struct compile *c)
 /* A node's name is what `me` is on a node without an identity of its own. */
 static struct expr primary_node(struct compile *c, uint32_t index)
 {
+    complain_node_variable(c);
     name_used(c, c->t->text);
     c->t++;
     struct expr e = push_const(c, TAG_NAME, symbol_at(c, index)->name, TYPE_ANY);
@@ -675,7 +677,9 @@ static struct expr parse_comparison(struct compile *c)
     const struct token *op = c->t++;
     e = binary(c, op, (enum expr_code)(EX_EQ + (op->kind - T_EQ)), e, parse_sum(c));
     if (!c->bad && c->t->kind >= T_EQ && c->t->kind <= T_GE)
-        complain(c, c->t, "comparisons cannot be chained; write a < b and b < c");
+        complain(c, c->t, "comparisons cannot be chained; %s",
+                 c->scans > 0 ? "to compare a count, put it in parentheses, as in (count jobs where n = 1) >= 2"
+                              : "write a < b and b < c");
     return e;
 }
 

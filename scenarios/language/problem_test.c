@@ -78,7 +78,7 @@ TEST("slips in what exists are told where they stand")
         {"param p = 5s\nnode p", "2:6: 'p' is already declared as a param on line 15"},
         {"lock w3.two central ttl 1s", "1:8: expected a kind of lock, such as 'central', found '.'"},
         {"node none", "1:6: 'none' is a reserved word; give the node another name"},
-        {"node w5..w3", "1:6: expected a range of names, as in w1..w9"},
+        {"node w5..w3", "1:6: a range counts up; write w3..w5"},
         {"node w1..w1000000", "1:6: a range can have at most 1000 names"},
         {"node w3 wal +3s", "1:13: expected 'wall', 'drift' or 'identity', found '+'"},
         {"node w3 wall 3", "1:14: expected a duration, as in +3s or -1h, found '3'"},

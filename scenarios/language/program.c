@@ -377,6 +377,8 @@ static bool take_outcomes(struct compile *c, struct handler_rows *h, bool progra
             complain(c, word, "there is already an 'on %s' above", word->text);
         if (c->in_transaction && outcome < ERRORS && outcome != ERR_REFUSED)
             check_inner_handler(c, word);
+        if (c->in_transaction && outcome == ON_FAILURE)
+            warn_of_inner_failure(c, word);
         if (outcome == ON_OK && program_wide)
             complain(c, word, "'on ok' must follow a step or a block");
         if (!c->bad)

@@ -142,6 +142,38 @@ static void warn_unless_kept(struct compile *c, uint32_t open)
               "nobody keeps this session, so it ends after its ttl; add 'keep' and its name below");
 }
 
+static bool goes_on_below(const struct instr *k)
+{
+    return k->op != OP_JUMP && k->op != OP_EVERY_NEXT && k->op != OP_END && k->op != OP_STOP && k->op != OP_EXIT &&
+           k->op != OP_RESUME;
+}
+
+/* Follows the program from each `keep` up to a `close`. It leaves out handlers: after an error, a new session is normal. */
+static void warn_if_reopened(struct compile *c, uint32_t handle)
+{
+    LIST(uint32_t) todo = {0};
+    bool *seen = arena_alloc(c->arena, c->code.n * sizeof *seen);
+    for (uint32_t i = 0; i < c->code.n; i++)
+        if (c->code.row[i].op == OP_KEEP_SESSION && c->code.row[i].count == handle)
+            *LIST_ADD(c->arena, &todo) = i;
+    while (todo.n > 0 && seen != NULL) {
+        uint32_t at = todo.row[--todo.n];
+        if (at >= c->code.n || seen[at])
+            continue;
+        const struct instr *k = &c->code.row[at];
+        seen[at] = true;
+        if (k->op == OP_CLOSE && k->count == handle)
+            continue;
+        if (k->op == OP_OPEN && c->opens.row[k->count].handle == handle)
+            diag_warn(c->checks->warnings, DIAG_WARNING, c->open_places.row[k->count],
+                      "this 'open' stops the 'keep' of the earlier session in its variable; 'close' that session "
+                      "first, or use another variable");
+        *LIST_ADD(c->arena, &todo) = k->jump;
+        if (goes_on_below(k))
+            *LIST_ADD(c->arena, &todo) = at + 1;
+    }
+}
+
 void finish_sessions(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
@@ -153,8 +185,10 @@ void finish_sessions(struct compile *c)
     bool connects = false;
     for (uint32_t i = 0; i < c->opens.n; i++) {
         connects |= c->opens.row[i].ttl == 0;
-        if (c->opens.row[i].ttl > 0 && c->opens.row[i].lock == NONE16 && c->checks != NULL)
+        if (c->opens.row[i].ttl > 0 && c->opens.row[i].lock == NONE16 && c->checks != NULL) {
             warn_unless_kept(c, i);
+            warn_if_reopened(c, c->opens.row[i].handle);
+        }
     }
     m->n_connections += connects ? c->servers.n * m->sessions_per_server : 0;
 }

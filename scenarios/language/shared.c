@@ -40,6 +40,18 @@ static void find_shared(struct compile *c)
     }
 }
 
+void complain_node_variable(struct compile *c)
+{
+    const struct token *t = c->t;
+    if (t[1].kind != T_DOT || t[2].kind != T_WORD)
+        return;
+    const struct token *name = token_is(&t[2], "my") && t[3].kind == T_DOT ? &t[4] : &t[2];
+    complain(c, t,
+             "only a node itself can read its variables; write the value to a store, as in 'write %.30s/[me] 1', "
+             "and use %.30s/%.30s",
+             name->text, name->text, t->text);
+}
+
 uint16_t take_shared(struct compile *c)
 {
     if (c->program == NULL)

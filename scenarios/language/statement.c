@@ -108,11 +108,24 @@ static void take_sets(struct compile *c)
            !at_word(c, "as") && !is_order_down(c->t));
 }
 
+static void warn_of_bare_key(struct compile *c, const struct token *key)
+{
+    uint32_t var = variable_find(c, key->text);
+    bool is_value = token_is(key, "next") || token_is(key, "me") || token_is(key, "unique") ||
+                    (var != NONE32 && c->vars.row[var].set && c->vars.row[var].type != TYPE_ROW);
+    if (is_value && c->checks != NULL && key->origin == 0)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(key),
+                  "this is the one row named '%.40s'; to use the value as the key, write %.40s/[%.40s]", key->text,
+                  key[-2].text, key->text);
+}
+
 /* TABLE/KEY into the instruction. */
 static void take_own_row(struct compile *c, struct instr *i)
 {
     i->row = take_row(c);
     i->table = c->bad ? NONE16 : c->rows.row[i->row].table;
+    if (!c->bad && i->op == OP_INSERT && !c->rows.row[i->row].listed)
+        warn_of_bare_key(c, c->t - 1);
 }
 
 bool row_variable_is_next(const struct compile *c)

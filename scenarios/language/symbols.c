@@ -194,10 +194,24 @@ static void complain_undeclared(struct compile *c, const struct token *at, const
         complain(c, at, "unknown %s '%.64s'; declare it with the line '%s %.64s%s'", what, text, what, text, options);
 }
 
+/* A variable stands where a step needs a lock or a table. */
+static void complain_variable(struct compile *c, const struct token *at, uint16_t kinds, const char *what)
+{
+    uint32_t var = c->program == NULL || at[1].kind == T_SLASH ? NONE32 : variable_find(c, at->text);
+    if (var == NONE32)
+        return;
+    if (c->vars.row[var].type == TYPE_SESSION)
+        complain(c, at, "'%.40s' is a session, not a %s; 'keep' renews it, and 'close' ends it", at->text, what);
+    else if (kinds == SYM_TABLE && c->vars.row[var].type != TYPE_ROW)
+        complain(c, at, "variable '%.40s' holds no row; to use its value as a key, write TABLE/[%.40s]", at->text,
+                 at->text);
+}
+
 void symbol_unknown(struct compile *c, const struct token *at, const char *text, uint16_t kinds, const char *what)
 {
     complain_elsewhere(c, at, text, kinds);
     complain_main(c, at, text);
+    complain_variable(c, at, kinds, what);
     uint32_t room = diags_full(c->diags) ? 0 : c->symbols.n, n = 0;
     const char **words = arena_alloc(c->arena, (room + 1) * sizeof *words);
     for (uint32_t i = 0; words != NULL && i < room; i++)
@@ -297,6 +311,8 @@ static void take_name_range(struct compile *c, text_visit visit, void *context)
         return;
     }
     if (to->kind != T_WORD || !range_read(from->text, to->text, &r)) {
+        if (to->kind == T_WORD && range_read(to->text, from->text, &r))
+            complain(c, from, "a range counts up; write %.60s..%.60s", to->text, from->text);
         complain(c, from, "expected a range of names, as in w1..w9");
         return;
     }

@@ -50,6 +50,17 @@ void check_inner_handler(struct compile *c, const struct token *word)
                  word->text, word->text);
 }
 
+void warn_of_inner_failure(struct compile *c, const struct token *word)
+{
+    if (c->checks == NULL || word->origin != 0)
+        return;
+    for (uint32_t i = c->handled.first; i < c->handled.first + c->handled.n; i++)
+        if (is_statement(&c->code.row[i]))
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(word),
+                      "a deadlock or timeout undoes the transaction and skips this line; write 'on refused' here, and "
+                      "put 'on failure' beside the 'transaction' line, below its block");
+}
+
 static struct ids only_refused(const struct compile *c, struct ids handlers)
 {
     for (uint32_t i = handlers.first; i < handlers.first + handlers.n; i++)
@@ -130,6 +141,9 @@ bool take_locking(struct compile *c, struct instr *i)
         complain(c, c->t, "'%s' must come right after 'for update', in a 'read'", c->t->text);
     if (i->op != OP_GET || c->statement.waits || i->mode != LOCKED_DEFAULT || !take_word(c, "for"))
         return false;
+    if (!c->in_transaction && c->checks != NULL && !c->s->checks_protocol)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(c->t - 1),
+                  "'for update' keeps no lock outside a transaction; put this step in a 'transaction' block");
     need_word(c, "update");
     i->mode = take_word(c, "skip") ? LOCKED_SKIP : take_word(c, "nowait") ? LOCKED_NOWAIT : LOCKED_WAIT;
     if (i->mode == LOCKED_SKIP)

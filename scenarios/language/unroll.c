@@ -20,7 +20,10 @@ static void list_range(struct expander *x, struct scope in, const struct token *
 {
     struct range r;
     if (t[2].kind != t->kind || !range_read(t->text, t[2].text, &r)) {
-        diag_add(x->diags, scope_place(x, in, t), "expected a range of at most %u names, as in w1..w9", NODES_MAX);
+        if (t[2].kind == t->kind && range_read(t[2].text, t->text, &r))
+            diag_add(x->diags, scope_place(x, in, t), "a range counts up; write %.60s..%.60s", t[2].text, t->text);
+        else
+            diag_add(x->diags, scope_place(x, in, t), "expected a range of at most %u names, as in w1..w9", NODES_MAX);
         return;
     }
     for (int64_t i = r.from; i <= r.to && list->names.n <= NODES_MAX && expander_works(x); i++)

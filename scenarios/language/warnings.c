@@ -160,8 +160,56 @@ static void warn_of_token_mode(struct compile *c)
                       t[1].text);
 }
 
+/* --- an `on` or `else` whose own step is left out -------------------------------------------------------- */
+
+/* The step above this line in the same block, whether or not the case keeps it. NULL: there is none. */
+static const struct line *step_above(const struct scenario *s, const struct line *line)
+{
+    uint32_t depth = line->depth;
+    while (line > s->src.lines.row) {
+        line--;
+        if (line->n > 0 && line->depth < depth)
+            return NULL;
+        if (line->n > 0 && line->depth == depth && !token_is(line_start(s, line), "on") &&
+            !token_is(line_start(s, line), "else"))
+            return line;
+    }
+    return NULL;
+}
+
+/* Such steps can share a handler, as [fixed] and [-fixed] do. */
+static bool are_alternatives(const struct scenario *s, const struct line *a, const struct line *b)
+{
+    for (uint32_t i = 0; i < s->cases.n; i++)
+        if (line_kept(s, a, i, s->cases.row[i].removed) && line_kept(s, b, i, s->cases.row[i].removed))
+            return false;
+    return line_token(s, a, 0)->kind == T_OPEN;
+}
+
+static void warn_of_orphan(struct compile *c, const struct line *line)
+{
+    const struct token *word = line_start(c->s, line);
+    if (word->origin != 0 || !(token_is(word, "on") || token_is(word, "else")))
+        return;
+    const struct line *own = step_above(c->s, line), *step = own;
+    while (step != NULL && !line_kept(c->s, step, c->case_index, c->removed))
+        step = step_above(c->s, step);
+    if (step == own || (step != NULL && are_alternatives(c->s, step, own)))
+        return;
+    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(word),
+              "where line %u is left out, this '%s' belongs to %s; give it the same [...] as that line", own->number,
+              word->text, step != NULL ? "an earlier step" : "the whole program");
+}
+
 void find_warnings(struct compile *c)
 {
+    for (uint32_t i = 0; i < c->s->src.lines.n;) {
+        const struct line *line = &c->s->src.lines.row[i];
+        bool kept = line->n > 0 && line_kept(c->s, line, c->case_index, c->removed);
+        if (kept && line->depth > 0)
+            warn_of_orphan(c, line);
+        i = kept || line->n == 0 ? i + 1 : line->end;
+    }
     warn_of_token_mode(c);
     for (uint32_t i = 0; i < c->tables.n; i++)
         note_unwatched_table(c, i);

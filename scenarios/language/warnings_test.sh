@@ -101,6 +101,59 @@ warns_once
 runs "after a comma it is a time limit" 0 'table t' 'a: insert t/1 n 1, within 1ms' 'at end: expect a failed timeout'
 silent
 
+# steps NAME STATUS STEPS [LINES]: the steps begin at line 8.
+steps() { runs "$1" "$2" 'table t at db' '  row x n 1' 'a:' "$(printf '%b' "$3" | sed 's/^/  /')" "$(printf '%b' "${4:-}")"; }
+warned() {
+    steps "a warning: $1" 0 "$2"
+    complains "$1"
+    warns_once
+}
+unwarned() {
+    steps "$1" 0 "$2" "${3:-}"
+    silent
+}
+hinted() {
+    steps "a hint: $1" 2 "$2" "${3:-}"
+    complains "$1"
+}
+
+for step in 'update first t set n 2' 'update t/x set n 2' 'read t/x'; do
+    steps "a refused $step leaves none" 0 "read t/x as j\n$step where n = 9 as j\non refused: go on\nupdate j set n 3" \
+        'at end: expect t/x.n = 1'
+    says "in line 11, because the variable holds no row"
+done
+steps "a closed session can be closed, but not used" 0 \
+    'open db ttl 9s as s\nclose s\nclose s\ninsert t/y n 1 of s\non refused: keep s'
+says "in line 12, because the session is not open"
+
+warned "skips this line" 'transaction db:\n  delete t/x\n  on failure: go on'
+unwarned "a transaction handles a step that is no statement" 'transaction db:\n  read t/x for update\n  ping t\n  on failure: go on'
+warned "keeps no lock" 'read first t for update skip locked'
+warned "write t/[next]" 'insert t/next n 1'
+warned "write t/[k]" 'let k = 1\ninsert t/k n k'
+for loop in 'repeat 2' 'for i in 1..3'; do
+    warned "stops the 'keep'" "read t/x\n$loop:\n  open db ttl 9s as s\n  keep s"
+done
+unwarned "a new session after close" 'read t/x\nrepeat 2:\n  open db ttl 9s as s\n  keep s\n  close s'
+unwarned "a new session after a loss" 'open db ttl 9s as s\nkeep s\nread t/x\non lease-lost: open db ttl 9s as s'
+warned "belongs to an earlier step" 'read t/x\n[one] delete t/x\non ok: stop'
+warned "belongs to the whole program" '[one] delete t/x\non refused: stop\nwork 1s'
+warned "this 'else'" 'if 1 = 2: stop\n[one] if 1 = 3: stop\nelse: read t/x'
+unwarned "alternatives share a handler" '[one] read t/x\n[two] delete t/x\non ok: stop'
+unwarned "a rule names what only --without writes" 'read t/x\n[-g] write s/y 1\n[-g] insert t/y n 1' \
+    'store s\ngate g "g"\nrule r "r"\n  always: expect s/y = none or t/y.n = none'
+check "and it breaks then" 1 run --without g a.fence
+
+hinted "did you mean 'down'" 'read first t by n desc'
+hinted "put it in parentheses" 'if count t where n = 1 >= 2: stop'
+hinted "write TABLE/[j]" 'let j = 5\nupdate j set n 3'
+hinted "'close' ends it" 'open db as s\nrelease s'
+hinted "write w1..w5" 'for w in w5..w1: stop'
+for claim in 'a.leads = 1' 'not (a.my.leads = 1)'; do
+    hinted "and use leads/a" 'let my.leads = 1' "rule r \"r\"\n  always: expect $claim"
+done
+hinted "did you mean 'ttl'" 'acquire l' 'lock l p\nprotocol p "p"\n  ttl DURATION = 3s\n  to acquire: hold for tll'
+
 check "the library has no warnings" 0 run --dry "$tree/scenarios"
 silent
 runs "a renewal that is due too late" 0 'lock l redis ttl 30s renew 1m' 'a: acquire l'

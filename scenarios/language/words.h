@@ -309,7 +309,8 @@
       "takes the first row that matches, or fails with `refused`",                                                     \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
     X("for update", WORDS_TABLES, 1, "read ROW ... for update [skip locked | nowait]",                                 \
-      "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`",        \
+      "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`; " \
+      "a deadlock is a `conflict` too",        \
       "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n"                                      \
       "    read first tasks for update skip locked")                                                                   \
     X("locked", WORDS_TABLES, 1, "as queue locked done COLUMN = VALUE",                                                \
@@ -327,7 +328,7 @@
     X("count", WORDS_TABLES, 1, "count TABLE [where EXPR]",                                                            \
       "is the number of rows that match; put it in parentheses if more follows its `where`",                           \
       "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
-    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "the server deletes the row when the session ends",    \
+    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "the server deletes this ephemeral row when the session ends",    \
       "w2.two:\n  open lease as s\n  insert lease/b owner me of s")                                                    \
     X("wait for", WORDS_TABLES, 1, "wait for some TABLE [where EXPR] [by COLUMN] as NAME, wait for EXPR",              \
       "waits until a condition on the tables of one server is true, as a watch or LISTEN does",                        \
