@@ -66,6 +66,11 @@ $(BUILD)/engine.a: $(ENGINE)
 	$(call SAY,AR)rm -f $@ && $(AR) qcs $@ $^
 $(BUILD)/%_seeds: $(BUILD)/fuzz/%_seeds.o $(BUILD)/scenarios/language/words.o $(BUILD)/sim/base.o
 	$(LINK)
+# For .ci/playground.sh. The stack comes first, so that an overflow traps and overwrites no data.
+$(BUILD)/fencepost.wasm: $(BUILD)/fencepost_inside.o $(LIBRARY) $(BUILD)/reports/playground/entry.o
+	$(LINK) -Wl,--strip-all,--stack-first,-z,stack-size=8388608,--max-memory=1073741824 \
+	    -mexec-model=reactor -Wl,--export=playground_answer,--export=malloc,--export=free \
+	    $(patsubst %,-lwasi-emulated-%,signal mman getpid)
 
 $(BUILD)/%.o: %.c $(BUILD)/flags
 	$(COMPILE)
@@ -85,9 +90,9 @@ $(BUILD)/fencepost_inside.o: ALL_CFLAGS += $(COLD_CFLAGS) -Dmain=fencepost_main 
 # New flags rebuild everything. With :=, the extra flags of single objects stay out of this file.
 FLAGS := $(CC) $(ALL_CFLAGS) $(COLD_CFLAGS) $(TEST_CFLAGS) $(FUZZ_CFLAGS) $(LDFLAGS)
 $(BUILD)/flags: force
-	@mkdir -p $(FOLDERS:%=$(BUILD)/%)
+	@mkdir -p $(FOLDERS:%=$(BUILD)/%) $(BUILD)/reports/playground
 	@echo '$(FLAGS)' | cmp -s - $@ || echo '$(FLAGS)' >$@
--include $(wildcard $(BUILD)/*.d $(FOLDERS:%=$(BUILD)/%/*.d))
+-include $(wildcard $(BUILD)/*.d $(FOLDERS:%=$(BUILD)/%/*.d) $(BUILD)/reports/playground/*.d)
 .SECONDARY: $(OBJECTS)
 
 clean distclean:
@@ -120,9 +125,10 @@ uninstall installcheck:
 
 # A script also finds the variables of make's command line in its environment.
 SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAKEFLAGS= sh
-WITH_PROGRAM = check test report pages golden bless bench bench-instructions coverage-attack fuzz-results fuzz-gates
+WITH_PROGRAM = check test report pages golden bless bench bench-instructions coverage-attack fuzz-results fuzz-gates \
+    playground-test
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
-    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz
+    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz playground
 $(SCRIPTED):
 	@$(SCRIPT) .ci/$(subst -,_,$@).sh
 $(WITH_PROGRAM): $(BUILD)/fencepost

@@ -11,6 +11,7 @@ make golden, bless    compare with the golden digests and traces; rewrite them
 make reference        write scenarios/reference.md, from the table of words
 make report           lessons, the library and examples for teachers, as pages: build/site/index.html
 make pages            the library alone, as pages; pages-test opens each in a headless chromium
+make playground       all of Fencepost in one page: $BUILD/playground.html; playground-test tests it in chromium
 make tidy             directions of includes, banned calls, padding, layout
 make portable         one digest with every compiler and machine at hand
 make coverage         what the scenarios have shown: $BUILD/coverage/index.html; coverage-tests: the tests, against a bound

@@ -42,6 +42,12 @@ can() {
 }
 can_run=
 
+WASM_CC="clang --target=wasm32-wasi${WASI_SYSROOT:+ --sysroot=$WASI_SYSROOT}"
+can_wasm() {
+    mkdir -p "$BUILD/log"
+    echo 'int main(void) { return 0; }' | $WASM_CC -x c -o "$BUILD/log/can.wasm" - >/dev/null 2>&1
+}
+
 step() {
     step_name=$1
     shift

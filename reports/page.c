@@ -76,8 +76,10 @@ void page_case(struct page *p, const struct run *r, uint32_t case_index)
         p->failed = true;
     } else {
         page_data_case(&p->data, &file, &line, &w, text_c(&words));
-        page_static_summary(&p->summary, r, p->added);
-        page_static_section(&p->sections, &file, &line, &w, p->added);
+        if (!p->data_only) {
+            page_static_summary(&p->summary, r, p->added);
+            page_static_section(&p->sections, &file, &line, &w, p->added);
+        }
     }
     p->added++;
     text_done(&p->data, &words);
@@ -188,6 +190,7 @@ void page_json(struct text *out, const struct outcome_file *file, const struct r
 {
     struct page p;
     page_begin(&p, file, PAGE_EVENTS);
+    p.data_only = true;
     page_case(&p, r, (uint32_t)scenario_case_find(file->scenario, r->c->name));
     data(out, &p);
     page_free(&p);

@@ -35,7 +35,8 @@ struct page {
     const struct decision *decision; /* NULL: not asked */
     const struct text *why;          /* borrowed: the explanations of its cases, as explain.h's; NULL: none */
     struct text summary, sections, data;
-    bool failed; /* out of memory */
+    bool data_only; /* no summary and no sections are written */
+    bool failed;    /* out of memory */
 };
 
 /* How many events each of n cases with so many records may show, so that all together show no more than `events`;

@@ -1,0 +1,56 @@
+#!/bin/sh
+# assemble.sh WASM OUT.html: joins the program, the library, the styles and the scripts into one page.
+# Run it from the top of the repository. It takes every .js and .css file of its own folder.
+set -eu
+export LC_ALL=C
+[ $# -eq 2 ] || { echo "usage: assemble.sh WASM OUT.html" >&2 && exit 2; }
+wasm=$1 out=$2 here=reports/playground
+trap 'rm -f "$out.part" "$out.gz" "$out.library"' EXIT
+
+# The page may use only what it holds or makes itself.
+policy="default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; worker-src blob:"
+policy="$policy; img-src data: blob:; base-uri 'none'; form-action 'none'"
+
+# In order. viewer.js is left out, because it starts a report's page.
+script_files() {
+    grep -o 'viewer_[a-z_]*\.js' reports/embedded.h | sed 's|^|reports/|'
+    printf '%s\n' $here/thread.js $here/engine.js $here/app.js
+    printf '%s\n' "$here"/*.js | grep -Ev '/(thread|engine|app|start|wasi|worker|.*_test)\.js$'
+    find $here -name start.js
+}
+
+packed() { # ID FILE
+    gzip -9n <"$2" >"$out.gz"
+    echo "<script type=\"text/plain\" id=\"$1\">"
+    base64 <"$out.gz"
+    echo '</script>'
+}
+
+styles() {
+    echo "<meta http-equiv=\"Content-Security-Policy\" content=\"$policy\">"
+    echo '<link rel="icon" href="data:,"><style>'
+    cat reports/page.css reports/viewer.css "$here"/*.css
+    echo '</style>'
+}
+
+scripts() {
+    awk 'FNR == 1 { printf "\f%s\f", FILENAME } { print }' "$here"/*.fence scenarios/start/*.fence scenarios/seeds/*.fence \
+        scenarios/systems/*.fence scenarios/incidents/*.fence scenarios/lessons/*.fence scenarios/lessons/[0-9]*.md \
+        >"$out.library"
+    packed packed-library "$out.library"
+    packed packed-program "$wasm"
+    echo '<script type="text/plain" id="worker-script">"use strict";'
+    cat $here/wasi.js $here/worker.js
+    echo '</script><script>"use strict";'
+    script_files | xargs cat
+    echo '</script>'
+}
+
+while IFS= read -r line; do
+    case $line in
+    '<!-- styles -->') styles ;;
+    '<!-- scripts -->') scripts ;;
+    *) printf '%s\n' "$line" ;;
+    esac
+done <$here/page.html >"$out.part"
+mv "$out.part" "$out"
