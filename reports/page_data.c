@@ -8,7 +8,7 @@
  *      "window":[first,last,total],"overview":[n,..],                          only where not every record is shown
  *      "machines":[{"name","mono":[[t,value,ppb],..],"boot":[..],"wall":[..]}],
  *      "lanes":[{"name","kind","about","machine"}],
- *      "events":[[t,lane,"asks","w1 asks leader",cause,line,note,"w1"],..],
+ *      "events":[[t,lane,"asks","w1 asks leader",cause,line,note,"w1","before w1 asks leader"],..],
  *      "messages":[{"what","from","to","sent","at","fate","a","b"}],
  *      "bars":[{"lane","kind","of","who","token","from","to","text","a","b","lapsed","truth":[[from,to],..]}],
  *      "marks":[{"lane","at","kind","text","event"}]}
@@ -173,13 +173,32 @@ static void lane(const struct data *d, const struct lane *one)
 
 /* --- events, messages, bars, marks ------------------------------------------------------------------------------ */
 
+/* How a fault line names this event. Empty if it cannot. Late in a long run the counting would take too long. */
+static struct text trigger(const struct data *d, uint32_t which)
+{
+    const struct record *first = d->line->h.records, *r = &first[which - 1];
+    uint8_t places = d->sim->verbs[r->verb].flags & (VERB_BEFORE | VERB_AFTER);
+    struct trigger_plan t = {
+        .before = (places & VERB_BEFORE) != 0, .actor = r->actor, .verb = r->verb, .object = r->object};
+    struct text result = {0};
+    char words[256];
+    if (places == 0 || which > PAGE_EVENTS || line_is_detail(d->model, r))
+        return result;
+    for (const struct record *e = first; e <= r; e++)
+        t.ordinal += e->actor == r->actor && e->verb == r->verb && (r->object == NONE16 || e->object == r->object);
+    if (trigger_text(d->sim, &t, words, sizeof words) < sizeof words)
+        text_add(&result, words);
+    return result;
+}
+
 static void event(const struct data *d, uint32_t which)
 {
     const struct record *r = &d->line->h.records[which - 1];
     struct text words = {0};
     lease_words(&words, d->line->h.run, r);
     JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
-               window_index(d->w, r->cause), r->line, line_is_detail(d->model, r), named(d, r->actor));
+               window_index(d->w, r->cause), r->line, line_is_detail(d->model, r), named(d, r->actor),
+               trigger(d, which));
 }
 
 static void message(const struct data *d, const struct flight *f)

@@ -351,6 +351,7 @@ function fillTip(e, run, events, look) {
   if (shown.length < events.length && shown.length === 8) made(e, "div", { class: "soft" }, "and more");
   const first = run.events[events[0]], lane = run.lanes[first[1]];
   made(e, "div", { class: "mono soft" }, "simulated time " + seconds(first[0]));
+  if (first[8]) made(e, "div", { class: "soft" }, "In a fault line: " + first[8]);
   if (!lane || lane.machine < 0) return;
   const machine = run.machines[lane.machine];
   made(e, "div", { class: "mono soft" }, "monotonic " + clockText(reading(machine.mono, first[0]), 9));
