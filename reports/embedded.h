@@ -10,7 +10,8 @@
 /* The first script says "use strict" for all, and the last one starts the viewer. */
 EMBED_PAGE(embedded_viewer_js, "viewer_time.js", "viewer_scale.js", "viewer_lanes.js", "viewer_svg.js",
            "viewer_layout.js", "viewer_ground.js", "viewer_bars.js", "viewer_messages.js", "viewer_events.js",
-           "viewer_panel.js", "viewer_text.js", "viewer_look.js", "viewer_acts.js", "viewer_projector.js", "viewer.js");
+           "viewer_panel.js", "viewer_text.js", "viewer_look.js", "viewer_acts.js", "viewer_projector.js",
+           "viewer_figure.js", "viewer.js");
 EMBED_PAGE(embedded_viewer_css, "viewer.css");
 EMBED_PAGE(embedded_page_css, "page.css");
 EMBED_PAGE(embedded_index_js, "index.js");

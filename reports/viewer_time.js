@@ -11,7 +11,7 @@
  *     viewer_time.js    viewer_scale.js   viewer_lanes.js     viewer_svg.js
  *     viewer_layout.js  viewer_ground.js  viewer_bars.js      viewer_messages.js
  *     viewer_events.js  viewer_panel.js   viewer_text.js      viewer_look.js
- *     viewer_acts.js    viewer_projector.js   viewer.js
+ *     viewer_acts.js    viewer_projector.js   viewer_figure.js   viewer.js
  *
  * It draws and never works out what happened: bars, messages and verdicts come with the data.
  */
