@@ -11,10 +11,10 @@
  * @property {string} [draft]  its key in the browser's storage, once it has been changed
  * @property {string} [kept]  what this tab last read or wrote under that key
  * @property {string} [lesson]  the Markdown of its lesson
+ * @property {boolean} [answered]  the lesson's answers have been shown
  * @property {boolean} [first]  it is the scenario of the first screen
  */
 /** @typedef {{text: string, caseName: string, origin: Origin, label: string}} UndoStep */
-/** @typedef {Awaited<ReturnType<typeof engine.play>>} AppResult */
 
 const UNDO_STEPS_MAX = 500;
 
@@ -28,7 +28,7 @@ const app = {
   caseName: "",
   /** @type {Origin} */
   origin: { text: "" },
-  /** @type {AppResult | null} The latest result that has a picture. */
+  /** @type {Played | null} The latest result that has a picture. */
   result: null,
   /** True if the text has an error, so that `result` belongs to an earlier text. */
   old: false,
@@ -39,7 +39,7 @@ const app = {
   future: [],
   /** @type {(() => void)[]} */
   textListeners: [],
-  /** @type {((result: AppResult) => void)[]} */
+  /** @type {((result: Played) => void)[]} */
   resultListeners: [],
 
   /** @param {() => void} listener  is called at once after each change of the text */
@@ -47,7 +47,7 @@ const app = {
     app.textListeners.push(listener);
   },
 
-  /** @param {(result: AppResult) => void} listener  gets each result; one with errors has no `page` */
+  /** @param {(result: Played) => void} listener  gets each result; one with errors has no `page` */
   onResult(listener) {
     app.resultListeners.push(listener);
   },
@@ -132,11 +132,11 @@ const app = {
     app.publish(result);
   },
 
-  /** @param {AppResult} result */
+  /** @param {Played} result */
   publish(result) {
     app.old = !result.page;
     if (result.page) {
-      const names = result.page.cases.map(each => each.run.case);
+      const names = result.cases.map(each => each.name);
       if (!names.includes(app.caseName)) app.caseName = names[0];
       app.result = result;
     }
@@ -144,8 +144,8 @@ const app = {
   },
 };
 
-/** @param {Error} error  why the simulator gave no answer @returns {AppResult} */
+/** @param {Error} error  why the simulator gave no answer @returns {Played} */
 function failedResult(error) {
   const problem = { line: 0, column: 0, length: 0, severity: "error", message: error.message, hint: "" };
-  return /** @type {AppResult} */ ({ problems: [problem], page: null });
+  return { problems: [problem], page: null, cases: [], params: [], safeguards: [] };
 }

@@ -66,7 +66,8 @@ const picture = {
     picture.text = app.text;
     picture.params = rewrite.params(app.text, app.result.params);
     look.case = Math.max(0, caseNamed(app.caseName));
-    Object.assign(look, { whole: true, chosen: -1, middle: -1, t: current().end });
+    Object.assign(look, { whole: true, chosen: -1, middle: -1, t: current().end, hide: false, ask: -1 });
+    if (lesson.isAsking()) Object.assign(look, { whole: false, hide: true, ask: 0, t: current().asks[0].at });
     page.saidOf = "";
     controls.update();
     picture.listEvents();
@@ -79,7 +80,7 @@ const picture = {
   /** Lines of an old picture may have moved, so it cannot be used to edit. @returns {boolean} */
   canEdit() {
     if (app.old) app.say("This picture is old. Fix the error in the text first, or undo.");
-    return picture.text === app.text;
+    return !look.hide && picture.text === app.text;
   },
 
   /** @returns {void} */
