@@ -17,7 +17,7 @@ static void *map(uint64_t bytes)
     void *at = mmap(NULL, (size_t)bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     if (at == MAP_FAILED)
         return NULL;
-#ifdef MADV_HUGEPAGE
+#if defined(MADV_HUGEPAGE) && !defined(__wasi__)
     if (bytes >= UINT64_C(4) << 20)
         (void)madvise(at, (size_t)bytes, MADV_HUGEPAGE);
 #endif
