@@ -261,7 +261,7 @@ static struct text run_out(int argc, char **argv)
 }
 
 /* What the JSON of one run says, against what is claimed. */
-static bool comes_out(struct text *json, const struct replayed *r)
+static bool comes_out(struct text *json, const struct model_plan *p, const struct replayed *r)
 {
     static const char *const verdict[] = {[REPLAY_HOLDS] = "\"verdict\":\"holds\"",
                                           [REPLAY_SAME] = "\"verdict\":\"violates\"",
@@ -274,8 +274,8 @@ static bool comes_out(struct text *json, const struct replayed *r)
         return false;
     if (!replay_breaks(r))
         return true;
-    (void)snprintf(broke, sizeof broke, "\"invariant\":\"%s\",\"kind\":\"%s\"", invariant_table[r->invariant].name,
-                   invariant_kind_name[invariant_table[r->invariant].kind]);
+    (void)snprintf(broke, sizeof broke, "\"invariant\":\"%s\",\"kind\":\"%s\"", rule_of(p, r->invariant)->name,
+                   invariant_kind_name[rule_of(p, r->invariant)->kind]);
     const char *at = strstr(text_c(json), broke);
     (void)snprintf(broke, sizeof broke, "\"at_ns\":%" PRId64 ",", r->at);
     return at != NULL && strstr(at, broke) != NULL;
@@ -299,7 +299,7 @@ static void run_command(struct telling *k, const struct told *row, struct tour *
     words[2] = json;
     words[n + 1] = NULL;
     struct text out = run_out(n + 1, words);
-    if (!comes_out(&out, row->replay))
+    if (!comes_out(&out, &k->x->c->model, row->replay))
         test_failed(tour->path, 0, "case %s: not as is said: %s", k->x->c->name, text_c(&command));
     tour->commands++;
     text_free(&out);
