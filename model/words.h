@@ -311,7 +311,7 @@ static inline const char *invariant_kind_title(uint32_t kind)
       "the reads and writes of each key behave as if they ran one at a time, in real-time order",                      \
       "reads from a named replica are not checked")                                                                    \
     X(INV_SINGLE_GRANT, rule_single_grant, "single-grant", INV_PROTOCOL, 1,                                            \
-      "a lock is granted only after the previous lease was released or has expired on the service's clock",            \
+      "a lock is granted only after the previous lease was released or has expired",                                   \
       "the previous holder may still believe that it has the lock")                                                    \
     X(INV_TOKEN_ORDER, rule_token_order, "token-order", INV_PROTOCOL, 1,                                               \
       "each grant of a lock has a larger token than the one before, even after a restart",                             \
