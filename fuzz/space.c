@@ -14,8 +14,9 @@
 #include "fuzz/menu.h"
 #include "fuzz/saved.h"
 
-#define RECORDS_EACH 16 /* records of one event, on the average of a run */
-#define IDS_ROOM 4096   /* ids of faults beside the menu */
+#define RECORDS_EACH 16  /* records of one event, on the average of a run */
+#define MOSTLY_SILENT 10 /* a run that is so many times longer than its programs */
+#define IDS_ROOM 4096    /* ids of faults beside the menu */
 
 /* --- what a search plays ------------------------------------------------------------------------ */
 
@@ -57,15 +58,35 @@ static void copy_lists(struct build *b)
     ASSERT(b->arena->failed || b->names.text.n == plan->names->n);
 }
 
+static bool uses_protocol(const struct model_plan *p)
+{
+    bool uses = p->has_custom;
+    for (uint32_t i = 0; i < p->n_code; i++)
+        uses |= p->code[i].origin != 0;
+    return uses;
+}
+
+/* A fault such as a slew can outlast the programs by hours. A search would make its own faults as long, and the clients
+ * of a protocol would poll all that time. */
+static ns end_without_silence(const struct run *r)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(r->sim, &n);
+    while (n > 0 && trace[n - 1].verb < SIM_VERBS)
+        n--;
+    return r->end == END_IDLE && n > 0 && trace[n - 1].at < r->end_ns / MOSTLY_SILENT ? trace[n - 1].at : r->end_ns;
+}
+
 /* False: no memory. */
 static bool play_calm(struct space *sp, enum space_problem *problem)
 {
-    struct run *r = run_new_brief(&sp->c);
+    bool polls = uses_protocol(&sp->c.model);
+    struct run *r = polls ? run_new(&sp->c, 0) : run_new_brief(&sp->c);
     const struct run_options options = {.plain = false};
     bool played = r != NULL && run_play(r, &options);
     *problem = !played ? SPACE_NO_MEMORY : r->verdict == VERDICT_ERROR ? SPACE_ENDLESS : SPACE_OK;
     if (played) {
-        sp->calm_end = r->end_ns;
+        sp->calm_end = polls ? end_without_silence(r) : r->end_ns;
         sp->calm_steps = r->events;
     }
     run_free(r);

@@ -119,11 +119,23 @@ static inline void clear_call(struct call *c)
     memset(c->reply, 0, sizeof c->reply);
 }
 
+/* Requests with short time limits pile up at a stopped server. Once one is seen, all messages are read in one pass. */
+static inline bool still_flies(const struct m *m, uint32_t call, bool *looked)
+{
+    if (*looked)
+        return !call_is_free(m, call);
+    *looked = sim_flies(m->s, (uint16_t)call);
+    if (*looked)
+        calls_look(m);
+    return *looked;
+}
+
 uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line)
 {
+    bool looked = false;
     for (uint32_t i = 0; i < m->p->calls; i++) {
         struct call *c = &m->calls[i];
-        if (i < m->state->calls_used && (!is_idle(c) || sim_flies(m->s, (uint16_t)i)))
+        if (i < m->state->calls_used && (!is_idle(c) || still_flies(m, i, &looked)))
             continue;
         if (i == m->state->calls_used) {
             m->state->calls_used++;
