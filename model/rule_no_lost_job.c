@@ -8,6 +8,8 @@
  * worker that its queue never answers. It has asked a table when an update that would have been a grant of that row
  * found no row to change. At the end of a run a job that nobody asked for late enough is undecided.
  *
+ * If a protocol sweeps less often than once a lease, the time is one lease and one sweep.
+ *
  * Only the leases of the job's own queue or table count. Without a lease there is no time after which a job is due, so
  * it is judged at the end: it is lost if its worker is dead or its row deleted, and a worker has asked in vain since.
  */
@@ -37,6 +39,23 @@ static bool is_abandoned(const struct judge *j, uint32_t resource)
            (l->record && l->ended <= INV_LAPSED && judge_is_dead(j, l->holder));
 }
 
+/* The longest sleep of the threads that a protocol runs for the job's table. They all have the line of the `queue`. */
+static ns longest_sweep(const struct model_plan *p, uint32_t resource)
+{
+    if (!is_row(p, resource))
+        return 0;
+    uint16_t table = p->rows[resource - p->n_locks - p->n_jobs].table;
+    uint32_t line = 0;
+    ns longest = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->origin != 0 && k->step_end == 0 && k->table == table)
+            line = k->line;
+    for (const struct instr *k = p->code; line != 0 && k < p->code + p->n_code; k++)
+        if (k->line == line && (k->op == OP_EVERY_NEXT || k->op == OP_WAIT) && k->duration > longest)
+            longest = k->duration;
+    return longest;
+}
+
 /* From when on asking in vain means that it is lost. NS_NEVER: its lease runs, or it has none that could end. */
 static ns lost_from(const struct judge *j, uint32_t resource)
 {
@@ -44,7 +63,8 @@ static ns lost_from(const struct judge *j, uint32_t resource)
     ns quiet = j->m.state->quiet_from;
     if (!judge_free(l))
         return NS_NEVER;
-    return (l->free_at > quiet ? l->free_at : quiet) + 2 * own_lease(j, resource);
+    ns lease = own_lease(j, resource), sweep = longest_sweep(j->p, resource);
+    return (l->free_at > quiet ? l->free_at : quiet) + lease + (sweep > lease ? sweep : lease);
 }
 
 /* The asking that was noted, at this time, has lost the job. */

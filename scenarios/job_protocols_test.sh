@@ -35,6 +35,9 @@ comes_back 'oban plugin lifeline retry 1m' 1h 1h3m
 comes_back 'solid-queue pruned retried retry 10s' 5m 6m
 comes_back 'celery acks late retry 1m' 1h 1h3m
 comes_back 'sidekiq fetch super retry 1m' 1h 1h2m
+# A job that waits for a rare sweep is not lost.
+comes_back 'river rescue-after 10s rescue-every 5m retry 10s' 4m 6m
+comes_back 'celery acks late visibility 10s retry 10s' 1m 2m
 
 sed 's/claim jobs try/claim jobs/' "$tree/scenarios/systems/skip-locked.fence" >waits.fence
 check "a claim cannot wait in a transaction" 2 run waits.fence
