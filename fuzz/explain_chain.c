@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "fuzz/explain_part.h"
+#include "model/inner.h"
 
 #define RANK_NEVER 9  /* of what is never told */
 #define CHAIN_LEAST 4 /* lines, if there are so many */
@@ -207,8 +208,8 @@ static uint32_t last_refusal(const struct chain *k)
             first = &x->gate[i].replay;
     for (uint32_t i = k->n; first != NULL && i-- > 0;) {
         const struct record *r = &k->records[i];
-        if ((r->verb != V_REFUSES && r->verb != V_REPEATS) || r->at > first->at ||
-            is_inner_line(&x->c->model, r->line) || (any > 0 && r->at < k->records[any - 1].at))
+        if ((r->verb != V_REFUSES && r->verb != V_REPEATS) || r->at > first->at || is_inner_event(&x->c->model, r) ||
+            (any > 0 && r->at < k->records[any - 1].at))
             continue;
         /* Of several at one instant, that of the node which would have broken the rule. */
         if (r->verb == V_REFUSES && first->node != NULL && strcmp(k->plan->names->text[r->object], first->node) == 0)
@@ -292,7 +293,7 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     enum link_why why = (enum link_why)(k->why[i] - 1);
     if (why == LINK_BROKE || why == LINK_CONFLICT || why == LINK_ABSENCE || r->verb < V_RECEIVES)
         return 0;
-    if (k->plan->verbs[r->verb].flags & VERB_NOTE || is_inner_line(&k->x->c->model, r->line))
+    if (k->plan->verbs[r->verb].flags & VERB_NOTE || is_inner_event(&k->x->c->model, r))
         return RANK_NEVER;
     switch (r->verb) {
     case V_ASKS:

@@ -4,6 +4,8 @@
  */
 #include "reports/line.h"
 
+#include "model/inner.h"
+
 #include <string.h>
 
 const char *line_name(const struct sim_plan *plan, name_id name)
@@ -39,7 +41,7 @@ bool line_is_note(const struct sim_plan *plan, const struct record *r)
 
 bool line_is_detail(const struct model_plan *p, const struct record *r)
 {
-    return line_is_note(p->sim, r) || (r->verb >= SIM_VERBS && is_inner_line(p, r->line));
+    return line_is_note(p->sim, r) || is_inner_event(p, r);
 }
 
 static struct value field_of(const struct record *r, unsigned i)

@@ -32,7 +32,7 @@ void line_record(struct text *t, const struct sim_plan *plan, const struct recor
 /* A name as a JSON string; a job's is its text, without the quotes that the trace prints. NONE16: null. */
 void line_json_name(struct text *t, const struct model_plan *p, name_id name);
 bool line_is_note(const struct sim_plan *plan, const struct record *r);
-/* A note, or an inner step of a custom lock: a story leaves it out. */
+/* A note, or an inner step of a protocol: a story leaves it out. */
 bool line_is_detail(const struct model_plan *p, const struct record *r);
 /* The value of a field by its name, hidden or not ("token", "version"); TAG_NONE if the verb has none. */
 struct value line_field(const struct sim_plan *plan, const struct record *r, const char *name);

@@ -70,7 +70,7 @@ void page_case(struct page *p, const struct run *r, uint32_t case_index)
     struct outcome_file file = *p->file;
     file.path = p->name; /* an error must not put a path of this machine on the page */
     timeline_make(&line, r);
-    window_make(&w, r, p->most);
+    window_make_story(&w, r, p->most);
     decided(&words, p, case_index);
     if (line.failed || w.failed) {
         p->failed = true;

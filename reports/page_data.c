@@ -182,7 +182,7 @@ static struct text trigger(const struct data *d, uint32_t which)
         .before = (places & VERB_BEFORE) != 0, .actor = r->actor, .verb = r->verb, .object = r->object};
     struct text result = {0};
     char words[256];
-    if (places == 0 || which > PAGE_EVENTS || line_is_detail(d->model, r))
+    if (places == 0 || which > PAGE_EVENTS || line_is_note(d->sim, r))
         return result;
     for (const struct record *e = first; e <= r; e++)
         t.ordinal += e->actor == r->actor && e->verb == r->verb && (r->object == NONE16 || e->object == r->object);
@@ -197,7 +197,7 @@ static void event(const struct data *d, uint32_t which)
     struct text words = {0};
     lease_words(&words, d->line->h.run, r);
     JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
-               window_index(d->w, r->cause), r->line, line_is_detail(d->model, r), named(d, r->actor),
+               window_cause(d->w, d->r, which), r->line, line_is_note(d->sim, r), named(d, r->actor),
                trigger(d, which));
 }
 

@@ -13,6 +13,7 @@
  */
 #include "reports/timeline.h"
 
+#include "model/inner.h"
 #include "reports/line.h"
 
 struct messages {
@@ -86,11 +87,14 @@ static bool came_back(const struct messages *k, const struct flight *f)
     return caller && f->a > 0 && f->from != f->to && history_lane(k->h, history_record(k->h, f->a)) == f->to;
 }
 
-/* The many messages of a custom lock would hide the story, so only those that are late or lost are drawn. */
+/* The many messages of a protocol would hide the story. Those that are late or lost, or concern a job, are drawn. */
 static bool is_routine(const struct messages *k, const struct flight *f)
 {
-    return f->a > 0 && is_inner_line(k->h->plan, history_record(k->h, f->a)->line) &&
-           f->at - f->sent <= delay_between(k, f->from, f->to);
+    const struct model_plan *p = k->h->plan;
+    if (f->a == 0 || f->at - f->sent > delay_between(k, f->from, f->to))
+        return false;
+    const struct record *sent = history_record(k->h, f->a);
+    return is_inner_line(p, sent->line) || (is_inner_event(p, sent) && line_is_detail(p, history_record(k->h, f->b)));
 }
 
 static void received(struct messages *k, const struct record *r, uint32_t number)

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/inner.h"
+
 /* The first violation that counts; a sign is better than nothing. NULL: nothing broke. */
 static const struct violation *centre(const struct run *r)
 {
@@ -119,7 +121,17 @@ static void number(struct window *w)
     }
 }
 
-void window_make(struct window *w, const struct run *r, uint32_t most)
+/* An inner event, or the arrival of its message, unless a violation names it. */
+static bool is_left_out(const struct run *r, const struct record *records, uint32_t number)
+{
+    const struct record *e = &records[number - 1];
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (r->violation[i].record == number || r->violation[i].other == number)
+            return false;
+    return is_inner_event(&r->c->model, e->verb == V_RECEIVES && e->cause > 0 ? &records[e->cause - 1] : e);
+}
+
+static void make(struct window *w, const struct run *r, uint32_t most, bool story)
 {
     ASSERT(most >= WINDOW_LEAST);
     memset(w, 0, sizeof *w);
@@ -128,15 +140,35 @@ void window_make(struct window *w, const struct run *r, uint32_t most)
     w->failed = w->shown == NULL;
     if (w->failed)
         return;
-    if (w->total <= most) {
+    uint32_t wanted = 0;
+    for (uint32_t i = 0; i < w->total && wanted <= most; i++)
+        wanted += !story || !is_left_out(r, records, i + 1);
+    w->whole = wanted <= most;
+    if (w->whole) {
         w->last = w->total > 0 ? w->total - 1 : 0;
         for (uint32_t i = 0; i < w->total; i++)
             w->shown[i] = 1;
     } else {
         choose(w, r, records, most);
     }
+    for (uint32_t i = 0; story && i < w->total; i++)
+        w->shown[i] = w->shown[i] && !is_left_out(r, records, i + 1);
     number(w);
     ASSERT(w->failed || w->n <= most);
+}
+
+void window_make(struct window *w, const struct run *r, uint32_t most) { make(w, r, most, false); }
+
+void window_make_story(struct window *w, const struct run *r, uint32_t most) { make(w, r, most, true); }
+
+int32_t window_cause(const struct window *w, const struct run *r, uint32_t number)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    uint32_t cause = records[number - 1].cause;
+    while (cause > 0 && is_left_out(r, records, cause))
+        cause = records[cause - 1].cause;
+    return window_index(w, cause);
 }
 
 void window_free(struct window *w)

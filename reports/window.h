@@ -15,6 +15,7 @@ struct window {
     uint32_t first, last; /* indices of the records of the stretch that is shown whole */
     uint32_t *number;     /* [n] 1 + index of each record shown, ascending */
     uint32_t *shown;      /* [total] 1 + which of those it is; 0: it is not shown */
+    bool whole;           /* nothing is left out for lack of room */
     bool failed;          /* out of memory */
 };
 
@@ -23,9 +24,13 @@ struct window {
  * what lies outside, what led to that, and to the violation and to the fact that it conflicts with, the nearest
  * causes first, and the other violations. */
 void window_make(struct window *w, const struct run *r, uint32_t most);
+/* The same without the inner events of protocols: each instant on a page takes room on its time axis. */
+void window_make_story(struct window *w, const struct run *r, uint32_t most);
+/* The index of the record's cause, behind any inner events that are left out; -1: none is shown. */
+int32_t window_cause(const struct window *w, const struct run *r, uint32_t number);
 void window_free(struct window *w);
 
-static inline bool window_is_whole(const struct window *w) { return w->n == w->total; }
+static inline bool window_is_whole(const struct window *w) { return w->whole; }
 /* The index of a record, by its number, among those shown; -1: it is none, or is not shown. */
 static inline int32_t window_index(const struct window *w, uint32_t number)
 {
