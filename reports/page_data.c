@@ -182,7 +182,7 @@ static struct text trigger(const struct data *d, uint32_t which)
         .before = (places & VERB_BEFORE) != 0, .actor = r->actor, .verb = r->verb, .object = r->object};
     struct text result = {0};
     char words[256];
-    if (places == 0 || which > PAGE_EVENTS || line_is_note(d->sim, r))
+    if (places == 0 || which > PAGE_EVENTS || line_is_detail(d->model, r))
         return result;
     for (const struct record *e = first; e <= r; e++)
         t.ordinal += e->actor == r->actor && e->verb == r->verb && (r->object == NONE16 || e->object == r->object);

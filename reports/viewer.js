@@ -45,7 +45,7 @@ function buildBar(root) {
     page.predict = button(bar, { class: "predict" }, "Predict first", () => (look.hide ? whole() : current().asks.length && askAt(0)));
   button(bar, { class: "wide-only" }, "Projector", () => setProjector(true));
   page.causeButton = button(bar, { "aria-pressed": "false" }, "What led to this", toggleCause);
-  toggle(bar, "Notes", "notes", { title: "Also show what nodes think, when messages arrive, and the inner steps of locks" });
+  toggle(bar, "Notes", "notes", { title: "Also show what nodes think, and when messages arrive" });
   toggle(bar, "Clocks", "clocks", { class: "wide-only" });
   toggle(bar, "Linear time", "even", { title: "Draw time to scale" });
   const zoom = made(bar, "div", { class: "seg", role: "group", "aria-label": "Zoom" });
