@@ -558,7 +558,7 @@ static void top_group(struct compile *c)
 static void each_line(struct compile *c, const char *word, word_handler run)
 {
     const struct line *lines = c->s->src.lines.row;
-    for (uint32_t i = 0; i < c->s->src.lines.n; i++) {
+    for (uint32_t i = 0; i < c->s->src.lines.n && !c->arena->failed; i++) {
         if (lines[i].n == 0 || lines[i].depth > 0 || !token_is(line_start(c->s, &lines[i]), word) ||
             !line_seen(c, &lines[i]) || line_is_program(c->s, &lines[i]))
             continue;
