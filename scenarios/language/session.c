@@ -148,7 +148,7 @@ static bool goes_on_below(const struct instr *k)
            k->op != OP_RESUME;
 }
 
-/* Follows the program from each `keep` up to a `close`. It leaves out handlers: after an error, a new session is normal. */
+/* Follows the program from each `keep` up to a `close`. It skips handlers: there a new session is normal. */
 static void warn_if_reopened(struct compile *c, uint32_t handle)
 {
     LIST(uint32_t) todo = {0};

@@ -328,7 +328,7 @@
     X("count", WORDS_TABLES, 1, "count TABLE [where EXPR]",                                                            \
       "is the number of rows that match; put it in parentheses if more follows its `where`",                           \
       "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
-    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "the server deletes this ephemeral row when the session ends",    \
+    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "makes an ephemeral row, which goes with its session", \
       "w2.two:\n  open lease as s\n  insert lease/b owner me of s")                                                    \
     X("wait for", WORDS_TABLES, 1, "wait for some TABLE [where EXPR] [by COLUMN] as NAME, wait for EXPR",              \
       "waits until a condition on the tables of one server is true, as a watch or LISTEN does",                        \
