@@ -15,20 +15,21 @@ fuzzer_runtime() { # prints libFuzzer's file, if clang has it
 }
 
 # The runtime is a package of its own, named after clang's version, or the version that apt would install.
-runtime_package() {
+runtime_package() { # [SUFFIX]
     version=$(clang -dumpversion 2>/dev/null | cut -d. -f1)
     [ -n "$version" ] ||
         version=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
     if [ -n "$version" ]; then
-        echo "libclang-rt-$version-dev"
+        echo "libclang-rt-$version-dev${1:-}"
     elif ! have apt-get; then
-        echo "libclang-rt-dev (libFuzzer)"
+        echo "libclang-rt-dev${1:- (libFuzzer)}"
     fi
 }
 
 wants_test() {
     have clang || want clang
     [ -n "$(fuzzer_runtime)" ] || want "$(runtime_package)"
+    can_wasm || want lld wasi-libc "$(runtime_package -wasm32)"
     have lcov || want lcov
     have python3 || { have zip && have unzip; } || want zip unzip
     have mandoc || want mandoc
@@ -49,6 +50,8 @@ wants_ci() {
     have s390x-linux-gnu-gcc || want gcc-s390x-linux-gnu libc6-dev-s390x-cross
     have musl-gcc || want musl-tools
     have qemu-s390x || want qemu-user
+    have python3 || want python3
+    have chromium || have chromium-browser || have google-chrome || want chromium
     have valgrind || want valgrind
     have clang-format || want clang-format
 }

@@ -22,6 +22,6 @@ make fuzz-gates       print which safeguard stops what, in the whole library
 make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)
 make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)
 make top              the ten longest functions
-make deps-ci          cross compilers, musl, qemu-user, valgrind, linters
+make deps-ci          cross compilers, musl, qemu-user, valgrind, linters, chromium
 make format, clean, distclean
 END

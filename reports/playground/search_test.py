@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: MIT
+"""The button "Find a break"."""
+import json
+
+from tab import leader_without_fault
+
+CALM = leader_without_fault()
+
+
+def search(tab):
+    tab.click("#search-button")
+    tab.wait("!finder.running && !app.playing")
+    return tab.text("#search")
+
+
+def test_it_finds_the_native_break_adds_it_and_explains_it(tab):
+    faults = json.loads(tab.native("fuzz", "--json", "--case", "checked", "-", text=CALM))["finding"]["faults"]
+    tab.show(CALM, "checked")
+    assert "ledger accepted a stale write from w1" in search(tab)
+    assert faults and tab.js("app.text") == CALM + "\n" + "\n".join(faults) + "\n"
+    assert tab.js("app.result.cases.map(each => each.verdict)") == ["violates", "violates", "holds"]
+    assert "already breaks the rule no-stale-write" in search(tab)
+    tab.click("#undo")
+    assert tab.js("app.text") == CALM and not tab.text("#search-status")
+
+
+def test_a_long_search_shows_progress_and_can_be_stopped(tab):
+    tab.show(CALM, "fenced")
+    tab.js("""new Promise(done => {
+      new MutationObserver((_, observer) => {
+        if (!finder.count.textContent) return;
+        observer.disconnect();
+        done(finder.button.click());
+      }).observe(finder.count, { childList: true });
+      finder.button.click();
+    })""")
+    tab.wait("!finder.running")
+    status = tab.text("#search-status")
+    assert status.startswith("Stopped.") and "does not prove" in status and " 0 runs" not in status, status
+    assert tab.js("app.text") == CALM
+
+
+def test_an_edit_stops_the_search_and_stays(tab):
+    tab.show(CALM, "checked")
+    tab.js("text => { finder.button.click(); app.edit(text, 'typing'); }", CALM + "# mine\n")
+    tab.wait("!finder.running && !app.playing")
+    assert "The text changed" in tab.text("#search-status")
+    assert tab.js("app.text") == CALM + "# mine\n"

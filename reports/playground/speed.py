@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""speed.py PAGE: measures the playground in a headless Chromium. Run it on a quiet machine.
+
+A play is the whole of engine.play(): all cases of a file, their pictures' data, and the way to the worker and back.
+The search is the first of a fresh page, from the click until the explanation is shown.
+"""
+import statistics
+import sys
+
+sys.dont_write_bytecode = True
+from tab import CHROMIUM, ROOT, leader_without_fault, opened
+
+PLAY_TARGET_MS, SEARCH_TARGET_MS = 5, 2000
+
+
+def milliseconds(tab, call, text=""):
+    return tab.js(f"async text => {{ const begun = performance.now(); await {call}; return performance.now() - begun; }}", text)
+
+
+def main(page):
+    if CHROMIUM is None:
+        return "there is no chromium here (make deps-ci)"
+    paths = sorted({line.split()[1] for line in (ROOT / "scenarios/golden.digests").read_text("utf-8").splitlines()})
+    with opened(page) as tab:
+        tab.show(leader_without_fault(), "checked")
+        search = milliseconds(tab, "findBreak()")
+        assert tab.text("#search-faults"), tab.text("#search")
+        print(f"search: {search:.0f} ms (target: {SEARCH_TARGET_MS} ms)")
+        for name in ("first play", "second play"):
+            times = {path: milliseconds(tab, "engine.play(text)", (ROOT / path).read_text("utf-8")) for path in paths}
+            median, slowest = statistics.median(times.values()), max(times, key=times.get)
+            print(f"{name} of {len(paths)} files: median {median:.1f} ms (target: {PLAY_TARGET_MS} ms); "
+                  f"slowest {times[slowest]:.0f} ms, {slowest}")
+    return 0 if median < PLAY_TARGET_MS and search < SEARCH_TARGET_MS else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1]) if len(sys.argv) == 2 else __doc__)
