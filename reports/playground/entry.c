@@ -101,8 +101,10 @@ static void add_case(struct text *t, const struct outcome_file *f, const struct 
         JSON_BEGIN(t, "name", c->name, "line", c->line);
         add_verdict(t, f, r);
         add_safeguards(t, f->scenario, c);
+        struct text page = {0};
+        page_json(&page, f, r);
         text_key(t, "page");
-        page_json(t, f, r);
+        SAY(t, "{}", page);
         text_char(t, '}');
     } else {
         t->failed = true;
