@@ -19,10 +19,9 @@ find "$dir" -name '*.gcda' -exec rm -f {} +
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 "$dir/tests" sim/ model/ scenarios/ fuzz/alike fuzz/protocol fuzz/player fuzz/small >"$dir/tests.log" 2>&1 ||
     grep '^FAIL' "$dir/tests.log"
-FENCEPOST=$dir/fencepost sh scenarios/verdicts_test.sh | grep '^FAIL'
-FENCEPOST=$dir/fencepost sh scenarios/queries_test.sh | grep '^FAIL'
-FENCEPOST=$dir/fencepost sh scenarios/sessions_test.sh | grep '^FAIL'
-FENCEPOST=$dir/fencepost sh scenarios/custom_locks_test.sh | grep '^FAIL'
+for name in verdicts queries sessions custom_locks transactions restore stuck_locks; do
+    FENCEPOST=$dir/fencepost sh "scenarios/${name}_test.sh" | grep '^FAIL'
+done
 "$dir/fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
 # lcov 2 gave the same settings new names, and is stricter about what it does not know.

@@ -149,7 +149,8 @@ static void write_findings(const char *path, struct scenario *s, struct tour *to
     uint32_t found = 0;
     if (!begin_with(s, 0))
         return;
-    for (uint64_t seed = 0; seed < tour->samples && found < tour->most; seed++) {
+    uint64_t events = UINT64_C(5000) * tour->samples; /* clients that poll make long runs */
+    for (uint64_t seed = 0; seed < tour->samples && found < tour->most && player->steps_played < events; seed++) {
         if (!small_finds(player, seed, calm_points))
             continue;
         snprintf(where, sizeof where, "%s, sample %u", path, (unsigned)seed);

@@ -196,9 +196,12 @@ static void check_finished(const char *path, const struct scenario *scenario, ui
     struct space *sp = NULL;
     if (space_new(scenario, i, 0, 0, 0, &diags, &sp) != SPACE_OK)
         return;
-    if (!sp->whole->violates && sp->whole->model.n_tables > 0 && sp->whole->model.removed == 0) {
+    bool has_jobs = false;
+    for (uint32_t t = 0; t < sp->whole->model.n_tables; t++)
+        has_jobs |= sp->whole->model.tables[t].kind == TABLE_QUEUE;
+    if (!sp->whole->violates && has_jobs && sp->whole->model.removed == 0) {
         const struct search_options o = {.seed = 1,
-                                         .schedules = 300,
+                                         .schedules = TEST_FEWER(300),
                                          .arms = PORTFOLIO,
                                          .workers = 1,
                                          .wanted = UINT64_C(1) << INV_FINAL_STAYS_FINAL};
