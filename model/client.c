@@ -182,6 +182,8 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
         c->resume_pc = goes_on_at + (next != k && next->op == OP_JUMP && next->mode == JUMP_OK);
         c->in_handler = 1;
         client_go_to(m, client, wide->code);
+    } else if (k->op == OP_OPEN && e == ERR_REFUSED) {
+        client_broken(m, client, FAIL_SESSIONS);
     } else {
         client_end(m, client);
     }

@@ -88,17 +88,24 @@ static uint64_t result_tag(uint16_t code, struct value a, struct value b)
 
 static bool arithmetic(uint16_t code, struct value a, struct value b, struct value *out, enum model_failure *failure)
 {
-    out->tag = result_tag(code, a, b);
-    int failed = out->tag == TAG_NONE ? FAIL_TYPE : expr_calculate((enum expr_code)code, a.v, b.v, &out->v);
+    uint64_t tag = result_tag(code, a, b);
+    int failed = tag == TAG_NONE ? FAIL_TYPE : expr_calculate((enum expr_code)code, a.v, b.v, &out->v);
     if (failed)
         *failure = (enum model_failure)failed;
+    else
+        out->tag = tag;
     return !failed;
+}
+
+static bool is_arithmetic(uint16_t code)
+{
+    return code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV;
 }
 
 static bool binary(const struct names *names, uint16_t code, struct value a, struct value b, struct value *out,
                    enum model_failure *failure)
 {
-    if (code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV)
+    if (is_arithmetic(code))
         return arithmetic(code, a, b, out, failure);
     if (code == EX_AND || code == EX_OR) {
         if (a.tag != TAG_BOOL || b.tag != TAG_BOOL) {
@@ -217,12 +224,42 @@ static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct 
     }
 }
 
-static bool gives_none(const struct expr_op *op, struct value *a, struct value b)
+static bool gives_none(const struct expr_op *op, struct value a, struct value b)
 {
-    bool none = op->code != EX_AND && op->code != EX_OR && (a->tag == TAG_NONE || b.tag == TAG_NONE);
-    *a = value_none();
-    return none;
+    return op->code != EX_AND && op->code != EX_OR && (a.tag == TAG_NONE || b.tag == TAG_NONE);
 }
+
+COLD void keep_bad_values(struct m *m, struct bad_values bad)
+{
+    bad.step = 1 + sim_steps(m->s);
+    if (sim_fail_code(m->s) == 0)
+        scratch_of(m->s)->bad = bad;
+}
+
+/* The last op of an operator's left side. NONE32: its right side is more than arithmetic. */
+static uint32_t left_side(const struct model_plan *p, uint32_t at)
+{
+    for (uint32_t missing = 1; missing > 0;) {
+        ASSERT(at > 1);
+        const struct expr_op *op = &p->exprs[--at];
+        if (is_scan_op(op) || op[1].code == EX_AND || op[1].code == EX_OR)
+            return NONE32;
+        if (is_arithmetic(op->code))
+            missing++;
+        else if (op->code != EX_NEG)
+            missing--;
+    }
+    return at - 1;
+}
+
+COLD static void keep_sides(struct m *m, const struct expr_op *op, struct value a, struct value b)
+{
+    uint32_t at = (uint32_t)(op - m->p->exprs);
+    keep_bad_values(m, (struct bad_values){.value = {a, b}, .op = {left_side(m->p, at), at - 1}});
+}
+
+/* A rule reads values before they are written, so there a sum with `none` is `none`, as it is in a scan. */
+static const struct expr_scope of_rule = {0};
 
 static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op, struct value *out,
                 enum model_failure *failure)
@@ -248,9 +285,13 @@ static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, ui
         } else {
             ASSERT(n >= 2);
             n--;
-            if (!binary(names, op->code, stack[n - 1], stack[n], &stack[n - 1], failure) &&
-                !(scan.begun && gives_none(op, &stack[n - 1], stack[n])))
+            if (binary(names, op->code, stack[n - 1], stack[n], &stack[n - 1], failure))
+                continue;
+            if (!(scan.begun || scope == &of_rule) || !gives_none(op, stack[n - 1], stack[n])) {
+                keep_sides(m, op, stack[n - 1], stack[n]);
                 return false;
+            }
+            stack[n - 1] = value_none();
         }
     }
     ASSERT(n == 1);
@@ -267,6 +308,11 @@ bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_
                     enum model_failure *failure)
 {
     return run(m, NONE16, scope, first_op, out, failure);
+}
+
+bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure)
+{
+    return run(m, NONE16, &of_rule, first_op, out, failure);
 }
 
 bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out)

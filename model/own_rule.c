@@ -71,14 +71,17 @@ bool own_fact(struct sim *s, uint32_t fact)
     return !query_leader_among(s, j->p->sim->ids + f->among.first, f->among.n);
 }
 
-/* A condition that cannot be evaluated, such as a sum with `none`, is not true. */
+/* A condition that cannot be evaluated ends the run with an error. */
 static bool is_true(struct judge *j, const struct own_line *l, uint16_t seen)
 {
     struct value v;
     enum model_failure failure;
     ASSERT(seen >> l->facts.n == 0);
     j->facts_seen = seen;
-    return expr_eval(j->s, NONE16, l->expr, &v, &failure) && v.v != 0;
+    if (expr_of_rule(m_of(j->s), l->expr, &v, &failure))
+        return v.v != 0;
+    sim_fail(j->s, (int32_t)failure, l->line);
+    return false;
 }
 
 /* `after A within D: expect not B` would always be true at once. It means that B does not happen in all of D. */
@@ -96,12 +99,11 @@ static bool forbids(struct judge *j, const struct own_line *l)
 
 static void break_rule(struct judge *j, const struct own_line *l, const struct window *w, ns since)
 {
-    struct value v;
-    enum model_failure failure;
     ASSERT(l->rule >= INVARIANTS && !is_broken(j, l));
     ASSERT(j->report != NULL);
+    if (sim_fail_code(j->s) != 0)
+        return;
     j->facts_seen = w->seen;
-    bool evaluated = expr_eval(j->s, NONE16, l->expr, &v, &failure);
     if (since >= 0 || l->when == OWN_END)
         sim_set_cause(j->s, w->record);
     name_id name = j->p->own_rule_name[l->rule - INVARIANTS];
@@ -110,7 +112,7 @@ static void break_rule(struct judge *j, const struct own_line *l, const struct w
         return; /* the trace is full, and that has ended the run */
     uint32_t other = l->when == OWN_AFTER ? w->record : 0;
     violation_add(j, (struct violation){sim_now(j->s), l->rule, number, other, NONE16, l->about});
-    j->report(j->report_context, &(struct breach){l, since, evaluated ? 0 : (int32_t)failure});
+    j->report(j->report_context, &(struct breach){l, since});
 }
 
 void own_rules_report_to(struct sim *s, breach_fn report, void *context)
@@ -291,6 +293,8 @@ void own_rules_expire(struct sim *s)
 {
     struct judge *j = judge_of(s);
     const struct own_line *l;
+    if (sim_fail_code(s) != 0)
+        return;
     for (ns due = sim_next_at(s); (l = first_due(j, &due)) != NULL; due = sim_next_at(s)) {
         struct window *w = windows_of(j, l);
         ASSERT(l->within > 0);
@@ -342,13 +346,13 @@ void own_rules_end(struct sim *s)
     }
 }
 
-/* An `every` line always waits for its next event, so that is not worth a word. */
+/* An `every` line always waits for its next event, so it is undecided only if it was never true. */
 uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most)
 {
     const struct judge *j = judge_of(s);
     for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
         const struct own_line *l = &j->p->own_lines[i];
-        if (l->when != OWN_EVERY && waits(j, l) && n++ < most)
+        if ((l->when != OWN_EVERY || windows_of(j, l)->record == 0) && waits(j, l) && n++ < most)
             out[n - 1] = (struct undecided){l->rule, l->about, WHY_HORIZON};
     }
     return n;

@@ -52,8 +52,7 @@ static inline uint32_t own_line_windows(const struct own_line *l) { return l->wh
 
 struct breach {
     const struct own_line *line;
-    ns since;        /* when the wait began that ran out; -1: the line broke without waiting */
-    int32_t failure; /* enum model_failure, if the condition could not be evaluated; else 0 */
+    ns since; /* when the wait began that ran out; -1: the line broke without waiting */
 };
 /* Called at the moment when a rule breaks, so that it can still read the values. */
 typedef void (*breach_fn)(void *context, const struct breach *b);

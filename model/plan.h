@@ -620,6 +620,7 @@ enum model_failure {
     FAIL_ROWS,
     FAIL_TRANSACTIONS,
     FAIL_NESTED,
+    FAIL_SESSIONS,
     FAIL_CHANGES
 };
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */

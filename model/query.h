@@ -27,6 +27,19 @@ uint32_t query_effects(struct sim *s, name_id name); /* how often this effect ha
  * expectations). Returns false on overflow or wrong types: *failure says which. */
 bool expr_eval(struct sim *s, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 
+/* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */
+struct bad_values {
+    struct value value[2]; /* the two sides of an operator, or a key */
+    uint32_t op[2];        /* the last op of each side; NONE32: not known */
+    uint64_t step;         /* 1 + sim_steps() at that time */
+};
+const struct bad_values *query_bad_values(struct sim *s); /* NULL: they are not known */
+
+/* The step at which a program waits for a lock, a job, a locked row or a `wait for`. NULL: it does not. */
+const struct instr *query_waits_at(struct sim *s, uint16_t client);
+/* The step at which an error or a crash ended a program. NULL: none did. */
+const struct instr *query_died_at(struct sim *s, uint16_t client);
+
 /* The rows that meet the `where` of one outermost EX_SCAN in the expression that begins at first_op. */
 struct matches {
     uint32_t scan, count;

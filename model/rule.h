@@ -135,4 +135,7 @@ static inline uint32_t as_who(const struct renaming *as, struct who w)
     return w.start == 0 ? 0 : (uint32_t)as_name(as, w.name) << 16 | w.start;
 }
 
+/* Whether effect-once knows this effect by its key. If not, it goes by the job. */
+bool effect_key_counts(const struct record *r);
+
 #endif

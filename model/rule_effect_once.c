@@ -26,12 +26,17 @@ void inv_forget_effects(struct judge *j, uint16_t row)
     }
 }
 
+bool effect_key_counts(const struct record *r)
+{
+    bool of_attempt = record_has(r, EFFECTS_ATTEMPT) || (record_has(r, EFFECTS_VARIES) && record_has(r, EFFECTS_JOB));
+    return record_has(r, EFFECTS_KEY) && !of_attempt;
+}
+
 /* Two effects are the same if name and key are. The job stands in for a key that is missing, or that differs from
  * attempt to attempt. Without either, none is the same as another. */
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {
-    bool of_attempt = record_has(r, EFFECTS_ATTEMPT) || (record_has(r, EFFECTS_VARIES) && record_has(r, EFFECTS_JOB));
-    int known_by = record_has(r, EFFECTS_KEY) && !of_attempt ? EFFECTS_KEY : EFFECTS_JOB;
+    int known_by = effect_key_counts(r) ? EFFECTS_KEY : EFFECTS_JOB;
     struct value key = {r->field[known_by], r->tag[known_by]};
     if (key.tag == TAG_NONE)
         return;
@@ -64,6 +69,7 @@ const struct rule rule_effect_once = {
     .bytes = bytes,
     .digest = digest,
     .result = "{node} repeated the side effect {effect}",
-    .says = SAYS(
-        {ANY_VERB, ANY_VERB, "{did}[ with key {key}| for {job}] again at {at}[, after {b.actor} did it at {b.at}]"}),
+    .says = SAYS({ANY_VERB, ANY_VERB,
+                  "{did}[ with key {lasting_key}| for {job}] again at {at}[, after {b.actor} did it at {b.at}]"
+                  "[; the key {changing_key} does not count, because it can differ between attempts]"}),
 };

@@ -203,6 +203,7 @@ const char *model_failure_text(enum model_failure f)
     case FAIL_TRANSACTIONS:
         return "too many transactions of dead clients are still open; give the server a shorter `keepalive`";
     case FAIL_NESTED: return "this lock begins a transaction inside another; acquire and release it outside the block";
+    case FAIL_SESSIONS: return "a thread can have at most 8 sessions at one server; `close` the old ones";
     case FAIL_CHANGES: return "a transaction can make at most 64 changes";
     case FAIL_CALLS: return "more calls under way than the case has room for";
     case FAIL_EFFECTS: return "more different effects than the case has room for";

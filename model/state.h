@@ -399,8 +399,10 @@ struct m {
 struct scratch {
     struct m m;
     struct judge judge;
+    struct bad_values bad;
 };
-_Static_assert(sizeof(struct scratch) == sizeof(struct m) + sizeof(struct judge), "struct scratch has no padding");
+_Static_assert(sizeof(struct scratch) == sizeof(struct m) + sizeof(struct judge) + sizeof(struct bad_values),
+               "struct scratch has no padding");
 static inline struct scratch *scratch_of(struct sim *s) { return sim_model_scratch(s); }
 
 /* What a handler begins with. */
@@ -700,8 +702,10 @@ static inline uint32_t failing_line(const struct m *m, uint16_t client, uint32_t
 }
 
 /* expr.c */
+void keep_bad_values(struct m *m, struct bad_values bad); /* call it before sim_fail() */
 /* Evaluates for a client; sim_fail()s and returns false on an error. */
 bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);
+bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure);
 bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 /* The same on a table's server: the row looked at, what the call brought along, the server's clock. */
 struct expr_scope {

@@ -115,6 +115,7 @@ uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t lin
         return row;
     row = valid ? free_spare_row(m, t) : NONE16;
     if (row == NONE16) {
+        keep_bad_values(m, (struct bad_values){.value = {key}});
         sim_fail(m->s, !valid ? FAIL_ROW_KEY : t->spare_rows > 0 ? FAIL_ROWS : FAIL_NO_ROW, line);
         return NONE16;
     }

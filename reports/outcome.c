@@ -169,7 +169,8 @@ const char *outcome_open_why(const struct undecided *u)
 
 void outcome_open(struct text *t, const struct run *r, const struct undecided *u)
 {
-    SAY(t, "{} {:name}: {}", &r->c->sim, rule_of(&r->c->model, u->invariant)->name, u->resource, outcome_open_why(u));
+    SAY(t, "{}[? {:name}]: {}", &r->c->sim, rule_of(&r->c->model, u->invariant)->name, u->invariant < INVARIANTS,
+        u->resource, outcome_open_why(u));
 }
 
 static void undecided_text(struct text *t, const struct run *r, int indent)

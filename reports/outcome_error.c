@@ -52,6 +52,27 @@ static void full_kernel(struct text *t, const struct run *r)
         full(t, r, what, what, r->full_limit);
 }
 
+/* "my.x is none", or "the left side is 1" */
+static struct text side_text(const struct run *r, const struct bad_values *bad, int side)
+{
+    const char *name = NULL;
+    for (uint32_t i = 0; i < r->c->n_value_names; i++)
+        if (r->c->value_names[i].op == bad->op[side])
+            name = r->c->value_names[i].text;
+    return PHRASE("[{:shown}|the [?left|right] side] is {}", &r->c->sim, name, side == 0, bad->value[side]);
+}
+
+static struct text failure_text(const struct run *r)
+{
+    struct text t = PHRASE("{}", model_failure_text((enum model_failure)r->fail_code));
+    const struct bad_values *bad = query_bad_values(r->sim);
+    if (bad != NULL && r->fail_code == FAIL_NO_ROW)
+        SAY(&t, " (it is {})", &r->c->sim, bad->value[0]);
+    else if (bad != NULL && r->fail_code == FAIL_TYPE)
+        SAY(&t, " ({}, and {})", side_text(r, bad, 0), side_text(r, bad, 1));
+    return t;
+}
+
 static void failed(struct text *t, const struct outcome_file *f, const struct run *r)
 {
     if (r->fail_code == FAIL_CALLS)
@@ -59,8 +80,7 @@ static void failed(struct text *t, const struct outcome_file *f, const struct ru
     else if (r->fail_code == FAIL_EFFECTS)
         full(t, r, "effects", "effects", r->c->model.effects);
     else
-        SAY(t, "{:shown}:{}: error: {}, at {:time}[ ({})]", f->path, r->fail_line,
-            model_failure_text((enum model_failure)r->fail_code), r->end_ns,
+        SAY(t, "{:shown}:{}: error: {}, at {:time}[ ({})]", f->path, r->fail_line, failure_text(r), r->end_ns,
             scenario_origin(f->scenario, r->fail_origin));
 }
 
@@ -71,6 +91,8 @@ void outcome_error(struct text *t, const struct outcome_file *f, const struct ru
         SAY(t, "still running after {#event|events}, at {:time}; ", r->full_limit, r->end_ns);
         SAY(t, "[?if that is meant, `limit events {}` raises the limit|the limit cannot be raised further]", raised > 0,
             raised);
+        SAY(t, "[?; to end a program that loops or restarts for ever, add a line such as `until 1m`]",
+            r->c->sim.horizon == NS_NEVER && r->end_ns > 0);
     } else if (r->end == END_FULL) {
         full_kernel(t, r);
     } else if (r->end == END_FAILED) {

@@ -138,8 +138,6 @@ void outcome_breach(struct text *t, const struct run *r, const struct violation 
         SAY(t, " when the {:duration} from {:time} ran out", line->within, e->breach.since);
     if (line->when != OWN_AFTER || line->within > 0)
         SAY(t, "[? when the run ended] at {:time}", line->when == OWN_END, v->at);
-    if (e->breach.failure != 0)
-        SAY(t, " ({})", model_failure_text((enum model_failure)e->breach.failure));
 }
 
 static struct text choice_text(const struct run *r, uint32_t k)

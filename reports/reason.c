@@ -102,24 +102,59 @@ static bool held_back(const struct model_plan *p, const struct record *r)
     return r->object == p->error_name[ERR_CONFLICT];
 }
 
+static const char by_condition[] = "a condition refused a step of {who}";
+
+/* Why a table answered `conflict`. Its rollback says so; a statement outside a transaction has none. */
+static const char *table_conflict(const struct model_plan *p, const struct record *first, const struct record *failed)
+{
+    for (const struct record *r = failed; r > first && (r->verb != V_REFUSES || r->object != failed->actor); r--) {
+        if (r->verb != V_UNDOES || r->object != failed->actor)
+            continue;
+        const char *why = line_name(p->sim, (name_id)r->field[UNDOES_WHY]);
+        if (strcmp(why, "deadlock") == 0)
+            return "the database ended a deadlock by rolling back the transaction of {who}";
+        if (strcmp(why, "changed") == 0)
+            return "the database refused {who} a row that had changed during the transaction";
+    }
+    return "a locked row stopped a step of {who}";
+}
+
+static const char *why_failed(const struct model_plan *p, const struct record *first, const struct record *r)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code && p->n_transactions > 0; k++) {
+        if (k->line != r->line || k->statement == NONE32)
+            continue;
+        if (r->object == p->error_name[ERR_CONFLICT])
+            return table_conflict(p, first, r);
+        if (r->object == p->error_name[ERR_REFUSED] && k->mode == LOCKED_SKIP)
+            return "{who} skipped locked rows and found no row to take";
+    }
+    return by_condition;
+}
+
+/* A program's own `exit` is not a fault. A restart follows a crash, which has been counted if it was one. */
+static bool is_fault(const struct record *first, const struct record *r)
+{
+    return r->verb < V_RECEIVES && r->verb != V_RESTARTS && !(r > first && r[-1].verb == V_EXITS);
+}
+
 static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked)
 {
-    static const char by_condition[] = "a condition refused a step of {who}";
     const struct model_plan *p = &asked->c->model;
     uint32_t n;
-    const struct record *r = sim_trace(asked->sim, &n);
-    for (; n > 0; n--, r++) {
+    const struct record *first = sim_trace(asked->sim, &n);
+    for (const struct record *r = first; r < first + n; r++) {
         uint32_t gates = needed_at(s, p, r);
         bool bare = r->verb == V_GUARDS && (uint64_t)r->field[GUARDS_FAILS] == conjunct_bit(C_TOKEN_CARRIED, true);
-        out->faults = out->faults || r->verb < V_RECEIVES;
+        out->faults = out->faults || is_fault(first, r);
         for (uint32_t g = 0; gates >> g != 0; g++)
             if (gates >> g & 1)
                 add_stop(&out->gate[g], p, r,
-                         r->verb == V_FAILED ? by_condition
+                         r->verb == V_FAILED ? why_failed(p, first, r)
                          : bare              ? "the store refused a write of {who} that had no token"
                                              : gate_did[g]);
         if (r->verb == V_FAILED && held_back(p, r))
-            add_stop(&out->own, p, r, by_condition);
+            add_stop(&out->own, p, r, why_failed(p, first, r));
     }
 }
 
@@ -152,9 +187,15 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
     roomy.sim.limits.records = (uint32_t)(r->events > UINT32_MAX / 16 ? n : n + 4 * r->events + SHORT_TRACE);
     struct run *asked = run_case(&roomy, &with_asides);
     out->failed = out->failed || asked == NULL;
-    if (asked != NULL)
+    if (asked != NULL) {
         read_stops(stops, s, asked);
+        reason_note_check(out, asked);
+    }
     run_free(asked);
+}
+
+static void try_gates(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r)
+{
     uint32_t marked = scenario_gates_marked(s, 0) & ~r->c->model.removed;
     for (uint32_t g = 0; g < GATES_MAX; g++)
         if (stops->gate[g].did != NULL || marked >> g & 1)
@@ -217,9 +258,9 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     } else if (out->n_overlaps == 0) {
         bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
         SAY(t,
-            ", because [?this run broke no built-in rule|nothing went wrong in this run[?, despite its faults]]; "
+            ", because [?this run broke no [?built-in ]rule|nothing went wrong in this run[?, despite its faults]]; "
             "`[{}|fencepost fuzz]` searches for a run that fails",
-            doubts, stops->faults, f->search);
+            doubts, r->model.n_own_rules == 0, stops->faults, f->search);
     }
     if (out->n_overlaps == 0)
         return;
@@ -231,11 +272,21 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
 {
     struct stops stops = {0};
     memset(out, 0, sizeof *out);
-    if (r->verdict != VERDICT_ERROR)
-        reason_read_trace(out, r);
+    if (r->verdict == VERDICT_ERROR)
+        return;
+    reason_read_trace(out, r);
+    if (r->verdict == VERDICT_HOLDS || reason_checks_are_off(&r->model))
+        find_stops(out, &stops, f->scenario, r);
     if (r->verdict != VERDICT_HOLDS)
         return;
-    find_stops(out, &stops, f->scenario, r);
+    try_gates(out, &stops, f->scenario, r);
+    /* Where a safeguard acted, it is no news that somebody was stopped, or still waits at `until`. */
+    bool unexplained = out->gates == 0 && stops.own.did == NULL;
+    if (unexplained || r->end == END_IDLE)
+        reason_note_waiting(out, r);
+    if (unexplained && !out->stopped_early)
+        reason_note_dead(out, r);
+    reason_note_unjudged(out, r);
     write_sentence(out, &stops, f, r);
 }
 

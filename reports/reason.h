@@ -8,7 +8,7 @@
 
 #include "reports/outcome.h"
 
-#define NOTES_MAX 10
+#define NOTES_MAX 20
 
 /* Two nodes that worked under one lock, or on one job, at the same time. */
 struct overlap {
@@ -23,7 +23,8 @@ struct reason {
     uint32_t n_overlaps, n_notes;
     struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
     struct text note[NOTES_MAX];
-    bool failed; /* no memory */
+    bool stopped_early; /* a note says so of all writers */
+    bool failed;        /* no memory */
 };
 
 /* Plays the case again, to ask its gates. To be ended by reason_done(), which tells t if memory ran out. */
@@ -35,5 +36,12 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
 /* reason_notes.c: the overlaps and the notes, from the trace. */
 void reason_read_trace(struct reason *out, const struct run *r);
 void reason_add_overlap(struct text *t, const struct run *r, const struct overlap *o);
+
+/* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
+void reason_note_waiting(struct reason *out, const struct run *r);
+void reason_note_dead(struct reason *out, const struct run *r);
+void reason_note_unjudged(struct reason *out, const struct run *r);
+bool reason_checks_are_off(const struct model_plan *p);              /* it has a `check`, but no lease-check */
+void reason_note_check(struct reason *out, const struct run *asked); /* a run with asides */
 
 #endif

@@ -186,6 +186,7 @@ static void note_nothing_written(const struct reading *k)
     }
     if (n == 0)
         return;
+    k->out->stopped_early = true;
     struct text *t = new_note(k);
     line_names(t, k->p->sim, who, n, NAMES_MAX);
     SAY(t, " {} stopped early[ by {:name}], and nothing was written",

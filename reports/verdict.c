@@ -106,6 +106,10 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "{:name}", f->plan, f->v->resource);
     else if (strcmp(word, "effect") == 0)
         verdict_effect(t, f->plan, r);
+    else if (strcmp(word, "lasting_key") == 0)
+        SAY(t, "[?[{key}]]", f->plan, r, effect_key_counts(r));
+    else if (strcmp(word, "changing_key") == 0)
+        SAY(t, "[?[{key}]]", f->plan, r, !effect_key_counts(r));
     else if (strcmp(word, "shortened") == 0)
         SAY(t, "[?shortened]", f->run != NULL && lease_shortened(f->run, r));
     else if (strcmp(word, "writer_of_same") == 0)

@@ -356,6 +356,8 @@ static bool collect(struct run *r)
     const struct violation *v;
     if (is_whole(r))
         query_end(r->sim, r->end == END_IDLE);
+    if (sim_fail_code(r->sim) != 0) /* a rule's `at end` line can still fail */
+        r->end = END_FAILED;
     uint32_t n = query_violations(r->sim, &v);
     r->n_violations = r->n_undecided = 0;
     for (uint32_t i = 0; i < n; i++)

@@ -256,6 +256,7 @@ struct compile {
     LIST(uint16_t) process_on; /* by machine: the first of its processes */
     LIST(struct instr) code;
     LIST(struct expr_op) exprs;
+    LIST(struct value_name) value_names;
     LIST(struct handler) handlers;
     LIST(struct expectation) expectations;
     LIST(struct own_line) own_lines;

@@ -596,6 +596,20 @@ static struct expr primary_word(struct compile *c)
     return unknown_value(c);
 }
 
+/* Keeps the word as it is written, for the errors of a run. */
+static struct expr named_word(struct compile *c)
+{
+    const struct token *t = c->t;
+    struct value_name name = {.op = c->exprs.n};
+    struct expr e = primary_word(c);
+    if (c->bad || e.constant || c->exprs.n != name.op + 1)
+        return e;
+    for (size_t n = 0; t < c->t && n < sizeof name.text; t++)
+        n += (size_t)snprintf(name.text + n, sizeof name.text - n, "%s%s", n == 0 || t[-1].glued ? "" : " ", t->text);
+    *LIST_ADD(c->arena, &c->value_names) = name;
+    return e;
+}
+
 static struct expr parse_or(struct compile *c);
 
 static struct expr parenthesis(struct compile *c)
@@ -624,7 +638,7 @@ static struct expr parse_value(struct compile *c)
         complain_expected(c, "a number, a duration or a param");
         return expr_none();
     }
-    return c->t->kind == T_WORD ? primary_word(c) : unknown_value(c);
+    return c->t->kind == T_WORD ? named_word(c) : unknown_value(c);
 }
 
 static struct expr parse_primary(struct compile *c)

@@ -230,6 +230,8 @@ static void set_lists(struct compile *c)
     m->n_code = c->code.n;
     m->exprs = c->exprs.row;
     m->n_exprs = c->exprs.n;
+    c->out->value_names = c->value_names.row;
+    c->out->n_value_names = c->value_names.n;
     m->handlers = c->handlers.row;
     m->n_handlers = c->handlers.n;
     for (uint32_t i = 0; i < c->clients.n; i++)

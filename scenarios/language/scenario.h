@@ -89,6 +89,12 @@ struct ask {
 
 /* --- a compiled case ---------------------------------------------------------------------- */
 
+/* What the file calls the value that an op of an expression reads. Errors quote it. */
+struct value_name {
+    uint32_t op;
+    char text[60];
+};
+
 struct compiled {
     struct sim_plan sim;
     struct model_plan model;
@@ -117,6 +123,8 @@ struct compiled {
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
     struct own_gates own_gates;
     void *arena;
+    const struct value_name *value_names;
+    uint32_t n_value_names;
 };
 
 /* --- a scenario ------------------------------------------------------------------------------ */
