@@ -67,7 +67,7 @@ $(BUILD)/engine.a: $(ENGINE)
 $(BUILD)/%_seeds: $(BUILD)/fuzz/%_seeds.o $(BUILD)/scenarios/language/words.o $(BUILD)/sim/base.o
 	$(LINK)
 # For .ci/playground.sh. The stack comes first, so that an overflow traps and overwrites no data.
-$(BUILD)/fencepost.wasm: $(BUILD)/fencepost_inside.o $(LIBRARY) $(BUILD)/reports/playground/entry.o
+$(BUILD)/fencepost.wasm: $(BUILD)/fencepost_inside.o $(LIBRARY) $(patsubst %,$(BUILD)/reports/playground/%.o,entry memset)
 	$(LINK) -Wl,--strip-all,--stack-first,-z,stack-size=8388608,--max-memory=1073741824 \
 	    -mexec-model=reactor -Wl,--export=playground_answer,--export=malloc,--export=free \
 	    $(patsubst %,-lwasi-emulated-%,signal mman getpid)
@@ -84,6 +84,7 @@ $(EMBEDDED:.o=.c): $(BUILD)/%.c: %.h .ci/embed.sh $(BUILD)/flags
 $(filter-out $(TESTS),$(COLD:%.c=$(BUILD)/%.o)): ALL_CFLAGS += $(COLD_CFLAGS)
 $(BUILD)/%_test.o: ALL_CFLAGS += -O0
 $(BUILD)/%_fuzz.o: ALL_CFLAGS += $(FUZZ_CFLAGS)
+$(BUILD)/reports/playground/memset.o: ALL_CFLAGS += -mbulk-memory
 $(BUILD)/sim/test.o: ALL_CFLAGS += $(TEST_CFLAGS)
 $(BUILD)/fencepost_inside.o: ALL_CFLAGS += $(COLD_CFLAGS) -Dmain=fencepost_main -Wno-missing-prototypes
 

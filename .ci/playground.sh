@@ -1,6 +1,6 @@
 #!/bin/sh
 # make playground: compiles the program to WebAssembly, and joins it with the page into $BUILD/playground.html.
-# WASI_SYSROOT says where wasi-libc is, if it is not Debian's. WASM_HOT and WASM_COLD are the levels of optimisation.
+# WASI_SYSROOT says where wasi-libc is, if it is not Debian's.
 set -eu
 . .ci/steps.sh
 
@@ -10,8 +10,7 @@ if ! can_wasm; then
 fi
 
 wasi=reports/playground/wasi
-$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS="${WASM_HOT:--O2} -mbulk-memory" \
-    COLD_CFLAGS="${WASM_COLD:--O1}" LDFLAGS= \
+$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS=-O2 COLD_CFLAGS=-O1 LDFLAGS= \
     CPPFLAGS="-I$wasi -include $wasi/missing.h -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN -D_WASI_EMULATED_GETPID" \
     "$BUILD/wasm/fencepost.wasm"
 sh reports/playground/assemble.sh "$BUILD/wasm/fencepost.wasm" "$BUILD/playground.html"

@@ -336,7 +336,10 @@ void text_json_bytes(struct text *t, const char *bytes, size_t n)
     text_char(t, '"');
     for (size_t i = 0; i < n;) {
         const unsigned char *s = (const unsigned char *)bytes + i;
-        size_t length = utf8_length(s, n - i);
+        size_t plain = 0; /* most text needs no escape, and is copied in one piece */
+        while (i + plain < n && s[plain] >= ' ' && s[plain] < 127 && s[plain] != '"' && s[plain] != '\\')
+            plain++;
+        size_t length = plain > 0 ? plain : utf8_length(s, n - i);
         if (length == 0)
             text_add(t, "\\ufffd");
         else if (*s == '"' || *s == '\\') {

@@ -19,6 +19,8 @@ def test_every_case_of_the_library_has_the_native_verdict_and_digest(tab):
     for file in files:
         runs = tab.js("async text => (await engine.play(text)).page?.cases.map(each => each.run)",
                       (ROOT / file["file"]).read_text("utf-8"))
+        for run in runs + file["cases"]:
+            del run["reason"]  # the native one names the file
         assert runs == file["cases"], file["file"]
 
 
@@ -74,19 +76,20 @@ def test_too_little_memory_gives_a_message_and_the_next_text_runs(tab):
     tab.js("""loadedProgram.then(program => {
       const fill = `{ const run = WasiProgram.prototype.run;
         WasiProgram.prototype.run = function (words, text, progress) {
-          if (text.includes("# full")) this.exports.memory.grow((2 ** 30 - this.bytes().length) / 65536 - 4);
+          if (text.includes("# full") && this.exports.malloc(1))
+            this.exports.memory.grow((2 ** 30 - this.bytes().length) / 65536 - 4);
           return run.call(this, words, text, progress); }; }`;
       program.script = URL.createObjectURL(new Blob([byId("worker-script").textContent, fill]));
       engine.threads.play = new EngineThread(30);
     })""")
     tab.show(PAUSED + "# full\n")
-    assert "too little memory" in tab.text("#problems"), tab.text("#problems")
+    assert "too little memory" in tab.text("main"), tab.text("main")
     tab.show(PAUSED)
     assert not tab.js("app.old")
 
 
 def test_without_webassembly_the_page_says_so_and_keeps_its_editor(tab):
     tab.load(before="delete globalThis.WebAssembly")
-    assert "needs WebAssembly" in tab.text("main")
+    assert "needs WebAssembly" in tab.text("main"), tab.text("main")
     assert tab.js("byId('text').value") == tab.js("app.text")
     tab.load()

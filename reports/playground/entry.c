@@ -14,6 +14,7 @@
 #include "reports/front.h"
 #include "reports/json.h"
 #include "reports/page.h"
+#include "reports/verdict.h"
 #include "scenarios/language/tree.h"
 
 #include <stdlib.h>
@@ -88,7 +89,9 @@ static void add_safeguards(struct text *t, const struct scenario *s, const struc
 static void add_verdict(struct text *t, const struct outcome_file *f, const struct run *r)
 {
     uint32_t head = r->verdict == VERDICT_VIOLATES ? outcome_headline(r) : NONE32;
-    struct text sentence = head == NONE32 ? (struct text){0} : outcome_violation(r, head);
+    struct text sentence = {0};
+    if (head != NONE32)
+        verdict_sentence(&sentence, r, &r->violation[head]);
     outcome_error(&sentence, f, r);
     JSON_FIELDS(t, "verdict", verdict_name[r->verdict], "sentence", sentence);
     JSON_FIELDS(t, "rule", head == NONE32 ? "" : scenario_rule_name(f->scenario, r->violation[head].invariant));

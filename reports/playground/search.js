@@ -96,7 +96,7 @@ async function showFinding(subject, { finding, schedules }) {
 
 /** @returns {Promise<void>} */
 async function findBreak() {
-  if (app.old || !app.result) return tellSearch("The text does not run yet. See the message below it.");
+  if (app.old || !app.result) return tellSearch("The text does not run yet, so there is nothing to search.");
   const subject = finder.subject = { text: app.text, caseName: app.caseName };
   setSearching(engine.search(subject.text, subject.caseName, showSearchProgress));
   tellSearch(`Trying faults on case ${subject.caseName}.`);

@@ -7,9 +7,6 @@
 #ifndef FENCEPOST_PLAYGROUND_MISSING_H
 #define FENCEPOST_PLAYGROUND_MISSING_H
 
-/* There is one thread, and clang 14 cannot compile a thread-local errno with -mbulk-memory. */
-#define _Thread_local
-
 #define F_SETLK 6
 #define F_WRLCK 1
 #define SIG_BLOCK 0
