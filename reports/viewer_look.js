@@ -35,7 +35,7 @@ const look = { case: 0, other: -1, t: 0, chosen: -1, whole: true, ask: -1, answe
   clocks: false, projector: false, notes: false, even: false, zoom: 0, open: new Set(), theme: 0, middle: -1 };
 /** The figure's elements, and what the page around it sets: onClick(panel, event), onMoment(run) and onDrawn().
  * @type {Record<string, any>} */
-const page = { left: 0, shown: 0, wideFrom: WIDE_FROM, rows: [], onDrawn() {} };
+const page = { left: 0, shown: 0, wideFrom: WIDE_FROM, fitFrom: SQUEEZE, downFactor: 1.1, rows: [], onDrawn() {} };
 let panels = [], scale = null, playing = 0, paper = 0;
 
 function current() {
@@ -78,7 +78,7 @@ function firstOfInterest(run) {
 function factorOf(view, room) {
   const natural = view.to - view.from || 1, fit = room / natural;
   if (paper || look.projector) return fit;
-  return (scale.even ? fit : Math.max(fit, SQUEEZE)) * ZOOMS[look.zoom];
+  return (scale.even || fit >= page.fitFrom ? fit : SQUEEZE) * ZOOMS[look.zoom];
 }
 
 /* A run up to the question. A bar that ends later ends here, so that neither its label nor the legend tells more. */
@@ -144,7 +144,7 @@ function nameColumns(pic) {
 function drawCase(run, vertical, room) {
   const pic = pictureOf(run, look.open), view = viewOf(run);
   const p = drawPanel(page.plot, pic, { scale, view, vertical, width: room, clocks: look.clocks, notes: look.notes, words: altText(run),
-    tail: vertical ? 40 : TAIL, factor: vertical ? 1.1 * ZOOMS[look.zoom] : factorOf(view, room - LEFT - TAIL - RIGHT) });
+    tail: vertical ? 40 : TAIL, factor: vertical ? page.downFactor * ZOOMS[look.zoom] : factorOf(view, room - LEFT - TAIL - RIGHT) });
   p.svg.addEventListener("click", ev => page.onClick(p, ev));
   p.svg.addEventListener("pointermove", ev => hoverPanel(p, ev));
   p.svg.addEventListener("pointerleave", hideTip);

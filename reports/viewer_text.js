@@ -310,11 +310,11 @@ const LEGEND = [
   ["held", "holds the lock or job", r => r.bars.some(b => b.kind === "holds" || b.kind === "believes" || b.kind === "attempt"),
     ["rect", { class: "bar h0", x: 1, y: 2, width: 28, height: 10, rx: 3 }]],
   ["false", "thinks it holds it, but does not", r => r.bars.some(b => b.lapsed || (b.truth && falseParts(b).length)),
-    ["rect", { class: "bar h0 false", x: 1, y: 2, width: 28, height: 10, rx: 3, fill: "url(#legend-false0)" }]],
+    ["rect", { class: "bar h0 false", x: 1, y: 2, width: 28, height: 10, rx: 3, style: "fill:url(#legend-false0)" }]],
   ["waits", "waits", r => r.bars.some(b => b.kind === "waits"), ["path", { class: "waiting-line h0", d: "M1 7h28" }]],
   ["works", "works", r => r.bars.some(b => b.kind === "works"), ["rect", { class: "body h0", x: 1, y: 4, width: 28, height: 6, rx: 3 }]],
   ["hand", "acts, though its lease check would fail", r => r.bars.some(b => b.kind === "acts" && !isOwn(r, b)),
-    ["rect", { class: "bar h0 hand", x: 1, y: 2, width: 28, height: 10, rx: 3, fill: "url(#legend-hand0)" }]],
+    ["rect", { class: "bar h0 hand", x: 1, y: 2, width: 28, height: 10, rx: 3, style: "fill:url(#legend-hand0)" }]],
   ["acts", "acts as the holder", r => r.bars.some(b => b.kind === "acts"), ["rect", { class: "acts h0", x: 1, y: 6, width: 28, height: 3 }]],
   ["paused", "paused", r => r.bars.some(b => b.kind === "paused" || b.kind === "suspended"),
     ["rect", { class: "body", x: 1, y: 2, width: 28, height: 10, rx: 3, fill: "url(#legend-paused)", stroke: "var(--pause)" }]],
@@ -351,7 +351,6 @@ function fillTip(e, run, events, look) {
   if (shown.length < events.length && shown.length === 8) made(e, "div", { class: "soft" }, "and more");
   const first = run.events[events[0]], lane = run.lanes[first[1]];
   made(e, "div", { class: "mono soft" }, "simulated time " + seconds(first[0]));
-  if (first[8]) made(e, "div", { class: "soft" }, "In a fault line: " + first[8]);
   if (!lane || lane.machine < 0) return;
   const machine = run.machines[lane.machine];
   made(e, "div", { class: "mono soft" }, "monotonic " + clockText(reading(machine.mono, first[0]), 9));

@@ -27,6 +27,7 @@ const controls = {
   edit(text, label, join) {
     if (app.text !== controls.text && !picture.canEdit()) return false;
     controls.text = text;
+    app.say("");
     app.edit(text, label, join);
     return true;
   },
@@ -61,16 +62,25 @@ const controls = {
 
   /** @returns {void} */
   updateSwitches() {
-    const group = byId("switches"), { safeguards } = app.result, key = [app.caseName, ...safeguards.map(each => each.name + each.text)].join();
+    const group = byId("switches"), { safeguards } = app.result, key = [data.title, app.caseName, ...safeguards.map(each => each.name + each.text)].join();
     group.hidden = !safeguards.length;
     if (group.dataset.key !== key) {
       const focused = group.querySelector(":focus")?.id;
-      made(removeAll(group), "legend", {}, "Safeguards in case " + app.caseName);
-      for (const safeguard of safeguards) controls.addSwitch(group, safeguard);
+      controls.buildSwitches(removeAll(group), safeguards);
       byId(focused)?.focus();
     }
     group.dataset.key = key;
-    group.querySelectorAll("input").forEach((input, i) => (input.checked = safeguards[i].on));
+    for (const { name, on } of safeguards) Object.assign(byId("switch-" + name), { checked: on });
+    fill(group.querySelector("legend span"), null, { class: isBad(current()) ? "violates" : "holds" }, verdictText(current()));
+  },
+
+  /** The story is about the safeguards that some case lacks, so the others are folded. @param {HTMLElement} group @param {Safeguard[]} safeguards */
+  buildSwitches(group, safeguards) {
+    made(made(group, "legend", {}, `Safeguards in case ${app.caseName} `), "span", {});
+    const first = made(group, "div", {}), more = made(group, "details", {}), summary = made(more, "summary", {}), rest = made(more, "div", {});
+    for (const each of safeguards) controls.addSwitch(data.cases.some(run => run.without.includes(each.name)) ? first : rest, each);
+    summary.textContent = first.firstChild ? "More safeguards" : "All safeguards";
+    Object.assign(more, { hidden: !rest.firstChild, open: !first.firstChild });
   },
 
   /** @param {HTMLElement} group @param {Safeguard} safeguard */

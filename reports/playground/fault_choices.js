@@ -9,7 +9,7 @@
  * @property {string} when  the fault line up to its colon
  * @property {any} [message]  the message whose arrow was clicked
  */
-/** @typedef {{label: string, line: string}} FaultChoice */
+/** @typedef {{label: string, moment: FaultMoment, fault: string}} FaultChoice */
 
 const faultChoices = {
   /** @param {number} at @returns {FaultMoment} */
@@ -48,7 +48,8 @@ const faultChoices = {
   length(run) {
     const leases = run.lanes.map(lane => rewrite.read(/lease ([\w.]+)/.exec(lane.about)?.[1] || "")?.value || 0);
     const least = Math.min(rewrite.units.d, Math.max(NS_PER_S, 2 * Math.max(...leases) || run.end));
-    return rewrite.duration(faultChoices.roundest(least, 1.2 * least));
+    const step = sliderStep(least, "ns");
+    return rewrite.duration(Math.ceil(least / step) * step);
   },
 
   /** A thread has no links and cannot crash alone. @param {DrawnRun} run @param {number} lane @returns {string} */
@@ -62,7 +63,7 @@ const faultChoices = {
     const length = faultChoices.length(run);
     const faults = [["Pause it", "pause " + run.lanes[lane].name], ["Crash it", "crash " + faultChoices.process(run, lane)],
       ...faultChoices.cuts(run, lane)];
-    return [...faults.map(([label, fault]) => ({ label, line: `${moment.when}: ${fault} for ${length}` })),
+    return [...faults.map(([label, fault]) => ({ label, moment, fault: `${fault} for ${length}` })),
       ...faultChoices.ofMessage(run, lane, moment)];
   },
 
@@ -81,11 +82,33 @@ const faultChoices = {
       run.lanes[m.to].machine !== run.lanes[lane].machine).sort((a, b) => a.sent - b.sent || a.a - b.a);
     const message = sent.find(m => m === moment.message) || sent.find(m => run.events[m.a]?.[8] === moment.when) || sent[0];
     if (!message) return [];
-    const { when } = faultChoices.atMessage(run, message), to = faultChoices.process(run, message.to);
+    const sending = faultChoices.atMessage(run, message), to = faultChoices.process(run, message.to);
     const nth = sent.filter(m => m.to === message.to && m.sent === message.sent).indexOf(message) + 1;
-    const link = `${faultChoices.process(run, lane)} -> ${to}${when.startsWith("at ") && nth > 1 ? " #" + nth : ""}`;
+    const link = `${faultChoices.process(run, lane)} -> ${to}${sending.when.startsWith("at ") && nth > 1 ? " #" + nth : ""}`;
     const what = `${message.sent === moment.at ? "this" : "its next"} message (${message.what}, to ${to})`;
-    return [{ label: "Delay " + what, line: `${when}: delay ${link} by ${faultChoices.length(run)}` },
-      { label: "Lose " + what, line: `${when}: drop ${link}` }];
+    return [{ label: "Delay " + what, moment: sending, fault: `delay ${link} by ${faultChoices.length(run)}` },
+      { label: "Lose " + what, moment: sending, fault: `drop ${link}` }];
+  },
+
+  /**
+   * Finds a line that strikes at the chosen moment, by trying it. Not every event can be waited for; then the line names the time.
+   * It is for all cases, so that they can be compared, unless another case lacks its names.
+   * @param {string} text @param {string} caseName @param {FaultChoice} choice
+   * @returns {Promise<{line: string, run: DrawnRun}>} is rejected with the reason if there is no such line
+   */
+  async tryOut(text, caseName, { moment, fault }) {
+    const early = 10 * rewrite.units.ms; /* a service's event is shown after its write to disk, and `before` comes ahead of that */
+    let reason = "";
+    for (const when of new Set([moment.when, faultChoices.atTime(moment.at).when]))
+      for (const line of [`${when}: ${fault}`, `[${caseName}] ${when}: ${fault}`]) {
+        const changed = rewrite.addFault(text, line), number = changed.split("\n").length - 1, result = await engine.play(changed);
+        reason = result.problems.find(each => each.severity === "error")?.message || "it would have no effect at that moment";
+        if (!result.page) continue;
+        const run = caseOf(result.page.cases.find(each => each.run.case === caseName));
+        const at = run.events.find(event => event[5] === number)?.[0];
+        if (run.window || (at <= moment.at && at >= moment.at - early) || (at >= 0 && when.startsWith("at "))) return { line, run };
+        break;
+      }
+    throw new Error(reason);
   },
 };

@@ -10,6 +10,7 @@ const faultEnds = {
 
   /** @returns {void} */
   draw() {
+    if (look.hide) return;
     const p = panels[0];
     for (const bar of p.run.bars) {
       if (!["paused", "suspended", "down"].includes(bar.kind) && bar.lane >= 0) continue;
@@ -46,6 +47,7 @@ const faultEnds = {
     let edited = false;
     down.preventDefault();
     stop();
+    app.say("");
     faultEnds.dragging = true;
     handle.setPointerCapture(down.pointerId);
     handle.onpointermove = event => {
@@ -59,6 +61,12 @@ const faultEnds = {
     };
     handle.onpointerup = handle.onpointercancel = () => {
       faultEnds.dragging = false;
+      handle.onpointermove = null;
+      delete handle.dataset.length;
+      ghost.remove();
+      /* The handle covers a dot, so a plain click is for that dot. */
+      handle.onclick = event => edited || faultMenu.openAtClick(p, event);
+      if (!edited) return;
       picture.draw();
       picture.update();
     };

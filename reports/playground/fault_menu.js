@@ -113,32 +113,32 @@ const faultMenu = {
     const lane = Number(faultMenu.who.value), moment = faultMenu.moments[faultMenu.when.selectedIndex];
     const list = removeAll(byId("fault-choices")), choices = faultChoices.all(current(), lane, moment), p = panels[0];
     list.setAttribute("aria-label", `${current().lanes[lane].name}, ${moment.when}`);
-    for (const { label, line } of choices) {
-      const item = button(list, { "aria-describedby": "fault-line" }, label, () => faultMenu.add(line));
-      for (const type of ["focus", "mousemove"]) item.addEventListener(type, () => (byId("fault-line").textContent = line));
+    for (const choice of choices) {
+      const item = button(list, { "aria-describedby": "fault-line" }, choice.label, () => faultMenu.add(choice));
+      for (const type of ["focus", "mousemove"]) item.addEventListener(type, () => faultMenu.preview(choice));
     }
-    byId("fault-line").textContent = choices[0].line;
+    faultMenu.preview(choices[0]);
     const [cx, cy] = p.geo.xy(p.inView(moment.at), lineOf(p, lane).line);
     fill(byId("fault-spot") || drawn(p.svg, "circle", { id: "fault-spot", class: "chosen", r: 9 }), null, { cx, cy });
     if (faultMenu.dialog.open) faultMenu.place();
   },
 
-  /**
-   * The fault is for all cases, so that they can be compared. If another case lacks its names, it is for this case alone.
-   * @param {string} fault @returns {Promise<void>}
-   */
-  async add(fault) {
+  /** @param {FaultChoice} choice */
+  preview({ moment, fault }) {
+    byId("fault-line").textContent = `${moment.when}: ${fault}`;
+  },
+
+  /** @param {FaultChoice} choice @returns {Promise<void>} */
+  async add(choice) {
     const { text, caseName } = app;
-    let problem = "";
     faultMenu.dialog.close();
-    for (const line of [fault, `[${caseName}] ${fault}`]) {
-      const changed = rewrite.addFault(text, line), result = await engine.play(changed, { caseName }).catch(failedResult);
+    try {
+      const { line, run } = await faultChoices.tryOut(text, caseName, choice);
       if (text !== app.text) return;
-      problem = result.problems.find(each => each.severity === "error")?.message;
-      if (!result.page) continue;
-      app.edit(changed, "add a fault");
-      return app.say(`Added line ${changed.split("\n").length - 1}: ${line}`);
+      app.edit(rewrite.addFault(text, line), "add a fault");
+      app.say(`Added \u201c${line}\u201d. Case ${caseName} ${verdictText(run)}.`);
+    } catch (error) {
+      app.say(`Cannot add \u201c${choice.fault}\u201d: ${error.message}`);
     }
-    app.say(`Cannot add "${fault}": ${problem}`);
   },
 };

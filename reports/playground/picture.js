@@ -19,7 +19,9 @@ const picture = {
     const root = byId("picture");
     buildFigure(root, { ...STEP_KEYS, Enter: faultMenu.openAtPlayhead, Escape: picture.showWhole });
     page.figure.setAttribute("aria-label", "The timeline. Arrow keys step through the events. Enter adds a fault there.");
-    Object.assign(page, { wideFrom: 600, onClick: faultMenu.openAtClick, onDrawn: faultEnds.draw, onMoment: picture.onMoment });
+    /* The picture shares the screen with the text and the controls, so it is tighter than in a report. */
+    Object.assign(page, { wideFrom: 600, fitFrom: 0.36, downFactor: 0.75 });
+    Object.assign(page, { onClick: faultMenu.openAtClick, onDrawn: faultEnds.draw, onMoment: picture.onMoment });
     page.wholeButton = button(page.scrub, {}, "Whole run", picture.showWhole);
     const tools = made(null, "div", { class: "picture-tools" });
     page.figure.prepend(tools);
@@ -42,7 +44,7 @@ const picture = {
       width = page.figure.clientWidth;
       requestAnimationFrame(picture.draw);
     }).observe(page.figure);
-    addEventListener("beforeprint", () => picture.drawForPaper(PAPER));
+    addEventListener("beforeprint", () => picture.drawForPaper(PAPER - 24));
     addEventListener("afterprint", () => picture.drawForPaper(0));
   },
 
@@ -85,6 +87,7 @@ const picture = {
 
   /** @returns {void} */
   showWhole() {
+    if (look.hide) return;
     stop();
     Object.assign(look, { whole: true, chosen: -1, t: current().end });
     follow();
@@ -93,13 +96,13 @@ const picture = {
 
   /** The verdicts above sum up the whole run, so the figure does not say it again. @param {DrawnRun} run */
   onMoment(run) {
-    page.wholeButton.disabled = look.whole;
+    page.wholeButton.disabled = look.whole || look.hide;
     if (look.whole) page.say.textContent = run.window ? `The picture shows ${run.events.length} of ${run.window[2]} events.` : "";
   },
 
   /** @returns {void} */
   listEvents() {
-    page.rows = picture.events.open ? fillTable(page.table, current()) : [];
+    page.rows = picture.events.open ? fillTable(page.table, seenOf(current())) : [];
     for (const link of page.table.querySelectorAll("[data-line]")) link.replaceWith(link.textContent);
   },
 

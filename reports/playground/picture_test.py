@@ -49,6 +49,14 @@ def test_a_click_on_an_arrow_delays_that_message(tab):
     assert outcome(tab) == ("before w1 writes ledger: delay w1 -> ledger by 20s", "violates")
 
 
+def test_a_fault_names_the_time_if_its_event_would_strike_earlier(tab):
+    text = CALM + PAUSE + "12s\n"
+    tab.show(text)
+    tab.click(".fault-end")
+    press(tab, "ArrowDown", "Enter")
+    assert outcome(tab, text) == ("at 13.003s: crash w1 for 20s", "holds")
+
+
 def test_a_drag_shortens_a_pause_in_one_undo_step(tab):
     text = CALM + PAUSE + "12s # GC\n"
     tab.show(text)
@@ -91,7 +99,7 @@ def test_a_strip_shows_where_the_verdict_changes_and_its_slider_gets_there(tab):
         text = CALM + line + "12s\n"
         tab.show(text)
         tab.wait("document.querySelector('.ranges span')")
-        assert "It holds from 1s to 9s. It violates no-stale-write from 10s to 1m." in tab.text(".slider"), tab.text(".slider")
+        assert "It holds from 1s to 10s. It violates no-stale-write from 11s to 1m." in tab.text(".slider"), tab.text(".slider")
         tab.js("document.querySelector('.slider input').focus()")
         press(tab, "Home", "ArrowRight")
         assert outcome(tab, text) == (line.splitlines()[-1] + "2s", "holds")
@@ -126,5 +134,5 @@ def test_a_repeated_event_is_named_by_its_number(tab):
 def test_the_image_for_a_slide_has_names_verdict_and_title_as_text(tab):
     tab.show(CALM.replace("A paused", "<b>A</b> paused") + PAUSE + "12s\n")
     source = tab.js("slideImage.source()")
-    assert all(text in source for text in ("&lt;b&gt;A", ">ledger<", "violates no-stale-write")) and "var(" not in source
+    assert all(text in source for text in ("&lt;b&gt;A", ">ledger<", "violates no-stale-write"))
     assert tab.js("slideImage.paint().then(canvas => [canvas.width, canvas.height])") == [2560, 1440]

@@ -5,8 +5,8 @@
 
 const SLIDER_STEPS = 60;
 
-/** A round step that puts the value in the first third of the slider. @param {Amount} amount @returns {number} */
-function sliderStep({ value, unit }) {
+/** A round step that puts the value in the first third of the slider. @param {number} value @param {string} unit @returns {number} */
+function sliderStep(value, unit) {
   const least = 3 * (value || (unit === "ns" ? 2 * NS_PER_S : 1)) / SLIDER_STEPS;
   if (unit === "ns" && least > 10 * NS_PER_S)
     return NS_PER_S * ([15, 30, 60, 120, 300, 600, 1800].find(s => s * NS_PER_S >= least) || 3600 * Math.ceil(least / rewrite.units.h));
@@ -42,7 +42,7 @@ class AmountSlider {
   show(amount) {
     this.amount = amount;
     if (amount.value !== this.written) {
-      const step = sliderStep(amount), steps = amount.unit ? SLIDER_STEPS : Math.min(SLIDER_STEPS, Math.max(10, 3 * amount.value));
+      const step = sliderStep(amount.value, amount.unit), steps = amount.unit ? SLIDER_STEPS : Math.min(SLIDER_STEPS, Math.max(10, 3 * amount.value));
       this.values = [...new Set([amount.value, ...Array.from({ length: steps }, (_, i) => (i + 1) * step)])].sort((a, b) => a - b);
       this.input.max = this.values.length - 1;
       this.written = amount.value;
@@ -63,6 +63,7 @@ class AmountSlider {
     const value = this.values[this.input.value], label = "move " + (this.amount.param || "a slider");
     if (controls.edit(rewrite.set(app.text, this.amount, value), label, this.moving)) this.written = value;
     this.moving = true;
+    this.input.focus({ preventScroll: true }); /* a finger does not give the focus */
     this.showValue();
   }
 
