@@ -17,6 +17,7 @@
 /** @typedef {{text: string, caseName: string, origin: Origin, label: string}} UndoStep */
 
 const UNDO_STEPS_MAX = 500;
+const SLOW_RUN_MS = 1000; /* a run that takes longer gives way to a newer text */
 
 /** @param {string} id @returns {HTMLElement} */
 function byId(id) {
@@ -66,6 +67,7 @@ const app = {
    */
   edit(text, label, join = false) {
     if (text === app.text) return;
+    app.say("");
     if (!join || app.future.length || app.past[app.past.length - 1]?.label !== label) app.remember(label);
     app.restore({ ...app.snapshot(label), text });
   },
@@ -125,7 +127,10 @@ const app = {
     const { text, caseName } = app;
     app.playing = true;
     document.body.classList.add("playing");
-    const result = await engine.play(text, { caseName }).catch(failedResult);
+    const control = new AbortController();
+    const watch = setInterval(() => text === app.text || control.abort(), SLOW_RUN_MS);
+    const result = await engine.play(text, { caseName, signal: control.signal }).catch(failedResult);
+    clearInterval(watch);
     app.playing = false;
     if (text !== app.text || caseName !== app.caseName) return app.play();
     document.body.classList.remove("playing");

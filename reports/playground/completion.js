@@ -6,7 +6,7 @@
  */
 
 const COMPLETIONS_MAX = 7;
-const EDITOR_HELP = "Change anything: the result follows as you type. Tab completes a word.";
+const EDITOR_HELP = "This text describes a system, and Fencepost simulates it.\nChange anything. Tab completes a word.";
 
 const completion = {
   /** @type {string[]} */
@@ -26,7 +26,8 @@ const completion = {
   offer() {
     const { head, tail } = completion.wordAtCaret();
     if (head.length < 2 || tail || app.text.length > COLOURED_CHARS_MAX) return completion.show([]);
-    const words = new Set([...app.text.match(TOKENS), ...editor.words.keys()]);
+    const shortestFirst = [...editor.words.keys()].sort((a, b) => a.length - b.length);
+    const words = new Set([...app.text.match(TOKENS), ...shortestFirst]);
     completion.show([...words].filter(word => word.startsWith(head) && word !== head).slice(0, COMPLETIONS_MAX));
   },
 

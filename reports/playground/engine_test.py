@@ -83,13 +83,13 @@ def test_too_little_memory_gives_a_message_and_the_next_text_runs(tab):
       engine.threads.play = new EngineThread(30);
     })""")
     tab.show(PAUSED + "# full\n")
-    assert "too little memory" in tab.text("main"), tab.text("main")
+    assert "too little memory" in tab.text("body"), tab.text("body")
     tab.show(PAUSED)
     assert not tab.js("app.old")
 
 
 def test_without_webassembly_the_page_says_so_and_keeps_its_editor(tab):
     tab.load(before="delete globalThis.WebAssembly")
-    assert "needs WebAssembly" in tab.text("main"), tab.text("main")
+    assert "needs WebAssembly" in tab.text("body"), tab.text("body")
     assert tab.js("byId('text').value") == tab.js("app.text")
     tab.load()

@@ -50,7 +50,7 @@ const share = {
   save() {
     const words = scenarioTitle(app.text).toLowerCase().match(/[\p{L}\d]+/gu) || ["scenario"];
     const name = words.slice(0, 8).join("-") + ".fence";
-    const href = "data:application/octet-stream," + encodeURIComponent(app.text);
+    const href = URL.createObjectURL(new Blob([app.text], { type: "application/octet-stream" }));
     made(null, "a", { href, download: name }).click();
     drafts.saved.add(app.text);
     drafts.warn();
@@ -60,7 +60,9 @@ const share = {
   /** @param {string} text @param {string} source  such as "the link" @param {string} [caseName] */
   receive(text, source, caseName) {
     libraryDialog.dialog.close();
-    app.open({ text: text.replace(/\r\n?/g, "\n") }, caseName);
+    const known = libraryDialog.files.find(file => file.text === text); /* a shared lesson asks its questions first */
+    if (known?.markdown) libraryDialog.openFile(known);
+    else app.open({ text: text.replace(/\r\n?/g, "\n") }, caseName);
     app.say(drafts.all().length ? `Opened ${source}. Your own texts are under \u201cStart from\u201d.` : "");
   },
 

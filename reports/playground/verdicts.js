@@ -23,7 +23,7 @@ const verdicts = {
 
   /** @param {PlayedCase} played @returns {string} without its verdict, and without advice for the command line */
   sentence(played) {
-    return played.sentence.replace(/; `fencepost .*/, "").replace(/^holds, /, "");
+    return played.sentence.replace(/; `fencepost .*/, "").replace(/^(holds,|[\w-]+:) /, "");
   },
 
   /** @param {PlayedCase[]} cases */
@@ -44,7 +44,7 @@ const verdicts = {
 
   /** @param {any} drawing  one of page.cases @returns {string} how the run differs from what the text predicts */
   surprise({ run, expects }) {
-    if (run.as_expected || run.verdict === "error" || app.origin.first) return "";
+    if (run.as_expected || run.verdict === "error") return "";
     const [miss] = run.failed_expectations;
     return "Not as expected: " + (miss ? `line ${miss.line} says \u201c${miss.text.trim()}\u201d, but the run found ${miss.found}.`
       : `the case line says \u201c${expects}\u201d.`);
@@ -67,7 +67,8 @@ const verdicts = {
     showWords("old", "");
     showWords("spoken", `Case ${played.name} ${VERDICT_WORDS[played.verdict].slice(2)}${played.rule && " " + played.rule}` +
       `${played.verdict === "holds" ? "," : ":"} ${verdicts.sentence(played)}`);
-    showWords("surprise", verdicts.surprise(drawing));
+    const notes = app.origin.first ? [] : [verdicts.surprise(drawing), ...(drawing.run.notes || []).map(note => "Note: " + note)];
+    showWords("notes", notes.join("\n").trim());
     showWords("digest", drawing.run.digest ? `The digest of this run is ${drawing.run.digest}. It is the same on every machine.` : "");
     showWords("invitation", app.origin.first ? verdicts.invitation() : "");
     verdicts.explain();
@@ -76,14 +77,14 @@ const verdicts = {
   /** @returns {string} the next step for a newcomer, as long as the first scenario can be recognised */
   invitation() {
     const [plain, fenced] = app.result.cases;
-    if (plain.name !== "plain" || !app.text.includes("worker-1:")) return "";
+    if (plain.name !== "plain" || verdicts.chosen().verdict === "error" || !app.text.includes("worker-1:")) return "";
     if (verdicts.chosen().verdict === "violates") return "You broke it.";
     if (plain.verdict === "violates" && fenced?.verdict === "holds")
       return "The cure is a fencing token: the lock numbers its holders, and the database refuses an older number. " +
         "\u201cStart from\u201d has real systems and lessons.";
     if (/^(at|before|after) /m.test(app.text))
       return "It still holds. Pause worker-1 before it writes, and let it wake only after worker-2 has written.";
-    return "This lock holds, so try to break it: click the line of worker-1 while it works, and pause it.";
+    return "This lock holds, so try to break it: click the thick blue line where worker-1 works, and pause it.";
   },
 
   /** An explanation takes many runs, so only one is made at a time, and only if it is in view. @returns {Promise<void>} */
