@@ -14,7 +14,8 @@ man=$TO_ROOT${TO_MAN:?}/man1/fencepost.1
 bash=$data/bash-completion/completions/fencepost
 zsh=$data/zsh/site-functions/_fencepost
 fish=$data/fish/vendor_completions.d/fencepost.fish
-pages='LICENSE README.md fuzz/README.md reports/README.md reports/timeline.svg reports/trace.schema.json .github/CONTRIBUTING.md'
+pages='LICENSE README.md fuzz/README.md reports/README.md reports/timeline.svg reports/playground.webp
+    reports/trace.schema.json .github/CONTRIBUTING.md'
 
 for folder in "$data/fencepost" "$doc"; do
     if [ -e "$folder/fencepost.c" ]; then
