@@ -64,7 +64,8 @@ const engine = {
    * @param {{caseName?: string, set?: Record<string, string>, signal?: AbortSignal}} [options]  `set` is as --set
    * @returns {Promise<Played>}
    */
-  async play(text, { caseName, set = {}, signal } = {}) {
+  async play(text, options = {}) {
+    const { caseName, set = {}, signal } = options;
     const answer = JSON.parse(await engine.threads.play.run(["play", ...Object.entries(set).flat()], text, { signal }));
     const lines = text.split("\n"), problems = answer.problems.map(each => problemWithHint(each, lines));
     if (problems.some(each => each.severity === "error")) return { problems, page: null, cases: [], params: [], safeguards: [] };
