@@ -131,7 +131,8 @@ tables() {
             fencepost $command --format ''
     done
     offers "$({ echo gates invariants situations
-        fencepost list | awk '/^[a-z]/ { print $1 } /^formats/ { exit } /^  [^ ]+  / { print $1 }'; } | words)" \
+        fencepost list | awk '/^[a-z]/ { print $1 } /^formats/ { exit } /^  [^ []+  / { print $1 }
+            /^  (lock|queue) NAME [a-z-]+:/ { sub(/:/, ""); print $3 }'; } | words)" \
         fencepost list ''
 }
 
