@@ -51,7 +51,7 @@ static inline bool set_back(const struct m *m, int clock) { return clock == CLOC
 
 /* What is left until a deadline on a clock of a thread's machine; all that is over is alike, unless that clock can be
  * set back. */
-static uint64_t left(const struct m *m, uint16_t thread, int clock, ns deadline)
+static inline uint64_t left(const struct m *m, uint16_t thread, int clock, ns deadline)
 {
     ns now = thread_clock(m->s, thread, (enum clock_kind)clock);
     if (deadline == NS_NEVER)
@@ -60,14 +60,13 @@ static uint64_t left(const struct m *m, uint16_t thread, int clock, ns deadline)
 }
 
 /* How long ago a client's clock read this; what is older than every lease is alike, with the same exception. */
-static uint64_t age(const struct m *m, uint16_t client, ns then)
+static inline uint64_t age(const struct m *m, uint16_t client, ns then)
 {
     ns ago = client_clock(m, client, m->p->lease_clock) - then;
     return ago > m->longest && !set_back(m, m->p->lease_clock) ? (uint64_t)m->longest : (uint64_t)ago;
 }
 
 static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 | b; }
-static inline void pair(struct hasher *h, uint32_t a, uint32_t b) { hash_word(h, both(a, b)); }
 
 /* --- numbers of clients, which a renaming changes ------------------------------------------------------- */
 
@@ -119,7 +118,7 @@ static bool is_of_table(const struct call *c)
 
 static bool carries(const struct call *c) { return c->kind == REQ_CLAIM || c->kind == REQ_REAP || is_of_table(c); }
 
-static uint64_t argument(const struct m *m, const struct call *c, uint32_t k)
+static inline uint64_t argument(const struct m *m, const struct call *c, uint32_t k)
 {
     if (k == ARG_STAMP && is_stamped(c))
         return stamp_of(m, c);
@@ -130,26 +129,31 @@ static uint64_t argument(const struct m *m, const struct call *c, uint32_t k)
     return k == ARG_VALUE ? as_value(m, c->arg[k], c->tag) : (uint64_t)c->arg[k];
 }
 
+static inline uint64_t reply(const struct m *m, const struct call *c, uint32_t k)
+{
+    return k == REPLY_VALUE ? as_value(m, c->reply[k], (uint32_t)c->reply[REPLY_TAG]) : (uint64_t)c->reply[k];
+}
+
 static uint64_t digest_call(const struct m *m, uint32_t i)
 {
     const struct call *c = &m->calls[i];
     struct hasher h = {0, 0};
-    hash_word(&h,
-              (uint64_t)as_client(m, c->client) << 48 | (uint64_t)c->service << 32 | (uint64_t)c->reg << 16 | c->about);
-    hash_word(&h, (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
-                      (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
+    hash_words(&h,
+               (uint64_t)as_client(m, c->client) << 48 | (uint64_t)c->service << 32 | (uint64_t)c->reg << 16 | c->about,
+               (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
+                   (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
     hash_word(&h, c->waiting || c->kind == REQ_BEAT ? age(m, c->client, c->first_sent) : 0);
     if (c->grant | c->looked)
         hash_tagged(&h, c->under, both(c->grant, c->looked));
-    for (uint32_t k = 0; k < 4; k++)
-        hash_word(&h, argument(m, c, k));
-    for (uint32_t k = 0; k < 4 && c->answer != ANS_NONE; k++)
-        hash_word(&h,
-                  k == REPLY_VALUE ? as_value(m, c->reply[k], (uint32_t)c->reply[REPLY_TAG]) : (uint64_t)c->reply[k]);
+    hash_words(&h, argument(m, c, 0), argument(m, c, 1));
+    hash_words(&h, argument(m, c, 2), argument(m, c, 3));
+    if (c->answer != ANS_NONE) {
+        hash_words(&h, reply(m, c, 0), reply(m, c, 1));
+        hash_words(&h, reply(m, c, 2), reply(m, c, 3));
+    }
     for (uint32_t k = 0; k < m->carry && carries(c); k++) {
         const struct cell_value *carried = &captured(m, i)[k];
-        hash_word(&h, as_value(m, carried->v, carried->tag));
-        hash_word(&h, both(carried->version, carried->tag));
+        hash_words(&h, as_value(m, carried->v, carried->tag), both(carried->version, carried->tag));
     }
     return hash_mix(h.h);
 }
@@ -229,9 +233,9 @@ static void digest_line(const struct m *m, const struct line *l, struct hasher *
 {
     for (uint32_t i = 0; i < *l->n; i++) {
         const struct place *place = &l->row[i];
-        hash_word(h, (uint64_t)as_client(m, place->client) << 48 | (uint64_t)place->start << 32 |
-                         (place->timer != NONE32));
-        hash_word(h, call_name(m, place->call));
+        hash_words(
+            h, (uint64_t)as_client(m, place->client) << 48 | (uint64_t)place->start << 32 | (place->timer != NONE32),
+            call_name(m, place->call));
     }
 }
 
@@ -239,8 +243,7 @@ static void digest_voters(const struct m *m, uint32_t first, uint32_t n, int clo
 {
     for (uint32_t i = first; i < first + n; i++) {
         const struct voter_state *v = &m->voters[i];
-        hash_word(h, (uint64_t)v->promised);
-        hash_word(h, (uint64_t)v->lease.token);
+        hash_words(h, (uint64_t)v->promised, (uint64_t)v->lease.token);
         hash_word(h, (uint64_t)as_client(m, v->voted) << 48 | (uint64_t)v->lease.holder_start << 32 |
                          (uint64_t)as_client(m, v->lease.holder) << 16 | v->lease.delayed);
         if (v->lease.holder != NONE16)
@@ -261,15 +264,14 @@ static void digest_locks(struct m *m, struct hasher *h)
             digest_voters(m, p->locks[i].service, p->locks[i].voters, clock, h);
             continue;
         }
-        hash_word(h, (uint64_t)l->counter);
-        hash_word(h, (uint64_t)as_client(m, l->lease.holder) << 48 | (uint64_t)l->lease.holder_start << 32 |
-                         (uint64_t)l->lease.delayed << 16 | l->in_line);
+        hash_words(h, (uint64_t)l->counter,
+                   (uint64_t)as_client(m, l->lease.holder) << 48 | (uint64_t)l->lease.holder_start << 32 |
+                       (uint64_t)l->lease.delayed << 16 | l->in_line);
         if (p->locks[i].kind == LOCK_CUSTOM)
             continue;
         uint16_t thread = p->services[p->locks[i].service].thread;
         if (l->lease.holder != NONE16) {
-            hash_word(h, (uint64_t)l->lease.token);
-            hash_word(h, left(m, thread, clock, l->lease.until));
+            hash_words(h, (uint64_t)l->lease.token, left(m, thread, clock, l->lease.until));
         }
         if (l->lease.delayed)
             hash_word(h, left(m, thread, p->lease_clock, l->lease.delay_until));
@@ -332,11 +334,11 @@ static void digest_jobs(struct m *m, struct hasher *h)
     for (uint32_t i = 0; i < p->n_jobs; i++) {
         const struct job_state *job = &m->jobs[i];
         const struct queue_plan *q = &p->queues[p->jobs[i].queue];
-        hash_word(h, (uint64_t)job->token);
-        hash_word(h, (uint64_t)job->lease.token);
-        pair(h, job_rank(m, q, job), (uint32_t)job->phase << 16 | (uint32_t)job->expired << 8 | job->granted);
-        pair(h, (uint32_t)as_client(m, job->lease.holder) << 16 | job->lease.holder_start,
-             (uint32_t)job->attempts << 16 | as_process(m, job->finisher));
+        hash_words(h, (uint64_t)job->token, (uint64_t)job->lease.token);
+        hash_words(h,
+                   both(job_rank(m, q, job), (uint32_t)job->phase << 16 | (uint32_t)job->expired << 8 | job->granted),
+                   both((uint32_t)as_client(m, job->lease.holder) << 16 | job->lease.holder_start,
+                        (uint32_t)job->attempts << 16 | as_process(m, job->finisher)));
         if (job->phase == JOB_RUNNING)
             hash_word(h, left(m, p->services[q->service].thread, (int)judging_clock(p, job_resource(p, i)),
                               job->lease.until));
@@ -349,11 +351,11 @@ static void digest_tables(struct m *m, struct hasher *h)
     for (uint32_t i = 0; i < p->n_rows; i++) {
         const struct row_state *row = &m->rows[i];
         uint16_t thread = p->services[p->tables[p->rows[i].table].service].thread;
-        hash_word(h, (uint64_t)row->token);
-        hash_word(h, row->tokens_below << 1 | row->token_reused);
-        pair(h, (uint32_t)as_client(m, row->holder) << 16 | row->holder_start,
-             (uint32_t)row->exists << 16 | (uint32_t)row->held << 8 | row->granted);
-        hash_word(h, row->holder != NONE16 ? left(m, thread, CLOCK_WALL, row->promised) : 0);
+        hash_words(h, (uint64_t)row->token, row->tokens_below << 1 | row->token_reused);
+        hash_words(h,
+                   both((uint32_t)as_client(m, row->holder) << 16 | row->holder_start,
+                        (uint32_t)row->exists << 16 | (uint32_t)row->held << 8 | row->granted),
+                   row->holder != NONE16 ? left(m, thread, CLOCK_WALL, row->promised) : 0);
     }
     for (uint32_t i = 0; i < p->n_tables; i++)
         if (m->numbers[i] != 0)
@@ -362,8 +364,7 @@ static void digest_tables(struct m *m, struct hasher *h)
         if (m->keys[i].tag != TAG_NONE)
             feed(h, FEED_KEY, (uint64_t)i * TAGS + m->keys[i].tag, (uint64_t)m->keys[i].v);
     for (uint32_t i = 0; i < p->n_cells; i++) {
-        hash_word(h, as_value(m, m->cells[i].v, m->cells[i].tag));
-        pair(h, m->cells[i].version, m->cells[i].tag);
+        hash_words(h, as_value(m, m->cells[i].v, m->cells[i].tag), both(m->cells[i].version, m->cells[i].tag));
     }
 }
 
@@ -384,7 +385,7 @@ static uint32_t holding_rank(const struct m *m, uint16_t client, const struct ho
     return rank;
 }
 
-static uint64_t holding_flags(const struct holding *g)
+static inline uint64_t holding_flags(const struct holding *g)
 {
     return (uint64_t)g->held << 7 | (uint64_t)g->lost << 6 | (uint64_t)g->believed << 5 | (uint64_t)g->keeps << 4 |
            (uint64_t)g->draining << 3 | (uint64_t)g->renewing << 2 | (uint64_t)g->canvassing << 1 | g->ever;
@@ -392,18 +393,14 @@ static uint64_t holding_flags(const struct holding *g)
 
 static void digest_renewal(const struct m *m, uint16_t client, const struct holding *g, struct hasher *h)
 {
-    hash_word(h, age(m, client, g->sent));
-    hash_word(h, g->votes);
-    hash_word(h, g->refusals);
-    hash_word(h, g->voter);
+    hash_words(h, age(m, client, g->sent), g->votes);
+    hash_words(h, g->refusals, g->voter);
 }
 
 static void digest_canvass(const struct m *m, uint16_t client, const struct holding *g, struct hasher *h)
 {
-    hash_word(h, age(m, client, g->canvass_sent));
-    hash_word(h, left(m, client_thread(m, client), CLOCK_MONOTONIC, g->canvass_end));
-    hash_word(h, g->canvass_votes);
-    hash_word(h, g->canvass_refusals);
+    hash_words(h, age(m, client, g->canvass_sent), left(m, client_thread(m, client), CLOCK_MONOTONIC, g->canvass_end));
+    hash_words(h, g->canvass_votes, g->canvass_refusals);
 }
 
 /* Beats keep their rhythm: of one that is late, or of a grant that nobody keeps yet, only its place in the rhythm
@@ -429,13 +426,12 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
     bool lock = is_lock(m->p, resource);
     hash_word(&h, (uint64_t)g->token);
     hash_tagged(&h, g->handed, both(g->grant, g->given));
-    hash_word(&h, holding_flags(g) << 32 | (g->ever | g->held ? holding_rank(m, client, g) : 0));
-    hash_word(&h, (uint64_t)(lock ? g->epoch_seen : g->epoch));
+    hash_words(&h, holding_flags(g) << 32 | (g->ever | g->held ? holding_rank(m, client, g) : 0),
+               (uint64_t)(lock ? g->epoch_seen : g->epoch));
     if (lock && g->canvassing)
         hash_word(&h, (uint64_t)g->epoch);
     if (g->held) {
-        hash_word(&h, left(m, thread, clock, g->deadline));
-        hash_word(&h, g->rests_on);
+        hash_words(&h, left(m, thread, clock, g->deadline), g->rests_on);
     }
     if ((g->held | g->keeps) && m->p->clients[client].keeper != NONE16 && !is_row(m->p, resource))
         hash_word(&h, beat_phase(m, client, resource, g));
@@ -510,8 +506,8 @@ static void digest_vars(const struct m *m, uint16_t client, struct hasher *h)
 static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
 {
     const struct client_state *c = &m->clients[client];
-    hash_word(h, both(as_code(m, client, c->pc), c->in_handler ? as_code(m, client, c->resume_pc) : 0));
-    hash_word(h, call_name(m, c->call));
+    hash_words(h, both(as_code(m, client, c->pc), c->in_handler ? as_code(m, client, c->resume_pc) : 0),
+               call_name(m, c->call));
     hash_word(h, (uint64_t)c->stage << 56 | (uint64_t)c->in_handler << 48 | (uint64_t)c->acting << 40 |
                      (uint64_t)(c->voter & 0xff) << 32 | (uint64_t)c->last_job << 16 |
                      (c->acting ? (uint64_t)as_client(m, c->acting_owner) : 0));
@@ -532,12 +528,16 @@ COLD static void digest_custom(const struct m *m, uint16_t client, struct hasher
         digest_vars(m, client, h);
 }
 
-/* All that is a client's own. A keeper has nothing, except while it runs `to renew`. */
+/* A keeper has none, except while it runs `to renew`. */
+static inline bool has_state(const struct m *m, uint16_t client)
+{
+    return m->p->clients[client].keeps_for == NONE16 || in_section(m, client);
+}
+
+/* All that is a client's own. */
 static uint64_t digest_client(const struct m *m, uint16_t client)
 {
     struct hasher own = {0, 0};
-    if (m->p->clients[client].keeps_for != NONE16 && !in_section(m, client))
-        return 0;
     if (m->p->has_custom)
         digest_custom(m, client, &own);
     if (m->clients[client].stage == STAGE_ENDED)
@@ -555,7 +555,8 @@ static uint64_t digest_client(const struct m *m, uint16_t client)
 static void digest_clients(const struct m *m, struct hasher *h)
 {
     for (uint16_t i = 0; i < m->p->n_clients; i++)
-        feed(h, FEED_PROGRAM, as_client(m, i), digest_client(m, i));
+        if (has_state(m, i))
+            feed(h, FEED_PROGRAM, as_client(m, i), digest_client(m, i));
 }
 
 uint64_t digest_process(const struct m *m, uint16_t process)
@@ -563,7 +564,7 @@ uint64_t digest_process(const struct m *m, uint16_t process)
     struct hasher h = {0, 0};
     for (uint16_t i = 0; i < m->p->n_clients; i++)
         if (client_process(m, i) == process)
-            hash_word(&h, digest_client(m, i));
+            hash_word(&h, has_state(m, i) ? digest_client(m, i) : 0);
     return h.h;
 }
 
@@ -588,7 +589,8 @@ COLD static uint64_t digest_backup(const struct m *m, uint32_t backup)
 /* What its parts are fed by follows from the plan. */
 void model_digest(struct m *m, struct hasher *h)
 {
-    hash_word(h, left(m, 0, CLOCK_TRUE, m->last_until)); /* until then, `wait until` tells when it is */
+    if (m->last_until > 0) /* until then, `wait until` tells when it is */
+        hash_word(h, left(m, 0, CLOCK_TRUE, m->last_until));
     digest_calls(m, h);
     digest_services(m, h);
     for (uint32_t i = 0; i < m->p->sim->n_backups; i++)

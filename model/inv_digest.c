@@ -30,9 +30,7 @@ static void digest_past(const struct inv_lock *l, struct asks asks, const struct
     uint32_t first = l->grants < PAST_GRANTS ? 0 : l->next_past;
     for (uint32_t i = 0; i < l->grants && (asks.tokens || asks.votes); i++) {
         uint32_t row = (first + i) % PAST_GRANTS;
-        hash_word(h, (uint64_t)l->past_token[row]);
-        if (asks.votes)
-            hash_word(h, l->past_votes[row]);
+        hash_words(h, (uint64_t)l->past_token[row], asks.votes ? l->past_votes[row] : 0);
         if (asks.votes)
             hash_word(h, as_name(as, l->past_who[row].name));
     }
@@ -46,8 +44,7 @@ static void digest_lock(const struct inv_lock *l, struct asks asks, ns now, cons
                       (uint32_t)(l->let_go && !judge_free(l)) << 16 | (uint32_t)l->grants << 8 | l->ended));
     if (l->grants == 0)
         return;
-    hash_word(h, (uint64_t)l->last_token);
-    hash_word(h, (uint64_t)l->max_token << 1 | (l->max_record != 0));
+    hash_words(h, (uint64_t)l->last_token, (uint64_t)l->max_token << 1 | (l->max_record != 0));
     if (asks.end && l->ended <= INV_LAPSED)
         hash_word(h, left(now, l->ends_at - l->margin));
     if (asks.votes)
@@ -61,12 +58,10 @@ static void digest_voter(const struct inv_voter *v, ns ttl, ns now, const struct
     hash_word(h, both(as_who(as, v->who), rows << 8 | v->ended));
     if (rows == 0)
         return;
-    hash_word(h, left(now, v->voted_at + ttl));
-    hash_word(h, (uint64_t)v->epoch);
+    hash_words(h, left(now, v->voted_at + ttl), (uint64_t)v->epoch);
     for (uint32_t i = 0; i < rows; i++) {
         uint32_t row = (v->votes - rows + i) % PAST_GRANTS;
-        hash_word(h, (uint64_t)v->past_epoch[row]);
-        hash_word(h, as_who(as, v->past_who[row]));
+        hash_words(h, (uint64_t)v->past_epoch[row], as_who(as, v->past_who[row]));
     }
 }
 
@@ -161,8 +156,7 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
     const struct invariant_state *state = j->m.state;
     ns stated = j->longest_stated, longest = 2 * judge_longest_lease(j);
     struct span span = {now, state->quiet_from, stated > longest ? stated : longest};
-    hash_word(h, left(now, state->quiet_from));
-    hash_word(h, (uint64_t)state->longest);
+    hash_words(h, left(now, state->quiet_from), (uint64_t)state->longest);
     hash_word(h, both(state->closed, state->lasting));
     for (uint32_t i = 0; i < j->p->n_clients; i++)
         digest_asker(j, i, as == NULL ? i : ((const uint16_t *)as->model)[i], span, h);

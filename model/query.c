@@ -201,9 +201,9 @@ uint32_t query_effects(struct sim *s, name_id name)
 
 uint32_t query_violations(struct sim *s, const struct violation **out)
 {
-    struct m m = m_open(s);
-    *out = m.inv.state->violations;
-    return m.inv.state->n_violations;
+    const struct m *m = m_of(s);
+    *out = m->inv.state->violations;
+    return m->inv.state->n_violations;
 }
 
 const struct bad_values *query_bad_values(struct sim *s)

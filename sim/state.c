@@ -67,11 +67,20 @@ static void hash_processes(const struct sim *s, struct hasher *h)
     for (uint32_t i = 0; i < s->plan->n_threads; i++)
         if (s->threads[i].paused)
             feed(h, FEED_THREAD, AS(s, thread, i), s->threads[i].paused);
-    for (uint32_t i = 0; i < s->plan->n_conns; i++)
-        for (uint32_t way = 0; way < 2; way++)
-            if (s->conns[i].last[way] > s->world->now)
-                feed(h, FEED_CONN, 2 * (uint64_t)AS(s, conn, i) + way,
-                     time_until(s->conns[i].last[way], s->world->now));
+}
+
+static void hash_conns(const struct sim *s, struct hasher *h)
+{
+    ns now = s->world->now;
+    for (const struct conn *c = s->conns, *end = c + s->plan->n_conns; c < end; c++) {
+        if (c->last[0] <= now && c->last[1] <= now)
+            continue;
+        uint64_t as = AS(s, conn, (uint32_t)(c - s->conns));
+        if (c->last[0] > now)
+            feed(h, FEED_CONN, 2 * as, time_until(c->last[0], now));
+        if (c->last[1] > now)
+            feed(h, FEED_CONN, 2 * as + 1, time_until(c->last[1], now));
+    }
 }
 
 static void hash_faults(const struct sim *s, struct hasher *h)
@@ -92,7 +101,7 @@ static void hash_faults(const struct sim *s, struct hasher *h)
 
 /* --- events ---------------------------------------------------------------------------------------- */
 
-static inline void hash_message(struct sim *s, const struct message *m, struct hasher *h)
+static inline void hash_message(struct sim *s, const struct message *m, uint64_t reordered_by, struct hasher *h)
 {
     uint64_t call = m->call, any = 0;
     for (int i = 0; i < MESSAGE_ARGS; i++)
@@ -100,11 +109,12 @@ static inline void hash_message(struct sim *s, const struct message *m, struct h
     if (m->call != NONE16 && s->model->call_name != NULL)
         call = s->model->call_name(s, m->call);
     uint16_t conn = m->conn == NONE16 ? NONE16 : AS(s, conn, m->conn);
-    hash_word(h, (uint64_t)AS(s, thread, m->from) << 48 | (uint64_t)AS(s, thread, m->to) << 32 | (uint64_t)conn << 16 |
-                     m->what);
-    hash_word(h, (uint64_t)m->tags << 48 | (uint64_t)m->kind << 32 | (uint64_t)m->flags << 16 |
-                     (uint64_t)m->wants_answer << 8 | (any != 0));
-    hash_word(h, call);
+    hash_words(h,
+               (uint64_t)AS(s, thread, m->from) << 48 | (uint64_t)AS(s, thread, m->to) << 32 | (uint64_t)conn << 16 |
+                   m->what,
+               (uint64_t)m->tags << 48 | (uint64_t)m->kind << 32 | (uint64_t)m->flags << 16 |
+                   (uint64_t)m->wants_answer << 8 | (any != 0));
+    hash_words(h, call, reordered_by);
     bool renamed = s->as != NULL && s->model->argument != NULL;
     for (int i = 0; i < MESSAGE_ARGS && any; i++)
         hash_word(h, renamed ? s->model->argument(s, m, i) : (uint64_t)m->arg[i]);
@@ -156,17 +166,15 @@ static uint16_t target_of(const struct sim *s, const struct event *e)
 static void hash_event(struct sim *s, const struct event *e, ns at, uint64_t class, struct hasher *h)
 {
     uint64_t due = at == NS_NEVER ? (UINT64_C(1) << 56) - 1 : time_until(at, s->world->now);
-    hash_word(h, (uint64_t)target_of(s, e) << 48 | (uint64_t)e->kind << 32 | (uint64_t)e->type << 24 |
-                     (uint64_t)e->flags << 16 | (uint64_t)e->marks << 8 | e->asked);
-    hash_word(h, due | class << 56 | (uint64_t)e->clock << 59);
+    hash_words(h,
+               (uint64_t)target_of(s, e) << 48 | (uint64_t)e->kind << 32 | (uint64_t)e->type << 24 |
+                   (uint64_t)e->flags << 16 | (uint64_t)e->marks << 8 | e->asked,
+               due | class << 56 | (uint64_t)e->clock << 59);
     switch (e->type) {
-    case EVENT_TIMER:
-        hash_word(h, time_left(s, e, at));
-        hash_word(h, subject_of(s, e));
-        break;
+    case EVENT_TIMER: hash_words(h, time_left(s, e, at), subject_of(s, e)); break;
     case EVENT_MESSAGE:
-        hash_word(h, e->marks & MARK_REORDERED ? fault_kin(s, (uint32_t)e->deadline) : 0);
-        hash_message(s, &s->messages[e->subject], h);
+        hash_message(s, &s->messages[e->subject], e->marks & MARK_REORDERED ? fault_kin(s, (uint32_t)e->deadline) : 0,
+                     h);
         break;
     case EVENT_END: hash_word(h, fault_kin(s, (uint32_t)e->subject)); break;
     default: hash_word(h, (uint64_t)e->subject); break;
@@ -219,6 +227,7 @@ static uint64_t digest(struct sim *s)
     struct hasher h = {0, 0};
     hash_machines(s, &h);
     hash_processes(s, &h);
+    hash_conns(s, &h);
     hash_faults(s, &h);
     if (s->model->digest != NULL)
         s->model->digest(s, &h);
