@@ -84,6 +84,20 @@ _Noreturn void assert_failed(const char *expression, const char *file, int line)
 #define APART
 #endif
 
+/* For the few functions that every event passes through, where a compiler would rather save space. */
+#if defined(__GNUC__)
+#define ALWAYS_INLINE inline __attribute__((always_inline))
+#else
+#define ALWAYS_INLINE inline
+#endif
+
+/* Asks for memory that will be read soon. */
+#if defined(__GNUC__)
+#define PREFETCH(address) __builtin_prefetch(address)
+#else
+#define PREFETCH(address) ((void)(address))
+#endif
+
 /* --- hashing ---------------------------------------------------------------------- */
 
 /* 64-bit FNV-1a over bytes: the hash of a name. It fixes clocks' starting values

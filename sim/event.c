@@ -8,7 +8,6 @@
  *     for the end of the run. Held events keep no run alive.
  *  3. The held list stands in the order of the pops: by due and arrival time. Messages held at
  *     links (MARK_AT_LINK) stand there too; net.c sends them on.
- *  4. While an event is handled the front of the queue may be a hole: see event_close().
  */
 #include "sim/event.h"
 
@@ -24,7 +23,7 @@ void event_add(struct sim *s, enum event_type type, uint16_t target, int64_t sub
         .type = (uint8_t)type,
         .keep = KEEP_RUN,
     };
-    event_push(s, slot, at, type == EVENT_START ? CLASS_TIMER : CLASS_FAULT);
+    event_push(s, slot, KEEP_RUN, at, type == EVENT_START ? CLASS_TIMER : CLASS_FAULT);
 }
 
 void event_hold(struct sim *s, uint32_t slot, struct key key)
@@ -35,11 +34,10 @@ void event_hold(struct sim *s, uint32_t slot, struct key key)
     w->held_n++;
 }
 
-/* The front may be the hole of the event that is handled: it is due no more. */
 bool sim_due_between(const struct sim *s, ns from, ns to)
 {
-    for (uint32_t i = s->hole; i < s->world->queue_n; i++) {
-        const struct key *k = &s->keys[i];
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        const struct key *k = &s->queue.keys[i];
         uint8_t type = s->events[key_slot(*k)].type;
         if (k->at >= from && k->at <= to && (type == EVENT_END || type == EVENT_MESSAGE))
             return true;
@@ -92,7 +90,7 @@ void event_release(struct sim *s, uint32_t cause)
                 continue;
             if (s->events[slot].marks & MARK_INTERRUPTED)
                 s->events[slot].cause = cause; /* it goes on because its process does */
-            event_push(s, slot, w->now, CLASS_BACKLOG);
+            event_push(s, slot, s->events[slot].keep, w->now, CLASS_BACKLOG);
         }
     uint32_t kept = 0;
     for (uint32_t i = 0; i < w->held_n; i++)
@@ -114,12 +112,11 @@ static void free_event(struct sim *s, uint32_t slot)
 void event_remove(struct sim *s, uint32_t slot)
 {
     struct world *w = s->world;
-    event_close(s);
-    uint32_t i = queue_find(s->keys, w->queue_n, slot);
+    uint32_t i = queue_find(s->queue.keys, w->queue_n, slot);
     if (i != NONE32) {
-        if (s->keys[i].at != NS_NEVER)
+        if (s->queue.keys[i].at != NS_NEVER)
             w->pending[s->events[slot].keep]--;
-        queue_remove(s->keys, &w->queue_n, i);
+        queue_remove(&s->queue, &w->queue_n, i);
     } else {
         i = queue_find(s->held, w->held_n, slot);
         ASSERT(i != NONE32);
@@ -155,25 +152,23 @@ static ns same_due(struct sim *s, struct event *e, ns at)
 void event_filter(struct sim *s, event_gone_fn gone, uint32_t who)
 {
     struct world *w = s->world;
-    event_close(s);
     w->held_n = filter_keys(s, s->held, w->held_n, gone, who);
-    w->queue_n = filter_keys(s, s->keys, w->queue_n, gone, who);
+    w->queue_n = filter_keys(s, s->queue.keys, w->queue_n, gone, who);
     event_rekey(s, same_due);
 }
 
 void event_rekey(struct sim *s, event_due_fn due)
 {
     struct world *w = s->world;
-    event_close(s);
     for (int keep = 0; keep < KEEPS; keep++)
         w->pending[keep] = 0;
     for (uint32_t i = 0; i < w->queue_n; i++) {
-        struct event *e = &s->events[key_slot(s->keys[i])];
-        ns at = due(s, e, s->keys[i].at);
+        struct event *e = &s->events[key_slot(s->queue.keys[i])];
+        ns at = due(s, e, s->queue.keys[i].at);
         ASSERT(at >= w->now);
-        s->keys[i].at = at > NS_MAX ? NS_NEVER : at;
-        if (s->keys[i].at != NS_NEVER)
+        s->queue.keys[i].at = at > NS_MAX ? NS_NEVER : at;
+        if (s->queue.keys[i].at != NS_NEVER)
             w->pending[e->keep]++;
     }
-    queue_order(s->keys, w->queue_n);
+    queue_order(&s->queue, w->queue_n);
 }

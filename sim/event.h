@@ -57,48 +57,21 @@ static inline void message_free(struct sim *s, uint32_t slot)
     s->world->messages_free = slot + 1;
 }
 
-/* The event that is being handled has left a hole at the front of the queue, for the next one that is queued:
- * most events lead to one other, and this spares half of the sifting. Whoever looks at the keys closes it first. */
-static inline void event_close(struct sim *s)
-{
-    if (!s->hole)
-        return;
-    s->hole = false;
-    queue_pop(s->keys, &s->world->queue_n);
-}
-
 /* Queues an event with the order of a key it had before. */
-static inline void event_push_key(struct sim *s, uint32_t slot, ns at, uint64_t order)
+static ALWAYS_INLINE void event_push_key(struct sim *s, enum event_keep keep, ns at, uint64_t order)
 {
-    struct world *w = s->world;
-    struct key k = {at > NS_MAX ? NS_NEVER : at, order};
-    if (k.at != NS_NEVER)
-        w->pending[s->events[slot].keep]++;
-    if (s->hole) {
-        s->hole = false;
-        queue_replace(s->keys, w->queue_n, k);
-    } else {
-        queue_push(s->keys, &w->queue_n, k);
-    }
+    if (at > NS_MAX)
+        at = NS_NEVER;
+    else
+        s->world->pending[keep]++;
+    queue_push(&s->queue, &s->world->queue_n, (struct key){at, order});
 }
 
 /* Queues it behind all others of this time and class. */
-static inline void event_push(struct sim *s, uint32_t slot, ns at, enum event_class class)
+static ALWAYS_INLINE void event_push(struct sim *s, uint32_t slot, enum event_keep keep, ns at, enum event_class class)
 {
-    struct world *w = s->world;
-    ASSERT(at >= w->now);
-    event_push_key(s, slot, at, key_order(class, w->sequence, slot));
-    w->sequence++;
-}
-
-/* The next event, which there is: its key leaves a hole. */
-static inline struct key event_take(struct sim *s)
-{
-    struct key k = s->keys[0];
-    ASSERT(!s->hole);
-    s->hole = true;
-    s->world->pending[s->events[key_slot(k)].keep]--;
-    return k;
+    ASSERT(at >= s->world->now);
+    event_push_key(s, keep, at, key_order(class, s->world->sequence++, slot));
 }
 
 /* --- what fewer need ------------------------------------------------------------------------- */

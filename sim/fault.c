@@ -487,7 +487,7 @@ void fault_apply_later_ones(struct sim *s)
 bool sim_fault_lasts(const struct sim *s)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++)
-        if (s->events[key_slot(s->keys[i])].type == EVENT_END)
+        if (s->events[key_slot(s->queue.keys[i])].type == EVENT_END)
             return true;
     return false;
 }
@@ -495,8 +495,8 @@ bool sim_fault_lasts(const struct sim *s)
 bool sim_faults_outstanding(const struct sim *s)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++) {
-        const struct event *e = &s->events[key_slot(s->keys[i])];
-        if (s->keys[i].at != NS_NEVER && (e->type == EVENT_FAULT || e->type == EVENT_END))
+        const struct event *e = &s->events[key_slot(s->queue.keys[i])];
+        if (s->queue.keys[i].at != NS_NEVER && (e->type == EVENT_FAULT || e->type == EVENT_END))
             return true;
     }
     return false;

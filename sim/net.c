@@ -219,27 +219,19 @@ static bool in_stream(const struct message *m, const struct link_plan *link)
 }
 
 /* Queues a message; cause as given. Returns its event's slot, or NONE32. */
-static inline uint32_t queue_message(struct sim *s, const struct message *m, uint32_t cause, ns at, uint8_t marks)
+static ALWAYS_INLINE uint32_t queue_message(struct sim *s, const struct message *m, uint32_t cause, ns at,
+                                            uint8_t marks)
 {
     uint32_t message = message_new(s);
     uint32_t slot = message == NONE32 ? NONE32 : event_new(s);
     if (slot == NONE32)
         return NONE32;
-    s->messages[message] = *m;
-    s->messages[message].cause = cause;
-    struct event *e = &s->events[slot];
-    e->subject = message;
-    e->deadline = 0;
-    e->cause = cause;
-    e->target = m->to;
-    e->kind = 0;
-    e->type = EVENT_MESSAGE;
-    e->flags = 0;
-    e->clock = 0;
-    e->keep = KEEP_RUN;
-    e->marks = marks;
-    e->asked = 0;
-    event_push(s, slot, at, CLASS_MESSAGE);
+    struct message *copy = &s->messages[message];
+    s->events[slot] = (struct event){
+        .subject = message, .cause = cause, .target = m->to, .type = EVENT_MESSAGE, .keep = KEEP_RUN, .marks = marks};
+    *copy = *m;
+    copy->cause = cause;
+    event_push(s, slot, KEEP_RUN, at, CLASS_MESSAGE);
     return slot;
 }
 
@@ -260,8 +252,8 @@ static uint32_t first_waiting(const struct sim *s, const struct way *way)
 {
     uint32_t first = NONE32;
     for (uint32_t i = 0; i < s->world->queue_n; i++)
-        if (succeeds(s, &s->events[key_slot(s->keys[i])], way) &&
-            (first == NONE32 || key_less(s->keys[i], s->keys[first])))
+        if (succeeds(s, &s->events[key_slot(s->queue.keys[i])], way) &&
+            (first == NONE32 || key_less(s->queue.keys[i], s->queue.keys[first])))
             first = i;
     return first;
 }
@@ -270,15 +262,14 @@ static uint32_t first_waiting(const struct sim *s, const struct way *way)
 static void follow(struct sim *s, const struct way *way, ns at)
 {
     struct world *w = s->world;
-    event_close(s);
     for (uint32_t i = first_waiting(s, way); i != NONE32; i = first_waiting(s, way)) {
-        uint32_t slot = key_slot(s->keys[i]);
+        uint32_t slot = key_slot(s->queue.keys[i]);
         struct event *e = &s->events[slot];
-        w->pending[e->keep] -= s->keys[i].at != NS_NEVER;
-        queue_remove(s->keys, &w->queue_n, i);
+        w->pending[e->keep] -= s->queue.keys[i].at != NS_NEVER;
+        queue_remove(&s->queue, &w->queue_n, i);
         e->marks = (uint8_t)(e->marks & ~MARK_REORDERED);
         w->reordered--;
-        event_push(s, slot, at, CLASS_MESSAGE);
+        event_push(s, slot, KEEP_RUN, at, CLASS_MESSAGE);
     }
 }
 
@@ -288,7 +279,7 @@ void sim_conn_break(struct sim *s, uint16_t conn)
     s->conns[conn].last[0] = s->conns[conn].last[1] = 0;
 }
 
-static ns stream_arrival(struct sim *s, const struct message *m, ns at)
+static inline ns stream_arrival(struct sim *s, const struct message *m, ns at)
 {
     ASSERT(m->conn < s->plan->n_conns);
     ns *last = &s->conns[m->conn].last[m->from > m->to];
@@ -308,7 +299,7 @@ static ns link_delay(struct sim *s, const struct way *way)
 static ns later(ns at, ns by) { return by > NS_MAX - at ? NS_MAX : at + by; }
 
 /* A message that some fault may strike. */
-APART static void send_struck(struct sim *s, const struct message *m, const struct way *way)
+static void send_struck(struct sim *s, const struct message *m, const struct way *way)
 {
     struct fate fate = {.message = m, .way = way, .reorder = NONE32, .cause = s->cause};
     if (s->world->armed_n > 0)
@@ -341,24 +332,33 @@ APART static void send_struck(struct sim *s, const struct message *m, const stru
     }
 }
 
-void sim_send(struct sim *s, const struct message *m)
+static ALWAYS_INLINE void send_calmly(struct sim *s, const struct message *m, const struct link_plan *link)
 {
-    ASSERT(m->from < s->plan->n_threads);
-    ASSERT(m->to < s->plan->n_threads);
-    const struct link_plan *link = &s->plan->link_default;
-    uint32_t struck = s->world->armed_n | s->world->reordered | s->points;
-    if (s->plan->n_links | struck) {
-        struct way way = way_of(s, m);
-        if (struck) {
-            send_struck(s, m, &way);
-            return;
-        }
-        link = way.link;
-    }
     ns at = later(s->world->now, link->delay_min);
     if (in_stream(m, link))
         at = stream_arrival(s, m, at);
     queue_message(s, m, s->cause, at, 0);
+}
+
+static inline bool may_strike(const struct sim *s) { return s->world->armed_n | s->world->reordered | s->points; }
+
+APART static void send_by_way(struct sim *s, const struct message *m)
+{
+    struct way way = way_of(s, m);
+    if (may_strike(s))
+        send_struck(s, m, &way);
+    else
+        send_calmly(s, m, way.link);
+}
+
+void sim_send(struct sim *s, const struct message *m)
+{
+    ASSERT(m->from < s->plan->n_threads);
+    ASSERT(m->to < s->plan->n_threads);
+    if (s->plan->n_links > 0 || may_strike(s))
+        send_by_way(s, m);
+    else
+        send_calmly(s, m, &s->plan->link_default);
 }
 
 /* --- arriving ---------------------------------------------------------------------------- */
@@ -410,7 +410,7 @@ static void bounce(struct sim *s, uint32_t slot)
     e->target = m->to;
     e->marks = MARK_LOOSE;
     e->asked = 0;
-    event_push(s, slot, later(s->world->now, way_of(s, m).link->delay_min), CLASS_MESSAGE);
+    event_push(s, slot, KEEP_RUN, later(s->world->now, way_of(s, m).link->delay_min), CLASS_MESSAGE);
 }
 
 bool net_arrives(struct sim *s, uint32_t slot, struct key key)
@@ -472,7 +472,7 @@ static bool send_on(struct sim *s, struct key key)
         *held -= 1;
         stream_arrival(s, m, at);
     }
-    event_push_key(s, slot, at, key.order);
+    event_push_key(s, KEEP_RUN, at, key.order);
     return true;
 }
 

@@ -1,92 +1,191 @@
 /* SPDX-License-Identifier: MIT
  *
- * queue.c - a 4-ary heap of 16-byte keys.
+ * queue.c - a quickheap (Navarro and Paredes) with a sorted front.
  *
- * Children of position i stand at 4i + 1 .. 4i + 4.
+ *     front, sorted | pivot | unsorted | pivot | unsorted ... | end
  *
- *  1. No key is less than its parent.
- *  2. The order (time, class, sequence) is total, because a sequence number is used once among
- *     the keys of one class: so what is popped next does not depend on how the heap came about,
- *     and queue_order() after a change of many keys is as good as any other way.
- *  3. Behind the last key stand keys greater than all, up to the end of its group of four siblings:
- *     so each position that has a child has four, and sinking asks for no bounds. A push into a
- *     new group and a pop keep it so; whoever writes keys at will calls queue_end().
+ * It is a quicksort that goes only as far as the next events need. Most queues are short and have no pivot at all.
+ * Most new events are due soon, so they pass only a few keys.
  *
- * A calendar queue or a wheel would win above a thousand pending events, and spoil snapshots.
+ *  1. A pivot is greater than all keys before it and less than all behind it. The end mark counts as pivot 0.
+ *  2. The front is empty only if the queue is. A queue of at most QUEUE_SHORT keys is all front.
+ *  3. No two keys are equal, so the order of pops does not depend on the pivots. A snapshot needs only the keys.
+ *  4. The keys stand side by side and drift through their room. At either edge they are moved back to the middle.
  */
 #include "sim/queue.h"
 
-static void sift_up(struct key *keys, uint32_t i, struct key k)
+#include <string.h>
+
+#define PART_MAX 256 /* the most keys that are sorted in one go */
+
+static const struct key end_mark = {NS_NEVER, UINT64_MAX};
+
+static void insertion_sort(struct key *first, const struct key *end)
 {
-    while (i > 0) {
-        uint32_t parent = (i - 1) / 4;
-        if (!key_less(k, keys[parent]))
-            break;
-        keys[i] = keys[parent];
-        i = parent;
+    for (struct key *next = first; next < end; next++) {
+        struct key k = *next, *at = next;
+        for (; at > first && key_less(k, at[-1]); at--)
+            at[0] = at[-1];
+        *at = k;
     }
-    keys[i] = k;
 }
 
-static const struct key end = {NS_NEVER, UINT64_MAX}; /* greater than every key */
-
-void queue_end(struct key *keys, uint32_t n)
+/* A counting sort by rough time, which leaves insertion_sort() little to do and few branches to mispredict. */
+static void sort_roughly(struct key *keys, uint32_t n)
 {
-    for (uint32_t i = 0; i < QUEUE_ROOM; i++)
-        keys[n + i] = end;
-}
-
-/* One of two keys, by a mask, and never looked up again: a branch here is mispredicted half of the time, and each
- * comparison waits for the choice before it. */
-static inline struct key choose(struct key a, struct key b, uint64_t mask)
-{
-    return (struct key){a.at ^ ((a.at ^ b.at) & (ns)mask), a.order ^ ((a.order ^ b.order) & mask)};
-}
-
-static inline uint64_t mask_less(struct key a, struct key b) { return 0 - (uint64_t)key_less(a, b); }
-
-static void sift_down(struct key *keys, uint32_t n, uint32_t i, struct key k)
-{
-    for (uint32_t first = 4 * i + 1; first < n; first = 4 * i + 1) {
-        const struct key *child = &keys[first];
-        uint64_t left = mask_less(child[1], child[0]), right = mask_less(child[3], child[2]);
-        struct key a = choose(child[0], child[1], left), b = choose(child[2], child[3], right);
-        uint64_t second = mask_less(b, a);
-        struct key least = choose(a, b, second);
-        if (!key_less(least, k))
-            break;
-        keys[i] = least;
-        i = first + (uint32_t)((left & ~second & 1) | (second & (2 + (right & 1))));
+    struct key copy[PART_MAX];
+    uint16_t place[4 * PART_MAX + 1];
+    ns first = NS_NEVER, last = 0;
+    ASSERT(n > 0 && n <= PART_MAX);
+    for (uint32_t i = 0; i < n; i++) {
+        first = keys[i].at < first ? keys[i].at : first;
+        last = keys[i].at > last ? keys[i].at : last;
     }
-    keys[i] = k;
+    uint32_t shift = 0;
+    while ((last - first) >> shift >= 4 * n)
+        shift++;
+    size_t buckets = (size_t)((last - first) >> shift) + 1;
+    memset(place, 0, (buckets + 1) * sizeof *place);
+    memcpy(copy, keys, n * sizeof *keys);
+    for (uint32_t i = 0; i < n; i++)
+        place[((copy[i].at - first) >> shift) + 1]++;
+    for (size_t i = 1; i < buckets; i++)
+        place[i] = (uint16_t)(place[i] + place[i - 1]);
+    for (uint32_t i = 0; i < n; i++)
+        keys[place[(copy[i].at - first) >> shift]++] = copy[i];
 }
 
-void queue_push(struct key *keys, uint32_t *n, struct key k)
+static struct key *median(struct key *a, struct key *b, struct key *c)
 {
-    uint32_t i = *n;
-    *n = i + 1;
-    if (i % 4 == 1) /* the first of its group */
-        queue_end(keys, i + 1);
-    sift_up(keys, i, k);
+    uint32_t ab = key_less(*a, *b), bc = key_less(*b, *c), ac = key_less(*a, *c);
+    struct key *outer = ab == ac ? c : a;
+    return ab == bc ? b : outer;
 }
 
-struct key queue_pop(struct key *keys, uint32_t *n)
+/* Returns the pivot's place. The loop moves every key, because a branch would be mispredicted half of the time. */
+static struct key *partition(struct key *first, struct key *end)
 {
-    ASSERT(*n > 0);
-    struct key top = keys[0];
-    uint32_t left = *n - 1;
-    struct key last = keys[left];
-    *n = left;
-    keys[left] = end;
-    if (left > 0)
-        sift_down(keys, left, 0, last);
-    return top;
+    ptrdiff_t quarter = (end - first) / 4;
+    struct key *chosen = median(first + quarter, first + 2 * quarter, first + 3 * quarter);
+    struct key pivot = *chosen, *greater = first;
+    *chosen = *first;
+    for (struct key *at = first + 1; at < end; at++) { /* at[-1] is a gap */
+        uint32_t less = key_less(*at, pivot);
+        at[-1] = *greater;
+        *greater = *at;
+        greater += less;
+    }
+    end[-1] = *greater;
+    *greater = pivot;
+    return greater;
 }
 
-void queue_replace(struct key *keys, uint32_t n, struct key k)
+static uint32_t first_part(const struct queue *q) { return (uint32_t)(q->pivots[q->depth] - q->keys); }
+
+static void add_pivot(struct queue *q, struct key *pivot)
 {
-    ASSERT(n > 0);
-    sift_down(keys, n, 0, k);
+    ASSERT(pivot > q->keys && pivot < q->pivots[q->depth]);
+    if (q->depth == QUEUE_PIVOTS - 1) /* forgetting pivots only costs time */
+        q->depth = 0;
+    q->pivots[++q->depth] = pivot;
+}
+
+/* A long front is cheap to make and dear to push into. The longer the queue, the fewer pushes land there. */
+static uint32_t front_size(uint32_t n) { return QUEUE_SHORT + n / 4 < PART_MAX ? QUEUE_SHORT + n / 4 : PART_MAX; }
+
+/* Splits the first part until it is short enough, and sorts it. */
+static void sort_front(struct queue *q, uint32_t n)
+{
+    while (first_part(q) > front_size(n))
+        add_pivot(q, partition(q->keys, q->pivots[q->depth]));
+    if (q->depth > 0)
+        sort_roughly(q->keys, first_part(q));
+    insertion_sort(q->keys, q->pivots[q->depth]);
+}
+
+static void mark_end(struct queue *q, uint32_t n)
+{
+    q->depth = 0;
+    q->pivots[0] = q->keys + n;
+    q->keys[n] = end_mark;
+}
+
+void queue_order(struct queue *q, uint32_t n)
+{
+    mark_end(q, n);
+    sort_front(q, n);
+}
+
+/* The keys use only as much of the room as their number calls for, so that they stay in the cache. */
+static void move_to_middle(struct queue *q, const void *keys, uint32_t n)
+{
+    q->keys = q->room + QUEUE_SHORT + n / 2;
+    q->edge = q->room + QUEUE_ROOM(n) - 1;
+    memmove(q->keys, keys, n * sizeof(struct key));
+}
+
+void queue_load(struct queue *q, const void *keys, uint32_t n)
+{
+    move_to_middle(q, keys, n);
+    if (n <= QUEUE_SHORT)
+        mark_end(q, n);
+    else
+        queue_order(q, n);
+}
+
+COLD static void make_room(struct queue *q, uint32_t n)
+{
+    const struct key *old = q->keys;
+    ASSERT(q->pivots[0] == old + n);
+    move_to_middle(q, old, n);
+    q->keys[n] = end_mark;
+    for (uint32_t i = 0; i <= q->depth; i++)
+        q->pivots[i] = q->keys + (q->pivots[i] - old);
+}
+
+/* Each part behind the key's own moves up by one: its first key becomes its last. */
+static void push_behind(struct queue *q, struct key k)
+{
+    struct key *gap = q->pivots[0]++;
+    gap[1] = end_mark;
+    for (struct key **pivot = &q->pivots[1]; key_less(k, **pivot); pivot++) {
+        struct key *at = (*pivot)++;
+        *gap = at[1];
+        at[1] = at[0];
+        gap = at;
+    }
+    *gap = k;
+}
+
+static void push_sorted(struct queue *q, uint32_t n, struct key k)
+{
+    queue_push_front(q, k);
+    if (first_part(q) <= front_size(n) + QUEUE_SHORT)
+        return;
+    q->depth -= q->depth > 0; /* the front is too long: its rear joins the next part */
+    add_pivot(q, q->keys + QUEUE_SHORT);
+}
+
+void queue_push_long(struct queue *q, uint32_t n, ns at, uint64_t order)
+{
+    struct key k = {at, order};
+    if (q->keys == q->room || q->pivots[0] == q->edge)
+        make_room(q, n);
+    if (key_less(k, *q->pivots[q->depth]))
+        push_sorted(q, n, k);
+    else
+        push_behind(q, k);
+}
+
+void queue_refill(struct queue *q, uint32_t n)
+{
+    ASSERT(q->depth > 0);
+    if (n <= QUEUE_SHORT) {
+        queue_order(q, n);
+    } else {
+        q->depth--;
+        sort_front(q, n);
+    }
 }
 
 uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t slot)
@@ -97,26 +196,27 @@ uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t slot)
     return NONE32;
 }
 
-void queue_remove(struct key *keys, uint32_t *n, uint32_t position)
+void queue_remove(struct queue *q, uint32_t *n, uint32_t position)
 {
     ASSERT(position < *n);
-    uint32_t left = *n - 1;
-    struct key k = keys[left];
-    *n = left;
-    keys[left] = end;
-    if (position == left)
-        return;
-    if (position > 0 && key_less(k, keys[(position - 1) / 4]))
-        sift_up(keys, position, k);
-    else
-        sift_down(keys, left, position, k);
+    const struct key *gone = q->keys + position;
+    uint32_t i = q->depth;
+    for (; q->pivots[i] < gone; i--)
+        q->pivots[i]++;
+    memmove(q->keys + 1, q->keys, position * sizeof(struct key));
+    if (q->pivots[i] == gone) {
+        q->keys++;
+        queue_order(q, --*n);
+    } else {
+        queue_pop(q, n);
+    }
 }
 
-void queue_order(struct key *keys, uint32_t n)
+/* A key that is popped stays where it is. */
+void queue_sort(struct key *keys, uint32_t n)
 {
-    queue_end(keys, n);
-    if (n < 2)
-        return;
-    for (uint32_t i = (n - 2) / 4 + 1; i > 0; i--)
-        sift_down(keys, n, i - 1, keys[i - 1]);
+    struct queue q = {.keys = keys};
+    queue_order(&q, n);
+    while (q.depth > 0)
+        queue_pop(&q, &n);
 }

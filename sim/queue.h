@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
- * queue.h - the event queue: a 4-ary heap of 16-byte keys.
+ * queue.h - the event queue: 16-byte keys, sorted as far as the next events need.
  *
  * A key holds when, and in one word the class, the sequence number and the slot of the event in
- * its arena, so that comparing two keys never leaves the heap. See queue.c.
+ * its arena, so that comparing two keys never leaves the queue. See queue.c.
  */
 #ifndef FENCEPOST_SIM_QUEUE_H
 #define FENCEPOST_SIM_QUEUE_H
@@ -38,23 +38,60 @@ static inline uint32_t key_less(struct key a, struct key b)
     return (uint32_t)(((uint64_t)a.at - (uint64_t)b.at - (a.order < b.order)) >> 63);
 }
 
-#define QUEUE_ROOM 3 /* keys behind the last that the queue writes over */
+#define QUEUE_SHORT 32 /* a queue of at most so many keys is sorted */
+#define QUEUE_PIVOTS 32
+#define QUEUE_ROOM(n) (2 * ((size_t)(n) + QUEUE_SHORT)) /* for a queue of up to n keys */
 
-/* The queue is keys[0 .. *n - 1], keys[0] the next. The caller sees to the capacity and QUEUE_ROOM more. */
-void queue_push(struct key *keys, uint32_t *n, struct key k);
-struct key queue_pop(struct key *keys, uint32_t *n); /* *n > 0 */
+/* The caller keeps the number of keys, n, because that belongs in a snapshot and these pointers do not. */
+struct queue {
+    struct key *keys; /* all n; keys[0] is the next */
+    struct key *room; /* the caller sets it, then calls queue_load() */
+    struct key *edge; /* the last place for the end mark */
+    uint32_t depth;   /* pivots[depth] ends the front */
+    struct key *pivots[QUEUE_PIVOTS];
+};
 
-/* Takes the next out and puts k in, which costs half as much. *n > 0 */
-void queue_replace(struct key *keys, uint32_t n, struct key k);
+/* Fills the queue from a copy of a queue's keys. */
+void queue_load(struct queue *q, const void *keys, uint32_t n);
+/* Makes a queue of any n keys: after many were changed or taken out at once. */
+void queue_order(struct queue *q, uint32_t n);
+/* Sorts an array that has room for n + 1 keys. */
+void queue_sort(struct key *keys, uint32_t n);
 
 /* Where this slot's key is, or NONE32. Linear: cancels are rare and queues are short. */
 uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t slot);
-void queue_remove(struct key *keys, uint32_t *n, uint32_t position);
+void queue_remove(struct queue *q, uint32_t *n, uint32_t position);
 
-/* To be called after the keys were written at will, in the order of a heap: what must stand behind the last. */
-void queue_end(struct key *keys, uint32_t n);
+/* These three are parts of queue_push() and queue_pop(). */
+void queue_push_long(struct queue *q, uint32_t n, ns at, uint64_t order);
+void queue_refill(struct queue *q, uint32_t n);
+static inline void queue_push_front(struct queue *q, struct key k)
+{
+    struct key *gap = --q->keys;
+    for (; gap[1].at < k.at; gap++)
+        gap[0] = gap[1];
+    for (; gap[1].at == k.at && gap[1].order < k.order; gap++)
+        gap[0] = gap[1];
+    *gap = k;
+}
 
-/* Makes a heap of any n keys: after many were changed or taken out at once. */
-void queue_order(struct key *keys, uint32_t n);
+static inline void queue_push(struct queue *q, uint32_t *n, struct key k)
+{
+    uint32_t before = (*n)++;
+    if (before > QUEUE_SHORT || q->keys == q->room)
+        queue_push_long(q, before, k.at, k.order);
+    else
+        queue_push_front(q, k);
+}
+
+static inline struct key queue_pop(struct queue *q, uint32_t *n)
+{
+    ASSERT(*n > 0);
+    struct key k = *q->keys++;
+    --*n;
+    if (q->depth > 0 && (q->keys == q->pivots[q->depth] || *n <= QUEUE_SHORT))
+        queue_refill(q, *n);
+    return k;
+}
 
 #endif

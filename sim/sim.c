@@ -93,17 +93,8 @@ static inline void run_timer(struct sim *s, uint32_t slot, struct key key)
         return;
     }
     begin_handler(s, e);
-    struct timer t = {
-        .thread = e->target,
-        .clock = e->clock,
-        .flags = e->flags,
-        .kind = e->kind,
-        .process_wide = (e->marks & MARK_WIDE) != 0,
-        .subject = e->subject,
-        .deadline = e->deadline,
-    };
     event_free(s, slot);
-    s->model->timer(s, slot, &t);
+    s->model->timer(s, slot, &s->current.timer);
     end_handler(s, key);
 }
 
@@ -174,16 +165,31 @@ COLD static void run_rare(struct sim *s, uint32_t slot, struct key key)
     }
 }
 
+/* The key tells most messages from timers before the event is read, so a wrong guess is found out sooner. */
 static inline void run_event(struct sim *s, struct key key)
 {
     uint32_t slot = key_slot(key);
-    uint8_t type = s->events[slot].type;
-    if (type == EVENT_TIMER)
-        run_timer(s, slot, key);
-    else if (type == EVENT_MESSAGE)
+    const struct event *e = &s->events[slot];
+    if (key_class(key) == CLASS_MESSAGE || e->type == EVENT_MESSAGE) {
+        s->world->pending[KEEP_RUN]--;
         run_message(s, slot, key);
+        return;
+    }
+    s->world->pending[e->keep]--;
+    if (e->type == EVENT_TIMER)
+        run_timer(s, slot, key);
     else
         run_rare(s, slot, key);
+}
+
+/* With so many pending, an event has left the cache when it is due. It is fetched so many events ahead. */
+enum { UNCACHED = 4096, EVENT_AHEAD = 16, MESSAGE_AHEAD = 6 };
+
+static ALWAYS_INLINE void prefetch_events(const struct sim *s)
+{
+    const struct event *soon = &s->events[key_slot(s->queue.keys[MESSAGE_AHEAD])];
+    PREFETCH(&s->messages[soon->subject * (soon->type == EVENT_MESSAGE)]);
+    PREFETCH(&s->events[key_slot(s->queue.keys[EVENT_AHEAD])]);
 }
 
 /* --- the loop --------------------------------------------------------------------------------- */
@@ -211,11 +217,11 @@ static bool retries_in_vain(struct sim *s, struct key next)
 COLD static enum sim_status nothing_keeps(struct sim *s, ns until)
 {
     struct world *w = s->world;
-    if (w->queue_n == 0 || s->keys[0].at == NS_NEVER)
+    if (w->queue_n == 0 || s->queue.keys[0].at == NS_NEVER)
         return SIM_EMPTY;
-    if (s->keys[0].at <= until)
+    if (s->queue.keys[0].at <= until)
         return SIM_RAN;
-    return w->pending[KEEP_RETRY] == 0 || retries_in_vain(s, s->keys[0]) ? SIM_IDLE : SIM_RAN;
+    return w->pending[KEEP_RETRY] == 0 || retries_in_vain(s, s->queue.keys[0]) ? SIM_IDLE : SIM_RAN;
 }
 
 enum sim_status sim_step(struct sim *s, ns until)
@@ -228,7 +234,7 @@ enum sim_status sim_step(struct sim *s, ns until)
         if (status != SIM_RAN)
             return status;
     }
-    ns at = s->keys[0].at;
+    ns at = s->queue.keys[0].at;
     if (at > s->plan->horizon) {
         w->now = s->plan->horizon;
         return SIM_HORIZON;
@@ -237,14 +243,15 @@ enum sim_status sim_step(struct sim *s, ns until)
         return SIM_STEPS;
     w->steps++;
     w->now = at;
-    run_event(s, event_take(s));
+    if (w->queue_n > UNCACHED)
+        prefetch_events(s);
+    run_event(s, queue_pop(&s->queue, &w->queue_n));
     if (s->struck_n > 0)
         fault_apply_later_ones(s);
-    event_close(s);
     return (enum sim_status)w->status;
 }
 
-ns sim_next_at(const struct sim *s) { return s->world->queue_n == 0 ? NS_NEVER : s->keys[0].at; }
+ns sim_next_at(const struct sim *s) { return s->world->queue_n == 0 ? NS_NEVER : s->queue.keys[0].at; }
 
 void sim_pass_time(struct sim *s, ns to)
 {
@@ -293,15 +300,9 @@ uint32_t sim_fail_line(const struct sim *s) { return s->world->fail_line; }
 
 /* --- what models ask ---------------------------------------------------------------------------- */
 
-ns sim_now(const struct sim *s) { return s->world->now; }
-
 uint64_t sim_steps(const struct sim *s) { return s->world->steps; }
 
 const struct sim_plan *sim_plan(const struct sim *s) { return s->plan; }
-
-const void *sim_model_plan(const struct sim *s) { return s->model_plan; }
-
-void *sim_model_state(struct sim *s) { return s->model_state; }
 
 void sim_model_use(struct sim *s, uint32_t first, uint32_t last)
 {
@@ -311,7 +312,7 @@ void sim_model_use(struct sim *s, uint32_t first, uint32_t last)
     s->world->model_tail = last;
 }
 
-_Static_assert(offsetof(struct sim, model_scratch) == 0, "sim_model_scratch() reads the first member");
+_Static_assert(offsetof(struct sim, head) == 0, "sim_head() reads the first member");
 
 uint16_t thread_machine(const struct sim *s, uint16_t thread) { return machine_of(s, process_of(s, thread)); }
 

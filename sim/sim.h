@@ -572,15 +572,24 @@ bool sim_in_handler(const struct sim *s);
 
 /* --- for models: to be called inside a handler -------------------------------------------------- */
 
-ns sim_now(const struct sim *s);
+/* What models ask for in every event. It begins struct sim, so that the functions that read it can be inline. */
+struct sim_head {
+    void *model_scratch, *model_state;
+    const void *model_plan;
+    const ns *now;
+};
+static inline const struct sim_head *sim_head(const struct sim *s) { return (const void *)s; }
+
+static inline ns sim_now(const struct sim *s) { return *sim_head(s)->now; }
 const struct sim_plan *sim_plan(const struct sim *s);
-const void *sim_model_plan(const struct sim *s);
-void *sim_model_state(struct sim *s); /* plan->model_bytes of the world; it never moves */
+static inline const void *sim_model_plan(const struct sim *s) { return sim_head(s)->model_plan; }
+/* plan->model_bytes of the world; it never moves. */
+static inline void *sim_model_state(struct sim *s) { return sim_head(s)->model_state; }
 /* Says that the first and the last so many of them are in use now, together no more than there are: snapshots copy no
  * others. All are, unless the model says less. */
 void sim_model_use(struct sim *s, uint32_t first, uint32_t last);
-/* model->scratch_bytes(); zero at first, in no snapshot. It is inline because every event asks for it. */
-static inline void *sim_model_scratch(struct sim *s) { return *(void **)(void *)s; }
+/* model->scratch_bytes(); zero at first, in no snapshot. */
+static inline void *sim_model_scratch(struct sim *s) { return sim_head(s)->model_scratch; }
 uint16_t sim_start_count(const struct sim *s, uint16_t process); /* which start it is in, from 1 */
 bool sim_process_up(const struct sim *s, uint16_t process);
 bool sim_thread_runs(const struct sim *s, uint16_t thread); /* up and not stopped */

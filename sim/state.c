@@ -181,43 +181,23 @@ static void hash_event(struct sim *s, const struct event *e, ns at, uint64_t cla
     }
 }
 
-/* In the order in which they will come: a heap is nearly that, and mostly short. */
-static void sort_keys(struct key *sorted, const struct key *keys, uint32_t n)
+static const struct key *sorted_keys(struct sim *s, uint32_t n)
 {
-    for (uint32_t i = 0; i < n; i++) {
-        struct key k = keys[i];
-        uint32_t at = i;
-        for (; at > 0 && key_less(k, sorted[at - 1]); at--)
-            sorted[at] = sorted[at - 1];
-        sorted[at] = k;
-    }
-}
-
-#define FEW 64
-
-/* A long one is emptied as a heap. */
-static void hash_many(struct sim *s, uint32_t n, struct hasher *h)
-{
+    if (s->queue.depth == 0)
+        return s->queue.keys;
     for (uint32_t i = 0; i < n; i++)
-        s->sorted[i] = s->keys[i];
-    queue_end(s->sorted, n);
-    while (n > 0) {
-        struct key k = queue_pop(s->sorted, &n);
-        hash_event(s, &s->events[key_slot(k)], k.at, key_class(k), h);
-    }
+        s->sorted[i] = s->queue.keys[i];
+    queue_sort(s->sorted, n);
+    return s->sorted;
 }
 
 static void hash_events(struct sim *s, struct hasher *h)
 {
     uint32_t n = s->world->queue_n;
+    const struct key *keys = sorted_keys(s, n);
     hash_word(h, (uint64_t)n << 32 | s->world->held_n);
-    if (n > FEW) {
-        hash_many(s, n, h);
-    } else {
-        sort_keys(s->sorted, s->keys, n);
-        for (uint32_t i = 0; i < n; i++)
-            hash_event(s, &s->events[key_slot(s->sorted[i])], s->sorted[i].at, key_class(s->sorted[i]), h);
-    }
+    for (uint32_t i = 0; i < n; i++)
+        hash_event(s, &s->events[key_slot(keys[i])], keys[i].at, key_class(keys[i]), h);
     for (uint32_t i = 0; i < s->world->held_n; i++)
         hash_event(s, &s->events[key_slot(s->held[i])], 0, 0, h);
 }

@@ -35,12 +35,10 @@ static ns timer_due(struct sim *s, struct event *e, ns at)
 
 void timer_rekey(struct sim *s) { event_rekey(s, timer_due); }
 
-/* Of a timer that is new. */
+/* Of a new timer that is not on true time. */
 static ns first_due(const struct sim *s, const struct timer *t)
 {
     ns now = s->world->now;
-    if (t->clock == CLOCK_TRUE)
-        return t->deadline > now ? t->deadline : now;
     if (t->clock < CLOCK_TRUE) {
         const struct machine *m = &s->machines[machine_of(s, process_of(s, t->thread))];
         return machine_due(m, (enum clock_kind)t->clock, t->deadline, now);
@@ -56,34 +54,43 @@ static inline enum event_keep timer_keep(unsigned flags)
     return flags & TIMER_KEEPS ? KEEP_RUN : KEEP_NOT;
 }
 
-static inline void write_event(struct sim *s, struct event *e, const struct timer *t)
+static ALWAYS_INLINE uint32_t queue_timer(struct sim *s, const struct timer *t, ns at)
 {
-    *e = (struct event){
-        .subject = t->subject,
-        .deadline = t->deadline,
-        .cause = s->cause,
-        .target = t->thread,
-        .kind = t->kind,
-        .type = EVENT_TIMER,
-        .flags = t->flags,
-        .clock = t->clock,
-        .keep = (uint8_t)timer_keep(t->flags),
-        .marks = t->process_wide ? MARK_WIDE : 0,
-    };
+    uint32_t slot = event_new(s);
+    if (slot == NONE32)
+        return NONE32;
+    enum event_keep keep = timer_keep(t->flags);
+    enum event_class class = t->flags & TIMER_OBSERVER ? CLASS_BACKLOG : CLASS_TIMER;
+    struct event *e = &s->events[slot];
+    e->timer = *t;
+    e->cause = s->cause;
+    e->marks = t->process_wide ? MARK_WIDE : 0;
+    e->type = EVENT_TIMER;
+    e->keep = (uint8_t)keep;
+    e->asked = 0;
+    event_push(s, slot, keep, at, class);
+    return slot;
+}
+
+static inline bool is_up(const struct sim *s, uint16_t thread)
+{
+    return s->threads[thread].runs || s->processes[process_of(s, thread)].up;
+}
+
+APART static uint32_t set_on_clock(struct sim *s, const struct timer *t)
+{
+    ASSERT(t->clock <= CLOCK_RUN);
+    ASSERT(t->clock != CLOCK_RUN || t->deadline >= 0);
+    return queue_timer(s, t, first_due(s, t));
 }
 
 uint32_t timer_set(struct sim *s, const struct timer *t)
 {
     ASSERT(t->thread < s->plan->n_threads);
-    ASSERT(t->clock <= CLOCK_RUN);
-    ASSERT(t->clock != CLOCK_RUN || t->deadline >= 0);
-    ASSERT(t->flags & TIMER_OBSERVER || s->processes[process_of(s, t->thread)].up);
-    uint32_t slot = event_new(s);
-    if (slot == NONE32)
-        return NONE32;
-    write_event(s, &s->events[slot], t);
-    event_push(s, slot, first_due(s, t), t->flags & TIMER_OBSERVER ? CLASS_BACKLOG : CLASS_TIMER);
-    return slot;
+    ASSERT(is_up(s, t->thread) || t->flags & TIMER_OBSERVER);
+    if (t->clock != CLOCK_TRUE)
+        return set_on_clock(s, t);
+    return queue_timer(s, t, t->deadline > s->world->now ? t->deadline : s->world->now);
 }
 
 void timer_cancel(struct sim *s, uint32_t slot)
@@ -105,11 +112,6 @@ uint32_t sim_soon(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject
     };
     ASSERT(thread < s->plan->n_threads);
     ASSERT(!(flags & TIMER_OBSERVER));
-    ASSERT(s->processes[process_of(s, thread)].up);
-    uint32_t slot = event_new(s);
-    if (slot == NONE32)
-        return NONE32;
-    write_event(s, &s->events[slot], &t);
-    event_push(s, slot, t.deadline, CLASS_TIMER);
-    return slot;
+    ASSERT(is_up(s, thread));
+    return queue_timer(s, &t, t.deadline);
 }

@@ -31,7 +31,8 @@ void world_full(struct sim *s, enum full what)
 
 /* --- layout ------------------------------------------------------------------------------ */
 
-#define LINE UINT64_C(64) /* of the cache */
+#define LINE UINT64_C(64)                                  /* of the cache */
+#define SIM_AT (LINE - offsetof(struct sim, world) % LINE) /* so that the world begins where a line does */
 
 struct room {
     char *base; /* NULL while measuring; begins where a line does */
@@ -45,21 +46,22 @@ static void *take(struct room *room, uint64_t n, size_t size)
     return at;
 }
 
-/* The next part begins `past` bytes behind the beginning of a line of the cache. */
-static void align(struct room *room, uint32_t past) { room->size += (past - room->size) % LINE; }
+/* The next part begins where a line of the cache does. */
+static void align(struct room *room) { room->size += (0 - room->size) % LINE; }
 
 static void lay_out_fixed(struct sim *s, struct room *room)
 {
     const struct sim_plan *plan = s->plan;
     uint64_t begin = room->size;
-    s->world = take(room, 1, sizeof(struct world));
+    ASSERT(begin == SIM_AT + offsetof(struct sim, world));
+    take(room, 1, sizeof(struct world));
     s->machines = take(room, plan->n_machines, sizeof(struct machine));
     s->processes = take(room, plan->n_processes, sizeof(struct process));
     s->threads = take(room, plan->n_threads, sizeof(struct thread));
     s->conns = take(room, plan->n_conns, sizeof(struct conn));
     s->triggers = take(room, plan->n_triggers, sizeof(struct trigger));
     s->armed = take(room, s->armed_max, sizeof(struct armed));
-    s->model_state = take(room, plan->model_bytes, 1);
+    s->head.model_state = take(room, plan->model_bytes, 1);
     s->fixed = (size_t)(room->size - begin);
 }
 
@@ -68,13 +70,12 @@ static void lay_out(struct sim *s, struct room *room)
     const struct sim_plan *plan = s->plan;
     uint64_t initial = (uint64_t)(plan->n_faults + plan->n_backups + plan->n_threads) *
                        (sizeof(struct key) + sizeof(struct event));
-    align(room, 0);
     lay_out_fixed(s, room);
-    align(room, LINE - sizeof(struct key)); /* so that four siblings share a line */
-    s->keys = take(room, (uint64_t)plan->limits.events + QUEUE_ROOM, sizeof(struct key));
-    align(room, 0);
+    align(room);
+    s->queue.room = take(room, QUEUE_ROOM(plan->limits.events), sizeof(struct key));
+    align(room);
     s->events = take(room, plan->limits.events, sizeof(struct event));
-    align(room, 0);
+    align(room);
     s->messages = take(room, plan->limits.messages, sizeof(struct message));
     s->held = take(room, plan->limits.events, sizeof(struct key));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
@@ -85,8 +86,8 @@ static void lay_out(struct sim *s, struct room *room)
     s->links = take(room, s->links_mask + 1, sizeof(uint32_t));
     s->verbs = take(room, plan->n_verbs, sizeof(struct verb_row));
     s->struck = take(room, s->struck_max, sizeof(struct struck));
-    s->sorted = take(room, (uint64_t)plan->limits.events + QUEUE_ROOM, sizeof(struct key));
-    s->model_scratch = take(room, s->scratch_bytes, 1);
+    s->sorted = take(room, (uint64_t)plan->limits.events + 1, sizeof(struct key));
+    s->head.model_scratch = take(room, s->scratch_bytes, 1);
     s->initial = take(room, s->fixed + initial, 1);
     s->trace = take(room, s->trace_max, sizeof(struct record));
 }
@@ -111,7 +112,7 @@ static void size_up(struct sim *s)
     s->armed_max = 2 * plan->n_faults + 8;
     s->struck_max = plan->n_triggers + 64;
     if (s->model->scratch_bytes != NULL)
-        s->scratch_bytes = s->model->scratch_bytes(s->model_plan);
+        s->scratch_bytes = s->model->scratch_bytes(s->head.model_plan);
     s->trace_max = s->options & SIM_KEEP_TRACE ? plan->limits.records : 1;
     if (s->options & SIM_SHORT_TRACE && s->trace_max > SHORT_TRACE)
         s->trace_max = SHORT_TRACE;
@@ -153,20 +154,22 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
 {
     ASSERT(plan->limits.events > 0 && plan->limits.events <= SLOT_MAX);
     ASSERT(plan->model_bytes % 8 == 0);
-    struct sim first = {.plan = plan, .model = model, .model_plan = model_plan, .options = options};
+    struct sim first = {.plan = plan, .model = model, .head.model_plan = model_plan, .options = options};
     size_up(&first);
-    struct room room = {NULL, (sizeof(struct sim) + 7) / 8 * 8};
+    struct room room = {NULL, SIM_AT + offsetof(struct sim, world)};
     lay_out(&first, &room);
     if (room.size > SIZE_MAX / 2)
         return NULL;
     char *block = calloc(1, (size_t)(room.size + LINE));
     if (block == NULL)
         return NULL;
-    room = (struct room){block + (0 - (size_t)block) % LINE, (sizeof(struct sim) + 7) / 8 * 8};
-    struct sim *s = (struct sim *)(void *)room.base;
+    room = (struct room){block + (0 - (size_t)block) % LINE, SIM_AT + offsetof(struct sim, world)};
+    struct sim *s = (struct sim *)(void *)(room.base + SIM_AT);
     *s = first;
     s->block = block;
+    s->head.now = &s->world->now;
     lay_out(s, &room);
+    queue_load(&s->queue, s->queue.room, 0);
     trace_prepare(s);
     choice_prepare(s);
     fault_prepare(s);
@@ -191,7 +194,7 @@ static size_t fixed_used(const struct sim *s, uint32_t model_used)
     return s->fixed - s->plan->model_bytes + model_used;
 }
 
-static char *model_end(const struct sim *s) { return (char *)s->model_state + s->plan->model_bytes; }
+static char *model_end(const struct sim *s) { return (char *)s->head.model_state + s->plan->model_bytes; }
 
 size_t sim_snapshot_size(const struct sim *s)
 {
@@ -215,7 +218,7 @@ size_t sim_snapshot(const struct sim *s, void *out, size_t size)
     char *at = put(out, w, fixed_used(s, w->model_used));
     if (w->model_tail > 0)
         at = put(at, model_end(s) - w->model_tail, w->model_tail);
-    at = put(at, s->keys, w->queue_n * sizeof(struct key));
+    at = put(at, s->queue.keys, w->queue_n * sizeof(struct key));
     at = put(at, s->events, w->events_high * sizeof(struct event));
     at = put(at, s->messages, w->messages_high * sizeof(struct message));
     if (w->held_n > 0)
@@ -241,7 +244,8 @@ void sim_restore(struct sim *s, const void *snapshot)
     const char *at = get(snapshot, w, fixed_used(s, model_used));
     if (w->model_tail > 0)
         at = get(at, model_end(s) - w->model_tail, w->model_tail);
-    at = get(at, s->keys, w->queue_n * sizeof(struct key));
+    queue_load(&s->queue, at, w->queue_n);
+    at += w->queue_n * sizeof(struct key);
     at = get(at, s->events, w->events_high * sizeof(struct event));
     at = get(at, s->messages, w->messages_high * sizeof(struct message));
     if (w->held_n > 0)
@@ -250,7 +254,6 @@ void sim_restore(struct sim *s, const void *snapshot)
         at = get(at, s->closures, w->closures_n * sizeof(struct closure));
     if (w->counts_n > 0)
         get(at, s->counts, w->counts_n * sizeof(uint32_t));
-    queue_end(s->keys, w->queue_n);
     s->cause = 0;
     s->struck_n = 0;
 }

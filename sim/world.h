@@ -43,21 +43,27 @@ enum event_mark {
 
 enum event_keep { KEEP_NOT, KEEP_RUN, KEEP_RETRY, KEEPS };
 
-/* Subject and deadline stand apart, for a compiler that copies both in one go waits until both were written. */
+/* It begins as a struct timer does, so that a timer goes in and out in one piece. */
 struct event {
-    int64_t subject;
-    uint32_t cause;  /* bookkeeping */
-    uint16_t target; /* timer, start, message: thread; end: process, machine or thread */
-    uint16_t kind;   /* timer: the model's */
-    ns deadline;     /* timer: on its clock; CLOCK_RUN: running time left, while it stands still */
-    uint8_t type;    /* enum event_type */
-    uint8_t flags;   /* enum timer_flag */
-    uint8_t keep;    /* enum event_keep */
-    uint8_t clock;
-    uint8_t marks; /* enum event_mark */
-    uint8_t asked; /* sim_before() calls that were answered before it was held */
-    uint8_t spare[2];
+    union {
+        struct timer timer;
+        struct {
+            uint16_t target; /* timer, start, message: thread; end: process, machine or thread */
+            uint8_t clock;
+            uint8_t flags; /* enum timer_flag */
+            uint16_t kind; /* timer: the model's */
+            uint16_t process_wide;
+            int64_t subject;
+            ns deadline; /* timer: on its clock; CLOCK_RUN: running time left, while it stands still */
+        };
+    };
+    uint32_t cause; /* bookkeeping */
+    uint8_t type;   /* enum event_type */
+    uint8_t keep;   /* enum event_keep */
+    uint8_t marks;  /* enum event_mark */
+    uint8_t asked;  /* sim_before() calls that were answered before it was held */
 };
+_Static_assert(offsetof(struct event, deadline) == offsetof(struct timer, deadline), "an event begins as a timer");
 _Static_assert(sizeof(struct event) == 32, "struct event has no padding");
 
 struct process {
@@ -191,29 +197,26 @@ struct struck {
 _Static_assert(sizeof(struct struck) == 8, "struct struck has no padding");
 
 struct sim {
-    void *model_scratch; /* first: see sim_model_scratch() */
-    void *block;         /* the allocation that holds all */
+    struct sim_head head; /* first: see sim_head() */
+    void *block;          /* the allocation that holds all */
     /* the run's block */
-    struct world *world;
     struct machine *machines;
     struct process *processes;
     struct thread *threads;
     struct conn *conns;
     struct trigger *triggers;
     struct armed *armed;
-    void *model_state;
-    struct key *keys;
     struct event *events;
     struct message *messages;
     struct key *held;
     struct closure *closures;
     uint32_t *counts; /* by label: how often it occurred */
     size_t fixed;     /* bytes before || */
+    struct queue queue;
 
     /* constant */
     const struct sim_plan *plan;
     const struct sim_model *model;
-    const void *model_plan;
     unsigned options;
     bool steps_wall;     /* some fault of the plan sets wall clocks */
     uint64_t *fault_kin; /* by fault: a hash of what lasts of it, alike for faults that do the same */
@@ -261,7 +264,8 @@ struct sim {
     uint32_t before_calls; /* sim_before() calls in this handler */
     bool interrupted;      /* one of them said no */
     bool in_handler;       /* a thread's event is being handled */
-    bool hole;             /* keys[0] is that of the event being handled, and no longer queued */
+
+    struct world world[]; /* the run's block begins here, so no pointer has to be read to reach it */
 };
 
 /* Ends the run: a capacity was reached. */

@@ -248,7 +248,7 @@ TEST("each field of a pending event and of its message changes the state digest"
     struct sim *s = some_state();
     uint32_t timer = NONE32, message = NONE32;
     for (uint32_t i = 0; i < s->world->queue_n; i++) {
-        uint32_t slot = key_slot(s->keys[i]);
+        uint32_t slot = key_slot(s->queue.keys[i]);
         const struct event *e = &s->events[slot];
         timer = e->type == EVENT_TIMER && e->clock < CLOCKS ? slot : timer;
         message = e->type == EVENT_MESSAGE ? slot : message;
@@ -274,7 +274,7 @@ TEST("each field of a pending event and of its message changes the state digest"
     STATE_CHANGES(m->what, 1);
     STATE_CHANGES(m->tags, 1);
     STATE_CHANGES(m->arg[4], 1);
-    STATE_CHANGES(s->keys[s->world->queue_n - 1].at, 1);
+    STATE_CHANGES(s->queue.keys[s->world->queue_n - 1].at, 1);
     STATE_KEEPS(m->cause);
     STATE_KEEPS(e->cause);
     toy_end();
@@ -314,9 +314,9 @@ static void exchange_slots(struct sim *s, uint32_t a, uint32_t b)
     s->events[a] = s->events[b];
     s->events[b] = e;
     for (uint32_t i = 0; i < s->world->queue_n; i++) {
-        uint32_t slot = key_slot(s->keys[i]);
+        uint32_t slot = key_slot(s->queue.keys[i]);
         uint32_t to = slot == a ? b : slot == b ? a : slot;
-        s->keys[i].order = (s->keys[i].order & ~(uint64_t)SLOT_MAX) | to;
+        s->queue.keys[i].order = (s->queue.keys[i].order & ~(uint64_t)SLOT_MAX) | to;
     }
 }
 
@@ -324,7 +324,7 @@ TEST("which slot an event has does not matter to the state")
 {
     struct sim *s = some_state();
     uint64_t before = sim_state_digest(s);
-    exchange_slots(s, key_slot(s->keys[0]), key_slot(s->keys[1]));
+    exchange_slots(s, key_slot(s->queue.keys[0]), key_slot(s->queue.keys[1]));
     CHECK(sim_state_digest(s) == before);
     toy_end();
 }
