@@ -200,7 +200,9 @@ static enum stepped play_event(struct explorer *x)
     count_step(x);
     if (broken(x, &c, &at)) {
         end_schedule(x);
-        if (!fails_at_once(x))
+        if (fails_at_once(x))
+            x->out->masked = true;
+        else
             note_broken(x, c, at);
         return STEP_OVER;
     }

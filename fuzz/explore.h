@@ -52,6 +52,7 @@ struct explored {
     uint32_t bound;  /* the last one that was begun */
     uint32_t proved; /* no schedule with so many faults breaks it, for each was gone through to its end; NONE32: none */
     bool found;
+    bool masked;              /* a rule broke at the instant at which its run failed, which is no finding */
     struct schedule schedule; /* with the fewest faults */
     struct culprit culprit;
     ns at;

@@ -1,25 +1,28 @@
 /* SPDX-License-Identifier: MIT
  *
  * gates.c - see gates.h.
+ *
+ * The table is filled in from the results known so far, and missing trials are started on the way. This is repeated
+ * whenever a trial ends, until none is missing. So the order in which they end changes nothing.
  */
 #include "fuzz/gates.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/found.h"
 #include "fuzz/interrupt.h"
-#include "fuzz/search.h"
+#include "fuzz/trials.h"
 
 struct looker {
-    const struct scenario *s;
-    uint32_t case_index;
     const struct gates_options *o;
     struct gates *out;
-    struct space *whole; /* with every gate in place; NULL: there is nothing to search in it */
-    struct standing standing;
+    struct trials trials;
+    enum trial_kind next_whole; /* TRIAL_SAMPLE: both searches with every gate in place are done */
+    uint64_t gone;              /* out->fallen, as bits */
+    /* of one pass over the table */
+    const char *at; /* for tick() */
+    bool waits;     /* a result is missing */
     bool fell; /* something that a gate was blamed for falls with every gate in place, too: the table begins anew */
-    bool no_memory;
 };
 
 /* --- which could matter -------------------------------------------------------------------------------- */
@@ -84,176 +87,147 @@ uint32_t gates_of(const struct compiled *c)
 
 /* --- one search ------------------------------------------------------------------------------------------ */
 
+/* NULL: it is not known yet. */
+static const struct trial_result *result_of(struct looker *k, struct trial t)
+{
+    t.gone = k->gone;
+    const struct trial_result *r = trials_result(&k->trials, &t);
+    if (r == NULL && !k->out->stopped && trials_can_start(&k->trials, &t)) {
+        k->out->searches = k->trials.n_done;
+        k->out->stopped = interrupted() || (k->o->tick != NULL && !k->o->tick(k->o->context, k->at));
+        if (!k->out->stopped)
+            trials_start(&k->trials, &t);
+        r = trials_result(&k->trials, &t);
+    }
+    k->waits |= r == NULL;
+    return r;
+}
+
+static void take_fallen(struct looker *k, const struct trial_result *r)
+{
+    for (uint32_t i = 0; i < r->n_fallen; i++) {
+        ASSERT(!(k->gone & standing_bit(r->fallen[i])));
+        k->gone |= standing_bit(r->fallen[i]);
+        k->out->fallen[k->out->n_fallen++] = r->fallen[i];
+    }
+}
+
+static void note_bound(struct looker *k, uint32_t offers, uint32_t at_most, ns horizon)
+{
+    k->out->offers = offers;
+    k->out->faults = k->o->faults < at_most ? k->o->faults : at_most;
+    k->out->horizon = horizon;
+}
+
+/* Samples, and then exhausts. Returns the result that decides, or NULL. */
+static const struct trial_result *look(struct looker *k, uint32_t without, bool brief, struct looked_at *out)
+{
+    if (k->fell)
+        return NULL;
+    const struct trial_result *r = result_of(
+        k, (struct trial){.kind = TRIAL_SAMPLE, .without = without, .seed = k->o->seed});
+    if (r != NULL && r->what == LOOKED_SAMPLES)
+        r = result_of(k, (struct trial){.kind = TRIAL_EXHAUST, .without = without, .brief = brief});
+    if (r == NULL)
+        return NULL;
+    if (r->offers > 0)
+        note_bound(k, r->offers, r->at_most, r->horizon);
+    if (r->n_fallen > 0) {
+        k->fell = true;
+        if (!k->waits) /* or an earlier search may make another rule fall first */
+            take_fallen(k, r);
+        return NULL;
+    }
+    *out = (struct looked_at){.what = r->what, .culprit = r->culprit, .invariant = r->invariant};
+    if (r->what == LOOKED_FOUND && r->trial.kind == TRIAL_EXHAUST) {
+        out->faults = r->schedule.n;
+        out->minimal = true;
+        out->median = k->o->schedules;
+        out->missed = k->o->seeds;
+    }
+    return r;
+}
+
+static void put_shrunk(struct looker *k, uint32_t without, const struct trial_result *found, struct looked_at *out)
+{
+    const struct trial_result *r = result_of(k,
+                                             (struct trial){.kind = TRIAL_SHRINK, .without = without, .from = found});
+    if (r == NULL)
+        r = found;
+    out->culprit = r->culprit;
+    out->invariant = r->invariant;
+    out->faults = r->schedule.n;
+    out->minimal = r->minimal;
+    out->length = r->length;
+    out->text = r->text == NULL ? NULL : strdup(r->text);
+    k->trials.no_memory |= r->text != NULL && out->text == NULL;
+}
+
 static int by_size(const void *x, const void *y)
 {
     uint64_t a = *(const uint64_t *)x, b = *(const uint64_t *)y;
     return a < b ? -1 : a > b;
 }
 
-/* Looks with one seed. True: found, and the search is left open in *search. */
-static bool search_with(struct looker *k, struct space *sp, uint64_t seed, uint64_t wanted, struct search **out)
+/* The median of the seeds that are known. The first one is. */
+static void find_median(struct looker *k, uint32_t without, struct looked_at *out)
 {
-    const struct search_options so = {
-        .seed = seed, .schedules = k->o->schedules, .arms = PORTFOLIO, .workers = k->o->workers, .wanted = wanted};
-    struct search *s = search_new(sp, &so);
-    enum round_end end = ROUND_MORE;
-    *out = s;
-    if (s == NULL) {
-        k->no_memory = true;
-        return false;
-    }
-    while (end == ROUND_MORE)
-        end = search_round(s);
-    k->no_memory |= end == ROUND_NO_MEMORY;
-    return end == ROUND_FOUND;
-}
-
-static void put_shrunk(struct looker *k, struct search *s, uint32_t without, uint32_t put_back, struct looked_at *out)
-{
-    const struct shrink_options so = {.replays = SHRINK_REPLAYS, .steps = k->o->steps, .memory = k->o->memory};
-    const struct found_file file = {.without = without, .put_back = put_back};
-    struct shrunk *z = malloc(sizeof *z);
-    bool good;
-    if (z == NULL || !shrink(s->player, &s->finding.schedule, s->finding.culprit, &so, z)) {
-        k->no_memory = true;
-    } else {
-        out->culprit = z->culprit;
-        out->faults = z->schedule.n;
-        out->minimal = z->certificate <= CERTIFIED_TRIVIALLY;
-        out->text = found_text(k->s, k->case_index, s->player, &z->schedule, z->culprit, &file, &out->length, &good);
-        k->no_memory = k->no_memory || out->text == NULL;
-        if (!good) {
-            free(out->text);
-            out->text = NULL;
-        }
-    }
-    free(z);
-}
-
-/* The median of the seeds, the first of which was played. */
-static void find_median(struct looker *k, struct space *sp, uint64_t first, uint64_t wanted, struct looked_at *out)
-{
-    uint64_t after[GATES_SEEDS] = {first};
+    uint64_t after[GATES_SEEDS] = {0};
+    uint32_t n = 0;
     survival_begin(&out->survival, k->o->schedules);
-    survival_add(&out->survival, first);
-    uint32_t n = k->o->seeds < GATES_SEEDS ? k->o->seeds : GATES_SEEDS;
-    for (uint32_t i = 1; i < n && !k->no_memory; i++) {
-        struct search *s;
-        bool found = search_with(k, sp, k->o->seed + i, wanted, &s);
-        if (interrupted()) { /* the median is of the seeds so far */
-            search_free(s);
-            n = i;
-            break;
-        }
-        after[i] = found ? s->finding.after : k->o->schedules;
+    for (uint32_t i = 0; i < k->o->seeds && i < GATES_SEEDS; i++) {
+        const struct trial_result *r = result_of(
+            k, (struct trial){.kind = TRIAL_SAMPLE, .without = without, .seed = k->o->seed + i});
+        if (r == NULL)
+            continue;
+        bool found = r->what == LOOKED_FOUND;
+        after[n++] = found ? r->after : k->o->schedules;
         out->missed += !found;
-        survival_add(&out->survival, found ? after[i] : SURVIVAL_CENSORED);
-        search_free(s);
+        survival_add(&out->survival, found ? r->after : SURVIVAL_CENSORED);
     }
     qsort(after, n, sizeof *after, by_size);
     out->median = after[n / 2];
 }
 
-static void exhaust_it(struct looker *k, struct space *sp, uint64_t steps, struct looked_at *out)
-{
-    const struct explore_options eo = {
-        .faults = k->o->faults, .wanted = standing_wanted(&k->standing, sp), .memory = k->o->memory, .steps = steps};
-    struct explored *x = malloc(sizeof *x);
-    if (x == NULL) {
-        k->no_memory = true;
-        return;
-    }
-    explore(sp, &eo, x);
-    k->fell |= x->found && standing_falls(&k->standing, sp, &x->schedule, x->culprit);
-    out->what = x->end == EXPLORE_COMPLETE ? LOOKED_NOTHING : x->found ? LOOKED_FOUND : LOOKED_SAMPLES;
-    if (x->found) {
-        out->culprit = x->culprit;
-        out->invariant = culprit_name(sp, x->culprit);
-        out->faults = x->schedule.n;
-        out->minimal = true;
-        out->median = k->o->schedules;
-        out->missed = k->o->seeds;
-    }
-    free(x);
-}
-
-static void note_bound(struct looker *k, const struct space *sp)
-{
-    k->out->offers = sp->n_offers;
-    k->out->faults = k->o->faults < sp->at_most ? k->o->faults : sp->at_most;
-    k->out->horizon = sp->horizon;
-}
-
-/* How much is asked of one search. */
-enum effort {
-    EFFORT_WHOLE,
-    EFFORT_BRIEF, /* whether it breaks, no more */
-    EFFORT_PAIR   /* the same; and as there are many pairs, exhausted with a part of the events */
-};
-
-static void look(struct looker *k, uint32_t without, uint32_t put_back, enum effort effort, struct looked_at *out)
-{
-    struct diags diags = {0};
-    struct space *sp = NULL;
-    struct search *s = NULL;
-    struct culprit c;
-    *out = (struct looked_at){.what = LOOKED_NOTHING};
-    enum space_problem problem = space_new(k->s, k->case_index, without, put_back, k->o->signs, &diags, &sp);
-    if (problem != SPACE_OK) {
-        k->no_memory |= problem == SPACE_NO_MEMORY;
-        out->what = problem == SPACE_PROBLEM || problem == SPACE_ENDLESS ? LOOKED_IMPOSSIBLE : LOOKED_NOTHING;
-        return;
-    }
-    uint64_t wanted = standing_wanted(&k->standing, sp);
-    note_bound(k, sp);
-    bool found = search_with(k, sp, k->o->seed, wanted, &s);
-    if (s != NULL && search_calm_breaks(s, &c)) {
-        out->what = LOOKED_CALM;
-        out->culprit = c;
-        out->invariant = culprit_name(sp, c);
-    } else if (found && standing_falls(&k->standing, sp, &s->finding.schedule, s->finding.culprit)) {
-        k->fell = true;
-    } else if (found) {
-        out->what = LOOKED_FOUND;
-        out->culprit = s->finding.culprit;
-        if (effort == EFFORT_WHOLE) {
-            put_shrunk(k, s, without, put_back, out);
-            find_median(k, sp, s->finding.after, wanted, out);
-        }
-        out->invariant = culprit_name(sp, out->culprit);
-    } else if (s != NULL) {
-        exhaust_it(k, sp, effort == EFFORT_PAIR ? k->o->steps / GATES_PAIR : k->o->steps, out);
-    }
-    if (interrupted() && out->what == LOOKED_SAMPLES)
-        out->what = LOOKED_NOT;
-    search_free(s);
-    space_free(sp);
-}
-
 /* --- the table ------------------------------------------------------------------------------------------------ */
 
-static bool goes_on(struct looker *k, const char *what)
+static bool breaks(const struct looked_at *l) { return l->what == LOOKED_FOUND || l->what == LOOKED_CALM; }
+
+static bool stands(const struct looked_at *l) { return l->what != LOOKED_NOT && !breaks(l); }
+
+static void look_whole(struct looker *k)
 {
-    if (k->no_memory || k->out->stopped || k->fell)
-        return false;
-    if (k->o->tick != NULL && !k->o->tick(k->o->context, what))
-        k->out->stopped = true;
-    return !k->out->stopped;
+    k->at = "every safeguard on";
+    while (k->trials.of.whole != NULL && k->next_whole != TRIAL_SAMPLE) {
+        const struct trial_result *r = result_of(k, (struct trial){.kind = k->next_whole});
+        if (r == NULL)
+            return;
+        take_fallen(k, r);
+        k->next_whole = k->next_whole == TRIAL_SAMPLE_WHOLE ? TRIAL_EXHAUST_WHOLE : TRIAL_SAMPLE;
+    }
 }
 
-static bool breaks(const struct looked_at *l) { return l->what == LOOKED_FOUND || l->what == LOOKED_CALM; }
+/* Returns what a sample found, or NULL. */
+static const struct trial_result *look_alone(struct looker *k, struct gate_row *row)
+{
+    uint32_t bit = UINT32_C(1) << row->gate;
+    k->at = gate_name(&k->out->own, row->gate);
+    const struct trial_result *r = look(k, bit, false, &row->alone);
+    k->out->n_known += r != NULL && !k->waits;
+    return r != NULL && r->what == LOOKED_FOUND && r->trial.kind == TRIAL_SAMPLE ? r : NULL;
+}
 
 /* Pairs of those whose absence alone does not show. */
 static void look_pairs(struct looker *k)
 {
     struct gates *g = k->out;
+    k->at = "pairs";
     for (uint32_t i = 0; i < g->n; i++)
         for (uint32_t j = i + 1; j < g->n; j++) {
             struct gate_row *a = &g->row[i], *b = &g->row[j];
-            struct looked_at pair;
-            if (breaks(&a->alone) || breaks(&b->alone) || !goes_on(k, "pairs"))
-                continue;
-            look(k, UINT32_C(1) << a->gate | UINT32_C(1) << b->gate, 0, EFFORT_PAIR, &pair);
+            struct looked_at pair = {0};
+            if (stands(&a->alone) && stands(&b->alone))
+                (void)look(k, UINT32_C(1) << a->gate | UINT32_C(1) << b->gate, true, &pair);
             if (!breaks(&pair))
                 continue;
             a->covered |= UINT32_C(1) << b->gate;
@@ -267,88 +241,98 @@ static void look_only(struct looker *k)
 {
     struct gates *g = k->out;
     uint32_t all = 0;
-    for (uint32_t i = 0; i < g->n; i++) /* but what the case cannot be without */
-        all |= g->row[i].alone.what == LOOKED_IMPOSSIBLE ? 0 : UINT32_C(1) << g->row[i].gate;
-    look(k, all, 0, EFFORT_BRIEF, &g->none);
-    for (uint32_t i = 0; i < g->n && goes_on(k, gate_name(&g->own, g->row[i].gate)); i++)
+    for (uint32_t i = 0; i < g->n; i++) {
+        if (g->row[i].alone.what == LOOKED_NOT)
+            return;
+        if (g->row[i].alone.what != LOOKED_IMPOSSIBLE)
+            all |= UINT32_C(1) << g->row[i].gate;
+    }
+    k->at = "which is enough";
+    (void)look(k, all, false, &g->none);
+    for (uint32_t i = 0; i < g->n; i++)
         if (all >> g->row[i].gate & 1)
-            look(k, all & ~(UINT32_C(1) << g->row[i].gate), 0, EFFORT_BRIEF, &g->row[i].only);
+            (void)look(k, all & ~(UINT32_C(1) << g->row[i].gate), false, &g->row[i].only);
 }
 
-static void list_gates(struct looker *k, const struct compiled *c)
+static void clear_rows(struct gates *g)
 {
-    struct gates *g = k->out;
-    uint32_t of = gates_of(c);
-    g->n = 0;
-    g->own = c->own_gates;
-    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
-        if (of >> gate & 1)
-            g->row[g->n++] = (struct gate_row){.gate = gate};
-}
-
-/* What stands with every gate in place, if anything may go wrong there. */
-static void look_whole(struct looker *k)
-{
-    const struct gates_options *o = k->o;
-    const struct standing_options so = {.seed = o->seed,
-                                        .schedules = o->schedules,
-                                        .faults = o->faults,
-                                        .steps = o->steps,
-                                        .memory = o->memory,
-                                        .workers = o->workers};
-    struct diags diags = {0};
-    enum space_problem problem = space_new(k->s, k->case_index, 0, 0, o->signs, &diags, &k->whole);
-    k->no_memory |= problem == SPACE_OK ? !standing_look(k->whole, &so, &k->standing) : problem == SPACE_NO_MEMORY;
-}
-
-static void look_all(struct looker *k)
-{
-    struct gates *g = k->out;
-    k->fell = false;
-    for (uint32_t i = 0; i < g->n && goes_on(k, gate_name(&g->own, g->row[i].gate)); i++)
-        look(k, UINT32_C(1) << g->row[i].gate, 0, EFFORT_WHOLE, &g->row[i].alone);
-    if (k->o->pairs) {
-        look_pairs(k);
-        if (goes_on(k, "all"))
-            look_only(k);
+    g->n_known = 0;
+    g->none = (struct looked_at){0};
+    for (uint32_t i = 0; i < g->n; i++) {
+        free(g->row[i].alone.text);
+        g->row[i] = (struct gate_row){.gate = g->row[i].gate};
     }
 }
 
-static void free_texts(struct gates *g)
+/* Shrinking and medians come last, because a rule that falls makes them useless. */
+static void look_all(struct looker *k)
 {
+    struct gates *g = k->out;
+    const struct trial_result *found[GATES_MAX] = {0};
+    k->fell = k->waits = false;
+    clear_rows(g);
+    look_whole(k);
     for (uint32_t i = 0; i < g->n; i++)
-        free(g->row[i].alone.text);
+        found[i] = look_alone(k, &g->row[i]);
+    if (k->o->pairs) {
+        look_pairs(k);
+        look_only(k);
+    }
+    for (uint32_t i = 0; i < g->n && (!k->fell || g->stopped); i++) {
+        if (found[i] == NULL)
+            continue;
+        k->at = gate_name(&g->own, g->row[i].gate);
+        put_shrunk(k, UINT32_C(1) << g->row[i].gate, found[i], &g->row[i].alone);
+        find_median(k, UINT32_C(1) << g->row[i].gate, &g->row[i].alone);
+    }
+}
+
+static void fill_table(struct looker *k)
+{
+    while (!k->trials.no_memory) {
+        k->out->stopped |= interrupted();
+        look_all(k);
+        if (k->waits ? k->out->stopped : !k->fell)
+            return;
+        if (k->waits)
+            trials_wait(&k->trials);
+    }
+}
+
+static void list_gates(struct gates *g, const struct compiled *c)
+{
+    uint32_t of = gates_of(c);
+    g->own = c->own_gates;
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
+        if (of >> gate & 1)
+            g->row[g->n++].gate = gate;
 }
 
 bool gates_look(const struct scenario *s, uint32_t case_index, const struct gates_options *o, struct gates *out)
 {
-    struct looker k = {.s = s, .case_index = case_index, .o = o, .out = out};
     struct diags diags = {0};
+    struct space *whole = NULL;
+    ASSERT(o->workers > 0);
     memset(out, 0, sizeof *out);
     struct compiled *c = scenario_compile(s, case_index, 0, 0, &diags);
     if (c == NULL)
         return false;
-    list_gates(&k, c);
-    look_whole(&k);
-    if (k.whole != NULL)
-        note_bound(&k, k.whole);
-    look_all(&k);
-    while (k.fell) { /* each time one invariant less is looked for */
-        free_texts(out);
-        list_gates(&k, c);
-        look_all(&k);
-    }
-    out->stopped |= interrupted();
-    out->n_fallen = k.standing.n;
-    memcpy(out->fallen, k.standing.fallen, sizeof out->fallen);
+    list_gates(out, c);
     compiled_free(c);
-    standing_free(&k.standing);
-    space_free(k.whole);
-    return !k.no_memory;
+    if (space_new(s, case_index, 0, 0, o->signs, &diags, &whole) == SPACE_NO_MEMORY)
+        return false;
+    struct looker k = {.o = o, .out = out, .trials.of = {s, case_index, o, whole}, .next_whole = TRIAL_SAMPLE_WHOLE};
+    if (whole != NULL)
+        note_bound(&k, whole->n_offers, whole->at_most, whole->horizon);
+    fill_table(&k);
+    out->searches = k.trials.n_done;
+    trials_free(&k.trials);
+    space_free(whole);
+    return !k.trials.no_memory;
 }
 
 void gates_free(struct gates *g)
 {
-    free_texts(g);
+    clear_rows(g);
     memset(g, 0, sizeof *g);
 }

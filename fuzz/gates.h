@@ -75,7 +75,9 @@ struct gates {
     uint32_t offers;
     uint32_t faults; /* of a schedule at most: of the options, or of the file's `at most` */
     ns horizon;
-    bool stopped; /* by tick(): what was not asked by then is LOOKED_NOT */
+    uint32_t searches; /* that have ended so far */
+    uint32_t n_known;  /* for tick(): so many rows have their `alone`, unless another rule falls */
+    bool stopped;      /* by tick(): what was not asked by then is LOOKED_NOT */
 };
 
 /* The gates, as bits, that a case has and that could matter in it. */

@@ -12,8 +12,6 @@
 
 static uint32_t place_of(struct culprit c) { return c.invariant < RULES ? c.invariant : RULES; }
 
-static uint64_t bit_of(uint32_t fallen) { return fallen < RULES ? UINT64_C(1) << fallen : ALWAYS_WANTED; }
-
 const char *standing_name(const struct scenario *s, uint32_t fallen)
 {
     return fallen < RULES ? scenario_rule_name(s, fallen) : "always";
@@ -21,15 +19,15 @@ const char *standing_name(const struct scenario *s, uint32_t fallen)
 
 static void fall(struct standing *st, uint32_t what)
 {
-    ASSERT(!(st->gone & bit_of(what)));
-    st->gone |= bit_of(what);
+    ASSERT(!(st->gone & standing_bit(what)));
+    st->gone |= standing_bit(what);
     st->fallen[st->n++] = what;
 }
 
 /* --- looking ------------------------------------------------------------------------------------------------ */
 
 /* One search to its end: past what is found, for the rest. */
-static bool sample_all(struct standing *st, const struct standing_options *o)
+bool standing_sample(struct standing *st, const struct standing_options *o)
 {
     const struct search_options so = {.seed = o->seed,
                                       .schedules = o->schedules,
@@ -55,7 +53,7 @@ static bool sample_all(struct standing *st, const struct standing_options *o)
 }
 
 /* Again and again: what comes after the first that breaks is seen only when that one is not looked for. */
-static bool exhaust_all(struct standing *st, const struct standing_options *o)
+bool standing_exhaust(struct standing *st, const struct standing_options *o)
 {
     struct explored *x = malloc(sizeof *x);
     bool again = true;
@@ -69,7 +67,7 @@ static bool exhaust_all(struct standing *st, const struct standing_options *o)
         again = x->found;
         st->complete = x->end == EXPLORE_COMPLETE;
         for (uint32_t i = 0; i <= RULES; i++)
-            if (x->broke & bit_of(i))
+            if (x->broke & standing_bit(i))
                 fall(st, i);
         if (x->end == EXPLORE_NO_MEMORY) {
             free(x);
@@ -79,13 +77,6 @@ static bool exhaust_all(struct standing *st, const struct standing_options *o)
     bool good = x != NULL;
     free(x);
     return good;
-}
-
-bool standing_look(struct space *sp, const struct standing_options *o, struct standing *out)
-{
-    *out = (struct standing){.sp = sp};
-    out->player = player_new(sp, 0);
-    return out->player != NULL && sample_all(out, o) && exhaust_all(out, o);
 }
 
 void standing_free(struct standing *st)
@@ -133,7 +124,7 @@ bool standing_falls(struct standing *st, const struct space *found_in, const str
     }
     if (st->sp == NULL)
         return false;
-    st->player->wanted = bit_of(place_of(c));
+    st->player->wanted = standing_bit(place_of(c));
     if (!player_play(st->player, &here) || !st->player->found)
         return false;
     fall(st, place_of(c));

@@ -39,8 +39,11 @@ static inline uint64_t standing_wanted(const struct standing *st, const struct s
     return player_verdict(sp) & ~st->gone;
 }
 
-/* False: no memory. standing_free() in any case. */
-bool standing_look(struct space *sp, const struct standing_options *o, struct standing *out);
+static inline uint64_t standing_bit(uint32_t fallen) { return fallen < RULES ? UINT64_C(1) << fallen : ALWAYS_WANTED; }
+
+/* Both add what falls in st->sp, and need no player. False: no memory. */
+bool standing_sample(struct standing *st, const struct standing_options *o);
+bool standing_exhaust(struct standing *st, const struct standing_options *o);
 /* Whether a schedule that was found in another space of the case, with a gate away, breaks the same invariant with
  * every gate in place: then it falls. One that this menu does not have breaks nothing. */
 bool standing_falls(struct standing *st, const struct space *found_in, const struct schedule *s, struct culprit c);

@@ -28,6 +28,12 @@ static const char always[] = "may pause w1 up to 20s\nalways: expect not job \"a
 static const struct standing_options few = {
     .seed = 1, .schedules = 300, .faults = 1, .steps = 4000000, .memory = UINT64_C(1) << 26, .workers = 1};
 
+static bool standing_look(struct space *sp, const struct standing_options *o, struct standing *out)
+{
+    *out = (struct standing){.sp = sp, .player = player_new(sp, 0)};
+    return standing_sample(out, o) && standing_exhaust(out, o);
+}
+
 static bool fell(const struct standing *st, uint32_t what)
 {
     for (uint32_t i = 0; i < st->n; i++)

@@ -70,7 +70,7 @@ static int64_t next_token(struct central *c, uint16_t client)
 static void note_token(struct central *c, const struct call *k)
 {
     bool falls = c->l->granted && c->l->lease.token <= c->l->last_token;
-    if (!gate_on(c->m->p, GATE_MONOTONIC_TOKEN))
+    if (c->m->asides && !gate_on(c->m->p, GATE_MONOTONIC_TOKEN))
         gate_note(c->m, GATE_MONOTONIC_TOKEN, by_call(k), conjunct_bit(C_COUNT_KEPT, falls));
 }
 
@@ -133,7 +133,7 @@ static void serve_ask(struct central *c, uint16_t call)
     struct call *k = &c->m->calls[call];
     bool held = c->l->lease.holder != NONE16;
     gate_note_identity(c->m, k, c->l->lease.holder, c->l->lease.holder_start);
-    if (held && !gate_on(c->m->p, GATE_FRESH_IDENTITY) && lock_lease_is_callers(&c->g, k)) {
+    if (held && lock_lease_is_callers(&c->g, k) && !gate_on(c->m->p, GATE_FRESH_IDENTITY)) {
         grant(c, call, true);
         return;
     }

@@ -6,6 +6,8 @@
 
 #include "model/state.h"
 
+uint32_t gates_asked;
+
 const struct conjunct_word conjunct_table[CONJUNCTS] = {
 #define X(id, gate, name, holds, fails) {gate, 0, name, holds, fails},
     CONJUNCT_TABLE(X)

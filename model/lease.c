@@ -180,7 +180,7 @@ bool lock_lease_is_callers(const struct grantor *g, const struct call *k)
 {
     ASSERT(g->lease->holder != NONE16);
     return sent_by_holder(g, k) ||
-           (!gate_on(g->m->p, GATE_FRESH_IDENTITY) && same_identity(g->m, g->lease->holder, k->client));
+           (same_identity(g->m, g->lease->holder, k->client) && !gate_on(g->m->p, GATE_FRESH_IDENTITY));
 }
 
 static bool may_touch(const struct grantor *g, const struct call *k)

@@ -512,7 +512,16 @@ static inline const struct invariant_word *rule_of(const struct model_plan *p, u
     return rule < INVARIANTS ? &invariant_table[rule] : &p->own_rules[rule - INVARIANTS];
 }
 
-static inline bool gate_on(const struct model_plan *p, enum gate g) { return !(p->removed >> g & 1); }
+/* The gates that gate_on() was called for since this was cleared. No run reads it. A search that never asked for a
+ * gate is the same with and without it, and is not repeated (fuzz/trial.h). So the model reads `removed` only here,
+ * and asks last in a condition, when the answer matters. */
+extern uint32_t gates_asked;
+
+static inline bool gate_on(const struct model_plan *p, enum gate g)
+{
+    gates_asked |= UINT32_C(1) << g;
+    return !(p->removed >> g & 1);
+}
 
 /* Behind the last instruction of a client's program: its steps, then its handlers, then the next program. */
 static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
@@ -575,12 +584,12 @@ static inline bool expires_by_own_wall(const struct model_plan *p, uint32_t reso
 /* Whether the service counts a lease from the wall time that its caller sent. */
 static inline bool counts_from_stamp(const struct model_plan *p, uint32_t resource)
 {
-    return !gate_on(p, GATE_ONE_CLOCK) && !expires_by_own_wall(p, resource);
+    return !expires_by_own_wall(p, resource) && !gate_on(p, GATE_ONE_CLOCK);
 }
 /* The clock on which the service ends the lease of a lock, a job or a row. */
 static inline enum clock_kind judging_clock(const struct model_plan *p, uint32_t resource)
 {
-    bool by_wall = is_row(p, resource) || !gate_on(p, GATE_ONE_CLOCK) || expires_by_own_wall(p, resource);
+    bool by_wall = is_row(p, resource) || expires_by_own_wall(p, resource) || !gate_on(p, GATE_ONE_CLOCK);
     return by_wall ? CLOCK_WALL : (enum clock_kind)p->lease_clock;
 }
 

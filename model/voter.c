@@ -29,7 +29,7 @@ static struct voter_state *state_of(const struct grantor *w) { return &w->m->vot
 static bool has_vote(const struct grantor *w, const struct call *k)
 {
     return (w->lease->holder == principal(w->m, k->client) && w->lease->holder_start == k->start) ||
-           (!gate_on(w->m->p, GATE_FRESH_IDENTITY) && same_identity(w->m, w->lease->holder, k->client));
+           (same_identity(w->m, w->lease->holder, k->client) && !gate_on(w->m->p, GATE_FRESH_IDENTITY));
 }
 
 static void refuse(const struct grantor *w, uint16_t call, enum error e)

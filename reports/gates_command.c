@@ -33,20 +33,39 @@ struct tabled {
     const char *path;
     const struct scenario *scenario;
     const char *case_name;
+    ns begun;
+    uint32_t n_early; /* rows shown before the table */
     struct gates g;
     struct totals *totals;
 };
 
+static bool breaks(const struct looked_at *l) { return l->what == LOOKED_FOUND || l->what == LOOKED_CALM; }
+
+/* The table has to wait for the last search, which can still change every row. A terminal shows what is known. */
+static void show_early_rows(struct tabled *k)
+{
+    for (; k->n_early < k->g.n_known; k->n_early++) {
+        const struct gate_row *r = &k->g.row[k->n_early];
+        looking_progress_end();
+        looking_progress("so far, without %s: %s %s", gate_name(&k->g.own, r->gate),
+                         breaks(&r->alone)                    ? r->alone.invariant
+                         : r->alone.what == LOOKED_IMPOSSIBLE ? "the case"
+                                                              : "nothing new",
+                         r->alone.what == LOOKED_IMPOSSIBLE ? "cannot run" : "breaks");
+        looking_progress_keep();
+    }
+}
+
 static bool tick(void *context, const char *what)
 {
-    const struct tabled *k = context;
-    looking_progress("%s, case %s: %s", k->path, k->case_name, what);
+    struct tabled *k = context;
+    if (looking_now() - k->begun > NS_PER_S)
+        show_early_rows(k);
+    looking_progress("search %" PRIu32 ", %s: case %s of %s", k->g.searches + 1, what, k->case_name, k->path);
     return !looking_stopped();
 }
 
 /* --- words ------------------------------------------------------------------------------------------------ */
-
-static bool breaks(const struct looked_at *l) { return l->what == LOOKED_FOUND || l->what == LOOKED_CALM; }
 
 static const char *need_word(const struct gate_row *r)
 {
@@ -325,6 +344,7 @@ static int table_case(const struct loaded *l, uint32_t i, const struct options *
                          .scenario = l->scenario,
                          .path = l->file.path,
                          .case_name = scenario_case_name(l->scenario, i),
+                         .begun = looking_now(),
                          .totals = totals};
     const struct gates_options go = {.schedules = o->look.schedules,
                                      .faults = o->look.faults,

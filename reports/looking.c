@@ -262,6 +262,13 @@ void looking_progress(const char *format, ...)
     progress_shown = true;
 }
 
+void looking_progress_keep(void)
+{
+    if (progress_shown)
+        (void)fputc('\n', stderr);
+    progress_shown = false;
+}
+
 void looking_progress_end(void)
 {
     if (progress_shown)

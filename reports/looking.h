@@ -40,6 +40,8 @@ ns looking_now(void); /* of the machine that runs this, for `--time` and progres
 /* A line on a terminal that says how far it is; nothing anywhere else. */
 void looking_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
 void looking_progress_end(void);
+/* Leaves the line that is shown on the terminal. */
+void looking_progress_keep(void);
 
 /* --- one case to search ----------------------------------------------------------------------- */
 

@@ -264,10 +264,10 @@ static void set_modes(struct compile *c)
     if (!gate_on(m, GATE_SAFE_CLOCK))
         m->lease_clock = row->clock != NONE16 ? row->clock : CLOCK_MONOTONIC;
     m->token_mode = TOKEN_COUNTER;
-    if (!gate_on(m, GATE_MONOTONIC_TOKEN) && row->token_mode != NONE16)
+    if (row->token_mode != NONE16 && !gate_on(m, GATE_MONOTONIC_TOKEN))
         m->token_mode = row->token_mode;
     m->count_mode = COUNT_CONFIGURED;
-    if (!gate_on(m, GATE_STRICT_MAJORITY) && row->count_mode != NONE16)
+    if (row->count_mode != NONE16 && !gate_on(m, GATE_STRICT_MAJORITY))
         m->count_mode = row->count_mode;
 }
 

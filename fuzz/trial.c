@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * trial.c - see trial.h.
+ */
+#include "fuzz/trial.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/found.h"
+#include "fuzz/search.h"
+
+static void note_fallen(const struct standing *st, struct trial_result *out)
+{
+    out->n_fallen = st->n;
+    memcpy(out->fallen, st->fallen, sizeof out->fallen);
+}
+
+static bool search_whole(const struct trial_case *c, const struct trial *t, struct trial_result *out)
+{
+    const struct gates_options *o = c->o;
+    const struct standing_options so = {.seed = o->seed,
+                                        .schedules = o->schedules,
+                                        .faults = o->faults,
+                                        .steps = o->steps,
+                                        .memory = o->memory,
+                                        .workers = 1};
+    struct standing st = {.sp = c->whole, .gone = t->gone};
+    bool good = t->kind == TRIAL_SAMPLE_WHOLE ? standing_sample(&st, &so) : standing_exhaust(&st, &so);
+    note_fallen(&st, out);
+    return good;
+}
+
+static void note_found(struct trial_result *out, const struct schedule *schedule, struct culprit culprit)
+{
+    out->what = LOOKED_FOUND;
+    out->schedule = *schedule;
+    out->culprit = culprit;
+}
+
+/* In this process alone, or gates_asked would miss what the others ask. */
+static bool sample(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+{
+    const struct search_options so = {.seed = t->seed,
+                                      .schedules = c->o->schedules,
+                                      .arms = PORTFOLIO,
+                                      .workers = 1,
+                                      .wanted = player_verdict(sp) & ~t->gone};
+    struct search *s = search_new(sp, &so);
+    if (s == NULL)
+        return false;
+    enum round_end end = ROUND_MORE;
+    out->what = search_calm_breaks(s, &out->culprit) ? LOOKED_CALM : LOOKED_SAMPLES;
+    while (out->what == LOOKED_SAMPLES && end == ROUND_MORE)
+        end = search_round(s);
+    if (end == ROUND_FOUND)
+        note_found(out, &s->finding.schedule, s->finding.culprit);
+    out->after = s->played;
+    out->masked = s->errors > 0 && sp->c.n_expectations > 0;
+    search_free(s);
+    return end != ROUND_NO_MEMORY;
+}
+
+static uint64_t steps_of(const struct trial_case *c, const struct trial *t)
+{
+    return t->brief ? c->o->steps / GATES_PAIR : c->o->steps;
+}
+
+static bool exhaust(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+{
+    const struct explore_options eo = {.faults = c->o->faults,
+                                       .wanted = player_verdict(sp) & ~t->gone,
+                                       .memory = c->o->memory,
+                                       .steps = steps_of(c, t)};
+    struct explored x;
+    explore(sp, &eo, &x);
+    out->what = x.end == EXPLORE_COMPLETE ? LOOKED_NOTHING : LOOKED_SAMPLES;
+    if (x.found)
+        note_found(out, &x.schedule, x.culprit);
+    out->after = x.steps;
+    out->masked = x.masked;
+    return x.end != EXPLORE_NO_MEMORY;
+}
+
+static bool shrink_found(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+{
+    const struct shrink_options so = {.replays = SHRINK_REPLAYS, .steps = c->o->steps, .memory = c->o->memory};
+    const struct found_file file = {.without = t->without};
+    struct player *p = player_new(sp, player_verdict(sp) & ~t->gone);
+    struct shrunk z;
+    bool replays = false;
+    if (p != NULL && shrink(p, &t->from->schedule, t->from->culprit, &so, &z)) {
+        note_found(out, &z.schedule, z.culprit);
+        out->minimal = z.certificate <= CERTIFIED_TRIVIALLY;
+        out->text = found_text(c->s, c->index, p, &z.schedule, z.culprit, &file, &out->length, &replays);
+    }
+    player_free(p);
+    bool good = out->text != NULL;
+    if (!good || !replays) {
+        free(out->text);
+        out->text = NULL;
+        out->length = 0;
+    }
+    return good;
+}
+
+static bool replay_whole(const struct trial_case *c, const struct space *sp, struct trial_result *out)
+{
+    struct standing st = {.sp = c->whole, .player = player_new(c->whole, 0)};
+    if (st.player == NULL)
+        return false;
+    (void)standing_falls(&st, sp, &out->schedule, out->culprit);
+    note_fallen(&st, out);
+    standing_free(&st);
+    return true;
+}
+
+/* The compiler reads these without gate_on(). */
+static uint32_t asked_by_compiler(const struct scenario *s, const struct model_plan *p)
+{
+    return scenario_gates_marked(s, 0) | (uint32_t)(p->n_queues > 0) << GATE_LEASE_COVERS_WORK;
+}
+
+static bool search_space(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+{
+    if (t->kind == TRIAL_SHRINK)
+        return shrink_found(c, t, sp, out);
+    bool good = t->kind == TRIAL_SAMPLE ? sample(c, t, sp, out) : exhaust(c, t, sp, out);
+    out->asked = gates_asked | asked_by_compiler(c->s, &sp->c.model);
+    return good && (out->what != LOOKED_FOUND || c->whole == NULL || replay_whole(c, sp, out));
+}
+
+bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_result *out)
+{
+    struct diags diags = {0};
+    struct space *sp = NULL;
+    memset(out, 0, sizeof *out);
+    out->trial = *t;
+    out->asked = UINT32_MAX;
+    if (t->kind == TRIAL_SAMPLE_WHOLE || t->kind == TRIAL_EXHAUST_WHOLE)
+        return search_whole(c, t, out);
+    gates_asked = 0;
+    enum space_problem problem = space_new(c->s, c->index, t->without, 0, c->o->signs, &diags, &sp);
+    if (problem != SPACE_OK) {
+        out->what = problem == SPACE_PROBLEM || problem == SPACE_ENDLESS ? LOOKED_IMPOSSIBLE : LOOKED_NOTHING;
+        return problem != SPACE_NO_MEMORY;
+    }
+    out->offers = sp->n_offers;
+    out->at_most = sp->at_most;
+    out->horizon = sp->horizon;
+    bool good = search_space(c, t, sp, out);
+    if (out->what == LOOKED_FOUND || out->what == LOOKED_CALM)
+        out->invariant = culprit_name(sp, out->culprit);
+    space_free(sp);
+    return good;
+}
+
+/* A search for fewer rules goes the same way, as long as none of the dropped rules broke in it. */
+static bool rules_fit(const struct trial_result *r, const struct trial *t)
+{
+    if (r->trial.gone == t->gone)
+        return true;
+    if (r->masked || r->trial.gone & ~t->gone)
+        return false;
+    return r->invariant == NULL || !(t->gone & standing_bit(r->culprit.invariant));
+}
+
+/* A brief search is the beginning of the full one. */
+static bool steps_fit(const struct trial_case *c, const struct trial_result *r, const struct trial *t)
+{
+    return r->trial.brief == t->brief || r->after < c->o->steps / GATES_PAIR || (t->brief && r->what != LOOKED_FOUND);
+}
+
+bool trial_answers(const struct trial_case *c, const struct trial_result *r, const struct trial *t)
+{
+    if (r->trial.kind != t->kind || r->trial.seed != t->seed || (r->trial.without ^ t->without) & r->asked)
+        return false;
+    return r->trial.from == t->from && rules_fit(r, t) && steps_fit(c, r, t);
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * trial.h - one of the searches that a table of gates is made of, and which others its result answers too.
+ *
+ * A result depends on the trial alone, so trials can run in any order and in any process.
+ */
+#ifndef FENCEPOST_FUZZ_TRIAL_H
+#define FENCEPOST_FUZZ_TRIAL_H
+
+#include "fuzz/gates.h"
+
+struct trial_case {
+    const struct scenario *s;
+    uint32_t index;
+    const struct gates_options *o;
+    struct space *whole; /* with every gate in place; NULL: there is nothing to search in it */
+};
+
+enum trial_kind { TRIAL_SAMPLE_WHOLE, TRIAL_EXHAUST_WHOLE, TRIAL_SAMPLE, TRIAL_EXHAUST, TRIAL_SHRINK };
+
+struct trial {
+    enum trial_kind kind;
+    uint32_t without;                /* bits of gates */
+    uint64_t gone;                   /* the rules that are not looked for: see standing.h */
+    uint64_t seed;                   /* of samples */
+    bool brief;                      /* an exhaustive search with a part of the events; only a finding counts */
+    const struct trial_result *from; /* what is shrunk */
+};
+
+struct trial_result {
+    struct trial trial;
+    uint32_t asked; /* the gates that it depends on */
+    bool masked;    /* a rule may have broken as a run failed, which is no finding but can hide one */
+    enum looked_for what;
+    struct culprit culprit;
+    const char *invariant; /* lives as long as the scenario */
+    struct schedule schedule;
+    uint64_t after;                       /* schedules of a sample, events of an exhaustive search */
+    uint32_t n_fallen, fallen[RULES + 1]; /* what it has shown to break with every gate in place */
+    uint32_t offers, at_most;             /* of its space; no offers: there was none */
+    ns horizon;
+    bool minimal;
+    char *text; /* the shrunk file, malloc'd; NULL: none */
+    size_t length;
+};
+
+/* False: no memory. */
+bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_result *out);
+/* Whether t would come to this result, too. */
+bool trial_answers(const struct trial_case *c, const struct trial_result *r, const struct trial *t);
+
+#endif

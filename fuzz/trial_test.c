@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * trial_test.c - sharing searches, and running them side by side, changes no result.
+ */
+#include "fuzz/trial.h"
+
+#include "sim/test.h"
+
+#include "fuzz/searched.h"
+
+static const char writers[] = "fencepost 1\nscenario \"Two writers\"\ncase safe holds\n"
+                              "lock l redis ttl 5s\nstore s\nnode w1 w2\n"
+                              "w1, w2:\n  acquire l\n  [lasting-fence] work 1s\n  write s me\n  release l\n"
+                              "may pause w1 up to 20s\nmay crash l\n";
+
+static const char workers[] =
+    "fencepost 1\nscenario \"Two workers\"\ncase safe holds\n"
+    "queue jobs lease 9s\n  job \"a\"\nnode w1 w2\n"
+    "w1, w2:\n  claim jobs within 20s as job\n  keep job\n  [lasting-fence] work 4s\n  complete job\n"
+    "may pause w1 up to 20s\n";
+
+static const struct gates_options few = {.schedules = 60,
+                                         .faults = 1,
+                                         .steps = 80000,
+                                         .memory = 1 << 24,
+                                         .seed = 1,
+                                         .seeds = 3,
+                                         .workers = 1,
+                                         .pairs = true};
+
+static uint32_t count_shared(const struct trial_case *c, enum trial_kind kind)
+{
+    static struct trial_result r[GATES];
+    uint32_t shared = 0;
+    for (uint32_t g = 0; g < GATES; g++) {
+        const struct trial t = {.kind = kind, .without = UINT32_C(1) << g, .seed = 1};
+        CHECK(trial_run(c, &t, &r[g]));
+        for (uint32_t i = 0; i < g; i++) {
+            if (!trial_answers(c, &r[i], &t))
+                continue;
+            CHECK(g != GATE_LASTING_FENCE && i != GATE_LASTING_FENCE); /* it marks a line */
+            CHECK_EQ(r[i].what, r[g].what);
+            CHECK_EQ(r[i].after, r[g].after);
+            CHECK_EQ(r[i].asked, r[g].asked);
+            shared++;
+        }
+    }
+    return shared;
+}
+
+TEST("a search that answers another one has the same result and length")
+{
+    for (int queue = 0; queue < 2; queue++) {
+        struct searched s = searched(queue ? workers : writers, "safe");
+        const struct trial_case c = {s.scenario, 0, &few, s.space};
+        CHECK(count_shared(&c, TRIAL_SAMPLE) > GATES);
+        CHECK(count_shared(&c, TRIAL_EXHAUST) > GATES);
+        searched_free(&s);
+    }
+}
+
+TEST("a search answers none that looks for more rules, or would end elsewhere")
+{
+    const struct trial_case c = {.o = &few};
+    struct trial_result r = {.trial = {.gone = 1, .brief = true}, .what = LOOKED_SAMPLES, .after = 10000};
+    CHECK(trial_answers(&c, &r, &(struct trial){.gone = 3, .brief = true}));
+    CHECK(!trial_answers(&c, &r, &(struct trial){.gone = 0, .brief = true}));
+    CHECK(!trial_answers(&c, &r, &(struct trial){.gone = 1}));
+    r.masked = true;
+    CHECK(!trial_answers(&c, &r, &(struct trial){.gone = 3, .brief = true}));
+    r = (struct trial_result){.what = LOOKED_FOUND, .culprit.invariant = 1, .invariant = "a rule", .after = 10001};
+    CHECK(trial_answers(&c, &r, &(struct trial){.gone = 1}));
+    CHECK(!trial_answers(&c, &r, &(struct trial){.gone = 2}));
+    CHECK(!trial_answers(&c, &r, &(struct trial){.brief = true}));
+}
+
+TEST("three processes make the same table of safeguards as one")
+{
+    static struct gates one, three;
+    struct searched s = searched(workers, "safe");
+    struct gates_options o = few;
+    uint32_t files = 0;
+    o.workers = 3;
+    CHECK(gates_look(s.scenario, 0, &few, &one));
+    CHECK(gates_look(s.scenario, 0, &o, &three));
+    for (uint32_t i = 0; i < one.n; i++) {
+        const struct gate_row *a = &one.row[i], *b = &three.row[i];
+        CHECK(a->alone.what == b->alone.what && a->only.what == b->only.what && a->covered == b->covered);
+        CHECK_EQ(a->alone.median, b->alone.median);
+        if (a->alone.text == NULL)
+            continue;
+        CHECK_STR(b->alone.text, a->alone.text);
+        files++;
+    }
+    CHECK(files > 0);
+    gates_free(&one);
+    gates_free(&three);
+    searched_free(&s);
+}

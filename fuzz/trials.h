@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * trials.h - runs the trials of one case side by side, each in a process of its own, and keeps their results.
+ */
+#ifndef FENCEPOST_FUZZ_TRIALS_H
+#define FENCEPOST_FUZZ_TRIALS_H
+
+#include "fuzz/trial.h"
+#include "fuzz/worker.h"
+
+#define TRIALS_AT_ONCE 64
+
+/* It begins as zeros but for `of`. */
+struct trials {
+    struct trial_case of;
+    struct kept_result *first;
+    uint32_t n_done, n_running;
+    struct running_trial {
+        struct trial trial;
+        struct worker worker;
+        struct bytes told;
+    } running[TRIALS_AT_ONCE];
+    bool no_memory;
+};
+
+/* NULL: it is not known yet. A result lives until trials_free(). */
+const struct trial_result *trials_result(const struct trials *all, const struct trial *t);
+/* Whether a process is free, and none works on this trial. */
+bool trials_can_start(const struct trials *all, const struct trial *t);
+/* With one worker, or if no process can be started, it runs the trial to its end. */
+void trials_start(struct trials *all, const struct trial *t);
+/* Waits until a trial ends, or a signal comes. */
+void trials_wait(struct trials *all);
+/* Ends the trials that still run, too. */
+void trials_free(struct trials *all);
+
+#endif
