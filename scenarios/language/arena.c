@@ -60,6 +60,16 @@ const char *arena_text(struct arena *a, const char *text, size_t n)
     return copy;
 }
 
+size_t append_text(char *out, size_t size, size_t n, const char *text)
+{
+    ASSERT(size > 0);
+    for (; *text != '\0'; text++, n++)
+        if (n < size)
+            out[n] = *text;
+    out[n < size ? n : size - 1] = '\0';
+    return n;
+}
+
 void arena_free(struct arena *a)
 {
     struct arena_chunk *chunk = a->head;
@@ -111,7 +121,7 @@ static uint32_t interner_slot(const struct interner *in, const char *text, size_
 
 static bool interner_rehash(struct arena *a, struct interner *in)
 {
-    uint32_t slots = in->slots == 0 ? 64 : in->slots * 2;
+    uint32_t slots = in->slots == 0 ? 512 : in->slots * 2;
     uint32_t *slot = arena_alloc(a, slots * sizeof *slot);
     if (slot == NULL)
         return false;

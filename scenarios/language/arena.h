@@ -23,6 +23,9 @@ void *arena_alloc(struct arena *a, size_t n);                        /* zeroed; 
 const char *arena_text(struct arena *a, const char *text, size_t n); /* a copy with a NUL; "" without memory */
 void arena_free(struct arena *a);
 
+/* Appends to the n bytes in out as much as fits, and a NUL. Returns the uncut length. Much faster than snprintf(). */
+size_t append_text(char *out, size_t size, size_t n, const char *text);
+
 #define LIST(T)          \
     struct {             \
         T *row;          \

@@ -207,7 +207,8 @@ struct compile {
     struct compile *turned[GATES_MAX]; /* this case with one gate switched: see elsewhere.c */
 
     struct interner names;
-    struct interner used_names;
+    LIST(const char *) used_names;
+    LIST(bool) name_is_used;
     LIST(uint32_t) symbol_of; /* by name: 1 + index of symbols */
     LIST(struct symbol) symbols;
     LIST(uint32_t) group_members; /* symbols */

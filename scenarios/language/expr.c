@@ -160,7 +160,9 @@ static struct expr unary(struct compile *c, const struct token *at, enum expr_co
 static void register_name(struct compile *c, uint16_t store, const char *key, char *out, size_t size)
 {
     const char *name = name_text(c, c->stores.row[store].name);
-    snprintf(out, size, "%s%s%s", name, key == NULL ? "" : "/", key == NULL ? "" : key);
+    size_t n = append_text(out, size, 0, name);
+    if (key != NULL)
+        append_text(out, size, append_text(out, size, n, "/"), key);
 }
 
 uint16_t register_get(struct compile *c, uint16_t store, const char *key)
@@ -604,8 +606,10 @@ static struct expr named_word(struct compile *c)
     struct expr e = primary_word(c);
     if (c->bad || e.constant || c->exprs.n != name.op + 1)
         return e;
-    for (size_t n = 0; t < c->t && n < sizeof name.text; t++)
-        n += (size_t)snprintf(name.text + n, sizeof name.text - n, "%s%s", n == 0 || t[-1].glued ? "" : " ", t->text);
+    for (size_t n = 0; t < c->t && n < sizeof name.text; t++) {
+        n = append_text(name.text, sizeof name.text, n, n == 0 || t[-1].glued ? "" : " ");
+        n = append_text(name.text, sizeof name.text, n, t->text);
+    }
     *LIST_ADD(c->arena, &c->value_names) = name;
     return e;
 }

@@ -474,7 +474,7 @@ static const struct dispatch fault_rows[] = {
 bool is_fault_word(const char *text)
 {
     for (size_t i = 0; i < sizeof fault_rows / sizeof *fault_rows; i++)
-        if (strcmp(fault_rows[i].name, text) == 0)
+        if (fault_rows[i].name[0] == text[0] && strcmp(fault_rows[i].name, text) == 0)
             return true;
     return false;
 }

@@ -211,10 +211,10 @@ static uint32_t thread_symbol(struct compile *c, uint32_t node, const char *thre
                               const struct token *at)
 {
     char text[NAME_BYTES_MAX * 3];
-    snprintf(text, sizeof text, "%s%s%s%s", name_text(c, symbol_at(c, node)->name), thread == NULL ? "" : ".",
-             thread == NULL ? "" : thread, suffix);
     if (thread == NULL && suffix[0] == '\0')
         return node;
+    snprintf(text, sizeof text, "%s%s%s%s", name_text(c, symbol_at(c, node)->name), thread == NULL ? "" : ".",
+             thread == NULL ? "" : thread, suffix);
     uint32_t index = symbol_make(c, text);
     if (index == NONE32)
         return node;

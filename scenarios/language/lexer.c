@@ -350,7 +350,7 @@ static void lex_symbol(struct lexer *l)
     size_t left = l->n - l->at, best = 0;
     enum token_kind kind = T_END;
     for (int k = T_COLON; k < TOKEN_KINDS; k++) {
-        size_t n = strlen(symbols[k]);
+        size_t n = symbols[k][0] == l->text[l->at] ? strlen(symbols[k]) : 0;
         if (n > best && n <= left && memcmp(symbols[k], l->text + l->at, n) == 0) {
             best = n;
             kind = (enum token_kind)k;

@@ -93,6 +93,8 @@ static void variable_key(const struct compile *c, uint32_t variable, char *out, 
 void variable_used(struct compile *c, uint32_t variable)
 {
     char key[NAME_BYTES_MAX + 16];
+    if (c->checks == NULL)
+        return;
     variable_key(c, variable, key, sizeof key);
     name_used(c, key);
 }
@@ -175,7 +177,7 @@ static void variable_declare(struct compile *c, const struct token *t, struct va
     uint32_t known = variable_of_kind(c, t, kind);
     struct variable *v = known < c->vars.n ? &c->vars.row[known] : &c->vars.spare;
     v->sets++;
-    if (known >= c->vars.n)
+    if (known >= c->vars.n || c->checks == NULL)
         return;
     variable_key(c, known, key, sizeof key);
     name_declared(c, t, key, "variable");

@@ -37,7 +37,7 @@ void compile_what_exists(struct compile *c)
     c->sync_ns = NS_PER_MS;
     c->link_default = (struct link_plan){.delay_min = NS_PER_MS, .delay_max = NS_PER_MS};
     intern_fixed(c);
-    c->used_names = (struct interner){0};
+    c->used_names.n = c->name_is_used.n = 0;
     declare_params(c);
     declare_all(c);
     if (c->broken || c->arena->failed)
@@ -56,8 +56,8 @@ static void compile_all(struct compile *c)
     compile_top(c);
     compile_case_line(c);
     finish_plan(c);
-    c->out->used_names = c->used_names.text.row;
-    c->out->n_used_names = c->used_names.text.n;
+    c->out->used_names = c->used_names.row;
+    c->out->n_used_names = c->used_names.n;
     if (c->checks != NULL && c->diags->total == 0 && !c->arena->failed)
         find_warnings(c);
 }

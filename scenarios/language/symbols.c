@@ -13,12 +13,24 @@
 
 /* --- names -------------------------------------------------------------------------------------- */
 
+static void note_first_use(struct compile *c, uint32_t id)
+{
+    while (c->name_is_used.n <= id && !c->arena->failed)
+        *LIST_ADD(c->arena, &c->name_is_used) = false;
+    if (c->arena->failed)
+        return;
+    c->name_is_used.row[id] = true;
+    *LIST_ADD(c->arena, &c->used_names) = c->names.text.row[id];
+}
+
 name_id name_of(struct compile *c, const char *text)
 {
-    intern(c->arena, &c->used_names, text, strlen(text));
     uint32_t id = intern(c->arena, &c->names, text, strlen(text));
-    if (id < NAMES_MAX)
+    if (id < NAMES_MAX) {
+        if (id >= c->name_is_used.n || !c->name_is_used.row[id])
+            note_first_use(c, id);
         return (name_id)id;
+    }
     if (id != UINT32_MAX) {
         diag_add(c->diags, (struct place){0, 0, 0, 0}, "a scenario can have at most %u names and texts", NAMES_MAX);
         c->bad = true;
@@ -229,10 +241,10 @@ void symbol_unknown(struct compile *c, const struct token *at, const char *text,
 const char *take_path_text(struct compile *c, char *buffer, size_t size)
 {
     const struct token *first = take_name(c, "a name");
-    size_t n = (size_t)snprintf(buffer, size, "%s", first->text);
+    size_t n = append_text(buffer, size, 0, first->text);
     while (!c->bad && c->t->kind == T_DOT && c->t[1].kind == T_WORD) {
-        if (n < size)
-            n += (size_t)snprintf(buffer + n, size - n, ".%s", c->t[1].text);
+        n = append_text(buffer, size, n, ".");
+        n = append_text(buffer, size, n, c->t[1].text);
         c->t += 2;
     }
     if (n >= size)

@@ -16,6 +16,13 @@ static bool is_among(const struct token *t, const char *const *words)
     return *words != NULL;
 }
 
+static bool says_within(const struct token *t)
+{
+    while (t->kind != T_END && !token_is(t, "within"))
+        t++;
+    return t->kind != T_END;
+}
+
 /* acquire, claim and ping read their own `within`. */
 static bool is_request(const struct token *step)
 {
@@ -109,7 +116,7 @@ static const struct token *find_limit(struct compile *c, const struct token *ste
 
 const struct token *without_time_limit(struct compile *c, const struct token *step, const struct token **limit)
 {
-    *limit = is_request(step) ? find_limit(c, step) : NULL;
+    *limit = says_within(step) && is_request(step) ? find_limit(c, step) : NULL;
     if (*limit == NULL)
         return step;
     LIST(struct token) rest = {0};

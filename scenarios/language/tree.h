@@ -109,7 +109,7 @@ bool line_notes_finding(const struct scenario *s, uint32_t index);
 /* Asked some twenty times a line: most words differ in their first letter. */
 static inline bool token_is(const struct token *t, const char *word)
 {
-    return t->kind == T_WORD && t->text[0] == word[0] && strcmp(t->text, word) == 0;
+    return t->kind == T_WORD && t->text[0] == word[0] && t->text[1] == word[1] && strcmp(t->text, word) == 0;
 }
 
 #endif
