@@ -162,13 +162,12 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
 static void try_without(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r,
                         uint32_t gate)
 {
-    const struct run_options changed = {.plain = false};
     uint32_t bit = UINT32_C(1) << gate, removed = r->c->model.removed | bit;
     struct diags diags;
     struct compiled *c = scenario_compile(s, (uint32_t)scenario_case_find(s, r->c->name), removed, ~removed, &diags);
     if (c != NULL && c->sim.limits.steps > 20 * r->events + 10000)
         c->sim.limits.steps = 20 * r->events + 10000; /* without the gate it may never end */
-    struct run *again = c == NULL ? NULL : run_case(c, &changed);
+    struct run *again = c == NULL ? NULL : run_for_verdict(c);
     out->failed = out->failed || diags.no_memory || (c != NULL && again == NULL);
     if (again != NULL && again->verdict == VERDICT_VIOLATES)
         stops->decisive |= bit;

@@ -23,6 +23,7 @@ struct jury {
     uint32_t scanned; /* records looked at */
     uint32_t always;  /* how many rows say `always` */
     ns until;
+    ns quiet_until; /* no row is judged before this time has passed */
     /* n rows, then n misses */
 };
 
@@ -86,18 +87,17 @@ static void scan(struct jury *j, const struct compiled *c, struct sim *s)
     uint32_t n;
     const struct record *r = sim_trace(s, &n);
     struct row *row = rows_of(j);
-    for (uint32_t k = j->scanned; k < n; k++) {
-        for (uint32_t i = 0; i < j->n; i++) {
-            const struct expectation *e = &c->expectations[i];
-            if (e->when == EXPECT_WITHIN)
-                continue;
-            if (e->what == EXPECT_EVENT && row[i].match == 0 && pattern_matches(&e->pattern, &r[k]))
+    for (uint32_t i = 0; i < j->n; i++) {
+        const struct expectation *e = &c->expectations[i];
+        if (e->when == EXPECT_WITHIN || row[i].state != ROW_WAITS)
+            continue;
+        for (uint32_t k = j->scanned; k < n && e->what == EXPECT_EVENT && row[i].match == 0; k++)
+            if (pattern_matches(&e->pattern, &r[k]))
                 row[i].match = k + 1;
-            if (e->when == EXPECT_AFTER && row[i].state == ROW_WAITS) {
-                const struct trigger_plan *t = &c->sim.triggers[e->trigger];
-                if (names_match(&r[k], t->actor, t->verb, t->object) && ++row[i].next == t->ordinal)
-                    row[i].behind = k + 1;
-            }
+        for (uint32_t k = j->scanned; k < n && e->when == EXPECT_AFTER; k++) {
+            const struct trigger_plan *t = &c->sim.triggers[e->trigger];
+            if (names_match(&r[k], t->actor, t->verb, t->object) && ++row[i].next == t->ordinal)
+                row[i].behind = k + 1;
         }
     }
     j->scanned = n;
@@ -370,15 +370,24 @@ static void judge_window(struct jury *j, const struct compiled *c, struct sim *s
         window_state(j, c, s, i, next);
 }
 
+/* Whether jury_instant() may still judge this row. */
+static bool watches(const struct expectation *e, const struct row *row)
+{
+    return e->when != EXPECT_END && e->when != EXPECT_ALWAYS && (row->state == ROW_WAITS || row->state == ROW_OPEN);
+}
+
 /* Up to when the run must go on: the latest time that is known to come. */
 static void find_until(struct jury *j, const struct compiled *c)
 {
     const struct row *row = rows_of(j);
     j->until = -1;
+    j->quiet_until = NS_NEVER;
     for (uint32_t i = 0; i < j->n; i++) {
         ns to = -1;
         if (c->expectations[i].when == EXPECT_AT && row[i].state == ROW_WAITS)
             to = c->expectations[i].time;
+        if (watches(&c->expectations[i], &row[i]) && to < j->quiet_until)
+            j->quiet_until = to;
         if (row[i].state == ROW_OPEN)
             to = row[i].to;
         if (to > j->until)
@@ -414,7 +423,7 @@ void jury_event(struct jury *j, const struct compiled *c, struct sim *s)
 
 void jury_instant(struct jury *j, const struct compiled *c, struct sim *s, ns next)
 {
-    if (j->n == 0)
+    if (next <= j->quiet_until)
         return;
     scan(j, c, s);
     for (uint32_t i = 0; i < j->n; i++) {

@@ -151,14 +151,15 @@ static bool step(struct run *r, enum run_end *end)
     return judge_step(r, sim_step(r->sim, until), until, end);
 }
 
-/* All events of a run in which nobody looks on and nothing is expected: there is nothing to do between two of them. */
-static void run_through(struct run *r)
+/* All events of a run in which nothing is expected: there is nothing to judge between two of them. */
+static void run_through(struct run *r, const struct run_options *watcher)
 {
     ns until = jury_until(r->jury);
-    enum sim_status status = SIM_RAN;
+    enum sim_status status;
     ASSERT(r->c->n_expectations == 0);
-    while (status == SIM_RAN)
-        status = sim_step(r->sim, until);
+    while ((status = sim_step(r->sim, until)) == SIM_RAN)
+        if (watcher != NULL)
+            watcher->after(watcher->context, r->sim);
     bool more = judge_step(r, status, until, &r->end);
     ASSERT(!more);
 }
@@ -435,8 +436,8 @@ static bool go_on(struct run *r, const struct run_options *options)
 {
     bool watched = options != NULL && options->after != NULL;
     under_way = r->sim;
-    if (!watched && r->c->n_expectations == 0 && r->model.n_own_lines == 0)
-        run_through(r);
+    if (r->c->n_expectations == 0 && r->model.n_own_lines == 0)
+        run_through(r, watched ? options : NULL);
     else
         while (run_step(r))
             if (watched)
@@ -496,6 +497,27 @@ struct run *run_case(const struct compiled *c, const struct run_options *options
         return r;
     run_free(r);
     return NULL;
+}
+
+/* A `within` line keeps a run going until the trace shows its event. */
+static bool verdict_needs_trace(const struct compiled *c)
+{
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        if (c->expectations[i].when == EXPECT_WITHIN)
+            return true;
+    return linear_bytes(&c->model, NULL, 0) > 0;
+}
+
+struct run *run_for_verdict(const struct compiled *c)
+{
+    const struct run_options options = {.plain = false};
+    if (verdict_needs_trace(c))
+        return run_case(c, &options);
+    struct run *r = new_with(c, SIM_DIGEST | SIM_NOTES, 0);
+    if (r == NULL || (play(r, &options) && sim_listed(r->sim) <= c->sim.limits.records))
+        return r;
+    run_free(r);
+    return run_case(c, &options); /* only a kept trace stops at `limit records` */
 }
 
 /* --- repeated ---------------------------------------------------------------------------------------- */

@@ -114,6 +114,8 @@ bool run_play(struct run *r, const struct run_options *options);
  * run has room for SHORT_TRACE of them, and run_play() plays one that makes more again, with all that is allowed.
  * Nobody sees it: a run is a pure function, and one that is watched (choose, after) has all from the start. */
 struct run *run_case(const struct compiled *c, const struct run_options *options);
+/* The same for a caller who reads only the verdict, the violations and the digest. It may keep no trace. */
+struct run *run_for_verdict(const struct compiled *c);
 
 /* The same in pieces, for searches that follow many runs at once: begin; events one by one, until run_step() is false;
  * what is judged at the end. Between two events run_broken() says how many invariants are broken so far. */

@@ -645,6 +645,7 @@ uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t ver
  * runs of a sim. */
 bool sim_makes(const struct sim *s, uint16_t verb);
 bool sim_lists(const struct sim *s, uint16_t verb); /* whether they get a place in the trace */
+uint32_t sim_listed(const struct sim *s);           /* how many records have such a place, kept or not */
 uint32_t sim_cause(const struct sim *s);
 void sim_set_cause(struct sim *s, uint32_t cause);
 

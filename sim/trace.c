@@ -178,6 +178,8 @@ bool sim_makes(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses 
 
 bool sim_lists(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses & USE_LISTED; }
 
+uint32_t sim_listed(const struct sim *s) { return s->world->trace_n; }
+
 struct value record_field(const struct sim_plan *plan, const struct record *r, const char *name)
 {
     const struct verb *verb = &plan->verbs[r->verb];

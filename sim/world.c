@@ -68,8 +68,6 @@ static void lay_out_fixed(struct sim *s, struct room *room)
 static void lay_out(struct sim *s, struct room *room)
 {
     const struct sim_plan *plan = s->plan;
-    uint64_t initial = (uint64_t)(plan->n_faults + plan->n_backups + plan->n_threads) *
-                       (sizeof(struct key) + sizeof(struct event));
     lay_out_fixed(s, room);
     align(room);
     s->queue.room = take(room, QUEUE_ROOM(plan->limits.events), sizeof(struct key));
@@ -77,17 +75,25 @@ static void lay_out(struct sim *s, struct room *room)
     s->events = take(room, plan->limits.events, sizeof(struct event));
     align(room);
     s->messages = take(room, plan->limits.messages, sizeof(struct message));
-    s->held = take(room, plan->limits.events, sizeof(struct key));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
-    s->counts = take(room, s->labels_max, sizeof(uint32_t));
     s->heads = take(room, s->heads_n, sizeof(uint32_t));
-    s->labels = take(room, s->labels_max, sizeof(struct label));
     s->fault_kin = take(room, plan->n_faults, sizeof(uint64_t));
     s->links = take(room, s->links_mask + 1, sizeof(uint32_t));
     s->verbs = take(room, plan->n_verbs, sizeof(struct verb_row));
     s->struck = take(room, s->struck_max, sizeof(struct struck));
-    s->sorted = take(room, (uint64_t)plan->limits.events + 1, sizeof(struct key));
     s->head.model_scratch = take(room, s->scratch_bytes, 1);
+}
+
+/* These are large, and written before they are read. Clearing them would take longer than most runs. */
+static void lay_out_uncleared(struct sim *s, struct room *room)
+{
+    const struct sim_plan *plan = s->plan;
+    uint64_t initial = (uint64_t)(plan->n_faults + plan->n_backups + plan->n_threads) *
+                       (sizeof(struct key) + sizeof(struct event));
+    s->held = take(room, plan->limits.events, sizeof(struct key));
+    s->counts = take(room, s->labels_max, sizeof(uint32_t));
+    s->labels = take(room, s->labels_max, sizeof(struct label));
+    s->sorted = take(room, (uint64_t)plan->limits.events + 1, sizeof(struct key));
     s->initial = take(room, s->fixed + initial, 1);
     s->trace = take(room, s->trace_max, sizeof(struct record));
 }
@@ -158,17 +164,23 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     size_up(&first);
     struct room room = {NULL, SIM_AT + offsetof(struct sim, world)};
     lay_out(&first, &room);
-    if (room.size > SIZE_MAX / 2)
+    struct room uncleared = {NULL, 0};
+    lay_out_uncleared(&first, &uncleared);
+    if (room.size + uncleared.size > SIZE_MAX / 2)
         return NULL;
     char *block = calloc(1, (size_t)(room.size + LINE));
-    if (block == NULL)
+    first.uncleared = block == NULL ? NULL : malloc((size_t)uncleared.size);
+    if (first.uncleared == NULL) {
+        free(block);
         return NULL;
+    }
     room = (struct room){block + (0 - (size_t)block) % LINE, SIM_AT + offsetof(struct sim, world)};
     struct sim *s = (struct sim *)(void *)(room.base + SIM_AT);
     *s = first;
     s->block = block;
     s->head.now = &s->world->now;
     lay_out(s, &room);
+    lay_out_uncleared(s, &(struct room){s->uncleared, 0});
     queue_load(&s->queue, s->queue.room, 0);
     trace_prepare(s);
     choice_prepare(s);
@@ -184,7 +196,11 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     return s;
 }
 
-void sim_free(struct sim *s) { free(s->block); }
+void sim_free(struct sim *s)
+{
+    free(s->uncleared);
+    free(s->block);
+}
 
 /* --- snapshots --------------------------------------------------------------------------- */
 

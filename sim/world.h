@@ -198,7 +198,8 @@ _Static_assert(sizeof(struct struck) == 8, "struct struck has no padding");
 
 struct sim {
     struct sim_head head; /* first: see sim_head() */
-    void *block;          /* the allocation that holds all */
+    void *block;          /* these two allocations hold all */
+    void *uncleared;
     /* the run's block */
     struct machine *machines;
     struct process *processes;
