@@ -82,6 +82,11 @@ static void note_point(struct player *p, const struct choice_point *point)
         p->points[p->n_points++] = (struct passed){*point, (uint32_t)sim_steps(s) - 1, sim_now(s)};
 }
 
+static inline bool may_name(const struct player *p, uint64_t address)
+{
+    return p->named[address / 64 % NAMED_WORDS] >> address % 64 & 1;
+}
+
 /* What the schedule does at this point. */
 COLD static uint32_t strike(const struct player *p, const struct choice_point *point, uint32_t *faults)
 {
@@ -141,7 +146,7 @@ APART static uint32_t choose_closely(struct player *p, const struct choice_point
     bool before_it = p->from_event > 0 && sim_steps(p->run->sim) <= p->from_event;
     if (p->note_points)
         note_point(p, point);
-    if (p->mask >> (point->address & 63) & 1 && (before_it || p->from_event == 0))
+    if (may_name(p, point->address) && (before_it || p->from_event == 0))
         n = p->low_addresses ? strike_allowed(p, point, faults) : strike(p, point, faults);
     if (p->draw != NULL && !before_it && n < STRIKES_MAX)
         drawn = p->draw(p->draw_context, p->run->sim, point, p->n_passed);
@@ -154,7 +159,7 @@ APART static uint32_t choose_closely(struct player *p, const struct choice_point
 static uint32_t choose(void *context, const struct choice_point *point, uint32_t *faults)
 {
     struct player *p = context;
-    if (p->mask >> (point->address & 63) & 1 || p->note_points || p->from_event > 0)
+    if (may_name(p, point->address) || p->note_points || p->from_event > 0)
         return choose_closely(p, point, faults);
     uint32_t drawn = p->draw == NULL ? NONE32 : p->draw(p->draw_context, p->run->sim, point, p->n_passed);
     uint32_t n = drawn == NONE32 ? 0 : put(p, point, faults, 0, drawn);
@@ -193,18 +198,31 @@ static bool play_copy(struct player *p, const char *copy, const struct run_optio
     return run_play_copy(p->run, trace + head.records, options);
 }
 
+/* Until its first fault, every run passes the states of the calm run. */
+static uint32_t slot_after(struct player *p, struct sim *s, uint64_t events)
+{
+    bool calm = p->made.n == 0 && events < CALM_EVENTS;
+    if (calm && p->calm_slot[events] != 0)
+        return p->calm_slot[events] - 1u;
+    uint32_t slot = (uint32_t)abstract_state(s, p->level) & (ABSTRACT_SLOTS - 1);
+    if (calm)
+        p->calm_slot[events] = (uint16_t)(slot + 1);
+    return slot;
+}
+
 static void after_event(void *context, struct sim *s)
 {
     struct player *p = context;
-    if (p->keep_at > 0 && sim_steps(s) == p->keep_at)
+    uint64_t events = sim_steps(s);
+    if (p->keep_at > 0 && events == p->keep_at)
         keep_copy(p);
-    if (!p->note_states || sim_steps(s) <= p->from_event)
+    if (!p->note_states || events <= p->from_event)
         return;
-    uint32_t slot = (uint32_t)abstract_state(s, p->level) & (ABSTRACT_SLOTS - 1);
+    uint32_t slot = slot_after(p, s, events);
     if (p->slot_seen[slot])
         return;
     p->slot_seen[slot] = 1;
-    p->slot_event[p->n_slots] = (uint32_t)sim_steps(s);
+    p->slot_event[p->n_slots] = (uint32_t)events;
     p->slots[p->n_slots++] = (uint16_t)slot;
 }
 
@@ -318,9 +336,9 @@ static void begin(struct player *p, const struct schedule *schedule)
     p->made.n = 0;
     p->found = p->failed = false;
     p->schedule = schedule;
-    p->mask = 0;
+    memset(p->named, 0, sizeof p->named);
     for (uint32_t i = 0; i < schedule->n; i++)
-        p->mask |= UINT64_C(1) << (schedule->row[i].address & 63);
+        p->named[schedule->row[i].address / 64 % NAMED_WORDS] |= UINT64_C(1) << (schedule->row[i].address & 63);
 }
 
 static bool judge(struct player *p, bool played)

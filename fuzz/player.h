@@ -65,6 +65,8 @@ struct passed {
     ns at;
 };
 
+enum { CALM_EVENTS = 8192, NAMED_WORDS = 16 };
+
 struct player {
     struct space *sp;
     struct run *run;
@@ -78,9 +80,9 @@ struct player {
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;
-    bool note_points; /* keep points[] */
-    bool note_states; /* mark slots[] */
-    enum abstract_level level;
+    bool note_points;          /* keep points[] */
+    bool note_states;          /* mark slots[] */
+    enum abstract_level level; /* the same in all runs */
     /* what came of it */
     bool found;             /* the first wanted violation, unless it comes as the run fails: no file can show it */
     struct culprit culprit; /* the first of them */
@@ -104,11 +106,12 @@ struct player {
     /* with from_event > 0: plays as if on from a copy that was kept then. Before, nothing is drawn and no state noted;
      * from then on the schedule does nothing */
     uint32_t from_event;
+    uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
     /* within one run */
     bool reaching; /* it looks for situations */
     const struct schedule *schedule;
-    uint64_t mask;
-    bool failed; /* no memory */
+    uint64_t named[NAMED_WORDS]; /* a bit for the low bits of each address in the schedule */
+    bool failed;                 /* no memory */
 };
 
 /* NULL: no memory. The space outlives it. wanted: see above. */

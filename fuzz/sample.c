@@ -43,7 +43,7 @@ static uint32_t pick_kind(const struct space *sp, const struct choice_point *p, 
 {
     uint32_t there = 0, n = 0;
     for (uint32_t f = 0; f < sp->n_families; f++)
-        if (sample_fits(sp, &sp->families[f], p, kinds))
+        if (sample_fits(sp, &sp->families[f], p, kinds & ~there))
             there |= UINT32_C(1) << sp->families[f].kind;
     for (uint32_t left = there; left != 0; left &= left - 1)
         n++;
@@ -60,7 +60,7 @@ static uint32_t count_fitting(const struct space *sp, const struct choice_point 
     return n;
 }
 
-uint32_t sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
+FLAT uint32_t sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
 {
     uint32_t kind = pick_kind(sp, p, kinds, h);
     if (kind == 0)
@@ -145,7 +145,7 @@ static uint32_t draw_pct(const struct sample *s, const struct choice_point *p, u
 }
 
 /* Where something may strike: of a swarm's points, the few that its rate picks. */
-COLD static uint32_t draw(const struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
+static uint32_t draw(const struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
 {
     switch (s->how) {
     case SAMPLE_UNIFORM: return draw_uniform(s, p, h);
@@ -153,6 +153,13 @@ COLD static uint32_t draw(const struct sample *s, const struct choice_point *p, 
     case SAMPLE_SWARM: break;
     }
     return sample_fault(s->sp, p, s->kinds, sample_hash(h, 7));
+}
+
+APART static uint32_t draw_counted(struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
+{
+    uint32_t fault = draw(s, p, at, h);
+    s->left -= fault != NONE32;
+    return fault;
 }
 
 uint32_t sample_draw(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
@@ -164,7 +171,5 @@ uint32_t sample_draw(void *context, const struct sim *sim, const struct choice_p
     uint64_t h = mix(s->seed + p->address); /* an address is a hash already */
     if (s->how == SAMPLE_SWARM && h >> 32 >= s->rate)
         return NONE32;
-    uint32_t fault = draw(s, p, at, h);
-    s->left -= fault != NONE32;
-    return fault;
+    return draw_counted(s, p, at, h);
 }

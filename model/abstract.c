@@ -198,7 +198,8 @@ static inline uint64_t thirds_left(const struct m *m, uint16_t client, uint32_t 
 {
     ns lease = is_row(m->p, resource) ? 0 : lease_of(m->p, resource);
     ns left = g->deadline - client_clock(m, client, m->p->lease_clock);
-    return lease <= 0 || left <= 0 ? 0 : left > lease ? 3 : (uint64_t)(left / (lease / 3 + 1)) + 1;
+    ns third = lease / 3 + 1;
+    return lease <= 0 || left <= 0 ? 0 : left > lease || left >= 2 * third ? 3 : left >= third ? 2 : 1;
 }
 
 static inline uint64_t look_at_holding(const struct look *l, uint16_t client, uint32_t resource,
@@ -374,38 +375,54 @@ static inline uint64_t look_at_store(const struct look *l, uint32_t store)
 /* --- what travels ------------------------------------------------------------------------------------- */
 
 /* Requests that act: with a token, in the name of a grant. */
-static inline bool acts(const struct m *m, const struct call *c)
+static inline bool acts(const struct call *c)
 {
     const uint32_t tokenless = 1u << REQ_ASK | 1u << REQ_CLAIM | 1u << REQ_VOTE;
-    return c->answer == ANS_NONE && !(tokenless >> c->kind & 1) && c->about < m->resources && c->service != NONE16;
+    return !(tokenless >> c->kind & 1) && c->service != NONE16;
+}
+
+/* A no costs a pass over all messages, so after the first one we read them all at once. */
+static inline bool flies(const struct m *m, uint32_t call, bool *looked)
+{
+    if (*looked)
+        return m->flights[call / 64] >> call % 64 & 1;
+    *looked = !sim_flies(m->s, (uint16_t)call);
+    if (*looked)
+        calls_look(m);
+    return !*looked;
 }
 
 /* Of an act: whether its token is below the latest of its resource, and whether whoever sent it has given it up, or
  * went down. */
 enum adrift { STALE = 1, GIVEN_UP = 2 };
 
-static inline uint64_t adrift(const struct m *m, const struct call *c)
+static inline uint64_t adrift(const struct call *c, int64_t latest)
 {
-    return (c->arg[ARG_TOKEN] < latest_token(m, c->about) ? STALE : 0) | (c->waiting ? 0 : GIVEN_UP);
+    return (c->arg[ARG_TOKEN] < latest ? STALE : 0) | (c->waiting ? 0 : GIVEN_UP);
 }
 
-/* What the acts that are on their way are, and those at a service. */
+/* What the acts that are on their way are, and those at a service. Hundreds can pile up at a stopped server, so the
+ * network is asked only about one that would add something. */
 static inline uint64_t acts_adrift(const struct m *m)
 {
     uint64_t travelling = 0, served = 0;
+    int64_t latest[RESOURCES_MAX];
     bool looked = false;
-    const uint32_t n = m->state->calls_used;
-    for (uint32_t i = 0; i < n; i++) {
-        const struct call *c = &m->calls[i];
-        uint64_t how = acts(m, c) ? adrift(m, c) : 0;
-        if (how != 0 && c->serving) {
+    const uint32_t n = m->state->calls_used, resources = m->resources;
+    ASSERT(resources <= RESOURCES_MAX);
+    for (uint32_t i = 0; i < resources; i++)
+        latest[i] = latest_token(m, i);
+    const struct call *c = m->calls;
+    for (uint32_t i = 0; i < n; i++, c++) {
+        if (c->answer != ANS_NONE || c->about >= resources)
+            continue;
+        uint64_t how = adrift(c, latest[c->about]);
+        if ((how & ~(c->serving ? served : travelling)) == 0 || !acts(c))
+            continue;
+        if (c->serving)
             served |= how;
-        } else if (how != 0) {
-            if (!looked)
-                calls_look(m);
-            looked = true;
-            travelling |= m->flights[i / 64] >> i % 64 & 1 ? how : 0;
-        }
+        else if (flies(m, i, &looked))
+            travelling |= how;
     }
     return travelling | served << 2;
 }
@@ -430,12 +447,12 @@ static uint64_t look_at_calls(const struct look *l)
 
 /* --- all of it ------------------------------------------------------------------------------------------ */
 
-uint64_t abstract_state(struct sim *s, enum abstract_level level)
+static uint64_t look_at_world(struct sim *s, enum abstract_level level)
 {
     struct m *m = m_of(s);
     const struct model_plan *p = m->p;
     const struct look l = {m, level >= ABSTRACT_MEDIUM, level >= ABSTRACT_FINE};
-    uint32_t closures = sim_closures(s), held = sim_held(s);
+    uint32_t closures = sim_closures(s), held = l.medium ? sim_held(s) : 0;
     uint64_t h = hash_step(level, look_at_clients(&l));
     for (uint32_t i = 0; i < p->n_locks; i++)
         h = hash_step(h, look_at_lock(&l, i));
@@ -449,8 +466,14 @@ uint64_t abstract_state(struct sim *s, enum abstract_level level)
     h = hash_step(h, at_most(closures, l.fine     ? 15
                                        : l.medium ? 2
                                                   : 1) |
-                         (l.medium ? at_most(held, l.fine ? 15 : 1) : 0) << 4 | acts_adrift(m) << 8);
+                         at_most(held, l.fine ? 15 : 1) << 4 | acts_adrift(m) << 8);
     if (l.medium)
         h = hash_step(h, look_at_calls(&l));
     return mixed(h, 0);
+}
+
+/* Searches ask for the coarse state after every event, so it gets its own copy of the code. */
+FLAT uint64_t abstract_state(struct sim *s, enum abstract_level level)
+{
+    return level == ABSTRACT_COARSE ? look_at_world(s, ABSTRACT_COARSE) : look_at_world(s, level);
 }

@@ -143,7 +143,8 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
                           (i + 1) * m->carry * (uint32_t)sizeof(struct cell_value));
         }
         clear_call(c);
-        memset(captured(m, i), 0, m->carry * sizeof(struct cell_value));
+        if (m->carry > 0)
+            memset(captured(m, i), 0, m->carry * sizeof(struct cell_value));
         c->client = client;
         c->service = service;
         c->kind = (uint8_t)kind;
@@ -162,7 +163,7 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
     return NONE16;
 }
 
-void call_send(struct m *m, uint16_t call)
+FLAT void call_send(struct m *m, uint16_t call)
 {
     struct call *c = &m->calls[call];
     struct message msg = {0};
@@ -217,7 +218,7 @@ void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)
     }
 }
 
-static void serve_now(struct m *m, uint16_t call)
+static inline void serve_now(struct m *m, uint16_t call)
 {
     uint16_t thread = m->p->services[m->calls[call].service].thread;
     if (is_session_call(&m->calls[call]))

@@ -33,16 +33,15 @@ struct central {
     uint16_t lock;
 };
 
-static struct central central_of(struct m *m, uint16_t service)
+/* Fills it in place: a copy of fields that were just written makes the processor wait. */
+static inline void central_open(struct central *c, struct m *m, uint16_t service)
 {
-    struct central c;
-    c.m = m;
-    c.lock = m->p->services[service].lock;
-    c.plan = &m->p->locks[c.lock];
-    c.l = &m->locks[c.lock];
-    c.line = line_of_lock(m, c.lock);
-    c.g = grantor_of(m, service, c.lock);
-    return c;
+    c->m = m;
+    c->lock = m->p->services[service].lock;
+    c->plan = &m->p->locks[c->lock];
+    c->l = &m->locks[c->lock];
+    c->line = line_of_lock(m, c->lock);
+    c->g = grantor_of(m, service, c->lock);
 }
 
 /* --- the line --------------------------------------------------------------------------- */
@@ -148,7 +147,8 @@ static void serve_ask(struct central *c, uint16_t call)
 static void central_again(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
-    struct central c = central_of(m, k->service);
+    struct central c;
+    central_open(&c, m, k->service);
     if (line_call_again(&c.line, k))
         return;
     if (line_index(&c.line, k) == c.l->in_line)
@@ -159,7 +159,8 @@ static void central_again(struct m *m, uint16_t call)
 
 static void central_serve(struct m *m, uint16_t call)
 {
-    struct central c = central_of(m, m->calls[call].service);
+    struct central c;
+    central_open(&c, m, m->calls[call].service);
     if (lock_lease_expire_if_over(&c.g))
         call_next(&c);
     if (m->calls[call].kind == REQ_ASK) {
@@ -177,7 +178,8 @@ static void central_serve(struct m *m, uint16_t call)
 
 static void central_timer(struct m *m, const struct timer *t)
 {
-    struct central c = central_of(m, m->p->actor_of[t->thread].service);
+    struct central c;
+    central_open(&c, m, m->p->actor_of[t->thread].service);
     if (t->kind == T_TURN)
         line_turn_over(&c.line, (uint16_t)t->subject);
     else if (!lock_lease_timer(&c.g, t))
@@ -187,7 +189,8 @@ static void central_timer(struct m *m, const struct timer *t)
 
 static void central_crashed(struct m *m, uint16_t service, enum losing losing)
 {
-    struct central c = central_of(m, service);
+    struct central c;
+    central_open(&c, m, service);
     uint16_t holder = c.l->lease.holder;
     line_forget(&c.line);
     if (!grants_survive(m->p, losing))

@@ -57,7 +57,8 @@ static void leave_step(struct m *m, uint16_t client)
     c->call = NONE16;
     c->voter = 0;
     c->todo = 0;
-    act_end(m, client);
+    if (c->acting)
+        act_end(m, client);
 }
 
 void client_leave_step(struct m *m, uint16_t client) { leave_step(m, client); }
@@ -69,7 +70,7 @@ void client_go_to(struct m *m, uint16_t client, uint32_t pc)
     client_soon(m, client);
 }
 
-void client_next(struct m *m, uint16_t client)
+FLAT void client_next(struct m *m, uint16_t client)
 {
     leave_step(m, client);
     client_go_to(m, client, m->clients[client].pc + 1);
@@ -324,7 +325,8 @@ static bool may_act(struct m *m, uint16_t client, uint16_t owner, uint64_t resou
             continue;
         const struct holding *g = holding_of(m, owner, i);
         struct asked_by by = by_client(client, i);
-        gate_clock_asked(m, client, owner, i);
+        if (m->asides)
+            gate_clock_asked(m, client, owner, i);
         if (!gate_lets(m, GATE_LEASE_CHECK, by, lease_fails(m, owner, g)))
             return false;
         uint64_t drains = conjunct_bit(C_NOT_DRAINING, is_lock(m->p, i) && (g->draining || !g->held));
@@ -352,7 +354,7 @@ static bool names_nothing(const struct m *m, uint16_t client, const struct instr
            (k->for_var != NONE16 && client_holds(m, client, k->for_var) == NONE16);
 }
 
-static void step_fresh(struct m *m, uint16_t client, const struct instr *k)
+APART static void step_fresh(struct m *m, uint16_t client, const struct instr *k)
 {
     uint64_t resources;
     uint16_t owner = acts_for(m, client, k, &resources);
@@ -482,10 +484,12 @@ static void step_act(struct m *m, uint16_t client, const struct instr *k)
     }
 }
 
-static void step(struct m *m, uint16_t client)
+void client_step(struct m *m, uint16_t client, int64_t generation)
 {
     struct client_state *c = &m->clients[client];
     const struct instr *k = client_instr(m, client);
+    if (generation != c->generation)
+        return;
     if (c->stage == STAGE_FRESH && m->asides)
         client_record(m, client, V_TAKES, NONE16, NULL, 0);
     if (c->stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))
@@ -560,11 +564,6 @@ static void within_over(struct m *m, uint16_t client)
 void client_timer(struct m *m, uint16_t client, const struct timer *t)
 {
     struct client_state *c = &m->clients[client];
-    if (t->kind == T_STEP) { /* most of them */
-        if (t->subject == c->generation)
-            step(m, client);
-        return;
-    }
     switch (t->kind) {
     case T_WATCHDOG: keeper_too_late(m, client, (uint16_t)t->subject); return;
     case T_BELIEF: holding_belief_over(m, client, (uint16_t)t->subject); return;

@@ -351,6 +351,32 @@ uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_
     return latest;
 }
 
+static uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr)
+{
+    uint64_t sources = 0;
+    const uint32_t n = n_sources(m->p);
+    for (; expr != NONE32 && m->p->exprs[expr].code != EX_END; expr++) {
+        const struct expr_op *op = &m->p->exprs[expr];
+        if (!is_variable(op) && op->code != EX_VAR_TOKEN && op->code != EX_VAR_VERSION)
+            continue;
+        const uint32_t *based = &m->var_based[variable_at(m, client, op) * n];
+        for (uint32_t i = 0; i < n; i++)
+            if (based[i] != 0)
+                sources |= UINT64_C(1) << i % 64;
+    }
+    return sources;
+}
+
+uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k)
+{
+    uint64_t sources = expr_sources(m, client, k->expr);
+    while (k->condition != 0) {
+        k -= k->condition;
+        sources |= expr_sources(m, client, k->expr);
+    }
+    return sources;
+}
+
 uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source)
 {
     uint32_t latest = expr_depends(m, client, k->expr, source);

@@ -4,31 +4,6 @@
  */
 #include "model/line.h"
 
-static struct line line_at(struct m *m, uint32_t row, uint16_t *n, name_id name, uint16_t service)
-{
-    struct line l;
-    l.m = m;
-    l.row = &m->line[row * m->p->n_clients];
-    l.n = n;
-    l.name = name;
-    l.service = service;
-    l.thread = m->p->services[service].thread;
-    l.process = service_process(m, service);
-    return l;
-}
-
-struct line line_of_lock(struct m *m, uint16_t lock)
-{
-    const struct lock_plan *plan = &m->p->locks[lock];
-    return line_at(m, lock, &m->locks[lock].in_line, plan->name, plan->service);
-}
-
-struct line line_of_queue(struct m *m, uint16_t queue)
-{
-    const struct queue_plan *plan = &m->p->queues[queue];
-    return line_at(m, m->p->n_locks + queue, &m->queues[queue].in_line, plan->name, plan->service);
-}
-
 static uint32_t place_of(const struct line *l, uint16_t client)
 {
     uint32_t i = 0;

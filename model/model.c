@@ -18,14 +18,21 @@ static void on_start(struct sim *s, uint16_t thread)
         client_start(m, a->client);
 }
 
+APART static void deliver_watched(struct m *m, const struct message *msg)
+{
+    call_deliver(m, msg);
+    tables_changed(m);
+}
+
 static void on_deliver(struct sim *s, const struct message *msg)
 {
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[msg->to];
     if (msg->kind == MSG_REQUEST && !(msg->flags & MESSAGE_BOUNCE)) {
-        call_deliver(m, msg);
         if (m->p->watched && a->kind == ACTOR_TABLE)
-            tables_changed(m);
+            deliver_watched(m, msg);
+        else
+            call_deliver(m, msg);
         return;
     }
     ASSERT(a->kind == ACTOR_CLIENT);
@@ -51,9 +58,8 @@ COLD static void lapse(struct m *m, uint32_t slot, const struct timer *t)
            V_LAPSES_FIELDS, 0);
 }
 
-static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
+APART static void any_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
-    struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[t->thread];
     if (t->kind == T_SESSION_BEAT || t->kind == T_SESSION_WATCHDOG)
         handle_timer(m, slot, t);
@@ -79,6 +85,18 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
         service_on(m, t->thread)->timer(m, t);
     if (a->kind == ACTOR_TABLE && m->p->watched)
         tables_changed(m);
+}
+
+/* Most timers are steps, and most others let a service answer. */
+static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
+{
+    struct m *m = m_of(s);
+    if (t->kind == T_STEP)
+        client_step(m, m->p->actor_of[t->thread].client, t->subject);
+    else if (t->kind == T_SERVE && !m->p->watched)
+        call_serve(m, (uint16_t)t->subject);
+    else
+        any_timer(m, slot, t);
 }
 
 static void on_crashed(struct sim *s, uint16_t process, enum losing losing)

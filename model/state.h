@@ -675,6 +675,7 @@ void keeper_too_late(struct m *m, uint16_t client, uint16_t resource); /* T_WATC
 
 /* client.c */
 void client_start(struct m *m, uint16_t client);
+void client_step(struct m *m, uint16_t client, int64_t generation); /* T_STEP */
 void client_timer(struct m *m, uint16_t client, const struct timer *t);
 void client_answer(struct m *m, uint16_t client, const struct message *msg);
 /* Whose request stands in line is called. */
@@ -726,6 +727,8 @@ uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t 
 uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
 /* The same for a step: its value and the conditions that lead to it. */
 uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
+/* The sources for which these three can be other than 0 in this step: a bit for each, modulo 64. */
+uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k);
 uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr); /* enum origin */
 struct value client_identity(const struct m *m, uint16_t client);       /* `me` */
 

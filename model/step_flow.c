@@ -193,7 +193,12 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
     uint32_t *based = &m->var_based[var * n_sources(m->p)];
     if (!expr_value(m, client, k->expr, k->line, &v))
         return;
+    uint64_t sources = step_sources(m, client, k);
     for (uint16_t i = 0; i < n_sources(m->p); i++) { /* right also where the variable stands in its own expression */
+        if (!(sources >> i % 64 & 1)) {
+            based[i] = 0;
+            continue;
+        }
         uint32_t made = expr_based(m, client, k->expr, i), looked = made != 0 ? 0 : expr_looked(m, client, k, i);
         based[i] = looked != 0 ? looked | BASED_BY_CHOICE : made;
     }

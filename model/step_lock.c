@@ -6,7 +6,7 @@
 #include "model/custom_lock.h"
 #include "model/service.h"
 
-static const struct service *service_of_lock(const struct m *m, uint16_t lock)
+static inline const struct service *service_of_lock(const struct m *m, uint16_t lock)
 {
     return service_on(m, m->p->services[m->p->locks[lock].service].thread);
 }
@@ -90,10 +90,10 @@ void client_drain_check(struct m *m, uint16_t process)
 {
     for (uint16_t i = 0; i < m->p->n_clients; i++) {
         struct client_state *c = &m->clients[i];
-        if (c->stage != STAGE_WAIT || client_process(m, i) != process || m->p->clients[i].keeps_for != NONE16)
+        if (c->stage != STAGE_WAIT)
             continue;
         const struct instr *k = client_instr(m, i);
-        if (k->op != OP_RELEASE)
+        if (k->op != OP_RELEASE || client_process(m, i) != process || m->p->clients[i].keeps_for != NONE16)
             continue;
         uint16_t owner = holding_owner(m, i, k->lock);
         if (!holding_of(m, owner, k->lock)->draining || others_act(m, i, owner, k->lock))

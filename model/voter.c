@@ -19,7 +19,7 @@
 #include "model/backup.h"
 #include "model/lease.h"
 
-static struct grantor voter_of(struct m *m, uint16_t service)
+static inline struct grantor voter_of(struct m *m, uint16_t service)
 {
     return grantor_of(m, service, m->p->services[service].lock);
 }

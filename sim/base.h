@@ -98,6 +98,13 @@ _Noreturn void assert_failed(const char *expression, const char *file, int line)
 #define PREFETCH(address) ((void)(address))
 #endif
 
+/* A hot function that takes in all that it calls in its file, except what is COLD or APART. */
+#if defined(__GNUC__)
+#define FLAT __attribute__((flatten))
+#else
+#define FLAT
+#endif
+
 /* --- hashing ---------------------------------------------------------------------- */
 
 /* 64-bit FNV-1a over bytes: the hash of a name. It fixes clocks' starting values

@@ -90,7 +90,7 @@ static uint32_t find_label(struct sim *s, uint64_t hash)
 }
 
 /* A label occurs for the first time in this run. Returns 1; 0: there is no room for it (the run is over). */
-APART static uint32_t count_first(struct sim *s, uint32_t i)
+static uint32_t count_first(struct sim *s, uint32_t i)
 {
     struct world *w = s->world;
     if (i >= s->labels_max || w->labels_n >= s->plan->limits.labels) {
@@ -149,9 +149,14 @@ COLD static void find_near(struct sim *s, const struct choice_point *d, uint64_t
 static inline bool pass_point(struct sim *s, struct choice_point *d)
 {
     uint64_t key = point_key(d);
-    struct near_label *near = &s->near[(key * UINT64_C(0x9E3779B97F4A7C15)) >> (64 - NEAR_BITS)];
-    if (near->key != key)
-        find_near(s, d, key, near);
+    uint64_t place = (key * UINT64_C(0x9E3779B97F4A7C15)) >> (64 - NEAR_BITS);
+    struct near_label *near = &s->near[place];
+    if (near->key != key) {
+        if (near->key != 0)
+            near = &s->near[place ^ 1]; /* or two labels would push each other out all the time */
+        if (near->key != key)
+            find_near(s, d, key, near);
+    }
     d->occurrence = count_label(s, near->label);
     d->address = occurrence_hash(near->hash, d->occurrence);
     if (d->occurrence == 0)
@@ -246,13 +251,13 @@ static void strike_now(struct sim *s, uint32_t fault, void *context)
     fault_apply(s, fault, *(const uint32_t *)context);
 }
 
-void choice_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause)
+FLAT void choice_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause)
 {
     struct choice_point p = point_of(CHOICE_AFTER, actor, object, verb);
     pass_faults(s, &p, strike_later, &cause);
 }
 
-void choice_before(struct sim *s, name_id actor, uint16_t verb, name_id object)
+FLAT void choice_before(struct sim *s, name_id actor, uint16_t verb, name_id object)
 {
     struct choice_point p = point_of(CHOICE_BEFORE, actor, object, verb);
     uint32_t cause = s->cause;
@@ -272,7 +277,8 @@ uint32_t choice_delay(struct sim *s, uint16_t from, uint16_t to)
     return pass_option(s, &p);
 }
 
-uint32_t choice_message(struct sim *s, uint16_t from, uint16_t to, name_id what, choice_strike_fn strike, void *context)
+FLAT uint32_t choice_message(struct sim *s, uint16_t from, uint16_t to, name_id what, choice_strike_fn strike,
+                             void *context)
 {
     struct choice_point p = way_point(s, CHOICE_MESSAGE, from, to, what);
     return pass_faults(s, &p, strike, context);
