@@ -6,78 +6,65 @@
  * the last that has to stay is the point of no return. At the end, when the rest has been asked, those without which it
  * breaks all the same are left out in pairs: where it holds without both, either is enough.
  */
-#include <string.h>
+#include <stdlib.h>
 
 #include "fuzz/explain_part.h"
 
 /* --- when each came ------------------------------------------------------------------------------ */
 
-/* The first record that the fault's own line made. */
-static uint32_t find_record(const struct explanation *x, const struct fault_plan *f)
+static void find_comings(struct explanation *x)
 {
-    uint32_t n;
-    const struct record *records = sim_trace(x->run->sim, &n);
-    for (uint32_t i = 0; i < n; i++)
-        if (records[i].verb < V_RECEIVES && records[i].line == f->line)
-            return i + 1;
-    return 0;
-}
-
-static void find_coming(const struct explanation *x, struct fault_fact *row)
-{
-    const struct fault_plan *f = &x->c->sim.faults[row->fault];
-    row->record = find_record(x, f);
-    row->at = f->at;
-    if (row->trigger != NONE32)
-        row->came = sim_trigger_fired(x->run->sim, row->trigger, &row->at);
-    else
-        row->came = f->at <= x->run->end_ns;
-}
-
-static uint32_t trigger_of(const struct sim_plan *plan, uint32_t fault)
-{
-    for (uint32_t i = 0; i < plan->n_triggers; i++)
-        if (plan->triggers[i].fault == fault)
-            return i;
-    return NONE32;
+    const struct sim_plan *plan = &x->c->sim;
+    for (uint32_t i = 0; i < plan->n_faults; i++) {
+        const struct fault_plan *f = &plan->faults[i];
+        x->fault[i] = (struct fault_fact){
+            .fault = i, .line = f->line, .trigger = NONE32, .at = f->at, .came = f->at <= x->run->end_ns};
+    }
+    for (uint32_t i = 0; i < plan->n_triggers; i++) {
+        uint32_t fault = plan->triggers[i].fault;
+        if (fault == NONE32 || x->fault[fault].trigger != NONE32)
+            continue;
+        x->fault[fault].trigger = i;
+        x->fault[fault].came = sim_trigger_fired(x->run->sim, i, &x->fault[fault].at);
+    }
 }
 
 /* Those that came before those that did not, and then by time; else as in the file. */
-static bool comes_before(const struct fault_fact *a, const struct fault_fact *b)
+static int by_coming(const void *left, const void *right)
 {
+    const struct fault_fact *a = left, *b = right;
     if (a->came != b->came)
-        return a->came;
-    return a->came && a->at < b->at;
-}
-
-/* A line below a `for` is left out as a whole, so its first fault stands for all. */
-static void merge_lines(struct explanation *x)
-{
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < x->n_faults; i++) {
-        uint32_t k = 0;
-        while (k < n && x->fault[k].line != x->fault[i].line)
-            k++;
-        if (k == n)
-            x->fault[n++] = x->fault[i];
-    }
-    x->n_faults = n;
+        return a->came ? -1 : 1;
+    if (a->came && a->at != b->at)
+        return a->at < b->at ? -1 : 1;
+    return (a->fault > b->fault) - (a->fault < b->fault);
 }
 
 static void list_faults(struct explaining *e)
 {
     struct explanation *x = e->x;
     const struct sim_plan *plan = &x->c->sim;
+    uint32_t last_line = 0, n;
+    for (uint32_t i = 0; i < plan->n_faults; i++)
+        last_line = plan->faults[i].line > last_line ? plan->faults[i].line : last_line;
+    uint32_t *row_of_line = arena_alloc(&x->arena, (last_line + 1) * sizeof *row_of_line); /* from 1 */
     x->fault = arena_alloc(&x->arena, (plan->n_faults + 1) * sizeof *x->fault);
-    for (uint32_t i = 0; x->fault != NULL && i < plan->n_faults; i++) {
-        struct fault_fact row = {.fault = i, .line = plan->faults[i].line, .trigger = trigger_of(plan, i)};
-        find_coming(x, &row);
-        uint32_t k = x->n_faults++;
-        for (; k > 0 && comes_before(&row, &x->fault[k - 1]); k--)
-            x->fault[k] = x->fault[k - 1];
-        x->fault[k] = row;
+    if (row_of_line == NULL || x->fault == NULL)
+        return;
+    find_comings(x);
+    qsort(x->fault, plan->n_faults, sizeof *x->fault, by_coming);
+    /* A line below a `for` is left out as a whole, so its first fault stands for all. */
+    for (uint32_t i = 0; i < plan->n_faults; i++)
+        if (row_of_line[x->fault[i].line] == 0) {
+            x->fault[x->n_faults++] = x->fault[i];
+            row_of_line[x->fault[i].line] = x->n_faults;
+        }
+    /* We go backwards, so that the first record of each line stays. */
+    for (const struct record *trace = sim_trace(x->run->sim, &n); n > 0; n--) {
+        const struct record *r = &trace[n - 1];
+        if (r->verb < V_RECEIVES && r->line <= last_line && row_of_line[r->line] != 0)
+            x->fault[row_of_line[r->line] - 1].record = n;
     }
-    merge_lines(x);
 }
 
 /* --- which were needed ---------------------------------------------------------------------------- */

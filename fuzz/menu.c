@@ -56,8 +56,45 @@ struct fault_plan menu_blank(enum fault_kind kind)
         .kind = (uint8_t)kind, .thread = NONE16, .at = -1, .duration = NS_NEVER, .ordinal = 1, .text = NONE16};
 }
 
+static bool same_fault(const struct build *b, const struct fault_plan *x, const struct fault_plan *y)
+{
+    return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->holding == y->holding &&
+           x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->text == y->text &&
+           x->a.n == y->a.n && x->a.n > 0 &&
+           memcmp(&b->ids.row[x->a.first], &b->ids.row[y->a.first], x->a.n * sizeof(uint16_t)) == 0;
+}
+
+static bool can_be_said(const struct build *b, const struct fault_plan *f)
+{
+    struct sim_plan plan = b->c->sim;
+    char out[8];
+    struct names names = {b->names.text.n, b->names.text.row, b->names.hash.row};
+    plan.ids = b->ids.row;
+    plan.names = &names;
+    return fault_hits(f, HITS_MESSAGE) || fault_text(&plan, f, out, sizeof out) > 0;
+}
+
+/* The slot of b->offered that holds this fault, or else a free one. */
+static uint16_t *slot_of(struct build *b, const struct fault_plan *f)
+{
+    uint64_t h = hash_step((uint64_t)f->kind << 32 | (uint64_t)f->thread << 16 | f->text, (uint64_t)f->duration);
+    h = hash_step(hash_step(h, (uint64_t)f->amount), f->a.n > 0 ? b->ids.row[f->a.first] : b->offers.n);
+    for (h = hash_mix(h);; h++) {
+        uint16_t *slot = &b->offered[h % OFFERED_SLOTS];
+        if (*slot == 0 || same_fault(b, &b->faults.row[b->sp->own + *slot - 1], f))
+            return slot;
+    }
+}
+
+/* Leaves out what another line has offered, and what the language cannot say. */
 static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16_t victim, uint16_t peer)
 {
+    if (menu_failed(b))
+        return;
+    uint16_t *slot = slot_of(b, f);
+    if (*slot != 0 || !can_be_said(b, f))
+        return;
+    *slot = (uint16_t)(b->offers.n + 1);
     uint16_t machine = victim == NONE16 ? NONE16 : b->c->sim.processes[victim].machine;
     *LIST_ADD(b->arena, &b->faults) = *f;
     *LIST_ADD(b->arena, &b->offers) = (struct offer){
@@ -319,52 +356,15 @@ static const struct {
 };
 #define MENU (sizeof menu / sizeof *menu)
 
-/* Two lines may offer the same: it is offered once. What no line of the language says is not offered. */
-static bool same_fault(const struct build *b, const struct fault_plan *x, const struct fault_plan *y)
-{
-    return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->holding == y->holding &&
-           x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->text == y->text &&
-           x->a.n == y->a.n && x->a.n > 0 &&
-           memcmp(&b->ids.row[x->a.first], &b->ids.row[y->a.first], x->a.n * sizeof(uint16_t)) == 0;
-}
-
-static bool can_be_said(const struct build *b, uint32_t i)
-{
-    struct sim_plan plan = b->c->sim;
-    char out[8];
-    struct names names = {b->names.text.n, b->names.text.row, b->names.hash.row};
-    plan.ids = b->ids.row;
-    plan.names = &names;
-    return b->offers.row[i].at_message || fault_text(&plan, &b->faults.row[b->sp->own + i], out, sizeof out) > 0;
-}
-
-static void drop_twins(struct build *b)
-{
-    uint32_t own = b->sp->own, kept = 0;
-    for (uint32_t i = 0; i < b->offers.n; i++) {
-        bool twin = false;
-        for (uint32_t k = 0; k < kept && !twin; k++)
-            twin = b->offers.row[k].kind == b->offers.row[i].kind &&
-                   same_fault(b, &b->faults.row[own + k], &b->faults.row[own + i]);
-        if (twin || !can_be_said(b, i))
-            continue;
-        b->faults.row[own + kept] = b->faults.row[own + i];
-        b->offers.row[kept++] = b->offers.row[i];
-    }
-    b->offers.n = kept;
-    b->faults.n = own + kept;
-}
-
 void menu_make(struct build *b)
 {
-    for (size_t i = 0; i < MENU && b->c->n_mays == 0; i++)
+    for (size_t i = 0; i < MENU && b->c->n_mays == 0 && !menu_failed(b); i++)
         menu[i].run(b);
-    for (uint32_t k = 0; k < b->c->n_mays; k++) {
+    for (uint32_t k = 0; k < b->c->n_mays && !menu_failed(b); k++) {
         b->may = &b->c->mays[k];
         b->may_index = k + 1;
         for (size_t i = 0; i < MENU; i++)
             if (menu[i].kind == b->may->kind)
                 menu[i].run(b);
     }
-    drop_twins(b);
 }

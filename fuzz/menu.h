@@ -8,6 +8,7 @@
 #include "fuzz/space.h"
 #include "scenarios/language/arena.h"
 
+#define OFFERED_SLOTS (UINT64_C(2) * OFFERS_MAX)
 #define DURATIONS_MAX 8
 #define DURATION_LONGEST (NS_MAX / 4)
 
@@ -26,7 +27,10 @@ struct build {
     const struct fault_plan *may; /* the line that is being worked out; NULL: there are none, everything may */
     uint32_t may_index;           /* 1 + its number */
     uint16_t family;
+    uint16_t offered[OFFERED_SLOTS]; /* a hash table of 1 + the index of each offer */
 };
+
+static inline bool menu_failed(const struct build *b) { return b->offers.n > OFFERS_MAX || b->arena->failed; }
 
 /* --- magnitude.c ----------------------------------------------------------------------------- */
 

@@ -57,7 +57,7 @@ void menu_cut(struct build *b)
 {
     uint16_t n = (uint16_t)b->c->sim.n_processes;
     for (uint16_t from = 0; from < n; from++)
-        for (uint16_t to = 0; to < n; to++) {
+        for (uint16_t to = 0; to < n && !menu_failed(b); to++) {
             if (!menu_is_client(b, from) || !they_talk(b, from, to))
                 continue;
             if (b->may == NULL || !b->may->holding)

@@ -4,10 +4,6 @@
  */
 #include "fuzz/mutate.h"
 
-/* Over after a while, and somebody, or a message, is as late as that. */
-#define LASTING_KINDS \
-    (1u << FAULT_PAUSE | 1u << FAULT_SUSPEND | 1u << FAULT_CRASH | 1u << FAULT_CUT | 1u << FAULT_DELAY)
-
 static struct mutate_add *add_at(struct mutation *m, uint32_t at, uint32_t fault)
 {
     if (m->n == MUTATE_ADDS || m->base.n + m->n >= m->sp->at_most)
@@ -140,30 +136,30 @@ void mutate(const struct space *sp, const struct schedule *parent, uint32_t pass
     mutate_times(sp, parent, passed, other, seed, changes, m);
 }
 
-static ns magnitude(const struct fault_plan *f)
-{
-    bool has_time = f->amount != 0 && fault_table[f->kind].sizes & SIZE_AMOUNT; /* a drift's amount is a rate */
-    return !has_time ? f->duration : f->amount < 0 ? -f->amount : f->amount;
-}
-
 /* The offer of the fault's family that is as long as another fault, if there is. */
 static uint32_t as_long(const struct space *sp, uint32_t fault, uint32_t like)
 {
     const struct family *f = &sp->families[offer_of(sp, fault)->family];
     for (uint32_t i = 0; i < f->n; i++)
-        if (magnitude(&sp->faults[sp->own + f->first + i]) == magnitude(&sp->faults[like]))
+        if (fault_length(&sp->faults[sp->own + f->first + i]) == fault_length(&sp->faults[like]))
             return sp->own + f->first + i;
     return fault;
 }
 
-/* Whether a fault that begins now and lasts so long is over about when another is, or when a message comes. */
-static bool meets(const struct space *sp, const struct sim *s, ns lasts)
+/* For each length on the menu: would a fault that begins now end about when another ends, or when a message arrives?
+ * False: none would. */
+static bool find_meetings(const struct space *sp, const struct sim *s, bool *meets)
 {
-    const ns near = plan_exchange(&sp->c.sim);
-    if (lasts <= 2 * near || lasts == NS_NEVER)
+    const ns near = plan_exchange(&sp->c.sim), now = sim_now(s);
+    bool any = false;
+    if (!sim_due_between(s, now + near, NS_NEVER))
         return false;
-    ns over = sim_now(s) + lasts;
-    return sim_due_between(s, over - near, over + near);
+    for (uint32_t i = 0; i < sp->lengths.n; i++) {
+        ns lasts = sp->lengths.row[i];
+        meets[i] = lasts > 2 * near && lasts != NS_NEVER && sim_due_between(s, now + lasts - near, now + lasts + near);
+        any |= meets[i];
+    }
+    return any;
 }
 
 /* One that meets something, of a family that concerns whoever acts here. Half of the time none, so that what could meet
@@ -171,14 +167,17 @@ static bool meets(const struct space *sp, const struct sim *s, ns lasts)
 static uint32_t draw_meeting(const struct mutation *m, const struct sim *s, const struct choice_point *p, uint64_t h)
 {
     uint32_t drawn = NONE32, n = 0;
-    for (uint32_t f = 0; h & 1 && f < m->sp->n_families; f++) {
+    bool meets[OFFERS_MAX];
+    if (!(h & 1) || !find_meetings(m->sp, s, meets))
+        return NONE32;
+    for (uint32_t f = 0; f < m->sp->n_families; f++) {
         const struct family *family = &m->sp->families[f];
         if (!sample_fits(m->sp, family, p, m->sp->kinds & LASTING_KINDS) ||
             !(family->at_message || sample_concerns(m->sp, family, p)))
             continue;
         for (uint32_t i = 0; i < family->n; i++) {
             uint32_t fault = m->sp->own + family->first + i;
-            if (!meets(m->sp, s, magnitude(&m->sp->faults[fault])))
+            if (!meets[offer_of(m->sp, fault)->length])
                 continue;
             n++;
             if (sample_below(sample_hash(h, n), n) == 0)

@@ -171,6 +171,20 @@ static void index_families(struct space *sp)
             sp->offers[rows[f].first + k].family = (uint16_t)f;
 }
 
+static void index_lengths(struct space *sp)
+{
+    for (uint32_t i = 0; i < sp->n_offers && !sp->arena.failed; i++) {
+        struct offer *o = &sp->offers[i];
+        if (!(LASTING_KINDS >> o->kind & 1))
+            continue;
+        ns length = fault_length(&sp->faults[sp->own + i]);
+        while (o->length < sp->lengths.n && sp->lengths.row[o->length] != length)
+            o->length++;
+        if (o->length == sp->lengths.n)
+            *LIST_ADD(&sp->arena, &sp->lengths) = length;
+    }
+}
+
 static void index_names(struct space *sp)
 {
     const struct sim_plan *plan = &sp->c.sim;
@@ -226,6 +240,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     set_horizon(&b);
     put_plan(&b);
     index_families(sp);
+    index_lengths(sp);
     index_names(sp);
     return b.arena->failed             ? SPACE_NO_MEMORY
            : sp->n_offers == 0         ? SPACE_NOTHING

@@ -21,6 +21,10 @@
 #define MESSAGE_KINDS (1u << FAULT_DELAY | 1u << FAULT_DROP | 1u << FAULT_DUPLICATE | 1u << FAULT_REORDER)
 #define OWN_ROOM 64 /* faults that a shrinker may make up beside the menu */
 
+/* Over after a while, and somebody, or a message, is as late as that. */
+#define LASTING_KINDS \
+    (1u << FAULT_PAUSE | 1u << FAULT_SUSPEND | 1u << FAULT_CRASH | 1u << FAULT_CUT | 1u << FAULT_DELAY)
+
 struct offer {
     uint8_t kind;       /* enum fault_kind */
     uint8_t at_message; /* 1: strikes messages */
@@ -30,6 +34,7 @@ struct offer {
     uint16_t victim;    /* process struck; of a machine, one of it; of a link, its sender; a partition: NONE16 */
     uint16_t machine;   /* its machine, or NONE16 */
     uint16_t peer;      /* of a link: the receiver's process; else NONE16 */
+    uint16_t length;    /* of LASTING_KINDS: an index into the space's lengths */
 };
 
 struct space {
@@ -48,6 +53,7 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
+    LIST(ns) lengths;     /* of the offers of LASTING_KINDS, each once */
     uint32_t kinds;       /* bits of enum fault_kind on the menu */
     uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
@@ -82,6 +88,12 @@ bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t
 
 /* About as long as a request, its answer, and what either leads to. */
 static inline ns plan_exchange(const struct sim_plan *plan) { return 5 * plan->link_default.delay_min + NS_PER_MS; }
+
+static inline ns fault_length(const struct fault_plan *f)
+{
+    bool has_time = f->amount != 0 && fault_table[f->kind].sizes & SIZE_AMOUNT; /* a drift's amount is a rate */
+    return !has_time ? f->duration : f->amount < 0 ? -f->amount : f->amount;
+}
 
 static inline const struct offer *offer_of(const struct space *sp, uint32_t fault)
 {
