@@ -105,72 +105,15 @@ static bool take_entry(struct search *s, const struct schedule *schedule, uint32
 
 /* --- life -------------------------------------------------------------------------------------------- */
 
-static uint32_t rank_of(const struct space *sp, const struct passed *point, uint32_t offer)
-{
-    const struct offer *o = &sp->offers[offer];
-    const struct family *f = &sp->families[o->family];
-    bool near = o->at_message || sample_concerns(sp, f, &point->p);
-    uint32_t smaller = f->n - 1 - o->size < 255 ? f->n - 1u - o->size : 255;
-    return (near ? 0 : UINT32_C(1) << 16) + (point->p.kind == CHOICE_AFTER ? UINT32_C(1) << 12 : 0) + smaller;
-}
-
-/* What strikes after one of an event's records strikes when the event is over: after whichever. */
-static bool same_end(const struct passed *points, uint32_t i)
-{
-    for (uint32_t k = i; points[i].p.kind == CHOICE_AFTER && k > 0 && points[k - 1].event == points[i].event; k--)
-        if (points[k - 1].p.kind == CHOICE_AFTER)
-            return true;
-    return false;
-}
-
-/* A stable counting sort, since a long run has millions of them. After a signal none is played, so it can stop. */
-static void number_singles(struct single *rows, uint32_t n)
-{
-    uint32_t count[1 << 9] = {0}, at = 0;
-    for (uint32_t i = 0; i < n; i++)
-        count[(rows[i].rank >> 16 & 1) << 8 | (rows[i].rank >> 12 & 1) << 7 | (rows[i].rank & 127)]++;
-    for (uint32_t k = 0; k < 1 << 9; k++) {
-        uint32_t here = count[k];
-        count[k] = at;
-        at += here;
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        uint32_t k = (rows[i].rank >> 16 & 1) << 8 | (rows[i].rank >> 12 & 1) << 7 | (rows[i].rank & 127);
-        rows[i].rank = count[k]++;
-    }
-    for (uint32_t i = 0; i < n; i++)
-        while (rows[i].rank != i && !interrupted()) {
-            struct single moved = rows[i];
-            rows[i] = rows[moved.rank];
-            rows[moved.rank] = moved;
-        }
-}
-
-static bool list_singles(struct search *s)
-{
-    const struct player *p = s->player;
-    size_t most = (size_t)p->n_points * s->sp->n_offers;
-    s->singles = malloc((most > 0 ? most : 1) * sizeof *s->singles);
-    for (uint32_t i = 0; s->singles != NULL && i < p->n_points; i++)
-        for (uint32_t k = 0; k < s->sp->n_offers && !same_end(p->points, i); k++)
-            if (space_offers(s->sp, &p->points[i].p, k))
-                s->singles[s->n_singles++] = (struct single){p->points[i].p.address, s->sp->own + k,
-                                                             rank_of(s->sp, &p->points[i], k)};
-    if (s->singles == NULL)
-        return false;
-    number_singles(s->singles, s->n_singles);
-    return true;
-}
-
 static bool play_calm(struct search *s)
 {
     struct player *p = s->player;
-    p->note_points = p->note_states = true;
+    if (s->o.arms & 1u << ARM_SINGLE && !singles_count(&s->singles, p))
+        return false;
+    p->note_states = true;
     bool played = player_play(p, NULL);
-    p->note_points = false;
     s->calm_points = p->n_passed;
-    return played && (!(s->o.arms & 1u << ARM_SINGLE) || list_singles(s)) &&
-           take_entry(s, &p->made, p->n_passed, p->slots, p->slot_event, p->n_slots);
+    return played && take_entry(s, &p->made, p->n_passed, p->slots, p->slot_event, p->n_slots);
 }
 
 struct search *search_new(struct space *sp, const struct search_options *o)
@@ -200,7 +143,7 @@ void search_free(struct search *s)
     free(s->cells);
     free(s->reached);
     free(s->entries);
-    free(s->singles);
+    free(s->singles.page);
     free(s->endless);
     free(s->known);
     free(s);
@@ -243,6 +186,12 @@ static uint32_t pick_cell(const struct search *s, uint64_t h, uint32_t tries, bo
     return best;
 }
 
+/* Copies only save time. They get half of the memory, and leave the rest to the run and the schedules. */
+static bool copy_fits(const struct search *s, size_t size)
+{
+    return s->copies + size <= COPIES_BYTES_MAX && (s->o.memory == 0 || s->copies + size <= s->o.memory / 2);
+}
+
 /* The copy of the run in that state, made once. Without room there is none: whoever wants it plays from the start. */
 static void make_copy(struct search *s, uint32_t slot)
 {
@@ -251,7 +200,7 @@ static void make_copy(struct search *s, uint32_t slot)
     if (c->copy != NULL && c->forgettings == sim_forgettings(p->run->sim))
         return;
     drop_copy(s, c);
-    if (s->copies > COPIES_BYTES_MAX || c->event == 0 || interrupted())
+    if (!copy_fits(s, p->kept_size) || c->event == 0 || interrupted()) /* the last copy's size is our guess */
         return;
     p->keep_at = c->event;
     bool states = p->note_states;
@@ -265,6 +214,8 @@ static void make_copy(struct search *s, uint32_t slot)
     c->copy_size = p->kept_size;
     s->copies += p->kept != NULL ? p->kept_size : 0;
     p->kept = NULL;
+    if (!copy_fits(s, 0))
+        drop_copy(s, c);
 }
 
 static void plan_task(struct search *s, struct task *t, enum arm arm)
@@ -294,7 +245,7 @@ static bool arm_has(const struct search *s, enum arm arm)
 {
     if ((arm == ARM_GUIDED || arm == ARM_BRANCH) && s->n_reached == 0)
         return false; /* not even the calm run has an event */
-    return s->o.arms >> arm & 1 && (arm != ARM_SINGLE || s->next[ARM_SINGLE] < s->n_singles);
+    return s->o.arms >> arm & 1 && (arm != ARM_SINGLE || s->next[ARM_SINGLE] < s->singles.n);
 }
 
 /* Samples and guided each turn; single deviations and branches, which find least for what they cost, share one, and a
@@ -429,8 +380,9 @@ static bool play_sample(struct search *s, const struct task *t, enum sampler how
 static bool play_single(struct search *s, const struct task *t)
 {
     struct schedule one = {.n = 0};
-    const struct single *single = &s->singles[t->number];
-    (void)schedule_add(&one, single->address, single->fault, 0);
+    if (!singles_load(&s->singles, s->player, t->number, 1))
+        return false;
+    one.row[one.n++] = singles_get(&s->singles, t->number);
     return player_play(s->player, &one);
 }
 
@@ -524,6 +476,8 @@ enum round_end search_round(struct search *s)
     s->found = false;
     if (s->played >= s->o.schedules)
         return ROUND_BUDGET;
+    if (!singles_load(&s->singles, s->player, s->next[ARM_SINGLE], round_size(s))) /* once, not in each process */
+        return ROUND_NO_MEMORY;
     uint32_t n = plan_round(s, tasks);
     if (n == 0)
         return ROUND_DONE;

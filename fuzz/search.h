@@ -16,6 +16,7 @@
 #define FENCEPOST_FUZZ_SEARCH_H
 
 #include "fuzz/sample.h"
+#include "fuzz/singles.h"
 
 enum arm { ARM_SINGLE, ARM_SWARM, ARM_GUIDED, ARM_BRANCH, ARM_UNIFORM, ARM_PCT, ARMS };
 extern const char *const arm_name[ARMS];
@@ -24,6 +25,7 @@ extern const char *const arm_name[ARMS];
 struct search_options {
     uint64_t seed;
     uint64_t schedules;                /* the most that are played */
+    uint64_t memory;                   /* bytes, or 0 for no limit; it changes the speed, never the result */
     unsigned arms;                     /* bits of enum arm */
     uint32_t workers;                  /* processes; 1: none but this one */
     uint64_t wanted;                   /* which violations are looked for, see player.h */
@@ -66,12 +68,6 @@ struct cell {
 
 enum round_end { ROUND_MORE, ROUND_FOUND, ROUND_BUDGET, ROUND_DONE, ROUND_NO_MEMORY, ROUND_BROKEN, ROUND_INTERRUPTED };
 
-struct single {
-    uint64_t address;
-    uint32_t fault;
-    uint32_t rank; /* the smaller the sooner */
-};
-
 struct search {
     struct space *sp;
     struct search_options o;
@@ -85,8 +81,7 @@ struct search {
     uint64_t *endless;   /* with note_all: the numbers of swarm samples among these errors, in their order */
     uint32_t n_endless, endless_max;
     uint32_t calm_points;
-    struct single *singles; /* in the order of rank */
-    uint32_t n_singles;
+    struct singles singles;
     struct entry *entries;
     uint32_t n_entries, entries_max; /* never more than ABSTRACT_SLOTS + 1 */
     uint32_t no_free_below;          /* no entry's place before this one is free */

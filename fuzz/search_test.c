@@ -32,6 +32,12 @@ static enum round_end play(struct search *s)
     return end;
 }
 
+static struct step single(struct search *s, uint64_t number)
+{
+    CHECK(singles_load(&s->singles, s->player, number, 1));
+    return singles_get(&s->singles, number);
+}
+
 uint64_t searched_hash(const struct search *s)
 {
     uint64_t h = sample_hash(s->played, s->n_entries);
@@ -106,13 +112,13 @@ TEST("an arm alone plays alone; in the portfolio swarm and guided have a turn ea
     for (int arm = 0; arm < ARMS; arm++) {
         struct search *x = search_of(&s, 1, 300, 1u << arm);
         enum round_end end = play(x);
-        CHECK_EQ(end, arm == ARM_SINGLE && x->n_singles < 300 ? ROUND_DONE : ROUND_BUDGET);
+        CHECK_EQ(end, arm == ARM_SINGLE && x->singles.n < 300 ? ROUND_DONE : ROUND_BUDGET);
         CHECK_EQ(x->played_by[arm], x->played);
         search_free(x);
     }
     struct search *all = search_of(&s, 1, 4000, PORTFOLIO);
     CHECK_EQ(play(all), ROUND_BUDGET);
-    CHECK_EQ(all->played_by[ARM_SINGLE], all->n_singles);
+    CHECK_EQ(all->played_by[ARM_SINGLE], all->singles.n);
     uint64_t swarm = all->played_by[ARM_SWARM], guided = all->played_by[ARM_GUIDED],
              branch = all->played_by[ARM_BRANCH];
     CHECK(all->played_by[ARM_UNIFORM] == 0 && all->played_by[ARM_PCT] == 0);
@@ -130,9 +136,9 @@ TEST("each deviation that the calm run has a point for is played alone once, and
     p->note_points = true;
     CHECK(player_play(p, NULL));
     uint32_t twins = 0, there = 0;
-    for (uint32_t i = 0; i < x->n_singles; i++)
+    for (uint32_t i = 0; i < x->singles.n; i++)
         for (uint32_t k = 0; k < i; k++)
-            twins += x->singles[i].address == x->singles[k].address && x->singles[i].fault == x->singles[k].fault;
+            twins += single(x, i).address == single(x, k).address && single(x, i).fault == single(x, k).fault;
     CHECK_EQ(twins, 0);
     for (uint32_t i = 0; i < p->n_points; i++) {
         bool again = false; /* after another record of the same event: it strikes when the event is over, as there */
@@ -142,16 +148,16 @@ TEST("each deviation that the calm run has a point for is played alone once, and
             if (!space_offers(s.space, &p->points[i].p, k))
                 continue;
             bool listed = false;
-            for (uint32_t n = 0; n < x->n_singles; n++)
+            for (uint32_t n = 0; n < x->singles.n; n++)
                 listed = listed ||
-                         (x->singles[n].address == p->points[i].p.address && x->singles[n].fault == s.space->own + k);
+                         (single(x, n).address == p->points[i].p.address && single(x, n).fault == s.space->own + k);
             CHECK_EQ(listed, !again);
             there += !again;
         }
     }
-    CHECK_EQ(x->n_singles, there);
+    CHECK_EQ(x->singles.n, there);
     CHECK_EQ(play(x), ROUND_DONE);
-    CHECK_EQ(x->played, x->n_singles);
+    CHECK_EQ(x->played, x->singles.n);
     CHECK_EQ(search_round(x), ROUND_DONE);
     search_free(x);
     searched_free(&s);
@@ -198,11 +204,11 @@ TEST("singles come likeliest first: what concerns the point, before it, and long
         uint32_t last = 0;
         p->note_points = true;
         CHECK(player_play(p, NULL));
-        for (uint32_t i = 0; i < x->n_singles; i++) {
-            const struct offer *o = offer_of(s.space, x->singles[i].fault);
+        for (uint32_t i = 0; i < x->singles.n; i++) {
+            const struct offer *o = offer_of(s.space, single(x, i).fault);
             const struct family *f = &s.space->families[o->family];
             uint32_t k = 0;
-            while (p->points[k].p.address != x->singles[i].address)
+            while (p->points[k].p.address != single(x, i).address)
                 k++;
             bool far = !o->at_message && !sample_concerns(s.space, f, &p->points[k].p);
             uint32_t rank = (uint32_t)far << 16 | (uint32_t)(p->points[k].p.kind == CHOICE_AFTER) << 8 |
@@ -213,6 +219,38 @@ TEST("singles come likeliest first: what concerns the point, before it, and long
         search_free(x);
         searched_free(&s);
     }
+}
+
+TEST("a single has the same number on every page")
+{
+    struct searched s = searched(searched_quorum, NULL);
+    struct search *up = search_of(&s, 1, 1, 1u << ARM_SINGLE), *down = search_of(&s, 1, 1, 1u << ARM_SINGLE);
+    struct step seen[20];
+    uint64_t last = up->singles.n - 1;
+    CHECK(last > SINGLES_PAGE);
+    for (uint32_t i = 0; i < 20; i++)
+        seen[i] = single(up, last * i / 19);
+    for (uint32_t i = 20; i-- > 0;) { /* backwards, each begins a new page */
+        struct step again = single(down, last * i / 19);
+        CHECK(again.address == seen[i].address && again.fault == seen[i].fault);
+    }
+    search_free(up);
+    search_free(down);
+    searched_free(&s);
+}
+
+TEST("with little memory a search keeps fewer copies, and plays the same schedules")
+{
+    struct searched s = searched(two_texts(searched_writers, pauses), NULL);
+    struct search *large = search_of(&s, 1, 300, PORTFOLIO), *small = search_of(&s, 1, 300, PORTFOLIO);
+    CHECK_EQ(play(large), ROUND_BUDGET);
+    small->o.memory = large->copies / 2;
+    CHECK_EQ(play(small), ROUND_BUDGET);
+    CHECK(small->copies > 0 && small->copies <= small->o.memory / 2);
+    CHECK_EQ(searched_hash(small), searched_hash(large));
+    search_free(large);
+    search_free(small);
+    searched_free(&s);
 }
 
 TEST("sample i of a seed is the same in every search: alone, in the portfolio, and where a range begins with it")

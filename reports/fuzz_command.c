@@ -202,6 +202,7 @@ static int open_search(struct looked *k)
 {
     const struct search_options so = {.seed = k->o->look.seed,
                                       .schedules = k->o->look.schedules,
+                                      .memory = k->o->look.memory,
                                       .arms = k->o->look.arms,
                                       .workers = k->o->look.jobs,
                                       .wanted = k->target.wanted,

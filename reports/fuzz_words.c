@@ -16,7 +16,7 @@ static void add_arms(struct text *t, const struct search *s)
             continue;
         SAY(t, "[?  Schedules by strategy:|,] {} {:grouped}", first, arm_name[arm], s->played_by[arm]);
         if (arm == ARM_SINGLE)
-            SAY(t, " of {:grouped}", s->n_singles);
+            SAY(t, " of {:grouped}", s->singles.n);
         first = false;
     }
     text_add(t, first ? "" : ".\n");
@@ -107,7 +107,7 @@ void fuzz_add_object(struct text *t, const struct looked *k)
         if (s->played_by[arm] > 0)
             text_key_u64(t, arm_name[arm], s->played_by[arm]);
     text_char(t, '}');
-    JSON_FIELDS(t, "singles", s->n_singles, "abstract_states", s->n_reached, "menu", s->sp->n_offers);
+    JSON_FIELDS(t, "singles", s->singles.n, "abstract_states", s->n_reached, "menu", s->sp->n_offers);
     JSON_FIELDS(t, "horizon_ns", s->sp->horizon, "events", s->steps, "without_end", s->errors);
     JSON_FIELDS(t, "own_faults", k->target.own_faults);
 }
