@@ -480,3 +480,21 @@ TEST("a register is judged in a search as it is in a run: by what was heard, too
     compiled_free(c);
     searched_free(&s);
 }
+
+TEST("the states of a schedule do not depend on what was played before")
+{
+    struct searched x = searched(searched_writers, "fenced");
+    struct player *used = player_new(x.space, 0);
+    for (uint64_t seed = 0; seed < 30; seed++) {
+        struct player *fresh = player_new(x.space, 0);
+        used->note_states = fresh->note_states = true;
+        play_sample(used, SAMPLE_SWARM, seed, 20);
+        CHECK(player_play(fresh, &used->made));
+        CHECK(fresh->n_slots > 0 && used->n_slots == fresh->n_slots);
+        for (uint32_t i = 0; i < fresh->n_slots; i++)
+            CHECK(used->slots[i] == fresh->slots[i] && used->slot_event[i] == fresh->slot_event[i]);
+        player_free(fresh);
+    }
+    player_free(used);
+    searched_free(&x);
+}

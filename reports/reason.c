@@ -144,9 +144,11 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
     uint32_t n;
     const struct record *first = sim_trace(asked->sim, &n);
     for (const struct record *r = first; r < first + n; r++) {
+        out->faults = out->faults || is_fault(first, r);
+        if (r->verb != V_GUARDS && r->verb != V_FAILED)
+            continue;
         uint32_t gates = needed_at(s, p, r);
         bool bare = r->verb == V_GUARDS && (uint64_t)r->field[GUARDS_FAILS] == conjunct_bit(C_TOKEN_CARRIED, true);
-        out->faults = out->faults || is_fault(first, r);
         for (uint32_t g = 0; gates >> g != 0; g++)
             if (gates >> g & 1)
                 add_stop(&out->gate[g], p, r,
@@ -179,12 +181,11 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
 
 static void find_stops(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r)
 {
-    const struct run_options with_asides = {.more = SIM_ASIDES};
     struct compiled roomy = *r->c; /* asides must not use up the file's `limit records` */
     uint32_t n;
     (void)sim_trace(r->sim, &n);
     roomy.sim.limits.records = (uint32_t)(r->events > UINT32_MAX / 16 ? n : n + 4 * r->events + SHORT_TRACE);
-    struct run *asked = run_case(&roomy, &with_asides);
+    struct run *asked = run_for_trace(&roomy, SIM_ASIDES, r->events);
     out->failed = out->failed || asked == NULL;
     if (asked != NULL) {
         read_stops(stops, s, asked);

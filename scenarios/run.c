@@ -520,6 +520,20 @@ struct run *run_for_verdict(const struct compiled *c)
     return run_case(c, &options); /* only a kept trace stops at `limit records` */
 }
 
+struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t events)
+{
+    const struct run_options options = {.more = more};
+    if (c->model.n_own_lines > 0)
+        return run_case(c, &options);
+    struct run *r = new_with(c, SIM_KEEP_TRACE | SIM_NOTES | more, 0);
+    if (r == NULL)
+        return NULL;
+    run_begin(r, &options);
+    while (r->events < events && sim_step(r->sim, NS_NEVER) == SIM_RAN)
+        r->events++;
+    return r;
+}
+
 /* --- repeated ---------------------------------------------------------------------------------------- */
 
 struct outcome {

@@ -116,6 +116,8 @@ bool run_play(struct run *r, const struct run_options *options);
 struct run *run_case(const struct compiled *c, const struct run_options *options);
 /* The same for a caller who reads only the verdict, the violations and the digest. It may keep no trace. */
 struct run *run_for_verdict(const struct compiled *c);
+/* The same for a caller who reads only the trace, and knows from an earlier run how many events there are. */
+struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t events);
 
 /* The same in pieces, for searches that follow many runs at once: begin; events one by one, until run_step() is false;
  * what is judged at the end. Between two events run_broken() says how many invariants are broken so far. */

@@ -689,3 +689,38 @@ TEST("a run of a search tells of beliefs and acts only where the case asks for t
         played_free(&p);
     }
 }
+
+static struct played_case played_with(const char *line)
+{
+    char text[1000];
+    snprintf(text, sizeof text,
+             "fencepost 1\nscenario \"x\"\ncase a holds\nlock l central ttl 10s\nstore s\nnode w1 w2\n"
+             "w1, w2:\n  acquire l\n  work 2s\n  write s 1\n%s\n",
+             line);
+    return played(text, "a", 0);
+}
+
+static const char *const endings[] = {"", "at 1s: crash l", "at 1m: expect l grants w2",
+                                      "at 1s: expect l grants w1\nwithin 1m: expect l grants w2", "limit records 20"};
+
+TEST("a run for the verdict ends as the full run does")
+{
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+        struct played_case p = played_with(endings[i]);
+        struct run *r = p.run == NULL ? NULL : run_for_verdict(p.compiled);
+        CHECK(r != NULL && r->end == p.run->end && r->verdict == p.run->verdict && r->digest == p.run->digest);
+        run_free(r);
+        played_free(&p);
+    }
+}
+
+TEST("a run for the trace has the trace of the full run")
+{
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+        struct played_case p = played_with(endings[i]);
+        struct run *r = p.run == NULL ? NULL : run_for_trace(p.compiled, SIM_DIGEST, p.run->events);
+        CHECK(r != NULL && sim_listed(r->sim) == sim_listed(p.run->sim) && sim_trace_digest(r->sim) == p.run->digest);
+        run_free(r);
+        played_free(&p);
+    }
+}

@@ -213,8 +213,10 @@ static uint32_t thread_symbol(struct compile *c, uint32_t node, const char *thre
     char text[NAME_BYTES_MAX * 3];
     if (thread == NULL && suffix[0] == '\0')
         return node;
-    snprintf(text, sizeof text, "%s%s%s%s", name_text(c, symbol_at(c, node)->name), thread == NULL ? "" : ".",
-             thread == NULL ? "" : thread, suffix);
+    size_t n = append_text(text, sizeof text, 0, name_text(c, symbol_at(c, node)->name));
+    if (thread != NULL)
+        n = append_text(text, sizeof text, append_text(text, sizeof text, n, "."), thread);
+    append_text(text, sizeof text, n, suffix);
     uint32_t index = symbol_make(c, text);
     if (index == NONE32)
         return node;
