@@ -91,16 +91,7 @@ ns machine_read_odd(const struct machine *m, enum clock_kind kind, ns now)
     return stands(m, kind) ? c->read : c->read + clock_advance(now - c->since, m->ppb);
 }
 
-/* A clock that runs at true time's own rate, as most do: one sum instead of three divisions. */
-static ns plain_due(const struct clock *c, ns deadline, ns now)
-{
-    ns due = c->since + (deadline - c->read);
-    if (due <= now)
-        return now;
-    return due > NS_MAX ? NS_NEVER : due;
-}
-
-APART static ns due_odd(const struct machine *m, enum clock_kind kind, ns deadline, ns now)
+ns machine_due_odd(const struct machine *m, enum clock_kind kind, ns deadline, ns now)
 {
     if (machine_read(m, kind, now) >= deadline)
         return now;
@@ -111,15 +102,6 @@ APART static ns due_odd(const struct machine *m, enum clock_kind kind, ns deadli
     if (delay > NS_MAX - c->since)
         return NS_NEVER;
     return c->since + delay;
-}
-
-ns machine_due(const struct machine *m, enum clock_kind kind, ns deadline, ns now)
-{
-    ASSERT(kind < CLOCKS);
-    bool plain = m->ppb == 0 && m->suspended == 0;
-    if (plain && deadline > m->clock[kind].read && deadline <= 2 * CLOCK_REACH)
-        return plain_due(&m->clock[kind], deadline, now);
-    return due_odd(m, kind, deadline, now);
 }
 
 uint64_t machine_fraction(const struct machine *m, enum clock_kind kind, ns now)

@@ -43,7 +43,18 @@ static inline ns machine_read(const struct machine *m, enum clock_kind kind, ns 
     return m->clock[kind].read + (now - m->clock[kind].since);
 }
 /* When the clock will have reached the deadline if nothing changes: now at the earliest. */
-ns machine_due(const struct machine *m, enum clock_kind kind, ns deadline, ns now);
+ns machine_due_odd(const struct machine *m, enum clock_kind kind, ns deadline, ns now);
+static inline ns machine_due(const struct machine *m, enum clock_kind kind, ns deadline, ns now)
+{
+    ASSERT(kind < CLOCKS);
+    const struct clock *c = &m->clock[kind];
+    if (m->ppb != 0 || m->suspended > 0 || deadline <= c->read || deadline > 2 * CLOCK_REACH)
+        return machine_due_odd(m, kind, deadline, now);
+    ns due = c->since + (deadline - c->read); /* most clocks run at the true rate and need no division */
+    if (due <= now)
+        return now;
+    return due > NS_MAX ? NS_NEVER : due;
+}
 /* The fraction of a nanosecond that rounding down hides, in 10^-9 ns: part of the state. */
 uint64_t machine_fraction(const struct machine *m, enum clock_kind kind, ns now);
 

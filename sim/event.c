@@ -154,21 +154,26 @@ void event_filter(struct sim *s, event_gone_fn gone, uint32_t who)
     struct world *w = s->world;
     w->held_n = filter_keys(s, s->held, w->held_n, gone, who);
     w->queue_n = filter_keys(s, s->queue.keys, w->queue_n, gone, who);
+    queue_order(&s->queue, w->queue_n);
     event_rekey(s, same_due);
 }
 
 void event_rekey(struct sim *s, event_due_fn due)
 {
     struct world *w = s->world;
+    bool moved = false;
     for (int keep = 0; keep < KEEPS; keep++)
         w->pending[keep] = 0;
     for (uint32_t i = 0; i < w->queue_n; i++) {
         struct event *e = &s->events[key_slot(s->queue.keys[i])];
         ns at = due(s, e, s->queue.keys[i].at);
         ASSERT(at >= w->now);
-        s->queue.keys[i].at = at > NS_MAX ? NS_NEVER : at;
-        if (s->queue.keys[i].at != NS_NEVER)
+        at = at > NS_MAX ? NS_NEVER : at;
+        moved |= at != s->queue.keys[i].at;
+        s->queue.keys[i].at = at;
+        if (at != NS_NEVER)
             w->pending[e->keep]++;
     }
-    queue_order(&s->queue, w->queue_n);
+    if (moved)
+        queue_order(&s->queue, w->queue_n);
 }

@@ -16,6 +16,7 @@
 
 #include <string.h>
 
+#define PART_MIN 16  /* a part of so many keys is not worth splitting */
 #define PART_MAX 256 /* the most keys that are sorted in one go */
 
 static const struct key end_mark = {NS_NEVER, UINT64_MAX};
@@ -30,8 +31,9 @@ static void insertion_sort(struct key *first, const struct key *end)
     }
 }
 
-/* A counting sort by rough time, which leaves insertion_sort() little to do and few branches to mispredict. */
-static void sort_roughly(struct key *keys, uint32_t n)
+/* A counting sort by rough time, which leaves insertion_sort() little to do and few branches to mispredict.
+ * False: too many keys have about the same time for that, and none was moved. */
+static bool sort_roughly(struct key *keys, uint32_t n)
 {
     struct key copy[PART_MAX];
     uint16_t place[4 * PART_MAX + 1];
@@ -41,18 +43,23 @@ static void sort_roughly(struct key *keys, uint32_t n)
         first = keys[i].at < first ? keys[i].at : first;
         last = keys[i].at > last ? keys[i].at : last;
     }
-    uint32_t shift = 0;
+    if (first == last)
+        return false;
+    uint32_t shift = 0, pairs = 0; /* of keys that share a bucket */
     while ((last - first) >> shift >= 4 * n)
         shift++;
     size_t buckets = (size_t)((last - first) >> shift) + 1;
     memset(place, 0, (buckets + 1) * sizeof *place);
-    memcpy(copy, keys, n * sizeof *keys);
     for (uint32_t i = 0; i < n; i++)
-        place[((copy[i].at - first) >> shift) + 1]++;
+        pairs += place[((keys[i].at - first) >> shift) + 1]++;
+    if (pairs > PART_MIN / 2 * n)
+        return false;
+    memcpy(copy, keys, n * sizeof *keys);
     for (size_t i = 1; i < buckets; i++)
         place[i] = (uint16_t)(place[i] + place[i - 1]);
     for (uint32_t i = 0; i < n; i++)
         keys[place[(copy[i].at - first) >> shift]++] = copy[i];
+    return true;
 }
 
 static struct key *median(struct key *a, struct key *b, struct key *c)
@@ -93,13 +100,17 @@ static void add_pivot(struct queue *q, struct key *pivot)
 /* A long front is cheap to make and dear to push into. The longer the queue, the fewer pushes land there. */
 static uint32_t front_size(uint32_t n) { return QUEUE_SHORT + n / 4 < PART_MAX ? QUEUE_SHORT + n / 4 : PART_MAX; }
 
-/* Splits the first part until it is short enough, and sorts it. */
+static void split_down_to(struct queue *q, uint32_t size)
+{
+    while (first_part(q) > size)
+        add_pivot(q, partition(q->keys, q->pivots[q->depth]));
+}
+
 static void sort_front(struct queue *q, uint32_t n)
 {
-    while (first_part(q) > front_size(n))
-        add_pivot(q, partition(q->keys, q->pivots[q->depth]));
-    if (q->depth > 0)
-        sort_roughly(q->keys, first_part(q));
+    split_down_to(q, front_size(n));
+    if (q->depth > 0 && first_part(q) > PART_MIN && !sort_roughly(q->keys, first_part(q)))
+        split_down_to(q, PART_MIN);
     insertion_sort(q->keys, q->pivots[q->depth]);
 }
 

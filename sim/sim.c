@@ -314,7 +314,7 @@ void sim_model_use(struct sim *s, uint32_t first, uint32_t last)
 
 _Static_assert(offsetof(struct sim, head) == 0, "sim_head() reads the first member");
 
-uint16_t thread_machine(const struct sim *s, uint16_t thread) { return machine_of(s, process_of(s, thread)); }
+uint16_t thread_machine(const struct sim *s, uint16_t thread) { return s->thread_machines[thread]; }
 
 ns clock_now(const struct sim *s, uint16_t machine, enum clock_kind clock)
 {
@@ -325,7 +325,7 @@ ns clock_now(const struct sim *s, uint16_t machine, enum clock_kind clock)
 
 ns thread_clock(const struct sim *s, uint16_t thread, enum clock_kind clock)
 {
-    return clock_now(s, machine_of(s, process_of(s, thread)), clock);
+    return clock_now(s, s->thread_machines[thread], clock);
 }
 
 bool clock_passed(const struct sim *s, uint16_t machine, enum clock_kind clock, ns deadline)

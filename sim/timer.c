@@ -28,7 +28,7 @@ static ns timer_due(struct sim *s, struct event *e, ns at)
         return at;
     if (e->clock == CLOCK_RUN)
         return due_running(s, e, at);
-    const struct machine *m = &s->machines[machine_of(s, process_of(s, e->target))];
+    const struct machine *m = &s->machines[s->thread_machines[e->target]];
     ns due = machine_due(m, (enum clock_kind)e->clock, e->deadline, s->world->now);
     return due > s->world->now ? due : s->world->now;
 }
@@ -40,7 +40,7 @@ static ns first_due(const struct sim *s, const struct timer *t)
 {
     ns now = s->world->now;
     if (t->clock < CLOCK_TRUE) {
-        const struct machine *m = &s->machines[machine_of(s, process_of(s, t->thread))];
+        const struct machine *m = &s->machines[s->thread_machines[t->thread]];
         return machine_due(m, (enum clock_kind)t->clock, t->deadline, now);
     }
     bool runs = event_thread_runs(s, t->thread, t->flags, t->process_wide);

@@ -77,6 +77,7 @@ static void lay_out(struct sim *s, struct room *room)
     s->messages = take(room, plan->limits.messages, sizeof(struct message));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
     s->heads = take(room, s->heads_n, sizeof(uint32_t));
+    s->thread_machines = take(room, plan->n_threads, sizeof(uint16_t));
     s->fault_kin = take(room, plan->n_faults, sizeof(uint64_t));
     s->links = take(room, s->links_mask + 1, sizeof(uint32_t));
     s->verbs = take(room, plan->n_verbs, sizeof(struct verb_row));
@@ -139,6 +140,8 @@ static void begin_plan(struct sim *s)
         s->processes[i].up = 1;
         s->processes[i].starts = 1;
     }
+    for (uint32_t i = 0; i < plan->n_threads; i++)
+        s->thread_machines[i] = machine_of(s, plan->threads[i].process);
     trigger_prepare(s);
 }
 

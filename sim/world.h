@@ -229,6 +229,7 @@ struct sim {
     uint64_t tag_word[RECORD_FIELDS][TAG_ROOM]; /* what the digest takes of a field's kind */
     const uint64_t *name_hash;
     const struct thread_plan *thread_plans;
+    uint16_t *thread_machines;
     uint64_t kind_hash[CHOICES];
     bool clocks_change;         /* some fault of the plan changes what clocks are; those written in later are like it */
     uint64_t trigger_verbs[2];  /* verbs that some trigger waits for, by verb mod 64 */
