@@ -138,16 +138,7 @@ static inline uint64_t subject_of(struct sim *s, const struct event *e)
 {
     if (s->model->subject == NULL)
         return (uint64_t)e->subject;
-    struct timer t = {
-        .thread = e->target,
-        .clock = e->clock,
-        .flags = e->flags,
-        .kind = e->kind,
-        .process_wide = (e->marks & MARK_WIDE) != 0,
-        .subject = e->subject,
-        .deadline = e->deadline,
-    };
-    return s->model->subject(s, &t);
+    return s->model->subject(s, &e->timer);
 }
 
 static uint16_t target_of(const struct sim *s, const struct event *e)
