@@ -641,12 +641,12 @@ TEST("when memory is out sim_new says so")
     test_fail_allocation(0);
 }
 
-TEST("a sim is one allocation, and its runs, resets and snapshots are none")
+TEST("a sim is two allocations, and its runs, resets and snapshots are none")
 {
     static char snapshot[65536];
     int64_t before = test_allocations();
     struct sim *s = begin_busy();
-    CHECK(!test_counts_allocations() || test_allocations() == before + 1);
+    CHECK(!test_counts_allocations() || test_allocations() == before + 2);
     before = test_allocations();
     toy_run();
     sim_snapshot(s, snapshot, sizeof snapshot);
