@@ -124,14 +124,20 @@ static bool put_sentence(struct text *t, const struct sim_plan *plan, struct rec
     return true;
 }
 
-void lesson_event(struct text *t, const struct run *run, const struct record *r)
+bool lesson_event_reworded(struct text *t, const struct run *run, const struct record *r)
 {
     size_t start = t->n;
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++) {
         if (sentences[i].verb == r->verb && !lease_shortened(run, r) &&
             put_sentence(t, &run->c->sim, *r, sentences[i].words))
-            return;
+            return true;
         t->n = start;
     }
-    lease_words(t, run, r);
+    return false;
+}
+
+void lesson_event(struct text *t, const struct run *run, const struct record *r)
+{
+    if (!lesson_event_reworded(t, run, r))
+        lease_words(t, run, r);
 }

@@ -10,5 +10,7 @@
 /* False for notes, and for routine messages whose result is another event. */
 bool lesson_event_matters(const struct run *run, const struct record *r);
 void lesson_event(struct text *t, const struct run *run, const struct record *r);
+/* The same, but adds nothing and returns false if the words of the trace read well. */
+bool lesson_event_reworded(struct text *t, const struct run *run, const struct record *r);
 
 #endif

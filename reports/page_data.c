@@ -5,20 +5,22 @@
  *
  *     {"run":{see description.h},"without":[..],"with":[..],"expects":"violates ..","decided":"..",
  *      "broken":[{"role","event","other"}],                                    one for each of the run's violations
- *      "window":[first,last,total],"overview":[n,..],                          only where not every record is shown
+ *      "window":[first,last,total],"omitted":[[from,to],..],"overview":[n,..], only where not every record is shown
  *      "machines":[{"name","mono":[[t,value,ppb],..],"boot":[..],"wall":[..]}],
- *      "lanes":[{"name","kind","about","machine"}],
- *      "events":[[t,lane,"asks","w1 asks leader",cause,line,note,"w1","before w1 asks leader"],..],
+ *      "lanes":[{"name","kind","about","machine","hidden"}],
+ *      "events":[[t,lane,"asks",words,cause,line,note,"w1","before w1 asks leader","w1 asks for leader"],..],
  *      "messages":[{"what","from","to","sent","at","fate","a","b"}],
  *      "bars":[{"lane","kind","of","who","token","from","to","text","a","b","lapsed","truth":[[from,to],..]}],
  *      "marks":[{"lane","at","kind","text","event"}]}
  *
  * A piece of a clock reads value + clock_advance(now - since, ppb) from t on; since stands behind ppb where it is not
- * t. `lapsed` and `truth` stand where they say something.
+ * t. `hidden`, `lapsed` and `truth` stand where they say something. An event's last item is its caption, or empty if
+ * the words of the trace serve as one.
  */
 #include "reports/description.h"
 #include "reports/json.h"
 #include "reports/lease_words.h"
+#include "reports/lesson_event.h"
 #include "reports/page.h"
 
 #include <string.h>
@@ -90,6 +92,12 @@ static void window(const struct data *d)
         return;
     open(d, "window");
     JSON_ITEMS(d->t, d->w->first, d->w->last, d->w->total);
+    close(d);
+    open(d, "omitted");
+    if (d->w->first > 0)
+        JSON_ARRAY(d->t, 0, d->line->h.records[d->w->first].at);
+    if (d->w->last + 1 < d->w->total)
+        JSON_ARRAY(d->t, d->line->h.records[d->w->last].at, d->r->end_ns);
     close(d);
     overview(d);
 }
@@ -168,6 +176,8 @@ static void lane(const struct data *d, const struct lane *one)
     about(d, &words, one);
     JSON_BEGIN(d->t, "name", named(d, one->name), "kind", lane_kind_name[one->kind], "about", words);
     JSON_FIELDS(d->t, "machine", index_or_none(one->machine));
+    if (timeline_hides_lane(d->line, (uint32_t)(one - d->line->h.lanes)))
+        JSON_FIELDS(d->t, "hidden", 1);
     text_char(d->t, '}');
 }
 
@@ -194,11 +204,12 @@ static struct text trigger(const struct data *d, uint32_t which)
 static void event(const struct data *d, uint32_t which)
 {
     const struct record *r = &d->line->h.records[which - 1];
-    struct text words = {0};
+    struct text words = {0}, caption = {0};
     lease_words(&words, d->line->h.run, r);
+    (void)lesson_event_reworded(&caption, d->r, r);
     JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
-               window_cause(d->w, d->r, which), r->line, line_is_note(d->sim, r), named(d, r->actor),
-               trigger(d, which));
+               window_cause(d->w, d->r, which), r->line, line_is_note(d->sim, r), named(d, r->actor), trigger(d, which),
+               caption);
 }
 
 static void message(const struct data *d, const struct flight *f)

@@ -4,6 +4,8 @@
  */
 #include "reports/timeline.h"
 
+#include "reports/line.h"
+
 #include <stdlib.h>
 
 #define X(id, name) name,
@@ -108,6 +110,30 @@ void timeline_make(struct timeline *t, const struct run *r)
     for (uint32_t i = 0; i < clocks && t->clocks != NULL; i++)
         t->clocks[i] = make_pieces(&t->h.arena, &t->h.clocks[i / CLOCKS], (enum clock_kind)(i % CLOCKS));
     t->failed = t->h.arena.failed;
+}
+
+bool timeline_hides_lane(const struct timeline *t, uint32_t lane)
+{
+    const struct history *h = &t->h;
+    if (!h->plan->has_custom || h->lanes[lane].kind != LANE_TABLE)
+        return false;
+    for (uint32_t i = 0; i < h->n_records; i++)
+        if (history_lane(h, &h->records[i]) == lane && !line_is_detail(h->plan, &h->records[i]))
+            return false;
+    for (uint32_t i = 0; i < h->run->n_violations; i++) {
+        uint32_t number = h->run->violation[i].record;
+        if (h->run->role[i] != ROLE_WARNING && number > 0 && history_lane(h, &h->records[number - 1]) == lane)
+            return false;
+    }
+    for (uint32_t i = 0; i < t->n_marks; i++)
+        if (t->marks[i].lane == lane)
+            return false;
+    for (uint32_t i = 0; i < t->n_flights; i++) {
+        const struct flight *f = &t->flights[i];
+        if (f->fate != FATE_ARRIVES && (f->from == lane || f->to == lane))
+            return false;
+    }
+    return true;
 }
 
 void timeline_free(struct timeline *t) { history_free(&t->h); }

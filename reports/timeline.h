@@ -53,6 +53,8 @@ struct timeline {
 /* The timeline of a run that was played. The run outlives it. Ask t->failed; free it in any case. */
 void timeline_make(struct timeline *t, const struct run *r);
 void timeline_free(struct timeline *t);
+/* Pictures leave out a table that only a protocol uses, unless something goes wrong there. */
+bool timeline_hides_lane(const struct timeline *t, uint32_t lane);
 /* The part of timeline_make() that finds the flights. */
 void timeline_messages(struct timeline *t);
 

@@ -171,34 +171,12 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
     return rows;
 }
 
-/* A table that only a lock's protocol uses is left out, unless something goes wrong there. */
-static bool is_left_out(const struct picture *p, uint32_t lane)
-{
-    const struct history *h = &p->line.h;
-    if (!h->plan->has_custom || h->lanes[lane].kind != LANE_TABLE)
-        return false;
-    for (uint32_t i = 0; i < h->n_records; i++) {
-        bool fails = p->failure != NULL && p->failure->record == i + 1;
-        if (history_lane(h, &h->records[i]) == lane && (fails || !line_is_detail(h->plan, &h->records[i])))
-            return false;
-    }
-    for (uint32_t i = 0; i < p->line.n_marks; i++)
-        if (p->line.marks[i].lane == lane)
-            return false;
-    for (uint32_t i = 0; i < p->line.n_flights; i++) {
-        const struct flight *f = &p->line.flights[i];
-        if (f->fate != FATE_ARRIVES && (f->from == lane || f->to == lane))
-            return false;
-    }
-    return true;
-}
-
 static void lay_lanes(struct picture *p)
 {
     int y = AXIS;
     for (uint32_t i = 0; i <= p->line.h.n_lanes; i++) {
         bool network = i == p->line.h.n_lanes, below = is_storage(p, i);
-        if (!network && is_left_out(p, i))
+        if (!network && timeline_hides_lane(&p->line, i))
             continue;
         int rows = lay_bars(p, network ? NONE16 : (uint16_t)i, below ? y + ROW : y);
         if (network && rows == 0)

@@ -12,7 +12,7 @@ const NO = new Set(["refuses", "failed", "dead-letters"]);
 function pointsOf(p, notes) {
   const points = new Map();
   p.run.events.forEach((e, i) => {
-    if ((e[6] && !notes) || !visible(p, e[0], e[0]) || p.places.has(i)) return;
+    if ((e[6] && !notes) || !visible(p, e[0], e[0]) || p.places.has(i) || p.run.lanes[e[1]]?.hidden) return;
     const key = p.pic.laneOf.get(e[1]) + ":" + e[0];
     if (!points.has(key)) points.set(key, { lane: p.pic.lanes[p.pic.laneOf.get(e[1])], at: e[0], events: [] });
     points.get(key).events.push(i);

@@ -14,6 +14,16 @@ function drawGround(p) {
   for (const i of breaksOf(p.geo.scale)) drawBreak(p, i, tooth.repeat(teeth));
 }
 
+/* A long run is drawn only in part. The rest must not look as if nothing happened there. */
+function drawOmitted(p) {
+  for (const [from, to] of p.run.omitted) {
+    if (!visible(p, from, to)) continue;
+    const a0 = p.inView(from), a1 = endOf(p, to);
+    box(p, p.svg, a0, a1, p.lanesFrom, p.lanesTo, { class: "omitted" });
+    p.pic.lanes.some(lane => labelAlong(p, a0 + 6, a1, lane.to - 9, "events left out", 12, { class: "stopped halo" }));
+  }
+}
+
 /* A zigzag through all lanes where the scale changes: time was left out of the picture here. */
 function drawBreak(p, i, zigzag) {
   const { times } = p.geo.scale;

@@ -46,7 +46,7 @@ function lanesOf(run, open) {
   const shown = [], done = new Set();
   run.lanes.forEach((l, i) => {
     const lock = l.kind === "voter" ? lockOfVoter(l) : "";
-    if (done.has(lock)) return;
+    if (l.hidden || done.has(lock)) return;
     const members = lock ? votersOf(run, lock) : [];
     const fold = members.length >= FOLD_FROM && !open.has(lock);
     if (fold) done.add(lock);

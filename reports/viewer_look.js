@@ -10,6 +10,7 @@
 function caseOf({ run, broken, ...drawing }) {
   return {
     ...run, ...drawing, name: run.case, end: run.end_ns, asExpected: run.as_expected,
+    omitted: drawing.omitted || [], bars: drawing.bars.filter(b => !drawing.lanes[b.lane]?.hidden),
     said: run.violations.map((v, i) => ({ ...v, ...broken[i], at: v.at_ns })),
     undecided: run.undecided.map(u => `${u.invariant} ${u.resource}: ${u.text}`),
     misses: run.failed_expectations.map(m => `line ${m.line}: ${m.text.trim()}: found ${m.found}`),
@@ -89,11 +90,12 @@ function seenOf(run) {
   const underWay = m => (m.at <= t ? m : Object.assign({}, m, { at: t, b: -1, fate: "under way" }));
   return Object.assign({}, run, { end: t, said: [], overview: undefined, events: run.events.filter(e => e[0] <= t),
     bars: run.bars.filter(b => b.from <= t).map(cut), marks: run.marks.filter(m => m.at <= t),
+    omitted: run.omitted.filter(([from]) => from < t).map(([from, to]) => [from, Math.min(t, to)]),
     messages: run.messages.filter(m => m.sent <= t).map(underWay) });
 }
 
 function altText(run) {
-  const lanes = run.lanes.map(l => l.name).join(", ");
+  const lanes = run.lanes.filter(l => !l.hidden).map(l => l.name).join(", ");
   const verdict = look.hide ? "" : " " + verdictText(run) + ".";
   return "Timeline of case " + run.name + "." + verdict + " Lanes: " + lanes + ". The table below lists every event.";
 }

@@ -25,7 +25,7 @@ function unitOf(runs) {
 
 /* Every instant of a run that the picture shows, in no order. */
 function instantsOf(run) {
-  const at = [0, run.end];
+  const at = [0, run.end, ...run.omitted.flat()];
   for (const e of run.events) at.push(e[0]);
   for (const b of run.bars) at.push(b.from, b.to);
   for (const m of run.messages) at.push(m.sent, m.at);
@@ -52,7 +52,7 @@ function scaleOf(runs, even) {
     const gap = times[i] - times[i - 1];
     places[i] = even ? 1000 * (times[i] - times[0]) / whole : places[i - 1] + lengthOf(gap, unit);
   }
-  return { unit, even, times, places, length: places[places.length - 1] || 1 };
+  return { unit, even, times, places, omitted: runs.flatMap(run => run.omitted), length: places[places.length - 1] || 1 };
 }
 
 /* The last index whose entry is not above x; 0 if all are. */
@@ -90,5 +90,5 @@ function breaksOf(scale) {
   if (scale.even) return found;
   for (let i = 1; i < scale.times.length; i++)
     if (scale.times[i] - scale.times[i - 1] > BREAK_FROM * scale.unit) found.push(i);
-  return found;
+  return found.filter(i => !scale.omitted.some(([from, to]) => from < scale.times[i] && scale.times[i] <= to));
 }

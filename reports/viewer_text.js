@@ -56,7 +56,7 @@ function fillVerdict(e, run, hide) {
   if (hide) return;
   made(e, "span", { class: "badge " + (isBad(run) ? "bad" : "ok") }, verdictText(run));
   if (!run.asExpected) made(e, "span", { class: "badge unexpected" }, "not as expected");
-  const count = run.window ? run.events.length + " of " + run.window[2] + " events" : run.events.length + " events";
+  const count = run.window ? run.events.length + " of " + run.window[2] + " trace lines" : run.events.length + " events";
   const facts = [count, "ends at " + seconds(run.end), run.digest];
   made(e, "div", { class: "facts mono" }, facts.join(" \u00b7 "));
 }
@@ -109,9 +109,18 @@ function eventAt(run, look) {
   return found;
 }
 
+function captionOf(event) {
+  return event[9] || event[3].replace(/ receives from (\S+) what (\S+)/, " receives $1\u2019s $2");
+}
+
+function omittedText(run) {
+  const stretches = run.omitted.map(([from, to]) => `from ${seconds(from)} to ${seconds(to)}`);
+  return `The run is too long to draw. Events ${stretches.join(" and ")} are left out.`;
+}
+
 function sentenceOf(run, i) {
   const e = run.events[i];
-  return seconds(e[0]) + ", " + e[3];
+  return seconds(e[0]) + ", " + captionOf(e);
 }
 
 function fillSay(e, run, look) {
@@ -121,9 +130,9 @@ function fillSay(e, run, look) {
   if (i < 0) return void made(e, "span", {}, "Nothing has happened yet.");
   const event = run.events[i];
   made(e, "b", {}, seconds(event[0]) + " ");
-  named(e, event[3]);
+  named(e, captionOf(event));
   if (event[6]) made(e, "span", { class: "kind" }, "note");
-  if (event[4] >= 0 && !look.projector) made(e, "span", { class: "soft" }, " (after " + run.events[event[4]][3].replace(/ receives from (\S+) what (\S+)/, " received $1\u2019s $2") +
+  if (event[4] >= 0 && !look.projector) made(e, "span", { class: "soft" }, " (after " + captionOf(run.events[event[4]]) +
     " at " + seconds(run.events[event[4]][0]) + ")");
   for (const s of run.said) if (s.event === i && !look.hide) sayBroken(e, s);
   return undefined;
@@ -140,7 +149,7 @@ function sayWhole(e, run) {
   if (first) sayBroken(e, first);
   else made(e, "b", {}, run.verdict === "holds" ? "\u2713 It " + run.reason + ". " : verdictText(run) + ". ");
   for (const note of run.notes) made(e, "div", { class: "warning" }, "Note: " + note + ".");
-  made(e, "span", { class: "soft" }, (run.window ? "A part of the run is shown." : "The whole run is shown.") + " Step through it with the arrows, or drag the slider.");
+  made(e, "span", { class: "soft" }, (run.window ? omittedText(run) : "The whole run is shown.") + " Step through it with the arrows, or drag the slider.");
 }
 
 /* --- cards ------------------------------------------------------------------------- */
@@ -322,6 +331,7 @@ const LEGEND = [
   ["message", "message", r => r.messages.length > 0, ["path", { class: "arrow", d: arrowPath(1, 11, 29, 3, 0) }]],
   ["lost", "message lost", r => r.messages.some(m => m.fate === "lost"), ["path", { class: "fate", d: "M1 11L17 7" + crossPath(23, 7, 4) }]],
   ["break", "quiet time, shortened", (r, scale) => breaksOf(scale).length > 0, ["path", { class: "break", d: "M13 0l4 4l-4 4l4 4" }]],
+  ["gap", "events left out", r => r.omitted.length > 0, ["rect", { class: "omitted", x: 1, y: 1, width: 28, height: 12 }]],
   ["sign", "warning", r => r.said.some(s => s.role === "warning" && s.event >= 0), ["path", { class: "sign", d: "M15 2l6 10h-12z" }]],
   ["bad", "failure", r => r.said.some(s => s.role !== "warning" && s.event >= 0),
     ["path", { class: "cross-bad", d: dotPath(0, 15, 7, 6) + crossPath(15, 7, 3) }]],
@@ -347,7 +357,7 @@ function fillLegend(e, runs, scale) {
 function fillTip(e, run, events, look) {
   removeAll(e);
   const shown = events.filter(i => look.notes || !run.events[i][6]).slice(0, 8);
-  for (const i of shown) named(made(e, "div", {}), run.events[i][3]);
+  for (const i of shown) named(made(e, "div", {}), captionOf(run.events[i]));
   if (shown.length < events.length && shown.length === 8) made(e, "div", { class: "soft" }, "and more");
   const first = run.events[events[0]], lane = run.lanes[first[1]];
   made(e, "div", { class: "mono soft" }, "simulated time " + seconds(first[0]));

@@ -11,12 +11,13 @@
  * @property {string} [draft]  its key in the browser's storage, once it has been changed
  * @property {string} [kept]  what this tab last read or wrote under that key
  * @property {string} [lesson]  the Markdown of its lesson
- * @property {boolean} [answered]  the lesson's answers have been shown
+ * @property {{questions: Question[], guesses: string[]}} [answered]  is set once the lesson's answers have been shown
  * @property {boolean} [first]  it is the scenario of the first screen
  */
 /** @typedef {{text: string, caseName: string, origin: Origin, label: string}} UndoStep */
 
 const UNDO_STEPS_MAX = 500;
+const NOTICED_RUN_MS = 300; /* until then the last errors stay, so that they do not flicker during typing */
 const SLOW_RUN_MS = 1000; /* a run that takes longer gives way to a newer text */
 
 /** @param {string} id @returns {HTMLElement} */
@@ -42,6 +43,8 @@ const app = {
   textListeners: [],
   /** @type {((result: Played) => void)[]} */
   resultListeners: [],
+  /** @type {(() => void)[]} */
+  waitListeners: [],
 
   /** @param {() => void} listener  is called at once after each change of the text */
   onText(listener) {
@@ -51,6 +54,11 @@ const app = {
   /** @param {(result: Played) => void} listener  gets each result; one with errors has no `page` */
   onResult(listener) {
     app.resultListeners.push(listener);
+  },
+
+  /** @param {() => void} listener  is called when a result keeps the user waiting */
+  onWait(listener) {
+    app.waitListeners.push(listener);
   },
 
   /** @param {string} message  is shown and read aloud; "" removes it */
@@ -129,8 +137,10 @@ const app = {
     document.body.classList.add("playing");
     const control = new AbortController();
     const watch = setInterval(() => text === app.text || control.abort(), SLOW_RUN_MS);
+    const wait = setTimeout(() => app.waitListeners.forEach(listener => listener()), NOTICED_RUN_MS);
     const result = await engine.play(text, { caseName, signal: control.signal }).catch(failedResult);
     clearInterval(watch);
+    clearTimeout(wait);
     app.playing = false;
     if (text !== app.text || caseName !== app.caseName) return app.play();
     document.body.classList.remove("playing");

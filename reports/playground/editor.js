@@ -31,10 +31,11 @@ const editor = {
     editor.paint();
   },
 
-  /** @param {string} token @returns {string} its class in page.css */
-  colourOf(token) {
+  /** @param {string} token @param {string} line @returns {string} its class in page.css */
+  colourOf(token, line) {
     if (token[0] === "#") return "code-comment";
     if (token[0] === '"') return "code-string";
+    if (/^case /.test(line) && /^(holds|violates)$/.test(token)) return "code-prediction";
     if (!editor.words.has(token)) return "";
     return editor.words.get(token).some(word => /^faults/i.test(word.group)) ? "code-fault" : "code-word";
   },
@@ -48,7 +49,7 @@ const editor = {
     row.replaceChildren();
     const [from, to] = problem ? editor.rangeOf(line, problem) : [0, 0];
     for (const { 0: token, index } of line.matchAll(TOKENS))
-      made(row, index < to && index + token.length > from ? "u" : "span", { class: editor.colourOf(token) }, token);
+      made(row, index < to && index + token.length > from ? "u" : "span", { class: editor.colourOf(token, line) }, token);
   },
 
   /** @param {string} line @param {Problem} problem @returns {number[]} its start and end in the line */
@@ -89,6 +90,11 @@ const editor = {
     if (editor.area.value !== app.text) editor.replaceText();
     editor.origin = app.origin;
     editor.paint();
+    editor.scrollToAdded();
+  },
+
+  /** @returns {void} */
+  scrollToAdded() {
     editor.scrollTo(byId("colours").querySelector(".code-added"));
   },
 
@@ -109,8 +115,8 @@ const editor = {
     editor.scrollTo(editor.rows[problem.line - 1]);
   },
 
-  /** @param {Played} result */
-  showProblems({ problems }) {
+  /** @param {Problem[]} problems */
+  showProblems(problems) {
     editor.problems = problems;
     editor.paint();
     byId("problems").replaceChildren();
@@ -124,7 +130,9 @@ const editor = {
   /** @returns {void} */
   start() {
     app.onText(editor.showText);
-    app.onResult(editor.showProblems);
+    app.onResult(result => editor.showProblems([...result.problems, ...verdicts.failedPredictions(result)]));
+    app.onWait(() => editor.showProblems([]));
+    new ResizeObserver(editor.scrollToAdded).observe(byId("sheet"));
     editor.area.addEventListener("input", event => {
       app.edit(editor.area.value, "typing", event.timeStamp - editor.typedAt < TYPING_BREAK_MS);
       editor.typedAt = event.timeStamp;

@@ -40,6 +40,7 @@ def test_following_the_invitation_breaks_the_lock_and_tells_why(tab):
     tab.js("[...document.querySelectorAll('button')].find(each => each.innerText.startsWith('Pause')).click()")
     tab.wait("byId('invitation').innerText.includes('ran out')")
     assert "pause worker-1" in tab.text(".code-added")
+    assert tab.text("#colours u") == "holds" and "failed: case plain violates" in tab.text("#problems")
     tab.click("#verdicts .case-holds")
     tab.wait("byId('invitation').innerText.includes('fencing token')")
 
@@ -79,7 +80,7 @@ def test_tab_completes_words_and_names_and_then_leaves_the_editor(tab):
 def test_a_lesson_tells_nothing_before_its_questions_are_answered(tab):
     start_from(tab, "lessons stops nobody client-1 storage")
     shown = tab.text("body")
-    assert "What is x after client-1 wakes up?" in shown
+    assert "What is x after client-1 wakes up?" in shown and "storage stores storage/x = 2 for client-2" in shown, shown
     assert not [told for told in ("violates", "stale", "stops nobody", "expect", "Answer") if told in shown]
     tab.js("document.querySelectorAll('#lesson label:first-of-type').forEach(each => each.click())")
     tab.click("#show-answers")
@@ -96,3 +97,26 @@ def test_a_phone_shows_the_picture_before_the_text_and_needs_no_sideways_scrolli
         assert tab.js("byId('picture').getBoundingClientRect().bottom <= byId('editor').getBoundingClientRect().top")
     finally:
         tab.resize(1280, 720)
+
+
+def test_an_old_error_goes_while_the_new_text_waits_for_its_result(tab):
+    tab.show(OWN + "wrong")
+    tab.js("""text => {
+      const { play } = engine;
+      engine.play = () => new Promise(done => (window.finishRun = () => done(play(text))));
+      app.edit(text, "typing");
+      engine.play = play;
+    }""", OWN)
+    tab.wait("byId('old').innerText.includes('Running') && !byId('problems').innerText")
+    tab.js("finishRun()")
+    tab.wait("byId('old').hidden")
+
+
+def test_narrow_comments_change_no_run_of_a_starter(tab):
+    starters = tab.js("libraryDialog.files.filter(file => file.folder === 'start').map(file => file.text)")
+    assert starters
+    for text in starters:
+        narrow = tab.js("withNarrowComments", text)
+        assert max(len(line) for line in narrow.splitlines() if "# " in line) <= 48
+        before, after = (json.loads(tab.native("run", "--json", "-", text=each))["cases"] for each in (text, narrow))
+        assert [case["digest"] for case in before] == [case["digest"] for case in after]

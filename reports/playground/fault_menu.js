@@ -82,7 +82,9 @@ const faultMenu = {
     /* The lane of a quorum lock is no process. Its voters follow it. */
     who.replaceChildren(...current().lanes.flatMap((each, i) => (each.machine < 0 ? [] : [new Option(each.name, i)])));
     if (!who.length) return app.say("Nothing can go wrong yet. Add a node with a program first.");
-    who.selectedIndex = Math.max(0, [...who.options].findIndex(option => Number(option.value) >= lane));
+    /* A lock that a protocol implements stands for its table, which the picture may hide. */
+    const { lanes } = current(), table = lanes.findIndex(each => each.hidden && each.name.startsWith(lanes[lane]?.name + "."));
+    who.selectedIndex = Math.max(0, [...who.options].findIndex(option => Number(option.value) >= Math.max(lane, table)));
     faultMenu.listMoments(moment);
     byId("fault-spot").scrollIntoView({ block: "nearest", inline: "nearest" });
     dialog.showModal();
@@ -118,7 +120,7 @@ const faultMenu = {
       for (const type of ["focus", "mousemove"]) item.addEventListener(type, () => faultMenu.preview(choice));
     }
     faultMenu.preview(choices[0]);
-    const [cx, cy] = p.geo.xy(p.inView(moment.at), lineOf(p, lane).line);
+    const [cx, cy] = p.geo.xy(p.inView(moment.at), lineOf(p, lane)?.line ?? p.lanesFrom);
     fill(byId("fault-spot") || drawn(p.svg, "circle", { id: "fault-spot", class: "chosen", r: 9 }), null, { cx, cy });
     if (faultMenu.dialog.open) faultMenu.place();
   },

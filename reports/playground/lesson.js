@@ -54,8 +54,8 @@ const lesson = {
       }
     });
     button(panel, { id: "show-answers" }, "Show the answers", () => {
-      app.origin.answered = true;
-      lesson.answer(questions, guesses);
+      app.origin.answered = { questions, guesses };
+      lesson.answer();
       app.publish(app.result);
       panel.querySelector("h2").focus();
     });
@@ -63,9 +63,9 @@ const lesson = {
     byId("lesson-text").textContent = lines.join("\n").replace(/\n{3,}/g, "\n\n").trim();
   },
 
-  /** @param {Question[]} questions @param {string[]} guesses */
-  answer(questions, guesses) {
-    const panel = lesson.newPanel();
+  /** @returns {void} */
+  answer() {
+    const panel = lesson.newPanel(), { questions, guesses } = app.origin.answered || { questions: [], guesses: [] };
     questions.forEach(({ question, answer }, i) => {
       const line = made(panel, "p", {}, question + " ");
       made(line, "b", {}, `Answer: ${answer}.`);
@@ -91,7 +91,7 @@ const lesson = {
     byId("lesson").hidden = !app.origin.lesson;
     if (!app.origin.lesson) return;
     if (lesson.isAsking()) lesson.ask(app.result.page.cases[0].run.asks);
-    else if (lesson.origin !== app.origin) lesson.answer([], []);
+    else if (lesson.origin !== app.origin) lesson.answer();
     lesson.origin = app.origin;
   },
 

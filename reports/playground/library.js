@@ -28,7 +28,7 @@ const libraryDialog = {
 
   /** @param {LibraryFile} file */
   openFile({ text, markdown, folder }) {
-    app.open({ text, lesson: markdown, first: folder === "playground" });
+    app.open({ text: folder === "start" ? withNarrowComments(text) : text, lesson: markdown, first: folder === "playground" });
   },
 
   /** A lesson's own title and name would tell its end. @param {LibraryFile} file @returns {ShelfEntry} */

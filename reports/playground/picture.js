@@ -97,7 +97,7 @@ const picture = {
   /** The verdicts above sum up the whole run, so the figure does not say it again. @param {DrawnRun} run */
   onMoment(run) {
     page.wholeButton.disabled = look.whole || look.hide;
-    if (look.whole) page.say.textContent = run.window ? `The picture shows ${run.events.length} of ${run.window[2]} events.` : "";
+    if (look.whole) page.say.textContent = run.window ? omittedText(run) : "";
   },
 
   /** @returns {void} */

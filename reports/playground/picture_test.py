@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
 """The picture and its controls, used by mouse, finger and keyboard."""
+from editor_test import start_from
 from tab import leader_without_fault
 
 CALM = leader_without_fault()
@@ -71,7 +72,7 @@ def test_keys_alone_add_a_fault_and_keep_the_focus(tab):
     tab.show(CALM)
     tab.js("page.figure.focus()")
     press(tab, "ArrowRight", "ArrowRight", "Enter", "Escape")
-    assert "leader grants w1" in tab.text(".say")
+    assert "leader is granted to w1" in tab.text(".say")
     press(tab, "Enter", "ArrowDown", "Enter")
     assert outcome(tab)[0] == "before leader grants w1: crash leader for 20s"
     assert tab.js("document.activeElement === page.figure")
@@ -136,3 +137,19 @@ def test_the_image_for_a_slide_has_names_verdict_and_title_as_text(tab):
     source = tab.js("slideImage.source()")
     assert all(text in source for text in ("&lt;b&gt;A", ">ledger<", "violates no-stale-write"))
     assert tab.js("slideImage.paint().then(canvas => [canvas.width, canvas.height])") == [2560, 1440]
+
+
+def test_the_table_of_a_protocol_is_drawn_only_once_a_fault_hits_it(tab):
+    start_from(tab, "starters redis-lock")
+    text = tab.js("app.text")
+    assert "redis.keys" not in tab.text("#picture .names")
+    tab.click_at(*spot(tab, "redis", 15))
+    press(tab, "ArrowDown", "Enter")
+    assert "crash" in outcome(tab, text)[0] and "redis.keys" in tab.text("#picture .names")
+
+
+def test_events_that_are_left_out_are_not_drawn_as_quiet_time(tab):
+    tab.show('fencepost 1\nscenario "x"\ncase a holds\nnode w\nw:\n  repeat:\n    work 1ms\nuntil 5s\n')
+    assert "to 5.000s are left out" in tab.text(".say") and "events left out" in tab.text(".plot")
+    assert "quiet" not in tab.text(".legend")
+    tab.show(CALM)

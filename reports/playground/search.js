@@ -85,13 +85,19 @@ async function textWithFinding(text, caseName, { faults, invariant }) {
 /** @param {{text: string, caseName: string}} subject @param {Searched} result @returns {Promise<void>} */
 async function showFinding(subject, { finding, schedules }) {
   const longer = await textWithFinding(subject.text, subject.caseName, finding), text = longer ?? finding.scenario;
-  const story = await engine.explain(text, subject.caseName).then(told => told.story, error => error.message);
+  const invited = longer && !byId("invitation").hidden; /* then the invitation tells the story */
+  const story = invited ? "" : await engine.explain(text, subject.caseName).then(told => told.story, error => error.message);
   if (finder.subject !== subject) return;
   subject.text = text;
   app.edit(text, "find a break");
   const change = longer ? "This was added to the text:" : "The text now has only this case, with the lines below. Undo brings yours back.";
-  tellSearch(`Found after ${countRuns(schedules)}: case ${subject.caseName} breaks ${searchedRule(finding.invariant)}. ${change}`,
-    finding.faults, story);
+  const found = `Found after ${countRuns(schedules)}`;
+  if (invited) {
+    tellSearch("");
+    app.say(`${found}. Added \u201c${finding.faults.join("\u201d and \u201c")}\u201d.`);
+  } else {
+    tellSearch(`${found}: case ${subject.caseName} breaks ${searchedRule(finding.invariant)}. ${change}`, finding.faults, story);
+  }
 }
 
 /** @returns {Promise<void>} */

@@ -2,6 +2,7 @@
 """The button "Find a break"."""
 import json
 
+from editor_test import start_from
 from tab import leader_without_fault
 
 CALM = leader_without_fault()
@@ -46,3 +47,11 @@ def test_an_edit_stops_the_search_and_stays(tab):
     tab.wait("!finder.running && !app.playing")
     assert "The text changed" in tab.text("#search-status")
     assert tab.js("app.text") == CALM + "# mine\n"
+
+
+def test_the_first_scenario_tells_its_break_once_and_play_stays_in_view(tab):
+    start_from(tab, "starters first 10-second")
+    search(tab)
+    tab.wait("byId('invitation').innerText.includes('ran out')")
+    assert tab.text("body").count("ran out") == 1 and "Found after" in tab.text("#message")
+    assert tab.js("page.play.getBoundingClientRect().bottom <= innerHeight")

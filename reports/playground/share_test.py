@@ -88,7 +88,7 @@ def test_what_another_tab_wrote_is_not_overwritten(tab):
 
 
 def test_without_storage_the_page_warns_until_the_text_is_saved(tab):
-    tab.js("localStorage.clear()")
+    tab.js("localStorage.clear(); sessionStorage.clear()")
     tab.load(before="Object.defineProperty(window, 'localStorage', { get() { throw new Error('denied'); } })")
     assert "try to break it" in tab.text("#invitation") and "does not keep" not in tab.text("#editor")
     type_text(tab, "# only-in-memory")
@@ -98,3 +98,26 @@ def test_without_storage_the_page_warns_until_the_text_is_saved(tab):
     start_from(tab, "only-in-memory")
     assert saved_file(tab).endswith("# only-in-memory") and "does not keep" not in tab.text("#editor")
     tab.load()
+
+
+def test_a_reload_keeps_the_lesson_its_answers_and_the_case(tab):
+    tab.show(OWN)
+    type_text(tab, "# an earlier draft")
+    start_from(tab, "lessons stops nobody client-1 storage")
+    for selector in ("#lesson label", "#show-answers", "#verdicts button:last-child"):
+        tab.click(selector)
+    tab.wait("!app.playing")
+    before = tab.js("[app.text, app.caseName]")
+    tab.load()
+    assert tab.js("[app.text, app.caseName]") == before and "You were right" in tab.text("#lesson")
+
+
+def test_an_error_is_explained_after_a_reload_and_no_message_covers_it(tab):
+    tab.show(OWN)
+    type_text(tab, "wrong")
+    tab.load("#v=1")
+    assert "Fix the error in line 11" in tab.text("#results") and "damaged" in tab.text("#message")
+    assert tab.js("byId('editor-foot').getBoundingClientRect().bottom <= byId('notice').getBoundingClientRect().top")
+    tab.click("#dismiss")
+    tab.show(OWN)
+    assert "no picture" not in tab.text("#results")

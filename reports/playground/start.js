@@ -29,12 +29,14 @@ function followTheme() {
   dark.onchange(null);
 }
 
-/** Opens the link, or else the user's latest text, or else the first scenario. @returns {Promise<void>} */
+/** Opens a new link, or else what this tab showed, the user's latest text, or the first scenario. @returns {Promise<void>} */
 async function openFirstText() {
-  await share.openLink(location.hash);
+  const view = lastView.read();
+  if (location.hash !== view?.fragment) await share.openLink(location.hash);
   if (app.text) return;
   const [draft] = drafts.all(), first = libraryDialog.files.find(file => file.folder === "playground");
-  if (draft) drafts.open(draft);
+  if (view) lastView.open(view);
+  else if (draft) drafts.open(draft);
   else if (first) libraryDialog.openFile(first);
 }
 
@@ -42,7 +44,7 @@ async function openFirstText() {
 async function startPlayground() {
   followTheme();
   /* The text is stored before anything else can fail. */
-  for (const part of [drafts, editor, completion, verdicts, lesson, share]) part.start();
+  for (const part of [drafts, editor, completion, verdicts, lesson, share, lastView]) part.start();
   app.onText(showHeader);
   byId("top").append(finder.button);
   finder.button.addEventListener("click", () => (byId("results").scrollTop = 0));

@@ -50,11 +50,31 @@ const verdicts = {
       : `the case line says \u201c${expects}\u201d.`);
   },
 
+  /** @param {Played} result @returns {Problem[]} a note at each case line that predicts another verdict */
+  failedPredictions(result) {
+    const lines = app.text.split("\n");
+    return result.cases.flatMap(({ name, line, verdict, rule }, i) => {
+      const { run } = result.page.cases[i], said = / ((holds|violates)(?: .*)?)$/.exec(rewrite.code(lines[line - 1] || ""));
+      if (!said || run.as_expected || verdict === "error") return [];
+      if (said[2] === verdict && run.failed_expectations.length && said[1].includes(rule)) return [];
+      const message = `the prediction \u201c${said[1]}\u201d failed: case ${name} ${verdict} ${rule}`.trim();
+      return [{ line, column: said.index + 2, length: said[1].length, severity: "note", message, hint: "" }];
+    });
+  },
+
+  /** @returns {void} */
+  showWaiting() {
+    if (app.old) showWords("old", "Running the new text\u2026");
+    if (!app.result) showWords("no-result", "Running\u2026");
+  },
+
   /** @param {Problem[]} problems */
   showError(problems) {
     const { line, message, hint } = problems.find(each => each.severity === "error");
     const what = line ? `Line ${line} has an error.` : [message, hint].filter(Boolean).join("; ").replace(/\.?$/, ".");
     showWords("old", what + (app.result ? " The result below is old." : ""));
+    if (!app.result) showWords("no-result", "There is no picture yet. " +
+      (line ? `Fix the error in line ${line}, or choose another text under \u201cStart from\u201d.` : what));
   },
 
   /** @param {Played} result */
@@ -65,6 +85,7 @@ const verdicts = {
     verdicts.showCards(result.cases);
     verdicts.reason.hidden = played.verdict !== "violates";
     showWords("old", "");
+    showWords("no-result", "");
     showWords("spoken", `Case ${played.name} ${VERDICT_WORDS[played.verdict].slice(2)}${played.rule && " " + played.rule}` +
       `${played.verdict === "holds" ? "," : ":"} ${verdicts.sentence(played)}`);
     const notes = app.origin.first ? [] : [verdicts.surprise(drawing), ...(drawing.run.notes || []).map(note => "Note: " + note)];
@@ -104,6 +125,7 @@ const verdicts = {
   /** @returns {void} */
   start() {
     app.onResult(verdicts.show);
+    app.onWait(verdicts.showWaiting);
     verdicts.reason.addEventListener("toggle", verdicts.explain);
   },
 };
