@@ -371,6 +371,8 @@ static void explain_case(const char *path, const struct scenario *s, uint32_t i,
     static struct diags diags;
     static const struct change none;
     struct tour *tour = context;
+    if (TEST_SLOW && hash_text(path) % 5 != 0)
+        return;
     struct explanation *x = explain_new(s, i, &none, &diags);
     if (x == NULL) {
         test_failed(path, (int)diags.row[0].line, "%s", diags.row[0].text);
@@ -392,6 +394,6 @@ TEST("every case of the library is explained: the gate that decides it, and each
 {
     struct tour tour = {0};
     visit_library(explain_case, &tour);
-    CHECK(tour.broken > 120 && tour.held > 120 && tour.decided > 200);
+    CHECK(tour.broken > TEST_FEWER(120) && tour.held > TEST_FEWER(120) && tour.decided > TEST_FEWER(200));
     CHECK(tour.replays < 300);
 }

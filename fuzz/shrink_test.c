@@ -314,7 +314,8 @@ TEST("what no search gets through is begun again, until it comes to no fewer: th
     scenario = scenario_parse(text, length, "inc-54", NULL, 0, &d);
     ASSERT(scenario != NULL);
     begin_case((uint32_t)scenario_case_find(scenario, "configured"), UINT32_C(1) << GATE_ATOMIC_CHECK);
-    CHECK_EQ(check_settled(1000, 2000, 600000, &faults), 1);
+    if (!TEST_SLOW)
+        CHECK_EQ(check_settled(1000, 2000, 600000, &faults), 1);
     CHECK_EQ(check_settled(3000, 4000, 600000, &faults), 1);
     CHECK(faults <= 7); /* 11 without */
     end();
