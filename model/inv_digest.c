@@ -166,12 +166,14 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
 
 void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
-    hash_word(h, j->m.state->broken);
-    digest_locks(j, now, as, h);
-    digest_stores(j, as, h);
     for (const struct rule *const *rule = j->digested; *rule != NULL; rule++)
         (*rule)->digest(j, now, as, h);
-    digest_waits(j, now, as, h);
+    struct hasher local = *h; /* it can stay in registers */
+    hash_word(&local, j->m.state->broken);
+    digest_locks(j, now, as, &local);
+    digest_stores(j, as, &local);
+    digest_waits(j, now, as, &local);
+    *h = local;
 }
 
 void invariants_digest(const struct judge *j, const struct renaming *as, struct hasher *h)

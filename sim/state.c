@@ -39,6 +39,8 @@ static void hash_machines(const struct sim *s, struct hasher *h)
 {
     for (uint32_t i = 0; i < s->plan->n_machines; i++) {
         const struct machine *m = &s->machines[i];
+        if ((m->drift_ppb | m->slew_ppb | m->suspended) == 0 && s->plan->clocks_are_read == 0)
+            continue;
         uint32_t as = AS(s, machine, i);
         if (m->drift_ppb | m->slew_ppb | m->suspended) {
             feed(h, FEED_MACHINE, 8 * as, (uint64_t)m->drift_ppb);
@@ -57,9 +59,9 @@ static void hash_processes(const struct sim *s, struct hasher *h)
 {
     for (uint32_t i = 0; i < s->plan->n_processes; i++) {
         const struct process *p = &s->processes[i];
-        uint32_t as = AS(s, process, i);
         if (p->slow == 0 && p->starts == 1 && p->paused == 0 && p->up == 1 && p->order == RESUME_MERGED)
             continue;
+        uint32_t as = AS(s, process, i);
         feed(h, FEED_PROCESS, 2 * as, (uint64_t)p->slow);
         feed(h, FEED_PROCESS, 2 * as + 1,
              (uint64_t)p->starts << 32 | (uint64_t)p->paused << 16 | (uint64_t)p->up << 8 | p->order);
@@ -101,23 +103,23 @@ static void hash_faults(const struct sim *s, struct hasher *h)
 
 /* --- events ---------------------------------------------------------------------------------------- */
 
-static inline void hash_message(struct sim *s, const struct message *m, uint64_t reordered_by, struct hasher *h)
+static uint64_t digest_message(struct sim *s, const struct message *m)
 {
-    uint64_t call = m->call, any = 0;
-    for (int i = 0; i < MESSAGE_ARGS; i++)
-        any |= (uint64_t)m->arg[i];
-    if (m->call != NONE16 && s->model->call_name != NULL)
-        call = s->model->call_name(s, m->call);
+    uint64_t call = m->call != NONE16 && s->model->call_name != NULL ? s->model->call_name(s, m->call) : m->call;
     uint16_t conn = m->conn == NONE16 ? NONE16 : AS(s, conn, m->conn);
-    hash_words(h,
+    struct hasher h = {0, 0};
+    hash_words(&h,
                (uint64_t)AS(s, thread, m->from) << 48 | (uint64_t)AS(s, thread, m->to) << 32 | (uint64_t)conn << 16 |
                    m->what,
-               (uint64_t)m->tags << 48 | (uint64_t)m->kind << 32 | (uint64_t)m->flags << 16 |
-                   (uint64_t)m->wants_answer << 8 | (any != 0));
-    hash_words(h, call, reordered_by);
+               (uint64_t)m->tags << 48 | (uint64_t)m->kind << 32 | (uint64_t)m->flags << 16 | m->wants_answer);
+    hash_word(&h, call);
+    uint64_t any = 0;
+    for (int i = 0; i < MESSAGE_ARGS; i++)
+        any |= (uint64_t)m->arg[i];
     bool renamed = s->as != NULL && s->model->argument != NULL;
     for (int i = 0; i < MESSAGE_ARGS && any; i++)
-        hash_word(h, renamed ? s->model->argument(s, m, i) : (uint64_t)m->arg[i]);
+        hash_word(&h, renamed ? s->model->argument(s, m, i) : (uint64_t)m->arg[i]);
+    return h.h;
 }
 
 /* What is left of a timer's deadline on its clock. One that is over stays so, unless that clock is set back. */
@@ -154,22 +156,24 @@ static uint16_t target_of(const struct sim *s, const struct event *e)
 }
 
 /* at: when it is due; a held one was before now. */
-static void hash_event(struct sim *s, const struct event *e, ns at, uint64_t class, struct hasher *h)
+static inline void hash_event(struct sim *s, const struct event *e, ns at, uint64_t class, struct hasher *h)
 {
-    uint64_t due = at == NS_NEVER ? (UINT64_C(1) << 56) - 1 : time_until(at, s->world->now);
-    hash_words(h,
-               (uint64_t)target_of(s, e) << 48 | (uint64_t)e->kind << 32 | (uint64_t)e->type << 24 |
-                   (uint64_t)e->flags << 16 | (uint64_t)e->marks << 8 | e->asked,
-               due | class << 56 | (uint64_t)e->clock << 59);
-    switch (e->type) {
-    case EVENT_TIMER: hash_words(h, time_left(s, e, at), subject_of(s, e)); break;
-    case EVENT_MESSAGE:
-        hash_message(s, &s->messages[e->subject], e->marks & MARK_REORDERED ? fault_kin(s, (uint32_t)e->deadline) : 0,
-                     h);
-        break;
-    case EVENT_END: hash_word(h, fault_kin(s, (uint32_t)e->subject)); break;
-    default: hash_word(h, (uint64_t)e->subject); break;
+    uint64_t subject = (uint64_t)e->subject, detail = 0;
+    if (e->type == EVENT_TIMER) {
+        subject = subject_of(s, e);
+        detail = time_left(s, e, at);
+    } else if (e->type == EVENT_MESSAGE) {
+        subject = digest_message(s, &s->messages[e->subject]);
+        detail = e->marks & MARK_REORDERED ? fault_kin(s, (uint32_t)e->deadline) : 0;
+    } else if (e->type == EVENT_END) {
+        subject = fault_kin(s, (uint32_t)e->subject);
     }
+    hash_words(h, subject, detail);
+    uint64_t due = at == NS_NEVER ? (UINT64_C(1) << 56) - 1 : time_until(at, s->world->now);
+    /* Neighbours in the event stay neighbours, so that they can be read in one go. */
+    uint16_t sort = (uint16_t)(e->type | e->flags << 8), marks = (uint16_t)(e->marks | e->asked << 8);
+    hash_words(h, (uint64_t)target_of(s, e) << 48 | (uint64_t)e->kind << 32 | (uint64_t)sort << 16 | marks,
+               due | class << 56 | (uint64_t)e->clock << 59);
 }
 
 static const struct key *sorted_keys(struct sim *s, uint32_t n)
@@ -187,21 +191,22 @@ static void hash_events(struct sim *s, struct hasher *h)
     uint32_t n = s->world->queue_n;
     const struct key *keys = sorted_keys(s, n);
     hash_word(h, (uint64_t)n << 32 | s->world->held_n);
-    for (uint32_t i = 0; i < n; i++)
-        hash_event(s, &s->events[key_slot(keys[i])], keys[i].at, key_class(keys[i]), h);
-    for (uint32_t i = 0; i < s->world->held_n; i++)
-        hash_event(s, &s->events[key_slot(s->held[i])], 0, 0, h);
+    for (uint32_t i = 0, all = n + s->world->held_n; i < all; i++) {
+        struct key k = i < n ? keys[i] : s->held[i - n];
+        hash_event(s, &s->events[key_slot(k)], i < n ? k.at : 0, i < n ? key_class(k) : 0, h);
+    }
 }
 
 static uint64_t digest(struct sim *s)
 {
-    struct hasher h = {0, 0};
+    struct hasher of_model = {0, 0};
+    if (s->model->digest != NULL)
+        s->model->digest(s, &of_model);
+    struct hasher h = of_model; /* no other file gets its address, so it can stay in registers */
     hash_machines(s, &h);
     hash_processes(s, &h);
     hash_conns(s, &h);
     hash_faults(s, &h);
-    if (s->model->digest != NULL)
-        s->model->digest(s, &h);
     hash_events(s, &h);
     return hash_mix(h.h);
 }

@@ -60,7 +60,6 @@ static void lay_out_fixed(struct sim *s, struct room *room)
     s->threads = take(room, plan->n_threads, sizeof(struct thread));
     s->conns = take(room, plan->n_conns, sizeof(struct conn));
     s->triggers = take(room, plan->n_triggers, sizeof(struct trigger));
-    s->armed = take(room, s->armed_max, sizeof(struct armed));
     s->head.model_state = take(room, plan->model_bytes, 1);
     s->fixed = (size_t)(room->size - begin);
 }
@@ -75,6 +74,7 @@ static void lay_out(struct sim *s, struct room *room)
     s->events = take(room, plan->limits.events, sizeof(struct event));
     align(room);
     s->messages = take(room, plan->limits.messages, sizeof(struct message));
+    s->armed = take(room, s->armed_max, sizeof(struct armed));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
     s->heads = take(room, s->heads_n, sizeof(uint32_t));
     s->thread_machines = take(room, plan->n_threads, sizeof(uint16_t));
@@ -221,7 +221,8 @@ size_t sim_snapshot_size(const struct sim *s)
     size_t size = fixed_used(s, w->model_used) + w->model_tail + w->queue_n * sizeof(struct key) +
                   w->events_high * sizeof(struct event) + w->messages_high * sizeof(struct message) +
                   w->held_n * sizeof(struct key);
-    return size + w->closures_n * sizeof(struct closure) + w->counts_n * sizeof(uint32_t);
+    return size + w->armed_n * sizeof(struct armed) + w->closures_n * sizeof(struct closure) +
+           w->counts_n * sizeof(uint32_t);
 }
 
 static char *put(char *out, const void *from, size_t size)
@@ -242,6 +243,8 @@ size_t sim_snapshot(const struct sim *s, void *out, size_t size)
     at = put(at, s->messages, w->messages_high * sizeof(struct message));
     if (w->held_n > 0)
         at = put(at, s->held, w->held_n * sizeof(struct key));
+    if (w->armed_n > 0)
+        at = put(at, s->armed, w->armed_n * sizeof(struct armed));
     if (w->closures_n > 0)
         at = put(at, s->closures, w->closures_n * sizeof(struct closure));
     if (w->counts_n > 0)
@@ -269,6 +272,8 @@ void sim_restore(struct sim *s, const void *snapshot)
     at = get(at, s->messages, w->messages_high * sizeof(struct message));
     if (w->held_n > 0)
         at = get(at, s->held, w->held_n * sizeof(struct key));
+    if (w->armed_n > 0)
+        at = get(at, s->armed, w->armed_n * sizeof(struct armed));
     if (w->closures_n > 0)
         at = get(at, s->closures, w->closures_n * sizeof(struct closure));
     if (w->counts_n > 0)

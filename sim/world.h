@@ -2,8 +2,8 @@
  *
  * world.h - everything that changes during a run, in one flat block.
  *
- *     struct world | machines | processes | threads | connections | triggers | armed | model
- *     || keys | events | messages | held | closures | counts of labels
+ *     struct world | machines | processes | threads | connections | triggers | model
+ *     || keys | events | messages | held | armed | closures | counts of labels
  *
  *  1. What stands before || has a fixed size; of each section after it only the first so many
  *     entries are in use, and struct world says how many. A snapshot is the fixed part and the used
