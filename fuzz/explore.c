@@ -21,10 +21,13 @@
 
 #include "fuzz/alike.h"
 #include "fuzz/interrupt.h"
+#include "fuzz/scout.h"
 #include "scenarios/language/arena.h"
 
 #define EVENT_POINTS_MAX 256 /* of one event */
 #define TICK_STEPS (UINT64_C(1) << 18)
+#define SCOUT_STEPS 8192 /* a bound that takes fewer events is not worth a fork */
+#define RECENT 4096
 
 struct level {
     void *copy;
@@ -58,6 +61,11 @@ struct explorer {
     uint32_t n_points;
     struct choice_point points[EVENT_POINTS_MAX];
     uint64_t next_tick;
+    struct scouts scouts;
+    uint64_t scouts_from; /* they start after so many events */
+    struct tail tail;
+    bool quick_tails;        /* see may_hurry() */
+    uint16_t recent[RECENT]; /* some bits of the latest digests */
 };
 
 static void stop(struct explorer *x, enum explore_end end)
@@ -132,34 +140,41 @@ static void note_broken(struct explorer *x, struct culprit c, ns at)
         stop(x, EXPLORE_FOUND);
 }
 
-static void end_schedule(struct explorer *x)
+static void end_schedule(struct explorer *x, uint64_t steps)
 {
     x->out->schedules++;
     x->out->per_bound[x->schedule.n]++;
-    x->out->whole += sim_steps(x->run->sim);
+    x->out->whole += steps;
 }
 
+static void count_end(struct explorer *x, enum run_end end, uint64_t steps)
+{
+    end_schedule(x, steps);
+    bool own = end == END_STEPS && x->sp->own_steps; /* the search's own bound, as the horizon is */
+    if (own || end == END_HORIZON)
+        x->out->capped++;
+    else if (end != END_IDLE)
+        x->out->broken_off++;
+    if (end == END_STEPS || end == END_HORIZON)
+        cut_path(x);
+}
+
+enum stepped { STEP_ON, STEP_ENDED, STEP_BROKE };
+
 /* The run is over: what only its end shows. */
-static void finish(struct explorer *x)
+static enum stepped finish(struct explorer *x)
 {
     struct culprit c;
     ns at;
-    end_schedule(x);
-    bool own = x->run->end == END_STEPS && x->sp->own_steps; /* the search's own bound, as the horizon is */
-    if (own || x->run->end == END_HORIZON)
-        x->out->capped++;
-    else if (x->run->end != END_IDLE)
-        x->out->broken_off++;
-    if (x->run->end == END_STEPS || x->run->end == END_HORIZON)
-        cut_path(x);
-    if (x->run->end == END_IDLE || x->run->end == END_HORIZON) {
-        query_end(x->run->sim, x->run->end == END_IDLE);
-        if (broken(x, &c, &at))
-            note_broken(x, c, at);
-    }
+    count_end(x, x->run->end, sim_steps(x->run->sim));
+    if (x->run->end != END_IDLE && x->run->end != END_HORIZON)
+        return STEP_ENDED;
+    query_end(x->run->sim, x->run->end == END_IDLE);
+    if (!broken(x, &c, &at))
+        return STEP_ENDED;
+    note_broken(x, c, at);
+    return STEP_BROKE;
 }
-
-enum stepped { STEP_ON, STEP_OVER };
 
 static void count_step(struct explorer *x)
 {
@@ -169,7 +184,7 @@ static void count_step(struct explorer *x)
         stop(x, EXPLORE_STEPS);
     if (interrupted())
         stop(x, EXPLORE_STOPPED);
-    if (out->steps < x->next_tick)
+    if (out->steps < x->next_tick || x->scouts.mine > 0)
         return;
     x->next_tick = out->steps + TICK_STEPS;
     uint64_t calm = x->sp->calm_steps + 1, at = sim_steps(x->run->sim);
@@ -190,36 +205,41 @@ static bool fails_at_once(struct explorer *x)
     return !more && (x->run->end == END_FAILED || x->run->end == END_FULL);
 }
 
-/* Plays one event. STEP_OVER: the run is over, by its end or because something broke; that has been noted. */
-static enum stepped play_event(struct explorer *x)
+/* Judges the event just played. more: the run goes on. If the run ends or something breaks, that is noted. */
+static enum stepped judge_event(struct explorer *x, bool more)
 {
     struct culprit c;
     ns at;
-    x->n_points = 0;
-    bool more = run_step(x->run);
     count_step(x);
     if (broken(x, &c, &at)) {
-        end_schedule(x);
+        end_schedule(x, sim_steps(x->run->sim));
         if (fails_at_once(x))
             x->out->masked = true;
         else
             note_broken(x, c, at);
-        return STEP_OVER;
+        return STEP_BROKE;
     }
-    if (!more)
-        finish(x);
-    return more ? STEP_ON : STEP_OVER;
+    return more ? STEP_ON : finish(x);
 }
+
+/* Plays an event, but does not count or judge it. False: the run is over. */
+static bool advance(struct explorer *x)
+{
+    x->n_points = 0;
+    return run_step(x->run);
+}
+
+static enum stepped play_event(struct explorer *x) { return judge_event(x, advance(x)); }
 
 /* --- states -------------------------------------------------------------------------------------------- */
 
-static void tread(struct explorer *x, uint64_t digest, uint32_t left)
+static void tread(struct explorer *x, uint64_t digest, uint32_t left, ns at)
 {
     if (!LIST_ROOM(x->path, x->path_n, x->path_max)) {
         stop(x, EXPLORE_NO_MEMORY);
         return;
     }
-    x->path[x->path_n++] = (struct trod){digest, sim_now(x->run->sim), left, false};
+    x->path[x->path_n++] = (struct trod){digest, at, left, false};
 }
 
 static bool trod_since(const struct explorer *x, uint32_t from, uint64_t digest)
@@ -251,35 +271,51 @@ static void tread_sorted(struct explorer *x, uint64_t plain, bool row)
     uint64_t digest = alike_digest(x->twins, x->run->sim, NULL);
     x->twice += row && digest != plain;
     switch (visited_add(&x->visited, digest, 1, sim_now(x->run->sim))) {
-    case SEEN_NEW: tread(x, digest, 1); break;
+    case SEEN_NEW: tread(x, digest, 1, sim_now(x->run->sim)); break;
     case SEEN_BEFORE_CUT:
     case SEEN_BEFORE: break;
     case SEEN_NO_ROOM: stop(x, EXPLORE_MEMORY); break;
     }
 }
 
-/* True: this state was gone into with as many faults left. from: where in the path the walk under way began. */
+enum looked { LOOK_NEW, LOOK_KNOWN, LOOK_CIRCLE /* see 5 */ };
+
+/* Whether a state was gone into with as many faults left. from: where in the path the walk under way began. */
+static enum looked look_up(struct explorer *x, const struct sighting *state, uint32_t left, uint32_t from)
+{
+    uint64_t rows = x->visited.n;
+    switch (visited_add(&x->visited, state->digest, left, state->at)) {
+    case SEEN_NEW:
+        tread(x, state->digest, left, state->at);
+        if (left > 1 && has_twins(x))
+            tread_sorted(x, state->digest, x->visited.n > rows);
+        return LOOK_NEW;
+    case SEEN_BEFORE_CUT: cut_path(x); break;
+    case SEEN_BEFORE: break;
+    case SEEN_NO_ROOM: stop(x, EXPLORE_MEMORY); return LOOK_KNOWN;
+    }
+    if (trod_since(x, from, state->digest))
+        return LOOK_CIRCLE;
+    end_schedule(x, state->steps);
+    return LOOK_KNOWN;
+}
+
+static struct sighting sight(struct explorer *x, uint32_t left, uint64_t played)
+{
+    return (struct sighting){digest_of(x, left), sim_now(x->run->sim), sim_steps(x->run->sim), (uint32_t)played,
+                             NONE32};
+}
+
+/* True: the schedule is done with. */
 static bool known(struct explorer *x, uint32_t left, uint32_t from)
 {
     if (x->o->plain)
         return false;
-    uint64_t digest = digest_of(x, left), rows = x->visited.n;
-    switch (visited_add(&x->visited, digest, left, sim_now(x->run->sim))) {
-    case SEEN_NEW:
-        tread(x, digest, left);
-        if (has_twins(x) && left > 1)
-            tread_sorted(x, digest, x->visited.n > rows);
-        return false;
-    case SEEN_BEFORE_CUT: cut_path(x); break;
-    case SEEN_BEFORE: break;
-    case SEEN_NO_ROOM: stop(x, EXPLORE_MEMORY); return true;
-    }
-    if (trod_since(x, from, digest)) {
+    struct sighting state = sight(x, left, 0);
+    enum looked looked = look_up(x, &state, left, from);
+    if (looked == LOOK_CIRCLE)
         play_out(x);
-        return true;
-    }
-    end_schedule(x);
-    return true;
+    return looked != LOOK_NEW;
 }
 
 static bool keep(struct explorer *x, struct level *l)
@@ -298,21 +334,148 @@ static bool keep(struct explorer *x, struct level *l)
     return true;
 }
 
-/* --- alternatives ------------------------------------------------------------------------------------------ */
+/* --- tails: no fault is left ------------------------------------------------------------------------------- */
 
-/* With nothing left to choose: to the end. */
-static void walk_out(struct explorer *x, uint32_t from)
+struct progress {
+    uint32_t from;   /* where the tail begins in the path */
+    uint64_t played; /* events */
+    uint64_t look;   /* the next state is looked up after so many; UINT64_MAX: none is */
+};
+
+/* See 3. True: the tail goes on. */
+static bool pass_state(struct explorer *x, struct progress *p, const struct sighting *state)
 {
-    uint64_t since = 0, look = 1;
-    while (!x->over && play_event(x) == STEP_ON) {
-        since++;
-        if (since < look)
+    enum looked looked = look_up(x, state, 0, p->from);
+    uint64_t since = p->look - 1;
+    p->look = looked == LOOK_CIRCLE ? UINT64_MAX : p->look + (since < 4 ? 1 : since / 2);
+    return looked != LOOK_KNOWN;
+}
+
+/* A search that is stopped in the event of the last fault does not look at the state after it. */
+static bool looks_now(const struct explorer *x, const struct progress *p)
+{
+    return p->played == p->look && !x->o->plain && !(x->over && p->played == 1);
+}
+
+static void report(struct explorer *x, const struct progress *p, const struct sighting *s)
+{
+    if (x->scouts.mine > 0 && !x->over && x->tail.n < SIGHTINGS_MAX && p->played <= UINT32_MAX)
+        x->tail.row[x->tail.n++] = *s;
+}
+
+/* A tail needs no decision points, except to reach `limit labels`. Where that limit is within reach, every tail counts
+ * them, and in one process: the labels of earlier runs take up room too. */
+static bool may_hurry(const struct explorer *x)
+{
+    const struct sim_plan *plan = &x->sp->c.sim;
+    return !x->o->plain && plan->limits.labels >= 4096 && plan->limits.labels / 128 >= plan->n_threads;
+}
+
+static void watch_points(struct explorer *x, bool on)
+{
+    if (!x->quick_tails)
+        return;
+    sim_choose(x->run->sim, on ? choose : NULL, x);
+    sim_deviate(x->run->sim, NULL, 0);
+}
+
+/* Only a guess. */
+static bool seems_new(struct explorer *x, uint64_t digest)
+{
+    uint16_t *slot = &x->recent[digest % RECENT], before = *slot;
+    *slot = (uint16_t)(digest >> 48);
+    return *slot != before;
+}
+
+/* The row of a new state is rarely in the cache. So the next event is played while that row is fetched. */
+static void walk_out(struct explorer *x, struct progress *p)
+{
+    bool ahead = true, more = advance(x);
+    watch_points(x, false);
+    do {
+        enum stepped stepped = judge_event(x, ahead ? more : advance(x));
+        ahead = false;
+        p->played++;
+        if (stepped == STEP_ENDED)
+            report(x, p, &(struct sighting){0, 0, sim_steps(x->run->sim), (uint32_t)p->played, x->run->end});
+        if (stepped != STEP_ON)
+            break;
+        if (!looks_now(x, p))
             continue;
-        look = look < 4 ? look + 1 : look + look / 2;
-        if (known(x, 0, from))
-            return;
+        struct sighting state = sight(x, 0, p->played);
+        visited_expect(&x->visited, state.digest);
+        report(x, p, &state);
+        ahead = x->quick_tails && seems_new(x, state.digest);
+        more = ahead && advance(x);
+        if (!pass_state(x, p, &state))
+            break;
+    } while (!x->over);
+    watch_points(x, true);
+}
+
+/* Does what walk_out() would, from a scout's report. False: the report ends too early. */
+static bool follow(struct explorer *x, struct progress *p)
+{
+    const struct sighting *s = x->tail.row, *end = s + x->tail.n;
+    for (uint64_t i = 0; i < x->tail.n; i++)
+        visited_expect(&x->visited, s[i].digest);
+    for (; s < end && s->played <= p->look; s++) {
+        for (; p->played < s->played; p->played++) {
+            if (x->over)
+                return true;
+            count_step(x);
+        }
+        if (s->end != NONE32) {
+            count_end(x, (enum run_end)s->end, s->steps);
+            return true;
+        }
+        if (looks_now(x, p) && !pass_state(x, p, s))
+            return true;
+    }
+    return x->over;
+}
+
+/* Each process may take an equal part of the memory. The search goes on alone before it needs more: a table takes three
+ * times its size while it grows. */
+static void manage_scouts(struct explorer *x)
+{
+    uint32_t shares = x->o->workers < SHARES_MAX ? x->o->workers : SHARES_MAX;
+    if (shares < 2 || !x->quick_tails)
+        return;
+    if (3 * visited_bytes(&x->visited) * shares > x->o->memory) {
+        scouts_end(&x->scouts);
+    } else if (x->out->steps >= x->scouts_from) {
+        x->scouts_from = UINT64_MAX;
+        scouts_start(&x->scouts, shares);
     }
 }
+
+/* The schedule's last fault is this offer, in the event after l->copy. Tails of one offer often meet in the same
+ * states, so they belong to one share. */
+static void play_tail(struct explorer *x, const struct level *l, uint32_t offer)
+{
+    struct progress p = {x->path_n, 0, 1};
+    uint32_t share = x->scouts.shares > 0 ? offer % x->scouts.shares : 0;
+    x->tail.n = 0;
+    if (share != x->scouts.mine) {
+        if (x->scouts.mine > 0)
+            return;
+        scout_hear(&x->scouts, share, &x->tail);
+    }
+    if (follow(x, &p)) {
+        x->out->scouted += p.played;
+    } else {
+        run_back(x->run, l->copy);
+        for (uint64_t i = 0; i < p.played; i++)
+            (void)advance(x);
+        walk_out(x, &p);
+    }
+    if (x->scouts.mine > 0)
+        scout_tell(&x->scouts, &x->tail);
+    x->path_n = p.from;
+}
+
+/* --- alternatives ------------------------------------------------------------------------------------------ */
 
 static void walk(struct explorer *x, uint32_t left, uint32_t from);
 
@@ -324,6 +487,7 @@ struct points {
 
 /* Where in an event to go on trying: behind what is there. */
 struct place {
+    uint32_t event; /* of its walk; NONE32: that of the fault before, which is tried when the walk is over */
     uint32_t point, offer;
     bool struck; /* a fault of the schedule strikes after a record of this event: the last such, */
     uint32_t struck_point, struck_offer;
@@ -349,6 +513,7 @@ static bool worth_trying(const struct explorer *x, const struct points *points, 
 static struct place place_behind(const struct place *place, const struct points *points, uint32_t i, uint32_t offer)
 {
     struct place next = *place;
+    next.event = NONE32;
     next.point = i;
     next.offer = offer + 1;
     if (points->row[i].kind == CHOICE_AFTER) {
@@ -357,6 +522,21 @@ static struct place place_behind(const struct place *place, const struct points 
         next.struck_offer = offer;
     }
     return next;
+}
+
+/* Plays the event after l->copy with the schedule's faults, and walks on. False: no further fault fits in that event. */
+static bool branch(struct explorer *x, const struct level *l, uint32_t left, struct points *points)
+{
+    uint32_t from = x->path_n;
+    run_back(x->run, l->copy);
+    if (play_event(x) != STEP_ON || x->over)
+        return false;
+    points->n = x->n_points;
+    memcpy(points->row, x->points, x->n_points * sizeof points->row[0]);
+    if (!known(x, left, from))
+        walk(x, left, from);
+    x->path_n = from;
+    return !x->over;
 }
 
 /* The world stands before an event, and l->copy is it. The schedule has faults in that event up to a place; tries one
@@ -373,19 +553,13 @@ static void try_behind(struct explorer *x, struct level *l, uint32_t left, const
         for (uint32_t k = i == place->point ? place->offer : 0; k < x->sp->n_offers && !x->over; k++) {
             if (!worth_trying(x, points, place, i, k))
                 continue;
+            x->tail.order[x->schedule.n] = ((uint64_t)place->event * EVENT_POINTS_MAX + i) * OFFERS_MAX + k;
             x->schedule.row[x->schedule.n++] = (struct step){points->row[i].address, x->sp->own + k, 0};
-            run_back(x->run, l->copy);
-            uint32_t path_n = x->path_n;
-            if (play_event(x) == STEP_ON && !x->over) {
-                again->n = x->n_points;
-                memcpy(again->row, x->points, x->n_points * sizeof again->row[0]);
-                if (!known(x, left - 1, path_n))
-                    walk(x, left - 1, path_n);
-                x->path_n = path_n;
-                if (left > 1 && !x->over) {
-                    struct place next = place_behind(place, points, i, k);
-                    try_behind(x, l, left - 1, again, &next);
-                }
+            if (left == 1) {
+                play_tail(x, l, k);
+            } else if (branch(x, l, left - 1, again)) {
+                struct place next = place_behind(place, points, i, k);
+                try_behind(x, l, left - 1, again, &next);
             }
             x->schedule.n--;
         }
@@ -398,23 +572,23 @@ static void walk(struct explorer *x, uint32_t left, uint32_t from)
 {
     struct level *l = &x->level[left];
     if (left == 0) {
-        walk_out(x, from);
+        walk_out(x, &(struct progress){from, 1, 2}); /* as after the event of a last fault */
         return;
     }
     struct points *points = malloc(sizeof *points);
     if (points == NULL)
         stop(x, EXPLORE_NO_MEMORY);
-    while (!x->over && keep(x, l)) {
+    for (uint32_t event = 0; !x->over && keep(x, l); event++) {
+        manage_scouts(x);
         bool more = play_event(x) == STEP_ON;
         points->n = x->n_points;
         memcpy(points->row, x->points, x->n_points * sizeof points->row[0]);
         if (points->n > 0 && !x->over) {
-            try_behind(x, l, left, points, &(struct place){0});
+            try_behind(x, l, left, points, &(struct place){.event = event});
             if (!more || x->over)
                 break;
             run_back(x->run, l->copy);
-            x->n_points = 0;
-            (void)run_step(x->run);
+            (void)advance(x);
         }
         if (!more || known(x, left, from))
             break;
@@ -459,6 +633,7 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
     if (x == NULL)
         return;
     *x = (struct explorer){.sp = sp, .o = o, .out = out, .next_tick = TICK_STEPS};
+    x->quick_tails = may_hurry(x);
     x->run = run_new_brief(&sp->c);
     bool good = x->run != NULL && visited_begin(&x->visited, o->memory) && find_twins(x);
     if (good)
@@ -471,7 +646,9 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
         x->schedule.n = x->path_n = 0;
         memset(out->per_bound, 0, sizeof out->per_bound);
         run_begin(x->run, &options);
+        x->scouts_from = out->steps + SCOUT_STEPS;
         walk(x, bound, 0);
+        scouts_end(&x->scouts);
         if (out->found)
             stop(x, EXPLORE_FOUND);
         else if (!x->over && out->broken_off == 0) /* what was broken off may break it further on */

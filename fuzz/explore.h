@@ -22,13 +22,14 @@
 #define EXPLORE_TWINS_MAX 64
 
 struct explore_options {
-    uint32_t faults; /* K */
-    uint64_t wanted; /* see player.h */
-    uint64_t memory; /* bytes for the states */
-    uint64_t steps;  /* events at most; 0: no limit */
-    bool plain;      /* no states, nothing left out */
-    bool no_twins;   /* every node is itself */
-    bool go_on;      /* past what is found: every culprit at this bound is counted */
+    uint32_t faults;  /* K */
+    uint64_t wanted;  /* see player.h */
+    uint64_t memory;  /* bytes for the states */
+    uint64_t steps;   /* events at most; 0: no limit */
+    uint32_t workers; /* processes that it may use; 0: one. The result is the same: see scout.h */
+    bool plain;       /* no states, nothing left out */
+    bool no_twins;    /* every node is itself */
+    bool go_on;       /* past what is found: every culprit at this bound is counted */
     /* Bits of OFFERS_MAX offers, the only ones that are tried, and every node is itself: a look around, which proves
      * nothing. NULL: all of the menu. */
     const uint64_t *offers;
@@ -60,6 +61,7 @@ struct explored {
     uint64_t states;     /* distinct */
     uint64_t steps;      /* events */
     uint64_t whole;      /* events of the schedules, each from its start */
+    uint64_t scouted;    /* of steps: those that other processes played */
     uint64_t bytes;      /* of the states */
     uint64_t broken_off; /* schedules that ended at a capacity of the file, or with an error: they show nothing */
     uint64_t capped;     /* runs that were cut by the horizon or the event limit */

@@ -150,6 +150,16 @@ static uint64_t row_of(uint64_t digest)
     return digest == 0 ? 16 : digest;
 }
 
+void visited_expect(const struct visited *v, uint64_t digest)
+{
+    const uint64_t *row = &v->row[row_of(digest) >> 4 & (v->size - 1)];
+#if defined(__GNUC__)
+    __builtin_prefetch(row);
+#else
+    (void)row;
+#endif
+}
+
 bool visited_cut(struct visited *v, uint64_t digest, uint32_t left, ns at)
 {
     return keep_cut(v, row_of(digest), left, at);

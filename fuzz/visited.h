@@ -42,6 +42,8 @@ bool visited_begin(struct visited *v, uint64_t most_bytes);
 void visited_end(struct visited *v);
 /* SEEN_BEFORE: it was there with at least so many left, and no later. Else it is there now. */
 enum seen visited_add(struct visited *v, uint64_t digest, uint32_t left, ns at);
+/* This digest will be added soon: its row is fetched into the cache meanwhile. */
+void visited_expect(const struct visited *v, uint64_t digest);
 /* The horizon cut something that follows this. False: no room. */
 bool visited_cut(struct visited *v, uint64_t digest, uint32_t left, ns at);
 /* Bytes that it takes. */

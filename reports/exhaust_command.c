@@ -223,6 +223,7 @@ static int exhaust_case(struct loaded *l, uint32_t i, const struct options *o)
                                            .wanted = e->target.wanted,
                                            .memory = o->look.memory,
                                            .steps = o->look.steps,
+                                           .workers = o->look.jobs,
                                            .plain = o->look.enumerate,
                                            .tick = tick,
                                            .context = e};
