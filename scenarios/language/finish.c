@@ -81,6 +81,14 @@ static uint32_t capacity(const struct compile *c, enum limit_kind kind, uint64_t
     return computed > PENDING_MAX ? PENDING_MAX : (uint32_t)computed;
 }
 
+static bool has_effects(const struct compile *c)
+{
+    for (uint32_t i = 0; i < c->code.n; i++)
+        if (c->code.row[i].op == OP_EFFECT)
+            return true;
+    return false;
+}
+
 /* What is never used costs no snapshot anything, and a paused service or a holding link keeps messages for hours. */
 static void set_limits(struct compile *c)
 {
@@ -94,7 +102,7 @@ static void set_limits(struct compile *c)
     l->labels = capacity(c, LIMIT_LABELS, 4096);
     l->steps = c->limit[LIMIT_EVENTS] != 0 ? c->limit[LIMIT_EVENTS] : 1000000;
     c->out->model.calls = capacity(c, LIMIT_CALLS, 2048 + 4 * clients * services + 4 * held);
-    c->out->model.effects = capacity(c, LIMIT_EFFECTS, c->jobs.n > 32 ? 64 : 32);
+    c->out->model.effects = has_effects(c) ? capacity(c, LIMIT_EFFECTS, c->jobs.n > 32 ? 64 : 32) : 0;
 }
 
 static void set_names(struct compile *c)
