@@ -142,11 +142,16 @@ static uint32_t filter_keys(struct sim *s, struct key *keys, uint32_t n, event_g
     return kept;
 }
 
-static ns same_due(struct sim *s, struct event *e, ns at)
+/* Call this after keys were changed or removed. */
+static void rebuild_queue(struct sim *s)
 {
-    (void)s;
-    (void)e;
-    return at;
+    struct world *w = s->world;
+    for (int keep = 0; keep < KEEPS; keep++)
+        w->pending[keep] = 0;
+    for (uint32_t i = 0; i < w->queue_n; i++)
+        if (s->queue.keys[i].at != NS_NEVER)
+            w->pending[s->events[key_slot(s->queue.keys[i])].keep]++;
+    queue_order(&s->queue, w->queue_n);
 }
 
 void event_filter(struct sim *s, event_gone_fn gone, uint32_t who)
@@ -154,26 +159,20 @@ void event_filter(struct sim *s, event_gone_fn gone, uint32_t who)
     struct world *w = s->world;
     w->held_n = filter_keys(s, s->held, w->held_n, gone, who);
     w->queue_n = filter_keys(s, s->queue.keys, w->queue_n, gone, who);
-    queue_order(&s->queue, w->queue_n);
-    event_rekey(s, same_due);
+    rebuild_queue(s);
 }
 
 void event_rekey(struct sim *s, event_due_fn due)
 {
-    struct world *w = s->world;
     bool moved = false;
-    for (int keep = 0; keep < KEEPS; keep++)
-        w->pending[keep] = 0;
-    for (uint32_t i = 0; i < w->queue_n; i++) {
-        struct event *e = &s->events[key_slot(s->queue.keys[i])];
-        ns at = due(s, e, s->queue.keys[i].at);
-        ASSERT(at >= w->now);
-        at = at > NS_MAX ? NS_NEVER : at;
-        moved |= at != s->queue.keys[i].at;
-        s->queue.keys[i].at = at;
-        if (at != NS_NEVER)
-            w->pending[e->keep]++;
+    for (struct key *k = s->queue.keys, *end = k + s->world->queue_n; k < end; k++) {
+        if (key_class(*k) == CLASS_FAULT) /* they never move, and a file may have thousands */
+            continue;
+        ns at = due(s, &s->events[key_slot(*k)], k->at);
+        ASSERT(at >= s->world->now);
+        moved |= at != k->at;
+        k->at = at > NS_MAX ? NS_NEVER : at;
     }
     if (moved)
-        queue_order(&s->queue, w->queue_n);
+        rebuild_queue(s);
 }
