@@ -27,12 +27,26 @@ static bool gives_tokens(const struct model_plan *p)
     return false;
 }
 
-static void count_run(const struct scenario *s, const struct run *r, struct needed *out)
+/* The trace of a long run takes 100 MB, so we read its records as they come. */
+static struct {
+    const struct scenario *scenario;
+    uint32_t gates;
+} watched;
+
+static bool hears(struct sim *s, uint16_t verb)
 {
-    uint32_t n, gates = 0;
-    const struct record *records = sim_trace(r->sim, &n);
-    for (uint32_t i = 0; i < n; i++)
-        gates |= needed_at(s, &r->c->model, &records[i]);
+    return verb == V_GUARDS || verb == V_FAILED || fencepost_model.hears(s, verb);
+}
+
+static void recorded(struct sim *s, const struct record *r, uint32_t index)
+{
+    watched.gates |= needed_at(watched.scenario, sim_model_plan(s), r);
+    if (fencepost_model.hears(s, r->verb))
+        fencepost_model.recorded(s, r, index);
+}
+
+static void count_run(const struct run *r, uint32_t gates, struct needed *out)
+{
     if (!gives_tokens(&r->c->model))
         gates &= ~(UINT32_C(1) << GATE_MONOTONIC_TOKEN);
     for (uint32_t g = 0; g < GATES_MAX; g++)
@@ -48,7 +62,11 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     if (p == NULL)
         return false;
     run_free(p->run);
-    p->run = run_new(&sp->c, SIM_ASIDES);
+    struct sim_model model = fencepost_model;
+    model.hears = hears;
+    model.recorded = recorded;
+    watched.scenario = s;
+    p->run = run_new_watched(&sp->c, &model);
     bool good = p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;
     struct sample sample;
@@ -58,8 +76,9 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
            p->steps_played < EVENTS_MAX + sp->calm_steps) {
         sample = sample_begin(sp, SAMPLE_SWARM, sample_hash(seed, out->schedules), points);
         sample.left = sample.left < faults ? sample.left : faults;
+        watched.gates = 0;
         good = player_play(p, NULL);
-        count_run(s, p->run, out);
+        count_run(p->run, watched.gates, out);
     }
     player_free(p);
     return good;

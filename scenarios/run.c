@@ -25,7 +25,8 @@ static void keep_evidence(void *run, const struct breach *b)
     e->n_found = expect_found(r->c, r->sim, b->line->expr, e->found, 0);
 }
 
-static struct run *new_with(const struct compiled *c, unsigned options, uint32_t unjudged)
+static struct run *new_with(const struct compiled *c, const struct sim_model *model, unsigned options,
+                            uint32_t unjudged)
 {
     struct run *r = calloc(1, sizeof *r);
     if (r == NULL)
@@ -36,7 +37,7 @@ static struct run *new_with(const struct compiled *c, unsigned options, uint32_t
     r->options = options;
     r->jury = malloc(jury_size(c));
     r->choice = calloc(c->n_choices + 1, 1);
-    r->sim = sim_new(&c->sim, &fencepost_model, &r->model, options);
+    r->sim = sim_new(&c->sim, model, &r->model, options);
     if (r->jury == NULL || r->choice == NULL || r->sim == NULL) {
         run_free(r);
         return NULL;
@@ -47,13 +48,18 @@ static struct run *new_with(const struct compiled *c, unsigned options, uint32_t
 
 struct run *run_new(const struct compiled *c, unsigned more)
 {
-    return new_with(c, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES | more, 0);
+    return new_with(c, &fencepost_model, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES | more, 0);
 }
 
 struct run *run_new_brief(const struct compiled *c)
 {
-    return new_with(c, linear_bytes(&c->model, NULL, 0) > 0 ? SIM_KEEP_TRACE | SIM_NOTES : 0,
+    return new_with(c, &fencepost_model, linear_bytes(&c->model, NULL, 0) > 0 ? SIM_KEEP_TRACE | SIM_NOTES : 0,
                     RULES_ON_REQUEST & ~c->signs);
+}
+
+struct run *run_new_watched(const struct compiled *c, const struct sim_model *model)
+{
+    return new_with(c, model, SIM_NOTES | SIM_ASIDES | (linear_bytes(&c->model, NULL, 0) > 0 ? SIM_KEEP_TRACE : 0), 0);
 }
 
 void run_free(struct run *r)
@@ -513,7 +519,7 @@ struct run *run_for_verdict(const struct compiled *c)
     const struct run_options options = {.plain = false};
     if (verdict_needs_trace(c))
         return run_case(c, &options);
-    struct run *r = new_with(c, SIM_DIGEST | SIM_NOTES, 0);
+    struct run *r = new_with(c, &fencepost_model, SIM_DIGEST | SIM_NOTES, 0);
     if (r == NULL || (play(r, &options) && sim_listed(r->sim) <= c->sim.limits.records))
         return r;
     run_free(r);
@@ -525,7 +531,7 @@ struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t even
     const struct run_options options = {.more = more};
     if (c->model.n_own_lines > 0)
         return run_case(c, &options);
-    struct run *r = new_with(c, SIM_KEEP_TRACE | SIM_NOTES | more, 0);
+    struct run *r = new_with(c, &fencepost_model, SIM_KEEP_TRACE | SIM_NOTES | more, 0);
     if (r == NULL)
         return NULL;
     run_begin(r, &options);

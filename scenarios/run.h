@@ -104,6 +104,8 @@ struct run *run_new(const struct compiled *c, unsigned more);
  * it. The verdict and what broke when, by whom, are the same, but for the signs `single-holder` and `single-actor`,
  * which are told only of a case that names them; .record and .other of a violation are not the same. */
 struct run *run_new_brief(const struct compiled *c);
+/* For a caller who reads records as they come, notes and asides too, through a model that wraps fencepost_model. */
+struct run *run_new_watched(const struct compiled *c, const struct sim_model *model);
 void run_free(struct run *r);
 /* Plays the case from the start; may be called again and again. options NULL: a plain run. False: there was no memory
  * to judge what is judged at the end, and the outcome is none. */
