@@ -66,6 +66,8 @@ $(BUILD)/engine.a: $(ENGINE)
 	$(call SAY,AR)rm -f $@ && $(AR) qcs $@ $^
 $(BUILD)/%_seeds: $(BUILD)/fuzz/%_seeds.o $(BUILD)/scenarios/language/words.o $(BUILD)/sim/base.o
 	$(LINK)
+$(BUILD)/%_peer: .ci/peers/%.c .ci/peers/meter.h $(filter $(BUILD)/sim/% %/visited.o,$(LIBRARY))
+	$(call SAY,LD)$(CC) $(ALL_CFLAGS) $(LDFLAGS) -o $@ $(filter-out %.h,$^)
 # For .ci/playground.sh. The stack comes first, so that an overflow traps and overwrites no data.
 $(BUILD)/fencepost.wasm: $(BUILD)/fencepost_inside.o $(LIBRARY) $(patsubst %,$(BUILD)/reports/playground/%.o,entry memset)
 	$(LINK) -Wl,--strip-all,--stack-first,-z,stack-size=8388608,--max-memory=1073741824 \
@@ -129,12 +131,13 @@ SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAK
 WITH_PROGRAM = check test report pages golden bless bench bench-instructions coverage-attack fuzz-results fuzz-gates \
     playground-test
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
-    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz playground
+    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground
 $(SCRIPTED):
 	@$(SCRIPT) .ci/$(subst -,_,$@).sh
 $(WITH_PROGRAM): $(BUILD)/fencepost
 test bless reference fuzz-selftest: $(BUILD)/tests
 pages-test: pages
+bench-peers: $(BUILD)/hold_peer $(BUILD)/lock_peer
 coverage: coverage-tests
 
 replay:

@@ -1,5 +1,5 @@
 #!/bin/sh
-# deps.sh test [ci]: installs what is missing, by apt where there is apt; elsewhere says what is missing.
+# deps.sh test [ci] | peers: installs what is missing, by apt where there is apt; elsewhere says what is missing.
 # Apart from make, nothing that it installs is needed to build or to replay, and no test fails for want of it.
 set -u
 [ $# -gt 0 ] || set -- test
@@ -56,6 +56,13 @@ wants_ci() {
     have clang-format || want clang-format
 }
 
+wants_peers() {
+    have g++ || want g++
+    have spin || want spin
+    [ -f /usr/include/ns3/simulator.h ] || want libns3-dev
+    [ -f /usr/include/systemc ] || want libsystemc-dev
+}
+
 look() {
     missing=
     for set in "$@"; do "wants_$set"; done
@@ -76,7 +83,7 @@ npm_readers() {
 }
 
 mkdir -p "$BUILD/log"
-npm_readers
+[ "$1" = peers ] || npm_readers
 look "$@"
 if [ -z "$missing" ]; then
     echo "deps: nothing is missing"

@@ -15,7 +15,7 @@ bash=$data/bash-completion/completions/fencepost
 zsh=$data/zsh/site-functions/_fencepost
 fish=$data/fish/vendor_completions.d/fencepost.fish
 pages='LICENSE README.md fuzz/README.md reports/README.md reports/timeline.svg reports/playground.webp
-    reports/trace.schema.json .github/CONTRIBUTING.md'
+    reports/trace.schema.json sim/README.md .github/CONTRIBUTING.md'
 
 for folder in "$data/fencepost" "$doc"; do
     if [ -e "$folder/fencepost.c" ]; then
