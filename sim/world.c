@@ -2,7 +2,7 @@
  *
  * world.c - the block: laid out once, copied out, copied back.
  *
- *  1. sim_new() makes one allocation for everything: struct sim, what is constant, the block, the
+ *  1. sim_new() makes two allocations for everything: struct sim, what is constant, the block, the
  *     trace and scratch. layout() runs twice, first to measure, then to say where each part is.
  *  2. Time 0 is itself a snapshot, taken when all is set up; sim_reset() restores it. So a reset
  *     costs what a restore of a young world costs and touches no memory that was not used.
