@@ -28,6 +28,7 @@ def press(tab, key, code, control=False):
 
 
 def start_from(tab, words):
+    tab.wait("libraryDialog.files.length")
     tab.js("words => { byId('library-filter').value = words; byId('open-library').click(); }", words)
     tab.js("document.querySelector('#shelves details:last-child button').click()")
     tab.wait("!app.playing")

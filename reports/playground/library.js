@@ -93,5 +93,6 @@ const libraryDialog = {
       libraryDialog.dialog.showModal();
     };
     libraryDialog.files = await engine.library();
+    if (libraryDialog.dialog.open) libraryDialog.fill();
   },
 };
