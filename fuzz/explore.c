@@ -450,12 +450,12 @@ static void manage_scouts(struct explorer *x)
     }
 }
 
-/* The schedule's last fault is this offer, in the event after l->copy. Tails of one offer often meet in the same
- * states, so they belong to one share. */
+/* The schedule's last fault is this offer, in the event after l->copy. Two neighbours on the menu are mostly one fault
+ * with two lengths. Their tails often meet in the same states, so they belong to one share. */
 static void play_tail(struct explorer *x, const struct level *l, uint32_t offer)
 {
     struct progress p = {x->path_n, 0, 1};
-    uint32_t share = x->scouts.shares > 0 ? offer % x->scouts.shares : 0;
+    uint32_t share = x->scouts.shares > 0 ? offer / 2 % x->scouts.shares : 0;
     x->tail.n = 0;
     if (share != x->scouts.mine) {
         if (x->scouts.mine > 0)
@@ -524,7 +524,7 @@ static struct place place_behind(const struct place *place, const struct points 
     return next;
 }
 
-/* Plays the event after l->copy with the schedule's faults, and walks on. False: no further fault fits in that event. */
+/* Plays the event after l->copy with the schedule's faults, and walks on. False: no more faults fit in that event. */
 static bool branch(struct explorer *x, const struct level *l, uint32_t left, struct points *points)
 {
     uint32_t from = x->path_n;
