@@ -407,32 +407,17 @@ static inline uint64_t hash_mix(uint64_t word)
     return word ^ word >> 29;
 }
 
-/* The upper half of the 128-bit product, xor its lower half. */
-static inline uint64_t hash_fold_portable(uint64_t a, uint64_t b)
+static inline void hash_word(struct hasher *h, uint64_t word)
 {
-    uint64_t a0 = a & UINT32_MAX, a1 = a >> 32, b0 = b & UINT32_MAX, b1 = b >> 32;
-    uint64_t first = a1 * b0 + (a0 * b0 >> 32), second = a0 * b1 + (first & UINT32_MAX);
-    return (a1 * b1 + (first >> 32) + (second >> 32)) ^ a * b;
+    h->at += UINT64_C(0x9E3779B97F4A7C15);
+    h->h += hash_mix(word ^ h->at);
 }
 
-static inline uint64_t hash_fold(uint64_t a, uint64_t b)
-{
-#if defined(__SIZEOF_INT128__) && !defined(__wasm__)
-    __extension__ unsigned __int128 product = (unsigned __int128)a * b;
-    return (uint64_t)(product >> 64) ^ (uint64_t)product;
-#else
-    return hash_fold_portable(a, b);
-#endif
-}
-
-/* Two words cost one multiplication, as in XXH3. Each position has its own pseudo-random key. */
 static inline void hash_words(struct hasher *h, uint64_t a, uint64_t b)
 {
-    h->at = (h->at + 1) * UINT64_C(0xD1342543DE82EF95);
-    h->h += hash_fold(a ^ h->at, b ^ (h->at << 32 | h->at >> 32));
+    hash_word(h, a);
+    hash_word(h, b);
 }
-
-static inline void hash_word(struct hasher *h, uint64_t word) { hash_words(h, word, 0); }
 
 /* Tags below 2^40 are the model's. */
 static inline void hash_tagged(struct hasher *h, uint64_t tag, uint64_t word)
