@@ -2,6 +2,7 @@
  *
  * scout.c - see scout.h.
  */
+/* NOLINTNEXTLINE(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): libc chose the name */
 #define _GNU_SOURCE /* F_SETPIPE_SZ */
 #include "fuzz/scout.h"
 
