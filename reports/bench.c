@@ -51,7 +51,7 @@ static const struct row {
     {"B5", FIRST_CLUSTER + (int)CLUSTER_SHORT, FLOOR_16, 600,
      "a scenario of about 60 events, reset to verdict: an event over the floor event"},
     {"B5.reset", FIRST_CLUSTER + (int)CLUSTER_RESET, FLOOR_16, 1500, "its reset over one floor event"},
-    {"B5.sampled", FIRST_SEARCH + (int)SEARCH_SAMPLES, FLOOR_16, 600,
+    {"B5.sampled", FIRST_SEARCH + (int)SEARCH_SAMPLES, FLOOR_16, 500,
      "a sampled schedule of about 150 events, drawn, played and judged: an event over the floor event"},
     {"B7", FIRST_SEARCH + (int)SEARCH_STATES, FIRST_SEARCH + (int)SEARCH_STATE_FLOOR, 250,
      "exhaust: a visited state over its bytes out and back, their hash, and a floor event"},
