@@ -71,7 +71,8 @@ uninstall_all() {
     for file in $pages; do rm -f "$doc/$file"; done
     [ ! -L "$doc/scenarios" ] || rm "$doc/scenarios"
     rm -rf "$data/fencepost/scenarios"
-    rmdir "$doc/.github" "$doc/fuzz" "$doc/reports" "$doc" "$data/fencepost" 2>/dev/null || : # files of others may be in them
+    rmdir "$doc/.github" "$doc/fuzz" "$doc/reports" "$doc/sim" "$doc" "$data/fencepost" 2>/dev/null ||
+        : # files of others may be in them
 }
 
 check_installed() {
