@@ -31,6 +31,7 @@ struct trial_result {
     struct trial trial;
     uint32_t asked; /* the gates that it depends on */
     bool masked;    /* a rule may have broken as a run failed, which is no finding but can hide one */
+    bool minimal;
     enum looked_for what;
     struct culprit culprit;
     const char *invariant; /* lives as long as the scenario */
@@ -39,7 +40,6 @@ struct trial_result {
     uint32_t n_fallen, fallen[RULES + 1]; /* what it has shown to break with every gate in place */
     uint32_t offers, at_most;             /* of its space; no offers: there was none */
     ns horizon;
-    bool minimal;
     char *text; /* the shrunk file, malloc'd; NULL: none */
     size_t length;
 };

@@ -130,7 +130,7 @@ int looking_take_find(const char *value, struct options *o)
         return STATUS_GOOD;
     }
     for (uint32_t i = 0; i < RULES; i++) {
-        if (name_to_find(o, i) == NULL)
+        if (i >= INVARIANTS && name_to_find(o, i) == NULL)
             o->look.find_own[i - INVARIANTS] = value;
         if (strcmp(value, name_to_find(o, i)) == 0) {
             o->look.find |= BIT(i);
