@@ -28,6 +28,7 @@
 #define TICK_STEPS (UINT64_C(1) << 18)
 #define SCOUT_STEPS 8192 /* a bound that takes fewer events is not worth a fork */
 #define RECENT 4096
+#define STRIDE 4096 /* the most events between two looks for a signal */
 
 struct level {
     void *copy;
@@ -387,13 +388,26 @@ static bool seems_new(struct explorer *x, uint64_t digest)
     return *slot != before;
 }
 
+/* As advance(), but first it plays and counts the events after which there is nothing to do. */
+static bool advance_far(struct explorer *x, struct progress *p)
+{
+    uint64_t most = p->look - p->played < STRIDE ? p->look - p->played : STRIDE;
+    bool more;
+    if (most < 2 || !x->quick_tails || (x->o->steps > 0 && x->out->steps + most > x->o->steps))
+        return advance(x);
+    uint64_t passed = run_steps(x->run, most, &more);
+    x->out->steps += passed;
+    p->played += passed;
+    return more;
+}
+
 /* The row of a new state is rarely in the cache. So the next event is played while that row is fetched. */
 static void walk_out(struct explorer *x, struct progress *p)
 {
     bool ahead = true, more = advance(x);
     watch_points(x, false);
     do {
-        enum stepped stepped = judge_event(x, ahead ? more : advance(x));
+        enum stepped stepped = judge_event(x, ahead ? more : advance_far(x, p));
         ahead = false;
         p->played++;
         if (stepped == STEP_ENDED)

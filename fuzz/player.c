@@ -202,9 +202,12 @@ static bool play_copy(struct player *p, const char *copy, const struct run_optio
 static uint32_t slot_after(struct player *p, struct sim *s, uint64_t events)
 {
     bool calm = p->made.n == 0 && events < CALM_EVENTS;
-    if (calm && p->calm_slot[events] != 0)
+    if (calm && p->calm_slot[events] != 0) {
+        p->follows = false;
         return p->calm_slot[events] - 1u;
-    uint32_t slot = (uint32_t)abstract_state(s, p->level) & (ABSTRACT_SLOTS - 1);
+    }
+    uint32_t slot = (uint32_t)(p->follows ? abstract_next(s) : abstract_state(s, p->level)) & (ABSTRACT_SLOTS - 1);
+    p->follows = p->level == ABSTRACT_COARSE;
     if (calm)
         p->calm_slot[events] = (uint16_t)(slot + 1);
     return slot;
@@ -334,7 +337,7 @@ static void begin(struct player *p, const struct schedule *schedule)
         p->slot_seen[p->slots[i]] = 0;
     p->n_slots = p->n_points = p->n_passed = p->struck = 0;
     p->made.n = 0;
-    p->found = p->failed = false;
+    p->found = p->failed = p->follows = false;
     p->schedule = schedule;
     memset(p->named, 0, sizeof p->named);
     for (uint32_t i = 0; i < schedule->n; i++)

@@ -108,6 +108,7 @@ struct player {
     uint32_t from_event;
     uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
     /* within one run */
+    bool follows;  /* the coarse state was worked out after the last event */
     bool reaching; /* it looks for situations */
     const struct schedule *schedule;
     uint64_t named[NAMED_WORDS]; /* a bit for the low bits of each address in the schedule */

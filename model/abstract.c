@@ -27,6 +27,18 @@
 #include "model/custom_lock.h"
 #include "model/state.h"
 
+/* What the last look found. The arrays follow it. */
+struct abstract_memory {
+    uint64_t state, standing, links;
+    ns at;
+    uint64_t *kin;                 /* by client: a hash of the shape of its program */
+    uint64_t *services;            /* a word for each lock, queue, table and store */
+    uint64_t *given_up;            /* a bit for each idle call that is an act without an answer, */
+    uint64_t *stale;               /* and for those of them that have a stale token */
+    int64_t latest[RESOURCES_MAX]; /* tokens */
+};
+_Static_assert(sizeof(struct abstract_memory) % 8 == 0, "the arrays behind it are aligned");
+
 /* --- packing ------------------------------------------------------------------------------------ */
 
 /* For hashes that are added up: each bit of the word matters to each of the result. */
@@ -125,10 +137,29 @@ static uint64_t kin_of(const struct model_plan *p, uint32_t client)
     return h;
 }
 
-void abstract_prepare(const struct model_plan *p, uint64_t *kin)
+static uint32_t n_service_words(const struct model_plan *p)
 {
+    return p->n_locks + p->n_queues + p->n_tables + p->n_stores;
+}
+
+static uint32_t words_for(uint32_t bits) { return (bits + 63) / 64; }
+
+size_t abstract_bytes(const struct model_plan *p)
+{
+    return sizeof(struct abstract_memory) +
+           sizeof(uint64_t) * (p->n_clients + n_service_words(p) + 2 * words_for(p->calls));
+}
+
+void abstract_prepare(struct m *m)
+{
+    const struct model_plan *p = m->p;
+    struct abstract_memory *a = m->abstract;
+    a->kin = (uint64_t *)(a + 1);
+    a->services = a->kin + p->n_clients;
+    a->given_up = a->services + n_service_words(p);
+    a->stale = a->given_up + words_for(p->calls);
     for (uint32_t i = 0; i < p->n_clients; i++)
-        kin[i] = p->clients[i].keeps_for == NONE16 ? kin_of(p, i) : 0;
+        a->kin[i] = p->clients[i].keeps_for == NONE16 ? kin_of(p, i) : 0;
 }
 
 /* How far a step is: before its check, checked and about to act, acting. Of those that check nothing only the last. */
@@ -207,7 +238,7 @@ static inline uint64_t look_at_holding(const struct look *l, uint16_t client, ui
 {
     uint64_t word = kind_of(l->m->p, resource) << 32 | 1;
     if (g->held)
-        word |= relation(g->token, latest_token(l->m, resource)) << 1 | (uint64_t)g->believed << 3 |
+        word |= relation(g->token, l->m->abstract->latest[resource]) << 1 | (uint64_t)g->believed << 3 |
                 (uint64_t)borne_out(l->m, client, resource, g) << 4;
     if (g->held && g->believed)
         word |= thirds_left(l->m, client, resource, g) << 5;
@@ -237,7 +268,8 @@ static inline uint64_t look_at_client(const struct look *l, uint16_t client)
     const struct client_plan *plan = &m->p->clients[client];
     const struct instr *k = &m->p->code[c->pc];
     uint32_t condition = l->medium ? sim_condition(m->s, plan->thread) : 0;
-    bool down = l->medium ? condition & CONDITION_DOWN : !sim_process_up(m->s, client_process(m, client));
+    bool down = l->medium ? condition & CONDITION_DOWN
+                          : c->stage == STAGE_ENDED && !sim_process_up(m->s, client_process(m, client));
     uint64_t grants = 0, word = phase_of(k, c, down);
     if (l->medium)
         word |= (uint64_t)condition << 48 | look_at_call(m, c) << 16 | (uint64_t)c->in_handler << 20 |
@@ -245,11 +277,12 @@ static inline uint64_t look_at_client(const struct look *l, uint16_t client)
                 (uint64_t)(c->stage == STAGE_ENDED ? 0 : c->pc - plan->code) << 32;
     if (l->fine)
         word |= (uint64_t)c->acting << 22 | (uint64_t)(c->last_job != 0) << 23;
-    const struct holding *g = holding_of(m, client, 0);
-    for (uint32_t i = 0; i < m->resources; i++, g++)
+    for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
+        const struct holding *g = holding_of(m, client, lowest_bit(left));
         if (g->held | g->renewing | g->canvassing)
-            grants += look_at_holding(l, client, i, g);
-    return mixed(mixed(m->kin[client], word), grants);
+            grants += look_at_holding(l, client, lowest_bit(left), g);
+    }
+    return mixed(mixed(m->abstract->kin[client], word), grants);
 }
 
 static inline uint64_t look_at_clients(const struct look *l)
@@ -381,17 +414,6 @@ static inline bool acts(const struct call *c)
     return !(tokenless >> c->kind & 1) && c->service != NONE16;
 }
 
-/* A no costs a pass over all messages, so after the first one we read them all at once. */
-static inline bool flies(const struct m *m, uint32_t call, bool *looked)
-{
-    if (*looked)
-        return m->flights[call / 64] >> call % 64 & 1;
-    *looked = !sim_flies(m->s, (uint16_t)call);
-    if (*looked)
-        calls_look(m);
-    return !*looked;
-}
-
 /* Of an act: whether its token is below the latest of its resource, and whether whoever sent it has given it up, or
  * went down. */
 enum adrift { STALE = 1, GIVEN_UP = 2 };
@@ -401,30 +423,36 @@ static inline uint64_t adrift(const struct call *c, int64_t latest)
     return (c->arg[ARG_TOKEN] < latest ? STALE : 0) | (c->waiting ? 0 : GIVEN_UP);
 }
 
-/* What the acts that are on their way are, and those at a service. Hundreds can pile up at a stopped server, so the
- * network is asked only about one that would add something. */
-static inline uint64_t acts_adrift(const struct m *m)
+/* Looks at one call. An idle one is noted, and not looked at again until it stirs. */
+static inline uint64_t act_adrift(const struct m *m, uint32_t word, uint32_t bit, uint64_t flights)
 {
-    uint64_t travelling = 0, served = 0;
-    int64_t latest[RESOURCES_MAX];
-    bool looked = false;
-    const uint32_t n = m->state->calls_used, resources = m->resources;
-    ASSERT(resources <= RESOURCES_MAX);
-    for (uint32_t i = 0; i < resources; i++)
-        latest[i] = latest_token(m, i);
-    const struct call *c = m->calls;
-    for (uint32_t i = 0; i < n; i++, c++) {
-        if (c->answer != ANS_NONE || c->about >= resources)
-            continue;
-        uint64_t how = adrift(c, latest[c->about]);
-        if ((how & ~(c->serving ? served : travelling)) == 0 || !acts(c))
-            continue;
-        if (c->serving)
-            served |= how;
-        else if (flies(m, i, &looked))
-            travelling |= how;
+    struct abstract_memory *a = m->abstract;
+    const struct call *c = &m->calls[64 * word + bit];
+    uint64_t how = c->answer == ANS_NONE && c->about < m->resources && acts(c) ? adrift(c, a->latest[c->about]) : 0;
+    if (!call_is_idle(c))
+        return c->serving ? how << 2 : flights >> bit & 1 ? how : 0;
+    m->stirred[word] &= ~(UINT64_C(1) << bit);
+    a->given_up[word] |= (uint64_t)(how != 0) << bit;
+    a->stale[word] |= (how & STALE) << bit;
+    return 0;
+}
+
+/* What the acts that are on their way are; and, two bits higher, those at a service. */
+static inline uint64_t acts_adrift(const struct m *m, bool anew)
+{
+    struct abstract_memory *a = m->abstract;
+    const uint64_t *flights = sim_flights(m->s);
+    uint64_t how = 0;
+    for (uint32_t word = 0, n = m->state->calls_used; 64 * word < n; word++) {
+        uint64_t used = n - 64 * word < 64 ? (UINT64_C(1) << n % 64) - 1 : UINT64_MAX;
+        uint64_t left = m->stirred[word] = anew ? used : m->stirred[word] & used;
+        a->given_up[word] &= ~left;
+        a->stale[word] &= ~left;
+        for (; left != 0; left &= left - 1)
+            how |= act_adrift(m, word, lowest_bit(left), flights[word]);
+        how |= (a->stale[word] & flights[word] ? STALE : 0) | (a->given_up[word] & flights[word] ? GIVEN_UP : 0);
     }
-    return travelling | served << 2;
+    return how;
 }
 
 /* Which kinds of calls are under way, and how far. */
@@ -432,10 +460,9 @@ static uint64_t look_at_calls(const struct look *l)
 {
     const struct m *m = l->m;
     uint64_t asked = 0, answered = 0, n = 0;
-    calls_look(m);
     for (uint32_t i = 0; i < m->state->calls_used; i++) {
         const struct call *c = &m->calls[i];
-        bool travels = m->flights[i / 64] >> i % 64 & 1;
+        bool travels = sim_flies(m->s, i);
         if (c->answer == ANS_NONE)
             asked |= (uint64_t)(travels || c->serving) << c->kind;
         else
@@ -447,33 +474,75 @@ static uint64_t look_at_calls(const struct look *l)
 
 /* --- all of it ------------------------------------------------------------------------------------------ */
 
-static uint64_t look_at_world(struct sim *s, enum abstract_level level)
+/* True: a resource has another latest token. */
+static bool look_at_services(const struct look *l)
 {
-    struct m *m = m_of(s);
-    const struct model_plan *p = m->p;
-    const struct look l = {m, level >= ABSTRACT_MEDIUM, level >= ABSTRACT_FINE};
-    uint32_t closures = sim_closures(s), held = l.medium ? sim_held(s) : 0;
-    uint64_t h = hash_step(level, look_at_clients(&l));
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        h = hash_step(h, look_at_lock(&l, i));
-    for (uint32_t i = 0; i < p->n_queues; i++)
-        h = hash_step(h, look_at_jobs(&l, i));
-    for (uint32_t i = 0; i < p->n_tables; i++)
-        h = hash_step(h, look_at_rows(&l, i));
-    for (uint32_t i = 0; i < p->n_stores; i++)
-        h = hash_step(h, look_at_store(&l, i));
-    h = hash_step(h, at_most(sim_standing(s), l.medium ? 15 : 2));
-    h = hash_step(h, at_most(closures, l.fine     ? 15
-                                       : l.medium ? 2
-                                                  : 1) |
-                         at_most(held, l.fine ? 15 : 1) << 4 | acts_adrift(m) << 8);
-    if (l.medium)
-        h = hash_step(h, look_at_calls(&l));
-    return mixed(h, 0);
+    const struct m *m = l->m;
+    uint64_t *word = m->abstract->services;
+    int64_t *latest = m->abstract->latest;
+    bool granted = false;
+    ASSERT(m->resources <= RESOURCES_MAX);
+    for (uint32_t i = 0; i < m->resources; i++) {
+        int64_t token = latest_token(m, i);
+        granted |= latest[i] != token;
+        latest[i] = token;
+    }
+    for (uint32_t i = 0; i < m->p->n_locks; i++)
+        *word++ = look_at_lock(l, i);
+    for (uint32_t i = 0; i < m->p->n_queues; i++)
+        *word++ = look_at_jobs(l, i);
+    for (uint32_t i = 0; i < m->p->n_tables; i++)
+        *word++ = look_at_rows(l, i);
+    for (uint32_t i = 0; i < m->p->n_stores; i++)
+        *word++ = look_at_store(l, i);
+    return granted;
 }
 
-/* Searches ask for the coarse state after every event, so it gets its own copy of the code. */
-FLAT uint64_t abstract_state(struct sim *s, enum abstract_level level)
+static uint64_t look_at_world(struct sim *s, enum abstract_level level, bool anew)
 {
-    return level == ABSTRACT_COARSE ? look_at_world(s, ABSTRACT_COARSE) : look_at_world(s, level);
+    struct m *m = m_of(s);
+    struct abstract_memory *a = m->abstract;
+    const struct look l = {m, level >= ABSTRACT_MEDIUM, level >= ABSTRACT_FINE};
+    if (anew) {
+        a->standing = at_most(sim_standing(s), l.medium ? 15 : 2);
+        a->links = at_most(sim_closures(s), l.fine ? 15 : 1u + l.medium) |
+                   at_most(l.medium ? sim_held(s) : 0, l.fine ? 15 : 1) << 4;
+    }
+    if (anew || services_changed(m))
+        anew |= look_at_services(&l);
+    uint64_t h = hash_step(level, look_at_clients(&l));
+    for (uint32_t i = 0, n = n_service_words(m->p); i < n; i++)
+        h = hash_step(h, a->services[i]);
+    h = hash_step(hash_step(h, a->standing), a->links | acts_adrift(m, anew) << 8);
+    if (l.medium)
+        h = hash_step(h, look_at_calls(&l));
+    m->stepped = NULL;
+    a->at = sim_now(s);
+    a->state = mixed(h, 0);
+    return a->state;
+}
+
+uint64_t abstract_state(struct sim *s, enum abstract_level level) { return look_at_world(s, level, true); }
+
+/* Searches ask for the coarse state after every event, so it gets its own copy of the code. */
+APART FLAT static uint64_t look_again(struct sim *s)
+{
+    return look_at_world(s, ABSTRACT_COARSE, m_of(s)->upset_in == sim_steps(s));
+}
+
+static bool only_computes(const struct instr *k)
+{
+    return k->op == OP_LET || k->op == OP_UNLESS || k->op == OP_LOOP_INIT || k->op == OP_LOOP_NEXT ||
+           (k->op == OP_JUMP && !(k->flags & STEP_IN_TRANSACTION));
+}
+
+uint64_t abstract_next(struct sim *s)
+{
+    struct m *m = m_of(s);
+    if (m->stepped == NULL || !only_computes(m->stepped) ||
+        phase_of_op[m->p->code[m->stepper->pc].op] != PHASE_BETWEEN || services_changed(m) ||
+        m->abstract->at != sim_now(s))
+        return look_again(s);
+    m->stepped = NULL;
+    return m->abstract->state;
 }

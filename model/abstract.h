@@ -11,11 +11,16 @@
 
 enum abstract_level { ABSTRACT_COARSE, ABSTRACT_MEDIUM, ABSTRACT_FINE };
 
-/* The abstract state of a world between two events, hashed. Changes nothing. */
+/* The abstract state of a world between two events, hashed. Changes nothing in the world. */
 uint64_t abstract_state(struct sim *s, enum abstract_level level);
 
-/* By client: a hash of the shape of its program, alike for those that run the same. For prepare(). */
+/* The coarse state, for a caller who asked for it after the event before, too. It looks only at what may have changed. */
+uint64_t abstract_next(struct sim *s);
+
+/* For prepare(): the memory beside the world. */
+struct m;
 struct model_plan;
-void abstract_prepare(const struct model_plan *p, uint64_t *kin);
+size_t abstract_bytes(const struct model_plan *p);
+void abstract_prepare(struct m *m);
 
 #endif

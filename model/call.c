@@ -94,22 +94,8 @@ static name_id answer_what(const struct m *m, const struct call *c)
     }
 }
 
-void calls_look(const struct m *m)
-{
-    memset(m->flights, 0, (m->state->calls_used + 63) / 64 * sizeof *m->flights);
-    sim_flights(m->s, m->flights, m->state->calls_used);
-}
-
-/* Nobody waits for it, or works on it; but it may travel. */
-static inline bool is_idle(const struct call *c)
-{
-    return !c->waiting && !c->serving && !(c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED));
-}
-
-bool call_is_free(const struct m *m, uint32_t call)
-{
-    return is_idle(&m->calls[call]) && !(m->flights[call / 64] >> call % 64 & 1);
-}
+/* abstract_next() takes it that an idle call stays as it is, until this is called or a fault comes. */
+static void call_stir(struct m *m, uint32_t call) { m->stirred[call / 64] |= UINT64_C(1) << call % 64; }
 
 /* In three pieces, for a compiler that clears the whole in one does it by an instruction that is slow to begin. */
 static inline void clear_call(struct call *c)
@@ -119,48 +105,48 @@ static inline void clear_call(struct call *c)
     memset(c->reply, 0, sizeof c->reply);
 }
 
-/* Requests with short time limits pile up at a stopped server. Once one is seen, all messages are read in one pass. */
-static inline bool still_flies(const struct m *m, uint32_t call, bool *looked)
+/* Hundreds of requests can pile up at a stopped server. They are passed over 64 at a time. */
+static uint32_t first_free(const struct m *m)
 {
-    if (*looked)
-        return !call_is_free(m, call);
-    *looked = sim_flies(m->s, (uint16_t)call);
-    if (*looked)
-        calls_look(m);
-    return *looked;
+    const uint64_t *flights = sim_flights(m->s);
+    for (uint32_t word = 0;; word++)
+        for (uint64_t landed = ~flights[word]; landed != 0; landed &= landed - 1) {
+            uint32_t i = 64 * word + lowest_bit(landed);
+            if (i == m->state->calls_used || call_is_idle(&m->calls[i]))
+                return i;
+        }
 }
 
 uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line)
 {
-    bool looked = false;
-    for (uint32_t i = 0; i < m->p->calls; i++) {
-        struct call *c = &m->calls[i];
-        if (i < m->state->calls_used && (!is_idle(c) || still_flies(m, i, &looked)))
-            continue;
-        if (i == m->state->calls_used) {
-            m->state->calls_used++;
-            sim_model_use(m->s, m->calls_at + (i + 1) * (uint32_t)sizeof *c,
-                          (i + 1) * m->carry * (uint32_t)sizeof(struct cell_value));
-        }
-        clear_call(c);
-        if (m->carry > 0)
-            memset(captured(m, i), 0, m->carry * sizeof(struct cell_value));
-        c->client = client;
-        c->service = service;
-        c->kind = (uint8_t)kind;
-        c->reg = NONE16;
-        c->about = service == NONE16 ? NONE16 : m->p->services[service].lock;
-        c->timer = NONE32;
-        c->start = sim_start_count(m->s, client_process(m, client));
-        c->line = line;
-        c->waiting = 1;
-        c->first_sent = client_clock(m, client, m->p->lease_clock);
-        if (kind == REQ_ASK || kind == REQ_CLAIM || (kind == REQ_HEARTBEAT && principal(m, client) == client))
-            gate_clock_sends(m, client);
-        return (uint16_t)i;
+    uint32_t i = first_free(m);
+    if (i == m->p->calls) {
+        sim_fail(m->s, FAIL_CALLS, line);
+        return NONE16;
     }
-    sim_fail(m->s, FAIL_CALLS, line);
-    return NONE16;
+    struct call *c = &m->calls[i];
+    call_stir(m, i);
+    if (i == m->state->calls_used) {
+        m->state->calls_used++;
+        sim_model_use(m->s, m->calls_at + (i + 1) * (uint32_t)sizeof *c,
+                      (i + 1) * m->carry * (uint32_t)sizeof(struct cell_value));
+    }
+    clear_call(c);
+    if (m->carry > 0)
+        memset(captured(m, i), 0, m->carry * sizeof(struct cell_value));
+    c->client = client;
+    c->service = service;
+    c->kind = (uint8_t)kind;
+    c->reg = NONE16;
+    c->about = service == NONE16 ? NONE16 : m->p->services[service].lock;
+    c->timer = NONE32;
+    c->start = sim_start_count(m->s, client_process(m, client));
+    c->line = line;
+    c->waiting = 1;
+    c->first_sent = client_clock(m, client, m->p->lease_clock);
+    if (kind == REQ_ASK || kind == REQ_CLAIM || (kind == REQ_HEARTBEAT && principal(m, client) == client))
+        gate_clock_sends(m, client);
+    return (uint16_t)i;
 }
 
 FLAT void call_send(struct m *m, uint16_t call)
@@ -278,6 +264,7 @@ static void ping_arrived(struct m *m, uint16_t call, uint16_t thread)
 void call_deliver(struct m *m, const struct message *msg)
 {
     struct call *c = &m->calls[msg->call];
+    call_stir(m, msg->call);
     if (c->kind == REQ_PING) {
         ping_arrived(m, msg->call, msg->to);
         return;

@@ -257,9 +257,11 @@ static uint16_t named_resource(const struct m *m, uint16_t client, const struct 
 uint64_t client_rows_held(const struct m *m, uint16_t client)
 {
     uint64_t held = 0;
-    for (uint16_t i = 0; i < m->resources; i++)
-        if ((is_row(m->p, i) || is_tokenless(m->p, i)) && holding_of(m, client, i)->held)
+    for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
+        uint16_t i = lowest_bit(left);
+        if (holding_of(m, client, i)->held && (is_row(m->p, i) || is_tokenless(m->p, i)))
             held |= UINT64_C(1) << i;
+    }
     return held;
 }
 
@@ -490,6 +492,8 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     const struct instr *k = client_instr(m, client);
     if (generation != c->generation)
         return;
+    m->stepped = k;
+    m->stepper = c;
     if (c->stage == STAGE_FRESH && m->asides)
         client_record(m, client, V_TAKES, NONE16, NULL, 0);
     if (c->stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))

@@ -16,11 +16,14 @@
 
 static const struct instr *return_of(const struct m *m, uint16_t client, uint16_t lock, enum lock_section section)
 {
-    const struct instr *k = &m->p->code[m->p->clients[client].code];
+    uint32_t *known = &m->returns[(client * m->p->n_locks + lock) * (SECTION_RELEASE + 1) + section];
+    const struct instr *first = &m->p->code[m->p->clients[client].code], *k = first + *known;
+    ASSERT(section <= SECTION_RELEASE);
     while (k->op != OP_RETURN || k->lock != lock || k->mode != section) {
         k++;
         ASSERT(k < m->p->code + m->p->n_code);
     }
+    *known = (uint32_t)(k - first);
     return k;
 }
 

@@ -23,6 +23,8 @@
 #include "model/session.h"
 #include "model/transaction.h"
 
+#include <string.h>
+
 /* The models' tags: what, and which of them. Two numbers of one thing stand side by side. */
 enum {
     FEED_VAR = 1,
@@ -39,11 +41,29 @@ enum {
     FEED_GRANTS,
     FEED_UNIQUES
 };
-enum { FEED_NUMBER = 200, FEED_KEY }; /* above the tags of the rules */
+enum { FEED_NUMBER = 200, FEED_KEY, FEED_CELL }; /* above the tags of the rules */
 
 static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
 {
     hash_tagged(h, what << 32 | which, word);
+}
+
+/* For numbers that are nearly all zero. Eight of them are passed over at a time. */
+static inline void feed_sparse(struct hasher *h, uint64_t what, const uint32_t *number, uint32_t n)
+{
+    uint32_t i = 0;
+    for (; i + 8 <= n; i += 8) {
+        uint64_t pair[4];
+        memcpy(pair, &number[i], sizeof pair);
+        if ((pair[0] | pair[1] | pair[2] | pair[3]) == 0)
+            continue;
+        for (uint32_t k = 0; k < 8; k += 2)
+            if (number[i + k] | number[i + k + 1])
+                feed(h, what, i + k, (uint64_t)number[i + k + 1] << 32 | number[i + k]);
+    }
+    for (; i < n; i++)
+        if (number[i])
+            feed(h, what, i, number[i]);
 }
 
 /* Whether some fault of the plan could set this clock back. */
@@ -153,7 +173,9 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
     }
     for (uint32_t k = 0; k < m->carry && carries(c); k++) {
         const struct cell_value *carried = &captured(m, i)[k];
-        hash_words(&h, as_value(m, carried->v, carried->tag), both(carried->version, carried->tag));
+        if (carried->v | carried->version | carried->tag)
+            feed(&h, FEED_CELL, k,
+                 hash_mix(as_value(m, carried->v, carried->tag)) ^ both(carried->version, carried->tag));
     }
     return hash_mix(h.h);
 }
@@ -169,19 +191,24 @@ static uint64_t twins_before(const struct m *m, uint32_t call)
 
 void digest_name_calls(struct m *m)
 {
-    calls_look(m);
+    const uint64_t *flights = sim_flights(m->s);
     for (uint32_t i = 0; i < m->state->calls_used; i++)
-        m->call_name[i] = call_is_free(m, i) ? 0 : digest_call(m, i);
+        m->call_name[i] = flights[i / 64] >> i % 64 & 1 || !call_is_idle(&m->calls[i]) ? digest_call(m, i) : 0;
 }
 
 /* From the last on, so that those before one are still called by their content alone. */
 static void digest_calls(struct m *m, struct hasher *h)
 {
     uint32_t used = m->state->calls_used;
+    uint64_t once[4] = {0}, twice[4] = {0}; /* by the low bits of names: most have no twin to look for */
     digest_name_calls(m);
+    for (const uint64_t *name = m->call_name; name < m->call_name + used; name++) {
+        twice[*name / 64 % 4] |= once[*name / 64 % 4] & UINT64_C(1) << *name % 64;
+        once[*name / 64 % 4] |= UINT64_C(1) << *name % 64;
+    }
     for (uint32_t i = used; i > 0; i--) {
         uint64_t *name = &m->call_name[i - 1];
-        uint64_t twins = *name ? twins_before(m, i - 1) : 0;
+        uint64_t twins = *name && twice[*name / 64 % 4] >> *name % 64 & 1 ? twins_before(m, i - 1) : 0;
         if (twins)
             *name = hash_mix(*name ^ twins);
         if (*name)
@@ -257,11 +284,10 @@ static void digest_locks(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
     for (uint32_t i = 0; i < p->n_locks; i++) {
-        int clock = (int)judging_clock(p, i);
         const struct lock_state *l = &m->locks[i];
         hash_word(h, (uint64_t)l->last_token << 1 | l->granted);
         if (p->locks[i].kind == LOCK_QUORUM) {
-            digest_voters(m, p->locks[i].service, p->locks[i].voters, clock, h);
+            digest_voters(m, p->locks[i].service, p->locks[i].voters, (int)judging_clock(p, i), h);
             continue;
         }
         hash_words(h, (uint64_t)l->counter,
@@ -271,7 +297,7 @@ static void digest_locks(struct m *m, struct hasher *h)
             continue;
         uint16_t thread = p->services[p->locks[i].service].thread;
         if (l->lease.holder != NONE16) {
-            hash_words(h, (uint64_t)l->lease.token, left(m, thread, clock, l->lease.until));
+            hash_words(h, (uint64_t)l->lease.token, left(m, thread, (int)judging_clock(p, i), l->lease.until));
         }
         if (l->lease.delayed)
             hash_word(h, left(m, thread, p->lease_clock, l->lease.delay_until));
@@ -291,9 +317,7 @@ static void digest_stores(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
     uint32_t issuers = n_issuers(p);
-    for (uint32_t i = 0; i < m->resources; i++)
-        if (m->grants[i])
-            feed(h, FEED_GRANTS, i, m->grants[i]);
+    feed_sparse(h, FEED_GRANTS, m->grants, m->resources);
     for (uint32_t i = 0; i < p->n_registers; i++) {
         const struct register_state *r = &m->registers[i];
         if (r->version == 0)
@@ -348,8 +372,17 @@ static void digest_jobs(struct m *m, struct hasher *h)
 static void digest_tables(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
+    uint64_t plain = 0, there = 0; /* a bit for each row that was never granted; and if it exists */
+    if (p->n_tables == 0)
+        return;
     for (uint32_t i = 0; i < p->n_rows; i++) {
         const struct row_state *row = &m->rows[i];
+        if (row->holder == NONE16 && row->token == 0 && row->tokens_below == 0 &&
+            !(row->token_reused | row->holder_start | row->held | row->granted)) {
+            plain |= UINT64_C(1) << i;
+            there |= (uint64_t)row->exists << i;
+            continue;
+        }
         uint16_t thread = p->services[p->tables[p->rows[i].table].service].thread;
         hash_words(h, (uint64_t)row->token, row->tokens_below << 1 | row->token_reused);
         hash_words(h,
@@ -357,6 +390,7 @@ static void digest_tables(struct m *m, struct hasher *h)
                         (uint32_t)row->exists << 16 | (uint32_t)row->held << 8 | row->granted),
                    row->holder != NONE16 ? left(m, thread, CLOCK_WALL, row->promised) : 0);
     }
+    hash_words(h, plain, there);
     for (uint32_t i = 0; i < p->n_tables; i++)
         if (m->numbers[i] != 0)
             feed(h, FEED_NUMBER, i, (uint64_t)m->numbers[i]);
@@ -364,7 +398,9 @@ static void digest_tables(struct m *m, struct hasher *h)
         if (m->keys[i].tag != TAG_NONE)
             feed(h, FEED_KEY, (uint64_t)i * TAGS + m->keys[i].tag, (uint64_t)m->keys[i].v);
     for (uint32_t i = 0; i < p->n_cells; i++) {
-        hash_words(h, as_value(m, m->cells[i].v, m->cells[i].tag), both(m->cells[i].version, m->cells[i].tag));
+        const struct cell_state *c = &m->cells[i];
+        if (c->v | c->version | c->tag)
+            feed(h, FEED_CELL, i, hash_mix(as_value(m, c->v, c->tag)) ^ both(c->version, c->tag));
     }
 }
 
@@ -377,8 +413,8 @@ static uint32_t holding_rank(const struct m *m, uint16_t client, const struct ho
     for (uint16_t i = 0; i < m->p->n_clients; i++) {
         if (client_process(m, i) != client_process(m, client))
             continue;
-        for (uint32_t k = 0; k < m->resources; k++) {
-            const struct holding *other = holding_of(m, i, (uint16_t)k);
+        for (uint64_t rest = m->state->in_play; rest != 0; rest &= rest - 1) {
+            const struct holding *other = holding_of(m, i, lowest_bit(rest));
             rank += (other->ever | other->held) && other->order < g->order;
         }
     }
@@ -444,10 +480,12 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
 
 static void digest_holdings(const struct m *m, uint16_t client, struct hasher *h)
 {
-    const struct holding *g = holding_of(m, client, 0);
-    for (uint32_t i = 0; i < m->resources; i++, g++)
+    for (uint64_t rest = m->state->in_play; rest != 0; rest &= rest - 1) {
+        uint16_t i = lowest_bit(rest);
+        const struct holding *g = holding_of(m, client, i);
         if (holding_flags(g) || g->given || (is_lock(m->p, i) ? g->epoch_seen : g->epoch))
             feed(h, FEED_HOLDING, i, digest_holding(m, client, i, g));
+    }
 }
 
 void digest_prepare(const struct model_plan *p, uint8_t *is_round)
@@ -481,9 +519,7 @@ static inline void digest_values(const struct m *m, uint16_t client, uint32_t fi
         feed(h, FEED_VAR, 4 * i + 1, (uint64_t)v->token);
         feed(h, FEED_VAR, 4 * i + 2, both(v->version, (uint32_t)v->resource << 16 | (uint32_t)v->origin << 8 | v->tag));
     }
-    for (uint32_t i = 0; i < n * sources; i++)
-        if (based[i])
-            feed(h, FEED_BASED, i, based[i]);
+    feed_sparse(h, FEED_BASED, based, n * sources);
 }
 
 /* They outlast the program that set them. */

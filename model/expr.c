@@ -136,7 +136,7 @@ static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
     return false;
 }
 
-static uint32_t variable_at(const struct m *m, uint16_t client, const struct expr_op *op)
+static inline uint32_t variable_at(const struct m *m, uint16_t client, const struct expr_op *op)
 {
     return (op->code == EX_SHARED ? first_shared(m, client) : m->p->clients[client].first_var) + op->arg;
 }
@@ -160,32 +160,24 @@ struct value client_identity(const struct m *m, uint16_t client)
     return identity != NONE16 ? value_text(identity) : value_name(process_name(m, process));
 }
 
-/* What only a statement on its server may ask. */
-static bool push_on_server(const struct m *m, const struct expr_scope *scope, const struct expr_op *op,
-                           struct value *out)
+static struct value server_now(const struct m *m, const struct expr_scope *scope, const struct expr_op *op)
 {
-    if (op->code == EX_NOW) {
-        *out = value_ns(thread_clock(m->s, m->p->services[m->p->tables[op->arg].service].thread, CLOCK_WALL));
-        if (m->fixed_now != NULL)
-            out->v = *m->fixed_now;
-        out->v += scope == NULL ? 0 : scope->ahead;
-        return true;
-    }
-    if (scope == NULL)
-        return false;
-    if (op->code == EX_COLUMN && scope->after) {
-        const struct cell_value *c = &carried_row(m, scope->call)[op->arg];
-        *out = (struct value){c->v, c->tag};
-    } else if (op->code == EX_COLUMN) {
+    ns now = m->fixed_now != NULL
+                 ? *m->fixed_now
+                 : thread_clock(m->s, m->p->services[m->p->tables[op->arg].service].thread, CLOCK_WALL);
+    return value_ns(now + (scope == NULL ? 0 : scope->ahead));
+}
+
+/* A column or a capture: only a statement on its server has them. */
+static struct value of_statement(const struct m *m, const struct expr_scope *scope, const struct expr_op *op)
+{
+    ASSERT(scope != NULL);
+    if (op->code == EX_COLUMN && !scope->after) {
         const struct cell_state *cell = &m->cells[scope->first_cell + op->arg];
-        *out = (struct value){cell->v, cell->tag};
-    } else if (op->code == EX_CAPTURE) {
-        const struct cell_value *c = &captured(m, scope->call)[op->arg];
-        *out = (struct value){c->v, c->tag};
-    } else {
-        return false;
+        return (struct value){cell->v, cell->tag};
     }
-    return true;
+    const struct cell_value *c = op->code == EX_COLUMN ? carried_row(m, scope->call) : captured(m, scope->call);
+    return (struct value){c[op->arg].v, c[op->arg].tag};
 }
 
 /* Ten digits, in no order, so that it cannot serve as a fencing token. The stride shares no factor with the range. */
@@ -196,32 +188,43 @@ static struct value next_unique(struct m *m)
     return value_int((int64_t)(least + m->state->uniques * stride % range));
 }
 
-static bool push(struct m *m, uint16_t client, const struct expr_op *op, struct value *out)
+APART static struct value rare_operand(struct m *m, uint16_t client, const struct expr_op *op)
 {
-    *out = value_none();
     switch (op->code) {
-    case EX_CONST: *out = (struct value){op->imm, op->tag}; return true;
-    case EX_VAR:
-    case EX_SHARED:
-    case EX_VAR_TOKEN:
-    case EX_VAR_VERSION: *out = variable(m, client, op); return true;
-    case EX_ME: *out = client_identity(m, client); return true;
-    case EX_CLOCK: *out = value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg)); return true;
-    case EX_UNIQUE: *out = next_unique(m); return true;
-    case EX_REGISTER: *out = query_register(m->s, op->arg); return true;
-    case EX_MARK: *out = query_mark(m->s, op->arg); return true;
-    case EX_LOCK_TOKEN: *out = query_token(m->s, op->arg); return true;
-    case EX_CELL: *out = (struct value){m->cells[op->arg].v, m->cells[op->arg].tag}; return true;
+    case EX_ME: return client_identity(m, client);
+    case EX_CLOCK: return value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg));
+    case EX_UNIQUE: return next_unique(m);
+    case EX_REGISTER: return query_register(m->s, op->arg);
+    case EX_MARK: return query_mark(m->s, op->arg);
+    case EX_LOCK_TOKEN: return query_token(m->s, op->arg);
+    case EX_CELL: return (struct value){m->cells[op->arg].v, m->cells[op->arg].tag};
     case EX_JOB:
-        *out = (struct value){query_job(m->s, op->arg, (enum job_phase)(op->imm & 0xff),
+        return (struct value){query_job(m->s, op->arg, (enum job_phase)(op->imm & 0xff),
                                         op->imm >> 8 ? (uint16_t)((op->imm >> 8) - 1) : NONE16),
                               TAG_BOOL};
-        return true;
-    case EX_FACT: *out = (struct value){own_fact(m->s, op->arg), TAG_BOOL}; return true;
-    case EX_HOLDS: *out = (struct value){query_holds(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL}; return true;
-    case EX_BELIEVES: *out = (struct value){query_believes(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL}; return true;
-    default: return false;
+    case EX_FACT: return (struct value){own_fact(m->s, op->arg), TAG_BOOL};
+    case EX_HOLDS: return (struct value){query_holds(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL};
+    case EX_BELIEVES: return (struct value){query_believes(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL};
+    default: return variable(m, client, op);
     }
+}
+
+static bool is_operand(const struct expr_op *op)
+{
+    const uint64_t operators = ((UINT64_C(2) << EX_OR) - (UINT64_C(1) << EX_NEG)) |
+                               ((UINT64_C(2) << EX_DIV) - (UINT64_C(1) << EX_SCAN));
+    return !(operators >> op->code & 1);
+}
+
+static struct value operand(struct m *m, uint16_t client, const struct expr_scope *scope, const struct expr_op *op)
+{
+    if (op->code == EX_CONST)
+        return (struct value){op->imm, op->tag};
+    if (op->code == EX_VAR)
+        return variable(m, client, op);
+    if (op->code == EX_COLUMN || op->code == EX_CAPTURE)
+        return of_statement(m, scope, op);
+    return op->code == EX_NOW ? server_now(m, scope, op) : rare_operand(m, client, op);
 }
 
 static bool gives_none(const struct expr_op *op, struct value a, struct value b)
@@ -261,25 +264,26 @@ COLD static void keep_sides(struct m *m, const struct expr_op *op, struct value 
 /* A rule reads values before they are written, so there a sum with `none` is `none`, as it is in a scan. */
 static const struct expr_scope of_rule = {0};
 
-static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op, struct value *out,
-                enum model_failure *failure)
+APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
+                               struct value *out, enum model_failure *failure)
 {
     struct value stack[EXPR_STACK];
     struct scan scan = {.depth = 0};
     uint32_t n = 0;
     const struct names *names = m->p->sim->names;
     for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
-        struct value pushed;
-        if (push(m, client, op, &pushed) || push_on_server(m, scope, op, &pushed)) {
+        if (is_operand(op)) {
             ASSERT(n < EXPR_STACK);
-            stack[n++] = pushed;
+            stack[n++] = operand(m, client, scope, op);
         } else if (op->code == EX_NEG || op->code == EX_NOT) {
             ASSERT(n >= 1);
             if (!unary(op->code, &stack[n - 1], failure))
                 return false;
         } else if (is_scan_op(op)) {
             *failure = FAIL_TYPE;
-            op = scan_step(m, &scan, op, stack, &n);
+            uint32_t depth = n; /* so that n can stay in a register */
+            op = scan_step(m, &scan, op, stack, &depth);
+            n = depth;
             if (op == NULL)
                 return false;
         } else {
@@ -299,13 +303,24 @@ static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, ui
     return true;
 }
 
+/* Most expressions are one operand. */
+static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op, struct value *out,
+                enum model_failure *failure)
+{
+    const struct expr_op *op = &m->p->exprs[first_op];
+    if (op[1].code != EX_END || !is_operand(op))
+        return run_ops(m, client, scope, first_op, out, failure);
+    *out = operand(m, client, scope, op);
+    return true;
+}
+
 bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure)
 {
     return run(m, client, NULL, first_op, out, failure);
 }
 
-bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
-                    enum model_failure *failure)
+FLAT bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
+                         enum model_failure *failure)
 {
     return run(m, NONE16, scope, first_op, out, failure);
 }
@@ -315,7 +330,7 @@ bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_
     return run(m, NONE16, &of_rule, first_op, out, failure);
 }
 
-bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out)
+FLAT bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out)
 {
     enum model_failure failure;
     if (expr_run(m, client, expr, out, &failure))
@@ -351,7 +366,7 @@ uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_
     return latest;
 }
 
-static uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr)
+uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr)
 {
     uint64_t sources = 0;
     const uint32_t n = n_sources(m->p);
@@ -361,8 +376,7 @@ static uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr)
             continue;
         const uint32_t *based = &m->var_based[variable_at(m, client, op) * n];
         for (uint32_t i = 0; i < n; i++)
-            if (based[i] != 0)
-                sources |= UINT64_C(1) << i % 64;
+            sources |= (uint64_t)(based[i] != 0) << i % 64;
     }
     return sources;
 }

@@ -68,9 +68,16 @@ static void deadline_from(struct m *m, uint16_t resource, struct holding *g, ns 
     g->deadline = first_sent + lease_of(m->p, resource) - margin_of(m->p, resource);
 }
 
+static void put_in_play(struct m *m, uint16_t resource)
+{
+    m->state->in_play |= UINT64_C(1) << resource;
+    services_change(m); /* no service grants a quorum's lock or a custom one */
+}
+
 void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on)
 {
     struct holding *g = holding_of(m, client, resource);
+    put_in_play(m, resource);
     if (g->believed)
         note_belief(m, client, resource, g, false);
     g->token = token;
@@ -129,6 +136,8 @@ uint16_t holding_owner(const struct m *m, uint16_t client, uint16_t resource)
 {
     uint16_t owner = NONE16;
     uint32_t order = 0;
+    if (!(m->state->in_play >> resource & 1))
+        return NONE16;
     if (holding_of(m, client, resource)->ever)
         return client;
     for (uint16_t i = 0; i < m->p->n_clients; i++) {
@@ -145,6 +154,7 @@ uint16_t holding_owner(const struct m *m, uint16_t client, uint16_t resource)
 
 void holding_given(struct m *m, uint16_t client, uint16_t resource)
 {
+    put_in_play(m, resource);
     if (m->inv.n_data > 0) /* else nothing can be written, and a count would only tell equal states apart */
         holding_of(m, client, resource)->given = ++m->grants[resource];
 }
@@ -155,7 +165,8 @@ void holding_sign(struct m *m, struct call *k, uint16_t resource)
     uint32_t order = 0;
     if (in_section(m, k->client))
         return;
-    for (uint16_t i = 0; i < m->resources && owner != NONE16; i++) {
+    for (uint64_t left = m->state->in_play; left != 0 && owner != NONE16; left &= left - 1) {
+        uint16_t i = lowest_bit(left);
         const struct holding *g = holding_of(m, owner, i);
         if (g->grant == 0 || g->order < order || (resource != NONE16 && i != resource))
             continue;

@@ -38,12 +38,14 @@ static void digest_past(const struct inv_lock *l, struct asks asks, const struct
 
 /* Nothing is asked of a lock before its first grant. Whether a regrant came too early is asked while the lease runs, or
  * after it lapsed. */
-static void digest_lock(const struct inv_lock *l, struct asks asks, ns now, const struct renaming *as, struct hasher *h)
+static void digest_lock(const struct judge *j, uint32_t resource, ns now, const struct renaming *as, struct hasher *h)
 {
+    const struct inv_lock *l = &j->m.locks[resource];
     hash_word(h, both(as_who(as, l->holder),
                       (uint32_t)(l->let_go && !judge_free(l)) << 16 | (uint32_t)l->grants << 8 | l->ended));
     if (l->grants == 0)
         return;
+    struct asks asks = asks_of(j, resource);
     hash_words(h, (uint64_t)l->last_token, (uint64_t)l->max_token << 1 | (l->max_record != 0));
     if (asks.end && l->ended <= INV_LAPSED)
         hash_word(h, left(now, l->ends_at - l->margin));
@@ -69,7 +71,7 @@ static void digest_locks(const struct judge *j, ns now, const struct renaming *a
 {
     const struct model_plan *p = j->p;
     for (uint32_t i = 0; i < n_resources(p); i++)
-        digest_lock(&j->m.locks[i], asks_of(j, i), now, as, h);
+        digest_lock(j, i, now, as, h);
     for (uint32_t i = 0; i < p->n_services; i++) {
         const struct inv_voter *v = &j->m.voters[i];
         ns offered = v->called_at + REQUEST_TIMEOUT_NS - now;

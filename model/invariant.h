@@ -178,6 +178,7 @@ struct judge { /* what an invariant function gets */
     struct listener listeners[LISTENERS_MAX];
     /* For own_rule.c. */
     struct own_memory *own_memory;
+    uint64_t data_lines; /* a bit for each of the first 64 lines: it is an `always` that reads stored data alone */
     uint32_t facts_seen; /* by the line that is being evaluated */
     breach_fn report;
     void *report_context;

@@ -29,6 +29,7 @@ static void on_deliver(struct sim *s, const struct message *msg)
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[msg->to];
     if (msg->kind == MSG_REQUEST && !(msg->flags & MESSAGE_BOUNCE)) {
+        services_change(m);
         if (m->p->watched && a->kind == ACTOR_TABLE)
             deliver_watched(m, msg);
         else
@@ -61,6 +62,8 @@ COLD static void lapse(struct m *m, uint32_t slot, const struct timer *t)
 APART static void any_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
     const struct actor *a = &m->p->actor_of[t->thread];
+    if (a->kind != ACTOR_CLIENT)
+        services_change(m);
     if (t->kind == T_SESSION_BEAT || t->kind == T_SESSION_WATCHDOG)
         handle_timer(m, slot, t);
     else if (a->kind == ACTOR_CLIENT && m->p->clients[a->client].keeps_for == NONE16)
@@ -91,18 +94,24 @@ APART static void any_timer(struct m *m, uint32_t slot, const struct timer *t)
 static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
 {
     struct m *m = m_of(s);
-    if (t->kind == T_STEP)
+    if (t->kind == T_STEP) {
         client_step(m, m->p->actor_of[t->thread].client, t->subject);
-    else if (t->kind == T_SERVE && !m->p->watched)
+    } else if (t->kind == T_SERVE && !m->p->watched) {
+        services_change(m);
         call_serve(m, (uint16_t)t->subject);
-    else
+    } else {
         any_timer(m, slot, t);
+    }
 }
+
+/* A fault may change anything. */
+static void upset(struct m *m) { m->upset_in = m->changed_in = sim_steps(m->s); }
 
 static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 {
     struct m *m = m_of(s);
     const struct process_plan *p = &m->p->sim->processes[process];
+    upset(m);
     for (uint16_t i = 0; i < p->threads; i++) {
         const struct actor *a = &m->p->actor_of[p->first_thread + i];
         if (a->kind == ACTOR_CLIENT)
@@ -115,6 +124,7 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 
 static void on_faulted(struct sim *s)
 {
+    upset(m_of(s));
     connections_look(m_of(s));
     sessions_look(m_of(s));
     if (m_of(s)->p->watched)
@@ -126,6 +136,7 @@ static void on_restarted(struct sim *s, uint16_t process)
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[m->p->sim->processes[process].first_thread];
     const struct service *service = service_table[a->kind];
+    upset(m);
     if (service != NULL && service->restarted != NULL)
         service->restarted(m, a->service);
     if (a->kind == ACTOR_TABLE)
@@ -149,12 +160,18 @@ static size_t n_gaps(const struct model_plan *p)
     return p->n_clients * (1 + n_resources(p)) + n_resources(p) + p->n_services;
 }
 
+static size_t n_returns(const struct model_plan *p)
+{
+    return p->has_custom * p->n_clients * p->n_locks * (SECTION_RELEASE + 1);
+}
+
 static size_t scratch_bytes(const void *model_plan)
 {
     const struct model_plan *p = model_plan;
-    size_t words = (p->calls + 63) / 64 + p->n_clients + p->calls; /* flights, kin, call_name */
-    return sizeof(struct scratch) + words * sizeof(uint64_t) + n_gaps(p) * sizeof(struct clock_gap) +
-           p->calls * sizeof(struct early) + p->sim->names->n * sizeof(struct judge_name) + p->n_vars;
+    size_t words = (p->calls + 63) / 64 + p->calls; /* stirred, call_name */
+    return sizeof(struct scratch) + abstract_bytes(p) + words * sizeof(uint64_t) + n_returns(p) * sizeof(uint32_t) +
+           n_gaps(p) * sizeof(struct clock_gap) + p->calls * sizeof(struct early) +
+           p->sim->names->n * sizeof(struct judge_name) + p->n_vars;
 }
 
 static void prepare(struct sim *s)
@@ -162,14 +179,15 @@ static void prepare(struct sim *s)
     struct scratch *scratch = scratch_of(s);
     struct m *m = &scratch->m;
     m_prepare(s);
-    m->flights = (uint64_t *)(scratch + 1);
-    m->kin = m->flights + (m->p->calls + 63) / 64;
-    m->call_name = m->kin + m->p->n_clients;
+    m->abstract = (struct abstract_memory *)(scratch + 1);
+    m->stirred = (uint64_t *)(scratch + 1) + abstract_bytes(m->p) / sizeof(uint64_t);
+    m->call_name = m->stirred + (m->p->calls + 63) / 64;
     m->gaps = (struct clock_gap *)(m->call_name + m->p->calls);
     m->early = (struct early *)(m->gaps + n_gaps(m->p));
-    struct judge_name *names = (struct judge_name *)(m->early + m->p->calls);
+    m->returns = (uint32_t *)(m->early + m->p->calls);
+    struct judge_name *names = (struct judge_name *)(m->returns + n_returns(m->p));
     m->is_round = (uint8_t *)(names + m->p->sim->names->n);
-    abstract_prepare(m->p, m->kin);
+    abstract_prepare(m);
     digest_prepare(m->p, m->is_round);
     judge_prepare(m->p, names);
     scratch->judge = (struct judge){.s = s, .p = m->p, .m = m->inv, .names = names};

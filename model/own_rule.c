@@ -115,6 +115,21 @@ static void break_rule(struct judge *j, const struct own_line *l, const struct w
     j->report(j->report_context, &(struct breach){l, since});
 }
 
+static bool reads_data_alone(const struct expr_op *op)
+{
+    while (op->code == EX_CONST || op->code == EX_CELL || (op->code >= EX_NEG && op->code <= EX_MARK) ||
+           (op->code >= EX_SCAN && op->code <= EX_DIV))
+        op++;
+    return op->code == EX_END;
+}
+
+void own_rules_prepare(struct judge *j)
+{
+    for (uint32_t i = 0; i < j->p->n_own_lines && i < 64; i++)
+        if (j->p->own_lines[i].when == OWN_ALWAYS && reads_data_alone(&j->p->exprs[j->p->own_lines[i].expr]))
+            j->data_lines |= UINT64_C(1) << i;
+}
+
 void own_rules_report_to(struct sim *s, breach_fn report, void *context)
 {
     judge_of(s)->report = report;
@@ -223,11 +238,11 @@ static void judge_after_within(struct judge *j, const struct own_line *l, bool a
 }
 
 /* Events that have made the condition true are used up, so the next wait may begin at once. */
-static void judge_always_within(struct judge *j, const struct own_line *l, bool anew)
+static void judge_always_within(struct judge *j, const struct own_line *l, bool anew, bool as_before)
 {
     struct window *w = windows_of(j, l);
     ASSERT(l->within > 0 && own_line_windows(l) == 1);
-    if (is_true(j, l, w->seen))
+    if (as_before ? !w->open : is_true(j, l, w->seen))
         *w = (struct window){sim_now(j->s), sim_cause(j->s), 0, w->seen != 0 && !is_true(j, l, 0)};
     else if (!w->open)
         *w = (struct window){sim_now(j->s), sim_cause(j->s), w->seen, true};
@@ -244,15 +259,16 @@ void own_rules_after_event(struct sim *s)
     ASSERT(!sim_in_handler(s));
     memory->frozen = anew && sim_fault_lasts(s);
     memory->struck = false;
-    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
-        if (is_broken(j, l))
+    uint64_t as_before = services_changed(m_of(s)) ? 0 : j->data_lines;
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++, as_before >>= 1) {
+        if (is_broken(j, l) || (l->within == 0 && as_before & 1))
             continue;
         if (l->within == 0)
             judge_at_once(j, l);
         else if (l->when == OWN_AFTER)
             judge_after_within(j, l, anew);
         else
-            judge_always_within(j, l, anew);
+            judge_always_within(j, l, anew, as_before & 1);
     }
 }
 
@@ -265,7 +281,7 @@ void own_rules_begin(struct sim *s)
         if (l->when == OWN_ALWAYS && l->within == 0 && !is_true(j, l, 0))
             sim_fail(s, FAIL_RULE, l->line);
         else if (l->when != OWN_AFTER && l->within > 0)
-            judge_always_within(j, l, false);
+            judge_always_within(j, l, false, false);
     }
     own_rules_expire(s);
 }

@@ -74,6 +74,7 @@ struct judge;
 uint32_t own_rules_bytes(const struct model_plan *p);
 bool own_rules_hear(const struct model_plan *p, uint32_t verb);
 void own_rules_on_record(struct judge *j, const struct record *r, uint32_t number);
+void own_rules_prepare(struct judge *j);
 void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
 
 #endif

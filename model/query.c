@@ -206,6 +206,8 @@ uint32_t query_violations(struct sim *s, const struct violation **out)
     return m->inv.state->n_violations;
 }
 
+const uint32_t *query_violation_count(struct sim *s) { return &m_of(s)->inv.state->n_violations; }
+
 const struct bad_values *query_bad_values(struct sim *s)
 {
     const struct bad_values *bad = &scratch_of(s)->bad;

@@ -61,6 +61,7 @@ struct violation {
 };
 _Static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
 uint32_t query_violations(struct sim *s, const struct violation **out);
+const uint32_t *query_violation_count(struct sim *s); /* it stays up to date */
 /* The rules that were broken by the same write as this one, a bit each. */
 uint32_t query_broken_with(struct sim *s, uint32_t invariant);
 

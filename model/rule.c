@@ -116,6 +116,7 @@ void invariants_prepare(struct judge *j)
     uint32_t parts = parts_of(j->p), digested = 0, offset = 0;
     ASSERT(j->first[V_GRANTS] == NULL);
     list_listeners(j, parts);
+    own_rules_prepare(j);
     for (uint32_t i = 0; i < INVARIANTS; i++) {
         const struct rule *rule = rule_table[i];
         j->own[i] = j->m.own + offset;

@@ -18,12 +18,23 @@ struct inv_writer { /* one register or cell, and one resource: the latest grant 
 _Static_assert(sizeof(struct inv_writer) == 8, "struct inv_writer has no padding");
 
 static uint32_t n_marks(const struct model_plan *p) { return p->n_stores * n_issuers(p); }
-static struct inv_mark *marks(const struct judge *j) { return j->own[INV_NO_STALE_WRITE]; }
+/* The writers are many and seldom change, so their part of the state digest is kept up to date. */
+static uint64_t *writers_hash(const struct judge *j) { return j->own[INV_NO_STALE_WRITE]; }
+static struct inv_mark *marks(const struct judge *j) { return (struct inv_mark *)(writers_hash(j) + 1); }
 static struct inv_writer *writers(const struct judge *j) { return (struct inv_writer *)(marks(j) + n_marks(j->p)); }
 
 static size_t bytes(const struct model_plan *p)
 {
-    return n_marks(p) * sizeof(struct inv_mark) + sizeof(struct inv_writer) * judge_data_count(p) * n_resources(p);
+    return sizeof(uint64_t) + n_marks(p) * sizeof(struct inv_mark) +
+           sizeof(struct inv_writer) * judge_data_count(p) * n_resources(p);
+}
+
+static void set_writer(struct judge *j, struct inv_writer *w, struct inv_writer to)
+{
+    uint32_t i = (uint32_t)(w - writers(j));
+    if (w->grant != to.grant)
+        *writers_hash(j) += hash_mix(both(i, to.grant)) - hash_mix(both(i, w->grant));
+    *w = to;
 }
 
 /* The row of a commit's store and issuer; NULL: it carried no token. */
@@ -61,7 +72,7 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
     ASSERT(data != NONE16);
     struct inv_writer *w = &writers(j)[data * n_resources(j->p) + under];
     if (r->field[OVERWRITES_GRANT] >= w->grant)
-        *w = (struct inv_writer){(uint32_t)r->field[OVERWRITES_GRANT], j->m.state->latest};
+        set_writer(j, w, (struct inv_writer){(uint32_t)r->field[OVERWRITES_GRANT], j->m.state->latest});
     else if (r->field[OVERWRITES_BLIND])
         violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, judge_process(j, r->actor),
                  j->m.state->service);
@@ -71,7 +82,7 @@ void inv_forget_writers(struct judge *j, name_id cell)
 {
     uint16_t data = j->names[cell].data;
     for (uint32_t i = 0; data != NONE16 && i < n_resources(j->p); i++)
-        writers(j)[data * n_resources(j->p) + i] = (struct inv_writer){0, 0};
+        set_writer(j, &writers(j)[data * n_resources(j->p) + i], (struct inv_writer){0, 0});
 }
 
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
@@ -81,9 +92,7 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
     for (uint32_t i = 0; i < n_marks(j->p); i++)
         if (marks(j)[i].token)
             feed(h, FEED_MARK, i, marks(j)[i].token);
-    for (uint32_t i = 0; i < j->m.n_data * n_resources(j->p); i++)
-        if (writers(j)[i].grant)
-            feed(h, FEED_WRITER, i, writers(j)[i].grant);
+    feed(h, FEED_WRITER, 0, *writers_hash(j));
 }
 
 const struct rule rule_no_stale_write = {

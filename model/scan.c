@@ -27,8 +27,8 @@ static struct value cell_value(const struct m *m, uint16_t row, uint32_t column)
     return (struct value){cell->v, cell->tag};
 }
 
-const struct expr_op *scan_step(const struct m *m, struct scan *scan, const struct expr_op *op, struct value *stack,
-                                uint32_t *n)
+FLAT const struct expr_op *scan_step(const struct m *m, struct scan *scan, const struct expr_op *op,
+                                     struct value *stack, uint32_t *n)
 {
     scan->begun = true;
     if (op->code == EX_SCAN_COLUMN) {

@@ -61,7 +61,7 @@ static ns last_until(const struct model_plan *p)
 
 struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_t *bytes)
 {
-    struct m m;
+    struct m m = {0};
     struct room room = {base, 0};
     uint32_t issuers = n_issuers(p), resources = n_resources(p), carry = values_carried(p);
     m.s = s;
@@ -97,7 +97,6 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.transactions = take(&room, p->n_transactions, sizeof *m.transactions);
     m.view_rows = take(&room, p->n_transactions > 0 ? p->n_rows : 0, sizeof *m.view_rows);
     m.view_cells = take(&room, p->n_transactions > 0 ? p->n_cells : 0, sizeof *m.view_cells);
-    m.fixed_now = NULL;
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.sections = take(&room, p->has_custom * p->n_clients, sizeof *m.sections);
@@ -115,11 +114,6 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.inv.n_data = judge_data_count(p);
     m.inv.crashed = take(&room, p->n_clients, sizeof *m.inv.crashed);
     m.inv.own = take(&room, 1, invariants_own_bytes(p));
-    m.flights = m.kin = m.call_name = NULL;
-    m.is_round = NULL;
-    m.gaps = NULL;
-    m.early = NULL;
-    m.matches = NULL;
     m.longest = longest_lease(p);
     m.last_until = last_until(p);
     m.calls_at = (uint32_t)room.used;
@@ -154,6 +148,8 @@ static void make_ready(struct m *m)
         struct holding *g = &m->holdings[i];
         g->belief_timer = g->beat_timer = g->watchdog_timer = g->retry_timer = NONE32;
     }
+    for (uint32_t i = 0; i < m->p->n_locks + m->p->n_jobs; i++)
+        m->state->in_play |= UINT64_C(1) << i;
     jobs_ready(m);
     rows_ready(m);
     backups_ready(m);

@@ -330,9 +330,10 @@ struct model_state {
     uint32_t uniques;    /* readings of `unique` so far */
     uint32_t rounds;     /* of `repeat:` loops at the instant rounds_at; only an error depends on these two */
     ns rounds_at;
+    uint64_t in_play; /* a bit for each lock and job, and each row that was granted: all other holdings are empty */
     struct invariant_state inv;
 };
-_Static_assert(sizeof(struct model_state) == 24 + sizeof(struct invariant_state), "struct model_state has no padding");
+_Static_assert(sizeof(struct model_state) == 32 + sizeof(struct invariant_state), "struct model_state has no padding");
 
 /* Pointers into the world, which stays where it is: made once for a sim, in its scratch. */
 struct m {
@@ -340,7 +341,7 @@ struct m {
     const struct model_plan *p;
     struct model_state *state;
     struct call *calls;
-    uint64_t *flights;    /* beside the world: a bit a call, see calls_look() */
+    uint64_t *stirred;    /* beside the world: a bit a call, see call_stir() */
     uint32_t calls_at;    /* where the calls begin in the model's bytes */
     uint32_t resources;   /* n_resources() of the plan */
     uint32_t carry;       /* values that go with a call */
@@ -382,13 +383,17 @@ struct m {
                                  0: none */
     uint32_t *grants;          /* [resource]: how many there were. For the rules: no crash takes it */
     const struct renaming *as; /* of the digest under way; NULL: none */
-    uint64_t *kin;             /* beside the world, by client: see abstract_prepare() */
-    uint64_t *call_name;       /* beside the world, by call: see digest.c */
-    uint8_t *is_round;         /* beside the world, by variable: it is a hidden one of `repeat every` */
-    struct clock_gap *gaps;    /* beside the world, see gate_clock.c */
-    struct early *early;       /* beside the world, by call: what a check at arrival would have found, or did find */
-    ns longest;                /* of the plan's leases of locks and jobs */
-    ns last_until;             /* the latest true time that a program waits for */
+    struct abstract_memory *abstract;   /* beside the world */
+    uint32_t *returns;                  /* beside the world: see return_of() */
+    const struct instr *stepped;        /* the step that a client took last, for abstract_next(), */
+    const struct client_state *stepper; /* and that client */
+    uint64_t changed_in, upset_in;      /* the latest event in which services_change(), or a fault, came */
+    uint64_t *call_name;                /* beside the world, by call: see digest.c */
+    uint8_t *is_round;                  /* beside the world, by variable: it is a hidden one of `repeat every` */
+    struct clock_gap *gaps;             /* beside the world, see gate_clock.c */
+    struct early *early;        /* beside the world, by call: what a check at arrival would have found, or did find */
+    ns longest;                 /* of the plan's leases of locks and jobs */
+    ns last_until;              /* the latest true time that a program waits for */
     struct cell_value *carried; /* [call][carry]: what goes with a table's call and comes back; the attempts that a
                                    queue's answer tells, by job of the queue */
     struct invariant_memory inv;
@@ -410,6 +415,11 @@ static inline struct m *m_of(struct sim *s) { return &scratch_of(s)->m; }
 struct m m_open(struct sim *s); /* a copy */
 void m_prepare(struct sim *s);
 struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_t *bytes);
+
+/* What is worked out from the services is kept from one event to the next. Every event of a service calls this, and so
+ * must a client's step that changes a lock, a job, a row or a store. */
+static inline void services_change(struct m *m) { m->changed_in = sim_steps(m->s); }
+static inline bool services_changed(const struct m *m) { return m->changed_in == sim_steps(m->s); }
 
 static inline struct holding *holding_of(const struct m *m, uint16_t client, uint16_t resource)
 {
@@ -553,9 +563,15 @@ enum timer_kind {
 /* --- between the files of model/ --------------------------------------------------------------------- */
 
 /* call.c */
-/* Which calls travel, for call_is_free(): to be asked anew after every sending and arrival. */
-void calls_look(const struct m *m);
-bool call_is_free(const struct m *m, uint32_t call);
+/* Nobody waits for it, or works on it; but it may travel. */
+static inline bool call_is_idle(const struct call *c)
+{
+    return !c->waiting && !c->serving && !(c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED));
+}
+static inline bool call_is_free(const struct m *m, uint32_t call)
+{
+    return call_is_idle(&m->calls[call]) && !sim_flies(m->s, call);
+}
 uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line);
 void call_send(struct m *m, uint16_t call);                  /* sends (again); the first time reads first_sent */
 void call_answer(struct m *m, uint16_t call, enum answer a); /* remembers and sends calls[call].reply */
@@ -729,8 +745,9 @@ uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_
 uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
 /* The sources for which these three can be other than 0 in this step: a bit for each, modulo 64. */
 uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k);
-uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr); /* enum origin */
-struct value client_identity(const struct m *m, uint16_t client);       /* `me` */
+uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr); /* the same for one expression */
+uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr);   /* enum origin */
+struct value client_identity(const struct m *m, uint16_t client);         /* `me` */
 
 /* A record, with the object's fields. */
 static inline uint32_t record(struct m *m, uint16_t process, name_id actor, uint16_t verb, name_id object,

@@ -213,12 +213,16 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
 static void note_choice(struct m *m, uint16_t client, const struct instr *k)
 {
     const struct instr *end = &m->p->code[k->jump];
+    uint64_t sources = expr_sources(m, client, k->expr);
     if (end[-1].op == OP_JUMP && end[-1].jump > k->jump) /* over the `else` */
         end = &m->p->code[end[-1].jump];
-    for (const struct instr *let = k + 1; let < end; let++) {
-        for (uint32_t i = 0; let->op == OP_LET && i < n_sources(m->p); i++) {
-            uint32_t *based = &client_based(m, client, let->var)[i], looked = expr_depends(m, client, k->expr, i);
-            if (looked != 0 && (*based == 0 || *based & BASED_BY_CHOICE))
+    for (uint32_t i = 0; sources != 0 && i < n_sources(m->p); i++) {
+        for (const struct instr *let = k + 1; sources >> i % 64 & 1 && let < end; let++) {
+            if (let->op != OP_LET)
+                continue;
+            uint32_t *based = &client_based(m, client, let->var)[i];
+            uint32_t looked = *based == 0 || *based & BASED_BY_CHOICE ? expr_depends(m, client, k->expr, i) : 0;
+            if (looked != 0)
                 *based = looked | BASED_BY_CHOICE;
         }
     }

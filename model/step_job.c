@@ -16,15 +16,6 @@ void act_claim(struct m *m, uint16_t client, const struct instr *k)
     act_ask(m, client, k);
 }
 
-/* Of a set that is not empty: which is the first. */
-static uint32_t lowest_bit(uint64_t set)
-{
-    uint32_t i = 0;
-    while (!(set >> i & 1))
-        i++;
-    return i;
-}
-
 static struct var_state job_value(const struct m *m, uint16_t resource, int64_t token)
 {
     return (struct var_state){.v = m->p->jobs[resource - m->p->n_locks].name,

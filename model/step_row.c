@@ -66,16 +66,26 @@ static uint32_t cell_looked(const struct m *m, uint16_t client, const struct ins
     return looked;
 }
 
-static void note_looks(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row)
+/* False: the statement depends on no reading of this row. */
+static bool note_looks(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row)
 {
     struct ids captures = m->p->statements[k->statement].captures;
-    for (uint32_t column = 0; column < m->p->tables[k->table].columns; column++) {
-        uint32_t source = m->p->n_registers + cell_at(m->p, row, column);
+    uint64_t sources = step_sources(m, client, k);
+    bool any = false;
+    for (uint32_t i = 0; i < captures.n; i++)
+        sources |= expr_sources(m, client, m->p->captures[captures.first + i]);
+    for (uint32_t column = 0, source = m->p->n_registers + cell_at(m->p, row, 0);
+         column < m->p->tables[k->table].columns; column++, source++) {
+        carried_looks(m, call)[column].version = 0;
+        if (!(sources >> source % 64 & 1))
+            continue;
+        any = true;
         carried_looks(m, call)[column].version = cell_looked(m, client, k, column, source);
         for (uint32_t i = 0; i < captures.n; i++)
             if (expr_based(m, client, m->p->captures[captures.first + i], source) != 0)
                 captured(m, call)[i].version = 1;
     }
+    return any;
 }
 
 void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t of)
@@ -85,9 +95,9 @@ void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t ca
     struct cell_value *row = carried_row(m, call);
     for (uint32_t i = 0; i < table->columns; i++)
         row[i].version = 0;
-    if (of != NONE16)
-        note_looks(m, client, k, call, of);
-    for (uint32_t i = 0; i < statement->sets.n && of != NONE16; i++) {
+    if (of == NONE16 || !note_looks(m, client, k, call, of))
+        return;
+    for (uint32_t i = 0; i < statement->sets.n; i++) {
         const struct set_plan *set = &m->p->sets[statement->sets.first + i];
         uint32_t cell = table->first_cell + (of - table->first_row) * table->columns + set->column;
         row[set->column].version = set_based(m, client, statement, set->expr, m->p->n_registers + cell);

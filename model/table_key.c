@@ -28,13 +28,19 @@ struct value row_key(const struct m *m, uint32_t row)
     return is_spare_row(m->p, row) ? m->keys[row] : value_text(m->p->rows[row].key);
 }
 
-uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
+static bool is_key_of(const struct m *m, uint32_t row, struct value normal)
+{
+    struct value its = row_key(m, row);
+    return its.tag != TAG_NONE && value_equal(m->p->sim->names, is_text(normal) ? its : normal_key(m, its), normal);
+}
+
+FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
 {
     ASSERT(table < m->p->n_tables);
     const struct table_plan *t = &m->p->tables[table];
     key = normal_key(m, key);
     for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && key.tag != TAG_NONE; row++)
-        if (value_equal(m->p->sim->names, normal_key(m, row_key(m, row)), key))
+        if (is_key_of(m, row, key))
             return (uint16_t)row;
     return NONE16;
 }
@@ -43,7 +49,6 @@ uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
 
 static bool is_in_a_call(const struct m *m, uint32_t row)
 {
-    calls_look(m);
     for (uint32_t i = 0; i < m->state->calls_used; i++) {
         const struct call *k = &m->calls[i];
         if (call_is_free(m, i) || k->service != m->p->tables[m->p->rows[row].table].service)
@@ -81,6 +86,7 @@ static void forget_row(struct m *m, uint32_t row)
 {
     uint16_t resource = row_resource(m->p, row);
     ASSERT(is_spare_row(m->p, row) && !m->rows[row].exists);
+    services_change(m);
     m->rows[row].tokens_below = m->rows[row].granted = 0;
     memset(&m->inv.locks[resource], 0, sizeof *m->inv.locks);
     for (uint32_t i = 0; i < m->p->n_clients; i++)

@@ -187,14 +187,6 @@ static bool find_failing(const struct scenario *s, struct decision *d, uint32_t 
     return true;
 }
 
-static uint32_t lowest_bit(uint32_t bits)
-{
-    for (uint32_t i = 0; i < 32; i++)
-        if (bits >> i & 1)
-            return i;
-    return 0;
-}
-
 static bool try_put_back(const struct scenario *s, struct decision *d, uint32_t invariants, struct diags *diags)
 {
     struct rerun stated, again;
@@ -208,7 +200,7 @@ static bool try_put_back(const struct scenario *s, struct decision *d, uint32_t 
         return false;
     }
     uint32_t same = again.broke & invariants;
-    d->still = 1 + lowest_bit(same != 0 ? same : again.broke);
+    d->still = again.broke == 0 ? 1 : 1u + lowest_bit(same != 0 ? same : again.broke);
     return true;
 }
 

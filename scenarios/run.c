@@ -416,6 +416,23 @@ void run_begin(struct run *r, const struct run_options *options)
 
 bool run_step(struct run *r) { return step(r, &r->end); }
 
+uint64_t run_steps(struct run *r, uint64_t most, bool *more)
+{
+    const uint32_t *broken = query_violation_count(r->sim), before = *broken;
+    uint64_t n = 0;
+    if (r->c->n_expectations > 0 || r->model.n_own_lines > 0) {
+        while ((*more = run_step(r)) && r->c->n_expectations == 0 && *broken == before && n + 1 < most)
+            n++;
+        return n;
+    }
+    ns until = jury_until(r->jury);
+    enum sim_status status;
+    while ((status = sim_step(r->sim, until)) == SIM_RAN && *broken == before && n + 1 < most)
+        n++;
+    *more = status == SIM_RAN || judge_step(r, status, until, &r->end);
+    return n;
+}
+
 bool run_finish(struct run *r)
 {
     jury_end(r->jury, r->c, r->sim, is_whole(r));

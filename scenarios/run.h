@@ -125,6 +125,9 @@ struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t even
  * what is judged at the end. Between two events run_broken() says how many invariants are broken so far. */
 void run_begin(struct run *r, const struct run_options *options);
 bool run_step(struct run *r);
+/* The same for up to `most` events, but it stops after one in which something may have broken. Returns how many came
+ * before the last one. *more is what run_step() says of the last one. */
+uint64_t run_steps(struct run *r, uint64_t most, bool *more);
 bool run_finish(struct run *r); /* false: no memory */
 uint32_t run_broken(const struct run *r, const struct violation **violations);
 /* How many expectations were missed by now; *first, of several the first in the file. */

@@ -105,6 +105,19 @@ _Noreturn void assert_failed(const char *expression, const char *file, int line)
 #define FLAT
 #endif
 
+/* The number of the lowest bit that is set. One must be. */
+static inline uint16_t lowest_bit(uint64_t bits)
+{
+#if defined(__GNUC__)
+    return (uint16_t)__builtin_ctzll(bits);
+#else
+    uint16_t i = 0;
+    while (!(bits >> i & 1))
+        i++;
+    return i;
+#endif
+}
+
 /* --- hashing ---------------------------------------------------------------------- */
 
 /* 64-bit FNV-1a over bytes: the hash of a name. It fixes clocks' starting values

@@ -33,10 +33,22 @@ static inline void event_free(struct sim *s, uint32_t slot)
     s->world->events_free = slot + 1;
 }
 
-/* A message slot; NONE32: the run is over. */
-static inline uint32_t message_new(struct sim *s)
+static inline void flight_begins(struct sim *s, uint32_t call)
+{
+    if (call >= s->flights_n)
+        return;
+    uint64_t *word = &s->flights[call / 64], bit = UINT64_C(1) << call % 64;
+    s->more_flights[call] = *word & bit ? s->more_flights[call] + 1 : 0;
+    *word |= bit;
+    if (call / 64 >= s->flights_words)
+        s->flights_words = call / 64 + 1;
+}
+
+/* A slot for a message of this call; NONE32: the run is over. */
+static inline uint32_t message_new(struct sim *s, uint16_t call)
 {
     struct world *w = s->world;
+    flight_begins(s, call);
     if (w->messages_free > 0) {
         uint32_t slot = w->messages_free - 1;
         w->messages_free = (uint32_t)s->messages[slot].arg[0];
@@ -52,7 +64,9 @@ static inline uint32_t message_new(struct sim *s)
 static inline void message_free(struct sim *s, uint32_t slot)
 {
     struct message *m = &s->messages[slot];
-    m->from = NONE16; /* free: sim_flights() passes over it */
+    if (m->call < s->flights_n && s->more_flights[m->call]-- == 0)
+        s->flights[m->call / 64] &= ~(UINT64_C(1) << m->call % 64);
+    m->call = NONE16;
     m->arg[0] = s->world->messages_free;
     s->world->messages_free = slot + 1;
 }

@@ -222,7 +222,7 @@ static bool in_stream(const struct message *m, const struct link_plan *link)
 static ALWAYS_INLINE uint32_t queue_message(struct sim *s, const struct message *m, uint32_t cause, ns at,
                                             uint8_t marks)
 {
-    uint32_t message = message_new(s);
+    uint32_t message = message_new(s, m->call);
     uint32_t slot = message == NONE32 ? NONE32 : event_new(s);
     if (slot == NONE32)
         return NONE32;
@@ -512,17 +512,14 @@ uint32_t sim_held(const struct sim *s)
     return n;
 }
 
-bool sim_flies(const struct sim *s, uint16_t call)
+APART static const uint64_t *count_flights(struct sim *s)
 {
+    while (s->flights_words > 0)
+        s->flights[--s->flights_words] = 0;
+    s->flights_n = s->plan->n_calls;
     for (uint32_t i = 0; i < s->world->messages_high; i++)
-        if (s->messages[i].call == call && s->messages[i].from != NONE16)
-            return true;
-    return false;
+        flight_begins(s, s->messages[i].call);
+    return s->flights;
 }
 
-void sim_flights(const struct sim *s, uint64_t *bits, uint32_t n)
-{
-    for (uint32_t i = 0; i < s->world->messages_high; i++)
-        if (s->messages[i].from != NONE16 && s->messages[i].call < n)
-            bits[s->messages[i].call / 64] |= UINT64_C(1) << s->messages[i].call % 64;
-}
+const uint64_t *sim_flights(struct sim *s) { return s->flights_n > 0 ? s->flights : count_flights(s); }

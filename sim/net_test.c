@@ -327,10 +327,9 @@ TEST("a message outlives its sender")
     toy_end();
 }
 
-static bool in_flight(const struct sim *s, uint16_t call)
+static bool in_flight(struct sim *s, uint16_t call)
 {
-    uint64_t bits[2] = {0, 0};
-    sim_flights(s, bits, 128);
+    const uint64_t *bits = sim_flights(s);
     CHECK_EQ(bits[1], 0);
     CHECK_EQ(bits[0] >> call & 1, sim_flies(s, call)); /* one is asked as all are */
     return bits[0] >> call & 1;

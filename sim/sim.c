@@ -40,7 +40,7 @@ COLD static void hold_interrupted(struct sim *s, struct key key)
     if (slot == NONE32)
         return;
     if (e->type == EVENT_MESSAGE) {
-        uint32_t message = message_new(s);
+        uint32_t message = message_new(s, s->message.call);
         if (message == NONE32)
             return;
         s->messages[message] = s->message;
@@ -299,8 +299,6 @@ int32_t sim_fail_code(const struct sim *s) { return s->world->fail_code; }
 uint32_t sim_fail_line(const struct sim *s) { return s->world->fail_line; }
 
 /* --- what models ask ---------------------------------------------------------------------------- */
-
-uint64_t sim_steps(const struct sim *s) { return s->world->steps; }
 
 const struct sim_plan *sim_plan(const struct sim *s) { return s->plan; }
 

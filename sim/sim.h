@@ -290,6 +290,7 @@ struct sim_plan {
     name_id net_name;       /* the actor "net" */
     name_id losing_name[3]; /* names of enum losing: NONE16, "unsynced", "everything" */
     uint32_t n_conns;       /* connections (streams), numbered from 0 by the model */
+    uint32_t n_calls;       /* call slots that a message may name */
     ns sync_ns;             /* how long `sync` takes */
     ns patience; /* for retries that never repeat a state: how long a run waits for them alone; 0: there are none */
     ns horizon;  /* NS_NEVER: none */
@@ -541,7 +542,6 @@ const struct record *sim_trace(const struct sim *s, uint32_t *n); /* kept record
 /* The kept trace begins with these records: for whoever goes back to a snapshot after another run was played. */
 void sim_trace_back(struct sim *s, const struct record *trace, uint32_t n);
 uint64_t sim_records(const struct sim *s); /* records emitted so far, without notes: the same under all options */
-uint64_t sim_steps(const struct sim *s);   /* events processed so far */
 const char *sim_full_name(const struct sim *s);
 uint64_t sim_full_limit(const struct sim *s);
 uint32_t sim_fail_line(const struct sim *s); /* what sim_fail() was given */
@@ -562,10 +562,12 @@ struct sim_head {
     void *model_scratch, *model_state;
     const void *model_plan;
     const ns *now;
+    const uint64_t *steps;
 };
 static inline const struct sim_head *sim_head(const struct sim *s) { return (const void *)s; }
 
 static inline ns sim_now(const struct sim *s) { return *sim_head(s)->now; }
+static inline uint64_t sim_steps(const struct sim *s) { return *sim_head(s)->steps; } /* events processed so far */
 const struct sim_plan *sim_plan(const struct sim *s);
 static inline const void *sim_model_plan(const struct sim *s) { return sim_head(s)->model_plan; }
 /* plan->model_bytes of the world; it never moves. */
@@ -610,10 +612,10 @@ bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to);
 ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to);
 /* Whether some trigger still waits for a record with this verb. */
 bool sim_waits_for(const struct sim *s, uint16_t verb);
-/* Whether a message of this call slot travels or waits (a copy, a held one, an answer). */
-bool sim_flies(const struct sim *s, uint16_t call);
-/* The same of all: sets bit c of bits[] for each call slot c < n. */
-void sim_flights(const struct sim *s, uint64_t *bits, uint32_t n);
+/* A bit for each call slot of which a message travels or waits (a copy, a held one, an answer). The bits stay up to
+ * date until the next restore or reset. */
+const uint64_t *sim_flights(struct sim *s);
+static inline bool sim_flies(struct sim *s, uint32_t call) { return sim_flights(s)[call / 64] >> call % 64 & 1; }
 
 /* Sets a timer; returns its slot, NONE32 when the run is over because a capacity was reached. */
 uint32_t timer_set(struct sim *s, const struct timer *t);

@@ -229,15 +229,31 @@ void state_forget(struct sim *s)
     s->world->seen_left = s->world->seen_span = 1;
 }
 
+/* A small part of what the digest covers. It tells most states apart, however many events are held. */
+static uint64_t outline(const struct sim *s)
+{
+    const struct world *w = s->world;
+    uint64_t sum = (uint64_t)w->held_n << 40;
+    for (uint32_t i = 0; i < w->queue_n; i++)
+        sum += hash_mix(s->queue.keys[i].at == NS_NEVER ? 0 : 1 + time_until(s->queue.keys[i].at, w->now));
+    return sum;
+}
+
 bool state_repeats(struct sim *s)
 {
     struct world *w = s->world;
-    uint64_t digest = sim_state_digest(s);
-    if (digest == w->seen_state)
-        return true;
+    uint64_t rough = outline(s);
     w->seen_left--;
+    if (rough != w->seen_outline && w->seen_left > 0)
+        return false;
+    uint64_t digest = sim_state_digest(s);
+    if (digest == w->seen_state) {
+        w->seen_left++;
+        return true;
+    }
     if (w->seen_left == 0) {
         w->seen_state = digest;
+        w->seen_outline = rough;
         w->seen_span *= 2;
         w->seen_left = w->seen_span;
     }

@@ -272,6 +272,7 @@ static inline void toy_begin(void)
         .net_name = N_NET,
         .losing_name = {NONE16, N_UNSYNCED, N_EVERYTHING},
         .n_conns = 4,
+        .n_calls = 128,
         .sync_ns = NS_PER_MS,
         .horizon = NS_NEVER,
         .limits = {.events = 64, .messages = 64, .records = 256, .labels = 64, .steps = 100000},

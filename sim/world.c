@@ -76,6 +76,7 @@ static void lay_out(struct sim *s, struct room *room)
     s->messages = take(room, plan->limits.messages, sizeof(struct message));
     s->armed = take(room, s->armed_max, sizeof(struct armed));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
+    s->flights = take(room, plan->n_calls / 64 + 1, sizeof(uint64_t));
     s->heads = take(room, s->heads_n, sizeof(uint32_t));
     s->thread_machines = take(room, plan->n_threads, sizeof(uint16_t));
     s->fault_kin = take(room, plan->n_faults, sizeof(uint64_t));
@@ -92,6 +93,7 @@ static void lay_out_uncleared(struct sim *s, struct room *room)
     uint64_t initial = (uint64_t)(plan->n_faults + plan->n_backups + plan->n_threads) *
                        (sizeof(struct key) + sizeof(struct event));
     s->held = take(room, plan->limits.events, sizeof(struct key));
+    s->more_flights = take(room, plan->n_calls, sizeof(uint32_t));
     s->counts = take(room, s->labels_max, sizeof(uint32_t));
     s->labels = take(room, s->labels_max, sizeof(struct label));
     s->sorted = take(room, (uint64_t)plan->limits.events + 1, sizeof(struct key));
@@ -162,7 +164,7 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
                     unsigned options)
 {
     ASSERT(plan->limits.events > 0 && plan->limits.events <= SLOT_MAX);
-    ASSERT(plan->model_bytes % 8 == 0);
+    ASSERT(plan->model_bytes % 8 == 0 && plan->n_calls <= NONE16);
     struct sim first = {.plan = plan, .model = model, .head.model_plan = model_plan, .options = options};
     size_up(&first);
     struct room room = {NULL, SIM_AT + offsetof(struct sim, world)};
@@ -182,6 +184,7 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     *s = first;
     s->block = block;
     s->head.now = &s->world->now;
+    s->head.steps = &s->world->steps;
     lay_out(s, &room);
     lay_out_uncleared(s, &(struct room){s->uncleared, 0});
     queue_load(&s->queue, s->queue.room, 0);
@@ -280,6 +283,7 @@ void sim_restore(struct sim *s, const void *snapshot)
         get(at, s->counts, w->counts_n * sizeof(uint32_t));
     s->cause = 0;
     s->struck_n = 0;
+    s->flights_n = 0;
 }
 
 void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n)

@@ -137,7 +137,8 @@ struct world {
     uint64_t records;    /* emitted, without notes */
     uint64_t digest;     /* of the trace so far */
     uint64_t seen_state; /* state.c: the state digest remembered */
-    uint32_t seen_left;  /* retries until another is remembered */
+    uint64_t seen_outline;
+    uint32_t seen_left; /* retries until another is remembered */
     uint32_t seen_span;
     uint32_t trace_n; /* records a kept trace has by now */
     uint32_t queue_n;
@@ -163,7 +164,7 @@ struct world {
     uint32_t model_used; /* bytes of the model's part that are in use: the first so many */
     uint32_t model_tail; /* and the last so many */
 };
-_Static_assert(sizeof(struct world) == 7 * 8 + 28 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 8 * 8 + 28 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 
@@ -252,6 +253,12 @@ struct sim {
     uint32_t heads_n; /* a power of two */
     uint32_t labels_known, labels_max, forgettings;
     struct near_label near[1 << NEAR_BITS];
+
+    /* for sim_flights(): it follows from the messages, so no snapshot has it */
+    uint64_t *flights;
+    uint32_t *more_flights; /* by call whose bit is set: its messages, less one */
+    uint32_t flights_n;     /* plan->n_calls; 0: they have to be counted again */
+    uint32_t flights_words; /* no bit is set behind so many words */
 
     /* trace and scratch */
     struct record *trace;

@@ -102,6 +102,9 @@ static void set_limits(struct compile *c)
     l->labels = capacity(c, LIMIT_LABELS, 4096);
     l->steps = c->limit[LIMIT_EVENTS] != 0 ? c->limit[LIMIT_EVENTS] : 1000000;
     c->out->model.calls = capacity(c, LIMIT_CALLS, 2048 + 4 * clients * services + 4 * held);
+    if (c->out->model.calls > NONE16) /* a call's slot has 16 bits */
+        c->out->model.calls = NONE16;
+    c->out->sim.n_calls = c->out->model.calls;
     c->out->model.effects = has_effects(c) ? capacity(c, LIMIT_EFFECTS, c->jobs.n > 32 ? 64 : 32) : 0;
 }
 
