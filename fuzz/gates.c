@@ -319,11 +319,13 @@ bool gates_look(const struct scenario *s, uint32_t case_index, const struct gate
         return false;
     list_gates(out, c);
     compiled_free(c);
+    gates_asked = 0;
     if (space_new(s, case_index, 0, 0, o->signs, &diags, &whole) == SPACE_NO_MEMORY)
         return false;
     struct looker k = {.o = o, .out = out, .trials.of = {s, case_index, o, whole}, .next_whole = TRIAL_SAMPLE_WHOLE};
     if (whole != NULL)
         note_bound(&k, whole->n_offers, whole->at_most, whole->horizon);
+    k.trials.asked = whole != NULL ? trial_asked(s, whole) : 0;
     fill_table(&k);
     out->searches = k.trials.n_done;
     trials_free(&k.trials);

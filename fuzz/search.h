@@ -114,6 +114,9 @@ enum round_end search_round(struct search *s);
  * the larger budget from the start that round would have been whole. */
 bool search_cuts_round(const struct search *s);
 
+/* Whether an `always` line may have broken as a run failed, which is no finding but can hide one. */
+static inline bool search_may_mask(const struct search *s) { return s->errors > 0 && s->sp->c.n_expectations > 0; }
+
 /* Passes over this culprit from now on. False: no memory. */
 bool search_pass_over(struct search *s, struct culprit c);
 /* Looks for these violations from now on. */

@@ -48,6 +48,8 @@ bool standing_sample(struct standing *st, const struct standing_options *o)
         fall(st, place_of(s->finding.culprit));
         search_want(s, standing_wanted(st, st->sp));
     }
+    st->after = s == NULL ? 0 : s->played;
+    st->masked = s != NULL && search_may_mask(s);
     search_free(s);
     return end != ROUND_NO_MEMORY && end != ROUND_BROKEN;
 }
@@ -65,6 +67,8 @@ bool standing_exhaust(struct standing *st, const struct standing_options *o)
                                            .go_on = true};
         explore(st->sp, &eo, x);
         again = x->found;
+        st->after = x->steps;
+        st->masked = x->masked;
         st->complete = x->end == EXPLORE_COMPLETE;
         for (uint32_t i = 0; i <= RULES; i++)
             if (x->broke & standing_bit(i))

@@ -31,6 +31,8 @@ struct standing {
     uint32_t n;                 /* the same, in the order in which it was found: enum invariant; */
     uint32_t fallen[RULES + 1]; /* RULES: what `always` says */
     bool complete;              /* the exhaustive search was */
+    bool masked;                /* of the last search: as in struct trial_result */
+    uint64_t after;
 };
 
 /* What is looked for in a space of that case. */

@@ -16,7 +16,7 @@ static void note_fallen(const struct standing *st, struct trial_result *out)
     memcpy(out->fallen, st->fallen, sizeof out->fallen);
 }
 
-static bool search_whole(const struct trial_case *c, const struct trial *t, struct trial_result *out)
+static bool search_whole(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
 {
     const struct gates_options *o = c->o;
     const struct standing_options so = {.seed = o->seed,
@@ -25,8 +25,11 @@ static bool search_whole(const struct trial_case *c, const struct trial *t, stru
                                         .steps = o->steps,
                                         .memory = o->memory,
                                         .workers = 1};
-    struct standing st = {.sp = c->whole, .gone = t->gone};
+    struct standing st = {.sp = sp, .gone = t->gone};
     bool good = t->kind == TRIAL_SAMPLE_WHOLE ? standing_sample(&st, &so) : standing_exhaust(&st, &so);
+    out->what = st.complete ? LOOKED_NOTHING : LOOKED_SAMPLES;
+    out->after = st.after;
+    out->masked = st.masked;
     note_fallen(&st, out);
     return good;
 }
@@ -56,7 +59,7 @@ static bool sample(const struct trial_case *c, const struct trial *t, struct spa
     if (end == ROUND_FOUND)
         note_found(out, &s->finding.schedule, s->finding.culprit);
     out->after = s->played;
-    out->masked = s->errors > 0 && sp->c.n_expectations > 0;
+    out->masked = search_may_mask(s);
     search_free(s);
     return end != ROUND_NO_MEMORY;
 }
@@ -121,12 +124,29 @@ static uint32_t asked_by_compiler(const struct scenario *s, const struct model_p
     return scenario_gates_marked(s, 0) | (uint32_t)(p->n_queues > 0) << GATE_LEASE_COVERS_WORK;
 }
 
+/* Only leases are measured on that clock, and only a suspension tells it from the other. */
+static bool clock_matters(const struct space *sp)
+{
+    const struct model_plan *p = &sp->c.model;
+    bool suspends = p->lease_clock == CLOCK_WALL;
+    for (uint32_t i = 0; i < sp->room; i++)
+        suspends |= sp->faults[i].kind == FAULT_SUSPEND;
+    return suspends && p->n_locks + p->n_queues + p->n_opens > 0;
+}
+
+uint32_t trial_asked(const struct scenario *s, const struct space *sp)
+{
+    return (gates_asked & ~((uint32_t)!clock_matters(sp) << GATE_SAFE_CLOCK)) | asked_by_compiler(s, &sp->c.model);
+}
+
 static bool search_space(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
 {
     if (t->kind == TRIAL_SHRINK)
         return shrink_found(c, t, sp, out);
-    bool good = t->kind == TRIAL_SAMPLE ? sample(c, t, sp, out) : exhaust(c, t, sp, out);
-    out->asked = gates_asked | asked_by_compiler(c->s, &sp->c.model);
+    bool good = t->kind == TRIAL_SAMPLE    ? sample(c, t, sp, out)
+                : t->kind == TRIAL_EXHAUST ? exhaust(c, t, sp, out)
+                                           : search_whole(c, t, sp, out);
+    out->asked = trial_asked(c->s, sp);
     return good && (out->what != LOOKED_FOUND || c->whole == NULL || replay_whole(c, sp, out));
 }
 
@@ -137,8 +157,6 @@ bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_r
     memset(out, 0, sizeof *out);
     out->trial = *t;
     out->asked = UINT32_MAX;
-    if (t->kind == TRIAL_SAMPLE_WHOLE || t->kind == TRIAL_EXHAUST_WHOLE)
-        return search_whole(c, t, out);
     gates_asked = 0;
     enum space_problem problem = space_new(c->s, c->index, t->without, 0, c->o->signs, &diags, &sp);
     if (problem != SPACE_OK) {
@@ -153,6 +171,25 @@ bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_r
         out->invariant = culprit_name(sp, out->culprit);
     space_free(sp);
     return good;
+}
+
+struct trial trial_plain(const struct trial_case *c, struct trial t)
+{
+    if (t.kind == TRIAL_SAMPLE_WHOLE)
+        return (struct trial){.kind = TRIAL_SAMPLE, .gone = t.gone, .seed = c->o->seed};
+    return t.kind == TRIAL_EXHAUST_WHOLE ? (struct trial){.kind = TRIAL_EXHAUST, .gone = t.gone} : t;
+}
+
+/* An exhaustive search begins anew after each finding. A sample goes on, and takes another way from there. */
+bool trial_also(const struct trial_case *c, const struct trial_result *r, struct trial_result *out)
+{
+    if (r->trial.kind != TRIAL_EXHAUST_WHOLE && (r->trial.kind != TRIAL_SAMPLE_WHOLE || r->n_fallen > 0))
+        return false;
+    *out = *r;
+    out->trial = trial_plain(c, r->trial);
+    while (out->n_fallen > 0)
+        out->trial.gone |= standing_bit(out->fallen[--out->n_fallen]);
+    return true;
 }
 
 /* A search for fewer rules goes the same way, as long as none of the dropped rules broke in it. */

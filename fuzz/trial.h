@@ -46,6 +46,12 @@ struct trial_result {
 
 /* False: no memory. */
 bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_result *out);
+/* The gates that the runs in this space depend on, since gates_asked was cleared. */
+uint32_t trial_asked(const struct scenario *s, const struct space *sp);
+/* A search with every gate in place ends as a plain one that finds nothing. These two give that search, and its result.
+ * False: there is no such result. */
+struct trial trial_plain(const struct trial_case *c, struct trial t);
+bool trial_also(const struct trial_case *c, const struct trial_result *r, struct trial_result *out);
 /* Whether t would come to this result, too. */
 bool trial_answers(const struct trial_case *c, const struct trial_result *r, const struct trial *t);
 

@@ -38,7 +38,13 @@ static void keep(struct trials *all, const struct trial_result *r)
         return;
     }
     **last = (struct kept_result){.result = *r};
-    all->n_done++;
+    struct trial_result also;
+    if (r->asked != UINT32_MAX)
+        all->asked |= r->asked;
+    if (trial_also(&all->of, r, &also))
+        keep(all, &also);
+    else
+        all->n_done++;
 }
 
 static void run_here(struct trials *all, const struct trial *t)
@@ -61,9 +67,11 @@ _Noreturn static void be_worker(const struct trials *all, const struct trial *t,
 
 bool trials_can_start(const struct trials *all, const struct trial *t)
 {
+    struct trial one = trial_plain(&all->of, *t);
+    uint32_t asked = t->kind == TRIAL_SHRINK ? UINT32_MAX : all->asked;
     for (uint32_t i = 0; i < all->n_running; i++) {
-        const struct trial *other = &all->running[i].trial;
-        if (other->kind == t->kind && other->without == t->without && other->seed == t->seed)
+        struct trial other = trial_plain(&all->of, all->running[i].trial);
+        if (other.kind == one.kind && other.seed == one.seed && !((other.without ^ one.without) & asked))
             return false;
     }
     return all->n_running < all->of.o->workers && all->n_running < TRIALS_AT_ONCE && !all->no_memory;

@@ -10,10 +10,11 @@
 
 #define TRIALS_AT_ONCE 64
 
-/* It begins as zeros but for `of`. */
+/* It begins as zeros but for `of` and `asked`. */
 struct trials {
     struct trial_case of;
     struct kept_result *first;
+    uint32_t asked; /* the gates that searches have depended on so far */
     uint32_t n_done, n_running;
     struct running_trial {
         struct trial trial;
@@ -25,7 +26,7 @@ struct trials {
 
 /* NULL: it is not known yet. A result lives until trials_free(). */
 const struct trial_result *trials_result(const struct trials *all, const struct trial *t);
-/* Whether a process is free, and none works on this trial. */
+/* Whether a process is free, and none works on a trial that is likely to answer this one. */
 bool trials_can_start(const struct trials *all, const struct trial *t);
 /* With one worker, or if no process can be started, it runs the trial to its end. */
 void trials_start(struct trials *all, const struct trial *t);
