@@ -219,3 +219,13 @@ uint32_t mutate_draw(void *context, const struct sim *s, const struct choice_poi
     }
     return NONE32;
 }
+
+bool mutate_play(struct player *p, struct mutation *m)
+{
+    p->draw = mutate_draw;
+    p->draw_context = m;
+    p->draws.from = &m->next;
+    bool played = player_play(p, &m->base);
+    p->draw = NULL;
+    return played;
+}

@@ -44,4 +44,7 @@ void mutate_times(const struct space *sp, const struct schedule *parent, uint32_
                   uint64_t seed, uint32_t changes, struct mutation *out);
 uint32_t mutate_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at);
 
+/* Plays it from the start. False: no memory. */
+bool mutate_play(struct player *p, struct mutation *m);
+
 #endif

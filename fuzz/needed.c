@@ -69,15 +69,12 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     p->run = run_new_watched(&sp->c, &model);
     bool good = p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;
-    struct sample sample;
-    p->draw = sample_draw;
-    p->draw_context = &sample;
     while (good && out->schedules < most && out->schedules < SAMPLES_MAX &&
            p->steps_played < EVENTS_MAX + sp->calm_steps) {
-        sample = sample_begin(sp, SAMPLE_SWARM, sample_hash(seed, out->schedules), points);
+        struct sample sample = sample_begin(sp, SAMPLE_SWARM, sample_hash(seed, out->schedules), points);
         sample.left = sample.left < faults ? sample.left : faults;
         watched.gates = 0;
-        good = player_play(p, NULL);
+        good = sample_play(p, &sample);
         count_run(p->run, watched.gates, out);
     }
     player_free(p);

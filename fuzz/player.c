@@ -82,11 +82,6 @@ static void note_point(struct player *p, const struct choice_point *point)
         p->points[p->n_points++] = (struct passed){*point, (uint32_t)sim_steps(s) - 1, sim_now(s)};
 }
 
-static inline bool may_name(const struct player *p, uint64_t address)
-{
-    return p->named[address / 64 % NAMED_WORDS] >> address % 64 & 1;
-}
-
 /* What the schedule does at this point. */
 COLD static uint32_t strike(const struct player *p, const struct choice_point *point, uint32_t *faults)
 {
@@ -139,31 +134,26 @@ COLD static uint32_t put(struct player *p, const struct choice_point *point, uin
     return n;
 }
 
-/* At a point that the schedule may name, that is to be kept, or that may lie before the copy. */
-APART static uint32_t choose_closely(struct player *p, const struct choice_point *point, uint32_t *faults)
+static uint32_t asked_from(const struct player *p)
 {
-    uint32_t n = 0, drawn = NONE32;
-    bool before_it = p->from_event > 0 && sim_steps(p->run->sim) <= p->from_event;
-    if (p->note_points)
-        note_point(p, point);
-    if (may_name(p, point->address) && (before_it || p->from_event == 0))
-        n = p->low_addresses ? strike_allowed(p, point, faults) : strike(p, point, faults);
-    if (p->draw != NULL && !before_it && n < STRIKES_MAX)
-        drawn = p->draw(p->draw_context, p->run->sim, point, p->n_passed);
-    if (n > 0 || drawn != NONE32)
-        n = put(p, point, faults, n, drawn);
-    p->n_passed++;
-    return n;
+    return p->note_points ? 0 : p->draw == NULL ? NONE32 : p->draws.from == NULL ? 0 : *p->draws.from;
 }
 
 static uint32_t choose(void *context, const struct choice_point *point, uint32_t *faults)
 {
     struct player *p = context;
-    if (may_name(p, point->address) || p->note_points || p->from_event > 0)
-        return choose_closely(p, point, faults);
-    uint32_t drawn = p->draw == NULL ? NONE32 : p->draw(p->draw_context, p->run->sim, point, p->n_passed);
-    uint32_t n = drawn == NONE32 ? 0 : put(p, point, faults, 0, drawn);
-    p->n_passed++;
+    p->n_passed = p->sieve.passed++;
+    uint32_t n = 0, drawn = NONE32;
+    bool before_it = p->from_event > 0 && sim_steps(p->run->sim) <= p->from_event;
+    if (p->note_points)
+        note_point(p, point);
+    if (sieve_names(&p->sieve, point->address) && (before_it || p->from_event == 0))
+        n = p->low_addresses ? strike_allowed(p, point, faults) : strike(p, point, faults);
+    if (p->draw != NULL && !before_it && n < STRIKES_MAX)
+        drawn = p->draw(p->draw_context, p->run->sim, point, p->n_passed);
+    if (n > 0 || drawn != NONE32)
+        n = put(p, point, faults, n, drawn);
+    p->sieve.from = asked_from(p);
     return n;
 }
 
@@ -180,7 +170,7 @@ static void keep_copy(struct player *p)
     size_t traced = head.records * sizeof *trace;
     p->kept_size = sizeof head + traced + run_copy_size(p->run);
     p->kept = malloc(p->kept_size);
-    p->kept_passed = p->n_passed;
+    p->kept_passed = p->sieve.passed;
     if (p->kept == NULL)
         return;
     char *at = p->kept;
@@ -339,13 +329,17 @@ static void begin(struct player *p, const struct schedule *schedule)
     p->made.n = 0;
     p->found = p->failed = p->follows = false;
     p->schedule = schedule;
-    memset(p->named, 0, sizeof p->named);
+    p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate};
+    sim_sieve(p->run->sim, &p->sieve);
     for (uint32_t i = 0; i < schedule->n; i++)
-        p->named[schedule->row[i].address / 64 % NAMED_WORDS] |= UINT64_C(1) << (schedule->row[i].address & 63);
+        p->sieve.named[schedule->row[i].address / 64 % SIEVE_WORDS] |= UINT64_C(1) << (schedule->row[i].address & 63);
 }
 
 static bool judge(struct player *p, bool played)
 {
+    sim_sieve(p->run->sim, NULL);
+    p->n_passed = p->sieve.passed;
+    p->draws = (struct draws){0};
     p->steps_played += p->run->events - p->from_event;
     if (!played || p->failed)
         return false;
@@ -364,7 +358,7 @@ bool player_play_on(struct player *p, const void *copy, uint32_t n_passed, const
     begin(p, &nothing);
     p->made = *prefix;
     p->struck = prefix->n;
-    p->n_passed = n_passed;
+    p->sieve.passed = n_passed;
     return judge(p, play_copy(p, copy, &options));
 }
 

@@ -65,7 +65,13 @@ struct passed {
     ns at;
 };
 
-enum { CALM_EVENTS = 8192, NAMED_WORDS = 16 };
+enum { CALM_EVENTS = 8192 };
+
+/* Where a draw function may draw anything, as in struct sieve. It only saves time. */
+struct draws {
+    const uint32_t *from; /* the function may raise it; NULL: at every point */
+    uint64_t seed, rate;
+};
 
 struct player {
     struct space *sp;
@@ -77,6 +83,7 @@ struct player {
     struct situation_set reach; /* and which situations, of a player that reads them */
     draw_fn draw;               /* NULL: nothing besides the schedule */
     void *draw_context;
+    struct draws draws; /* for the next run alone */
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;
@@ -111,8 +118,8 @@ struct player {
     bool follows;  /* the coarse state was worked out after the last event */
     bool reaching; /* it looks for situations */
     const struct schedule *schedule;
-    uint64_t named[NAMED_WORDS]; /* a bit for the low bits of each address in the schedule */
-    bool failed;                 /* no memory */
+    struct sieve sieve;
+    bool failed; /* no memory */
 };
 
 /* NULL: no memory. The space outlives it. wanted: see above. */

@@ -6,19 +6,11 @@
 
 #define ONE (UINT64_C(1) << 32)
 
-/* SplitMix64's (G. Steele et al., Fast Splittable Pseudorandom Number Generators, OOPSLA 2014). */
-static uint64_t mix(uint64_t h)
-{
-    h = (h ^ h >> 30) * UINT64_C(0xBF58476D1CE4E5B9);
-    h = (h ^ h >> 27) * UINT64_C(0x94D049BB133111EB);
-    return h ^ h >> 31;
-}
-
 /* Draws are hashes of hashes: one that mixes less makes some of them never meet. */
 uint64_t sample_hash(uint64_t a, uint64_t b)
 {
     const uint64_t golden = UINT64_C(0x9E3779B97F4A7C15);
-    return mix(mix(a + golden) + (b + 1) * golden);
+    return split_mix(split_mix(a + golden) + (b + 1) * golden);
 }
 
 /* --- which fault ---------------------------------------------------------------------------------- */
@@ -38,26 +30,30 @@ bool sample_fits(const struct space *sp, const struct family *f, const struct ch
            (!f->at_message || space_offers(sp, p, f->first));
 }
 
+/* kind: one bit. */
+static uint32_t count_fitting(const struct space *sp, const struct choice_point *p, uint32_t kind, bool near)
+{
+    struct ids span = sp->of_kind[lowest_bit(kind)];
+    uint32_t n = 0;
+    for (uint32_t f = span.first; f < span.first + span.n; f++)
+        n += sample_fits(sp, &sp->families[f], p, kind) && (!near || sample_concerns(sp, &sp->families[f], p));
+    return n;
+}
+
 /* The pick-th kind on the menu of this point; kinds that it does not have are passed over. */
 static uint32_t pick_kind(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
 {
-    uint32_t there = 0, n = 0;
-    for (uint32_t f = 0; f < sp->n_families; f++)
-        if (sample_fits(sp, &sp->families[f], p, kinds & ~there))
-            there |= UINT32_C(1) << sp->families[f].kind;
-    for (uint32_t left = there; left != 0; left &= left - 1)
-        n++;
+    uint32_t there = kinds & sp->kinds & (p->kind == CHOICE_MESSAGE ? MESSAGE_KINDS : ~MESSAGE_KINDS), n = 0;
+    for (uint32_t left = there; left != 0; left &= left - 1) {
+        uint32_t kind = left & (0 - left);
+        if (p->kind != CHOICE_MESSAGE || count_fitting(sp, p, kind, false) > 0)
+            n++;
+        else
+            there &= ~kind;
+    }
     for (uint32_t pick = n == 0 ? 0 : sample_below(h, n); pick > 0; pick--)
         there &= there - 1;
     return there & (0 - there); /* the lowest that is left */
-}
-
-static uint32_t count_fitting(const struct space *sp, const struct choice_point *p, uint32_t kind, bool near)
-{
-    uint32_t n = 0;
-    for (uint32_t f = 0; f < sp->n_families; f++)
-        n += sample_fits(sp, &sp->families[f], p, kind) && (!near || sample_concerns(sp, &sp->families[f], p));
-    return n;
 }
 
 FLAT uint32_t sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
@@ -73,7 +69,7 @@ FLAT uint32_t sample_fault(const struct space *sp, const struct choice_point *p,
         n = count_fitting(sp, p, kind, near);
     }
     uint32_t pick = sample_below(h, n);
-    for (uint32_t f = 0; f < sp->n_families; f++) {
+    for (uint32_t f = sp->of_kind[lowest_bit(kind)].first; f < sp->n_families; f++) {
         const struct family *family = &sp->families[f];
         if (!sample_fits(sp, family, p, kind) || (near && !sample_concerns(sp, family, p)) || pick-- > 0)
             continue;
@@ -168,8 +164,20 @@ uint32_t sample_draw(void *context, const struct sim *sim, const struct choice_p
     (void)sim;
     if (s->left == 0)
         return NONE32;
-    uint64_t h = mix(s->seed + p->address); /* an address is a hash already */
+    uint64_t h = point_lot(s->seed, p->address);
     if (s->how == SAMPLE_SWARM && h >> 32 >= s->rate)
         return NONE32;
     return draw_counted(s, p, at, h);
+}
+
+bool sample_play(struct player *p, struct sample *s)
+{
+    static const uint32_t never = NONE32;
+    p->draw = sample_draw;
+    p->draw_context = s;
+    if (s->how == SAMPLE_SWARM)
+        p->draws = (struct draws){&never, s->seed, s->rate};
+    bool played = player_play(p, NULL);
+    p->draw = NULL;
+    return played;
 }

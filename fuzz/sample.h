@@ -35,6 +35,9 @@ struct sample sample_begin(const struct space *sp, enum sampler how, uint64_t se
 uint64_t sample_rate(uint64_t halves, uint64_t points);
 uint32_t sample_draw(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at);
 
+/* Plays it from the start. False: no memory. */
+bool sample_play(struct player *p, struct sample *s);
+
 /* One fault that may strike at this point, drawn from h: of these kinds; half of the time one that concerns who acts
  * there. NONE32: none may. */
 uint32_t sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h);

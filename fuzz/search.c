@@ -298,6 +298,7 @@ struct window {
     struct sample sample;
     const struct player *player;
     bool begun;
+    uint32_t from;  /* for struct draws */
     uint64_t until; /* events */
 };
 
@@ -308,16 +309,8 @@ static uint32_t window_draw(void *context, const struct sim *s, const struct cho
     if (!w->begun)
         w->sample.left -= struck < w->sample.left ? struck : w->sample.left;
     w->begun = true;
+    w->from = sim_steps(s) <= w->until ? 0 : NONE32;
     return sim_steps(s) <= w->until ? sample_draw(&w->sample, s, p, at) : NONE32;
-}
-
-static bool play_drawn(struct player *p, draw_fn draw, void *context, const struct schedule *schedule)
-{
-    p->draw = draw;
-    p->draw_context = context;
-    bool played = player_play(p, schedule);
-    p->draw = NULL;
-    return played;
 }
 
 static void cut_prefix(const struct schedule *whole, uint32_t passed, struct schedule *prefix)
@@ -333,7 +326,7 @@ static struct window open_window(struct search *s, const struct task *t, uint64_
 {
     uint64_t span = s->sp->calm_steps > BRANCH_EVENTS ? BRANCH_EVENTS : s->sp->calm_steps;
     uint64_t points = s->calm_points * span / (s->sp->calm_steps + 1) + 1;
-    struct window w = {sample_begin(s->sp, SAMPLE_SWARM, t->seed, s->calm_points), s->player, false, from + span};
+    struct window w = {sample_begin(s->sp, SAMPLE_SWARM, t->seed, s->calm_points), s->player, false, 0, from + span};
     w.sample.kinds = s->sp->kinds;
     w.sample.rate = sample_rate(2 * BRANCH_FAULTS, points);
     return w;
@@ -349,6 +342,7 @@ static bool play_branch(struct search *s, const struct task *t)
     struct schedule prefix;
     p->draw = window_draw;
     p->draw_context = &w;
+    p->draws.from = &w.from;
     p->from_event = c->event;
     bool played;
     if (c->copy == NULL || c->forgettings != sim_forgettings(p->run->sim)) {
@@ -368,13 +362,13 @@ static bool play_guided(struct search *s, const struct task *t)
     const struct entry *other = &s->entries[s->cells[t->other].entry - 1];
     struct mutation m;
     mutate(s->sp, &parent->schedule, parent->n_passed, &other->schedule, t->seed, &m);
-    return play_drawn(s->player, mutate_draw, &m, &m.base);
+    return mutate_play(s->player, &m);
 }
 
 static bool play_sample(struct search *s, const struct task *t, enum sampler how)
 {
     struct sample sample = sample_begin(s->sp, how, t->seed, s->calm_points);
-    return play_drawn(s->player, sample_draw, &sample, NULL);
+    return sample_play(s->player, &sample);
 }
 
 static bool play_single(struct search *s, const struct task *t)

@@ -33,10 +33,7 @@ static bool play_mutant(struct shrinker *z, const struct schedule *s, uint32_t p
     struct mutation m;
     mutate_times(z->sp, s, passed, NULL, seed, 1 + (uint32_t)(seed % AGAIN_CHANGES), &m);
     z->out->replays++;
-    z->p->draw = mutate_draw;
-    z->p->draw_context = &m;
-    bool played = player_play(z->p, &m.base);
-    z->p->draw = NULL;
+    bool played = mutate_play(z->p, &m);
     z->no_memory |= !played;
     return played && shrink_same_break(z);
 }

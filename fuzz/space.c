@@ -166,6 +166,11 @@ static void index_families(struct space *sp)
     }
     sp->families = rows;
     sp->n_families = n;
+    for (uint32_t f = 0; f < n; f++) {
+        struct ids *span = &sp->of_kind[rows[f].kind];
+        span->first = span->n == 0 ? f : span->first;
+        span->n = f + 1 - span->first;
+    }
     for (uint32_t f = 0; f < n; f++)
         for (uint32_t k = 0; k < rows[f].n; k++)
             sp->offers[rows[f].first + k].family = (uint16_t)f;

@@ -53,8 +53,9 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
-    LIST(ns) lengths;     /* of the offers of LASTING_KINDS, each once */
-    uint32_t kinds;       /* bits of enum fault_kind on the menu */
+    LIST(ns) lengths;           /* of the offers of LASTING_KINDS, each once */
+    uint32_t kinds;             /* bits of enum fault_kind on the menu */
+    struct ids of_kind[FAULTS]; /* a span of families, outside which none is of this kind */
     uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;            /* there are `may` lines */

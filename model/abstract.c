@@ -31,10 +31,10 @@
 struct abstract_memory {
     uint64_t state, standing, links;
     ns at;
-    uint64_t *kin;                 /* by client: a hash of the shape of its program */
-    uint64_t *services;            /* a word for each lock, queue, table and store */
-    uint64_t *given_up;            /* a bit for each idle call that is an act without an answer, */
-    uint64_t *stale;               /* and for those of them that have a stale token */
+    uint64_t *kin;      /* by client: a hash of the shape of its program */
+    uint64_t *services; /* a word for each lock, queue, table and store */
+    uint64_t *given_up; /* two bits for each noted call: see enum adrift */
+    uint64_t *stale;
     int64_t latest[RESOURCES_MAX]; /* tokens */
 };
 _Static_assert(sizeof(struct abstract_memory) % 8 == 0, "the arrays behind it are aligned");
@@ -423,16 +423,16 @@ static inline uint64_t adrift(const struct call *c, int64_t latest)
     return (c->arg[ARG_TOKEN] < latest ? STALE : 0) | (c->waiting ? 0 : GIVEN_UP);
 }
 
-/* Looks at one call. An idle one is noted, and not looked at again until it stirs. */
+/* Looks at one call. One that is not at its service is noted, and not looked at again until it stirs. */
 static inline uint64_t act_adrift(const struct m *m, uint32_t word, uint32_t bit, uint64_t flights)
 {
     struct abstract_memory *a = m->abstract;
     const struct call *c = &m->calls[64 * word + bit];
     uint64_t how = c->answer == ANS_NONE && c->about < m->resources && acts(c) ? adrift(c, a->latest[c->about]) : 0;
-    if (!call_is_idle(c))
+    if (c->serving || c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED) || (c->waiting && m->p->watched))
         return c->serving ? how << 2 : flights >> bit & 1 ? how : 0;
     m->stirred[word] &= ~(UINT64_C(1) << bit);
-    a->given_up[word] |= (uint64_t)(how != 0) << bit;
+    a->given_up[word] |= how / GIVEN_UP << bit;
     a->stale[word] |= (how & STALE) << bit;
     return 0;
 }

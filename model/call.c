@@ -94,7 +94,7 @@ static name_id answer_what(const struct m *m, const struct call *c)
     }
 }
 
-/* abstract_next() takes it that an idle call stays as it is, until this is called or a fault comes. */
+/* abstract_next() takes it that a call changes only at its service, by a fault, or where this is called. */
 static void call_stir(struct m *m, uint32_t call) { m->stirred[call / 64] |= UINT64_C(1) << call % 64; }
 
 /* In three pieces, for a compiler that clears the whole in one does it by an instruction that is slow to begin. */
@@ -193,6 +193,7 @@ void call_abandon(struct m *m, uint16_t call)
         timer_cancel(m->s, c->timer);
     c->timer = NONE32;
     c->waiting = 0;
+    call_stir(m, call);
 }
 
 void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)

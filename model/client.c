@@ -430,7 +430,7 @@ void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, co
         client_call_timer(m, client, m->clients[client].call, timeout, TIMER_KEEPS);
 }
 
-static void step_act(struct m *m, uint16_t client, const struct instr *k)
+static ALWAYS_INLINE void step_act(struct m *m, uint16_t client, const struct instr *k)
 {
     switch (k->op) {
     case OP_ACQUIRE: act_acquire(m, client, k); break;

@@ -750,8 +750,8 @@ uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr);   /* enu
 struct value client_identity(const struct m *m, uint16_t client);         /* `me` */
 
 /* A record, with the object's fields. */
-static inline uint32_t record(struct m *m, uint16_t process, name_id actor, uint16_t verb, name_id object,
-                              const struct value *f, uint32_t n, uint32_t line)
+static ALWAYS_INLINE uint32_t record(struct m *m, uint16_t process, name_id actor, uint16_t verb, name_id object,
+                                     const struct value *f, uint32_t n, uint32_t line)
 {
     return sim_record(m->s, process, actor, verb, object, f, n, line);
 }

@@ -126,9 +126,7 @@ static uint64_t run_samples(void *context)
     uint64_t before = p->steps_played;
     while (p->steps_played - before < 100000) {
         struct sample sample = sample_begin(b->sampled.space, SAMPLE_SWARM, b->seed++, 150);
-        p->draw = sample_draw;
-        p->draw_context = &sample;
-        if (!player_play(p, NULL))
+        if (!sample_play(p, &sample))
             exit(3);
     }
     sink = sink + p->found;

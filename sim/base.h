@@ -91,6 +91,22 @@ _Noreturn void assert_failed(const char *expression, const char *file, int line)
 #define ALWAYS_INLINE inline
 #endif
 
+/* A condition that is nearly always false: the usual way then runs without a jump. */
+#if defined(__GNUC__)
+#define RARELY(x) __builtin_expect(!!(x), 0)
+#else
+#define RARELY(x) (x)
+#endif
+
+/* Before a short loop. */
+#if defined(__GNUC__) && __GNUC__ >= 8 && defined(__OPTIMIZE__)
+#define UNROLLED _Pragma("GCC unroll 8")
+#define IS_CONSTANT(x) __builtin_constant_p(x)
+#else
+#define IS_CONSTANT(x) false
+#define UNROLLED
+#endif
+
 /* Asks for memory that will be read soon. */
 #if defined(__GNUC__)
 #define PREFETCH(address) __builtin_prefetch(address)
@@ -124,6 +140,14 @@ static inline uint16_t lowest_bit(uint64_t bits)
  * (design.md 7), so it never changes. */
 uint64_t hash_bytes(const void *bytes, size_t n);
 uint64_t hash_text(const char *text);
+
+/* SplitMix64's (G. Steele et al., Fast Splittable Pseudorandom Number Generators, OOPSLA 2014). */
+static inline uint64_t split_mix(uint64_t h)
+{
+    h = (h ^ h >> 30) * UINT64_C(0xBF58476D1CE4E5B9);
+    h = (h ^ h >> 27) * UINT64_C(0x94D049BB133111EB);
+    return h ^ h >> 31;
+}
 
 /* One step of the word hash behind the trace and state digests. */
 static inline uint64_t hash_step(uint64_t h, uint64_t word)

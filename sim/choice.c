@@ -30,11 +30,6 @@ static inline uint64_t label_hash(uint64_t kind_hash, uint64_t actor_hash, uint6
     return hash_step(hash_step(hash_step(kind_hash, actor_hash), site_hash), peer_hash);
 }
 
-static inline uint64_t occurrence_hash(uint64_t label, uint32_t occurrence)
-{
-    return hash_step(hash_step(label, occurrence), 0);
-}
-
 uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash,
                         uint32_t occurrence)
 {
@@ -68,13 +63,6 @@ void choice_forget(struct sim *s)
 
 uint32_t sim_forgettings(const struct sim *s) { return s->forgettings; }
 
-/* What a point is called, by ids: an id means one name in all runs of a plan. */
-static inline uint64_t point_key(const struct choice_point *d)
-{
-    uint64_t what = d->kind == CHOICE_MESSAGE ? 0 : d->what; /* a message's is no part of its label */
-    return UINT64_C(1) << 63 | (uint64_t)d->kind << 48 | what << 32 | (uint64_t)d->actor << 16 | d->peer;
-}
-
 /* The index of a label; labels_max: there is no room for another. */
 static uint32_t find_label(struct sim *s, uint64_t hash)
 {
@@ -97,8 +85,10 @@ static uint32_t count_first(struct sim *s, uint32_t i)
         world_full(s, FULL_LABELS);
         return 0;
     }
-    while (w->counts_n <= i)
-        s->counts[w->counts_n++] = 0;
+    if (w->counts_n <= i) {
+        memset(&s->counts[w->counts_n], 0, (s->labels_known - w->counts_n) * sizeof *s->counts);
+        w->counts_n = s->labels_known;
+    }
     w->labels_n++;
     return ++s->counts[i];
 }
@@ -148,15 +138,10 @@ COLD static void find_near(struct sim *s, const struct choice_point *d, uint64_t
 /* Passes a point: counts it, which gives it its address, and notes it. False: the run is over. */
 static inline bool pass_point(struct sim *s, struct choice_point *d)
 {
-    uint64_t key = point_key(d);
-    uint64_t place = (key * UINT64_C(0x9E3779B97F4A7C15)) >> (64 - NEAR_BITS);
-    struct near_label *near = &s->near[place];
-    if (near->key != key) {
-        if (near->key != 0)
-            near = &s->near[place ^ 1]; /* or two labels would push each other out all the time */
-        if (near->key != key)
-            find_near(s, d, key, near);
-    }
+    uint64_t key = point_key(d->kind, is_at_verb(d) ? d->what : 0, d->actor, d->peer);
+    struct near_label *near = near_label(s, key);
+    if (near->key != key)
+        find_near(s, d, key, near);
     d->occurrence = count_label(s, near->label);
     d->address = occurrence_hash(near->hash, d->occurrence);
     if (d->occurrence == 0)

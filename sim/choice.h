@@ -26,4 +26,44 @@ typedef void (*choice_strike_fn)(struct sim *s, uint32_t fault, void *context);
 uint32_t choice_message(struct sim *s, uint16_t from, uint16_t to, name_id what, choice_strike_fn strike,
                         void *context);
 
+/* --- what every point needs: here, for speed --------------------------------------------------- */
+
+/* What a point is called, by ids: an id means one name in all runs of a plan. */
+static inline uint64_t point_key(uint64_t kind, uint64_t verb, uint64_t actor, uint64_t peer)
+{
+    return (kind + 1) << 48 | verb << 32 | actor << 16 | peer;
+}
+
+/* Where the label of a key is, or belongs. With only one place, two labels could push each other out all the time. */
+static inline struct near_label *near_label(struct sim *s, uint64_t key)
+{
+    uint64_t place = (key * UINT64_C(0x9E3779B97F4A7C15)) >> (64 - NEAR_BITS);
+    return s->near[place].key == key || s->near[place].key == 0 ? &s->near[place] : &s->near[place ^ 1];
+}
+
+static inline uint64_t occurrence_hash(uint64_t label, uint32_t occurrence)
+{
+    return hash_step(hash_step(label, occurrence), 0);
+}
+
+/* Counts a point that falls through the sieve. False: nothing was done, and one of the functions above must pass it. */
+static ALWAYS_INLINE bool choice_sifts(struct sim *s, enum choice_kind kind, uint16_t verb, name_id actor, name_id peer)
+{
+    struct sieve *sieve = s->sieve;
+    struct world *w = s->world;
+    if (sieve == NULL || sieve->passed >= sieve->from || w->labels_n >= s->plan->limits.labels)
+        return false;
+    uint64_t key = point_key(kind, verb, actor, peer);
+    const struct near_label *near = near_label(s, key);
+    if (near->key != key || near->label >= w->counts_n)
+        return false;
+    uint32_t *count = &s->counts[near->label];
+    uint64_t address = occurrence_hash(near->hash, *count + 1);
+    if (sieve_names(sieve, address) || point_lot(sieve->seed, address) >> 32 < sieve->rate)
+        return false;
+    w->labels_n += (*count)++ == 0;
+    sieve->passed++;
+    return true;
+}
+
 #endif

@@ -38,8 +38,10 @@ bool sim_due_between(const struct sim *s, ns from, ns to)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++) {
         const struct key *k = &s->queue.keys[i];
+        if (k->at < from || k->at > to)
+            continue;
         uint8_t type = s->events[key_slot(*k)].type;
-        if (k->at >= from && k->at <= to && (type == EVENT_END || type == EVENT_MESSAGE))
+        if (type == EVENT_END || type == EVENT_MESSAGE)
             return true;
     }
     return false;
@@ -142,8 +144,7 @@ static uint32_t filter_keys(struct sim *s, struct key *keys, uint32_t n, event_g
     return kept;
 }
 
-/* Call this after keys were changed or removed. */
-static void rebuild_queue(struct sim *s)
+void event_requeue(struct sim *s)
 {
     struct world *w = s->world;
     for (int keep = 0; keep < KEEPS; keep++)
@@ -159,20 +160,5 @@ void event_filter(struct sim *s, event_gone_fn gone, uint32_t who)
     struct world *w = s->world;
     w->held_n = filter_keys(s, s->held, w->held_n, gone, who);
     w->queue_n = filter_keys(s, s->queue.keys, w->queue_n, gone, who);
-    rebuild_queue(s);
-}
-
-void event_rekey(struct sim *s, event_due_fn due)
-{
-    bool moved = false;
-    for (struct key *k = s->queue.keys, *end = k + s->world->queue_n; k < end; k++) {
-        if (key_class(*k) == CLASS_FAULT) /* they never move, and a file may have thousands */
-            continue;
-        ns at = due(s, &s->events[key_slot(*k)], k->at);
-        ASSERT(at >= s->world->now);
-        moved |= at != k->at;
-        k->at = at > NS_MAX ? NS_NEVER : at;
-    }
-    if (moved)
-        rebuild_queue(s);
+    event_requeue(s);
 }

@@ -13,7 +13,7 @@
 static inline uint32_t event_new(struct sim *s)
 {
     struct world *w = s->world;
-    if (w->events_free > 0) {
+    if (!RARELY(w->events_free == 0)) {
         uint32_t slot = w->events_free - 1;
         w->events_free = (uint32_t)s->events[slot].subject;
         return slot;
@@ -40,7 +40,7 @@ static inline void flight_begins(struct sim *s, uint32_t call)
     uint64_t *word = &s->flights[call / 64], bit = UINT64_C(1) << call % 64;
     s->more_flights[call] = *word & bit ? s->more_flights[call] + 1 : 0;
     *word |= bit;
-    if (call / 64 >= s->flights_words)
+    if (RARELY(call / 64 >= s->flights_words))
         s->flights_words = call / 64 + 1;
 }
 
@@ -49,7 +49,7 @@ static inline uint32_t message_new(struct sim *s, uint16_t call)
 {
     struct world *w = s->world;
     flight_begins(s, call);
-    if (w->messages_free > 0) {
+    if (!RARELY(w->messages_free == 0)) {
         uint32_t slot = w->messages_free - 1;
         w->messages_free = (uint32_t)s->messages[slot].arg[0];
         return slot;
@@ -74,7 +74,7 @@ static inline void message_free(struct sim *s, uint32_t slot)
 /* Queues an event with the order of a key it had before. */
 static ALWAYS_INLINE void event_push_key(struct sim *s, enum event_keep keep, ns at, uint64_t order)
 {
-    if (at > NS_MAX)
+    if (RARELY(at > NS_MAX))
         at = NS_NEVER;
     else
         s->world->pending[keep]++;
@@ -115,8 +115,24 @@ void event_remove(struct sim *s, uint32_t slot);
 typedef bool (*event_gone_fn)(const struct sim *s, const struct event *e, uint32_t who);
 void event_filter(struct sim *s, event_gone_fn gone, uint32_t who);
 
+/* Call this after keys were changed or removed. */
+void event_requeue(struct sim *s);
+
 /* Works out anew when each queued event is due. */
 typedef ns (*event_due_fn)(struct sim *s, struct event *e, ns at);
-void event_rekey(struct sim *s, event_due_fn due);
+static ALWAYS_INLINE void event_rekey(struct sim *s, event_due_fn due)
+{
+    bool moved = false;
+    for (struct key *k = s->queue.keys, *end = k + s->world->queue_n; k < end; k++) {
+        if (key_class(*k) == CLASS_FAULT) /* they never move, and a file may have thousands */
+            continue;
+        ns at = due(s, &s->events[key_slot(*k)], k->at);
+        ASSERT(at >= s->world->now);
+        moved |= at != k->at;
+        k->at = at > NS_MAX ? NS_NEVER : at;
+    }
+    if (moved)
+        event_requeue(s);
+}
 
 #endif

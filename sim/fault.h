@@ -26,11 +26,4 @@ uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f);
 void trigger_prepare(struct sim *s);
 void trigger_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause);
 
-/* False for most records: no trigger waits for their verb or actor. */
-static inline bool trigger_waits(const struct sim *s, bool before, name_id actor, uint16_t verb)
-{
-    return s->world->waiting[before] > 0 && s->trigger_verbs[before] >> (verb & 63) & 1 &&
-           s->trigger_actors[before] >> (actor & 63) & 1;
-}
-
 #endif

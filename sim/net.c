@@ -351,12 +351,25 @@ APART static void send_by_way(struct sim *s, const struct message *m)
         send_calmly(s, m, way.link);
 }
 
+APART static void send_at_point(struct sim *s, const struct message *m)
+{
+    const struct link_plan *link = &s->plan->link_default;
+    const struct process_plan *processes = s->plan->processes;
+    if (link->delay_min == link->delay_max && choice_sifts(s, CHOICE_MESSAGE, 0, processes[process_of(s, m->from)].name,
+                                                           processes[process_of(s, m->to)].name))
+        send_calmly(s, m, link);
+    else
+        send_by_way(s, m);
+}
+
 void sim_send(struct sim *s, const struct message *m)
 {
     ASSERT(m->from < s->plan->n_threads);
     ASSERT(m->to < s->plan->n_threads);
-    if (s->plan->n_links > 0 || may_strike(s))
+    if (RARELY(s->plan->n_links | s->world->armed_n | s->world->reordered))
         send_by_way(s, m);
+    else if (RARELY(s->points))
+        send_at_point(s, m);
     else
         send_calmly(s, m, &s->plan->link_default);
 }

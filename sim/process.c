@@ -130,6 +130,7 @@ void process_restart(struct sim *s, uint16_t process)
     ASSERT(!p->up);
     p->up = 1;
     p->starts++;
+    p->start = p->starts < NONE16 ? (uint16_t)p->starts : NONE16;
     process_refresh(s);
 }
 
@@ -143,11 +144,7 @@ void process_release(struct sim *s, uint16_t process)
     event_add(s, EVENT_RELEASE, NONE16, 0, s->world->now);
 }
 
-uint16_t sim_start_count(const struct sim *s, uint16_t process)
-{
-    uint32_t starts = s->processes[process].starts;
-    return starts < NONE16 ? (uint16_t)starts : NONE16;
-}
+uint16_t sim_start_count(const struct sim *s, uint16_t process) { return s->processes[process].start; }
 
 bool sim_process_up(const struct sim *s, uint16_t process) { return s->processes[process].up; }
 

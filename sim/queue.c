@@ -199,15 +199,7 @@ void queue_refill(struct queue *q, uint32_t n)
     }
 }
 
-uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t slot)
-{
-    for (uint32_t i = 0; i < n; i++)
-        if (key_slot(keys[i]) == slot)
-            return i;
-    return NONE32;
-}
-
-void queue_remove(struct queue *q, uint32_t *n, uint32_t position)
+void queue_remove_long(struct queue *q, uint32_t *n, uint32_t position)
 {
     ASSERT(position < *n);
     const struct key *gone = q->keys + position;

@@ -39,6 +39,7 @@ static inline uint32_t key_less(struct key a, struct key b)
 }
 
 #define QUEUE_SHORT 32 /* a queue of at most so many keys is sorted */
+#define QUEUE_FEW 10   /* among so few keys it does not pay to choose the nearer end */
 #define QUEUE_PIVOTS 32
 #define QUEUE_ROOM(n) (2 * ((size_t)(n) + QUEUE_SHORT)) /* for a queue of up to n keys */
 
@@ -59,10 +60,15 @@ void queue_order(struct queue *q, uint32_t n);
 void queue_sort(struct key *keys, uint32_t n);
 
 /* Where this slot's key is, or NONE32. Linear: cancels are rare and queues are short. */
-uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t slot);
-void queue_remove(struct queue *q, uint32_t *n, uint32_t position);
+static inline uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t slot)
+{
+    for (uint32_t i = 0; i < n; i++)
+        if (key_slot(keys[i]) == slot)
+            return i;
+    return NONE32;
+}
 
-/* These three are parts of queue_push() and queue_pop(). */
+/* These four are parts of queue_push() and queue_pop(). */
 void queue_push_long(struct queue *q, uint32_t n, ns at, uint64_t order);
 void queue_refill(struct queue *q, uint32_t n);
 static inline void queue_push_front(struct queue *q, struct key k)
@@ -70,28 +76,65 @@ static inline void queue_push_front(struct queue *q, struct key k)
     struct key *gap = --q->keys;
     for (; gap[1].at < k.at; gap++)
         gap[0] = gap[1];
-    for (; gap[1].at == k.at && gap[1].order < k.order; gap++)
+    for (; RARELY(gap[1].at == k.at) && gap[1].order < k.order; gap++)
         gap[0] = gap[1];
     *gap = k;
 }
 
-static inline void queue_push(struct queue *q, uint32_t *n, struct key k)
+/* For a queue without pivots, whose first key is earlier than k. */
+static inline void queue_push_rear(struct queue *q, struct key k)
+{
+    struct key *gap = q->pivots[0]++;
+    gap[1] = gap[0];
+    for (; gap[-1].at > k.at; gap--)
+        gap[0] = gap[-1];
+    for (; RARELY(gap[-1].at == k.at) && gap[-1].order > k.order; gap--)
+        gap[0] = gap[-1];
+    *gap = k;
+}
+
+static ALWAYS_INLINE void queue_push(struct queue *q, uint32_t *n, struct key k)
 {
     uint32_t before = (*n)++;
-    if (before > QUEUE_SHORT || q->keys == q->room)
+    bool late = before > QUEUE_FEW && k.at > q->keys[before / 2].at;
+    if (RARELY(before > QUEUE_SHORT || (late ? q->pivots[0] == q->edge : q->keys == q->room)))
         queue_push_long(q, before, k.at, k.order);
+    else if (late)
+        queue_push_rear(q, k);
     else
         queue_push_front(q, k);
 }
 
-static inline struct key queue_pop(struct queue *q, uint32_t *n)
+/* As queue_pop(), for a queue without pivots. */
+static inline struct key queue_take(struct queue *q, uint32_t *n)
 {
     ASSERT(*n > 0);
-    struct key k = *q->keys++;
     --*n;
+    return *q->keys++;
+}
+
+static inline struct key queue_pop(struct queue *q, uint32_t *n)
+{
+    struct key k = queue_take(q, n);
     if (q->depth > 0 && (q->keys == q->pivots[q->depth] || *n <= QUEUE_SHORT))
         queue_refill(q, *n);
     return k;
+}
+
+void queue_remove_long(struct queue *q, uint32_t *n, uint32_t position); /* a part of queue_remove() */
+static inline void queue_remove(struct queue *q, uint32_t *n, uint32_t position)
+{
+    ASSERT(position < *n);
+    if (q->depth > 0) {
+        queue_remove_long(q, n, position);
+        return;
+    }
+    struct key carried = queue_take(q, n);
+    for (struct key *at = q->keys, *end = at + position; at < end; at++) { /* too few for memmove() to pay */
+        struct key next = *at;
+        *at = carried;
+        carried = next;
+    }
 }
 
 #endif

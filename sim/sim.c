@@ -31,7 +31,7 @@ static void begin_handler(struct sim *s, const struct event *e)
 }
 
 /* The event comes again when its thread runs on; never, if its process crashed. */
-COLD static void hold_interrupted(struct sim *s, struct key key)
+static void hold_interrupted(struct sim *s)
 {
     struct event *e = &s->current;
     if (!s->processes[process_of(s, e->target)].up)
@@ -49,14 +49,27 @@ COLD static void hold_interrupted(struct sim *s, struct key key)
     e->marks |= MARK_INTERRUPTED | MARK_ARRIVED;
     e->asked = (uint8_t)(s->before_calls < 255 ? s->before_calls : 255);
     s->events[slot] = *e;
-    event_hold(s, slot, key);
+    event_hold(s, slot, (struct key){s->world->now, 0});
 }
 
-static void end_handler(struct sim *s, struct key key)
+static enum sim_status end_event(struct sim *s)
+{
+    if (s->struck_n > 0)
+        fault_apply_later_ones(s);
+    return (enum sim_status)s->world->status;
+}
+
+APART static enum sim_status end_struck(struct sim *s)
+{
+    if (s->interrupted)
+        hold_interrupted(s);
+    return end_event(s);
+}
+
+static inline enum sim_status end_handler(struct sim *s)
 {
     s->in_handler = false;
-    if (s->interrupted)
-        hold_interrupted(s, key);
+    return RARELY(s->interrupted | s->struck_n) ? end_struck(s) : (enum sim_status)s->world->status;
 }
 
 COLD static void note_receipt(struct sim *s, const struct message *m)
@@ -69,45 +82,34 @@ COLD static void note_receipt(struct sim *s, const struct message *m)
     sim_record(s, threads[m->to].process, threads[m->to].name, V_RECEIVES, NONE16, fields, 3, 0);
 }
 
-static inline void run_message(struct sim *s, uint32_t slot, struct key key)
+static ALWAYS_INLINE enum sim_status run_message(struct sim *s, uint32_t slot)
 {
     const struct event *e = &s->events[slot];
-    if (!net_is_plain(s, e) && !net_arrives(s, slot, key))
-        return;
     uint32_t message = (uint32_t)e->subject;
     begin_handler(s, e);
     s->message = s->messages[message];
     message_free(s, message);
     event_free(s, slot);
-    if (s->verbs[V_RECEIVES].uses != USE_NOTE && s->current.asked == 0)
+    if (RARELY(sim_makes(s, V_RECEIVES)) && s->current.asked == 0)
         note_receipt(s, &s->message);
     s->model->deliver(s, &s->message);
-    end_handler(s, key);
+    return end_handler(s);
 }
 
-static inline void run_timer(struct sim *s, uint32_t slot, struct key key)
+static ALWAYS_INLINE enum sim_status run_timer(struct sim *s, uint32_t slot)
 {
-    const struct event *e = &s->events[slot];
-    if (!s->threads[e->target].runs && !event_may_run(s, e)) {
-        event_hold(s, slot, key);
-        return;
-    }
-    begin_handler(s, e);
+    begin_handler(s, &s->events[slot]);
     event_free(s, slot);
     s->model->timer(s, slot, &s->current.timer);
-    end_handler(s, key);
+    return end_handler(s);
 }
 
-COLD static void run_start(struct sim *s, uint32_t slot, struct key key)
+static enum sim_status run_start(struct sim *s, uint32_t slot)
 {
-    if (!event_may_run(s, &s->events[slot])) {
-        event_hold(s, slot, key);
-        return;
-    }
     begin_handler(s, &s->events[slot]);
     event_free(s, slot);
     s->model->start(s, s->current.target);
-    end_handler(s, key);
+    return end_handler(s);
 }
 
 /* --- the kernel's own events ---------------------------------------------------------------- */
@@ -151,35 +153,43 @@ COLD static void run_release(struct sim *s, uint32_t slot)
     event_release(s, cause);
 }
 
-COLD static void run_rare(struct sim *s, uint32_t slot, struct key key)
+APART static enum sim_status run_any(struct sim *s, uint64_t order)
 {
-    switch ((enum event_type)s->events[slot].type) {
-    case EVENT_START: run_start(s, slot, key); break;
+    struct key key = {s->world->now, order};
+    uint32_t slot = key_slot(key);
+    const struct event *e = &s->events[slot];
+    switch ((enum event_type)e->type) {
+    case EVENT_MESSAGE: return net_arrives(s, slot, key) ? run_message(s, slot) : end_event(s);
+    case EVENT_START:
+    case EVENT_TIMER:
+        if (event_may_run(s, e))
+            return e->type == EVENT_TIMER ? run_timer(s, slot) : run_start(s, slot);
+        event_hold(s, slot, key);
+        break;
     case EVENT_FAULT: run_fault(s, slot); break;
     case EVENT_BACKUP: run_backup(s, slot); break;
     case EVENT_END: run_end(s, slot, key); break;
     case EVENT_FREE:
-    case EVENT_TIMER:
-    case EVENT_MESSAGE:
     case EVENT_RELEASE: run_release(s, slot); break;
     }
+    return end_event(s);
 }
 
-/* The key tells most messages from timers before the event is read, so a wrong guess is found out sooner. */
-static inline void run_event(struct sim *s, struct key key)
+/* The key tells most messages from timers before the event is read, so a wrong guess is found out sooner.
+ * Every call but the model's is a tail call, so that no registers have to be saved. */
+static ALWAYS_INLINE enum sim_status run_event(struct sim *s, struct key key)
 {
+    struct world *w = s->world;
     uint32_t slot = key_slot(key);
     const struct event *e = &s->events[slot];
-    if (key_class(key) == CLASS_MESSAGE || e->type == EVENT_MESSAGE) {
-        s->world->pending[KEEP_RUN]--;
-        run_message(s, slot, key);
-        return;
+    w->steps++;
+    w->now = key.at;
+    if (key_class(key) == CLASS_MESSAGE) {
+        w->pending[KEEP_RUN]--;
+        return RARELY(!net_is_plain(s, e)) ? run_any(s, key.order) : run_message(s, slot);
     }
-    s->world->pending[e->keep]--;
-    if (e->type == EVENT_TIMER)
-        run_timer(s, slot, key);
-    else
-        run_rare(s, slot, key);
+    w->pending[e->keep]--;
+    return RARELY(e->type != EVENT_TIMER || !s->threads[e->target].runs) ? run_any(s, key.order) : run_timer(s, slot);
 }
 
 /* With so many pending, an event has left the cache when it is due. It is fetched so many events ahead. */
@@ -214,7 +224,7 @@ static bool retries_in_vain(struct sim *s, struct key next)
 }
 
 /* Nothing that surely keeps the run alive is queued. SIM_RAN: all the same something may come of what is. */
-COLD static enum sim_status nothing_keeps(struct sim *s, ns until)
+APART static enum sim_status nothing_keeps(struct sim *s, ns until)
 {
     struct world *w = s->world;
     if (w->queue_n == 0 || s->queue.keys[0].at == NS_NEVER)
@@ -224,7 +234,7 @@ COLD static enum sim_status nothing_keeps(struct sim *s, ns until)
     return w->pending[KEEP_RETRY] == 0 || retries_in_vain(s, s->queue.keys[0]) ? SIM_IDLE : SIM_RAN;
 }
 
-enum sim_status sim_step(struct sim *s, ns until)
+APART static enum sim_status step_with_care(struct sim *s, ns until)
 {
     struct world *w = s->world;
     if (w->status != SIM_RAN)
@@ -241,14 +251,20 @@ enum sim_status sim_step(struct sim *s, ns until)
     }
     if (w->steps >= s->plan->limits.steps)
         return SIM_STEPS;
-    w->steps++;
-    w->now = at;
     if (w->queue_n > UNCACHED)
         prefetch_events(s);
-    run_event(s, queue_pop(&s->queue, &w->queue_n));
-    if (s->struck_n > 0)
-        fault_apply_later_ones(s);
-    return (enum sim_status)w->status;
+    return run_event(s, queue_pop(&s->queue, &w->queue_n));
+}
+
+_Static_assert(SIM_RAN == 0, "sim_step() tests the status together with the queue's depth");
+
+enum sim_status sim_step(struct sim *s, ns until)
+{
+    const struct world *w = s->world;
+    if (RARELY((w->status | s->queue.depth) != 0 || w->pending[KEEP_RUN] == 0 ||
+               s->queue.keys[0].at > s->plan->horizon || w->steps >= s->plan->limits.steps))
+        return step_with_care(s, until);
+    return run_event(s, queue_take(&s->queue, &s->world->queue_n));
 }
 
 ns sim_next_at(const struct sim *s) { return s->world->queue_n == 0 ? NS_NEVER : s->queue.keys[0].at; }

@@ -30,6 +30,8 @@
 #ifndef FENCEPOST_SIM_SIM_H
 #define FENCEPOST_SIM_SIM_H
 
+#include <string.h>
+
 #include "sim/base.h"
 
 struct sim;
@@ -384,6 +386,20 @@ struct choice_point {
 #define STRIKES_MAX 8
 typedef uint32_t (*choose_fn)(void *context, const struct choice_point *d, uint32_t *faults);
 
+/* Most points do not interest whoever chooses. With a sieve, it is asked only at these points:
+ * all from the `from`-th on, those with a bit in `named`, and those whose lot is below `rate`. */
+enum { SIEVE_WORDS = 16 };
+struct sieve {
+    uint32_t passed, from;       /* the kernel counts the points at which it does not ask */
+    uint64_t seed, rate;         /* of 2^32 */
+    uint64_t named[SIEVE_WORDS]; /* by the low bits of addresses */
+};
+static inline uint64_t point_lot(uint64_t seed, uint64_t address) { return split_mix(seed + address); }
+static inline bool sieve_names(const struct sieve *v, uint64_t address)
+{
+    return v->named[address / 64 % SIEVE_WORDS] >> address % 64 & 1;
+}
+
 /* The address of a decision point: a hash of names and of which time, never of an index or a clock. */
 uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash,
                         uint32_t occurrence);
@@ -515,6 +531,8 @@ void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n);
 void sim_refault(struct sim *s, uint32_t fault);
 /* Asks choose() at each point from the next sim_reset() on, besides the deviations; NULL: nobody. */
 void sim_choose(struct sim *s, choose_fn choose, void *context);
+/* Call it before sim_reset(). The sieve is the caller's, who may change it at any time. NULL: there is none. */
+void sim_sieve(struct sim *s, struct sieve *sieve);
 /* How many of them met no decision point so far: with these the run would be the same without. */
 uint32_t sim_deviations_inert(const struct sim *s);
 
@@ -563,6 +581,7 @@ struct sim_head {
     const void *model_plan;
     const ns *now;
     const uint64_t *steps;
+    struct record **drafts; /* by verb: where its next record is written; NULL: nobody would see it */
 };
 static inline const struct sim_head *sim_head(const struct sim *s) { return (const void *)s; }
 
@@ -623,18 +642,48 @@ void timer_cancel(struct sim *s, uint32_t slot);
 /* A step of a thread: a timer due now, after everything already due now. */
 uint32_t sim_soon(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject, unsigned flags);
 
-/* Emits a record: the actor's start count is filled in from process (NONE16: 0). Returns its index + 1,
- * to be used as a cause. The cause defaults to the current event's (what led to it): the record that
- * sent the message, set the timer or was emitted last in this handler. */
-uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t verb, name_id object,
-                    const struct value *fields, uint32_t n_fields, uint32_t line);
 /* Whether anybody would see a record with this verb: what only such a record needs can be left undone. The same in all
  * runs of a sim. */
-bool sim_makes(const struct sim *s, uint16_t verb);
+static inline bool sim_makes(const struct sim *s, uint16_t verb) { return sim_head(s)->drafts[verb] != NULL; }
 bool sim_lists(const struct sim *s, uint16_t verb); /* whether they get a place in the trace */
 uint32_t sim_listed(const struct sim *s);           /* how many records have such a place, kept or not */
 uint32_t sim_cause(const struct sim *s);
 void sim_set_cause(struct sim *s, uint32_t cause);
+
+static inline void record_set(struct record *r, uint32_t field, struct value v)
+{
+    r->tag[field] = (uint8_t)v.tag;
+    r->field[field] = v.v;
+}
+uint32_t sim_emit(struct sim *s, struct record *r, uint16_t process, uint32_t n_fields); /* for sim_record() */
+
+/* Emits a record: the actor's start count is filled in from process (NONE16: 0). Returns its index + 1,
+ * to be used as a cause. The cause defaults to the current event's (what led to it): the record that
+ * sent the message, set the timer or was emitted last in this handler.
+ * It is inline so that the caller's fields go straight to their place. */
+static ALWAYS_INLINE uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t verb, name_id object,
+                                         const struct value *fields, uint32_t n_fields, uint32_t line)
+{
+    struct record *r = sim_head(s)->drafts[verb];
+    ASSERT(n_fields <= RECORD_FIELDS);
+    if (r == NULL)
+        return sim_cause(s);
+    r->line = line;
+    r->actor = actor;
+    r->verb = verb;
+    r->object = object;
+    memset(r->tag, TAG_NONE, sizeof r->tag);
+    memset(r->field, 0, sizeof r->field);
+    if (IS_CONSTANT(n_fields)) {
+        UNROLLED
+        for (uint32_t i = 0; i < n_fields; i++)
+            record_set(r, i, fields[i]);
+    } else {
+        for (uint32_t i = 0; i < n_fields; i++)
+            record_set(r, i, fields[i]);
+    }
+    return sim_emit(s, r, process, n_fields);
+}
 
 /* `before ACTOR VERB OBJECT`: see rule 4. thread is who is about to act. */
 bool sim_before(struct sim *s, uint16_t thread, name_id actor, uint16_t verb, name_id object);

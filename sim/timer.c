@@ -33,7 +33,7 @@ static ns timer_due(struct sim *s, struct event *e, ns at)
     return due > s->world->now ? due : s->world->now;
 }
 
-void timer_rekey(struct sim *s) { event_rekey(s, timer_due); }
+FLAT void timer_rekey(struct sim *s) { event_rekey(s, timer_due); }
 
 /* Of a new timer that is not on true time. */
 static ns first_due(const struct sim *s, const struct timer *t)
@@ -49,7 +49,7 @@ static ns first_due(const struct sim *s, const struct timer *t)
 
 static inline enum event_keep timer_keep(unsigned flags)
 {
-    if (flags & TIMER_RETRY)
+    if (RARELY(flags & TIMER_RETRY))
         return KEEP_RETRY;
     return flags & TIMER_KEEPS ? KEEP_RUN : KEEP_NOT;
 }
@@ -74,7 +74,7 @@ static ALWAYS_INLINE uint32_t queue_timer(struct sim *s, const struct timer *t, 
 
 static inline bool is_up(const struct sim *s, uint16_t thread)
 {
-    return s->threads[thread].runs || s->processes[process_of(s, thread)].up;
+    return !RARELY(!s->threads[thread].runs) || s->processes[process_of(s, thread)].up;
 }
 
 APART static uint32_t set_on_clock(struct sim *s, const struct timer *t)
@@ -100,7 +100,7 @@ void timer_cancel(struct sim *s, uint32_t slot)
     event_remove(s, slot);
 }
 
-uint32_t sim_soon(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject, unsigned flags)
+static ALWAYS_INLINE uint32_t queue_step(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject, unsigned flags)
 {
     struct timer t = {
         .thread = thread,
@@ -114,4 +114,11 @@ uint32_t sim_soon(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject
     ASSERT(!(flags & TIMER_OBSERVER));
     ASSERT(is_up(s, thread));
     return queue_timer(s, &t, t.deadline);
+}
+
+uint32_t sim_soon(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject, unsigned flags)
+{
+    if (flags == TIMER_KEEPS) /* half of all events: this call is compiled for them */
+        return queue_step(s, thread, kind, subject, TIMER_KEEPS);
+    return queue_step(s, thread, kind, subject, flags);
 }

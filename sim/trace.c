@@ -33,12 +33,18 @@ static uint32_t uses_of(const struct sim *s, uint16_t verb)
     if (flags & VERB_ASIDE && !(s->options & SIM_ASIDES))
         return USE_NOTE;
     if (!note || s->options & SIM_NOTES)
-        uses |= USE_LISTED;
+        uses |= USE_LISTED | (s->options & SIM_KEEP_TRACE ? USE_KEPT : 0);
     if (!note && s->options & SIM_DIGEST)
         uses |= USE_FOLDED;
     if (!note && flags & VERB_AFTER)
         uses |= USE_POINT;
     return uses;
+}
+
+static void set_uses(struct sim *s, uint32_t verb, uint32_t uses)
+{
+    s->verbs[verb].uses = (uint16_t)uses;
+    s->head.drafts[verb] = uses == USE_NOTE ? NULL : uses & USE_LISTED && !(uses & USE_KEPT) ? s->trace : &s->unlisted;
 }
 
 void trace_prepare(struct sim *s)
@@ -56,9 +62,16 @@ void trace_prepare(struct sim *s)
         uint64_t hash = hash_text(s->plan->verbs[v].name);
         s->verbs[v].hash = hash;
         s->verbs[v].word = spread(hash, UINT64_C(0xBF58476D1CE4E5B9));
-        s->verbs[v].uses = uses_of(s, (uint16_t)v);
-        s->verbs[v].fields = (uint16_t)(s->plan->verbs[v].fields - (s->plan->verbs[v].flags & VERB_EXTRA ? 1 : 0));
-        s->verbs[v].fixed = (uint16_t)(s->verbs[v].fields - s->plan->verbs[v].flags / VERB_TAIL);
+        set_uses(s, v, uses_of(s, (uint16_t)v));
+        s->verbs[v].most = s->plan->verbs[v].fields;
+        uint32_t covered = s->plan->verbs[v].fields - (s->plan->verbs[v].flags & VERB_EXTRA ? 1u : 0u);
+        s->verbs[v].fixed = (uint16_t)(covered - s->plan->verbs[v].flags / VERB_TAIL);
+        for (uint32_t i = s->verbs[v].fixed; i < covered; i++)
+            s->verbs[v].tail[i] = UINT8_MAX;
+    }
+    for (uint32_t name = 0; name < s->plan->names->n; name++) {
+        s->actor_word[name + 1] = spread(s->name_hash[name], UINT64_C(0x85EBCA77C2B2AE63));
+        s->object_word[name + 1] = spread(s->name_hash[name], UINT64_C(0xFF51AFD7ED558CCD));
     }
 }
 
@@ -67,114 +80,104 @@ void trace_ask_model(struct sim *s)
     for (uint16_t v = 0; v < s->plan->n_verbs && s->model->recorded != NULL; v++) {
         bool left_out = s->plan->verbs[v].flags & VERB_ASIDE && !(s->options & SIM_ASIDES);
         if (s->model->hears != NULL ? s->model->hears(s, v) : !left_out)
-            s->verbs[v].uses |= USE_HEARD;
+            set_uses(s, v, s->verbs[v].uses | USE_HEARD);
     }
 }
 
-static inline uint64_t fold(const struct sim *s, uint64_t digest, const struct record *r)
+static ALWAYS_INLINE uint64_t field_word(const struct sim *s, const struct record *r, uint32_t i)
 {
     static const uint64_t factor[RECORD_FIELDS] = {
         UINT64_C(0x8EBC6AF09C88C6E3), UINT64_C(0x589965CC75374CC3), UINT64_C(0x1D8E4E27C47D124F),
         UINT64_C(0xEB44ACCAB455D165), UINT64_C(0x27D4EB2F165667C5), UINT64_C(0x94D049BB133111EB),
         UINT64_C(0xAEF17502108EF2D9), UINT64_C(0xD1B54A32D192ED03),
     };
-    const struct verb_row *v = &s->verbs[r->verb];
-    uint64_t sum = v->word + spread(name_hash(s, r->actor), UINT64_C(0x85EBCA77C2B2AE63)) +
-                   spread(name_hash(s, r->object), UINT64_C(0xFF51AFD7ED558CCD)) +
+    size_t tag = r->tag[i];
+    bool text = RARELY(tag >= TAG_TEXT) && tag != TAG_BOOL;
+    return s->tag_word[i][tag] + spread(text ? name_hash(s, (name_id)r->field[i]) : (uint64_t)r->field[i], factor[i]);
+}
+
+static inline bool has_tail(const struct verb_row *v, const struct record *r)
+{
+    uint64_t tags, tail;
+    memcpy(&tags, r->tag, sizeof tags);
+    memcpy(&tail, v->tail, sizeof tail);
+    return tail != 0 && (tags & tail) != 0;
+}
+
+static ALWAYS_INLINE uint64_t fold(const struct sim *s, const struct verb_row *v, const uint64_t *digest,
+                                   const struct record *r)
+{
+    uint64_t sum = v->word + s->actor_word[(name_id)(r->actor + 1)] + s->object_word[(name_id)(r->object + 1)] +
                    spread((uint64_t)r->at, UINT64_C(0xC4CEB9FE1A85EC53)) +
                    spread(r->start, UINT64_C(0x2545F4914F6CDD1D));
-    for (uint32_t i = 0; i < v->fields; i++) {
-        uint8_t tag = r->tag[i];
-        if (tag == TAG_NONE && i >= v->fixed)
-            continue;
-        bool text = tag == TAG_TEXT || tag == TAG_NAME;
-        uint64_t value = text ? name_hash(s, (name_id)r->field[i]) : (uint64_t)r->field[i];
-        sum += s->tag_word[i][tag] + spread(value, factor[i]);
+    UNROLLED
+    for (uint32_t i = 0; i < RECORD_FIELDS; i++) {
+        if (i == v->fixed)
+            break;
+        sum += field_word(s, r, i);
     }
-    return hash_step(digest, sum);
+    if (RARELY(has_tail(v, r)))
+        for (uint32_t i = v->fixed; i < RECORD_FIELDS; i++)
+            sum += r->tag[i] & v->tail[i] ? field_word(s, r, i) : 0;
+    return hash_step(*digest, sum);
 }
 
-uint64_t trace_fold(const struct sim *s, uint64_t digest, const struct record *r) { return fold(s, digest, r); }
-
-/* Where the next record is written; NULL: the run is over. */
-static inline struct record *next_record(struct sim *s, bool listed)
+uint64_t trace_fold(const struct sim *s, uint64_t digest, const struct record *r)
 {
-    if (!listed)
-        return &s->unlisted;
-    if (!(s->options & SIM_KEEP_TRACE))
-        return &s->trace[0];
-    if (s->world->trace_n < s->trace_max)
-        return &s->trace[s->world->trace_n];
-    world_full(s, FULL_RECORDS);
-    return NULL;
+    return fold(s, &s->verbs[r->verb], &digest, r);
 }
 
-static inline uint16_t start_of(const struct sim *s, uint16_t process)
+static inline bool is_awaited(const struct verb_row *v, const struct record *r)
 {
-    if (process == NONE16)
-        return 0;
-    uint32_t starts = s->processes[process].starts;
-    return starts < NONE16 ? (uint16_t)starts : NONE16;
+    return v->awaited >> (r->actor & 63) & 1;
 }
 
-static inline void fill_fields(struct record *r, const struct value *fields, uint32_t n)
+/* Shows a record to the invariants and to whoever waits for it. Returns it as a cause. */
+APART static uint32_t show(struct sim *s, const struct record *r, const struct verb_row *v, uint32_t index)
 {
-    memset(r->tag, TAG_NONE, sizeof r->tag);
-    memset(r->field, 0, sizeof r->field);
-    for (size_t i = 0; i < n; i++) {
-        r->tag[i] = (uint8_t)fields[i].tag;
-        r->field[i] = fields[i].v;
-    }
-}
-
-/* The record is written: into the digest, to the invariants, to whoever waits for it. */
-static inline void show(struct sim *s, const struct record *r, uint32_t uses, uint32_t index, uint32_t cause)
-{
-    if (uses & USE_FOLDED)
-        s->world->digest = fold(s, s->world->digest, r);
-    if (uses & USE_HEARD)
+    if (v->uses & USE_HEARD)
         s->model->recorded(s, r, index);
-    if (uses & USE_NOTE)
-        return;
-    if (trigger_waits(s, false, r->actor, r->verb))
-        trigger_after(s, r->actor, r->verb, r->object, cause);
-    if (s->points && uses & USE_POINT && r->actor != s->plan->net_name)
-        choice_after(s, r->actor, r->verb, r->object, cause);
+    if (is_awaited(v, r))
+        trigger_after(s, r->actor, r->verb, r->object, s->cause);
+    if (s->points && v->uses & USE_POINT && r->actor != s->plan->net_name &&
+        !choice_sifts(s, CHOICE_AFTER, r->verb, r->actor, r->object))
+        choice_after(s, r->actor, r->verb, r->object, s->cause);
+    return s->cause;
 }
 
-uint32_t sim_record(struct sim *s, uint16_t process, name_id actor, uint16_t verb, name_id object,
-                    const struct value *fields, uint32_t n_fields, uint32_t line)
+static ALWAYS_INLINE uint32_t emit(struct sim *s, const struct record *r, const struct verb_row *v, bool note,
+                                   bool listed)
 {
     struct world *w = s->world;
-    ASSERT(verb < s->plan->n_verbs);
-    uint32_t uses = s->verbs[verb].uses;
-    ASSERT(n_fields <= s->verbs[verb].fields || n_fields == s->plan->verbs[verb].fields);
-    if (uses == USE_NOTE) /* nobody sees it */
-        return s->cause;
-    struct record *r = next_record(s, uses & USE_LISTED);
-    if (r == NULL)
-        return 0;
-    r->at = w->now;
-    r->cause = s->cause;
-    r->line = line;
-    r->actor = actor;
-    r->verb = verb;
-    r->object = object;
-    r->start = start_of(s, process);
-    fill_fields(r, fields, n_fields);
-
-    uint32_t index = w->trace_n;
-    w->records += !(uses & USE_NOTE);
-    if (uses & USE_LISTED) {
-        w->trace_n++;
-        s->cause = index + 1;
-    }
-    uint32_t cause = s->cause;
-    show(s, r, uses, index, cause);
-    return cause;
+    w->records += !note;
+    if (listed)
+        s->cause = ++w->trace_n;
+    if (!RARELY(!(v->uses & USE_FOLDED)))
+        w->digest = fold(s, v, &w->digest, r);
+    return RARELY(s->points || v->uses & USE_HEARD || is_awaited(v, r)) ? show(s, r, v, w->trace_n - listed) : s->cause;
 }
 
-bool sim_makes(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses != USE_NOTE; }
+APART static uint32_t emit_any(struct sim *s, const struct record *r, const struct verb_row *v)
+{
+    if (v->uses & USE_KEPT) {
+        if (s->world->trace_n >= s->trace_max) {
+            world_full(s, FULL_RECORDS);
+            return 0;
+        }
+        s->trace[s->world->trace_n] = *r;
+    }
+    return emit(s, r, v, v->uses & USE_NOTE, v->uses & USE_LISTED);
+}
+
+uint32_t sim_emit(struct sim *s, struct record *r, uint16_t process, uint32_t n_fields)
+{
+    const struct verb_row *v = &s->verbs[r->verb];
+    ASSERT(r->verb < s->plan->n_verbs && n_fields <= v->most);
+    r->at = s->world->now;
+    r->cause = s->cause;
+    r->start = RARELY(process == NONE16) ? 0 : s->processes[process].start;
+    return RARELY(v->uses & (USE_KEPT | USE_NOTE)) ? emit_any(s, r, v) : emit(s, r, v, false, true);
+}
 
 bool sim_lists(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses & USE_LISTED; }
 

@@ -19,8 +19,10 @@ void trigger_prepare(struct sim *s)
         const struct trigger_plan *t = &s->plan->triggers[i];
         ASSERT(t->ordinal > 0);
         s->triggers[i].remaining = t->ordinal;
-        s->trigger_verbs[t->before != 0] |= UINT64_C(1) << (t->verb & 63);
-        s->trigger_actors[t->before != 0] |= UINT64_C(1) << (t->actor & 63);
+        if (t->before)
+            s->verbs_before |= UINT64_C(1) << (t->verb & 63);
+        else if (!(s->verbs[t->verb].uses & USE_NOTE))
+            s->verbs[t->verb].awaited |= UINT64_C(1) << (t->actor & 63);
         s->world->waiting[t->before != 0]++;
     }
 }
@@ -47,20 +49,29 @@ static bool waits_for(const struct sim *s, uint32_t i, bool before, name_id acto
 
 void trigger_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause)
 {
-    for (uint32_t i = 0; i < s->plan->n_triggers; i++)
+    for (uint32_t i = 0; i < s->plan->n_triggers && s->world->waiting[0] > 0; i++)
         if (waits_for(s, i, false, actor, verb, object) && trigger_count(s, i))
             fault_later(s, s->plan->triggers[i].fault, cause);
 }
 
 static void trigger_before(struct sim *s, name_id actor, uint16_t verb, name_id object)
 {
-    if (!trigger_waits(s, true, actor, verb))
-        return;
     uint32_t cause = s->cause;
-    for (uint32_t i = 0; i < s->plan->n_triggers; i++)
+    for (uint32_t i = 0; i < s->plan->n_triggers && s->world->waiting[1] > 0; i++)
         if (waits_for(s, i, true, actor, verb, object) && trigger_count(s, i))
             fault_apply(s, s->plan->triggers[i].fault, cause);
     s->cause = cause;
+}
+
+APART static bool strike_before(struct sim *s, name_id actor, uint16_t verb, name_id object)
+{
+    trigger_before(s, actor, verb, object);
+    if (s->points)
+        choice_before(s, actor, verb, object);
+    if (event_thread_runs(s, s->current.target, s->current.flags, s->current.marks & MARK_WIDE))
+        return true;
+    s->interrupted = true;
+    return false;
 }
 
 bool sim_before(struct sim *s, uint16_t thread, name_id actor, uint16_t verb, name_id object)
@@ -70,13 +81,10 @@ bool sim_before(struct sim *s, uint16_t thread, name_id actor, uint16_t verb, na
     s->before_calls++;
     if (s->before_calls <= s->current.asked)
         return true;
-    trigger_before(s, actor, verb, object);
-    if (s->points)
-        choice_before(s, actor, verb, object);
-    if (event_thread_runs(s, s->current.target, s->current.flags, s->current.marks & MARK_WIDE))
+    bool awaited = s->world->waiting[1] > 0 && s->verbs_before >> (verb & 63) & 1;
+    if (!awaited && s->threads[thread].runs && (!s->points || choice_sifts(s, CHOICE_BEFORE, verb, actor, object)))
         return true;
-    s->interrupted = true;
-    return false;
+    return strike_before(s, actor, verb, object);
 }
 
 bool sim_waits_for(const struct sim *s, uint16_t verb)

@@ -82,6 +82,9 @@ static void lay_out(struct sim *s, struct room *room)
     s->fault_kin = take(room, plan->n_faults, sizeof(uint64_t));
     s->links = take(room, s->links_mask + 1, sizeof(uint32_t));
     s->verbs = take(room, plan->n_verbs, sizeof(struct verb_row));
+    s->head.drafts = take(room, plan->n_verbs, sizeof(struct record *));
+    s->actor_word = take(room, plan->names->n + 1, sizeof(uint64_t));
+    s->object_word = take(room, plan->names->n + 1, sizeof(uint64_t));
     s->struck = take(room, s->struck_max, sizeof(struct struck));
     s->head.model_scratch = take(room, s->scratch_bytes, 1);
 }
@@ -140,7 +143,7 @@ static void begin_plan(struct sim *s)
     }
     for (uint32_t i = 0; i < plan->n_processes; i++) {
         s->processes[i].up = 1;
-        s->processes[i].starts = 1;
+        s->processes[i].starts = s->processes[i].start = 1;
     }
     for (uint32_t i = 0; i < plan->n_threads; i++)
         s->thread_machines[i] = machine_of(s, plan->threads[i].process);
@@ -294,7 +297,10 @@ void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n)
     for (uint32_t i = 0; i < n; i++)
         s->deviations_seen |= UINT64_C(1) << (deviations[i].address & 63);
     s->points = n > 0 || s->choose != NULL || (s->options & SIM_POINTS) != 0;
+    s->sieve = n > 0 || s->options & SIM_POINTS ? NULL : s->offered_sieve;
 }
+
+void sim_sieve(struct sim *s, struct sieve *sieve) { s->offered_sieve = sieve; }
 
 void sim_choose(struct sim *s, choose_fn choose, void *context)
 {

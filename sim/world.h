@@ -73,7 +73,8 @@ struct process {
     uint8_t up;
     uint8_t runs;  /* up, not paused, machine not suspended */
     uint8_t order; /* enum resume_order of the next release */
-    uint8_t spare[7];
+    uint8_t spare[5];
+    uint16_t start; /* `starts` as records have it: at most NONE16 */
 };
 _Static_assert(sizeof(struct process) == 24, "struct process has no padding");
 
@@ -174,17 +175,20 @@ enum verb_use {
     USE_LISTED = 2, /* it has a place in the trace, so it can be a cause */
     USE_FOLDED = 4, /* into the digest */
     USE_HEARD = 8,  /* by the model's invariants */
-    USE_POINT = 16  /* a decision point, when points are counted */
+    USE_POINT = 16, /* a decision point, when points are counted */
+    USE_KEPT = 32   /* it is copied into the kept trace */
 };
 
 struct verb_row {
-    uint64_t hash; /* of its name */
-    uint64_t word; /* what the digest takes of it */
-    uint32_t uses; /* enum verb_use */
-    uint16_t fields;
-    uint16_t fixed; /* the first so many are always in the digest: see VERB_TAIL */
+    uint64_t hash;               /* of its name */
+    uint64_t word;               /* what the digest takes of it */
+    uint64_t awaited;            /* the actors, mod 64, whose record an `after` trigger may wait for */
+    uint8_t tail[RECORD_FIELDS]; /* all ones for a field that is in the digest unless it is none: see VERB_TAIL */
+    uint16_t uses;               /* enum verb_use */
+    uint16_t fixed;              /* the first so many fields are always in the digest */
+    uint32_t most;               /* fields that it may have */
 };
-_Static_assert(sizeof(struct verb_row) == 24, "struct verb_row has no padding");
+_Static_assert(sizeof(struct verb_row) == 40, "struct verb_row has no padding");
 
 /* Room for tags in a row of a table: a power of two, which is quick to multiply by. */
 #define TAG_ROOM 8
@@ -229,13 +233,13 @@ struct sim {
     struct verb_row *verbs;
     uint64_t tag_word[RECORD_FIELDS][TAG_ROOM]; /* what the digest takes of a field's kind */
     const uint64_t *name_hash;
+    uint64_t *actor_word, *object_word; /* what the digest takes of a name, by id + 1; NONE16 wraps to 0 */
     const struct thread_plan *thread_plans;
     uint16_t *thread_machines;
     uint64_t kind_hash[CHOICES];
-    bool clocks_change;         /* some fault of the plan changes what clocks are; those written in later are like it */
-    uint64_t trigger_verbs[2];  /* verbs that some trigger waits for, by verb mod 64 */
-    uint64_t trigger_actors[2]; /* and actors */
-    void *initial;              /* snapshot of time 0 */
+    bool clocks_change;    /* some fault of the plan changes what clocks are; those written in later are like it */
+    uint64_t verbs_before; /* that a `before` trigger waits for, by verb mod 64 */
+    void *initial;         /* snapshot of time 0 */
     size_t scratch_bytes;
 
     /* this run */
@@ -245,7 +249,8 @@ struct sim {
     bool points;              /* decision points are counted */
     choose_fn choose;         /* NULL: nobody */
     void *choose_context;
-    const struct renaming *as; /* of the digest under way; NULL: none */
+    struct sieve *offered_sieve, *sieve; /* the second is NULL where deviations or notes need every point */
+    const struct renaming *as;           /* of the digest under way; NULL: none */
 
     /* labels of all runs so far: scratch that a run cannot tell from new */
     uint32_t *heads;
@@ -263,14 +268,14 @@ struct sim {
     /* trace and scratch */
     struct record *trace;
     uint32_t trace_max;
-    struct record unlisted; /* the last record that has no place in the trace */
+    struct record unlisted; /* the last record that is not written straight into the trace */
     struct key *sorted;
     struct struck *struck;
     uint32_t struck_n;
     struct event current;   /* the event being handled */
     struct message message; /* its message */
     uint32_t cause;
-    uint32_t before_calls; /* sim_before() calls in this handler */
+    uint16_t before_calls; /* sim_before() calls in this handler */
     bool interrupted;      /* one of them said no */
     bool in_handler;       /* a thread's event is being handled */
 
