@@ -169,21 +169,29 @@ static int by_size(const void *x, const void *y)
     return a < b ? -1 : a > b;
 }
 
+/* One race of all seeds can stop at the median. Small groups keep more processes busy. */
+#define SEEDS_IN_GROUP 5
+
 /* The median of the seeds that are known. The first one is. */
-static void find_median(struct looker *k, uint32_t without, struct looked_at *out)
+static void find_median(struct looker *k, const struct trial_result *first, struct gate_row *row, bool one_race)
 {
-    uint64_t after[GATES_SEEDS] = {0};
-    uint32_t n = 0;
+    struct looked_at *out = &row->alone;
+    uint64_t after[GATES_SEEDS] = {first->after};
+    uint32_t n = 1, seeds = k->o->seeds < GATES_SEEDS ? k->o->seeds : GATES_SEEDS;
+    struct trial t = {.kind = TRIAL_SEEDS, .without = UINT32_C(1) << row->gate};
     survival_begin(&out->survival, k->o->schedules);
-    for (uint32_t i = 0; i < k->o->seeds && i < GATES_SEEDS; i++) {
-        const struct trial_result *r = result_of(
-            k, (struct trial){.kind = TRIAL_SAMPLE, .without = without, .seed = k->o->seed + i});
-        if (r == NULL)
-            continue;
-        bool found = r->what == LOOKED_FOUND;
-        after[n++] = found ? r->after : k->o->schedules;
-        out->missed += !found;
-        survival_add(&out->survival, found ? r->after : SURVIVAL_CENSORED);
+    survival_add(&out->survival, first->after);
+    for (uint32_t from = 1; from < seeds; from += t.seeds) {
+        t.seed = k->o->seed + from;
+        t.seeds = (uint16_t)(one_race || seeds - from < SEEDS_IN_GROUP ? seeds - from : SEEDS_IN_GROUP);
+        t.enough = k->o->median_only ? (uint16_t)(seeds / 2 + 1) : t.seeds;
+        const struct trial_result *r = result_of(k, t);
+        for (uint32_t i = 0; r != NULL && i < t.seeds; i++) {
+            bool found = r->found_after[i] > 0;
+            after[n++] = found ? r->found_after[i] : k->o->schedules;
+            out->missed += !found;
+            survival_add(&out->survival, found ? r->found_after[i] : SURVIVAL_CENSORED);
+        }
     }
     qsort(after, n, sizeof *after, by_size);
     out->median = after[n / 2];
@@ -264,6 +272,26 @@ static void clear_rows(struct gates *g)
     }
 }
 
+/* What was hard to find takes longest, so it begins first. */
+static void work_out_findings(struct looker *k, const struct trial_result *const *found)
+{
+    uint32_t order[GATES_MAX], n = 0;
+    for (uint32_t i = 0; i < k->out->n; i++) {
+        if (found[i] == NULL)
+            continue;
+        uint32_t at = n++;
+        for (; at > 0 && found[order[at - 1]]->after < found[i]->after; at--)
+            order[at] = order[at - 1];
+        order[at] = i;
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        struct gate_row *row = &k->out->row[order[i]];
+        k->at = gate_name(&k->out->own, row->gate);
+        put_shrunk(k, UINT32_C(1) << row->gate, found[order[i]], &row->alone);
+        find_median(k, found[order[i]], row, k->o->median_only && n >= k->o->workers);
+    }
+}
+
 /* Shrinking and medians come last, because a rule that falls makes them useless. */
 static void look_all(struct looker *k)
 {
@@ -278,13 +306,8 @@ static void look_all(struct looker *k)
         look_pairs(k);
         look_only(k);
     }
-    for (uint32_t i = 0; i < g->n && (!k->fell || g->stopped); i++) {
-        if (found[i] == NULL)
-            continue;
-        k->at = gate_name(&g->own, g->row[i].gate);
-        put_shrunk(k, UINT32_C(1) << g->row[i].gate, found[i], &g->row[i].alone);
-        find_median(k, UINT32_C(1) << g->row[i].gate, &g->row[i].alone);
-    }
+    if (!k->fell || g->stopped)
+        work_out_findings(k, found);
 }
 
 static void fill_table(struct looker *k)

@@ -152,11 +152,13 @@ static bool find_meetings(const struct space *sp, const struct sim *s, bool *mee
 {
     const ns near = plan_exchange(&sp->c.sim), now = sim_now(s);
     bool any = false;
-    if (!sim_due_between(s, now + near, NS_NEVER))
+    struct due_times due = sim_due_times(s, now + near, NS_NEVER);
+    if (due.last < 0)
         return false;
     for (uint32_t i = 0; i < sp->lengths.n; i++) {
         ns lasts = sp->lengths.row[i];
-        meets[i] = lasts > 2 * near && lasts != NS_NEVER && sim_due_between(s, now + lasts - near, now + lasts + near);
+        meets[i] = lasts > 2 * near && lasts != NS_NEVER && now + lasts + near >= due.first &&
+                   now + lasts - near <= due.last && sim_due_between(s, now + lasts - near, now + lasts + near);
         any |= meets[i];
     }
     return any;

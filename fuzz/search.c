@@ -105,11 +105,17 @@ static bool take_entry(struct search *s, const struct schedule *schedule, uint32
 
 /* --- life -------------------------------------------------------------------------------------------- */
 
+static struct singles *singles_of(struct search *s)
+{
+    return s->o.lender != NULL ? &s->o.lender->singles : &s->singles;
+}
+
 static bool play_calm(struct search *s)
 {
     struct player *p = s->player;
-    if (s->o.arms & 1u << ARM_SINGLE && !singles_count(&s->singles, p))
+    if (s->o.arms & 1u << ARM_SINGLE && s->o.lender == NULL && !singles_count(&s->singles, p))
         return false;
+    s->singles.n = singles_of(s)->n;
     p->note_states = true;
     bool played = player_play(p, NULL);
     s->calm_points = p->n_passed;
@@ -124,7 +130,9 @@ struct search *search_new(struct space *sp, const struct search_options *o)
     s->sp = sp;
     s->o = *o;
     s->next[ARM_SWARM] = o->first_swarm;
-    s->player = o->reach != NULL ? player_new_reaching(sp, o->reach) : player_new(sp, o->wanted);
+    s->player = o->lender != NULL  ? o->lender->player
+                : o->reach != NULL ? player_new_reaching(sp, o->reach)
+                                   : player_new(sp, o->wanted);
     s->cells = calloc(ABSTRACT_SLOTS, sizeof *s->cells);
     s->reached = calloc(ABSTRACT_SLOTS, sizeof *s->reached);
     if (s->player != NULL && s->cells != NULL && s->reached != NULL && play_calm(s))
@@ -137,9 +145,10 @@ void search_free(struct search *s)
 {
     if (s == NULL)
         return;
-    player_free(s->player);
-    for (uint32_t i = 0; s->cells != NULL && i < ABSTRACT_SLOTS; i++)
-        free(s->cells[i].copy);
+    if (s->o.lender == NULL)
+        player_free(s->player);
+    for (uint32_t i = 0; i < s->n_reached; i++)
+        free(s->cells[s->reached[i]].copy);
     free(s->cells);
     free(s->reached);
     free(s->entries);
@@ -374,9 +383,9 @@ static bool play_sample(struct search *s, const struct task *t, enum sampler how
 static bool play_single(struct search *s, const struct task *t)
 {
     struct schedule one = {.n = 0};
-    if (!singles_load(&s->singles, s->player, t->number, 1))
+    if (!singles_load(singles_of(s), s->player, t->number, 1))
         return false;
-    one.row[one.n++] = singles_get(&s->singles, t->number);
+    one.row[one.n++] = singles_get(singles_of(s), t->number);
     return player_play(s->player, &one);
 }
 
@@ -470,7 +479,7 @@ enum round_end search_round(struct search *s)
     s->found = false;
     if (s->played >= s->o.schedules)
         return ROUND_BUDGET;
-    if (!singles_load(&s->singles, s->player, s->next[ARM_SINGLE], round_size(s))) /* once, not in each process */
+    if (!singles_load(singles_of(s), s->player, s->next[ARM_SINGLE], round_size(s))) /* once, not in each process */
         return ROUND_NO_MEMORY;
     uint32_t n = plan_round(s, tasks);
     if (n == 0)

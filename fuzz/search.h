@@ -35,6 +35,8 @@ struct search_options {
     void (*played)(void *context, const struct player *p);
     void *context;
     bool note_all; /* for a shard: abstract states even where no arm goes by them; which samples have no end */
+    bool hasty;    /* a process plays nothing behind its finding, so `steps` depends on the number of processes */
+    struct search *lender; /* one with the same space, arms and `wanted`, whose player and singles this one borrows */
 };
 
 struct discovery {

@@ -42,13 +42,19 @@ static void note_found(struct trial_result *out, const struct schedule *schedule
 }
 
 /* In this process alone, or gates_asked would miss what the others ask. */
+static struct search_options sampling(const struct trial_case *c, const struct trial *t, const struct space *sp)
+{
+    return (struct search_options){.seed = t->seed,
+                                   .schedules = c->o->schedules,
+                                   .arms = PORTFOLIO,
+                                   .workers = 1,
+                                   .wanted = player_verdict(sp) & ~t->gone,
+                                   .hasty = true};
+}
+
 static bool sample(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
 {
-    const struct search_options so = {.seed = t->seed,
-                                      .schedules = c->o->schedules,
-                                      .arms = PORTFOLIO,
-                                      .workers = 1,
-                                      .wanted = player_verdict(sp) & ~t->gone};
+    const struct search_options so = sampling(c, t, sp);
     struct search *s = search_new(sp, &so);
     if (s == NULL)
         return false;
@@ -62,6 +68,43 @@ static bool sample(const struct trial_case *c, const struct trial *t, struct spa
     out->masked = search_may_mask(s);
     search_free(s);
     return end != ROUND_NO_MEMORY;
+}
+
+/* All searches have rounds of the same sizes, and take them in turn. So those with a finding are the quickest. */
+static bool race(const struct trial *t, struct search **s, uint64_t *found_after)
+{
+    bool more = true;
+    for (uint32_t found = 0; more && found < t->enough;) {
+        more = false;
+        for (uint32_t i = 0; i < t->seeds; i++) {
+            enum round_end end = found_after[i] == 0 ? search_round(s[i]) : ROUND_DONE;
+            if (end == ROUND_NO_MEMORY)
+                return false;
+            if (end == ROUND_FOUND)
+                found_after[i] = s[i]->played;
+            found += end == ROUND_FOUND;
+            more |= end == ROUND_MORE;
+        }
+    }
+    return true;
+}
+
+static bool sample_seeds(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+{
+    struct search *s[GATES_SEEDS] = {0};
+    struct search_options so = sampling(c, t, sp);
+    bool good = true;
+    ASSERT(t->seeds > 0 && t->seeds <= GATES_SEEDS);
+    so.memory = 1 + c->o->memory / c->o->workers / t->seeds;
+    for (uint32_t i = 0; good && i < t->seeds; i++, so.seed++) {
+        s[i] = search_new(sp, &so);
+        so.lender = s[0];
+        good = s[i] != NULL;
+    }
+    good = good && race(t, s, out->found_after);
+    for (uint32_t i = t->seeds; i > 0; i--)
+        search_free(s[i - 1]);
+    return good;
 }
 
 static uint64_t steps_of(const struct trial_case *c, const struct trial *t)
@@ -141,6 +184,8 @@ uint32_t trial_asked(const struct scenario *s, const struct space *sp)
 
 static bool search_space(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
 {
+    if (t->kind == TRIAL_SEEDS)
+        return sample_seeds(c, t, sp, out);
     if (t->kind == TRIAL_SHRINK)
         return shrink_found(c, t, sp, out);
     bool good = t->kind == TRIAL_SAMPLE    ? sample(c, t, sp, out)
@@ -197,7 +242,7 @@ static bool rules_fit(const struct trial_result *r, const struct trial *t)
 {
     if (r->trial.gone == t->gone)
         return true;
-    if (r->masked || r->trial.gone & ~t->gone)
+    if (r->masked || t->kind == TRIAL_SEEDS || r->trial.gone & ~t->gone)
         return false;
     return r->invariant == NULL || !(t->gone & standing_bit(r->culprit.invariant));
 }
@@ -212,5 +257,5 @@ bool trial_answers(const struct trial_case *c, const struct trial_result *r, con
 {
     if (r->trial.kind != t->kind || r->trial.seed != t->seed || (r->trial.without ^ t->without) & r->asked)
         return false;
-    return r->trial.from == t->from && rules_fit(r, t) && steps_fit(c, r, t);
+    return r->trial.from == t->from && r->trial.seeds == t->seeds && rules_fit(r, t) && steps_fit(c, r, t);
 }

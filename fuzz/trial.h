@@ -16,13 +16,14 @@ struct trial_case {
     struct space *whole; /* with every gate in place; NULL: there is nothing to search in it */
 };
 
-enum trial_kind { TRIAL_SAMPLE_WHOLE, TRIAL_EXHAUST_WHOLE, TRIAL_SAMPLE, TRIAL_EXHAUST, TRIAL_SHRINK };
+enum trial_kind { TRIAL_SAMPLE_WHOLE, TRIAL_EXHAUST_WHOLE, TRIAL_SAMPLE, TRIAL_EXHAUST, TRIAL_SHRINK, TRIAL_SEEDS };
 
 struct trial {
     enum trial_kind kind;
     uint32_t without;                /* bits of gates */
     uint64_t gone;                   /* the rules that are not looked for: see standing.h */
     uint64_t seed;                   /* of samples */
+    uint16_t seeds, enough;          /* TRIAL_SEEDS: so many samples, from `seed` on, until so many have a finding */
     bool brief;                      /* an exhaustive search with a part of the events; only a finding counts */
     const struct trial_result *from; /* what is shrunk */
 };
@@ -37,6 +38,7 @@ struct trial_result {
     const char *invariant; /* lives as long as the scenario */
     struct schedule schedule;
     uint64_t after;                       /* schedules of a sample, events of an exhaustive search */
+    uint64_t found_after[GATES_SEEDS];    /* TRIAL_SEEDS: schedules of each; 0: it found nothing */
     uint32_t n_fallen, fallen[RULES + 1]; /* what it has shown to break with every gate in place */
     uint32_t offers, at_most;             /* of its space; no offers: there was none */
     ns horizon;

@@ -97,3 +97,48 @@ TEST("three processes make the same table of safeguards as one")
     gates_free(&three);
     searched_free(&s);
 }
+
+TEST("a race of seeds finds what each seed finds alone, and gives up only the slowest")
+{
+    enum { SEEDS = 12, ENOUGH = 5 };
+    static struct trial_result all, half, alone;
+    struct searched s = searched(workers, "safe");
+    struct gates_options o = few;
+    o.schedules = 400;
+    const struct trial_case c = {s.scenario, 0, &o, s.space};
+    struct trial t = {.kind = TRIAL_SEEDS, .without = 1U << GATE_HEARTBEAT_TOKEN, .seeds = SEEDS, .enough = SEEDS};
+    uint64_t slowest_found = 0, quickest_given_up = UINT64_MAX, found = 0;
+    CHECK(trial_run(&c, &t, &all));
+    t.enough = ENOUGH;
+    CHECK(trial_run(&c, &t, &half));
+    for (uint32_t i = 0; i < SEEDS; i++) {
+        CHECK(trial_run(&c, &(struct trial){.kind = TRIAL_SAMPLE, .without = t.without, .seed = i}, &alone));
+        CHECK_EQ(all.found_after[i], alone.what == LOOKED_FOUND ? alone.after : 0);
+        if (half.found_after[i] == 0) {
+            quickest_given_up = alone.after < quickest_given_up ? alone.after : quickest_given_up;
+            continue;
+        }
+        CHECK_EQ(half.found_after[i], alone.after);
+        slowest_found = alone.after > slowest_found ? alone.after : slowest_found;
+        found++;
+    }
+    CHECK(found >= ENOUGH && found < SEEDS && slowest_found < quickest_given_up);
+    searched_free(&s);
+}
+
+TEST("the searches with every safeguard on end as the plain ones do")
+{
+    static struct trial_result whole, also, plain;
+    struct searched s = searched(workers, "safe");
+    const struct trial_case c = {s.scenario, 0, &few, s.space};
+    for (int exhaust = 0; exhaust < 2; exhaust++) {
+        CHECK(trial_run(&c, &(struct trial){.kind = exhaust ? TRIAL_EXHAUST_WHOLE : TRIAL_SAMPLE_WHOLE}, &whole));
+        CHECK(trial_also(&c, &whole, &also));
+        CHECK(trial_run(&c, &also.trial, &plain));
+        CHECK_EQ(also.what, plain.what);
+        CHECK_EQ(also.after, plain.after);
+        CHECK_EQ(also.asked, plain.asked);
+        CHECK(!(also.asked >> GATE_SAFE_CLOCK & 1)); /* no machine may be suspended */
+    }
+    searched_free(&s);
+}

@@ -68,7 +68,7 @@ _Noreturn static void be_worker(const struct trials *all, const struct trial *t,
 bool trials_can_start(const struct trials *all, const struct trial *t)
 {
     struct trial one = trial_plain(&all->of, *t);
-    uint32_t asked = t->kind == TRIAL_SHRINK ? UINT32_MAX : all->asked;
+    uint32_t asked = t->kind >= TRIAL_SHRINK ? UINT32_MAX : all->asked;
     for (uint32_t i = 0; i < all->n_running; i++) {
         struct trial other = trial_plain(&all->of, all->running[i].trial);
         if (other.kind == one.kind && other.seed == one.seed && !((other.without ^ one.without) & asked))

@@ -29,9 +29,11 @@
 
 /* What the last look found. The arrays follow it. */
 struct abstract_memory {
-    uint64_t state, standing, links;
+    uint64_t state, standing, links, clients_sum;
     ns at;
     uint64_t *kin;      /* by client: a hash of the shape of its program */
+    uint64_t *clients;  /* by client: its part of the sum */
+    uint64_t *holders;  /* a bit for each client that holds a grant: its part depends on time and on services */
     uint64_t *services; /* a word for each lock, queue, table and store */
     uint64_t *given_up; /* two bits for each noted call: see enum adrift */
     uint64_t *stale;
@@ -144,10 +146,12 @@ static uint32_t n_service_words(const struct model_plan *p)
 
 static uint32_t words_for(uint32_t bits) { return (bits + 63) / 64; }
 
+static uint64_t first_bits(uint32_t n) { return n < 64 ? (UINT64_C(1) << n) - 1 : UINT64_MAX; }
+
 size_t abstract_bytes(const struct model_plan *p)
 {
-    return sizeof(struct abstract_memory) +
-           sizeof(uint64_t) * (p->n_clients + n_service_words(p) + 2 * words_for(p->calls));
+    return sizeof(struct abstract_memory) + sizeof(uint64_t) * (2 * p->n_clients + words_for(p->n_clients) +
+                                                                n_service_words(p) + 2 * words_for(p->calls));
 }
 
 void abstract_prepare(struct m *m)
@@ -155,7 +159,9 @@ void abstract_prepare(struct m *m)
     const struct model_plan *p = m->p;
     struct abstract_memory *a = m->abstract;
     a->kin = (uint64_t *)(a + 1);
-    a->services = a->kin + p->n_clients;
+    a->clients = a->kin + p->n_clients;
+    a->holders = a->clients + p->n_clients;
+    a->services = a->holders + words_for(p->n_clients);
     a->given_up = a->services + n_service_words(p);
     a->stale = a->given_up + words_for(p->calls);
     for (uint32_t i = 0; i < p->n_clients; i++)
@@ -261,7 +267,7 @@ static inline uint64_t look_at_call(const struct m *m, const struct client_state
     return 1 + (uint64_t)(call->serving != 0) + 2 * (uint64_t)(call->answer != ANS_NONE);
 }
 
-static inline uint64_t look_at_client(const struct look *l, uint16_t client)
+static inline void look_at_client(const struct look *l, uint16_t client)
 {
     struct m *m = l->m;
     const struct client_state *c = &m->clients[client];
@@ -270,7 +276,7 @@ static inline uint64_t look_at_client(const struct look *l, uint16_t client)
     uint32_t condition = l->medium ? sim_condition(m->s, plan->thread) : 0;
     bool down = l->medium ? condition & CONDITION_DOWN
                           : c->stage == STAGE_ENDED && !sim_process_up(m->s, client_process(m, client));
-    uint64_t grants = 0, word = phase_of(k, c, down);
+    uint64_t grants = 0, held = 0, word = phase_of(k, c, down);
     if (l->medium)
         word |= (uint64_t)condition << 48 | look_at_call(m, c) << 16 | (uint64_t)c->in_handler << 20 |
                 (uint64_t)(sim_start_count(m->s, client_process(m, client)) > 1) << 21 |
@@ -279,19 +285,37 @@ static inline uint64_t look_at_client(const struct look *l, uint16_t client)
         word |= (uint64_t)c->acting << 22 | (uint64_t)(c->last_job != 0) << 23;
     for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
         const struct holding *g = holding_of(m, client, lowest_bit(left));
+        held |= g->held;
         if (g->held | g->renewing | g->canvassing)
             grants += look_at_holding(l, client, lowest_bit(left), g);
     }
-    return mixed(mixed(m->abstract->kin[client], word), grants);
+    struct abstract_memory *a = m->abstract;
+    uint64_t part = mixed(mixed(a->kin[client], word), grants);
+    a->clients_sum += part - a->clients[client];
+    a->clients[client] = part;
+    a->holders[client / 64] = (a->holders[client / 64] & ~(UINT64_C(1) << client % 64)) | held << client % 64;
 }
 
-static inline uint64_t look_at_clients(const struct look *l)
+static inline void look_at_threads(const struct look *l, uint32_t first, uint32_t n)
 {
-    uint64_t sum = 0;
-    for (uint16_t i = 0; i < l->m->p->n_clients; i++)
-        if (l->m->p->clients[i].keeps_for == NONE16)
-            sum += look_at_client(l, i);
-    return sum;
+    const struct model_plan *p = l->m->p;
+    for (const struct actor *a = &p->actor_of[first], *end = a + n; a < end; a++)
+        if (a->kind == ACTOR_CLIENT && p->clients[a->client].keeps_for == NONE16)
+            look_at_client(l, a->client);
+}
+
+/* A thread changes no client outside its own process. */
+static inline void look_at_changed_clients(const struct look *l)
+{
+    const struct m *m = l->m;
+    if (services_changed(m) || m->abstract->at != sim_now(m->s))
+        for (uint32_t word = 0; 64 * word < m->p->n_clients; word++)
+            for (uint64_t left = m->abstract->holders[word]; left != 0; left &= left - 1)
+                look_at_client(l, (uint16_t)(64 * word + lowest_bit(left)));
+    if (m->acted != NULL && m->acted->kind == ACTOR_CLIENT) {
+        const struct process_plan *process = &m->p->sim->processes[client_process(m, m->acted->client)];
+        look_at_threads(l, process->first_thread, process->threads);
+    }
 }
 
 /* --- locks, jobs, rows ------------------------------------------------------------------------------ */
@@ -444,7 +468,7 @@ static inline uint64_t acts_adrift(const struct m *m, bool anew)
     const uint64_t *flights = sim_flights(m->s);
     uint64_t how = 0;
     for (uint32_t word = 0, n = m->state->calls_used; 64 * word < n; word++) {
-        uint64_t used = n - 64 * word < 64 ? (UINT64_C(1) << n % 64) - 1 : UINT64_MAX;
+        uint64_t used = first_bits(n - 64 * word);
         uint64_t left = m->stirred[word] = anew ? used : m->stirred[word] & used;
         a->given_up[word] &= ~left;
         a->stale[word] &= ~left;
@@ -474,28 +498,31 @@ static uint64_t look_at_calls(const struct look *l)
 
 /* --- all of it ------------------------------------------------------------------------------------------ */
 
-/* True: a resource has another latest token. */
-static bool look_at_services(const struct look *l)
+/* True: one of these resources has another latest token. */
+static bool look_at_tokens(const struct m *m, uint64_t resources)
 {
-    const struct m *m = l->m;
-    uint64_t *word = m->abstract->services;
-    int64_t *latest = m->abstract->latest;
-    bool granted = false;
-    ASSERT(m->resources <= RESOURCES_MAX);
-    for (uint32_t i = 0; i < m->resources; i++) {
-        int64_t token = latest_token(m, i);
-        granted |= latest[i] != token;
-        latest[i] = token;
+    bool changed = false;
+    for (; resources != 0; resources &= resources - 1) {
+        int64_t token = latest_token(m, lowest_bit(resources));
+        changed |= m->abstract->latest[lowest_bit(resources)] != token;
+        m->abstract->latest[lowest_bit(resources)] = token;
     }
-    for (uint32_t i = 0; i < m->p->n_locks; i++)
-        *word++ = look_at_lock(l, i);
-    for (uint32_t i = 0; i < m->p->n_queues; i++)
-        *word++ = look_at_jobs(l, i);
-    for (uint32_t i = 0; i < m->p->n_tables; i++)
-        *word++ = look_at_rows(l, i);
-    for (uint32_t i = 0; i < m->p->n_stores; i++)
-        *word++ = look_at_store(l, i);
-    return granted;
+    return changed;
+}
+
+/* kinds: bits of enum actor_kind. */
+static void look_at_services(const struct look *l, uint32_t kinds)
+{
+    const struct model_plan *p = l->m->p;
+    uint64_t *locks = l->m->abstract->services, *queues = locks + p->n_locks, *tables = queues + p->n_queues;
+    for (uint32_t i = 0; kinds & (1u << ACTOR_CENTRAL | 1u << ACTOR_VOTER) && i < p->n_locks; i++)
+        locks[i] = look_at_lock(l, i);
+    for (uint32_t i = 0; kinds >> ACTOR_QUEUE & 1 && i < p->n_queues; i++)
+        queues[i] = look_at_jobs(l, i);
+    for (uint32_t i = 0; kinds >> ACTOR_TABLE & 1 && i < p->n_tables; i++)
+        tables[i] = look_at_rows(l, i);
+    for (uint32_t i = 0; kinds >> ACTOR_STORE & 1 && i < p->n_stores; i++)
+        tables[p->n_tables + i] = look_at_store(l, i);
 }
 
 static uint64_t look_at_world(struct sim *s, enum abstract_level level, bool anew)
@@ -508,15 +535,24 @@ static uint64_t look_at_world(struct sim *s, enum abstract_level level, bool ane
         a->links = at_most(sim_closures(s), l.fine ? 15 : 1u + l.medium) |
                    at_most(l.medium ? sim_held(s) : 0, l.fine ? 15 : 1) << 4;
     }
-    if (anew || services_changed(m))
-        anew |= look_at_services(&l);
-    uint64_t h = hash_step(level, look_at_clients(&l));
+    bool granted = anew;
+    if (anew || services_changed(m)) {
+        granted |= look_at_tokens(m, anew ? first_bits(m->resources) : m->state->in_play);
+        look_at_services(&l, granted || m->acted == NULL || m->acted->kind == ACTOR_CLIENT ? UINT32_MAX
+                                                                                           : 1u << m->acted->kind);
+    }
+    if (anew)
+        look_at_threads(&l, 0, m->p->sim->n_threads);
+    else
+        look_at_changed_clients(&l);
+    uint64_t h = hash_step(level, a->clients_sum);
     for (uint32_t i = 0, n = n_service_words(m->p); i < n; i++)
         h = hash_step(h, a->services[i]);
-    h = hash_step(hash_step(h, a->standing), a->links | acts_adrift(m, anew) << 8);
+    h = hash_step(hash_step(h, a->standing), a->links | acts_adrift(m, granted) << 8);
     if (l.medium)
         h = hash_step(h, look_at_calls(&l));
     m->stepped = NULL;
+    m->acted = NULL;
     a->at = sim_now(s);
     a->state = mixed(h, 0);
     return a->state;
@@ -540,7 +576,7 @@ uint64_t abstract_next(struct sim *s)
 {
     struct m *m = m_of(s);
     if (m->stepped == NULL || !only_computes(m->stepped) ||
-        phase_of_op[m->p->code[m->stepper->pc].op] != PHASE_BETWEEN || services_changed(m) ||
+        phase_of_op[client_instr(m, m->acted->client)->op] != PHASE_BETWEEN || services_changed(m) ||
         m->abstract->at != sim_now(s))
         return look_again(s);
     m->stepped = NULL;

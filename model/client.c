@@ -493,7 +493,6 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     if (generation != c->generation)
         return;
     m->stepped = k;
-    m->stepper = c;
     if (c->stage == STAGE_FRESH && m->asides)
         client_record(m, client, V_TAKES, NONE16, NULL, 0);
     if (c->stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))

@@ -13,7 +13,7 @@
 static void on_start(struct sim *s, uint16_t thread)
 {
     struct m *m = m_of(s);
-    const struct actor *a = &m->p->actor_of[thread];
+    const struct actor *a = m->acted = &m->p->actor_of[thread];
     if (a->kind == ACTOR_CLIENT)
         client_start(m, a->client);
 }
@@ -27,7 +27,7 @@ APART static void deliver_watched(struct m *m, const struct message *msg)
 static void on_deliver(struct sim *s, const struct message *msg)
 {
     struct m *m = m_of(s);
-    const struct actor *a = &m->p->actor_of[msg->to];
+    const struct actor *a = m->acted = &m->p->actor_of[msg->to];
     if (msg->kind == MSG_REQUEST && !(msg->flags & MESSAGE_BOUNCE)) {
         services_change(m);
         if (m->p->watched && a->kind == ACTOR_TABLE)
@@ -94,8 +94,9 @@ APART static void any_timer(struct m *m, uint32_t slot, const struct timer *t)
 static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
 {
     struct m *m = m_of(s);
+    m->acted = &m->p->actor_of[t->thread];
     if (t->kind == T_STEP) {
-        client_step(m, m->p->actor_of[t->thread].client, t->subject);
+        client_step(m, m->acted->client, t->subject);
     } else if (t->kind == T_SERVE && !m->p->watched) {
         services_change(m);
         call_serve(m, (uint16_t)t->subject);

@@ -383,14 +383,14 @@ struct m {
                                  0: none */
     uint32_t *grants;          /* [resource]: how many there were. For the rules: no crash takes it */
     const struct renaming *as; /* of the digest under way; NULL: none */
-    struct abstract_memory *abstract;   /* beside the world */
-    uint32_t *returns;                  /* beside the world: see return_of() */
-    const struct instr *stepped;        /* the step that a client took last, for abstract_next(), */
-    const struct client_state *stepper; /* and that client */
-    uint64_t changed_in, upset_in;      /* the latest event in which services_change(), or a fault, came */
-    uint64_t *call_name;                /* beside the world, by call: see digest.c */
-    uint8_t *is_round;                  /* beside the world, by variable: it is a hidden one of `repeat every` */
-    struct clock_gap *gaps;             /* beside the world, see gate_clock.c */
+    struct abstract_memory *abstract; /* beside the world */
+    uint32_t *returns;                /* beside the world: see return_of() */
+    const struct instr *stepped;      /* for abstract_next(): the step that a client took last, */
+    const struct actor *acted;        /* and whose event came last */
+    uint64_t changed_in, upset_in;    /* the latest event in which services_change(), or a fault, came */
+    uint64_t *call_name;              /* beside the world, by call: see digest.c */
+    uint8_t *is_round;                /* beside the world, by variable: it is a hidden one of `repeat every` */
+    struct clock_gap *gaps;           /* beside the world, see gate_clock.c */
     struct early *early;        /* beside the world, by call: what a check at arrival would have found, or did find */
     ns longest;                 /* of the plan's leases of locks and jobs */
     ns last_until;              /* the latest true time that a program waits for */

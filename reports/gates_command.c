@@ -355,6 +355,7 @@ static int table_case(const struct loaded *l, uint32_t i, const struct options *
                                      .workers = o->look.jobs,
                                      .signs = target_signs(o),
                                      .pairs = true,
+                                     .median_only = o->format != FORMAT_JSON,
                                      .tick = tick,
                                      .context = k};
     bool good = gates_look(l->scenario, i, &go, &k->g);

@@ -34,17 +34,18 @@ void event_hold(struct sim *s, uint32_t slot, struct key key)
     w->held_n++;
 }
 
-bool sim_due_between(const struct sim *s, ns from, ns to)
+struct due_times sim_due_times(const struct sim *s, ns from, ns to)
 {
+    struct due_times due = {NS_NEVER, -1};
     for (uint32_t i = 0; i < s->world->queue_n; i++) {
         const struct key *k = &s->queue.keys[i];
-        if (k->at < from || k->at > to)
+        if (key_class(*k) == CLASS_TIMER || k->at < from || k->at > to)
             continue;
         uint8_t type = s->events[key_slot(*k)].type;
         if (type == EVENT_END || type == EVENT_MESSAGE)
-            return true;
+            due = (struct due_times){k->at < due.first ? k->at : due.first, k->at > due.last ? k->at : due.last};
     }
-    return false;
+    return due;
 }
 
 static bool machine_awake(const struct sim *s, uint16_t process)
