@@ -15,9 +15,8 @@
 
 #include "fuzz/mutate.h"
 
-#define PARENTS 1024    /* remembered; a power of two */
-#define PASSED_MAX 8192 /* points of a run whose addresses are compared; a longer one is played again */
-#define CROSS_ONE_IN 4  /* libFuzzer crosses as often as it mutates: most of those are declined */
+#define PARENTS 1024   /* remembered; a power of two */
+#define CROSS_ONE_IN 4 /* libFuzzer crosses as often as it mutates: most of those are declined */
 
 struct parent {
     uint32_t n; /* bytes; NONE32: nothing stands here */
@@ -36,8 +35,7 @@ struct feed {
     uint8_t last[INPUT_MAX];
     struct parent *parents; /* PARENTS */
     struct mutation mutation;
-    uint32_t *passed; /* PASSED_MAX; low halves of the addresses that the child's run passes */
-    uint32_t n_passed;
+    uint32_t *passed; /* SIEVE_LOG; low halves of the addresses that the child's run passes */
     uint64_t played, spared;
 };
 
@@ -53,7 +51,7 @@ struct feed *feed_new(struct space *sp, bool remember)
     f->player = player_new(sp, player_verdict(sp));
     f->parents_player = player_new(sp, 0);
     f->parents = calloc(PARENTS, sizeof *f->parents);
-    f->passed = calloc(PASSED_MAX, sizeof *f->passed);
+    f->passed = calloc(SIEVE_LOG, sizeof *f->passed);
     if (f->player == NULL || f->parents_player == NULL || f->parents == NULL || f->passed == NULL) {
         feed_free(f);
         return NULL;
@@ -113,7 +111,6 @@ enum fed feed_input(struct feed *f, const uint8_t *data, size_t n)
         f->spared++;
     } else {
         f->player->low_addresses = true;
-        f->player->draw = NULL;
         bool played = play(f, f->player, &s);
         set_last(f, data, n, played);
         if (!played)
@@ -152,20 +149,17 @@ static const struct parent *find_parent(struct feed *f, const uint8_t *data, siz
 
 /* --- children ------------------------------------------------------------------------------------------- */
 
-static uint32_t draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
+/* How many points of the child's run share the low half of their address with one of its faults. */
+static uint32_t count_alike(const struct feed *f)
 {
-    struct feed *f = context;
-    if (f->n_passed < PASSED_MAX)
-        f->passed[f->n_passed] = (uint32_t)p->address;
-    f->n_passed++;
-    return mutate_draw(&f->mutation, s, p, at);
-}
-
-static uint32_t count_passed(const struct feed *f, uint64_t address)
-{
+    const struct schedule *made = &f->player->made;
+    uint64_t any[16] = {0};
     uint32_t n = 0;
-    for (uint32_t i = 0; i < f->n_passed; i++)
-        n += f->passed[i] == (uint32_t)address;
+    for (uint32_t k = 0; k < made->n; k++)
+        any[made->row[k].address / 64 % 16] |= UINT64_C(1) << made->row[k].address % 64;
+    for (uint32_t i = 0; i < f->player->n_passed; i++)
+        for (uint32_t k = 0; any[f->passed[i] / 64 % 16] >> f->passed[i] % 64 & 1 && k < made->n; k++)
+            n += f->passed[i] == (uint32_t)made->row[k].address;
     return n;
 }
 
@@ -181,10 +175,10 @@ static bool struck_early(const struct feed *f, uint32_t i)
 static bool same_from_bytes(const struct feed *f)
 {
     const struct schedule *made = &f->player->made;
-    if (f->n_passed != f->player->n_passed || f->n_passed > PASSED_MAX || made->n > f->sp->at_most)
+    if (f->player->n_passed > SIEVE_LOG || made->n > f->sp->at_most || count_alike(f) != made->n)
         return false;
     for (uint32_t i = 0; i < made->n; i++)
-        if (count_passed(f, made->row[i].address) != 1 || struck_early(f, i))
+        if (struck_early(f, i))
             return false;
     return true;
 }
@@ -193,11 +187,10 @@ static bool same_from_bytes(const struct feed *f)
 static size_t play_child(struct feed *f, uint8_t *out, size_t max)
 {
     f->player->low_addresses = false;
-    f->player->draw = draw;
-    f->player->draw_context = f;
-    f->n_passed = 0;
+    f->player->draws.log = f->passed;
+    f->played++;
     f->last_good = false;
-    if (!play(f, f->player, &f->mutation.base) || f->player->made.n == 0)
+    if (!mutate_play(f->player, &f->mutation) || f->player->made.n == 0)
         return 0;
     size_t n = input_write(f->sp, &f->player->made, out, max);
     bool whole = n == (size_t)f->player->made.n * INPUT_RECORD;

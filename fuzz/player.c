@@ -142,7 +142,8 @@ static uint32_t asked_from(const struct player *p)
 static uint32_t choose(void *context, const struct choice_point *point, uint32_t *faults)
 {
     struct player *p = context;
-    p->n_passed = p->sieve.passed++;
+    p->n_passed = p->sieve.passed;
+    sieve_count(&p->sieve, point->address);
     uint32_t n = 0, drawn = NONE32;
     bool before_it = p->from_event > 0 && sim_steps(p->run->sim) <= p->from_event;
     if (p->note_points)
@@ -329,7 +330,7 @@ static void begin(struct player *p, const struct schedule *schedule)
     p->made.n = 0;
     p->found = p->failed = p->follows = false;
     p->schedule = schedule;
-    p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate};
+    p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate, .log = p->draws.log};
     sim_sieve(p->run->sim, &p->sieve);
     for (uint32_t i = 0; i < schedule->n; i++)
         p->sieve.named[schedule->row[i].address / 64 % SIEVE_WORDS] |= UINT64_C(1) << (schedule->row[i].address & 63);

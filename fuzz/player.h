@@ -71,6 +71,7 @@ enum { CALM_EVENTS = 8192 };
 struct draws {
     const uint32_t *from; /* the function may raise it; NULL: at every point */
     uint64_t seed, rate;
+    uint32_t *log;
 };
 
 struct player {

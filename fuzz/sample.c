@@ -176,7 +176,7 @@ bool sample_play(struct player *p, struct sample *s)
     p->draw = sample_draw;
     p->draw_context = s;
     if (s->how == SAMPLE_SWARM)
-        p->draws = (struct draws){&never, s->seed, s->rate};
+        p->draws = (struct draws){&never, s->seed, s->rate, NULL};
     bool played = player_play(p, NULL);
     p->draw = NULL;
     return played;

@@ -27,19 +27,22 @@ grows() {
 # shellcheck disable=SC3045
 within_48m() { (ulimit -v 49152 && exec "$fencepost" "$@") >out 2>err; }
 
-# The notes for people read one trace, as `run` does. JSON has no notes.
 name="fuzz keeps neither the singles nor the trace of a long run"
 scenario 2 'node n&;n&:;  repeat 10000: write s me' >long.fence
 if ! within_48m --version; then
     skip "the program cannot start under ulimit -v"
-elif within_48m fuzz --json -n 8 -j 1 --memory 16M long.fence; then
+elif within_48m fuzz -n 8 -j 1 --memory 16M long.fence && grep -q 'does not fit into --memory' out; then
     good
 else
     bad "48 MB are not enough"
 fi
 
 name="a mutation looks at the queue once for each length, not for each fault"
-grows 12 20 'w.t&: write s me' sim_due_between fuzz -n 12 -j 1 --strategy guided
+grows 12 20 'w.t&: write s me' sim_due_times fuzz -n 12 -j 1 --strategy guided
+name="an event does not make the search look at every thread"
+grows 9 40 'w.t&: wait &s' abstract_next fuzz -n 12 -j 1 --strategy guided
+name="a pause does not look at every fault that is still to come"
+grows 6 500 'at &s: pause w for 1ms' timer_rekey run -q
 name="a menu does not compare its faults pair by pair"
 grows 6 100 'node n&;n&: write s me' menu_make fuzz
 name="explain reads the trace once for all faults"

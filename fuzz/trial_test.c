@@ -102,11 +102,11 @@ TEST("a race of seeds finds what each seed finds alone, and gives up only the sl
 {
     enum { SEEDS = 12, ENOUGH = 5 };
     static struct trial_result all, half, alone;
-    struct searched s = searched(workers, "safe");
+    struct searched s = searched(searched_writers, "fenced");
     struct gates_options o = few;
     o.schedules = 400;
     const struct trial_case c = {s.scenario, 0, &o, s.space};
-    struct trial t = {.kind = TRIAL_SEEDS, .without = 1U << GATE_HEARTBEAT_TOKEN, .seeds = SEEDS, .enough = SEEDS};
+    struct trial t = {.kind = TRIAL_SEEDS, .without = 1U << GATE_STORE_TOKEN, .seeds = SEEDS, .enough = SEEDS};
     uint64_t slowest_found = 0, quickest_given_up = UINT64_MAX, found = 0;
     CHECK(trial_run(&c, &t, &all));
     t.enough = ENOUGH;

@@ -285,7 +285,7 @@ static inline void look_at_client(const struct look *l, uint16_t client)
         word |= (uint64_t)c->acting << 22 | (uint64_t)(c->last_job != 0) << 23;
     for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
         const struct holding *g = holding_of(m, client, lowest_bit(left));
-        held |= g->held;
+        held |= g->held | g->renewing;
         if (g->held | g->renewing | g->canvassing)
             grants += look_at_holding(l, client, lowest_bit(left), g);
     }
@@ -296,26 +296,29 @@ static inline void look_at_client(const struct look *l, uint16_t client)
     a->holders[client / 64] = (a->holders[client / 64] & ~(UINT64_C(1) << client % 64)) | held << client % 64;
 }
 
-static inline void look_at_threads(const struct look *l, uint32_t first, uint32_t n)
+static inline void look_at_clients(const struct look *l)
 {
-    const struct model_plan *p = l->m->p;
-    for (const struct actor *a = &p->actor_of[first], *end = a + n; a < end; a++)
-        if (a->kind == ACTOR_CLIENT && p->clients[a->client].keeps_for == NONE16)
-            look_at_client(l, a->client);
+    for (uint16_t i = 0; i < l->m->p->n_clients; i++)
+        if (l->m->p->clients[i].keeps_for == NONE16)
+            look_at_client(l, i);
 }
 
-/* A thread changes no client outside its own process. */
+/* It may end a grant of another program of its process. */
+static inline bool has_neighbours(const struct m *m, uint16_t client)
+{
+    return m->p->sim->processes[client_process(m, client)].threads > 1 + (m->p->clients[client].keeper != NONE16);
+}
+
 static inline void look_at_changed_clients(const struct look *l)
 {
     const struct m *m = l->m;
-    if (services_changed(m) || m->abstract->at != sim_now(m->s))
+    uint16_t client = m->acted == NULL || m->acted->client == NONE16 ? NONE16 : principal(m, m->acted->client);
+    if (services_changed(m) || m->abstract->at != sim_now(m->s) || (client != NONE16 && has_neighbours(m, client)))
         for (uint32_t word = 0; 64 * word < m->p->n_clients; word++)
             for (uint64_t left = m->abstract->holders[word]; left != 0; left &= left - 1)
                 look_at_client(l, (uint16_t)(64 * word + lowest_bit(left)));
-    if (m->acted != NULL && m->acted->kind == ACTOR_CLIENT) {
-        const struct process_plan *process = &m->p->sim->processes[client_process(m, m->acted->client)];
-        look_at_threads(l, process->first_thread, process->threads);
-    }
+    if (client != NONE16)
+        look_at_client(l, client);
 }
 
 /* --- locks, jobs, rows ------------------------------------------------------------------------------ */
@@ -542,7 +545,7 @@ static uint64_t look_at_world(struct sim *s, enum abstract_level level, bool ane
                                                                                            : 1u << m->acted->kind);
     }
     if (anew)
-        look_at_threads(&l, 0, m->p->sim->n_threads);
+        look_at_clients(&l);
     else
         look_at_changed_clients(&l);
     uint64_t h = hash_step(level, a->clients_sum);

@@ -486,6 +486,20 @@ static ALWAYS_INLINE void step_act(struct m *m, uint16_t client, const struct in
     }
 }
 
+static ALWAYS_INLINE void take_step(struct m *m, uint16_t client, const struct instr *k)
+{
+    if (m->clients[client].stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))
+        step_fresh(m, client, k);
+    else
+        step_act(m, client, k);
+}
+
+APART static void note_and_take_step(struct m *m, uint16_t client, const struct instr *k)
+{
+    client_record(m, client, V_TAKES, NONE16, NULL, 0);
+    take_step(m, client, k);
+}
+
 void client_step(struct m *m, uint16_t client, int64_t generation)
 {
     struct client_state *c = &m->clients[client];
@@ -493,12 +507,10 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     if (generation != c->generation)
         return;
     m->stepped = k;
-    if (c->stage == STAGE_FRESH && m->asides)
-        client_record(m, client, V_TAKES, NONE16, NULL, 0);
-    if (c->stage == STAGE_FRESH && is_asked(k) && !(k->flags & STEP_IN_SECTION))
-        step_fresh(m, client, k);
+    if (RARELY(m->asides) && c->stage == STAGE_FRESH)
+        note_and_take_step(m, client, k);
     else
-        step_act(m, client, k);
+        take_step(m, client, k);
 }
 
 static void empty_variables(struct m *m, uint32_t first, uint32_t n)

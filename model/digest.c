@@ -57,9 +57,9 @@ static inline void feed_sparse(struct hasher *h, uint64_t what, const uint32_t *
         memcpy(pair, &number[i], sizeof pair);
         if ((pair[0] | pair[1] | pair[2] | pair[3]) == 0)
             continue;
-        for (uint32_t k = 0; k < 8; k += 2)
-            if (number[i + k] | number[i + k + 1])
-                feed(h, what, i + k, (uint64_t)number[i + k + 1] << 32 | number[i + k]);
+        for (uint32_t k = i; k < i + 8; k++)
+            if (number[k])
+                feed(h, what, k, number[k]);
     }
     for (; i < n; i++)
         if (number[i])
@@ -173,9 +173,7 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
     }
     for (uint32_t k = 0; k < m->carry && carries(c); k++) {
         const struct cell_value *carried = &captured(m, i)[k];
-        if (carried->v | carried->version | carried->tag)
-            feed(&h, FEED_CELL, k,
-                 hash_mix(as_value(m, carried->v, carried->tag)) ^ both(carried->version, carried->tag));
+        hash_words(&h, as_value(m, carried->v, carried->tag), both(carried->version, carried->tag));
     }
     return hash_mix(h.h);
 }

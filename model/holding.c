@@ -192,11 +192,9 @@ void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t l
 
 /* --- acts: what a thread does under a grant, for the trace --------------------------------------- */
 
-static void note_acts(struct m *m, uint16_t client, uint16_t verb)
+APART static void note_acts(struct m *m, uint16_t client, uint16_t verb)
 {
     struct client_state *c = &m->clients[client];
-    if (!sim_makes(m->s, verb))
-        return;
     uint16_t i = 0;
     for (uint64_t left = c->acting_on; left != 0; left >>= 1, i++) {
         if (!(left & 1))
@@ -216,7 +214,8 @@ void act_begin(struct m *m, uint16_t client, uint16_t owner, uint64_t resources)
     c->acting = resources != 0;
     c->acting_owner = owner;
     c->acting_on = resources;
-    note_acts(m, client, V_ACTS);
+    if (sim_makes(m->s, V_ACTS))
+        note_acts(m, client, V_ACTS);
 }
 
 void act_end(struct m *m, uint16_t client)
@@ -224,7 +223,8 @@ void act_end(struct m *m, uint16_t client)
     struct client_state *c = &m->clients[client];
     if (!c->acting)
         return;
-    note_acts(m, client, V_RESTS);
+    if (sim_makes(m->s, V_RESTS))
+        note_acts(m, client, V_RESTS);
     c->acting = 0;
     c->acting_on = 0;
     client_drain_check(m, client_process(m, client));

@@ -105,14 +105,11 @@ static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
     }
 }
 
-/* A fault may change anything. */
-static void upset(struct m *m) { m->upset_in = m->changed_in = sim_steps(m->s); }
-
 static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 {
     struct m *m = m_of(s);
     const struct process_plan *p = &m->p->sim->processes[process];
-    upset(m);
+    anything_changes(m);
     for (uint16_t i = 0; i < p->threads; i++) {
         const struct actor *a = &m->p->actor_of[p->first_thread + i];
         if (a->kind == ACTOR_CLIENT)
@@ -125,7 +122,7 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 
 static void on_faulted(struct sim *s)
 {
-    upset(m_of(s));
+    anything_changes(m_of(s));
     connections_look(m_of(s));
     sessions_look(m_of(s));
     if (m_of(s)->p->watched)
@@ -137,7 +134,7 @@ static void on_restarted(struct sim *s, uint16_t process)
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[m->p->sim->processes[process].first_thread];
     const struct service *service = service_table[a->kind];
-    upset(m);
+    anything_changes(m);
     if (service != NULL && service->restarted != NULL)
         service->restarted(m, a->service);
     if (a->kind == ACTOR_TABLE)

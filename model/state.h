@@ -387,7 +387,7 @@ struct m {
     uint32_t *returns;                /* beside the world: see return_of() */
     const struct instr *stepped;      /* for abstract_next(): the step that a client took last, */
     const struct actor *acted;        /* and whose event came last */
-    uint64_t changed_in, upset_in;    /* the latest event in which services_change(), or a fault, came */
+    uint64_t changed_in, upset_in;    /* the latest event with services_change(), and with anything_changes() */
     uint64_t *call_name;              /* beside the world, by call: see digest.c */
     uint8_t *is_round;                /* beside the world, by variable: it is a hidden one of `repeat every` */
     struct clock_gap *gaps;           /* beside the world, see gate_clock.c */
@@ -419,6 +419,8 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
 /* What is worked out from the services is kept from one event to the next. Every event of a service calls this, and so
  * must a client's step that changes a lock, a job, a row or a store. */
 static inline void services_change(struct m *m) { m->changed_in = sim_steps(m->s); }
+/* For a fault, and for a thread that moves another one on. */
+static inline void anything_changes(struct m *m) { m->upset_in = m->changed_in = sim_steps(m->s); }
 static inline bool services_changed(const struct m *m) { return m->changed_in == sim_steps(m->s); }
 
 static inline struct holding *holding_of(const struct m *m, uint16_t client, uint16_t resource)

@@ -88,17 +88,19 @@ static bool others_act(const struct m *m, uint16_t client, uint16_t owner, uint1
 
 void client_drain_check(struct m *m, uint16_t process)
 {
-    for (uint16_t i = 0; i < m->p->n_clients; i++) {
-        struct client_state *c = &m->clients[i];
-        if (c->stage != STAGE_WAIT)
+    const struct process_plan *plan = &m->p->sim->processes[process];
+    for (const struct actor *a = &m->p->actor_of[plan->first_thread], *end = a + plan->threads; a < end; a++) {
+        uint16_t i = a->client;
+        if (i == NONE16 || m->clients[i].stage != STAGE_WAIT)
             continue;
         const struct instr *k = client_instr(m, i);
-        if (k->op != OP_RELEASE || client_process(m, i) != process || m->p->clients[i].keeps_for != NONE16)
+        if (k->op != OP_RELEASE || m->p->clients[i].keeps_for != NONE16)
             continue;
         uint16_t owner = holding_owner(m, i, k->lock);
         if (!holding_of(m, owner, k->lock)->draining || others_act(m, i, owner, k->lock))
             continue;
-        c->stage = STAGE_ACT;
+        anything_changes(m);
+        m->clients[i].stage = STAGE_ACT;
         client_soon(m, i);
     }
 }

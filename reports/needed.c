@@ -50,12 +50,21 @@ static uint32_t most_needed(const struct needed *needed)
 }
 
 /* A search says little of a run that ends too early, or never gets to its write. */
-static void add_notes(struct text *t, const struct target *target)
+static void add_notes(struct text *t, const struct target *target, uint64_t memory)
 {
     const struct run_options changed = {.plain = false};
     struct reason reason = {0};
-    struct run *r = run_case(target->sp->whole, &changed);
-    if (r != NULL)
+    struct compiled c = *target->sp->whole;
+    uint64_t records = memory / 2 / sizeof(struct record);
+    bool tight = records < c.sim.limits.records;
+    if (tight)
+        c.sim.limits.records = (uint32_t)records;
+    struct run *r = run_case(&c, &changed);
+    if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
+        text_add(
+            t,
+            "  The run's trace does not fit into --memory, so there are no notes on it. `fencepost run` shows them.\n");
+    else if (r != NULL)
         reason_read_trace(&reason, r);
     for (uint32_t i = 0; i < reason.n_notes; i++)
         SAY(t, "  Note: without any added fault, {}.\n", &reason.note[i]);
@@ -95,7 +104,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
         return;
     }
     add_skipped(t, target, o);
-    add_notes(t, target);
+    add_notes(t, target, o->look.memory);
     for (uint32_t g = GATES; g < GATES + own->n; g++) {
         /* The samples count refusals, and a file's own gate may help without one. */
         if (needed.in[g] > 0 || target->sp->c.model.removed >> g & 1)

@@ -38,7 +38,7 @@ static inline uint64_t point_key(uint64_t kind, uint64_t verb, uint64_t actor, u
 static inline struct near_label *near_label(struct sim *s, uint64_t key)
 {
     uint64_t place = (key * UINT64_C(0x9E3779B97F4A7C15)) >> (64 - NEAR_BITS);
-    return s->near[place].key == key || s->near[place].key == 0 ? &s->near[place] : &s->near[place ^ 1];
+    return RARELY(s->near[place].key != key) && s->near[place].key != 0 ? &s->near[place ^ 1] : &s->near[place];
 }
 
 static inline uint64_t occurrence_hash(uint64_t label, uint32_t occurrence)
@@ -51,18 +51,18 @@ static ALWAYS_INLINE bool choice_sifts(struct sim *s, enum choice_kind kind, uin
 {
     struct sieve *sieve = s->sieve;
     struct world *w = s->world;
-    if (sieve == NULL || sieve->passed >= sieve->from || w->labels_n >= s->plan->limits.labels)
+    if (RARELY(sieve == NULL || sieve->passed >= sieve->from || w->labels_n >= s->plan->limits.labels))
         return false;
     uint64_t key = point_key(kind, verb, actor, peer);
     const struct near_label *near = near_label(s, key);
-    if (near->key != key || near->label >= w->counts_n)
+    if (RARELY(near->key != key || near->label >= w->counts_n))
         return false;
     uint32_t *count = &s->counts[near->label];
     uint64_t address = occurrence_hash(near->hash, *count + 1);
-    if (sieve_names(sieve, address) || point_lot(sieve->seed, address) >> 32 < sieve->rate)
+    if (RARELY(sieve_names(sieve, address) || point_lot(sieve->seed, address) >> 32 < sieve->rate))
         return false;
     w->labels_n += (*count)++ == 0;
-    sieve->passed++;
+    sieve_count(sieve, address);
     return true;
 }
 

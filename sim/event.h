@@ -123,9 +123,10 @@ typedef ns (*event_due_fn)(struct sim *s, struct event *e, ns at);
 static ALWAYS_INLINE void event_rekey(struct sim *s, event_due_fn due)
 {
     bool moved = false;
-    for (struct key *k = s->queue.keys, *end = k + s->world->queue_n; k < end; k++) {
-        if (key_class(*k) == CLASS_FAULT) /* they never move, and a file may have thousands */
-            continue;
+    struct key *k = s->queue.keys;
+    for (uint32_t left = s->world->queue_n - s->world->dated_n; left > 0; left--, k++) {
+        while (k->order < s->dated_below) /* they never move, and a file may have thousands */
+            k++;
         ns at = due(s, &s->events[key_slot(*k)], k->at);
         ASSERT(at >= s->world->now);
         moved |= at != k->at;

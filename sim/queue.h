@@ -68,6 +68,9 @@ static inline uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t s
     return NONE32;
 }
 
+/* The address sanitizer would make a call of an assignment. */
+static inline void key_move(struct key *to, const struct key *from) { *to = (struct key){from->at, from->order}; }
+
 /* These four are parts of queue_push() and queue_pop(). */
 void queue_push_long(struct queue *q, uint32_t n, ns at, uint64_t order);
 void queue_refill(struct queue *q, uint32_t n);
@@ -75,9 +78,9 @@ static inline void queue_push_front(struct queue *q, struct key k)
 {
     struct key *gap = --q->keys;
     for (; gap[1].at < k.at; gap++)
-        gap[0] = gap[1];
+        key_move(gap, gap + 1);
     for (; RARELY(gap[1].at == k.at) && gap[1].order < k.order; gap++)
-        gap[0] = gap[1];
+        key_move(gap, gap + 1);
     *gap = k;
 }
 
@@ -85,18 +88,18 @@ static inline void queue_push_front(struct queue *q, struct key k)
 static inline void queue_push_rear(struct queue *q, struct key k)
 {
     struct key *gap = q->pivots[0]++;
-    gap[1] = gap[0];
+    key_move(gap + 1, gap);
     for (; gap[-1].at > k.at; gap--)
-        gap[0] = gap[-1];
+        key_move(gap, gap - 1);
     for (; RARELY(gap[-1].at == k.at) && gap[-1].order > k.order; gap--)
-        gap[0] = gap[-1];
+        key_move(gap, gap - 1);
     *gap = k;
 }
 
 static ALWAYS_INLINE void queue_push(struct queue *q, uint32_t *n, struct key k)
 {
     uint32_t before = (*n)++;
-    bool late = before > QUEUE_FEW && k.at > q->keys[before / 2].at;
+    bool late = before > QUEUE_FEW && before <= QUEUE_SHORT && k.at > q->keys[before / 2].at;
     if (RARELY(before > QUEUE_SHORT || (late ? q->pivots[0] == q->edge : q->keys == q->room)))
         queue_push_long(q, before, k.at, k.order);
     else if (late)

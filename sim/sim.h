@@ -388,12 +388,19 @@ typedef uint32_t (*choose_fn)(void *context, const struct choice_point *d, uint3
 
 /* Most points do not interest whoever chooses. With a sieve, it is asked only at these points:
  * all from the `from`-th on, those with a bit in `named`, and those whose lot is below `rate`. */
-enum { SIEVE_WORDS = 16 };
+enum { SIEVE_WORDS = 16, SIEVE_LOG = 8192 };
 struct sieve {
     uint32_t passed, from;       /* the kernel counts the points at which it does not ask */
     uint64_t seed, rate;         /* of 2^32 */
     uint64_t named[SIEVE_WORDS]; /* by the low bits of addresses */
+    uint32_t *log;               /* NULL, or room for the low halves of the last SIEVE_LOG addresses */
 };
+static inline void sieve_count(struct sieve *v, uint64_t address)
+{
+    if (RARELY(v->log != NULL))
+        v->log[v->passed % SIEVE_LOG] = (uint32_t)address;
+    v->passed++;
+}
 static inline uint64_t point_lot(uint64_t seed, uint64_t address) { return split_mix(seed + address); }
 static inline bool sieve_names(const struct sieve *v, uint64_t address)
 {

@@ -158,6 +158,8 @@ static void begin_events(struct sim *s)
     for (uint32_t i = 0; i < s->plan->n_faults; i++)
         if (s->plan->faults[i].at >= 0)
             event_add(s, EVENT_FAULT, NONE16, i, s->plan->faults[i].at);
+    s->world->dated_n = s->world->queue_n;
+    s->dated_below = key_order(CLASS_FAULT, s->world->sequence, 0);
     for (uint32_t i = 0; i < s->plan->n_processes; i++)
         process_start_threads(s, (uint16_t)i);
     process_refresh(s);

@@ -164,8 +164,10 @@ struct world {
     uint32_t fail_line;
     uint32_t model_used; /* bytes of the model's part that are in use: the first so many */
     uint32_t model_tail; /* and the last so many */
+    uint32_t dated_n;    /* dated faults and backups that are still queued */
+    uint32_t spare;
 };
-_Static_assert(sizeof(struct world) == 8 * 8 + 28 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 8 * 8 + 30 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 
@@ -224,8 +226,9 @@ struct sim {
     const struct sim_plan *plan;
     const struct sim_model *model;
     unsigned options;
-    bool steps_wall;     /* some fault of the plan sets wall clocks */
-    uint64_t *fault_kin; /* by fault: a hash of what lasts of it, alike for faults that do the same */
+    bool steps_wall;      /* some fault of the plan sets wall clocks */
+    uint64_t *fault_kin;  /* by fault: a hash of what lasts of it, alike for faults that do the same */
+    uint64_t dated_below; /* the keys of dated faults and backups have a lower order, and no others */
     uint32_t armed_max;
     uint32_t struck_max;
     uint32_t links_mask; /* size of the table of links, less 1 */
