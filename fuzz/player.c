@@ -158,37 +158,6 @@ static uint32_t choose(void *context, const struct choice_point *point, uint32_t
     return n;
 }
 
-/* A copy is a head, the trace so far, and the run: what is judged by the whole trace is judged at the end, and the run
- * that is played in between writes over it. */
-struct kept_head {
-    uint32_t records, spare;
-};
-
-static void keep_copy(struct player *p)
-{
-    struct kept_head head = {0};
-    const struct record *trace = sim_trace(p->run->sim, &head.records);
-    size_t traced = head.records * sizeof *trace;
-    p->kept_size = sizeof head + traced + run_copy_size(p->run);
-    p->kept = malloc(p->kept_size);
-    p->kept_passed = p->sieve.passed;
-    if (p->kept == NULL)
-        return;
-    char *at = p->kept;
-    memcpy(at, &head, sizeof head);
-    memcpy(at + sizeof head, trace, traced);
-    run_copy(p->run, at + sizeof head + traced);
-}
-
-static bool play_copy(struct player *p, const char *copy, const struct run_options *options)
-{
-    struct kept_head head;
-    memcpy(&head, copy, sizeof head);
-    const struct record *trace = (const void *)(copy + sizeof head);
-    sim_trace_back(p->run->sim, trace, head.records);
-    return run_play_copy(p->run, trace + head.records, options);
-}
-
 /* Until its first fault, every run passes the states of the calm run. */
 static uint32_t slot_after(struct player *p, struct sim *s, uint64_t events)
 {
@@ -204,20 +173,25 @@ static uint32_t slot_after(struct player *p, struct sim *s, uint64_t events)
     return slot;
 }
 
-static void after_event(void *context, struct sim *s)
+static void note_slot(struct player *p, uint32_t slot, uint64_t events)
 {
-    struct player *p = context;
-    uint64_t events = sim_steps(s);
-    if (p->keep_at > 0 && events == p->keep_at)
-        keep_copy(p);
-    if (!p->note_states || events <= p->from_event)
-        return;
-    uint32_t slot = slot_after(p, s, events);
     if (p->slot_seen[slot])
         return;
     p->slot_seen[slot] = 1;
     p->slot_event[p->n_slots] = (uint32_t)events;
     p->slots[p->n_slots++] = (uint16_t)slot;
+}
+
+static void after_event(void *context, struct sim *s)
+{
+    struct player *p = context;
+    uint64_t events = sim_steps(s);
+    if (p->keep_at > 0 && events == p->keep_at) {
+        p->kept = run_keep(p->run, &p->kept_size);
+        p->kept_passed = p->sieve.passed;
+    }
+    if (p->note_states && events > p->from_event)
+        note_slot(p, slot_after(p, s, events), events);
 }
 
 /* --- what broke ----------------------------------------------------------------------------------------- */
@@ -316,6 +290,7 @@ void player_free(struct player *p)
     run_free(p->run);
     free(p->points);
     free(p->kept);
+    calm_free(p->calm);
     free(p->slots);
     free(p->slot_event);
     free(p->slot_seen);
@@ -360,7 +335,35 @@ bool player_play_on(struct player *p, const void *copy, uint32_t n_passed, const
     p->made = *prefix;
     p->struck = prefix->n;
     p->sieve.passed = n_passed;
-    return judge(p, play_copy(p, copy, &options));
+    return judge(p, run_play_kept(p->run, copy, &options));
+}
+
+const uint32_t draws_nowhere = NONE32;
+
+/* Whoever reads asides wants those of every event. */
+static bool may_skip(struct player *p)
+{
+    if (p->draws.from == NULL || p->from_event > 0 || p->keep_at > 0 || p->run->options & SIM_ASIDES)
+        return false;
+    if (p->calm == NULL)
+        p->calm = calm_new(p->run, p->sp->calm_steps);
+    return p->calm != NULL && sim_keeps_labels(p->run->sim);
+}
+
+/* Notes what the run would have noted up to the copy that it can start from. NULL: it starts at time 0. */
+static const struct calm_copy *skip_calm(struct player *p)
+{
+    const struct calm_copy *start = calm_start(p->calm, &p->sieve);
+    while (p->calm_slots + 1 < CALM_EVENTS && p->calm_slot[p->calm_slots + 1] != 0)
+        p->calm_slots++;
+    if (start == NULL || (p->note_states && start->events > p->calm_slots))
+        return NULL;
+    for (uint32_t event = 1; p->note_states && event <= start->events; event++)
+        note_slot(p, p->calm_slot[event] - 1u, event);
+    while (p->sieve.log != NULL && p->sieve.passed < start->passed)
+        sieve_count(&p->sieve, p->calm->address[p->sieve.passed]);
+    p->sieve.passed = start->passed;
+    return start;
 }
 
 bool player_play(struct player *p, const struct schedule *schedule)
@@ -371,7 +374,8 @@ bool player_play(struct player *p, const struct schedule *schedule)
         copy = *schedule;
         schedule = &copy;
     }
+    bool skips = may_skip(p);
     begin(p, schedule == NULL ? &copy : schedule);
-    bool played = run_play(p->run, &options);
-    return judge(p, played);
+    const struct calm_copy *start = skips ? skip_calm(p) : NULL;
+    return judge(p, start != NULL ? run_play_kept(p->run, start->run, &options) : run_play(p->run, &options));
 }

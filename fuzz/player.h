@@ -12,6 +12,7 @@
 #ifndef FENCEPOST_FUZZ_PLAYER_H
 #define FENCEPOST_FUZZ_PLAYER_H
 
+#include "fuzz/calm.h"
 #include "fuzz/space.h"
 #include "model/abstract.h"
 #include "scenarios/situations.h"
@@ -65,9 +66,7 @@ struct passed {
     ns at;
 };
 
-enum { CALM_EVENTS = 8192 };
-
-/* Where a draw function may draw anything, as in struct sieve. It only saves time. */
+/* Where a draw function may draw anything, as in struct sieve. A run that says so skips its calm beginning. */
 struct draws {
     const uint32_t *from; /* the function may raise it; NULL: at every point */
     uint64_t seed, rate;
@@ -115,9 +114,11 @@ struct player {
      * from then on the schedule does nothing */
     uint32_t from_event;
     uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
-    /* within one run */
-    bool follows;  /* the coarse state was worked out after the last event */
-    bool reaching; /* it looks for situations */
+    uint32_t calm_slots;             /* the first so many events have theirs */
+    struct calm *calm;               /* NULL: not made yet */
+                                     /* within one run */
+    bool follows;                    /* the coarse state was worked out after the last event */
+    bool reaching;                   /* it looks for situations */
     const struct schedule *schedule;
     struct sieve sieve;
     bool failed; /* no memory */
@@ -131,6 +132,8 @@ void player_free(struct player *p);
 
 /* Plays it from the start. False: no memory. schedule NULL: the calm run. It may be &p->made. */
 bool player_play(struct player *p, const struct schedule *schedule);
+
+extern const uint32_t draws_nowhere; /* for draws.from */
 
 /* Plays on from a copy: passed points were n_passed, and what struck by then is `prefix`. from_event says when it was
  * kept. */

@@ -172,11 +172,10 @@ uint32_t sample_draw(void *context, const struct sim *sim, const struct choice_p
 
 bool sample_play(struct player *p, struct sample *s)
 {
-    static const uint32_t never = NONE32;
     p->draw = sample_draw;
     p->draw_context = s;
     if (s->how == SAMPLE_SWARM)
-        p->draws = (struct draws){&never, s->seed, s->rate, NULL};
+        p->draws = (struct draws){&draws_nowhere, s->seed, s->rate, NULL};
     bool played = player_play(p, NULL);
     p->draw = NULL;
     return played;

@@ -386,6 +386,7 @@ static bool play_single(struct search *s, const struct task *t)
     if (!singles_load(singles_of(s), s->player, t->number, 1))
         return false;
     one.row[one.n++] = singles_get(singles_of(s), t->number);
+    s->player->draws.from = &draws_nowhere;
     return player_play(s->player, &one);
 }
 

@@ -512,6 +512,33 @@ bool run_play_copy(struct run *r, const void *copy, const struct run_options *op
     return go_on(r, options);
 }
 
+/* The copy of the run follows its trace. */
+struct kept_run {
+    uint32_t records;
+    struct record trace[];
+};
+
+void *run_keep(const struct run *r, size_t *size)
+{
+    uint32_t records;
+    const struct record *trace = sim_trace(r->sim, &records);
+    *size = sizeof(struct kept_run) + records * sizeof *trace + run_copy_size(r);
+    struct kept_run *k = malloc(*size);
+    if (k == NULL)
+        return NULL;
+    k->records = records;
+    memcpy(k->trace, trace, records * sizeof *trace);
+    run_copy(r, k->trace + records);
+    return k;
+}
+
+bool run_play_kept(struct run *r, const void *kept, const struct run_options *options)
+{
+    const struct kept_run *k = kept;
+    sim_trace_back(r->sim, k->trace, k->records);
+    return run_play_copy(r, k->trace + k->records, options);
+}
+
 struct run *run_case(const struct compiled *c, const struct run_options *options)
 {
     unsigned more = options == NULL ? 0 : options->more;

@@ -140,6 +140,10 @@ void run_copy(const struct run *r, void *out);
 void run_back(struct run *r, const void *copy); /* to where it was; whoever chose then chooses on */
 bool run_play_copy(struct run *r, const void *copy, const struct run_options *options);
 
+/* The same with the trace so far, which any other run writes over. The caller frees it. NULL: no memory. */
+void *run_keep(const struct run *r, size_t *size);
+bool run_play_kept(struct run *r, const void *kept, const struct run_options *options);
+
 /* Whether violation i makes the verdict: harm, a broken protocol, or a sign that the case names. */
 bool run_counts(const struct run *r, uint32_t i);
 

@@ -61,6 +61,8 @@ void choice_forget(struct sim *s)
     s->forgettings++;
 }
 
+bool sim_keeps_labels(const struct sim *s) { return s->forgettings == 0 && s->labels_known <= s->labels_max / 2; }
+
 uint32_t sim_forgettings(const struct sim *s) { return s->forgettings; }
 
 /* The index of a label; labels_max: there is no room for another. */

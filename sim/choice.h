@@ -59,7 +59,7 @@ static ALWAYS_INLINE bool choice_sifts(struct sim *s, enum choice_kind kind, uin
         return false;
     uint32_t *count = &s->counts[near->label];
     uint64_t address = occurrence_hash(near->hash, *count + 1);
-    if (RARELY(sieve_names(sieve, address) || point_lot(sieve->seed, address) >> 32 < sieve->rate))
+    if (RARELY(sieve_catches(sieve, address)))
         return false;
     w->labels_n += (*count)++ == 0;
     sieve_count(sieve, address);

@@ -407,6 +407,11 @@ static inline bool sieve_names(const struct sieve *v, uint64_t address)
     return v->named[address / 64 % SIEVE_WORDS] >> address % 64 & 1;
 }
 
+static inline bool sieve_catches(const struct sieve *v, uint64_t address)
+{
+    return sieve_names(v, address) || (v->rate > 0 && point_lot(v->seed, address) >> 32 < v->rate);
+}
+
 /* The address of a decision point: a hash of names and of which time, never of an index or a clock. */
 uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash,
                         uint32_t occurrence);
@@ -555,7 +560,8 @@ size_t sim_snapshot(const struct sim *s, void *out, size_t size); /* returns byt
 void sim_restore(struct sim *s, const void *snapshot);            /* the trace is cut back to its length then */
 /* How often labels of decision points were forgotten at a reset: a snapshot that counts them is void after that. */
 uint32_t sim_forgettings(const struct sim *s);
-uint64_t sim_state_digest(struct sim *s); /* state alone, times relative to now */
+bool sim_keeps_labels(const struct sim *s); /* it never forgot them, and the next reset would not */
+uint64_t sim_state_digest(struct sim *s);   /* state alone, times relative to now */
 uint64_t sim_state_digest_as(struct sim *s,
                              const struct renaming *as);  /* the same under other numbers; NULL: its own */
 const struct renaming *sim_renaming(const struct sim *s); /* that of the digest under way; NULL: none */
