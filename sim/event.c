@@ -11,6 +11,47 @@
  */
 #include "sim/event.h"
 
+#include "sim/lane.h"
+
+/* The last slots may be promised to the lane. */
+static uint32_t unused_slot(struct sim *s, uint32_t *high, uint32_t limit, enum full what)
+{
+    if (*high + s->world->lane_n >= limit) {
+        world_full(s, what);
+        return NONE32;
+    }
+    ++*high;
+    lane_limit(s);
+    return *high - 1;
+}
+
+bool events_grow(struct sim *s)
+{
+    uint32_t slot = unused_slot(s, &s->world->events_high, s->plan->limits.events, FULL_EVENTS);
+    if (slot != NONE32)
+        event_free(s, slot);
+    return slot != NONE32;
+}
+
+bool messages_grow(struct sim *s)
+{
+    uint32_t slot = unused_slot(s, &s->world->messages_high, s->plan->limits.messages, FULL_MESSAGES);
+    if (slot == NONE32)
+        return false;
+    s->messages[slot].call = NONE16;
+    message_free(s, slot);
+    return true;
+}
+
+void flight_count(struct sim *s, uint32_t call)
+{
+    uint64_t *word = &s->flights[call / 64], bit = UINT64_C(1) << call % 64;
+    s->more_flights[call] = *word & bit ? s->more_flights[call] + 1 : 0;
+    *word |= bit;
+    if (RARELY(call / 64 >= s->flights_words))
+        s->flights_words = call / 64 + 1;
+}
+
 void event_add(struct sim *s, enum event_type type, uint16_t target, int64_t subject, ns at)
 {
     uint32_t slot = event_new(s);
@@ -34,6 +75,11 @@ void event_hold(struct sim *s, uint32_t slot, struct key key)
     w->held_n++;
 }
 
+static struct due_times with_time(struct due_times due, ns at)
+{
+    return (struct due_times){at < due.first ? at : due.first, at > due.last ? at : due.last};
+}
+
 struct due_times sim_due_times(const struct sim *s, ns from, ns to)
 {
     struct due_times due = {NS_NEVER, -1};
@@ -43,8 +89,11 @@ struct due_times sim_due_times(const struct sim *s, ns from, ns to)
             continue;
         uint8_t type = s->events[key_slot(*k)].type;
         if (type == EVENT_END || type == EVENT_MESSAGE)
-            due = (struct due_times){k->at < due.first ? k->at : due.first, k->at > due.last ? k->at : due.last};
+            due = with_time(due, k->at);
     }
+    for (uint32_t i = s->world->lane_n; i > 0 && s->lane[i - 1].key.at >= from; i--)
+        if (s->lane[i - 1].key.at <= to)
+            due = with_time(due, s->lane[i - 1].key.at);
     return due;
 }
 
@@ -149,7 +198,7 @@ void event_requeue(struct sim *s)
 {
     struct world *w = s->world;
     for (int keep = 0; keep < KEEPS; keep++)
-        w->pending[keep] = 0;
+        w->pending[keep] = keep == KEEP_RUN ? w->lane_n : 0;
     for (uint32_t i = 0; i < w->queue_n; i++)
         if (s->queue.keys[i].at != NS_NEVER)
             w->pending[s->events[key_slot(s->queue.keys[i])].keep]++;

@@ -9,20 +9,19 @@
 
 /* --- what every event needs: here, for speed ------------------------------------------------- */
 
-/* A slot for an event, its content undefined. NONE32: the run is over (SIM_FULL). */
+/* Adds a free slot. False: the run is over (SIM_FULL). */
+bool events_grow(struct sim *s);
+bool messages_grow(struct sim *s);
+
+/* A slot for an event, its content undefined. NONE32: the run is over. */
 static inline uint32_t event_new(struct sim *s)
 {
     struct world *w = s->world;
-    if (!RARELY(w->events_free == 0)) {
-        uint32_t slot = w->events_free - 1;
-        w->events_free = (uint32_t)s->events[slot].subject;
-        return slot;
-    }
-    if (w->events_high >= s->plan->limits.events) {
-        world_full(s, FULL_EVENTS);
+    if (RARELY(w->events_free == 0) && !events_grow(s))
         return NONE32;
-    }
-    return w->events_high++;
+    uint32_t slot = w->events_free - 1;
+    w->events_free = (uint32_t)s->events[slot].subject;
+    return slot;
 }
 
 static inline void event_free(struct sim *s, uint32_t slot)
@@ -33,15 +32,17 @@ static inline void event_free(struct sim *s, uint32_t slot)
     s->world->events_free = slot + 1;
 }
 
+void flight_count(struct sim *s, uint32_t call);
 static inline void flight_begins(struct sim *s, uint32_t call)
 {
-    if (call >= s->flights_n)
-        return;
-    uint64_t *word = &s->flights[call / 64], bit = UINT64_C(1) << call % 64;
-    s->more_flights[call] = *word & bit ? s->more_flights[call] + 1 : 0;
-    *word |= bit;
-    if (RARELY(call / 64 >= s->flights_words))
-        s->flights_words = call / 64 + 1;
+    if (call < s->flights_n)
+        flight_count(s, call);
+}
+
+static inline void flight_ends(struct sim *s, uint32_t call)
+{
+    if (RARELY(call < s->flights_n) && s->more_flights[call]-- == 0)
+        s->flights[call / 64] &= ~(UINT64_C(1) << call % 64);
 }
 
 /* A slot for a message of this call; NONE32: the run is over. */
@@ -49,23 +50,28 @@ static inline uint32_t message_new(struct sim *s, uint16_t call)
 {
     struct world *w = s->world;
     flight_begins(s, call);
-    if (!RARELY(w->messages_free == 0)) {
-        uint32_t slot = w->messages_free - 1;
-        w->messages_free = (uint32_t)s->messages[slot].arg[0];
-        return slot;
-    }
-    if (w->messages_high >= s->plan->limits.messages) {
-        world_full(s, FULL_MESSAGES);
+    if (RARELY(w->messages_free == 0) && !messages_grow(s))
         return NONE32;
-    }
-    return w->messages_high++;
+    uint32_t slot = w->messages_free - 1;
+    w->messages_free = (uint32_t)s->messages[slot].arg[0];
+    return slot;
+}
+
+/* Sets all of the event but its subject, and its deadline, which it does not need. */
+static inline void message_event(struct event *e, const struct message *m)
+{
+    memset(e, 0, offsetof(struct event, subject));
+    e->target = m->to;
+    e->cause = m->cause;
+    e->type = EVENT_MESSAGE;
+    e->keep = KEEP_RUN;
+    e->marks = e->asked = 0;
 }
 
 static inline void message_free(struct sim *s, uint32_t slot)
 {
     struct message *m = &s->messages[slot];
-    if (m->call < s->flights_n && s->more_flights[m->call]-- == 0)
-        s->flights[m->call / 64] &= ~(UINT64_C(1) << m->call % 64);
+    flight_ends(s, m->call);
     m->call = NONE16;
     m->arg[0] = s->world->messages_free;
     s->world->messages_free = slot + 1;

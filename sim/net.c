@@ -22,6 +22,7 @@
 
 #include "sim/choice.h"
 #include "sim/fault.h"
+#include "sim/lane.h"
 #include "sim/trace.h"
 
 #define REORDER_NS (5 * NS_PER_S) /* a reordered message without a successor comes this late */
@@ -332,12 +333,34 @@ static void send_struck(struct sim *s, const struct message *m, const struct way
     }
 }
 
-static ALWAYS_INLINE void send_calmly(struct sim *s, const struct message *m, const struct link_plan *link)
+APART static void send_calmly(struct sim *s, const struct message *m, const struct link_plan *link)
 {
     ns at = later(s->world->now, link->delay_min);
     if (in_stream(m, link))
         at = stream_arrival(s, m, at);
     queue_message(s, m, s->cause, at, 0);
+}
+
+APART static void send_to_queue(struct sim *s, const struct message *m) { send_calmly(s, m, &s->plan->link_default); }
+
+APART static void send_in_stream(struct sim *s, const struct message *m, ns at)
+{
+    if (RARELY(stream_arrival(s, m, at) > at))
+        send_to_queue(s, m);
+    else
+        lane_push(s, m, at);
+}
+
+/* On the default link, without a fault. */
+static ALWAYS_INLINE void send_plainly(struct sim *s, const struct message *m)
+{
+    ns at = s->world->now + s->plan->link_default.delay_min;
+    if (RARELY(!lane_has_room(s) || at > NS_MAX || s->world->closed > 0))
+        send_to_queue(s, m);
+    else if (in_stream(m, &s->plan->link_default))
+        send_in_stream(s, m, at);
+    else
+        lane_push(s, m, at);
 }
 
 static inline bool may_strike(const struct sim *s) { return s->world->armed_n | s->world->reordered | s->points; }
@@ -357,7 +380,7 @@ APART static void send_at_point(struct sim *s, const struct message *m)
     const struct process_plan *processes = s->plan->processes;
     if (link->delay_min == link->delay_max && choice_sifts(s, CHOICE_MESSAGE, 0, processes[process_of(s, m->from)].name,
                                                            processes[process_of(s, m->to)].name))
-        send_calmly(s, m, link);
+        send_plainly(s, m);
     else
         send_by_way(s, m);
 }
@@ -371,7 +394,7 @@ void sim_send(struct sim *s, const struct message *m)
     else if (RARELY(s->points))
         send_at_point(s, m);
     else
-        send_calmly(s, m, &s->plan->link_default);
+        send_plainly(s, m);
 }
 
 /* --- arriving ---------------------------------------------------------------------------- */
@@ -492,6 +515,7 @@ static bool send_on(struct sim *s, struct key key)
 void net_opened(struct sim *s)
 {
     struct world *w = s->world;
+    lane_empty(s);
     event_rekey(s, behind_held);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < w->held_n; i++)
@@ -532,6 +556,8 @@ APART static const uint64_t *count_flights(struct sim *s)
     s->flights_n = s->plan->n_calls;
     for (uint32_t i = 0; i < s->world->messages_high; i++)
         flight_begins(s, s->messages[i].call);
+    for (uint32_t i = 0; i < s->world->lane_n; i++)
+        flight_begins(s, s->lane[i].message.call);
     return s->flights;
 }
 

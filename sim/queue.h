@@ -39,7 +39,6 @@ static inline uint32_t key_less(struct key a, struct key b)
 }
 
 #define QUEUE_SHORT 32 /* a queue of at most so many keys is sorted */
-#define QUEUE_FEW 10   /* among so few keys it does not pay to choose the nearer end */
 #define QUEUE_PIVOTS 32
 #define QUEUE_ROOM(n) (2 * ((size_t)(n) + QUEUE_SHORT)) /* for a queue of up to n keys */
 
@@ -68,42 +67,24 @@ static inline uint32_t queue_find(const struct key *keys, uint32_t n, uint32_t s
     return NONE32;
 }
 
-/* The address sanitizer would make a call of an assignment. */
-static inline void key_move(struct key *to, const struct key *from) { *to = (struct key){from->at, from->order}; }
-
-/* These four are parts of queue_push() and queue_pop(). */
+/* These three are parts of queue_push() and queue_pop(). */
 void queue_push_long(struct queue *q, uint32_t n, ns at, uint64_t order);
 void queue_refill(struct queue *q, uint32_t n);
 static inline void queue_push_front(struct queue *q, struct key k)
 {
     struct key *gap = --q->keys;
     for (; gap[1].at < k.at; gap++)
-        key_move(gap, gap + 1);
+        gap[0] = gap[1];
     for (; RARELY(gap[1].at == k.at) && gap[1].order < k.order; gap++)
-        key_move(gap, gap + 1);
-    *gap = k;
-}
-
-/* For a queue without pivots, whose first key is earlier than k. */
-static inline void queue_push_rear(struct queue *q, struct key k)
-{
-    struct key *gap = q->pivots[0]++;
-    key_move(gap + 1, gap);
-    for (; gap[-1].at > k.at; gap--)
-        key_move(gap, gap - 1);
-    for (; RARELY(gap[-1].at == k.at) && gap[-1].order > k.order; gap--)
-        key_move(gap, gap - 1);
+        gap[0] = gap[1];
     *gap = k;
 }
 
 static ALWAYS_INLINE void queue_push(struct queue *q, uint32_t *n, struct key k)
 {
     uint32_t before = (*n)++;
-    bool late = before > QUEUE_FEW && before <= QUEUE_SHORT && k.at > q->keys[before / 2].at;
-    if (RARELY(before > QUEUE_SHORT || (late ? q->pivots[0] == q->edge : q->keys == q->room)))
+    if (RARELY(before > QUEUE_SHORT || q->keys == q->room))
         queue_push_long(q, before, k.at, k.order);
-    else if (late)
-        queue_push_rear(q, k);
     else
         queue_push_front(q, k);
 }

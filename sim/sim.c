@@ -14,6 +14,7 @@
 
 #include "sim/event.h"
 #include "sim/fault.h"
+#include "sim/lane.h"
 #include "sim/net.h"
 #include "sim/process.h"
 #include "sim/state.h"
@@ -21,10 +22,10 @@
 
 /* --- handlers ------------------------------------------------------------------------------ */
 
-static void begin_handler(struct sim *s, const struct event *e)
+/* The caller sets s->current. */
+static void begin_handler(struct sim *s, uint32_t cause)
 {
-    s->current = *e;
-    s->cause = e->cause;
+    s->cause = cause;
     s->before_calls = 0;
     s->interrupted = false;
     s->in_handler = true;
@@ -40,10 +41,10 @@ static void hold_interrupted(struct sim *s)
     if (slot == NONE32)
         return;
     if (e->type == EVENT_MESSAGE) {
-        uint32_t message = message_new(s, s->message.call);
+        uint32_t message = message_new(s, s->delivered->call);
         if (message == NONE32)
             return;
-        s->messages[message] = s->message;
+        s->messages[message] = *s->delivered;
         e->subject = message;
     }
     e->marks |= MARK_INTERRUPTED | MARK_ARRIVED;
@@ -82,23 +83,31 @@ COLD static void note_receipt(struct sim *s, const struct message *m)
     sim_record(s, threads[m->to].process, threads[m->to].name, V_RECEIVES, NONE16, fields, 3, 0);
 }
 
+static ALWAYS_INLINE enum sim_status deliver(struct sim *s, const struct message *m)
+{
+    s->delivered = m;
+    if (RARELY(sim_makes(s, V_RECEIVES)) && s->current.asked == 0)
+        note_receipt(s, m);
+    s->model->deliver(s, s->delivered);
+    return end_handler(s);
+}
+
 static ALWAYS_INLINE enum sim_status run_message(struct sim *s, uint32_t slot)
 {
     const struct event *e = &s->events[slot];
     uint32_t message = (uint32_t)e->subject;
-    begin_handler(s, e);
+    s->current = *e;
+    begin_handler(s, e->cause);
     s->message = s->messages[message];
     message_free(s, message);
     event_free(s, slot);
-    if (RARELY(sim_makes(s, V_RECEIVES)) && s->current.asked == 0)
-        note_receipt(s, &s->message);
-    s->model->deliver(s, &s->message);
-    return end_handler(s);
+    return deliver(s, &s->message);
 }
 
 static ALWAYS_INLINE enum sim_status run_timer(struct sim *s, uint32_t slot)
 {
-    begin_handler(s, &s->events[slot]);
+    s->current = s->events[slot];
+    begin_handler(s, s->events[slot].cause);
     event_free(s, slot);
     s->model->timer(s, slot, &s->current.timer);
     return end_handler(s);
@@ -106,7 +115,8 @@ static ALWAYS_INLINE enum sim_status run_timer(struct sim *s, uint32_t slot)
 
 static enum sim_status run_start(struct sim *s, uint32_t slot)
 {
-    begin_handler(s, &s->events[slot]);
+    s->current = s->events[slot];
+    begin_handler(s, s->events[slot].cause);
     event_free(s, slot);
     s->model->start(s, s->current.target);
     return end_handler(s);
@@ -176,8 +186,7 @@ APART static enum sim_status run_any(struct sim *s, uint64_t order)
     return end_event(s);
 }
 
-/* The key tells most messages from timers before the event is read, so a wrong guess is found out sooner.
- * Every call but the model's is a tail call, so that no registers have to be saved. */
+/* Every call but the model's is a tail call, so that no registers have to be saved. */
 static ALWAYS_INLINE enum sim_status run_event(struct sim *s, struct key key)
 {
     struct world *w = s->world;
@@ -185,12 +194,23 @@ static ALWAYS_INLINE enum sim_status run_event(struct sim *s, struct key key)
     const struct event *e = &s->events[slot];
     w->steps++;
     w->now = key.at;
-    if (key_class(key) == CLASS_MESSAGE) {
-        w->pending[KEEP_RUN]--;
-        return RARELY(!net_is_plain(s, e)) ? run_any(s, key.order) : run_message(s, slot);
-    }
     w->pending[e->keep]--;
     return RARELY(e->type != EVENT_TIMER || !s->threads[e->target].runs) ? run_any(s, key.order) : run_timer(s, slot);
+}
+
+static inline bool lane_arrives(const struct sim *s)
+{
+    return s->world->closed == 0 && s->threads[s->lane->message.to].runs;
+}
+
+static ALWAYS_INLINE enum sim_status run_laned(struct sim *s)
+{
+    const struct laned *l = lane_pop(s);
+    s->world->steps++;
+    s->world->now = l->key.at;
+    message_event(&s->current, &l->message);
+    begin_handler(s, l->message.cause);
+    return deliver(s, &l->message);
 }
 
 /* With so many pending, an event has left the cache when it is due. It is fetched so many events ahead. */
@@ -245,30 +265,43 @@ APART static enum sim_status step_with_care(struct sim *s, ns until)
         if (status != SIM_RAN)
             return status;
     }
-    ns at = s->queue.keys[0].at;
-    if (at > s->plan->horizon) {
+    if (sim_next_at(s) > s->plan->horizon) {
         w->now = s->plan->horizon;
         return SIM_HORIZON;
     }
     if (w->steps >= s->plan->limits.steps)
         return SIM_STEPS;
+    if (lane_is_next(s)) {
+        if (s->lane >= s->lane_edge)
+            lane_load(s, s->lane);
+        if (lane_arrives(s))
+            return run_laned(s);
+        lane_empty(s);
+    }
     if (w->queue_n > UNCACHED)
         prefetch_events(s);
     return run_event(s, queue_pop(&s->queue, &w->queue_n));
 }
 
-_Static_assert(SIM_RAN == 0, "sim_step() tests the status together with the queue's depth");
+static inline bool may_end(const struct sim *s, ns next)
+{
+    return s->world->status != SIM_RAN || s->world->steps >= s->plan->limits.steps || next > s->plan->horizon;
+}
 
 enum sim_status sim_step(struct sim *s, ns until)
 {
     const struct world *w = s->world;
-    if (RARELY((w->status | s->queue.depth) != 0 || w->pending[KEEP_RUN] == 0 ||
-               s->queue.keys[0].at > s->plan->horizon || w->steps >= s->plan->limits.steps))
+    if (lane_is_next(s)) {
+        if (RARELY(may_end(s, s->lane->key.at) || s->lane >= s->lane_edge || !lane_arrives(s)))
+            return step_with_care(s, until);
+        return run_laned(s);
+    }
+    if (RARELY(may_end(s, s->queue.keys[0].at) || w->pending[KEEP_RUN] == 0 || s->queue.depth > 0))
         return step_with_care(s, until);
     return run_event(s, queue_take(&s->queue, &s->world->queue_n));
 }
 
-ns sim_next_at(const struct sim *s) { return s->world->queue_n == 0 ? NS_NEVER : s->queue.keys[0].at; }
+ns sim_next_at(const struct sim *s) { return lane_is_next(s) ? s->lane->key.at : s->queue.keys[0].at; }
 
 void sim_pass_time(struct sim *s, ns to)
 {

@@ -19,6 +19,7 @@
 #include "sim/state.h"
 
 #include "sim/fault.h"
+#include "sim/lane.h"
 
 /* The kernel's tags: what, and which of them. */
 enum { FEED_MACHINE = 1, FEED_READING, FEED_PROCESS, FEED_THREAD, FEED_CONN, FEED_TRIGGER, FEED_CLOSURES, FEED_ARMED };
@@ -156,14 +157,15 @@ static uint16_t target_of(const struct sim *s, const struct event *e)
 }
 
 /* at: when it is due; a held one was before now. */
-static inline void hash_event(struct sim *s, const struct event *e, ns at, uint64_t class, struct hasher *h)
+static ALWAYS_INLINE void hash_event(struct sim *s, const struct event *e, const struct message *messages, ns at,
+                                     uint64_t class, struct hasher *h)
 {
     uint64_t subject = (uint64_t)e->subject, detail = 0;
     if (e->type == EVENT_TIMER) {
         subject = subject_of(s, e);
         detail = time_left(s, e, at);
     } else if (e->type == EVENT_MESSAGE) {
-        subject = digest_message(s, &s->messages[e->subject]);
+        subject = digest_message(s, &messages[e->subject]);
         detail = e->marks & MARK_REORDERED ? fault_kin(s, (uint32_t)e->deadline) : 0;
     } else if (e->type == EVENT_END) {
         subject = fault_kin(s, (uint32_t)e->subject);
@@ -190,11 +192,22 @@ static void hash_events(struct sim *s, struct hasher *h)
 {
     uint32_t n = s->world->queue_n;
     const struct key *keys = sorted_keys(s, n);
+    const struct laned *l = s->lane;
+    n += s->world->lane_n;
     hash_word(h, (uint64_t)n << 32 | s->world->held_n);
-    for (uint32_t i = 0, all = n + s->world->held_n; i < all; i++) {
-        struct key k = i < n ? keys[i] : s->held[i - n];
-        hash_event(s, &s->events[key_slot(k)], i < n ? k.at : 0, i < n ? key_class(k) : 0, h);
+    for (; n > 0; n--) {
+        if (laned_before(l, keys)) {
+            struct event e = {.subject = 0};
+            message_event(&e, &l->message);
+            hash_event(s, &e, &l->message, l->key.at, CLASS_MESSAGE, h);
+            l++;
+        } else {
+            hash_event(s, &s->events[key_slot(*keys)], s->messages, keys->at, key_class(*keys), h);
+            keys++;
+        }
     }
+    for (uint32_t i = 0; i < s->world->held_n; i++)
+        hash_event(s, &s->events[key_slot(s->held[i])], s->messages, 0, 0, h);
 }
 
 static uint64_t digest(struct sim *s)

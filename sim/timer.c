@@ -56,11 +56,12 @@ static inline enum event_keep timer_keep(unsigned flags)
 
 static ALWAYS_INLINE uint32_t queue_timer(struct sim *s, const struct timer *t, ns at)
 {
+    enum event_keep keep = timer_keep(t->flags);
+    enum event_class class = t->flags & TIMER_OBSERVER ? CLASS_BACKLOG : CLASS_TIMER;
     uint32_t slot = event_new(s);
     if (slot == NONE32)
         return NONE32;
-    enum event_keep keep = timer_keep(t->flags);
-    enum event_class class = t->flags & TIMER_OBSERVER ? CLASS_BACKLOG : CLASS_TIMER;
+    event_push(s, slot, keep, at, class);
     struct event *e = &s->events[slot];
     e->timer = *t;
     e->cause = s->cause;
@@ -68,7 +69,6 @@ static ALWAYS_INLINE uint32_t queue_timer(struct sim *s, const struct timer *t, 
     e->type = EVENT_TIMER;
     e->keep = (uint8_t)keep;
     e->asked = 0;
-    event_push(s, slot, keep, at, class);
     return slot;
 }
 
@@ -76,6 +76,14 @@ static inline bool is_up(const struct sim *s, uint16_t thread)
 {
     return !RARELY(!s->threads[thread].runs) || s->processes[process_of(s, thread)].up;
 }
+
+/* Then queue_timer() calls nothing, and no registers have to be saved for it. */
+static inline bool is_quick(const struct sim *s)
+{
+    return s->world->events_free > 0 && s->world->queue_n <= QUEUE_SHORT && s->queue.keys != s->queue.room;
+}
+
+APART static uint32_t set_slowly(struct sim *s, const struct timer *t, ns at) { return queue_timer(s, t, at); }
 
 APART static uint32_t set_on_clock(struct sim *s, const struct timer *t)
 {
@@ -90,7 +98,9 @@ uint32_t timer_set(struct sim *s, const struct timer *t)
     ASSERT(is_up(s, t->thread) || t->flags & TIMER_OBSERVER);
     if (t->clock != CLOCK_TRUE)
         return set_on_clock(s, t);
-    return queue_timer(s, t, t->deadline > s->world->now ? t->deadline : s->world->now);
+    ns at = t->deadline > s->world->now ? t->deadline : s->world->now;
+    return RARELY(!is_quick(s) || t->flags != TIMER_KEEPS || at > NS_MAX) ? set_slowly(s, t, at)
+                                                                          : queue_timer(s, t, at);
 }
 
 void timer_cancel(struct sim *s, uint32_t slot)
@@ -116,9 +126,14 @@ static ALWAYS_INLINE uint32_t queue_step(struct sim *s, uint16_t thread, uint16_
     return queue_timer(s, &t, t.deadline);
 }
 
+APART static uint32_t step_slowly(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject, unsigned flags)
+{
+    return queue_step(s, thread, kind, subject, flags);
+}
+
 uint32_t sim_soon(struct sim *s, uint16_t thread, uint16_t kind, int64_t subject, unsigned flags)
 {
-    if (flags == TIMER_KEEPS) /* half of all events: this call is compiled for them */
-        return queue_step(s, thread, kind, subject, TIMER_KEEPS);
-    return queue_step(s, thread, kind, subject, flags);
+    if (RARELY(flags != TIMER_KEEPS || !is_quick(s)))
+        return step_slowly(s, thread, kind, subject, flags);
+    return queue_step(s, thread, kind, subject, TIMER_KEEPS);
 }

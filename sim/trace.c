@@ -35,7 +35,7 @@ static uint32_t uses_of(const struct sim *s, uint16_t verb)
     if (!note || s->options & SIM_NOTES)
         uses |= USE_LISTED | (s->options & SIM_KEEP_TRACE ? USE_KEPT : 0);
     if (!note && s->options & SIM_DIGEST)
-        uses |= USE_FOLDED;
+        uses |= USE_FOLDED | (flags >= VERB_TAIL ? USE_TAIL : 0);
     if (!note && flags & VERB_AFTER)
         uses |= USE_POINT;
     return uses;
@@ -92,8 +92,10 @@ static ALWAYS_INLINE uint64_t field_word(const struct sim *s, const struct recor
         UINT64_C(0xAEF17502108EF2D9), UINT64_C(0xD1B54A32D192ED03),
     };
     size_t tag = r->tag[i];
-    bool text = RARELY(tag >= TAG_TEXT) && tag != TAG_BOOL;
-    return s->tag_word[i][tag] + spread(text ? name_hash(s, (name_id)r->field[i]) : (uint64_t)r->field[i], factor[i]);
+    uint64_t value = (uint64_t)r->field[i];
+    if (RARELY(tag == TAG_TEXT || tag == TAG_NAME))
+        value = name_hash(s, (name_id)value);
+    return s->tag_word[i][tag] + spread(value, factor[i]);
 }
 
 static inline bool has_tail(const struct verb_row *v, const struct record *r)
@@ -101,11 +103,11 @@ static inline bool has_tail(const struct verb_row *v, const struct record *r)
     uint64_t tags, tail;
     memcpy(&tags, r->tag, sizeof tags);
     memcpy(&tail, v->tail, sizeof tail);
-    return tail != 0 && (tags & tail) != 0;
+    return (tags & tail) != 0;
 }
 
 static ALWAYS_INLINE uint64_t fold(const struct sim *s, const struct verb_row *v, const uint64_t *digest,
-                                   const struct record *r)
+                                   const struct record *r, bool tail)
 {
     uint64_t sum = v->word + s->actor_word[(name_id)(r->actor + 1)] + s->object_word[(name_id)(r->object + 1)] +
                    spread((uint64_t)r->at, UINT64_C(0xC4CEB9FE1A85EC53)) +
@@ -116,15 +118,14 @@ static ALWAYS_INLINE uint64_t fold(const struct sim *s, const struct verb_row *v
             break;
         sum += field_word(s, r, i);
     }
-    if (RARELY(has_tail(v, r)))
-        for (uint32_t i = v->fixed; i < RECORD_FIELDS; i++)
-            sum += r->tag[i] & v->tail[i] ? field_word(s, r, i) : 0;
+    for (uint32_t i = v->fixed; tail && i < RECORD_FIELDS; i++)
+        sum += r->tag[i] & v->tail[i] ? field_word(s, r, i) : 0;
     return hash_step(*digest, sum);
 }
 
 uint64_t trace_fold(const struct sim *s, uint64_t digest, const struct record *r)
 {
-    return fold(s, &s->verbs[r->verb], &digest, r);
+    return fold(s, &s->verbs[r->verb], &digest, r, true);
 }
 
 static inline bool is_awaited(const struct verb_row *v, const struct record *r)
@@ -145,15 +146,16 @@ APART static uint32_t show(struct sim *s, const struct record *r, const struct v
     return s->cause;
 }
 
-static ALWAYS_INLINE uint32_t emit(struct sim *s, const struct record *r, const struct verb_row *v, bool note,
-                                   bool listed)
+/* plain: it is no note, and has no tail. */
+static ALWAYS_INLINE uint32_t emit(struct sim *s, const struct record *r, const struct verb_row *v, bool plain)
 {
+    bool note = !plain && v->uses & USE_NOTE, listed = plain || v->uses & USE_LISTED;
     struct world *w = s->world;
     w->records += !note;
     if (listed)
         s->cause = ++w->trace_n;
     if (!RARELY(!(v->uses & USE_FOLDED)))
-        w->digest = fold(s, v, &w->digest, r);
+        w->digest = fold(s, v, &w->digest, r, !plain && has_tail(v, r));
     return RARELY(s->points || v->uses & USE_HEARD || is_awaited(v, r)) ? show(s, r, v, w->trace_n - listed) : s->cause;
 }
 
@@ -166,7 +168,7 @@ APART static uint32_t emit_any(struct sim *s, const struct record *r, const stru
         }
         s->trace[s->world->trace_n] = *r;
     }
-    return emit(s, r, v, v->uses & USE_NOTE, v->uses & USE_LISTED);
+    return emit(s, r, v, false);
 }
 
 uint32_t sim_emit(struct sim *s, struct record *r, uint16_t process, uint32_t n_fields)
@@ -176,7 +178,8 @@ uint32_t sim_emit(struct sim *s, struct record *r, uint16_t process, uint32_t n_
     r->at = s->world->now;
     r->cause = s->cause;
     r->start = RARELY(process == NONE16) ? 0 : s->processes[process].start;
-    return RARELY(v->uses & (USE_KEPT | USE_NOTE)) ? emit_any(s, r, v) : emit(s, r, v, false, true);
+    return RARELY(v->uses & (USE_KEPT | USE_NOTE) || (v->uses & USE_TAIL && has_tail(v, r))) ? emit_any(s, r, v)
+                                                                                             : emit(s, r, v, true);
 }
 
 bool sim_lists(const struct sim *s, uint16_t verb) { return s->verbs[verb].uses & USE_LISTED; }

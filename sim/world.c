@@ -16,6 +16,7 @@
 #include "sim/choice.h"
 #include "sim/event.h"
 #include "sim/fault.h"
+#include "sim/lane.h"
 #include "sim/net.h"
 #include "sim/process.h"
 #include "sim/state.h"
@@ -74,6 +75,7 @@ static void lay_out(struct sim *s, struct room *room)
     s->events = take(room, plan->limits.events, sizeof(struct event));
     align(room);
     s->messages = take(room, plan->limits.messages, sizeof(struct message));
+    s->lane_room = take(room, 3 * (uint64_t)s->lane_size + 2, sizeof(struct laned));
     s->armed = take(room, s->armed_max, sizeof(struct armed));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
     s->flights = take(room, plan->n_calls / 64 + 1, sizeof(uint64_t));
@@ -121,6 +123,7 @@ static void size_up(struct sim *s)
     s->heads_n = power_of_two(labels > 32768 ? 4096 : labels / 8 + 16);
     s->labels_max = 2 * labels; /* so that a table forgotten when it is half full has room for any run */
     s->links_mask = power_of_two(2 * plan->n_links + 1) - 1;
+    s->lane_size = 16 + plan->n_threads;
     s->armed_max = 2 * plan->n_faults + 8;
     s->struck_max = plan->n_triggers + 64;
     if (s->model->scratch_bytes != NULL)
@@ -193,6 +196,9 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     lay_out(s, &room);
     lay_out_uncleared(s, &(struct room){s->uncleared, 0});
     queue_load(&s->queue, s->queue.room, 0);
+    s->lane_edge = s->lane_room + 2 * (size_t)s->lane_size;
+    lane_load(s, s->lane_room);
+    lane_limit(s);
     trace_prepare(s);
     choice_prepare(s);
     fault_prepare(s);
@@ -229,8 +235,8 @@ size_t sim_snapshot_size(const struct sim *s)
     size_t size = fixed_used(s, w->model_used) + w->model_tail + w->queue_n * sizeof(struct key) +
                   w->events_high * sizeof(struct event) + w->messages_high * sizeof(struct message) +
                   w->held_n * sizeof(struct key);
-    return size + w->armed_n * sizeof(struct armed) + w->closures_n * sizeof(struct closure) +
-           w->counts_n * sizeof(uint32_t);
+    return size + w->lane_n * sizeof(struct laned) + w->armed_n * sizeof(struct armed) +
+           w->closures_n * sizeof(struct closure) + w->counts_n * sizeof(uint32_t);
 }
 
 static char *put(char *out, const void *from, size_t size)
@@ -247,8 +253,11 @@ size_t sim_snapshot(const struct sim *s, void *out, size_t size)
     if (w->model_tail > 0)
         at = put(at, model_end(s) - w->model_tail, w->model_tail);
     at = put(at, s->queue.keys, w->queue_n * sizeof(struct key));
+    if (w->lane_n > 0)
+        at = put(at, s->lane, w->lane_n * sizeof(struct laned));
     at = put(at, s->events, w->events_high * sizeof(struct event));
-    at = put(at, s->messages, w->messages_high * sizeof(struct message));
+    if (w->messages_high > 0)
+        at = put(at, s->messages, w->messages_high * sizeof(struct message));
     if (w->held_n > 0)
         at = put(at, s->held, w->held_n * sizeof(struct key));
     if (w->armed_n > 0)
@@ -276,8 +285,11 @@ void sim_restore(struct sim *s, const void *snapshot)
         at = get(at, model_end(s) - w->model_tail, w->model_tail);
     queue_load(&s->queue, at, w->queue_n);
     at += w->queue_n * sizeof(struct key);
+    lane_load(s, at);
+    at += w->lane_n * sizeof(struct laned);
     at = get(at, s->events, w->events_high * sizeof(struct event));
-    at = get(at, s->messages, w->messages_high * sizeof(struct message));
+    if (w->messages_high > 0)
+        at = get(at, s->messages, w->messages_high * sizeof(struct message));
     if (w->held_n > 0)
         at = get(at, s->held, w->held_n * sizeof(struct key));
     if (w->armed_n > 0)

@@ -3,7 +3,7 @@
  * world.h - everything that changes during a run, in one flat block.
  *
  *     struct world | machines | processes | threads | connections | triggers | model
- *     || keys | events | messages | held | armed | closures | counts of labels
+ *     || keys | lane | events | messages | held | armed | closures | counts of labels
  *
  *  1. What stands before || has a fixed size; of each section after it only the first so many
  *     entries are in use, and struct world says how many. A snapshot is the fixed part and the used
@@ -65,6 +65,13 @@ struct event {
 };
 _Static_assert(offsetof(struct event, deadline) == offsetof(struct timer, deadline), "an event begins as a timer");
 _Static_assert(sizeof(struct event) == 32, "struct event has no padding");
+
+struct laned { /* see lane.h */
+    struct key key;
+    struct message message;
+};
+_Static_assert(sizeof(struct laned) == 80, "struct laned has no padding");
+#define LANE_END (-1) /* the time of the place behind the last one. Without its sign, it is later than NS_NEVER */
 
 struct process {
     ns slow;         /* how much later it answers */
@@ -135,11 +142,11 @@ struct world {
     ns now;
     uint64_t sequence;
     uint64_t steps;
-    uint64_t records;    /* emitted, without notes */
-    uint64_t digest;     /* of the trace so far */
-    uint64_t seen_state; /* state.c: the state digest remembered */
-    uint64_t seen_outline;
-    uint32_t seen_left; /* retries until another is remembered */
+    uint64_t records;      /* emitted, without notes */
+    uint64_t digest;       /* of the trace so far */
+    uint64_t seen_state;   /* state.c: the state digest remembered */
+    uint64_t seen_outline; /* and its outline */
+    uint32_t seen_left;    /* retries until another is remembered */
     uint32_t seen_span;
     uint32_t trace_n; /* records a kept trace has by now */
     uint32_t queue_n;
@@ -162,12 +169,13 @@ struct world {
     uint32_t full;           /* enum full: what SIM_FULL means */
     int32_t fail_code;
     uint32_t fail_line;
-    uint32_t model_used; /* bytes of the model's part that are in use: the first so many */
-    uint32_t model_tail; /* and the last so many */
-    uint32_t dated_n;    /* dated faults and backups that are still queued */
+    uint32_t model_used;        /* bytes of the model's part that are in use: the first so many */
+    uint32_t model_tail;        /* and the last so many */
+    uint32_t dated_n;           /* dated faults and backups that are still queued */
+    uint32_t lane_n, lane_most; /* messages in the lane, and how many there are slots for */
     uint32_t spare;
 };
-_Static_assert(sizeof(struct world) == 8 * 8 + 30 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 8 * 8 + 32 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 
@@ -178,7 +186,8 @@ enum verb_use {
     USE_FOLDED = 4, /* into the digest */
     USE_HEARD = 8,  /* by the model's invariants */
     USE_POINT = 16, /* a decision point, when points are counted */
-    USE_KEPT = 32   /* it is copied into the kept trace */
+    USE_KEPT = 32,  /* it is copied into the kept trace */
+    USE_TAIL = 64   /* it is folded, and its verb has a tail */
 };
 
 struct verb_row {
@@ -221,6 +230,9 @@ struct sim {
     uint32_t *counts; /* by label: how often it occurred */
     size_t fixed;     /* bytes before || */
     struct queue queue;
+    struct laned *lane;                  /* its first message */
+    struct laned *lane_room, *lane_edge; /* it drifts from the one to the other, and is then moved back */
+    uint32_t lane_size;
 
     /* constant */
     const struct sim_plan *plan;
@@ -275,8 +287,9 @@ struct sim {
     struct key *sorted;
     struct struck *struck;
     uint32_t struck_n;
-    struct event current;   /* the event being handled */
-    struct message message; /* its message */
+    struct event current;            /* the event being handled */
+    const struct message *delivered; /* its message: in the lane, or the copy below */
+    struct message message;
     uint32_t cause;
     uint16_t before_calls; /* sim_before() calls in this handler */
     bool interrupted;      /* one of them said no */
