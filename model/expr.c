@@ -211,9 +211,7 @@ APART static struct value rare_operand(struct m *m, uint16_t client, const struc
 
 static bool is_operand(const struct expr_op *op)
 {
-    const uint64_t operators = ((UINT64_C(2) << EX_OR) - (UINT64_C(1) << EX_NEG)) |
-                               ((UINT64_C(2) << EX_DIV) - (UINT64_C(1) << EX_SCAN));
-    return !(operators >> op->code & 1);
+    return (op->code < EX_NEG || op->code > EX_OR) && (op->code < EX_SCAN || op->code > EX_DIV);
 }
 
 static struct value operand(struct m *m, uint16_t client, const struct expr_scope *scope, const struct expr_op *op)

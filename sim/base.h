@@ -98,7 +98,7 @@ _Noreturn void assert_failed(const char *expression, const char *file, int line)
 #define RARELY(x) (x)
 #endif
 
-/* Before a short loop. */
+/* UNROLLED stands before a short loop. IS_CONSTANT says whether the compiler knows a value. */
 #if defined(__GNUC__) && __GNUC__ >= 8 && defined(__OPTIMIZE__)
 #define UNROLLED _Pragma("GCC unroll 8")
 #define IS_CONSTANT(x) __builtin_constant_p(x)

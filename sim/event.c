@@ -4,7 +4,7 @@
  *
  *  1. A slot is in the queue once, among the held once, or free. Free slots are given out again
  *     before new ones, so a run uses as many as were ever pending at one time.
- *  2. pending[] counts the queued events that will come (due before NS_NEVER) by what they mean
+ *  2. pending[] counts the events in queue and lane that will come (due before NS_NEVER) by what they mean
  *     for the end of the run. Held events keep no run alive.
  *  3. The held list stands in the order of the pops: by due and arrival time. Messages held at
  *     links (MARK_AT_LINK) stand there too; net.c sends them on.

@@ -390,7 +390,7 @@ typedef uint32_t (*choose_fn)(void *context, const struct choice_point *d, uint3
  * all from the `from`-th on, those with a bit in `named`, and those whose lot is below `rate`. */
 enum { SIEVE_WORDS = 16, SIEVE_LOG = 8192 };
 struct sieve {
-    uint32_t passed, from;       /* the kernel counts the points at which it does not ask */
+    uint32_t passed, from;       /* whoever is asked calls sieve_count(); the kernel counts the other points */
     uint64_t seed, rate;         /* of 2^32 */
     uint64_t named[SIEVE_WORDS]; /* by the low bits of addresses */
     uint32_t *log;               /* NULL, or room for the low halves of the last SIEVE_LOG addresses */
