@@ -107,7 +107,8 @@ static const struct command commands[] = {
     {"gates", "FILE...", "turn off each safeguard and see what breaks",
      "fencepost gates scenarios/seeds/f1-paused-leader.fence", NULL,
      "It shows how soon a search finds each failure, and whether another safeguard prevents it too. Some failures "
-     "happen even with every safeguard on. They are listed above each table, and the table leaves them out.",
+     "happen even with every safeguard on. They are listed above each table, and the table leaves them out. With "
+     "--json it takes longer, because every seed runs to its end.",
      command_gates, ON_GATES, 1},
     {"coverage", "FILE...", "show which safeguards the scenarios test", "fencepost coverage -o coverage scenarios",
      "fencepost coverage --json scenarios > coverage.json",
@@ -213,7 +214,7 @@ static const struct option_word options_table[] = {
      OPT_REDISCOVER, ON_FUZZ | ON_SHRINK | ON_EXHAUST},
     {"--faults", 'k', "K", "allow up to K faults per schedule, 0 to 8 (default 2)", OPT_FAULTS, ON_EXHAUST},
     {"--faults", 'k', "K", "allow up to K faults in exhaustive searches, 0 to 8 (default 1)", OPT_FAULTS, ON_GATES},
-    {"--memory", 0, "SIZE", "limit the memory for visited states, such as 512M or 2G (default 1G)", OPT_MEMORY,
+    {"--memory", 0, "SIZE", "limit the memory for stored states, such as 512M or 2G (default 1G)", OPT_MEMORY,
      ON_LOOKING},
     {"--steps", 0, "N", "limit each exhaustive search, including those that shrink a finding, to N million events",
      OPT_STEPS, ON_LOOKING},

@@ -10,6 +10,8 @@
 #include "fuzz/found.h"
 #include "fuzz/search.h"
 
+#define SEARCH_BYTES (UINT64_C(4) << 20) /* about what one search takes */
+
 static void note_fallen(const struct standing *st, struct trial_result *out)
 {
     out->n_fallen = st->n;
@@ -89,22 +91,35 @@ static bool race(const struct trial *t, struct search **s, uint64_t *found_after
     return true;
 }
 
-static bool sample_seeds(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+static bool sample_together(const struct trial_case *c, const struct trial *t, struct space *sp, uint64_t *found_after)
 {
     struct search *s[GATES_SEEDS] = {0};
     struct search_options so = sampling(c, t, sp);
     bool good = true;
     ASSERT(t->seeds > 0 && t->seeds <= GATES_SEEDS);
-    so.memory = 1 + c->o->memory / c->o->workers / t->seeds;
+    so.memory = 1 + c->o->memory / t->seeds;
     for (uint32_t i = 0; good && i < t->seeds; i++, so.seed++) {
         s[i] = search_new(sp, &so);
         so.lender = s[0];
         good = s[i] != NULL;
     }
-    good = good && race(t, s, out->found_after);
+    good = good && race(t, s, found_after);
     for (uint32_t i = t->seeds; i > 0; i--)
         search_free(s[i - 1]);
     return good;
+}
+
+/* Where memory is short, one seed runs after the other. The median is the same. */
+static bool sample_seeds(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
+{
+    if (c->o->memory / t->seeds >= SEARCH_BYTES && sample_together(c, t, sp, out->found_after))
+        return true;
+    for (uint32_t i = 0; i < t->seeds; i++) {
+        const struct trial one = {.gone = t->gone, .seed = t->seed + i, .seeds = 1, .enough = 1};
+        if (!sample_together(c, &one, sp, &out->found_after[i]))
+            return false;
+    }
+    return true;
 }
 
 static uint64_t steps_of(const struct trial_case *c, const struct trial *t)

@@ -105,6 +105,7 @@ TEST("a race of seeds finds what each seed finds alone, and gives up only the sl
     struct searched s = searched(searched_writers, "fenced");
     struct gates_options o = few;
     o.schedules = 400;
+    o.memory = 1 << 30;
     const struct trial_case c = {s.scenario, 0, &o, s.space};
     struct trial t = {.kind = TRIAL_SEEDS, .without = 1U << GATE_STORE_TOKEN, .seeds = SEEDS, .enough = SEEDS};
     uint64_t slowest_found = 0, quickest_given_up = UINT64_MAX, found = 0;
@@ -123,6 +124,10 @@ TEST("a race of seeds finds what each seed finds alone, and gives up only the sl
         found++;
     }
     CHECK(found >= ENOUGH && found < SEEDS && slowest_found < quickest_given_up);
+    o.memory = 1 << 20; /* too little for a race */
+    CHECK(trial_run(&c, &t, &half));
+    for (uint32_t i = 0; i < SEEDS; i++)
+        CHECK_EQ(half.found_after[i], all.found_after[i]);
     searched_free(&s);
 }
 
