@@ -26,7 +26,7 @@ const struct trial_result *trials_result(const struct trials *all, const struct 
 }
 
 /* Takes the text. It goes last, so that a trial always gets the same result. */
-static void keep(struct trials *all, const struct trial_result *r)
+static void append(struct trials *all, const struct trial_result *r)
 {
     struct kept_result **last = &all->first;
     while (*last != NULL)
@@ -38,13 +38,17 @@ static void keep(struct trials *all, const struct trial_result *r)
         return;
     }
     **last = (struct kept_result){.result = *r};
+}
+
+static void keep(struct trials *all, const struct trial_result *r)
+{
     struct trial_result also;
+    append(all, r);
     if (r->asked != UINT32_MAX)
         all->asked |= r->asked;
     if (trial_also(&all->of, r, &also))
-        keep(all, &also);
-    else
-        all->n_done++;
+        append(all, &also);
+    all->n_done++;
 }
 
 static void run_here(struct trials *all, const struct trial *t)
