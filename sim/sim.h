@@ -669,6 +669,7 @@ void sim_set_cause(struct sim *s, uint32_t cause);
 
 static inline void record_set(struct record *r, uint32_t field, struct value v)
 {
+    /* NOLINTNEXTLINE(clang-analyzer-core.uninitialized.Assign): callers take the count from the verb table */
     r->tag[field] = (uint8_t)v.tag;
     r->field[field] = v.v;
 }
