@@ -153,12 +153,12 @@ static const struct parent *find_parent(struct feed *f, const uint8_t *data, siz
 static uint32_t count_alike(const struct feed *f)
 {
     const struct schedule *made = &f->player->made;
-    uint64_t any[16] = {0};
+    struct sieve struck = {0};
     uint32_t n = 0;
     for (uint32_t k = 0; k < made->n; k++)
-        any[made->row[k].address / 64 % 16] |= UINT64_C(1) << made->row[k].address % 64;
+        sieve_name(&struck, made->row[k].address);
     for (uint32_t i = 0; i < f->player->n_passed; i++)
-        for (uint32_t k = 0; any[f->passed[i] / 64 % 16] >> f->passed[i] % 64 & 1 && k < made->n; k++)
+        for (uint32_t k = 0; sieve_names(&struck, f->passed[i]) && k < made->n; k++)
             n += f->passed[i] == (uint32_t)made->row[k].address;
     return n;
 }

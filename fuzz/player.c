@@ -308,7 +308,7 @@ static void begin(struct player *p, const struct schedule *schedule)
     p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate, .log = p->draws.log};
     sim_sieve(p->run->sim, &p->sieve);
     for (uint32_t i = 0; i < schedule->n; i++)
-        p->sieve.named[schedule->row[i].address / 64 % SIEVE_WORDS] |= UINT64_C(1) << (schedule->row[i].address & 63);
+        sieve_name(&p->sieve, schedule->row[i].address);
 }
 
 static bool judge(struct player *p, bool played)

@@ -116,9 +116,10 @@ struct player {
     uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
     uint32_t calm_slots;             /* the first so many events have theirs */
     struct calm *calm;               /* NULL: not made yet */
-                                     /* within one run */
-    bool follows;                    /* the coarse state was worked out after the last event */
-    bool reaching;                   /* it looks for situations */
+
+    /* within one run */
+    bool follows;  /* the coarse state was worked out after the last event */
+    bool reaching; /* it looks for situations */
     const struct schedule *schedule;
     struct sieve sieve;
     bool failed; /* no memory */

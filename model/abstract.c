@@ -456,7 +456,7 @@ static inline uint64_t act_adrift(const struct m *m, uint32_t word, uint32_t bit
     struct abstract_memory *a = m->abstract;
     const struct call *c = &m->calls[64 * word + bit];
     uint64_t how = c->answer == ANS_NONE && c->about < m->resources && acts(c) ? adrift(c, a->latest[c->about]) : 0;
-    if (c->serving || c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED) || (c->waiting && m->p->watched))
+    if (call_is_at_service(c) || (c->waiting && m->p->watched))
         return c->serving ? how << 2 : flights >> bit & 1 ? how : 0;
     m->stirred[word] &= ~(UINT64_C(1) << bit);
     a->given_up[word] |= how / GIVEN_UP << bit;

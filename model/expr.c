@@ -209,11 +209,6 @@ APART static struct value rare_operand(struct m *m, uint16_t client, const struc
     }
 }
 
-static bool is_operand(const struct expr_op *op)
-{
-    return (op->code < EX_NEG || op->code > EX_OR) && (op->code < EX_SCAN || op->code > EX_DIV);
-}
-
 static struct value operand(struct m *m, uint16_t client, const struct expr_scope *scope, const struct expr_op *op)
 {
     if (op->code == EX_CONST)

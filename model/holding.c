@@ -68,12 +68,6 @@ static void deadline_from(struct m *m, uint16_t resource, struct holding *g, ns 
     g->deadline = first_sent + lease_of(m->p, resource) - margin_of(m->p, resource);
 }
 
-static void put_in_play(struct m *m, uint16_t resource)
-{
-    m->state->in_play |= UINT64_C(1) << resource;
-    services_change(m); /* no service grants a quorum's lock or a custom one */
-}
-
 void holding_acquired(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on)
 {
     struct holding *g = holding_of(m, client, resource);

@@ -9,7 +9,7 @@
 #include "model/own_rule.h"
 
 #include "model/rule.h"
-#include "model/state.h"
+#include "model/scan.h"
 
 struct window {
     ns since;
@@ -117,8 +117,8 @@ static void break_rule(struct judge *j, const struct own_line *l, const struct w
 
 static bool reads_data_alone(const struct expr_op *op)
 {
-    while (op->code == EX_CONST || op->code == EX_CELL || (op->code >= EX_NEG && op->code <= EX_MARK) ||
-           (op->code >= EX_SCAN && op->code <= EX_DIV))
+    while (op->code != EX_END && (!is_operand(op) || op->code == EX_CONST || op->code == EX_CELL ||
+                                  op->code == EX_REGISTER || op->code == EX_MARK))
         op++;
     return op->code == EX_END;
 }

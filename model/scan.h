@@ -18,4 +18,10 @@ static inline bool is_scan_op(const struct expr_op *op) { return op->code >= EX_
 const struct expr_op *scan_step(const struct m *m, struct scan *scan, const struct expr_op *op, struct value *stack,
                                 uint32_t *n);
 
+/* It puts a value on the stack, and is neither an operator nor a part of a scan. */
+static inline bool is_operand(const struct expr_op *op)
+{
+    return (op->code < EX_NEG || op->code > EX_OR) && !is_scan_op(op) && op->code != EX_MUL && op->code != EX_DIV;
+}
+
 #endif

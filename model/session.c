@@ -37,8 +37,9 @@ static void tell(struct m *m, const struct session *s, uint16_t verb, name_id wh
 {
     uint16_t home = home_of(m, s);
     struct value f[V_DISMISSES_FIELDS] = {value_int(s->number), value_name(why)};
-    record(m, service_process(m, home), service_name(m, home), verb, client_node(m, s->client), f,
-           verb_table[verb].fields, 0);
+    uint32_t n = verb_table[verb].fields;
+    ASSERT(n <= V_DISMISSES_FIELDS);
+    record(m, service_process(m, home), service_name(m, home), verb, client_node(m, s->client), f, n, 0);
 }
 
 static uint16_t thread_of(const struct m *m, const struct session *s)

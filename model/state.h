@@ -423,6 +423,12 @@ static inline void services_change(struct m *m) { m->changed_in = sim_steps(m->s
 static inline void anything_changes(struct m *m) { m->upset_in = m->changed_in = sim_steps(m->s); }
 static inline bool services_changed(const struct m *m) { return m->changed_in == sim_steps(m->s); }
 
+static inline void put_in_play(struct m *m, uint16_t resource)
+{
+    m->state->in_play |= UINT64_C(1) << resource;
+    services_change(m); /* no service grants a quorum's lock or a custom one */
+}
+
 static inline struct holding *holding_of(const struct m *m, uint16_t client, uint16_t resource)
 {
     return &m->holdings[(uint32_t)client * m->resources + resource];
@@ -565,11 +571,12 @@ enum timer_kind {
 /* --- between the files of model/ --------------------------------------------------------------------- */
 
 /* call.c */
-/* Nobody waits for it, or works on it; but it may travel. */
-static inline bool call_is_idle(const struct call *c)
+static inline bool call_is_at_service(const struct call *c)
 {
-    return !c->waiting && !c->serving && !(c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED));
+    return c->serving || c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED);
 }
+/* Nobody waits for it, or works on it; but it may travel. */
+static inline bool call_is_idle(const struct call *c) { return !c->waiting && !call_is_at_service(c); }
 static inline bool call_is_free(const struct m *m, uint32_t call)
 {
     return call_is_idle(&m->calls[call]) && !sim_flies(m->s, call);

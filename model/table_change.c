@@ -215,7 +215,7 @@ static void remember(struct table *t, uint32_t row, enum change change, const st
     struct row_state *r = &t->m->rows[row];
     if (change == CHANGE_GRANT) {
         r->held = r->granted = 1;
-        t->m->state->in_play |= UINT64_C(1) << row_resource(t->m->p, row);
+        put_in_play(t->m, row_resource(t->m->p, row));
         r->token = token_of(is).v;
         r->timed = is->token.tag == TAG_NS;
         r->token_reused = r->token < 0 || (uint64_t)r->token < r->tokens_below;

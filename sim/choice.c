@@ -51,9 +51,11 @@ void choice_prepare(struct sim *s)
 
 /* --- labels -------------------------------------------------------------------------------- */
 
+static bool has_few_labels(const struct sim *s) { return s->labels_known <= s->labels_max / 2; }
+
 void choice_forget(struct sim *s)
 {
-    if (s->labels_known <= s->labels_max / 2)
+    if (has_few_labels(s))
         return;
     memset(s->heads, 0, s->heads_n * sizeof *s->heads);
     memset(s->near, 0, sizeof s->near);
@@ -61,7 +63,7 @@ void choice_forget(struct sim *s)
     s->forgettings++;
 }
 
-bool sim_keeps_labels(const struct sim *s) { return s->forgettings == 0 && s->labels_known <= s->labels_max / 2; }
+bool sim_keeps_labels(const struct sim *s) { return s->forgettings == 0 && has_few_labels(s); }
 
 uint32_t sim_forgettings(const struct sim *s) { return s->forgettings; }
 

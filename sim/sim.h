@@ -402,6 +402,10 @@ static inline void sieve_count(struct sieve *v, uint64_t address)
     v->passed++;
 }
 static inline uint64_t point_lot(uint64_t seed, uint64_t address) { return split_mix(seed + address); }
+static inline void sieve_name(struct sieve *v, uint64_t address)
+{
+    v->named[address / 64 % SIEVE_WORDS] |= UINT64_C(1) << address % 64;
+}
 static inline bool sieve_names(const struct sieve *v, uint64_t address)
 {
     return v->named[address / 64 % SIEVE_WORDS] >> address % 64 & 1;
@@ -669,7 +673,6 @@ void sim_set_cause(struct sim *s, uint32_t cause);
 
 static inline void record_set(struct record *r, uint32_t field, struct value v)
 {
-    /* NOLINTNEXTLINE(clang-analyzer-core.uninitialized.Assign): callers take the count from the verb table */
     r->tag[field] = (uint8_t)v.tag;
     r->field[field] = v.v;
 }
