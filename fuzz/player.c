@@ -186,11 +186,7 @@ static void after_event(void *context, struct sim *s)
 {
     struct player *p = context;
     uint64_t events = sim_steps(s);
-    if (p->keep_at > 0 && events == p->keep_at) {
-        p->kept = run_keep(p->run, &p->kept_size);
-        p->kept_passed = p->sieve.passed;
-    }
-    if (p->note_states && events > p->from_event)
+    if (events > p->from_event)
         note_slot(p, slot_after(p, s, events), events);
 }
 
@@ -289,7 +285,6 @@ void player_free(struct player *p)
         return;
     run_free(p->run);
     free(p->points);
-    free(p->kept);
     calm_free(p->calm);
     free(p->slots);
     free(p->slot_event);
@@ -311,11 +306,16 @@ static void begin(struct player *p, const struct schedule *schedule)
         sieve_name(&p->sieve, schedule->row[i].address);
 }
 
-static bool judge(struct player *p, bool played)
+static void end(struct player *p)
 {
     sim_sieve(p->run->sim, NULL);
     p->n_passed = p->sieve.passed;
     p->draws = (struct draws){0};
+}
+
+static bool judge(struct player *p, bool played)
+{
+    end(p);
     p->steps_played += p->run->events - p->from_event;
     if (!played || p->failed)
         return false;
@@ -325,12 +325,21 @@ static bool judge(struct player *p, bool played)
     return !p->failed;
 }
 
-static bool listens(const struct player *p) { return p->note_states || p->keep_at > 0; }
+void *player_keep(struct player *p, const struct schedule *schedule, uint32_t events, size_t *size)
+{
+    bool more = true;
+    begin(p, schedule);
+    run_begin(p->run, &(struct run_options){.choose = choose, .context = p});
+    while (more && sim_steps(p->run->sim) < events)
+        more = run_step(p->run);
+    end(p);
+    return more ? run_keep(p->run, size) : NULL;
+}
 
 bool player_play_on(struct player *p, const void *copy, uint32_t n_passed, const struct schedule *prefix)
 {
     static const struct schedule nothing = {.n = 0};
-    const struct run_options options = {.choose = choose, .after = listens(p) ? after_event : NULL, .context = p};
+    const struct run_options options = {.choose = choose, .after = p->note_states ? after_event : NULL, .context = p};
     begin(p, &nothing);
     p->made = *prefix;
     p->struck = prefix->n;
@@ -343,7 +352,7 @@ const uint32_t draws_nowhere = NONE32;
 /* Whoever reads asides wants those of every event. */
 static bool may_skip(struct player *p)
 {
-    if (p->draws.from == NULL || p->from_event > 0 || p->keep_at > 0 || p->run->options & SIM_ASIDES)
+    if (p->draws.from == NULL || p->from_event > 0 || p->run->options & SIM_ASIDES)
         return false;
     if (p->calm == NULL)
         p->calm = calm_new(p->run, p->sp->calm_steps);
@@ -369,7 +378,7 @@ static const struct calm_copy *skip_calm(struct player *p)
 bool player_play(struct player *p, const struct schedule *schedule)
 {
     struct schedule copy = {.n = 0};
-    const struct run_options options = {.choose = choose, .after = listens(p) ? after_event : NULL, .context = p};
+    const struct run_options options = {.choose = choose, .after = p->note_states ? after_event : NULL, .context = p};
     if (schedule == &p->made) {
         copy = *schedule;
         schedule = &copy;

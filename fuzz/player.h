@@ -105,11 +105,7 @@ struct player {
     uint32_t *slot_event; /* how many events had run at that time */
     uint8_t *slot_seen;
     uint64_t steps_played; /* events of all runs so far, each from where it went on from a copy, or as if it did */
-    /* with keep_at > 0: a copy of the run when so many events have run, in `kept` */
-    uint32_t keep_at;
-    void *kept; /* malloc'd; whoever takes it sets NULL */
-    size_t kept_size;
-    uint32_t kept_passed; /* points that it had passed */
+
     /* with from_event > 0: plays as if on from a copy that was kept then. Before, nothing is drawn and no state noted;
      * from then on the schedule does nothing */
     uint32_t from_event;
@@ -135,6 +131,10 @@ void player_free(struct player *p);
 bool player_play(struct player *p, const struct schedule *schedule);
 
 extern const uint32_t draws_nowhere; /* for draws.from */
+
+/* Plays the first events of a schedule, and returns a copy of the run there: see run_keep(). `made` and `n_passed` say
+ * what happened until then. NULL: the run ends before, or there is no memory. */
+void *player_keep(struct player *p, const struct schedule *schedule, uint32_t events, size_t *size);
 
 /* Plays on from a copy: passed points were n_passed, and what struck by then is `prefix`. from_event says when it was
  * kept. */

@@ -141,20 +141,15 @@ TEST("a mutation's deviations alone play its run again, over generations")
  * another run is played, as a search does. */
 static void check_branch(struct player *p, const struct schedule *schedule, uint32_t event, uint64_t seed)
 {
-    struct schedule prefix = {.n = 0};
     struct sample one = sample_begin(p->sp, SAMPLE_SWARM, seed, 20), two = one;
-    p->keep_at = event;
+    size_t size;
     CHECK(player_play(p, schedule));
-    p->keep_at = 0;
-    if (p->kept == NULL)
-        return; /* it ended before */
-    void *copy = p->kept;
-    p->kept = NULL;
-    for (uint32_t i = 0; i < p->made.n; i++)
-        if (p->made.row[i].at < p->kept_passed)
-            (void)schedule_add(&prefix, p->made.row[i].address, p->made.row[i].fault, p->made.row[i].at);
     struct schedule made = p->made;
-    uint32_t passed = p->kept_passed;
+    void *copy = player_keep(p, &made, event, &size);
+    if (copy == NULL)
+        return; /* it ended before */
+    struct schedule prefix = p->made;
+    uint32_t passed = p->n_passed;
     play_sample(p, SAMPLE_SWARM, seed + 1, 20);
     p->note_states = true;
     p->from_event = event;

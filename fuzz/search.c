@@ -209,20 +209,13 @@ static void make_copy(struct search *s, uint32_t slot)
     if (c->copy != NULL && c->forgettings == sim_forgettings(p->run->sim))
         return;
     drop_copy(s, c);
-    if (!copy_fits(s, p->kept_size) || c->event == 0 || interrupted()) /* the last copy's size is our guess */
+    if (!copy_fits(s, s->last_copy) || c->event == 0 || interrupted())
         return;
-    p->keep_at = c->event;
-    bool states = p->note_states;
-    p->note_states = false;
-    (void)player_play(p, &s->entries[c->entry - 1].schedule);
-    p->note_states = states;
-    p->keep_at = 0;
-    c->copy = p->kept;
-    c->copy_passed = p->kept_passed;
+    c->copy = player_keep(p, &s->entries[c->entry - 1].schedule, c->event, &s->last_copy);
+    c->copy_passed = p->n_passed;
     c->forgettings = sim_forgettings(p->run->sim);
-    c->copy_size = p->kept_size;
-    s->copies += p->kept != NULL ? p->kept_size : 0;
-    p->kept = NULL;
+    c->copy_size = s->last_copy;
+    s->copies += c->copy != NULL ? c->copy_size : 0;
     if (!copy_fits(s, 0))
         drop_copy(s, c);
 }

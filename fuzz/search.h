@@ -92,6 +92,7 @@ struct search {
     uint32_t n_reached;
     uint64_t reached_at; /* schedules played when the last one was */
     size_t copies;       /* bytes */
+    size_t last_copy;    /* bytes: our guess for the next one */
     bool found;
     struct discovery finding;
     struct culprit *known; /* with keep-going: what was found before, and is passed over */
