@@ -35,8 +35,10 @@ struct abstract_memory {
     uint64_t *clients;  /* by client: its part of the sum */
     uint64_t *holders;  /* a bit for each client that holds a grant: its part depends on time and on services */
     uint64_t *services; /* a word for each lock, queue, table and store */
-    uint64_t *given_up; /* two bits for each noted call: see enum adrift */
-    uint64_t *stale;
+    struct noted_calls {
+        uint64_t given_up, stale; /* see enum adrift */
+        uint64_t served;
+    } * noted;                     /* a bit for each of 64 calls */
     int64_t latest[RESOURCES_MAX]; /* tokens */
 };
 _Static_assert(sizeof(struct abstract_memory) % 8 == 0, "the arrays behind it are aligned");
@@ -150,8 +152,8 @@ static uint64_t first_bits(uint32_t n) { return n < 64 ? (UINT64_C(1) << n) - 1 
 
 size_t abstract_bytes(const struct model_plan *p)
 {
-    return sizeof(struct abstract_memory) + sizeof(uint64_t) * (2 * p->n_clients + words_for(p->n_clients) +
-                                                                n_service_words(p) + 2 * words_for(p->calls));
+    return sizeof(struct abstract_memory) + sizeof(struct noted_calls) * words_for(p->calls) +
+           sizeof(uint64_t) * (2 * p->n_clients + words_for(p->n_clients) + n_service_words(p));
 }
 
 void abstract_prepare(struct m *m)
@@ -162,8 +164,7 @@ void abstract_prepare(struct m *m)
     a->clients = a->kin + p->n_clients;
     a->holders = a->clients + p->n_clients;
     a->services = a->holders + words_for(p->n_clients);
-    a->given_up = a->services + n_service_words(p);
-    a->stale = a->given_up + words_for(p->calls);
+    a->noted = (struct noted_calls *)(a->services + n_service_words(p));
     for (uint32_t i = 0; i < p->n_clients; i++)
         a->kin[i] = p->clients[i].keeps_for == NONE16 ? kin_of(p, i) : 0;
 }
@@ -450,18 +451,24 @@ static inline uint64_t adrift(const struct call *c, int64_t latest)
     return (c->arg[ARG_TOKEN] < latest ? STALE : 0) | (c->waiting ? 0 : GIVEN_UP);
 }
 
-/* Looks at one call. One that is not at its service is noted, and not looked at again until it stirs. */
+/* Looks at one call. One that its service does not keep is noted, and not looked at again until it stirs. */
 static inline uint64_t act_adrift(const struct m *m, uint32_t word, uint32_t bit, uint64_t flights)
 {
     struct abstract_memory *a = m->abstract;
     const struct call *c = &m->calls[64 * word + bit];
     uint64_t how = c->answer == ANS_NONE && c->about < m->resources && acts(c) ? adrift(c, a->latest[c->about]) : 0;
-    if (call_is_at_service(c) || (c->waiting && m->p->watched))
+    if (call_is_kept(c) || (c->waiting && m->p->watched))
         return c->serving ? how << 2 : flights >> bit & 1 ? how : 0;
     m->stirred[word] &= ~(UINT64_C(1) << bit);
-    a->given_up[word] |= how / GIVEN_UP << bit;
-    a->stale[word] |= (how & STALE) << bit;
+    a->noted[word].given_up |= how / GIVEN_UP << bit;
+    a->noted[word].stale |= (how & STALE) << bit;
+    a->noted[word].served |= (uint64_t)(c->serving != 0) << bit;
     return 0;
+}
+
+static inline uint64_t noted_adrift(const struct noted_calls *noted, uint64_t calls)
+{
+    return (noted->stale & calls ? STALE : 0) | (noted->given_up & calls ? GIVEN_UP : 0);
 }
 
 /* What the acts that are on their way are; and, two bits higher, those at a service. */
@@ -473,11 +480,14 @@ static inline uint64_t acts_adrift(const struct m *m, bool anew)
     for (uint32_t word = 0, n = m->state->calls_used; 64 * word < n; word++) {
         uint64_t used = first_bits(n - 64 * word);
         uint64_t left = m->stirred[word] = anew ? used : m->stirred[word] & used;
-        a->given_up[word] &= ~left;
-        a->stale[word] &= ~left;
+        struct noted_calls *noted = &a->noted[word];
+        noted->given_up &= ~left;
+        noted->stale &= ~left;
+        noted->served &= used & ~left;
         for (; left != 0; left &= left - 1)
             how |= act_adrift(m, word, lowest_bit(left), flights[word]);
-        how |= (a->stale[word] & flights[word] ? STALE : 0) | (a->given_up[word] & flights[word] ? GIVEN_UP : 0);
+        if (noted->given_up | noted->stale)
+            how |= noted_adrift(noted, flights[word] & ~noted->served) | noted_adrift(noted, noted->served) << 2;
     }
     return how;
 }

@@ -94,7 +94,7 @@ static name_id answer_what(const struct m *m, const struct call *c)
     }
 }
 
-/* abstract_next() takes it that a call changes only at its service, by a fault, or where this is called. */
+/* abstract_next() takes it that a call changes only while its service keeps it, by a fault, or where this is called. */
 static void call_stir(struct m *m, uint32_t call) { m->stirred[call / 64] |= UINT64_C(1) << call % 64; }
 
 /* In three pieces, for a compiler that clears the whole in one does it by an instruction that is slow to begin. */
@@ -143,6 +143,7 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
     c->start = sim_start_count(m->s, client_process(m, client));
     c->line = line;
     c->waiting = 1;
+    m->clients[client].may_await |= UINT64_C(1) << i % 64;
     c->first_sent = client_clock(m, client, m->p->lease_clock);
     if (kind == REQ_ASK || kind == REQ_CLAIM || (kind == REQ_HEARTBEAT && principal(m, client) == client))
         gate_clock_sends(m, client);
@@ -183,6 +184,7 @@ void call_answer(struct m *m, uint16_t call, enum answer a)
 {
     struct call *c = &m->calls[call];
     c->answer = (uint8_t)a;
+    call_stir(m, call);
     call_answer_again(m, call);
 }
 
@@ -198,11 +200,19 @@ void call_abandon(struct m *m, uint16_t call)
 
 void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)
 {
-    for (uint16_t i = 0; i < m->state->calls_used; i++) {
-        struct call *c = &m->calls[i];
-        if (c->waiting && c->client == client && (resource == NONE16 || c->about == resource))
-            call_abandon(m, i);
+    uint64_t left = m->clients[client].may_await, awaits = 0;
+    for (; left != 0; left &= left - 1) {
+        for (uint32_t i = lowest_bit(left); i < m->state->calls_used; i += 64) {
+            const struct call *c = &m->calls[i];
+            if (!c->waiting || c->client != client)
+                continue;
+            if (resource == NONE16 || c->about == resource)
+                call_abandon(m, (uint16_t)i);
+            else
+                awaits |= UINT64_C(1) << i % 64;
+        }
     }
+    m->clients[client].may_await = awaits;
 }
 
 static inline void serve_now(struct m *m, uint16_t call)
@@ -216,6 +226,7 @@ static inline void serve_now(struct m *m, uint16_t call)
 
 void call_serve(struct m *m, uint16_t call)
 {
+    call_stir(m, call);
     serve_now(m, call);
     if (!sim_interrupted(m->s)) {
         ASSERT(m->calls[call].serving > 0);

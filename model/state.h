@@ -259,8 +259,9 @@ struct client_state {
     uint64_t acting_on;    /* bit a resource */
     uint64_t todo;         /* reap: the jobs of the queue still to be judged, a bit each */
     uint64_t lost;         /* bit a resource: a handler was told that this lease is lost */
+    uint64_t may_await;    /* bit i: it may wait for a call whose slot is i modulo 64 */
 };
-_Static_assert(sizeof(struct client_state) == 56, "struct client_state has no padding");
+_Static_assert(sizeof(struct client_state) == 64, "struct client_state has no padding");
 
 /* Where a value came from: 1 + the resource whose token it is, or one of these. */
 enum origin { ORIGIN_PLAIN, ORIGIN_ATTEMPT = 255 /* it differs between attempts: `me`, a clock, a sum with a token */ };
@@ -571,10 +572,8 @@ enum timer_kind {
 /* --- between the files of model/ --------------------------------------------------------------------- */
 
 /* call.c */
-static inline bool call_is_at_service(const struct call *c)
-{
-    return c->serving || c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED);
-}
+static inline bool call_is_kept(const struct call *c) { return c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED); }
+static inline bool call_is_at_service(const struct call *c) { return c->serving || call_is_kept(c); }
 /* Nobody waits for it, or works on it; but it may travel. */
 static inline bool call_is_idle(const struct call *c) { return !c->waiting && !call_is_at_service(c); }
 static inline bool call_is_free(const struct m *m, uint32_t call)
