@@ -166,7 +166,14 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
         digest_job(j, i, span, h);
 }
 
-void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+uint64_t invariants_digest_waits(const struct judge *j)
+{
+    struct hasher h = {0, 0};
+    digest_waits(j, sim_now(j->s), NULL, &h);
+    return h.h;
+}
+
+FLAT void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     for (const struct rule *const *rule = j->digested; *rule != NULL; rule++)
         (*rule)->digest(j, now, as, h);

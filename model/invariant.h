@@ -197,6 +197,7 @@ void invariants_on_record(struct judge *j, const struct record *r, uint32_t numb
 /* inv_digest.c: what of their memory is state, at true time `now`, or the sim's, under a renaming or, NULL, none */
 void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
 void invariants_digest(const struct judge *j, const struct renaming *as, struct hasher *h);
+uint64_t invariants_digest_waits(const struct judge *j); /* the part that says who has waited for how long */
 
 /* inv_end.c: the run is over at true time `now`; see query_end() and query_undecided() */
 void invariants_end(struct judge *j, ns now, bool idle);

@@ -199,6 +199,8 @@ static void on_digest(struct sim *s, struct hasher *h)
     model_digest(m, h);
 }
 
+static uint64_t outline(struct sim *s) { return invariants_digest_waits(&scratch_of(s)->judge); }
+
 static uint64_t call_name(struct sim *s, uint16_t call) { return digest_call_name(m_of(s), call); }
 
 static uint64_t subject(struct sim *s, const struct timer *t) { return digest_subject(m_of(s), t); }
@@ -219,6 +221,7 @@ const struct sim_model fencepost_model = {
     .scratch_bytes = scratch_bytes,
     .prepare = prepare,
     .digest = on_digest,
+    .outline = outline,
     .call_name = call_name,
     .subject = subject,
     .argument = argument,

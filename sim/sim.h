@@ -493,6 +493,8 @@ struct sim_model {
     void (*prepare)(struct sim *s);
     /* The model's state, no bookkeeping. */
     void (*digest)(struct sim *s, struct hasher *h);
+    /* A cheap part of that, which tells most rounds of a retry apart. May be NULL. */
+    uint64_t (*outline)(struct sim *s);
     /* What stands in the state digest for a message's call slot, and for a timer's subject, asked right after
      * digest(): the number of a slot, or of a step long past, is nothing that a future depends on. NULL: itself. */
     uint64_t (*call_name)(struct sim *s, uint16_t call);

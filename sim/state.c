@@ -243,13 +243,13 @@ void state_forget(struct sim *s)
 }
 
 /* A small part of what the digest covers. It tells most states apart, however many events are held. */
-static uint64_t outline(const struct sim *s)
+static uint64_t outline(struct sim *s)
 {
     const struct world *w = s->world;
     uint64_t sum = (uint64_t)w->held_n << 40;
     for (uint32_t i = 0; i < w->queue_n; i++)
         sum += hash_mix(s->queue.keys[i].at == NS_NEVER ? 0 : 1 + time_until(s->queue.keys[i].at, w->now));
-    return sum;
+    return s->model->outline == NULL ? sum : sum + s->model->outline(s);
 }
 
 bool state_repeats(struct sim *s)
