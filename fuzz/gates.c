@@ -15,7 +15,8 @@
 
 struct looker {
     const struct gates_options *o;
-    struct gates *out;
+    struct gates *out; /* the caller's table; `ahead` until this case is asked for */
+    struct gates ahead;
     struct trials trials;
     enum trial_kind next_whole; /* TRIAL_SAMPLE: both searches with every gate in place are done */
     uint64_t gone;              /* out->fallen, as bits */
@@ -94,7 +95,8 @@ static const struct trial_result *result_of(struct looker *k, struct trial t)
     const struct trial_result *r = trials_result(&k->trials, &t);
     if (r == NULL && !k->out->stopped && trials_can_start(&k->trials, &t)) {
         k->out->searches = k->trials.n_done;
-        k->out->stopped = interrupted() || (k->o->tick != NULL && !k->o->tick(k->o->context, k->at));
+        bool ticks = k->o->tick != NULL && k->out != &k->ahead;
+        k->out->stopped = interrupted() || (ticks && !k->o->tick(k->o->context, k->at));
         if (!k->out->stopped)
             trials_start(&k->trials, &t);
         r = trials_result(&k->trials, &t);
@@ -310,16 +312,14 @@ static void look_all(struct looker *k)
         work_out_findings(k, found);
 }
 
-static void fill_table(struct looker *k)
+/* Starts the trials that it can. True: the table has to wait for some. */
+static bool fill_table(struct looker *k)
 {
-    while (!k->trials.no_memory) {
+    do {
         k->out->stopped |= interrupted();
         look_all(k);
-        if (k->waits ? k->out->stopped : !k->fell)
-            return;
-        if (k->waits)
-            trials_wait(&k->trials);
-    }
+    } while (k->fell && !k->waits && !k->trials.no_memory);
+    return k->waits && !k->out->stopped && !k->trials.no_memory;
 }
 
 static void list_gates(struct gates *g, const struct compiled *c)
@@ -331,29 +331,119 @@ static void list_gates(struct gates *g, const struct compiled *c)
             g->row[g->n++].gate = gate;
 }
 
-bool gates_look(const struct scenario *s, uint32_t case_index, const struct gates_options *o, struct gates *out)
+/* --- case after case ------------------------------------------------------------------------------------------ */
+
+#define CASES_OPEN 8
+
+struct gates_queue {
+    const struct scenario *s;
+    const struct gates_options *o;
+    const bool *which;
+    uint32_t n_which;
+    struct looker *open[CASES_OPEN]; /* by case, modulo CASES_OPEN */
+    struct trial_pool pool;
+};
+
+static void close_case(struct looker **place)
 {
+    struct looker *k = *place;
+    if (k == NULL)
+        return;
+    trials_free(&k->trials);
+    space_free(k->trials.of.whole);
+    gates_free(&k->ahead);
+    free(k);
+    *place = NULL;
+}
+
+static bool begin_case(struct looker *k)
+{
+    struct trial_case *of = &k->trials.of;
     struct diags diags = {0};
-    struct space *whole = NULL;
-    ASSERT(o->workers > 0);
-    memset(out, 0, sizeof *out);
-    struct compiled *c = scenario_compile(s, case_index, 0, 0, &diags);
+    struct compiled *c = scenario_compile(of->s, of->index, 0, 0, &diags);
     if (c == NULL)
         return false;
-    list_gates(out, c);
+    list_gates(k->out, c);
     compiled_free(c);
     gates_asked = 0;
-    if (space_new(s, case_index, 0, 0, o->signs, &diags, &whole) == SPACE_NO_MEMORY)
+    if (space_new(of->s, of->index, 0, 0, k->o->signs, &diags, &of->whole) == SPACE_NO_MEMORY)
         return false;
-    struct looker k = {.o = o, .out = out, .trials.of = {s, case_index, o, whole}, .next_whole = TRIAL_SAMPLE_WHOLE};
-    if (whole != NULL)
-        note_bound(&k, whole->n_offers, whole->at_most, whole->horizon);
-    k.trials.asked = whole != NULL ? trial_asked(s, whole) : 0;
-    fill_table(&k);
-    out->searches = k.trials.n_done;
-    trials_free(&k.trials);
-    space_free(whole);
-    return !k.trials.no_memory;
+    if (of->whole != NULL) {
+        note_bound(k, of->whole->n_offers, of->whole->at_most, of->whole->horizon);
+        k->trials.asked = trial_asked(of->s, of->whole);
+    }
+    return true;
+}
+
+/* NULL: no memory. */
+static struct looker *open_case(struct gates_queue *q, uint32_t index)
+{
+    struct looker **place = &q->open[index % CASES_OPEN];
+    if (*place != NULL && (*place)->trials.of.index == index)
+        return *place;
+    close_case(place);
+    struct looker *k = *place = calloc(1, sizeof *k);
+    if (k == NULL)
+        return NULL;
+    k->o = q->o;
+    k->out = &k->ahead;
+    k->trials = (struct trials){.of = {q->s, index, q->o, NULL}, .pool = &q->pool};
+    k->next_whole = TRIAL_SAMPLE_WHOLE;
+    if (!begin_case(k))
+        close_case(place);
+    return *place;
+}
+
+static void work_ahead(struct gates_queue *q, const struct trials *waiting)
+{
+    uint32_t first = waiting->of.index;
+    for (uint32_t i = first + 1; i < first + CASES_OPEN && i < q->n_which && trials_have_room(waiting); i++) {
+        struct looker *k = q->which[i] ? open_case(q, i) : NULL;
+        if (k != NULL)
+            (void)fill_table(k);
+    }
+}
+
+struct gates_queue *gates_queue_new(const struct scenario *s, const bool *which, uint32_t n,
+                                    const struct gates_options *o)
+{
+    struct gates_queue *q = malloc(sizeof *q);
+    if (q != NULL)
+        *q = (struct gates_queue){.s = s, .o = o, .which = which, .n_which = n};
+    return q;
+}
+
+bool gates_queue_look(struct gates_queue *q, uint32_t case_index, struct gates *out)
+{
+    ASSERT(q->o->workers > 0);
+    struct looker *k = open_case(q, case_index);
+    memset(out, 0, sizeof *out);
+    if (k == NULL)
+        return false;
+    clear_rows(&k->ahead); /* so that both tables own no text */
+    *out = k->ahead;
+    k->out = out;
+    while (fill_table(k)) {
+        work_ahead(q, &k->trials);
+        trials_wait(&q->pool);
+    }
+    out->searches = k->trials.n_done;
+    bool good = !k->trials.no_memory;
+    close_case(&q->open[case_index % CASES_OPEN]);
+    return good;
+}
+
+void gates_queue_free(struct gates_queue *q)
+{
+    for (uint32_t i = 0; q != NULL && i < CASES_OPEN; i++)
+        close_case(&q->open[i]);
+    free(q);
+}
+
+bool gates_look(const struct scenario *s, uint32_t case_index, const struct gates_options *o, struct gates *out)
+{
+    struct gates_queue q = {.s = s, .o = o};
+    return gates_queue_look(&q, case_index, out);
 }
 
 void gates_free(struct gates *g)

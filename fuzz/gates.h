@@ -90,4 +90,12 @@ bool gate_could_matter(const struct model_plan *p, enum gate gate);
 bool gates_look(const struct scenario *s, uint32_t case_index, const struct gates_options *o, struct gates *out);
 void gates_free(struct gates *g);
 
+/* The same for several cases of a file. While one waits for its last searches, free processes work on the next ones.
+ * which[i]: case i will be asked for. It lives as long as the queue, and so do s and o. NULL: no memory. */
+struct gates_queue *gates_queue_new(const struct scenario *s, const bool *which, uint32_t n,
+                                    const struct gates_options *o);
+/* As gates_look(). Cases are asked for in their order. */
+bool gates_queue_look(struct gates_queue *q, uint32_t case_index, struct gates *out);
+void gates_queue_free(struct gates_queue *q);
+
 #endif

@@ -4,6 +4,8 @@
  */
 #include "fuzz/trial.h"
 
+#include <sys/wait.h>
+
 #include "sim/test.h"
 
 #include "fuzz/searched.h"
@@ -14,7 +16,8 @@ static const char writers[] = "fencepost 1\nscenario \"Two writers\"\ncase safe 
                               "may pause w1 up to 20s\nmay crash l\n";
 
 static const char workers[] =
-    "fencepost 1\nscenario \"Two workers\"\ncase safe holds\n"
+    "fencepost 1\nscenario \"Two workers\"\ncase safe holds\ncase skipped holds\n"
+    "case bare without complete-token holds\n"
     "queue jobs lease 9s\n  job \"a\"\nnode w1 w2\n"
     "w1, w2:\n  claim jobs within 20s as job\n  keep job\n  [lasting-fence] work 4s\n  complete job\n"
     "may pause w1 up to 20s\n";
@@ -74,17 +77,13 @@ TEST("a search answers none that looks for more rules, or would end elsewhere")
     CHECK(!trial_answers(&c, &r, &(struct trial){.brief = true}));
 }
 
-TEST("three processes make the same table of safeguards as one")
+/* Returns how many rows have a shrunk file. */
+static uint32_t check_same_table(const struct gates *x, const struct gates *y)
 {
-    static struct gates one, three;
-    struct searched s = searched(workers, "safe");
-    struct gates_options o = few;
     uint32_t files = 0;
-    o.workers = 3;
-    CHECK(gates_look(s.scenario, 0, &few, &one));
-    CHECK(gates_look(s.scenario, 0, &o, &three));
-    for (uint32_t i = 0; i < one.n; i++) {
-        const struct gate_row *a = &one.row[i], *b = &three.row[i];
+    CHECK(x->n == y->n && x->n_fallen == y->n_fallen && x->offers == y->offers);
+    for (uint32_t i = 0; i < x->n; i++) {
+        const struct gate_row *a = &x->row[i], *b = &y->row[i];
         CHECK(a->alone.what == b->alone.what && a->only.what == b->only.what && a->covered == b->covered);
         CHECK_EQ(a->alone.median, b->alone.median);
         if (a->alone.text == NULL)
@@ -92,9 +91,28 @@ TEST("three processes make the same table of safeguards as one")
         CHECK_STR(b->alone.text, a->alone.text);
         files++;
     }
+    return files;
+}
+
+TEST("three processes that work ahead on later cases make the same tables of safeguards as one")
+{
+    static struct gates one, three;
+    static const bool which[] = {true, true, true};
+    struct searched s = searched(workers, "safe");
+    struct gates_options o = few;
+    uint32_t files = 0;
+    o.workers = 3;
+    struct gates_queue *q = gates_queue_new(s.scenario, which, 3, &o);
+    for (uint32_t i = 0; i < 3; i += 2) {
+        CHECK(gates_look(s.scenario, i, &few, &one));
+        CHECK(gates_queue_look(q, i, &three));
+        files += check_same_table(&one, &three);
+        gates_free(&one);
+        gates_free(&three);
+    }
     CHECK(files > 0);
-    gates_free(&one);
-    gates_free(&three);
+    gates_queue_free(q);
+    CHECK_EQ(waitpid(-1, NULL, WNOHANG), -1); /* no process is left */
     searched_free(&s);
 }
 

@@ -69,16 +69,22 @@ _Noreturn static void be_worker(const struct trials *all, const struct trial *t,
     _exit(good ? 0 : 1);
 }
 
+bool trials_have_room(const struct trials *all)
+{
+    return all->pool->n < all->of.o->workers && all->pool->n < TRIALS_AT_ONCE;
+}
+
 bool trials_can_start(const struct trials *all, const struct trial *t)
 {
     struct trial one = trial_plain(&all->of, *t);
     uint32_t asked = t->kind >= TRIAL_SHRINK ? UINT32_MAX : all->asked;
-    for (uint32_t i = 0; i < all->n_running; i++) {
-        struct trial other = trial_plain(&all->of, all->running[i].trial);
-        if (other.kind == one.kind && other.seed == one.seed && !((other.without ^ one.without) & asked))
+    for (const struct running_trial *run = all->pool->row; run < all->pool->row + all->pool->n; run++) {
+        struct trial other = trial_plain(&all->of, run->trial);
+        if (run->owner == all && other.kind == one.kind && other.seed == one.seed &&
+            !((other.without ^ one.without) & asked))
             return false;
     }
-    return all->n_running < all->of.o->workers && all->n_running < TRIALS_AT_ONCE && !all->no_memory;
+    return trials_have_room(all) && !all->no_memory;
 }
 
 void trials_start(struct trials *all, const struct trial *t)
@@ -90,13 +96,13 @@ void trials_start(struct trials *all, const struct trial *t)
     else if (w.pid == 0)
         be_worker(all, t, &w);
     else
-        all->running[all->n_running++] = (struct running_trial){.trial = *t, .worker = w};
+        all->pool->row[all->pool->n++] = (struct running_trial){.owner = all, .trial = *t, .worker = w};
 }
 
-static struct running_trial take_out(struct trials *all, uint32_t i)
+static struct running_trial take_out(struct trial_pool *pool, uint32_t i)
 {
-    struct running_trial run = all->running[i];
-    all->running[i] = all->running[--all->n_running];
+    struct running_trial run = pool->row[i];
+    pool->row[i] = pool->row[--pool->n];
     return run;
 }
 
@@ -108,8 +114,9 @@ static void cancel(struct running_trial run)
 }
 
 /* If the process failed, the trial runs again here: it then succeeds, or fails where the user sees why. */
-static void finish(struct trials *all, struct running_trial run)
+static void finish(struct running_trial run)
 {
+    struct trials *all = run.owner;
     struct trial_result r;
     int status = worker_end(&run.worker);
     if (!run.told.failed && run.told.n > sizeof r && WIFEXITED(status) && WEXITSTATUS(status) == 0) {
@@ -125,36 +132,37 @@ static void finish(struct trials *all, struct running_trial run)
 }
 
 /* Returns a trial that has sent everything, or NONE32. */
-static uint32_t hear(struct trials *all)
+static uint32_t hear(struct trial_pool *pool)
 {
     struct pollfd from[TRIALS_AT_ONCE];
-    uint32_t n = all->n_running;
+    uint32_t n = pool->n;
     for (uint32_t i = 0; i < n; i++)
-        from[i] = (struct pollfd){.fd = all->running[i].worker.fd, .events = POLLIN};
+        from[i] = (struct pollfd){.fd = pool->row[i].worker.fd, .events = POLLIN};
     if (poll(from, n, 100) <= 0)
         return NONE32;
     for (uint32_t i = 0; i < n; i++)
-        if (from[i].revents != 0 && !worker_hear(&all->running[i].worker, &all->running[i].told))
+        if (from[i].revents != 0 && !worker_hear(&pool->row[i].worker, &pool->row[i].told))
             return i;
     return NONE32;
 }
 
-void trials_wait(struct trials *all)
+void trials_wait(struct trial_pool *pool)
 {
     uint32_t ended = NONE32;
-    while (ended == NONE32 && all->n_running > 0 && !interrupted())
-        ended = hear(all);
+    while (ended == NONE32 && pool->n > 0 && !interrupted())
+        ended = hear(pool);
     if (ended != NONE32)
-        finish(all, take_out(all, ended));
-    for (uint32_t i = all->n_running; i > 0; i--)
-        if (trials_result(all, &all->running[i - 1].trial) != NULL)
-            cancel(take_out(all, i - 1));
+        finish(take_out(pool, ended));
+    for (uint32_t i = pool->n; i > 0; i--)
+        if (trials_result(pool->row[i - 1].owner, &pool->row[i - 1].trial) != NULL)
+            cancel(take_out(pool, i - 1));
 }
 
 void trials_free(struct trials *all)
 {
-    while (all->n_running > 0)
-        cancel(take_out(all, 0));
+    for (uint32_t i = all->pool->n; i > 0; i--)
+        if (all->pool->row[i - 1].owner == all)
+            cancel(take_out(all->pool, i - 1));
     while (all->first != NULL) {
         struct kept_result *k = all->first;
         all->first = k->next;

@@ -332,20 +332,24 @@ static int check_find(const struct loaded *l, uint32_t i, const struct options *
     return status;
 }
 
-static int table_case(const struct loaded *l, uint32_t i, const struct options *o, struct totals *totals)
+static int table_case(struct tabled *k, struct gates_queue *q, uint32_t i)
 {
-    int status = check_find(l, i, o);
-    if (status != STATUS_GOOD)
-        return status;
+    k->case_name = scenario_case_name(k->scenario, i);
+    k->begun = looking_now();
+    k->n_early = 0;
+    bool good = gates_queue_look(q, i, &k->g);
+    looking_progress_end();
+    int status = good && count(k->totals, &k->g) ? put_table(k) : front_no_memory();
+    gates_free(&k->g);
+    return status;
+}
+
+static int table_cases(const struct loaded *l, const bool *which, const struct options *o, struct totals *totals)
+{
     struct tabled *k = calloc(1, sizeof *k);
     if (k == NULL)
         return front_no_memory();
-    *k = (struct tabled){.o = o,
-                         .scenario = l->scenario,
-                         .path = l->file.path,
-                         .case_name = scenario_case_name(l->scenario, i),
-                         .begun = looking_now(),
-                         .totals = totals};
+    *k = (struct tabled){.o = o, .scenario = l->scenario, .path = l->file.path, .totals = totals};
     const struct gates_options go = {.schedules = o->look.schedules,
                                      .faults = o->look.faults,
                                      .steps = o->look.steps,
@@ -358,30 +362,34 @@ static int table_case(const struct loaded *l, uint32_t i, const struct options *
                                      .median_only = o->format != FORMAT_JSON,
                                      .tick = tick,
                                      .context = k};
-    bool good = gates_look(l->scenario, i, &go, &k->g);
-    looking_progress_end();
-    status = good && count(totals, &k->g) ? put_table(k) : front_no_memory();
-    gates_free(&k->g);
+    struct gates_queue *q = gates_queue_new(l->scenario, which, TARGETS_MAX, &go);
+    int worst = q == NULL ? front_no_memory() : STATUS_GOOD;
+    for (uint32_t i = 0; q != NULL && i < TARGETS_MAX && !looking_stopped(); i++) {
+        if (!which[i])
+            continue;
+        int status = check_find(l, i, o);
+        worst = front_worse(worst, status == STATUS_GOOD ? table_case(k, q, i) : status);
+    }
+    gates_queue_free(q);
     free(k);
-    return status;
+    return worst;
 }
 
 static int table_file(const char *path, bool alone, const struct options *o, struct totals *totals)
 {
     struct loaded l;
     bool which[TARGETS_MAX];
-    int status = front_load(&l, path, o), worst = STATUS_GOOD;
+    int status = front_load(&l, path, o);
     if (status != STATUS_GOOD)
         return status;
     if (alone || target_any_holds(&l, o))
         status = target_cases(&l, o, which, TARGETS_MAX);
     else
         memset(which, 0, sizeof which);
-    for (uint32_t i = 0; i < TARGETS_MAX && status == STATUS_GOOD && !looking_stopped(); i++)
-        if (which[i])
-            worst = front_worse(worst, table_case(&l, i, o, totals));
+    if (status == STATUS_GOOD)
+        status = table_cases(&l, which, o, totals);
     front_unload(&l);
-    return front_worse(worst, status);
+    return status;
 }
 
 static int put_legend(bool unsafe)
