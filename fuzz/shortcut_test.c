@@ -40,6 +40,14 @@ static bool only_holds_what_is_in_play(const struct m *m)
     return true;
 }
 
+static bool knows_awaited_calls(const struct m *m)
+{
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        if (m->calls[i].waiting && !(m->clients[m->calls[i].client].may_await >> i % 64 & 1))
+            return false;
+    return true;
+}
+
 struct asked {
     struct sample sample;
     struct schedule made;
@@ -69,6 +77,8 @@ static const char *play_both_ways(struct player *p, struct sample sample, struct
             return "abstract_next() missed a change";
         if (data != before && !services_changed(m_of(s)))
             return "data changed without services_change()";
+        if (!knows_awaited_calls(m_of(s)))
+            return "a call is missing from may_await";
         before = data;
     }
     tally->faults += a.made.n;

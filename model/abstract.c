@@ -268,7 +268,7 @@ static inline uint64_t look_at_call(const struct m *m, const struct client_state
     return 1 + (uint64_t)(call->serving != 0) + 2 * (uint64_t)(call->answer != ANS_NONE);
 }
 
-static inline void look_at_client(const struct look *l, uint16_t client)
+static ALWAYS_INLINE void look_at_client(const struct look *l, uint16_t client)
 {
     struct m *m = l->m;
     const struct client_state *c = &m->clients[client];
