@@ -191,7 +191,7 @@ static const struct option_word options_table[] = {
      OPT_TIME, ON_FUZZ | ON_EXHAUST},
     {"--seed", 0, "N", "set the random seed (default 1)", OPT_SEED, ON_FUZZ | ON_GATES | ON_GROWTH},
     {"--jobs", 'j', "N", "use N processes (default one per core); the result stays the same", OPT_JOBS,
-     ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
+     ON_FUZZ | ON_SHRINK | ON_EXHAUST | ON_GATES | ON_GROWTH},
     {"--strategy", 0, "STRATEGY",
      "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines",
      OPT_STRATEGY, ON_FUZZ},

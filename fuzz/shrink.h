@@ -43,6 +43,7 @@ struct shrink_options {
     uint64_t steps;   /* events at most, of the certificate; of each part of the menu, and each time that it is begun
                        * again, as many again */
     uint64_t memory;  /* bytes, of the certificate */
+    uint32_t workers; /* processes, of the certificate; 0: one */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps); /* see explore.h */
     void *context;
     bool held;  /* to its culprit: nothing smaller by which somebody else breaks it is taken */

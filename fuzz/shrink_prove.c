@@ -44,6 +44,7 @@ static void explore_smaller(struct shrinker *z, const uint64_t *offers, struct e
                                       .wanted = z->p->wanted,
                                       .memory = z->o->memory,
                                       .steps = z->o->steps,
+                                      .workers = z->o->workers,
                                       .offers = offers,
                                       .tick = z->o->tick,
                                       .context = z->o->context};

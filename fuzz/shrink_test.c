@@ -268,6 +268,27 @@ TEST("three faults become two by other faults at other times, where the whole me
     end();
 }
 
+TEST("three processes shrink a finding as one does, and share its proof")
+{
+    static struct shrunk one, three;
+    struct shrink_options o = {.replays = SHRINK_REPLAYS, .steps = 100000, .memory = MEMORY};
+    begin(asleep, "");
+    for (uint64_t seed = 1000; seed < 1600 && three.last.scouted == 0; seed++) {
+        if (!small_finds(player, seed, calm_points))
+            continue;
+        const struct schedule s = player->made;
+        const struct culprit c = player->culprit;
+        o.workers = 1;
+        CHECK(shrink(player, &s, c, &o, &one));
+        o.workers = 3;
+        CHECK(shrink(player, &s, c, &o, &three));
+        CHECK(one.schedule.n == three.schedule.n && one.at == three.at && one.certificate == three.certificate);
+        CHECK_EQ(three.last.states, one.last.states);
+    }
+    CHECK(three.last.scouted > 0);
+    end();
+}
+
 TEST("two faults become one, even where one fault of the whole menu is too much to prove it")
 {
     begin(asleep, "may pause up to 40s\nmay suspend up to 40s\nmay drop\n");

@@ -19,8 +19,11 @@ static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t s
 
 struct shrink_options finding_shrinks(const struct options *o)
 {
-    return (struct shrink_options){
-        .replays = SHRINK_REPLAYS, .steps = o->look.steps, .memory = o->look.memory, .tick = tick};
+    return (struct shrink_options){.replays = SHRINK_REPLAYS,
+                                   .steps = o->look.steps,
+                                   .memory = o->look.memory,
+                                   .workers = o->look.jobs,
+                                   .tick = tick};
 }
 
 /* --- words ------------------------------------------------------------------------------------------------------ */
