@@ -859,6 +859,16 @@ if grep -q '^all/books: ' out; then bad "totals of one case"; else good; fi
 check "gates of one folder: its totals are those of all" 0 gates all/mails --seeds 1
 if grep -q '^all/mails: ' out; then bad "totals twice"; else good; fi
 says 'all 2 cases'
+awk '{ print } /^case/ { print "case again holds" }' all/mails/mail.fence >twice.fence
+check "gates names a mistyped rule once" 2 gates twice.fence --find effect-onse
+complains 'effect-once'
+lines err 1
+if [ -e /dev/full ]; then
+    name="gates stops at the first table that it cannot write"
+    "$fencepost" gates twice.fence --seeds 1 >/dev/full 2>err
+    complains 'cannot write'
+    lines err 1
+fi
 (cat all/mails/mail.fence && echo 'at most 1 fault') >one.fence
 check "gates says the bound that it searched" 0 gates one.fence --seeds 1 -k 2
 says ' schedules, then all with at most 1 fault out of '

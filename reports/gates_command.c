@@ -8,6 +8,7 @@
 #include "scenarios/language/arena.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -369,6 +370,8 @@ static int table_cases(const struct loaded *l, const bool *which, const struct o
             continue;
         int status = check_find(l, i, o);
         worst = front_worse(worst, status == STATUS_GOOD ? table_case(k, q, i) : status);
+        if (status != STATUS_GOOD || ferror(stdout)) /* it would be the same for every case */
+            break;
     }
     gates_queue_free(q);
     free(k);
