@@ -38,8 +38,8 @@ struct abstract_memory {
     struct noted_calls {
         uint64_t given_up, stale; /* see enum adrift */
         uint64_t served;
-    } * noted;                     /* a bit for each of 64 calls */
-    int64_t latest[RESOURCES_MAX]; /* tokens */
+    } * noted;                                 /* a bit for each of 64 calls */
+    _Alignas(8) int64_t latest[RESOURCES_MAX]; /* tokens */
 };
 _Static_assert(sizeof(struct abstract_memory) % 8 == 0, "the arrays behind it are aligned");
 
