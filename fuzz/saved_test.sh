@@ -1,27 +1,79 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# saved_test.sh: searches that the released version saved still open, and mean the same. See .ci/released/README.md.
+# saved_test.sh: searches that a released version saved still open, and mean the same. See .ci/released/README.md.
 # shellcheck source=.ci/outside.sh
 . "$(dirname "$0")/../.ci/outside.sh"
 
-released=$tree/.ci/released/searches
-cp -R "$released/." .
 all='3 findings in findings: no-stale-write by restore, always, no-stale-write by w1'
 
-check "old findings keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
-says "$all"
-complains 'an earlier version judged the saved schedules'
-for file in findings/*.fence; do same "$file" "$released/$file"; done
+# Works on a copy of what this release saved.
+take() {
+    released=$tree/.ci/released/$1/searches
+    rm -rf findings situation unfinished
+    cp -R "$tree/.ci/released/fbe1da6/searches/writers.fence" "$released/." .
+}
 
-check "they are saved again by name" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
-says "$all"
-silent
-holds findings/open.state 'found always 1 - '
-holds findings/open.state 'found no-stale-write w1 '
+# Writes the release's library into this folder, with _ in place of each /.
+unpack() {
+    awk '/^==> / { close(file); file = $2; gsub("/", "_", file); next } { print >file }' "$released/../scenarios.txt"
+}
 
+first_case() { awk '$1 == "case" { print $2; exit }' "$1"; }
+
+for release in fbe1da6 f8255ad; do
+    take $release
+    check "findings of $release keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+    says "$all"
+    [ $release != fbe1da6 ] || complains 'an earlier version judged the saved schedules'
+    for file in findings/*.fence; do same "$file" "$released/$file"; done
+
+    check "they are saved again by name" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+    says "$all"
+    silent
+    holds findings/open.state 'found always 1 - '
+    holds findings/open.state 'found no-stale-write w1 '
+
+    for format in old new; do
+        check "a situation of $release keeps its name in the $format format" 1 \
+            fuzz writers.fence -j 1 -n 64 -k --reach pause:between-check-and-act --state situation
+        says '1 finding in situation: pause:between-check-and-act'
+    done
+    holds situation/open.state 'found pause:between-check-and-act - '
+
+    set -- fuzz writers.fence -j 1 --find single-holder --without effect-key --state unfinished
+    check "an old search for other rules is refused" 2 "$@"
+    check "an unfinished search of $release keeps its count" 0 "$@" --find token-order -n 1 --json
+    says '"schedules":64,'
+    check "it goes on" 0 "$@" --find token-order -n 200 --json
+    says '"schedules":200,'
+done
+
+take f8255ad
+check "a folder of a protocol keeps its finding" 1 fuzz redis.fence -j 1 -n 1 -k --state redis
+says 'no-stale-write by w1'
+same redis/open.no-stale-write.fence "$released/redis/open.no-stale-write.fence"
+
+for file in redis.shard redis.input; do
+    check "$file names the same fault" 0 shrink redis.fence $file --case open --as-is
+    says 'violates no-stale-write by w1'
+    says 'pause w1 for 30s'
+done
+check "a shard keeps its finding" 1 fuzz --merge redis.shard
+says 'range 0 300'
+says 'finding no-stale-write w1 '
+check "a shard without a finding keeps its samples" 0 fuzz --merge clean.shard
+says 'range 0 300'
+
+unpack
+for folder in systems/*; do
+    file=scenarios_systems_${folder#*/}.fence
+    check "a folder of $folder opens" 0 \
+        fuzz --state "$folder" -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$file")" "$file"
+done
+
+take fbe1da6
 rm findings/*.fence
-cp "$released/findings/open.state" findings
 check "lost files are written again from an old state" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
 holds findings/open.no-stale-write.fence 'violates no-stale-write by restore'
 holds findings/open.no-stale-write-2.fence 'violates no-stale-write by w1'
@@ -35,20 +87,6 @@ holds findings/open.no-stale-write.fence.old 'by restore'
 holds findings/open.no-stale-write.fence 'by w1'
 check "it does not hide a real failure of that node" 1 fuzz writers.fence -j 1 -n 3000 -k --state findings
 says 'no-stale-write by w1, no-stale-write by restore'
-
-for format in old new; do
-    check "a situation keeps its name in the $format format" 1 \
-        fuzz writers.fence -j 1 -n 64 -k --reach pause:between-check-and-act --state situation
-    says '1 finding in situation: pause:between-check-and-act'
-done
-holds situation/open.state 'found pause:between-check-and-act - '
-
-set -- fuzz writers.fence -j 1 --find single-holder --without effect-key --state unfinished
-check "an old search for other rules is refused" 2 "$@"
-check "an unfinished search keeps its count" 0 "$@" --find token-order -n 1 --json
-says '"schedules":64,'
-check "it goes on" 0 "$@" --find token-order -n 200 --json
-says '"schedules":200,'
 
 check "the second shard" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o second
 check "all samples at once" 1 fuzz writers.fence -j 1 -n 600 --shard 1/1
@@ -65,11 +103,10 @@ done
 
 # A search of a released file goes on with today's file, whose words may be others: see fuzz/reworded.c.
 sed -n 's|^==> \(scenarios/\)|\1|p' "$released/../scenarios.txt" >files
-awk '/^==> / { close(file); file = $2; gsub("/", "_", file); next } { print >file }' "$released/../scenarios.txt"
+unpack
 protocols=$(awk '$1 == "protocol" { printf "%s%s", bar, $2; bar = "|" }' "$tree"/scenarios/protocols/*.fence)
 while read -r file; do
-    set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary \
-        --case "$(awk '$1 == "case" { print $2; exit }' "$tree/$file")"
+    set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$tree/$file")"
     rm -rf reworded
     check "a search of the released $file" 0 "$@" "$(echo "$file" | tr / _)"
     if grep -Eq "^(lock|queue) +[^ ]+ +($protocols)( |\$)" "$tree/$file"; then

@@ -90,7 +90,7 @@ says '"mended":10,"of":10,"good":true}'
 
 mkdir released
 awk '/^==> / { file = sub(/^==> scenarios\/lessons/, "released") ? $0 : ""; next } file { print >file }' \
-    "$tree/.ci/released/scenarios.txt"
+    "$tree/.ci/released/fbe1da6/scenarios.txt"
 mend old released
 check "solutions to the released lessons still pass" 0 run --grade old
 says "old: 10 of 10 lessons fixed"

@@ -45,7 +45,7 @@ complains "use 'try', and repeat the whole transaction"
 
 for incident in inc-81-sqs-old-receipt-handle inc-91-celery-eta-beyond-visibility; do
     awk -v want="scenarios/incidents/$incident.fence" '/^==> / { on = $2 == want; next } on' \
-        "$tree/.ci/released/scenarios.txt" >story.fence
+        "$tree/.ci/released/fbe1da6/scenarios.txt" >story.fence
     last=$(awk '/^case / { name = $2 } END { print name }' story.fence)
     check "a search of the released $incident is saved" 0 fuzz -n 1 --case "$last" --state "$incident" story.fence
     cp "$tree/scenarios/incidents/$incident.fence" story.fence

@@ -1,7 +1,7 @@
 #!/bin/sh
-# facts.sh: prints what FENCEPOST does with the released scenarios and command lines, one fact a line.
+# facts.sh RELEASE: prints what FENCEPOST does with the scenarios and command lines of that release, one fact a line.
 . .ci/outside.sh
-released=$tree/.ci/released
+released=$tree/.ci/released/$1
 export LC_ALL=C
 
 sed -n 's/^==> //p' "$released/scenarios.txt" >files
@@ -32,11 +32,13 @@ while read -r line; do
     eval "set -- $line"
     "$fencepost" "$@" >out 2>err <leader.fence
     echo "status $line = $?"
-    awk -f "$released/fields.awk" out | sort -u | sed "s|.*|field & of $line = present|"
+    # Which safeguards a search needed depends on its samples.
+    awk -f "$released/../fields.awk" out | grep -v '^\.needed\.gates\.' | sort -u |
+        sed "s|.*|field & of $line = present|"
 done <"$released/commands.txt"
 
 # A command need not be run with each of its options, but its help has to list them.
-for command in run trace diff explain fuzz exhaust shrink gates growth situations report coverage bench; do
+for command in new run trace diff explain fuzz exhaust shrink gates growth situations report coverage bench; do
     "$fencepost" $command --help | grep -oE '^  (-[a-z], )?--[a-z-]+' | tr -s ', ' '\n' |
         sed -n "s/^-.*/option $command & = present/p"
 done
