@@ -86,6 +86,8 @@ void table_apply(struct table *t, uint16_t call, uint32_t row);
 /* Its two halves, without the answer. A transaction does the second at its commit. False: it was not done. */
 bool table_prepare(struct table *t, uint16_t call, uint32_t row);
 bool table_change(struct table *t, uint16_t call, uint32_t row);
+/* Whether the row that the call was going to change has gone, or the session of the row that it inserts. */
+bool table_row_is_gone(const struct table *t, uint16_t call, uint32_t row);
 /* `as queue locked`: the sender of the call gets the job (CHANGE_GRANT), or gives it back (CHANGE_END). */
 void table_change_holder(struct table *t, const struct call *k, uint32_t row, enum change change);
 void table_set_lease(struct table *t, uint32_t row, struct value until);

@@ -441,6 +441,11 @@ bool table_prepare(struct table *t, uint16_t call, uint32_t row)
     return true;
 }
 
+bool table_row_is_gone(const struct table *t, uint16_t call, uint32_t row)
+{
+    return t->m->calls[call].kind == REQ_INSERT ? session_is_gone(t->m, call) : !t->m->rows[row].exists;
+}
+
 bool table_change(struct table *t, uint16_t call, uint32_t row)
 {
     struct call *k = &t->m->calls[call];
@@ -459,6 +464,10 @@ bool table_change(struct table *t, uint16_t call, uint32_t row)
     uint16_t verb = verb_of(t, change, &x);
     if (!(k->flags & CALL_LOGGED) && !may_change(t, verb, &x, k))
         return false;
+    if (table_row_is_gone(t, call, row)) { /* a fault at this point has crashed another table of the server */
+        table_refuse(t, call);
+        return false;
+    }
     if (t->plan->kind != TABLE_PLAIN)
         record_speaker(t, row, k, speaks);
     record_presence(t, row, k);

@@ -5,7 +5,6 @@
 #include "model/transaction.h"
 
 #include "model/digest.h"
-#include "model/session.h"
 #include "model/table.h"
 
 struct transaction *transaction_of_call(const struct m *m, uint16_t call)
@@ -176,7 +175,7 @@ static void apply(struct m *m, struct transaction *x, uint16_t entry, uint64_t *
         k->arg[ARG_SPEAKS] = x->client;
         k->arg[ARG_TOKEN] = m->rows[row].token;
     }
-    if (k->kind == REQ_INSERT ? session_is_gone(m, entry) : !m->rows[row].exists)
+    if (table_row_is_gone(&t, entry, row))
         return; /* it went with its session */
     table_change(&t, entry, row);
     if (k->reply[REPLY_CHANGE] == CHANGE_GRANT)
@@ -195,6 +194,10 @@ static void commit(struct table *t, struct transaction *x)
     ASSERT(x->phase == TRANSACTION_COMMITTING);
     if (!sim_before(m->s, t->thread, t->plan->name, V_APPLIES, client_name(m, x->client)))
         return;
+    if (x->phase == TRANSACTION_FREE) { /* a fault at this point has crashed another table of the server */
+        transaction_refuse(m, call, ERR_UNREACHABLE);
+        return;
+    }
     tell(m, x, V_APPLIES, value_int(x->changes));
     for (uint32_t i = 0; i < x->changes; i++)
         apply(m, x, x->log[i], &granted);
