@@ -48,19 +48,42 @@ const char *keep_result_text(enum keep_result result)
     return "good";
 }
 
-bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
-                   uint32_t put_back, uint32_t signs, uint64_t *out)
+static bool hash_printed(const struct scenario *s, uint64_t *out)
 {
     size_t n;
     char *text = scenario_print(s, &n);
     if (text == NULL)
         return false;
-    uint64_t h = hash_step(scenario_hash_protocols(s, keep_released_text(hash_bytes(text, n))), n_settings);
+    *out = keep_released_text(hash_bytes(text, n));
     free(text);
+    return true;
+}
+
+static uint64_t hash_options(uint64_t h, const struct setting *settings, uint32_t n_settings, uint32_t without,
+                             uint32_t put_back, uint32_t signs)
+{
+    h = hash_step(h, n_settings);
     for (uint32_t i = 0; i < n_settings; i++)
         h = hash_step(hash_step(h, hash_text(settings[i].name)), hash_text(settings[i].value));
-    *out = hash_step(hash_step(hash_step(h, saved_gates_key(without)), saved_gates_key(put_back)),
+    return hash_step(hash_step(hash_step(h, saved_gates_key(without)), saved_gates_key(put_back)),
                      saved_rules_key(signs));
+}
+
+bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
+                   uint32_t put_back, uint32_t signs, uint64_t *out)
+{
+    if (!hash_printed(s, out))
+        return false;
+    *out = hash_options(scenario_hash_protocols(s, *out), settings, n_settings, without, put_back, signs);
+    return true;
+}
+
+bool keep_released_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings,
+                            uint32_t without, uint32_t put_back, uint32_t signs, uint64_t *out)
+{
+    if (!hash_printed(s, out) || !scenario_hash_released_protocols(s, out))
+        return false;
+    *out = hash_options(*out, settings, n_settings, without, put_back, signs);
     return true;
 }
 
@@ -130,10 +153,13 @@ static enum keep_result check_version(struct keep *k, struct reading *r, const c
     return r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)) ? KEEP_DAMAGED : KEEP_OK;
 }
 
-static enum keep_result check_what(struct reading *r, const struct keep_what *what)
+static enum keep_result check_what(struct keep *k, struct reading *r)
 {
+    const struct keep_what *what = &k->what;
     reading_line(r, "scenario");
-    bool scenario = reading_hash(r) == what->scenario;
+    uint64_t hash = reading_hash(r);
+    k->corrected = hash != what->scenario && hash == what->released;
+    bool scenario = hash == what->scenario || k->corrected;
     reading_line_over(r);
     reading_line(r, "seed");
     bool seed = reading_u64(r, UINT64_MAX) == what->seed;
@@ -193,7 +219,7 @@ static enum keep_result check_folder(struct keep *k, bool *fresh)
     struct reading r = reading_begin(bytes, n);
     result = reading_next_is(&r, FOLDER_WORD) ? check_version(k, &r, FOLDER_WORD) : KEEP_FOREIGN;
     if (result == KEEP_OK)
-        result = check_what(&r, &k->what);
+        result = check_what(k, &r);
     free(bytes);
     return result;
 }
@@ -379,6 +405,7 @@ struct kept {
     struct discovery *found;
     uint32_t n_entries, n_reached, n_endless, n_known, n_found;
     uint32_t entries_max, endless_max, known_max, found_max;
+    uint32_t n_offers; /* that its schedules may name */
     bool no_memory;
 };
 
@@ -408,10 +435,10 @@ static void read_each(struct reading *r, const char *word, uint64_t *row)
     reading_line_over(r);
 }
 
-static enum keep_result check_case(struct reading *r, const struct search *s)
+static enum keep_result check_case(struct reading *r, const struct search *s, bool any_menu)
 {
     reading_line(r, "key");
-    bool same = reading_hash(r) == s->sp->key;
+    bool same = reading_hash(r) == s->sp->key || any_menu;
     reading_line_over(r);
     reading_line(r, "case");
     size_t n;
@@ -445,7 +472,7 @@ static void read_entries(struct reading *r, struct kept *t)
         struct entry *e = &t->entries[t->n_entries];
         reading_line(r, "entry");
         *e = (struct entry){.n_passed = (uint32_t)reading_u64(r, UINT32_MAX)};
-        reading_schedule(r, t->s->sp->own, t->s->sp->n_offers, &e->schedule);
+        reading_schedule(r, t->s->sp->own, t->n_offers, &e->schedule);
         r->bad |= t->n_entries > ABSTRACT_SLOTS;
         t->n_entries += !r->bad;
     }
@@ -509,7 +536,10 @@ static void read_found(struct reading *r, struct kept *t)
         d->after = reading_u64(r, UINT64_MAX);
         d->arm = (uint32_t)reading_u64(r, ARMS - 1);
         d->number = reading_u64(r, UINT64_MAX);
-        reading_schedule(r, t->s->sp->own, t->s->sp->n_offers, &d->schedule);
+        reading_schedule(r, t->s->sp->own, t->n_offers, &d->schedule);
+        for (uint32_t i = 0; i < d->schedule.n; i++)
+            if (d->schedule.row[i].fault >= t->s->sp->room) /* not on today's menu, so its replay finds nothing */
+                d->schedule.n = 0;
         t->n_found += !r->bad;
     }
 }
@@ -523,12 +553,13 @@ static enum keep_result read_state(struct keep *k, const char *bytes, size_t n, 
     enum keep_result result = check_version(k, &r, STATE_WORD);
     if (result != KEEP_OK)
         return result;
-    result = check_what(&r, &k->what);
+    result = check_what(k, &r);
     if (result == KEEP_OK)
-        result = check_case(&r, t->s);
+        result = check_case(&r, t->s, k->corrected);
     if (result != KEEP_OK)
         return result;
     t->read_culprit = k->old_format ? saved_read_numbered_culprit : saved_read_culprit;
+    t->n_offers = k->corrected ? OFFERS_MAX : t->s->sp->n_offers;
     read_counts(&r, t);
     read_entries(&r, t);
     read_cells(&r, t);
@@ -592,9 +623,13 @@ enum keep_result keep_load(struct keep *k, struct search *s, struct discovery **
         kept_free(&t);
         return result;
     }
-    put_state(s, &t);
     *found = t.found;
     *n_found = t.n_found;
+    t.found = NULL;
+    if (k->corrected)
+        kept_free(&t);
+    else
+        put_state(s, &t);
     return KEEP_OK;
 }
 

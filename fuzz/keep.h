@@ -43,6 +43,7 @@ const char *keep_result_text(enum keep_result result); /* "another seed", ...: a
 /* What is searched in a folder, in whichever case. */
 struct keep_what {
     uint64_t scenario; /* keep_scenario() */
+    uint64_t released; /* keep_released_scenario(): a folder may have this in its place */
     uint64_t seed;
     uint32_t arms;
     uint64_t first_swarm;
@@ -55,12 +56,16 @@ struct keep {
     int error;       /* of the last call: errno */
     char *path;      /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
     bool old_format; /* of the file that was read last */
+    bool corrected;  /* likewise: a protocol of its scenario was corrected since it was written */
 };
 
 /* A hash of a scenario's text in canonical form, with its comments, and of what the command line adds: settings, gates
  * taken away and put back, signs (as space_new() takes them). False: no memory. */
 bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
                    uint32_t put_back, uint32_t signs, uint64_t *out);
+/* The same hash as it was before a protocol of the library was corrected. */
+bool keep_released_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings,
+                            uint32_t without, uint32_t put_back, uint32_t signs, uint64_t *out);
 
 /* Makes the folder if it is not there (its parent is), and locks it until keep_close(), or until this process is dead;
  * processes that it forks do not hold the lock. Within one process a folder is opened once. Nothing is written into a
@@ -73,7 +78,8 @@ void keep_close(struct keep *k);
 enum keep_result keep_save(struct keep *k, const struct search *s, const struct discovery *found, uint32_t n_found);
 
 /* Puts a search that search_new() just made where the kept one stood. *found is malloc'd, NULL where n_found is 0.
- * Anything but KEEP_OK: the search is as it was, and *found NULL. */
+ * Anything but KEEP_OK: the search is as it was, and *found NULL. With k->corrected only the findings are taken, for the
+ * counts were those of other runs. */
 enum keep_result keep_load(struct keep *k, struct search *s, struct discovery **found, uint32_t *n_found);
 
 /* Passes over all of these from now on, each culprit once: what a search that goes on behind its findings does with

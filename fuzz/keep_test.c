@@ -384,6 +384,36 @@ TEST("a folder of another scenario, seed, arms, sample or version is refused, ea
     world_end(&w);
 }
 
+TEST("a corrected protocol keeps the findings alone, also where the menu has become shorter")
+{
+    char shorter[sizeof text];
+    (void)snprintf(shorter, sizeof shorter, "%.*smay pause a up to 1ms\n", (int)(strstr(text, "may ") - text), text);
+    struct world_of old = world_of("checked", text), now = world_of("checked", shorter);
+    struct search *before = new_search(&old, 1), *after = new_search(&now, 1);
+    struct discovery saved = {.schedule = {.n = 1, .row = {{.fault = old.space->room - 1}}}}, *found = NULL;
+    struct findings all = {0};
+    struct keep k;
+    uint32_t n = 0;
+    while (play_round(before, &all))
+        continue;
+    saved.culprit = all.row[0].culprit;
+    CHECK_EQ(keep_open(&k, new_folder(), &old.what), KEEP_OK);
+    CHECK_EQ(keep_save(&k, before, &saved, 1), KEEP_OK);
+    keep_close(&k);
+    now.what.released = old.what.scenario;
+    CHECK_EQ(keep_open(&k, folder, &now.what), KEEP_OK);
+    CHECK_EQ(keep_load(&k, after, &found, &n), KEEP_OK);
+    CHECK(k.corrected && all.n > 0 && after->played < before->played);
+    CHECK(n == 1 && same_culprit(found[0].culprit, saved.culprit) && found[0].schedule.n == 0);
+    keep_close(&k);
+    free(found);
+    search_free(before);
+    search_free(after);
+    end_folder();
+    world_end(&old);
+    world_end(&now);
+}
+
 TEST("settings and gates make another scenario to be kept, and so does another text")
 {
     struct world_of w = world_of("checked", text);

@@ -205,6 +205,10 @@ int fuzz_state_take_up(struct looked *k)
         front_complain(
             "%s: an earlier version judged the saved schedules. To judge them by today's rules, use a new folder",
             k->keep->path);
+    if (k->keep->corrected)
+        front_complain("%s: a protocol was corrected since this search was saved. Its findings are played again, and "
+                       "its counts begin again",
+                       k->keep->path);
     int status = check_findings(k);
     return status == STATUS_GOOD ? write_missing(k) : status;
 }
@@ -213,11 +217,15 @@ int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep
 {
     struct looked k = {.o = o, .keep = keep};
     struct keep_what what = {.seed = o->look.seed, .arms = o->look.arms};
-    if (!keep_scenario(l->scenario, o->setting, o->n_settings, front_without(o, l->scenario),
-                       front_put_back(o, l->scenario), target_signs(o), &what.scenario))
+    uint32_t without = front_without(o, l->scenario), put_back = front_put_back(o, l->scenario);
+    if (!keep_scenario(l->scenario, o->setting, o->n_settings, without, put_back, target_signs(o), &what.scenario) ||
+        !keep_released_scenario(l->scenario, o->setting, o->n_settings, without, put_back, target_signs(o),
+                                &what.released))
         return front_no_memory();
-    if (o->look.reaches)
+    if (o->look.reaches) {
         what.scenario = saved_situations_key(what.scenario, &o->look.reach);
+        what.released = saved_situations_key(what.released, &o->look.reach);
+    }
     enum keep_result result = keep_open(keep, o->look.state, &what);
     return result == KEEP_OK ? STATUS_GOOD : complain_keep(&k, result);
 }

@@ -32,5 +32,6 @@ struct embedded_file {
 EMBED_FOLDER(lessons, "lessons"); /* grading needs the originals, and a student may have changed the folder */
 EMBED_FOLDER(starters, "start");  /* for `fencepost new` */
 EMBED_FOLDER(protocol_files, "protocols");
+EMBED_FOLDER(released_protocols, "protocols/released"); /* the old text of those that were corrected */
 
 #endif

@@ -238,6 +238,26 @@ struct scenario *scenario_expanded(struct scenario *written, struct diags *d)
     return s;
 }
 
+bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h)
+{
+    struct diags d = {0};
+    if (s->protocols == NULL)
+        return true;
+    struct scenario *old = scenario_new(s, &d);
+    if (old == NULL)
+        return false;
+    old->written = s->written;
+    old->protocols = s->written->protocols;
+    protocols_read_released(old, &d);
+    expand(old, &d);
+    bool good = !old->arena.failed;
+    if (good && d.total == 0) /* else the file needs the correction, and no release has searched it */
+        *h = scenario_hash_protocols(old, *h);
+    old->written = NULL;
+    scenario_free(old);
+    return good;
+}
+
 /* Edits need the header of the written file. The filters of a protocol are checked where it is used. */
 static void read_written(struct scenario *s, file_reader reader, struct diags *d)
 {

@@ -178,6 +178,8 @@ const char *scenario_line(const struct scenario *s, uint32_t line, size_t *lengt
 const char *scenario_origin(const struct scenario *s, uint32_t origin);
 /* Adds what the protocols say to a hash. A file without protocols leaves it as it is. */
 uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h);
+/* The same with the library's protocols as they were before their correction. False: no memory. */
+bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h);
 
 bool text_is_protocol(const char *text, size_t n); /* it has protocols and is no scenario */
 enum protocol_text { PROTOCOL_SUMMARY, PROTOCOL_CHECKED_SUMMARY, PROTOCOL_CANONICAL };
