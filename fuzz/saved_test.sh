@@ -50,9 +50,17 @@ for release in fbe1da6 f8255ad; do
 done
 
 take f8255ad
-check "a folder of a protocol keeps its finding" 1 fuzz redis.fence -j 1 -n 1 -k --state redis
-says 'no-stale-write by w1'
+sed 's/ttl 10s/ttl 11s/' redis.fence >edited.fence
+check "a corrected protocol does not excuse an edit" 2 fuzz edited.fence -j 1 -n 1 -k --state redis
+check "nor other options" 2 fuzz redis.fence --without effect-key -j 1 -n 1 -k --state redis
+check "a folder whose protocol was corrected keeps its finding" 1 fuzz redis.fence -j 1 -n 1 -k --state redis
+complains 'its counts begin again'
+says 'after 1 schedule; 1 finding in redis: no-stale-write by w1'
 same redis/open.no-stale-write.fence "$released/redis/open.no-stale-write.fence"
+check "it goes on as today's" 1 fuzz redis.fence -j 1 -n 2 -k --state redis
+silent
+check "and finds what the correction shows" 1 fuzz redis.fence -j 1 -n 300 -k --state redis
+says 'single-grant'
 
 for file in redis.shard redis.input; do
     check "$file names the same fault" 0 shrink redis.fence $file --case open --as-is

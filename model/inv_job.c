@@ -131,6 +131,15 @@ static void remember_erased(struct judge *j, uint16_t job)
         judge_job(j, job)->erased = 1;
 }
 
+/* The data of the start has no row that was inserted later. */
+static void remember_reverted(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t job = judge_lock(j, r->object);
+    (void)number;
+    if (job != NONE16 && is_queue_row(j->p, job) && r->field[REVERTS_TAKEN] == 0 && judge_phase(j, job) == INV_OPEN)
+        judge_job(j, job)->erased = !j->p->rows[job - row_resource(j->p, 0)].listed;
+}
+
 static void remember(struct judge *j, const struct record *r, uint32_t number)
 {
     uint16_t job = judge_job_of(j, r);
@@ -159,5 +168,5 @@ const struct rule memory_of_jobs = {
     .needs = HAS_QUEUE | HAS_TABLE,
     .hears = HEARS({V_ADDS, remember_added}, {V_SETS, remember_state}, {V_GRANTS, remember}, {V_EXTENDS, remember},
                    {V_RETURNS, remember}, {V_LAPSES, remember}, {V_ERASES, remember}, {V_FINISHES, remember},
-                   {V_DEAD_LETTERS, remember}),
+                   {V_DEAD_LETTERS, remember}, {V_REVERTS, remember_reverted}),
 };

@@ -152,7 +152,7 @@ struct table_plan {
     /* which of its columns (from 0) means what; NONE16: none does. TABLE_PLAIN: all NONE16 */
     uint16_t owner, token, until, state;
     uint16_t server;
-    uint16_t spare;
+    uint16_t in_memory; /* 1: only durable-grant saves its changes */
     uint32_t first_cell;
     uint32_t alive;      /* on the server: a grant lasts while this is true of its row; NONE32 */
     uint16_t spare_rows; /* the last so many rows take keys that have no row of their own: model/table_key.c */

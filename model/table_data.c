@@ -25,7 +25,32 @@ struct value row_grant(const struct m *m, uint32_t row)
     return has ? (struct value){m->rows[row].token, m->rows[row].timed ? TAG_NS : TAG_INT} : value_none();
 }
 
-/* What was committed is on disk and survives, but for `losing everything`. */
+static bool is_as_listed(const struct table *t)
+{
+    const struct m *m = t->m;
+    for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
+        if (m->rows[row].exists != m->p->rows[row].listed)
+            return false;
+        for (uint32_t i = first_cell(t, row); m->rows[row].exists && i < first_cell(t, row) + t->plan->columns; i++)
+            if (m->cells[i].version != 0)
+                return false;
+    }
+    return true;
+}
+
+/* Without durable-grant the disk has only the rows of the start. To the rules that is a backup of 0s. */
+static void lose_memory(const struct table *t)
+{
+    struct m *m = t->m;
+    gate_note(m, GATE_DURABLE_GRANT, by_service(t->service, NONE16), conjunct_bit(C_ON_DISK, !is_as_listed(t)));
+    if (gate_on(m->p, GATE_DURABLE_GRANT))
+        return;
+    const struct m start = m_layout(m->s, m->p, sim_model_start(m->s), NULL);
+    table_data(&(struct copy){.to = m, .from = &start, .service = t->service, .restores = 1});
+    call_forget_served(m, t->service, true);
+}
+
+/* What was committed is on disk and survives, but for `losing everything` and `in memory`. */
 void table_crashed(struct m *m, uint16_t service, enum losing losing)
 {
     struct table t = table_of(m, service);
@@ -35,6 +60,8 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
     sessions_crashed(m, service, losing);
     if (losing == LOSING_EVERYTHING)
         m->numbers[t.table] = 0;
+    else if (t.plan->in_memory)
+        lose_memory(&t);
     for (uint32_t i = 0; i < t.plan->rows && losing == LOSING_EVERYTHING; i++) {
         uint32_t row = t.plan->first_row + i;
         m->rows[row].exists = m->rows[row].held = m->rows[row].granted = 0; /* what was promised lapses all the same */

@@ -106,7 +106,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(REFUSES_OF, "of"))                                                                                             \
     X(V_FORGETS, "forgets", "a service loses data in a crash", LATER, F(FORGETS_VERSION, ".version"))                  \
     /* to, lost: a value or a holder. Only registers and cells have a .version. .taken: the time of the backup */      \
-    X(V_REVERTS, "reverts", "a backup replaces a value, a grant or a store's highest token", LATER,                    \
+    X(V_REVERTS, "reverts", "a restore or a crash sets back a value, a grant or a store's highest token", LATER,       \
       F(REVERTS_TO, "to") F(REVERTS_TOKEN, "token") F(REVERTS_LOST, "lost") F(REVERTS_LOST_TOKEN, "lost-token")        \
       F(REVERTS_ISSUER, "issuer") F(REVERTS_VERSION, ".version") F(REVERTS_TAKEN, ".taken")                            \
       F(REVERTS_START, ".start"))                                                                                      \

@@ -610,6 +610,8 @@ const struct sim_plan *sim_plan(const struct sim *s);
 static inline const void *sim_model_plan(const struct sim *s) { return sim_head(s)->model_plan; }
 /* plan->model_bytes of the world; it never moves. */
 static inline void *sim_model_state(struct sim *s) { return sim_head(s)->model_state; }
+/* The same bytes as they were at time 0, as far as they were in use. Nobody may write them. */
+void *sim_model_start(struct sim *s);
 /* Says that the first and the last so many of them are in use now, together no more than there are: snapshots copy no
  * others. All are, unless the model says less. */
 void sim_model_use(struct sim *s, uint32_t first, uint32_t last);

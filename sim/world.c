@@ -328,3 +328,5 @@ void sim_reset(struct sim *s, const struct deviation *deviations, uint32_t n)
     choice_forget(s);
     sim_deviate(s, deviations, n);
 }
+
+void *sim_model_start(struct sim *s) { return (void *)world_at_start(s, sim_model_state(s)); }

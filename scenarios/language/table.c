@@ -5,6 +5,7 @@
  *     table NAME [at NODE]         `at NODE` may stand below too
  *       as queue owner COL [token COL] [until COL] [running COL = VALUE ...] done COL = VALUE [or VALUE ...]
  *       row KEY COL VALUE ...
+ *       in memory
  *
  * A table has the columns that its lines and the statements of programs name, and the rows that its lines
  * list or some program inserts. So the programs are looked through before any of them is compiled: the
@@ -388,16 +389,27 @@ static void meaning_line(struct compile *c, void *above)
         table_as(c, l->number);
 }
 
+static void table_in_memory(struct compile *c, uint16_t table)
+{
+    c->t++;
+    if (!take_word(c, "memory"))
+        complain_expected(c, "'memory'");
+    statement_end(c);
+    c->tables.row[table].in_memory = 1;
+}
+
 static void row_line(struct compile *c, void *above)
 {
-    static const char *const words[] = {"as", "row", "at"};
+    static const char *const words[] = {"as", "row", "at", "in"};
     const struct table_line *l = above;
     if (at_word(c, "row"))
         table_row(c, l->number);
+    else if (at_word(c, "in"))
+        table_in_memory(c, l->number);
     else if (c->t->kind != T_WORD)
         complain_expected(c, "'as' or 'row'");
     else if (!at_word(c, "as") && !at_word(c, "at"))
-        complain_unknown(c, c->t, "word below a table", words, 3);
+        complain_unknown(c, c->t, "word below a table", words, 4);
 }
 
 static void table_options(struct compile *c, struct table_line *l)

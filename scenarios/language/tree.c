@@ -61,7 +61,9 @@ uint32_t scenario_gates_marked(const struct scenario *s, uint32_t number)
             end = line->end;
         for (uint32_t k = 0; i < end && k < line->n && line_token(s, line, k) < line_start(s, line); k++) {
             const struct token *t = line_token(s, line, k);
-            if (t->kind == T_WORD && t->value < 0)
+            /* A protocol's line for the lack of a safeguard is not why its step fails with the safeguard. */
+            bool lack = number != 0 && k > 0 && t[-1].kind == T_MINUS && t->origin != 0;
+            if (t->kind == T_WORD && t->value < 0 && !lack)
                 gates |= UINT32_C(1) << (-1 - t->value);
         }
     }

@@ -305,6 +305,9 @@
     X("row", WORDS_TABLES, 1, "row KEY COLUMN VALUE ...",                                                              \
       "gives the table a row at the start; columns that it leaves out are `none`",                                     \
       "table tasks\n  row 42 state \"ready\" epoch 0")                                                                 \
+    X("in memory", WORDS_TABLES, 1, "in memory",                                                                       \
+      "says that only `durable-grant` saves the table's changes, as in Redis; without it, a crash undoes them all",    \
+      "table tasks\n  in memory\n  row 42 state \"ready\"")                                                            \
     X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
       "takes the first row that matches, or fails with `refused`",                                                     \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
