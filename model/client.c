@@ -402,6 +402,8 @@ uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum reques
         return NONE16;
     m->clients[client].call = call;
     m->clients[client].stage = STAGE_WAIT;
+    if (in_section(m, client))
+        section_sends(m, client);
     return call;
 }
 

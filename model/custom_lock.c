@@ -204,6 +204,47 @@ void custom_stop_renewal(struct m *m, uint16_t keeper, uint16_t lock)
     custom_renew(m, keeper);
 }
 
+/* --- suspensions that `monotonic` does not show ----------------------------------------------------- */
+
+static ns slept_ever(const struct m *m, uint16_t client)
+{
+    return client_clock(m, client, CLOCK_BOOTTIME) - client_clock(m, client, CLOCK_MONOTONIC);
+}
+
+static ns slept_in_lease(const struct m *m, uint16_t client)
+{
+    const struct section_run *run = &m->sections[client];
+    return run->begun ? slept_ever(m, client) - run->slept_before : 0;
+}
+
+void section_sends(struct m *m, uint16_t client)
+{
+    struct section_run *run = &m->sections[client];
+    if (run->read) {
+        run->slept_before = slept_ever(m, client);
+        run->read = 0;
+        run->begun = 1;
+    }
+    if (run->begun && run->section == SECTION_ACQUIRE) /* this request may be the one that gets the lock */
+        holding_of(m, client, run->lock)->given = 0;
+}
+
+/* A client that has slept may have the lock already, and come to `hold` too late for a grant. Its writes are then older
+ * than those of every grant from now on. All get one number, because nothing tells their order. */
+static void number_sleepers(struct m *m, uint16_t lock)
+{
+    const uint32_t grants = m->grants[lock];
+    for (uint32_t i = 0; i < m->p->n_clients; i++) {
+        const struct section_run *run = &m->sections[i];
+        if (run->section != SECTION_ACQUIRE || run->lock != lock || holding_of(m, (uint16_t)i, lock)->given != 0 ||
+            slept_in_lease(m, (uint16_t)i) <= 0)
+            continue;
+        m->grants[lock] = grants;
+        holding_given(m, (uint16_t)i, lock);
+        anything_changes(m);
+    }
+}
+
 /* --- how a section ends ----------------------------------------------------------------------------- */
 
 /* The program hears of the network's errors as they are. Any other means that the protocol said no. */
@@ -252,7 +293,7 @@ static bool token_to_hold(struct m *m, uint16_t client, const struct instr *k, i
     return false;
 }
 
-void section_holds(struct m *m, uint16_t client, const struct instr *k, ns length)
+void section_holds(struct m *m, uint16_t client, const struct instr *k, ns length, ns trust)
 {
     int64_t token;
     ASSERT(in_section(m, client) && m->sections[client].lock == k->lock);
@@ -263,11 +304,11 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
         custom_stop_renewal(m, client, k->lock);
         if (length > 0)
             hold_extend(m, principal(m, client), k->lock, token, length);
-        if (k->duration > 0)
-            hold_trust(m, principal(m, client), k->lock, k->duration);
+        hold_trust(m, principal(m, client), k->lock, trust);
         keeper_held(m, principal(m, client), k->lock);
         return;
     }
+    number_sleepers(m, k->lock);
     leave(m, client);
     custom_left(m, client);
     if (k->expr == NONE32) {
@@ -278,8 +319,8 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     } else if (m->locks[k->lock].lease.holder == client) {
         m->locks[k->lock].lease.holder = NONE16; /* a renewal must not extend an earlier grant */
     }
-    if (k->duration > 0)
-        hold_trust(m, client, k->lock, k->duration);
+    if (k->expr != NONE32)
+        hold_trust(m, client, k->lock, trust);
     client_acquired(m, client, k->lock, token, 0, 0);
 }
 
@@ -292,14 +333,18 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
     }
     if (!expr_value(m, client, k->expr, k->line, &length))
         return;
-    if (length.tag != TAG_NS || length.v > NS_MAX)
+    if (length.tag != TAG_NS || length.v > NS_MAX) {
         client_broken(m, client, FAIL_DURATION);
-    else if (k->duration > 0)
-        section_holds(m, client, k, length.v < k->duration ? length.v : k->duration);
-    else if (length.v <= 0)
+        return;
+    }
+    bool is_over = length.v <= 0;
+    ns covered = is_over ? 0 : length.v - slept_in_lease(m, client);
+    if (k->duration > 0)
+        section_holds(m, client, k, covered < k->duration ? covered : k->duration, k->duration);
+    else if (is_over)
         section_failed(m, client, ERR_REFUSED);
     else
-        section_holds(m, client, k, length.v);
+        section_holds(m, client, k, covered, length.v);
 }
 
 /* --- crashes and digests ---------------------------------------------------------------------------- */
@@ -319,6 +364,7 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
     ASSERT(m->p->has_custom);
     hash_word(h, (uint64_t)run->caller << 32 | (uint64_t)run->lock << 16 | (uint64_t)run->section << 8 | run->error);
     hash_word(h, in_section(m, client) ? m->clients[client].lost : 0);
+    hash_word(h, (uint64_t)slept_in_lease(m, client) << 2 | run->read << 1 | run->begun);
     for (uint16_t lock = 0; lock < m->p->n_locks; lock++)
         if (is_custom(m->p, lock))
             hash_word(h, ((uint64_t)hold_of(m, client, lock)->rhythm + hold_of(m, client, lock)->session) << 1 |

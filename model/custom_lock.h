@@ -5,6 +5,9 @@
  * The three sections are subroutines behind each program that uses the lock. Each ends with an OP_RETURN.
  * The program's thread runs `to acquire` and `to release`. Its keeper runs `to renew`, on the same variables.
  * No service grants such a lock: `hold` writes the events that a service would write, in the lock's name.
+ *
+ * `hold for ttl - (monotonic - start)` misses a suspension, but the server's lease runs on. So the grant is shorter by
+ * the time slept since the request, and only the client's belief is as long as it has computed.
  */
 #ifndef FENCEPOST_MODEL_CUSTOM_LOCK_H
 #define FENCEPOST_MODEL_CUSTOM_LOCK_H
@@ -12,12 +15,15 @@
 #include "model/state.h"
 
 struct section_run { /* one a client; all zero outside a section */
+    ns slept_before; /* how long its machine had been suspended when the lease began */
+    uint32_t read;   /* 1: it has read `monotonic` for a `hold for`, so the lease begins with its next request */
+    uint32_t begun;  /* 1: there was such a request */
     uint32_t caller; /* the `acquire` or `release`, counted from the start of the program */
     uint16_t lock;
     uint8_t section; /* enum lock_section */
     uint8_t error;   /* 1 + what the caller fails with after `to release`; 0: nothing */
 };
-_Static_assert(sizeof(struct section_run) == 8, "struct section_run has no padding");
+_Static_assert(sizeof(struct section_run) == 24, "struct section_run has no padding");
 
 struct hold {  /* one a client and lock */
     ns rhythm; /* of its renewals */
@@ -51,8 +57,9 @@ const struct instr *section_caller(const struct m *m, uint16_t client);
 bool section_only_tries(const struct m *m, uint16_t client); /* it is in the attempt of an `acquire try` */
 void act_hold(struct m *m, uint16_t client, const struct instr *k);
 void act_return(struct m *m, uint16_t client);
-/* The section succeeds: the process holds the lock for so long. k is the OP_HOLD. */
-void section_holds(struct m *m, uint16_t client, const struct instr *k, ns length);
+void section_sends(struct m *m, uint16_t client); /* a step of a section makes a request */
+/* The section succeeds: the process holds the lock for `length`, and believes so for `trust`. k is the OP_HOLD. */
+void section_holds(struct m *m, uint16_t client, const struct instr *k, ns length, ns trust);
 void section_failed(struct m *m, uint16_t client, enum error e);    /* no handler of the section takes it */
 void section_interrupt(struct m *m, uint16_t client, enum error e); /* the caller has to fail with it */
 

@@ -17,7 +17,7 @@ void act_hold_while(struct m *m, uint16_t client, const struct instr *k)
         (gate_on(m->p, GATE_LEASE_CHECK) && h->deadline <= client_clock(m, client, m->p->lease_clock)))
         section_failed(m, client, ERR_REFUSED);
     else
-        section_holds(m, client, k, 0);
+        section_holds(m, client, k, 0, 0);
 }
 
 void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64_t token)

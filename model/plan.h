@@ -393,6 +393,7 @@ enum step_flag {
     WRITE_TOKEN_EXPR = 2,
     STEP_IN_SECTION = 128, /* of a custom lock */
     STEP_AFTER_LOSS = 4,   /* it stands below `on lease-lost:` or `on zombie:` */
+    STEP_TIMES_HOLD = 64,  /* a `let` that reads `monotonic` for the length of a `hold for` */
     STEP_IN_TRANSACTION = 32
 };
 

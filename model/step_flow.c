@@ -3,6 +3,7 @@
  * step_flow.c - steps that need no lock and no store: work, wait, effects, conditions, variables, loops.
  */
 #include "model/client.h"
+#include "model/custom_lock.h"
 #include "model/transaction.h"
 
 #include <string.h>
@@ -206,6 +207,8 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
         .v = v.v, .token = -1, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
     for (uint16_t i = 1; i <= k->count && k->op == OP_LET; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
+    if (k->flags & STEP_TIMES_HOLD)
+        m->sections[client].read = 1;
     client_next(m, client);
 }
 

@@ -11,6 +11,35 @@ for file in story-*.fence; do
     silent
 done
 
+# No suspension at any point breaks a protocol that counts its lease from the request. The lengths lie around the lease.
+for protocol in 'redis-nx ttl 300ms fencing counter' 'redlock servers r1..r3 ttl 300ms' 'shedlock ttl 300ms' \
+    'dynamodb lease 300ms renew 80ms fencing counter' 'client-go lease 300ms deadline 150ms fencing transitions'; do
+    cat >sound.fence <<END
+fencepost 1
+case calm without lease-check holds
+lock l $protocol retry 70ms
+node a b
+a, b:
+  on failure: go on
+  if me = "b": wait 20ms
+  acquire l
+  keep l
+  work 110ms
+  release l
+END
+    "$fencepost" run --points sound.fence | sed -n 's/^ *[0-9.]*s  after //p' >points
+    rm -rf grid && mkdir grid
+    awk 'NR == FNR { text = text $0 "\n"; next }
+        {
+            file = "grid/" FNR ".fence"
+            printf "%s", text >file
+            for (ms = 180; ms <= 440; ms += 20)
+                printf "case c%d without lease-check holds\n[c%d] after %s: suspend a for %dms\n", ms, ms, $0, ms >file
+            close(file)
+        }' sound.fence points
+    check "no suspension breaks $protocol" 0 run -q grid
+done
+
 cat >five.fence <<'END'
 fencepost 1
 scenario "Redlock: three of five clocks jump, and two hold the lock"

@@ -196,6 +196,30 @@ static void compile_section(struct compile *c, const struct line *line)
     c->block = NULL;
 }
 
+/* Marks the readings of `monotonic` that this expression is computed from. Returns whether it has one itself. */
+static bool mark_readings(struct compile *c, uint32_t code, uint32_t expr, bool *seen)
+{
+    bool reads = false;
+    for (const struct expr_op *op = &c->exprs.row[expr]; op->code != EX_END; op++) {
+        reads = reads || (op->code == EX_CLOCK && op->arg == CLOCK_MONOTONIC);
+        if (op->code != EX_VAR || op->arg >= c->vars.n || seen[op->arg])
+            continue;
+        seen[op->arg] = true;
+        for (struct instr *k = &c->code.row[code]; k < c->code.row + c->code.n; k++)
+            if (k->op == OP_LET && k->var == op->arg && mark_readings(c, code, k->expr, seen))
+                k->flags |= STEP_TIMES_HOLD;
+    }
+    return reads;
+}
+
+static void mark_hold_times(struct compile *c, uint32_t code)
+{
+    bool *seen = arena_alloc(c->arena, c->vars.n + 1);
+    for (uint32_t i = code; i < c->code.n && c->diags->total == 0 && !c->arena->failed; i++)
+        if (c->code.row[i].op == OP_HOLD && c->code.row[i].expr != NONE32)
+            (void)mark_readings(c, code, c->code.row[i].expr, seen);
+}
+
 static void compile_sections(struct compile *c, uint16_t lock)
 {
     const struct custom_lock *custom = &c->custom[lock];
@@ -225,6 +249,7 @@ static void compile_sections(struct compile *c, uint16_t lock)
     }
     for (uint32_t i = inner.code; i < c->code.n; i++)
         c->code.row[i].flags |= STEP_IN_SECTION;
+    mark_hold_times(c, inner.code);
     c->section = SECTION_NONE;
     c->first_variable = 0;
     c->program = outer;
