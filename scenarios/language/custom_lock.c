@@ -196,28 +196,38 @@ static void compile_section(struct compile *c, const struct line *line)
     c->block = NULL;
 }
 
-/* Marks the readings of `monotonic` that this expression is computed from. Returns whether it has one itself. */
-static bool mark_readings(struct compile *c, uint32_t code, uint32_t expr, bool *seen)
+/* The variables that the length of a `hold for` is computed from. */
+struct hold_sources {
+    bool *known;
+    LIST(uint16_t) vars;
+};
+
+/* Returns whether the expression reads `monotonic`. */
+static bool add_sources(struct compile *c, struct hold_sources *s, uint32_t expr)
 {
     bool reads = false;
     for (const struct expr_op *op = &c->exprs.row[expr]; op->code != EX_END; op++) {
         reads = reads || (op->code == EX_CLOCK && op->arg == CLOCK_MONOTONIC);
-        if (op->code != EX_VAR || op->arg >= c->vars.n || seen[op->arg])
+        if (op->code != EX_VAR || op->arg >= c->vars.n || s->known[op->arg])
             continue;
-        seen[op->arg] = true;
-        for (struct instr *k = &c->code.row[code]; k < c->code.row + c->code.n; k++)
-            if (k->op == OP_LET && k->var == op->arg && mark_readings(c, code, k->expr, seen))
-                k->flags |= STEP_TIMES_HOLD;
+        s->known[op->arg] = true;
+        *LIST_ADD(c->arena, &s->vars) = op->arg;
     }
     return reads;
 }
 
 static void mark_hold_times(struct compile *c, uint32_t code)
 {
-    bool *seen = arena_alloc(c->arena, c->vars.n + 1);
-    for (uint32_t i = code; i < c->code.n && c->diags->total == 0 && !c->arena->failed; i++)
+    struct hold_sources s = {.known = arena_alloc(c->arena, c->vars.n + 1)};
+    if (c->diags->total > 0 || c->arena->failed)
+        return;
+    for (uint32_t i = code; i < c->code.n; i++)
         if (c->code.row[i].op == OP_HOLD && c->code.row[i].expr != NONE32)
-            (void)mark_readings(c, code, c->code.row[i].expr, seen);
+            (void)add_sources(c, &s, c->code.row[i].expr);
+    for (uint32_t v = 0; v < s.vars.n; v++)
+        for (struct instr *k = &c->code.row[code]; k < c->code.row + c->code.n; k++)
+            if (k->op == OP_LET && k->var == s.vars.row[v] && add_sources(c, &s, k->expr))
+                k->flags |= STEP_TIMES_HOLD;
 }
 
 static void compile_sections(struct compile *c, uint16_t lock)
