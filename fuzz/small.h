@@ -14,6 +14,11 @@
  * the same text, and each reads. */
 void small_text(uint64_t seed, char out[SMALL_TEXT_MAX]);
 
+/* Two or three nodes, and a protocol of the library (even seeds) or a design of tables, transactions, sessions or a
+ * custom lock (odd seeds). The designs take turns, so 34 seeds in a row have them all. Its one case `a` holds without a
+ * fault. Leases last 100ms to 300ms, and the bounds of its one or two `may` lines are at most 1s. */
+void small_system_text(uint64_t seed, char out[SMALL_TEXT_MAX]);
+
 /* What a search of it looks for besides: bits INV_x of signs. */
 uint32_t small_signs(uint64_t seed);
 
