@@ -60,7 +60,7 @@ static uint64_t hash_fault(const struct menu *m, uint32_t fault, const struct re
     h = hash_step(h, (uint64_t)thread << 48 | (uint64_t)f->losing << 40 | (uint64_t)f->holding << 32 |
                          (uint64_t)f->both_ways << 24 | (uint64_t)f->order << 16);
     h = hash_step(hash_step(h, (uint64_t)f->at), (uint64_t)f->duration);
-    return hash_step(h, f->ordinal);
+    return hash_step(hash_step(h, (uint64_t)f->amount), f->ordinal);
 }
 
 static int by_value(const void *a, const void *b)
@@ -348,7 +348,7 @@ static uint64_t digest_sorted(struct alike *x, struct sim *s, uint32_t members)
 {
     for (uint32_t i = 0; i < members; i++)
         rename_process(x, x->sorted[i], x->members[i]);
-    uint64_t digest = sim_state_digest_as(s, &x->as);
+    uint64_t digest = sim_search_digest(s, &x->as, NULL);
     for (uint32_t i = 0; i < members; i++)
         rename_process(x, x->members[i], x->members[i]);
     return digest;
@@ -368,5 +368,5 @@ uint64_t alike_digest(struct alike *x, struct sim *s, bool *tied)
     }
     if (tied != NULL)
         *tied = tie;
-    return moved ? digest_sorted(x, s, members) : sim_state_digest(s);
+    return moved ? digest_sorted(x, s, members) : sim_search_digest(s, NULL, NULL);
 }

@@ -29,7 +29,7 @@ struct alike_group alike_group(const struct alike *x, uint32_t group);
 /* The digest of the state under the renaming that sorts the nodes of each group by what is their own. Two states with
  * one digest differ in nothing but which of them is where. Of such two it is the same, unless two nodes have the same
  * of their own and differ in who speaks of them: then each may have its own digest, and a search goes into both. tied:
- * whether some nodes have the same; may be NULL. Without groups, sim_state_digest(). */
+ * whether some nodes have the same; may be NULL. Without groups, sim_search_digest(). */
 uint64_t alike_digest(struct alike *x, struct sim *s, bool *tied);
 
 #endif

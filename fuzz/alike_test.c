@@ -35,14 +35,14 @@ struct meeting {
 };
 
 /* Now and then one of the offers, by a hash of the point. */
-static uint32_t choose(void *context, const struct choice_point *p, uint32_t *faults)
+static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
 {
     struct meeting *x = context;
     uint64_t h = sample_hash(x->seed, p->address);
     uint32_t offer = sample_below(sample_hash(h, 1), x->sp->n_offers);
     if (h % 8 != 0 || !space_offers(x->sp, p, offer))
         return 0;
-    faults[0] = x->sp->own + offer;
+    strikes[0] = (struct strike){x->sp->own + offer, 0};
     return 1;
 }
 

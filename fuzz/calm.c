@@ -9,11 +9,10 @@
 #define COPIES_BYTES ((size_t)1 << 20) /* no copy is begun beyond this */
 #define EVENTS_APART 8                 /* at least */
 
-/* NOLINTNEXTLINE(readability-non-const-parameter): it is a choose_fn */
-static uint32_t note_point(void *context, const struct choice_point *point, uint32_t *faults)
+static uint32_t note_point(void *context, const struct choice_point *point, struct strike *strikes)
 {
     struct calm *c = context;
-    (void)faults;
+    (void)strikes;
     if (c->n_points < CALM_POINTS)
         c->address[c->n_points++] = point->address;
     return 0;
@@ -27,7 +26,9 @@ struct calm *calm_new(struct run *r, uint64_t events)
     uint32_t end = events < CALM_EVENTS ? (uint32_t)events : CALM_EVENTS, apart = EVENTS_APART + end / CALM_COPIES;
     size_t bytes = 0, size = 0;
     run_begin(r, &(struct run_options){.choose = note_point, .context = c});
-    for (uint32_t n = 1; n < end && bytes < COPIES_BYTES && run_step(r) && c->n_points < CALM_POINTS; n++) {
+    for (uint32_t n = 1; n < end && bytes < COPIES_BYTES && run_step(r) && c->n_points < CALM_POINTS &&
+                         sim_skipped(r->sim) == 0 && sim_horizon(r->sim) == r->c->sim.horizon;
+         n++) {
         void *copy = n % apart == 0 ? run_keep(r, &size) : NULL;
         if (copy == NULL)
             continue;

@@ -7,7 +7,7 @@
 
 #include "scenarios/run.h"
 
-/* Only the beginning of a long run is kept. */
+/* Only the beginning of a long run is kept, and nothing behind skipped rounds: a schedule may strike in them. */
 enum { CALM_EVENTS = 8192, CALM_POINTS = 16384, CALM_COPIES = 24 };
 
 struct calm {

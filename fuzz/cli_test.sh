@@ -64,7 +64,7 @@ check "fuzz finds nothing" 0 fuzz fenced.fence -n 2000
 says 'case fenced: nothing found in 2,000 schedules'
 says '  Schedules by strategy: single '
 says 'random samples, none failed. With 95 % confidence, fewer than 3 in '
-says '  The search chose from 7 possible faults (the `may` lines), within 1m50s of simulated time.'
+says '  The search chose from 2 possible faults of up to 20s (the `may` lines).'
 says 'It did not reorder events that happen at the same instant'
 silent
 no_escapes
@@ -352,7 +352,7 @@ sed '/^at most/d' fenced.fence >wide.fence
 
 check "fuzz --reach finds a schedule that reaches it" 1 fuzz fenced.fence --reach drop:written
 says '# drop:written is reached at '
-says '# minimal: without a fault it is not reached (fully searched: 1 schedule, 7 possible faults, within 1m50s)'
+says '# minimal: without a fault it is not reached (fully searched: 1 schedule, 2 possible faults of up to 20s)'
 says '# found by: fencepost fuzz fenced.fence --case fenced --reach drop:written --seed 1 (schedule '
 says 'case fenced holds'
 says 'drop ledger -> w1'
@@ -403,9 +403,9 @@ if [ -e reach-on/fenced.drop-written.fence ]; then good; else bad "no file of it
 
 check "exhaust is complete" 0 exhaust fenced.fence
 says 'case fenced: complete: no schedule with at most 2 faults breaks it'
-says '  The search chose from 7 possible faults (the `may` lines), within 1m50s of simulated time.'
+says '  The search chose from 2 possible faults of up to 20s (the `may` lines).'
 says 'It did not reorder events that happen at the same instant'
-says 'It did not check the rule linearizable'
+says_not 'linearizable' # nobody reads
 silent
 no_escapes
 check "exhaust finds" 1 exhaust open.fence
@@ -784,7 +784,7 @@ if [ "$(grep '^before' out)" = "$(grep '^before' found.fence)" ]; then good; els
 check "an input, shrunk" 0 shrink calm.fence input
 complains 'shrunk to 1'
 reads_back
-sed 's/for 12s/for 12.3s/' found.fence >beside.fence
+sed 's/for 12s/for 100h/' found.fence >beside.fence
 no_input() { # FILE COMPLAINT
     check "an input of faults that no menu has is none: $1" 2 shrink "$1" --as-is --to-input -o nowhere
     complains "$2"
@@ -792,7 +792,7 @@ no_input() { # FILE COMPLAINT
     if [ ! -e nowhere ]; then good; else bad "wrote something"; fi
 }
 no_input beside.fence \
-    "beside.fence: case open: a fuzzer input cannot express 'before w1 writes ledger: pause w1 for 12.3s': it is not a possible fault of this case"
+    "beside.fence: case open: a fuzzer input cannot express 'before w1 writes ledger: pause w1 for 100h': it is not a possible fault of this case"
 {
     sed 's/^before/may pause w1\n&/' found.fence
     echo 'at 0s: delay w2 -> ledger #1 by 3s'
@@ -871,7 +871,7 @@ if [ -e /dev/full ]; then
 fi
 (cat all/mails/mail.fence && echo 'at most 1 fault') >one.fence
 check "gates says the bound that it searched" 0 gates one.fence --seeds 1 -k 2
-says ' schedules, then all with at most 1 fault out of '
+says ' schedules, then all with at most 1 fault, out of '
 check "in JSON too" 0 gates one.fence --seeds 1 -k 2 --json
 says '"faults":1,"menu":'
 says '"end":"complete"'

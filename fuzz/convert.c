@@ -6,10 +6,10 @@
  *     messages that are dated. Both count records or messages of some name in their own run. So the file is played,
  *     with somebody who looks on at each decision point and chooses nothing, and the point at which the count is
  *     reached is the one.
- *     What else is dated strikes at the last point before its time, where that does the same.
+ *     Steps with a range are counted like messages. What else is dated becomes a dated step.
  *  2. An address is made of names, so the file's is the space's.
- *  3. Two faults are alike when they are of one kind and strike the same names; of those that are alike the nearest in
- *     magnitude is taken.
+ *  3. Two faults are alike when they are of one kind and strike the same names. Of those that are alike, the one that
+ *     comes nearest with some size is taken.
  */
 #include "fuzz/convert.h"
 
@@ -51,11 +51,8 @@ static char *print(const struct scenario *s, uint32_t case_index, uint32_t witho
         return NULL;
     for (uint32_t i = 0; i < lines->n; i++)
         line[i] = lines->line[i];
-    struct finding f = {.without = without,
-                        .claim = claim,
-                        .lines = line,
-                        .n_lines = lines->n,
-                        .until = p->sp->horizon == p->sp->file_horizon ? 0 : p->sp->horizon};
+    struct finding f = {.without = without, .claim = claim, .lines = line, .n_lines = lines->n};
+    found_bounds(p, &f);
     char *text = scenario_print_found(s, case_index, &f, length);
     free(line);
     return text;
@@ -82,8 +79,7 @@ char *convert_to_file(const struct scenario *s, uint32_t case_index, uint32_t wi
     char *text = NULL;
     *length = 0;
     problem[0] = '\0';
-    if (bad == NULL && !input_read(p->sp, data, n, &schedule))
-        bad = "more than 64 records";
+    (void)input_read(p->sp, data, n, &schedule);
     if (bad == NULL && !play_bytes(p, &schedule, &lines))
         bad = "no memory";
     if (bad == NULL) {
@@ -105,10 +101,10 @@ struct watch {
     bool failed;
 };
 
-static uint32_t look_on(void *context, const struct choice_point *p, uint32_t *faults)
+static uint32_t look_on(void *context, const struct choice_point *p, struct strike *strikes)
 {
     struct watch *w = context;
-    (void)faults;
+    (void)strikes;
     if (w->n == w->max) {
         uint32_t max = w->max == 0 ? 256 : 2 * w->max;
         struct passed *grown = realloc(w->row, max * sizeof *grown);
@@ -230,6 +226,12 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
         return false;
     if (fault_hits(file, HITS_MESSAGE))
         return true; /* where it stands says which */
+    if (file->kind == FAULT_STRETCH_ALL)
+        return file->all == offer->all &&
+               (file->all ||
+                stretch_names(file, &(struct range_plan){offer->duration, offer->amount, 0, offer->ordinal}));
+    if (file->kind == FAULT_RESUME_ORDER && file->order != offer->order)
+        return false;
     if (file->holding != offer->holding || !same_thread(k, file->thread, offer->thread))
         return false;
     if (file->kind == FAULT_PARTITION)
@@ -247,22 +249,39 @@ static uint64_t apart(int64_t a, int64_t b)
     return (uint64_t)(a < b ? b - a : a - b);
 }
 
-/* The offer that is most like it, of those that may strike at this point. NONE32: none is. *distance: from it. */
-static uint32_t nearest_offer(const struct pair *k, const struct fault_plan *f, const struct choice_point *p,
-                              uint64_t *distance)
+/* The size with which a fault of the menu comes nearest to f; 0: its own. */
+static ns nearest_size(const struct pair *k, const struct fault_plan *f, const struct choice_point *p, uint32_t offer)
 {
-    uint32_t best = NONE32;
+    struct fault_plan same = *f;
+    ns least, most;
+    same.sized = k->sp->faults[k->sp->own + offer].sized;
+    ns size = fault_size(&same);
+    if (size == NS_NEVER || size == fault_size(&k->sp->faults[k->sp->own + offer]) ||
+        !space_sizes(k->sp, p, offer, &least, &most))
+        return 0;
+    return k->exact ? size : size < least ? least : size > most ? most : size;
+}
+
+/* The fault that is most like it, of those that may strike at this point. NO_STRIKE: none is. *distance: from it. */
+static struct strike nearest_offer(const struct pair *k, const struct fault_plan *f, const struct choice_point *p,
+                                   const struct schedule *taken, uint64_t *distance)
+{
+    struct strike best = NO_STRIKE;
     *distance = UINT64_MAX;
     for (uint32_t i = 0; i < k->sp->n_offers; i++) {
-        const struct fault_plan *offer = &k->sp->faults[k->sp->own + i];
-        if (!alike(k, f, offer) || !space_offers(k->sp, p, i))
+        if (!alike(k, f, &k->sp->faults[k->sp->own + i]) || !space_offers(k->sp, p, i) ||
+            schedule_has(taken, p == NULL ? (uint64_t)f->at : p->address, k->sp->own + i))
             continue;
-        uint64_t d = apart(f->duration, offer->duration) + apart(f->amount, offer->amount);
+        struct strike strike = {k->sp->own + i, nearest_size(k, f, p, i)};
+        struct fault_plan offer = fault_sized(&k->sp->faults[strike.fault], strike.size);
+        uint64_t d = apart(f->duration, offer.duration) + apart(f->amount, offer.amount);
+        d = 2 * d + (strike.size > 0 && !k->sp->offers[i].swept); /* a frozen fault has its own size, if that will do */
         if (d < *distance) {
-            best = k->sp->own + i;
+            best = strike;
             *distance = d;
         }
     }
+    *distance /= 2;
     return best;
 }
 
@@ -282,41 +301,22 @@ static const struct passed *trigger_point(const struct watch *w, const struct tr
     return NULL;
 }
 
-static bool has_process(const struct sim_plan *plan, struct ids ids, uint16_t process)
+static bool is_counted(const struct sim_plan *plan, const struct fault_plan *f, const struct choice_point *p)
 {
-    for (uint32_t i = 0; i < ids.n; i++)
-        if (plan->ids[ids.first + i] == process)
-            return true;
-    return false;
+    if (f->kind == FAULT_STRETCH_STEP)
+        return p->kind == CHOICE_RANGE && p->from == f->thread;
+    return p->kind == CHOICE_MESSAGE && ids_hold(plan, f->a, p->from) && ids_hold(plan, f->b, p->to);
 }
 
-/* The message that it strikes: counted from its time on, or from the point of its trigger. */
-static const struct passed *message_point(const struct watch *w, const struct sim_plan *plan,
+/* The message or the step that it strikes: counted from its time on, or from the point of its trigger. */
+static const struct passed *counted_point(const struct watch *w, const struct sim_plan *plan,
                                           const struct fault_plan *f, const struct passed *trigger)
 {
     uint32_t n = 0;
-    for (uint32_t i = trigger == NULL ? 0 : (uint32_t)(trigger - w->row) + 1; i < w->n; i++) {
-        const struct passed *q = &w->row[i];
-        bool counts = q->p.kind == CHOICE_MESSAGE && q->at >= f->at && has_process(plan, f->a, q->p.from) &&
-                      has_process(plan, f->b, q->p.to);
-        if (counts && ++n == f->ordinal)
-            return q;
-    }
+    for (uint32_t i = trigger == NULL ? 0 : (uint32_t)(trigger - w->row) + 1; i < w->n; i++)
+        if (w->row[i].at >= f->at && is_counted(plan, f, &w->row[i].p) && ++n == f->ordinal)
+            return &w->row[i];
     return NULL;
-}
-
-/* The last point by that time where something other than a message can be struck, or the first of all. */
-static const struct passed *dated_point(const struct watch *w, ns at)
-{
-    const struct passed *last = NULL;
-    for (uint32_t i = 0; i < w->n; i++) {
-        const struct passed *q = &w->row[i];
-        if (q->p.kind == CHOICE_MESSAGE)
-            continue;
-        if (last == NULL || q->at <= at)
-            last = q;
-    }
-    return last;
 }
 
 static void leave_out(struct converted *out, uint32_t line, const char *why)
@@ -361,43 +361,54 @@ static bool bring_sides(const struct pair *k, struct ids file, struct ids *out)
 /* A fault that the menu does not have, brought in beside it as the file says it. NONE32: it cannot be. */
 static uint32_t bring(const struct pair *k, const struct fault_plan *f, uint32_t nearest, uint32_t n)
 {
-    if (n >= OWN_ROOM / 2)
+    if (n >= OWN_ROOM)
         return NONE32;
     struct fault_plan own = nearest != NONE32 ? k->sp->faults[nearest] : *f;
     own.duration = f->duration;
     own.amount = f->amount;
     if (nearest != NONE32)
-        return space_own(k->sp, OWN_ROOM - 1 - n, nearest, &own);
+        return space_own_new(k->sp, n, &own);
     own.at = -1;
     own.text = NONE16;
     bool sides = f->kind == FAULT_PARTITION;
-    if (f->thread != NONE16 || f->kind == FAULT_HEAL || f->kind == FAULT_RESUME_ORDER || fault_hits(f, HITS_MESSAGE))
+    if (f->thread != NONE16 || f->kind == FAULT_HEAL || fault_table[f->kind].timing || fault_hits(f, HITS_MESSAGE))
         return NONE32;
     if (!(sides ? bring_sides(k, f->a, &own.a) : bring_ids(k, f->a, &own.a)) || !bring_ids(k, f->b, &own.b))
         return NONE32;
-    return space_own_new(k->sp, OWN_ROOM - 1 - n, &own);
+    return space_own_new(k->sp, n, &own);
 }
 
-static void convert(const struct pair *k, const struct fault_plan *f, const struct passed *q, struct converted *out)
+/* The point with the numbers of the space. False: that lacks somebody. */
+static bool rename_point(const struct pair *k, struct choice_point *p)
 {
-    if (q == NULL) {
-        leave_out(out, f->line, "its event never happens");
-        return;
+    if (p->kind == CHOICE_RANGE) {
+        uint16_t thread = 0;
+        while (thread < k->plan->n_threads && !same_thread(k, p->from, thread))
+            thread++;
+        p->from = thread;
+        return thread < k->plan->n_threads && p->what < k->plan->n_ranges;
     }
-    struct choice_point p = q->p;
-    p.from = p.from == NONE16 ? NONE16 : find_process(k, p.from);
-    p.to = p.to == NONE16 ? NONE16 : find_process(k, p.to);
-    bool known = p.kind != CHOICE_MESSAGE || (p.from != NONE16 && p.to != NONE16);
+    p->from = p->from == NONE16 ? NONE16 : find_process(k, p->from);
+    p->to = p->to == NONE16 ? NONE16 : find_process(k, p->to);
+    return p->kind != CHOICE_MESSAGE || (p->from != NONE16 && p->to != NONE16);
+}
+
+/* p NULL: at its time. */
+static void convert(const struct pair *k, const struct fault_plan *f, struct choice_point *p, struct converted *out)
+{
+    bool known = p == NULL || rename_point(k, p);
     uint64_t distance = 0;
-    uint32_t fault = known ? nearest_offer(k, f, &p, &distance) : NONE32;
-    if (known && k->exact && (fault == NONE32 || distance > 0)) {
-        fault = bring(k, f, fault, out->brought);
-        out->brought += fault != NONE32;
+    struct strike strike = known ? nearest_offer(k, f, p, &out->schedule, &distance) : NO_STRIKE;
+    if (known && k->exact && (strike.fault == NONE32 || distance > 0)) {
+        strike = (struct strike){bring(k, f, strike.fault, out->brought), 0};
+        out->brought += strike.fault != NONE32;
         distance = 0;
     }
-    if (fault == NONE32)
+    struct step step = {p == NULL ? (uint64_t)f->at : p->address, strike.fault,
+                        p == NULL ? STEP_DATED : out->schedule.n, strike.size};
+    if (strike.fault == NONE32)
         leave_out(out, f->line, "it is not a possible fault of this case at that point");
-    else if (!schedule_add(&out->schedule, p.address, fault, (uint32_t)out->schedule.n))
+    else if (!schedule_put(&out->schedule, step))
         leave_out(out, f->line, "it repeats another fault, or there are too many");
     else
         out->near += distance > 0;
@@ -453,26 +464,29 @@ static ns healed_at(const struct sim_plan *plan, ns after)
     return at;
 }
 
-/* A fault at some time strikes at the point before it, and lasts as much longer: it ends when it did. */
-static void convert_dated(const struct pair *k, const struct watch *w, const struct fault_plan *f,
-                          struct converted *out)
+static void convert_dated(const struct pair *k, const struct fault_plan *f, struct converted *out)
 {
-    const struct passed *q = dated_point(w, f->at);
-    struct fault_plan longer = *f;
-    bool closes = fault_hits(f, HITS_LINKS);
-    if (closes && f->duration == NS_NEVER && healed_at(k->file, f->at) != NS_NEVER)
-        longer.duration = healed_at(k->file, f->at) - f->at;
-    if (q != NULL && longer.duration != NS_NEVER && q->at <= f->at)
-        longer.duration += f->at - q->at;
-    convert(k, &longer, q, out);
+    struct fault_plan healed = *f;
+    if (fault_hits(f, HITS_LINKS) && f->duration == NS_NEVER && healed_at(k->file, f->at) != NS_NEVER)
+        healed.duration = healed_at(k->file, f->at) - f->at;
+    convert(k, &healed, NULL, out);
 }
 
-/* A message behind what a trigger waits for. */
-static void convert_behind(const struct pair *k, const struct watch *w, const struct fault_plan *f,
-                           const struct trigger_plan *t, struct converted *out)
+static void convert_line(const struct pair *k, const struct watch *w, const struct fault_plan *f,
+                         const struct trigger_plan *t, struct converted *out)
 {
-    const struct passed *q = trigger_point(w, t);
-    convert(k, f, q == NULL ? NULL : message_point(w, k->file, f, q), out);
+    bool counts = fault_hits(f, HITS_MESSAGE) || f->kind == FAULT_STRETCH_STEP;
+    const struct passed *q = t == NULL ? NULL : trigger_point(w, t);
+    if (counts && (t == NULL || q != NULL))
+        q = counted_point(w, k->file, f, q);
+    if (t == NULL && !counts) {
+        convert_dated(k, f, out);
+    } else if (q == NULL) {
+        leave_out(out, f->line, "its event never happens");
+    } else {
+        struct choice_point p = q->p;
+        convert(k, f, &p, out);
+    }
 }
 
 bool convert_from_file(struct space *sp, const struct compiled *file, bool exact, struct converted *out)
@@ -486,14 +500,7 @@ bool convert_from_file(struct space *sp, const struct compiled *file, bool exact
         const struct trigger_plan *t = trigger_of(&file->sim, i);
         if (case_has(&k, i) || (f->kind == FAULT_HEAL && t == NULL))
             continue; /* a dated heal is the end of what it heals */
-        if (t != NULL && !fault_hits(f, HITS_MESSAGE))
-            convert(&k, f, trigger_point(&w, t), out);
-        else if (t == NULL && fault_hits(f, HITS_MESSAGE))
-            convert(&k, f, message_point(&w, &file->sim, f, NULL), out);
-        else if (t == NULL)
-            convert_dated(&k, &w, f, out);
-        else
-            convert_behind(&k, &w, f, t, out);
+        convert_line(&k, &w, f, t, out);
     }
     free(w.row);
     return played;

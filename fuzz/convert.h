@@ -18,8 +18,8 @@ char *convert_to_file(const struct scenario *s, uint32_t case_index, uint32_t wi
 struct converted {
     struct schedule schedule; /* whole addresses, each of a point of the file's own run */
     uint32_t left_out;        /* fault lines that are none of this space's deviations */
-    uint32_t brought;         /* with exact: faults beside the menu, see space_own() */
-    uint32_t near;            /* deviations whose magnitude the menu does not have: it has the nearest */
+    uint32_t brought;         /* with exact: faults beside the menu, see space_own_new() */
+    uint32_t near;            /* deviations whose size the case does not allow: they have the nearest */
     uint32_t line;            /* the first line that is left out */
     const char *why;          /* and why; NULL: none is */
 };

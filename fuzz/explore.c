@@ -1,613 +1,167 @@
 /* SPDX-License-Identifier: MIT
  *
- * explore.c - see explore.h.
+ * explore.c - see explore.h: bound after bound, and what comes of them.
  *
- *  1. One level for each fault that is left: a level walks along its run, event by event. Before each event it keeps a
- *     snapshot; it plays the event calmly to see its points; then, for each point and offer, goes back, plays the event
- *     with that fault, and lets the next level walk on. At last it goes back and plays the event calmly for good. So
- *     there is one snapshot for each level, however long a run is.
- *  2. Several faults within one event: an alternative with a fault at point i has, in its turn, alternatives behind i.
- *  3. With no fault left, nothing can branch, and a state is looked up only now and then: after 1, 2, 3, 4, 6, 8, 12 ..
- *     events. What is not looked up costs a longer walk, never a wrong answer.
- *  4. Twins are sorted only where one fault is left at most. Of two at one event the menu says which strikes first, and
- *     with the names swapped it may say so the other way round.
- *  5. What is judged at a run's end is judged once for all that lead to a known state, by whoever was there first.
- *     Only who comes round to a state of its own has nobody before it: such a run goes on to its end.
+ *  1. With one fault, the calm run is walked once for each rank of faults and each kind of start. So the first finding
+ *     is the one that people should see first.
+ *  2. What a sweep finds is played once more as a plain schedule. Only then is it a finding.
+ *  3. A search that can no longer be complete goes on only for a while, in the hope of a finding.
  */
-#include "fuzz/explore.h"
-
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/alike.h"
+#include "fuzz/explore_part.h"
 #include "fuzz/interrupt.h"
-#include "fuzz/scout.h"
-#include "scenarios/language/arena.h"
 
-#define EVENT_POINTS_MAX 256 /* of one event */
-#define TICK_STEPS (UINT64_C(1) << 18)
-#define SCOUT_STEPS 8192 /* a bound that takes fewer events is not worth a fork */
-#define RECENT 4096
-#define STRIDE 4096 /* the most events between two looks for a signal */
+#define TICK_STEPS 4096 /* the most events between two looks for a signal */
+#define REPORT_STEPS (UINT64_C(1) << 18)
+#define HOPE_WORK (EXPLORE_WORK / 10)
+#define GLANCE_BYTES (1 << 18)
+#define LONG_CUTS 4 /* runs that may reach the file's event limit; later ones get as many events as a sample */
 
-struct level {
-    void *copy;
-    size_t size;
-};
-
-/* A state that the schedule under way has been in, and its subtree is not done. */
-struct trod {
-    uint64_t digest;
-    ns at;
-    uint32_t left;
-    bool cut; /* the horizon cut something that follows: so it did before it */
-};
-
-struct explorer {
-    struct space *sp;
-    const struct explore_options *o;
-    struct explored *out;
-    struct run *run;
-    struct visited visited;
-    struct alike *twins; /* NULL: nodes are themselves */
-    uint64_t twice;      /* states that are in visited under two digests */
-    struct level level[EXPLORE_FAULTS_MAX + 1];
-    uint32_t bound;
-    bool over;
-    /* of the schedule under way */
-    struct trod *path;
-    uint32_t path_n, path_max;
-    struct schedule schedule; /* in the order in which they strike */
-    /* of the event under way */
-    uint32_t n_points;
-    struct choice_point points[EVENT_POINTS_MAX];
-    uint64_t next_tick;
-    struct scouts scouts;
-    uint64_t scouts_from; /* they start after so many events */
-    struct tail tail;
-    bool quick_tails;        /* see may_hurry() */
-    uint16_t recent[RECENT]; /* some bits of the latest digests */
-};
-
-static void stop(struct explorer *x, enum explore_end end)
+void explorer_stop(struct explorer *x, enum explore_end end)
 {
-    if (!x->over)
-        x->out->end = end;
-    x->over = true;
+    if (explorer_is_over(x))
+        return;
+    x->out->end = end;
+    x->w.stop = SWEEP_STOPPED;
 }
 
-/* --- one event -------------------------------------------------------------------------------------- */
+static void end_soon(struct explorer *x)
+{
+    uint64_t soon = sweeper_work(&x->w) + HOPE_WORK;
+    x->work_most = soon < x->work_most ? soon : x->work_most;
+}
 
-static uint32_t choose(void *context, const struct choice_point *p, uint32_t *faults)
+static uint64_t work_left(const struct explorer *x)
+{
+    uint64_t most = x->bound <= 1 ? x->o->first_work : 0, done = sweeper_work(&x->w);
+    most = most > 0 && most < x->work_most ? most : x->work_most;
+    return most > done ? most - done : 0;
+}
+
+static void tick(void *context)
 {
     struct explorer *x = context;
-    uint32_t n = 0;
-    if (x->n_points == EVENT_POINTS_MAX)
-        stop(x, EXPLORE_MEMORY);
-    else
-        x->points[x->n_points++] = *p;
-    for (uint32_t i = 0; i < x->schedule.n && n < STRIKES_MAX; i++)
-        if (x->schedule.row[i].address == p->address)
-            faults[n++] = x->schedule.row[i].fault;
-    return n;
-}
-
-/* Something that follows all of the path was not played. */
-static void cut_path(struct explorer *x)
-{
-    for (uint32_t i = x->path_n; i > 0 && !x->path[i - 1].cut; i--) {
-        struct trod *t = &x->path[i - 1];
-        t->cut = true;
-        if (!visited_cut(&x->visited, t->digest, t->left, t->at))
-            stop(x, EXPLORE_MEMORY);
-    }
-}
-
-/* What broke by now, if it is looked for. */
-static bool broken(struct explorer *x, struct culprit *out, ns *at)
-{
-    const struct violation *v;
-    uint32_t n = run_broken(x->run, &v);
-    ASSERT(!(x->o->wanted & RULES_ON_REQUEST & ~(uint64_t)x->sp->c.signs)); /* or nobody would tell: run_new_brief() */
-    for (uint32_t i = 0; i < n; i++) {
-        if (!(x->o->wanted >> v[i].invariant & 1) || space_cut_short(x->sp, x->run, &v[i]))
-            continue;
-        *out = (struct culprit){v[i].invariant, v[i].node};
-        *at = v[i].at;
-        return true;
-    }
-    uint32_t first;
-    if (x->o->wanted & ALWAYS_WANTED && x->sp->c.n_expectations > 0 && run_missed(x->run, &first) > 0) {
-        *out = (struct culprit){RULES + first, NONE16};
-        *at = sim_now(x->run->sim);
-        return true;
-    }
-    return false;
-}
-
-static void note_broken(struct explorer *x, struct culprit c, ns at)
-{
-    struct explored *out = x->out;
-    out->broke |= c.invariant < RULES ? UINT64_C(1) << c.invariant : ALWAYS_WANTED;
-    if (out->found)
-        return;
-    out->found = true;
-    out->culprit = c;
-    out->at = at;
-    out->schedule.n = 0;
-    for (uint32_t i = 0; i < x->schedule.n; i++)
-        (void)schedule_add(&out->schedule, x->schedule.row[i].address, x->schedule.row[i].fault, i);
-    if (!x->o->go_on)
-        stop(x, EXPLORE_FOUND);
-}
-
-static void end_schedule(struct explorer *x, uint64_t steps)
-{
-    x->out->schedules++;
-    x->out->per_bound[x->schedule.n]++;
-    x->out->whole += steps;
-}
-
-static void count_end(struct explorer *x, enum run_end end, uint64_t steps)
-{
-    end_schedule(x, steps);
-    bool own = end == END_STEPS && x->sp->own_steps; /* the search's own bound, as the horizon is */
-    if (own || end == END_HORIZON)
-        x->out->capped++;
-    else if (end != END_IDLE)
-        x->out->broken_off++;
-    if (end == END_STEPS || end == END_HORIZON)
-        cut_path(x);
-}
-
-enum stepped { STEP_ON, STEP_ENDED, STEP_BROKE };
-
-/* The run is over: what only its end shows. */
-static enum stepped finish(struct explorer *x)
-{
-    struct culprit c;
-    ns at;
-    count_end(x, x->run->end, sim_steps(x->run->sim));
-    if (x->run->end != END_IDLE && x->run->end != END_HORIZON)
-        return STEP_ENDED;
-    query_end(x->run->sim, x->run->end == END_IDLE);
-    if (!broken(x, &c, &at))
-        return STEP_ENDED;
-    note_broken(x, c, at);
-    return STEP_BROKE;
-}
-
-static void count_step(struct explorer *x)
-{
-    struct explored *out = x->out;
-    out->steps++;
-    if (x->o->steps > 0 && out->steps >= x->o->steps)
-        stop(x, EXPLORE_STEPS);
+    uint64_t steps = x->w.steps, most = x->steps_most, calm = x->sp->calm_steps + 1;
+    x->w.next_tick = steps + TICK_STEPS < most ? steps + TICK_STEPS : most;
+    if (steps >= most || work_left(x) == 0)
+        explorer_stop(x, EXPLORE_STEPS);
     if (interrupted())
-        stop(x, EXPLORE_STOPPED);
-    if (out->steps < x->next_tick || x->scouts.mine > 0)
+        explorer_stop(x, EXPLORE_STOPPED);
+    if (steps < x->next_report || x->o->tick == NULL)
         return;
-    x->next_tick = out->steps + TICK_STEPS;
-    uint64_t calm = x->sp->calm_steps + 1, at = sim_steps(x->run->sim);
-    uint32_t thousandths = (uint32_t)(at < calm ? at * 1000 / calm : 999);
-    if (x->o->tick != NULL && !x->o->tick(x->o->context, x->bound, thousandths, out->steps))
-        stop(x, EXPLORE_STOPPED);
+    x->next_report = steps + REPORT_STEPS;
+    uint64_t done = x->passes_done * calm + (x->calm_events < calm ? x->calm_events : calm - 1);
+    if (!x->o->tick(x->o->context, x->bound, (uint32_t)(1000 * done / (x->passes * calm)), steps))
+        explorer_stop(x, EXPLORE_STOPPED);
 }
 
-/* What broke is not found if the run fails at that very instant: see player.h. */
-static bool fails_at_once(struct explorer *x)
+/* --- what sweeps tell -------------------------------------------------------------------------------------- */
+
+/* Plays the least value of a stretch. False: no memory. */
+static bool play_least(struct explorer *x, const struct stretch *s, uint64_t wanted)
 {
-    uint32_t n_points = x->n_points;
-    ns now = sim_now(x->run->sim);
-    bool more = true;
-    while (more && sim_next_at(x->run->sim) <= now)
-        more = run_step(x->run);
-    x->n_points = n_points;
-    return !more && (x->run->end == END_FAILED || x->run->end == END_FULL);
-}
-
-/* Judges the event just played. more: the run goes on. If the run ends or something breaks, that is noted. */
-static enum stepped judge_event(struct explorer *x, bool more)
-{
-    struct culprit c;
-    ns at;
-    count_step(x);
-    if (broken(x, &c, &at)) {
-        end_schedule(x, sim_steps(x->run->sim));
-        if (fails_at_once(x))
-            x->out->masked = true;
-        else
-            note_broken(x, c, at);
-        return STEP_BROKE;
-    }
-    return more ? STEP_ON : finish(x);
-}
-
-/* Plays an event, but does not count or judge it. False: the run is over. */
-static bool advance(struct explorer *x)
-{
-    x->n_points = 0;
-    return run_step(x->run);
-}
-
-static enum stepped play_event(struct explorer *x) { return judge_event(x, advance(x)); }
-
-/* --- states -------------------------------------------------------------------------------------------- */
-
-static void tread(struct explorer *x, uint64_t digest, uint32_t left, ns at)
-{
-    if (!LIST_ROOM(x->path, x->path_n, x->path_max)) {
-        stop(x, EXPLORE_NO_MEMORY);
-        return;
-    }
-    x->path[x->path_n++] = (struct trod){digest, at, left, false};
-}
-
-static bool trod_since(const struct explorer *x, uint32_t from, uint64_t digest)
-{
-    for (uint32_t i = from; i < x->path_n; i++)
-        if (x->path[i].digest == digest)
-            return true;
-    return false;
-}
-
-static void play_out(struct explorer *x)
-{
-    while (!x->over && play_event(x) == STEP_ON)
-        ;
-}
-
-static bool has_twins(const struct explorer *x) { return x->twins != NULL && alike_groups(x->twins) > 0; }
-
-/* See 4. */
-static uint64_t digest_of(struct explorer *x, uint32_t left)
-{
-    return has_twins(x) && left <= 1 ? alike_digest(x->twins, x->run->sim, NULL) : sim_state_digest(x->run->sim);
-}
-
-/* A state that is gone into with more faults left is gone into with one, too. plain: its digest, with nodes themselves;
- * row: it has a row of its own since now. */
-static void tread_sorted(struct explorer *x, uint64_t plain, bool row)
-{
-    uint64_t digest = alike_digest(x->twins, x->run->sim, NULL);
-    x->twice += row && digest != plain;
-    switch (visited_add(&x->visited, digest, 1, sim_now(x->run->sim))) {
-    case SEEN_NEW: tread(x, digest, 1, sim_now(x->run->sim)); break;
-    case SEEN_BEFORE_CUT:
-    case SEEN_BEFORE: break;
-    case SEEN_NO_ROOM: stop(x, EXPLORE_MEMORY); break;
-    }
-}
-
-enum looked { LOOK_NEW, LOOK_KNOWN, LOOK_CIRCLE /* see 5 */ };
-
-/* Whether a state was gone into with as many faults left. from: where in the path the walk under way began. */
-static enum looked look_up(struct explorer *x, const struct sighting *state, uint32_t left, uint32_t from)
-{
-    uint64_t rows = x->visited.n;
-    switch (visited_add(&x->visited, state->digest, left, state->at)) {
-    case SEEN_NEW:
-        tread(x, state->digest, left, state->at);
-        if (left > 1 && has_twins(x))
-            tread_sorted(x, state->digest, x->visited.n > rows);
-        return LOOK_NEW;
-    case SEEN_BEFORE_CUT: cut_path(x); break;
-    case SEEN_BEFORE: break;
-    case SEEN_NO_ROOM: stop(x, EXPLORE_MEMORY); return LOOK_KNOWN;
-    }
-    if (trod_since(x, from, state->digest))
-        return LOOK_CIRCLE;
-    end_schedule(x, state->steps);
-    return LOOK_KNOWN;
-}
-
-static struct sighting sight(struct explorer *x, uint32_t left, uint64_t played)
-{
-    return (struct sighting){digest_of(x, left), sim_now(x->run->sim), sim_steps(x->run->sim), (uint32_t)played,
-                             NONE32};
-}
-
-/* True: the schedule is done with. */
-static bool known(struct explorer *x, uint32_t left, uint32_t from)
-{
-    if (x->o->plain)
+    struct schedule schedule = {.n = 0};
+    for (uint32_t i = 0; i < x->schedule.n; i++)
+        (void)schedule_put(&schedule, i == x->sweep->swept ? sweep_step(x->sweep, s->least) : x->schedule.row[i]);
+    x->player = x->player != NULL ? x->player : player_new(x->sp, 0);
+    if (x->player != NULL)
+        x->player->wanted = wanted;
+    if (x->player == NULL || !player_play(x->player, &schedule)) {
+        explorer_stop(x, EXPLORE_NO_MEMORY);
         return false;
-    struct sighting state = sight(x, left, 0);
-    enum looked looked = look_up(x, &state, left, from);
-    if (looked == LOOK_CIRCLE)
-        play_out(x);
-    return looked != LOOK_NEW;
-}
-
-static bool keep(struct explorer *x, struct level *l)
-{
-    size_t size = run_copy_size(x->run);
-    if (size > l->size) {
-        void *grown = realloc(l->copy, 2 * size);
-        if (grown == NULL) {
-            stop(x, EXPLORE_NO_MEMORY);
-            return false;
-        }
-        l->copy = grown;
-        l->size = 2 * size;
     }
-    run_copy(x->run, l->copy);
     return true;
 }
 
-/* --- tails: no fault is left ------------------------------------------------------------------------------- */
-
-struct progress {
-    uint32_t from;   /* where the tail begins in the path */
-    uint64_t played; /* events */
-    uint64_t look;   /* the next state is looked up after so many; UINT64_MAX: none is */
-};
-
-/* See 3. True: the tail goes on. */
-static bool pass_state(struct explorer *x, struct progress *p, const struct sighting *state)
+/* Whether the player finds the same. */
+static bool confirm(struct explorer *x, const struct stretch *s)
 {
-    enum looked looked = look_up(x, state, 0, p->from);
-    uint64_t since = p->look - 1;
-    p->look = looked == LOOK_CIRCLE ? UINT64_MAX : p->look + (since < 4 ? 1 : since / 2);
-    return looked != LOOK_KNOWN;
+    if (!play_least(x, s, culprit_bit(s->culprit)))
+        return false;
+    x->out->masked |= !x->player->found && !x->player->whole;
+    x->out->undecided += !x->player->found && x->player->whole;
+    return x->player->found;
 }
 
-/* A search that is stopped in the event of the last fault does not look at the state after it. */
-static bool looks_now(const struct explorer *x, const struct progress *p)
+static void note_finding(struct explorer *x)
 {
-    return p->played == p->look && !x->o->plain && !(x->over && p->played == 1);
-}
-
-static void report(struct explorer *x, const struct progress *p, const struct sighting *s)
-{
-    if (x->scouts.mine > 0 && !x->over && x->tail.n < SIGHTINGS_MAX && p->played <= UINT32_MAX)
-        x->tail.row[x->tail.n++] = *s;
-}
-
-/* A tail needs no decision points, except to reach `limit labels`. Where that limit is within reach, every tail counts
- * them, and in one process: the labels of earlier runs take up room too. */
-static bool may_hurry(const struct explorer *x)
-{
-    const struct sim_plan *plan = &x->sp->c.sim;
-    return !x->o->plain && plan->limits.labels >= 4096 && plan->limits.labels / 128 >= plan->n_threads;
-}
-
-static void watch_points(struct explorer *x, bool on)
-{
-    if (!x->quick_tails)
-        return;
-    sim_choose(x->run->sim, on ? choose : NULL, x);
-    sim_deviate(x->run->sim, NULL, 0);
-}
-
-/* Only a guess. */
-static bool seems_new(struct explorer *x, uint64_t digest)
-{
-    uint16_t *slot = &x->recent[digest % RECENT], before = *slot;
-    *slot = (uint16_t)(digest >> 48);
-    return *slot != before;
-}
-
-/* As advance(), but first it plays and counts the events after which there is nothing to do. */
-static bool advance_far(struct explorer *x, struct progress *p)
-{
-    uint64_t most = p->look - p->played < STRIDE ? p->look - p->played : STRIDE;
-    bool more;
-    if (most < 2 || !x->quick_tails || (x->o->steps > 0 && x->out->steps + most > x->o->steps))
-        return advance(x);
-    uint64_t passed = run_steps(x->run, most, &more);
-    x->out->steps += passed;
-    p->played += passed;
-    return more;
-}
-
-/* The row of a new state is rarely in the cache. So the next event is played while that row is fetched. */
-static void walk_out(struct explorer *x, struct progress *p)
-{
-    bool ahead = true, more = advance(x);
-    watch_points(x, false);
-    do {
-        enum stepped stepped = judge_event(x, ahead ? more : advance_far(x, p));
-        ahead = false;
-        p->played++;
-        if (stepped == STEP_ENDED)
-            report(x, p, &(struct sighting){0, 0, sim_steps(x->run->sim), (uint32_t)p->played, x->run->end});
-        if (stepped != STEP_ON)
-            break;
-        if (!looks_now(x, p))
-            continue;
-        struct sighting state = sight(x, 0, p->played);
-        visited_expect(&x->visited, state.digest);
-        report(x, p, &state);
-        ahead = x->quick_tails && seems_new(x, state.digest);
-        more = ahead && advance(x);
-        if (!pass_state(x, p, &state))
-            break;
-    } while (!x->over);
-    watch_points(x, true);
-}
-
-/* Does what walk_out() would, from a scout's report. False: the report ends too early. */
-static bool follow(struct explorer *x, struct progress *p)
-{
-    const struct sighting *s = x->tail.row, *end = s + x->tail.n;
-    for (uint64_t i = 0; i < x->tail.n; i++)
-        visited_expect(&x->visited, s[i].digest);
-    for (; s < end && s->played <= p->look; s++) {
-        for (; p->played < s->played; p->played++) {
-            if (x->over)
-                return true;
-            count_step(x);
-        }
-        if (s->end != NONE32) {
-            count_end(x, (enum run_end)s->end, s->steps);
-            return true;
-        }
-        if (looks_now(x, p) && !pass_state(x, p, s))
-            return true;
+    const struct player *p = x->player;
+    struct explored *out = x->out;
+    uint64_t bit = culprit_bit(p->culprit);
+    out->broke |= bit;
+    if (!out->found || !x->o->go_on) {
+        out->found = true;
+        out->culprit = p->culprit;
+        out->at = p->found_at;
+        out->schedule = p->made;
+        out->bound = x->bound;
     }
-    return x->over;
+    if (x->o->go_on)
+        x->w.wanted &= ~bit;
+    else if (x->o->harm_first && !(bit & harms_wanted()))
+        x->w.wanted &= is_error(p->culprit) ? ~bit : harms_wanted();
+    else
+        x->w.wanted = 0;
+    if (x->w.wanted == 0)
+        explorer_stop(x, EXPLORE_FOUND);
 }
 
-/* Each process may take an equal part of the memory. The search goes on alone before it needs more: a table takes three
- * times its size while it grows. */
-static void manage_scouts(struct explorer *x)
+/* An error that hides a rule is still an error. */
+static void note_break(struct explorer *x, const struct stretch *s)
 {
-    uint32_t shares = x->o->workers < SHARES_MAX ? x->o->workers : SHARES_MAX;
-    if (shares < 2 || !x->quick_tails)
-        return;
-    if (3 * visited_bytes(&x->visited) * shares > x->o->memory) {
-        scouts_end(&x->scouts);
-    } else if (x->out->steps >= x->scouts_from) {
-        x->scouts_from = UINT64_MAX;
-        scouts_start(&x->scouts, shares);
-    }
-}
-
-/* The schedule's last fault is this offer, in the event after l->copy. Two neighbours on the menu are mostly one fault
- * with two lengths. Their tails often meet in the same states, so they belong to one share. */
-static void play_tail(struct explorer *x, const struct level *l, uint32_t offer)
-{
-    struct progress p = {x->path_n, 0, 1};
-    uint32_t share = x->scouts.shares > 0 ? offer / 2 % x->scouts.shares : 0;
-    x->tail.n = 0;
-    if (share != x->scouts.mine) {
-        if (x->scouts.mine > 0)
-            return;
-        scout_hear(&x->scouts, share, &x->tail);
-    }
-    if (follow(x, &p)) {
-        x->out->scouted += p.played;
+    if (confirm(x, s)) {
+        note_finding(x);
+    } else if (!explorer_is_over(x) && x->player->fails && x->w.wanted & ERRORS_WANTED && !is_error(s->culprit)) {
+        struct stretch error = *s;
+        error.culprit = x->player->error;
+        if (confirm(x, &error))
+            note_finding(x);
     } else {
-        run_back(x->run, l->copy);
-        for (uint64_t i = 0; i < p.played; i++)
-            (void)advance(x);
-        walk_out(x, &p);
+        x->out->broken_off += x->out->masked;
     }
-    if (x->scouts.mine > 0)
-        scout_tell(&x->scouts, &x->tail);
-    x->path_n = p.from;
 }
 
-/* --- alternatives ------------------------------------------------------------------------------------------ */
-
-static void walk(struct explorer *x, uint32_t left, uint32_t from);
-
-/* The points of an event, as one of its ways of going showed them. */
-struct points {
-    uint32_t n;
-    struct choice_point row[EVENT_POINTS_MAX];
-};
-
-/* Where in an event to go on trying: behind what is there. */
-struct place {
-    uint32_t event; /* of its walk; NONE32: that of the fault before, which is tried when the walk is over */
-    uint32_t point, offer;
-    bool struck; /* a fault of the schedule strikes after a record of this event: the last such, */
-    uint32_t struck_point, struck_offer;
-};
-
-/* What strikes after some record of an event strikes when it is over, in the order of the records: at a second record
- * it does what it does at the first, unless it is to come behind another that stands behind it on the menu. */
-static bool worth_trying(const struct explorer *x, const struct points *points, const struct place *place, uint32_t i,
-                         uint32_t offer)
+static void judge_trace(struct explorer *x, const struct stretch *s)
 {
-    uint32_t before = i;
-    if (x->o->offers != NULL && !(x->o->offers[offer / 64] >> offer % 64 & 1))
-        return false;
-    if (!space_offers(x->sp, &points->row[i], offer))
-        return false;
-    if (x->o->plain || points->row[i].kind != CHOICE_AFTER || (place->struck && place->struck_point == i))
-        return true;
-    while (before > 0 && points->row[before - 1].kind != CHOICE_AFTER)
-        before--;
-    return before == 0 || (place->struck && place->struck_point == before - 1 && offer <= place->struck_offer);
-}
-
-static struct place place_behind(const struct place *place, const struct points *points, uint32_t i, uint32_t offer)
-{
-    struct place next = *place;
-    next.event = NONE32;
-    next.point = i;
-    next.offer = offer + 1;
-    if (points->row[i].kind == CHOICE_AFTER) {
-        next.struck = true;
-        next.struck_point = i;
-        next.struck_offer = offer;
-    }
-    return next;
-}
-
-/* Plays the event after l->copy with the schedule's faults, and walks on. False: no more faults fit in that event. */
-static bool branch(struct explorer *x, const struct level *l, uint32_t left, struct points *points)
-{
-    uint32_t from = x->path_n;
-    run_back(x->run, l->copy);
-    if (play_event(x) != STEP_ON || x->over)
-        return false;
-    points->n = x->n_points;
-    memcpy(points->row, x->points, x->n_points * sizeof points->row[0]);
-    if (!known(x, left, from))
-        walk(x, left, from);
-    x->path_n = from;
-    return !x->over;
-}
-
-/* The world stands before an event, and l->copy is it. The schedule has faults in that event up to a place; tries one
- * more behind. */
-static void try_behind(struct explorer *x, struct level *l, uint32_t left, const struct points *points,
-                       const struct place *place)
-{
-    struct points *again = malloc(sizeof *again);
-    if (again == NULL) {
-        stop(x, EXPLORE_NO_MEMORY);
+    uint64_t wanted = x->w.wanted & UINT64_C(1) << INV_LINEARIZABLE;
+    if (wanted == 0 || !play_least(x, s, wanted))
         return;
-    }
-    for (uint32_t i = place->point; i < points->n; i++) {
-        for (uint32_t k = i == place->point ? place->offer : 0; k < x->sp->n_offers && !x->over; k++) {
-            if (!worth_trying(x, points, place, i, k))
-                continue;
-            x->tail.order[x->schedule.n] = ((uint64_t)place->event * EVENT_POINTS_MAX + i) * OFFERS_MAX + k;
-            x->schedule.row[x->schedule.n++] = (struct step){points->row[i].address, x->sp->own + k, 0};
-            if (left == 1) {
-                play_tail(x, l, k);
-            } else if (branch(x, l, left - 1, again)) {
-                struct place next = place_behind(place, points, i, k);
-                try_behind(x, l, left - 1, again, &next);
-            }
-            x->schedule.n--;
-        }
-    }
-    free(again);
+    const struct run *r = x->player->run;
+    x->w.steps += sim_steps(r->sim);
+    if (x->player->found)
+        note_finding(x);
+    for (uint32_t i = 0; !x->player->found && i < r->n_undecided; i++)
+        x->out->broken_off += r->undecided[i].invariant == INV_LINEARIZABLE;
 }
 
-/* Walks along a run with so many faults left, and off it at each of its points. from: its beginning in the path. */
-static void walk(struct explorer *x, uint32_t left, uint32_t from)
+static void tell(void *context, const struct stretch *s)
 {
-    struct level *l = &x->level[left];
-    if (left == 0) {
-        walk_out(x, &(struct progress){from, 1, 2}); /* as after the event of a last fault */
+    struct explorer *x = context;
+    struct explored *out = x->out;
+    const struct run *r = x->w.run;
+    if (s->end == STRETCH_BROKE)
+        note_break(x, s);
+    if (s->end == STRETCH_ENDED && x->o->traces)
+        judge_trace(x, s);
+    if (s->end == STRETCH_UNDECIDED) {
+        out->undecided++;
+        out->undecided_line = out->undecided_line == 0 ? s->line : out->undecided_line;
+    }
+    if (s->end == STRETCH_CUT && ++out->broken_off == LONG_CUTS)
+        sweeper_limit_steps(&x->w, x->sp->sample_steps);
+    if (out->undecided > 0 || out->broken_off > 0)
+        end_soon(x);
+    if (s->end == STRETCH_UNDECIDED)
         return;
-    }
-    struct points *points = malloc(sizeof *points);
-    if (points == NULL)
-        stop(x, EXPLORE_NO_MEMORY);
-    for (uint32_t event = 0; !x->over && keep(x, l); event++) {
-        manage_scouts(x);
-        bool more = play_event(x) == STEP_ON;
-        points->n = x->n_points;
-        memcpy(points->row, x->points, x->n_points * sizeof points->row[0]);
-        if (points->n > 0 && !x->over) {
-            try_behind(x, l, left, points, &(struct place){.event = event});
-            if (!more || x->over)
-                break;
-            run_back(x->run, l->copy);
-            (void)advance(x);
-        }
-        if (!more || known(x, left, from))
-            break;
-    }
-    free(points);
+    out->schedules++;
+    out->per_bound[schedule_faults(x->sp, &x->schedule)]++;
+    out->whole += sim_steps(r->sim);
+    out->capped += s->end == STRETCH_ENDED && r->end == END_HORIZON && sim_now(r->sim) == x->sp->c.sim.horizon;
+    out->piled += s->end == STRETCH_PILED;
+    out->excused += sim_excused(r->sim);
+    out->latest = sim_now(r->sim) > out->latest ? sim_now(r->sim) : out->latest;
 }
 
 /* --- nodes that are alike ------------------------------------------------------------------------------------ */
@@ -630,53 +184,178 @@ static bool find_twins(struct explorer *x)
 {
     if (x->o->plain || x->o->no_twins || x->o->offers != NULL)
         return true;
-    x->twins = alike_new(x->sp, x->run->sim);
-    if (x->twins != NULL)
-        note_twins(x->out, x->twins);
-    return x->twins != NULL;
+    x->w.twins = alike_new(x->sp, x->w.run->sim);
+    if (x->w.twins != NULL)
+        note_twins(x->out, x->w.twins);
+    return x->w.twins != NULL;
 }
 
 /* --- bound after bound --------------------------------------------------------------------------------------- */
 
+static bool has_ranges(const struct space *sp) { return sp->n_offers > sp->first_base; }
+
+/* Single uses of ranges come before the next base, because what they break has a window. */
+static void pass_over_bases(struct explorer *x, struct pass pass)
+{
+    const struct space *sp = x->sp;
+    x->pass = pass;
+    for (uint32_t base = sp->first_base; base <= sp->n_offers && !explorer_is_over(x); base++) {
+        x->schedule.n = 0;
+        if (base > sp->first_base)
+            (void)schedule_add(&x->schedule, 0, sp->own + base - 1, STEP_DATED);
+        explorer_walk(x, x->bound);
+        if (x->bound == 0 && has_ranges(sp) && !explorer_is_over(x))
+            explorer_walk(x, 1);
+        x->passes_done++;
+    }
+}
+
+static void try_bound(struct explorer *x)
+{
+    const struct pass all = {(1U << RANKS) - 1, (1U << STARTS) - 1, x->bound == 0};
+    uint32_t bases = 1 + x->sp->n_offers - x->sp->first_base;
+    uint32_t ranks = x->o->offers == NULL ? RANKS : 1;
+    x->passes = bases * (x->bound == 1 ? ranks * STARTS : 1);
+    x->passes_done = 0;
+    x->w.next_tick = x->w.steps;
+    memset(x->out->per_bound, 0, sizeof x->out->per_bound);
+    if (x->bound != 1)
+        pass_over_bases(x, all);
+    for (uint32_t i = 0; x->bound == 1 && i < ranks * STARTS; i++)
+        pass_over_bases(x, (struct pass){ranks == 1 ? all.ranks : 1U << i / STARTS, 1U << i % STARTS, false});
+}
+
+static enum time_left time_left_of(const struct explorer *x)
+{
+    return x->sp->c.sim.horizon == NS_NEVER ? LEFT_ENDLESS : sweeper_end_matters(&x->w) ? LEFT_EXACT : LEFT_ENOUGH;
+}
+
+static bool is_harm(const struct explored *x) { return x->found && culprit_bit(x->culprit) & harms_wanted(); }
+
+/* The sweeps of a bound can take long to come to a fault that fails plainly. If a glance finds one, they go on only for
+ * a while, for a finding that people should see first. */
+static void glance(struct explorer *x)
+{
+    struct explore_options o = *x->o;
+    uint64_t offers[OFFERS_MAX / 64] = {0};
+    if (!o.glances || (x->bound == 0 ? !has_ranges(x->sp) : x->bound <= x->glanced) || is_harm(&x->glance))
+        return;
+    for (uint32_t k = 0; k < x->sp->n_frozen; k++)
+        offers[k / 64] |= UINT64_C(1) << k % 64;
+    o.offers = offers;
+    o.glances = false;
+    o.faults = x->glanced = x->bound;
+    o.wanted = x->w.wanted;
+    o.memory = x->known_bytes - known_bytes(&x->known);
+    o.steps = x->steps_most - x->w.steps;
+    o.work = x->bound == 1 ? HOPE_WORK : work_left(x) / 2 + 1;
+    struct explored seen = {.found = false};
+    if (x->w.steps < x->steps_most && o.memory >= GLANCE_BYTES)
+        explore(x->sp, &o, &seen);
+    x->w.steps += seen.steps;
+    x->w.chores += 2 * (seen.work - seen.steps);
+    if (seen.found && (!x->glance.found || is_harm(&seen)))
+        x->glance = seen;
+    if (seen.found)
+        end_soon(x);
+}
+
+static void take_glance(const struct explorer *x)
+{
+    struct explored *out = x->out;
+    if (!x->glance.found || is_harm(out) || (out->found && !is_harm(&x->glance)))
+        return;
+    out->found = true;
+    out->schedule = x->glance.schedule;
+    out->culprit = x->glance.culprit;
+    out->at = x->glance.at;
+    out->bound = x->glance.bound;
+}
+
+/* It begins again if a run has shown that the time that is left can matter after all. */
+static void try_bounds(struct explorer *x)
+{
+    struct explored *out = x->out;
+    uint32_t most = x->o->faults < x->sp->at_most ? x->o->faults : x->sp->at_most, proved = NONE32;
+    for (x->bound = 0; x->bound <= most && !explorer_is_over(x);) {
+        uint64_t broke = out->broke;
+        out->bound = out->found ? out->bound : x->bound;
+        glance(x);
+        try_bound(x);
+        out->proved = out->found && out->broke == broke ? out->proved : proved;
+        if (x->known.time_left != time_left_of(x) && !explorer_is_over(x)) {
+            known_end(&x->known);
+            if (!known_begin(&x->known, LEFT_EXACT, x->known_bytes))
+                explorer_stop(x, EXPLORE_NO_MEMORY);
+            x->bound = 0;
+            out->proved = proved = NONE32;
+            continue;
+        }
+        if (out->found && x->o->go_on)
+            explorer_stop(x, EXPLORE_FOUND);
+        if (out->found && x->bound >= 1)
+            end_soon(x);
+        if (!explorer_is_over(x) && out->broken_off == 0 && out->undecided == 0)
+            proved = x->bound < most ? x->bound : x->o->faults;
+        out->proved = out->found ? out->proved : proved;
+        x->bound++;
+    }
+}
+
+static enum explore_end end_of(const struct explorer *x)
+{
+    const struct explored *out = x->out;
+    bool gave_up = out->end == EXPLORE_STEPS && (x->o->steps == 0 || x->w.steps < x->o->steps);
+    if (x->w.stop == SWEEP_NO_MEMORY || out->end == EXPLORE_NO_MEMORY)
+        return EXPLORE_NO_MEMORY;
+    if (out->found)
+        return EXPLORE_FOUND;
+    if (x->w.stop == SWEEP_NO_ROOM)
+        return EXPLORE_MEMORY;
+    if (out->end != EXPLORE_COMPLETE && !gave_up)
+        return out->end;
+    return out->undecided > 0 ? EXPLORE_UNDECIDED : out->broken_off > 0 ? EXPLORE_LIMITS : out->end;
+}
+
 void explore(struct space *sp, const struct explore_options *o, struct explored *out)
 {
     struct explorer *x = calloc(1, sizeof *x);
+    ASSERT(o->faults <= EXPLORE_FAULTS_MAX && (o->plain || !o->traces));
+    ASSERT(!(o->wanted & (RULES_ON_REQUEST | RULES_OF_WAITING) & ~(uint64_t)sp->c.signs)); /* see run_new_bare() */
     memset(out, 0, sizeof *out);
     out->end = EXPLORE_NO_MEMORY;
     out->proved = NONE32;
     if (x == NULL)
         return;
-    *x = (struct explorer){.sp = sp, .o = o, .out = out, .next_tick = TICK_STEPS};
-    x->quick_tails = may_hurry(x);
-    x->run = run_new_brief(&sp->c);
-    bool good = x->run != NULL && visited_begin(&x->visited, o->memory) && find_twins(x);
-    if (good)
+    *x = (struct explorer){.sp = sp,
+                           .o = o,
+                           .out = out,
+                           .known_bytes = o->memory - o->memory / COPIES_SHARE,
+                           .steps_most = o->steps > 0 ? o->steps : UINT64_MAX,
+                           .work_most = o->work > 0 ? o->work : UINT64_MAX,
+                           .next_report = REPORT_STEPS};
+    if (sweeper_begin(&x->w, sp) && known_begin(&x->known, time_left_of(x), x->known_bytes) && find_twins(x)) {
+        x->w.known = &x->known;
+        x->w.wanted = o->wanted;
+        x->w.plain = o->plain;
+        x->w.tell = tell;
+        x->w.tick = tick;
+        x->w.context = x;
         out->end = EXPLORE_COMPLETE;
-    ASSERT(o->faults <= EXPLORE_FAULTS_MAX);
-    uint32_t most = o->faults < sp->at_most ? o->faults : sp->at_most;
-    for (uint32_t bound = 0; good && bound <= most && !x->over; bound++) {
-        const struct run_options options = {.choose = choose, .context = x};
-        out->bound = x->bound = bound;
-        x->schedule.n = x->path_n = 0;
-        memset(out->per_bound, 0, sizeof out->per_bound);
-        run_begin(x->run, &options);
-        x->scouts_from = out->steps + SCOUT_STEPS;
-        walk(x, bound, 0);
-        scouts_end(&x->scouts);
-        if (out->found)
-            stop(x, EXPLORE_FOUND);
-        else if (!x->over && out->broken_off == 0) /* what was broken off may break it further on */
-            out->proved = bound < most ? bound : o->faults;
+        try_bounds(x);
+        take_glance(x);
+        out->end = end_of(x);
+        out->work = sweeper_work(&x->w);
     }
-    if (good && out->end == EXPLORE_COMPLETE && out->broken_off > 0)
-        out->end = EXPLORE_LIMITS;
-    out->states = x->visited.n - x->twice;
-    out->bytes = visited_bytes(&x->visited);
-    visited_end(&x->visited);
-    alike_free(x->twins);
-    free(x->path);
-    for (uint32_t i = 0; i <= EXPLORE_FAULTS_MAX; i++)
-        free(x->level[i].copy);
-    run_free(x->run);
+    out->steps = x->w.steps;
+    out->states = known_count(&x->known);
+    out->bytes = known_bytes(&x->known);
+    known_end(&x->known);
+    alike_free(x->w.twins);
+    sweeper_end(&x->w);
+    player_free(x->player);
+    for (uint32_t i = 0; i < x->n_copies; i++)
+        free(x->copy[i].run);
+    free(x->copy);
     free(x);
 }

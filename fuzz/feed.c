@@ -193,7 +193,8 @@ static size_t play_child(struct feed *f, uint8_t *out, size_t max)
     if (!mutate_play(f->player, &f->mutation) || f->player->made.n == 0)
         return 0;
     size_t n = input_write(f->sp, &f->player->made, out, max);
-    bool whole = n == (size_t)f->player->made.n * INPUT_RECORD;
+    struct schedule written;
+    bool whole = input_read(f->sp, out, n, &written) && written.n == f->player->made.n;
     set_last(f, out, n, whole && same_from_bytes(f));
     return n;
 }
@@ -219,10 +220,10 @@ static void cross(const struct space *sp, const struct schedule *a, const struct
     m->base.n = 0;
     for (uint32_t i = 0; i < a->n; i++)
         if (h & 1 || sample_hash(h, i) & 1)
-            (void)schedule_add(&m->base, a->row[i].address, a->row[i].fault, a->row[i].at);
+            (void)schedule_put(&m->base, a->row[i]);
     for (uint32_t i = 0; i < b->n && m->base.n < sp->at_most; i++)
         if (sample_hash(h, SCHEDULE_MAX + i) & 1)
-            (void)schedule_add(&m->base, b->row[i].address, b->row[i].fault, b->row[i].at);
+            (void)schedule_put(&m->base, b->row[i]);
 }
 
 size_t feed_cross(struct feed *f, const uint8_t *a, size_t a_n, const uint8_t *b, size_t b_n, uint8_t *out, size_t max,

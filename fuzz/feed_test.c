@@ -111,11 +111,11 @@ TEST("a child has no record that does nothing")
     for (uint32_t seed = 0; seed < 50; seed++) {
         size_t made = feed_mutate(f, data, n, INPUT_MAX, seed);
         n = made > 0 ? made : n;
-        if (made > 0)
-            CHECK_EQ(feed_player(f)->made.n * INPUT_RECORD, made);
+        struct schedule s;
+        CHECK(made == 0 || (input_read(space, data, made, &s) && s.n == feed_player(f)->made.n));
     }
     CHECK_EQ(feed_input(f, data, n), FED_RUN);
-    CHECK_EQ(feed_player(f)->made.n * INPUT_RECORD, n);
+    CHECK_EQ(input_write(space, &feed_player(f)->made, data, sizeof data), n);
     feed_free(f);
     end();
 }

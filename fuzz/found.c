@@ -4,7 +4,10 @@
  *
  *  1. A deviation before or after what the trace says becomes a trigger with the same names and ordinal; where the
  *     record names no object the trigger counts every object, so it is counted anew in this run.
- *  2. A deviation at a message becomes a fault of time 0 that counts the messages of that link: the same count.
+ *  2. A deviation at a message becomes a fault of time 0 that counts the messages of that link: the same count. So
+ *     does one at a step with a range, which counts such steps of its thread.
+ *  3. A file plays the idle rounds that a search has skipped. It ends soon after what it breaks, and gets the limits
+ *     that it needs until then.
  */
 #include "fuzz/found.h"
 
@@ -12,17 +15,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NAMESAKES_MAX 4 /* processes of one name: a program and a service */
-#define NAME_ROOM 128   /* " by " and a name */
-#define IDLE_MAX 256    /* lines that a found file leaves out */
-
-static const struct passed *find_point(const struct player *p, uint64_t address)
-{
-    for (uint32_t i = 0; i < p->n_points; i++)
-        if (p->points[i].p.address == address)
-            return &p->points[i];
-    return NULL;
-}
+#define NAMESAKES_MAX 4   /* processes of one name: a program and a service */
+#define NAME_ROOM 128     /* " by " and a name */
+#define SKIPPED_FEW 10000 /* events: a file may play so many more than the search did */
+#define RECORDS_PER_EVENT 4
+#define RECORDS_MAX 10000000
+#define IDLE_MAX 256 /* lines that a found file leaves out */
 
 /* How often this came by then, whatever its object. */
 static uint32_t count_any(const struct player *p, const struct passed *point)
@@ -43,63 +41,89 @@ static uint32_t add_namesakes(const struct sim_plan *plan, uint16_t process, uin
 }
 
 /* A link's ends are names, and so is its count: a node's program and its service of the same name are one. */
-static void say_message(const struct player *p, const struct passed *point, uint32_t fault, char *out)
+static void say_message(const struct player *p, const struct passed *point, struct fault_plan f, char *out, size_t size)
 {
     struct sim_plan plan = p->sp->c.sim;
-    struct fault_plan f = plan.faults[fault];
     uint16_t ends[2 * NAMESAKES_MAX];
     uint32_t from = add_namesakes(&plan, point->p.from, ends, 0);
     uint32_t both = add_namesakes(&plan, point->p.to, ends, from);
-    int n = snprintf(out, FOUND_LINE_MAX, "at 0s: ");
     plan.ids = ends;
     f.a = (struct ids){0, from};
     f.b = (struct ids){from, both - from};
-    f.ordinal = point->p.occurrence;
-    fault_text(&plan, &f, out + n, FOUND_LINE_MAX - (size_t)n);
+    fault_text(&plan, &f, out, size);
 }
 
-static void say_step(const struct player *p, const struct passed *point, uint32_t fault, char *out)
+static size_t say_trigger(const struct player *p, const struct passed *point, char *out, size_t size)
 {
-    const struct sim_plan *plan = &p->sp->c.sim;
-    bool any = point->p.peer == NONE16;
     struct trigger_plan t = {.before = point->p.kind == CHOICE_BEFORE,
                              .verb = point->p.what,
                              .actor = point->p.actor,
                              .object = point->p.peer,
-                             .ordinal = any ? count_any(p, point) : point->p.occurrence,
-                             .fault = fault};
-    if (point->p.kind == CHOICE_MESSAGE) {
-        say_message(p, point, fault, out);
-        return;
-    }
-    size_t n = trigger_text(plan, &t, out, FOUND_LINE_MAX);
-    if (n < FOUND_LINE_MAX - 3) {
-        memcpy(out + n, ": ", 3);
-        fault_text(plan, &plan->faults[fault], out + n + 2, FOUND_LINE_MAX - n - 2);
-    }
+                             .ordinal = point->p.peer == NONE16 ? count_any(p, point) : point->p.occurrence};
+    return trigger_text(&p->sp->c.sim, &t, out, size);
 }
 
-/* In the order of the points, and at one point in the order of the faults. */
-static void sort_steps(struct schedule *s)
+static void say_step(const struct player *p, struct step step, char *out)
+{
+    const struct passed *point = step_is_dated(&step) ? NULL : player_point(p, step.address);
+    struct fault_plan f = step_fault(p->sp, step);
+    bool counts = point != NULL && (point->p.kind == CHOICE_MESSAGE || point->p.kind == CHOICE_RANGE);
+    size_t n = point == NULL || counts ? date_text(counts ? 0 : (ns)step.address, out, FOUND_LINE_MAX)
+                                       : say_trigger(p, point, out, FOUND_LINE_MAX);
+    if (n >= FOUND_LINE_MAX - 3)
+        return;
+    memcpy(out + n, ": ", 3);
+    n += 2;
+    f.ordinal = counts ? point->p.occurrence : f.ordinal;
+    if (counts && point->p.kind == CHOICE_MESSAGE)
+        say_message(p, point, f, out + n, FOUND_LINE_MAX - n);
+    else
+        fault_text(&p->sp->c.sim, &f, out + n, FOUND_LINE_MAX - n);
+}
+
+/* A dated fault is the first event of its instant. */
+static bool strikes_before(const struct player *p, struct step a, struct step b)
+{
+    ns first = step_time(p, a), second = step_time(p, b);
+    if (first != second)
+        return first < second;
+    return a.at != b.at ? a.at + 1U < b.at + 1U : a.fault < b.fault;
+}
+
+static void sort_steps(const struct player *p, struct schedule *s)
 {
     for (uint32_t i = 1; i < s->n; i++) {
         struct step one = s->row[i];
         uint32_t k = i;
-        for (; k > 0 && (s->row[k - 1].at > one.at || (s->row[k - 1].at == one.at && s->row[k - 1].fault > one.fault));
-             k--)
+        for (; k > 0 && strikes_before(p, one, s->row[k - 1]); k--)
             s->row[k] = s->row[k - 1];
         s->row[k] = one;
     }
 }
 
-/* A run that came to no end of its own, by its event limit or another, ends in its file right after what it broke: a
- * file whose run is an error breaks nothing. 0: it came to one. */
+/* The file of a run that came to no end of its own ends right after what it broke: a run that is an error breaks
+ * nothing. So does that of a run with idle rounds or an excused outage. 0: it needs no such end. */
 static ns ends_early(const struct player *p)
 {
+    const struct sim *s = p->run->sim;
     ns until = (p->found_at / NS_PER_S + 1) * NS_PER_S;
-    if (p->whole || !p->found)
+    bool idled = sim_skipped(s) > SKIPPED_FEW || sim_excused(s) || sim_horizon(s) != p->sp->c.sim.horizon;
+    if (!p->found || is_error(p->culprit) || (p->whole && !idled))
         return 0;
+    if (p->whole)
+        return until < p->run->end_ns ? until : p->run->end_ns;
     return until < p->run->end_ns ? until : p->found_at;
+}
+
+void found_bounds(const struct player *p, struct finding *f)
+{
+    const struct sim *s = p->run->sim;
+    const struct sim_limits *limits = &p->sp->c.sim.limits;
+    uint64_t records = RECORDS_PER_EVENT * (sim_steps(s) + sim_skipped(s));
+    if (f->until == 0 && sim_horizon(s) != p->sp->c.sim.horizon)
+        f->until = sim_horizon(s);
+    if (sim_skipped(s) > 0 && (records > limits->steps || records > limits->records))
+        f->records = RECORDS_MAX;
 }
 
 /* early: of such a run, what struck before its file ends. */
@@ -115,12 +139,11 @@ static bool lines_until(struct player *p, const struct schedule *s, bool early, 
         return false;
     struct schedule made = p->made;
     ns until = early ? ends_early(p) : 0;
-    sort_steps(&made);
+    sort_steps(p, &made);
     for (uint32_t i = 0; i < made.n; i++) {
-        const struct passed *point = find_point(p, made.row[i].address);
-        if (until != 0 && point->at > until)
+        if (until != 0 && step_time(p, made.row[i]) > until)
             continue;
-        say_step(p, point, made.row[i].fault, out->line[out->n++]);
+        say_step(p, made.row[i], out->line[out->n++]);
         out->made.row[out->made.n++] = made.row[i];
     }
     out->inert = s->n - made.n;
@@ -142,12 +165,20 @@ const char *culprit_name(const struct space *sp, struct culprit c)
 {
     return is_reached(c)         ? situation_name(c.invariant - REACHED)
            : c.invariant < RULES ? rule_of(&sp->c.model, c.invariant)->name
+           : is_error(c)         ? "error"
                                  : "always";
+}
+
+uint32_t culprit_line(const struct space *sp, struct culprit c)
+{
+    if (c.invariant < RULES || is_reached(c))
+        return 0;
+    return is_error(c) ? c.invariant - FAILS : sp->c.expectations[c.invariant - RULES].line;
 }
 
 /* "violates no-stale-write by w1"; a broken sign is named as one. What breaks besides is named too: the file's case
  * must do what it says. */
-static size_t say_claim(const struct run *r, const struct space *sp, struct culprit c, ns until, char *out, size_t size)
+static size_t say_claim(const struct run *r, const struct space *sp, struct culprit c, char *out, size_t size)
 {
     size_t n = 0;
     const char *before = "violates";
@@ -162,8 +193,7 @@ static size_t say_claim(const struct run *r, const struct space *sp, struct culp
     for (uint32_t i = 0; i < r->n_violations; i++) {
         uint32_t k = r->violation[i].invariant;
         bool sign = rule_of(&sp->c.model, k)->kind == INV_SIGN && !(sp->whole->signs >> k & 1);
-        bool comes = until == 0 || r->violation[i].at <= until;
-        if (k == c.invariant || sign || !comes)
+        if (k == c.invariant || sign)
             continue;
         n += (size_t)snprintf(out + n, size - n, "%s %s", before, rule_of(&sp->c.model, k)->name);
         before = " and";
@@ -204,7 +234,7 @@ static bool check_file(const char *text, size_t length, struct space *sp, struct
     else if (c.invariant < RULES)
         good = says_so && found_in_run(r, sp, c);
     else
-        good = r != NULL && r->n_misses > 0;
+        good = r != NULL && (is_error(c) ? r->end == END_FAILED : r->n_misses > 0);
     run_free(r);
     compiled_free(compiled);
     scenario_free(s);
@@ -234,6 +264,21 @@ static uint32_t list_idle(const struct player *p, const struct found_file *f, ui
     return n;
 }
 
+/* A file that ends earlier than the search's run, or that excuses no outage, may break other rules besides. False: no
+ * memory. */
+static bool claim_anew(const struct scenario *file, const struct space *sp, struct culprit c, char *claim, size_t size)
+{
+    struct diags diags = {0};
+    struct compiled *compiled = scenario_compile(file, 0, 0, 0, &diags);
+    struct run *r = compiled == NULL ? NULL : run_case(compiled, NULL);
+    bool good = r != NULL || (compiled == NULL && !diags.no_memory);
+    if (r != NULL)
+        say_claim(r, sp, c, claim, size);
+    run_free(r);
+    compiled_free(compiled);
+    return good;
+}
+
 struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
                                 const struct schedule *schedule, struct culprit culprit, const struct found_file *f)
 {
@@ -247,8 +292,7 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
     for (uint32_t i = 0; i < lines.n; i++)
         rows[i] = lines.line[i];
     ns early = ends_early(p);
-    say_claim(p->run, p->sp, culprit, early, claim, sizeof claim);
-    bool capped = p->run->end == END_HORIZON && p->sp->horizon < p->sp->file_horizon;
+    say_claim(p->run, p->sp, culprit, claim, sizeof claim);
     uint32_t dropped[IDLE_MAX], n_dropped = list_idle(p, f, dropped);
     struct finding finding = {.without = f->without,
                               .put_back = f->put_back,
@@ -259,11 +303,14 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
                               .n_notes = f->n_notes,
                               .dropped = dropped,
                               .n_dropped = n_dropped,
-                              .until = early > 0      ? early
-                                       : f->until > 0 ? f->until
-                                       : capped       ? p->sp->horizon
-                                                      : 0};
+                              .until = early > 0 ? early : f->until};
+    found_bounds(p, &finding);
     struct scenario *found = scenario_edited(s, case_index, &finding);
+    if (found != NULL && (finding.until > 0 || sim_excused(p->run->sim))) {
+        bool good = claim_anew(found, p->sp, culprit, claim, sizeof claim);
+        scenario_free(found);
+        found = good ? scenario_edited(s, case_index, &finding) : NULL;
+    }
     found_free(&lines);
     return found;
 }

@@ -22,8 +22,13 @@ struct found_lines {
 bool found_lines(struct player *p, const struct schedule *s, struct found_lines *out);
 void found_free(struct found_lines *f);
 
-/* "no-stale-write", "always", or a situation. It lasts as long as the scenario. */
+/* Gives a file the end and the limits that the player's last run needs. */
+void found_bounds(const struct player *p, struct finding *f);
+
+/* "no-stale-write", "always", "error", or a situation. It lasts as long as the scenario. */
 const char *culprit_name(const struct space *sp, struct culprit c);
+
+uint32_t culprit_line(const struct space *sp, struct culprit c); /* of an `always` or an error; else 0 */
 
 struct found_file {
     uint32_t without;         /* gates that the search took away beyond the case's own */

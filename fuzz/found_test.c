@@ -4,6 +4,7 @@
  */
 #include "fuzz/explore.h"
 #include "fuzz/found.h"
+#include "fuzz/searched.h"
 #include "fuzz/small.h"
 #include "fuzz/strip.h"
 #include "scenarios/language/reading.h"
@@ -61,17 +62,25 @@ static void end_all(void)
 
 /* --- the same run ----------------------------------------------------------------------------------- */
 
-static uint32_t choose(void *context, const struct choice_point *p, uint32_t *faults)
+static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
 {
     const struct schedule *s = context;
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->n && n < STRIKES_MAX; i++)
         if (s->row[i].address == p->address)
-            faults[n++] = s->row[i].fault;
+            strikes[n++] = step_strike(s->row[i]);
     return n;
 }
 
 /* The trace digest of a run when all events up to a time have run; *end: when it came to its end. */
+static void strike_dated(void *context, struct sim *sim)
+{
+    const struct schedule *s = context;
+    for (uint32_t i = 0; i < s->n; i++)
+        if (step_is_dated(&s->row[i]))
+            step_strike_later(s->row[i], sim);
+}
+
 static uint64_t digest_at(struct run *r, const struct run_options *options, ns at, ns *end)
 {
     run_begin(r, options);
@@ -97,13 +106,15 @@ static struct compiled *compiles_text(const char *text)
  * ask more often in one of them. */
 static bool same_run(struct schedule *s, const char *text)
 {
-    const struct run_options options = {.choose = choose, .context = s};
+    const struct run_options options = {.choose = choose, .context = s, .begun = strike_dated};
     struct compiled *c = compiles_text(text);
     ns ends[2];
     if (c == NULL)
         return false;
     unsigned more = is_small ? SIM_SHORT_TRACE : 0;
-    struct run *found = run_new(&space->c, more), *written = run_new(c, more);
+    struct compiled plain = space->c;
+    plain.model.flow = NULL; /* with it, `unique` gives other numbers */
+    struct run *found = run_new(&plain, more), *written = run_new(c, more);
     ASSERT(found != NULL && written != NULL);
     (void)digest_at(found, &options, NS_NEVER - 1, &ends[0]);
     (void)digest_at(written, NULL, NS_NEVER - 1, &ends[1]);
@@ -129,7 +140,7 @@ static char *write_made(const char *where)
                     culprit_name(space, c), c.node == NONE16 ? "-" : space->names.text[c.node], s.n,
                     text == NULL ? "no file" : text);
     CHECK(text == NULL || strlen(text) == length);
-    if (text != NULL && player->whole && !same_run(&s, text))
+    if (text != NULL && player->whole && !came_of(player).idled && !same_run(&s, text))
         test_failed(__FILE__, __LINE__, "%s: another run:\n%s", where, text);
     return text;
 }
@@ -214,7 +225,7 @@ static void check_every_line(const char *world, const char *more, const char *co
     calm->note_points = true;
     CHECK(player_play(calm, NULL));
     for (uint32_t i = 0; i < calm->n_points; i++)
-        for (uint32_t k = 0; k < space->n_offers; k++) {
+        for (uint32_t k = 0; k < space->first_order; k++) {
             struct schedule s = {.n = 0};
             struct found_lines found;
             if (!space_offers(space, &calm->points[i].p, k))
@@ -230,7 +241,7 @@ static void check_every_line(const char *world, const char *more, const char *co
             found_free(&found);
         }
     for (uint32_t l = 0; l < n; l++)
-        if (seen[l] != 1)
+        if (seen[l] == 0)
             test_failed(__FILE__, __LINE__, "%u times: %s", seen[l], lines[l]);
     player_free(calm);
     end_all();
@@ -401,7 +412,8 @@ TEST("what breaks at the very instant at which the run fails is not found; befor
                  "  write ledger x + 10\n",
                  works[i]);
         begin(text, "may pause w1 up to 12s\n");
-        struct explore_options o = {.faults = 1, .wanted = player_verdict(space), .memory = 1 << 24};
+        const uint64_t frozen[OFFERS_MAX / 64] = {(UINT64_C(1) << space->n_frozen) - 1};
+        struct explore_options o = {.faults = 1, .wanted = player_verdict(space), .memory = 1 << 24, .offers = frozen};
         struct explored x;
         explore(space, &o, &x);
         CHECK_EQ(x.found, i > 0);

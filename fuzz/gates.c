@@ -114,11 +114,10 @@ static void take_fallen(struct looker *k, const struct trial_result *r)
     }
 }
 
-static void note_bound(struct looker *k, uint32_t offers, uint32_t at_most, ns horizon)
+static void note_bound(struct looker *k, struct space_bounds bounds, uint32_t at_most)
 {
-    k->out->offers = offers;
+    k->out->bounds = bounds;
     k->out->faults = k->o->faults < at_most ? k->o->faults : at_most;
-    k->out->horizon = horizon;
 }
 
 /* Samples, and then exhausts. Returns the result that decides, or NULL. */
@@ -132,8 +131,8 @@ static const struct trial_result *look(struct looker *k, uint32_t without, bool 
         r = result_of(k, (struct trial){.kind = TRIAL_EXHAUST, .without = without, .brief = brief});
     if (r == NULL)
         return NULL;
-    if (r->offers > 0)
-        note_bound(k, r->offers, r->at_most, r->horizon);
+    if (r->bounds.horizon > 0)
+        note_bound(k, r->bounds, r->at_most);
     if (r->n_fallen > 0) {
         k->fell = true;
         if (!k->waits) /* or an earlier search may make another rule fall first */
@@ -142,7 +141,7 @@ static const struct trial_result *look(struct looker *k, uint32_t without, bool 
     }
     *out = (struct looked_at){.what = r->what, .culprit = r->culprit, .invariant = r->invariant};
     if (r->what == LOOKED_FOUND && r->trial.kind == TRIAL_EXHAUST) {
-        out->faults = r->schedule.n;
+        out->faults = r->faults;
         out->minimal = true;
         out->median = k->o->schedules;
         out->missed = k->o->seeds;
@@ -158,7 +157,7 @@ static void put_shrunk(struct looker *k, uint32_t without, const struct trial_re
         r = found;
     out->culprit = r->culprit;
     out->invariant = r->invariant;
-    out->faults = r->schedule.n;
+    out->faults = r->faults;
     out->minimal = r->minimal;
     out->length = r->length;
     out->text = r->text == NULL ? NULL : strdup(r->text);
@@ -369,7 +368,7 @@ static bool begin_case(struct looker *k)
     if (space_new(of->s, of->index, 0, 0, k->o->signs, &diags, &of->whole) == SPACE_NO_MEMORY)
         return false;
     if (of->whole != NULL) {
-        note_bound(k, of->whole->n_offers, of->whole->at_most, of->whole->horizon);
+        note_bound(k, of->whole->bounds, of->whole->at_most);
         k->trials.asked = trial_asked(of->s, of->whole);
     }
     return true;

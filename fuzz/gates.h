@@ -73,9 +73,8 @@ struct gates {
     struct looked_at none; /* all of them away */
     uint32_t n_fallen;     /* what breaks with every gate in place, and is not looked for: see standing.h */
     uint32_t fallen[RULES + 1];
-    uint32_t offers;
-    uint32_t faults; /* of a schedule at most: of the options, or of the file's `at most` */
-    ns horizon;
+    struct space_bounds bounds;
+    uint32_t faults;   /* of a schedule at most: of the options, or of the file's `at most` */
     uint32_t searches; /* that have ended so far */
     uint32_t n_known;  /* for tick(): so many rows have their `alone`, unless another rule falls */
     bool stopped;      /* by tick(): what was not asked by then is LOOKED_NOT */

@@ -123,7 +123,7 @@ TEST("of two records that say the same one counts, and the spare bytes of neithe
     CHECK_EQ(s.n, 1);
     CHECK_EQ(s.row[0].address, 0x04030201);
     CHECK_EQ(s.row[0].fault, space->own + 1);
-    CHECK(strstr(input_problem(space, bytes, sizeof bytes), "not zero") != NULL);
+    CHECK(strstr(input_problem(space, bytes, sizeof bytes), "no meaning") != NULL);
     end();
 }
 
@@ -138,16 +138,32 @@ TEST("a record that is cut off is passed over by the target, and complained of t
     end();
 }
 
+TEST("sizes and starts come back from their records, and an old record names only the frozen menu")
+{
+    uint8_t bytes[INPUT_MAX];
+    struct schedule s = {.n = 0}, again;
+    begin();
+    CHECK(schedule_put(&s, (struct step){7, space->own + space->n_frozen, 0, NS_MAX}));
+    CHECK(schedule_put(&s, (struct step){NS_MAX - 1, space->own, STEP_DATED, 1}));
+    size_t n = input_write(space, &s, bytes, sizeof bytes);
+    CHECK(n == 5 * INPUT_RECORD && input_problem(space, bytes, n) == NULL);
+    CHECK(input_read(space, bytes, n, &again) && schedule_equal(&s, &again) && step_is_dated(&again.row[1]));
+    bytes[INPUT_RECORD - 1] = 0;
+    CHECK(input_read(space, bytes, n, &again) && again.n == 1);
+    CHECK(strstr(input_problem(space, bytes, n), "not possible") != NULL);
+    end();
+}
+
 TEST("sixty-four records are an input, one more is none")
 {
-    static uint8_t bytes[INPUT_MAX + INPUT_RECORD];
+    static uint8_t bytes[(SCHEDULE_MAX + 1) * INPUT_RECORD];
     struct schedule s;
     begin();
     for (size_t i = 0; i < sizeof bytes; i += INPUT_RECORD)
         bytes[i] = (uint8_t)(i / INPUT_RECORD);
-    CHECK(input_read(space, bytes, INPUT_MAX, &s));
+    CHECK(input_read(space, bytes, sizeof bytes - INPUT_RECORD, &s));
     CHECK_EQ(s.n, SCHEDULE_MAX);
-    CHECK(input_problem(space, bytes, INPUT_MAX) == NULL);
+    CHECK(input_problem(space, bytes, sizeof bytes - INPUT_RECORD) == NULL);
     CHECK(!input_read(space, bytes, sizeof bytes, &s));
     CHECK_EQ(s.n, 0);
     CHECK(strstr(input_problem(space, bytes, sizeof bytes), "more than 64") != NULL);

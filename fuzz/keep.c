@@ -25,7 +25,7 @@
 
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"
-#define NUMBERED_VERSION 5 /* it has numbers for rules and nodes, and is still read */
+#define NUMBERED_VERSION 5 /* it has numbers for rules and nodes. Up to 6, faults are of the frozen menu (space.h) */
 
 const char *keep_result_text(enum keep_result result)
 {
@@ -148,7 +148,7 @@ static enum keep_result check_version(struct keep *k, struct reading *r, const c
     uint64_t version = reading_u64(r, UINT64_MAX);
     reading_line_over(r);
     k->old_format = version == NUMBERED_VERSION;
-    if (!r->bad && version != KEEP_VERSION && !k->old_format)
+    if (!r->bad && (version < NUMBERED_VERSION || version > KEEP_VERSION))
         return KEEP_OTHER_VERSION;
     return r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)) ? KEEP_DAMAGED : KEEP_OK;
 }

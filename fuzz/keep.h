@@ -20,7 +20,7 @@
 #include "fuzz/search.h"
 
 /* Raise it when the files change, and go on reading the released formats (fuzz/saved_test.sh). */
-#define KEEP_VERSION 6
+#define KEEP_VERSION 7
 
 enum keep_result {
     KEEP_OK,

@@ -93,6 +93,10 @@ void lines_schedule(struct lines *l, uint32_t own, const struct schedule *s)
         add_u64(l, s->row[i].fault - own);
         add(l, ":", 1);
         add_u64(l, s->row[i].at);
+        if (s->row[i].size == 0)
+            continue;
+        add(l, ":", 1);
+        add_u64(l, (uint64_t)s->row[i].size);
     }
     lines_line(l);
 }
@@ -304,20 +308,24 @@ uint64_t reading_hash(struct reading *r)
     return r->bad ? 0 : v;
 }
 
-/* ADDRESS:OFFER:AT */
+/* ADDRESS:OFFER:AT[:SIZE] */
 static bool read_step(const char *at, size_t n, uint32_t own, uint32_t n_offers, struct step *out)
 {
-    uint64_t offer, passed;
-    const char *second = n > 17 && at[16] == ':' ? memchr(at + 17, ':', n - 17) : NULL;
-    if (second == NULL || !read_hash(at, 16, &out->address))
+    const uint64_t most[] = {n_offers - 1, UINT32_MAX, NS_MAX};
+    uint64_t number[] = {0, 0, 0};
+    const char *end = at + n;
+    uint32_t k = 0;
+    if (n <= 16 || !read_hash(at, 16, &out->address))
         return false;
-    if (!read_u64(at + 17, (size_t)(second - at) - 17, UINT32_MAX, &offer) || offer >= n_offers)
-        return false;
-    if (!read_u64(second + 1, (size_t)(at + n - second) - 1, UINT32_MAX, &passed))
-        return false;
-    out->fault = own + (uint32_t)offer;
-    out->at = (uint32_t)passed;
-    return true;
+    for (at += 16; at < end && *at == ':' && k < 3; k++) {
+        const char *next = memchr(at + 1, ':', (size_t)(end - at) - 1);
+        next = next == NULL ? end : next;
+        if (!read_u64(at + 1, (size_t)(next - at) - 1, most[k], &number[k]))
+            return false;
+        at = next;
+    }
+    *out = (struct step){out->address, own + (uint32_t)number[0], (uint32_t)number[1], (ns)number[2]};
+    return at == end && k == (out->size > 0 ? 3 : 2) && (!step_is_dated(out) || out->address <= NS_MAX);
 }
 
 void reading_schedule(struct reading *r, uint32_t own, uint32_t n_offers, struct schedule *out)

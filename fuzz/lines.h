@@ -29,7 +29,7 @@ void lines_hash(struct lines *l, uint64_t v);
 void lines_rest(struct lines *l, const char *text);             /* to the line's end: any bytes but newlines */
 void lines_bytes(struct lines *l, const char *bytes, size_t n); /* as lines_word(), or lines_rest() */
 void lines_line(struct lines *l);                               /* ends it */
-/* Deviations to the line's end, each ADDRESS:OFFER:AT. own: the fault that is offer 0. */
+/* Deviations to the line's end, each ADDRESS:OFFER:AT, and :SIZE if it has one. own: the fault that is offer 0. */
 void lines_schedule(struct lines *l, uint32_t own, const struct schedule *s);
 void lines_end(struct lines *l); /* of a block */
 

@@ -106,4 +106,6 @@ void collect_durations(struct build *b)
         add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(b->lease[i] / 3));
     collect_steps(b);
     add_longest(b);
+    ns timers = 3 * b->sp->c.model.flow->longest, run = round_up(b->busy_until + timers / 3);
+    b->sp->longest = timers > run || run > DURATION_LONGEST ? timers : run;
 }

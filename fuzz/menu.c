@@ -60,7 +60,7 @@ static bool same_fault(const struct build *b, const struct fault_plan *x, const 
 {
     return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->holding == y->holding &&
            x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->text == y->text &&
-           x->a.n == y->a.n && x->a.n > 0 &&
+           x->sized == y->sized && x->order == y->order && x->a.n == y->a.n && x->a.n > 0 &&
            memcmp(&b->ids.row[x->a.first], &b->ids.row[y->a.first], x->a.n * sizeof(uint16_t)) == 0;
 }
 
@@ -86,18 +86,54 @@ static uint16_t *slot_of(struct build *b, const struct fault_plan *f)
     }
 }
 
+static ns most_allowed(const struct build *b)
+{
+    return b->may == NULL || b->may->amount == 0 ? NS_NEVER : b->may->amount;
+}
+
+/* A wall clock is off by an hour twice a year. */
+static ns most_size(const struct build *b, uint8_t kind)
+{
+    const ns hour = 3600 * NS_PER_S;
+    b->sp->unbounded |= most_allowed(b) == NS_NEVER;
+    if (most_allowed(b) != NS_NEVER)
+        return most_allowed(b);
+    return kind == FAULT_WALL_JUMP && b->sp->longest < hour ? hour : b->sp->longest;
+}
+
+/* Of a fault without an end. A design may have to survive a client that dies. A `may pause` does not ask for a server
+ * that never runs again, as a `may crash` does. */
+static bool is_excused(const struct build *b, const struct fault_plan *f, uint16_t victim)
+{
+    if (f->kind == FAULT_CRASH || fault_hits(f, HITS_LINKS))
+        return b->may == NULL && (f->kind != FAULT_CRASH || !menu_is_client(b, victim));
+    return b->may == NULL || !menu_is_client(b, victim);
+}
+
 /* Leaves out what another line has offered, and what the language cannot say. */
 static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16_t victim, uint16_t peer)
 {
     if (menu_failed(b))
         return;
     uint16_t *slot = slot_of(b, f);
+    if (*slot != 0)
+        b->offers.row[*slot - 1].last |= b->sweeps;
     if (*slot != 0 || !can_be_said(b, f))
         return;
+    ns most = f->sized != 0                                     ? fault_size(f)
+              : fault_size(f) == NS_NEVER || fault_size(f) == 0 ? 0
+                                                                : most_size(b, f->kind);
+    bool endless = fault_table[f->kind].sizes & SIZE_LENGTH && f->duration == NS_NEVER;
     *slot = (uint16_t)(b->offers.n + 1);
     uint16_t machine = victim == NONE16 ? NONE16 : b->c->sim.processes[victim].machine;
-    *LIST_ADD(b->arena, &b->faults) = *f;
+    struct fault_plan *added = LIST_ADD(b->arena, &b->faults);
+    *added = *f;
+    added->excuses = endless && is_excused(b, f, victim);
     *LIST_ADD(b->arena, &b->offers) = (struct offer){
+        .most = most,
+        .last = b->sweeps || f->kind == FAULT_DROP || f->kind == FAULT_REORDER,
+        .swept = f->sized != 0,
+        .at_start = f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && b->may == NULL,
         .kind = f->kind,
         .at_message = fault_hits(f, HITS_MESSAGE),
         .size = size,
@@ -109,9 +145,23 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
     };
 }
 
-static ns most_allowed(const struct build *b)
+/* One offer for every size of this number. */
+static void add_swept(struct build *b, struct fault_plan f, enum fault_size sized, ns most, uint16_t victim,
+                      uint16_t peer)
 {
-    return b->may == NULL || b->may->amount == 0 ? NS_NEVER : b->may->amount;
+    f.sized = (uint16_t)sized;
+    f = fault_sized(&f, most);
+    add_offer(b, &f, 0, victim, peer);
+}
+
+/* Every length up to what the line says; without `up to`, for ever too. */
+static void add_lengths(struct build *b, struct fault_plan f, ns most, uint16_t victim, uint16_t peer)
+{
+    add_swept(b, f, SIZE_LENGTH, most, victim, peer);
+    f.duration = NS_NEVER;
+    if (most_allowed(b) == NS_NEVER)
+        add_offer(b, &f, 1, victim, peer);
+    b->family++;
 }
 
 /* A family: one for each duration up to what the line says. last: one without an end, too. */
@@ -120,6 +170,10 @@ void menu_durations(struct build *b, struct fault_plan f, uint16_t victim, uint1
     ns up_to = most_allowed(b);
     uint8_t size = 0;
     ns longest = 0;
+    if (b->sweeps) {
+        add_lengths(b, f, most_size(b, f.kind), victim, peer);
+        return;
+    }
     for (uint32_t i = 0; i < b->n_stops && b->stop[i] <= up_to; i++) {
         f.duration = longest = b->stop[i];
         add_offer(b, &f, size++, victim, peer);
@@ -175,6 +229,7 @@ static void menu_pause_threads(struct build *b, uint16_t process)
         uint16_t thread = (uint16_t)(p->first_thread + k);
         bool named = b->may == NULL || b->may->all ? p->threads > 1 : ids_hold(&b->c->sim, b->may->b, thread);
         struct fault_plan f = menu_blank(FAULT_PAUSE);
+        named = named || (b->sweeps && p->threads > 1 && menu_may_process(b, process));
         f.thread = thread;
         f.a = menu_one(b, process);
         if (named)
@@ -214,7 +269,7 @@ static void menu_crash_of(struct build *b, uint16_t process, enum losing losing)
     f.a = menu_process(b, process);
     f.losing = (uint8_t)losing;
     f.duration = b->lease[0] / 5 < NS_PER_S ? round_up(b->lease[0] / 5) : NS_PER_S;
-    if (most_allowed(b) > f.duration)
+    if (!b->sweeps && most_allowed(b) > f.duration)
         add_offer(b, &f, 0, process, NONE16);
     menu_durations(b, f, process, NONE16, true);
 }
@@ -228,7 +283,23 @@ static void menu_crash(struct build *b)
         menu_crash_of(b, p, LOSING_VOLATILE);
         if (!menu_is_client(b, p) && worst != LOSING_VOLATILE)
             menu_crash_of(b, p, worst);
+        if (!menu_is_client(b, p) && b->sweeps && worst == LOSING_EVERYTHING)
+            menu_crash_of(b, p, LOSING_UNSYNCED);
     }
+}
+
+/* Every amount, for the shortest and the longest time; and every time, for the greatest amount. A long slowness shifts
+ * every later round, which is dear: unless a `may` line asks for it, its amount is swept at one start only. */
+static void sweep_slow(struct build *b, uint16_t process)
+{
+    struct fault_plan f = menu_blank(FAULT_SLOW);
+    f.a = menu_process(b, process);
+    f.duration = b->sp->longest;
+    add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_SLOW), process, NONE16);
+    f.duration = SHORTEST_FAULT;
+    add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_SLOW), process, NONE16);
+    f.amount = most_size(b, FAULT_SLOW);
+    add_lengths(b, f, b->sp->longest, process, NONE16);
 }
 
 static void menu_slow(struct build *b)
@@ -242,6 +313,10 @@ static void menu_slow(struct build *b)
         if (menu_is_client(b, p) || !menu_does_something(b, p) || !menu_may_process(b, p))
             continue;
         ns up_to = most_allowed(b);
+        if (b->sweeps) {
+            sweep_slow(b, p);
+            continue;
+        }
         for (uint32_t i = 0; i < n; i++) {
             struct fault_plan f = menu_blank(FAULT_SLOW);
             f.a = menu_process(b, p);
@@ -263,6 +338,11 @@ static void menu_amounts(struct build *b, enum fault_kind kind)
     struct fault_plan f = menu_blank(kind);
     ns amounts[DURATIONS_MAX + 1];
     uint32_t n = 0;
+    if (b->sweeps) {
+        add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), NONE16, NONE16);
+        b->family++;
+        return;
+    }
     add_duration(amounts, &n, DURATIONS_MAX, round_up(plan_exchange(&b->c->sim)));
     for (uint32_t i = 0; i < b->n_stops; i++)
         add_duration(amounts, &n, DURATIONS_MAX, b->stop[i]);
@@ -286,7 +366,8 @@ static void menu_duplicate(struct build *b) { menu_amounts(b, FAULT_DUPLICATE); 
 static void menu_single(struct build *b, enum fault_kind kind)
 {
     struct fault_plan f = menu_blank(kind);
-    add_offer(b, &f, 0, NONE16, NONE16);
+    if (!b->sweeps)
+        add_offer(b, &f, 0, NONE16, NONE16);
     b->family++;
 }
 
@@ -312,9 +393,12 @@ static void menu_step(struct build *b)
         uint16_t process = menu_may_machine(b, m);
         for (int sign = 1; process != NONE16 && sign >= -1; sign -= 2) {
             uint8_t size = 0;
-            for (uint32_t i = 0; i < n && sizes[i] <= up_to; i++) {
-                struct fault_plan f = menu_blank(FAULT_WALL_JUMP);
-                f.a = menu_one(b, process);
+            struct fault_plan f = menu_blank(FAULT_WALL_JUMP);
+            f.a = menu_one(b, process);
+            f.amount = sign;
+            if (b->sweeps)
+                add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), process, NONE16);
+            for (uint32_t i = 0; !b->sweeps && i < n && sizes[i] <= up_to; i++) {
                 f.amount = sign * sizes[i];
                 add_offer(b, &f, size++, process, NONE16);
             }
@@ -367,4 +451,68 @@ void menu_make(struct build *b)
             if (menu[i].kind == b->may->kind)
                 menu[i].run(b);
     }
+}
+
+void menu_add_swept(struct build *b)
+{
+    b->sweeps = true;
+    menu_make(b);
+}
+
+/* --- timing -------------------------------------------------------------------------------------------------- */
+
+static void add_stretches(struct build *b)
+{
+    const struct model_plan *p = &b->c->model;
+    bool links = p->sim->link_default.range != 0;
+    for (uint32_t i = 0; i < p->sim->n_links; i++)
+        links |= p->sim->links[i].range != 0;
+    if (links)
+        add_swept(b, menu_blank(FAULT_STRETCH_MESSAGE), SIZE_AMOUNT, 0, NONE16, NONE16);
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        struct fault_plan f = menu_blank(FAULT_STRETCH_STEP);
+        f.thread = p->clients[i].thread;
+        b->family++;
+        if (!client_has_range(p, i))
+            continue;
+        f.a = menu_one(b, p->sim->threads[f.thread].process);
+        add_swept(b, f, SIZE_AMOUNT, 0, p->sim->threads[f.thread].process, NONE16);
+    }
+}
+
+static void add_orders(struct build *b)
+{
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        struct fault_plan f = menu_blank(FAULT_RESUME_ORDER);
+        f.a = menu_one(b, p);
+        for (f.order = RESUME_TIMERS_FIRST; f.order <= RESUME_MESSAGES_FIRST; f.order++)
+            add_offer(b, &f, 0, p, NONE16);
+    }
+}
+
+static void add_bases(struct build *b)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    struct fault_plan f = menu_blank(FAULT_STRETCH_ALL);
+    f.all = 1;
+    if (plan->n_ranges > 0)
+        add_offer(b, &f, 0, NONE16, NONE16);
+    f.all = 0;
+    for (uint32_t i = 0; plan->n_ranges > 1 && i < plan->n_ranges; i++) {
+        f.duration = plan->ranges[i].least;
+        f.amount = plan->ranges[i].most;
+        f.ordinal = plan->ranges[i].ordinal;
+        add_offer(b, &f, 0, NONE16, NONE16);
+    }
+}
+
+void menu_add_timing(struct build *b)
+{
+    b->may = NULL;
+    b->may_index = 0;
+    add_stretches(b);
+    b->sp->first_order = b->offers.n;
+    add_orders(b);
+    b->sp->first_base = b->offers.n;
+    add_bases(b);
 }

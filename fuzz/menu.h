@@ -27,6 +27,9 @@ struct build {
     const struct fault_plan *may; /* the line that is being worked out; NULL: there are none, everything may */
     uint32_t may_index;           /* 1 + its number */
     uint16_t family;
+    bool sweeps;                     /* the frozen part is done */
+    uint64_t progress;               /* of the calm run, */
+    ns busy_until;                   /* and when it last made any */
     uint16_t offered[OFFERED_SLOTS]; /* a hash table of 1 + the index of each offer */
 };
 
@@ -41,7 +44,9 @@ void collect_durations(struct build *b);
 
 /* --- menu.c ---------------------------------------------------------------------------------- */
 
-void menu_make(struct build *b);
+void menu_make(struct build *b); /* the frozen part */
+void menu_add_swept(struct build *b);
+void menu_add_timing(struct build *b);
 struct fault_plan menu_blank(enum fault_kind kind);
 /* The process, and others of its name: a fault on a name strikes all of them. */
 struct ids menu_process(struct build *b, uint16_t process);

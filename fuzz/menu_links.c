@@ -10,7 +10,6 @@
 
 #include "fuzz/menu.h"
 
-#define MACHINES_SPLIT 5
 #define TEXT_MAX 1024 /* bytes of both sides */
 
 static const char *process_name(const struct build *b, uint16_t process)
@@ -20,12 +19,22 @@ static const char *process_name(const struct build *b, uint16_t process)
     return plan->names->text[menu_hits_server(b, process) ? plan->machines[p->machine].name : p->name];
 }
 
-/* Programs talk to services, and services to nobody but those who asked. */
+static bool pings(const struct build *b)
+{
+    for (uint32_t i = 0; i < b->c->model.n_code; i++)
+        if (b->c->model.code[i].op == OP_PING)
+            return true;
+    return false;
+}
+
+/* Programs talk to services, and services to nobody but those who asked. A ping may go to any node. */
 static bool they_talk(const struct build *b, uint16_t from, uint16_t to)
 {
     const struct process_plan *p = b->c->sim.processes;
-    return p[from].machine != p[to].machine && menu_is_client(b, from) != menu_is_client(b, to) &&
-           menu_does_something(b, from) && menu_does_something(b, to);
+    bool served = menu_is_client(b, from) != menu_is_client(b, to) && menu_does_something(b, from) &&
+                  menu_does_something(b, to);
+    return p[from].machine != p[to].machine &&
+           (served || (b->sweeps && (from < to || !menu_is_client(b, to)) && pings(b)));
 }
 
 static void menu_cut_of(struct build *b, uint16_t from, uint16_t to, bool both_ways, bool holding)
@@ -62,7 +71,7 @@ void menu_cut(struct build *b)
                 continue;
             if (b->may == NULL || !b->may->holding)
                 menu_cut_ways(b, from, to, false);
-            if (b->may == NULL || b->may->holding)
+            if (b->may == NULL || b->may->holding || b->sweeps)
                 menu_cut_ways(b, from, to, true);
         }
 }
@@ -164,6 +173,6 @@ void menu_partition(struct build *b)
         return;
     if (b->may == NULL || !b->may->holding)
         menu_splits(b, false);
-    if (b->may == NULL || b->may->holding)
+    if (b->may == NULL || b->may->holding || b->sweeps)
         menu_splits(b, true);
 }

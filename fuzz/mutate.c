@@ -4,11 +4,11 @@
  */
 #include "fuzz/mutate.h"
 
-static struct mutate_add *add_at(struct mutation *m, uint32_t at, uint32_t fault)
+static struct mutate_add *add_at(struct mutation *m, uint32_t at, struct strike strike)
 {
     if (m->n == MUTATE_ADDS || m->base.n + m->n >= m->sp->at_most)
         return NULL;
-    m->add[m->n] = (struct mutate_add){at, 0, fault, NONE32, false, false};
+    m->add[m->n] = (struct mutate_add){at, 0, strike, 0, false, false};
     return &m->add[m->n++];
 }
 
@@ -27,14 +27,14 @@ static void add_any(struct mutation *m, uint32_t passed, uint64_t h)
 {
     uint32_t all = count_kinds(m->kinds), timed = count_kinds(m->kinds & ~MESSAGE_KINDS);
     bool by_time = m->sp->calm_end > 0 && sample_below(sample_hash(h, 2), 2 * all) < timed;
-    struct mutate_add *add = add_at(m, by_time ? 0 : sample_below(h, passed > 0 ? passed : 1), NONE32);
+    struct mutate_add *add = add_at(m, by_time ? 0 : sample_below(h, passed > 0 ? passed : 1), NO_STRIKE);
     if (add != NULL && by_time)
         add->from = 1 + (ns)(sample_hash(h, 1) % (uint64_t)m->sp->calm_end);
 }
 
 static void add_meeting(struct mutation *m, uint32_t passed, uint64_t h)
 {
-    struct mutate_add *add = add_at(m, sample_below(h, passed > 0 ? passed : 1), NONE32);
+    struct mutate_add *add = add_at(m, sample_below(h, passed > 0 ? passed : 1), NO_STRIKE);
     if (add != NULL)
         add->meets = true;
 }
@@ -44,9 +44,9 @@ static void add_meeting(struct mutation *m, uint32_t passed, uint64_t h)
 static void add_twin(struct mutation *m, uint64_t h)
 {
     struct step step = m->base.row[sample_below(h, m->base.n)];
-    struct mutate_add *add = add_at(m, step.at + sample_below(sample_hash(h, 1), MUTATE_NEAR), NONE32);
+    struct mutate_add *add = add_at(m, step.at + sample_below(sample_hash(h, 1), MUTATE_NEAR), NO_STRIKE);
     if (add != NULL)
-        add->like = step.fault;
+        add->like = step_size(m->sp, step);
 }
 
 static void move_one(struct mutation *m, uint64_t h)
@@ -54,8 +54,10 @@ static void move_one(struct mutation *m, uint64_t h)
     uint32_t i = sample_below(h, m->base.n);
     struct step step = m->base.row[i];
     uint32_t by = 1 + sample_below(sample_hash(h, 1), MUTATE_MOVE);
+    if (step_is_dated(&step))
+        return;
     schedule_remove(&m->base, i);
-    (void)add_at(m, sample_hash(h, 2) & 1 ? step.at + by : step.at > by ? step.at - by : 0, step.fault);
+    (void)add_at(m, sample_hash(h, 2) & 1 ? step.at + by : step.at > by ? step.at - by : 0, step_strike(step));
 }
 
 /* Another magnitude of the same family. */
@@ -63,18 +65,20 @@ static void change_one(struct mutation *m, uint64_t h)
 {
     uint32_t i = sample_below(h, m->base.n);
     struct step step = m->base.row[i];
-    if (step.fault >= m->sp->room)
+    if (step.fault >= m->sp->room || step_is_timing(m->sp, step))
         return;
     const struct family *f = &m->sp->families[offer_of(m->sp, step.fault)->family];
     schedule_remove(&m->base, i);
-    (void)schedule_add(&m->base, step.address, m->sp->own + f->first + sample_below(sample_hash(h, 1), f->n), step.at);
+    struct strike other = sample_size(m->sp, NULL, m->sp->own + f->first + sample_below(sample_hash(h, 1), f->n), h);
+    (void)schedule_put(&m->base, (struct step){step.address, other.fault, step.at, other.size});
 }
 
 static void splice(struct mutation *m, const struct schedule *other, uint64_t h)
 {
     for (uint32_t i = 0; i < other->n && m->base.n + m->n < m->sp->at_most; i++)
-        if (sample_hash(h, i) & 1)
-            (void)schedule_add(&m->base, other->row[i].address, other->row[i].fault, other->row[i].at);
+        if (sample_hash(h, i) & 1 &&
+            !schedule_delays_again(m->sp, &m->base, other->row[i].address, other->row[i].fault))
+            (void)schedule_put(&m->base, other->row[i]);
 }
 
 static uint32_t kinds_of(const struct space *sp, const struct schedule *s)
@@ -136,14 +140,10 @@ void mutate(const struct space *sp, const struct schedule *parent, uint32_t pass
     mutate_times(sp, parent, passed, other, seed, changes, m);
 }
 
-/* The offer of the fault's family that is as long as another fault, if there is. */
-static uint32_t as_long(const struct space *sp, uint32_t fault, uint32_t like)
+/* The same fault with this size, if its line allows that. */
+static struct strike as_long(const struct space *sp, struct strike strike, ns size)
 {
-    const struct family *f = &sp->families[offer_of(sp, fault)->family];
-    for (uint32_t i = 0; i < f->n; i++)
-        if (fault_length(&sp->faults[sp->own + f->first + i]) == fault_length(&sp->faults[like]))
-            return sp->own + f->first + i;
-    return fault;
+    return size <= offer_of(sp, strike.fault)->most ? (struct strike){strike.fault, size} : strike;
 }
 
 /* For each length on the menu: would a fault that begins now end about when another ends, or when a message arrives?
@@ -166,12 +166,13 @@ static bool find_meetings(const struct space *sp, const struct sim *s, bool *mee
 
 /* One that meets something, of a family that concerns whoever acts here. Half of the time none, so that what could meet
  * later has its turn. */
-static uint32_t draw_meeting(const struct mutation *m, const struct sim *s, const struct choice_point *p, uint64_t h)
+static struct strike draw_meeting(const struct mutation *m, const struct sim *s, const struct choice_point *p,
+                                  uint64_t h)
 {
     uint32_t drawn = NONE32, n = 0;
-    bool meets[OFFERS_MAX];
+    bool meets[LENGTHS_MAX];
     if (!(h & 1) || !find_meetings(m->sp, s, meets))
-        return NONE32;
+        return NO_STRIKE;
     for (uint32_t f = 0; f < m->sp->n_families; f++) {
         const struct family *family = &m->sp->families[f];
         if (!sample_fits(m->sp, family, p, m->sp->kinds & LASTING_KINDS) ||
@@ -186,40 +187,40 @@ static uint32_t draw_meeting(const struct mutation *m, const struct sim *s, cons
                 drawn = fault;
         }
     }
-    return drawn;
+    return (struct strike){drawn, 0};
 }
 
-static uint32_t draw_any(const struct mutation *m, const struct mutate_add *add, const struct choice_point *p)
+static struct strike draw_any(const struct mutation *m, const struct mutate_add *add, const struct choice_point *p)
 {
-    uint32_t fault = sample_fault(m->sp, p, m->kinds, sample_hash(m->seed, p->address));
-    return fault == NONE32 || add->like == NONE32 ? fault : as_long(m->sp, fault, add->like);
+    struct strike strike = sample_fault(m->sp, p, m->kinds, sample_hash(m->seed, p->address));
+    return strike.fault == NONE32 || add->like == 0 ? strike : as_long(m->sp, strike, add->like);
 }
 
-uint32_t mutate_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
+struct strike mutate_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
 {
     struct mutation *m = context;
     if (at < m->next)
-        return NONE32;
+        return NO_STRIKE;
     for (uint32_t i = 0; i < m->n; i++) {
         struct mutate_add *add = &m->add[i];
         if (add->done || at < add->at)
             continue;
-        uint32_t fault = add->fault;
+        struct strike strike = add->strike;
         if (add->from > 0 && (p->kind == CHOICE_MESSAGE || sim_now(s) < add->from))
             continue;
         if (add->meets)
-            fault = draw_meeting(m, s, p, sample_hash(m->seed + i, p->address));
-        else if (fault == NONE32)
-            fault = draw_any(m, add, p);
-        else if (fault >= m->sp->room || !space_offers(m->sp, p, fault - m->sp->own))
-            fault = NONE32;
-        if (fault == NONE32)
+            strike = draw_meeting(m, s, p, sample_hash(m->seed + i, p->address));
+        else if (strike.fault == NONE32)
+            strike = draw_any(m, add, p);
+        else if (strike.fault >= m->sp->room || !space_allows(m->sp, p, strike))
+            strike = NO_STRIKE;
+        if (strike.fault == NONE32)
             continue;
         add->done = true;
         m->next = next_add(m);
-        return fault;
+        return strike;
     }
-    return NONE32;
+    return NO_STRIKE;
 }
 
 bool mutate_play(struct player *p, struct mutation *m)

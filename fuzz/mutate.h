@@ -27,11 +27,11 @@ struct mutation {
     uint32_t next; /* before this point none of the adds is due */
     uint32_t n;    /* adds */
     struct mutate_add {
-        uint32_t at;    /* at this point of the run, or the next where it may be, */
-        ns from;        /* and if not 0 from this time on, not upon a message */
-        uint32_t fault; /* NONE32: any that may strike there, */
-        uint32_t like;  /* as long as this one, where its family has such; NONE32: however long */
-        bool meets;     /* one that is over about when another fault is, or when a message arrives */
+        uint32_t at;          /* at this point of the run, or the next where it may be, */
+        ns from;              /* and if not 0 from this time on, not upon a message */
+        struct strike strike; /* NO_STRIKE: any that may strike there, */
+        ns like;              /* as long as this, where its line allows that; 0: however long */
+        bool meets;           /* one that is over about when another fault is, or when a message arrives */
         bool done;
     } add[MUTATE_ADDS];
 };
@@ -42,7 +42,7 @@ void mutate(const struct space *sp, const struct schedule *parent, uint32_t pass
 /* The same with so many changes, at most MUTATE_MOST. */
 void mutate_times(const struct space *sp, const struct schedule *parent, uint32_t passed, const struct schedule *other,
                   uint64_t seed, uint32_t changes, struct mutation *out);
-uint32_t mutate_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at);
+struct strike mutate_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at);
 
 /* Plays it from the start. False: no memory. */
 bool mutate_play(struct player *p, struct mutation *m);

@@ -44,9 +44,9 @@ static bool same_mutation(const struct mutation *a, const struct mutation *b)
 {
     bool same = a->seed == b->seed && a->n == b->n && schedule_equal(&a->base, &b->base);
     for (uint32_t i = 0; same && i < a->n; i++)
-        same = a->add[i].at == b->add[i].at && a->add[i].from == b->add[i].from && a->add[i].fault == b->add[i].fault &&
-               a->add[i].like == b->add[i].like && a->add[i].meets == b->add[i].meets &&
-               a->add[i].done == b->add[i].done;
+        same = a->add[i].at == b->add[i].at && a->add[i].from == b->add[i].from &&
+               a->add[i].strike.fault == b->add[i].strike.fault && a->add[i].like == b->add[i].like &&
+               a->add[i].meets == b->add[i].meets && a->add[i].done == b->add[i].done;
     return same;
 }
 
@@ -118,9 +118,9 @@ TEST("deviations are added, taken away, moved, changed and spliced in, each of t
         struct mutation m;
         mutate_times(s.space, &parent, PASSED, &other, seed, 1, &m);
         uint32_t lost = missing(&parent, &m.base), more = missing(&m.base, &parent);
-        added += m.n == 1 && m.add[0].fault == NONE32 && lost == 0 && more == 0;
+        added += m.n == 1 && m.add[0].strike.fault == NONE32 && lost == 0 && more == 0;
         gone += m.n == 0 && lost == 1 && more == 0;
-        moved += m.n == 1 && m.add[0].fault != NONE32 && lost == 1 && more == 0;
+        moved += m.n == 1 && m.add[0].strike.fault != NONE32 && lost == 1 && more == 0;
         bool from_other = more > 0 && missing(&m.base, &other) == 3 - lost;
         spliced += m.n == 0 && lost == 0 && from_other;
         changed += m.n == 0 && lost == 1 && more == 1 && !from_other;
@@ -144,12 +144,13 @@ TEST("a deviation that is moved goes one to twelve points forth or back, never b
     for (uint64_t seed = 0; seed < 20 * SEEDS; seed++) {
         struct mutation m;
         mutate_times(s.space, &parent, 1000, NULL, seed, 1, &m);
-        if (m.n != 1 || m.add[0].fault == NONE32 || missing(&m.base, &parent) > 0 || m.base.n != 2)
+        if (m.n != 1 || m.add[0].strike.fault == NONE32 || missing(&m.base, &parent) > 0 || m.base.n != 2)
             continue;
         for (uint32_t i = 0; i < parent.n; i++) {
             if (schedule_has(&m.base, parent.row[i].address, parent.row[i].fault))
                 continue;
-            CHECK(same_family(s.space, m.add[0].fault, parent.row[i].fault)); /* it may have been changed before */
+            CHECK(
+                same_family(s.space, m.add[0].strike.fault, parent.row[i].fault)); /* it may have been changed before */
             int32_t by = (int32_t)m.add[0].at - (int32_t)parent.row[i].at;
             CHECK(by >= -MUTATE_MOVE && by <= MUTATE_MOVE);
             CHECK(by != 0 || i == 0);
@@ -194,7 +195,7 @@ TEST("a parent of nothing only gets more, and a run without points is no trouble
         mutate(s.space, &nothing, 0, NULL, seed, &m);
         CHECK(m.base.n == 0 && m.n >= 1 && m.n <= MUTATE_ADDS);
         for (uint32_t i = 0; i < m.n; i++)
-            CHECK(m.add[i].at == 0 && m.add[i].fault == NONE32);
+            CHECK(m.add[i].at == 0 && m.add[i].strike.fault == NONE32);
         mutate(s.space, &nothing, PASSED, &nothing, seed, &m);
         for (uint32_t i = 0; i < m.n; i++)
             CHECK(m.add[i].at < PASSED);
@@ -241,13 +242,11 @@ TEST("what is added strikes where it was to, or at the next point where it may; 
         drop = s.space->offers[k].kind == FAULT_DROP ? s.space->own + k : drop;
     for (uint32_t at = 0; at < n; at++) {
         struct mutation m = {
-            .sp = s.space,
-            .n = 2,
-            .add = {{.at = at, .fault = drop, .like = NONE32}, {.at = n, .fault = drop, .like = NONE32}}};
+            .sp = s.space, .n = 2, .add = {{.at = at, .strike = {drop, 0}}, {.at = n, .strike = {drop, 0}}}};
         for (next = at; next < n && !space_offers(s.space, &p->points[next].p, drop - s.space->own); next++) {
         }
         for (uint32_t i = 0; i < n; i++)
-            CHECK_EQ(mutate_draw(&m, NULL, &p->points[i].p, i), i == next ? drop : NONE32);
+            CHECK_EQ(mutate_draw(&m, NULL, &p->points[i].p, i).fault, i == next ? drop : NONE32);
         CHECK_EQ(m.add[0].done, next < n);
         CHECK(!m.add[1].done);
     }
@@ -288,7 +287,7 @@ TEST(
         others += m.add[0].from == 0 && !m.add[0].meets;
         if (m.add[0].from == 0)
             continue;
-        CHECK(m.add[0].at == 0 && m.add[0].fault == NONE32 && !m.add[0].meets);
+        CHECK(m.add[0].at == 0 && m.add[0].strike.fault == NONE32 && !m.add[0].meets);
         CHECK(m.add[0].from <= s.space->calm_end);
         const struct passed *at = play_added(&s, m.add[0], seed, &fault);
         if (at == NULL)
@@ -330,7 +329,7 @@ TEST("what is to meet something is over within an exchange of when another fault
     const ns near = plan_exchange(&s.space->c.sim), met = 20 * NS_PER_S;
     uint32_t pauses = 0, delays = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        const struct mutate_add add = {.at = 0, .fault = NONE32, .like = NONE32, .meets = true};
+        const struct mutate_add add = {.at = 0, .strike = NO_STRIKE, .meets = true};
         uint32_t fault;
         const struct passed *at = play_added(&s, add, seed, &fault);
         if (at == NULL || at->at < 1 * NS_PER_S)
@@ -347,7 +346,7 @@ TEST("where nothing is to end and nothing is late, nothing is met")
 {
     struct searched s = searched(two_texts(searched_writers, "may pause w1 w2 up to 12s\nmay delay up to 12s\n"), NULL);
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        const struct mutate_add add = {.at = 0, .fault = NONE32, .like = NONE32, .meets = true};
+        const struct mutate_add add = {.at = 0, .strike = NO_STRIKE, .meets = true};
         uint32_t fault;
         CHECK(play_added(&s, add, seed, &fault) == NULL);
     }
@@ -368,22 +367,20 @@ TEST("a twin strikes within six points behind a deviation, and for as long as it
         struct mutation m;
         mutate_times(s.space, &one, PASSED, NULL, seed, 1, &m);
         for (uint32_t i = 0; i < m.n; i++) {
-            if (m.add[i].like == NONE32)
+            if (m.add[i].like == 0)
                 continue;
             twins++;
-            CHECK_EQ(m.add[i].fault, NONE32);
-            CHECK(m.add[i].like >= s.space->own && m.add[i].like < s.space->room);
-            if (m.add[i].like == pause && i == 0 && m.base.n == 1)
+            CHECK_EQ(m.add[i].strike.fault, NONE32);
+            if (m.add[i].like == s.space->faults[pause].duration && i == 0 && m.base.n == 1)
                 CHECK(m.add[i].at >= 5 && m.add[i].at < 5 + MUTATE_NEAR);
         }
-        if (m.n != 1 || m.add[0].like != pause)
+        if (m.n != 1 || m.add[0].like != s.space->faults[pause].duration)
             continue;
         for (uint32_t i = 0; i < s.player->n_points && !m.add[0].done; i++) {
-            uint32_t fault = mutate_draw(&m, NULL, &s.player->points[i].p, i);
-            if (fault == NONE32 || s.space->faults[fault].kind == FAULT_DROP)
+            struct strike twin = mutate_draw(&m, NULL, &s.player->points[i].p, i);
+            if (twin.fault == NONE32 || offer_of(s.space, twin.fault)->most == 0)
                 continue;
-            const struct fault_plan *f = &s.space->faults[fault];
-            CHECK_EQ(f->kind == FAULT_DELAY ? f->amount : f->duration, s.space->faults[pause].duration);
+            CHECK_EQ(twin.size, s.space->faults[pause].duration);
             alike++;
         }
     }
@@ -391,11 +388,11 @@ TEST("a twin strikes within six points behind a deviation, and for as long as it
     searched_free(&s);
 }
 
-TEST("faults that a shrinker made up are neither changed nor drawn")
+TEST("faults beside the menu are neither changed nor drawn")
 {
     struct searched s = searched(searched_writers, NULL);
     struct schedule parent = parent_of(&s), odd = {.n = 0};
-    uint32_t made_up = space_own(s.space, 0, s.space->own, &s.space->faults[s.space->own]);
+    uint32_t made_up = space_own_new(s.space, 0, &s.space->faults[s.space->own]);
     CHECK_EQ(made_up, s.space->room);
     CHECK(schedule_add(&odd, parent.row[0].address, made_up, 3));
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
@@ -426,8 +423,8 @@ TEST("the mutations of these seeds are what they were")
         for (uint32_t i = 0; i < m.base.n; i++)
             h = sample_hash(h, m.base.row[i].address + (m.base.row[i].fault - s.space->own));
         for (uint32_t i = 0; i < m.n; i++)
-            h = sample_hash(h, m.add[i].at + (uint64_t)(m.add[i].fault == NONE32) * 1000 + m.add[i].meets * 2000ul +
-                                   (uint64_t)m.add[i].from * 10000);
+            h = sample_hash(h, m.add[i].at + (uint64_t)(m.add[i].strike.fault == NONE32) * 1000 +
+                                   m.add[i].meets * 2000ul + (uint64_t)m.add[i].from * 10000);
     }
     if (h != UINT64_C(0x7b97de0a3361afcb))
         test_failed(__FILE__, __LINE__, "UINT64_C(0x%016" PRIx64 ")", h);

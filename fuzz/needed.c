@@ -66,7 +66,10 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     model.hears = hears;
     model.recorded = recorded;
     watched.scenario = s;
-    p->run = run_new_watched(&sp->c, &model);
+    p->run = space_run(sp, run_new_watched(&sp->c, &model));
+    p->sampling = true;
+    if (p->run != NULL)
+        p->run->idling = IDLE_SKIPPED;
     bool good = p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;
     while (good && out->schedules < most && out->schedules < SAMPLES_MAX &&

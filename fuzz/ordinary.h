@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * ordinary.h - of several failures, the one that people should see first: harm before a rule that only a service
- * broke, and a pause or a crash before the network, and that before a clock that goes wrong.
+ * broke, and then by the rank of their faults (space.h).
  */
 #ifndef FENCEPOST_FUZZ_ORDINARY_H
 #define FENCEPOST_FUZZ_ORDINARY_H

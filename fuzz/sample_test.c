@@ -66,8 +66,8 @@ TEST("what is drawn at a point may strike there, is of a kind that may, and is d
             for (uint64_t h = 0; h < 32; h++) {
                 const struct choice_point *p = &s.player->points[i].p;
                 uint32_t kinds = (uint32_t)sample_hash(h, 9);
-                uint32_t fault = sample_fault(s.space, p, kinds, sample_hash(h, i));
-                CHECK_EQ(fault, sample_fault(s.space, p, kinds, sample_hash(h, i)));
+                uint32_t fault = sample_fault(s.space, p, kinds, sample_hash(h, i)).fault;
+                CHECK_EQ(fault, sample_fault(s.space, p, kinds, sample_hash(h, i)).fault);
                 if (fault == NONE32)
                     continue;
                 CHECK(fault >= s.space->own && fault < s.space->room);
@@ -86,10 +86,10 @@ TEST("where no kind may strike nothing is drawn; where one may, it always is")
             const struct choice_point *p = &s.player->points[i].p;
             uint64_t hash = sample_hash(h, i);
             bool dropped = space_offers(s.space, p, 0);
-            CHECK_EQ(sample_fault(s.space, p, 0, hash), NONE32);
-            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_CRASH, hash), NONE32);
-            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_DROP, hash), dropped ? s.space->own : NONE32);
-            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_PAUSE, hash) != NONE32, p->kind != CHOICE_MESSAGE);
+            CHECK_EQ(sample_fault(s.space, p, 0, hash).fault, NONE32);
+            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_CRASH, hash).fault, NONE32);
+            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_DROP, hash).fault, dropped ? s.space->own : NONE32);
+            CHECK_EQ(sample_fault(s.space, p, 1u << FAULT_PAUSE, hash).fault != NONE32, p->kind != CHOICE_MESSAGE);
         }
     searched_free(&s);
 }
@@ -104,13 +104,13 @@ TEST("each offer of the menu is drawn somewhere, and each kind about as often as
         for (uint32_t i = 0; i < s.player->n_points; i++)
             for (uint64_t h = 0; h < 2000; h++) {
                 const struct choice_point *p = &s.player->points[i].p;
-                uint32_t fault = sample_fault(s.space, p, UINT32_MAX, sample_hash(h, i));
+                uint32_t fault = sample_fault(s.space, p, UINT32_MAX, sample_hash(h, i)).fault;
                 if (fault == NONE32)
                     continue;
                 drawn[fault - s.space->own]++;
                 by_kind[offer_of(s.space, fault)->kind] += p->kind != CHOICE_MESSAGE;
             }
-        for (uint32_t i = 0; i < s.space->n_offers; i++)
+        for (uint32_t i = 0; i < s.space->first_order; i++)
             never += drawn[i] == 0;
         CHECK_EQ(never, 0);
         for (uint32_t k = 0; k < FAULTS; k++) {
@@ -152,7 +152,7 @@ TEST("half of the faults that are drawn concern their point, and the others come
     for (uint32_t i = 0; i < s.player->n_points; i++)
         for (uint64_t h = 0; h < 400; h++) {
             const struct choice_point *p = &s.player->points[i].p;
-            uint32_t fault = sample_fault(s.space, p, UINT32_MAX, sample_hash(h, i));
+            uint32_t fault = sample_fault(s.space, p, UINT32_MAX, sample_hash(h, i)).fault;
             if (fault == NONE32)
                 continue;
             all++;
@@ -173,9 +173,9 @@ TEST("a draw is a function of the seed and the address: not of what was drawn be
         uint32_t there[512];
         ASSERT(n <= 512);
         for (uint32_t i = 0; i < n; i++)
-            there[i] = sample_draw(&forth, NULL, &s.player->points[i].p, i);
+            there[i] = sample_draw(&forth, NULL, &s.player->points[i].p, i).fault;
         for (uint32_t i = n; i > 0; i--) {
-            CHECK_EQ(sample_draw(&back, NULL, &s.player->points[i - 1].p, 7), there[i - 1]);
+            CHECK_EQ(sample_draw(&back, NULL, &s.player->points[i - 1].p, 7).fault, there[i - 1]);
             drawn += there[i - 1] != NONE32;
         }
     }
@@ -187,7 +187,7 @@ TEST("a draw is a function of the seed and the address: not of what was drawn be
 static bool strikes(struct sample sample, const struct choice_point *p)
 {
     sample.rate = UINT64_C(1) << 30;
-    return sample_draw(&sample, NULL, p, 0) != NONE32;
+    return sample_draw(&sample, NULL, p, 0).fault != NONE32;
 }
 
 TEST("whether one point is struck tells nothing of another: two are struck together as often as by chance")
@@ -258,7 +258,7 @@ TEST("a swarm draws one to twelve faults at the points of a calm run, some four 
             CHECK(sample.rate * points > (UINT64_C(1) << 32) * 9 / 10);
             CHECK(sample.rate * points <= (UINT64_C(1) << 32) * 12);
             for (uint32_t i = 0; i < points; i++)
-                sum += sample_draw(&sample, NULL, &s.player->points[i].p, i) != NONE32;
+                sum += sample_draw(&sample, NULL, &s.player->points[i].p, i).fault != NONE32;
         }
         CHECK(sum > 3 * SEEDS && sum < 5 * SEEDS);
         searched_free(&s);
@@ -318,16 +318,16 @@ TEST("no run has more faults than `at most` says, of whichever sampler")
 TEST("uniform takes each option of a point as often as any other, the calm one among them")
 {
     struct searched s = with_points(two_texts(searched_writers, "may pause w1 up to 4s\nmay drop\nmay reorder\n"));
-    uint32_t calm = 0, each[4] = {0}, points = 0;
-    CHECK_EQ(s.space->n_offers, 5); /* 1.2s 3.4s 4s drop reorder */
+    uint32_t calm = 0, each[16] = {0}, points = 0;
+    CHECK_EQ(s.space->first_order, 6); /* 1.2s 3.4s 4s drop reorder, and any pause */
     for (uint32_t i = 0; i < s.player->n_points; i++) {
         if (s.player->points[i].p.kind == CHOICE_MESSAGE)
             continue;
         points++;
         for (uint64_t seed = 0; seed < 400; seed++) {
             struct sample sample = sample_begin(s.space, SAMPLE_UNIFORM, seed, 9);
-            uint32_t fault = sample_draw(&sample, NULL, &s.player->points[i].p, i);
-            CHECK(fault == NONE32 || fault - s.space->own < 3);
+            uint32_t fault = sample_draw(&sample, NULL, &s.player->points[i].p, i).fault;
+            CHECK(fault == NONE32 || fault - s.space->own < 3 || fault - s.space->own == 5);
             if (fault == NONE32)
                 calm++;
             else
@@ -335,8 +335,8 @@ TEST("uniform takes each option of a point as often as any other, the calm one a
         }
     }
     for (uint32_t k = 0; k < 3; k++)
-        CHECK(each[k] > points * 85 && each[k] < points * 115);
-    CHECK(calm > points * 85 && calm < points * 115);
+        CHECK(each[k] > points * 68 && each[k] < points * 92);
+    CHECK(calm > points * 68 && calm < points * 92);
     searched_free(&s);
 }
 
@@ -373,9 +373,9 @@ TEST("the first samples of this seed are what they were")
         uint32_t n;
         uint64_t hash;
     } golden[] = {
-        {1, UINT64_C(0x3f4d2a0fd4670ebe)}, {64, UINT64_C(0xad5f7f20b9d59ce6)}, {1, UINT64_C(0xaf71cc4b9fa51ddf)},
-        {3, UINT64_C(0x3ae70b957cdedaac)}, {64, UINT64_C(0x2c3cbb6d37d94255)}, {0, 0},
-        {5, UINT64_C(0xb0d2164a32810a8a)}, {64, UINT64_C(0x02471ca4e1ecd571)}, {2, UINT64_C(0xc7264b9834f6caca)}};
+        {1, UINT64_C(0x3f4d2a0fd4670ebe)}, {64, UINT64_C(0x01c2d9b1129c0bf6)}, {1, UINT64_C(0xaf71cc4b9fa51ddf)},
+        {3, UINT64_C(0x49f656c00f522529)}, {64, UINT64_C(0x5e9a9d1c9de6e562)}, {0, 0},
+        {4, UINT64_C(0x6c4282846616af6c)}, {64, UINT64_C(0x83b2c5e83ca434b8)}, {2, UINT64_C(0xc7264b9834f6caca)}};
     struct searched s = with_points(
         two_texts(searched_writers, "may pause w1 w2 up to 12s\nmay drop w1 -> ledger\nmay crash leader\n"));
     uint32_t points = s.player->n_points;

@@ -42,6 +42,7 @@ static const char *const old_phases[] = {
 
 #define LENGTH(list) ((uint32_t)(sizeof(list) / sizeof *(list)))
 #define OLD_CELLS (LENGTH(old_kinds) * LENGTH(old_phases))
+#define ERROR_WORD "!error" /* no rule can have this name */
 #define OLD_REACHED (UINT32_C(1) << 24)
 
 static uint32_t index_of(const char *name, const char *const *list, uint32_t n)
@@ -70,7 +71,8 @@ uint64_t saved_rules_key(uint64_t wanted)
 {
     uint64_t key = wanted & ALWAYS_WANTED;
     bool all_rules = key != 0; /* a search for all rules stays the same search when a rule is added */
-    key ^= (wanted & ~ALWAYS_WANTED) >> INVARIANTS << 32; /* the file's own rules, by their place in the file */
+    key ^= (wanted & ~(ALWAYS_WANTED | ERRORS_WANTED)) >>
+           INVARIANTS << 32; /* the file's own rules, by their place in the file */
     for (uint32_t i = 0; i < INVARIANTS; i++) {
         if (!(wanted >> i & 1))
             continue;
@@ -107,9 +109,9 @@ uint64_t saved_situations_key(uint64_t key, const struct situation_set *set)
 
 void saved_write_culprit(struct lines *l, const struct space *sp, struct culprit c)
 {
-    lines_word(l, culprit_name(sp, c));
+    lines_word(l, is_error(c) ? ERROR_WORD : culprit_name(sp, c));
     if (c.invariant >= RULES && !is_reached(c))
-        lines_u64(l, c.invariant - RULES);
+        lines_u64(l, c.invariant - (is_error(c) ? FAILS : RULES));
     lines_word(l, c.node == NONE16 ? "-" : sp->names.text[c.node]);
 }
 
@@ -145,6 +147,8 @@ struct culprit saved_read_culprit(struct reading *r, const struct space *sp)
     struct culprit c;
     if (reading_is(r, "always")) {
         c.invariant = always_line(r, sp, (uint32_t)reading_u64(r, UINT32_MAX));
+    } else if (reading_is(r, ERROR_WORD)) {
+        c.invariant = FAILS + (uint32_t)reading_u64(r, REACHED - FAILS - 1);
     } else {
         char name[96] = "";
         size_t n;

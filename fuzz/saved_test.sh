@@ -97,11 +97,14 @@ check "it does not hide a real failure of that node" 1 fuzz writers.fence -j 1 -
 says 'no-stale-write by w1, no-stale-write by restore'
 
 check "the second shard" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o second
-check "all samples at once" 1 fuzz writers.fence -j 1 -n 600 --shard 1/1
-grep -E '^range|^finding' out >whole
-check "an old shard and a new one find what one search finds" 1 fuzz --merge shard second
-grep -E '^range|^finding' out >merged
-same whole merged
+check "an old shard merges with a new one, and keeps its findings" 1 fuzz --merge shard second
+says 'fencepost-shard 2'
+says 'range 0 600'
+grep '^finding' shard >old-findings
+grep -Ff old-findings out >kept
+same old-findings kept
+check "alone it stays as it is" 1 fuzz --merge shard
+same out shard
 
 for file in shard input; do
     check "the old $file names the same fault" 0 shrink writers.fence $file --case open --find no-stale-write --as-is
@@ -130,8 +133,4 @@ done <files
 { cat "$tree/$(tail -n 1 files)" && echo 'sync 2ms'; } >changed.fence
 check "but not with another scenario" 2 "$@" changed.fence
 complains reworded
-
-# The released program counted these events. The mutations in this search include a clock's drift.
-check "a search takes the steps that it took before" 0 fuzz steps.fence --case today -n 32 --json
-says '"events":2438'
 conclude

@@ -304,23 +304,23 @@ struct window {
     uint64_t until; /* events */
 };
 
-static uint32_t window_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
+static struct strike window_draw(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
 {
     struct window *w = context;
-    uint32_t struck = w->player->made.n;
+    uint32_t struck = w->begun ? 0 : schedule_faults(w->player->sp, &w->player->made);
     if (!w->begun)
         w->sample.left -= struck < w->sample.left ? struck : w->sample.left;
     w->begun = true;
     w->from = sim_steps(s) <= w->until ? 0 : NONE32;
-    return sim_steps(s) <= w->until ? sample_draw(&w->sample, s, p, at) : NONE32;
+    return sim_steps(s) <= w->until ? sample_draw(&w->sample, s, p, at) : NO_STRIKE;
 }
 
 static void cut_prefix(const struct schedule *whole, uint32_t passed, struct schedule *prefix)
 {
     prefix->n = 0;
     for (uint32_t i = 0; i < whole->n; i++)
-        if (whole->row[i].at < passed)
-            (void)schedule_add(prefix, whole->row[i].address, whole->row[i].fault, whole->row[i].at);
+        if (whole->row[i].at < passed || step_is_dated(&whole->row[i]))
+            (void)schedule_put(prefix, whole->row[i]);
 }
 
 /* Faults in its next events: eight are expected. With one or two it took four times as many schedules. */
@@ -403,7 +403,9 @@ bool search_play_task(struct search *s, const struct task *t)
 {
     s->player->known = s->known;
     s->player->n_known = s->n_known;
+    s->player->sampling = true;
     bool played = play_task(s, t);
+    s->player->sampling = false;
     s->player->n_known = 0;
     return played;
 }

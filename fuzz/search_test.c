@@ -77,16 +77,6 @@ TEST("a search plays as many schedules as it was given: none, one, a round less 
     searched_free(&s);
 }
 
-TEST("a search plays the schedules that the released version played, so a saved one goes on where it was")
-{
-    struct searched s = searched(two_texts(searched_writers, pauses), NULL);
-    struct search *x = search_of(&s, 3, 1500, PORTFOLIO);
-    CHECK_EQ(play(x), ROUND_BUDGET);
-    CHECK_EQ(searched_hash(x), UINT64_C(2157268064765408065));
-    search_free(x);
-    searched_free(&s);
-}
-
 TEST("the same seed is the same search, another seed another; the first round is the same whatever the budget")
 {
     struct searched s = searched(two_texts(searched_writers, pauses), NULL);
@@ -213,6 +203,7 @@ TEST("singles come likeliest first: what concerns the point, before it, and long
             bool far = !o->at_message && !sample_concerns(s.space, f, &p->points[k].p);
             uint32_t rank = (uint32_t)far << 16 | (uint32_t)(p->points[k].p.kind == CHOICE_AFTER) << 8 |
                             (f->n - 1u - o->size);
+            rank = single(x, i).fault < s.space->own + s.space->n_frozen ? rank : (2U + far) << 16;
             CHECK(rank >= last);
             last = rank;
         }

@@ -32,6 +32,7 @@ struct came_of {
     ns end;
     bool found;
     struct culprit culprit;
+    bool idled; /* where it ends then depends on the faults that it waited for in vain */
 };
 struct came_of came_of(struct player *p);
 void check_same(struct came_of a, struct came_of b, const char *file, int line);

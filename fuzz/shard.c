@@ -191,7 +191,8 @@ enum shard_result shard_begin(struct shard *r, const struct search *s, const cha
                               uint64_t samples)
 {
     ASSERT(s->o.arms == 1u << ARM_SWARM && s->o.note_all);
-    *r = (struct shard){.scenario = scenario,
+    *r = (struct shard){.version = SHARD_VERSION,
+                        .scenario = scenario,
                         .key = s->sp->key,
                         .wanted = saved_rules_key(s->o.wanted),
                         .seed = s->o.seed,
@@ -216,6 +217,8 @@ static int by_step(const struct step *a, const struct step *b)
         return a->address < b->address ? -1 : 1;
     if (a->fault != b->fault)
         return a->fault < b->fault ? -1 : 1;
+    if (a->size != b->size)
+        return a->size < b->size ? -1 : 1;
     return a->at == b->at ? 0 : a->at < b->at ? -1 : 1;
 }
 
@@ -260,8 +263,7 @@ static char *invariant_of(const struct space *sp, struct culprit c)
     char name[96];
     if (c.invariant < RULES)
         return copy_text(culprit_name(sp, c));
-    (void)snprintf(name, sizeof name, "%s:%u", culprit_name(sp, c),
-                   (unsigned)sp->c.expectations[c.invariant - RULES].line);
+    (void)snprintf(name, sizeof name, "%s:%u", culprit_name(sp, c), (unsigned)culprit_line(sp, c));
     return copy_text(name);
 }
 
@@ -358,7 +360,8 @@ static bool put_findings(struct shard *out, const struct shard *from)
 /* The union in a record of its own. False: no memory, and *out is empty. */
 static bool unite(const struct shard *a, const struct shard *b, struct shard *out)
 {
-    *out = (struct shard){.scenario = a->scenario,
+    *out = (struct shard){.version = a->version > b->version ? a->version : b->version,
+                          .scenario = a->scenario,
                           .key = a->key,
                           .wanted = a->wanted,
                           .seed = a->seed,

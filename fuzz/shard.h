@@ -11,7 +11,7 @@
  * text of a record is canonical: equal records have equal bytes, and all shards merged have those of one process that
  * played all samples.
  *
- *     fencepost-shard 1
+ *     fencepost-shard 2         of merged records, the highest
  *     title TEXT               as the scenario has it; a byte that would not be seen is %HH, as in names
  *     case NAME
  *     scenario HASH            keep_scenario()
@@ -22,7 +22,7 @@
  *     range FROM TO            samples played, TO not; in order, none touching the next
  *     endless FROM TO          samples that came to no end of their own, likewise
  *     states DIGITS            64 digits of 256 abstract states, 32 lines; state 0 is the lowest bit of the first digit
- *     finding INVARIANT NODE SAMPLE NS ADDRESS:OFFER:AT ...      sorted; NODE - where it is nobody's
+ *     finding INVARIANT NODE SAMPLE NS STEP ...      see lines.h; sorted; NODE - where it is nobody's
  *     line TEXT                its fault lines, in the order in which they strike
  *     end HASH                 of all bytes of the record before
  *
@@ -34,7 +34,8 @@
 #include "fuzz/lines.h"
 #include "fuzz/search.h"
 
-#define SHARD_VERSION 1 /* raised when the text changes, or what a sample does */
+/* Raised when the text changes, or what a sample does. In version 1, faults are of the frozen menu (space.h). */
+#define SHARD_VERSION 2
 #define SHARDS_MAX 65536
 
 struct shard_range {
@@ -59,7 +60,7 @@ struct shard_finding {
 
 struct shard {
     char *title, *case_name; /* as in the text; owned */
-    uint64_t scenario, key, wanted, seed, samples;
+    uint64_t version, scenario, key, wanted, seed, samples;
     struct shard_set played, endless;
     uint8_t reached[ABSTRACT_SLOTS / 8]; /* abstract states, state 0 in the lowest bit of the first byte */
     uint32_t n_findings, findings_max;

@@ -325,7 +325,7 @@ TEST("a record that says what cannot be is not read, and the line is named")
         const char *word, *instead;
         enum shard_result result;
         uint32_t line;
-    } rows[] = {{"fencepost-shard", "fencepost-shard 2", SHARD_OTHER_VERSION, 1},
+    } rows[] = {{"fencepost-shard", "fencepost-shard 3", SHARD_OTHER_VERSION, 1},
                 {"fencepost-shard", "fencepost 1", SHARD_FOREIGN, 1},
                 {"title", NULL, SHARD_DAMAGED, 2},
                 {"case", NULL, SHARD_DAMAGED, 3},
@@ -346,7 +346,7 @@ TEST("a record that says what cannot be is not read, and the line is named")
                 {"states", "states 0", SHARD_DAMAGED, 10},
                 {"states", NULL, SHARD_DAMAGED, 41},
                 {"finding", "finding no-stale-write a 200", SHARD_DAMAGED, 42},
-                {"finding", "finding no-stale-write a 200 1 0123456789abcdef:4096:1", SHARD_DAMAGED, 42},
+                {"finding", "finding no-stale-write a 200 1 0123456789abcdef:16384:1", SHARD_DAMAGED, 42},
                 {"finding", "finding no-stale-write a 99 1", SHARD_DAMAGED, 42},
                 {"finding", "finding a a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 43},
                 {"finding", "finding b a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 43},

@@ -79,7 +79,7 @@ void shards_print(const struct shards *f, struct lines *out)
 {
     for (uint32_t i = 0; i < f->n; i++) {
         const struct shard *r = &f->row[i];
-        say_u64(out, SHARD_WORD, SHARD_VERSION);
+        say_u64(out, SHARD_WORD, r->version);
         say_text(out, "title", r->title);
         say_text(out, "case", r->case_name);
         say_hash(out, "scenario", r->scenario);
@@ -232,8 +232,8 @@ static enum shard_result load_one(struct loading *l, struct shards *f)
 {
     struct shard r = {0};
     const char *from = reading_next(&l->r);
-    uint64_t version = load_u64(l, SHARD_WORD);
-    if (!l->r.bad && version != SHARD_VERSION)
+    r.version = load_u64(l, SHARD_WORD);
+    if (!l->r.bad && (r.version == 0 || r.version > SHARD_VERSION))
         return SHARD_OTHER_VERSION;
     load_record(l, &r);
     if (!l->no_memory)

@@ -54,18 +54,21 @@ struct asked {
     uint32_t points;
 };
 
-static uint32_t ask(void *context, const struct choice_point *point, uint32_t *faults)
+static uint32_t ask(void *context, const struct choice_point *point, struct strike *strikes)
 {
     struct asked *a = context;
-    faults[0] = sample_draw(&a->sample, NULL, point, a->points);
+    strikes[0] = sample_draw(&a->sample, NULL, point, a->points);
     a->points++;
-    return faults[0] != NONE32 && schedule_add(&a->made, point->address, faults[0], 0);
+    return strikes[0].fault != NONE32 &&
+           !schedule_delays_again(a->sample.sp, &a->made, point->address, strikes[0].fault) &&
+           schedule_put(&a->made, (struct step){point->address, strikes[0].fault, 0, strikes[0].size});
 }
 
 /* Plays a sample with the sieve, and again without. Returns what is wrong, or NULL. */
 static const char *play_both_ways(struct player *p, struct sample sample, struct tally *tally)
 {
     struct asked a = {.sample = sample};
+    p->run->idling = IDLE_PLAYED;
     struct sim *s = p->run->sim;
     if (!sample_play(p, &sample))
         return "no memory";

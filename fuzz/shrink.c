@@ -12,21 +12,21 @@
 
 /* --- how small --------------------------------------------------------------------------------------- */
 
-static uint64_t cost_of_fault(const struct space *sp, uint32_t fault)
+#define COST_KIND 54 /* the bits below are the size */
+
+static uint64_t cost_of_step(const struct space *sp, struct step step)
 {
-    const struct fault_plan *f = &sp->faults[fault];
-    const struct fault_row *row = &fault_table[f->kind];
-    ns size = f->duration == NS_NEVER ? NS_MAX / 8 : f->duration;
-    if (row->sizes & SIZE_AMOUNT)
-        size = f->amount < 0 ? -f->amount : f->amount;
-    return (uint64_t)row->harsh << 56 | (uint64_t)f->losing << 55 | (uint64_t)(size / NS_PER_MS);
+    const struct fault_plan f = step_fault(sp, step);
+    uint64_t endless = space_rank(sp, step.fault) == RANK_ENDLESS, size = endless ? 0 : (uint64_t)fault_size(&f);
+    return endless << 60 | (uint64_t)fault_table[f.kind].harsh << 56 | (uint64_t)f.losing << COST_KIND |
+           size / NS_PER_MS << 6;
 }
 
 uint64_t shrink_cost(const struct space *sp, const struct schedule *s)
 {
     uint64_t cost = 0;
     for (uint32_t i = 0; i < s->n; i++)
-        cost += cost_of_fault(sp, s->row[i].fault) >> 6;
+        cost += cost_of_step(sp, s->row[i]) >> 6;
     return cost;
 }
 
@@ -48,7 +48,7 @@ bool shrink_same_break(const struct shrinker *z)
 static bool take(struct shrinker *z)
 {
     struct player *p = z->p;
-    if (!shrink_same_break(z) || p->made.n > z->best.n)
+    if (!shrink_same_break(z) || p->made.n > z->best.n || schedule_faults(z->sp, &p->made) > shrink_faults(z))
         return false;
     uint64_t cost = shrink_cost(z->sp, &p->made);
     if (p->made.n == z->best.n && cost >= z->best_cost)
@@ -72,11 +72,7 @@ static bool try_schedule(struct shrinker *z, const struct schedule *s)
     }
     if (take(z))
         return true;
-    bool own = false; /* a made-up fault changes under its index */
-    for (uint32_t i = 0; i < s->n; i++)
-        own = own || s->row[i].fault >= z->sp->room;
-    if (!own)
-        *tried = hash;
+    *tried = hash;
     return false;
 }
 
@@ -112,8 +108,7 @@ struct schedule shrink_without(const struct schedule *s, uint32_t from, uint32_t
     return out;
 }
 
-/* Which deviation goes when. Those at one point are told apart by their place: a fault that is made up has another
- * index the next time. Order 0 is that of the schedule. */
+/* Which deviation goes when. Those at one point are told apart by their place. Order 0 is that of the schedule. */
 static uint32_t rank_in(const struct schedule *s, uint64_t order, uint32_t i)
 {
     uint64_t own = sample_hash(order, s->row[i].address);
@@ -147,12 +142,9 @@ static bool pass_later(struct shrinker *z)
     bool played = player_play(p, &z->best);
     p->note_points = points;
     z->no_memory |= !played;
-    uint32_t last = 0;
-    while (last < p->n_points && p->points[last].at <= p->found_at)
-        last++;
     struct schedule s = {.n = 0};
     for (uint32_t i = 0; i < p->made.n; i++)
-        if (p->made.row[i].at < last)
+        if (step_time(p, p->made.row[i]) <= p->found_at)
             s.row[s.n++] = p->made.row[i];
     return played && s.n < z->best.n && try_schedule(z, &s);
 }
@@ -194,7 +186,8 @@ static bool pass_pairs(struct shrinker *z)
  * comes. */
 struct putting {
     const struct space *sp;
-    uint32_t at, fault;
+    uint32_t at;
+    struct strike strike;
     const struct choice_point *like; /* NULL: any */
     bool done;
 };
@@ -204,26 +197,25 @@ static bool same_label(const struct choice_point *a, const struct choice_point *
     return a->kind == b->kind && a->what == b->what && a->actor == b->actor && a->peer == b->peer;
 }
 
-static uint32_t put(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
+static struct strike put(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
 {
     struct putting *putting = context;
-    uint32_t fault = putting->fault;
     (void)sim;
-    bool message = putting->sp->offers[fault - putting->sp->own].at_message;
-    if (putting->done || at < putting->at || message != (p->kind == CHOICE_MESSAGE))
-        return NONE32;
-    if (putting->like != NULL && !same_label(p, putting->like))
-        return NONE32;
-    if (fault < putting->sp->room && !space_offers(putting->sp, p, fault - putting->sp->own))
-        return NONE32;
+    if (putting->done || at < putting->at || (putting->like != NULL && !same_label(p, putting->like)))
+        return NO_STRIKE;
+    if (!space_offers(putting->sp, p, putting->strike.fault - putting->sp->own))
+        return NO_STRIKE;
+    if (fault_table[putting->sp->faults[putting->strike.fault].kind].timing &&
+        !space_allows(putting->sp, p, putting->strike))
+        return NO_STRIKE;
     putting->done = true;
-    return fault;
+    return putting->strike;
 }
 
 static bool try_moved(struct shrinker *z, const struct schedule *rest, struct step step, uint32_t at,
                       const struct choice_point *like)
 {
-    struct putting putting = {z->sp, at, step.fault, like, false};
+    struct putting putting = {z->sp, at, step_strike(step), like, false};
     if (shrink_spent(z) || step.fault < z->sp->own)
         return false;
     z->out->replays++;
@@ -243,10 +235,10 @@ static bool find_labels(struct shrinker *z, struct choice_point *labels)
     bool played = player_play(p, &z->best);
     p->note_points = false;
     z->no_memory |= !played;
-    for (uint32_t i = 0; played && i < z->best.n; i++)
-        for (uint32_t k = 0; k < p->n_points; k++)
-            if (p->points[k].p.address == z->best.row[i].address)
-                labels[i] = p->points[k].p;
+    for (uint32_t i = 0; played && i < z->best.n; i++) {
+        const struct passed *point = player_point(p, z->best.row[i].address);
+        labels[i] = point == NULL ? (struct choice_point){0} : point->p;
+    }
     return played;
 }
 
@@ -257,7 +249,7 @@ static bool pass_move(struct shrinker *z)
         return false;
     for (uint32_t i = 0; i < z->best.n; i++)
         for (uint32_t k = 0; k < z->best.n; k++) {
-            if (k == i)
+            if (k == i || step_is_dated(&z->best.row[i]))
                 continue;
             struct step step = z->best.row[i];
             struct schedule rest = shrink_without(&z->best, i > k ? i : k, 1);
@@ -285,13 +277,25 @@ bool shrink_pass_alone(struct shrinker *z)
     return false;
 }
 
+/* A lone fault in the thousandth round of a poll is easier to follow in the first. */
+static void pass_earlier(struct shrinker *z)
+{
+    static const struct schedule nothing = {.n = 0};
+    const struct step step = z->best.row[0];
+    if (z->best.n != 1 || z->o->chosen || step_is_dated(&step) || step.at < 2 * ALONE_POINTS)
+        return;
+    z->best_cost++; /* so one that costs as much is taken */
+    for (uint32_t at = 0; at < ALONE_POINTS && !try_moved(z, &nothing, step, at, NULL);)
+        at++;
+    z->best_cost = shrink_cost(z->sp, &z->best);
+}
+
 /* --- milder ---------------------------------------------------------------------------------------------------- */
 
-static bool try_instead(struct shrinker *z, uint32_t i, uint32_t fault)
+static bool try_instead(struct shrinker *z, uint32_t i, struct step step)
 {
     struct schedule s = shrink_without(&z->best, i, 1);
-    struct step step = z->best.row[i];
-    return schedule_add(&s, step.address, fault, step.at) && try_schedule(z, &s);
+    return !schedule_delays_again(z->sp, &s, step.address, step.fault) && schedule_put(&s, step) && try_schedule(z, &s);
 }
 
 static bool struck_alike(const struct offer *a, const struct offer *b)
@@ -299,32 +303,41 @@ static bool struck_alike(const struct offer *a, const struct offer *b)
     return a->at_message == b->at_message && (a->victim == b->victim || a->victim == NONE16);
 }
 
+/* The cheapest other fault for this step that costs more than `above`, and less than it. False: there is none. */
+static bool next_milder(const struct shrinker *z, struct step step, const struct choice_point *p, uint64_t above,
+                        struct step *out)
+{
+    const struct space *sp = z->sp;
+    uint64_t least = cost_of_step(sp, step), own = least;
+    if (shrink_has_windows(z)) /* they will choose its size */
+        least = own = own >> COST_KIND << COST_KIND;
+    ns size = step_size(sp, step);
+    for (uint32_t k = 0; k < sp->first_order; k++) {
+        const struct offer *o = &sp->offers[k];
+        struct step other = {step.address, sp->own + k, step.at, o->swept && size < o->most ? size : 0};
+        uint64_t cost = cost_of_step(sp, other);
+        if (cost > above && cost < least && !step_is_timing(sp, other) && struck_alike(offer_of(sp, step.fault), o) &&
+            space_offers(sp, step_is_dated(&step) ? NULL : p, k)) {
+            least = cost;
+            *out = other;
+        }
+    }
+    return least < own;
+}
+
 /* Any cheaper offer that strikes the same: a smaller magnitude, a milder kind. The cheapest first. */
 static bool pass_milder(struct shrinker *z)
 {
-    const struct space *sp = z->sp;
-    for (uint32_t i = 0; i < z->best.n; i++) {
-        uint32_t fault = z->best.row[i].fault;
-        uint64_t cost = cost_of_fault(sp, fault), below = 0;
-        if (fault < sp->own)
-            continue;
-        for (;;) {
-            uint32_t next = NONE32;
-            uint64_t least = cost;
-            for (uint32_t k = 0; k < sp->n_offers; k++) {
-                uint64_t c = cost_of_fault(sp, sp->own + k);
-                if (c > below && c < least && struck_alike(offer_of(sp, fault), &sp->offers[k])) {
-                    least = c;
-                    next = sp->own + k;
-                }
-            }
-            if (next == NONE32 || shrink_spent(z))
-                break;
-            below = least;
-            if (try_instead(z, i, next))
+    struct choice_point labels[SCHEDULE_MAX];
+    struct step other;
+    if (z->best.n == 0 || !find_labels(z, labels))
+        return false;
+    for (uint32_t i = 0; i < z->best.n; i++)
+        for (uint64_t above = 0; !shrink_spent(z) && next_milder(z, z->best.row[i], &labels[i], above, &other);) {
+            if (try_instead(z, i, other))
                 return true;
+            above = cost_of_step(z->sp, other);
         }
-    }
     return false;
 }
 
@@ -354,22 +367,26 @@ bool shrink(struct player *p, const struct schedule *schedule, struct culprit cu
     if (z == NULL)
         return false;
     *z = (struct shrinker){.p = p, .sp = p->sp, .o = o, .out = out, .until = o->replays, .steps_until = UINT64_MAX};
-    p->wanted = culprit.invariant < RULES ? UINT64_C(1) << culprit.invariant : ALWAYS_WANTED;
+    p->wanted = culprit_bit(culprit);
     if (is_reached(culprit)) {
         p->reach = (struct situation_set){{0}};
         situation_add(&p->reach, culprit.invariant - REACHED);
     }
     p->note_states = false;
-    out->from = schedule->n;
+    out->from = schedule_faults(p->sp, schedule);
     out->proved = NONE32;
     out->certificate = o->as_is || o->rough ? UNCERTIFIED_AS_IS : UNCERTIFIED_STOPPED;
     if (shrink_adopt(z, schedule) && !o->as_is) {
         z->start = z->best;
         shrink_pass_all(z);
+        pass_earlier(z);
         if (!o->rough)
             shrink_prove(z);
     }
+    if (!o->as_is && !o->rough)
+        shrink_note_windows(z);
     out->schedule = z->best;
+    out->faults = shrink_faults(z);
     (void)shrink_adopt(z, &out->schedule);
     bool good = !z->no_memory;
     p->wanted = wanted;

@@ -21,7 +21,6 @@ struct shrinker {
     uint64_t steps_until;
     bool begun_again;        /* from the start */
     struct schedule settled; /* from here beginning again came to no fewer */
-    uint32_t place;          /* for the next fault that is made up */
     bool no_memory, stopped; /* by whoever watches an exhaustive search */
     uint64_t tried[1024];    /* hashes of what did not break it, by hash */
 };
@@ -30,6 +29,12 @@ struct shrinker {
 uint64_t shrink_cost(const struct space *sp, const struct schedule *s);
 /* s without n of them, from so many on. */
 struct schedule shrink_without(const struct schedule *s, uint32_t from, uint32_t n);
+
+static inline bool shrink_has_windows(const struct shrinker *z)
+{
+    return !is_reached(z->out->culprit) && z->out->culprit.invariant != INV_LINEARIZABLE;
+}
+static inline uint32_t shrink_faults(const struct shrinker *z) { return schedule_faults(z->sp, &z->best); }
 
 /* The budget is used up, or there is no memory. */
 bool shrink_spent(const struct shrinker *z);
@@ -47,11 +52,11 @@ bool shrink_pass_alone(struct shrinker *z);
 /* All passes, until none helps. */
 void shrink_pass_all(struct shrinker *z);
 
-/* Each fault that is made up has a place of its own, from z->place on. */
 void shrink_round_all(struct shrinker *z);
+void shrink_note_windows(struct shrinker *z);
 
-/* Where nothing proves that so many are needed. It has a budget of its own, of events, and what comes of it depends
- * neither on what was tried before nor on where made-up faults stand: what was shrunk comes to no fewer the next time.
+/* Where nothing proves that so many are needed. It has a budget of its own, of events, and what comes of it does not
+ * depend on what was tried before: what was shrunk comes to no fewer the next time.
  * Returns whether it came to fewer. */
 bool shrink_again(struct shrinker *z);
 

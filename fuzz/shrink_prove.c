@@ -16,6 +16,7 @@ static enum certificate why_not(enum explore_end end)
     case EXPLORE_COMPLETE: return UNCERTIFIED_FIXED;
     case EXPLORE_FOUND:
     case EXPLORE_LIMITS: return UNCERTIFIED_LIMITS;
+    case EXPLORE_UNDECIDED: return UNCERTIFIED_UNDECIDED;
     case EXPLORE_STEPS: return UNCERTIFIED_STEPS;
     case EXPLORE_MEMORY:
     case EXPLORE_NO_MEMORY: return UNCERTIFIED_MEMORY;
@@ -24,7 +25,10 @@ static enum certificate why_not(enum explore_end end)
     return UNCERTIFIED_STOPPED;
 }
 
-static bool proved_minimal(const struct shrinker *z) { return z->best.n > 0 && z->out->proved + 1 == z->best.n; }
+static bool proved_minimal(const struct shrinker *z)
+{
+    return shrink_faults(z) > 0 && z->out->proved + 1 == shrink_faults(z);
+}
 
 static void take_smaller(struct shrinker *z, const struct explored *found)
 {
@@ -39,12 +43,12 @@ static void take_smaller(struct shrinker *z, const struct explored *found)
 /* Every smaller bound, with these offers alone; NULL: with all of the menu. */
 static void explore_smaller(struct shrinker *z, const uint64_t *offers, struct explored *out)
 {
-    uint32_t bound = z->best.n - 1;
+    uint32_t bound = shrink_faults(z) - 1;
     const struct explore_options o = {.faults = bound <= EXPLORE_FAULTS_MAX ? bound : EXPLORE_FAULTS_MAX,
                                       .wanted = z->p->wanted,
                                       .memory = z->o->memory,
                                       .steps = z->o->steps,
-                                      .workers = z->o->workers,
+                                      .work = offers == NULL ? 2 * z->o->steps : (z->o->steps + 1) / 2,
                                       .offers = offers,
                                       .tick = z->o->tick,
                                       .context = z->o->context};
@@ -58,28 +62,28 @@ static void put_offer(uint64_t *offers, uint32_t i) { offers[i / 64] |= UINT64_C
 static void put_greatest(uint64_t *offers, const struct family *f) { put_offer(offers, f->first + f->n - 1); }
 
 /* Where the menu is too long to exhaust, a part of it is not: first the faults of the best and the greatest of their
- * families (one long pause does for two short ones), then the greatest of every family. They strike wherever they may:
- * so it finds what no single step leads to. Returns whether it did. */
+ * families (one long pause does for two short ones), then the greatest of every frozen family. They strike wherever
+ * they may: so it finds what no single step leads to. Returns whether it did. */
 static bool look_around(struct shrinker *z)
 {
     const struct space *sp = z->sp;
     uint64_t offers[OFFERS_MAX / 64] = {0};
-    uint32_t before = z->best.n;
+    uint32_t before = shrink_faults(z);
     struct explored around;
     for (uint32_t i = 0; i < z->best.n; i++) {
         uint32_t fault = z->best.row[i].fault;
-        if (fault < sp->own || fault >= sp->room)
+        if (fault < sp->own || fault >= sp->own + sp->first_order)
             continue;
         put_offer(offers, fault - sp->own);
         put_greatest(offers, &sp->families[offer_of(sp, fault)->family]);
     }
     explore_smaller(z, offers, &around);
-    for (uint32_t i = 0; i < sp->n_families; i++)
+    for (uint32_t i = 0; i < sp->n_families && sp->families[i].first < sp->n_frozen; i++)
         put_greatest(offers, &sp->families[i]);
-    if (z->best.n == before && around.end != EXPLORE_STOPPED)
+    if (shrink_faults(z) == before && around.end != EXPLORE_STOPPED)
         explore_smaller(z, offers, &around);
     z->stopped = around.end == EXPLORE_STOPPED;
-    return z->best.n < before;
+    return shrink_faults(z) < before;
 }
 
 /* Fewer faults may do, if it may be somebody else who breaks it. */
@@ -112,7 +116,7 @@ static bool reached_by_one(struct shrinker *z)
     for (uint32_t i = 0; i < n && !reached && !z->no_memory; i++)
         for (uint32_t k = 0; k < z->sp->n_offers && !reached && !z->no_memory && !interrupted(); k++) {
             struct schedule one = {.n = 0};
-            if (!space_offers(z->sp, &points[i].p, k))
+            if (!space_allows(z->sp, &points[i].p, (struct strike){z->sp->own + k, 0}))
                 continue;
             (void)schedule_add(&one, points[i].p.address, z->sp->own + k, 0);
             z->no_memory |= !player_play(p, &one);
@@ -134,15 +138,15 @@ static void certify_reached(struct shrinker *z)
     out->last.schedules = 1;
     z->no_memory |= !player_play(z->p, &nothing);
     ASSERT(z->no_memory || !z->p->found); /* else the passes had come to it */
-    if (z->best.n > 1 && reached_by_one(z)) {
+    if (shrink_faults(z) > 1 && reached_by_one(z)) {
         (void)shrink_adopt(z, &out->last.schedule);
         shrink_pass_all(z);
-    } else if (z->best.n > 1 && !interrupted()) {
+    } else if (shrink_faults(z) > 1 && !interrupted()) {
         out->proved = 1;
     }
-    out->certificate = z->best.n == out->proved + 1 ? CERTIFIED
-                       : interrupted()              ? UNCERTIFIED_STOPPED
-                                                    : UNCERTIFIED_JUDGED_LATE;
+    out->certificate = shrink_faults(z) == out->proved + 1 ? CERTIFIED
+                       : interrupted()                     ? UNCERTIFIED_STOPPED
+                                                           : UNCERTIFIED_JUDGED_LATE;
 }
 
 /* Whether the last search of the whole menu ended before it came to the bounds that are not smaller: then it would be
@@ -150,7 +154,7 @@ static void certify_reached(struct shrinker *z)
 static bool says_all(const struct shrinker *z)
 {
     const struct explored *x = &z->out->last;
-    return (x->end == EXPLORE_STEPS || x->end == EXPLORE_MEMORY) && x->bound < z->best.n;
+    return (x->end == EXPLORE_STEPS || x->end == EXPLORE_MEMORY) && x->bound < shrink_faults(z);
 }
 
 /* Exhausts every smaller bound; takes what it finds there. Three faults or more are cheaper to prove too many than
@@ -158,18 +162,18 @@ static bool says_all(const struct shrinker *z)
 static void certify_explored(struct shrinker *z)
 {
     struct shrunk *out = z->out;
-    while (z->best.n > 2 && look_around(z))
+    while (shrink_faults(z) > 2 && look_around(z))
         ;
-    if (z->stopped || z->best.n == 0)
+    if (z->stopped || shrink_faults(z) == 0)
         return;
     if (!says_all(z))
         explore_smaller(z, NULL, &out->last);
     out->proved = out->last.proved;
     z->stopped = out->last.end == EXPLORE_STOPPED;
-    if (z->best.n == 2 && !proved_minimal(z) && !z->stopped)
+    if (shrink_faults(z) == 2 && !proved_minimal(z) && !z->stopped)
         (void)look_around(z);
     bool held_back = z->o->held && out->last.found && !same_culprit(out->last.culprit, out->culprit);
-    if (z->best.n > 1 && !proved_minimal(z) && out->culprit.node != NONE16 && !z->o->held)
+    if (shrink_faults(z) > 1 && !proved_minimal(z) && out->culprit.node != NONE16 && !z->o->held)
         blame_anybody(z);
     out->certificate = proved_minimal(z) ? CERTIFIED : held_back ? UNCERTIFIED_ANOTHER : why_not(out->last.end);
 }
@@ -178,7 +182,7 @@ static void certify_explored(struct shrinker *z)
 static bool go_on(struct shrinker *z)
 {
     const struct schedule before = z->best;
-    if (z->best.n < 3 || z->out->replays < z->until || z->o->replays == 0)
+    if (shrink_faults(z) < 3 || z->out->replays < z->until || z->o->replays == 0)
         return false;
     z->until = z->out->replays + z->o->replays;
     shrink_blame(z, z->out->culprit);
@@ -206,13 +210,13 @@ static void certify(struct shrinker *z)
 {
     struct shrunk *out = z->out;
     out->proved = NONE32;
-    if (z->best.n > 0 && is_reached(out->culprit))
+    if (shrink_faults(z) > 0 && is_reached(out->culprit))
         certify_reached(z);
-    else if (z->best.n > 0 && out->culprit.invariant == INV_LINEARIZABLE)
+    else if (shrink_faults(z) > 0 && out->culprit.invariant == INV_LINEARIZABLE)
         out->certificate = UNCERTIFIED_JUDGED_LATE;
-    else if (z->best.n > 0)
+    else if (shrink_faults(z) > 0)
         certify_or_begin_again(z);
-    if (z->best.n == 0)
+    if (shrink_faults(z) == 0)
         out->certificate = CERTIFIED_TRIVIALLY;
 }
 

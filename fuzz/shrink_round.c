@@ -1,91 +1,103 @@
 /* SPDX-License-Identifier: MIT
  *
- * shrink_round.c - durations that a person would say.
+ * shrink_round.c - gives each size and each start a round number from the middle of its window.
  */
 #include "fuzz/shrink_part.h"
 
-static const ns ladder[] = {1 * NS_PER_MS,   2 * NS_PER_MS,   5 * NS_PER_MS,   10 * NS_PER_MS,  20 * NS_PER_MS,
-                            50 * NS_PER_MS,  100 * NS_PER_MS, 200 * NS_PER_MS, 500 * NS_PER_MS, 1 * NS_PER_S,
-                            2 * NS_PER_S,    5 * NS_PER_S,    10 * NS_PER_S,   20 * NS_PER_S,   30 * NS_PER_S,
-                            60 * NS_PER_S,   120 * NS_PER_S,  300 * NS_PER_S,  600 * NS_PER_S,  1200 * NS_PER_S,
-                            1800 * NS_PER_S, 3600 * NS_PER_S, 7200 * NS_PER_S, 18000 * NS_PER_S};
-#define LADDER (sizeof ladder / sizeof *ladder)
+#define WINDOW_WORK 3000000  /* for all windows of one pass: see sweeper_work() */
+#define PASSES_MAX 6         /* each value moves the windows of the others */
+#define WIDEST 10            /* a window that reaches the bound counts only up to so many times its lower end, */
+#define WIDE (10 * NS_PER_S) /* or up to this */
 
-bool shrink_is_round(ns d)
+static ns value_of(const struct shrinker *z, struct step step, bool start)
 {
-    if (d < 0)
-        d = -d;
-    if (d == NS_NEVER || d == 0)
+    return start ? (ns)step.address : step_size(z->sp, step);
+}
+
+/* Keeps the value if it breaks the same rule. *step is the step that has it then. */
+static bool try_value(struct shrinker *z, struct step *step, bool start, ns value)
+{
+    struct schedule s = shrink_without(&z->best, schedule_find(&z->best, step->address, step->fault), 1);
+    struct culprit culprit = z->out->culprit;
+    struct step changed = step_with(*step, start, value);
+    if (value == value_of(z, *step, start))
         return true;
-    for (size_t i = 0; i < LADDER; i++)
-        if (d == ladder[i])
-            return true;
-    return d % NS_PER_S == 0 || (d < 10 * NS_PER_S && d % (100 * NS_PER_MS) == 0);
-}
-
-/* The magnitude that a fault of this kind has; NULL: none. */
-static ns *magnitude_of(struct fault_plan *f)
-{
-    unsigned sizes = fault_table[f->kind].sizes;
-    return sizes & SIZE_AMOUNT ? &f->amount : sizes & SIZE_LENGTH ? &f->duration : NULL;
-}
-
-/* Rounds deviation i to this size; the fault is a made-up one in that place. Keeps it if that breaks the same. */
-static bool try_size(struct shrinker *z, uint32_t i, uint32_t place, ns size)
-{
-    struct step step = z->best.row[i];
-    struct fault_plan f = z->sp->faults[step.fault], old = z->sp->faults[z->sp->room + place];
-    *magnitude_of(&f) = size;
-    uint32_t made_up = space_own(z->sp, place, step.fault, &f);
-    struct schedule s = shrink_without(&z->best, i, 1);
-    if (!schedule_add(&s, step.address, made_up, step.at) || shrink_spent(z))
+    if ((value == 0 && !start) || !schedule_put(&s, changed) || z->no_memory)
         return false;
-    sim_refault(z->p->run->sim, made_up);
     z->out->replays++;
-    if (!player_play(z->p, &s)) {
-        z->no_memory = true;
+    z->no_memory = !player_play(z->p, &s);
+    z->out->culprit.node = z->o->held ? culprit.node : z->p->culprit.node;
+    if (z->no_memory || z->p->made.n != s.n || !shrink_adopt(z, &s)) {
+        z->out->culprit = culprit;
         return false;
     }
-    if (shrink_same_break(z) && z->p->made.n == z->best.n) {
-        z->best = z->p->made;
-        z->best_cost = shrink_cost(z->sp, &z->best);
-        z->out->at = z->p->found_at;
-        return true;
-    }
-    z->sp->faults[made_up] = old;
-    sim_refault(z->p->run->sim, made_up);
-    return false;
+    *step = changed;
+    return true;
 }
 
-/* The nearest above of the ladder, if it is less than twice as long; the nearest below; whole seconds; tenths. */
-static bool round_one(struct shrinker *z, uint32_t i, uint32_t place)
+/* False: there is none. */
+static bool find_window(struct shrinker *z, struct step step, bool start, struct size_window *w)
 {
-    ns *of = magnitude_of(&z->sp->faults[z->best.row[i].fault]);
-    if (of == NULL || z->best.row[i].fault < z->sp->own || shrink_is_round(*of))
+    struct culprit c = z->out->culprit;
+    uint32_t i = schedule_find(&z->best, step.address, step.fault);
+    if (!shrink_has_windows(z) || z->no_memory)
         return false;
-    ns size = *of < 0 ? -*of : *of, sign = *of < 0 ? -1 : 1, tenth = NS_PER_S / 10;
-    size_t k = 0;
-    while (k < LADDER && ladder[k] < size)
-        k++;
-    if (k < LADDER && ladder[k] < 2 * size && try_size(z, i, place, sign * ladder[k]))
-        return true;
-    if (k > 0 && 2 * ladder[k - 1] > size && try_size(z, i, place, sign * ladder[k - 1]))
-        return true;
-    return try_size(z, i, place, sign * ((size + NS_PER_S - 1) / NS_PER_S * NS_PER_S)) ||
-           try_size(z, i, place, sign * ((size + tenth - 1) / tenth * tenth));
+    z->no_memory = !schedule_window(z->p, &z->best, i, start, c, WINDOW_WORK / z->best.n, w);
+    return !z->no_memory && w->least <= w->most;
 }
 
-/* One that is rounded stands behind others at its point: the list is gone through anew. */
+/* Without a window it tries the round numbers on both sides. */
+static void round_value(struct shrinker *z, struct step *step, bool start)
+{
+    struct size_window w;
+    ns least, most, value = value_of(z, *step, start);
+    if (!step_bounds(z->p, &z->best, schedule_find(&z->best, step->address, step->fault), start, &least, &most)) {
+        z->no_memory |= z->p->failed;
+        return;
+    }
+    if (find_window(z, *step, start, &w)) {
+        ns wide = w.least > WIDE / WIDEST ? WIDEST * w.least : WIDE;
+        w.most = w.most == most && w.most > wide ? wide : w.most;
+        ns middle = window_middle(w, value);
+        if ((z->o->chosen && value < middle && value % (NS_PER_S / 10) == 0) || try_value(z, step, start, middle))
+            return;
+    }
+    for (ns unit = NS_PER_S; unit > 1; unit /= 10) {
+        ns up = (value + unit - 1) / unit * unit, down = value / unit * unit;
+        if ((up <= most && try_value(z, step, start, up)) || (down >= least && try_value(z, step, start, down)))
+            return;
+    }
+}
+
+static bool has_start(const struct shrinker *z, struct step step)
+{
+    return step_is_dated(&step) && !step_is_timing(z->sp, step);
+}
+
 void shrink_round_all(struct shrinker *z)
 {
-    struct schedule done = {.n = 0}; /* what would not be rounded */
-    for (uint32_t i = 0; i < z->best.n && z->place < OWN_ROOM;) {
-        struct step step = z->best.row[i++];
-        if (step.fault >= z->sp->room || !schedule_add(&done, step.address, step.fault, 0))
-            continue;
-        if (round_one(z, i - 1, z->place)) {
-            z->place++;
-            i = 0;
+    struct schedule before = {.n = 0};
+    for (uint32_t pass = 0; pass < PASSES_MAX && !schedule_equal(&before, &z->best); pass++) {
+        struct schedule steps = before = z->best;
+        for (struct step *step = steps.row; step < steps.row + steps.n; step++) {
+            round_value(z, step, false);
+            if (has_start(z, *step))
+                round_value(z, step, true);
         }
+        if (steps.n == 1 && !has_start(z, steps.row[0]))
+            return;
     }
+}
+
+void shrink_note_windows(struct shrinker *z)
+{
+    struct shrunk *out = z->out;
+    for (const struct step *step = z->best.row; step < z->best.row + z->best.n; step++)
+        for (uint32_t start = 0; start <= has_start(z, *step) && out->n_windows < SHRUNK_WINDOWS; start++) {
+            struct step_window *w = &out->window[out->n_windows];
+            *w = (struct step_window){.step = *step, .start = start};
+            out->n_windows += find_window(z, *step, start, &w->values) &&
+                              w->values.least <= value_of(z, *step, start) &&
+                              value_of(z, *step, start) <= w->values.most;
+        }
 }

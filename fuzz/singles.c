@@ -32,28 +32,33 @@ static void number_family(struct pass *pass, const struct family *f, const struc
     struct singles *s = pass->singles;
     bool near = f->at_message || sample_concerns(sp, f, p), after = p->kind == CHOICE_AFTER;
     for (uint32_t i = f->first; i < f->first + f->n; i++) {
-        uint64_t number = pass->next[rank_of(near, after, f->n - 1 - sp->offers[i].size)]++;
+        uint32_t rank = i < sp->n_frozen ? rank_of(near, after, f->n - 1 - sp->offers[i].size)
+                                         : SINGLES_RANKS - 1 - near;
+        uint64_t number = pass->next[rank]++;
+        ns least, most = 0; /* a stretch takes the upper end of its range */
+        if (fault_table[f->kind].timing)
+            (void)space_sizes(sp, p, i, &least, &most);
         if (number < s->page_end && number >= s->page_start) {
-            s->page[number - s->page_start] = (struct step){p->address, sp->own + i, 0};
+            s->page[number - s->page_start] = (struct step){p->address, sp->own + i, 0, most};
             pass->missing--;
         }
     }
 }
 
-static uint32_t number_point(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
+static struct strike number_point(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
 {
     struct pass *pass = context;
     const struct space *sp = pass->sp;
     (void)at;
     if (p->kind == CHOICE_AFTER) {
         if (pass->after_event == sim_steps(sim))
-            return NONE32; /* a fault strikes when the event is over, so all its `after` points do the same */
+            return NO_STRIKE; /* a fault strikes when the event is over, so all its `after` points do the same */
         pass->after_event = sim_steps(sim);
     }
     for (uint32_t i = 0; i < sp->n_families && pass->missing > 0; i++)
         if (space_offers(sp, p, sp->families[i].first))
             number_family(pass, &sp->families[i], p);
-    return NONE32;
+    return NO_STRIKE;
 }
 
 static bool play_pass(struct pass *pass, struct player *p)

@@ -11,7 +11,7 @@
 #include "fuzz/player.h"
 
 #define SINGLES_PAGE 16384
-#define SINGLES_RANKS 512
+#define SINGLES_RANKS 514U /* the last two are for faults behind the frozen menu */
 
 struct singles {
     uint64_t n;

@@ -11,10 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/flow.h"
 #include "fuzz/menu.h"
 #include "fuzz/saved.h"
+#include "sim/clock.h"
 
-#define RECORDS_EACH 16  /* records of one event, on the average of a run */
 #define MOSTLY_SILENT 10 /* a run that is so many times longer than its programs */
 #define IDS_ROOM 4096    /* ids of faults beside the menu */
 
@@ -77,17 +78,27 @@ static ns end_without_silence(const struct run *r)
     return r->end == END_IDLE && n > 0 && trace[n - 1].at < r->end_ns / MOSTLY_SILENT ? trace[n - 1].at : r->end_ns;
 }
 
-/* False: no memory. */
-static bool play_calm(struct space *sp, enum space_problem *problem)
+static void note_progress(void *context, struct sim *s)
 {
+    struct build *b = context;
+    uint64_t progress = query_progress(s);
+    b->busy_until = progress == b->progress ? b->busy_until : sim_now(s);
+    b->progress = progress;
+}
+
+/* False: no memory. */
+static bool play_calm(struct build *b, enum space_problem *problem)
+{
+    struct space *sp = b->sp;
     bool polls = uses_protocol(&sp->c.model);
     struct run *r = polls ? run_new(&sp->c, 0) : run_new_brief(&sp->c);
-    const struct run_options options = {.plain = false};
+    const struct run_options options = {.after = note_progress, .context = b};
     bool played = r != NULL && run_play(r, &options);
     *problem = !played ? SPACE_NO_MEMORY : r->verdict == VERDICT_ERROR ? SPACE_ENDLESS : SPACE_OK;
     if (played) {
         sp->calm_end = polls ? end_without_silence(r) : r->end_ns;
         sp->calm_steps = r->events;
+        b->busy_until = r->end == END_IDLE ? sp->calm_end : b->busy_until;
     }
     run_free(r);
     return *problem == SPACE_OK;
@@ -112,7 +123,7 @@ static uint64_t hash_links(const struct build *b, uint64_t h, const struct offer
     return hash_ids(b, hash_ids(b, h, may->a), may->b);
 }
 
-static uint64_t key_of(const struct build *b)
+static uint64_t key_of(const struct build *b, ns horizon)
 {
     uint64_t h = hash_step(hash_step(hash_text(b->c->name), saved_gates_key(b->c->model.removed)), b->sp->at_most);
     for (uint32_t i = b->sp->own; i < b->faults.n; i++) {
@@ -122,7 +133,7 @@ static uint64_t key_of(const struct build *b)
         h = hash_step(h, f->text == NONE16 ? 0 : b->names.hash.row[f->text]);
         h = hash_links(b, hash_ids(b, h, f->a), &b->offers.row[i - b->sp->own]);
     }
-    return hash_step(hash_step(h, (uint64_t)b->sp->horizon), b->sp->calm_steps);
+    return hash_step(hash_step(h, (uint64_t)horizon), b->sp->calm_steps);
 }
 
 static void put_plan(struct build *b)
@@ -131,7 +142,6 @@ static void put_plan(struct build *b)
     sp->n_offers = b->offers.n;
     sp->room = b->faults.n;
     sp->n_families = b->family;
-    sp->key = key_of(b);
     for (uint32_t i = 0; i < OWN_ROOM; i++) {
         *LIST_ADD(b->arena, &b->faults) = menu_blank(FAULT_REORDER);
         *LIST_ADD(b->arena, &b->offers) = (struct offer){.kind = FAULT_REORDER, .at_message = 1};
@@ -157,7 +167,7 @@ static void index_families(struct space *sp)
 {
     struct family *rows = arena_alloc(&sp->arena, (sp->n_families + 1) * sizeof *rows);
     uint32_t n = 0;
-    for (uint32_t i = 0; rows != NULL && i < sp->n_offers; i++) {
+    for (uint32_t i = 0; rows != NULL && i < sp->first_order; i++) {
         struct offer *o = &sp->offers[i];
         sp->kinds |= UINT32_C(1) << o->kind;
         if (i == 0 || o->family != sp->offers[i - 1].family)
@@ -178,12 +188,12 @@ static void index_families(struct space *sp)
 
 static void index_lengths(struct space *sp)
 {
-    for (uint32_t i = 0; i < sp->n_offers && !sp->arena.failed; i++) {
+    for (uint32_t i = 0; i < sp->first_order && !sp->arena.failed; i++) {
         struct offer *o = &sp->offers[i];
         if (!(LASTING_KINDS >> o->kind & 1))
             continue;
         ns length = fault_length(&sp->faults[sp->own + i]);
-        while (o->length < sp->lengths.n && sp->lengths.row[o->length] != length)
+        while (o->length < sp->lengths.n && o->length < LENGTHS_MAX - 1 && sp->lengths.row[o->length] != length)
             o->length++;
         if (o->length == sp->lengths.n)
             *LIST_ADD(&sp->arena, &sp->lengths) = length;
@@ -197,33 +207,64 @@ static void index_names(struct space *sp)
     for (uint32_t i = 0; sp->process_of != NULL && i < plan->names->n; i++)
         sp->process_of[i] = NONE16;
     for (uint16_t i = 0; sp->process_of != NULL && i < plan->n_threads; i++)
-        sp->process_of[plan->threads[i].name] = plan->threads[i].process;
+        sp->process_of[plan->threads[i].name] = sp->process_of[plan->threads[i].alone] = plan->threads[i].process;
     for (uint16_t i = 0; sp->process_of != NULL && i < plan->n_processes; i++)
         sp->process_of[plan->processes[i].name] = i;
 }
 
-/* A searched run goes on for as long as faults of the menu can put off what the calm run does, twice; and no longer:
- * whoever waits for what never comes would wait until the event limit. */
-static void set_horizon(struct build *b)
+/* The key of stored searches has a time in it, by which the frozen faults have shown what they do to the calm run. A
+ * sampled run gets about the events of that time. */
+static void freeze(struct build *b)
 {
     struct space *sp = b->sp;
     ns longest = b->stop[b->n_stops - 1];
-    ns horizon = 2 * sp->calm_end + 4 * (longest < NS_MAX / 16 ? longest : NS_MAX / 16);
+    ns time = 2 * sp->calm_end + 4 * (longest < NS_MAX / 16 ? longest : NS_MAX / 16);
     uint64_t steps = 64 * sp->calm_steps + 4096;
     ns wait = 0; /* the file's rules need this much more time, and the events in it */
     for (uint32_t i = 0; i < sp->c.model.n_own_lines; i++)
         wait = sp->c.model.own_lines[i].within > wait ? sp->c.model.own_lines[i].within : wait;
-    steps *= 1 + (uint64_t)(wait / (horizon + NS_PER_S));
-    horizon += wait;
-    sp->file_horizon = sp->c.sim.horizon;
-    sp->horizon = horizon < sp->c.sim.horizon ? round_up(horizon) : sp->c.sim.horizon;
-    sp->c.sim.horizon = sp->horizon;
-    sp->own_steps = sp->c.sim.limits.steps > steps;
-    if (sp->own_steps)
-        sp->c.sim.limits.steps = steps;
-    uint64_t records = RECORDS_EACH * sp->c.sim.limits.steps; /* reserved whole: not more than so many events make */
-    if (sp->c.sim.limits.records > records)
-        sp->c.sim.limits.records = (uint32_t)records;
+    steps *= 1 + (uint64_t)(wait / (time + NS_PER_S));
+    time += wait;
+    sp->n_frozen = b->offers.n;
+    sp->key = key_of(b, time < sp->c.sim.horizon ? round_up(time) : sp->c.sim.horizon);
+    sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
+}
+
+int64_t common_rate(int64_t rates, const struct fault_plan *f)
+{
+    int64_t ppb = f->kind == FAULT_DRIFT  ? f->amount
+                  : f->kind == FAULT_SLEW ? clock_slew_ppb(f->amount, f->duration)
+                                          : 0;
+    for (ppb = llabs(ppb); ppb != 0;) {
+        int64_t rest = rates % ppb;
+        rates = ppb;
+        ppb = rest;
+    }
+    return rates;
+}
+
+static void note_own_faults(struct space *sp)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    sp->rates = NS_PER_S;
+    for (uint32_t i = 0; i < plan->n_machines; i++)
+        sp->rates = common_rate(sp->rates, &(struct fault_plan){.kind = FAULT_DRIFT, .amount = plan->machines[i].ppb});
+    for (uint32_t i = 0; i < sp->own; i++) {
+        sp->rates = common_rate(sp->rates, &plan->faults[i]);
+        sp->steps_wall |= plan->faults[i].kind == FAULT_WALL_JUMP;
+    }
+}
+
+static void note_bounds(struct space *sp)
+{
+    ns step = 0;
+    for (const struct offer *o = sp->offers; o < sp->offers + sp->first_order; o++) {
+        ns *longest = o->kind == FAULT_WALL_JUMP ? &step : &sp->bounds.longest;
+        sp->bounds.faults += o->last && !fault_table[o->kind].timing;
+        *longest = o->swept && o->most > *longest ? o->most : *longest;
+    }
+    sp->bounds.longest = sp->bounds.longest > 0 ? sp->bounds.longest : step;
+    sp->bounds.horizon = sp->c.sim.horizon < NS_MAX ? sp->c.sim.horizon : NS_MAX;
 }
 
 static enum space_problem fill(struct space *sp, uint32_t signs)
@@ -238,17 +279,26 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     keep_always(&b);
     keep_strikes(&b);
     copy_lists(&b);
-    if (b.arena->failed || !play_calm(sp, &problem))
+    sp->c.model.flow = flow_new(b.arena, &sp->c);
+    if (b.arena->failed || !play_calm(&b, &problem))
         return b.arena->failed ? SPACE_NO_MEMORY : problem;
     collect_durations(&b);
+    note_own_faults(sp);
     menu_make(&b);
-    set_horizon(&b);
+    freeze(&b);
+    if (sp->n_frozen > FROZEN_MAX)
+        return SPACE_TOO_MUCH;
+    menu_add_swept(&b);
+    menu_add_timing(&b);
     put_plan(&b);
+    if (b.arena->failed)
+        return SPACE_NO_MEMORY;
+    note_bounds(sp);
     index_families(sp);
     index_lengths(sp);
     index_names(sp);
     return b.arena->failed             ? SPACE_NO_MEMORY
-           : sp->n_offers == 0         ? SPACE_NOTHING
+           : sp->n_families == 0       ? SPACE_NOTHING
            : sp->n_offers > OFFERS_MAX ? SPACE_TOO_MUCH
                                        : SPACE_OK;
 }
@@ -283,26 +333,86 @@ void space_free(struct space *sp)
 
 /* --- where an offer may strike ------------------------------------------------------------------------ */
 
+static const struct link_plan *link_at(const struct space *sp, const struct choice_point *p)
+{
+    const struct process_plan *processes = sp->c.sim.processes;
+    return plan_link(&sp->c.sim, processes[p->from].machine, processes[p->to].machine);
+}
+
 bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i)
 {
     const struct offer *o = &sp->offers[i];
+    if (p == NULL)
+        return !o->at_message && o->kind != FAULT_STRETCH_STEP && o->kind != FAULT_RESUME_ORDER;
     if (o->at_message != (p->kind == CHOICE_MESSAGE))
         return false;
+    if (o->kind == FAULT_STRETCH_STEP || p->kind == CHOICE_RANGE)
+        return o->kind == FAULT_STRETCH_STEP && p->kind == CHOICE_RANGE && sp->faults[sp->own + i].thread == p->from;
+    if (i >= sp->first_order && i < sp->n_offers)
+        return o->kind == FAULT_RESUME_ORDER && p->kind == CHOICE_AFTER && p->what == V_RESUMES;
     if (!o->at_message)
         return true;
+    if (o->kind == FAULT_STRETCH_MESSAGE)
+        return link_at(sp, p)->range != 0;
     const struct process_plan *processes = sp->c.sim.processes;
     if (processes[p->from].machine == processes[p->to].machine)
         return false;
     return o->may == 0 || fault_covers_link(&sp->c.sim, &sp->c.mays[o->may - 1], p->from, p->to);
 }
 
-uint32_t space_own(struct space *sp, uint32_t place, uint32_t like, const struct fault_plan *f)
+bool space_sizes(const struct space *sp, const struct choice_point *p, uint32_t i, ns *least, ns *most)
 {
-    ASSERT(place < OWN_ROOM);
-    uint32_t fault = sp->room + place;
-    sp->faults[fault] = *f;
-    sp->offers[fault - sp->own] = *offer_of(sp, like);
-    return fault;
+    const struct offer *o = &sp->offers[i];
+    *least = 1;
+    *most = o->most;
+    if (p == NULL || !fault_table[o->kind].timing || !space_offers(sp, p, i) || o->kind == FAULT_RESUME_ORDER)
+        return *most > 0;
+    const struct range_plan *range = &sp->c.sim.ranges[o->at_message ? link_at(sp, p)->range - 1 : p->what];
+    *least = range->least;
+    *most = range->most;
+    return true;
+}
+
+bool space_allows(const struct space *sp, const struct choice_point *p, struct strike strike)
+{
+    ns least, most;
+    if (!space_offers(sp, p, strike.fault - sp->own))
+        return false;
+    bool sized = space_sizes(sp, p, strike.fault - sp->own, &least, &most);
+    return strike.size == 0 ? !sized || least <= 1 : sized && strike.size >= least && strike.size <= most;
+}
+
+/* A suspension ends under the name of the machine. */
+struct orders space_orders(const struct space *sp, const struct sim *s, const struct choice_point *resumes)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    struct orders orders = {0};
+    for (uint32_t i = sp->first_order; i < sp->first_base && orders.n < 2; i++) {
+        const struct offer *o = &sp->offers[i];
+        bool named = sp->process_of[resumes->actor] == o->victim || plan->processes[o->victim].name == resumes->actor ||
+                     plan->machines[o->machine].name == resumes->actor;
+        if (named && sim_other_orders(s, o->victim) >> sp->faults[sp->own + i].order & 1)
+            orders.fault[orders.n++] = sp->own + i;
+    }
+    return orders;
+}
+
+enum rank space_rank(const struct space *sp, uint32_t fault)
+{
+    const struct fault_plan *f = &sp->faults[fault];
+    if (fault_table[f->kind].sizes & SIZE_LENGTH && f->duration == NS_NEVER)
+        return RANK_ENDLESS;
+    if (fault_hits(f, HITS_MACHINES))
+        return RANK_CLOCK;
+    return f->kind == FAULT_PAUSE || f->kind == FAULT_CRASH || fault_table[f->kind].timing ? RANK_STOP : RANK_OTHER;
+}
+
+/* A wall clock can go back only if the file sets it, or while the search may still do so. */
+struct run *space_run(const struct space *sp, struct run *r)
+{
+    if (r != NULL)
+        sim_expect_wall_steps(r->sim, sp->steps_wall);
+    return r;
 }
 
 uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan *f)

@@ -86,13 +86,14 @@ struct came_of came_of(struct player *p)
                             p->n_passed,
                             r->end_ns,
                             p->found,
-                            p->found ? p->culprit : (struct culprit){0, 0}};
+                            p->found ? p->culprit : (struct culprit){0, 0},
+                            sim_skipped(r->sim) > 0 || sim_horizon(r->sim) != r->c->sim.horizon};
 }
 
 void check_same(struct came_of a, struct came_of b, const char *file, int line)
 {
-    if (a.state != b.state || a.events != b.events || a.passed != b.passed || a.end != b.end || a.found != b.found ||
-        !same_culprit(a.culprit, b.culprit))
+    bool same = a.state == b.state && a.events == b.events && a.passed == b.passed && a.end == b.end;
+    if (!(same || a.idled || b.idled) || a.found != b.found || !same_culprit(a.culprit, b.culprit))
         test_failed(file, line,
                     "two runs differ: state %" PRIx64 " and %" PRIx64 ", %" PRIu64 " and %" PRIu64 " events, %" PRIu64
                     " and %" PRIu64 " points, found %d and %d",
@@ -115,13 +116,13 @@ static size_t offer_text(const struct space *sp, uint32_t i, char *out, size_t s
     }
 }
 
-/* All offers of a kind, or all (FAULTS), one a line. Kept until the next call. */
+/* All frozen offers of a kind, or all (FAULTS), one a line. Kept until the next call. */
 static const char *menu_of(const struct space *sp, enum fault_kind kind)
 {
     static char out[65536];
     size_t n = 0;
     out[0] = '\0';
-    for (uint32_t i = 0; i < sp->n_offers; i++) {
+    for (uint32_t i = 0; i < sp->n_frozen; i++) {
         char line[1024];
         if (kind != FAULTS && sp->offers[i].kind != kind)
             continue;
@@ -218,7 +219,7 @@ static ns longest_stop(uint32_t lease, uint32_t wait, ns *calm_end)
                    "w:\n  acquire l\n  release l\n  wait %us\n  wait %us\n  wait %us\nmay pause w\n",
                    lease, wait, wait, wait);
     struct searched s = searched(text, NULL);
-    ns longest = s.space->faults[s.space->own + s.space->n_offers - 1].duration;
+    ns longest = s.space->faults[s.space->own + s.space->n_frozen - 1].duration;
     *calm_end = s.space->calm_end;
     searched_free(&s);
     return longest;
@@ -238,6 +239,30 @@ TEST("a calm run of months has a menu and a horizon")
     ns calm, longest = longest_stop(10, 3000000, &calm);
     CHECK(calm > 9000000 * NS_PER_S);
     CHECK(longest > 0 && longest <= DURATION_LONGEST);
+}
+
+/* The offers that stand for every size, with their greatest, and those without an end. */
+static const char *swept_menu(const char *lines)
+{
+    static char out[4096];
+    struct searched s = searched(two_texts(searched_quorum, lines), NULL);
+    size_t n = 0;
+    for (uint32_t i = 0; i < s.space->first_order; i++) {
+        if (!s.space->offers[i].last)
+            continue;
+        n += offer_text(s.space, i, out + n, sizeof out - n);
+        out[n++] = '\n';
+    }
+    out[n] = '\0';
+    searched_free(&s);
+    return out;
+}
+
+TEST("the swept menu has single threads, links that hold and links that drop, and no end where no line sets one")
+{
+    CHECK_STR(swept_menu("may pause a up to 7s\n"), "pause a for 7s\npause a.main for 7s\npause a.keeper for 7s\n");
+    CHECK_STR(swept_menu("may cut a -> ledger up to 7s\n"), "cut a -> ledger for 7s\ncut a -> ledger for 7s holding\n");
+    CHECK_STR(swept_menu("may crash a\n"), "crash a\ncrash a for 1m\n");
 }
 
 TEST("`up to` is the longest: at, below and above what the menu would have")
@@ -363,7 +388,7 @@ TEST("programs are cut off from services and from nothing else")
 {
     struct searched s = searched(two_texts(searched_writers, "may cut " UP_TO "\n"), NULL);
     const char *all = menu_of(s.space, FAULTS);
-    CHECK_EQ(s.space->n_offers, 2 * 2 * 3);
+    CHECK_EQ(s.space->n_frozen, 2 * 2 * 3);
     CHECK(strstr(all, "w1 - w2") == NULL && strstr(all, "leader - ledger") == NULL);
     searched_free(&s);
 }
@@ -417,7 +442,7 @@ TEST("up to five machines are split in every way, more only one from the others"
 {
     for (uint32_t n = 2; n <= 8; n++) {
         struct searched s = searched(machines(n - 1), NULL);
-        CHECK_EQ(s.space->n_offers, n <= 5 ? (1u << (n - 1)) - 1 : n);
+        CHECK_EQ(s.space->n_frozen, n <= 5 ? (1u << (n - 1)) - 1 : n);
         searched_free(&s);
     }
 }
@@ -442,7 +467,7 @@ TEST("more machines than five: each candidate of a quorum stands with half of th
     CHECK(on_menu(s.space, "partition a leader.1 leader.2 leader.3 | b leader.4 leader.5 ledger for 1ms"));
     CHECK(on_menu(s.space, "partition a leader.3 leader.4 leader.5 ledger | b leader.1 leader.2 for 1ms"));
     CHECK(on_menu(s.space, "partition a leader.4 leader.5 ledger | b leader.1 leader.2 leader.3 for 1ms"));
-    CHECK_EQ(s.space->n_offers, 8 + 4);
+    CHECK_EQ(s.space->n_frozen, 8 + 4);
     searched_free(&s);
 }
 
@@ -490,9 +515,9 @@ TEST("no fault is offered twice, also where two lines offer it, and a family's o
     for (size_t w = 0; w < WORLDS; w++) {
         struct searched s = searched(worlds[w], NULL);
         const struct space *sp = s.space;
-        char(*lines)[256] = malloc(sp->n_offers * sizeof *lines);
+        char(*lines)[256] = malloc(sp->n_frozen * sizeof *lines);
         ASSERT(lines != NULL);
-        for (uint32_t i = 0; i < sp->n_offers; i++) {
+        for (uint32_t i = 0; i < sp->n_frozen; i++) {
             CHECK(offer_text(sp, i, lines[i], sizeof lines[i]) > 0);
             for (uint32_t k = 0; k < i; k++)
                 if (strcmp(lines[i], lines[k]) == 0)
@@ -506,7 +531,7 @@ TEST("no fault is offered twice, also where two lines offer it, and a family's o
                 CHECK(sp->offers[at + i].family == f && sp->offers[at + i].kind == sp->families[f].kind);
             at += sp->families[f].n;
         }
-        CHECK_EQ(at, sp->n_offers);
+        CHECK_EQ(at, sp->first_order);
         free(lines);
         searched_free(&s);
     }
@@ -520,7 +545,7 @@ TEST("each fault of the menu is a line that reads back as that fault")
 {
     for (size_t w = 0; w < WORLDS; w++) {
         struct searched s = searched(worlds[w], NULL);
-        for (uint32_t i = 0; i < s.space->n_offers; i++) {
+        for (uint32_t i = 0; i < s.space->first_order; i++) {
             const struct fault_plan *f = &s.space->faults[s.space->own + i];
             char line[1100], again[1024];
             if (s.space->offers[i].at_message)
@@ -641,40 +666,16 @@ TEST("of what a file expects, `always` lines alone are judged")
     searched_free(&s);
 }
 
-TEST("a searched run ends at a finite horizon, and the file's own where that is sooner")
+TEST("a searched run ends at the file's `until`, and nowhere else")
 {
     struct searched s = searched(searched_writers, NULL);
-    ns longest = 20 * NS_PER_S;
-    CHECK_EQ(s.space->file_horizon, NS_NEVER);
-    CHECK(s.space->horizon >= 2 * s.space->calm_end + 4 * longest);
-    CHECK(s.space->horizon <= 3 * s.space->calm_end + 5 * longest);
-    CHECK_EQ(s.space->c.sim.horizon, s.space->horizon);
+    CHECK_EQ(s.space->c.sim.horizon, NS_NEVER);
+    CHECK_EQ(s.space->bounds.horizon, NS_MAX);
     searched_free(&s);
     struct searched until = searched(two_texts(searched_writers, "until 30s\n"), NULL);
-    CHECK_EQ(until.space->horizon, 30 * NS_PER_S);
-    CHECK_EQ(until.space->file_horizon, 30 * NS_PER_S);
+    CHECK_EQ(until.space->c.sim.horizon, 30 * NS_PER_S);
+    CHECK_EQ(until.space->bounds.horizon, 30 * NS_PER_S);
     searched_free(&until);
-}
-
-/* The last of the menu at each point that is no message's. */
-static uint32_t draw_last(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
-{
-    (void)sim;
-    const struct space *sp = context;
-    (void)at;
-    return p->kind == CHOICE_MESSAGE ? NONE32 : sp->own + sp->n_offers - 1;
-}
-
-TEST("a run that faults put off again and again is cut off at the horizon, which is an end of its own")
-{
-    struct searched s = searched(two_texts(searched_writers, "may crash w1 up to 20s\n"), NULL);
-    s.player->draw = draw_last;
-    s.player->draw_context = s.space;
-    CHECK(player_play(s.player, NULL));
-    CHECK_EQ(s.player->run->end, END_HORIZON);
-    CHECK_EQ(s.player->run->end_ns, s.space->horizon);
-    CHECK(s.player->whole);
-    searched_free(&s);
 }
 
 TEST("signs that a search looks for count as if the case named them")

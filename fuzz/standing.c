@@ -101,30 +101,34 @@ static bool same_fault(const struct space *a, const struct fault_plan *x, const 
                        const struct fault_plan *y)
 {
     return x->kind == y->kind && x->losing == y->losing && x->holding == y->holding && x->both_ways == y->both_ways &&
-           x->order == y->order && x->thread == y->thread && x->duration == y->duration && x->amount == y->amount &&
-           same_ids(a, x->a, b, y->a) && same_ids(a, x->b, b, y->b);
+           x->order == y->order && x->all == y->all && x->ordinal == y->ordinal && x->thread == y->thread &&
+           x->duration == y->duration && x->amount == y->amount && same_ids(a, x->a, b, y->a) &&
+           same_ids(a, x->b, b, y->b);
 }
 
-/* The fault of the menu that is the same; NONE32: there is none. A menu's magnitudes depend on how long the calm run
- * is, and that on the gates. */
-static uint32_t fault_here(const struct space *here, const struct space *there, uint32_t fault)
+/* The step of this menu that does the same; its fault is NONE32 if there is none. A menu's sizes depend on how long the
+ * calm run is, and that on the gates. */
+static struct step step_here(const struct space *here, const struct space *there, struct step step)
 {
-    if (fault < here->room && same_fault(here, &here->faults[fault], there, &there->faults[fault]))
-        return fault;
-    for (uint32_t i = here->own; i < here->room; i++)
-        if (same_fault(here, &here->faults[i], there, &there->faults[fault]))
-            return i;
-    return NONE32;
+    struct fault_plan wanted = step_fault(there, step);
+    for (step.fault = here->own; step.fault < here->room; step.fault++) {
+        wanted.sized = here->faults[step.fault].sized;
+        step.size = offer_of(here, step.fault)->swept && fault_size(&wanted) != NS_NEVER ? fault_size(&wanted) : 0;
+        struct fault_plan f = step_fault(here, step);
+        if (same_fault(here, &f, there, &wanted))
+            return step;
+    }
+    return (struct step){.fault = NONE32};
 }
 
 bool standing_falls(struct standing *st, const struct space *found_in, const struct schedule *s, struct culprit c)
 {
     struct schedule here = {.n = 0};
     for (uint32_t i = 0; i < s->n && st->sp != NULL; i++) {
-        uint32_t fault = fault_here(st->sp, found_in, s->row[i].fault);
-        if (fault == NONE32)
+        struct step step = step_here(st->sp, found_in, s->row[i]);
+        if (step.fault == NONE32)
             return false;
-        (void)schedule_add(&here, s->row[i].address, fault, 0);
+        (void)schedule_put(&here, step);
     }
     if (st->sp == NULL)
         return false;

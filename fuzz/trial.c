@@ -223,10 +223,10 @@ bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_r
         out->what = problem == SPACE_PROBLEM || problem == SPACE_ENDLESS ? LOOKED_IMPOSSIBLE : LOOKED_NOTHING;
         return problem != SPACE_NO_MEMORY;
     }
-    out->offers = sp->n_offers;
+    out->bounds = sp->bounds;
     out->at_most = sp->at_most;
-    out->horizon = sp->horizon;
     bool good = search_space(c, t, sp, out);
+    out->faults = schedule_faults(sp, &out->schedule);
     if (out->what == LOOKED_FOUND || out->what == LOOKED_CALM)
         out->invariant = culprit_name(sp, out->culprit);
     space_free(sp);

@@ -81,7 +81,7 @@ TEST("a search answers none that looks for more rules, or would end elsewhere")
 static uint32_t check_same_table(const struct gates *x, const struct gates *y)
 {
     uint32_t files = 0;
-    CHECK(x->n == y->n && x->n_fallen == y->n_fallen && x->offers == y->offers);
+    CHECK(x->n == y->n && x->n_fallen == y->n_fallen && x->bounds.faults == y->bounds.faults);
     for (uint32_t i = 0; i < x->n; i++) {
         const struct gate_row *a = &x->row[i], *b = &y->row[i];
         CHECK(a->alone.what == b->alone.what && a->only.what == b->only.what && a->covered == b->covered);

@@ -237,7 +237,7 @@ static void number_sleepers(struct m *m, uint16_t lock)
     for (uint32_t i = 0; i < m->p->n_clients; i++) {
         const struct section_run *run = &m->sections[i];
         if (run->section != SECTION_ACQUIRE || run->lock != lock || holding_of(m, (uint16_t)i, lock)->given != 0 ||
-            slept_in_lease(m, (uint16_t)i) <= 0)
+            !time_before(m->s, 0, slept_in_lease(m, (uint16_t)i)))
             continue;
         m->grants[lock] = grants;
         holding_given(m, (uint16_t)i, lock);
@@ -287,7 +287,7 @@ static bool token_to_hold(struct m *m, uint16_t client, const struct instr *k, i
     if (k->token_expr != NONE32 && !expr_value(m, client, k->token_expr, k->line, &v))
         return false;
     *token = v.v;
-    if ((v.tag == TAG_INT || v.tag == TAG_NS) && v.v >= 0)
+    if ((v.tag == TAG_INT || v.tag == TAG_NS) && !time_before(m->s, v.v, 0))
         return true;
     client_broken(m, client, FAIL_TOKEN);
     return false;
@@ -302,7 +302,7 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     gate_clock_sends(m, client);
     if (m->sections[client].section == SECTION_RENEW) {
         custom_stop_renewal(m, client, k->lock);
-        if (length > 0)
+        if (time_before(m->s, 0, length))
             hold_extend(m, principal(m, client), k->lock, token, length);
         hold_trust(m, principal(m, client), k->lock, trust);
         keeper_held(m, principal(m, client), k->lock);
@@ -313,7 +313,7 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     custom_left(m, client);
     if (k->expr == NONE32) {
         hold_grant_while(m, client, k, token);
-    } else if (length > 0) {
+    } else if (time_before(m->s, 0, length)) {
         hold_grant(m, client, k->lock, token, length, client_instr(m, client)->line);
         holding_given(m, client, k->lock);
     } else if (m->locks[k->lock].lease.holder == client) {
@@ -333,14 +333,14 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
     }
     if (!expr_value(m, client, k->expr, k->line, &length))
         return;
-    if (length.tag != TAG_NS || length.v > NS_MAX) {
+    if (length.tag != TAG_NS || time_before(m->s, NS_MAX, length.v)) {
         client_broken(m, client, FAIL_DURATION);
         return;
     }
-    bool is_over = length.v <= 0;
+    bool is_over = !time_before(m->s, 0, length.v);
     ns covered = is_over ? 0 : length.v - slept_in_lease(m, client);
     if (k->duration > 0)
-        section_holds(m, client, k, covered < k->duration ? covered : k->duration, k->duration);
+        section_holds(m, client, k, time_earlier(m->s, covered, k->duration), k->duration);
     else if (is_over)
         section_failed(m, client, ERR_REFUSED);
     else
@@ -364,9 +364,12 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
     ASSERT(m->p->has_custom);
     hash_word(h, (uint64_t)run->caller << 32 | (uint64_t)run->lock << 16 | (uint64_t)run->section << 8 | run->error);
     hash_word(h, in_section(m, client) ? m->clients[client].lost : 0);
-    hash_word(h, (uint64_t)slept_in_lease(m, client) << 2 | run->read << 1 | run->begun);
-    for (uint16_t lock = 0; lock < m->p->n_locks; lock++)
-        if (is_custom(m->p, lock))
-            hash_word(h, ((uint64_t)hold_of(m, client, lock)->rhythm + hold_of(m, client, lock)->session) << 1 |
-                             hold_of(m, client, lock)->running);
+    hash_word(h, time_word(m->s, slept_in_lease(m, client)) << 2 | run->read << 1 | run->begun);
+    for (uint16_t lock = 0; lock < m->p->n_locks; lock++) {
+        if (!is_custom(m->p, lock))
+            continue;
+        const struct hold *hold = hold_of(m, client, lock);
+        hash_word(h, time_word(m->s, hold->rhythm));
+        hash_word(h, (uint64_t)hold->session << 1 | hold->running);
+    }
 }

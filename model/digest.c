@@ -13,6 +13,8 @@
  *  4. An ended program remembers nothing: where it ended, its variables and what it read are never looked at again.
  *  5. What is as it was at the start is fed under a tag where it is not: see sim.h, hash_tagged().
  *  6. A client and what is its own are fed under one number, which a renaming can change: see twins_own().
+ *  7. For a search (model/flow.h): variables that nobody will read are left out, readings of clocks are fed as ages,
+ *     and values of `unique` by the order in which the digest meets them.
  */
 #include "model/digest.h"
 
@@ -39,7 +41,8 @@ enum {
     FEED_CALL,
     FEED_PROGRAM,
     FEED_GRANTS,
-    FEED_UNIQUES
+    FEED_UNIQUES,
+    FEED_NOW
 };
 enum { FEED_NUMBER = 200, FEED_KEY, FEED_CELL }; /* above the tags of the rules */
 
@@ -49,7 +52,7 @@ static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_
 }
 
 /* For numbers that are nearly all zero. Eight of them are passed over at a time. */
-static inline void feed_sparse(struct hasher *h, uint64_t what, const uint32_t *number, uint32_t n)
+static inline void feed_sparse(struct hasher *h, uint64_t what, uint32_t first, const uint32_t *number, uint32_t n)
 {
     uint32_t i = 0;
     for (; i + 8 <= n; i += 8) {
@@ -59,11 +62,11 @@ static inline void feed_sparse(struct hasher *h, uint64_t what, const uint32_t *
             continue;
         for (uint32_t k = i; k < i + 8; k++)
             if (number[k])
-                feed(h, what, k, number[k]);
+                feed(h, what, first + k, number[k]);
     }
     for (; i < n; i++)
         if (number[i])
-            feed(h, what, i, number[i]);
+            feed(h, what, first + i, number[i]);
 }
 
 /* Whether some fault of the plan could set this clock back. */
@@ -76,14 +79,14 @@ static inline uint64_t left(const struct m *m, uint16_t thread, int clock, ns de
     ns now = thread_clock(m->s, thread, (enum clock_kind)clock);
     if (deadline == NS_NEVER)
         return UINT64_MAX;
-    return deadline <= now && !set_back(m, clock) ? 0 : (uint64_t)(deadline - now);
+    return time_word_within(m->s, deadline - now, set_back(m, clock) ? INT64_MIN : 0, INT64_MAX);
 }
 
 /* How long ago a client's clock read this; what is older than every lease is alike, with the same exception. */
 static inline uint64_t age(const struct m *m, uint16_t client, ns then)
 {
     ns ago = client_clock(m, client, m->p->lease_clock) - then;
-    return ago > m->longest && !set_back(m, m->p->lease_clock) ? (uint64_t)m->longest : (uint64_t)ago;
+    return time_word_within(m->s, ago, INT64_MIN, set_back(m, m->p->lease_clock) ? INT64_MAX : m->longest);
 }
 
 static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 | b; }
@@ -101,9 +104,45 @@ static inline uint16_t as_process(const struct m *m, uint16_t process)
     return m->as == NULL || process == NONE16 ? process : m->as->process[process];
 }
 
+/* NULL: the digest under way is not a search's. */
+static inline const struct flow *flow_of(const struct m *m) { return sim_head(m->s)->searching ? m->p->flow : NULL; }
+
+APART static uint64_t as_unique(const struct m *m, int64_t v)
+{
+    struct uniques_met *met = m->met;
+    uint64_t i = 0;
+    if (flow_of(m) == NULL || !m->p->flow->opaque)
+        return (uint64_t)v;
+    while (i < met->n && met->row[i] != v)
+        i++;
+    if (i == sizeof met->row / sizeof *met->row)
+        return (uint64_t)v;
+    met->row[i] = v;
+    met->n += i == met->n;
+    return UINT64_C(1) << 62 | i;
+}
+
 static inline uint64_t as_value(const struct m *m, int64_t v, uint32_t tag)
 {
+    if (tag == TAG_NS)
+        return time_word(m->s, v);
+    if (RARELY(v >= UNIQUE_LEAST))
+        return as_unique(m, v);
     return m->as == NULL || tag != TAG_NAME ? (uint64_t)v : m->as->name[v];
+}
+
+/* The same for a time of a known sort. */
+static uint64_t as_time(const struct m *m, ns v, uint8_t sort)
+{
+    return time_word(m->s, sort & SORT_READING ? (ns)((uint64_t)v - (uint64_t)sim_now(m->s)) : v);
+}
+
+static inline uint64_t as_cell(const struct m *m, int64_t v, uint32_t tag, uint32_t column)
+{
+    if (tag != TAG_NS || flow_of(m) == NULL)
+        return as_value(m, v, tag);
+    uint8_t sort = m->p->flow->columns[column];
+    return sort & SORT_READ ? as_time(m, v, sort) : 0;
 }
 
 /* Programs of clients that are taken for each other are the same, each with code of its own. */
@@ -126,7 +165,7 @@ static uint64_t stamp_of(const struct m *m, const struct call *c)
     if (gate_on(m->p, GATE_ONE_CLOCK))
         return 0;
     uint16_t machine = thread_machine(m->s, m->p->services[c->service].thread);
-    return (uint64_t)(c->arg[ARG_STAMP] - clock_now(m->s, machine, CLOCK_WALL));
+    return time_word(m->s, c->arg[ARG_STAMP] - clock_now(m->s, machine, CLOCK_WALL));
 }
 
 static bool is_of_table(const struct call *c)
@@ -154,6 +193,20 @@ static inline uint64_t reply(const struct m *m, const struct call *c, uint32_t k
     return k == REPLY_VALUE ? as_value(m, c->reply[k], (uint32_t)c->reply[REPLY_TAG]) : (uint64_t)c->reply[k];
 }
 
+/* First come the captures of a statement, then the columns of its row. */
+static inline uint64_t as_carried(const struct m *m, const struct call *c, const struct cell_value *v, uint32_t k)
+{
+    const struct model_plan *p = m->p;
+    if (v->tag != TAG_NS || flow_of(m) == NULL || c->kind < REQ_UPDATE || c->kind > REQ_GET)
+        return as_value(m, v->v, v->tag);
+    const struct instr *step = &p->code[c->arg[ARG_INSTR]];
+    if (step->statement != NONE32 && k < p->statements[step->statement].captures.n)
+        return as_time(m, v->v, p->flow->captures[p->statements[step->statement].captures.first + k]);
+    if (k >= p->captures_max && k - p->captures_max < p->tables[step->table].columns)
+        return as_cell(m, v->v, v->tag, p->tables[step->table].first_column + k - p->captures_max);
+    return as_value(m, v->v, v->tag);
+}
+
 static uint64_t digest_call(const struct m *m, uint32_t i)
 {
     const struct call *c = &m->calls[i];
@@ -173,7 +226,7 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
     }
     for (uint32_t k = 0; k < m->carry && carries(c); k++) {
         const struct cell_value *carried = &captured(m, i)[k];
-        hash_words(&h, as_value(m, carried->v, carried->tag), both(carried->version, carried->tag));
+        hash_words(&h, as_carried(m, c, carried, k), both(carried->version, carried->tag));
     }
     return hash_mix(h.h);
 }
@@ -190,8 +243,9 @@ static uint64_t twins_before(const struct m *m, uint32_t call)
 void digest_name_calls(struct m *m)
 {
     const uint64_t *flights = sim_flights(m->s);
+    uint64_t travels = !sim_head(m->s)->no_backlog;
     for (uint32_t i = 0; i < m->state->calls_used; i++)
-        m->call_name[i] = flights[i / 64] >> i % 64 & 1 || !call_is_idle(&m->calls[i]) ? digest_call(m, i) : 0;
+        m->call_name[i] = flights[i / 64] >> i % 64 & travels || !call_is_idle(&m->calls[i]) ? digest_call(m, i) : 0;
 }
 
 /* From the last on, so that those before one are still called by their content alone. */
@@ -315,7 +369,7 @@ static void digest_stores(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
     uint32_t issuers = n_issuers(p);
-    feed_sparse(h, FEED_GRANTS, m->grants, m->resources);
+    feed_sparse(h, FEED_GRANTS, 0, m->grants, m->resources);
     for (uint32_t i = 0; i < p->n_registers; i++) {
         const struct register_state *r = &m->registers[i];
         if (r->version == 0)
@@ -367,6 +421,14 @@ static void digest_jobs(struct m *m, struct hasher *h)
     }
 }
 
+static uint32_t column_of(const struct model_plan *p, uint32_t cell)
+{
+    const struct table_plan *t = p->tables;
+    while (cell >= t->first_cell + (uint32_t)t->rows * t->columns)
+        t++;
+    return t->first_column + (cell - t->first_cell) % t->columns;
+}
+
 static void digest_tables(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
@@ -398,7 +460,8 @@ static void digest_tables(struct m *m, struct hasher *h)
     for (uint32_t i = 0; i < p->n_cells; i++) {
         const struct cell_state *c = &m->cells[i];
         if (c->v | c->version | c->tag)
-            feed(h, FEED_CELL, i, hash_mix(as_value(m, c->v, c->tag)) ^ both(c->version, c->tag));
+            feed(h, FEED_CELL, i,
+                 hash_mix(as_cell(m, c->v, c->tag, c->tag == TAG_NS ? column_of(p, i) : 0)) ^ both(c->version, c->tag));
     }
 }
 
@@ -443,9 +506,9 @@ static uint64_t beat_phase(const struct m *m, uint16_t client, uint32_t resource
 {
     ns rhythm = rhythm_of(m->p, resource), late = client_clock(m, client, m->p->lease_clock) - g->beat;
     if (is_custom(m->p, resource))
-        return (uint64_t)late;
-    if (rhythm == 0 || set_back(m, m->p->lease_clock))
-        return rhythm == 0 ? 0 : (uint64_t)late;
+        return time_word(m->s, late);
+    if (rhythm == 0 || set_back(m, m->p->lease_clock) || sim_lists_times(m->s))
+        return rhythm == 0 ? 0 : time_word(m->s, late);
     if (g->keeps)
         return late < 0 ? (uint64_t)late : (uint64_t)(late % rhythm);
     return (uint64_t)(late <= rhythm ? late : rhythm + 1 + (late - rhythm - 1) % rhythm);
@@ -501,37 +564,62 @@ void digest_prepare(const struct model_plan *p, uint8_t *is_round)
 static uint64_t var_value(const struct m *m, uint16_t client, uint32_t var)
 {
     ns v = m->vars[var].v;
-    return m->is_round[var] ? (uint64_t)(v - client_clock(m, client, CLOCK_MONOTONIC))
-                            : as_value(m, v, m->vars[var].tag);
+    if (m->is_round[var])
+        return time_word(m->s, v - client_clock(m, client, CLOCK_MONOTONIC));
+    bool sorted = m->vars[var].tag == TAG_NS && flow_of(m) != NULL;
+    return sorted ? as_time(m, v, m->p->flow->vars[var]) : as_value(m, v, m->vars[var].tag);
 }
 
-static inline void digest_values(const struct m *m, uint16_t client, uint32_t first, uint32_t n, struct hasher *h)
+/* Of 64 variables of a program: those that it or its keeper may still read, from here or from where they go back to. */
+static uint64_t live_at(const struct m *m, uint16_t client, uint32_t word)
+{
+    const struct flow *flow = m->p->flow;
+    const struct client_state *c = &m->clients[client];
+    uint16_t keeper = m->p->clients[client].keeper;
+    uint64_t live = flow->live[c->pc * flow->live_words + word];
+    if (c->in_handler)
+        live |= flow->live[c->resume_pc * flow->live_words + word];
+    if (in_section(m, client))
+        live |= flow->live[(m->p->clients[client].code + m->sections[client].caller) * flow->live_words + word];
+    if (keeper != NONE16 && in_section(m, keeper))
+        live |= flow->live[m->clients[keeper].pc * flow->live_words + word];
+    return live;
+}
+
+/* own: they are the client's own variables, and the digest is a search's. */
+static inline void digest_values(const struct m *m, uint16_t client, uint32_t first, uint32_t n, bool own,
+                                 struct hasher *h)
 {
     uint32_t sources = n_sources(m->p);
-    const uint32_t *based = &m->var_based[first * sources];
+    uint64_t live = UINT64_MAX;
     for (uint32_t i = 0; i < n; i++) {
         const struct var_state *v = &m->vars[first + i];
+        if (own && i % 64 == 0)
+            live = live_at(m, client, i / 64);
+        if (!(live >> i % 64 & 1) && v->resource == 0)
+            continue;
+        feed_sparse(h, FEED_BASED, i * sources, &m->var_based[(first + i) * sources], sources);
         if (v->v == 0 && v->token == 0 && v->version == 0 && v->tag == TAG_NONE && v->resource == 0)
             continue;
         feed(h, FEED_VAR, 4 * i, var_value(m, client, first + i));
         feed(h, FEED_VAR, 4 * i + 1, (uint64_t)v->token);
         feed(h, FEED_VAR, 4 * i + 2, both(v->version, (uint32_t)v->resource << 16 | (uint32_t)v->origin << 8 | v->tag));
     }
-    feed_sparse(h, FEED_BASED, based, n * sources);
 }
 
 /* They outlast the program that set them. */
 COLD static uint64_t digest_shared(const struct m *m, uint16_t client)
 {
     struct hasher h = {0, 0};
-    digest_values(m, client, first_shared(m, client), m->p->n_shared, &h);
+    digest_values(m, client, first_shared(m, client), m->p->n_shared, false, &h);
     return h.h;
 }
 
 static void digest_vars(const struct m *m, uint16_t client, struct hasher *h)
 {
     const uint32_t *read = &m->read_version[client * m->p->n_registers];
-    digest_values(m, client, m->p->clients[client].first_var, m->p->clients[client].vars, h);
+    if (flow_of(m) == NULL || principal(m, client) == client) /* a keeper has the variables of its program */
+        digest_values(m, client, m->p->clients[client].first_var, m->p->clients[client].vars, flow_of(m) != NULL, h);
     for (uint32_t i = 0; i < m->p->n_registers; i++)
         if (read[i])
             feed(h, FEED_READ_VERSION, i, read[i]);
@@ -623,6 +711,9 @@ COLD static uint64_t digest_backup(const struct m *m, uint32_t backup)
 /* What its parts are fed by follows from the plan. */
 void model_digest(struct m *m, struct hasher *h)
 {
+    m->met->n = 0;
+    if (sim_head(m->s)->searching && (m->p->flow == NULL ? m->p->sim->clocks_are_read : m->p->flow->absolute))
+        feed(h, FEED_NOW, 0, time_word(m->s, sim_now(m->s)));
     if (m->last_until > 0) /* until then, `wait until` tells when it is */
         hash_word(h, left(m, 0, CLOCK_TRUE, m->last_until));
     digest_calls(m, h);
@@ -634,7 +725,7 @@ void model_digest(struct m *m, struct hasher *h)
         connections_digest(m, h);
     if (m->p->n_transactions > 0)
         transactions_digest(m, h);
-    if (m->state->uniques != 0)
+    if (m->state->uniques != 0 && !(flow_of(m) != NULL && m->p->flow->opaque))
         feed(h, FEED_UNIQUES, 0, m->state->uniques);
     invariants_digest(&scratch_of(m->s)->judge, m->as, h);
 }

@@ -28,20 +28,26 @@ bool value_equal(const struct names *names, struct value a, struct value b)
     return a.tag == b.tag && a.v == b.v;
 }
 
-static bool compare(const struct names *names, uint16_t code, struct value a, struct value b, struct value *out,
+bool value_same(const struct sim *s, const struct model_plan *p, struct value a, struct value b)
+{
+    return is_number(a) && a.tag == b.tag ? time_same(s, a.v, b.v) : value_equal(p->sim->names, a, b);
+}
+
+static bool compare(const struct sim *s, uint16_t code, struct value a, struct value b, struct value *out,
                     enum model_failure *failure)
 {
     bool none = a.tag == TAG_NONE || b.tag == TAG_NONE;
     bool yes;
     if (code == EX_EQ || code == EX_NE) {
-        yes = value_equal(names, a, b) == (code == EX_EQ);
+        yes = value_same(s, sim_model_plan(s), a, b) == (code == EX_EQ);
     } else if (none) {
         yes = false;
     } else if (!is_number(a) || a.tag != b.tag) {
         *failure = FAIL_TYPE;
         return false;
     } else {
-        yes = code == EX_LT ? a.v < b.v : code == EX_LE ? a.v <= b.v : code == EX_GT ? a.v > b.v : a.v >= b.v;
+        bool less = code == EX_LT || code == EX_GE ? time_before(s, a.v, b.v) : time_before(s, b.v, a.v);
+        yes = less == (code == EX_LT || code == EX_GT);
     }
     *out = (struct value){yes, TAG_BOOL};
     return true;
@@ -102,9 +108,36 @@ static bool is_arithmetic(uint16_t code)
     return code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV;
 }
 
-static bool binary(const struct names *names, uint16_t code, struct value a, struct value b, struct value *out,
+#define PARTS_MAX 10 /* a search follows each remainder of a division by a number up to this */
+
+/* A product or a quotient is no longer linear in what it was made of. */
+COLD static void note_product(const struct m *m, const struct expr_op *op, struct value a, struct value b)
+{
+    uint32_t at = (uint32_t)(op - m->p->exprs);
+    if (result_tag(op->code, a, b) == TAG_NONE)
+        return;
+    if (m->p->flow->curves[at])
+        gauge_note(m->s, (struct margin){0, 0, MARGIN_CURVE, at + 1});
+    if (op->code == EX_MUL) { /* of two numbers that move, one must stay */
+        const struct expr_op *right = op - 1;
+        if (right->code != EX_CONST)
+            gauge_note(m->s, (struct margin){a.tag == TAG_INT ? a.v : b.v, 1, MARGIN_QUOTIENT, at + 1});
+        return;
+    }
+    int64_t unit = magnitude(b.v) < NS_MAX ? (int64_t)magnitude(b.v) : NS_MAX;
+    bool part = a.tag == TAG_NS && b.tag == TAG_INT && unit <= PARTS_MAX;
+    gauge_note(m->s, (struct margin){b.v, 1, MARGIN_QUOTIENT, at + 1});
+    if (unit > 0)
+        gauge_note(m->s, (struct margin){time_before(m->s, a.v, 0) ? -(a.v + (a.v == INT64_MIN)) : a.v, unit,
+                                         part ? MARGIN_PART : MARGIN_QUOTIENT, at + 1});
+}
+
+static bool binary(const struct m *m, const struct expr_op *op, struct value a, struct value b, struct value *out,
                    enum model_failure *failure)
 {
+    uint16_t code = op->code;
+    if (RARELY(code >= EX_MUL) && sim_head(m->s)->gauge != NULL)
+        note_product(m, op, a, b);
     if (is_arithmetic(code))
         return arithmetic(code, a, b, out, failure);
     if (code == EX_AND || code == EX_OR) {
@@ -115,7 +148,7 @@ static bool binary(const struct names *names, uint16_t code, struct value a, str
         *out = (struct value){code == EX_AND ? a.v && b.v : a.v || b.v, TAG_BOOL};
         return true;
     }
-    return compare(names, code, a, b, out, failure);
+    return compare(m->s, code, a, b, out, failure);
 }
 
 static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
@@ -180,10 +213,11 @@ static struct value of_statement(const struct m *m, const struct expr_scope *sco
     return (struct value){c[op->arg].v, c[op->arg].tag};
 }
 
-/* Ten digits, in no order, so that it cannot serve as a fencing token. The stride shares no factor with the range. */
+/* Ten digits, in no order, so that it cannot serve as a fencing token. The stride shares no factor with the range.
+ * Where no order is asked for, a search counts instead: its rounds then move by equal steps. */
 static struct value next_unique(struct m *m)
 {
-    const uint64_t least = 1000000000, range = 9 * least, stride = 3437694103;
+    const uint64_t least = UNIQUE_LEAST, range = 9 * least, stride = m->p->flow && m->p->flow->opaque ? 1 : 3437694103;
     m->state->uniques++;
     return value_int((int64_t)(least + m->state->uniques * stride % range));
 }
@@ -257,14 +291,29 @@ COLD static void keep_sides(struct m *m, const struct expr_op *op, struct value 
 /* A rule reads values before they are written, so there a sum with `none` is `none`, as it is in a scan. */
 static const struct expr_scope of_rule = {0};
 
+/* Before an op. Where one side decides an `and` or an `or`, it does not matter how near the other came. */
+COLD static void keep_deciding_margins(struct gauge *g, const struct expr_op *op, const struct value *stack,
+                                       uint32_t *noted, uint32_t n)
+{
+    noted[n] = g->n;
+    if ((op->code != EX_AND && op->code != EX_OR) || stack[n - 2].tag != TAG_BOOL || stack[n - 1].tag != TAG_BOOL)
+        return;
+    if (stack[n - 2].v == (op->code == EX_OR))
+        g->n = noted[n - 1];
+    else if (stack[n - 1].v == (op->code == EX_OR) && noted[n - 1] == g->n)
+        g->n = noted[n - 2];
+}
+
 APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
                                struct value *out, enum model_failure *failure)
 {
     struct value stack[EXPR_STACK];
     struct scan scan = {.depth = 0};
-    uint32_t n = 0;
-    const struct names *names = m->p->sim->names;
+    struct gauge *gauge = sim_head(m->s)->gauge;
+    uint32_t n = 0, noted[EXPR_STACK + 1]; /* the gauge's margins before each value was worked out */
     for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
+        if (RARELY(gauge != NULL))
+            keep_deciding_margins(gauge, op, stack, noted, n);
         if (is_operand(op)) {
             ASSERT(n < EXPR_STACK);
             stack[n++] = operand(m, client, scope, op);
@@ -282,7 +331,7 @@ APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_s
         } else {
             ASSERT(n >= 2);
             n--;
-            if (binary(names, op->code, stack[n - 1], stack[n], &stack[n - 1], failure))
+            if (binary(m, op, stack[n - 1], stack[n], &stack[n - 1], failure))
                 continue;
             if (!(scan.begun || scope == &of_rule) || !gives_none(op, stack[n - 1], stack[n])) {
                 keep_sides(m, op, stack[n - 1], stack[n]);

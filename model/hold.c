@@ -24,9 +24,11 @@ static struct value token_of(const struct m *m, uint16_t client, uint16_t lock)
 
 void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length)
 {
+    ns renew = m->p->locks[lock].renew;
     ASSERT(length > 0);
     holding_of(m, client, lock)->deadline = client_clock(m, client, m->p->lease_clock) + length;
-    hold_of(m, client, lock)->rhythm = m->p->locks[lock].renew > 0 ? m->p->locks[lock].renew : (length + 2) / 3;
+    if (m->p->clients[client].keeper != NONE16)
+        hold_of(m, client, lock)->rhythm = renew > 0 ? renew : time_part(m->s, length + 2, 3);
 }
 
 static void run_for(struct m *m, uint16_t client, uint16_t lock, ns length)
@@ -70,7 +72,8 @@ void hold_extend(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns 
 {
     struct holding *g = holding_of(m, client, lock);
     ASSERT(g->held);
-    if (token != g->token || (!hold_of(m, client, lock)->running && m->locks[lock].lease.holder != client)) {
+    if (!time_same(m->s, token, g->token) ||
+        (!hold_of(m, client, lock)->running && m->locks[lock].lease.holder != client)) {
         g->token = token;
         hold_grant(m, client, lock, token, length, 0);
         holding_given(m, client, lock);

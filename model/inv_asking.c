@@ -197,7 +197,7 @@ static void fault(struct judge *j, const struct record *r, uint32_t number)
     (void)number;
     if (r->verb == V_SLOWS && ends)
         over += r->field[SLOWS_BY]; /* what arrives at its end is still handled late */
-    state->quiet_from = over > state->quiet_from ? over : state->quiet_from;
+    state->quiet_from = time_later(j->s, over, state->quiet_from);
     if (!ends)
         lasts(state, r);
     if (r->verb == V_HEALS && state->closed == 1 + r->field[HEALS_VALUE])

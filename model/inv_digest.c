@@ -8,7 +8,9 @@
  */
 #include "model/rule.h"
 
-static inline uint64_t left(ns now, ns at) { return at > now ? (uint64_t)(at - now) : 0; }
+static inline uint64_t left(const struct judge *j, ns now, ns at) { return time_word_left(j->s, at - now); }
+
+static bool is_for_search(const struct judge *j) { return sim_head(j->s)->searching && j->p->flow != NULL; }
 
 /* What judgements ask of a resource's past. */
 struct asks {
@@ -48,19 +50,20 @@ static void digest_lock(const struct judge *j, uint32_t resource, ns now, const 
     struct asks asks = asks_of(j, resource);
     hash_words(h, (uint64_t)l->last_token, (uint64_t)l->max_token << 1 | (l->max_record != 0));
     if (asks.end && l->ended <= INV_LAPSED)
-        hash_word(h, left(now, l->ends_at - l->margin));
+        hash_word(h, left(j, now, l->ends_at - l->margin));
     if (asks.votes)
         hash_word(h, l->rests_on);
     digest_past(l, asks, as, h);
 }
 
-static void digest_voter(const struct inv_voter *v, ns ttl, ns now, const struct renaming *as, struct hasher *h)
+static void digest_voter(const struct judge *j, const struct inv_voter *v, ns ttl, ns now, const struct renaming *as,
+                         struct hasher *h)
 {
     uint32_t rows = v->votes < PAST_GRANTS ? v->votes : PAST_GRANTS;
     hash_word(h, both(as_who(as, v->who), rows << 8 | v->ended));
     if (rows == 0)
         return;
-    hash_words(h, left(now, v->voted_at + ttl), (uint64_t)v->epoch);
+    hash_words(h, left(j, now, v->voted_at + ttl), (uint64_t)v->epoch);
     for (uint32_t i = 0; i < rows; i++) {
         uint32_t row = (v->votes - rows + i) % PAST_GRANTS;
         hash_words(h, (uint64_t)v->past_epoch[row], as_who(as, v->past_who[row]));
@@ -76,13 +79,13 @@ static void digest_locks(const struct judge *j, ns now, const struct renaming *a
         const struct inv_voter *v = &j->m.voters[i];
         ns offered = v->called_at + REQUEST_TIMEOUT_NS - now;
         if (v->longest)
-            feed(h, FEED_LEASE, i, (uint64_t)v->longest);
+            feed(h, FEED_LEASE, i, time_word(j->s, v->longest));
         if (v->down)
             feed(h, FEED_SERVICE, 2 * i, v->down);
         if (v->called_at > 0 && offered >= 0) /* what is over of it stands with who asks */
-            feed(h, FEED_SERVICE, 2 * i + 1, (uint64_t)offered);
+            feed(h, FEED_SERVICE, 2 * i + 1, time_word(j->s, offered));
         if (p->actor_of[p->services[i].thread].kind == ACTOR_VOTER)
-            digest_voter(v, p->locks[p->services[i].lock].ttl, now, as, h);
+            digest_voter(j, v, p->locks[p->services[i].lock].ttl, now, as, h);
     }
 }
 
@@ -101,17 +104,23 @@ static void digest_stores(const struct judge *j, const struct renaming *as, stru
 
 /* From when on a judgement counts, and how far. */
 struct span {
+    const struct sim *s;
     ns now, quiet, most;
 };
 
-static ns later(ns a, ns b) { return a > b ? a : b; }
+/* Where times are listed, which of the two it is belongs to the list: the later one is not linear across a change. */
+static ns later(struct span span, ns a, ns b)
+{
+    (void)time_word(span.s, a > b);
+    return a > b ? a : b;
+}
 
 /* How long something has gone on since the last fault, as far as a judgement can tell it from longer: what has lasted
  * for just so long is not too late at this very instant. */
 static uint64_t lasted(struct span span, ns since)
 {
-    ns age = span.now - later(since, span.quiet);
-    return (uint64_t)(age <= span.most ? age : span.most + 1); /* below zero while a fault is still to end */
+    ns age = span.now - later(span, since, span.quiet); /* below zero while a fault is still to end */
+    return time_word_within(span.s, age, INT64_MIN, span.most + 1);
 }
 
 /* Until when what a service called somebody for is kept: nobody else waits in vain before. */
@@ -131,13 +140,13 @@ static void digest_asker(const struct judge *j, uint32_t client, uint32_t fed_as
     uint32_t i = a->what - 1u; /* a lock, or behind them a queue */
     if (i >= j->p->n_locks) {
         feed(h, FEED_ASKER, 2 * fed_as + 1,
-             lasted(span, later(a->since, offered_until(j, j->p->queues[i - j->p->n_locks].service))));
+             lasted(span, later(span, a->since, offered_until(j, j->p->queues[i - j->p->n_locks].service))));
         return;
     }
     const struct inv_lock *l = &j->m.locks[i];
-    if (judge_free(l))
+    if (judge_free(l) && !(j->p->unjudged >> INV_PROGRESS & 1 && is_for_search(j)))
         feed(h, FEED_ASKER, 2 * fed_as + 1,
-             lasted(span, later(later(a->since, l->free_at), judge_offered_until(j, i))));
+             lasted(span, later(span, later(span, a->since, l->free_at), judge_offered_until(j, i))));
 }
 
 /* Since when a job could be claimed. Of a finished one nobody asks; but where retries in vain end a run rests on it. */
@@ -148,7 +157,8 @@ static void digest_job(const struct judge *j, uint32_t i, struct span span, stru
     const struct inv_lock *l = &j->m.locks[resource];
     hash_word(h, both((uint32_t)(job->asked_record != 0) << 16 | (uint32_t)job->erased << 8 | job->phase,
                       (uint32_t)job->lapsed << 8 | job->lost));
-    if (judge_free(l))
+    bool open = judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN;
+    if (judge_free(l) && (open || !is_for_search(j)))
         hash_word(h, lasted(span, l->free_at));
 }
 
@@ -157,8 +167,11 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
 {
     const struct invariant_state *state = j->m.state;
     ns stated = j->longest_stated, longest = 2 * judge_longest_lease(j);
-    struct span span = {now, state->quiet_from, stated > longest ? stated : longest};
-    hash_words(h, left(now, state->quiet_from), (uint64_t)state->longest);
+    if (is_for_search(j) &&
+        j->p->n_rows > 0) /* a table's lease may not be known yet, and its job may wait for a sweep */
+        longest = (longest > 2 * j->p->flow->longest ? longest : 2 * j->p->flow->longest) + j->p->flow->longest;
+    struct span span = {j->s, now, state->quiet_from, stated > longest ? stated : longest};
+    hash_words(h, left(j, now, state->quiet_from), time_word(j->s, state->longest));
     hash_word(h, both(state->closed, state->lasting));
     for (uint32_t i = 0; i < j->p->n_clients; i++)
         digest_asker(j, i, as == NULL ? i : ((const uint16_t *)as->model)[i], span, h);

@@ -40,6 +40,26 @@ void query_end(struct sim *s, bool idle)
     own_rules_end(s);
 }
 
+bool query_awaits(struct sim *s)
+{
+    const struct judge *j = &scratch_of(s)->judge;
+    bool awaits = own_rules_wait(s);
+    for (uint32_t i = j->p->n_locks; i < j->p->n_locks + j->p->n_jobs; i++) /* a row is lost only by asking */
+        awaits |= judge_phase(j, (uint16_t)i) == INV_OPEN;
+    for (uint32_t i = 0; i < j->p->n_clients && (RULES_OF_WAITING & ~j->p->unjudged) != 0; i++)
+        awaits |= j->m.askers[i].what != 0 && j->m.askers[i].what <= j->p->n_locks;
+    return awaits;
+}
+
+bool query_end_matters(struct sim *s)
+{
+    const struct judge *j = &scratch_of(s)->judge;
+    bool matters = j->end_matters || j->p->n_queues > 0 || (RULES_OF_WAITING & ~j->p->unjudged) != 0;
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++)
+        matters |= j->p->own_lines[i].when == OWN_END;
+    return matters;
+}
+
 uint32_t query_broken_with(struct sim *s, uint32_t invariant)
 {
     return invariant < INVARIANTS ? scratch_of(s)->judge.m.state->together[invariant] : 0;

@@ -15,7 +15,7 @@ static ns lock_end(const struct judge *j, uint16_t lock, uint64_t rests_on, ns n
     ns end = now + plan->ttl;
     for (uint16_t i = 0; i < plan->voters; i++) {
         ns vote_end = j->m.voters[plan->service + i].voted_at + plan->ttl;
-        if (rests_on >> i & 1 && vote_end < end)
+        if (rests_on >> i & 1 && time_before(j->s, vote_end, end))
             end = vote_end;
     }
     return end;

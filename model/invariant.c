@@ -195,35 +195,35 @@ bool judge_for_holder(const struct judge *j, const struct record *r)
 void judge_lease_seen(struct judge *j, const struct record *r, ns lease)
 {
     uint16_t table = j->names[r->actor].table;
-    lease = lease > NS_MAX ? NS_MAX : lease; /* no run is longer, and twice this still fits */
-    if (table != NONE16 && lease > j->m.voters[j->p->tables[table].service].longest)
+    lease = time_earlier(j->s, lease, NS_MAX); /* no run is longer, and twice this still fits */
+    if (table != NONE16 && time_before(j->s, j->m.voters[j->p->tables[table].service].longest, lease))
         j->m.voters[j->p->tables[table].service].longest = lease;
-    if (lease > j->m.state->longest)
-        j->m.state->longest = lease;
+    j->m.state->longest = time_later(j->s, j->m.state->longest, lease);
 }
 
 ns judge_longest_lease(const struct judge *j)
 {
-    ns longest = j->m.state->longest;
+    ns longest = 0;
     for (uint32_t i = 0; i < j->p->n_locks; i++)
         longest = j->p->locks[i].ttl > longest ? j->p->locks[i].ttl : longest;
     for (uint32_t i = 0; i < j->p->n_queues; i++)
         longest = j->p->queues[i].lease > longest ? j->p->queues[i].lease : longest;
-    return longest;
+    return time_later(j->s, longest, j->m.state->longest);
 }
 
 /* --- what a violation notes ------------------------------------------------------------------ */
 
 /* One write can break several rules, over several records: all have its time and its node. */
-static void note_together(struct invariant_state *state, enum invariant i, ns at, name_id node)
+static void note_together(struct judge *j, enum invariant i, ns at, name_id node)
 {
-    if (state->over || state->broke_at != at || state->broke_by != node)
+    struct invariant_state *state = j->m.state;
+    if (state->over || !time_same(j->s, state->broke_at, at) || state->broke_by != node)
         state->broke = 0;
     state->broke_at = at;
     state->broke_by = node;
     state->broke |= UINT32_C(1) << i;
     for (uint32_t k = 0; k < state->n_violations && !state->over; k++)
-        if (state->violations[k].at == at && state->violations[k].node == node &&
+        if (time_same(j->s, state->violations[k].at, at) && state->violations[k].node == node &&
             state->violations[k].invariant < INVARIANTS)
             state->together[state->violations[k].invariant] |= state->broke;
 }
@@ -240,7 +240,7 @@ void violated(struct judge *j, enum invariant i, const struct record *r, uint32_
               name_id resource)
 {
     struct invariant_state *state = j->m.state;
-    note_together(state, i, r->at, node);
+    note_together(j, i, r->at, node);
     if ((state->broken | j->p->hidden_rules) >> i & 1)
         return;
     state->together[i] = state->broke;

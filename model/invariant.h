@@ -170,6 +170,7 @@ struct judge { /* what an invariant function gets */
     /* From here on: filled by invariants_prepare(), with the rules that apply to the plan. */
     void *own[INVARIANTS]; /* where the memory of each rule begins */
     ns longest_stated;
+    bool end_matters; /* some run had a job that would have been lost if the run had ended then */
     const struct rule *digested[INVARIANTS + 2]; /* ends with NULL */
     uint32_t n_ending;
     uint8_t ending[INVARIANTS]; /* the rules that judge the end of a run */

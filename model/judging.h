@@ -43,7 +43,11 @@ static inline void world_of(struct world *w, const char *const *text, uint32_t n
     w->model.sim = &w->sim;
     ASSERT(model_bytes(&w->model) <= sizeof w->memory);
     judge_prepare(&w->model, w->rows);
-    w->j = (struct judge){.p = &w->model, .m = m_layout(NULL, &w->model, w->memory, NULL).inv, .names = w->rows};
+    static struct sim_head no_gauge;
+    w->j = (struct judge){.s = (struct sim *)&no_gauge,
+                          .p = &w->model,
+                          .m = m_layout(NULL, &w->model, w->memory, NULL).inv,
+                          .names = w->rows};
     invariants_prepare(&w->j);
 }
 

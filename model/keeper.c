@@ -66,8 +66,8 @@ static void next_beat(struct m *m, uint16_t client, uint16_t resource)
     ns rhythm = rhythm_of(m->p, resource);
     ns late = client_clock(m, client, m->p->lease_clock) - g->beat;
     g->beat += rhythm;
-    if (late >= rhythm)
-        g->beat += late / rhythm * rhythm;
+    if (!time_before(m->s, late, rhythm))
+        g->beat += time_units(m->s, late, rhythm) * rhythm;
     beat_set(m, client, resource);
 }
 
@@ -84,8 +84,8 @@ void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
     ns rhythm = custom ? hold_of(m, client, resource)->rhythm : rhythm_of(m->p, resource);
     g->beat += rhythm; /* client_acquired() left the moment of the grant there */
     ns late = client_clock(m, client, m->p->lease_clock) - g->beat;
-    if (late > 0 && rhythm > 0)
-        g->beat += custom ? late : (late / rhythm + 1) * rhythm;
+    if (rhythm > 0 && time_before(m->s, 0, late))
+        g->beat += custom ? late : (time_units(m->s, late, rhythm) + 1) * rhythm;
     beat_set(m, client, resource);
     watchdog_set(m, client, resource);
 }
@@ -215,7 +215,7 @@ static void renew_custom(struct m *m, uint16_t client, uint16_t lock)
 static void beat(struct m *m, uint16_t client, uint16_t resource, ns due)
 {
     struct holding *g = holding_of(m, client, resource);
-    if (!g->keeps || due != g->beat)
+    if (!g->keeps || !time_same(m->s, due, g->beat))
         return; /* a pause held it up while the keeping ended */
     g->beat_timer = NONE32;
     if (!g->renewing && !may_renew(m, client, resource, 0))
@@ -330,7 +330,7 @@ void keeper_held(struct m *m, uint16_t client, uint16_t lock)
 void keeper_missed(struct m *m, uint16_t client, uint16_t lock, enum error e)
 {
     ns rhythm = hold_of(m, client, lock)->rhythm, retry = m->p->locks[lock].retry;
-    beat_after(m, client, lock, e != ERR_NOT_HOLDER && retry < rhythm ? retry : rhythm);
+    beat_after(m, client, lock, e != ERR_NOT_HOLDER && time_before(m->s, retry, rhythm) ? retry : rhythm);
     if (e == ERR_NOT_HOLDER)
         refused(m, client, lock, e);
     else

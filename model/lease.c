@@ -286,7 +286,7 @@ void lock_lease_restarted(struct m *m, uint16_t service)
         lease_set_expiry_timer(&g);
     if (!l->delayed)
         return;
-    if (l->delay_until <= FROM_THE_RESTART)
+    if (!time_before(m->s, FROM_THE_RESTART, l->delay_until))
         l->delay_until = thread_clock(m->s, g.thread, delay_clock(&g)) + lock_of(&g)->ttl + lock_of(&g)->service_margin;
     set_timer(&g, T_DELAY, delay_clock(&g), l->delay_until);
 }

@@ -11,8 +11,8 @@
  * No register has a value at first; values are equal as `=` says.
  *
  * The answer is exact, or undecided: there is a bound on calls of a trace, on calls under way at one time, on
- * configurations kept and on steps taken, never on time. All of it fits into four megabytes. Exhaustive search does not
- * judge this.
+ * configurations kept and on steps taken, never on time. All of it fits into four megabytes. An exhaustive search
+ * judges this only on request.
  */
 #ifndef FENCEPOST_MODEL_LINEAR_H
 #define FENCEPOST_MODEL_LINEAR_H

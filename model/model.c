@@ -123,6 +123,7 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 static void on_faulted(struct sim *s)
 {
     anything_changes(m_of(s));
+    m_of(s)->state->counted++;
     connections_look(m_of(s));
     sessions_look(m_of(s));
     if (m_of(s)->p->watched)
@@ -177,6 +178,7 @@ static void prepare(struct sim *s)
     struct scratch *scratch = scratch_of(s);
     struct m *m = &scratch->m;
     m_prepare(s);
+    m->met = &scratch->met;
     m->abstract = (struct abstract_memory *)(scratch + 1);
     m->stirred = (uint64_t *)(scratch + 1) + abstract_bytes(m->p) / sizeof(uint64_t);
     m->call_name = m->stirred + (m->p->calls + 63) / 64;

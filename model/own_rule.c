@@ -184,17 +184,29 @@ static uint32_t merge_windows(struct judge *j, const struct own_line *l)
     return n;
 }
 
+/* A pattern may name a time or a number, so a gauge has to see how near the record came. */
+static bool hears_pattern(const struct judge *j, const struct pattern *p, const struct record *r)
+{
+    if (r->verb != p->verb)
+        return false;
+    if (p->at >= 0)
+        (void)time_same(j->s, p->at, r->at);
+    for (uint16_t i = 0; i < p->n_fields; i++)
+        (void)time_same(j->s, r->field[p->which[i]], p->value[i]);
+    return pattern_matches(p, r);
+}
+
 static void line_hears(struct judge *j, const struct own_line *l, const struct record *r, uint32_t number)
 {
     struct window *w = windows_of(j, l);
     for (uint32_t i = 0; i < l->facts.n; i++) {
         const struct fact *f = &j->p->facts[l->facts.first + i];
-        if (f->kind != FACT_EVENT || !pattern_matches(&f->pattern, r))
+        if (f->kind != FACT_EVENT || !hears_pattern(j, &f->pattern, r))
             continue;
         for (uint32_t k = 0; k < own_line_windows(l); k++)
             w[k].seen |= (uint16_t)f->bit;
     }
-    if (l->when != OWN_AFTER || !pattern_matches(&l->after, r))
+    if (l->when != OWN_AFTER || !hears_pattern(j, &l->after, r))
         return;
     if (l->within > 0)
         w[merge_windows(j, l)] = (struct window){r->at, number, 0, true};
@@ -286,9 +298,9 @@ void own_rules_begin(struct sim *s)
     own_rules_expire(s);
 }
 
-static bool waits(const struct judge *j, const struct own_line *l)
+static bool waits(struct judge *j, const struct own_line *l)
 {
-    return windows_of(j, l)->open && !is_broken(j, l);
+    return windows_of(j, l)->open && !is_broken(j, l) && (!sim_excused(j->s) || forbids(j, l));
 }
 
 /* The line whose time runs out first, before *due, which becomes that time. NULL: there is none. */
@@ -297,7 +309,8 @@ static const struct own_line *first_due(struct judge *j, ns *due)
     const struct own_line *first = NULL;
     for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
         ns at = windows_of(j, l)->since + l->within;
-        if (waits(j, l) && at < *due && at <= j->p->sim->horizon && (!j->own_memory->frozen || forbids(j, l))) {
+        if (waits(j, l) && (!j->own_memory->frozen || forbids(j, l)) && time_before(j->s, at, *due) &&
+            !time_before(j->s, sim_horizon(j->s), at)) {
             first = l;
             *due = at;
         }
@@ -326,7 +339,7 @@ void own_rules_expire(struct sim *s)
 
 bool own_rules_wait(struct sim *s)
 {
-    const struct judge *j = judge_of(s);
+    struct judge *j = judge_of(s);
     for (uint32_t i = 0; i < j->p->n_own_lines; i++)
         if (waits(j, &j->p->own_lines[i]))
             return true;
@@ -342,7 +355,8 @@ void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, 
         const struct window *w = windows_of(j, l);
         for (uint32_t i = 0; i < own_line_windows(l); i++) {
             hash_word(h, both(w[i].open, w[i].seen));
-            hash_word(h, w[i].open ? (uint64_t)(now - w[i].since) : 0);
+            hash_word(h, w[i].open && (l->within > 0 || !sim_head(j->s)->searching) ? time_word(j->s, now - w[i].since)
+                                                                                    : 0);
         }
         for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
             if (j->p->facts[i].kind == FACT_EFFECTS)
@@ -357,7 +371,7 @@ void own_rules_end(struct sim *s)
     struct judge *j = judge_of(s);
     for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
         const struct own_line *l = &j->p->own_lines[i];
-        if (l->when == OWN_END && !is_broken(j, l) && !is_true(j, l, windows_of(j, l)->seen))
+        if (l->when == OWN_END && !sim_excused(s) && !is_broken(j, l) && !is_true(j, l, windows_of(j, l)->seen))
             break_rule(j, l, windows_of(j, l), -1);
     }
 }
@@ -365,7 +379,7 @@ void own_rules_end(struct sim *s)
 /* An `every` line always waits for its next event, so it is undecided only if it was never true. */
 uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most)
 {
-    const struct judge *j = judge_of(s);
+    struct judge *j = judge_of(s);
     for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
         const struct own_line *l = &j->p->own_lines[i];
         if ((l->when != OWN_EVERY || windows_of(j, l)->record == 0) && waits(j, l) && n++ < most)

@@ -19,8 +19,9 @@
 #ifndef FENCEPOST_MODEL_PLAN_H
 #define FENCEPOST_MODEL_PLAN_H
 
+#include "model/flow.h"
 #include "model/words.h"
-#include "sim/sim.h"
+#include "sim/gauge.h"
 
 #define REQUEST_TIMEOUT_NS (5 * NS_PER_S)
 
@@ -317,8 +318,8 @@ enum op {
     OP_REQUIRE,       /* expr: over variables. The language puts an OP_READ into a hidden variable before it for
                         each `ledger.token` or register it names, whose jump leads behind the whole step (the jump of
                         any other OP_READ is NONE32). No is ERR_REFUSED. count: 1 + the error of a `raise`, or 0 */
-    OP_WORK,          /* ns or expr; for_lock */
-    OP_WAIT,          /* ns or expr, on monotonic */
+    OP_WORK,          /* ns or expr; for_lock; count: 1 + its range, or 0 */
+    OP_WAIT,          /* ns or expr, on monotonic; count as for OP_WORK */
     OP_WAIT_UNTIL,    /* ns: true time */
     OP_EFFECT,        /* text = its name; expr = key or NONE32; for_lock */
     OP_CLAIM,         /* queue; mode; ns; count: at most so many, 0: one and no batch; var = `as`, never NONE16. One:
@@ -432,6 +433,11 @@ struct instr {
 
 static inline bool reads_for_update(const struct instr *k) { return k->op == OP_GET && k->mode != LOCKED_DEFAULT; }
 
+static inline bool step_has_range(const struct instr *k)
+{
+    return (k->op == OP_WORK || k->op == OP_WAIT) && k->count > 0;
+}
+
 struct handler {
     uint32_t error; /* enum error */
     uint32_t code;  /* its first instruction. A step's own handler ends by OP_JUMP, a program's by OP_RESUME */
@@ -439,13 +445,14 @@ struct handler {
 
 struct model_plan {
     const struct sim_plan *sim;
-    uint32_t removed;     /* bit GATE_x: the case runs without it */
-    uint32_t unjudged;    /* bits of RULES_ON_REQUEST that nobody asks for: no note is made for their sake */
-    uint16_t lease_clock; /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */
-    uint16_t token_mode;  /* enum token_mode */
-    uint16_t count_mode;  /* enum count_mode */
-    uint16_t endless;     /* 1: every main program repeats for ever, so the run lasts until its horizon */
-    uint16_t has_custom;  /* 1: some lock is custom */
+    const struct flow *flow; /* only the plan of a search has it */
+    uint32_t removed;        /* bit GATE_x: the case runs without it */
+    uint32_t unjudged;       /* bits of warnings that nobody asks for: no note is made for their sake */
+    uint16_t lease_clock;    /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */
+    uint16_t token_mode;     /* enum token_mode */
+    uint16_t count_mode;     /* enum count_mode */
+    uint16_t endless;        /* 1: every main program repeats for ever, so the run lasts until its horizon */
+    uint16_t has_custom;     /* 1: some lock is custom */
     uint16_t spare;
     ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: the rule's default */
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;
@@ -533,6 +540,23 @@ static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
             p->clients[i].code < end)
             end = p->clients[i].code;
     return end;
+}
+
+/* A keeper may run a section of its program. */
+static inline bool client_has_range(const struct model_plan *p, uint32_t client)
+{
+    client = p->clients[client].keeps_for == NONE16 ? client : p->clients[client].keeps_for;
+    for (uint32_t pc = p->clients[client].code, end = p->sim->n_ranges == 0 ? 0 : program_end(p, client); pc < end;
+         pc++)
+        if (step_has_range(&p->code[pc]))
+            return true;
+    return false;
+}
+
+/* Whether it puts a row and its columns into variables. */
+static inline bool step_gives_row(const struct model_plan *p, const struct instr *k)
+{
+    return k->op >= OP_UPDATE && k->op <= OP_GET && k->var != NONE16 && p->statements[k->statement].value == NONE32;
 }
 
 static inline uint32_t n_resources(const struct model_plan *p) { return p->n_locks + p->n_jobs + p->n_rows; }
@@ -633,6 +657,11 @@ enum model_failure {
     FAIL_SESSIONS,
     FAIL_CHANGES
 };
+/* A capacity is full. The program itself may be right. */
+static inline bool failure_is_limit(enum model_failure f)
+{
+    return f == FAIL_CALLS || f == FAIL_EFFECTS || f == FAIL_ROWS || f == FAIL_TRANSACTIONS || f == FAIL_CHANGES;
+}
 /* + - * / of two numbers, for the compiler and for runs. Returns 0, FAIL_OVERFLOW or FAIL_DIVISION. */
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);
 const char *model_failure_text(enum model_failure f);

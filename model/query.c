@@ -199,6 +199,68 @@ uint32_t query_effects(struct sim *s, name_id name)
     return n;
 }
 
+void query_restored(struct sim *s) { m_of(s)->changed_in = m_of(s)->upset_in = 0; }
+
+uint64_t query_progress(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    const struct model_plan *p = m->p;
+    uint64_t sum = m->inv.state->n_violations + m->state->next_order + (p->flow->opaque ? 0 : m->state->uniques);
+    for (uint32_t i = 0; i < m->resources; i++)
+        sum += m->grants[i];
+    for (uint32_t i = 0; i < p->effects && m->effects[i].name; i++)
+        sum += m->effects[i].count;
+    for (uint32_t i = 0; i < p->n_registers; i++)
+        sum += m->registers[i].version;
+    for (uint32_t i = 0; i < p->n_queues; i++)
+        sum += m->queues[i].next_order;
+    for (uint32_t i = 0; i < p->n_services; i++)
+        sum += m->inv.voters[i].votes;
+    for (uint16_t i = 0; i < p->sim->n_processes; i++)
+        sum += sim_start_count(s, i);
+    return sum;
+}
+
+uint64_t query_activity(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    uint64_t sum = query_progress(s) + m->state->counted;
+    for (uint32_t i = 0; i < m->p->n_cells; i++)
+        sum += m->cells[i].version;
+    return sum;
+}
+
+uint64_t query_shared(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    uint64_t h = 0;
+    for (uint32_t i = m->p->n_vars - m->p->sim->n_processes * m->p->n_shared; i < m->p->n_vars; i++)
+        h = hash_step(hash_step(h, (uint64_t)m->vars[i].v), m->vars[i].tag);
+    return h;
+}
+
+static uint64_t with_value(uint64_t h, int64_t v, uint32_t tag)
+{
+    return hash_step(hash_step(h, tag), tag == TAG_NS || v >= UNIQUE_LEAST ? 0 : (uint64_t)v);
+}
+
+uint64_t query_outcome(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    uint64_t h = hash_step(query_progress(s), m->inv.state->broken);
+    for (uint32_t i = 0; i < m->p->n_registers; i++)
+        h = with_value(h, m->registers[i].value, m->registers[i].tag);
+    for (uint32_t i = 0; i < m->p->n_cells; i++)
+        h = with_value(h, m->cells[i].v, m->cells[i].tag);
+    for (uint32_t i = 0; i < m->p->effects && m->effects[i].name; i++)
+        h = hash_step(h, (uint64_t)m->effects[i].name << 32 | m->effects[i].count);
+    for (uint32_t i = 0; i < m->p->n_jobs; i++)
+        h = hash_step(h, (uint64_t)m->jobs[i].phase << 16 | m->jobs[i].finisher);
+    for (uint32_t i = 0; i < m->p->n_clients; i++)
+        h = hash_step(h, m->clients[i].stage == STAGE_ENDED ? m->clients[i].pc : 0);
+    return h;
+}
+
 uint32_t query_violations(struct sim *s, const struct violation **out)
 {
     const struct m *m = m_of(s);

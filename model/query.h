@@ -49,6 +49,23 @@ struct matches query_matches(struct sim *s, uint32_t first_op, uint32_t scan);
 
 /* Whether two values are equal, as `=` says: a name and a text that read alike are. */
 bool value_equal(const struct names *names, struct value a, struct value b);
+bool value_same(const struct sim *s, const struct model_plan *p, struct value a,
+                struct value b); /* the same within a run: see sim/gauge.h */
+
+/* It changes whenever a run gets something done: a grant, a write, an effect, a restart. Polls and renewals leave
+ * it. */
+uint64_t query_progress(struct sim *s);
+/* The same for a change of any cell, for counting in a program, and for a fault. */
+uint64_t query_activity(struct sim *s);
+uint64_t query_shared(struct sim *s); /* a hash of all `my.` variables */
+/* A hash of what has come of a run: its data, effects and grants, and where its programs stand. No time enters. */
+uint64_t query_outcome(struct sim *s);
+/* After a restore: forgets which events of another run changed something, so that two runs evaluate the same. */
+void query_restored(struct sim *s);
+/* Whether a rule waits for something to get done, so that mere time can break it. */
+bool query_awaits(struct sim *s);
+/* Whether a run that ends at its horizon may break a rule that a longer run keeps, as far as this sim has seen. */
+bool query_end_matters(struct sim *s);
 
 /* Violations so far, in order of the records that broke them; at most one for each invariant. */
 struct violation {

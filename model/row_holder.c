@@ -28,7 +28,7 @@ static struct value cell(const struct m *m, uint32_t row, uint16_t column)
     return (struct value){c->v, c->tag};
 }
 
-static bool same(const struct m *m, struct value a, struct value b) { return value_equal(m->p->sim->names, a, b); }
+static bool same(const struct m *m, struct value a, struct value b) { return value_same(m->s, m->p, a, b); }
 
 /* How many nodes with a program go by this name. *client: the first thread of the last of them. */
 static uint32_t nodes_named(const struct m *m, struct value name, uint16_t *client)

@@ -45,9 +45,9 @@ static bool applies(const struct rule *row, uint32_t parts) { return row->needs 
 static uint32_t rows_in_order(const struct model_plan *p, const struct rule **rows)
 {
     uint32_t n = 0, skip = p->unjudged;
-    ASSERT((skip & ~RULES_ON_REQUEST) == 0);
     for (uint32_t i = 0; i < sizeof heard_first; i++) {
-        rows[n++] = rule_table[heard_first[i]];
+        if (!(skip >> heard_first[i] & 1))
+            rows[n++] = rule_table[heard_first[i]];
         skip |= UINT32_C(1) << heard_first[i];
     }
     for (uint32_t i = 0; i < INVARIANTS; i++)

@@ -46,7 +46,7 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
             *e = (struct inv_effect){key.v, (name_id)r->field[EFFECTS_VALUE], (uint16_t)key.tag, number};
             return;
         }
-        bool same_key = value_equal(j->p->sim->names, (struct value){e->key, e->tag}, key);
+        bool same_key = value_same(j->s, j->p, (struct value){e->key, e->tag}, key);
         if (e->name == r->field[EFFECTS_VALUE] && same_key) {
             violated(j, INV_EFFECT_ONCE, r, number, e->record, judge_process(j, r->actor), e->name);
             return;

@@ -69,7 +69,7 @@ static ns allowed(const struct judge *j, uint32_t lock)
 
 static bool is_late(const struct judge *j, uint32_t lock, ns at)
 {
-    return watch_of(j, lock)->state == ORPHANED && at - watch_of(j, lock)->since > allowed(j, lock);
+    return watch_of(j, lock)->state == ORPHANED && time_before(j->s, allowed(j, lock), at - watch_of(j, lock)->since);
 }
 
 /* A quorum's lock is blocked while the holder's votes leave no majority for anybody else. */
@@ -192,10 +192,9 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
 {
     for (uint32_t i = 0; i < n_resources(j->p); i++) {
         const struct watch *w = watch_of(j, i);
-        ns age = w->state != ORPHANED ? 0 : is_late(j, i, now) ? -1 : now - w->since;
+        uint64_t age = w->state != ORPHANED ? 0 : time_word_within(j->s, now - w->since, 0, allowed(j, i) + 1);
         uint32_t restored = w->restored != 0 && as != NULL ? as->name[w->restored - 1] + 1U : w->restored;
-        feed(h, FEED_RULE + INV_NO_LOCK_FOREVER, i,
-             hash_mix((uint64_t)age) ^ both(restored << 8 | w->state, w->refused));
+        feed(h, FEED_RULE + INV_NO_LOCK_FOREVER, i, hash_mix(age) ^ both(restored << 8 | w->state, w->refused));
     }
 }
 

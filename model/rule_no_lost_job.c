@@ -15,9 +15,12 @@
  */
 #include "model/rule.h"
 
+/* A search has stopped somebody for ever. No design gets its jobs done then. */
+static bool is_excused(const struct judge *j) { return j->m.state->lasting && j->p->flow != NULL && sim_excused(j->s); }
+
 static bool is_open(const struct judge *j, uint32_t resource)
 {
-    return judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN &&
+    return !is_excused(j) && judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN &&
            !judge_job(j, (uint16_t)resource)->lost;
 }
 
@@ -64,7 +67,7 @@ static ns lost_from(const struct judge *j, uint32_t resource)
     if (!judge_free(l))
         return NS_NEVER;
     ns lease = own_lease(j, resource), sweep = longest_sweep(j->p, resource);
-    return (l->free_at > quiet ? l->free_at : quiet) + lease + (sweep > lease ? sweep : lease);
+    return time_later(j->s, l->free_at, quiet) + lease + time_later(j->s, sweep, lease);
 }
 
 /* The asking that was noted, at this time, has lost the job. */
@@ -82,12 +85,13 @@ static void nobody_got(struct judge *j, const struct record *r, uint32_t number,
         return;
     struct inv_job *job = judge_job(j, (uint16_t)resource);
     bool leased = own_lease(j, resource) > 0;
-    if (leased ? r->at < lost_from(j, resource) : !is_abandoned(j, resource))
+    if (leased ? time_before(j->s, r->at, lost_from(j, resource)) : !is_abandoned(j, resource))
         return;
-    if (is_job(j->p, resource) && r->at <= judge_offered_until(j, resource))
+    if (is_job(j->p, resource) && !time_before(j->s, judge_offered_until(j, resource), r->at))
         return; /* it is kept for another, who may have gone */
     job->asked_record = number;
     job->asker = node;
+    j->end_matters |= !leased;
     if (r->verb == V_QUEUES)
         j->m.state->lined_up_at = r->at;
     else if (leased)
@@ -99,12 +103,12 @@ static void check_line(struct judge *j, const struct record *r, uint32_t number)
 {
     ns at = j->m.state->lined_up_at;
     (void)number;
-    if (at == 0 || r->at <= at)
+    if (at == 0 || !time_before(j->s, at, r->at))
         return;
     j->m.state->lined_up_at = 0;
     for (uint32_t i = j->p->n_locks; i < j->p->n_locks + j->p->n_jobs; i++) {
         struct inv_job *job = judge_job(j, (uint16_t)i);
-        if (job->asked_record != 0 && is_open(j, i) && at > judge_offered_until(j, i))
+        if (job->asked_record != 0 && is_open(j, i) && time_before(j->s, judge_offered_until(j, i), at))
             lose(j, i, at);
         job->asked_record = 0;
     }
@@ -201,7 +205,8 @@ static void ends_open(struct judge *j, uint32_t resource, ns now, bool idle)
         lose(j, resource, now);
         return;
     }
-    bool kept = !judge_free(&j->m.locks[resource]), come = !kept && (idle || lost_from(j, resource) <= now);
+    bool kept = !judge_free(&j->m.locks[resource]),
+         come = !kept && (idle || !time_before(j->s, now, lost_from(j, resource)));
     uint32_t client = judge_is_down(j, resource) ? NONE32 : asker_for(j, resource, idle);
     if (!come || client == NONE32) {
         job->undecided = 1 + why_undecided(j, resource, come, idle);

@@ -9,8 +9,6 @@
  */
 #include "model/rule.h"
 
-static ns later(ns a, ns b) { return a > b ? a : b; }
-
 static bool can_be_granted(const struct judge *j, uint32_t resource)
 {
     bool lock = is_lock(j->p, resource);
@@ -30,9 +28,9 @@ static ns stated_time(const struct judge *j)
 
 static bool too_late(const struct judge *j, uint32_t resource, const struct inv_asker *a, ns now)
 {
-    ns since = later(later(a->since, j->m.locks[resource].free_at), j->m.state->quiet_from);
-    since = later(since, judge_offered_until(j, resource));
-    return now - since > stated_time(j);
+    ns since = time_later(j->s, time_later(j->s, a->since, j->m.locks[resource].free_at), j->m.state->quiet_from);
+    since = time_later(j->s, since, judge_offered_until(j, resource));
+    return time_before(j->s, stated_time(j), now - since);
 }
 
 /* The grant comes: has somebody, whoever now gets it, asked for it too long? */

@@ -7,7 +7,7 @@
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = judge_grant(j, r);
-    if (record_has(r, GRANTS_TOKEN) && l->max_record && r->field[GRANTS_TOKEN] <= l->max_token)
+    if (record_has(r, GRANTS_TOKEN) && l->max_record && !time_before(j->s, l->max_token, r->field[GRANTS_TOKEN]))
         violated(j, INV_TOKEN_ORDER, r, number, l->max_record, r->object, judge_resource_name(j, r));
 }
 

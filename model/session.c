@@ -87,7 +87,7 @@ ns session_time_left(const struct m *m, uint32_t number)
     if (s == NULL || plan_of(m, s)->ttl == 0)
         return s == NULL ? 0 : NS_NEVER;
     ns left = s->timer == NONE32 ? plan_of(m, s)->ttl : s->until - thread_clock(m->s, thread_of(m, s), CLOCK_BOOTTIME);
-    return left > 0 ? left : 1; /* a paused server has not ended it yet */
+    return time_later(m->s, left, 1); /* a paused server has not ended it yet */
 }
 
 /* --- rows -------------------------------------------------------------------------------------------- */

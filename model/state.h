@@ -331,10 +331,11 @@ struct model_state {
     uint32_t uniques;    /* readings of `unique` so far */
     uint32_t rounds;     /* of `repeat:` loops at the instant rounds_at; only an error depends on these two */
     ns rounds_at;
+    uint64_t counted; /* for query_activity() */
     uint64_t in_play; /* a bit for each lock and job, and each row that was granted: all other holdings are empty */
     struct invariant_state inv;
 };
-_Static_assert(sizeof(struct model_state) == 32 + sizeof(struct invariant_state), "struct model_state has no padding");
+_Static_assert(sizeof(struct model_state) == 40 + sizeof(struct invariant_state), "struct model_state has no padding");
 
 /* Pointers into the world, which stays where it is: made once for a sim, in its scratch. */
 struct m {
@@ -384,6 +385,7 @@ struct m {
                                  0: none */
     uint32_t *grants;          /* [resource]: how many there were. For the rules: no crash takes it */
     const struct renaming *as; /* of the digest under way; NULL: none */
+    struct uniques_met *met;   /* beside the world: see digest.c */
     struct abstract_memory *abstract; /* beside the world */
     uint32_t *returns;                /* beside the world: see return_of() */
     const struct instr *stepped;      /* for abstract_next(): the step that a client took last, */
@@ -401,13 +403,22 @@ struct m {
     struct matches *matches; /* NULL, except in query_matches() */
 };
 
+/* The values of `unique` that the digest under way has met, in that order. */
+struct uniques_met {
+    int64_t row[31];
+    uint64_t n;
+};
+_Static_assert(sizeof(struct uniques_met) == 256, "struct uniques_met has no padding");
+
 /* Beside the world: made once for a sim from the plan. The table of names follows it. */
 struct scratch {
     struct m m;
     struct judge judge;
     struct bad_values bad;
+    struct uniques_met met;
 };
-_Static_assert(sizeof(struct scratch) == sizeof(struct m) + sizeof(struct judge) + sizeof(struct bad_values),
+_Static_assert(sizeof(struct scratch) ==
+                   sizeof(struct m) + sizeof(struct judge) + sizeof(struct bad_values) + sizeof(struct uniques_met),
                "struct scratch has no padding");
 static inline struct scratch *scratch_of(struct sim *s) { return sim_model_scratch(s); }
 

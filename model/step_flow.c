@@ -11,12 +11,12 @@
 static bool step_duration(struct m *m, uint16_t client, const struct instr *k, ns *out)
 {
     struct value v;
-    *out = k->duration;
+    *out = !step_has_range(k) ? k->duration : sim_step_length(m->s, client_thread(m, client), (uint16_t)(k->count - 1));
     if (k->expr == NONE32)
         return true;
     if (!expr_value(m, client, k->expr, k->line, &v))
         return false;
-    if (v.tag != TAG_NS || v.v < 0 || v.v > NS_MAX) {
+    if (v.tag != TAG_NS || time_before(m->s, v.v, 0) || time_before(m->s, NS_MAX, v.v)) {
         client_broken(m, client, FAIL_DURATION);
         return false;
     }
@@ -40,8 +40,7 @@ void act_wait(struct m *m, uint16_t client, const struct instr *k)
     ns duration;
     if (k->op == OP_WAIT_UNTIL) {
         m->clients[client].stage = STAGE_WAIT;
-        client_timer_set(m, client, T_WAIT, CLOCK_TRUE, k->duration > sim_now(m->s) ? k->duration : sim_now(m->s),
-                         TIMER_KEEPS);
+        client_timer_set(m, client, T_WAIT, CLOCK_TRUE, time_later(m->s, k->duration, sim_now(m->s)), TIMER_KEEPS);
         return;
     }
     if (!step_duration(m, client, k, &duration))
@@ -97,7 +96,7 @@ void act_effect(struct m *m, uint16_t client, const struct instr *k)
     uint32_t i = 0;
     for (; i < m->p->effects && m->effects[i].name; i++)
         if (m->effects[i].name == k->text + 1 &&
-            value_equal(m->p->sim->names, (struct value){m->effects[i].key, m->effects[i].tag}, identity))
+            value_same(m->s, m->p, (struct value){m->effects[i].key, m->effects[i].tag}, identity))
             break;
     if (i == m->p->effects) {
         client_broken(m, client, FAIL_EFFECTS);
@@ -195,6 +194,8 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
     if (!expr_value(m, client, k->expr, k->line, &v))
         return;
     uint64_t sources = step_sources(m, client, k);
+    if (m->p->flow != NULL)
+        m->state->counted += m->p->flow->counts[k - m->p->code];
     for (uint16_t i = 0; i < n_sources(m->p); i++) { /* right also where the variable stands in its own expression */
         if (!(sources >> i % 64 & 1)) {
             based[i] = 0;
@@ -249,7 +250,7 @@ static bool spins(struct m *m)
 {
     struct model_state *state = m->state;
     ASSERT(state->rounds_at <= sim_now(m->s));
-    state->rounds = state->rounds_at == sim_now(m->s) ? state->rounds + 1 : 1;
+    state->rounds = time_before(m->s, state->rounds_at, sim_now(m->s)) ? 1 : state->rounds + 1;
     state->rounds_at = sim_now(m->s);
     return state->rounds > ROUNDS_AT_ONCE_MAX;
 }
@@ -269,7 +270,7 @@ void act_loop_init(struct m *m, uint16_t client, const struct instr *k)
     struct value v;
     if (!expr_value(m, client, k->expr, k->line, &v))
         return;
-    if (v.tag != TAG_INT || v.v < 0) {
+    if (v.tag != TAG_INT || time_before(m->s, v.v, 0)) {
         client_broken(m, client, FAIL_COUNT);
         return;
     }
@@ -280,7 +281,8 @@ void act_loop_init(struct m *m, uint16_t client, const struct instr *k)
 void act_loop_next(struct m *m, uint16_t client, const struct instr *k)
 {
     struct var_state *v = client_variable(m, client, k->var);
-    if (v->v <= 0) {
+    m->state->counted++;
+    if (!time_before(m->s, 0, v->v)) {
         client_go_to(m, client, k->jump);
         return;
     }
@@ -301,9 +303,8 @@ void act_every_next(struct m *m, uint16_t client, const struct instr *k)
     struct var_state *v = client_variable(m, client, k->var);
     ns now = client_clock(m, client, CLOCK_MONOTONIC);
     ASSERT(k->duration > 0);
-    ns missed = (now - v->v + k->duration - 1) / k->duration;
-    if (v->v <= now) /* else it is still to come: a loss interrupted the waiting */
-        v->v += (missed > 1 ? missed : 1) * k->duration;
+    if (!time_before(m->s, now, v->v)) /* else it is still to come: a loss interrupted the waiting */
+        v->v += (1 + time_units(m->s, time_later(m->s, now - v->v, 1) - 1, k->duration)) * k->duration;
     m->clients[client].stage = STAGE_WAIT;
     client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v,
                      m->p->endless            ? TIMER_KEEPS

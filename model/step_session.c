@@ -216,7 +216,7 @@ void beat_answered(struct m *m, const struct message *msg)
         return;
     }
     ns deadline = k->first_sent + m->p->opens[h->plan].trust;
-    h->deadline = deadline > h->deadline ? deadline : h->deadline;
+    h->deadline = time_later(m->s, deadline, h->deadline);
     gate_note(m, GATE_STOP_ON_LOSS, by_client(k->client, NONE16), 0);
     watch(m, client, h);
     hold_trusted(m, k->client, h);
@@ -227,9 +227,9 @@ void handles_digest(const struct m *m, uint16_t client, struct hasher *h)
     ns now = client_clock(m, client, m->p->lease_clock);
     for (uint32_t i = 0; i < m->p->n_opens; i++) {
         const struct session_handle *handle = handle_of(m, client, (uint16_t)i);
-        bool over = handle->deadline <= now && m->p->lease_clock != CLOCK_WALL; /* a wall clock can go back */
+        ns over = m->p->lease_clock == CLOCK_WALL ? INT64_MIN : 0; /* a wall clock can go back */
         hash_word(h, (uint64_t)handle->number << 32 | (uint64_t)handle->plan << 16 | handle->keeps);
         if (handle->number != 0 && handle->deadline != NS_NEVER)
-            hash_word(h, over ? 0 : (uint64_t)(handle->deadline - now));
+            hash_word(h, time_word_within(m->s, handle->deadline - now, over, INT64_MAX));
     }
 }

@@ -39,10 +39,12 @@ static bool explicit_token(struct m *m, uint16_t client, const struct instr *k, 
         return true;
     uint8_t origin = expr_origin(m, client, k->token_expr);
     bool granted = origin != ORIGIN_PLAIN && origin != ORIGIN_ATTEMPT;
-    if ((v.tag != TAG_INT && !(granted && v.tag == TAG_NS)) || v.v < 0) {
+    if ((v.tag != TAG_INT && !(granted && v.tag == TAG_NS)) || time_before(m->s, v.v, 0)) {
         client_broken(m, client, FAIL_TOKEN);
         return false;
     }
+    if (v.tag == TAG_INT)
+        (void)time_units(m->s, v.v, 1); /* rounds that count a token up are not idle: it may reach the store's mark */
     a->token = v.v;
     a->under = granted ? (uint16_t)(origin - 1) : NONE16;
     a->source = granted ? a->under : guard_of(m->p, store);

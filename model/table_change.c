@@ -31,10 +31,7 @@ static struct meaning meaning_after(const struct table *t, const struct cell_val
                             column_after(after, p->state)};
 }
 
-static bool same(const struct table *t, struct value a, struct value b)
-{
-    return value_equal(t->m->p->sim->names, a, b);
-}
+static bool same(const struct table *t, struct value a, struct value b) { return value_same(t->m->s, t->m->p, a, b); }
 
 static bool is_one_of(const struct table *t, struct value v, struct ids words)
 {
@@ -86,7 +83,7 @@ static struct touch touch_of(const struct table *t, uint32_t row, const struct c
     struct touch x;
     x.own = held && speaks && client_process(m, r->holder) == client_process(m, k->client) &&
             r->holder_start == k->start && r->token == k->arg[ARG_TOKEN];
-    x.past = server_wall(t) >= r->promised;
+    x.past = !time_before(t->m->s, server_wall(t), r->promised);
     x.node = client_node(m, held ? r->holder : k->client);
     x.token = row_token(m, row);
     x.by = x.own ? value_none() : value_name(client_node(m, k->client));
@@ -218,7 +215,8 @@ static void remember(struct table *t, uint32_t row, enum change change, const st
         put_in_play(t->m, row_resource(t->m->p, row));
         r->token = token_of(is).v;
         r->timed = is->token.tag == TAG_NS;
-        r->token_reused = r->token < 0 || (uint64_t)r->token < r->tokens_below;
+        r->token_reused = time_before(t->m->s, r->token, 0) ||
+                          !time_before(t->m->s, (int64_t)(r->tokens_below - 1), r->token);
         r->tokens_below = r->token_reused ? r->tokens_below : (uint64_t)r->token + 1;
         table_set_lease(t, row, is->until);
     } else if (change == CHANGE_EXTEND) {

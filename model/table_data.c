@@ -106,7 +106,7 @@ static void copy_row(const struct copy *c, uint32_t row)
     struct row_state *to = &c->to->rows[row];
     const struct row_state *from = &c->from->rows[row];
     copy_note(c, c->to->p->rows[row].name, row_datum(c->to, row), row_datum(c->from, row),
-              to->exists != from->exists || to->promised != from->promised);
+              to->exists != from->exists || !time_same(c->from->s, to->promised, from->promised));
     if (to->lapse_timer != NONE32 && (to->holder != from->holder || to->token != from->token || !from->held))
         watch_lost_lease(c->to, c->service, row);
     to->token = from->token;

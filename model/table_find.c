@@ -46,7 +46,7 @@ static int value_order(const struct m *m, struct value a, struct value b)
     const char *const *text = m->p->sim->names->text;
     if (is_text(a) != is_text(b))
         return is_text(a) ? 1 : -1;
-    return is_text(a) ? strcmp(text[a.v], text[b.v]) : (a.v > b.v) - (a.v < b.v);
+    return is_text(a) ? strcmp(text[a.v], text[b.v]) : time_order(m->s, a.v, b.v);
 }
 
 /* Rows without a value come last in both directions. */

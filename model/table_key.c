@@ -31,7 +31,7 @@ struct value row_key(const struct m *m, uint32_t row)
 static bool is_key_of(const struct m *m, uint32_t row, struct value normal)
 {
     struct value its = row_key(m, row);
-    return its.tag != TAG_NONE && value_equal(m->p->sim->names, is_text(normal) ? its : normal_key(m, its), normal);
+    return its.tag != TAG_NONE && value_same(m->s, m->p, is_text(normal) ? its : normal_key(m, its), normal);
 }
 
 FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
@@ -146,7 +146,7 @@ static int64_t above_listed_keys(const struct table *t, int64_t number)
 {
     for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
         struct value key = t->m->p->rows[row].listed ? normal_key(t->m, row_key(t->m, row)) : value_none();
-        if (key.tag == TAG_INT && key.v >= number)
+        if (key.tag == TAG_INT && !time_before(t->m->s, key.v, number))
             number = key.v + 1;
     }
     return number;

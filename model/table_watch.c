@@ -31,14 +31,9 @@ static bool reads_now(const struct model_plan *p, uint32_t expr)
 }
 
 /* A binary search: it takes for granted that time alone turns a condition only once. */
-ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted)
+static ns time_of_turn(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns late)
 {
-    ns early = 0, late = NS_MAX / 2;
-    ASSERT(expr < m->p->n_exprs);
-    if (has_come(m, scope, expr, wanted, 0))
-        return 0;
-    if (!reads_now(m->p, expr) || !has_come(m, scope, expr, wanted, late))
-        return NS_NEVER;
+    ns early = 0;
     if (scope.ahead > 0 && has_come(m, scope, expr, wanted, scope.ahead) &&
         !has_come(m, scope, expr, wanted, scope.ahead - 1))
         return scope.ahead;
@@ -50,6 +45,22 @@ ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted)
             early = middle;
     }
     return late;
+}
+
+/* A gauge sees the two sides of the turn, and not the way there. */
+ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted)
+{
+    ASSERT(expr < m->p->n_exprs);
+    if (has_come(m, scope, expr, wanted, 0))
+        return 0;
+    if (!reads_now(m->p, expr) || !has_come(m, scope, expr, wanted, NS_MAX / 2))
+        return NS_NEVER;
+    struct gauge *gauge = sim_gauge(m->s, NULL);
+    ns turn = time_of_turn(m, scope, expr, wanted, NS_MAX / 2);
+    sim_gauge(m->s, gauge);
+    for (ns side = turn - 1; gauge != NULL && side <= turn; side++)
+        (void)has_come(m, scope, expr, wanted, side);
+    return turn;
 }
 
 static ns time_to_answer(const struct table *t, uint16_t call)
@@ -65,7 +76,7 @@ static ns time_to_answer(const struct table *t, uint16_t call)
             continue;
         scope.first_cell = first_cell(t, row);
         ns time = statement->where == NONE32 ? 0 : time_until(t->m, scope, statement->where, true);
-        soonest = time < soonest ? time : soonest;
+        soonest = time_earlier(t->m->s, time, soonest);
     }
     return soonest;
 }
@@ -96,7 +107,7 @@ void watch_send(struct m *m, uint16_t client)
         call_send(m, m->clients[client].call);
     }
     int64_t *tries = &m->calls[m->clients[client].call].arg[ARG_TRIES];
-    *tries += m->p->sim->clocks_are_read != 0 && *tries < TRIES_MAX;
+    *tries += m->p->sim->clocks_are_read != 0 && time_before(m->s, *tries, TRIES_MAX);
     ask_again_later(m, m->clients[client].call);
     if (k->within > 0)
         client_limit(m, client, k->within);

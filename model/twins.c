@@ -66,23 +66,15 @@ static bool same_machines(const struct pair *x)
 
 static uint16_t swapped(uint16_t id, uint16_t a, uint16_t b) { return id == a ? b : id == b ? a : id; }
 
-static const struct link_plan *link_between(const struct sim_plan *p, uint16_t from, uint16_t to)
-{
-    for (uint32_t i = 0; i < p->n_links; i++)
-        if (p->links[i].from == from && p->links[i].to == to)
-            return &p->links[i];
-    return &p->link_default;
-}
-
 static bool same_links(const struct pair *x)
 {
     const struct sim_plan *p = x->p->sim;
     uint16_t a = process_of(x, x->a)->machine, b = process_of(x, x->b)->machine;
     for (uint32_t i = 0; i < p->n_links; i++) {
         const struct link_plan *one = &p->links[i];
-        const struct link_plan *other = link_between(p, swapped(one->from, a, b), swapped(one->to, a, b));
+        const struct link_plan *other = plan_link(p, swapped(one->from, a, b), swapped(one->to, a, b));
         if (one->datagram != other->datagram || one->delay_min != other->delay_min ||
-            one->delay_max != other->delay_max)
+            one->delay_max != other->delay_max || one->range != other->range)
             return false;
     }
     return true;

@@ -360,6 +360,9 @@ enum invariant {
 /* A file's own rules follow the built-in ones: see own_rule.h. */
 #define OWN_RULES_MAX 8
 #define RULES (INVARIANTS + OWN_RULES_MAX)
+
+/* Warnings that break when something has taken too long. */
+#define RULES_OF_WAITING (UINT32_C(1) << INV_PROGRESS | UINT32_C(1) << INV_NO_LOCK_FOREVER)
 _Static_assert(RULES <= 32, "a set of rules fits into 32 bits");
 
 /* A search judges these warnings only if it is asked to. Two need notes that nothing else hears. All that come after

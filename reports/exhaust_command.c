@@ -2,7 +2,7 @@
  *
  * exhaust_command.c - `fencepost exhaust`: every schedule with at most so many faults.
  */
-#include "fuzz/ordinary.h"
+#include "model/linear.h"
 #include "reports/finding.h"
 #include "reports/json.h"
 #include "reports/template.h"
@@ -11,10 +11,13 @@
 #include <stdlib.h>
 
 #define TARGETS_MAX 1024
+#define MORE_FAULTS 5 /* two faults or more get so many times the work of one */
 
 struct exhausted {
     struct target target;
     const struct options *o;
+    struct options own; /* what `o` points to */
+    bool traces;        /* `linearizable` is judged */
     struct explored x;
     ns begun;
     bool timed_out;
@@ -37,19 +40,29 @@ static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t s
 static void add_end(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
+    uint32_t faults = schedule_faults(e->target.sp, &x->schedule);
     switch (x->end) {
     case EXPLORE_COMPLETE: SAY(t, "complete: no schedule with at most {#fault|faults} breaks it", x->bound); return;
     case EXPLORE_FOUND:
         finding_add_break(t, e->target.sp, x->culprit, x->at, finding_line(&e->target, x->culprit));
-        SAY(t, ", with {#fault|faults}[?. No schedule with fewer faults does that]", x->schedule.n, x->schedule.n > 0);
-        if (x->schedule.n > 0 && x->proved + 1 != x->schedule.n)
+        SAY(t, ", with {#fault|faults}[?. No schedule with fewer faults does that]", faults, faults > 0);
+        if (faults > 0 && x->proved + 1 != faults)
             text_add(t, ", but some stopped at an error or a limit and gave no verdict");
+        if (faults == 0 && x->schedule.n > 0)
+            text_add(t, ". Ordinary timing within the file's ranges is enough");
         return;
-    case EXPLORE_STEPS: text_add(t, "not complete: --steps ran out"); break;
+    case EXPLORE_UNDECIDED:
+        SAY(t, "not complete: {#range of lengths is|ranges of lengths are} undecided, because ", x->undecided);
+        SAY(t, "[?line {} multiplies or divides by a measured time|the runs in them differ in too many ways]",
+            x->undecided_line > 0, finding_line(&e->target, (struct culprit){FAILS + x->undecided_line, NONE16}));
+        text_add(t, ". No schedule that it played breaks it");
+        return;
+    case EXPLORE_STEPS: SAY(t, "not complete: [?--steps ran out|it gave up]", e->o->look.steps > 0); break;
     case EXPLORE_MEMORY: text_add(t, "not complete: --memory ran out"); break;
     case EXPLORE_LIMITS:
         SAY(t,
-            "not complete: {#schedule|schedules} stopped at an error or a limit. No other schedule breaks it. A "
+            "not complete: {#schedule|schedules} stopped at an error or a limit. No schedule that it played breaks it. "
+            "A "
             "`limit` line raises a limit",
             x->broken_off);
         return;
@@ -59,10 +72,8 @@ static void add_end(struct text *t, const struct exhausted *e)
         break;
     }
     SAY(t, " while trying schedules with {#fault|faults}", x->bound);
-    if (x->proved != NONE32)
+    if (x->proved != NONE32 && x->proved > 0)
         SAY(t, ". No schedule with at most {#fault|faults} breaks it", x->proved);
-    if (!looking_stopped())
-        text_add(t, "\n  Raise that limit, or lower --faults.");
 }
 
 /* n^2 / 2^61, rounded up to a power of two: 2^-20 is one in a million. */
@@ -96,11 +107,49 @@ static void add_twins(struct text *t, const struct exhausted *e)
         text_add(t, " are alike, so the search skipped states that only swap them.\n");
 }
 
+/* What "every schedule" means: see explore.h. */
+static void add_sweeps(struct text *t, const struct exhausted *e)
+{
+    const struct space *sp = e->target.sp;
+    if (e->x.bound > 0)
+        SAY(t,
+            "  [?A|The last] fault had every length at every event. Between events it had every start, but only its "
+            "shortest and longest length.\n",
+            e->x.bound == 1);
+    if (e->x.bound > 1)
+        text_add(
+            t,
+            "  Earlier faults began at events. They had a few lengths, and those next to a change in the outcome.\n");
+    if (e->x.piled > 0)
+        text_add(
+            t,
+            "  Where retries piled up, it tried no longer faults once two more rounds of them had changed nothing.\n");
+    if (e->x.idled)
+        text_add(t, "  Where only idle rounds were left, faults struck in the first of those rounds.\n");
+    if (sp->c.sim.n_ranges > 0)
+        text_add(t, "  Ranges were all at their lower end, all at their upper end, and each alone at its upper end. "
+                    "With no fault, each single use also had every length.\n");
+    if (sp->rates != NS_PER_S)
+        SAY(t, "  A clock of this case drifts, so lengths and starts went in steps of {:duration}.\n",
+            sweep_grid(sp, &(struct schedule){0}));
+    if (sp->kinds >> FAULT_DRIFT & 1)
+        text_add(t, "  Clocks drifted at a few rates only.\n");
+    if (sp->kinds >> FAULT_PARTITION & 1 && sp->c.sim.n_machines > MACHINES_SPLIT)
+        text_add(t, "  Partitions cut off one machine, or split a quorum.\n");
+}
+
 static void add_exhausted(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
     SAY(t, "case {:shown}: ", e->target.name);
     add_end(t, e);
+    if (!x->found)
+        looking_add_first_limits(t, &e->target);
+    if (x->end >= EXPLORE_STEPS && x->end <= EXPLORE_STOPPED && !looking_stopped())
+        SAY(t,
+            "\n  [?Raise that limit|Give it longer with --time or --steps], lower --faults, or allow less in `may` "
+            "lines.",
+            x->end != EXPLORE_STEPS || e->o->look.steps > 0);
     SAY(t, "\n  The search ran {#schedule|schedules}[?|, each to its end or to a known state] (", x->schedules,
         e->o->look.enumerate);
     if (!e->o->look.enumerate)
@@ -109,13 +158,23 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
     if (e->o->look.enumerate)
         SAY(t, "; {#event|events} if each runs from its start", x->whole);
     text_add(t, ").\n");
-    looking_add_limits(t, e->target.sp);
-    text_add(t, "  It did not check the rule linearizable.\n");
+    if (x->found)
+        return;
+    looking_add_limits(t, &e->target);
+    if (x->end == EXPLORE_COMPLETE)
+        add_sweeps(t, e);
+    if (!e->traces && linear_bytes(&e->target.sp->c.model, NULL, 0) > 0)
+        text_add(t, "  It did not check the rule linearizable. That is slower: --find linearizable\n");
     if (!e->o->look.enumerate)
         add_collisions(t, x->states);
     add_twins(t, e);
     if (x->capped > 0)
-        SAY(t, "  {#schedule was|schedules were} still running at the time limit or the event limit.\n", x->capped);
+        SAY(t, "  {#schedule was|schedules were} still running at the file's `until`.\n", x->capped);
+    if (x->excused > 0)
+        SAY(t,
+            "  In {#schedule|schedules} a server was out of reach for ever, so no deadline counted. A `may` line for "
+            "that fault makes them count.\n",
+            x->excused);
 }
 
 /* "alike":[["w1","w2"],["w3","w4"]] */
@@ -137,7 +196,8 @@ static void json_twins(struct text *t, const struct exhausted *e)
 
 static void json_exhausted(struct text *t, const struct exhausted *e)
 {
-    static const char *const ends[] = {"complete", "found", "steps", "memory", "interrupted", "memory", "limits"};
+    static const char *const ends[] = {"complete",    "found",  "steps",  "memory",
+                                       "interrupted", "memory", "limits", "undecided"};
     const struct explored *x = &e->x;
     text_char(t, '{');
     JSON_FIELDS(t, "file", e->target.l->file.path, "case", e->target.name);
@@ -146,11 +206,15 @@ static void json_exhausted(struct text *t, const struct exhausted *e)
     JSON_FIELDS(t, "bound", x->bound, "schedules", x->schedules, "states", x->states, "events", x->steps);
     if (e->o->look.enumerate)
         text_key_u64(t, "events_from_start", x->whole);
-    JSON_FIELDS(t, "bytes", x->bytes, "menu", e->target.sp->n_offers, "horizon_ns", e->target.sp->horizon);
-    JSON_FIELDS(t, "capped", x->capped);
+    JSON_FIELDS(t, "bytes", x->bytes, "menu", e->target.sp->bounds.faults);
+    JSON_FIELDS(t, "horizon_ns", e->target.sp->bounds.horizon, "capped", x->capped);
     json_twins(t, e);
     JSON_FIELDS(t, "invariant", x->found ? culprit_name(e->target.sp, x->culprit) : NULL);
-    JSON_FIELDS(t, "faults", x->found ? x->schedule.n : 0);
+    JSON_FIELDS(t, "faults", x->found ? schedule_faults(e->target.sp, &x->schedule) : 0);
+    if (x->found)
+        return;
+    JSON_FIELDS(t, "undecided", x->undecided, "excused", x->excused);
+    looking_json_limits(t, &e->target);
 }
 
 /* --- one case ---------------------------------------------------------------------------------------------------- */
@@ -192,13 +256,14 @@ static int put_found(struct exhausted *e)
     struct text how = {0}, said = front_report(e->o->format == FORMAT_JSON ? 1 : 2);
     int status = STATUS_FAILED;
     add_how(&how, e);
-    if (p == NULL || z == NULL || !ordinary_first(p, &so, 0, &e->x.schedule, &e->x.culprit, &e->x.at) ||
-        !shrink(p, &e->x.schedule, e->x.culprit, &so, z)) {
+    if (p == NULL || z == NULL || !shrink(p, &e->x.schedule, e->x.culprit, &so, z)) {
         status = front_no_memory();
     } else {
         looking_progress_end();
         e->x.culprit = z->culprit;
         e->x.at = z->at;
+        e->x.schedule = z->schedule;
+        e->x.proved = e->traces ? e->x.proved : z->proved;
         add_statement(&said, e);
         const struct finding_told f = {
             .target = &e->target, .o = e->o, .player = p, .z = z, .so = &so, .how = text_c(&how)};
@@ -211,20 +276,45 @@ static int put_found(struct exhausted *e)
     return status;
 }
 
+/* Warnings and `linearizable` count only where they are named: by --find, or by the case whose faults are taken out. */
+static int take_named_rules(struct exhausted *e, struct loaded *l, uint32_t case_index)
+{
+    struct looking *look = &e->own.look;
+    uint64_t named = look->find;
+    int status = STATUS_GOOD;
+    struct compiled *c = look->rediscover > 0 && named == 0 ? front_compile(l, case_index, 0, 0, &status) : NULL;
+    if (c != NULL) {
+        look->signs |= c->signs;
+        for (uint32_t i = 0; i < c->n_expected; i++)
+            named |= UINT64_C(1) << c->expected[i].invariant;
+        compiled_free(c);
+    }
+    e->traces = named >> INV_LINEARIZABLE & 1;
+    return status;
+}
+
 static int exhaust_case(struct loaded *l, uint32_t i, const struct options *o)
 {
     struct exhausted *e = calloc(1, sizeof *e);
     if (e == NULL)
         return front_no_memory();
-    *e = (struct exhausted){.o = o, .begun = looking_now()};
-    int status = target_open(&e->target, l, i, o);
+    *e = (struct exhausted){.o = &e->own, .own = *o, .begun = looking_now()};
+    int status = take_named_rules(e, l, i);
+    e->own.look.enumerate |= e->traces;
+    if (status == STATUS_GOOD)
+        status = target_open(&e->target, l, i, e->o);
     if (status == STATUS_GOOD) {
+        uint64_t work = o->look.steps == 0 && o->look.time == 0 ? EXPLORE_WORK : 0;
         const struct explore_options eo = {.faults = o->look.faults,
                                            .wanted = e->target.wanted,
                                            .memory = o->look.memory,
                                            .steps = o->look.steps,
-                                           .workers = o->look.jobs,
-                                           .plain = o->look.enumerate,
+                                           .work = MORE_FAULTS * work,
+                                           .first_work = work,
+                                           .glances = !e->o->look.enumerate,
+                                           .harm_first = true,
+                                           .plain = e->o->look.enumerate,
+                                           .traces = e->traces,
                                            .tick = tick,
                                            .context = e};
         explore(e->target.sp, &eo, &e->x);

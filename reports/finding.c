@@ -6,6 +6,10 @@
 
 #include <inttypes.h>
 
+#include "reports/json.h"
+#include "reports/search_report.h"
+#include "reports/template.h"
+
 /* --- how it is shrunk ---------------------------------------------------------------------------------------- */
 
 static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
@@ -19,11 +23,8 @@ static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t s
 
 struct shrink_options finding_shrinks(const struct options *o)
 {
-    return (struct shrink_options){.replays = SHRINK_REPLAYS,
-                                   .steps = o->look.steps,
-                                   .memory = o->look.memory,
-                                   .workers = o->look.jobs,
-                                   .tick = tick};
+    return (struct shrink_options){
+        .replays = SHRINK_REPLAYS, .steps = o->look.steps, .memory = o->look.memory, .tick = tick};
 }
 
 /* --- words ------------------------------------------------------------------------------------------------------ */
@@ -36,16 +37,29 @@ void finding_add_whom(struct text *t, const struct space *sp, struct culprit c)
     text_shown(t, sp->c.sim.names->text[c.node]);
 }
 
+/* Two compiled forms of a case have the same steps and rules. */
+static uint32_t same_line(const struct model_plan *searched, uint32_t line, const struct model_plan *written)
+{
+    for (uint32_t i = 0; i < searched->n_code && i < written->n_code; i++)
+        if (searched->code[i].line == line)
+            return written->code[i].line;
+    for (uint32_t i = 0; i < searched->n_own_lines && i < written->n_own_lines; i++)
+        if (searched->own_lines[i].line == line)
+            return written->own_lines[i].line;
+    return line;
+}
+
 uint32_t finding_line(const struct target *target, struct culprit c)
 {
-    const struct scenario *whole = target->l->scenario;
-    struct diags diags = {0};
-    if (c.invariant < RULES || is_reached(c))
-        return 0;
-    struct compiled *k = scenario_compile(whole, (uint32_t)scenario_case_find(whole, target->name), 0, 0, &diags);
-    uint32_t line = k == NULL ? 0 : k->expectations[c.invariant - RULES].line;
-    if (k != NULL)
-        compiled_free(k);
+    uint32_t line = culprit_line(target->sp, c), always = 0;
+    struct compiled *k = line == 0 || target->stripped == NULL ? NULL : target_as_written(target);
+    if (k == NULL)
+        return line;
+    for (uint32_t i = 0; i < k->n_expectations && !is_error(c); i++)
+        if (k->expectations[i].when == EXPECT_ALWAYS && RULES + always++ == c.invariant)
+            line = k->expectations[i].line;
+    line = is_error(c) ? same_line(&target->sp->c.model, line, &k->model) : line;
+    compiled_free(k);
     return line;
 }
 
@@ -54,6 +68,8 @@ void finding_add_break(struct text *t, const struct space *sp, struct culprit c,
     if (is_reached(c)) {
         text_add(t, culprit_name(sp, c));
         text_add(t, " is reached");
+    } else if (is_error(c)) {
+        SAY(t, "the run stops with an error[? in line {}]", line > 0, line);
     } else if (c.invariant >= RULES) {
         text_add(t, line > 0 ? "the `always` in line " : "an `always` line");
         if (line > 0)
@@ -68,38 +84,30 @@ void finding_add_break(struct text *t, const struct space *sp, struct culprit c,
     text_time(t, at);
 }
 
-static void add_bounds(struct text *t, const struct target *target)
-{
-    text_count(t, target->sp->n_offers, "possible fault", "possible faults");
-    text_add(t, ", within ");
-    text_duration(t, target->sp->horizon);
-}
-
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z)
 {
     /* Those that the file has itself are no part of a schedule: they strike whatever is left out. */
     const char *beside = target->sp->own > 0 ? " besides those in the file" : "";
     if (z->certificate == CERTIFIED_TRIVIALLY) {
         text_add(t, "minimal: it needs no fault");
-        text_add(t, target->sp->own > 0 ? beside : " at all");
+        text_add(t, target->sp->own > 0 ? beside : z->schedule.n > 0 ? "" : " at all");
+        text_add(t, z->schedule.n > 0 ? ", only ordinary timing within the file's ranges" : "");
         return;
     }
     bool reached = is_reached(z->culprit);
     if (z->certificate == CERTIFIED) {
-        text_add(t, z->schedule.n == 1 ? "minimal: without a fault" : "minimal: no schedule with fewer faults");
+        text_add(t, z->faults == 1 ? "minimal: without a fault" : "minimal: no schedule with fewer faults");
         text_add(t, beside);
-        text_add(t, z->schedule.n == 1 ? " it " : " ");
-        text_add(t, reached              ? z->schedule.n == 1 ? "is not reached" : "reaches it"
-                    : z->schedule.n == 1 ? "holds"
-                                         : "breaks it");
+        text_add(t, z->faults == 1 ? " it " : " ");
+        text_add(t, reached          ? z->faults == 1 ? "is not reached" : "reaches it"
+                    : z->faults == 1 ? "holds"
+                                     : "breaks it");
         text_add(t, " (fully searched: ");
         if (reached)
             text_count(t, z->last.schedules, "schedule", "schedules");
         else
             text_count(t, z->last.states, "state", "states");
-        text_add(t, ", ");
-        add_bounds(t, target);
-        text_add(t, ")");
+        SAY(t, ", {})", bounds_text(target->sp->bounds));
         return;
     }
     static const char *const why[] = {
@@ -108,6 +116,7 @@ void finding_add_certificate(struct text *t, const struct target *target, const 
         [UNCERTIFIED_JUDGED_LATE] = "an exhaustive search cannot check linearizable",
         [UNCERTIFIED_FIXED] = "it has more faults than an exhaustive search can try",
         [UNCERTIFIED_LIMITS] = "some schedules stopped at an error or a limit",
+        [UNCERTIFIED_UNDECIDED] = "some lengths of a fault are undecided",
         [UNCERTIFIED_ANOTHER] = "with fewer faults, another node breaks the rule",
         [UNCERTIFIED_STOPPED] = "the search was interrupted",
         [UNCERTIFIED_AS_IS] = "--as-is skips shrinking",
@@ -138,24 +147,87 @@ void finding_add_words(struct text *t, const struct finding_told *f)
     }
     text_add(t, ", with ");
     text_count(t, z->from, "fault", "faults");
-    if (z->schedule.n < z->from) {
+    if (z->faults < z->from) {
         text_add(t, ", shrunk to ");
-        text_u64(t, z->schedule.n);
+        text_u64(t, z->faults);
     }
     text_add(t, "\n  ");
     finding_add_certificate(t, f->target, z);
     text_char(t, '\n');
 }
 
+/* --- what the faults are ---------------------------------------------------------------------------------------- */
+
+static const char *line_of_step(const struct found_lines *lines, struct step step)
+{
+    uint32_t i = schedule_find(&lines->made, step.address, step.fault);
+    return i == NONE32 ? NULL : lines->line[i];
+}
+
+static const char *number_word(const struct space *sp, const struct step_window *w)
+{
+    const struct fault_plan *f = &sp->faults[w->step.fault];
+    bool amount = f->kind == FAULT_WALL_JUMP || (f->kind == FAULT_SLOW && f->sized != SIZE_LENGTH);
+    return w->start ? "start" : amount ? "amount" : "length";
+}
+
+/* People get whole milliseconds, if there are some in it. */
+static struct text window_text(struct size_window w)
+{
+    ns unit = NS_PER_MS;
+    while (unit > 1 && (w.least + unit - 1) / unit >= w.most / unit)
+        unit /= 1000;
+    return PHRASE("{:duration}..{:duration}", (w.least + unit - 1) / unit * unit, w.most / unit * unit);
+}
+
+static void add_error(struct text *t, const struct finding_told *f)
+{
+    struct run shown = *f->player->run;
+    shown.fail_line = finding_line(f->target, f->z->culprit);
+    outcome_error(t, &f->target->l->file, &shown);
+}
+
+/* The player has just played it. */
+static void add_details(struct text *t, const struct finding_told *f, const struct found_lines *lines)
+{
+    for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++)
+        SAY(t, "[  window: `{}` fails with every {} in {}[?|, and perhaps with more]\n]", line_of_step(lines, w->step),
+            number_word(f->target->sp, w), window_text(w->values), w->values.exact);
+    if (!is_error(f->z->culprit))
+        return;
+    add_error(t, f);
+    text_char(t, '\n');
+}
+
+void finding_add_details(struct text *t, const struct finding_told *f)
+{
+    struct found_lines lines;
+    if (found_lines(f->player, &f->z->schedule, &lines))
+        add_details(t, f, &lines);
+    else
+        t->failed = true;
+    found_free(&lines);
+}
+
 /* --- JSON ------------------------------------------------------------------------------------------------------- */
 
-static void add_lines(struct text *t, const struct found_lines *lines)
+static void add_lines(struct text *t, const struct space *sp, const struct found_lines *lines, bool timing)
 {
-    text_key(t, "faults");
-    text_char(t, '[');
-    for (uint32_t i = 0; i < lines->n; i++) {
-        text_comma(t);
-        text_json(t, lines->line[i]);
+    json_open(t, timing ? "timing" : "faults", '[');
+    for (uint32_t i = 0; i < lines->n; i++)
+        if (step_is_timing(sp, lines->made.row[i]) == timing)
+            JSON_ITEMS(t, (const char *)lines->line[i]);
+    text_char(t, ']');
+}
+
+static void add_windows(struct text *t, const struct finding_told *f, const struct found_lines *lines)
+{
+    json_open(t, "windows", '[');
+    for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++) {
+        JSON_BEGIN(t, "fault", line_of_step(lines, w->step), "of", number_word(f->target->sp, w));
+        JSON_FIELDS(t, "least_ns", w->values.least, "most_ns", w->values.most);
+        text_key_bool(t, "exact", w->values.exact);
+        text_char(t, '}');
     }
     text_char(t, ']');
 }
@@ -179,7 +251,7 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
         text_key_text(t, "arm", arm_name[f->by->arm]);
     }
     text_key_u64(t, "found_with", z->from);
-    add_lines(t, &lines);
+    add_lines(t, sp, &lines, false);
     text_key_bool(t, "minimal", z->certificate <= CERTIFIED_TRIVIALLY);
     text_key(t, "proved");
     if (z->proved == NONE32)
@@ -188,6 +260,14 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
         text_u64(t, z->proved);
     text_key_u64(t, "replays", z->replays);
     text_key_u64(t, "states", z->last.states);
+    add_lines(t, sp, &lines, true);
+    add_windows(t, f, &lines);
+    if (good && is_error(z->culprit)) {
+        struct text error = {0};
+        add_error(&error, f);
+        text_key_text(t, "error", text_c(&error));
+        text_free(&error);
+    }
     text_key_text(t, "scenario", text);
     text_char(t, '}');
     found_free(&lines);
@@ -221,6 +301,7 @@ int finding_put(const struct finding_told *f, struct text *said)
     if (!json) {
         if (said->n == 0)
             finding_add_words(said, &made.of);
+        finding_add_details(said, &made.of);
         looking_tell_aside(f->o);
         (void)front_put_complaint(said);
     } else if (made.text != NULL) {
@@ -230,7 +311,7 @@ int finding_put(const struct finding_told *f, struct text *said)
     }
     if (made.text != NULL && (!json || f->o->output != NULL))
         status = front_worse(status, write_result_file(f->o, made.text, made.length));
-    if (status == STATUS_GOOD && !json && !is_reached(f->z->culprit))
+    if (status == STATUS_GOOD && !json && !is_reached(f->z->culprit) && !is_error(f->z->culprit))
         say_next(f->o);
     finding_unmake(&made);
     return status;

@@ -24,8 +24,8 @@ struct shrink_options finding_shrinks(const struct options *o);
 /* "no-stale-write is broken by w1 at 13.005s", "pause:holding is reached at 2s". line: of an `always` line, which one;
  * 0: not said. */
 void finding_add_break(struct text *t, const struct space *sp, struct culprit c, ns at, uint32_t line);
-/* The `always` line of the user's file that is false, also where the search is of that file without its faults; 0: it
- * is none. */
+/* The line of the user's file with the false `always` or the error, also where the search is of that file without its
+ * faults; 0: it is none. */
 uint32_t finding_line(const struct target *target, struct culprit c);
 /* " by w1"; nothing where nobody is to blame. */
 void finding_add_whom(struct text *t, const struct space *sp, struct culprit c);
@@ -33,6 +33,8 @@ void finding_add_whom(struct text *t, const struct space *sp, struct culprit c);
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z);
 /* Two lines: what breaks, with how many faults, and whether fewer do. */
 void finding_add_words(struct text *t, const struct finding_told *f);
+/* A line for each window, and for an error what `run` says of it. */
+void finding_add_details(struct text *t, const struct finding_told *f);
 
 /* Its scenario file, with notes at its top. Where the case breaks without some of its programs or jobs, it is of a
  * scenario without them, shrunk and proved anew. */

@@ -86,7 +86,8 @@ static bool shrink_fewer(struct fewer *w, const struct finding_told *f)
     w->z.from = f->z->from;
     if (c != NULL)
         compiled_free(c);
-    return good && w->z.schedule.n <= f->z->schedule.n && w->z.certificate <= f->z->certificate;
+    return good && w->z.schedule.n <= f->z->schedule.n && w->z.faults <= f->z->faults &&
+           w->z.certificate <= f->z->certificate;
 }
 
 static void fewer_free(struct fewer *w)

@@ -11,6 +11,8 @@
 #include <string.h>
 
 #define TARGETS_MAX 1024
+#define SWEEP_FIRST 2048 /* schedules */
+#define SWEEP_GROWTH 16
 
 /* --- what was found ------------------------------------------------------------------------------------------- */
 
@@ -144,10 +146,47 @@ static void show_progress(const struct looked *k, ns begun)
                      s->played * 1000 / (uint64_t)(gone / NS_PER_MS + 1));
 }
 
+static bool has_time(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
+{
+    const struct looked *k = context;
+    (void)bound;
+    (void)thousandths;
+    (void)steps;
+    return k->o->look.time == 0 || looking_now() - k->begun < k->o->look.time;
+}
+
+/* A sample hardly ever hits a narrow window, so single faults are swept too. That gets as many events as the samples
+ * have had: when those have grown sixteenfold, and at the end. */
+static void sweep_singles(struct looked *k, uint64_t played_before)
+{
+    struct search *s = k->search;
+    uint64_t due = SWEEP_FIRST;
+    while (due <= played_before && due < UINT64_MAX / SWEEP_GROWTH)
+        due *= SWEEP_GROWTH;
+    bool is_due = k->end == ROUND_MORE && (s->played >= due || s->played == s->o.schedules);
+    if (!is_due || k->swept_all || s->o.arms != PORTFOLIO || s->o.reach != NULL)
+        return;
+    struct explore_options o = {.faults = 1,
+                                .wanted = s->o.wanted,
+                                .memory = k->o->look.memory,
+                                .work = s->steps + 1,
+                                .tick = has_time,
+                                .context = k};
+    struct explored x;
+    for (uint32_t i = 0; i < s->n_known; i++)
+        o.wanted &= ~culprit_bit(s->known[i]);
+    explore(s->sp, &o, &x);
+    k->sweeps++;
+    k->swept_all = x.end == EXPLORE_COMPLETE;
+    k->end = x.found ? ROUND_FOUND : x.end == EXPLORE_NO_MEMORY ? ROUND_NO_MEMORY : k->end;
+    s->found = x.found;
+    s->finding = (struct discovery){x.schedule, x.culprit, x.at, s->played, ARM_SINGLE, 0};
+}
+
 /* Until something is found, or with --keep-going to the end. */
 static int play_rounds(struct looked *k)
 {
-    ns begun = looking_now();
+    ns begun = k->begun = looking_now();
     int status = k->n_found > 0 ? STATUS_FAILED : STATUS_GOOD;
     k->end = ROUND_MORE;
     while (status < STATUS_WRONG && !looking_stopped() && !k->timed_out) {
@@ -155,7 +194,9 @@ static int play_rounds(struct looked *k)
             status = front_worse(status, fuzz_state_save(k));
             k->cut = true;
         }
+        uint64_t played = k->search->played;
         k->end = search_round(k->search);
+        sweep_singles(k, played);
         show_progress(k, begun);
         k->timed_out = k->o->look.time > 0 && looking_now() - begun >= k->o->look.time;
         if (k->end == ROUND_FOUND && k->o->look.keep_going)

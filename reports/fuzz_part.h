@@ -20,9 +20,12 @@ struct looked {
     struct keep *keep;       /* of --state, NULL: none */
     struct discovery *found; /* by now; owned */
     uint32_t n_found;
-    bool held; /* what is shrunk keeps its culprit: others of the case were found before */
-    ns saved;  /* when the state was */
-    bool cut;  /* the round under way, and what comes of it, is not kept */
+    bool held;       /* what is shrunk keeps its culprit: others of the case were found before */
+    ns saved;        /* when the state was */
+    uint32_t sweeps; /* over single faults */
+    bool swept_all;  /* the last one came to its end */
+    ns begun;
+    bool cut; /* the round under way, and what comes of it, is not kept */
 };
 
 /* --- what is searched ------------------------------------------------------------------------------ */

@@ -71,6 +71,7 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
         status = front_worse(status, complain_keep(k, result));
     } else if (made.text != NULL) {
         finding_add_words(&said, &made.of);
+        finding_add_details(&said, &made.of);
         SAY(&said, "  saved as {:shown}\n", k->keep->path);
         (void)front_put_complaint(&said);
     }

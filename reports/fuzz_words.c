@@ -57,7 +57,12 @@ static void add_covered(struct text *t, const struct looked *k)
     add_never(t, k->o);
     if (s->errors > 0)
         SAY(t, "  {#schedule|schedules} stopped at an error or a limit, and gave no verdict.\n", s->errors);
-    looking_add_limits(t, s->sp);
+    if (k->sweeps > 0)
+        SAY(t,
+            "  It also tried [?every single fault at every length|single faults at every length, but not all of them. "
+            "`exhaust --faults 1` does].\n",
+            k->swept_all);
+    looking_add_limits(t, &k->target);
     add_arms(t, s);
     if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH))
         SAY(t, "  The search saw {#kind of state|kinds of state}. The last new one came in schedule {:grouped}.\n",
@@ -89,6 +94,8 @@ static void add_nothing(struct text *t, const struct looked *k)
     SAY(t, "case {:shown}: {} [?after|in] {:grouped} [?schedule|schedules]", k->target.name, end_word(k),
         looking_stopped() || k->timed_out || k->n_found > 0, k->search->played, k->search->played == 1);
     add_findings(t, k);
+    if (!k->o->look.reaches)
+        looking_add_first_limits(t, &k->target);
     text_char(t, '\n');
     add_covered(t, k);
 }
@@ -104,12 +111,14 @@ void fuzz_add_object(struct text *t, const struct looked *k)
     JSON_FIELDS(t, "findings", k->n_found > 0 ? k->n_found : s->found, "seed", s->o.seed, "schedules", s->played);
     json_open(t, "arms", '{');
     for (int arm = 0; arm < ARMS; arm++)
-        if (s->played_by[arm] > 0)
+        if (s->o.arms >> arm & 1)
             text_key_u64(t, arm_name[arm], s->played_by[arm]);
     text_char(t, '}');
-    JSON_FIELDS(t, "singles", s->singles.n, "abstract_states", s->n_reached, "menu", s->sp->n_offers);
-    JSON_FIELDS(t, "horizon_ns", s->sp->horizon, "events", s->steps, "without_end", s->errors);
+    JSON_FIELDS(t, "singles", s->singles.n, "abstract_states", s->n_reached, "menu", s->sp->bounds.faults);
+    JSON_FIELDS(t, "horizon_ns", s->sp->bounds.horizon, "events", s->steps, "without_end", s->errors);
     JSON_FIELDS(t, "own_faults", k->target.own_faults);
+    if (!s->found && k->n_found == 0)
+        looking_json_limits(t, &k->target);
 }
 
 int fuzz_put_nothing(const struct looked *k)

@@ -5,6 +5,7 @@
 #include "fuzz/gates.h"
 #include "reports/json.h"
 #include "reports/looking.h"
+#include "reports/search_report.h"
 #include "scenarios/language/arena.h"
 
 #include <inttypes.h>
@@ -147,10 +148,8 @@ static void add_table(struct text *t, const struct tabled *k)
     for (uint32_t i = 0; i < g->n; i++)
         add_row(t, k, &g->row[i]);
     text_add(t, g->stopped ? "  The search was interrupted, so the table is not complete.\n" : "");
-    SAY(t,
-        "  Each search tries {} schedules, then all with at most {#fault|faults} out of {} possible, within "
-        "{:duration}",
-        k->o->look.schedules, g->faults, g->offers, g->horizon);
+    SAY(t, "  Each search tries {} schedules, then all with at most {#fault|faults}, out of {}", k->o->look.schedules,
+        g->faults, bounds_text(g->bounds));
     if (g->none.what == LOOKED_IMPOSSIBLE)
         text_add(t, ".\n  With every safeguard off, the case cannot run");
     else if (g->none.what != LOOKED_NOT)
@@ -179,8 +178,8 @@ static void json_table(struct text *t, const struct tabled *k)
 {
     const struct gates *g = &k->g;
     JSON_BEGIN(t, "file", k->path, "case", k->case_name, "end", g->stopped ? "interrupted" : "complete");
-    JSON_FIELDS(t, "schedules", k->o->look.schedules, "faults", g->faults, "menu", g->offers);
-    JSON_FIELDS(t, "horizon_ns", g->horizon);
+    JSON_FIELDS(t, "schedules", k->o->look.schedules, "faults", g->faults, "menu", g->bounds.faults);
+    JSON_FIELDS(t, "horizon_ns", g->bounds.horizon);
     json_open(t, "whatever_the_gates", '[');
     for (uint32_t i = 0; i < g->n_fallen; i++)
         JSON_ITEMS(t, standing_name(k->scenario, g->fallen[i]));

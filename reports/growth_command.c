@@ -100,8 +100,7 @@ static int grow_case(struct grown *k, struct loaded *l, uint32_t i)
                                    .case_name = k->case_name,
                                    .schedules = k->o->look.schedules,
                                    .seed = k->o->look.seed,
-                                   .offers = target.sp->n_offers,
-                                   .horizon = target.sp->horizon};
+                                   .bounds = target.sp->bounds};
         status = measure(k, &target, row) ? STATUS_GOOD : front_no_memory();
     }
     if (status == STATUS_GOOD)

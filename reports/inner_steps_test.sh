@@ -25,7 +25,7 @@ holds_not redlock.html "updates r1/lock"
 holds_not redlock.html "r1 receives"
 holds_not redlock.html '"window":['
 
-check "a slew of 17 hours does not make searched runs as long" 0 fuzz -n 1 --json --case slewed redlock.fence
-says '"horizon_ns":200000000000,'
+check "a slew of 17 hours does not make faults as long" 0 fuzz -n 1 --json --case slewed redlock.fence
+says '"longest_ns":90000000000,'
 
 conclude

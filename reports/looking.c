@@ -291,7 +291,7 @@ static int complain_space(const struct target *t, enum space_problem problem, co
         break;
     case SPACE_TOO_MUCH:
         front_complain("%s: case %s: more than %d faults are possible. List those that matter in `may` lines", path,
-                       t->name, OFFERS_MAX);
+                       t->name, FROZEN_MAX);
         break;
     case SPACE_ENDLESS:
         front_complain("%s: case %s: the run does not finish, even with no added fault. `fencepost run` shows why",
@@ -329,6 +329,8 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
     memset(&diags, 0, sizeof diags);
     *t = (struct target){
         .l = l, .scenario = l->scenario, .case_index = case_index, .name = scenario_case_name(l->scenario, case_index)};
+    t->without = front_without(o, l->scenario);
+    t->put_back = front_put_back(o, l->scenario);
     if (o->look.rediscover > 0) {
         t->stripped = strip_faults(l->scenario, case_index, (enum strip_may)(o->look.rediscover - 1), &t->own_faults,
                                    &diags);
@@ -341,7 +343,7 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
                                            front_put_back(o, t->scenario), target_signs(o), &diags, &t->sp);
     if (problem != SPACE_OK)
         return complain_space(t, problem, &diags);
-    t->wanted = o->look.reaches || o->look.find != 0 ? 0 : player_verdict(t->sp);
+    t->wanted = o->look.reaches || o->look.find != 0 ? 0 : player_verdict(t->sp) | ERRORS_WANTED;
     return target_rules(&t->sp->c.model, o, &t->wanted);
 }
 
@@ -351,6 +353,13 @@ void target_close(struct target *t)
     if (t->stripped != NULL)
         scenario_free(t->stripped);
     memset(t, 0, sizeof *t);
+}
+
+struct compiled *target_as_written(const struct target *t)
+{
+    const struct scenario *whole = t->l->scenario;
+    struct diags diags = {0};
+    return scenario_compile(whole, (uint32_t)scenario_case_find(whole, t->name), t->without, t->put_back, &diags);
 }
 
 static int says_holds(const struct loaded *l, uint32_t i, bool *holds)

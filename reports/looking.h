@@ -53,7 +53,8 @@ struct target {
     const char *name;                /* of the case */
     struct space *sp;
     uint64_t wanted;
-    uint32_t own_faults; /* of the file, before they were stripped */
+    uint32_t without, put_back; /* gates, as the command line turns them */
+    uint32_t own_faults;        /* of the file, before they were stripped */
 };
 
 /* Bits INV_x of the signs among what is to be found. */
@@ -66,6 +67,8 @@ void target_close(struct target *t);
 /* The cases that a search of this file looks at: of --case; else all that say `holds`, or, where situations are looked
  * for, all. Bits in which[]. */
 int target_cases(const struct loaded *l, const struct options *o, bool *which, uint32_t n);
+/* The case as the user's file has it, also under --rediscover. The caller frees it. NULL: no memory. */
+struct compiled *target_as_written(const struct target *t);
 /* On to the next case behind one that is broken: where that is not the one file that there is room for. */
 bool looking_goes_on(const struct options *o, int status);
 
@@ -99,7 +102,12 @@ int looking_check_output(const struct options *o);
  * already. */
 int write_result_file(const struct options *o, const char *text, size_t length);
 
+/* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
+
+/* For the first line of a result: " (line 16 was not checked)", or nothing. */
+void looking_add_first_limits(struct text *t, const struct target *target);
 /* The lines that say which faults a search could add, and what it leaves out. */
-void looking_add_limits(struct text *t, const struct space *sp);
+void looking_add_limits(struct text *t, const struct target *target);
+void looking_json_limits(struct text *t, const struct target *target);
 
 #endif

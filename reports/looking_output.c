@@ -14,7 +14,6 @@
 #include <sys/stat.h>
 
 #include "reports/folder.h"
-#include "reports/template.h"
 
 /* The folder of a file's name; "." where it names none. False: it is too long. */
 static bool folder_of(const char *path, char *out, size_t size)
@@ -73,15 +72,6 @@ static int write_output(const char *path, const struct text *t)
         return ENAMETOOLONG;
     const char *slash = strrchr(path, '/');
     return folder_write(folder, slash == NULL ? path : slash + 1, t);
-}
-
-void looking_add_limits(struct text *t, const struct space *sp)
-{
-    SAY(t,
-        "  The search chose from {#possible fault|possible faults} [?(the `may` lines)|(all but `losing everything`)], "
-        "within {:duration} of simulated time.\n"
-        "  It did not reorder events that happen at the same instant.\n",
-        sp->n_offers, sp->said, sp->horizon);
 }
 
 static struct text told;

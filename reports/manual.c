@@ -240,9 +240,9 @@ static void put_manual(struct text *t, const struct tables *tables, const char *
     put_status(t);
     put_walk(t, library);
     SAY(t, ".Sh SEE ALSO\n.Xr prove 1\n.Sh VERSION\nThis page describes fencepost {}.\n.Sh CAVEATS\n", tables->version);
-    roff_prose(t, "A search puts faults at events, not at arbitrary times. It derives their durations from the "
-                  "constants in the file. It can miss a failure that needs other timing. An exhaustive search prints "
-                  "the bounds within which it is complete.");
+    roff_prose(t, "An exhaustive search tries every length of its last fault at each event, and every start for a few "
+                  "lengths. It can miss a failure that needs both an exact start and an exact length, or exact lengths "
+                  "of two faults. It prints the bounds within which it is complete.");
 }
 
 int command_manual(const struct options *o)

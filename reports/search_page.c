@@ -245,8 +245,8 @@ static void put_gates(struct text *t, const struct search_row *row)
 
 void search_section(struct text *t, const struct search_row *row)
 {
-    SAY(t, "<section>\n<h2>{:html}, case {:html}</h2>\n<p>{#fault|faults} possible, within {:duration}, seed {}",
-        row->file, row->case_name, row->offers, row->horizon, row->seed);
+    SAY(t, "<section>\n<h2>{:html}, case {:html}</h2>\n<p>{}, seed {}", row->file, row->case_name,
+        bounds_text(row->bounds), row->seed);
     text_add(t, ".</p>\n<h3>Kinds of state</h3>\n");
     draw_growth(t, row);
     table_growth(t, row);

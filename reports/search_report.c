@@ -62,6 +62,11 @@ static void add_growth(struct text *t, uint32_t by, const struct growth *g)
     text_char(t, '\n');
 }
 
+struct text bounds_text(struct space_bounds b)
+{
+    return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
+}
+
 void search_row_text(struct text *t, const struct search_row *row)
 {
     SAY(t,
@@ -71,11 +76,11 @@ void search_row_text(struct text *t, const struct search_row *row)
     for (uint32_t by = 0; by <= ARMS; by++)
         add_growth(t, by == 0 ? TOGETHER : by - 1, &row->by[by == 0 ? TOGETHER : by - 1]);
     SAY(t,
-        "  The searches chose from {#possible fault|possible faults}, within {:duration} (seed {}).\n"
+        "  The searches chose from {} (seed {}).\n"
         "  `states` counts the kinds of state seen. The last five columns count them after that many schedules.\n"
         "  `last new` is the last schedule that saw a new kind. If it is near the end, search longer.\n"
         "  `new rate` estimates the new kinds in the next schedule. It is sound only for swarm, uniform and pct.\n",
-        row->offers, row->horizon, row->seed);
+        bounds_text(row->bounds), row->seed);
 }
 
 static void json_growth(struct text *t, uint32_t by, const struct growth *g)
@@ -94,8 +99,8 @@ static void json_growth(struct text *t, uint32_t by, const struct growth *g)
 void search_row_json(struct text *t, const struct search_row *row)
 {
     text_char(t, '{');
-    JSON_FIELDS(t, "file", row->file, "case", row->case_name, "seed", row->seed, "menu", row->offers);
-    JSON_FIELDS(t, "horizon_ns", row->horizon);
+    JSON_FIELDS(t, "file", row->file, "case", row->case_name, "seed", row->seed, "menu", row->bounds.faults);
+    JSON_FIELDS(t, "horizon_ns", row->bounds.horizon);
     json_open(t, "strategies", '[');
     for (uint32_t by = 0; by <= ARMS; by++)
         json_growth(t, by, &row->by[by]);

@@ -16,11 +16,12 @@ struct search_row {
     const char *file, *case_name; /* as shown; whoever gave them owns them */
     struct growth by[ARMS + 1];   /* by enum arm, and TOGETHER */
     uint64_t schedules, seed;     /* asked of each */
-    uint32_t offers;
-    ns horizon;
+    struct space_bounds bounds;
     const struct gates *gates; /* NULL: they were not looked at */
     uint64_t gate_schedules;   /* of each of their searches at most */
 };
+
+struct text bounds_text(struct space_bounds b); /* "14 possible faults of up to 1m" */
 
 /* "portfolio", "single" ... */
 const char *search_strategy(uint32_t by);

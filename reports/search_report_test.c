@@ -12,8 +12,8 @@
 static struct search_row *row(void)
 {
     static struct search_row r;
-    r = (struct search_row){.file = "a<b>.fence", .case_name = "one", .schedules = 20, .seed = 7, .offers = 3};
-    r.horizon = 5 * NS_PER_S;
+    r = (struct search_row){.file = "a<b>.fence", .case_name = "one", .schedules = 20, .seed = 7, .bounds.faults = 3};
+    r.bounds.horizon = r.bounds.longest = 5 * NS_PER_S;
     for (uint32_t by = 0; by <= ARMS; by++)
         r.by[by] = (struct growth){.schedules = 20,
                                    .last_new = 12,
@@ -33,7 +33,7 @@ TEST("growth as text: a line a strategy, the portfolio first; of a list with an 
     CHECK(says(&t, "a<b>.fence  case one\n"));
     CHECK(says(&t, "  portfolio         20      14        12   0.150000        6        -"));
     CHECK(says(&t, "  single            20       8        12          -        6        -"));
-    CHECK(says(&t, "  The searches chose from 3 possible faults, within 5s (seed 7).\n"));
+    CHECK(says(&t, "  The searches chose from 3 possible faults of up to 5s (seed 7).\n"));
     text_free(&t);
 }
 

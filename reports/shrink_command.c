@@ -169,11 +169,11 @@ static int from_input(struct shrinking *k)
     return status;
 }
 
-/* What a record names: bit INV_x, or ALWAYS_WANTED. */
+/* What a record names: see player.h. */
 static uint64_t bit_named(const struct space *sp, const char *name)
 {
     uint32_t rule = rule_named(&sp->c.model, name);
-    return rule == NONE32 ? ALWAYS_WANTED : UINT64_C(1) << rule;
+    return rule == NONE32 ? ALWAYS_WANTED | ERRORS_WANTED : UINT64_C(1) << rule;
 }
 
 /* The first finding of this case that breaks what is looked for. */
@@ -189,9 +189,11 @@ static int from_record(struct shrinking *k)
     }
     for (uint32_t i = 0; i < r->n_findings; i++) {
         k->schedule = r->findings[i].schedule;
-        for (uint32_t f = 0; f < k->schedule.n; f++)
-            k->schedule.row[f].fault += k->target.sp->own;
         uint64_t wanted = k->target.wanted & bit_named(k->target.sp, r->findings[i].invariant);
+        for (uint32_t f = 0; f < k->schedule.n; f++) {
+            wanted = k->schedule.row[f].fault < k->target.sp->n_offers ? wanted : 0;
+            k->schedule.row[f].fault += k->target.sp->own;
+        }
         if (wanted != 0 && finds_break(k, wanted))
             return STATUS_GOOD;
     }
@@ -228,7 +230,8 @@ static int check_menu(const struct shrinking *k, const struct schedule *s)
         return front_no_memory();
     }
     for (uint32_t i = 0; i < lines.n; i++) {
-        if (lines.made.row[i].fault < sp->room)
+        struct step step = lines.made.row[i];
+        if (step.fault < sp->room && (step.size <= offer_of(sp, step.fault)->most || step_is_timing(sp, step)))
             continue;
         front_complain("%s: case %s: a fuzzer input cannot express '%s': it is not a possible fault of this case",
                        k->l.file.path, k->target.name, lines.line[i]);
@@ -280,6 +283,7 @@ static int put_shrunk(struct shrinking *k)
     struct shrink_options so = finding_shrinks(k->o);
     struct shrunk *z = malloc(sizeof *z);
     so.as_is = k->o->look.as_is;
+    so.chosen = true;
     so.replays = so.as_is ? 0 : so.replays;
     if (z == NULL || !shrink_settled(k, &so, z)) {
         free(z);

@@ -57,6 +57,11 @@ struct run *run_new_brief(const struct compiled *c)
                     RULES_ON_REQUEST & ~c->signs);
 }
 
+struct run *run_new_bare(const struct compiled *c)
+{
+    return new_with(c, &fencepost_model, 0, (RULES_ON_REQUEST | RULES_OF_WAITING) & ~c->signs);
+}
+
 struct run *run_new_watched(const struct compiled *c, const struct sim_model *model)
 {
     return new_with(c, model, SIM_NOTES | SIM_ASIDES | (linear_bytes(&c->model, NULL, 0) > 0 ? SIM_KEEP_TRACE : 0), 0);
@@ -68,6 +73,7 @@ void run_free(struct run *r)
         return;
     if (r->sim != NULL)
         sim_free(r->sim);
+    idle_room_free(r->room);
     free(r->jury);
     free(r->choice);
     free(r);
@@ -94,7 +100,7 @@ static bool make_long(struct run *r)
 /* Every event before `next` has run: judges what is due by then. Behind the horizon no time comes. */
 static void judge(struct run *r, ns next)
 {
-    ns horizon = r->c->sim.horizon;
+    ns horizon = sim_horizon(r->sim);
     jury_instant(r->jury, r->c, r->sim, next > horizon ? horizon + 1 : next);
 }
 
@@ -140,7 +146,7 @@ APART static bool step_with_rules(struct run *r, enum run_end *end)
     if (status == SIM_RAN)
         own_rules_after_event(r->sim);
     if (status == SIM_EMPTY && own_rules_wait(r->sim)) {
-        sim_pass_time(r->sim, r->c->sim.horizon);
+        sim_pass_time(r->sim, sim_horizon(r->sim));
         status = SIM_HORIZON;
     }
     bool more = judge_step(r, status, until, end);
@@ -157,15 +163,23 @@ static bool step(struct run *r, enum run_end *end)
     return judge_step(r, sim_step(r->sim, until), until, end);
 }
 
+static inline void pass_idle_rounds(struct run *r)
+{
+    if (RARELY(sim_steps(r->sim) >= r->idler.from) && r->idling != IDLE_PLAYED)
+        (void)idle_look(&r->idler, &r, 1, r->idling, r->awaited);
+}
+
 /* All events of a run in which nothing is expected: there is nothing to judge between two of them. */
 static void run_through(struct run *r, const struct run_options *watcher)
 {
     ns until = jury_until(r->jury);
     enum sim_status status;
     ASSERT(r->c->n_expectations == 0);
-    while ((status = sim_step(r->sim, until)) == SIM_RAN)
+    while ((status = sim_step(r->sim, until)) == SIM_RAN) {
         if (watcher != NULL)
             watcher->after(watcher->context, r->sim);
+        pass_idle_rounds(r);
+    }
     bool more = judge_step(r, status, until, &r->end);
     ASSERT(!more);
 }
@@ -410,27 +424,21 @@ void run_begin(struct run *r, const struct run_options *options)
     sim_choose(r->sim, options == NULL ? NULL : options->choose, options == NULL ? NULL : options->context);
     sim_reset(r->sim, options == NULL ? NULL : options->deviations, options == NULL ? 0 : options->n_deviations);
     jury_reset(r->jury, r->c);
+    idle_begin(&r->idler);
+    if (options != NULL && options->begun != NULL)
+        options->begun(options->context, r->sim);
     if (r->model.n_own_lines > 0)
         own_rules_begin(r->sim);
 }
 
-bool run_step(struct run *r) { return step(r, &r->end); }
+bool run_event(struct run *r) { return step(r, &r->end); }
 
-uint64_t run_steps(struct run *r, uint64_t most, bool *more)
+bool run_step(struct run *r)
 {
-    const uint32_t *broken = query_violation_count(r->sim), before = *broken;
-    uint64_t n = 0;
-    if (r->c->n_expectations > 0 || r->model.n_own_lines > 0) {
-        while ((*more = run_step(r)) && r->c->n_expectations == 0 && *broken == before && n + 1 < most)
-            n++;
-        return n;
-    }
-    ns until = jury_until(r->jury);
-    enum sim_status status;
-    while ((status = sim_step(r->sim, until)) == SIM_RAN && *broken == before && n + 1 < most)
-        n++;
-    *more = status == SIM_RAN || judge_step(r, status, until, &r->end);
-    return n;
+    bool more = run_event(r);
+    if (more)
+        pass_idle_rounds(r);
+    return more;
 }
 
 bool run_finish(struct run *r)
@@ -462,7 +470,7 @@ static bool go_on(struct run *r, const struct run_options *options)
     if (r->c->n_expectations == 0 && r->model.n_own_lines == 0)
         run_through(r, watched ? options : NULL);
     else
-        while (run_step(r))
+        for (; run_event(r); pass_idle_rounds(r))
             if (watched)
                 options->after(options->context, r->sim);
     bool good = run_finish(r);
@@ -487,20 +495,23 @@ bool run_play(struct run *r, const struct run_options *options)
     return make_long(r) && play(r, options);
 }
 
-/* The jury first, for its size does not change. */
-size_t run_copy_size(const struct run *r) { return (jury_size(r->c) + 7) / 8 * 8 + sim_snapshot_size(r->sim); }
+/* The idler and the jury come first, for their size does not change. */
+static size_t world_at(const struct run *r) { return sizeof r->idler + (jury_size(r->c) + 7) / 8 * 8; }
+
+size_t run_copy_size(const struct run *r) { return world_at(r) + sim_snapshot_size(r->sim); }
 
 void run_copy(const struct run *r, void *out)
 {
-    size_t judged = (jury_size(r->c) + 7) / 8 * 8;
-    memcpy(out, r->jury, jury_size(r->c));
-    sim_snapshot(r->sim, (char *)out + judged, sim_snapshot_size(r->sim));
+    memcpy(out, &r->idler, sizeof r->idler);
+    memcpy((char *)out + sizeof r->idler, r->jury, jury_size(r->c));
+    sim_snapshot(r->sim, (char *)out + world_at(r), sim_snapshot_size(r->sim));
 }
 
 void run_back(struct run *r, const void *copy)
 {
-    memcpy(r->jury, copy, jury_size(r->c));
-    sim_restore(r->sim, (const char *)copy + (jury_size(r->c) + 7) / 8 * 8);
+    memcpy(&r->idler, copy, sizeof r->idler);
+    memcpy(r->jury, (const char *)copy + sizeof r->idler, jury_size(r->c));
+    sim_restore(r->sim, (const char *)copy + world_at(r));
 }
 
 bool run_play_copy(struct run *r, const void *copy, const struct run_options *options)

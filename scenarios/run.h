@@ -29,6 +29,7 @@
 
 #include "scenarios/breach.h"
 #include "scenarios/expect.h"
+#include "scenarios/idle.h"
 #include "scenarios/language/scenario.h"
 
 enum verdict { VERDICT_HOLDS, VERDICT_VIOLATES, VERDICT_ERROR };
@@ -64,6 +65,7 @@ struct run_options {
     choose_fn choose;                            /* NULL: nobody */
     void (*after)(void *context, struct sim *s); /* after each event; changes nothing in the sim. NULL: nobody */
     void *context;                               /* of both */
+    void (*begun)(void *context, struct sim *s); /* at time 0, before any event. NULL: nobody */
 };
 
 struct run {
@@ -73,6 +75,12 @@ struct run {
     unsigned options; /* of the sim: SIM_x */
     struct jury *jury;
     bool plain;
+    /* for a search, which sets the first two: see idle.h */
+    enum idling idling;
+    struct awaited awaited;
+    struct idler idler;
+    struct idle_room *room;
+    uint64_t rehearsed; /* events, in all runs so far */
     /* the outcome of the last run */
     enum verdict verdict;
     bool as_expected;
@@ -104,6 +112,8 @@ struct run *run_new(const struct compiled *c, unsigned more);
  * it. The verdict and what broke when, by whom, are the same, but for the signs `single-holder` and `single-actor`,
  * which are told only of a case that names them; .record and .other of a violation are not the same. */
 struct run *run_new_brief(const struct compiled *c);
+/* The same for an exhaustive search, which does not judge `linearizable`: it keeps no trace at all. */
+struct run *run_new_bare(const struct compiled *c);
 /* For a caller who reads records as they come, notes and asides too, through a model that wraps fencepost_model. */
 struct run *run_new_watched(const struct compiled *c, const struct sim_model *model);
 void run_free(struct run *r);
@@ -125,9 +135,7 @@ struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t even
  * what is judged at the end. Between two events run_broken() says how many invariants are broken so far. */
 void run_begin(struct run *r, const struct run_options *options);
 bool run_step(struct run *r);
-/* The same for up to `most` events, but it stops after one in which something may have broken. Returns how many came
- * before the last one. *more is what run_step() says of the last one. */
-uint64_t run_steps(struct run *r, uint64_t most, bool *more);
+bool run_event(struct run *r);  /* the same, but it skips no idle rounds */
 bool run_finish(struct run *r); /* false: no memory */
 uint32_t run_broken(const struct run *r, const struct violation **violations);
 /* How many expectations were missed by now; *first, of several the first in the file. */

@@ -34,7 +34,7 @@ uint32_t situation_find(const char *name)
 
 /* --- faults on processes ----------------------------------------------------------------------------- */
 
-struct strike {
+struct blow {
     const struct watch *w;
     const struct history *h;
     enum situation_kind kind;
@@ -42,7 +42,7 @@ struct strike {
     uint32_t n_hits;
 };
 
-static void hit(struct strike *s, enum situation_phase phase)
+static void hit(struct blow *s, enum situation_phase phase)
 {
     enum situation_kind kind = s->kind;
     if (kind == STRUCK_THREAD && situation_never(situation_cell(kind, phase)) != NULL)
@@ -53,7 +53,7 @@ static void hit(struct strike *s, enum situation_phase phase)
     s->n_hits++;
 }
 
-static void hit_holder(struct strike *s, const struct watched_thread *t)
+static void hit_holder(struct blow *s, const struct watched_thread *t)
 {
     if (t->held & s->w->jobs)
         hit(s, t->doing == DOING_WORKING ? DOING_JOB : DOING_HAS_JOB);
@@ -62,7 +62,7 @@ static void hit_holder(struct strike *s, const struct watched_thread *t)
 }
 
 /* An idle renewal thread counts only if it is paused alone. It then has the phase of its program. */
-static void hit_thread(struct strike *s, uint32_t client)
+static void hit_thread(struct blow *s, uint32_t client)
 {
     const struct watched_thread *t = &s->w->threads[client];
     uint16_t program = s->h->plan->clients[client].keeps_for;
@@ -100,7 +100,7 @@ static bool lease_ran_out(const struct history *h, const struct span *state)
     return span_is_open(state) ? state->lapsed || state->overdue : history_record(h, state->last)->verb == V_EXPIRES;
 }
 
-static void hit_service(struct strike *s, uint16_t lane)
+static void hit_service(struct blow *s, uint16_t lane)
 {
     const struct model_plan *p = s->h->plan;
     uint32_t before = s->n_hits;
@@ -131,7 +131,7 @@ static void hit_service(struct strike *s, uint16_t lane)
 }
 
 /* The name is that of a process, or of one of its threads. */
-static void strike_process(struct strike *s, enum situation_kind kind, name_id name)
+static void strike_process(struct blow *s, enum situation_kind kind, name_id name)
 {
     const struct model_plan *p = s->h->plan;
     uint16_t lane = s->h->names[name].lane;
@@ -144,7 +144,7 @@ static void strike_process(struct strike *s, enum situation_kind kind, name_id n
         hit_service(s, lane);
 }
 
-static void strike_machine(struct strike *s, name_id name)
+static void strike_machine(struct blow *s, name_id name)
 {
     for (uint32_t i = 0; i < s->h->n_lanes; i++)
         if (s->h->lanes[i].machine == s->h->names[name].machine)
@@ -154,7 +154,7 @@ static void strike_machine(struct strike *s, name_id name)
 /* --- faults on messages ------------------------------------------------------------------------------ */
 
 /* A ping and its answer have no phase. */
-static void strike_message(struct strike *s, enum situation_kind kind, const struct record *r)
+static void strike_message(struct blow *s, enum situation_kind kind, const struct record *r)
 {
     const struct model_plan *p = s->h->plan;
     const struct {
@@ -203,7 +203,7 @@ static bool blocks(const struct history *h, const struct span *closure, const st
 }
 
 /* A closed link on the message's way gets the blame, unless a line of the file dropped it. */
-static void strike_lost(struct strike *s, const struct record *r)
+static void strike_lost(struct blow *s, const struct record *r)
 {
     bool dropped = r->verb == V_LOSES && r->line > 0;
     for (int kind = SPAN_PARTITION; kind <= SPAN_CUT && !dropped; kind++)
@@ -217,7 +217,7 @@ static void strike_lost(struct strike *s, const struct record *r)
 /* --- faults on clocks -------------------------------------------------------------------------------- */
 
 /* A jump moves only the wall clock. The holder of a row does not time its lease. */
-static void strike_clock(struct strike *s, enum situation_kind kind, const struct record *r)
+static void strike_clock(struct blow *s, enum situation_kind kind, const struct record *r)
 {
     const struct history *h = s->h;
     const struct model_plan *p = h->plan;
@@ -237,7 +237,7 @@ static void strike_clock(struct strike *s, enum situation_kind kind, const struc
 
 /* --- a run ------------------------------------------------------------------------------------------- */
 
-static void strike(struct strike *s, const struct record *r)
+static void strike(struct blow *s, const struct record *r)
 {
     name_id everything = s->h->plan->sim->losing_name[LOSING_EVERYTHING];
     switch (r->verb) {
@@ -284,7 +284,7 @@ bool situations_of_run(struct situations *out, const struct run *r)
             continue;
         while (good && w.h.number < i)
             good = watch_step(&w);
-        struct strike s = {.w = &w, .h = &w.h};
+        struct blow s = {.w = &w, .h = &w.h};
         if (good)
             strike(&s, &w.h.records[i]);
         add_new(out, &s.hit, w.h.records[i].at, i + 1);

@@ -10,6 +10,7 @@
  *     message  sending process   -       receiving process  an option, or a fault on this message
  *     resume   resumed process   -       -                  enum resume_order
  *     delay    sending process   -       receiving process  0 lower end, 1 upper end
+ *     range    the thread        -       -                  a stretch of this step
  *
  *  1. No index and no clock stands in an address, so taking one deviation away leaves the others
  *     where they were, unless it changes how often their very label occurs.
@@ -23,7 +24,6 @@
 #include <string.h>
 
 #include "sim/fault.h"
-#include "sim/state.h"
 
 static inline uint64_t label_hash(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash)
 {
@@ -38,7 +38,7 @@ uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_h
 
 uint64_t choice_kind_hash(enum choice_kind kind)
 {
-    static const char *const name[CHOICES] = {"before", "after", "message", "resume", "delay"};
+    static const char *const name[CHOICES] = {"before", "after", "message", "resume", "delay", "range"};
     ASSERT(kind < CHOICES);
     return hash_text(name[kind]);
 }
@@ -47,6 +47,7 @@ void choice_prepare(struct sim *s)
 {
     for (int kind = 0; kind < CHOICES; kind++)
         s->kind_hash[kind] = choice_kind_hash((enum choice_kind)kind);
+    s->labeller = s;
 }
 
 /* --- labels -------------------------------------------------------------------------------- */
@@ -66,6 +67,15 @@ void choice_forget(struct sim *s)
 bool sim_keeps_labels(const struct sim *s) { return s->forgettings == 0 && has_few_labels(s); }
 
 uint32_t sim_forgettings(const struct sim *s) { return s->forgettings; }
+
+void sim_share_labels(struct sim *s, struct sim *with)
+{
+    ASSERT(s->plan == with->plan && with->labeller == with);
+    if (s->labeller != with || s->forgettings != with->forgettings)
+        memset(s->near, 0, sizeof s->near);
+    s->labeller = with;
+    s->forgettings = with->forgettings;
+}
 
 /* The index of a label; labels_max: there is no room for another. */
 static uint32_t find_label(struct sim *s, uint64_t hash)
@@ -90,8 +100,8 @@ static uint32_t count_first(struct sim *s, uint32_t i)
         return 0;
     }
     if (w->counts_n <= i) {
-        memset(&s->counts[w->counts_n], 0, (s->labels_known - w->counts_n) * sizeof *s->counts);
-        w->counts_n = s->labels_known;
+        memset(&s->counts[w->counts_n], 0, (s->labeller->labels_known - w->counts_n) * sizeof *s->counts);
+        w->counts_n = s->labeller->labels_known;
     }
     w->labels_n++;
     return ++s->counts[i];
@@ -115,8 +125,8 @@ static inline bool is_at_verb(const struct choice_point *d)
 
 COLD static void note_point(struct sim *s, const struct choice_point *d)
 {
-    static const uint8_t options[CHOICES] = {
-        [CHOICE_BEFORE] = 1, [CHOICE_AFTER] = 1, [CHOICE_MESSAGE] = 3, [CHOICE_RESUME] = 3, [CHOICE_DELAY] = 2};
+    static const uint8_t options[CHOICES] = {[CHOICE_BEFORE] = 1, [CHOICE_AFTER] = 1, [CHOICE_MESSAGE] = 3,
+                                             [CHOICE_RESUME] = 3, [CHOICE_DELAY] = 2, [CHOICE_RANGE] = 1};
     struct value what = {0, TAG_NONE};
     if (is_at_verb(d))
         what = (struct value){d->what, TAG_INT};
@@ -135,7 +145,7 @@ COLD static void find_near(struct sim *s, const struct choice_point *d, uint64_t
 {
     uint64_t site = is_at_verb(d) ? s->verbs[d->what].hash : 0;
     near->hash = label_hash(s->kind_hash[d->kind], name_hash(s, d->actor), site, name_hash(s, d->peer));
-    near->label = find_label(s, near->hash);
+    near->label = find_label(s->labeller, near->hash);
     near->key = near->label < s->labels_max ? key : 0;
 }
 
@@ -191,8 +201,8 @@ COLD static uint32_t strike_deviations(struct sim *s, uint64_t address, choice_s
         if (d->fault == NONE32)
             option = d->option;
         else
-            strike(s, d->fault, context);
-        state_forget(s);
+            strike(s, (struct strike){d->fault, 0}, context);
+        world_forget_states(s->world);
     }
     return option;
 }
@@ -200,19 +210,20 @@ COLD static uint32_t strike_deviations(struct sim *s, uint64_t address, choice_s
 /* Passes a point where faults strike, and hands them to strike(). Returns the option. */
 static uint32_t pass_faults(struct sim *s, struct choice_point *p, choice_strike_fn strike, void *context)
 {
-    uint32_t option = 0, faults[STRIKES_MAX];
+    uint32_t option = 0;
+    struct strike strikes[STRIKES_MAX];
     if (!pass_point(s, p))
         return 0;
     if (deviates(s, p->address))
         option = strike_deviations(s, p->address, strike, context);
-    if (s->choose == NULL)
+    if (s->choose == NULL || s->rehearses)
         return option;
-    uint32_t n = s->choose(s->choose_context, p, faults);
+    uint32_t n = s->choose(s->choose_context, p, strikes);
     ASSERT(n <= STRIKES_MAX);
     if (n > 0)
-        state_forget(s);
+        world_forget_states(s->world);
     for (uint32_t i = 0; i < n; i++)
-        strike(s, faults[i], context);
+        strike(s, strikes[i], context);
     return option;
 }
 
@@ -230,14 +241,14 @@ static struct choice_point way_point(const struct sim *s, enum choice_kind kind,
     return (struct choice_point){0, 0, (uint16_t)kind, what, processes[from].name, peer, from, to};
 }
 
-static void strike_later(struct sim *s, uint32_t fault, void *context)
+static void strike_later(struct sim *s, struct strike strike, void *context)
 {
-    fault_later(s, fault, *(const uint32_t *)context);
+    fault_later(s, strike, *(const uint32_t *)context);
 }
 
-static void strike_now(struct sim *s, uint32_t fault, void *context)
+static void strike_now(struct sim *s, struct strike strike, void *context)
 {
-    fault_apply(s, fault, *(const uint32_t *)context);
+    fault_apply(s, strike, *(const uint32_t *)context);
 }
 
 FLAT void choice_after(struct sim *s, name_id actor, uint16_t verb, name_id object, uint32_t cause)
@@ -271,6 +282,13 @@ FLAT uint32_t choice_message(struct sim *s, uint16_t from, uint16_t to, name_id 
 {
     struct choice_point p = way_point(s, CHOICE_MESSAGE, from, to, what);
     return pass_faults(s, &p, strike, context);
+}
+
+void choice_range(struct sim *s, uint16_t thread, uint16_t range, choice_strike_fn strike, void *context)
+{
+    struct choice_point p = point_of(CHOICE_RANGE, s->plan->threads[thread].alone, NONE16, range);
+    p.from = thread;
+    pass_faults(s, &p, strike, context);
 }
 
 uint32_t sim_deviations_inert(const struct sim *s)

@@ -22,9 +22,11 @@ uint32_t choice_resume(struct sim *s, uint16_t process);
 uint32_t choice_delay(struct sim *s, uint16_t from, uint16_t to);
 
 /* A message is sent. Calls strike() for each fault that a deviation names; returns the option. */
-typedef void (*choice_strike_fn)(struct sim *s, uint32_t fault, void *context);
+typedef void (*choice_strike_fn)(struct sim *s, struct strike strike, void *context);
 uint32_t choice_message(struct sim *s, uint16_t from, uint16_t to, name_id what, choice_strike_fn strike,
                         void *context);
+/* The same for a step with a range. */
+void choice_range(struct sim *s, uint16_t thread, uint16_t range, choice_strike_fn strike, void *context);
 
 /* --- what every point needs: here, for speed --------------------------------------------------- */
 

@@ -233,7 +233,7 @@ struct chooser {
     struct choice_point last;
 };
 
-static uint32_t choose_one(void *context, const struct choice_point *p, uint32_t *faults)
+static uint32_t choose_one(void *context, const struct choice_point *p, struct strike *strikes)
 {
     struct chooser *c = context;
     c->seen++;
@@ -241,7 +241,7 @@ static uint32_t choose_one(void *context, const struct choice_point *p, uint32_t
         return 0;
     c->struck++;
     c->last = *p;
-    faults[0] = 0;
+    strikes[0] = (struct strike){0, 0};
     return 1;
 }
 

@@ -52,11 +52,11 @@ void flight_count(struct sim *s, uint32_t call)
         s->flights_words = call / 64 + 1;
 }
 
-void event_add(struct sim *s, enum event_type type, uint16_t target, int64_t subject, ns at)
+uint32_t event_add(struct sim *s, enum event_type type, uint16_t target, int64_t subject, ns at)
 {
     uint32_t slot = event_new(s);
     if (slot == NONE32)
-        return;
+        return NONE32;
     s->events[slot] = (struct event){
         .subject = subject,
         .cause = s->cause,
@@ -65,6 +65,7 @@ void event_add(struct sim *s, enum event_type type, uint16_t target, int64_t sub
         .keep = KEEP_RUN,
     };
     event_push(s, slot, KEEP_RUN, at, type == EVENT_START ? CLASS_TIMER : CLASS_FAULT);
+    return slot;
 }
 
 void event_hold(struct sim *s, uint32_t slot, struct key key)
@@ -123,6 +124,21 @@ static uint32_t release_rank(const struct sim *s, const struct event *e)
     bool message = e->type == EVENT_MESSAGE;
     bool late = (order == RESUME_TIMERS_FIRST && message) || (order == RESUME_MESSAGES_FIRST && !message);
     return late ? 2 : 1;
+}
+
+uint32_t sim_other_orders(const struct sim *s, uint16_t process)
+{
+    bool waits[2] = {false, false};
+    uint32_t orders = 0;
+    for (uint32_t i = 0; i < s->world->held_n && s->processes[process].order == RESUME_MERGED; i++) {
+        const struct event *e = &s->events[key_slot(s->held[i])];
+        bool message = e->type == EVENT_MESSAGE;
+        if (release_rank(s, e) != 1 || process_of(s, e->target) != process)
+            continue;
+        waits[message] = true;
+        orders |= (uint32_t)waits[!message] << (message ? RESUME_MESSAGES_FIRST : RESUME_TIMERS_FIRST);
+    }
+    return orders;
 }
 
 static void forget_orders(struct sim *s)
@@ -205,9 +221,28 @@ void event_requeue(struct sim *s)
     queue_order(&s->queue, w->queue_n);
 }
 
+const struct key *event_keys_by_age(struct sim *s)
+{
+    uint32_t n = s->world->queue_n;
+    for (uint32_t i = 0; i < n; i++) /* the sort goes by the first word */
+        s->sorted[i] = (struct key){(ns)(s->queue.keys[i].order >> SLOT_BITS), i};
+    queue_sort(s->sorted, n);
+    for (uint32_t i = 0; i < n; i++)
+        s->sorted[i] = s->queue.keys[s->sorted[i].order];
+    return s->sorted;
+}
+
+bool event_line_up(struct sim *s)
+{
+    if (s->head.gauge != NULL)
+        memcpy(s->queue.keys, event_keys_by_age(s), s->world->queue_n * sizeof(struct key));
+    return s->head.gauge != NULL;
+}
+
 void event_filter(struct sim *s, event_gone_fn gone, uint32_t who)
 {
     struct world *w = s->world;
+    (void)event_line_up(s);
     w->held_n = filter_keys(s, s->held, w->held_n, gone, who);
     w->queue_n = filter_keys(s, s->queue.keys, w->queue_n, gone, who);
     event_requeue(s);

@@ -96,8 +96,8 @@ static ALWAYS_INLINE void event_push(struct sim *s, uint32_t slot, enum event_ke
 
 /* --- what fewer need ------------------------------------------------------------------------- */
 
-/* A kernel's event without a message: a fault, an end, a start, a release. */
-void event_add(struct sim *s, enum event_type type, uint16_t target, int64_t subject, ns at);
+/* A kernel's event without a message: a fault, an end, a start, a release. Returns its slot, or NONE32. */
+uint32_t event_add(struct sim *s, enum event_type type, uint16_t target, int64_t subject, ns at);
 
 /* Whether nothing stops a thread for what is to run there: an observer is never stopped, and a pause of the thread
  * alone does not stop what is process-wide. */
@@ -124,11 +124,17 @@ void event_filter(struct sim *s, event_gone_fn gone, uint32_t who);
 /* Call this after keys were changed or removed. */
 void event_requeue(struct sim *s);
 
+/* A copy of the queue's keys, by class and then in the order of insertion. It lasts until the next digest or call. */
+const struct key *event_keys_by_age(struct sim *s);
+/* Under a gauge, puts the queue itself in that order, for a pass that must be alike at both ends of a stretch. Returns
+ * whether it did: event_requeue() must follow. */
+bool event_line_up(struct sim *s);
+
 /* Works out anew when each queued event is due. */
 typedef ns (*event_due_fn)(struct sim *s, struct event *e, ns at);
 static ALWAYS_INLINE void event_rekey(struct sim *s, event_due_fn due)
 {
-    bool moved = false;
+    bool moved = RARELY(s->head.gauge != NULL) && event_line_up(s);
     struct key *k = s->queue.keys;
     for (uint32_t left = s->world->queue_n - s->world->dated_n; left > 0; left--, k++) {
         while (k->order < s->dated_below) /* they never move, and a file may have thousands */

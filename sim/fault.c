@@ -15,7 +15,7 @@
 
 #include <string.h>
 
-#include "sim/event.h"
+#include "sim/lane.h"
 #include "sim/net.h"
 #include "sim/process.h"
 #include "sim/timer.h"
@@ -62,7 +62,11 @@ static uint64_t hash_sides(const struct sim *s, struct ids ids)
 uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f)
 {
     uint64_t h = hash_step(f->kind, (uint64_t)(f->thread != NONE16) << 16 | (uint64_t)f->holding << 8 | f->both_ways);
-    h = hash_step(h, (uint64_t)f->amount);
+    h = hash_step(h, f->kind == FAULT_SLOW ? 0 : (uint64_t)f->amount); /* the end of a slowness knows its amount */
+    if (f->kind == FAULT_STRETCH_STEP)
+        return hash_step(h, AS(s, thread, f->thread));
+    if (f->kind == FAULT_STRETCH_ALL)
+        return hash_step(hash_step(h, (uint64_t)f->duration), f->all ? 0 : f->ordinal);
     if (f->kind == FAULT_SLEW)
         return hash_step(h, (uint64_t)f->duration);
     if (f->kind == FAULT_PARTITION)
@@ -96,11 +100,14 @@ void fault_prepare(struct sim *s)
 
 bool sim_steps_wall(const struct sim *s) { return s->steps_wall; }
 
+void sim_expect_wall_steps(struct sim *s, bool any) { s->steps_wall = any; }
+
 static void end_later(struct sim *s, uint32_t fault, uint16_t target)
 {
-    ns duration = s->plan->faults[fault].duration;
-    if (duration != NS_NEVER)
-        event_add(s, EVENT_END, target, fault, s->world->now + duration);
+    ns duration = s->striking.duration;
+    uint32_t slot = duration == NS_NEVER ? NONE32 : event_add(s, EVENT_END, target, fault, s->world->now + duration);
+    if (slot != NONE32)
+        s->events[slot].deadline = s->striking.amount;
 }
 
 static void emit(struct sim *s, const struct fault_plan *f, uint16_t process, name_id actor, uint16_t verb,
@@ -116,7 +123,7 @@ static const struct value nothing = {0, TAG_NONE};
 
 static void begin_pause(struct sim *s, uint32_t fault, uint16_t process)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     bool alone = f->thread != NONE16;
     if (alone ? !thread_pause(s, f->thread) : !process_pause(s, process))
         return;
@@ -150,10 +157,7 @@ static void go_down(struct sim *s, const struct fault_plan *f, uint32_t fault, u
         s->model->crashed(s, process, (enum losing)f->losing);
 }
 
-static void crash(struct sim *s, uint32_t fault, uint16_t process)
-{
-    go_down(s, &s->plan->faults[fault], fault, process);
-}
+static void crash(struct sim *s, uint32_t fault, uint16_t process) { go_down(s, &s->striking, fault, process); }
 
 void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line)
 {
@@ -178,7 +182,7 @@ static void end_crash(struct sim *s, uint32_t fault, uint16_t process)
 /* A running service stops for it and starts again in the same instant. One that is down stays down. */
 static void restore(struct sim *s, uint32_t fault, uint16_t process)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     ASSERT(f->duration == 0 && s->model->restore != NULL);
     emit(s, f, process, s->plan->processes[process].name, V_RESTORES, value_ns(f->amount), nothing);
     crash(s, fault, process);
@@ -187,7 +191,7 @@ static void restore(struct sim *s, uint32_t fault, uint16_t process)
 
 static void slow(struct sim *s, uint32_t fault, uint16_t process)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     s->processes[process].slow += f->amount;
     emit(s, f, process, s->plan->processes[process].name, V_SLOWS, value_ns(f->amount), value_ns(f->duration));
     end_later(s, fault, process);
@@ -195,7 +199,8 @@ static void slow(struct sim *s, uint32_t fault, uint16_t process)
 
 static void end_slow(struct sim *s, uint32_t fault, uint16_t process)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
+    ASSERT(s->plan->faults[fault].kind == FAULT_SLOW);
     s->processes[process].slow -= f->amount;
     if (s->processes[process].slow == 0)
         emit(s, f, process, s->plan->processes[process].name, V_RECOVERS, nothing, nothing);
@@ -210,7 +215,7 @@ static void set_order(struct sim *s, uint32_t fault, uint16_t process)
 
 static void suspend(struct sim *s, uint32_t fault, uint16_t machine)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     process_suspend(s, machine);
     emit(s, f, NONE16, s->plan->machines[machine].name, V_SUSPENDS, value_ns(f->duration), nothing);
     end_later(s, fault, machine);
@@ -229,7 +234,8 @@ static void end_suspend(struct sim *s, uint32_t fault, uint16_t machine)
 
 static void jump(struct sim *s, uint32_t fault, uint16_t machine)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
+    ASSERT(s->plan->faults[fault].kind == FAULT_WALL_JUMP);
     machine_step_wall(&s->machines[machine], f->amount);
     timer_rekey(s);
     emit(s, f, NONE16, s->plan->machines[machine].name, V_JUMPS, value_ns(f->amount), nothing);
@@ -237,8 +243,9 @@ static void jump(struct sim *s, uint32_t fault, uint16_t machine)
 
 static void drift(struct sim *s, uint32_t fault, uint16_t machine)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     struct machine *m = &s->machines[machine];
+    ASSERT(s->plan->faults[fault].kind == FAULT_DRIFT);
     machine_set_rate(m, f->amount, m->slew_ppb, s->world->now);
     timer_rekey(s);
     bool whole = f->amount % 1000 == 0; /* as the language says it */
@@ -256,7 +263,7 @@ static void turn_slew(struct sim *s, uint16_t machine, int64_t ppb)
 
 static void slew(struct sim *s, uint32_t fault, uint16_t machine)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     turn_slew(s, machine, clock_slew_ppb(f->amount, f->duration));
     emit(s, f, NONE16, s->plan->machines[machine].name, V_SLEWS, value_ns(f->amount), value_ns(f->duration));
     end_later(s, fault, machine);
@@ -264,7 +271,8 @@ static void slew(struct sim *s, uint32_t fault, uint16_t machine)
 
 static void end_slew(struct sim *s, uint32_t fault, uint16_t machine)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
+    ASSERT(s->plan->faults[fault].kind == FAULT_SLEW);
     turn_slew(s, machine, -clock_slew_ppb(f->amount, f->duration));
 }
 
@@ -287,7 +295,7 @@ static struct value text_of(const struct sim *s, const struct fault_plan *f)
 
 static void close_links(struct sim *s, uint32_t fault, uint16_t target)
 {
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     struct world *w = s->world;
     ASSERT(f->kind == FAULT_CUT || f->a.n == s->plan->n_machines);
     uint32_t at = closure_at(s, fault);
@@ -360,7 +368,7 @@ static void heal(struct sim *s, uint32_t fault, uint16_t target)
 
 static void arm(struct sim *s, uint32_t fault, uint16_t target)
 {
-    ASSERT(target == NONE16);
+    (void)target;
     net_arm(s, fault);
 }
 
@@ -412,12 +420,44 @@ const struct fault_row fault_table[FAULTS] = {
         .strike = slow, .end = end_slow, .hits = HITS_SERVICES, .sizes = SIZE_AMOUNT | SIZE_LENGTH, .harsh = 5},
     [FAULT_RESUME_ORDER] = {.form = "{order} first",
         .noun = "the wake-up order", .story = "the wake-up order of {who} was changed",
-        .strike = set_order, .hits = HITS_PROCESSES},
+        .strike = set_order, .hits = HITS_PROCESSES, .timing = 1},
     [FAULT_RESTORE] = {.form = "restore {whom} to {amount}",
         .noun = "the restore of {who}", .story = "{who} was restored from a backup taken at {size:duration}",
         .strike = restore, .end = end_crash, .hits = HITS_SERVICES, .stays = 1},
+    [FAULT_STRETCH_MESSAGE] = {.form = "stretch {whom} to {amount}",
+        .noun = "the time of {who}", .story = "a message ({who}) took {size:duration}",
+        .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .timing = 1},
+    [FAULT_STRETCH_STEP] = {.form = "stretch {whom}{number} to {amount}",
+        .noun = "the long step of {who}", .story = "a step of {who} took {size:duration}",
+        .strike = arm, .hits = HITS_PROCESSES, .sizes = SIZE_AMOUNT, .timing = 1},
+    [FAULT_STRETCH_ALL] = {.form = "stretch all{range}",
+        .noun = "the slow timing", .story = "times were at the upper end of their range",
+        .strike = arm, .hits = HITS_NETWORK, .timing = 1},
 };
 // clang-format on
+
+static bool sizes_amount(const struct fault_plan *f)
+{
+    return f->sized != 0 ? f->sized == SIZE_AMOUNT : fault_table[f->kind].sizes & SIZE_AMOUNT;
+}
+
+struct fault_plan fault_sized(const struct fault_plan *f, ns size)
+{
+    struct fault_plan sized = *f;
+    ASSERT(size >= 0 && size <= NS_MAX);
+    if (size > 0 && sizes_amount(f))
+        sized.amount = f->amount < 0 ? -size : size;
+    else if (size > 0 && fault_table[f->kind].sizes & SIZE_LENGTH)
+        sized.duration = size;
+    return sized;
+}
+
+ns fault_size(const struct fault_plan *f)
+{
+    if (sizes_amount(f))
+        return f->amount < 0 ? -f->amount : f->amount;
+    return fault_table[f->kind].sizes & SIZE_LENGTH ? f->duration : 0;
+}
 
 static bool machine_struck_before(const struct sim *s, struct ids ids, uint32_t n, uint16_t machine)
 {
@@ -429,8 +469,7 @@ static bool machine_struck_before(const struct sim *s, struct ids ids, uint32_t 
 
 static void strike_targets(struct sim *s, uint32_t fault, uint32_t cause)
 {
-    ASSERT(fault < s->plan->n_faults);
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
     ASSERT(f->kind < FAULTS);
     const struct fault_row *row = &fault_table[f->kind];
     bool network = row->hits == HITS_LINKS || row->hits == HITS_MESSAGE || row->hits == HITS_NETWORK;
@@ -449,17 +488,28 @@ static void strike_targets(struct sim *s, uint32_t fault, uint32_t cause)
     }
 }
 
-void fault_apply(struct sim *s, uint32_t fault, uint32_t cause)
+void fault_begins(struct sim *s, struct strike strike)
 {
-    strike_targets(s, fault, cause);
+    ASSERT(strike.fault < s->plan->n_faults);
+    s->striking = fault_sized(&s->plan->faults[strike.fault], strike.size);
+    s->world->horizon = s->plan->horizon;
+    s->world->excused |= s->striking.excuses && s->striking.duration == NS_NEVER;
+}
+
+void fault_apply(struct sim *s, struct strike strike, uint32_t cause)
+{
+    fault_begins(s, strike);
+    strike_targets(s, strike.fault, cause);
     if (s->model->faulted != NULL)
         s->model->faulted(s);
 }
 
-void fault_end(struct sim *s, uint32_t fault, uint16_t target)
+void fault_end(struct sim *s, uint32_t fault, uint16_t target, int64_t amount)
 {
     const struct fault_row *row = &fault_table[s->plan->faults[fault].kind];
     ASSERT(row->end != NULL);
+    s->striking = s->plan->faults[fault];
+    s->striking.amount = amount;
     row->end(s, fault, target);
     if (s->model->faulted != NULL)
         s->model->faulted(s);
@@ -467,21 +517,46 @@ void fault_end(struct sim *s, uint32_t fault, uint16_t target)
 
 /* --- faults that wait for the handler's end ----------------------------------------------- */
 
-void fault_later(struct sim *s, uint32_t fault, uint32_t cause)
+void fault_later(struct sim *s, struct strike strike, uint32_t cause)
 {
     if (s->struck_n >= s->struck_max) {
         world_full(s, FULL_STRUCK);
         return;
     }
-    s->struck[s->struck_n] = (struct struck){fault, cause};
+    s->struck[s->struck_n] = (struct struck){strike.fault, cause, strike.size};
     s->struck_n++;
 }
 
 void fault_apply_later_ones(struct sim *s)
 {
     for (uint32_t i = 0; i < s->struck_n; i++) /* applying one may add more */
-        fault_apply(s, s->struck[i].fault, s->struck[i].cause);
+        fault_apply(s, (struct strike){s->struck[i].fault, s->struck[i].size}, s->struck[i].cause);
     s->struck_n = 0;
+}
+
+void sim_strike_at(struct sim *s, struct strike strike, ns at)
+{
+    struct world *w = s->world;
+    ASSERT(!s->in_handler && at >= w->now && w->dated_added < DATED_MAX);
+    uint32_t slot = event_new(s);
+    if (slot == NONE32)
+        return;
+    s->events[slot] = (struct event){
+        .subject = strike.fault, .deadline = strike.size, .target = NONE16, .type = EVENT_FAULT, .keep = KEEP_RUN};
+    uint64_t sequence = (s->dated_below >> SLOT_BITS) - DATED_MAX + w->dated_added++;
+    w->dated_n++;
+    event_push_key(s, KEEP_RUN, at, key_order(CLASS_FAULT, sequence, slot));
+}
+
+bool sim_excused(const struct sim *s) { return s->world->excused; }
+
+bool sim_next_resumes(const struct sim *s)
+{
+    const struct key *next = s->queue.keys;
+    if (key_class(*next) != CLASS_FAULT || lane_is_next(s) || s->events[key_slot(*next)].type != EVENT_END)
+        return false;
+    uint8_t kind = s->plan->faults[s->events[key_slot(*next)].subject].kind;
+    return kind == FAULT_PAUSE || kind == FAULT_SUSPEND;
 }
 
 bool sim_fault_lasts(const struct sim *s)

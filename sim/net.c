@@ -23,6 +23,7 @@
 #include "sim/choice.h"
 #include "sim/fault.h"
 #include "sim/lane.h"
+#include "sim/range.h"
 #include "sim/trace.h"
 
 #define REORDER_NS (5 * NS_PER_S) /* a reordered message without a successor comes this late */
@@ -55,6 +56,14 @@ static const struct link_plan *find_link(const struct sim *s, uint16_t from, uin
         slot = (slot + 1) & s->links_mask;
     }
     return &s->plan->link_default;
+}
+
+const struct link_plan *plan_link(const struct sim_plan *plan, uint16_t from, uint16_t to)
+{
+    for (uint32_t i = 0; i < plan->n_links; i++)
+        if (plan->links[i].from == from && plan->links[i].to == to)
+            return &plan->links[i];
+    return &plan->link_default;
 }
 
 /* The ends of a message's way. */
@@ -123,6 +132,8 @@ static uint32_t tell(struct sim *s, const struct way *way, const struct message 
 struct fate {
     const struct message *message;
     const struct way *way;
+    bool struck;
+    ns takes; /* in place of its link's delay; -1: that delay */
     ns late;
     ns copy_after;
     uint32_t reorder; /* the fault's index, or NONE32 */
@@ -169,16 +180,19 @@ static void fate_lose(struct fate *fate, uint32_t line)
     fate->lost_line = line;
 }
 
-static void fate_strike(struct sim *s, uint32_t fault, void *context)
+static void fate_strike(struct sim *s, struct strike strike, void *context)
 {
     struct fate *fate = context;
-    const struct fault_plan *f = &s->plan->faults[fault];
+    const struct fault_plan *f = &s->striking;
+    fault_begins(s, strike);
+    fate->struck = true;
     switch (f->kind) {
+    case FAULT_STRETCH_MESSAGE: fate->takes = f->amount; break;
     case FAULT_DELAY: fate_delay(s, fate, f->amount, f->line); break;
     case FAULT_DROP: fate_lose(fate, f->line); break;
     case FAULT_DUPLICATE: fate_duplicate(s, fate, f->amount, f->line); break;
-    case FAULT_REORDER: fate_reorder(s, fate, fault, f->line); break;
-    default: fault_later(s, fault, fate->cause); break;
+    case FAULT_REORDER: fate_reorder(s, fate, strike.fault, f->line); break;
+    default: fault_later(s, strike, fate->cause); break;
     }
 }
 
@@ -190,10 +204,11 @@ static void strike_armed(struct sim *s, struct fate *fate)
     for (uint32_t i = 0; i < w->armed_n; i++) {
         struct armed armed = s->armed[i];
         const struct fault_plan *f = &s->plan->faults[armed.fault];
-        if (ids_hold(s->plan, f->a, fate->way->from) && ids_hold(s->plan, f->b, fate->way->to))
+        if (fault_hits(f, HITS_MESSAGE) && ids_hold(s->plan, f->a, fate->way->from) &&
+            ids_hold(s->plan, f->b, fate->way->to))
             armed.remaining--;
-        if (armed.remaining == 0) {
-            fate_strike(s, armed.fault, fate);
+        if (!time_before(s, 0, armed.remaining)) {
+            fate_strike(s, (struct strike){armed.fault, 0}, fate);
         } else {
             s->armed[kept] = armed;
             kept++;
@@ -206,6 +221,7 @@ static void strike_chosen(struct sim *s, struct fate *fate)
 {
     const struct way *way = fate->way;
     uint32_t option = choice_message(s, way->from, way->to, fate->message->what, fate_strike, fate);
+    fate->struck |= option != 0;
     if (option == 1)
         fate_lose(fate, 0);
     if (option == 2)
@@ -284,8 +300,7 @@ static inline ns stream_arrival(struct sim *s, const struct message *m, ns at)
 {
     ASSERT(m->conn < s->plan->n_conns);
     ns *last = &s->conns[m->conn].last[m->from > m->to];
-    if (*last < at)
-        *last = at;
+    *last = time_later(s, at, *last);
     return *last;
 }
 
@@ -294,29 +309,33 @@ static ns link_delay(struct sim *s, const struct way *way)
     const struct link_plan *link = way->link;
     if (s->points && link->delay_min < link->delay_max && choice_delay(s, way->from, way->to) > 0)
         return link->delay_max;
-    return link->delay_min;
+    return range_delay(s, link);
 }
 
 static ns later(ns at, ns by) { return by > NS_MAX - at ? NS_MAX : at + by; }
 
-/* A message that some fault may strike. */
-static void send_struck(struct sim *s, const struct message *m, const struct way *way)
+/* A message that some fault may strike. False: it is not sent yet, because nothing sets it apart from a plain one. Such
+ * a message takes the same way whoever looks on, so that the world is the same to the byte (blend.h). */
+static bool send_struck(struct sim *s, const struct message *m, const struct way *way)
 {
-    struct fate fate = {.message = m, .way = way, .reorder = NONE32, .cause = s->cause};
+    struct fate fate = {.message = m, .way = way, .takes = -1, .reorder = NONE32, .cause = s->cause};
     if (s->world->armed_n > 0)
         strike_armed(s, &fate);
     if (s->points)
         strike_chosen(s, &fate);
-    ns at = later(s->world->now, link_delay(s, way));
+    ns usual = link_delay(s, way), at = later(s->world->now, fate.takes < 0 ? usual : fate.takes);
+    if (!fate.struck && usual == way->link->delay_min &&
+        (s->plan->n_links | s->world->armed_n | s->world->reordered) == 0)
+        return false;
     if (fate.lost) {
         tell(s, way, m, V_LOSES, fate.cause, NS_NEVER, fate.lost_line);
-        return;
+        return true;
     }
     at = later(at, fate.late);
     if (fate.reorder != NONE32) {
         uint32_t slot = queue_message(s, m, fate.cause, later(s->world->now, REORDER_NS), MARK_LOOSE | MARK_REORDERED);
         if (slot == NONE32)
-            return;
+            return true;
         s->events[slot].deadline = fate.reorder;
         s->world->reordered++;
     } else {
@@ -331,6 +350,7 @@ static void send_struck(struct sim *s, const struct message *m, const struct way
         copy.flags |= MESSAGE_DUPLICATE;
         queue_message(s, &copy, fate.cause, later(at, fate.copy_after), MARK_LOOSE);
     }
+    return true;
 }
 
 APART static void send_calmly(struct sim *s, const struct message *m, const struct link_plan *link)
@@ -368,10 +388,10 @@ static inline bool may_strike(const struct sim *s) { return s->world->armed_n | 
 APART static void send_by_way(struct sim *s, const struct message *m)
 {
     struct way way = way_of(s, m);
-    if (may_strike(s))
-        send_struck(s, m, &way);
-    else
+    if (!may_strike(s))
         send_calmly(s, m, way.link);
+    else if (!send_struck(s, m, &way))
+        send_plainly(s, m);
 }
 
 APART static void send_at_point(struct sim *s, const struct message *m)
@@ -446,7 +466,7 @@ static void bounce(struct sim *s, uint32_t slot)
     e->target = m->to;
     e->marks = MARK_LOOSE;
     e->asked = 0;
-    event_push(s, slot, KEEP_RUN, later(s->world->now, way_of(s, m).link->delay_min), CLASS_MESSAGE);
+    event_push(s, slot, KEEP_RUN, later(s->world->now, range_delay(s, way_of(s, m).link)), CLASS_MESSAGE);
 }
 
 bool net_arrives(struct sim *s, uint32_t slot, struct key key)
@@ -487,8 +507,7 @@ static ns behind_held(struct sim *s, struct event *e, ns at)
     const uint32_t *held = held_on_stream(s, e, &way);
     if (held == NULL || *held == 0 || gate_of(s, &way) != GATE_OPEN)
         return at;
-    ns sent_on = later(s->world->now, way.link->delay_min);
-    return at < sent_on ? sent_on : at;
+    return time_later(s, at, later(s->world->now, range_delay(s, way.link)));
 }
 
 static bool send_on(struct sim *s, struct key key)
@@ -501,7 +520,7 @@ static bool send_on(struct sim *s, struct key key)
     struct way way = way_of(s, m);
     if (gate_of(s, &way) != GATE_OPEN)
         return false;
-    ns at = later(s->world->now, way.link->delay_min);
+    ns at = later(s->world->now, range_delay(s, way.link));
     e->marks = (uint8_t)(e->marks & ~MARK_AT_LINK);
     uint32_t *held = held_on_stream(s, e, &way);
     if (held != NULL) {
@@ -536,7 +555,7 @@ bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to)
 ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to)
 {
     struct way way = way_of(s, &(struct message){.from = from, .to = to});
-    return gate_of(s, &way) == GATE_OPEN ? way.link->delay_min : NS_NEVER;
+    return gate_of(s, &way) == GATE_OPEN ? range_delay(s, way.link) : NS_NEVER;
 }
 
 uint32_t sim_closures(const struct sim *s) { return s->world->closed; }

@@ -46,6 +46,7 @@ static void hold_interrupted(struct sim *s)
             return;
         s->messages[message] = *s->delivered;
         e->subject = message;
+        e->deadline = 0;
     }
     e->marks |= MARK_INTERRUPTED | MARK_ARRIVED;
     e->asked = (uint8_t)(s->before_calls < 255 ? s->before_calls : 255);
@@ -126,9 +127,9 @@ static enum sim_status run_start(struct sim *s, uint32_t slot)
 
 COLD static void run_fault(struct sim *s, uint32_t slot)
 {
-    uint32_t fault = (uint32_t)s->events[slot].subject;
+    struct strike strike = {(uint32_t)s->events[slot].subject, s->events[slot].deadline};
     event_free(s, slot);
-    fault_apply(s, fault, 0);
+    fault_apply(s, strike, 0);
 }
 
 COLD static void run_backup(struct sim *s, uint32_t slot)
@@ -150,9 +151,10 @@ COLD static void run_end(struct sim *s, uint32_t slot, struct key key)
         event_hold(s, slot, key); /* nothing starts on a suspended machine */
         return;
     }
+    int64_t amount = e->deadline;
     s->cause = e->cause;
     event_free(s, slot);
-    fault_end(s, fault, target);
+    fault_end(s, fault, target, amount);
 }
 
 COLD static void run_release(struct sim *s, uint32_t slot)
@@ -234,8 +236,8 @@ static bool retries_in_vain(struct sim *s, struct key next)
     if (s->events[key_slot(next)].keep != KEEP_RETRY)
         return false;
     if (s->plan->patience > 0) {
-        w->retried += next.at - w->now > NS_PER_MS ? next.at - w->now : NS_PER_MS;
-        return w->retried > s->plan->patience;
+        w->retried += time_later(s, next.at - w->now, NS_PER_MS);
+        return time_before(s, s->plan->patience, w->retried);
     }
     ns now = w->now;
     w->now = next.at;
@@ -265,11 +267,11 @@ APART static enum sim_status step_with_care(struct sim *s, ns until)
         if (status != SIM_RAN)
             return status;
     }
-    if (sim_next_at(s) > s->plan->horizon) {
-        w->now = s->plan->horizon;
+    if (sim_next_at(s) > w->horizon) {
+        w->now = w->horizon;
         return SIM_HORIZON;
     }
-    if (w->steps >= s->plan->limits.steps)
+    if (w->steps >= s->steps_most)
         return SIM_STEPS;
     if (lane_is_next(s)) {
         if (s->lane >= s->lane_edge)
@@ -285,7 +287,7 @@ APART static enum sim_status step_with_care(struct sim *s, ns until)
 
 static inline bool may_end(const struct sim *s, ns next)
 {
-    return s->world->status != SIM_RAN || s->world->steps >= s->plan->limits.steps || next > s->plan->horizon;
+    return s->world->status != SIM_RAN || s->world->steps >= s->steps_most || next > s->world->horizon;
 }
 
 enum sim_status sim_step(struct sim *s, ns until)
@@ -309,6 +311,16 @@ void sim_pass_time(struct sim *s, ns to)
     ASSERT(to >= s->world->now && to <= sim_next_at(s));
     s->world->now = to;
 }
+
+void sim_end_at(struct sim *s, ns horizon)
+{
+    ASSERT(horizon >= s->world->now && horizon <= s->plan->horizon);
+    s->world->horizon = horizon;
+}
+
+ns sim_horizon(const struct sim *s) { return s->world->horizon; }
+
+void sim_limit_steps(struct sim *s, uint64_t steps) { s->steps_most = steps; }
 
 bool sim_in_handler(const struct sim *s) { return s->in_handler; }
 
@@ -378,5 +390,5 @@ ns thread_clock(const struct sim *s, uint16_t thread, enum clock_kind clock)
 
 bool clock_passed(const struct sim *s, uint16_t machine, enum clock_kind clock, ns deadline)
 {
-    return clock_now(s, machine, clock) >= deadline;
+    return !time_before(s, clock_now(s, machine, clock), deadline);
 }

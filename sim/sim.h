@@ -34,7 +34,9 @@
 
 #include "sim/base.h"
 
+struct gauge;
 struct sim;
+struct time_words;
 struct world;
 
 /* --- clocks ------------------------------------------------------------------------ */
@@ -177,10 +179,18 @@ struct thread_plan {
 
 /* Links are directed and lie between machines. The default covers every pair that no row names. */
 struct link_plan {
-    uint16_t from, to; /* machines */
-    uint16_t datagram; /* 1: messages come as they come; 0: in order for each connection */
-    uint16_t spare;
+    uint16_t from, to;       /* machines */
+    uint16_t datagram;       /* 1: messages come as they come; 0: in order for each connection */
+    uint16_t range;          /* 1 + its row of plan->ranges; 0: its delay is fixed */
     ns delay_min, delay_max; /* the calm run takes delay_min */
+};
+
+/* A line that leaves a time open: `net delay 1ms..200ms`, `work 1s..1m`. A run takes the least, unless it is
+ * stretched. */
+struct range_plan {
+    ns least, most;
+    uint32_t line;
+    uint32_t ordinal; /* among the lines with the same two ends, from 1 */
 };
 
 enum fault_kind {
@@ -200,6 +210,9 @@ enum fault_kind {
     FAULT_SLOW,
     FAULT_RESUME_ORDER,
     FAULT_RESTORE,
+    FAULT_STRETCH_MESSAGE,
+    FAULT_STRETCH_STEP,
+    FAULT_STRETCH_ALL, /* the range with `duration`, `amount` and `ordinal`; `all`: every range */
     FAULTS
 };
 
@@ -224,9 +237,16 @@ struct fault_plan {
     int64_t amount;    /* delay, duplicate, slow, jump, slew: by how many ns. Drift: ppb. Restore: the backup's time */
     uint32_t ordinal;  /* message faults: the ordinal-th message from now on, from 1 */
     uint32_t line;
-    name_id text; /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
-    uint16_t all; /* a `may` line that names nobody: it allows every target */
-    uint16_t spare2[2];
+    name_id text;     /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
+    uint16_t all;     /* a `may` line that names nobody: it allows every target */
+    uint16_t sized;   /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
+    uint16_t excuses; /* 1: it never ends and nobody asked for it, so no deadline counts once it has struck */
+};
+
+/* A fault of the plan as it strikes. */
+struct strike {
+    uint32_t fault;
+    ns size; /* in place of its own, see fault_sized(); 0: its own */
 };
 
 enum fault_target { HITS_PROCESSES = 1, HITS_SERVICES, HITS_MACHINES, HITS_LINKS, HITS_MESSAGE, HITS_NETWORK };
@@ -244,9 +264,10 @@ struct fault_row {
     void (*strike)(struct sim *s, uint32_t fault, uint16_t target);
     void (*end)(struct sim *s, uint32_t fault, uint16_t target); /* NULL: it does not last */
     uint16_t hits;                                               /* enum fault_target */
-    uint16_t sizes; /* enum fault_size: the numbers that `explain` and shrinking vary */
-    uint16_t harsh; /* shrinking prefers a lower number */
-    uint16_t stays; /* 1: `--rediscover` keeps its line, because no fault of a search can stand in for it */
+    uint16_t sizes;  /* enum fault_size: the numbers that `explain` and shrinking vary */
+    uint16_t harsh;  /* shrinking prefers a lower number */
+    uint16_t stays;  /* 1: `--rediscover` keeps its line, because no fault of a search can stand in for it */
+    uint16_t timing; /* 1: it only settles what the file leaves open, so a search does not count it as a fault */
 };
 extern const struct fault_row fault_table[FAULTS];
 
@@ -254,6 +275,16 @@ static inline bool fault_hits(const struct fault_plan *f, enum fault_target targ
 {
     return fault_table[f->kind].hits == target;
 }
+
+/* Whether a `stretch all` is about this range. */
+static inline bool stretch_names(const struct fault_plan *f, const struct range_plan *r)
+{
+    return f->all || (f->duration == r->least && f->amount == r->most && f->ordinal == r->ordinal);
+}
+
+/* The fault with another size. A step of a clock keeps its direction. */
+struct fault_plan fault_sized(const struct fault_plan *f, ns size);
+ns fault_size(const struct fault_plan *f); /* the number that fault_sized() replaces; 0: it has none */
 
 /* A trigger waits for the ordinal-th record (or sim_before()) with this actor, verb and object.
  * It fires once: it applies its fault, or only notes the time for the runner (an `after EVENT: expect`). */
@@ -285,6 +316,8 @@ struct sim_plan {
     const struct thread_plan *threads;
     const struct link_plan *links; /* exceptions to link_default; (from,to) unique */
     struct link_plan link_default;
+    const struct range_plan *ranges;
+    uint32_t n_ranges;
     const struct fault_plan *faults;
     const struct trigger_plan *triggers;
     const uint16_t *ids; /* what struct ids points into */
@@ -298,9 +331,11 @@ struct sim_plan {
     ns horizon;  /* NS_NEVER: none */
     struct sim_limits limits;
     uint32_t clocks_are_read; /* bit enum clock_kind: some program reads this clock, so its readings are state */
+    uint32_t clocks_are_sent; /* the same for readings that the model itself passes on: a search has to know */
     uint32_t model_bytes;     /* size of the model's part of the world, a multiple of 8; zeroed at reset */
 };
 
+const struct link_plan *plan_link(const struct sim_plan *plan, uint16_t from, uint16_t to); /* of two machines */
 bool ids_hold(const struct sim_plan *plan, struct ids ids, uint16_t id);
 /* Whether a cut, a message fault or such a `may` line covers the link between two processes. */
 bool fault_covers_link(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to);
@@ -361,6 +396,7 @@ enum choice_kind {
     CHOICE_MESSAGE, /* option 0: as is; 1: dropped; 2: duplicated */
     CHOICE_RESUME,  /* enum resume_order */
     CHOICE_DELAY,   /* where in a link's range: 0 the lower end, 1 the upper */
+    CHOICE_RANGE,   /* a step with a range of lengths begins */
     CHOICES
 };
 
@@ -375,16 +411,16 @@ struct deviation {
 struct choice_point {
     uint64_t address;
     uint32_t occurrence; /* which time this label occurs, from 1 */
-    uint16_t kind;       /* enum choice_kind: BEFORE, AFTER or MESSAGE */
-    uint16_t what;       /* before, after: a verb; message: its name */
+    uint16_t kind;       /* enum choice_kind: BEFORE, AFTER, MESSAGE or RANGE */
+    uint16_t what;       /* before, after: a verb; message: its name; range: its row of plan->ranges */
     name_id actor, peer; /* message: sender's and receiver's processes; peer NONE16: none */
-    uint16_t from, to;   /* message: processes; else NONE16 */
+    uint16_t from, to;   /* message: processes; range: `from` is the thread; else NONE16 */
 };
 
-/* Chooses: fills faults[] with indices into plan->faults, and returns how many strike here, in this order. It sees the
+/* Chooses: fills strikes[], and returns how many strike here, in this order. It sees the
  * points in the order in which they occur, and must change nothing in the sim. */
 #define STRIKES_MAX 8
-typedef uint32_t (*choose_fn)(void *context, const struct choice_point *d, uint32_t *faults);
+typedef uint32_t (*choose_fn)(void *context, const struct choice_point *d, struct strike *strikes);
 
 /* Most points do not interest whoever chooses. With a sieve, it is asked only at these points:
  * all from the `from`-th on, those with a bit in `named`, and those whose lot is below `rate`. */
@@ -419,7 +455,7 @@ static inline bool sieve_catches(const struct sieve *v, uint64_t address)
 /* The address of a decision point: a hash of names and of which time, never of an index or a clock. */
 uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash,
                         uint32_t occurrence);
-uint64_t choice_kind_hash(enum choice_kind kind); /* hash_text of "before", "after", "message", "resume", "delay" */
+uint64_t choice_kind_hash(enum choice_kind kind); /* hash_text of "before", "after", "message" ... */
 
 /* --- what a model is ---------------------------------------------------------------------- */
 
@@ -499,7 +535,7 @@ struct sim_model {
      * digest(): the number of a slot, or of a step long past, is nothing that a future depends on. NULL: itself. */
     uint64_t (*call_name)(struct sim *s, uint16_t call);
     uint64_t (*subject)(struct sim *s, const struct timer *t);
-    /* Under a renaming: what stands there for an argument of a message. NULL: itself. */
+    /* For a search: what stands there for an argument of a message. NULL: itself. */
     uint64_t (*argument)(struct sim *s, const struct message *m, int i);
 };
 
@@ -545,6 +581,9 @@ void sim_reset(struct sim *s, const struct deviation *deviations, uint32_t n);
 /* Other deviations from here on, as after sim_restore(); counters of points must have been on until now
  * (SIM_POINTS, or deviations from the start). */
 void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n);
+/* From now on it numbers the labels of decision points as the other sim does, so it can go on from that one's
+ * snapshots. Call it again after the other was reset. It must not be reset itself. */
+void sim_share_labels(struct sim *s, struct sim *with);
 /* Fault i of the plan is another now: whoever owns the plan changed it between two runs. */
 void sim_refault(struct sim *s, uint32_t fault);
 /* Asks choose() at each point from the next sim_reset() on, besides the deviations; NULL: nobody. */
@@ -560,6 +599,18 @@ enum sim_status sim_step(struct sim *s, ns until);
 ns sim_next_at(const struct sim *s);      /* NS_NEVER: none */
 void sim_pass_time(struct sim *s, ns to); /* between two events: no event may be due before that time */
 
+/* A fault strikes at this time, as if the file had it on a line behind its own. At most DATED_MAX of them in a run. */
+#define DATED_MAX 64
+void sim_strike_at(struct sim *s, struct strike strike, ns at);
+/* The run ends at this time, not at the plan's horizon, unless another fault strikes before. */
+void sim_end_at(struct sim *s, ns horizon);
+ns sim_horizon(const struct sim *s);
+void sim_limit_steps(struct sim *s, uint64_t steps); /* for all runs from now on, in place of the plan's limit */
+bool sim_next_resumes(const struct sim *s);          /* the next event ends a pause or a suspension */
+bool sim_excused(const struct sim *s);               /* a fault with `excuses` has struck */
+/* Bits of enum resume_order: those that would change the order of what waits for a process that runs on. */
+uint32_t sim_other_orders(const struct sim *s, uint16_t process);
+
 /* Snapshots. Size depends on what is in use now. */
 size_t sim_snapshot_size(const struct sim *s);
 size_t sim_snapshot(const struct sim *s, void *out, size_t size); /* returns bytes written; size must suffice */
@@ -568,8 +619,12 @@ void sim_restore(struct sim *s, const void *snapshot);            /* the trace i
 uint32_t sim_forgettings(const struct sim *s);
 bool sim_keeps_labels(const struct sim *s); /* it never forgot them, and the next reset would not */
 uint64_t sim_state_digest(struct sim *s);   /* state alone, times relative to now */
-uint64_t sim_state_digest_as(struct sim *s,
-                             const struct renaming *as);  /* the same under other numbers; NULL: its own */
+/* The same for a search: of the state just before the next event, and without what the model knows to be of no more
+ * use. as: under other numbers; NULL: its own. words: takes the times, see gauge.h; NULL: they are hashed. */
+uint64_t sim_search_digest(struct sim *s, const struct renaming *as, struct time_words *words);
+/* The messages that wait at a closed link, or for somebody who stands still. */
+uint32_t sim_backlog(const struct sim *s);
+uint64_t sim_digest_without_backlog(struct sim *s);
 const struct renaming *sim_renaming(const struct sim *s); /* that of the digest under way; NULL: none */
 /* What lasts of a fault, once it has struck: alike for faults that do the same from then on. */
 uint64_t sim_fault_kin(struct sim *s, uint32_t fault, const struct renaming *as);
@@ -601,6 +656,10 @@ struct sim_head {
     const ns *now;
     const uint64_t *steps;
     struct record **drafts; /* by verb: where its next record is written; NULL: nobody would see it */
+    struct gauge *gauge;    /* these two: see gauge.h */
+    struct time_words *words;
+    bool searching;  /* the digest under way is sim_search_digest(), */
+    bool no_backlog; /* or sim_digest_without_backlog() */
 };
 static inline const struct sim_head *sim_head(const struct sim *s) { return (const void *)s; }
 
@@ -623,8 +682,9 @@ bool sim_thread_runs(const struct sim *s, uint16_t thread); /* up and not stoppe
 ns sim_slowness(const struct sim *s, uint16_t process);     /* how much later a slow service answers; 0: not slow */
 /* What is wrong with a thread, its process and its machine, for abstract states: bits of enum sim_condition. */
 uint32_t sim_condition(const struct sim *s, uint16_t thread);
-uint32_t sim_standing(const struct sim *s); /* processes whose main thread stands still or is down */
-bool sim_steps_wall(const struct sim *s);   /* whether a fault of the plan sets wall clocks, forth or back */
+uint32_t sim_standing(const struct sim *s);          /* processes whose main thread stands still or is down */
+bool sim_steps_wall(const struct sim *s);            /* whether a fault of the plan sets wall clocks, forth or back */
+void sim_expect_wall_steps(struct sim *s, bool any); /* for a search, which knows whether its own can still strike */
 /* Whether a partition or cut of the plan, in force, closes the way from one process to another. Within one machine
  * nothing does, whatever this says. */
 bool plan_closes(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to);
@@ -654,6 +714,8 @@ void sim_conn_break(struct sim *s, uint16_t conn);
 bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to);
 /* The least time that a message between two threads takes; NS_NEVER while the link is closed. */
 ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to);
+/* How long this thread's step with a range takes. It is a decision point. */
+ns sim_step_length(struct sim *s, uint16_t thread, uint16_t range);
 /* Whether some trigger still waits for a record with this verb. */
 bool sim_waits_for(const struct sim *s, uint16_t verb);
 /* A bit for each call slot of which a message travels or waits (a copy, a held one, an answer). The bits stay up to

@@ -5,9 +5,11 @@
  *  1. Every time is relative to now: two moments from which a run goes on in the same way have
  *     the same digest, wherever on the time line they lie.
  *  2. No slot, sequence number, cause, counter of labels, trace length or trace digest enters.
- *     Queued events enter in the order in which they will come, held ones in the order held.
+ *     Queued events enter in the order in which they will come, held ones in the order held. Where times are listed
+ *     (gauge.h), they may come in any order, so they enter in the order that breaks ties.
  *  3. A clock's reading enters only if programs read that clock (plan->clocks_are_read), and then as it is: what a
- *     program keeps of it is absolute. What is left of a deadline on a clock always does, and the fraction of a
+ *     program keeps of it is absolute. For a search both are relative to now, and the model says if now matters.
+ *     What is left of a deadline on a clock always does, and the fraction of a
  *     nanosecond that its reading hides; by how much it is over does only where the clock can be set back.
  *  4. What is as it is in a calm run, a machine whose clocks run right, a stream on which nothing travels, is not fed:
  *     the digest is asked at every state of a search.
@@ -34,13 +36,14 @@ static inline uint64_t fault_kin(const struct sim *s, uint32_t fault)
     return s->as == NULL ? s->fault_kin[fault] : fault_kin_of(s, &s->plan->faults[fault]);
 }
 
-static inline uint64_t time_until(ns at, ns now) { return at > now ? (uint64_t)(at - now) : 0; }
+static inline uint64_t time_until(const struct sim *s, ns at) { return time_word_left(s, at - s->world->now); }
 
 static void hash_machines(const struct sim *s, struct hasher *h)
 {
+    uint32_t read = s->plan->clocks_are_read | (s->head.searching ? s->plan->clocks_are_sent : 0);
     for (uint32_t i = 0; i < s->plan->n_machines; i++) {
         const struct machine *m = &s->machines[i];
-        if ((m->drift_ppb | m->slew_ppb | m->suspended) == 0 && s->plan->clocks_are_read == 0)
+        if ((m->drift_ppb | m->slew_ppb | m->suspended) == 0 && read == 0)
             continue;
         uint32_t as = AS(s, machine, i);
         if (m->drift_ppb | m->slew_ppb | m->suspended) {
@@ -50,9 +53,11 @@ static void hash_machines(const struct sim *s, struct hasher *h)
             for (uint32_t kind = 0; kind < CLOCKS; kind++)
                 feed(h, FEED_MACHINE, 8 * as + 3 + kind, machine_fraction(m, (enum clock_kind)kind, s->world->now));
         }
-        for (uint32_t kind = 0; s->plan->clocks_are_read >> kind; kind++)
-            if (s->plan->clocks_are_read >> kind & 1)
-                feed(h, FEED_READING, 4 * as + kind, (uint64_t)machine_read(m, (enum clock_kind)kind, s->world->now));
+        for (uint32_t kind = 0; read >> kind; kind++)
+            if (read >> kind & 1)
+                feed(h, FEED_READING, 4 * as + kind,
+                     time_word(s, machine_read(m, (enum clock_kind)kind, s->world->now) -
+                                      (s->head.searching ? s->world->now : 0)));
     }
 }
 
@@ -63,7 +68,7 @@ static void hash_processes(const struct sim *s, struct hasher *h)
         if (p->slow == 0 && p->starts == 1 && p->paused == 0 && p->up == 1 && p->order == RESUME_MERGED)
             continue;
         uint32_t as = AS(s, process, i);
-        feed(h, FEED_PROCESS, 2 * as, (uint64_t)p->slow);
+        feed(h, FEED_PROCESS, 2 * as, time_word(s, p->slow));
         feed(h, FEED_PROCESS, 2 * as + 1,
              (uint64_t)p->starts << 32 | (uint64_t)p->paused << 16 | (uint64_t)p->up << 8 | p->order);
     }
@@ -80,9 +85,9 @@ static void hash_conns(const struct sim *s, struct hasher *h)
             continue;
         uint64_t as = AS(s, conn, (uint32_t)(c - s->conns));
         if (c->last[0] > now)
-            feed(h, FEED_CONN, 2 * as, time_until(c->last[0], now));
+            feed(h, FEED_CONN, 2 * as, time_until(s, c->last[0]));
         if (c->last[1] > now)
-            feed(h, FEED_CONN, 2 * as + 1, time_until(c->last[1], now));
+            feed(h, FEED_CONN, 2 * as + 1, time_until(s, c->last[1]));
     }
 }
 
@@ -91,6 +96,8 @@ static void hash_faults(const struct sim *s, struct hasher *h)
     for (uint32_t i = 0; i < s->plan->n_triggers; i++)
         if (s->triggers[i].remaining)
             feed(h, FEED_TRIGGER, i, s->triggers[i].remaining);
+    if (s->world->excused)
+        feed(h, FEED_CLOSURES, 1, 1);
     uint64_t closures = 0; /* whichever stands first */
     for (uint32_t i = 0; i < s->world->closures_n; i++)
         closures += fault_kin(s, s->closures[i].fault) * (2 * (uint64_t)s->closures[i].times - 1);
@@ -117,7 +124,7 @@ static uint64_t digest_message(struct sim *s, const struct message *m)
     uint64_t any = 0;
     for (int i = 0; i < MESSAGE_ARGS; i++)
         any |= (uint64_t)m->arg[i];
-    bool renamed = s->as != NULL && s->model->argument != NULL;
+    bool renamed = s->head.searching && s->model->argument != NULL;
     for (int i = 0; i < MESSAGE_ARGS && any; i++)
         hash_word(&h, renamed ? s->model->argument(s, m, i) : (uint64_t)m->arg[i]);
     return h.h;
@@ -129,12 +136,12 @@ static inline uint64_t time_left(const struct sim *s, const struct event *e, ns 
     if (e->clock == CLOCK_TRUE)
         return 0;
     if (e->clock == CLOCK_RUN) /* while it runs, its due time says it */
-        return at == NS_NEVER ? (uint64_t)e->deadline : 0;
+        return at == NS_NEVER ? time_word(s, e->deadline) : 0;
     const struct machine *m = &s->machines[machine_of(s, process_of(s, e->target))];
     const struct clock *c = &m->clock[e->clock];
     bool plain = m->ppb == 0 && m->suspended == 0;
     ns read = plain ? c->read + (s->world->now - c->since) : machine_read(m, (enum clock_kind)e->clock, s->world->now);
-    return e->deadline > read || (e->clock == CLOCK_WALL && s->steps_wall) ? (uint64_t)(e->deadline - read) : 0;
+    return time_word_within(s, e->deadline - read, e->clock == CLOCK_WALL && s->steps_wall ? INT64_MIN : 0, INT64_MAX);
 }
 
 static inline uint64_t subject_of(struct sim *s, const struct event *e)
@@ -170,8 +177,10 @@ static ALWAYS_INLINE void hash_event(struct sim *s, const struct event *e, const
     } else if (e->type == EVENT_END) {
         subject = fault_kin(s, (uint32_t)e->subject);
     }
+    if (e->type >= EVENT_FAULT)
+        detail = time_word(s, e->deadline);
     hash_words(h, subject, detail);
-    uint64_t due = at == NS_NEVER ? (UINT64_C(1) << 56) - 1 : time_until(at, s->world->now);
+    uint64_t due = at == NS_NEVER ? (UINT64_C(1) << 56) - 1 : time_until(s, at);
     /* Neighbours in the event stay neighbours, so that they can be read in one go. */
     uint16_t sort = (uint16_t)(e->type | e->flags << 8), marks = (uint16_t)(e->marks | e->asked << 8);
     hash_words(h, (uint64_t)target_of(s, e) << 48 | (uint64_t)e->kind << 32 | (uint64_t)sort << 16 | marks,
@@ -180,6 +189,8 @@ static ALWAYS_INLINE void hash_event(struct sim *s, const struct event *e, const
 
 static const struct key *sorted_keys(struct sim *s, uint32_t n)
 {
+    if (sim_lists_times(s))
+        return event_keys_by_age(s);
     if (s->queue.depth == 0)
         return s->queue.keys;
     for (uint32_t i = 0; i < n; i++)
@@ -193,10 +204,12 @@ static void hash_events(struct sim *s, struct hasher *h)
     uint32_t n = s->world->queue_n;
     const struct key *keys = sorted_keys(s, n);
     const struct laned *l = s->lane;
+    const struct key *end = keys + n;
     n += s->world->lane_n;
-    hash_word(h, (uint64_t)n << 32 | s->world->held_n);
+    hash_word(h, (uint64_t)n << 32 | (s->head.no_backlog ? 0 : s->world->held_n));
     for (; n > 0; n--) {
-        if (laned_before(l, keys)) {
+        if (sim_lists_times(s) ? keys == end || (l->key.at != LANE_END && l->key.order < keys->order)
+                               : laned_before(l, keys)) {
             struct event e = {.subject = 0};
             message_event(&e, &l->message);
             hash_event(s, &e, &l->message, l->key.at, CLASS_MESSAGE, h);
@@ -207,7 +220,8 @@ static void hash_events(struct sim *s, struct hasher *h)
         }
     }
     for (uint32_t i = 0; i < s->world->held_n; i++)
-        hash_event(s, &s->events[key_slot(s->held[i])], s->messages, 0, 0, h);
+        if (!s->head.no_backlog || s->events[key_slot(s->held[i])].type != EVENT_MESSAGE)
+            hash_event(s, &s->events[key_slot(s->held[i])], s->messages, 0, 0, h);
 }
 
 static uint64_t digest(struct sim *s)
@@ -226,21 +240,39 @@ static uint64_t digest(struct sim *s)
 
 uint64_t sim_state_digest(struct sim *s) { return digest(s); }
 
-uint64_t sim_state_digest_as(struct sim *s, const struct renaming *as)
+uint64_t sim_search_digest(struct sim *s, const struct renaming *as, struct time_words *words)
 {
+    struct world *w = s->world;
+    ns now = w->now, next = sim_next_at(s);
+    w->now = next == NS_NEVER ? now : next;
     s->as = as;
+    s->head.words = words;
+    s->head.searching = true;
     uint64_t h = digest(s);
     s->as = NULL;
+    s->head.words = NULL;
+    s->head.searching = false;
+    w->now = now;
+    return h;
+}
+
+uint32_t sim_backlog(const struct sim *s)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->world->held_n; i++)
+        n += s->events[key_slot(s->held[i])].type == EVENT_MESSAGE;
+    return n;
+}
+
+uint64_t sim_digest_without_backlog(struct sim *s)
+{
+    s->head.no_backlog = true;
+    uint64_t h = sim_search_digest(s, NULL, NULL);
+    s->head.no_backlog = false;
     return h;
 }
 
 const struct renaming *sim_renaming(const struct sim *s) { return s->as; }
-
-void state_forget(struct sim *s)
-{
-    s->world->seen_state = 0;
-    s->world->seen_left = s->world->seen_span = 1;
-}
 
 /* A small part of what the digest covers. It tells most states apart, however many events are held. */
 static uint64_t outline(struct sim *s)
@@ -248,7 +280,7 @@ static uint64_t outline(struct sim *s)
     const struct world *w = s->world;
     uint64_t sum = (uint64_t)w->held_n << 40;
     for (uint32_t i = 0; i < w->queue_n; i++)
-        sum += hash_mix(s->queue.keys[i].at == NS_NEVER ? 0 : 1 + time_until(s->queue.keys[i].at, w->now));
+        sum += hash_mix(s->queue.keys[i].at == NS_NEVER ? 0 : 1 + time_until(s, s->queue.keys[i].at));
     return s->model->outline == NULL ? sum : sum + s->model->outline(s);
 }
 

@@ -22,6 +22,15 @@ static ns due_running(struct sim *s, struct event *e, ns at)
     return NS_NEVER;
 }
 
+/* It is due now if the clock has reached its deadline. Just at the deadline, a clock that runs says the same. */
+static inline ns due_on(const struct sim *s, const struct machine *m, const struct timer *t)
+{
+    if (RARELY(s->head.gauge != NULL))
+        gauge_difference(s->head.gauge, t->deadline, machine_read(m, (enum clock_kind)t->clock, s->world->now),
+                         m->suspended > 0);
+    return machine_due(m, (enum clock_kind)t->clock, t->deadline, s->world->now);
+}
+
 static ns timer_due(struct sim *s, struct event *e, ns at)
 {
     if (e->type != EVENT_TIMER || e->clock == CLOCK_TRUE)
@@ -29,7 +38,7 @@ static ns timer_due(struct sim *s, struct event *e, ns at)
     if (e->clock == CLOCK_RUN)
         return due_running(s, e, at);
     const struct machine *m = &s->machines[s->thread_machines[e->target]];
-    ns due = machine_due(m, (enum clock_kind)e->clock, e->deadline, s->world->now);
+    ns due = due_on(s, m, &e->timer);
     return due > s->world->now ? due : s->world->now;
 }
 
@@ -39,10 +48,8 @@ FLAT void timer_rekey(struct sim *s) { event_rekey(s, timer_due); }
 static ns first_due(const struct sim *s, const struct timer *t)
 {
     ns now = s->world->now;
-    if (t->clock < CLOCK_TRUE) {
-        const struct machine *m = &s->machines[s->thread_machines[t->thread]];
-        return machine_due(m, (enum clock_kind)t->clock, t->deadline, now);
-    }
+    if (t->clock < CLOCK_TRUE)
+        return due_on(s, &s->machines[s->thread_machines[t->thread]], t);
     bool runs = event_thread_runs(s, t->thread, t->flags, t->process_wide);
     return !runs || t->deadline > NS_MAX - now ? NS_NEVER : now + t->deadline;
 }
@@ -98,7 +105,7 @@ uint32_t timer_set(struct sim *s, const struct timer *t)
     ASSERT(is_up(s, t->thread) || t->flags & TIMER_OBSERVER);
     if (t->clock != CLOCK_TRUE)
         return set_on_clock(s, t);
-    ns at = t->deadline > s->world->now ? t->deadline : s->world->now;
+    ns at = time_later(s, t->deadline, s->world->now);
     return RARELY(!is_quick(s) || t->flags != TIMER_KEEPS || at > NS_MAX) ? set_slowly(s, t, at)
                                                                           : queue_timer(s, t, at);
 }

@@ -32,7 +32,7 @@ static bool trigger_count(struct sim *s, uint32_t i)
 {
     struct trigger *t = &s->triggers[i];
     t->remaining--;
-    if (t->remaining > 0)
+    if (time_before(s, 0, t->remaining))
         return false;
     t->at = s->world->now;
     s->world->waiting[s->plan->triggers[i].before != 0]--;
@@ -51,7 +51,7 @@ void trigger_after(struct sim *s, name_id actor, uint16_t verb, name_id object, 
 {
     for (uint32_t i = 0; i < s->plan->n_triggers && s->world->waiting[0] > 0; i++)
         if (waits_for(s, i, false, actor, verb, object) && trigger_count(s, i))
-            fault_later(s, s->plan->triggers[i].fault, cause);
+            fault_later(s, (struct strike){s->plan->triggers[i].fault, 0}, cause);
 }
 
 static void trigger_before(struct sim *s, name_id actor, uint16_t verb, name_id object)
@@ -59,7 +59,7 @@ static void trigger_before(struct sim *s, name_id actor, uint16_t verb, name_id 
     uint32_t cause = s->cause;
     for (uint32_t i = 0; i < s->plan->n_triggers && s->world->waiting[1] > 0; i++)
         if (waits_for(s, i, true, actor, verb, object) && trigger_count(s, i))
-            fault_apply(s, s->plan->triggers[i].fault, cause);
+            fault_apply(s, (struct strike){s->plan->triggers[i].fault, 0}, cause);
     s->cause = cause;
 }
 

@@ -13,13 +13,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/blend.h"
 #include "sim/choice.h"
 #include "sim/event.h"
 #include "sim/fault.h"
 #include "sim/lane.h"
 #include "sim/net.h"
 #include "sim/process.h"
-#include "sim/state.h"
 #include "sim/trace.h"
 
 void world_full(struct sim *s, enum full what)
@@ -138,7 +138,9 @@ static void size_up(struct sim *s)
 static void begin_plan(struct sim *s)
 {
     const struct sim_plan *plan = s->plan;
-    state_forget(s);
+    world_forget_states(s->world);
+    s->world->horizon = plan->horizon;
+    s->steps_most = plan->limits.steps;
     s->world->model_used = plan->model_bytes;
     for (uint32_t i = 0; i < plan->n_machines; i++) {
         const struct machine_plan *m = &plan->machines[i];
@@ -162,6 +164,7 @@ static void begin_events(struct sim *s)
         if (s->plan->faults[i].at >= 0)
             event_add(s, EVENT_FAULT, NONE16, i, s->plan->faults[i].at);
     s->world->dated_n = s->world->queue_n;
+    s->world->sequence += DATED_MAX; /* for sim_strike_at() */
     s->dated_below = key_order(CLASS_FAULT, s->world->sequence, 0);
     for (uint32_t i = 0; i < s->plan->n_processes; i++)
         process_start_threads(s, (uint16_t)i);
@@ -229,12 +232,13 @@ static size_t fixed_used(const struct sim *s, uint32_t model_used)
 
 static char *model_end(const struct sim *s) { return (char *)s->head.model_state + s->plan->model_bytes; }
 
+size_t world_queue_offset(const struct sim *s) { return fixed_used(s, s->world->model_used) + s->world->model_tail; }
+
 size_t sim_snapshot_size(const struct sim *s)
 {
     const struct world *w = s->world;
-    size_t size = fixed_used(s, w->model_used) + w->model_tail + w->queue_n * sizeof(struct key) +
-                  w->events_high * sizeof(struct event) + w->messages_high * sizeof(struct message) +
-                  w->held_n * sizeof(struct key);
+    size_t size = world_queue_offset(s) + w->queue_n * sizeof(struct key) + w->events_high * sizeof(struct event) +
+                  w->messages_high * sizeof(struct message) + w->held_n * sizeof(struct key);
     return size + w->lane_n * sizeof(struct laned) + w->armed_n * sizeof(struct armed) +
            w->closures_n * sizeof(struct closure) + w->counts_n * sizeof(uint32_t);
 }
@@ -311,7 +315,7 @@ void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n)
     for (uint32_t i = 0; i < n; i++)
         s->deviations_seen |= UINT64_C(1) << (deviations[i].address & 63);
     s->points = n > 0 || s->choose != NULL || (s->options & SIM_POINTS) != 0;
-    s->sieve = n > 0 || s->options & SIM_POINTS ? NULL : s->offered_sieve;
+    sim_rehearse(s, false);
 }
 
 void sim_sieve(struct sim *s, struct sieve *sieve) { s->offered_sieve = sieve; }

@@ -18,6 +18,7 @@
 #define FENCEPOST_SIM_WORLD_H
 
 #include "sim/clock.h"
+#include "sim/gauge.h"
 #include "sim/queue.h"
 #include "sim/sim.h"
 
@@ -26,8 +27,8 @@ enum event_type {
     EVENT_TIMER,   /* the model's */
     EVENT_START,   /* a thread begins */
     EVENT_MESSAGE, /* subject: message slot */
-    EVENT_FAULT,   /* subject: index of a dated fault */
-    EVENT_END,     /* a fault ends; subject: its index, target: what it struck */
+    EVENT_FAULT,   /* subject: index of a dated fault; deadline: the size of its strike */
+    EVENT_END,     /* a fault ends; subject: its index, target: what it struck, deadline: its amount */
     EVENT_RELEASE, /* held events that may run are queued again */
     EVENT_BACKUP   /* subject: the restore that needs it */
 };
@@ -107,8 +108,8 @@ struct trigger {
 _Static_assert(sizeof(struct trigger) == 16, "struct trigger has no padding");
 
 struct armed {
-    uint32_t fault;     /* a message fault */
-    uint32_t remaining; /* it strikes the remaining-th message from now */
+    uint32_t fault;     /* a message fault, or a stretch */
+    uint32_t remaining; /* it strikes the remaining-th message or step from now */
 };
 _Static_assert(sizeof(struct armed) == 8, "struct armed has no padding");
 
@@ -140,8 +141,10 @@ _Static_assert(sizeof(struct near_label) == 24, "struct near_label has no paddin
 struct world {
     ns retried; /* how much of the plan's patience is used up */
     ns now;
+    ns horizon;
     uint64_t sequence;
     uint64_t steps;
+    uint64_t skipped;      /* events of rounds that were leapt over: blend.h */
     uint64_t records;      /* emitted, without notes */
     uint64_t digest;       /* of the trace so far */
     uint64_t seen_state;   /* state.c: the state digest remembered */
@@ -173,9 +176,10 @@ struct world {
     uint32_t model_tail;        /* and the last so many */
     uint32_t dated_n;           /* dated faults and backups that are still queued */
     uint32_t lane_n, lane_most; /* messages in the lane, and how many there are slots for */
-    uint32_t spare;
+    uint16_t dated_added;       /* by sim_strike_at() */
+    uint16_t excused;
 };
-_Static_assert(sizeof(struct world) == 8 * 8 + 32 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 10 * 8 + 32 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 
@@ -209,8 +213,9 @@ _Static_assert(TAGS <= TAG_ROOM, "each tag has a place in a row");
 struct struck {
     uint32_t fault;
     uint32_t cause;
+    ns size;
 };
-_Static_assert(sizeof(struct struck) == 8, "struct struck has no padding");
+_Static_assert(sizeof(struct struck) == 16, "struct struck has no padding");
 
 struct sim {
     struct sim_head head; /* first: see sim_head() */
@@ -262,12 +267,15 @@ struct sim {
     uint32_t deviations_n;
     uint64_t deviations_seen; /* addresses of deviations, by address mod 64 */
     bool points;              /* decision points are counted */
-    choose_fn choose;         /* NULL: nobody */
+    bool rehearses;           /* see sim_rehearse() */
+    uint64_t steps_most;
+    choose_fn choose; /* NULL: nobody */
     void *choose_context;
     struct sieve *offered_sieve, *sieve; /* the second is NULL where deviations or notes need every point */
     const struct renaming *as;           /* of the digest under way; NULL: none */
 
     /* labels of all runs so far: scratch that a run cannot tell from new */
+    struct sim *labeller; /* whose labels it uses: itself, unless it shares another's */
     uint32_t *heads;
     struct label *labels;
     uint32_t heads_n; /* a power of two */
@@ -287,6 +295,7 @@ struct sim {
     struct key *sorted;
     struct struck *struck;
     uint32_t struck_n;
+    struct fault_plan striking;      /* the fault being applied, with the size of its strike */
     struct event current;            /* the event being handled */
     const struct message *delivered; /* its message: in the lane, or the copy below */
     struct message message;
@@ -300,6 +309,16 @@ struct sim {
 
 /* Ends the run: a capacity was reached. */
 void world_full(struct sim *s, enum full what);
+
+/* Where the keys of the queue begin in a snapshot of the world as it is. */
+size_t world_queue_offset(const struct sim *s);
+
+/* A new run begins, or a deviation struck: no state was seen before. */
+static inline void world_forget_states(struct world *w)
+{
+    w->seen_state = w->seen_outline = 0;
+    w->seen_left = w->seen_span = 1;
+}
 
 /* What stood at this place, of the fixed part of the world, at time 0. */
 static inline const void *world_at_start(const struct sim *s, const void *place)

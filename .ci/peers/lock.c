@@ -109,7 +109,7 @@ struct level {
 
 static void visit(struct sim *s, struct visited *visited, struct level *next)
 {
-    enum seen seen = visited_add(visited, sim_state_digest(s), 0, 0);
+    enum seen seen = visited_add(visited, sim_state_digest(s), 0);
     ASSERT(seen != SEEN_NO_ROOM && next->n < LEVEL_STATES);
     if (seen == SEEN_NEW)
         sim_snapshot(s, next->snapshot[next->n++], SNAPSHOT_BYTES);

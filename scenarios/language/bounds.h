@@ -32,7 +32,8 @@
 #define NAMES_MAX 60000u             /* of everything that can stand in a trace */
 #define THREADS_MAX 4000u
 #define CONNECTIONS_MAX 60000u
-#define LINKS_MAX 2000u /* `net A -> B` lines, by pair */
+#define LINKS_MAX 2000u   /* `net A -> B` lines, by pair */
+#define RANGES_MAX 20000u /* one a line */
 #define FAULTS_MAX 10000u
 #define ASKS_MAX 64u         /* of one case */
 #define CHOICES_MAX 26u      /* of one question */

@@ -248,6 +248,7 @@ struct compile {
     LIST(struct register_plan) registers;
     LIST(uint32_t) register_of; /* by name: 1 + index of registers */
     LIST(struct link_plan) links;
+    LIST(struct range_plan) ranges;
     LIST(struct fault_plan) faults;
     LIST(struct trigger_plan) triggers;
     LIST(uint32_t) trigger_lines;
@@ -371,6 +372,11 @@ ns take_duration(struct compile *c, ns least);
 ns take_signed_duration(struct compile *c);
 int64_t take_ppb(struct compile *c);
 void take_range(struct compile *c, ns *from, ns *to);
+ns take_range_most(struct compile *c, const struct token *at, ns least); /* behind the `..` */
+/* range.c */
+uint16_t range_of_line(struct compile *c, ns least, ns most); /* 1 + its row; 0: the two ends are the same */
+void take_range_end(struct compile *c, const struct token *at, struct instr *i); /* behind the time of a step */
+void check_stretches(struct compile *c);
 /* The literal at c->t, or the param of that name. NULL: neither. */
 const struct token *peek_literal(struct compile *c);
 

@@ -463,6 +463,50 @@ static void fault_message(struct compile *c)
         take_ordinal(c);
 }
 
+/* --- ranges ---------------------------------------------------------------------------------------------------- */
+
+static void stretch_all(struct compile *c)
+{
+    c->fault.kind = FAULT_STRETCH_ALL;
+    c->fault.all = c->t->kind == T_END;
+    if (!c->fault.all)
+        take_range(c, &c->fault.duration, &c->fault.amount);
+    take_ordinal(c);
+}
+
+/* A node stands for its main thread. */
+static void take_stretched_thread(struct compile *c)
+{
+    const struct token *from = c->t;
+    uint32_t node = take_thread(c) ? NONE32 : take_path(c, SYM_NODE, "node or thread");
+    if (node != NONE32) {
+        c->fault.thread = c->processes.row[symbol_at(c, node)->program].first_thread;
+        c->fault.a = (struct ids){c->ids.n, 1};
+        *LIST_ADD(c->arena, &c->ids) = symbol_at(c, node)->program;
+    }
+    note_text(c, from);
+}
+
+static void fault_stretch(struct compile *c)
+{
+    const struct token *arrow = ++c->t;
+    while (arrow->kind != T_END && arrow->kind != T_ARROW)
+        arrow++;
+    if (arrow->kind != T_ARROW && at_word(c, "all") && !token_is(c->t + 1, "to")) {
+        c->t++;
+        stretch_all(c);
+        return;
+    }
+    c->fault.kind = arrow->kind == T_ARROW ? FAULT_STRETCH_MESSAGE : FAULT_STRETCH_STEP;
+    if (arrow->kind == T_ARROW)
+        fault_link(c, false);
+    else
+        take_stretched_thread(c);
+    take_ordinal(c);
+    need_word(c, "to");
+    c->fault.amount = take_duration(c, 0);
+}
+
 /* --- one line -------------------------------------------------------------------------------------------------- */
 
 static const struct dispatch fault_rows[] = {

@@ -286,6 +286,15 @@ static void say_whom(struct said *s, const struct fault_plan *f)
     }
 }
 
+static void say_range(struct said *s, const struct fault_plan *f)
+{
+    if (f->all)
+        return;
+    say_duration(s, " ", f->duration);
+    say_duration(s, "..", f->amount);
+    say_number(s, f->ordinal);
+}
+
 const char *const losing_text[3] = {"", " losing unsynced", " losing everything"};
 
 static bool take_gap(const char **form, const char *gap)
@@ -316,6 +325,10 @@ static void say_fault(struct said *s, const struct fault_plan *f)
             say(s, losing_text[f->losing]);
         else if (take_gap(&form, "{holding}"))
             say(s, f->holding ? " holding" : "");
+        else if (take_gap(&form, "{number}"))
+            say_number(s, f->ordinal);
+        else if (take_gap(&form, "{range}"))
+            say_range(s, f);
         else if (take_gap(&form, "{order}"))
             say(s, f->order == RESUME_TIMERS_FIRST ? "timers" : "messages");
         else
@@ -334,6 +347,13 @@ size_t fault_text(const struct sim_plan *plan, const struct fault_plan *f, char 
     if (size > 0)
         out[0] = '\0';
     return 0;
+}
+
+size_t date_text(ns at, char *out, size_t size)
+{
+    struct said s = {.out = out, .size = size};
+    say_duration(&s, "at ", at);
+    return s.n;
 }
 
 size_t trigger_text(const struct sim_plan *plan, const struct trigger_plan *t, char *out, size_t size)

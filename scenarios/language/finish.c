@@ -178,6 +178,8 @@ static void set_sim(struct compile *c)
     s->n_links = c->links.n;
     s->links = c->links.row;
     s->link_default = c->link_default;
+    s->ranges = c->ranges.row;
+    s->n_ranges = c->ranges.n;
     s->n_faults = c->faults.n;
     s->faults = c->faults.row;
     s->n_triggers = c->triggers.n;
@@ -291,6 +293,7 @@ static void note_clocks(struct compile *c)
         read |= op->code == EX_NOW ? 1U << CLOCK_WALL : op->code == EX_CLOCK ? 1U << op->arg : 0;
     }
     c->out->sim.clocks_are_read = read;
+    c->out->sim.clocks_are_sent = (c->removed >> GATE_ONE_CLOCK & 1) << CLOCK_WALL;
 }
 
 void finish_plan(struct compile *c)
@@ -309,6 +312,8 @@ void finish_plan(struct compile *c)
     set_lists(c);
     set_modes(c);
     note_clocks(c);
+    if (!c->arena->failed)
+        check_stretches(c);
     set_limits(c);
     c->out->n_expectations = c->expectations.n;
     c->out->expectations = c->expectations.row;

@@ -147,7 +147,8 @@ static bool is_left_out(const struct writer *g, uint32_t index)
     if (token_is(t, "case"))
         return g->s->cases.row[g->case_index].line != index;
     return token_is(t, "ask") || (line_expects(t) && !token_is(t, "always")) ||
-           (token_is(t, "until") && g->f->until > 0);
+           (token_is(t, "until") && g->f->until > 0) ||
+           (token_is(t, "limit") && g->f->records > 0 && (token_is(t + 1, "events") || token_is(t + 1, "records")));
 }
 
 /* A comment that stands right above a line goes with it. */
@@ -310,17 +311,23 @@ static void write_options(struct writer *g, const struct case_row *row)
     }
 }
 
-static void write_until(struct writer *g)
+static void write_bound(struct writer *g, const char *words, struct token bound)
 {
-    struct token until = {.kind = T_DURATION, .value = g->f->until};
-    if (g->f->until <= 0)
+    if (bound.value <= 0)
         return;
     g->blank = true;
     begin_line(g, 0);
-    out_text(&g->out, "until ");
-    out_token(&g->out, &until);
+    out_text(&g->out, words);
+    out_token(&g->out, &bound);
     end_line(g, NONE32);
     g->blank = true;
+}
+
+static void write_bounds(struct writer *g)
+{
+    write_bound(g, "until ", (struct token){.kind = T_DURATION, .value = g->f->until});
+    write_bound(g, "limit events ", (struct token){.kind = T_NUMBER, .value = g->f->records});
+    write_bound(g, "limit records ", (struct token){.kind = T_NUMBER, .value = g->f->records});
 }
 
 static void write_case(struct writer *g)
@@ -367,7 +374,7 @@ static void write_line(struct writer *g, uint32_t index)
     end_line(g, index);
     fill_empty_block(g, index);
     if (is_case)
-        write_until(g);
+        write_bounds(g);
 }
 
 /* The protocols that this line defines or uses. They are copied in, so that the file works from any folder. */

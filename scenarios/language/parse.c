@@ -316,12 +316,18 @@ int64_t take_ppb(struct compile *c)
     return t == NULL ? 0 : sign * t->value;
 }
 
+ns take_range_most(struct compile *c, const struct token *at, ns least)
+{
+    ns most = take_duration(c, 0);
+    if (!c->bad && most < least)
+        complain(c, at, "this range ends before it begins; write the shorter time first");
+    return most;
+}
+
 void take_range(struct compile *c, ns *from, ns *to)
 {
     const struct token *at = c->t;
     *from = *to = take_duration(c, 0);
     if (take_symbol(c, T_DOTS))
-        *to = take_duration(c, 0);
-    if (!c->bad && *to < *from)
-        complain(c, at, "this range ends before it begins");
+        *to = take_range_most(c, at, *from);
 }

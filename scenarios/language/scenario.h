@@ -245,7 +245,8 @@ struct finding {
     uint32_t n_notes;
     const uint32_t *dropped; /* numbers of lines of the file that are left out, with what is indented below them */
     uint32_t n_dropped;
-    ns until; /* another horizon; 0: the file's own */
+    ns until;         /* another horizon; 0: the file's own */
+    uint32_t records; /* other limits of records and of events; 0: the file's own */
 };
 
 /* A file of that one case, in canonical form and malloc'd (NUL-terminated, *length without it): what the case keeps,
@@ -272,6 +273,7 @@ size_t fault_text(const struct sim_plan *plan, const struct fault_plan *f, char 
 extern const char *const losing_text[3]; /* by enum losing: how the line of a crash ends */
 /* `before w1 writes ledger #2`; `#1` is left out. Names as the printed trace has them. */
 size_t trigger_text(const struct sim_plan *plan, const struct trigger_plan *t, char *out, size_t size);
+size_t date_text(ns at, char *out, size_t size); /* `at 2.5s` */
 
 /* The nearest of n words by edit distance (at most 2, or a third of the length), NULL if none is near. */
 const char *nearest_word(const char *word, size_t length, const char *const *words, uint32_t n);

@@ -143,6 +143,8 @@ static void take_time(struct compile *c, struct instr *i)
         i->duration = e.value;
     else
         i->expr = e.first;
+    if (take_symbol(c, T_DOTS))
+        take_range_end(c, at, i);
 }
 
 /* --- locks ------------------------------------------------------------------------------------------------ */

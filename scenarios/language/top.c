@@ -98,6 +98,7 @@ static void take_delay(struct compile *c, struct link_plan *link)
 {
     need_word(c, "delay");
     take_range(c, &link->delay_min, &link->delay_max);
+    link->range = range_of_line(c, link->delay_min, link->delay_max);
     if (take_word(c, "datagram"))
         link->datagram = 1;
     else

@@ -123,9 +123,9 @@
       "causes a side effect that cannot be undone, such as sending mail", "effect \"charge card\" key \"order-7\"")    \
     X("ping", WORDS_STEPS, 1, step_ping, "ping NAME [within D]", "asks whether a node or service answers",             \
       "ping ledger within 3s")                                                                                         \
-    X("work", WORDS_STEPS, 1, step_work, "work D [for LOCK | JOB]",                                                    \
-      "works for this long; a fault can interrupt the work", "work 2s")                                                \
-    X("wait", WORDS_STEPS, 1, step_wait, "wait D | wait until TIME",                                                   \
+    X("work", WORDS_STEPS, 1, step_work, "work D[..D] [for LOCK | JOB]",                                               \
+      "works for this long; of a range, `run` takes the lower end and a search tries all", "work 2s")                  \
+    X("wait", WORDS_STEPS, 1, step_wait, "wait D[..D] | wait until TIME",                                              \
       "sleeps on the node's monotonic clock; `wait until` uses simulated time", "wait 10s")                            \
     X("release", WORDS_STEPS, 1, step_lock, "release LOCK", "gives the lock back", "release leader")                   \
     X("force-release", WORDS_STEPS, 1, step_lock, "force-release LOCK",                                                \
@@ -225,6 +225,9 @@
     X("restore", WORDS_FAULTS, 1, fault_restore, "restore NAME... to TIME",                                            \
       "a service or a whole server restarts with the data and tokens that it had at that time",                        \
       "at 5s: restore ledger to 2s")                                                                                   \
+    X("stretch", WORDS_FAULTS, 1, fault_stretch, "stretch A -> B [#N] to D | NAME [#N] to D | all [D..D [#N]]",        \
+      "the next message, or the next step with a range, takes this long; with `all`, ranges take their upper end",     \
+      "at 5s: stretch w1 -> ledger to 80ms")                                                                           \
     X("timers", WORDS_FAULTS, 1, fault_order, "after NAME resumes: timers first",                                      \
       "after a pause, overdue timers run before waiting messages", "after w1 resumes: timers first")                   \
     X("messages", WORDS_FAULTS, 1, fault_order, "after NAME resumes: messages first",                                  \

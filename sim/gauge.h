@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * gauge.h - the one home of comparisons of times.
+ *
+ * While a run takes the same decisions, every time in it is a linear function of the length of a fault. So if two
+ * lengths decide each comparison alike, all lengths between them do. The same holds for the rounds of a loop. A search
+ * rests on this, and a comparison that it does not see can make it say "complete" wrongly.
+ *
+ *  1. Kernel, model and rules compare and divide times only through this file. So they do with numbers that a program
+ *     can count up.
+ *  2. A gauge notes the margin of each comparison: by how much it came out as it did. Plain runs have no gauge.
+ *  3. The order of events is not noted here: see sim_same_next().
+ *  4. A digest takes each time through time_word().
+ */
+#ifndef FENCEPOST_SIM_GAUGE_H
+#define FENCEPOST_SIM_GAUGE_H
+
+#include "sim/sim.h"
+
+enum margin_kind {
+    MARGIN_SIGN,     /* whether the value is below 0 decided */
+    MARGIN_QUOTIENT, /* value / unit decided */
+    MARGIN_PART,     /* value / unit is a time, and linear only while the remainder stays the same */
+    MARGIN_CURVE     /* two numbers that both depend on a clock were multiplied or divided */
+};
+
+struct margin {
+    int64_t value, unit;
+    uint32_t kind; /* enum margin_kind */
+    uint32_t op;   /* 1 + the op of an expression that it comes from; 0: of none */
+};
+
+struct gauge {
+    struct margin *row;
+    uint32_t n, max; /* n goes on counting beyond max */
+};
+
+/* From now on comparisons are noted there. NULL: nowhere. Returns the gauge before. */
+struct gauge *sim_gauge(struct sim *s, struct gauge *g);
+
+/* Whether two runs decided alike. If not, *at is the first comparison that differs, or that one of them lacks.
+ * steps: the runs are so many equal steps apart, and a MARGIN_PART must keep its remainder at each; 0: it need not. */
+bool gauges_agree(const struct gauge *a, const struct gauge *b, int64_t steps, uint32_t *at);
+
+void gauge_add(struct gauge *g, struct margin m);
+void gauge_difference(struct gauge *g, int64_t a, int64_t b, int64_t less); /* the sign of a - b - less */
+
+static inline void gauge_note(const struct sim *s, struct margin m)
+{
+    if (RARELY(sim_head(s)->gauge != NULL))
+        gauge_add(sim_head(s)->gauge, m);
+}
+
+/* a < b */
+static inline bool time_before(const struct sim *s, int64_t a, int64_t b)
+{
+    if (RARELY(sim_head(s)->gauge != NULL))
+        gauge_difference(sim_head(s)->gauge, b, a, 1);
+    return a < b;
+}
+
+/* Less than 0, 0 or more than 0, as a is to b. */
+static inline int time_order(const struct sim *s, int64_t a, int64_t b)
+{
+    int below = time_before(s, a, b);
+    return time_before(s, b, a) - below;
+}
+
+static inline bool time_same(const struct sim *s, int64_t a, int64_t b) { return time_order(s, a, b) == 0; }
+static inline ns time_later(const struct sim *s, ns a, ns b) { return time_before(s, a, b) ? b : a; }
+static inline ns time_earlier(const struct sim *s, ns a, ns b) { return time_before(s, a, b) ? a : b; }
+
+/* How many whole units fit into a length. */
+static inline int64_t time_units(const struct sim *s, ns length, ns unit)
+{
+    ASSERT(length >= 0 && unit > 0);
+    gauge_note(s, (struct margin){length, unit, MARGIN_QUOTIENT, 0});
+    return length / unit;
+}
+
+/* One of a few equal parts of a length. */
+static inline ns time_part(const struct sim *s, ns length, int64_t parts)
+{
+    ASSERT(length >= 0 && parts > 0);
+    gauge_note(s, (struct margin){length, parts, MARGIN_PART, 0});
+    return length / parts;
+}
+
+/* --- times in a digest ---------------------------------------------------------------------------- */
+
+/* A time of a state. All values up to `least` mean the same, and so do all from `most` on. */
+struct time_word {
+    ns value, least, most;
+};
+
+struct time_words {
+    struct time_word *row;
+    uint32_t n, max; /* n goes on counting beyond max */
+};
+
+uint64_t time_words_add(struct time_words *words, ns value, ns least, ns most);
+
+/* Whether the digest under way lists its times, and holds only their places in that list. */
+static inline bool sim_lists_times(const struct sim *s) { return sim_head(s)->words != NULL; }
+
+/* What a digest takes of a time. */
+static inline uint64_t time_word_within(const struct sim *s, ns value, ns least, ns most)
+{
+    if (RARELY(sim_lists_times(s)))
+        return time_words_add(sim_head(s)->words, value, least, most);
+    return (uint64_t)(value < least ? least : value > most ? most : value);
+}
+
+static inline uint64_t time_word(const struct sim *s, ns value)
+{
+    return time_word_within(s, value, INT64_MIN, INT64_MAX);
+}
+
+/* The same for what is left of a wait: all that is over is alike. */
+static inline uint64_t time_word_left(const struct sim *s, ns left) { return time_word_within(s, left, 0, INT64_MAX); }
+
+#endif
