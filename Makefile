@@ -131,11 +131,12 @@ SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAK
 WITH_PROGRAM = check test report pages golden bless bench bench-instructions coverage-attack fuzz-results fuzz-gates \
     playground-test
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
-    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground
+    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
+    shortcuts
 $(SCRIPTED):
 	@$(SCRIPT) .ci/$(subst -,_,$@).sh
 $(WITH_PROGRAM): $(BUILD)/fencepost
-test bless reference fuzz-selftest: $(BUILD)/tests
+test bless reference fuzz-selftest shortcuts: $(BUILD)/tests
 pages-test: pages
 bench-peers: $(BUILD)/hold_peer $(BUILD)/lock_peer
 coverage: coverage-tests

@@ -19,6 +19,7 @@ make fuzz             a libFuzzer target: SCENARIO=FILE, RUNS=N, SEED=N, TARGET=
 make fuzz-coverage    lines of the parser that its corpus reaches; fuzz-language: as CI fuzzes
 make fuzz-selftest    seeded bugs against the goals; fuzz-results: how soon each strategy finds them
 make fuzz-gates       print which safeguard stops what, in the whole library
+make shortcuts        break each shortcut of the search, and check that the tests notice
 make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)
 make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)
 make bench-peers      install ns-3, SystemC and Spin with apt, and compare their speed with ours
