@@ -194,6 +194,7 @@ static void try_dated(struct explorer *x, const struct visit *v, ns first, ns la
 
 /* --- earlier faults ------------------------------------------------------------------------------------------ */
 
+/* NOLINTBEGIN(misc-no-recursion): one level for each fault */
 /* Plays the event with one more step, walks on from there, and tries more faults in the event. */
 static void branch(struct explorer *x, const struct visit *v, struct step step, uint32_t left,
                    const struct place *place)
@@ -338,6 +339,7 @@ static void walk(struct explorer *x, uint32_t left, uint32_t depth)
     }
     free(points);
 }
+/* NOLINTEND(misc-no-recursion) */
 
 static void strike_base(void *context, struct sim *s)
 {

@@ -69,6 +69,7 @@ static int64_t last_alike(const struct piece *p, int64_t first, int64_t last)
                       : share_of(n, (uint64_t)(-1 - first), (uint64_t)(last - first));
 }
 
+/* NOLINTBEGIN(misc-no-recursion): at most SWEEP_DEPTH deep */
 /* Follows one part, and makes the piece the other. */
 static void split(struct sweeper *w, struct piece *p, int64_t first, int64_t last, uint32_t depth)
 {
@@ -317,6 +318,7 @@ static void follow(struct sweeper *w, struct piece p, uint32_t depth)
     }
     room->path_n = path_n;
 }
+/* NOLINTEND(misc-no-recursion) */
 
 /* On this grid every clock of the run moves by whole nanoseconds. */
 static ns exact_grid(const struct space *sp, const struct schedule *s)

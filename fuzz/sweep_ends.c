@@ -160,7 +160,10 @@ void ends_keep(struct sweeper *w, struct piece *p, struct frame *f)
     p->bent = p->bent || !make_room(w, &f->sample, 8 * (words + 1) + jury_size(w->run->c));
     if (p->bent)
         return;
-    *f = (struct frame){p->least, p->step, p->events, f->sample, f->moves, 0};
+    f->least = p->least;
+    f->step = p->step;
+    f->events = p->events;
+    f->n_moves = 0;
     memcpy(f->sample.bytes, w->run->jury, jury_size(w->run->c));
     sim_sample(w->run->sim, sample_of(f, w->run));
     p->bent = !p->single && !keep_moves(w, p, f, words);

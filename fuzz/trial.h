@@ -37,12 +37,11 @@ struct trial_result {
     struct culprit culprit;
     const char *invariant; /* lives as long as the scenario */
     struct schedule schedule;
-    uint32_t faults;
     uint64_t after;                       /* schedules of a sample, events of an exhaustive search */
     uint64_t found_after[GATES_SEEDS];    /* TRIAL_SEEDS: schedules of each; 0: it found nothing */
     uint32_t n_fallen, fallen[RULES + 1]; /* what it has shown to break with every gate in place */
     struct space_bounds bounds;           /* of its space; all 0: there was none */
-    uint32_t at_most;
+    uint32_t faults, at_most;
     char *text; /* the shrunk file, malloc'd; NULL: none */
     size_t length;
 };
