@@ -322,6 +322,28 @@ static bool walk_block(struct explorer *x, uint32_t depth, struct points *points
     return more;
 }
 
+/* Goes on where a run has ended because only loops were left: see later.h. */
+static void walk_later(struct explorer *x, uint32_t left, uint32_t depth, struct points *points)
+{
+    struct run *r = x->w.run;
+    struct later *outer = x->w.later, *later = later_new(r->sim, r->idler.loops);
+    if (later == NULL)
+        explorer_stop(x, EXPLORE_NO_MEMORY);
+    sim_end_at(r->sim, x->sp->c.sim.horizon);
+    r->idler.loops = (struct idle_loops){0};
+    for (bool more = later != NULL; more && !explorer_is_over(x) && !later_is_over(later, r->sim);) {
+        idle_look_later(&r->idler, r->sim);
+        if (later_is_new(later, r->sim) && keep(x, depth)) {
+            x->w.later = left == 1 ? later : NULL;
+            try_event(x, left, depth, points);
+            run_back(r, x->copy[depth].run);
+        }
+        more = play_event(x, points);
+    }
+    x->w.later = outer;
+    free(later);
+}
+
 /* Walks along a run with so many faults left, and off it at each of its points. */
 static void walk(struct explorer *x, uint32_t left, uint32_t depth)
 {
@@ -337,6 +359,8 @@ static void walk(struct explorer *x, uint32_t left, uint32_t depth)
         run_back(x->w.run, x->copy[depth].run);
         more = play_event(x, points) && !is_known(x, left, depth);
     }
+    if (points != NULL && !explorer_is_over(x) && x->w.run->idler.loops.period > 0)
+        walk_later(x, left, depth, points);
     free(points);
 }
 /* NOLINTEND(misc-no-recursion) */

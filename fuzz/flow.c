@@ -11,8 +11,8 @@
 #include "model/scan.h"
 
 enum { SORT_TIMES = SORT_DURATION | SORT_READING };
-#define INT_SMALL 1000000 /* no sum of such numbers is taken for a value of `unique` */
-#define TIME_LONGEST (NS_MAX / 64)
+#define INT_SMALL 1000000                       /* no sum of such numbers is taken for a value of `unique` */
+#define TIME_LONGEST (NS_PER_S * 3600 * 24 * 8) /* a run with a few such times still fits into simulated time */
 
 struct sorter {
     const struct model_plan *p;
@@ -103,6 +103,7 @@ static uint8_t of_operand(struct sorter *x, const struct expr_op *op)
 static uint8_t of_sum(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
 {
     uint8_t clocked = (a | b) & SORT_CLOCKED;
+    x->flow->scales |= code == EX_ADD && a & b & SORT_CLOCKED;
     if (!(a & SORT_TIMES) || !(b & SORT_TIMES))
         return clocked;
     if (!(b & SORT_READING))
@@ -124,6 +125,7 @@ static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a
     }
     bool gives_time = op->code == EX_MUL ? both & SORT_TIMES : a & SORT_TIMES && !(b & SORT_TIMES);
     use_as_is(x, both);
+    x->flow->scales |= (both & SORT_CLOCKED) != 0;
     x->flow->opaque &= gives_time || (op->code == EX_DIV && !(a & SORT_TIMES)) || !x->has_unique;
     x->curves[op - x->p->exprs] |= b & SORT_CLOCKED && (op->code == EX_DIV || a & SORT_CLOCKED);
     return (both & SORT_CLOCKED) | (gives_time ? SORT_DURATION : 0);

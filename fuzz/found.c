@@ -22,12 +22,18 @@
 #define RECORDS_MAX 10000000
 #define IDLE_MAX 256 /* lines that a found file leaves out */
 
-/* How often this came by then, whatever its object. */
+/* How often this came by then, whatever its object. Skipped rounds pass no points, but each point has its number. */
 static uint32_t count_any(const struct player *p, const struct passed *point)
 {
+    uint64_t counted[(NONE16 + 1) / 64] = {0}; /* by object */
     uint32_t n = 0;
-    for (const struct passed *q = p->points; q <= point; q++)
-        n += q->p.kind == point->p.kind && q->p.actor == point->p.actor && q->p.what == point->p.what;
+    for (size_t i = (size_t)(point - p->points) + 1; i-- > 0;) {
+        const struct choice_point *q = &p->points[i].p;
+        if (q->kind != point->p.kind || q->actor != point->p.actor || q->what != point->p.what)
+            continue;
+        n += counted[q->peer / 64] >> q->peer % 64 & 1 ? 0 : q->occurrence;
+        counted[q->peer / 64] |= UINT64_C(1) << q->peer % 64;
+    }
     return n;
 }
 

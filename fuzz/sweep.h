@@ -20,6 +20,7 @@
 
 #include "fuzz/alike.h"
 #include "fuzz/known.h"
+#include "fuzz/later.h"
 #include "fuzz/player.h"
 
 enum stretch_end {
@@ -57,6 +58,7 @@ struct sweeper {
     struct run *run;     /* at the least value of a stretch that is told. Between sweeps the caller may use it */
     struct known *known; /* the caller's; NULL: none */
     struct alike *twins; /* the same */
+    struct later *later; /* the same; it watches all comparisons */
     uint64_t wanted;
     bool plain;                                           /* it takes no two states for one */
     void (*tell)(void *context, const struct stretch *s); /* each stretch, in no order */

@@ -102,6 +102,15 @@ uint64_t ends_events(const struct sweeper *w)
     return sim_steps(w->run->sim) + sim_skipped(w->run->sim) - w->room->base_events;
 }
 
+static bool play_watched(struct sweeper *w, struct end *e)
+{
+    struct gauge *before = sim_gauge(e->run->sim, &e->gauge);
+    bool more = run_event(e->run);
+    sim_gauge(e->run->sim, before);
+    later_watch(w->later, &e->gauge, sim_now(e->run->sim));
+    return more;
+}
+
 void ends_advance(struct sweeper *w, const struct piece *p, bool *more)
 {
     struct sweep_room *room = w->room;
@@ -113,7 +122,7 @@ void ends_advance(struct sweeper *w, const struct piece *p, bool *more)
         struct run *r = room->end[k].run;
         room->end[k].gauge.n = 0;
         room->end[k].at = NULL;
-        more[k] = run_event(r);
+        more[k] = w->later == NULL ? run_event(r) : play_watched(w, &room->end[k]);
         if (!more[k] && (r->end == END_IDLE || r->end == END_HORIZON))
             query_end(r->sim, r->end == END_IDLE);
     }

@@ -148,7 +148,12 @@ static bool binary(const struct m *m, const struct expr_op *op, struct value a, 
         *out = (struct value){code == EX_AND ? a.v && b.v : a.v || b.v, TAG_BOOL};
         return true;
     }
-    return compare(m->s, code, a, b, out, failure);
+    struct gauge *g = sim_head(m->s)->gauge;
+    uint32_t first = g == NULL ? 0 : g->n;
+    bool good = compare(m->s, code, a, b, out, failure);
+    for (; RARELY(g != NULL) && first < g->n && first < g->max; first++)
+        g->row[first].op = (uint32_t)(op - m->p->exprs) + 1;
+    return good;
 }
 
 static bool unary(uint16_t code, struct value *v, enum model_failure *failure)

@@ -26,6 +26,7 @@ struct flow {
     const uint8_t *counts;                    /* by instruction: it may be a step of counting */
     bool absolute;                            /* it may matter what time it is, and not just how long ago things were */
     bool opaque;                              /* all that is asked of a `unique` is whether it equals another */
+    bool scales;                              /* something may grow faster or slower than the clocks */
     bool apart;                               /* threads that change no data cannot affect each other */
     ns longest;                               /* of all leases, timeouts, waits and durations of programs */
     ns ripe;                                  /* whatever has been started has shown its effect after this time */

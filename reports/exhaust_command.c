@@ -61,10 +61,9 @@ static void add_end(struct text *t, const struct exhausted *e)
     case EXPLORE_MEMORY: text_add(t, "not complete: --memory ran out"); break;
     case EXPLORE_LIMITS:
         SAY(t,
-            "not complete: {#schedule|schedules} stopped at an error or a limit. No schedule that it played breaks it. "
-            "A "
-            "`limit` line raises a limit",
+            "not complete: {#schedule|schedules} stopped at an error or a limit. No schedule that it played breaks it",
             x->broken_off);
+        SAY(t, "[. A line `limit {} N` raises the limit that it met]", x->limit);
         return;
     case EXPLORE_STOPPED:
     case EXPLORE_NO_MEMORY:
@@ -111,7 +110,9 @@ static void add_twins(struct text *t, const struct exhausted *e)
 static void add_sweeps(struct text *t, const struct exhausted *e)
 {
     const struct space *sp = e->target.sp;
-    if (e->x.bound > 0)
+    if (e->x.bound > 0 && e->x.schedules == 1)
+        text_add(t, "  No fault had a place to strike. Check the `may` lines.\n");
+    else if (e->x.bound > 0)
         SAY(t,
             "  [?A|The last] fault had every length at every event. Between events it had every start, but only its "
             "shortest and longest length.\n",
@@ -125,7 +126,10 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
             t,
             "  Where retries piled up, it tried no longer faults once two more rounds of them had changed nothing.\n");
     if (e->x.idled)
-        text_add(t, "  Where only idle rounds were left, faults struck in the first of those rounds.\n");
+        text_add(t, "  Where only idle rounds were left, faults struck in the first rounds of each loop, and where a "
+                    "deadline passes.\n");
+    if (sp->kinds >> FAULT_SLOW & 1)
+        text_add(t, "  A slow service had every amount or every length, but not both at once.\n");
     if (sp->c.sim.n_ranges > 0)
         text_add(t, "  Ranges were all at their lower end, all at their upper end, and each alone at its upper end. "
                     "With no fault, each single use also had every length.\n");

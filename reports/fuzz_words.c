@@ -58,10 +58,7 @@ static void add_covered(struct text *t, const struct looked *k)
     if (s->errors > 0)
         SAY(t, "  {#schedule|schedules} stopped at an error or a limit, and gave no verdict.\n", s->errors);
     if (k->sweeps > 0)
-        SAY(t,
-            "  It also tried [?every single fault at every length|single faults at every length, but not all of them. "
-            "`exhaust --faults 1` does].\n",
-            k->swept_all);
+        SAY(t, "  It also did [?all|a part] of what `exhaust --faults 1` does.\n", k->swept_all);
     looking_add_limits(t, &k->target);
     add_arms(t, s);
     if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH))

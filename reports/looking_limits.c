@@ -35,7 +35,7 @@ void looking_add_first_limits(struct text *t, const struct target *target)
 {
     const struct unchecked u = unchecked_of(t, target);
     bool unbounded = target->sp->unbounded;
-    SAY(t, "[? (faults last up to {:duration}]", unbounded, target->sp->longest);
+    SAY(t, "[? (faults[? without `up to`] last up to {:duration}]", unbounded, target->sp->said, target->sp->longest);
     SAY(t, "[?[?; | (]line[?s] ]", u.n > 0, unbounded, u.n > 1);
     for (uint32_t i = 0; i < u.n; i++)
         SAY(t, "[?[? and |, ]]{}", i > 0, i + 1 == u.n, u.line[i]);

@@ -32,7 +32,8 @@ struct idle_room {
     uint64_t story; /* a hash of the events of a round */
     uint64_t most;  /* rounds that go as the first */
     ns period;
-    uint64_t activity; /* after the rounds */
+    uint64_t activity;       /* after the rounds */
+    struct idle_loops loops; /* that were rehearsed alone */
 };
 
 void idle_room_free(struct idle_room *room)
@@ -261,7 +262,9 @@ static bool loop_is_idle(struct run *r, uint16_t thread, ns until, struct awaite
     for (uint64_t rounds = 1; events > 0 && rounds <= ALONE_ROUNDS; rounds++) {
         if (!rehearse(r, rounds * events, awaited))
             continue;
-        const struct idle_room *room = r->room;
+        struct idle_room *room = r->room;
+        room->loops.period = room->period > room->loops.period ? room->period : room->loops.period;
+        room->loops.events = events > room->loops.events ? events : room->loops.events;
         uint64_t left = (uint64_t)((until + room->period - sim_next_at(r->sim)) / room->period);
         *story = gauge_story(*story ^ room->story, &room->gauge) + (room->most > 2 * left + 2 ? 0 : left);
         if (room->activity != activity || room->most + 1 != left || room->most == 0)
@@ -280,13 +283,17 @@ static bool loops_are_idle(struct run *r, struct awaited awaited, uint64_t *stor
     const struct model_plan *p = &r->model;
     ns horizon = sim_horizon(r->sim), until = horizon < NS_MAX / 2 ? horizon : NS_MAX / 2;
     void *copy = malloc(run_copy_size(r));
-    bool idle = copy != NULL, any = false;
-    if (idle)
+    bool idle = copy != NULL && make_room(r), any = false;
+    if (idle) {
         run_copy(r, copy);
+        r->room->loops = (struct idle_loops){0};
+    }
     struct gauge *gauge = sim_gauge(r->sim, NULL);
     for (const struct client_plan *c = p->clients; idle && c < p->clients + p->n_clients; c++) {
-        if (sim_thread_due(r->sim, c->thread) > until)
+        ns due = sim_thread_due(r->sim, c->thread);
+        if (due > until)
             continue;
+        r->room->loops.begun = due > r->room->loops.begun ? due : r->room->loops.begun;
         sim_forget_horizon(r->sim);
         idle = loop_is_idle(r, c->thread, until, awaited, story);
         any = true;
@@ -308,6 +315,8 @@ static bool only_loops_are_left(struct idler *i, struct run *const *runs, uint32
     ns each = sim_now(s) / (ns)(steps + sim_skipped(s)) + 1;
     if (steps < i->alone_from || !runs[0]->model.flow->apart ||
         (uint64_t)((sim_horizon(s) - sim_now(s)) / each) < least)
+        return false;
+    if (how == IDLE_ENDS && runs[0]->model.flow->scales) /* fuzz/later.h could not say where faults matter */
         return false;
     if (sim_faults_outstanding(s) || sim_backlog(s) > 0 || query_awaits(s))
         return false;
@@ -378,6 +387,7 @@ bool idle_look(struct idler *i, struct run *const *runs, uint32_t n, enum idling
     if (!next.rests)
         return false;
     if (only_loops_are_left(i, runs, n, how, awaited)) {
+        i->loops = runs[0]->room->loops;
         for (uint32_t k = 0; k < n; k++)
             end_after(runs[k], 0);
         return true;

@@ -26,6 +26,13 @@ enum idling {
     IDLE_SKIPPED
 };
 
+/* The loops that were left when a run ended by 3. */
+struct idle_loops {
+    ns begun;        /* by then each has begun a round */
+    ns period;       /* of the slowest; 0: the run did not end so */
+    uint64_t events; /* of the longest round */
+};
+
 /* It belongs to the state of a run. */
 struct idler {
     uint64_t from;           /* it looks again after so many events */
@@ -38,6 +45,7 @@ struct idler {
     uint64_t activity, sequence;
     uint64_t alone_from, alone_wait; /* events before it rehearses loops alone again, and since it last did */
     ns quiet_from;
+    struct idle_loops loops;
 };
 
 /* The points at which faults are still to strike. */

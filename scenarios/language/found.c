@@ -311,7 +311,7 @@ static void write_options(struct writer *g, const struct case_row *row)
     }
 }
 
-static void write_bound(struct writer *g, const char *words, struct token bound)
+static void write_bound(struct writer *g, const char *words, struct token bound, const char *comment)
 {
     if (bound.value <= 0)
         return;
@@ -319,15 +319,20 @@ static void write_bound(struct writer *g, const char *words, struct token bound)
     begin_line(g, 0);
     out_text(&g->out, words);
     out_token(&g->out, &bound);
+    out_text(&g->out, comment);
     end_line(g, NONE32);
     g->blank = true;
 }
 
 static void write_bounds(struct writer *g)
 {
-    write_bound(g, "until ", (struct token){.kind = T_DURATION, .value = g->f->until});
-    write_bound(g, "limit events ", (struct token){.kind = T_NUMBER, .value = g->f->records});
-    write_bound(g, "limit records ", (struct token){.kind = T_NUMBER, .value = g->f->records});
+    char records[24];
+    (void)snprintf(records, sizeof records, "%llu", (unsigned long long)g->f->records);
+    const struct token limit = {.kind = T_NUMBER, .value = g->f->records, .text = records};
+    write_bound(g, "until ", (struct token){.kind = T_DURATION, .value = g->f->until},
+                "  # a longer fault may need a later end");
+    write_bound(g, "limit events ", limit, "");
+    write_bound(g, "limit records ", limit, "");
 }
 
 static void write_case(struct writer *g)

@@ -321,11 +321,11 @@ TEST("guards by cases go, those by gates stay, and with the lines that go the na
              "fencepost 1\nscenario \"t\"\ncase a without lease-check holds\n# one number\nparam d = %s\nuntil 9m\n%s",
              "1s", rest);
     CHECK_STR(found(guarded, 0, &f), whole);
-    snprintf(
-        whole, sizeof whole,
-        "fencepost 1\nscenario \"t\"\ncase a without lease-check holds\n\nuntil 90ms\n\n# one number\nparam d = %s\n"
-        "%s",
-        "1.5s", rest);
+    snprintf(whole, sizeof whole,
+             "fencepost 1\nscenario \"t\"\ncase a without lease-check holds\n\nuntil 90ms  # a longer fault may need a "
+             "later end\n\n# one number\nparam d = %s\n"
+             "%s",
+             "1.5s", rest);
     f.until = 90 * NS_PER_MS;
     CHECK_STR(found_with(guarded, 0, &f, &set), whole);
 }
