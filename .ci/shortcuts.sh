@@ -5,8 +5,9 @@
 here=$BUILD/shortcuts
 mkdir -p "$here"
 rm -f "$here/all.a"
-find "$BUILD/sim" "$BUILD/model" "$BUILD/scenarios" "$BUILD/fuzz" "$BUILD/reports" -name '*.o' \
-    -exec ar qcs "$here/all.a" {} + || exit
+for folder in sim model scenarios scenarios/language fuzz reports; do
+    ar qcs "$here/all.a" "$BUILD/$folder"/*.o || exit
+done
 
 # is_noticed FILE SED-SCRIPT TEST. The changed file comes before the archive, so the linker takes it.
 is_noticed() {

@@ -265,6 +265,7 @@ static bool pass_move(struct shrinker *z)
 }
 
 #define ALONE_POINTS 64
+#define LATE_ROUND 100
 
 /* One of the faults alone, early in the run: for what no exhaustive search gets through. */
 bool shrink_pass_alone(struct shrinker *z)
@@ -282,7 +283,8 @@ static void pass_earlier(struct shrinker *z)
 {
     static const struct schedule nothing = {.n = 0};
     const struct step step = z->best.row[0];
-    if (z->best.n != 1 || z->o->chosen || step_is_dated(&step) || step.at < 2 * ALONE_POINTS)
+    struct choice_point point = {0};
+    if (z->best.n != 1 || z->o->chosen || !find_labels(z, &point) || point.occurrence < LATE_ROUND)
         return;
     z->best_cost++; /* so one that costs as much is taken */
     for (uint32_t at = 0; at < ALONE_POINTS && !try_moved(z, &nothing, step, at, NULL);)
