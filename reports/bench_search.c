@@ -137,7 +137,7 @@ static uint64_t run_states(void *context)
 {
     struct bench_search *b = context;
     const struct explore_options o = {
-        .faults = 2, .wanted = player_verdict(b->exhausted.space), .memory = UINT64_C(1) << 30};
+        .faults = 1, .wanted = player_verdict(b->exhausted.space), .memory = UINT64_C(1) << 30};
     static struct explored x;
     explore(b->exhausted.space, &o, &x);
     b->states = x.states;
