@@ -5,9 +5,8 @@
 here=$BUILD/shortcuts
 mkdir -p "$here"
 rm -f "$here/all.a"
-for folder in sim model scenarios scenarios/language fuzz reports; do
-    ar qcs "$here/all.a" "$BUILD/$folder"/*.o || exit
-done
+# In one call: a later one would replace members of the same name.
+(cd "$BUILD" && ar qcs shortcuts/all.a sim/*.o model/*.o scenarios/*.o scenarios/language/*.o fuzz/*.o reports/*.o) || exit
 
 # is_noticed FILE SED-SCRIPT TEST. The changed file comes before the archive, so the linker takes it.
 is_noticed() {
