@@ -9,8 +9,6 @@
  */
 #include "fuzz/flow.h"
 
-#include "model/transaction.h"
-
 struct liveness {
     const struct model_plan *p;
     const struct client_plan *client;

@@ -16,11 +16,6 @@ static const char *const old_rules[] = {
     "effect-once", "linearizable", "single-grant", "token-order", "one-vote", "one-leader-per-term",
     "no-early-regrant", "owner-releases", "single-claim", "owner-extends", "single-primary", "single-holder",
     "single-actor", "no-zombie-write", "progress"};
-static const char *const old_gates[] = {
-    "store-token", "atomic-check", "lasting-fence", "strict-majority", "durable-grant", "monotonic-token",
-    "fresh-identity", "release-token", "drain-first", "fence-first", "lease-check", "safe-clock", "one-clock",
-    "stop-on-loss", "atomic-claim", "heartbeat-token", "complete-token", "verdict-token", "lease-covers-work",
-    "effect-key"};
 static const char *const old_fixed_names[] = {
     "net", "unsynced", "everything", "none", "ask", "grant", "turn", "queued", "refusal", "renew", "extended",
     "release", "freed", "read", "value", "write", "written", "delete", "fence", "ping", "pong", "vote", "claim",
@@ -54,18 +49,6 @@ static uint32_t index_of(const char *name, const char *const *list, uint32_t n)
 }
 
 /* --- keys: an old word keeps its old bit, so that old keys still match. A newer word counts by its hash --- */
-
-uint64_t saved_gates_key(uint32_t gates)
-{
-    uint64_t key = (uint64_t)(gates >> GATES) << 32; /* a file's own count by their order in it */
-    for (uint32_t i = 0; i < GATES; i++) {
-        if (!(gates >> i & 1))
-            continue;
-        uint32_t old = index_of(gate_table[i].name, old_gates, LENGTH(old_gates));
-        key ^= old != NONE32 ? UINT64_C(1) << old : hash_text(gate_table[i].name);
-    }
-    return key;
-}
 
 uint64_t saved_rules_key(uint64_t wanted)
 {

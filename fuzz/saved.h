@@ -10,7 +10,6 @@
 #include "fuzz/lines.h"
 
 /* Keys of sets, to tell whether two searches are the same. */
-uint64_t saved_gates_key(uint32_t gates);
 uint64_t saved_rules_key(uint64_t wanted);                                    /* bits as in player.h */
 uint64_t saved_situations_key(uint64_t key, const struct situation_set *set); /* adds the set to `key` */
 

@@ -13,7 +13,6 @@
 
 #include "fuzz/flow.h"
 #include "fuzz/menu.h"
-#include "fuzz/saved.h"
 #include "sim/clock.h"
 
 #define MOSTLY_SILENT 10 /* a run that is so many times longer than its programs */
@@ -121,6 +120,29 @@ static uint64_t hash_links(const struct build *b, uint64_t h, const struct offer
     const struct fault_plan *may = &b->c->mays[o->may - 1];
     h = hash_step(h, 1u + (uint64_t)may->all + 2u * (uint64_t)may->both_ways);
     return hash_ids(b, hash_ids(b, h, may->a), may->b);
+}
+
+/* Their places are their bits in a key. Never change this list: a newer gate counts by its hash. */
+/* clang-format off */
+static const char *const old_gates[] = {
+    "store-token", "atomic-check", "lasting-fence", "strict-majority", "durable-grant", "monotonic-token",
+    "fresh-identity", "release-token", "drain-first", "fence-first", "lease-check", "safe-clock", "one-clock",
+    "stop-on-loss", "atomic-claim", "heartbeat-token", "complete-token", "verdict-token", "lease-covers-work",
+    "effect-key"};
+/* clang-format on */
+
+uint64_t saved_gates_key(uint32_t gates)
+{
+    uint64_t key = (uint64_t)(gates >> GATES) << 32; /* a file's own count by their order in it */
+    for (uint32_t i = 0; i < GATES; i++) {
+        if (!(gates >> i & 1))
+            continue;
+        uint32_t old = 0, n_old = sizeof old_gates / sizeof *old_gates;
+        while (old < n_old && strcmp(old_gates[old], gate_table[i].name) != 0)
+            old++;
+        key ^= old < n_old ? UINT64_C(1) << old : hash_text(gate_table[i].name);
+    }
+    return key;
 }
 
 static uint64_t key_of(const struct build *b, ns horizon)

@@ -149,4 +149,7 @@ uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan
 /* Keeps a list of processes, or of sides. n 0: there is no room for it. */
 struct ids space_ids(struct space *sp, const uint16_t *list, uint32_t n);
 
+/* A key of a set of gates, which stays the same when a gate is added to Fencepost. */
+uint64_t saved_gates_key(uint32_t gates);
+
 #endif

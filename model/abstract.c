@@ -24,7 +24,8 @@
  */
 #include "model/abstract.h"
 
-#include "model/custom_lock.h"
+#include "model/call.h"
+#include "model/hold.h"
 #include "model/state.h"
 
 /* What the last look found. The arrays follow it. */

@@ -4,6 +4,8 @@
  */
 #include "model/backup.h"
 
+#include "model/call.h"
+
 #include <string.h>
 
 static void *in_backup(const struct m *m, uint32_t backup, const void *live)

@@ -9,8 +9,9 @@
  *     was and changes nothing. `store ... forgets requests` is the option that does it again.
  *  4. Only `acquire`, `claim` and `keep` send again; the lease counts from the first sending.
  */
+#include "model/call.h"
+#include "model/gate_note.h"
 #include "model/service.h"
-#include "model/session.h"
 
 #include <string.h>
 
@@ -188,6 +189,17 @@ void call_answer(struct m *m, uint16_t call, enum answer a)
     call_answer_again(m, call);
 }
 
+void client_call_timer(struct m *m, uint16_t client, uint16_t call, ns after, unsigned flags)
+{
+    m->calls[call].timer = timer_set(m->s,
+                                     &(struct timer){.thread = client_thread(m, client),
+                                                     .clock = CLOCK_MONOTONIC,
+                                                     .flags = (uint8_t)flags,
+                                                     .kind = T_CALL,
+                                                     .subject = call,
+                                                     .deadline = client_clock(m, client, CLOCK_MONOTONIC) + after});
+}
+
 void call_abandon(struct m *m, uint16_t call)
 {
     struct call *c = &m->calls[call];
@@ -217,11 +229,7 @@ void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)
 
 static inline void serve_now(struct m *m, uint16_t call)
 {
-    uint16_t thread = m->p->services[m->calls[call].service].thread;
-    if (is_session_call(&m->calls[call]))
-        session_serve(m, call);
-    else
-        service_on(m, thread)->serve(m, call);
+    service_on(m, m->p->services[m->calls[call].service].thread)->serve(m, call);
 }
 
 void call_serve(struct m *m, uint16_t call)
@@ -292,10 +300,7 @@ void call_deliver(struct m *m, const struct message *msg)
             call_answer_again(m, msg->call);
         return;
     }
-    if (is_session_call(c))
-        call_serve_later(m, msg->call, needs_sync(m, c));
-    else
-        service_on(m, msg->to)->arrived(m, msg->call, needs_sync(m, c));
+    service_on(m, msg->to)->arrived(m, msg->call, needs_sync(m, c));
 }
 
 void conn_broken(const struct m *m, uint16_t client, uint16_t service)

@@ -17,7 +17,10 @@
  *
  * Sources: Corosync votequorum(5) for the count over configured votes.
  */
-#include "model/client.h"
+#include "model/call.h"
+#include "model/client_part.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 
 static unsigned count(uint64_t bits)
 {

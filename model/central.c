@@ -20,7 +20,10 @@
  * Consul.
  */
 #include "model/backup.h"
-#include "model/client.h"
+#include "model/call.h"
+#include "model/client_part.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/lease.h"
 #include "model/line.h"
 

@@ -10,9 +10,13 @@
  *  3. A keeper or watchdog interrupts the program wherever it is. Steps and timers carry a generation; those of
  *     an older one are stale, so that nothing that a pause still holds can go on where the program has left.
  */
-#include "model/client.h"
+#include "model/call.h"
+#include "model/client_part.h"
 #include "model/connection.h"
 #include "model/custom_lock.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
+#include "model/query.h"
 #include "model/session.h"
 #include "model/table.h"
 #include "model/transaction.h"
@@ -384,17 +388,6 @@ APART static void step_fresh(struct m *m, uint16_t client, const struct instr *k
 
 /* --- calls of steps --------------------------------------------------------------------------------- */
 
-void client_call_timer(struct m *m, uint16_t client, uint16_t call, ns after, unsigned flags)
-{
-    m->calls[call].timer = timer_set(m->s,
-                                     &(struct timer){.thread = client_thread(m, client),
-                                                     .clock = CLOCK_MONOTONIC,
-                                                     .flags = (uint8_t)flags,
-                                                     .kind = T_CALL,
-                                                     .subject = call,
-                                                     .deadline = client_clock(m, client, CLOCK_MONOTONIC) + after});
-}
-
 uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum request kind)
 {
     uint16_t call = call_new(m, client, service, kind, client_instr(m, client)->line);
@@ -733,4 +726,66 @@ void client_crashed(struct m *m, uint16_t client)
             m->calls[i].waiting = 0;
             m->calls[i].timer = NONE32;
         }
+}
+
+const struct instr *query_waits_at(struct sim *s, uint16_t client)
+{
+    const struct m *m = m_of(s);
+    ASSERT(client < m->p->n_clients);
+    const struct client_state *c = &m->clients[client];
+    if (principal(m, client) != client || c->stage == STAGE_ENDED || !sim_thread_runs(s, client_thread(m, client)))
+        return NULL;
+    const struct instr *k = in_section(m, client) ? section_caller(m, client) : client_instr(m, client);
+    bool blocked = c->call != NONE16 && m->calls[c->call].flags & CALL_BLOCKED;
+    return blocked || asks(k) || step_watches(m->p, k) ? k : NULL;
+}
+
+const struct instr *query_died_at(struct sim *s, uint16_t client)
+{
+    const struct m *m = m_of(s);
+    ASSERT(client < m->p->n_clients);
+    if (principal(m, client) != client || m->clients[client].stage != STAGE_ENDED)
+        return NULL;
+    const struct instr *k = client_instr(m, client);
+    return k->op == OP_END || k->op == OP_STOP ? NULL : k;
+}
+
+/* --- acts: what a thread does under a grant, for the trace --------------------------------------- */
+
+APART static void note_acts(struct m *m, uint16_t client, uint16_t verb)
+{
+    struct client_state *c = &m->clients[client];
+    uint16_t i = 0;
+    for (uint64_t left = c->acting_on; left != 0; left >>= 1, i++) {
+        if (!(left & 1))
+            continue;
+        struct value f[V_ACTS_FIELDS] = {[ACTS_TOKEN] = shown_token(m, i, holding_of(m, c->acting_owner, i)->token),
+                                         [ACTS_PROCESS] = value_name(client_node(m, client))};
+        record(m, client_process(m, client), client_name(m, client), verb, resource_name(m->p, i), f, V_ACTS_FIELDS, 0);
+    }
+}
+
+void act_begin(struct m *m, uint16_t client, uint16_t owner, uint64_t resources)
+{
+    struct client_state *c = &m->clients[client];
+    ASSERT(!c->acting);
+    if (in_section(m, client))
+        return;
+    c->acting = resources != 0;
+    c->acting_owner = owner;
+    c->acting_on = resources;
+    if (sim_makes(m->s, V_ACTS))
+        note_acts(m, client, V_ACTS);
+}
+
+void act_end(struct m *m, uint16_t client)
+{
+    struct client_state *c = &m->clients[client];
+    if (!c->acting)
+        return;
+    if (sim_makes(m->s, V_RESTS))
+        note_acts(m, client, V_RESTS);
+    c->acting = 0;
+    c->acting_on = 0;
+    client_drain_check(m, client_process(m, client));
 }

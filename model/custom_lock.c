@@ -8,7 +8,10 @@
  */
 #include "model/custom_lock.h"
 
-#include "model/client.h"
+#include "model/client_part.h"
+#include "model/expr.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/session.h"
 #include "model/transaction.h"
 

@@ -19,8 +19,11 @@
 #include "model/digest.h"
 
 #include "model/backup.h"
+#include "model/call.h"
+#include "model/client.h"
 #include "model/connection.h"
-#include "model/custom_lock.h"
+#include "model/hold.h"
+#include "model/holding.h"
 #include "model/line.h"
 #include "model/session.h"
 #include "model/transaction.h"
@@ -268,10 +271,6 @@ static void digest_calls(struct m *m, struct hasher *h)
     }
 }
 
-static uint64_t call_name(const struct m *m, uint16_t call) { return call == NONE16 ? NONE16 : m->call_name[call]; }
-
-uint64_t digest_call_name(const struct m *m, uint16_t call) { return call_name(m, call); }
-
 /* An answer carries what its call was replied. */
 uint64_t digest_argument(const struct m *m, const struct message *msg, int i)
 {
@@ -291,7 +290,7 @@ uint64_t digest_subject(const struct m *m, const struct timer *t)
     case T_CALL:
     case T_DEADLOCK:
     case T_LOCK_WAIT:
-    case T_SERVE: return call_name(m, (uint16_t)t->subject);
+    case T_SERVE: return digest_call_name(m, (uint16_t)t->subject);
     case T_BEAT: {
         const struct holding *g = holding_of(m, m->p->clients[client].keeps_for, (uint16_t)t->subject);
         return (uint64_t)t->subject << 1 | (t->deadline == g->beat);
@@ -314,7 +313,7 @@ static void digest_line(const struct m *m, const struct line *l, struct hasher *
         const struct place *place = &l->row[i];
         hash_words(
             h, (uint64_t)as_client(m, place->client) << 48 | (uint64_t)place->start << 32 | (place->timer != NONE32),
-            call_name(m, place->call));
+            digest_call_name(m, place->call));
     }
 }
 
@@ -629,7 +628,7 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
 {
     const struct client_state *c = &m->clients[client];
     hash_words(h, both(as_code(m, client, c->pc), c->in_handler ? as_code(m, client, c->resume_pc) : 0),
-               call_name(m, c->call));
+               digest_call_name(m, c->call));
     hash_word(h, (uint64_t)c->stage << 56 | (uint64_t)c->in_handler << 48 | (uint64_t)c->acting << 40 |
                      (uint64_t)(c->voter & 0xff) << 32 | (uint64_t)c->last_job << 16 |
                      (c->acting ? (uint64_t)as_client(m, c->acting_owner) : 0));

@@ -9,8 +9,7 @@
 
 void digest_prepare(const struct model_plan *p, uint8_t *is_round); /* by variable: see struct m */
 void model_digest(struct m *m, struct hasher *h);
-/* What the kernel feeds instead of a call slot, a timer's subject, a message's argument; after model_digest(). */
-uint64_t digest_call_name(const struct m *m, uint16_t call);
+/* What the kernel feeds instead of a timer's subject, a message's argument; after model_digest(). */
 uint64_t digest_subject(const struct m *m, const struct timer *t);
 uint64_t digest_argument(const struct m *m, const struct message *msg, int i);
 

@@ -8,30 +8,10 @@
  * A variable remembers, for each register, the version of the read that its value was made from, so that a write can
  * say what it was based on (no-lost-update). Of several reads the oldest counts.
  */
+#include "model/expr.h"
+#include "model/own_rule.h"
+#include "model/query.h"
 #include "model/scan.h"
-
-static bool is_number(struct value v) { return v.tag == TAG_INT || v.tag == TAG_NS; }
-static bool is_word(struct value v) { return v.tag == TAG_TEXT || v.tag == TAG_NAME; }
-
-/* The same text is the same value, whether it was written in quotes or is a name. */
-static bool same_text(const struct names *names, int64_t a, int64_t b)
-{
-    return a == b || names->hash[a] == names->hash[b];
-}
-
-bool value_equal(const struct names *names, struct value a, struct value b)
-{
-    if (a.tag == TAG_NONE || b.tag == TAG_NONE)
-        return a.tag == b.tag;
-    if (is_word(a) && is_word(b))
-        return same_text(names, a.v, b.v);
-    return a.tag == b.tag && a.v == b.v;
-}
-
-bool value_same(const struct sim *s, const struct model_plan *p, struct value a, struct value b)
-{
-    return is_number(a) && a.tag == b.tag ? time_same(s, a.v, b.v) : value_equal(p->sim->names, a, b);
-}
 
 static bool compare(const struct sim *s, uint16_t code, struct value a, struct value b, struct value *out,
                     enum model_failure *failure)
@@ -42,7 +22,7 @@ static bool compare(const struct sim *s, uint16_t code, struct value a, struct v
         yes = value_same(s, sim_model_plan(s), a, b) == (code == EX_EQ);
     } else if (none) {
         yes = false;
-    } else if (!is_number(a) || a.tag != b.tag) {
+    } else if (!value_is_number(a) || a.tag != b.tag) {
         *failure = FAIL_TYPE;
         return false;
     } else {
@@ -81,7 +61,7 @@ int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out)
 /* TAG_NONE: the operator does not take these two. */
 static uint64_t result_tag(uint16_t code, struct value a, struct value b)
 {
-    if (!is_number(a) || !is_number(b))
+    if (!value_is_number(a) || !value_is_number(b))
         return TAG_NONE;
     if (code == EX_ADD || code == EX_SUB)
         return a.tag == b.tag ? a.tag : TAG_NONE;
@@ -162,7 +142,7 @@ static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
         v->v = !v->v;
         return true;
     }
-    if (code == EX_NEG && is_number(*v)) {
+    if (code == EX_NEG && value_is_number(*v)) {
         if (v->v == INT64_MIN) {
             *failure = FAIL_OVERFLOW;
             return false;

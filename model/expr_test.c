@@ -5,6 +5,7 @@
  * The world is the smallest in which every leaf means something: a lock, a store with two registers and
  * one client, which has three variables. Nothing runs; variables are set by hand.
  */
+#include "model/expr.h"
 #include "model/naming.h"
 #include "model/query.h"
 #include "model/state.h"

@@ -4,6 +4,7 @@
  */
 #include "model/gate.h"
 
+#include "model/gate_note.h"
 #include "model/state.h"
 
 uint32_t gates_asked;
@@ -55,6 +56,13 @@ COLD void gate_tell(struct m *m, enum gate gate, struct asked_by by, uint64_t fa
     record(m, service ? service_process(m, by.service) : client_process(m, by.client),
            service ? service_actor(m, by.service) : client_name(m, by.client), V_GUARDS, about(m, &by), f,
            V_GUARDS_FIELDS, line_of(m, &by));
+}
+
+bool same_identity(const struct m *m, uint16_t a, uint16_t b)
+{
+    uint16_t pa = client_process(m, a), pb = client_process(m, b);
+    name_id ia = m->p->identity[pa], ib = m->p->identity[pb];
+    return pa == pb || (ia != NONE16 && ib != NONE16 && m->p->sim->names->hash[ia] == m->p->sim->names->hash[ib]);
 }
 
 void gate_note_identity(struct m *m, const struct call *k, uint16_t holder, uint16_t holder_start)

@@ -13,6 +13,7 @@
  *  3. All of it lies beside the world, and only where asides are made: nothing in a run depends on it. Of a keeper that
  *     has several renewals under way at once, the one sent last counts.
  */
+#include "model/gate_note.h"
 #include "model/state.h"
 
 static struct clock_gap gap_now(const struct m *m, uint16_t thread)

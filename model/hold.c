@@ -3,7 +3,9 @@
  * hold.c - the grant of a custom lock. It begins with `hold`, and ends on the holder's lease clock, with a release, or
  * with the process. Nothing here keeps two processes from holding at once: single-grant judges that.
  */
-#include "model/custom_lock.h"
+#include "model/hold.h"
+
+#include "model/holding.h"
 
 static void tell(struct m *m, uint16_t client, uint16_t lock, uint16_t verb, const struct value *f, uint32_t n,
                  uint32_t line)

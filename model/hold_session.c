@@ -5,8 +5,10 @@
  *
  * The session may be over before a slow client comes to `hold`. That client believes, but the rules see no grant.
  */
-#include "model/client.h"
+#include "model/client_part.h"
 #include "model/custom_lock.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/session.h"
 
 void act_hold_while(struct m *m, uint16_t client, const struct instr *k)
@@ -31,31 +33,6 @@ void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64
         return;
     hold_grant(m, client, k->lock, token, left, client_instr(m, client)->line);
     holding_given(m, client, k->lock);
-}
-
-uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number)
-{
-    uint16_t lock = m->p->opens[open].lock;
-    return lock != NONE16 && number != 0 && hold_of(m, client, lock)->session == number ? lock : NONE16;
-}
-
-void hold_prolonged(struct m *m, const struct session *s)
-{
-    uint16_t lock = session_lock(m, s->client, s->plan, s->number);
-    if (lock != NONE16 && hold_of(m, s->client, lock)->running)
-        hold_extend(m, s->client, lock, holding_of(m, s->client, lock)->token, m->p->opens[s->plan].ttl);
-}
-
-void hold_dismissed(struct m *m, const struct session *s)
-{
-    uint16_t lock = m->p->opens[s->plan].lock;
-    if (lock == NONE16)
-        return;
-    const struct hold *h = hold_of(m, s->client, lock);
-    if (h->session == s->number && h->running)
-        hold_expire(m, s->client, lock);
-    else if (handle_of(m, s->client, s->plan)->number == s->number)
-        holding_given(m, s->client, lock); /* if it still comes to `hold`, its writes are older than later grants */
 }
 
 void hold_trusted(struct m *m, uint16_t keeper, const struct session_handle *h)

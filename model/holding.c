@@ -12,7 +12,9 @@
  *     of whoever wrote the protocol.
  *  5. A grant has not *ended* for its thread until a release was sent; that it expired does not end it.
  */
-#include "model/custom_lock.h"
+#include "model/holding.h"
+
+#include "model/hold.h"
 
 static int lease_clock(const struct m *m) { return m->p->lease_clock; }
 
@@ -182,44 +184,4 @@ void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t l
         [OVERWRITES_GRANT] = value_int(k->grant),
         [OVERWRITES_BLIND] = {blind, TAG_BOOL}};
     record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, V_OVERWRITES_FIELDS, k->line);
-}
-
-/* --- acts: what a thread does under a grant, for the trace --------------------------------------- */
-
-APART static void note_acts(struct m *m, uint16_t client, uint16_t verb)
-{
-    struct client_state *c = &m->clients[client];
-    uint16_t i = 0;
-    for (uint64_t left = c->acting_on; left != 0; left >>= 1, i++) {
-        if (!(left & 1))
-            continue;
-        struct value f[V_ACTS_FIELDS] = {[ACTS_TOKEN] = shown_token(m, i, holding_of(m, c->acting_owner, i)->token),
-                                         [ACTS_PROCESS] = value_name(client_node(m, client))};
-        record(m, client_process(m, client), client_name(m, client), verb, resource_name(m->p, i), f, V_ACTS_FIELDS, 0);
-    }
-}
-
-void act_begin(struct m *m, uint16_t client, uint16_t owner, uint64_t resources)
-{
-    struct client_state *c = &m->clients[client];
-    ASSERT(!c->acting);
-    if (in_section(m, client))
-        return;
-    c->acting = resources != 0;
-    c->acting_owner = owner;
-    c->acting_on = resources;
-    if (sim_makes(m->s, V_ACTS))
-        note_acts(m, client, V_ACTS);
-}
-
-void act_end(struct m *m, uint16_t client)
-{
-    struct client_state *c = &m->clients[client];
-    if (!c->acting)
-        return;
-    if (sim_makes(m->s, V_RESTS))
-        note_acts(m, client, V_RESTS);
-    c->acting = 0;
-    c->acting_on = 0;
-    client_drain_check(m, client_process(m, client));
 }

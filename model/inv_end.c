@@ -5,6 +5,8 @@
  * query_end() and query_undecided() stand here, and not with the other questions, since they ask the judge and no
  * model; state.h is wanted for where he sits, and for nothing else.
  */
+#include "model/own_rule.h"
+#include "model/query.h"
 #include "model/rule.h"
 #include "model/state.h"
 

@@ -11,9 +11,7 @@
 #ifndef FENCEPOST_MODEL_INVARIANT_H
 #define FENCEPOST_MODEL_INVARIANT_H
 
-#include "model/own_rule.h"
-#include "model/plan.h"
-#include "model/query.h"
+#include "model/violation.h"
 
 /* One start of one node. */
 struct who {

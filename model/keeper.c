@@ -16,7 +16,12 @@
  *     there are no beats, unless the queue says `renew`; the watchdog stays.
  *  6. For a custom lock the keeper runs `to renew`, and the rhythm counts from the last `hold`.
  */
+#include "model/call.h"
+#include "model/client.h"
+#include "model/client_part.h"
 #include "model/custom_lock.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/session.h"
 
 static uint16_t keeper_of(const struct m *m, uint16_t client) { return m->p->clients[client].keeper; }

@@ -4,24 +4,8 @@
  */
 #include "model/lease.h"
 
-bool same_identity(const struct m *m, uint16_t a, uint16_t b)
-{
-    uint16_t pa = client_process(m, a), pb = client_process(m, b);
-    name_id ia = m->p->identity[pa], ib = m->p->identity[pb];
-    return pa == pb || (ia != NONE16 && ib != NONE16 && m->p->sim->names->hash[ia] == m->p->sim->names->hash[ib]);
-}
-
-void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, int clock, ns deadline)
-{
-    if (*slot != NONE32)
-        timer_cancel(m->s, *slot);
-    *slot = timer_set(m->s, &(struct timer){.thread = m->p->services[service].thread,
-                                            .clock = (uint8_t)clock,
-                                            .flags = TIMER_OBSERVER,
-                                            .kind = T_LAPSE,
-                                            .subject = subject,
-                                            .deadline = deadline});
-}
+#include "model/call.h"
+#include "model/gate_note.h"
 
 static uint32_t set_timer(const struct grantor *g, enum timer_kind kind, enum clock_kind clock, ns deadline)
 {

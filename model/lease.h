@@ -11,6 +11,7 @@
 #ifndef FENCEPOST_MODEL_LEASE_H
 #define FENCEPOST_MODEL_LEASE_H
 
+#include "model/gate_note.h"
 #include "model/service.h"
 
 /* A service at work on one of its leases. It lives on the stack. */
@@ -39,8 +40,6 @@ static inline struct grantor grantor_of(struct m *m, uint16_t service, uint16_t 
                             resource,
                             votes ? plan->voter : NONE16};
 }
-
-#define LEASE_FREE ((struct lease){.expiry_timer = NONE32, .lapse_timer = NONE32, .holder = NONE16})
 
 /* --- every lease --- */
 

@@ -4,6 +4,8 @@
  */
 #include "model/line.h"
 
+#include "model/gate_note.h"
+
 static uint32_t place_of(const struct line *l, uint16_t client)
 {
     uint32_t i = 0;

@@ -17,8 +17,7 @@
 #ifndef FENCEPOST_MODEL_LINEAR_H
 #define FENCEPOST_MODEL_LINEAR_H
 
-#include "model/plan.h"
-#include "model/query.h"
+#include "model/violation.h"
 
 #define LINEAR_CALLS (UINT32_C(1) << 16)          /* of a trace, on all registers */
 #define LINEAR_SLOTS 64u                          /* calls that bear on one register at one time */

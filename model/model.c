@@ -4,11 +4,20 @@
  */
 #include "model/abstract.h"
 #include "model/backup.h"
+#include "model/call.h"
+#include "model/client.h"
 #include "model/connection.h"
 #include "model/digest.h"
+#include "model/services.h"
 #include "model/session.h"
 #include "model/table.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
+
+const struct service *const service_table[ACTOR_KINDS] = {
+    [ACTOR_CENTRAL] = &central_service, [ACTOR_VOTER] = &voter_service, [ACTOR_STORE] = &store_service,
+    [ACTOR_QUEUE] = &queue_service,     [ACTOR_TABLE] = &table_service,
+};
 
 static void on_start(struct sim *s, uint16_t thread)
 {

@@ -2,7 +2,8 @@
  *
  * named.c - values that are names: `ping [row.owner]`, `write db/[me] 1`.
  */
-#include "model/client.h"
+#include "model/client_part.h"
+#include "model/expr.h"
 
 #include <string.h>
 

@@ -8,6 +8,7 @@
  */
 #include "model/own_rule.h"
 
+#include "model/expr.h"
 #include "model/rule.h"
 #include "model/scan.h"
 

@@ -666,4 +666,18 @@ static inline bool failure_is_limit(enum model_failure f)
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out);
 const char *model_failure_text(enum model_failure f);
 
+static inline bool value_is_number(struct value v) { return v.tag == TAG_INT || v.tag == TAG_NS; }
+static inline bool value_is_word(struct value v) { return v.tag == TAG_TEXT || v.tag == TAG_NAME; }
+/* Whether two values are equal, as `=` says: a name and a text that read alike are. */
+bool value_equal(const struct names *names, struct value a, struct value b);
+bool value_same(const struct sim *s, const struct model_plan *p, struct value a,
+                struct value b); /* the same within a run: see sim/gauge.h */
+static inline bool is_spare_row(const struct model_plan *p, uint32_t row)
+{
+    const struct table_plan *t = &p->tables[p->rows[row].table];
+    return row + t->spare_rows >= (uint32_t)t->first_row + t->rows;
+}
+
+uint32_t transaction_end(const struct model_plan *p, uint32_t pc); /* behind the block around this step */
+
 #endif

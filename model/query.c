@@ -4,9 +4,9 @@
  */
 #include "model/query.h"
 
-#include "model/client.h"
-#include "model/custom_lock.h"
-#include "model/table.h"
+#include "model/expr.h"
+#include "model/hold.h"
+#include "model/holding.h"
 
 struct value query_register(struct sim *s, uint16_t reg)
 {
@@ -274,26 +274,4 @@ const struct bad_values *query_bad_values(struct sim *s)
 {
     const struct bad_values *bad = &scratch_of(s)->bad;
     return bad->step == 1 + sim_steps(s) ? bad : NULL;
-}
-
-const struct instr *query_waits_at(struct sim *s, uint16_t client)
-{
-    const struct m *m = m_of(s);
-    ASSERT(client < m->p->n_clients);
-    const struct client_state *c = &m->clients[client];
-    if (principal(m, client) != client || c->stage == STAGE_ENDED || !sim_thread_runs(s, client_thread(m, client)))
-        return NULL;
-    const struct instr *k = in_section(m, client) ? section_caller(m, client) : client_instr(m, client);
-    bool blocked = c->call != NONE16 && m->calls[c->call].flags & CALL_BLOCKED;
-    return blocked || asks(k) || step_watches(m->p, k) ? k : NULL;
-}
-
-const struct instr *query_died_at(struct sim *s, uint16_t client)
-{
-    const struct m *m = m_of(s);
-    ASSERT(client < m->p->n_clients);
-    if (principal(m, client) != client || m->clients[client].stage != STAGE_ENDED)
-        return NULL;
-    const struct instr *k = client_instr(m, client);
-    return k->op == OP_END || k->op == OP_STOP ? NULL : k;
 }

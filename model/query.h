@@ -6,7 +6,7 @@
 #ifndef FENCEPOST_MODEL_QUERY_H
 #define FENCEPOST_MODEL_QUERY_H
 
-#include "model/plan.h"
+#include "model/violation.h"
 
 struct value query_register(struct sim *s, uint16_t reg);   /* TAG_NONE: never written or deleted */
 struct value query_mark(struct sim *s, uint16_t store);     /* the largest mark of any issuer; 0: none seen */
@@ -27,12 +27,6 @@ uint32_t query_effects(struct sim *s, name_id name); /* how often this effect ha
  * expectations). Returns false on overflow or wrong types: *failure says which. */
 bool expr_eval(struct sim *s, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
 
-/* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */
-struct bad_values {
-    struct value value[2]; /* the two sides of an operator, or a key */
-    uint32_t op[2];        /* the last op of each side; NONE32: not known */
-    uint64_t step;         /* 1 + sim_steps() at that time */
-};
 const struct bad_values *query_bad_values(struct sim *s); /* NULL: they are not known */
 
 /* The step at which a program waits for a lock, a job, a locked row or a `wait for`. NULL: it does not. */
@@ -46,11 +40,6 @@ struct matches {
     uint16_t first_row; /* NONE16: there is none */
 };
 struct matches query_matches(struct sim *s, uint32_t first_op, uint32_t scan);
-
-/* Whether two values are equal, as `=` says: a name and a text that read alike are. */
-bool value_equal(const struct names *names, struct value a, struct value b);
-bool value_same(const struct sim *s, const struct model_plan *p, struct value a,
-                struct value b); /* the same within a run: see sim/gauge.h */
 
 /* It changes whenever a run gets something done: a grant, a write, an effect, a restart. Polls and renewals leave
  * it. */
@@ -68,15 +57,6 @@ bool query_awaits(struct sim *s);
 bool query_end_matters(struct sim *s);
 
 /* Violations so far, in order of the records that broke them; at most one for each invariant. */
-struct violation {
-    ns at;
-    uint32_t invariant; /* enum invariant */
-    uint32_t record;    /* 1 + index of the record that broke it (sim_trace with SIM_KEEP_TRACE and SIM_NOTES) */
-    uint32_t other;     /* 1 + index of the earlier record it conflicts with; 0: none */
-    name_id node;       /* whoever sent the message; for a grant whoever got it */
-    name_id resource;   /* store, lock ... */
-};
-_Static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
 uint32_t query_violations(struct sim *s, const struct violation **out);
 const uint32_t *query_violation_count(struct sim *s); /* it stays up to date */
 /* The rules that were broken by the same write as this one, a bit each. */
@@ -86,21 +66,6 @@ uint32_t query_broken_with(struct sim *s, uint32_t invariant);
  * ever come; else it ended at its horizon, and what would have had to come later stays undecided. */
 void query_end(struct sim *s, bool idle);
 
-/* What query_end() could not decide, and why not: fails nothing, and is said. */
-struct undecided {
-    uint32_t invariant; /* enum invariant */
-    name_id resource;   /* the job, row ... that it is about, as the trace names it */
-    uint16_t why;       /* enum undecided_why */
-};
-_Static_assert(sizeof(struct undecided) == 8, "struct undecided has no padding");
-enum undecided_why {
-    WHY_NOBODY_ASKED, /* no-lost-job: no worker asked late enough */
-    WHY_HORIZON,      /* no-lost-job, progress: the run ended before it could be said */
-    WHY_DOWN,         /* no-lost-job: its queue or table is down */
-    WHY_KEPT,         /* no-lost-job: its lease runs, and somebody keeps it */
-    WHY_FAULT,        /* no-lost-job: a fault goes on without an end */
-    WHY_TOO_MUCH      /* linearizable: it would take too long */
-};
 /* Fills at most `most` rows, returns how many there are. */
 uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most);
 

@@ -26,8 +26,12 @@
  * fencing by attempt; SQS's maxReceiveCount for the dead letter.
  */
 #include "model/backup.h"
+#include "model/call.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/lease.h"
 #include "model/line.h"
+#include "model/services.h"
 
 #include <string.h>
 

@@ -7,6 +7,7 @@
  *  3. A statement speaks for the grant that its WHERE names, by token or by owner. These name no grant: a value that
  *     was read from that row, a name that others use too, and a number that two grants had.
  */
+#include "model/expr.h"
 #include "model/statement.h"
 
 static const struct instr *step_of(const struct m *m, uint16_t call)

@@ -2,8 +2,8 @@
  *
  * row_lock.c - who has a row locked, and who waits for it: first come, first served.
  */
-#include "model/client.h"
-#include "model/table.h"
+#include "model/call.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
 
 #define DEADLOCK_CHECK_NS NS_PER_S /* PostgreSQL's deadlock_timeout */

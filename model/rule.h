@@ -138,4 +138,11 @@ static inline uint32_t as_who(const struct renaming *as, struct who w)
 /* Whether effect-once knows this effect by its key. If not, it goes by the job. */
 bool effect_key_counts(const struct record *r);
 
+/* A file's own rules hear events like the others, so the judge calls up into own_rule.c. */
+uint32_t own_rules_bytes(const struct model_plan *p);
+bool own_rules_hear(const struct model_plan *p, uint32_t verb);
+void own_rules_on_record(struct judge *j, const struct record *r, uint32_t number);
+void own_rules_prepare(struct judge *j);
+void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+
 #endif

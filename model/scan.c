@@ -4,9 +4,45 @@
  */
 #include "model/scan.h"
 
-#include "model/table.h"
+#include "model/query.h"
 
 /* Moves the innermost scan to the first row from this one on that exists. False: the scan is over. */
+/* The text "7" names the same row as the number 7. */
+struct value normal_key(const struct m *m, struct value key)
+{
+    if (!value_is_word(key))
+        return key;
+    const char *text = m->p->sim->names->text[key.v];
+    int64_t number = 0;
+    int n = 0;
+    for (; n < 18 && text[n] >= '0' && text[n] <= '9'; n++)
+        number = number * 10 + (text[n] - '0');
+    return n > 0 && text[n] == '\0' && (text[0] != '0' || n == 1) ? value_int(number) : key;
+}
+
+struct value row_key(const struct m *m, uint32_t row)
+{
+    ASSERT(row < m->p->n_rows);
+    return is_spare_row(m->p, row) ? m->keys[row] : value_text(m->p->rows[row].key);
+}
+
+static bool is_key_of(const struct m *m, uint32_t row, struct value normal)
+{
+    struct value its = row_key(m, row);
+    return its.tag != TAG_NONE && value_same(m->s, m->p, value_is_word(normal) ? its : normal_key(m, its), normal);
+}
+
+FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
+{
+    ASSERT(table < m->p->n_tables);
+    const struct table_plan *t = &m->p->tables[table];
+    key = normal_key(m, key);
+    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && key.tag != TAG_NONE; row++)
+        if (is_key_of(m, row, key))
+            return (uint16_t)row;
+    return NONE16;
+}
+
 static bool move_to(const struct m *m, struct scan *scan, const struct table_plan *table, uint32_t row)
 {
     ASSERT(scan->depth > 0 && scan->depth <= SCANS_MAX);

@@ -24,4 +24,8 @@ static inline bool is_operand(const struct expr_op *op)
     return (op->code < EX_NEG || op->code > EX_OR) && !is_scan_op(op) && op->code != EX_MUL && op->code != EX_DIV;
 }
 
+struct value normal_key(const struct m *m, struct value key);
+struct value row_key(const struct m *m, uint32_t row);
+uint16_t row_with_key(const struct m *m, uint16_t table, struct value key); /* NONE16: no row stands for it */
+
 #endif

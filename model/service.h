@@ -37,8 +37,7 @@ struct service {
     void (*force_release)(struct m *m, uint16_t client, const struct instr *k);
 };
 
-extern const struct service central_service, voter_service, store_service, queue_service, table_service;
-extern const struct service *const service_table[ACTOR_KINDS]; /* NULL for clients and idle nodes */
+extern const struct service *const service_table[ACTOR_KINDS]; /* in model.c; NULL for clients and idle nodes */
 
 static inline const struct service *service_on(const struct m *m, uint16_t thread)
 {
@@ -46,5 +45,8 @@ static inline const struct service *service_on(const struct m *m, uint16_t threa
     ASSERT(row != NULL);
     return row;
 }
+
+/* Observes the end of a promised lease in the stead of what *slot observed. */
+void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, int clock, ns deadline);
 
 #endif

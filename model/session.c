@@ -4,7 +4,35 @@
  */
 #include "model/session.h"
 
-#include "model/table.h"
+#include "model/call.h"
+#include "model/hold.h"
+#include "model/holding.h"
+#include "model/table_part.h"
+
+uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number)
+{
+    uint16_t lock = m->p->opens[open].lock;
+    return lock != NONE16 && number != 0 && hold_of(m, client, lock)->session == number ? lock : NONE16;
+}
+
+static void hold_prolonged(struct m *m, const struct session *s)
+{
+    uint16_t lock = session_lock(m, s->client, s->plan, s->number);
+    if (lock != NONE16 && hold_of(m, s->client, lock)->running)
+        hold_extend(m, s->client, lock, holding_of(m, s->client, lock)->token, m->p->opens[s->plan].ttl);
+}
+
+static void hold_dismissed(struct m *m, const struct session *s)
+{
+    uint16_t lock = m->p->opens[s->plan].lock;
+    if (lock == NONE16)
+        return;
+    const struct hold *h = hold_of(m, s->client, lock);
+    if (h->session == s->number && h->running)
+        hold_expire(m, s->client, lock);
+    else if (handle_of(m, s->client, s->plan)->number == s->number)
+        holding_given(m, s->client, lock); /* if it still comes to `hold`, its writes are older than later grants */
+}
 
 static const struct open_plan *plan_of(const struct m *m, const struct session *s) { return &m->p->opens[s->plan]; }
 

@@ -60,26 +60,7 @@ void sessions_restarted(struct m *m, uint16_t service);
 void sessions_data(const struct copy *c);
 void sessions_digest(const struct m *m, struct hasher *h);
 
-/* step_session.c */
-void act_open(struct m *m, uint16_t client, const struct instr *k);
-void act_keep_session(struct m *m, uint16_t client, const struct instr *k);
-void act_close(struct m *m, uint16_t client, const struct instr *k);
-void open_answered(struct m *m, uint16_t client, const struct message *msg);
-void beat_answered(struct m *m, const struct message *msg);
-void handle_keep(struct m *m, uint16_t client, struct session_handle *h);
-void handle_timer(struct m *m, uint32_t slot, const struct timer *t);
-void handles_end(struct m *m, uint16_t client); /* its program has ended, or its process has crashed */
-void handles_digest(const struct m *m, uint16_t client, struct hasher *h);
-
-/* hold_session.c */
-void act_hold_while(struct m *m, uint16_t client, const struct instr *k);
-void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64_t token);
 /* The lock that the thread holds while this session lasts; NONE16: none. */
 uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number);
-void hold_prolonged(struct m *m, const struct session *s);
-void hold_dismissed(struct m *m, const struct session *s);
-void hold_trusted(struct m *m, uint16_t keeper, const struct session_handle *h);    /* a beat was answered */
-void hold_distrusted(struct m *m, uint16_t client, const struct session_handle *h); /* of a protocol's session */
-void hold_kept(struct m *m, uint16_t client, uint16_t lock);                        /* `keep LOCK` keeps its session */
 
 #endif

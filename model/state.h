@@ -15,7 +15,6 @@
 #include "model/gate.h"
 #include "model/invariant.h"
 #include "model/plan.h"
-#include "model/query.h"
 
 /* --- calls: a request under way, and what its service remembers of it ------------------- */
 
@@ -141,6 +140,8 @@ struct lease {      /* see lease.h */
     uint32_t delayed; /* 1: nothing is granted before delay_until */
 };
 _Static_assert(sizeof(struct lease) == 40, "struct lease has no padding");
+
+#define LEASE_FREE ((struct lease){.expiry_timer = NONE32, .lapse_timer = NONE32, .holder = NONE16})
 
 struct lock_state { /* central; last_token and the grant of a quorum too, for `token leader` */
     struct lease lease;
@@ -424,7 +425,8 @@ static inline struct scratch *scratch_of(struct sim *s) { return sim_model_scrat
 
 /* What a handler begins with. */
 static inline struct m *m_of(struct sim *s) { return &scratch_of(s)->m; }
-struct m m_open(struct sim *s); /* a copy */
+static inline struct m m_open(struct sim *s) { return *m_of(s); } /* a copy */
+/* These two stand in layout.c, which knows what every room keeps in the world. */
 void m_prepare(struct sim *s);
 struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_t *bytes);
 
@@ -580,151 +582,6 @@ enum timer_kind {
     T_LOCK_WAIT         /* table: it has waited too long; subject = call */
 };
 
-/* --- between the files of model/ --------------------------------------------------------------------- */
-
-/* call.c */
-static inline bool call_is_kept(const struct call *c) { return c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED); }
-static inline bool call_is_at_service(const struct call *c) { return c->serving || call_is_kept(c); }
-/* Nobody waits for it, or works on it; but it may travel. */
-static inline bool call_is_idle(const struct call *c) { return !c->waiting && !call_is_at_service(c); }
-static inline bool call_is_free(const struct m *m, uint32_t call)
-{
-    return call_is_idle(&m->calls[call]) && !sim_flies(m->s, call);
-}
-uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line);
-void call_send(struct m *m, uint16_t call);                  /* sends (again); the first time reads first_sent */
-void call_answer(struct m *m, uint16_t call, enum answer a); /* remembers and sends calls[call].reply */
-void call_answer_again(struct m *m, uint16_t call);
-void call_abandon(struct m *m, uint16_t call); /* the client no longer waits; cancels its timer */
-void call_abandon_all(struct m *m, uint16_t client, uint16_t resource); /* its calls about this one (NONE16: any) */
-void call_serve_later(struct m *m, uint16_t call, bool sync); /* T_SERVE after sync and slowness, or at once */
-void call_serve(struct m *m, uint16_t call);                  /* T_SERVE: the service does it now */
-void call_deliver(struct m *m, const struct message *msg);    /* a request has arrived at its service */
-void conn_broken(const struct m *m, uint16_t client, uint16_t service);  /* one of them crashed */
-void call_forget_served(struct m *m, uint16_t service, bool everything); /* the service crashed */
-name_id call_what(const struct m *m, enum request kind);
-
-/* lease.c, for all services that grant leases */
-bool same_identity(const struct m *m, uint16_t client_a, uint16_t client_b); /* without fresh-identity */
-/* Observes the end of a promised lease in the stead of what *slot observed. */
-void set_lapse(struct m *m, uint16_t service, uint32_t *slot, int64_t subject, int clock, ns deadline);
-
-/* queue.c, table.c */
-void jobs_ready(struct m *m); /* what is there from the start */
-void rows_ready(struct m *m);
-struct value row_grant(const struct m *m, uint32_t row); /* token of its last grant; none: the table has no token */
-/* What a statement did to the grant of its row (scenarios/rules.md, "Tables"). */
-enum change { CHANGE_NONE, CHANGE_REWRITE, CHANGE_FINISH, CHANGE_GRANT, CHANGE_END, CHANGE_EXTEND };
-
-/* step_row.c: what the values of a statement were made from, of this row; NONE16: not known yet, none */
-void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row);
-
-/* candidate.c */
-void canvass_begin(struct m *m, uint16_t client, const struct instr *k);
-void votes_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
-void votes_force(struct m *m, uint16_t client, const struct instr *k);
-void canvass_answer(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
-void canvass_over(struct m *m, uint16_t client); /* T_CANVASS */
-void votes_give_back(struct m *m, uint16_t client, uint16_t lock, uint64_t voters, int64_t epoch);
-/* Notes what strict-majority makes of these votes, where that decides. */
-void quorum_note(struct m *m, uint16_t client, uint16_t lock, uint64_t votes);
-bool quorum_wins(const struct m *m, uint16_t lock, uint64_t votes, uint64_t refusals, bool at_end);
-
-/* gate.c: the notes of gates. Who asks: a service that a request came to; a service of itself; a client, in its step.
- * Names and lines are looked up only where asides are made. */
-struct asked_by {
-    const struct call *call; /* NULL: no request */
-    uint16_t client;         /* NONE16: a service asks */
-    uint16_t service;
-    uint16_t holder;   /* a service of itself: client whose grant it is about, NONE16: nobody's */
-    uint16_t resource; /* a client: what it is about, NONE16: nothing that can be granted */
-};
-static inline struct asked_by by_call(const struct call *k)
-{
-    return (struct asked_by){k, NONE16, k->service, NONE16, NONE16};
-}
-static inline struct asked_by by_service(uint16_t service, uint16_t holder)
-{
-    return (struct asked_by){NULL, NONE16, service, holder, NONE16};
-}
-static inline struct asked_by by_client(uint16_t client, uint16_t resource)
-{
-    return (struct asked_by){NULL, client, NONE16, NONE16, resource};
-}
-void gate_tell(struct m *m, enum gate gate, struct asked_by by, uint64_t fails);
-/* The note alone, where what the gate does is done elsewhere. */
-static inline void gate_note(struct m *m, enum gate gate, struct asked_by by, uint64_t fails)
-{
-    if (m->asides)
-        gate_tell(m, gate, by, fails);
-}
-/* Whether the gate lets through what these conjuncts (bits of conjunct_bit()) fail for; it is noted. */
-static inline bool gate_lets(struct m *m, enum gate gate, struct asked_by by, uint64_t fails)
-{
-    gate_note(m, gate, by, fails);
-    return fails == 0 || !gate_on(m->p, gate);
-}
-/* fresh-identity, where the caller goes by the name that a grant (of this client, in this start) was given to. */
-void gate_note_identity(struct m *m, const struct call *k, uint16_t holder, uint16_t holder_start);
-/* one-clock: the caller's wall clock, as its request brought it along, against the judge's. */
-void gate_note_stamp(struct m *m, const struct call *k, uint32_t resource);
-
-/* gate_clock.c: what the clocks that a lease is not measured on would say (safe-clock). The moment from which a lease
- * is going to count: by the client's reading before it sends ... */
-void gate_clock_sends(struct m *m, uint16_t client);
-/* ... which is the one of its grant or renewal; asker: whose sending it was, the client itself or its keeper; */
-void gate_clock_got(struct m *m, uint16_t client, uint16_t asker, uint16_t resource);
-/* and by the service's reading when it grants. */
-void gate_clock_gives(struct m *m, uint16_t service, uint32_t resource);
-/* A client asks its own clock for the deadline; a service asks its own whether a lease that ends at `until` is over.
- * Notes whether another clock would have said otherwise. */
-void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t resource);
-void gate_clock_judged(struct m *m, uint16_t service, uint32_t resource, ns until);
-
-/* holding.c: grants as the client sees them */
-void holding_given(struct m *m, uint16_t client, uint16_t resource); /* a service grants it; the client hears later */
-/* Notes in a write's call which grant it speaks for: of this resource, or (NONE16) what the thread was given last. */
-void holding_sign(struct m *m, struct call *k, uint16_t resource);
-/* Tells the rules what the write that was just recorded rested on. source: the register or cell. */
-void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind);
-void holding_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
-void holding_renewed(struct m *m, uint16_t client, uint16_t lock, ns first_sent, uint64_t rests_on);
-void holding_end(struct m *m, uint16_t client, uint16_t lock);         /* a release was sent */
-void holding_lose(struct m *m, uint16_t client, uint16_t lock);        /* told or seen that it is over */
-bool holding_valid(const struct m *m, uint16_t client, uint16_t lock); /* the node's own check, now */
-void holding_belief_over(struct m *m, uint16_t client, uint16_t lock); /* T_BELIEF */
-uint16_t holding_latest(const struct m *m,
-                        uint16_t client); /* its thread's latest grant not ended: lock or job, or NONE16 */
-uint16_t holding_owner(const struct m *m, uint16_t client,
-                       uint16_t lock); /* `for LOCK`: which thread of the process holds it */
-void act_begin(struct m *m, uint16_t client, uint16_t owner, uint64_t locks);
-void act_end(struct m *m, uint16_t client);
-
-/* keeper.c */
-void keeper_watch(struct m *m, uint16_t client, uint16_t resource); /* extended by a step: the watchdog waits on */
-void keeper_begin(struct m *m, uint16_t client, uint16_t lock);
-void keeper_end(struct m *m, uint16_t client, uint16_t lock); /* cancels its timers and calls */
-void keeper_timer(struct m *m, uint16_t keeper, const struct timer *t);
-void keeper_answer(struct m *m, uint16_t keeper, uint16_t call, const struct message *msg);
-void keeper_too_late(struct m *m, uint16_t client, uint16_t resource); /* T_WATCHDOG: interrupts the program */
-
-/* client.c */
-void client_start(struct m *m, uint16_t client);
-void client_step(struct m *m, uint16_t client, int64_t generation); /* T_STEP */
-void client_timer(struct m *m, uint16_t client, const struct timer *t);
-void client_answer(struct m *m, uint16_t client, const struct message *msg);
-/* Whose request stands in line is called. */
-void client_turn(struct m *m, uint16_t client, const struct message *msg);
-void client_crashed(struct m *m, uint16_t client);
-/* The leases whose loss the step under way handles, a bit each: it does not act for them. */
-uint64_t client_handles_loss(const struct m *m, uint16_t client);
-void client_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
-void client_fail(struct m *m, uint16_t client, enum error e);      /* the step under way failed */
-void client_interrupt(struct m *m, uint16_t client, enum error e); /* a keeper or watchdog says so */
-void client_next(struct m *m, uint16_t client);                    /* the step is done: on to the next */
-void client_soon(struct m *m, uint16_t client);                    /* the same step goes on in an event of its own */
-void client_timer_set(struct m *m, uint16_t client, enum timer_kind kind, int clock, ns deadline, unsigned flags);
-void client_drain_check(struct m *m, uint16_t process); /* an act ended: a release may go on */
 static inline const struct instr *client_instr(const struct m *m, uint16_t client)
 {
     return &m->p->code[m->clients[client].pc];
@@ -736,37 +593,6 @@ static inline uint32_t failing_line(const struct m *m, uint16_t client, uint32_t
     bool there = client != NONE16 && m->clients[client].pc < m->p->n_code && client_instr(m, client)->line == line;
     return line + (there ? client_instr(m, client)->origin * FAIL_ORIGIN : 0);
 }
-
-/* expr.c */
-void keep_bad_values(struct m *m, struct bad_values bad); /* call it before sim_fail() */
-/* Evaluates for a client; sim_fail()s and returns false on an error. */
-bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);
-bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure);
-bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
-/* The same on a table's server: the row looked at, what the call brought along, the server's clock. */
-struct expr_scope {
-    uint32_t first_cell;
-    uint16_t call;
-    uint16_t after; /* 1: the columns are those that the call is about to write */
-    ns ahead;       /* added to `now`, to see what will be true later */
-};
-_Static_assert(sizeof(struct expr_scope) == 16, "struct expr_scope has no padding");
-bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
-                    enum model_failure *failure);
-/* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:
- * of none. */
-uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
-/* In var_based: the value was not made from that reading, but an `if` that looked at the reading chose it. */
-#define BASED_BY_CHOICE (UINT32_C(1) << 31)
-/* The latest reading that an expression depends on in either way, + 1; 0: none. */
-uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
-/* The same for a step: its value and the conditions that lead to it. */
-uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
-/* The sources for which these three can be other than 0 in this step: a bit for each, modulo 64. */
-uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k);
-uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr); /* the same for one expression */
-uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr);   /* enum origin */
-struct value client_identity(const struct m *m, uint16_t client);         /* `me` */
 
 /* A record, with the object's fields. */
 static ALWAYS_INLINE uint32_t record(struct m *m, uint16_t process, name_id actor, uint16_t verb, name_id object,

@@ -7,7 +7,8 @@
  *     waits for the answer to the old one no more.
  *  3. `try` is sent once, and fails at once; `within` gives up after its time, on the node's monotonic clock.
  */
-#include "model/client.h"
+#include "model/call.h"
+#include "model/client_part.h"
 
 bool asks(const struct instr *k) { return k->op == OP_ACQUIRE || k->op == OP_CLAIM; }
 

@@ -2,8 +2,10 @@
  *
  * step_flow.c - steps that need no lock and no store: work, wait, effects, conditions, variables, loops.
  */
-#include "model/client.h"
+#include "model/client_part.h"
 #include "model/custom_lock.h"
+#include "model/expr.h"
+#include "model/gate_note.h"
 #include "model/transaction.h"
 
 #include <string.h>

@@ -8,7 +8,10 @@
  *     completion whose answer was lost can be sent again.
  *  3. `reap` looks, and then sends a verdict for each attempt that it saw, one after the other.
  */
-#include "model/client.h"
+#include "model/call.h"
+#include "model/client_part.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 
 void act_claim(struct m *m, uint16_t client, const struct instr *k)
 {

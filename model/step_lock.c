@@ -2,8 +2,10 @@
  *
  * step_lock.c - what a program does with a lock: acquire, keep, check, release.
  */
-#include "model/client.h"
+#include "model/client_part.h"
 #include "model/custom_lock.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/service.h"
 
 static inline const struct service *service_of_lock(const struct m *m, uint16_t lock)

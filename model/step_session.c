@@ -4,7 +4,9 @@
  *
  * The keeper thread sends the beats. It waits for no answer: if a beat is lost, the next one is the retry.
  */
-#include "model/client.h"
+#include "model/call.h"
+#include "model/client_part.h"
+#include "model/gate_note.h"
 #include "model/session.h"
 
 static const struct server_plan *server_for(const struct m *m, uint16_t open)

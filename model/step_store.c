@@ -2,7 +2,9 @@
  *
  * step_store.c - what a program does with a store: write, delete, fence, read.
  */
-#include "model/client.h"
+#include "model/client_part.h"
+#include "model/expr.h"
+#include "model/holding.h"
 
 /* What a write or a fence brings along. */
 struct authority {

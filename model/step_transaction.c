@@ -2,8 +2,9 @@
  *
  * step_transaction.c - how a program enters and leaves a `transaction` block.
  */
-#include "model/client.h"
+#include "model/client_part.h"
 #include "model/statement.h"
+#include "model/table.h"
 #include "model/transaction.h"
 
 static name_id server_name(const struct model_plan *p, const struct instr *k)
@@ -86,14 +87,6 @@ bool transaction_answered(struct m *m, uint16_t client, const struct message *ms
     }
     client_next(m, client);
     return true;
-}
-
-uint32_t transaction_end(const struct model_plan *p, uint32_t pc)
-{
-    ASSERT(p->code[pc].flags & STEP_IN_TRANSACTION);
-    while (p->code[pc].op != OP_COMMIT)
-        pc++;
-    return pc + 1;
 }
 
 void transaction_goes_to(struct m *m, uint16_t client, uint32_t to)

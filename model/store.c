@@ -16,6 +16,9 @@
  * the newer holder's first one commits: fence first, then read, then work.
  */
 #include "model/backup.h"
+#include "model/call.h"
+#include "model/gate_note.h"
+#include "model/holding.h"
 #include "model/service.h"
 
 struct store {

@@ -16,8 +16,10 @@
  *
  * Sources: conditional updates, SKIP LOCKED and RETURNING as PostgreSQL and SQLite have them.
  */
-#include "model/table.h"
+#include "model/call.h"
+#include "model/gate_note.h"
 #include "model/session.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
 
 static void read_value(struct table *t, uint16_t call)
@@ -105,6 +107,10 @@ static void table_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct table t = table_of(m, k->service);
+    if (is_session_call(k)) {
+        call_serve_later(m, call, sync);
+        return;
+    }
     if (m->p->n_transactions > 0 && transaction_arrived(m, call))
         return;
     if (m->asides)
@@ -127,6 +133,10 @@ static void table_serve(struct m *m, uint16_t call)
     struct table t = table_of(m, k->service);
     uint32_t row = (uint32_t)k->arg[ARG_FOUND];
     bool checked = k->flags & CALL_CHECKED;
+    if (is_session_call(k)) {
+        session_serve(m, call);
+        return;
+    }
     if (m->p->n_transactions > 0 && transaction_serve(&t, call))
         return;
     if (!table_take_number(&t, call))

@@ -5,7 +5,8 @@
  * The moment at which the condition will turn false is the end of the lease. Whatever moves that moment extends the
  * lease in the holder's name, so the rules judge it like any other lease.
  */
-#include "model/table.h"
+#include "model/expr.h"
+#include "model/table_part.h"
 
 static struct value end_after(const struct table *t, ns left)
 {

@@ -2,8 +2,11 @@
  *
  * table_change.c - changes a row, and tells what that does to its grant.
  */
+#include "model/call.h"
+#include "model/holding.h"
+#include "model/scan.h"
 #include "model/session.h"
-#include "model/table.h"
+#include "model/table_part.h"
 
 /* --- what a row says --------------------------------------------------------------------------- */
 

@@ -2,8 +2,10 @@
  *
  * table_data.c - the rows of a table at the start, after a crash and after a restore.
  */
+#include "model/call.h"
+#include "model/gate_note.h"
 #include "model/session.h"
-#include "model/table.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
 
 void rows_ready(struct m *m)

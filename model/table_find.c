@@ -2,7 +2,8 @@
  *
  * table_find.c - finds the row of a statement, and works out its new values.
  */
-#include "model/table.h"
+#include "model/expr.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
 
 #include <string.h>
@@ -44,9 +45,9 @@ bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes)
 static int value_order(const struct m *m, struct value a, struct value b)
 {
     const char *const *text = m->p->sim->names->text;
-    if (is_text(a) != is_text(b))
-        return is_text(a) ? 1 : -1;
-    return is_text(a) ? strcmp(text[a.v], text[b.v]) : time_order(m->s, a.v, b.v);
+    if (value_is_word(a) != value_is_word(b))
+        return value_is_word(a) ? 1 : -1;
+    return value_is_word(a) ? strcmp(text[a.v], text[b.v]) : time_order(m->s, a.v, b.v);
 }
 
 /* Rows without a value come last in both directions. */

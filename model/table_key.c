@@ -4,46 +4,13 @@
  *
  * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that.
  */
-#include "model/table.h"
+#include "model/call.h"
+#include "model/expr.h"
+#include "model/scan.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
 
 #include <string.h>
-
-/* The text "7" names the same row as the number 7. */
-static struct value normal_key(const struct m *m, struct value key)
-{
-    if (!is_text(key))
-        return key;
-    const char *text = m->p->sim->names->text[key.v];
-    int64_t number = 0;
-    int n = 0;
-    for (; n < 18 && text[n] >= '0' && text[n] <= '9'; n++)
-        number = number * 10 + (text[n] - '0');
-    return n > 0 && text[n] == '\0' && (text[0] != '0' || n == 1) ? value_int(number) : key;
-}
-
-struct value row_key(const struct m *m, uint32_t row)
-{
-    ASSERT(row < m->p->n_rows);
-    return is_spare_row(m->p, row) ? m->keys[row] : value_text(m->p->rows[row].key);
-}
-
-static bool is_key_of(const struct m *m, uint32_t row, struct value normal)
-{
-    struct value its = row_key(m, row);
-    return its.tag != TAG_NONE && value_same(m->s, m->p, is_text(normal) ? its : normal_key(m, its), normal);
-}
-
-FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
-{
-    ASSERT(table < m->p->n_tables);
-    const struct table_plan *t = &m->p->tables[table];
-    key = normal_key(m, key);
-    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && key.tag != TAG_NONE; row++)
-        if (is_key_of(m, row, key))
-            return (uint16_t)row;
-    return NONE16;
-}
 
 /* --- spare rows --------------------------------------------------------------------------------------- */
 
@@ -115,7 +82,7 @@ static uint16_t free_spare_row(const struct m *m, const struct table_plan *t)
 uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t line)
 {
     const struct table_plan *t = &m->p->tables[table];
-    bool valid = is_text(key) || key.tag == TAG_INT;
+    bool valid = value_is_word(key) || key.tag == TAG_INT;
     uint16_t row = row_with_key(m, table, key);
     if (row != NONE16)
         return row;

@@ -6,9 +6,9 @@
  *  2. If the request or the answer is lost, or the table crashes, the client asks again every 5 s.
  *  3. The timer that wakes a watch is the table's. It is kept as the timer of the client's step, and ends with it.
  */
-#include "model/client.h"
-#include "model/custom_lock.h"
-#include "model/table.h"
+#include "model/call.h"
+#include "model/expr.h"
+#include "model/table_part.h"
 
 /* Where a program reads a clock no state comes twice, so the kernel cannot tell that retries are in vain. After so
  * many since the last fault they go on, but no longer keep the run going. */
@@ -96,21 +96,11 @@ static void ask_again_later(struct m *m, uint16_t call)
     client_call_timer(m, k->client, call, REQUEST_TIMEOUT_NS, k->arg[ARG_TRIES] < TRIES_MAX ? TIMER_RETRY : 0);
 }
 
-void watch_send(struct m *m, uint16_t client)
+void watch_sent(struct m *m, uint16_t call)
 {
-    const struct instr *k = client_instr(m, client);
-    ASSERT(step_watches(m->p, k));
-    if (section_only_tries(m, client))
-        m->calls[m->clients[client].call].flags |= CALL_TRY;
-    if (!sim_flies(m->s, m->clients[client].call)) { /* else copies would pile up at a paused server */
-        client_record(m, client, V_READS, m->p->tables[k->table].name, NULL, 0);
-        call_send(m, m->clients[client].call);
-    }
-    int64_t *tries = &m->calls[m->clients[client].call].arg[ARG_TRIES];
+    int64_t *tries = &m->calls[call].arg[ARG_TRIES];
     *tries += m->p->sim->clocks_are_read != 0 && time_before(m->s, *tries, TRIES_MAX);
-    ask_again_later(m, m->clients[client].call);
-    if (k->within > 0)
-        client_limit(m, client, k->within);
+    ask_again_later(m, call);
 }
 
 bool watch_holds_back(struct table *t, uint16_t call)

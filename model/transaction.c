@@ -4,8 +4,8 @@
  */
 #include "model/transaction.h"
 
-#include "model/digest.h"
-#include "model/table.h"
+#include "model/call.h"
+#include "model/table_part.h"
 
 struct transaction *transaction_of_call(const struct m *m, uint16_t call)
 {

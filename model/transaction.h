@@ -85,13 +85,4 @@ void row_line_leave(struct m *m, uint16_t call); /* it need not be in a line */
 void row_line_timer(struct m *m, const struct timer *t);
 void row_lines_crashed(struct m *m, uint16_t service);
 
-/* --- step_transaction.c: the client --- */
-
-void act_transaction(struct m *m, uint16_t client, const struct instr *k); /* begin or commit */
-void transaction_sends(struct m *m, uint16_t client, uint16_t call);
-bool transaction_answered(struct m *m, uint16_t client, const struct message *msg); /* false: step_row.c goes on */
-/* The program goes on at `to`, or (NONE32) ends. If that is outside the block, it rolls back. */
-void transaction_goes_to(struct m *m, uint16_t client, uint32_t to);
-uint32_t transaction_end(const struct model_plan *p, uint32_t pc); /* behind the block around this step */
-
 #endif

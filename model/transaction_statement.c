@@ -2,8 +2,9 @@
  *
  * transaction_statement.c - runs a statement that stands in a transaction, or that meets a locked row.
  */
+#include "model/call.h"
 #include "model/session.h"
-#include "model/table.h"
+#include "model/table_part.h"
 #include "model/transaction.h"
 
 #include <string.h>

@@ -17,6 +17,9 @@
  * memory.
  */
 #include "model/backup.h"
+#include "model/call.h"
+#include "model/client_part.h"
+#include "model/gate_note.h"
 #include "model/lease.h"
 
 static inline struct grantor voter_of(struct m *m, uint16_t service)

@@ -5,6 +5,7 @@
 #ifndef FENCEPOST_REPORTS_BENCH_H
 #define FENCEPOST_REPORTS_BENCH_H
 
+#include "reports/bench_clock.h"
 #include "sim/base.h"
 
 struct options;
@@ -50,10 +51,6 @@ struct bench_arm bench_search_arm(struct bench_search *b, enum search_arm arm);
 uint64_t bench_search_states(const struct bench_search *b); /* B8: of the last exhaustive search */
 uint64_t bench_search_bytes(const struct bench_search *b);  /* B8: all memory of its states */
 uint64_t bench_search_calm_events(const struct bench_search *b);
-
-/* The CPU time of this process, in nanoseconds (bench_clock.c). */
-double bench_cpu_ns(void);
-double bench_elapsed_ns(void); /* since some time in the past; goes on while nothing runs */
 
 /* Zeroes that begin where a cache line does; the caller's to free. NULL: out of memory. */
 void *bench_block(size_t size);

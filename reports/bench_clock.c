@@ -5,7 +5,7 @@
  */
 #include <time.h>
 
-#include "reports/bench.h"
+#include "reports/bench_clock.h"
 
 double bench_cpu_ns(void)
 {

@@ -87,8 +87,6 @@ struct coverage_kind {
 void coverage_begin(struct text *t, const char *title, const char *up);
 void coverage_end(struct text *t);
 const char *coverage_shade(uint32_t cases); /* the class of a cell: none, one, more */
-/* Writes a file of the folder, whole or not at all; returns a status. */
-int coverage_write(const char *folder, const char *name, struct text *t);
 void coverage_index(struct text *t, const struct covered *c, const struct coverage_kind *kind, uint32_t n);
 
 void coverage_examples(struct text *t, const struct covered *c); /* coverage_examples.c */

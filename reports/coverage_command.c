@@ -56,24 +56,13 @@ static bool add_lines(struct covered *c)
 
 /* --- writing ---------------------------------------------------------------------------------------------- */
 
-int coverage_write(const char *folder, const char *name, struct text *t)
-{
-    int error = folder_write(folder, name, t);
-    if (error == 0)
-        return STATUS_GOOD;
-    if (t->failed)
-        return front_no_memory();
-    front_complain("cannot write %s/%s: %s", folder, name, strerror(error));
-    return STATUS_BROKEN;
-}
-
 static int write_kind(const struct covered *c, const struct coverage_kind *kind)
 {
     struct text t = {0};
     if (kind->is_there != NULL && !kind->is_there(c))
         return STATUS_GOOD;
     (kind->page != NULL ? kind->page : kind->data)(&t, c);
-    int status = coverage_write(c->folder, kind->name, &t);
+    int status = front_write(c->folder, kind->name, &t);
     text_free(&t);
     return status;
 }
@@ -89,7 +78,7 @@ static int write_all(const struct covered *c)
         return status;
     struct text t = {0};
     coverage_index(&t, c, coverage_kinds, KINDS);
-    status = coverage_write(c->folder, "index.html", &t);
+    status = front_write(c->folder, "index.html", &t);
     text_free(&t);
     return status;
 }

@@ -267,7 +267,7 @@ static int write_source(const struct covered *c, const char *folder, uint32_t so
     if (status == STATUS_GOOD) {
         put_source(&t, c, source, bytes, n, &sets);
         add_name(&name, &c->code, source);
-        status = coverage_write(folder, text_c(&name), &t);
+        status = front_write(folder, text_c(&name), &t);
     }
     free(sets.line);
     free(bytes);

@@ -10,7 +10,8 @@
 #ifndef FENCEPOST_REPORTS_EXPORT_H
 #define FENCEPOST_REPORTS_EXPORT_H
 
-#include "reports/front.h"
+#include "reports/format.h"
+#include "reports/outcome.h"
 #include "scenarios/history.h"
 
 struct exported {

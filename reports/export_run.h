@@ -8,7 +8,8 @@
 #ifndef FENCEPOST_REPORTS_EXPORT_RUN_H
 #define FENCEPOST_REPORTS_EXPORT_RUN_H
 
-#include "reports/front.h"
+#include "reports/format.h"
+#include "reports/outcome.h"
 
 /* All texts are borrowed. Where it is good, nothing but file and name matters. */
 struct test_point {

@@ -7,7 +7,6 @@
 #include <inttypes.h>
 
 #include "reports/json.h"
-#include "reports/search_report.h"
 #include "reports/template.h"
 
 /* --- how it is shrunk ---------------------------------------------------------------------------------------- */

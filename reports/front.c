@@ -5,6 +5,7 @@
 #include "reports/front.h"
 
 #include "reports/export.h"
+#include "reports/folder.h"
 #include "reports/problem.h"
 #include "reports/template.h"
 #include "scenarios/encoding.h"
@@ -337,4 +338,15 @@ const char *front_split_case(char *path)
         return NULL;
     *colon = '\0';
     return colon + 1;
+}
+
+int front_write(const char *folder, const char *name, struct text *t)
+{
+    int error = folder_write(folder, name, t);
+    if (error == 0)
+        return STATUS_GOOD;
+    if (t->failed)
+        return front_no_memory();
+    front_complain("cannot write %s/%s: %s", folder, name, strerror(error));
+    return STATUS_BROKEN;
 }

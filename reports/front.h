@@ -16,15 +16,6 @@
 #include "scenarios/replay.h"
 #include "scenarios/situations.h"
 
-/* The exit status. When several hold, the largest is returned. */
-enum status {
-    STATUS_GOOD = 0,   /* as expected; two runs are the same */
-    STATUS_FAILED = 1, /* a case is not as it says, two runs differ, a run hit its event limit */
-    STATUS_WRONG = 2,  /* the command line or a scenario is wrong */
-    STATUS_BROKEN = 3, /* the machine failed: output cannot be written, no memory */
-    STATUS_UNDONE = 4  /* an exhaustive search ended before it was complete */
-};
-
 static inline int front_worse(int a, int b) { return a > b ? a : b; }
 int front_status_of(const struct run *r);
 
@@ -127,6 +118,8 @@ int front_no_memory(void);               /* complains, and returns the status */
 struct text front_report(int fd);        /* an empty buffer, coloured if fd is a terminal that wants it */
 int front_put(struct text *t);           /* writes a report out and empties it */
 int front_put_complaint(struct text *t); /* the same to standard error */
+/* Writes a page into a folder, whole or not at all. */
+int front_write(const char *folder, const char *name, struct text *t);
 
 /* --- a scenario in memory ----------------------------------------------------------------------- */
 

@@ -305,7 +305,7 @@ static void begin_page(struct text *t, const struct lesson_report *x, const char
 static int end_page(struct text *t, const struct lesson_report *x, const char *name)
 {
     text_add(t, "</main>\n</body>\n</html>\n");
-    int status = report_put(x->o, name, t);
+    int status = front_write(x->o->output, name, t);
     text_free(t);
     return status;
 }

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "fuzz/shard.h"
-#include "reports/bench.h"
+#include "reports/bench_clock.h"
 #include "reports/template.h"
 
 /* --- options ---------------------------------------------------------------------------------------------- */

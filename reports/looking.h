@@ -110,4 +110,6 @@ void looking_add_first_limits(struct text *t, const struct target *target);
 void looking_add_limits(struct text *t, const struct target *target);
 void looking_json_limits(struct text *t, const struct target *target);
 
+struct text bounds_text(struct space_bounds b); /* "14 possible faults of up to 1m" */
+
 #endif

@@ -4,7 +4,6 @@
  */
 #include "reports/json.h"
 #include "reports/looking.h"
-#include "reports/search_report.h"
 #include "reports/template.h"
 
 #define LINES_MAX 256
@@ -14,6 +13,11 @@ struct unchecked {
     uint32_t line[LINES_MAX], n; /* those with `at end:` */
     bool others;
 };
+
+struct text bounds_text(struct space_bounds b)
+{
+    return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
+}
 
 static struct unchecked unchecked_of(struct text *t, const struct target *target)
 {

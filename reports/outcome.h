@@ -12,6 +12,15 @@
 #include "scenarios/replay.h"
 
 /* A file being reported. */
+/* The exit status. When several hold, the largest is returned. */
+enum status {
+    STATUS_GOOD = 0,   /* as expected; two runs are the same */
+    STATUS_FAILED = 1, /* a case is not as it says, two runs differ, a run hit its event limit */
+    STATUS_WRONG = 2,  /* the command line or a scenario is wrong */
+    STATUS_BROKEN = 3, /* the machine failed: output cannot be written, no memory */
+    STATUS_UNDONE = 4  /* an exhaustive search ended before it was complete */
+};
+
 struct outcome_file {
     const char *path;
     const char *source; /* the text of the file */

@@ -46,16 +46,6 @@ static uint32_t count_wanted(const struct report *p, const struct scenario *s)
     return n;
 }
 
-struct run *report_play(const struct loaded *l, uint32_t i, struct compiled **c, int *status)
-{
-    const struct run_options plain = {.plain = true};
-    *c = front_compile(l, i, 0, 0, status);
-    struct run *r = *c == NULL ? NULL : run_case(*c, &plain);
-    if (*c != NULL && r == NULL)
-        *status = front_worse(*status, front_no_memory());
-    return r;
-}
-
 /* A line that waits for an event that came in no case is an error of the file. */
 static int idle_lines(const struct loaded *l, const struct tally *tally)
 {
@@ -158,24 +148,6 @@ static bool judge(struct report *p, const struct loaded *l, struct judged *judge
     return good && idle == STATUS_GOOD && *status < STATUS_BROKEN;
 }
 
-int report_put(const struct options *o, const char *name, struct text *t)
-{
-    int error = folder_write(o->output, name, t);
-    if (error == 0)
-        return STATUS_GOOD;
-    if (t->failed)
-        return front_no_memory();
-    front_complain("cannot write %s/%s: %s", o->output, name, strerror(error));
-    return STATUS_BROKEN;
-}
-
-void report_link(struct text *t, const char *from, const char *to)
-{
-    for (; *from != '\0'; from++)
-        text_add(t, *from == '/' ? "../" : "");
-    text_add(t, to);
-}
-
 static int write_page(struct report *p, const struct loaded *l, struct page *page, const char *name)
 {
     struct text up = {0}, t = {0};
@@ -183,7 +155,7 @@ static int write_page(struct report *p, const struct loaded *l, struct page *pag
     page->index = text_c(&up);
     page_end(page, &t);
     text_done(&t, &up);
-    int status = report_put(p->o, name, &t);
+    int status = front_write(p->o->output, name, &t);
     text_free(&t);
     if (status != STATUS_GOOD)
         return status;
@@ -279,7 +251,7 @@ static int write_picture(struct report *p, const struct loaded *l, const char *p
         const char *file = text_c(&name);
         timeline_svg(&t, r, SVG_WIDE);
         index_story(&p->index, l->scenario, r, page);
-        status = name.failed ? front_no_memory() : report_put(p->o, file, &t);
+        status = name.failed ? front_no_memory() : front_write(p->o->output, file, &t);
     }
     text_free(&name);
     text_free(&t);
@@ -363,7 +335,7 @@ static int write_index(struct report *p)
     struct text t = {0};
     add_links(p);
     index_end(&p->index, &t);
-    int status = report_put(p->o, "index.html", &t);
+    int status = front_write(p->o->output, "index.html", &t);
     text_free(&t);
     if (status != STATUS_GOOD || !isatty(2))
         return status;

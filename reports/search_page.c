@@ -8,6 +8,7 @@
  */
 #include "reports/coverage.h"
 #include "reports/html.h"
+#include "reports/looking.h"
 #include "reports/search_report.h"
 #include "reports/template.h"
 

@@ -4,6 +4,7 @@
  */
 #include "reports/search_report.h"
 #include "reports/json.h"
+#include "reports/looking.h"
 #include "reports/template.h"
 
 const char *search_strategy(uint32_t by) { return by == TOGETHER ? "portfolio" : arm_name[by]; }
@@ -60,11 +61,6 @@ static void add_growth(struct text *t, uint32_t by, const struct growth *g)
             text_pad(t, "-", -9);
     }
     text_char(t, '\n');
-}
-
-struct text bounds_text(struct space_bounds b)
-{
-    return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
 }
 
 void search_row_text(struct text *t, const struct search_row *row)

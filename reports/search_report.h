@@ -21,8 +21,6 @@ struct search_row {
     uint64_t gate_schedules;   /* of each of their searches at most */
 };
 
-struct text bounds_text(struct space_bounds b); /* "14 possible faults of up to 1m" */
-
 /* "portfolio", "single" ... */
 const char *search_strategy(uint32_t by);
 

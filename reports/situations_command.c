@@ -27,7 +27,7 @@ static int put_result(const struct covered *c, const struct options *o)
         situation_table_json(&t, c);
     else
         situation_table_text(&t, c);
-    int status = o->output != NULL ? coverage_write(o->output, "situations.html", &t) : front_put(&t);
+    int status = o->output != NULL ? front_write(o->output, "situations.html", &t) : front_put(&t);
     text_free(&t);
     return status;
 }

@@ -5,7 +5,8 @@
 #ifndef FENCEPOST_REPORTS_TRACE_H
 #define FENCEPOST_REPORTS_TRACE_H
 
-#include "reports/front.h"
+#include "reports/format.h"
+#include "reports/outcome.h"
 
 /* scenario, case, the records with violations marked beneath the record that broke them, verdict, digest. */
 void trace_text(struct text *t, const struct outcome_file *f, const struct run *r, bool notes);

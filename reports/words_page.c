@@ -55,7 +55,7 @@ static int write_page(const struct options *o, struct words_page *page, const ch
                  "All scenarios</a></nav>\n</header>\n<main>\n");
     prose_page(&t, bytes, n);
     text_add(&t, "</main>\n</body>\n</html>\n");
-    int status = report_put(o, page->name, &t);
+    int status = front_write(o->output, page->name, &t);
     text_free(&t);
     return status;
 }

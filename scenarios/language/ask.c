@@ -7,7 +7,7 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/events.h"
 
 /* Whether the case is compiled for the checks, with the gates that the file itself gives it. */
 static bool as_written(const struct compile *c)

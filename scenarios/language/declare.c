@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/declarations.h"
 
 /* --- params -------------------------------------------------------------------------------------- */
 
@@ -137,7 +137,7 @@ void option_once(struct compile *c, const char *const *words, uint32_t n, uint32
 
 /* --- nodes ------------------------------------------------------------------------------------------ */
 
-uint16_t machine_get(struct compile *c, uint32_t index)
+static uint16_t machine_get(struct compile *c, uint32_t index)
 {
     struct symbol *s = symbol_at(c, index);
     if (s->machine != NONE16)

@@ -7,7 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/events.h"
+#include "scenarios/language/print.h"
 
 name_id take_actor(struct compile *c, uint32_t *symbol)
 {

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/events.h"
 
 /* --- names of effects ----------------------------------------------------------------------------------- */
 

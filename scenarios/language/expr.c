@@ -11,7 +11,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "scenarios/language/declarations.h"
 #include "scenarios/language/expand.h"
+#include "scenarios/language/programs.h"
+#include "scenarios/language/programs_part.h"
 
 static const char *const type_names[] = {"a value",     "none",    "a number", "a duration", "a text",
                                          "a condition", "a grant", "a job",    "a batch",    "a row"};
@@ -277,15 +280,6 @@ static struct expr primary_register(struct compile *c)
 }
 
 /* --- variables and the rest ------------------------------------------------------------------------------------ */
-
-/* Names are texts of tokens, which are interned: the same name is the same address. */
-uint32_t variable_find(const struct compile *c, const char *name)
-{
-    for (uint32_t i = c->first_variable; i < c->vars.n; i++)
-        if (c->vars.row[i].name == name)
-            return i;
-    return NONE32;
-}
 
 /* .COLUMN behind a variable that holds a row; .token, where no column is called so, is the one that counts attempts. */
 static struct expr row_field(struct compile *c, uint32_t index)
@@ -656,11 +650,6 @@ static struct expr parse_primary(struct compile *c)
         complain(c, at, "write a negative value with no space (-x), and a subtraction with two (a - b)");
     c->t++;
     return c->bad ? expr_none() : unary(c, at, EX_NEG, parse_value(c));
-}
-
-bool is_operator(const struct token *t)
-{
-    return (t->kind == T_PLUS || t->kind == T_MINUS || t->kind == T_STAR || t->kind == T_SLASH) && !t->glued;
 }
 
 static struct expr parse_product(struct compile *c)

@@ -8,7 +8,8 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/events.h"
+#include "scenarios/language/print.h"
 #include "scenarios/language/words.h"
 
 /* --- whom -------------------------------------------------------------------------------------------- */
@@ -22,7 +23,7 @@ static void ids_add(struct compile *c, uint32_t *mark, uint32_t first, uint16_t 
     *LIST_ADD(c->arena, &c->ids) = id;
 }
 
-void ids_add_process(struct compile *c, uint32_t first, uint16_t process)
+static void ids_add_process(struct compile *c, uint32_t first, uint16_t process)
 {
     while (c->marks.n < c->processes.n && !c->arena->failed)
         LIST_ADD(c->arena, &c->marks);

@@ -13,7 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/passes.h"
 
 /* The text so far: n bytes, of which those that fit stand in out. */
 struct said {

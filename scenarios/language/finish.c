@@ -7,7 +7,7 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/passes.h"
 
 /* Where the registers of each store begin. */
 static void place_stores(struct compile *c)

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "scenarios/language/expand.h"
+#include "scenarios/language/passes.h"
 #include "scenarios/language/print.h"
 
 struct writer {

@@ -5,7 +5,7 @@
  * A worker speaks of a job by the variable that its claim set: the value is the job's name, and the
  * attempt goes with it.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 /* claim QUEUE [N] [try | within D] [as NAME] */
 /* What a claim is given to that names no variable: a job, or a batch and the jobs behind it. */

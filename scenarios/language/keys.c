@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/passes.h"
 
 enum { ROWS_DEFAULT = 16 };
 

@@ -8,41 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
 #include "scenarios/language/hints.h"
+#include "scenarios/language/passes.h"
 
 /* --- program headers ----------------------------------------------------------------------------- */
-
-/* These words came after version 0.1, so a file may have a node or a group of that name. */
-static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
-{
-    if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "gate"))
-        return false;
-    bool declares = false;
-    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++) {
-        if (line->n == 0)
-            continue;
-        const struct token *t = line_start(s, line);
-        if (line->depth == 0)
-            declares = token_is(t, "node") || token_is(t, "group");
-        for (; declares && t->kind != T_END; t++)
-            if (token_is(t, word->text))
-                return true;
-    }
-    return false;
-}
-
-bool line_is_program(const struct scenario *s, const struct line *line)
-{
-    if (line->depth > 0)
-        return false;
-    const struct token *t = line_start(s, line);
-    if (t->kind != T_WORD || token_is(t, "always"))
-        return false;
-    uint8_t next = t[1].kind;
-    return next == T_COLON || next == T_COMMA || next == T_DOT || next == T_DOTS ||
-           (line_is_block(s, line) && (!is_top_word(t->text) || is_new_word_as_name(s, t)));
-}
 
 struct header {
     uint32_t program;
@@ -99,34 +68,20 @@ static void take_target(struct compile *c, struct header *h)
         take_paths(c, SYM_NODE, "node", runner_add, h);
 }
 
-struct wanted {
-    const char *word;
-    bool found;
-};
-
-static void look_for_word(struct compile *c, const struct token *step, void *context)
+static void note_keep(struct compile *c, const struct token *step, void *program)
 {
-    struct wanted *w = context;
+    struct program *p = program;
     (void)c;
-    w->found = w->found || token_is(step, w->word);
-}
-
-bool block_says(struct compile *c, const struct line *line, const char *word)
-{
-    struct wanted w = {word, false};
-    visit_steps(c, (uint32_t)(line - c->s->src.lines.row), line->end, look_for_word, &w);
-    return w.found;
+    p->keeps = p->keeps || token_is(step, "keep");
 }
 
 static void note_acquired(struct compile *c, const struct token *step, struct program *p)
 {
     uint32_t lock = step[1].kind != T_WORD ? NONE32 : symbol_find(c, step[1].text);
-    struct wanted keeps = {"keep", p->keeps};
     if (lock == NONE32 || symbol_at(c, lock)->lock >= c->acquired.n)
         return;
     c->acquired.row[symbol_at(c, lock)->lock] = 1;
-    visit_sections(c, symbol_at(c, lock)->lock, look_for_word, &keeps);
-    p->keeps = keeps.found;
+    visit_sections(c, symbol_at(c, lock)->lock, note_keep, p);
 }
 
 /* What a step says exists: a lock's holder, a keeper, a job, a row, a column. */
@@ -317,11 +272,6 @@ static uint16_t service_add(struct compile *c, uint32_t index, enum actor_kind k
     *LIST_ADD(c->arena, &c->services) = plan;
     symbol_at(c, index)->service_process = process;
     return service;
-}
-
-uint16_t voter_process(const struct compile *c, const struct lock_plan *lock, uint32_t voter)
-{
-    return c->threads.row[c->services.row[lock->service + voter].thread].process;
 }
 
 static void layout_quorum(struct compile *c, uint16_t number)

@@ -7,7 +7,7 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/events.h"
 #include "scenarios/language/words.h"
 
 #define AT_MOST_MAX 64

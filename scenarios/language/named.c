@@ -4,7 +4,7 @@
  *
  * A run makes no registers, so a store that is used in this way gets one for each name that a value can be.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 uint32_t take_name_expr(struct compile *c)
 {

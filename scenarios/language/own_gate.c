@@ -2,7 +2,8 @@
  *
  * own_gate.c - reads the lines `gate NAME "TEXT"`. They are read before the cases, which name them.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/bounds.h"
+#include "scenarios/language/tree.h"
 
 _Static_assert(NAME_BYTES_MAX <= GATE_NAME_MAX, "every name can be the name of a gate");
 

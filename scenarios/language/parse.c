@@ -62,11 +62,6 @@ bool line_seen(struct compile *c, const struct line *line)
     return true;
 }
 
-bool line_is_block(const struct scenario *s, const struct line *line)
-{
-    return line_token(s, line, line->n - 1)->kind == T_COLON;
-}
-
 /* The line's tokens and those of the kept lines below it, as one statement. */
 static const struct token *join_lines(struct compile *c, const struct line *line, const struct token *start)
 {
@@ -89,7 +84,7 @@ static const struct token *join_lines(struct compile *c, const struct line *line
     return c->arena->failed ? end : joined.row;
 }
 
-const struct token *statement_tokens(struct compile *c, const struct line *line)
+static const struct token *statement_tokens(struct compile *c, const struct line *line)
 {
     const struct token *start = line_start(c->s, line);
     uint32_t index = (uint32_t)(line - c->s->src.lines.row);
@@ -331,3 +326,25 @@ void take_range(struct compile *c, ns *from, ns *to)
     if (take_symbol(c, T_DOTS))
         *to = take_range_most(c, at, *from);
 }
+
+struct wanted {
+    const char *word;
+    bool found;
+};
+
+static void look_for_word(struct compile *c, const struct token *step, void *context)
+{
+    struct wanted *w = context;
+    (void)c;
+    w->found = w->found || token_is(step, w->word);
+}
+
+bool block_says(struct compile *c, const struct line *line, const char *word)
+{
+    struct wanted w = {word, false};
+    visit_steps(c, (uint32_t)(line - c->s->src.lines.row), line->end, look_for_word, &w);
+    return w.found;
+}
+
+/* In a file without sessions, `of` may be a column. */
+bool is_session_clause(const struct compile *c, const struct token *t) { return c->has_sessions && token_is(t, "of"); }

@@ -12,8 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
-
 void out_bytes(struct out *o, const char *text, size_t n)
 {
     if (o->failed)

@@ -20,4 +20,7 @@ void out_token(struct out *o, const struct token *t);
 void out_tokens(struct out *o, const struct token *from, const struct token *to);
 void out_line(struct out *o, const struct source *src, const struct line *line);
 
+/* Tokens from..to in canonical form, in the arena. */
+const char *tokens_text(struct arena *a, const struct token *from, const struct token *to);
+
 #endif

@@ -7,6 +7,7 @@
  */
 #include "scenarios/language/expand.h"
 #include "scenarios/language/hints.h"
+#include "scenarios/language/print.h"
 
 #define USUAL_RETRY "1s"
 

@@ -7,7 +7,7 @@
  *
  * An expectation sees the table, and so does a statement on the same server. Any other step has to ask first.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 static const struct expr no_expr = {NONE32, TYPE_ANY, false, 0};
 

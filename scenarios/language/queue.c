@@ -12,7 +12,8 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/declarations.h"
+#include "scenarios/language/print.h"
 
 /* --- jobs ------------------------------------------------------------------------------------------- */
 

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/passes.h"
 
 static const struct place nowhere = {0, 0, 0, 0};
 

@@ -10,7 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/language/declarations.h"
+#include "scenarios/language/events.h"
 #include "scenarios/language/expand.h"
+#include "scenarios/language/passes.h"
+#include "scenarios/language/programs.h"
 
 /* --- one case --------------------------------------------------------------------------------------- */
 

@@ -2,7 +2,7 @@
  *
  * server.c - servers. Every machine with a table is one; a `server` line names it and changes its time limits.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/declarations.h"
 
 #define KEEPALIVE_NS ((7200 + 9 * 75) * NS_PER_S) /* Linux waits two hours, then sends nine probes */
 

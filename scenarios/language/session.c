@@ -5,7 +5,7 @@
  *     open SERVER [ttl D [renew D] [trust D]] as NAME
  *     keep NAME,  close NAME,  insert ... of NAME
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 #define OPENS_MAX 64u
 #define SESSIONS_MAX 30000u
@@ -113,9 +113,6 @@ void step_close(struct compile *c)
     c->t++;
     emit_session_step(c, OP_CLOSE);
 }
-
-/* In a file without sessions, `of` may be a column. */
-bool is_session_clause(const struct compile *c, const struct token *t) { return c->has_sessions && token_is(t, "of"); }
 
 void take_session_clause(struct compile *c, struct instr *i)
 {

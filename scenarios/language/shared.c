@@ -4,7 +4,7 @@
  *
  * It exists if any line of the file sets it, in whichever case: it is none until then.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 #define SHARED_MAX 64
 

@@ -19,7 +19,7 @@
  *       where state = "running"
  *       [complete-token] and epoch = job.epoch
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 void statement_start(struct compile *c, uint16_t table, bool has_row)
 {

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 #include "scenarios/language/words.h"
 
 /* --- parts that several steps have ------------------------------------------------------------------- */

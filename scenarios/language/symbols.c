@@ -117,21 +117,6 @@ uint32_t symbol_make(struct compile *c, const char *text)
     return c->symbols.n - 1;
 }
 
-/* The words that stand where a name can stand, or end a list of names. Every other word of the language may be
- * a name too: `lock lock central` is clear enough, and a word that a later version adds breaks no old file. */
-bool word_reserved(const char *text)
-{
-    static const char *const words[] = {
-        "and",      "or",     "not",    "none",    "true",   "false",  "me",     "now",   "wall",    "monotonic",
-        "boottime", "token",  "effect", "no",      "net",    "expect", "always", "end",   "at",      "before",
-        "after",    "within", "for",    "holding", "losing", "up",     "to",     "by",    "over",    "as",
-        "if",       "else",   "on",     "delay",   "jumps",  "drifts", "slews",  "holds", "believes"};
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (words[i][0] == text[0] && strcmp(words[i], text) == 0)
-            return true;
-    return false;
-}
-
 void complain_declared(struct compile *c, const struct token *at, uint32_t index, uint16_t kind)
 {
     static const struct {
@@ -250,6 +235,14 @@ const char *take_path_text(struct compile *c, char *buffer, size_t size)
     if (n >= size)
         complain(c, first, "this name is longer than %u bytes", NAME_BYTES_MAX);
     return buffer;
+}
+
+static void check_has_server(struct compile *c, const struct token *at, uint32_t symbol)
+{
+    const struct symbol *s = symbol_at(c, symbol);
+    if (s->kinds == SYM_LOCK && lock_is_custom(c, s->lock))
+        complain(c, at, "lock '%.40s' has no server of its own; name the servers or tables that its protocol uses",
+                 name_text(c, s->name));
 }
 
 uint32_t take_path(struct compile *c, uint16_t kinds, const char *what)
@@ -454,4 +447,23 @@ void take_paths(struct compile *c, uint16_t kinds, const char *what, symbol_visi
         take_one_path(c, &p);
         first = false;
     }
+}
+
+uint16_t voter_process(const struct compile *c, const struct lock_plan *lock, uint32_t voter)
+{
+    return c->threads.row[c->services.row[lock->service + voter].thread].process;
+}
+
+/* Names are texts of tokens, which are interned: the same name is the same address. */
+uint32_t variable_find(const struct compile *c, const char *name)
+{
+    for (uint32_t i = c->first_variable; i < c->vars.n; i++)
+        if (c->vars.row[i].name == name)
+            return i;
+    return NONE32;
+}
+
+bool lock_is_custom(const struct compile *c, uint32_t lock)
+{
+    return lock < c->locks.n && c->locks.row[lock].kind == LOCK_CUSTOM;
 }

@@ -15,7 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/declarations.h"
 
 /* --- columns ---------------------------------------------------------------------------------------- */
 

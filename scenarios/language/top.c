@@ -7,7 +7,7 @@
  */
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/passes.h"
 #include "scenarios/language/words.h"
 
 static void pass_over(struct compile *c)
@@ -222,19 +222,6 @@ static const struct dispatch top_rows[] = {
     TOP_WORDS(X)
 #undef X
 };
-
-bool is_top_word(const char *text)
-{
-    for (size_t i = 0; i < sizeof top_rows / sizeof *top_rows; i++)
-        if (strcmp(top_rows[i].name, text) == 0)
-            return true;
-    return false;
-}
-
-bool is_header_word(const char *text)
-{
-    return strcmp(text, "scenario") == 0 || strcmp(text, "fencepost") == 0 || strcmp(text, "case") == 0;
-}
 
 static bool line_is_header(const struct compile *c, const struct line *line)
 {

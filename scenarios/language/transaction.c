@@ -4,7 +4,7 @@
  *
  * A block is OP_BEGIN, its steps and OP_COMMIT. All of them have the flag STEP_IN_TRANSACTION.
  */
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 static bool is_statement(const struct instr *i) { return i->op >= OP_UPDATE && i->op <= OP_GET; }
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "scenarios/language/bounds.h"
-#include "scenarios/situations.h"
+#include "scenarios/language/situation_names.h"
 
 #include "model/rule.h"
 

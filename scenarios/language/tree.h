@@ -96,15 +96,23 @@ bool is_case_word(const struct token *t);
 /* own_gate.c */
 void tree_read_gates(struct scenario *s, struct diags *d);
 void tree_warn_of_idle_gates(struct scenario *s);
-/* rule.c: a line at the margin that begins with `rule`. */
+/* rule_names.c: a line at the margin that begins with `rule`. */
 void tree_read_rule(struct scenario *s, struct line *line, struct diags *d);
+uint32_t find_rule(const struct scenario *s, const struct token *name); /* NONE32: there is none */
 /* lesson.c: which case is to be mended, and which line to be changed for that. */
 void tree_read_lesson(struct scenario *s, struct diags *d);
-bool line_is_program(const struct scenario *s, const struct line *line); /* layout.c */
 /* expect.c: whether the line, from behind its prefixes, says what must be true. */
 bool line_expects(const struct token *t);
 /* notes.c: whether line `index` is a comment that a search wrote at the top of what it found. */
 bool line_notes_finding(const struct scenario *s, uint32_t index);
+
+/* line_kinds.c */
+bool line_is_program(const struct scenario *s, const struct line *line);
+bool line_is_block(const struct scenario *s, const struct line *line);
+bool is_top_word(const char *text);
+bool is_header_word(const char *text);   /* of a line that tree.c reads, whatever follows */
+bool is_operator(const struct token *t); /* + - * /, with a space behind it */
+bool word_reserved(const char *text);
 
 /* Asked some twenty times a line: most words differ in their first letter. */
 static inline bool token_is(const struct token *t, const char *word)

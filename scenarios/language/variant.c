@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/compile.h"
+#include "scenarios/language/programs_part.h"
 
 /* --- trying a line -------------------------------------------------------------------------------------- */
 

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * passes.h - the passes of the compiler over a case, which scenario.c runs in order.
+ */
+#ifndef FENCEPOST_LANGUAGE_PASSES_H
+#define FENCEPOST_LANGUAGE_PASSES_H
+
+#include "scenarios/language/events.h"
+
+/* scenario.c */
+/* As scenario_parse(), but names that nothing uses are no problem: they stand in `unused`. */
+struct scenario *scenario_read_loosely(const char *text, size_t length, struct diags *diags);
+/* The expansion of a file, with its header read. It takes over `written`. NULL: no memory. */
+struct scenario *scenario_expanded(struct scenario *written, struct diags *d);
+
+/* keys.c */
+void foresee_keys(struct compile *c); /* the rows that `insert TABLE/[EXPR]` can make */
+
+/* layout.c */
+void layout_programs(struct compile *c); /* finds the program headers */
+void layout_all(struct compile *c);
+
+/* top.c */
+void compile_top(struct compile *c); /* net, limits, faults, expectations, may: file order */
+
+/* revise.c */
+/* Problems in revised lines are told with the words of the command line. */
+void explain_revisions(const struct scenario *s, struct diags *diags);
+
+/* finish.c */
+void finish_plan(struct compile *c);
+
+/* warnings.c */
+void find_warnings(struct compile *c); /* needs c->checks, and a case without errors */
+
+#endif
