@@ -13,9 +13,11 @@ ifeq ($(origin CFLAGS),undefined)
 CFLAGS = -O2 -g1
 COLD_CFLAGS ?= -O1
 endif
-COLD := fencepost.c $(filter-out reports/bench%,$(wildcard reports/*.c)) \
-    $(wildcard $(patsubst %,fuzz/%.c,convert explain* found keep lines reworded saved shard* strip)) \
-    $(patsubst %,scenarios/language/%.c,elsewhere fault_text found hints notes print reference revise)
+COLD := fencepost.c $(filter-out reports/bench/% reports/playground/% %/bench_clock.c,$(wildcard reports/*/*.c)) \
+    $(wildcard $(patsubst %,fuzz/%.c,explain/explain* saved/keep saved/lines saved/reworded saved/saved saved/shard* \
+        shrink/convert space/found space/strip)) \
+    $(patsubst %,scenarios/language/%.c,compiler/elsewhere fault_text found reference revise syntax/hints syntax/notes \
+        syntax/print)
 
 WARNINGS = -Wall -Wextra -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla \
     -Wundef -Wformat=2 $(WERROR)
@@ -38,12 +40,12 @@ endif
 
 # --- programs ---------------------------------------------------------------------------
 
-FOLDERS = sim model scenarios/language scenarios fuzz reports
-FOUND := $(foreach folder,$(FOLDERS),$(wildcard $(folder)/*.c))
+FOUND := $(sort $(wildcard $(foreach top,sim model scenarios scenarios/language fuzz reports,$(top)/*.c $(top)/*/*.c)))
+FOUND := $(filter-out reports/playground/%,$(FOUND))
 OBJECTS := $(FOUND:%.c=$(BUILD)/%.o)
 EMBEDDED := $(BUILD)/scenarios/embedded.o $(BUILD)/reports/embedded.o
 TESTS := $(filter %_test.o %/test.o,$(OBJECTS))
-LIBRARY := $(filter-out $(TESTS) %_fuzz.o %_seeds.o %/fuzz/driver.o,$(OBJECTS)) $(EMBEDDED)
+LIBRARY := $(filter-out $(TESTS) %_fuzz.o %_seeds.o %/targets/driver.o,$(OBJECTS)) $(EMBEDDED)
 ENGINE := $(filter-out $(BUILD)/reports/% $(BUILD)/sim/bench%,$(LIBRARY))
 
 SAY = $(if $(V),,@echo "  $(1)  $@";)
@@ -51,24 +53,26 @@ COMPILE = $(call SAY,CC)$(CC) $(ALL_CFLAGS) -c -o $@ $<
 LINK = $(call SAY,LD)$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $^
 
 all: $(BUILD)/fencepost
-drivers: $(patsubst fuzz/%_fuzz.c,$(BUILD)/%_driver,$(wildcard fuzz/*_fuzz.c))
+drivers: $(patsubst fuzz/targets/%_fuzz.c,$(BUILD)/%_driver,$(wildcard fuzz/targets/*_fuzz.c))
 
 $(BUILD)/fencepost: $(BUILD)/fencepost.o $(LIBRARY)
 	$(LINK)
 $(BUILD)/tests: $(TESTS) $(BUILD)/fencepost_inside.o $(LIBRARY)
 	$(LINK) $(TEST_LDFLAGS)
 # A fuzz target gets its main() from driver.c, from libFuzzer, or from a cluster that links the archive.
-$(BUILD)/%_driver: $(BUILD)/fuzz/%_fuzz.o $(BUILD)/fuzz/driver.o $(ENGINE)
+$(BUILD)/%_driver: $(BUILD)/fuzz/targets/%_fuzz.o $(BUILD)/fuzz/targets/driver.o $(ENGINE)
 	$(LINK)
-$(BUILD)/%_fuzzer: $(BUILD)/fuzz/%_fuzz.o $(ENGINE)
+$(BUILD)/%_fuzzer: $(BUILD)/fuzz/targets/%_fuzz.o $(ENGINE)
 	$(LINK) -fsanitize=fuzzer
 $(BUILD)/engine.a: $(ENGINE)
+$(BUILD)/all.a: $(LIBRARY) $(TESTS)
+$(BUILD)/engine.a $(BUILD)/all.a:
 	$(call SAY,AR)rm -f $@ && $(AR) qcs $@ $^
-$(BUILD)/%_seeds: $(BUILD)/fuzz/%_seeds.o $(BUILD)/scenarios/language/words.o $(BUILD)/sim/base.o
+$(BUILD)/%_seeds: $(BUILD)/fuzz/targets/%_seeds.o $(BUILD)/scenarios/language/syntax/words.o $(BUILD)/sim/base.o
 	$(LINK)
-$(BUILD)/%_peer: .ci/peers/%.c .ci/peers/meter.h $(filter $(BUILD)/sim/% %/visited.o,$(LIBRARY))
+$(BUILD)/%_peer: sim/bench/peers/%.c sim/bench/peers/meter.h $(filter $(BUILD)/sim/% %/visited.o,$(LIBRARY))
 	$(call SAY,LD)$(CC) $(ALL_CFLAGS) $(LDFLAGS) -o $@ $(filter-out %.h,$^)
-# For .ci/playground.sh. The stack comes first, so that an overflow traps and overwrites no data.
+# For reports/scripts/playground.sh. The stack comes first, so that an overflow traps and overwrites no data.
 $(BUILD)/fencepost.wasm: $(BUILD)/fencepost_inside.o $(LIBRARY) $(patsubst %,$(BUILD)/reports/playground/%.o,entry memset)
 	$(LINK) -Wl,--strip-all,--stack-first,-z,stack-size=8388608,--max-memory=1073741824 \
 	    -mexec-model=reactor -Wl,--export=playground_answer,--export=malloc,--export=free \
@@ -80,22 +84,22 @@ $(BUILD)/fencepost_inside.o: fencepost.c $(BUILD)/flags
 	$(COMPILE)
 $(EMBEDDED): %.o: %.c
 	$(COMPILE)
-$(EMBEDDED:.o=.c): $(BUILD)/%.c: %.h .ci/embed.sh $(BUILD)/flags
-	$(call SAY,EMBED)sh .ci/embed.sh $< $@
+$(EMBEDDED:.o=.c): $(BUILD)/%.c: %.h scenarios/scripts/embed.sh $(BUILD)/flags
+	$(call SAY,EMBED)sh scenarios/scripts/embed.sh $< $@
 
 $(filter-out $(TESTS),$(COLD:%.c=$(BUILD)/%.o)): ALL_CFLAGS += $(COLD_CFLAGS)
 $(BUILD)/%_test.o: ALL_CFLAGS += -O0
 $(BUILD)/%_fuzz.o: ALL_CFLAGS += $(FUZZ_CFLAGS)
 $(BUILD)/reports/playground/memset.o: ALL_CFLAGS += -mbulk-memory
-$(BUILD)/sim/test.o: ALL_CFLAGS += $(TEST_CFLAGS)
+$(BUILD)/sim/tests/test.o: ALL_CFLAGS += $(TEST_CFLAGS)
 $(BUILD)/fencepost_inside.o: ALL_CFLAGS += $(COLD_CFLAGS) -Dmain=fencepost_main -Wno-missing-prototypes
 
 # New flags rebuild everything. With :=, the extra flags of single objects stay out of this file.
 FLAGS := $(CC) $(ALL_CFLAGS) $(COLD_CFLAGS) $(TEST_CFLAGS) $(FUZZ_CFLAGS) $(LDFLAGS)
 $(BUILD)/flags: force
-	@mkdir -p $(FOLDERS:%=$(BUILD)/%) $(BUILD)/reports/playground
+	@mkdir -p $(sort $(dir $(OBJECTS) $(EMBEDDED))) $(BUILD)/reports/playground
 	@echo '$(FLAGS)' | cmp -s - $@ || echo '$(FLAGS)' >$@
--include $(wildcard $(BUILD)/*.d $(FOLDERS:%=$(BUILD)/%/*.d) $(BUILD)/reports/playground/*.d)
+-include $(wildcard $(BUILD)/*.d $(OBJECTS:.o=.d) $(EMBEDDED:.o=*.d) $(BUILD)/reports/playground/*.d)
 .SECONDARY: $(OBJECTS)
 
 clean distclean:
@@ -114,17 +118,17 @@ docdir = $(datarootdir)/doc/fencepost
 
 quoted = '$(subst ','\'',$(1))'
 INSTALLER = TO_ROOT=$(call quoted,$(DESTDIR)) TO_BIN=$(call quoted,$(bindir)) TO_DATA=$(call quoted,$(datadir)) \
-    TO_MAN=$(call quoted,$(mandir)) TO_DOC=$(call quoted,$(docdir)) $(SCRIPT) .ci/install.sh
+    TO_MAN=$(call quoted,$(mandir)) TO_DOC=$(call quoted,$(docdir)) $(SCRIPT) reports/scripts/install.sh
 
 # The program is linked again, straight into bindir, with the path of its library. So the prefix may be chosen after
 # the build, and `sudo make install` leaves no file of root's in $(BUILD).
 install: $(BUILD)/fencepost
-	@$(INSTALLER) $@ $(CC) -std=c11 $(DEFINES) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) scenarios/installed.c \
+	@$(INSTALLER) $@ $(CC) -std=c11 $(DEFINES) $(CPPFLAGS) $(CFLAGS) $(LDFLAGS) scenarios/runner/installed.c \
 	    $(BUILD)/fencepost.o $(filter-out %/installed.o,$(LIBRARY))
 uninstall installcheck:
 	@$(INSTALLER) $@
 
-# --- scripts: `make fuzz-gates` runs .ci/fuzz_gates.sh, and so on ------------------------
+# --- scripts: `make fuzz-gates` runs fuzz/scripts/fuzz_gates.sh, and so on ---------------
 
 # A script also finds the variables of make's command line in its environment.
 SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAKEFLAGS= sh
@@ -134,9 +138,10 @@ SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-self
     coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
     shortcuts
 $(SCRIPTED):
-	@$(SCRIPT) .ci/$(subst -,_,$@).sh
+	@$(SCRIPT) $(or $(wildcard $(addsuffix /$(subst -,_,$@).sh,*/scripts sim/bench)),.ci/$(subst -,_,$@).sh)
 $(WITH_PROGRAM): $(BUILD)/fencepost
-test bless reference fuzz-selftest shortcuts: $(BUILD)/tests
+test bless reference fuzz-selftest: $(BUILD)/tests
+shortcuts: $(BUILD)/all.a
 pages-test: pages
 bench-peers: $(BUILD)/hold_peer $(BUILD)/lock_peer
 coverage: coverage-tests
@@ -144,7 +149,7 @@ coverage: coverage-tests
 replay:
 	@[ -x $(BUILD)/fencepost ] || echo 'Building $(BUILD)/fencepost. This takes about half a minute on two cores.'
 	@$(MAKE) -s --no-print-directory SAY=@ $(BUILD)/fencepost
-	@$(SCRIPT) .ci/replay.sh $(BUILD)/fencepost $(SCENARIOS)
+	@$(SCRIPT) scenarios/scripts/replay.sh $(BUILD)/fencepost $(SCENARIOS)
 
 # `make deps test` installs before it does anything else.
 $(BUILD)/flags $(filter $(SCRIPTED) replay,$(GOALS)): | $(filter deps deps-ci,$(MAKECMDGOALS))

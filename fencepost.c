@@ -5,13 +5,13 @@
  * What a command does is in reports/: run_command.c, grade_command.c (run --grade), case_command.c, explain_command.c,
  * fuzz_command.c, exhaust_command.c, shrink_command.c, gates_command.c, growth_command.c, situations_command.c,
  * report_command.c, coverage_command.c, list.c, bench.c, completion.c, manual.c. The exit status is described in
- * reports/front.h. The manual and the completions are written from the tables here, as --help is.
+ * reports/front/front.h. The manual and the completions are written from the tables here, as --help is.
  */
-#include "reports/bench.h"
-#include "reports/front.h"
-#include "reports/looking.h"
-#include "reports/template.h"
-#include "reports/usage.h"
+#include "reports/bench/bench.h"
+#include "reports/commands/usage.h"
+#include "reports/front/front.h"
+#include "reports/front/looking.h"
+#include "reports/text/template.h"
 
 #include <inttypes.h>
 #include <signal.h>

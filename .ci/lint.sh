@@ -1,6 +1,6 @@
 #!/bin/sh
 # lint.sh: runs clang-tidy, shellcheck and TypeScript's checker on the files that are new since the release.
-. .ci/steps.sh
+. sim/scripts/steps.sh
 
 new() { sh .ci/new_files.sh "$@"; }
 need() { have "$1" || { echo "skipped: $1 is missing (make deps-ci)" && return 77; }; }
@@ -22,9 +22,9 @@ lint_shell() {
 # The scripts of a page share their names, so tsc reads the old ones too. Only errors in new ones count.
 lint_browser() {
     need tsc || return
-    { echo "$scripts" && echo reports/viewer*.js; } |
+    { echo "$scripts" && echo reports/viewer/*.js; } |
         xargs tsc --allowJs --checkJs --noEmit --target es2020 --lib es2020,dom,dom.iterable >"$BUILD/log/tsc"
-    ! grep '^[^ ]' "$BUILD/log/tsc" | grep -vFf .ci/released/sources.txt
+    ! grep '^[^ ]' "$BUILD/log/tsc" | grep -vFf .ci/sources.txt
 }
 
 step clang-tidy lint_c

@@ -2,7 +2,7 @@
 # make portable: the digest of every case, from every compiler and machine at hand, against the golden ones; and the bytes
 # of some pages, exports and findings against those of the first.
 # Warnings fail a build by gcc or clang where CI is set, and no other: the rest is the plain build's business.
-. .ci/steps.sh
+. sim/scripts/steps.sh
 
 golden=scenarios/golden.digests
 [ -s "$golden" ] || { echo "there is no $golden: make bless"; exit 1; }
@@ -44,9 +44,9 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" COLD_CFLAGS=$cold LDFLAGS= WERROR="$warnings" \
         "$5/fencepost" || return 1
     mkdir -p "$1"
-    BUILD=$1 sh .ci/golden.sh digests $3 "$5/fencepost" >"$1/digests" || return 1
+    BUILD=$1 sh scenarios/scripts/golden.sh digests $3 "$5/fencepost" >"$1/digests" || return 1
     diff "$golden" "$1/digests" || return 1
-    sh .ci/outputs.sh "$1/outputs" $3 "$5/fencepost" >"$1/outputs.sums" || return 1
+    sh reports/scripts/outputs.sh "$1/outputs" $3 "$5/fencepost" >"$1/outputs.sums" || return 1
     if [ -s "$BUILD/portable/outputs.sums" ]; then
         diff "$BUILD/portable/outputs.sums" "$1/outputs.sums"
     else

@@ -23,7 +23,7 @@ for name in *; do
     esac
 done
 
-sources=$(find sim model scenarios fuzz reports fencepost.c -name '*.[ch]' 2>/dev/null | LC_ALL=C sort)
+sources=$(find sim model scenarios fuzz reports fencepost.c -name '*.[ch]' ! -path '*/peers/*' 2>/dev/null | LC_ALL=C sort)
 
 # --- line by line -----------------------------------------------------------------------
 
@@ -39,13 +39,13 @@ function room(path) {
 }
 # Does the file, by its path, have leave to use a group of words? Each row is a decision.
 function allowed(group) {
-    if (FILENAME ~ /_test\.c$/ || FILENAME ~ /^sim\/test\.[ch]$/ || FILENAME ~ /^fuzz\/(driver|.*_(fuzz|seeds))\.c$/) return 1
+    if (FILENAME ~ /_test\.c$/ || FILENAME ~ /^sim\/tests\/test\.[ch]$/ || FILENAME ~ /^fuzz\/targets\/(driver|.*_(fuzz|seeds))\.c$/) return 1
     if (group == "alloc")  # before a run, and between runs: sim_new, the loader, a search; base.c has abort()
         return FILENAME == "sim/world.c" || FILENAME == "sim/base.c" || FILENAME ~ /^(scenarios|fuzz|reports)\// || FILENAME == "fencepost.c"
     if (group == "stdio")  # below the front door only those who read or keep files
         return FILENAME ~ /^(scenarios|fuzz|reports)\// || FILENAME == "fencepost.c"
     if (group == "clock" || group == "float")  # only who measures this machine
-        return FILENAME ~ /^reports\/bench/
+        return FILENAME ~ /^reports\/(bench\/|front\/bench_clock)/
     if (group == "env")
         return FILENAME == "fencepost.c" || FILENAME ~ /^reports\//
     return 0
@@ -84,8 +84,8 @@ length($0) > 120 { breach("longer than 120 columns") }
     sub(/".*/, "", path)
     if (path !~ /^(sim|model|scenarios|fuzz|reports)\//) breach("an include names its room: " path)
     else if (room(path) > room(FILENAME)) breach("a lower room includes a higher one: " path)
-    if (path == "sim/test.h" && !(FILENAME ~ /_test\.c$/ || FILENAME == "sim/test.c"))
-        breach("only tests include sim/test.h")
+    if (path == "sim/tests/test.h" && !(FILENAME ~ /_test\.c$/ || FILENAME == "sim/tests/test.c"))
+        breach("only tests include sim/tests/test.h")
 }
 !in_comment && /^[ \t]*#[ \t]*include[ \t]*</ {
     path = $0
@@ -126,7 +126,7 @@ length($0) > 120 { breach("longer than 120 columns") }
 
 # In a header that describes the world every struct asserts its size, but those with pointers, which cannot
 # live in it.
-for file in sim/world.h model/state.h model/invariant.h; do
+for file in sim/world.h model/world/state.h model/judge/invariant.h; do
     [ -f "$file" ] || continue
     for name in $(awk '/^struct [a-z_0-9]+ \{/ { name = $2; pointer = 0 }
                        name && /^[^\/]*[ *]\*[a-z_]+(\[.*\])?;/ { pointer = 1 }

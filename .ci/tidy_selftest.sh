@@ -49,12 +49,12 @@ good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct t
 tidy
 if [ $status -eq 0 ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "the good tree fails:"; echo "$out"; fi
 
-bad sim/a.c 'lower room' '#include "model/words.h"'
-bad model/a.c 'lower room' '#include "scenarios/run.h"'
-bad scenarios/language/a.c 'lower room' '#include "fuzz/sample.h"'
-bad fuzz/a.c 'lower room' '#include "reports/text.h"'
+bad sim/a.c 'lower room' '#include "model/plan/words.h"'
+bad model/a.c 'lower room' '#include "scenarios/runner/run.h"'
+bad scenarios/language/a.c 'lower room' '#include "fuzz/space/sample.h"'
+bad fuzz/a.c 'lower room' '#include "reports/text/text.h"'
 bad sim/a.c 'names its room' '#include "queue.h"'
-bad model/a.c 'only tests' '#include "sim/test.h"'
+bad model/a.c 'only tests' '#include "sim/tests/test.h"'
 bad sim/a.c 'no use for' '#include <stdio.h>'
 bad model/a.c 'no use for' '#include <stdlib.h>'
 bad scenarios/language/a.c 'no use for' '#include <ctype.h>'

@@ -1,3 +1,3 @@
 #!/bin/sh
 # make top: lists the ten longest functions.
-find fencepost.c sim model scenarios fuzz reports -name '*.c' ! -name '*test.c' -exec awk -f .ci/top.awk {} +
+find fencepost.c sim model scenarios fuzz reports -name '*.c' ! -name '*test.c' ! -path '*/peers/*' -exec awk -f .ci/top.awk {} +

@@ -24,9 +24,9 @@
  */
 #include "model/abstract.h"
 
-#include "model/call.h"
-#include "model/hold.h"
-#include "model/state.h"
+#include "model/world/call.h"
+#include "model/world/hold.h"
+#include "model/world/state.h"
 
 /* What the last look found. The arrays follow it. */
 struct abstract_memory {

@@ -13,20 +13,20 @@
  *  4. An ended program remembers nothing: where it ended, its variables and what it read are never looked at again.
  *  5. What is as it was at the start is fed under a tag where it is not: see sim.h, hash_tagged().
  *  6. A client and what is its own are fed under one number, which a renaming can change: see twins_own().
- *  7. For a search (model/flow.h): variables that nobody will read are left out, readings of clocks are fed as ages,
- *     and values of `unique` by the order in which the digest meets them.
+ *  7. For a search (model/plan/flow.h): variables that nobody will read are left out, readings of clocks are fed as
+ *     ages, and values of `unique` by the order in which the digest meets them.
  */
 #include "model/digest.h"
 
-#include "model/backup.h"
-#include "model/call.h"
-#include "model/client.h"
-#include "model/connection.h"
-#include "model/hold.h"
-#include "model/holding.h"
-#include "model/line.h"
-#include "model/session.h"
-#include "model/transaction.h"
+#include "model/clients/client.h"
+#include "model/services/line.h"
+#include "model/tables/connection.h"
+#include "model/tables/session.h"
+#include "model/tables/transaction.h"
+#include "model/world/backup.h"
+#include "model/world/call.h"
+#include "model/world/hold.h"
+#include "model/world/holding.h"
 
 #include <string.h>
 

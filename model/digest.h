@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_MODEL_DIGEST_H
 #define FENCEPOST_MODEL_DIGEST_H
 
-#include "model/state.h"
+#include "model/world/state.h"
 
 void digest_prepare(const struct model_plan *p, uint8_t *is_round); /* by variable: see struct m */
 void model_digest(struct m *m, struct hasher *h);

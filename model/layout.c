@@ -6,15 +6,15 @@
  * of them on their clock, calls in slot order but without slot numbers of their timers (the kernel
  * digests timers itself), and never a call slot that is free.
  */
-#include "model/state.h"
+#include "model/world/state.h"
 
-#include "model/backup.h"
-#include "model/connection.h"
-#include "model/hold.h"
-#include "model/services.h"
-#include "model/session.h"
-#include "model/table.h"
-#include "model/transaction.h"
+#include "model/services/services.h"
+#include "model/tables/connection.h"
+#include "model/tables/session.h"
+#include "model/tables/table.h"
+#include "model/tables/transaction.h"
+#include "model/world/backup.h"
+#include "model/world/hold.h"
 
 #include <string.h>
 

@@ -3,16 +3,16 @@
  * model.c - the table of functions that the kernel calls: who gets which event.
  */
 #include "model/abstract.h"
-#include "model/backup.h"
-#include "model/call.h"
-#include "model/client.h"
-#include "model/connection.h"
+#include "model/clients/client.h"
 #include "model/digest.h"
-#include "model/services.h"
-#include "model/session.h"
-#include "model/table.h"
-#include "model/table_part.h"
-#include "model/transaction.h"
+#include "model/services/services.h"
+#include "model/tables/connection.h"
+#include "model/tables/session.h"
+#include "model/tables/table.h"
+#include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
+#include "model/world/backup.h"
+#include "model/world/call.h"
 
 const struct service *const service_table[ACTOR_KINDS] = {
     [ACTOR_CENTRAL] = &central_service, [ACTOR_VOTER] = &voter_service, [ACTOR_STORE] = &store_service,

@@ -5,7 +5,7 @@
  * Twins are nodes whose programs, clocks and links are the same, and which nothing else in the plan tells apart.
  * To swap two of them in a state, with all that travels and all that is remembered of them, gives a state from which
  * the same follows, with their names swapped. So a search that has been in one need not go into the other: see
- * fuzz/alike.h.
+ * fuzz/exhaust/alike.h.
  *
  * No twins are
  *
@@ -16,7 +16,7 @@
 #ifndef FENCEPOST_MODEL_TWINS_H
 #define FENCEPOST_MODEL_TWINS_H
 
-#include "model/plan.h"
+#include "model/plan/plan.h"
 
 /* Whether two processes are. What strikes them, or waits for them, is for whoever knows it to say. */
 bool twins_alike(const struct model_plan *p, uint16_t a, uint16_t b);

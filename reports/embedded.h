@@ -8,20 +8,21 @@
 #include "scenarios/embedded.h"
 
 /* The first script says "use strict" for all, and the last one starts the viewer. */
-EMBED_PAGE(embedded_viewer_js, "viewer_time.js", "viewer_scale.js", "viewer_lanes.js", "viewer_svg.js",
-           "viewer_layout.js", "viewer_ground.js", "viewer_bars.js", "viewer_messages.js", "viewer_events.js",
-           "viewer_panel.js", "viewer_text.js", "viewer_look.js", "viewer_acts.js", "viewer_projector.js",
-           "viewer_figure.js", "viewer.js");
-EMBED_PAGE(embedded_viewer_css, "viewer.css");
-EMBED_PAGE(embedded_page_css, "page.css");
-EMBED_PAGE(embedded_index_js, "index.js");
-EMBED_PAGE(embedded_lesson_css, "lesson.css");
-EMBED_PAGE(embedded_coverage_css, "coverage.css");
-EMBED_PAGE(embedded_covered_lines_js, "covered_lines.js");
+EMBED_PAGE(embedded_viewer_js, "viewer/viewer_time.js", "viewer/viewer_scale.js", "viewer/viewer_lanes.js",
+           "viewer/viewer_svg.js", "viewer/viewer_layout.js", "viewer/viewer_ground.js", "viewer/viewer_bars.js",
+           "viewer/viewer_messages.js", "viewer/viewer_events.js", "viewer/viewer_panel.js", "viewer/viewer_text.js",
+           "viewer/viewer_look.js", "viewer/viewer_acts.js", "viewer/viewer_projector.js", "viewer/viewer_figure.js",
+           "viewer/viewer.js");
+EMBED_PAGE(embedded_viewer_css, "viewer/viewer.css");
+EMBED_PAGE(embedded_page_css, "page/page.css");
+EMBED_PAGE(embedded_index_js, "site/index.js");
+EMBED_PAGE(embedded_lesson_css, "site/lesson.css");
+EMBED_PAGE(embedded_coverage_css, "coverage/coverage.css");
+EMBED_PAGE(embedded_covered_lines_js, "coverage/covered_lines.js");
 
 /* The parts of `fencepost completion` that no command or option changes. */
-EMBED_FILE(embedded_completion_bash, "completion.bash");
-EMBED_FILE(embedded_completion_zsh, "completion.zsh");
-EMBED_FILE(embedded_completion_fish, "completion.fish");
+EMBED_FILE(embedded_completion_bash, "commands/completion.bash");
+EMBED_FILE(embedded_completion_zsh, "commands/completion.zsh");
+EMBED_FILE(embedded_completion_fish, "commands/completion.fish");
 
 #endif

@@ -3,7 +3,7 @@
  * embedded.h - files that the build puts into the program.
  *
  * To embed something, add one line here or in reports/embedded.h. It declares the array NAME and its length NAME_n,
- * and .ci/embed.sh reads the same line to define them. Paths start at the folder of the header.
+ * and scenarios/scripts/embed.sh reads the same line to define them. Paths start at the folder of the header.
  */
 #ifndef FENCEPOST_SCENARIOS_EMBEDDED_H
 #define FENCEPOST_SCENARIOS_EMBEDDED_H

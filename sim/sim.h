@@ -259,7 +259,7 @@ struct fault_row {
     const char *form;  /* its line in a scenario; scenarios/language/fault_text.c fills the gaps */
     const char *may;   /* the word after `may`; NULL: no search adds it */
     const char *noun;  /* for `explain`, as the story is */
-    const char *story; /* reports/explain_story.c fills the gaps */
+    const char *story; /* reports/explain/explain_story.c fills the gaps */
     /* Called for each process or machine that it hits; else once, with NONE16. */
     void (*strike)(struct sim *s, uint32_t fault, uint16_t target);
     void (*end)(struct sim *s, uint32_t fault, uint16_t target); /* NULL: it does not last */

@@ -10,12 +10,12 @@
  *
  * They keep no state, so one instance can serve many requests. Any other command goes to the program's main().
  */
-#include "fuzz/gates.h"
-#include "reports/front.h"
-#include "reports/json.h"
-#include "reports/page.h"
-#include "reports/verdict.h"
-#include "scenarios/language/tree.h"
+#include "fuzz/explain/gates.h"
+#include "reports/front/front.h"
+#include "reports/page/page.h"
+#include "reports/text/json.h"
+#include "reports/verdict/verdict.h"
+#include "scenarios/language/syntax/tree.h"
 
 #include <stdlib.h>
 #include <string.h>

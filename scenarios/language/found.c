@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/expand.h"
+#include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/passes.h"
-#include "scenarios/language/print.h"
+#include "scenarios/language/syntax/print.h"
 
 struct writer {
     const struct scenario *s;

@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "scenarios/language/lexer.h"
-#include "scenarios/language/reading.h"
-#include "scenarios/library.h"
-#include "scenarios/run.h"
-#include "sim/test.h"
+#include "scenarios/language/syntax/lexer.h"
+#include "scenarios/language/tests/reading.h"
+#include "scenarios/runner/run.h"
+#include "scenarios/tests/library.h"
+#include "sim/tests/test.h"
 
 #define BIT(gate) (UINT32_C(1) << (gate))
 #define FOR_EVER 100000 /* events: whoever makes so many without a gate goes round in a circle */

@@ -3,7 +3,7 @@
  * keys.c - the rows that `insert TABLE/[EXPR]` can make.
  *
  * A run makes no names, so the keys are foreseen from the text: nodes for `me`, jobs for a job, else small numbers. A
- * wrong guess does no harm, because any other key takes a spare row. See model/table_key.c.
+ * wrong guess does no harm, because any other key takes a spare row. See model/tables/table_key.c.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * layout.c - machines, processes, threads, services and clients, by rules 1 to 4 of model/plan.h.
+ * layout.c - machines, processes, threads, services and clients, by rules 1 to 4 of model/plan/plan.h.
  *
  * Processes come in the order nodes, locks, queues, stores, tables: so clients ascend by thread, and a quorum's voters
  * are consecutive services.
@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/hints.h"
 #include "scenarios/language/passes.h"
+#include "scenarios/language/syntax/hints.h"
 
 /* --- program headers ----------------------------------------------------------------------------- */
 

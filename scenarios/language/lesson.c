@@ -12,7 +12,7 @@
  * So whoever grades a file need not guess what was meant: every other line is to be as it was given. Lines are compared
  * by their tokens, in order. An added line, or one that is missing, shows as the first line that differs.
  */
-#include "scenarios/language/tree.h"
+#include "scenarios/language/syntax/tree.h"
 
 bool line_expects(const struct token *t)
 {

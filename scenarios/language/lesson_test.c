@@ -4,10 +4,10 @@
  */
 #include <stdlib.h>
 
-#include "scenarios/language/compiling.h"
-#include "scenarios/language/reading.h"
-#include "scenarios/language/slips.h"
-#include "sim/test.h"
+#include "scenarios/language/tests/compiling.h"
+#include "scenarios/language/tests/reading.h"
+#include "scenarios/language/tests/slips.h"
+#include "sim/tests/test.h"
 
 #define HEAD                                                      \
     "fencepost 1\n"                                               \

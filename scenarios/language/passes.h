@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_LANGUAGE_PASSES_H
 #define FENCEPOST_LANGUAGE_PASSES_H
 
-#include "scenarios/language/events.h"
+#include "scenarios/language/events/events.h"
 
 /* scenario.c */
 /* As scenario_parse(), but names that nothing uses are no problem: they stand in `unused`. */

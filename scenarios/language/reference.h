@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-/* The text of scenarios/reference.md, malloc'd and NUL-terminated; NULL: no memory. */
+/* The text of scenarios/manual/reference.md, malloc'd and NUL-terminated; NULL: no memory. */
 char *words_reference(size_t *length);
 
 #endif

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "model/plan.h"
-#include "scenarios/language/reading.h"
-#include "sim/test.h"
+#include "model/plan/plan.h"
+#include "scenarios/language/tests/reading.h"
+#include "sim/tests/test.h"
 
 #define REVISED                          \
     "fencepost 1\n"                      \

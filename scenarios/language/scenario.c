@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "scenarios/language/declarations.h"
-#include "scenarios/language/events.h"
-#include "scenarios/language/expand.h"
+#include "scenarios/language/declarations/declarations.h"
+#include "scenarios/language/events/events.h"
+#include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/passes.h"
-#include "scenarios/language/programs.h"
+#include "scenarios/language/programs/programs.h"
 
 /* --- one case --------------------------------------------------------------------------------------- */
 

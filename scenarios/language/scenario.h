@@ -11,9 +11,9 @@
 #ifndef FENCEPOST_SCENARIO_H
 #define FENCEPOST_SCENARIO_H
 
-#include "model/own_rule.h"
-#include "model/plan.h"
-#include "scenarios/language/gate_names.h"
+#include "model/plan/plan.h"
+#include "model/queries/own_rule.h"
+#include "scenarios/language/syntax/gate_names.h"
 #include "sim/sim.h"
 
 /* --- problems -------------------------------------------------------------------------- */
@@ -115,7 +115,7 @@ struct compiled {
     /* lines that name what a turned gate took away: they do nothing, or, a step, fail with `refused` */
     uint32_t n_inert;
     const uint32_t *inert;
-    /* names in the order of their first use in the file: old saved searches number nodes by it (fuzz/saved.c) */
+    /* names in the order of their first use in the file: old saved searches number nodes by it (fuzz/saved/saved.c) */
     uint32_t n_used_names;
     const char *const *used_names;
     uint32_t n_mays;

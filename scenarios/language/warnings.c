@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "scenarios/language/hints.h"
 #include "scenarios/language/passes.h"
+#include "scenarios/language/syntax/hints.h"
 
 /* --- a table of jobs or locks without `as` ---------------------------------------------------------- */
 

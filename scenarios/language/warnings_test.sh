@@ -3,7 +3,7 @@
 #
 # Which files get a warning or a note, and which similar ones get none.
 # shellcheck source=/dev/null disable=SC2154,SC2034
-. "$(dirname "$0")/../../.ci/outside.sh"
+. sim/tests/outside.sh
 
 # runs NAME STATUS LINE...: the lines begin at line 5.
 runs() {

@@ -1,3 +1,0 @@
-#!/bin/sh
-# make fuzz-selftest: checks how soon the search finds the deep bugs of fuzz/seeded.
-exec "${BUILD:?}/tests" fuzz/seeded_test

@@ -1,3 +1,0 @@
-#!/bin/sh
-# make reference: writes scenarios/reference.md from the table of words.
-FENCEPOST_REFERENCE=1 exec "${BUILD:?}/tests" "the reference has every word"

@@ -1,0 +1,371 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explore.c - see explore.h: bound after bound, and what comes of them.
+ *
+ *  1. With one fault, the calm run is walked once for each rank of faults and each kind of start. So the first finding
+ *     is the one that people should see first.
+ *  2. What a sweep finds is played once more as a plain schedule. Only then is it a finding.
+ *  3. A search that can no longer be complete goes on only for a while, in the hope of a finding.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/exhaust/explore_part.h"
+#include "fuzz/space/interrupt.h"
+
+#define TICK_STEPS 4096 /* the most events between two looks for a signal */
+#define REPORT_STEPS (UINT64_C(1) << 18)
+#define HOPE_WORK (EXPLORE_WORK / 10)
+#define GLANCE_BYTES (1 << 18)
+#define LONG_CUTS 4 /* runs that may reach the file's event limit; later ones get as many events as a sample */
+
+void explorer_stop(struct explorer *x, enum explore_end end)
+{
+    if (explorer_is_over(x))
+        return;
+    x->out->end = end;
+    x->w.stop = SWEEP_STOPPED;
+}
+
+static void end_soon(struct explorer *x)
+{
+    uint64_t soon = sweeper_work(&x->w) + HOPE_WORK;
+    x->work_most = soon < x->work_most ? soon : x->work_most;
+}
+
+static uint64_t work_left(const struct explorer *x)
+{
+    uint64_t most = x->bound <= 1 ? x->o->first_work : 0, done = sweeper_work(&x->w);
+    most = most > 0 && most < x->work_most ? most : x->work_most;
+    return most > done ? most - done : 0;
+}
+
+static void tick(void *context)
+{
+    struct explorer *x = context;
+    uint64_t steps = x->w.steps, most = x->steps_most, calm = x->sp->calm_steps + 1;
+    x->w.next_tick = steps + TICK_STEPS < most ? steps + TICK_STEPS : most;
+    if (steps >= most || work_left(x) == 0)
+        explorer_stop(x, EXPLORE_STEPS);
+    if (interrupted())
+        explorer_stop(x, EXPLORE_STOPPED);
+    if (steps < x->next_report || x->o->tick == NULL)
+        return;
+    x->next_report = steps + REPORT_STEPS;
+    uint64_t done = x->passes_done * calm + (x->calm_events < calm ? x->calm_events : calm - 1);
+    if (!x->o->tick(x->o->context, x->bound, (uint32_t)(1000 * done / (x->passes * calm)), steps))
+        explorer_stop(x, EXPLORE_STOPPED);
+}
+
+/* --- what sweeps tell -------------------------------------------------------------------------------------- */
+
+/* Plays the least value of a stretch. False: no memory. */
+static bool play_least(struct explorer *x, const struct stretch *s, uint64_t wanted)
+{
+    struct schedule schedule = {.n = 0};
+    for (uint32_t i = 0; i < x->schedule.n; i++)
+        (void)schedule_put(&schedule, i == x->sweep->swept ? sweep_step(x->sweep, s->least) : x->schedule.row[i]);
+    x->player = x->player != NULL ? x->player : player_new(x->sp, 0);
+    if (x->player != NULL)
+        x->player->wanted = wanted;
+    if (x->player == NULL || !player_play(x->player, &schedule)) {
+        explorer_stop(x, EXPLORE_NO_MEMORY);
+        return false;
+    }
+    return true;
+}
+
+/* Whether the player finds the same. */
+static bool confirm(struct explorer *x, const struct stretch *s)
+{
+    if (!play_least(x, s, culprit_bit(s->culprit)))
+        return false;
+    x->out->masked |= !x->player->found && !x->player->whole;
+    x->out->undecided += !x->player->found && x->player->whole;
+    return x->player->found;
+}
+
+static void note_finding(struct explorer *x)
+{
+    const struct player *p = x->player;
+    struct explored *out = x->out;
+    uint64_t bit = culprit_bit(p->culprit);
+    out->broke |= bit;
+    if (!out->found || !x->o->go_on) {
+        out->found = true;
+        out->culprit = p->culprit;
+        out->at = p->found_at;
+        out->schedule = p->made;
+        out->bound = x->bound;
+    }
+    if (x->o->go_on)
+        x->w.wanted &= ~bit;
+    else if (x->o->harm_first && !(bit & harms_wanted()))
+        x->w.wanted &= is_error(p->culprit) ? ~bit : harms_wanted();
+    else
+        x->w.wanted = 0;
+    if (x->w.wanted == 0)
+        explorer_stop(x, EXPLORE_FOUND);
+}
+
+/* An error that hides a rule is still an error. */
+static void note_break(struct explorer *x, const struct stretch *s)
+{
+    if (confirm(x, s)) {
+        note_finding(x);
+    } else if (!explorer_is_over(x) && x->player->fails && x->w.wanted & ERRORS_WANTED && !is_error(s->culprit)) {
+        struct stretch error = *s;
+        error.culprit = x->player->error;
+        if (confirm(x, &error))
+            note_finding(x);
+    } else {
+        x->out->broken_off += x->out->masked;
+    }
+}
+
+static void judge_trace(struct explorer *x, const struct stretch *s)
+{
+    uint64_t wanted = x->w.wanted & UINT64_C(1) << INV_LINEARIZABLE;
+    if (wanted == 0 || !play_least(x, s, wanted))
+        return;
+    const struct run *r = x->player->run;
+    x->w.steps += sim_steps(r->sim);
+    if (x->player->found)
+        note_finding(x);
+    for (uint32_t i = 0; !x->player->found && i < r->n_undecided; i++)
+        x->out->broken_off += r->undecided[i].invariant == INV_LINEARIZABLE;
+}
+
+static const char *limit_of(const struct run *r)
+{
+    const char *full = r->end == END_FULL ? sim_full_name(r->sim) : NULL;
+    if (full == NULL || strcmp(full, "faults") == 0)
+        return r->end == END_STEPS ? "events" : NULL;
+    return strcmp(full, "events") == 0 ? "pending" : full;
+}
+
+static void tell(void *context, const struct stretch *s)
+{
+    struct explorer *x = context;
+    struct explored *out = x->out;
+    const struct run *r = x->w.run;
+    if (s->end == STRETCH_BROKE)
+        note_break(x, s);
+    if (s->end == STRETCH_ENDED && x->o->traces)
+        judge_trace(x, s);
+    if (s->end == STRETCH_UNDECIDED) {
+        out->undecided++;
+        out->undecided_line = out->undecided_line == 0 ? s->line : out->undecided_line;
+    }
+    if (s->end == STRETCH_CUT && out->limit == NULL)
+        out->limit = limit_of(r);
+    if (s->end == STRETCH_CUT && ++out->broken_off == LONG_CUTS)
+        sweeper_limit_steps(&x->w, x->sp->sample_steps);
+    if (out->undecided > 0 || out->broken_off > 0)
+        end_soon(x);
+    if (s->end == STRETCH_UNDECIDED)
+        return;
+    out->schedules++;
+    out->per_bound[schedule_faults(x->sp, &x->schedule)]++;
+    out->whole += sim_steps(r->sim);
+    out->capped += s->end == STRETCH_ENDED && r->end == END_HORIZON && sim_now(r->sim) == x->sp->c.sim.horizon;
+    out->piled += s->end == STRETCH_PILED;
+    out->excused += sim_excused(r->sim);
+    out->latest = sim_now(r->sim) > out->latest ? sim_now(r->sim) : out->latest;
+}
+
+/* --- nodes that are alike ------------------------------------------------------------------------------------ */
+
+static void note_twins(struct explored *out, const struct alike *t)
+{
+    for (uint32_t g = 0; g < alike_groups(t); g++) {
+        struct alike_group group = alike_group(t, g);
+        if (out->n_twins + 1 + group.n > EXPLORE_TWINS_MAX)
+            return;
+        if (g > 0)
+            out->twins[out->n_twins++] = NONE16;
+        for (uint32_t i = 0; i < group.n; i++)
+            out->twins[out->n_twins++] = group.process[i];
+    }
+}
+
+/* False: no memory. */
+static bool find_twins(struct explorer *x)
+{
+    if (x->o->plain || x->o->no_twins || x->o->offers != NULL)
+        return true;
+    x->w.twins = alike_new(x->sp, x->w.run->sim);
+    if (x->w.twins != NULL)
+        note_twins(x->out, x->w.twins);
+    return x->w.twins != NULL;
+}
+
+/* --- bound after bound --------------------------------------------------------------------------------------- */
+
+static bool has_ranges(const struct space *sp) { return sp->n_offers > sp->first_base; }
+
+/* Single uses of ranges come before the next base, because what they break has a window. */
+static void pass_over_bases(struct explorer *x, struct pass pass)
+{
+    const struct space *sp = x->sp;
+    x->pass = pass;
+    for (uint32_t base = sp->first_base; base <= sp->n_offers && !explorer_is_over(x); base++) {
+        x->schedule.n = 0;
+        if (base > sp->first_base)
+            (void)schedule_add(&x->schedule, 0, sp->own + base - 1, STEP_DATED);
+        explorer_walk(x, x->bound);
+        if (x->bound == 0 && has_ranges(sp) && !explorer_is_over(x))
+            explorer_walk(x, 1);
+        x->passes_done++;
+    }
+}
+
+static void try_bound(struct explorer *x)
+{
+    const struct pass all = {(1U << RANKS) - 1, (1U << STARTS) - 1, x->bound == 0};
+    uint32_t bases = 1 + x->sp->n_offers - x->sp->first_base;
+    uint32_t ranks = x->o->offers == NULL ? RANKS : 1;
+    x->passes = bases * (x->bound == 1 ? ranks * STARTS : 1);
+    x->passes_done = 0;
+    x->w.next_tick = x->w.steps;
+    memset(x->out->per_bound, 0, sizeof x->out->per_bound);
+    if (x->bound != 1)
+        pass_over_bases(x, all);
+    for (uint32_t i = 0; x->bound == 1 && i < ranks * STARTS; i++)
+        pass_over_bases(x, (struct pass){ranks == 1 ? all.ranks : 1U << i / STARTS, 1U << i % STARTS, false});
+}
+
+static enum time_left time_left_of(const struct explorer *x)
+{
+    return x->sp->c.sim.horizon == NS_NEVER ? LEFT_ENDLESS : sweeper_end_matters(&x->w) ? LEFT_EXACT : LEFT_ENOUGH;
+}
+
+static bool is_harm(const struct explored *x) { return x->found && culprit_bit(x->culprit) & harms_wanted(); }
+
+/* The sweeps of a bound can take long to come to a fault that fails plainly. If a glance finds one, they go on only for
+ * a while, for a finding that people should see first. */
+static void glance(struct explorer *x)
+{
+    struct explore_options o = *x->o;
+    uint64_t offers[OFFERS_MAX / 64] = {0};
+    if (!o.glances || (x->bound == 0 ? !has_ranges(x->sp) : x->bound <= x->glanced) || is_harm(&x->glance))
+        return;
+    for (uint32_t k = 0; k < x->sp->n_frozen; k++)
+        offers[k / 64] |= UINT64_C(1) << k % 64;
+    o.offers = offers;
+    o.glances = false;
+    o.faults = x->glanced = x->bound;
+    o.wanted = x->w.wanted;
+    o.memory = x->known_bytes - known_bytes(&x->known);
+    o.steps = x->steps_most - x->w.steps;
+    o.work = x->bound == 1 ? HOPE_WORK : work_left(x) / 2 + 1;
+    struct explored seen = {.found = false};
+    if (x->w.steps < x->steps_most && o.memory >= GLANCE_BYTES)
+        explore(x->sp, &o, &seen);
+    x->w.steps += seen.steps;
+    x->w.chores += 2 * (seen.work - seen.steps);
+    if (seen.found && (!x->glance.found || is_harm(&seen)))
+        x->glance = seen;
+    if (seen.found)
+        end_soon(x);
+}
+
+static void take_glance(const struct explorer *x)
+{
+    struct explored *out = x->out;
+    if (!x->glance.found || is_harm(out) || (out->found && !is_harm(&x->glance)))
+        return;
+    out->found = true;
+    out->schedule = x->glance.schedule;
+    out->culprit = x->glance.culprit;
+    out->at = x->glance.at;
+    out->bound = x->glance.bound;
+}
+
+/* It begins again if a run has shown that the time that is left can matter after all. */
+static void try_bounds(struct explorer *x)
+{
+    struct explored *out = x->out;
+    uint32_t most = x->o->faults < x->sp->at_most ? x->o->faults : x->sp->at_most, proved = NONE32;
+    for (x->bound = 0; x->bound <= most && !explorer_is_over(x);) {
+        uint64_t broke = out->broke;
+        out->bound = out->found ? out->bound : x->bound;
+        glance(x);
+        try_bound(x);
+        out->proved = out->found && out->broke == broke ? out->proved : proved;
+        if (x->known.time_left != time_left_of(x) && !explorer_is_over(x)) {
+            known_end(&x->known);
+            if (!known_begin(&x->known, LEFT_EXACT, x->known_bytes))
+                explorer_stop(x, EXPLORE_NO_MEMORY);
+            x->bound = 0;
+            out->proved = proved = NONE32;
+            continue;
+        }
+        if (out->found && x->o->go_on)
+            explorer_stop(x, EXPLORE_FOUND);
+        if (out->found && x->bound >= 1)
+            end_soon(x);
+        if (!explorer_is_over(x) && out->broken_off == 0 && out->undecided == 0)
+            proved = x->bound < most ? x->bound : x->o->faults;
+        out->proved = out->found ? out->proved : proved;
+        x->bound++;
+    }
+}
+
+static enum explore_end end_of(const struct explorer *x)
+{
+    const struct explored *out = x->out;
+    bool gave_up = out->end == EXPLORE_STEPS && (x->o->steps == 0 || x->w.steps < x->o->steps);
+    if (x->w.stop == SWEEP_NO_MEMORY || out->end == EXPLORE_NO_MEMORY)
+        return EXPLORE_NO_MEMORY;
+    if (out->found)
+        return EXPLORE_FOUND;
+    if (x->w.stop == SWEEP_NO_ROOM)
+        return EXPLORE_MEMORY;
+    if (out->end != EXPLORE_COMPLETE && !gave_up)
+        return out->end;
+    return out->undecided > 0 ? EXPLORE_UNDECIDED : out->broken_off > 0 ? EXPLORE_LIMITS : out->end;
+}
+
+void explore(struct space *sp, const struct explore_options *o, struct explored *out)
+{
+    struct explorer *x = calloc(1, sizeof *x);
+    ASSERT(o->faults <= EXPLORE_FAULTS_MAX && (o->plain || !o->traces));
+    ASSERT(!(o->wanted & (RULES_ON_REQUEST | RULES_OF_WAITING) & ~(uint64_t)sp->c.signs)); /* see run_new_bare() */
+    memset(out, 0, sizeof *out);
+    out->end = EXPLORE_NO_MEMORY;
+    out->proved = NONE32;
+    if (x == NULL)
+        return;
+    *x = (struct explorer){.sp = sp,
+                           .o = o,
+                           .out = out,
+                           .known_bytes = o->memory - o->memory / COPIES_SHARE,
+                           .steps_most = o->steps > 0 ? o->steps : UINT64_MAX,
+                           .work_most = o->work > 0 ? o->work : UINT64_MAX,
+                           .next_report = REPORT_STEPS};
+    if (sweeper_begin(&x->w, sp) && known_begin(&x->known, time_left_of(x), x->known_bytes) && find_twins(x)) {
+        x->w.known = &x->known;
+        x->w.wanted = o->wanted;
+        x->w.plain = o->plain;
+        x->w.tell = tell;
+        x->w.tick = tick;
+        x->w.context = x;
+        out->end = EXPLORE_COMPLETE;
+        try_bounds(x);
+        take_glance(x);
+        out->end = end_of(x);
+        out->work = sweeper_work(&x->w);
+    }
+    out->steps = x->w.steps;
+    out->states = known_count(&x->known);
+    out->bytes = known_bytes(&x->known);
+    known_end(&x->known);
+    alike_free(x->w.twins);
+    sweeper_end(&x->w);
+    player_free(x->player);
+    for (uint32_t i = 0; i < x->n_copies; i++)
+        free(x->copy[i].run);
+    free(x->copy);
+    free(x);
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explore.h - every schedule of a space with at most so many faults.
+ *
+ * Bound after bound, 0, 1, .. K, and never more than the space has at most: so what is found first has the fewest
+ * faults. The last fault of a schedule is swept (sweep.h):
+ *
+ *     at each decision point, and at the time of each event   every size
+ *     between two events                                      every start, for the shortest and the longest size
+ *
+ * An earlier fault strikes at each decision point. It has the sizes of the frozen menu, its greatest size, and those on
+ * both sides of the borders that a sweep of it finds (stretches.h).
+ *
+ * Ranges are searched on bases: all at their lower end, all at their upper end, and each alone at its upper end. On
+ * each base, bound 0 also sweeps each single use of a range. After a pause both orders are tried. None of that is a
+ * fault.
+ *
+ * Left out are only states that are known (known.h), also with alike nodes swapped (alike.h), and faults after a second
+ * record of one event, which do what they do after its first. `plain` leaves nothing out: the rest is tested against
+ * it. `linearizable` depends on the whole trace, which no state shows. So only `traces` judges it.
+ */
+#ifndef FENCEPOST_FUZZ_EXPLORE_H
+#define FENCEPOST_FUZZ_EXPLORE_H
+
+#include "fuzz/space/player.h"
+
+#define EXPLORE_FAULTS_MAX 8
+#define EXPLORE_TWINS_MAX 64
+#define EXPLORE_WORK UINT64_C(90000000) /* about 20 seconds */
+
+struct explore_options {
+    uint32_t faults;     /* K */
+    uint64_t wanted;     /* see player.h */
+    uint64_t memory;     /* bytes for the states */
+    uint64_t steps;      /* events at most; 0: no limit */
+    uint64_t work;       /* the same for sweeper_work(), which is nearer to time */
+    uint64_t first_work; /* the same, for bounds 0 and 1 */
+    bool glances;        /* before each bound, it tries the frozen menu alone, which is quick */
+    bool plain;          /* no states, nothing left out */
+    bool traces;         /* with `plain`: each stretch is played again, to judge `linearizable` */
+    bool no_twins;       /* every node is itself */
+    bool go_on;          /* past what is found: every culprit at this bound is counted */
+    bool harm_first; /* past a finding that harms no data, for a while: harm takes its place, even with more faults */
+    /* Bits of OFFERS_MAX offers, the only ones that are tried, and every node is itself: a look around, which proves
+     * nothing. NULL: all of the menu. */
+    const uint64_t *offers;
+    /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
+    bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
+    void *context;
+};
+
+enum explore_end {
+    EXPLORE_COMPLETE,
+    EXPLORE_FOUND,
+    EXPLORE_STEPS,
+    EXPLORE_MEMORY,
+    EXPLORE_STOPPED,
+    EXPLORE_NO_MEMORY,
+    EXPLORE_LIMITS,   /* nothing was found, and some schedules ended at a limit, or with an error that is not wanted */
+    EXPLORE_UNDECIDED /* nothing was found, and some sweeps could not say */
+};
+
+struct explored {
+    enum explore_end end;
+    uint32_t bound;  /* the last one that was begun, or that of the finding */
+    uint32_t proved; /* no schedule with so many faults breaks it, for each was gone through to its end; NONE32: none */
+    bool found;
+    bool masked;              /* a rule broke at the instant at which its run failed, which is no finding */
+    struct schedule schedule; /* with the fewest faults */
+    struct culprit culprit;
+    ns at;
+    uint64_t schedules;      /* stretches of them that were followed to an end or to a known state */
+    uint64_t states;         /* distinct, or lines of them */
+    uint64_t steps;          /* events */
+    uint64_t work;           /* see sweeper_work() */
+    uint64_t whole;          /* events of the schedules, each from its start */
+    uint64_t bytes;          /* of the states */
+    uint64_t broken_off;     /* schedules that ended at a limit, or with an error: they show nothing */
+    const char *limit;       /* the first one that a run met, as `limit` lines name it; NULL: none */
+    uint64_t undecided;      /* stretches of which only a few values were played */
+    uint32_t undecided_line; /* of the first that has one: see struct stretch */
+    uint64_t capped;         /* schedules that ran until the file's `until` */
+    uint64_t excused;        /* schedules in which no deadline counted, because something was gone for good */
+    uint64_t piled;          /* sweeps that stopped because more retries in a backlog changed nothing */
+    bool idled;              /* some run never ended, and further faults were tried in its first rounds only */
+    ns latest;               /* the end of the longest run */
+    uint64_t broke;          /* bits INV_x of all that broke, with go_on */
+    uint64_t per_bound[EXPLORE_FAULTS_MAX + 1]; /* schedules of each bound alone */
+    uint32_t n_twins;                           /* processes that are alike, group after group, with NONE16 between */
+    uint16_t twins[EXPLORE_TWINS_MAX];
+};
+
+void explore(struct space *sp, const struct explore_options *o, struct explored *out);
+
+#endif

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explore_part.h - what the two parts of an exhaustive search share: explore.c goes through the bounds and keeps the
+ * result, and explore_walk.c tries the faults of one bound.
+ */
+#ifndef FENCEPOST_FUZZ_EXPLORE_PART_H
+#define FENCEPOST_FUZZ_EXPLORE_PART_H
+
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/exhaust/sweep.h"
+
+enum { EVENT_POINTS_MAX = 256, COPIES_SHARE = 8 /* copies of runs get this part of the memory */ };
+
+/* Where a last fault begins. A finding reads best if its fault concerns the event that it stands at. */
+enum start { START_NEAR, START_FAR, START_DATED, STARTS };
+
+/* Which last faults one walk along the calm run tries. */
+struct pass {
+    uint32_t ranks, starts; /* bits of enum rank and enum start */
+    bool timing;            /* it tries no faults, but single uses of ranges */
+};
+
+/* The decision points of an event, as one of its ways of going showed them. */
+struct points {
+    uint32_t n;
+    ns now, next; /* its time, and the last time at which a fault can come before the next event */
+    struct choice_point row[EVENT_POINTS_MAX];
+    struct orders orders[EVENT_POINTS_MAX];
+};
+
+struct explorer {
+    struct space *sp;
+    const struct explore_options *o;
+    struct explored *out;
+    struct sweeper w;
+    struct known known;
+    uint64_t known_bytes;
+    struct player *player;  /* confirms what is found; NULL: not made yet */
+    struct explored glance; /* the best finding of the glances, */
+    uint32_t glanced;       /* up to this bound */
+    uint64_t steps_most, work_most;
+    uint64_t next_report;
+    uint32_t bound, passes, passes_done;
+    struct pass pass;
+    uint64_t calm_events;      /* of the pass under way */
+    struct schedule schedule;  /* in the order in which they strike */
+    const struct sweep *sweep; /* under way; NULL: none */
+    struct points *points;     /* of the event under way */
+    struct copy {
+        void *run;
+        size_t size;
+    } * copy;
+    uint32_t n_copies, copies_max;
+};
+
+static inline bool explorer_is_over(const struct explorer *x) { return x->w.stop != SWEEP_GOES_ON; }
+void explorer_stop(struct explorer *x, enum explore_end end);
+/* Tries x->pass with so many faults, from the base that x->schedule has. 0: it plays that base alone. */
+void explorer_walk(struct explorer *x, uint32_t faults);
+
+#endif

@@ -1,0 +1,393 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explore_walk.c - the faults of one bound.
+ *
+ *  1. A walk goes along its run, event by event. Before each event it keeps a copy; it plays the event calmly to see
+ *     its points; then, for each point and offer, it goes back and plays the event with that fault. From there a deeper
+ *     walk goes on, or a sweep if it was the last fault. The copies have a bound, however long a run is.
+ *  2. Several faults within one event: an alternative with a fault at point i has, in its turn, alternatives behind i.
+ *  3. A walk judges nothing. Its own run has fewer faults, so a lower bound has swept it.
+ *  4. Twins are sorted only where one fault is left at most. Of two at one event the menu says which strikes first, and
+ *     with the names swapped it may say so the other way round.
+ */
+#include <stdlib.h>
+
+#include "fuzz/exhaust/explore_part.h"
+#include "fuzz/exhaust/stretches.h"
+#include "fuzz/space/sample.h"
+
+#define BLOCK_BYTES (UINT64_C(32) << 20)
+
+/* Where in an event to go on trying: behind what is there. */
+struct place {
+    uint32_t point, offer;
+    bool struck; /* a fault of the schedule strikes after a record of this event: the last such, */
+    uint32_t struck_point, struck_offer;
+};
+
+/* One event of a walk. */
+struct visit {
+    uint32_t left;  /* faults */
+    uint32_t depth; /* x->copy[depth] is the run before the event */
+    const struct points *points;
+};
+
+static void walk(struct explorer *x, uint32_t left, uint32_t depth);
+static void try_behind(struct explorer *x, const struct visit *v, const struct place *place);
+
+/* --- one event ------------------------------------------------------------------------------------------ */
+
+static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
+{
+    struct explorer *x = context;
+    uint32_t n = 0;
+    if (x->points->n == EVENT_POINTS_MAX)
+        explorer_stop(x, EXPLORE_MEMORY);
+    else
+        x->points->row[x->points->n++] = *p;
+    for (const struct step *step = x->schedule.row; step < x->schedule.row + x->schedule.n && n < STRIKES_MAX; step++)
+        if (step->address == p->address && !step_is_dated(step))
+            strikes[n++] = step_strike(*step);
+    if (n > 0)
+        idle_after_fault(&x->w.run->idler, x->w.run->sim);
+    return n;
+}
+
+static bool keep(struct explorer *x, uint32_t depth)
+{
+    if (depth == x->n_copies && LIST_ROOM(x->copy, x->n_copies, x->copies_max))
+        x->copy[x->n_copies++] = (struct copy){NULL, 0};
+    if (depth == x->n_copies) {
+        explorer_stop(x, EXPLORE_NO_MEMORY);
+        return false;
+    }
+    struct copy *c = &x->copy[depth];
+    size_t size = run_copy_size(x->w.run);
+    if (size > c->size) {
+        free(c->run);
+        c->run = malloc(size + size / 4);
+        c->size = c->run == NULL ? 0 : size + size / 4;
+    }
+    if (c->run == NULL)
+        explorer_stop(x, EXPLORE_NO_MEMORY);
+    else
+        run_copy(x->w.run, c->run);
+    return c->run != NULL;
+}
+
+/* Plays the next event with the schedule's faults. False: the run is over. */
+static bool play_event(struct explorer *x, struct points *points)
+{
+    struct run *r = x->w.run;
+    x->points = points;
+    points->n = 0;
+    sim_choose(r->sim, choose, x);
+    sim_deviate(r->sim, NULL, 0);
+    bool more = run_step(r);
+    if (++x->w.steps >= x->w.next_tick)
+        x->w.tick(x);
+    points->now = sim_now(r->sim);
+    points->next = sim_next_at(r->sim) < sim_horizon(r->sim) ? sim_next_at(r->sim) : sim_horizon(r->sim);
+    points->next = more && points->next != NS_NEVER ? points->next : points->now;
+    for (uint32_t i = 0; i < points->n; i++) {
+        bool resumes = more && points->row[i].kind == CHOICE_AFTER && points->row[i].what == V_RESUMES;
+        points->orders[i] = resumes ? space_orders(x->sp, r->sim, &points->row[i]) : (struct orders){0};
+    }
+    x->out->idled |= !more && r->end == END_HORIZON && x->sp->c.sim.horizon != sim_horizon(r->sim);
+    x->out->broken_off += !more && r->end == END_STEPS;
+    return more;
+}
+
+/* Whether a walk was in this state with as many faults left. The calm run is walked once in each pass, so it looks only
+ * for its own rounds. */
+static bool is_known(struct explorer *x, uint32_t left, uint32_t depth)
+{
+    struct sim *s = x->w.run->sim;
+    if (x->o->plain || (sim_next_at(s) == sim_now(s) && depth == 0))
+        return false;
+    sim_expect_wall_steps(s, x->sp->steps_wall || x->sp->kinds >> FAULT_WALL_JUMP & 1);
+    uint64_t digest = x->w.twins != NULL && left <= 1 ? alike_digest(x->w.twins, s, NULL)
+                                                      : sim_search_digest(s, NULL, NULL);
+    sim_expect_wall_steps(s, x->sp->steps_wall);
+    bool whole = x->bound > 1 && x->o->offers == NULL;
+    digest = whole ? digest : hash_step(digest, (uint64_t)x->bound << 32 | (x->passes_done + 1));
+    enum seen seen = known_state(&x->known, digest, left, sim_next_at(s) == NS_NEVER ? sim_now(s) : sim_next_at(s));
+    if (seen == SEEN_NO_ROOM)
+        explorer_stop(x, EXPLORE_MEMORY);
+    return seen != SEEN_NEW;
+}
+
+/* --- the last fault ---------------------------------------------------------------------------------------- */
+
+static struct sweep sweep_of(struct explorer *x, const struct visit *v, ns least, ns most)
+{
+    return (struct sweep){.base = x->copy[v->depth].run,
+                          .schedule = &x->schedule,
+                          .first = x->schedule.n - 1,
+                          .swept = x->schedule.n - 1,
+                          .least = least,
+                          .most = most,
+                          .at_once = true,
+                          .merges = !x->o->plain,
+                          .orders = true};
+}
+
+static void play_sweep(struct explorer *x, const struct sweep *s)
+{
+    x->sweep = s;
+    if (!explorer_is_over(x))
+        sweep(&x->w, s);
+    x->sweep = NULL;
+}
+
+static void sweep_step_at(struct explorer *x, const struct visit *v, struct step step, bool by_start, ns least, ns most)
+{
+    x->schedule.row[x->schedule.n++] = step;
+    struct sweep s = sweep_of(x, v, least, most);
+    s.by_start = by_start;
+    play_sweep(x, &s);
+    x->schedule.n--;
+}
+
+static bool is_offered(const struct explorer *x, uint32_t offer)
+{
+    return x->o->offers == NULL || x->o->offers[offer / 64] >> offer % 64 & 1;
+}
+
+static bool is_last(const struct explorer *x, uint32_t offer)
+{
+    const struct offer *o = &x->sp->offers[offer];
+    if (x->pass.timing != fault_table[o->kind].timing || !is_offered(x, offer))
+        return false;
+    return (o->last || x->o->offers != NULL) && x->pass.ranks >> space_rank(x->sp, x->sp->own + offer) & 1;
+}
+
+static void try_last(struct explorer *x, const struct visit *v, const struct choice_point *p, uint32_t offer)
+{
+    const struct offer *o = &x->sp->offers[offer];
+    bool near = o->at_message || sample_concerns(x->sp, &x->sp->families[o->family], p);
+    ns least = 0, most = 0;
+    if (!(x->pass.starts >> (near ? START_NEAR : START_FAR) & 1) || o->at_start)
+        return;
+    if (o->swept)
+        (void)space_sizes(x->sp, p, offer, &least, &most);
+    sweep_step_at(x, v, (struct step){.address = p->address, .fault = x->sp->own + offer}, false, least, most);
+}
+
+/* Faults that begin behind the event: at any time up to the next one. A drift has a rate, and no time to sweep. */
+static void try_dated(struct explorer *x, const struct visit *v, ns first, ns last)
+{
+    for (uint32_t k = 0; k < x->sp->first_order && x->pass.starts >> START_DATED & 1; k++) {
+        const struct offer *o = &x->sp->offers[k];
+        struct step step = {.address = (uint64_t)last, .fault = x->sp->own + k, .at = STEP_DATED};
+        if (!is_last(x, k) || !o->last || o->at_message || o->kind == FAULT_DRIFT || x->pass.timing ||
+            (o->at_start && last > 0))
+            continue;
+        if (o->swept)
+            sweep_step_at(x, v, step, false, 1, o->most);
+        sweep_step_at(x, v, step, true, first, last);
+        step.size = SHORTEST_FAULT;
+        if (o->swept && o->most > SHORTEST_FAULT)
+            sweep_step_at(x, v, step, true, first, last);
+    }
+}
+
+/* --- earlier faults ------------------------------------------------------------------------------------------ */
+
+/* NOLINTBEGIN(misc-no-recursion): one level for each fault */
+/* Plays the event with one more step, walks on from there, and tries more faults in the event. */
+static void branch(struct explorer *x, const struct visit *v, struct step step, uint32_t left,
+                   const struct place *place)
+{
+    struct points *again = malloc(sizeof *again);
+    if (again == NULL || x->schedule.n + 1 == SCHEDULE_MAX) {
+        explorer_stop(x, again == NULL ? EXPLORE_NO_MEMORY : EXPLORE_MEMORY);
+        free(again);
+        return;
+    }
+    x->schedule.row[x->schedule.n++] = step;
+    run_back(x->w.run, x->copy[v->depth].run);
+    bool more = play_event(x, again);
+    if (more && !is_known(x, left, v->depth + 1))
+        walk(x, left, v->depth + 1);
+    if (more)
+        try_behind(x, &(struct visit){left, v->depth, again}, place);
+    x->schedule.n--;
+    free(again);
+}
+
+static void try_earlier(struct explorer *x, const struct visit *v, const struct choice_point *p, uint32_t offer,
+                        const struct place *behind)
+{
+    const struct offer *o = &x->sp->offers[offer];
+    struct step step = {.address = p->address, .fault = x->sp->own + offer};
+    ns sizes[BORDERS_MAX];
+    uint32_t n = 0;
+    if (o->swept && x->o->offers == NULL) {
+        x->schedule.row[x->schedule.n++] = step;
+        n = sweep_borders(&x->w, sweep_of(x, v, 1, o->most), sizes);
+        x->schedule.n--;
+    }
+    branch(x, v, step, v->left - 1, behind);
+    for (uint32_t i = 0; i < n && !explorer_is_over(x); i++) {
+        step.size = sizes[i];
+        branch(x, v, step, v->left - 1, behind);
+    }
+}
+
+static bool is_earlier(const struct explorer *x, uint32_t offer)
+{
+    const struct offer *o = &x->sp->offers[offer];
+    bool within = o->most == 0 || fault_size(&x->sp->faults[x->sp->own + offer]) <= o->most;
+    return is_offered(x, offer) && !fault_table[o->kind].timing && within;
+}
+
+/* What strikes after some record of an event strikes when it is over, in the order of the records: at a second record
+ * it does what it does at the first, unless it is to come behind another that stands behind it on the menu. */
+static bool worth_trying(const struct explorer *x, const struct points *points, const struct place *place, uint32_t i,
+                         uint32_t offer)
+{
+    uint32_t before = i;
+    if (!space_offers(x->sp, &points->row[i], offer) ||
+        schedule_delays_again(x->sp, &x->schedule, points->row[i].address, x->sp->own + offer))
+        return false;
+    if (x->o->plain || points->row[i].kind != CHOICE_AFTER || (place->struck && place->struck_point == i))
+        return true;
+    while (before > 0 && points->row[before - 1].kind != CHOICE_AFTER)
+        before--;
+    return before == 0 || (place->struck && place->struck_point == before - 1 && offer <= place->struck_offer);
+}
+
+static struct place place_behind(const struct place *place, const struct points *points, uint32_t i, uint32_t offer)
+{
+    struct place next = *place;
+    next.point = i;
+    next.offer = offer + 1;
+    if (points->row[i].kind == CHOICE_AFTER) {
+        next.struck = true;
+        next.struck_point = i;
+        next.struck_offer = offer;
+    }
+    return next;
+}
+
+/* The schedule has faults in this event up to a place; tries one more behind. */
+static void try_behind(struct explorer *x, const struct visit *v, const struct place *place)
+{
+    const struct points *points = v->points;
+    for (uint32_t i = place->point; i < points->n; i++) {
+        const struct choice_point *p = &points->row[i];
+        for (uint32_t k = i == place->point ? place->offer : 0; k < x->sp->first_order && !explorer_is_over(x); k++) {
+            if (!(v->left == 1 ? is_last(x, k) : is_earlier(x, k)) || !worth_trying(x, points, place, i, k))
+                continue;
+            struct place behind = place_behind(place, points, i, k);
+            if (v->left == 1)
+                try_last(x, v, p, k);
+            else
+                try_earlier(x, v, p, k, &behind);
+        }
+        for (uint32_t k = 0; k < points->orders[i].n && !explorer_is_over(x); k++)
+            branch(x, v, (struct step){.address = p->address, .fault = points->orders[i].fault[k]}, v->left,
+                   &(struct place){.point = i + 1});
+    }
+    if (v->left == 1 && points->next > points->now)
+        try_dated(x, v, points->now + 1, points->next);
+}
+
+/* Tries the faults of the event before which x->copy[depth] is. */
+static void try_event(struct explorer *x, uint32_t left, uint32_t depth, struct points *points)
+{
+    run_back(x->w.run, x->copy[depth].run);
+    (void)play_event(x, points);
+    if (points->n > 0 || points->next > points->now)
+        try_behind(x, &(struct visit){left, depth, points}, &(struct place){0});
+}
+
+/* The last fault, from the end of a block of events to its beginning. A fault that begins later can also end later, so
+ * it leaves nothing new to one that began before it and has changed nothing yet. Returns whether the run goes on. */
+static bool walk_block(struct explorer *x, uint32_t depth, struct points *points)
+{
+    uint64_t bytes = x->o->memory / COPIES_SHARE < BLOCK_BYTES ? x->o->memory / COPIES_SHARE : BLOCK_BYTES;
+    uint32_t n = 0, most = (uint32_t)(bytes / 2 / run_copy_size(x->w.run));
+    bool more = true;
+    for (; more && (n == 0 || depth + n < most) && !explorer_is_over(x) && keep(x, depth + 1 + n); n++)
+        more = play_event(x, points) && !is_known(x, 1, depth);
+    if (explorer_is_over(x) || !keep(x, depth))
+        return false;
+    for (; n > 0 && !explorer_is_over(x); n--) {
+        try_event(x, 1, depth + n, points);
+        x->calm_events += depth == 0;
+    }
+    run_back(x->w.run, x->copy[depth].run);
+    return more;
+}
+
+/* Goes on where a run has ended because only loops were left: see later.h. */
+static void walk_later(struct explorer *x, uint32_t left, uint32_t depth, struct points *points)
+{
+    struct run *r = x->w.run;
+    struct later *outer = x->w.later, *later = later_new(r->sim, r->idler.loops);
+    if (later == NULL)
+        explorer_stop(x, EXPLORE_NO_MEMORY);
+    sim_end_at(r->sim, x->sp->c.sim.horizon);
+    r->idler.loops = (struct idle_loops){0};
+    for (bool more = later != NULL; more && !explorer_is_over(x) && !later_is_over(later, r->sim);) {
+        idle_look_later(&r->idler, r->sim);
+        if (later_is_new(later, r->sim) && keep(x, depth)) {
+            x->w.later = left == 1 ? later : NULL;
+            try_event(x, left, depth, points);
+            run_back(r, x->copy[depth].run);
+        }
+        more = play_event(x, points);
+    }
+    x->w.later = outer;
+    free(later);
+}
+
+/* Walks along a run with so many faults left, and off it at each of its points. */
+static void walk(struct explorer *x, uint32_t left, uint32_t depth)
+{
+    struct points *points = malloc(sizeof *points);
+    if (points == NULL)
+        explorer_stop(x, EXPLORE_NO_MEMORY);
+    bool in_blocks = left == 1 && x->o->offers == NULL;
+    for (bool more = points != NULL && in_blocks; more;)
+        more = walk_block(x, depth, points);
+    for (bool more = points != NULL && !in_blocks; more && !explorer_is_over(x) && keep(x, depth);) {
+        try_event(x, left, depth, points);
+        x->calm_events += depth == 0;
+        run_back(x->w.run, x->copy[depth].run);
+        more = play_event(x, points) && !is_known(x, left, depth);
+    }
+    if (points != NULL && !explorer_is_over(x) && x->w.run->idler.loops.period > 0)
+        walk_later(x, left, depth, points);
+    free(points);
+}
+/* NOLINTEND(misc-no-recursion) */
+
+static void strike_base(void *context, struct sim *s)
+{
+    const struct explorer *x = context;
+    for (uint32_t i = 0; i < x->schedule.n; i++)
+        step_strike_later(x->schedule.row[i], s);
+}
+
+void explorer_walk(struct explorer *x, uint32_t faults)
+{
+    x->w.run->idling = IDLE_ENDS;
+    x->calm_events = 0;
+    run_begin(x->w.run, &(struct run_options){.context = x, .begun = strike_base});
+    if (!keep(x, 0))
+        return;
+    if (faults == 0) {
+        struct sweep s = sweep_of(x, &(struct visit){0}, 0, 0);
+        s.first = x->schedule.n;
+        s.swept = NONE32;
+        play_sweep(x, &s);
+        return;
+    }
+    if (faults == 1)
+        try_dated(x, &(struct visit){0}, 0, 0);
+    run_back(x->w.run, x->copy[0].run);
+    walk(x, faults, 0);
+}

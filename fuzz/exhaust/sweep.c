@@ -1,0 +1,356 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * sweep.c - see sweep.h: a piece is followed until its ends part, and then split.
+ *
+ *  1. The smaller part is followed first, by recursion. So the depth is at most the number of bits of the range.
+ *  2. A margin only says where to split. Each part has its own two ends compared again, so a wrong guess costs time.
+ *  3. States are looked up where nothing travels. Different pieces then look at the same moments, and can meet.
+ */
+#include "fuzz/exhaust/sweep_part.h"
+
+enum {
+    FRESH_RESTS = 2, /* a new part is looked up at its next instant, and at so many rests; later, after progress */
+    FRESH_LOOKS = FRESH_RESTS + 1,
+    FRESH_EVENTS = 4,      /* after so many, the part whose fault goes on is looked up at rests only */
+    UNSEEN_MAX = 128,      /* events between two looks, and between two frames */
+    GUESSES = 3,           /* at one event; after them every other split is in the middle */
+    REPEATS_MAX = 8,       /* times that one end may see its state repeat before the other */
+    QUOTIENTS_MAX = 20000, /* that one division may give within a piece */
+    STEP_MAX = 1000
+};
+
+static void follow(struct sweeper *w, struct piece p, uint32_t depth);
+
+static void tell(struct sweeper *w, const struct piece *p, struct stretch s)
+{
+    s.least = p->least;
+    s.most = p->most;
+    s.step = p->step;
+    w->room->backlog.news += s.end > STRETCH_PILED;
+    w->tell(w->context, &s);
+}
+
+/* --- splitting ---------------------------------------------------------------------------------------------- */
+
+static struct piece part_of(const struct piece *p, ns least, ns most, ns step)
+{
+    struct piece part = *p;
+    ASSERT(p->least <= least && least <= most && most <= p->most && step % p->step == 0);
+    part.least = least;
+    part.most = most - (most - least) % step;
+    part.step = step;
+    part.fresh = FRESH_LOOKS;
+    return part;
+}
+
+/* n * a / d, for a < d < 2^63. */
+static int64_t share_of(int64_t n, uint64_t a, uint64_t d)
+{
+    uint64_t share = 0, rest = 0;
+    if (d % (uint64_t)n == 0)
+        return (int64_t)(a / (d / (uint64_t)n));
+    for (int bit = 62; bit >= 0; bit--) {
+        share = 2 * share + (2 * rest >= d);
+        rest = 2 * rest >= d ? 2 * rest - d : 2 * rest;
+        rest += (uint64_t)(n >> bit & 1) * a;
+        share += rest >= d;
+        rest -= rest >= d ? d : 0;
+    }
+    return (int64_t)share;
+}
+
+/* The last step at which a linear margin still has the sign of `first`. */
+static int64_t last_alike(const struct piece *p, int64_t first, int64_t last)
+{
+    int64_t n = piece_steps(p);
+    if ((first < 0) == (last < 0) || (p->splits > GUESSES && p->splits % 2 == 0))
+        return (n - 1) / 2;
+    return first >= 0 ? share_of(n, (uint64_t)first, (uint64_t)(first - last))
+                      : share_of(n, (uint64_t)(-1 - first), (uint64_t)(last - first));
+}
+
+/* NOLINTBEGIN(misc-no-recursion): at most SWEEP_DEPTH deep */
+/* Follows one part, and makes the piece the other. */
+static void split(struct sweeper *w, struct piece *p, int64_t first, int64_t last, uint32_t depth)
+{
+    int64_t k = last_alike(p, first, last);
+    p->splits++;
+    idle_look_later(&p->idler, w->run->sim);
+    struct piece lower = part_of(p, p->least, p->least + k * p->step, p->step);
+    struct piece upper = part_of(p, lower.most + p->step, p->most, p->step);
+    if (p->events > FRESH_EVENTS && sim_fault_lasts(w->run->sim))
+        upper.fresh = FRESH_RESTS;
+    bool lower_first = piece_steps(&lower) <= piece_steps(&upper);
+    follow(w, lower_first ? lower : upper, depth + 1);
+    *p = lower_first ? upper : lower;
+}
+
+static uint32_t line_of_op(const struct model_plan *p, uint32_t op)
+{
+    while (op > 0 && p->exprs[op - 1].code != EX_END)
+        op--;
+    uint32_t line = 0, nearest = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        const struct statement_plan *s = k->statement == NONE32 ? NULL : &p->statements[k->statement];
+        uint32_t set = s == NULL || s->sets.n == 0 ? NONE32 : p->sets[s->sets.first].expr;
+        const uint32_t firsts[] = {k->expr, k->token_expr, s == NULL ? NONE32 : s->where, s == NULL ? NONE32 : s->value,
+                                   set};
+        for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
+            if (firsts[i] <= op && firsts[i] >= nearest) {
+                nearest = firsts[i];
+                line = k->line;
+            }
+    }
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        line = p->own_lines[i].expr == op ? p->own_lines[i].line : line;
+    return line;
+}
+
+/* Only its ends and its middle are played. The piece becomes the last of them. */
+static void give_up(struct sweeper *w, struct piece *p, uint32_t op, uint32_t depth)
+{
+    ns middle = p->least + piece_steps(p) / 2 * p->step;
+    tell(w, p, (struct stretch){.end = STRETCH_UNDECIDED, .line = op == 0 ? 0 : line_of_op(&w->sp->c.model, op - 1)});
+    follow(w, part_of(p, p->least, p->least, p->step), depth + 1);
+    follow(w, part_of(p, middle, middle, p->step), depth + 1);
+    *p = part_of(p, p->most, p->most, p->step);
+}
+
+/* Values that give the same remainder form a piece of their own. */
+static void split_by_remainder(struct sweeper *w, struct piece *p, int64_t unit, uint32_t depth)
+{
+    for (int64_t i = 1; i < unit && i <= piece_steps(p); i++)
+        follow(w, part_of(p, p->least + i * p->step, p->most, unit * p->step), depth + 1);
+    *p = part_of(p, p->least, p->most, unit * p->step);
+}
+
+static void split_at_margin(struct sweeper *w, struct piece *p, uint32_t at, uint32_t depth)
+{
+    const struct gauge *ga = &w->room->end[0].gauge, *gb = &w->room->end[1].gauge;
+    struct margin a = {0}, b = {0};
+    if (at >= SWEEP_MARGINS) {
+        give_up(w, p, 0, depth);
+        return;
+    }
+    if (at < ga->n && at < gb->n && ga->row[at].kind == gb->row[at].kind && ga->row[at].unit == gb->row[at].unit) {
+        a = ga->row[at];
+        b = gb->row[at];
+    }
+    int64_t apart = a.kind == MARGIN_QUOTIENT ? b.value / a.unit - a.value / a.unit : 0;
+    if (a.kind == MARGIN_CURVE || apart > QUOTIENTS_MAX || apart < -QUOTIENTS_MAX ||
+        (a.kind == MARGIN_PART &&
+         (a.unit > STEP_MAX || a.unit * p->step > STEP_MAX * sweep_grid(w->sp, w->room->sweep->schedule)))) {
+        give_up(w, p, a.op, depth);
+    } else if (a.kind == MARGIN_PART) {
+        split_by_remainder(w, p, a.unit, depth);
+    } else {
+        int64_t border = a.kind == MARGIN_SIGN ? 0 : (a.value / a.unit + (apart > 0)) * a.unit;
+        split(w, p, a.value - border, b.value - border, depth);
+    }
+}
+
+/* --- one event ---------------------------------------------------------------------------------------------- */
+
+/* A net for a comparison that no gauge saw. */
+static bool did_the_same(const struct run *a, const struct run *b, const bool *more)
+{
+    uint32_t first;
+    return more[0] == more[1] && (more[0] || a->end == b->end) && sim_records(a->sim) == sim_records(b->sim) &&
+           sim_sequence(a->sim) == sim_sequence(b->sim) && sim_fail_code(a->sim) == sim_fail_code(b->sim) &&
+           *query_violation_count(a->sim) == *query_violation_count(b->sim) &&
+           (a->c->n_expectations == 0 || run_missed(a, &first) == run_missed(b, &first));
+}
+
+static bool only_one_repeats(const struct run *a, const struct run *b, const bool *more)
+{
+    const struct run *over = more[0] ? b : a;
+    return more[0] != more[1] && over->end == END_IDLE && sim_plan(a->sim)->patience == 0;
+}
+
+/* Plays the next event at both ends. False: they parted, and the piece is now one of the parts, before that event. */
+static bool step_together(struct sweeper *w, struct piece *p, bool *more, uint32_t *repeats, uint32_t depth)
+{
+    struct sweep_room *room = w->room;
+    const struct run *a = w->run, *b = room->end[1].run;
+    int64_t margin[2];
+    uint32_t at;
+    if (!sim_same_next(a->sim, b->sim, margin)) {
+        if (p->from == NULL || p->from->events < p->events)
+            ends_keep(w, p, &room->frame[depth]);
+        split(w, p, margin[0], margin[1], depth);
+        return false;
+    }
+    ends_advance(w, p, more);
+    bool agree = gauges_agree(&room->end[0].gauge, &room->end[1].gauge, piece_steps(p), &at);
+    if (agree && did_the_same(a, b, more))
+        return true;
+    if (only_one_repeats(a, b, more) && ++*repeats < REPEATS_MAX) {
+        ends_load(w, p); /* neither has seen a state before, from here on */
+        ends_keep(w, p, &room->frame[depth]);
+    } else {
+        split_at_margin(w, p, at, depth);
+    }
+    return false;
+}
+
+/* A process has just resumed, and has timers and messages waiting. Returns whether the runs were moved. */
+static bool try_orders(struct sweeper *w, const struct piece *before, uint32_t depth)
+{
+    struct schedule *schedule = w->room->sweep->schedule;
+    struct step steps[2 * RESUMES_MAX];
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < w->room->n_resumes; i++) {
+        struct orders orders = space_orders(w->sp, w->run->sim, &w->room->resumes[i]);
+        for (uint32_t k = 0; k < orders.n; k++)
+            steps[n++] = (struct step){.address = w->room->resumes[i].address, .fault = orders.fault[k]};
+    }
+    for (uint32_t i = 0; i < n && schedule->n < SCHEDULE_MAX; i++) {
+        schedule->row[schedule->n++] = steps[i];
+        follow(w, *before, depth + 1);
+        schedule->n--;
+    }
+    return n > 0;
+}
+
+/* Tells what broke, and how the run ended. False: the piece is done. */
+static bool judge(struct sweeper *w, const struct piece *p, bool more)
+{
+    struct culprit c;
+    while (w->stop == SWEEP_GOES_ON && run_culprit(w->run, w->wanted, &c)) {
+        tell(w, p, (struct stretch){.end = STRETCH_BROKE, .culprit = c});
+        if (w->wanted & culprit_bit(c))
+            return false;
+    }
+    bool whole = (w->run->end == END_IDLE || w->run->end == END_HORIZON) && sim_fail_code(w->run->sim) == 0;
+    if (!more && w->stop == SWEEP_GOES_ON)
+        tell(w, p, (struct stretch){.end = whole ? STRETCH_ENDED : STRETCH_CUT});
+    return more;
+}
+
+static bool looks_now(const struct sweeper *w, struct piece *p)
+{
+    const struct sweep *s = w->room->sweep;
+    struct sim *sim = w->run->sim;
+    p->unseen++;
+    if (w->plain || w->room->ahead || (p->single && !s->merges) || sim_next_at(sim) == sim_now(sim))
+        return false;
+    if (s->swept != NONE32 && step_is_dated(&s->schedule->row[s->swept]) &&
+        sim_now(sim) < (ns)sweep_step(s, p->least).address)
+        return false;
+    if (p->fresh <= FRESH_RESTS && p->unseen < UNSEEN_MAX && !sim_next_event(sim).rests)
+        return false;
+    if (p->fresh == 0 && p->unseen < UNSEEN_MAX && query_progress(sim) == p->progress)
+        return false;
+    p->progress = query_progress(sim);
+    p->fresh -= p->fresh > 0;
+    p->unseen = 0;
+    return true;
+}
+
+/* False: the piece is done. */
+static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
+{
+    ns least = p->least, most = p->most;
+    enum merged merged = piece_merge(w, p, &least, &most);
+    const struct sweep *s = w->room->sweep;
+    bool rests = merged != MERGED_ALL && s->merges && sim_next_event(w->run->sim).rests;
+    w->room->backlog.news += rests && depth > 0;
+    if (rests && depth == 0 && !p->single && !s->by_start && backlog_is_full(w)) {
+        tell(w, p, (struct stretch){.end = STRETCH_PILED});
+        return false;
+    }
+    if (merged == MERGED_ALL)
+        tell(w, p, (struct stretch){.end = STRETCH_KNOWN});
+    if (merged == MERGED_PART) {
+        ends_keep(w, p, &w->room->frame[depth]);
+        *p = part_of(p, least, most, p->step);
+        ends_load(w, p);
+    }
+    return merged != MERGED_ALL;
+}
+
+static void skip_idle_rounds(struct sweeper *w, struct piece *p, uint32_t depth)
+{
+    struct sweep_room *room = w->room;
+    struct run *runs[2] = {room->end[0].run, room->end[1].run};
+    struct awaited awaited = {room->awaited, room->n_awaited, false};
+    if (sim_steps(w->run->sim) < p->idler.from || !idle_look(&p->idler, runs, piece_ends(p), IDLE_SKIPPED, awaited))
+        return;
+    room->end[0].at = room->end[1].at = NULL;
+    p->events = ends_events(w);
+    p->fresh = FRESH_LOOKS;
+    if (!p->single)
+        ends_keep(w, p, &room->frame[depth]);
+}
+
+/* Plays a piece to its end. Its frames are those of this depth. */
+static void follow(struct sweeper *w, struct piece p, uint32_t depth)
+{
+    struct sweep_room *room = w->room;
+    uint32_t path_n = room->path_n, repeats = 0;
+    bool more[2] = {true, true};
+    ASSERT(depth < SWEEP_DEPTH);
+    if (w->stop == SWEEP_GOES_ON)
+        ends_load(w, &p);
+    while (w->stop == SWEEP_GOES_ON) {
+        if (w->steps >= w->next_tick)
+            w->tick(w->context);
+        bool forks = room->sweep->orders && depth < SWEEP_DEPTH / 2 && sim_next_resumes(w->run->sim);
+        bool far = !p.single && p.events >= (p.from == NULL ? 0 : p.from->events) + UNSEEN_MAX;
+        if (far || (forks && p.single))
+            ends_keep(w, &p, &room->frame[depth]);
+        if (p.single) {
+            ends_advance(w, &p, more);
+        } else if (!step_together(w, &p, more, &repeats, depth)) {
+            ends_load(w, &p);
+            continue;
+        }
+        bool moved = forks && more[0] && try_orders(w, &p, depth);
+        p.events += more[0];
+        p.splits = 0;
+        if (moved)
+            ends_load(w, &p);
+        if (depth > 0 && sim_next_at(w->run->sim) != sim_now(w->run->sim))
+            backlog_watch(w);
+        if (!judge(w, &p, more[0]) || (looks_now(w, &p) && !look_up(w, &p, depth)))
+            break;
+        skip_idle_rounds(w, &p, depth);
+    }
+    room->path_n = path_n;
+}
+/* NOLINTEND(misc-no-recursion) */
+
+/* On this grid every clock of the run moves by whole nanoseconds. */
+static ns exact_grid(const struct space *sp, const struct schedule *s)
+{
+    int64_t rates = sp->rates;
+    for (uint32_t i = 0; i < s->n; i++)
+        rates = common_rate(rates, &sp->faults[s->row[i].fault]);
+    return NS_PER_S / rates;
+}
+
+ns sweep_grid(const struct space *sp, const struct schedule *s)
+{
+    return exact_grid(sp, s) < NS_PER_MS ? exact_grid(sp, s) : NS_PER_MS;
+}
+
+void sweep(struct sweeper *w, const struct sweep *s)
+{
+    struct sweep_room *room = w->room;
+    ns grid = sweep_grid(w->sp, s->schedule), least = (s->least + grid - 1) / grid * grid;
+    struct piece p = {.least = least, .most = s->most / grid * grid, .step = grid, .fresh = FRESH_LOOKS};
+    ASSERT(s->least <= s->most && (s->swept != NONE32 || s->least == s->most));
+    if (p.least > p.most)
+        p.least = p.most = s->most;
+    p.bent = NS_PER_MS % exact_grid(w->sp, s->schedule) != 0 && grid == NS_PER_MS;
+    room->sweep = s;
+    room->ahead = s->swept != NONE32 && !s->at_once && !step_is_dated(&s->schedule->row[s->swept]);
+    room->n_awaited = room->backlog.n = 0;
+    for (const struct step *step = s->schedule->row; step < s->schedule->row + s->schedule->n; step++)
+        if (!s->at_once && !step_is_dated(step))
+            room->awaited[room->n_awaited++] = step->address;
+    sim_share_labels(room->end[1].run->sim, w->run->sim);
+    idle_begin(&p.idler);
+    follow(w, p, 0);
+    sim_gauge(w->run->sim, NULL);
+}

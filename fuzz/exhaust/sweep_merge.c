@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * sweep_merge.c - whether the states of a piece are known.
+ *
+ * Both ends list their times. If all else is the same, and each time moves by equal steps from one end to the other,
+ * the piece lies on a line (known.h). Its place there is that of the first time that moves. If none moves, the swept
+ * number no longer matters, and one run stands for the piece.
+ *
+ * What is judged at the end of a run is judged by whoever was in a state first. A run that comes round to a state of
+ * its own has nobody before it, so it goes on.
+ */
+#include "fuzz/exhaust/sweep_part.h"
+
+struct line {
+    uint64_t key;
+    int64_t place; /* of the least value */
+    bool moves;
+};
+
+static int64_t floor_divided(int64_t a, int64_t b) { return a / b - (a % b != 0 && (a < 0) != (b < 0)); }
+
+/* *rest: the time at place 0. False: it does not move by equal steps. */
+static bool follow_time(struct line *l, ns first, ns last, int64_t steps, ns *rest)
+{
+    int64_t way = (int64_t)((uint64_t)last - (uint64_t)first), slope = way == 0 ? 0 : way / steps;
+    if (slope * steps != way || way == INT64_MIN || (way != 0 && (first < -4 * NS_MAX || first > 4 * NS_MAX)))
+        return false;
+    if (slope != 0 && !l->moves)
+        *l = (struct line){l->key, floor_divided(first, slope), true};
+    *rest = (ns)((uint64_t)first - (uint64_t)slope * (uint64_t)l->place);
+    l->key = hash_step(l->key, (uint64_t)slope);
+    return true;
+}
+
+static bool follow_words(struct line *l, const struct time_words *a, const struct time_words *b, int64_t steps)
+{
+    if (a->n != b->n || a->n > a->max)
+        return false;
+    for (const struct time_word *x = a->row, *y = b->row; x < a->row + a->n; x++, y++) {
+        ns first = x->value, last = y->value, rest = 0;
+        if (x->least == y->least && first <= x->least && last <= x->least)
+            first = last = x->least;
+        else if (x->most == y->most && first >= x->most && last >= x->most)
+            first = last = x->most;
+        if (!follow_time(l, first, last, steps, &rest))
+            return false;
+        l->key = hash_mix(l->key + (uint64_t)rest);
+    }
+    return true;
+}
+
+static ns time_of(const struct sim *s) { return sim_next_at(s) == NS_NEVER ? sim_now(s) : sim_next_at(s); }
+
+/* Whether the piece has come round to where it was, with nothing older on its way that would tell the two apart. */
+static bool is_circle(const struct sweeper *w, uint64_t key, ns at)
+{
+    for (const struct trodden *t = w->room->path; t != NULL && t < w->room->path + w->room->path_n; t++)
+        if (t->key == key && t->at != at && !sim_waits_since(w->run->sim, t->sequence))
+            return true;
+    return false;
+}
+
+/* Returns what is really known. */
+static enum seen tread(struct sweeper *w, enum seen seen, bool any_known, uint64_t key, ns at)
+{
+    struct sweep_room *room = w->room;
+    if (seen == SEEN_NO_ROOM)
+        w->stop = SWEEP_NO_ROOM;
+    if (seen == SEEN_NO_ROOM || sim_fault_lasts(w->run->sim))
+        return seen;
+    if (any_known && is_circle(w, key, at))
+        return SEEN_NO_ROOM;
+    if (seen == SEEN_NEW && LIST_ROOM(room->path, room->path_n, room->path_max))
+        room->path[room->path_n++] = (struct trodden){key, at, sim_sequence(w->run->sim)};
+    else if (seen == SEEN_NEW)
+        w->stop = SWEEP_NO_MEMORY;
+    return seen;
+}
+
+static enum merged merge_single(struct sweeper *w)
+{
+    struct sim *s = w->run->sim;
+    if (!w->room->sweep->merges)
+        return MERGED_NOT;
+    uint64_t digest = w->twins != NULL ? alike_digest(w->twins, s, NULL) : sim_search_digest(s, NULL, NULL);
+    enum seen seen = known_state(w->known, digest, 0, time_of(s));
+    return tread(w, seen, seen == SEEN_BEFORE, digest, time_of(s)) == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
+}
+
+enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
+{
+    struct end *a = &w->room->end[0], *b = &w->room->end[1];
+    count_chores(w, 2 * piece_ends(p));
+    w->chores += piece_ends(p) * (uint64_t)sim_backlog(w->run->sim);
+    if (p->single)
+        return merge_single(w);
+    int64_t steps = piece_steps(p);
+    struct gauge *gauges[2] = {sim_gauge(a->run->sim, NULL), sim_gauge(b->run->sim, NULL)};
+    a->words.n = b->words.n = 0;
+    struct line l = {sim_search_digest(a->run->sim, NULL, &a->words), 0, false};
+    bool even = sim_search_digest(b->run->sim, NULL, &b->words) == l.key &&
+                follow_words(&l, &a->words, &b->words, steps);
+    ns first = time_of(a->run->sim), last = time_of(b->run->sim), at = 0;
+    enum time_left time_left = w->room->sweep->merges             ? w->known->time_left
+                               : w->sp->c.sim.horizon == NS_NEVER ? LEFT_ENDLESS
+                                                                  : LEFT_EXACT;
+    if (even && !l.moves &&
+        (time_left == LEFT_ENDLESS || first == last || (time_left == LEFT_ENOUGH && first < last))) {
+        p->single = true;
+        p->from = NULL;
+        return merge_single(w);
+    }
+    sim_gauge(a->run->sim, gauges[0]);
+    sim_gauge(b->run->sim, gauges[1]);
+    uint64_t key = l.key;
+    if (!even || p->bent || !w->room->sweep->merges || !follow_time(&l, first, last, steps, &at))
+        return MERGED_NOT;
+    key = time_left == LEFT_ENDLESS ? key : l.key;
+    struct places all = {l.place, l.place + steps}, new = all;
+    enum seen seen = known_line(w->known, key, at, &new);
+    bool any_known = seen == SEEN_BEFORE || new.first != all.first || new.last != all.last;
+    seen = tread(w, seen, any_known, key, at);
+    if (seen != SEEN_NEW || !any_known)
+        return seen == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
+    *least = p->least + (new.first - all.first) * p->step;
+    *most = p->least + (new.last - all.first) * p->step;
+    return MERGED_PART;
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * sweep_part.h - what the parts of a sweep share: sweep.c follows pieces and splits them, sweep_ends.c plays their two
+ * runs, sweep_merge.c looks up their states, and sweep_backlog.c sees when retries only pile up.
+ */
+#ifndef FENCEPOST_FUZZ_SWEEP_PART_H
+#define FENCEPOST_FUZZ_SWEEP_PART_H
+
+#include "fuzz/exhaust/sweep.h"
+
+enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
+
+/* The worlds of two values after the same events. */
+struct frame {
+    ns least, step;
+    uint64_t events;
+    struct room {
+        void *bytes;
+        size_t size;
+    } sample, moves; /* the sample has the jury before it */
+    size_t n_moves;
+};
+
+/* Some values that have taken the same decisions so far. */
+struct piece {
+    ns least, most, step;
+    const struct frame *from; /* where its runs can start again; NULL: at the base */
+    uint64_t events;          /* since the base, skipped ones too */
+    bool single;              /* one run stands for all of it */
+    bool bent;                /* it is not exactly linear, so no world of it can be blended */
+    uint32_t fresh;           /* so many more instants are looked up, whatever travels */
+    uint64_t progress;        /* of its runs when it was looked up */
+    uint32_t unseen;          /* events since it was looked up */
+    uint32_t splits;          /* at this very event */
+    struct idler idler;
+};
+
+/* A state on the way to the piece under way. What follows it is not done yet. */
+struct trodden {
+    uint64_t key;
+    ns at;
+    uint64_t sequence;
+};
+
+/* What the parts of a sweep have shown so far: see sweep_backlog.c. */
+struct backlog {
+    uint64_t news, outcomes;
+    uint32_t n; /* goes on counting beyond the size of the ring */
+    struct moment {
+        uint64_t key, news, outcomes;
+        uint64_t last_round; /* what it added to `outcomes` */
+        uint32_t quiet_rounds;
+    } moment[BACKLOG_MOMENTS];
+};
+
+struct end {
+    struct sweep_room *room;
+    struct run *run;
+    ns value;
+    const struct frame *at; /* the run is as that frame has it for the value; NULL: not known */
+    struct gauge gauge;
+    struct time_words words;
+};
+
+struct sweep_room {
+    const struct sweep *sweep;
+    struct end end[2];
+    uint64_t base_events;
+    bool watching;
+    bool ahead; /* the swept step has not met its point yet, so the two ends still look alike */
+    struct choice_point resumes[RESUMES_MAX]; /* of the last event */
+    uint32_t n_resumes;
+    uint64_t awaited[SCHEDULE_MAX];
+    uint32_t n_awaited;
+    struct trodden *path;
+    uint32_t path_n, path_max;
+    struct backlog backlog;
+    struct room other, moves; /* for a frame in the making */
+    struct frame frame[SWEEP_DEPTH];
+    struct margin margins[2][SWEEP_MARGINS];
+    struct time_word times[2][SWEEP_TIMES];
+};
+
+static inline int64_t piece_steps(const struct piece *p) { return (p->most - p->least) / p->step; }
+static inline uint32_t piece_ends(const struct piece *p) { return p->single ? 1 : 2; }
+
+static inline void count_chores(struct sweeper *w, uint32_t n)
+{
+    w->chores += n * (2 + sim_snapshot_size(w->run->sim) / 4096);
+}
+
+/* --- sweep_ends.c --- */
+
+/* Brings the runs to where the piece is. */
+void ends_load(struct sweeper *w, struct piece *p);
+/* Remembers where they are in this frame, so that they can start from there. */
+void ends_keep(struct sweeper *w, struct piece *p, struct frame *f);
+/* Plays an event at each end, and judges the end of a run that is over. more: by end, whether its run goes on. */
+void ends_advance(struct sweeper *w, const struct piece *p, bool *more);
+uint64_t ends_events(const struct sweeper *w); /* since the base */
+
+/* --- sweep_merge.c --- */
+
+enum merged {
+    MERGED_NOT,
+    MERGED_ALL,
+    MERGED_PART /* only these values are new */
+};
+/* It may find that the piece is single. */
+enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most);
+
+/* --- sweep_backlog.c --- */
+
+/* After each instant of a part that was split off. */
+void backlog_watch(struct sweeper *w);
+/* At each rest of the piece that holds the greatest values: whether those can add nothing. */
+bool backlog_is_full(struct sweeper *w);
+
+#endif

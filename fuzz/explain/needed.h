@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * needed.h - which gates were needed: in one run, and in a sample of the schedules of a search.
+ *
+ * A gate is needed where it refuses or stops something. A line that the file marks with a gate counts as that gate.
+ */
+#ifndef FENCEPOST_FUZZ_NEEDED_H
+#define FENCEPOST_FUZZ_NEEDED_H
+
+#include "fuzz/space/player.h"
+
+/* The gates that refused or stopped something in this record of a run with asides, a bit each. */
+uint32_t needed_at(const struct scenario *s, const struct model_plan *p, const struct record *r);
+
+struct needed {
+    uint32_t schedules;     /* that were played */
+    uint32_t in[GATES_MAX]; /* in how many of them each gate was needed */
+};
+
+/* Plays independent samples of at most so many faults: `most` of them, or fewer where runs are long. A search does not
+ * count by itself, because the gates' notes would slow every schedule down. False: no memory. */
+bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uint32_t faults, uint64_t most,
+                  struct needed *out);
+
+#endif

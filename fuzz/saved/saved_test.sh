@@ -1,0 +1,135 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# saved_test.sh: searches that a released version saved still open, and mean the same. See scenarios/tests/released/README.md.
+. sim/tests/outside.sh
+
+all='3 findings in findings: no-stale-write by restore, always, no-stale-write by w1'
+
+# Works on a copy of what this release saved.
+take() {
+    released=$tree/fuzz/tests/released/$1 library=$tree/scenarios/tests/released/$1/scenarios.txt
+    rm -rf findings situation unfinished
+    cp -R "$tree/fuzz/tests/released/fbe1da6/writers.fence" "$released/." .
+}
+
+# Writes the release's library into this folder, with _ in place of each /.
+unpack() {
+    awk '/^==> / { close(file); file = $2; gsub("/", "_", file); next } { print >file }' "$library"
+}
+
+first_case() { awk '$1 == "case" { print $2; exit }' "$1"; }
+
+for release in fbe1da6 f8255ad; do
+    take $release
+    check "findings of $release keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+    says "$all"
+    [ $release != fbe1da6 ] || complains 'an earlier version judged the saved schedules'
+    for file in findings/*.fence; do same "$file" "$released/$file"; done
+
+    check "they are saved again by name" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+    says "$all"
+    silent
+    holds findings/open.state 'found always 1 - '
+    holds findings/open.state 'found no-stale-write w1 '
+
+    for format in old new; do
+        check "a situation of $release keeps its name in the $format format" 1 \
+            fuzz writers.fence -j 1 -n 64 -k --reach pause:between-check-and-act --state situation
+        says '1 finding in situation: pause:between-check-and-act'
+    done
+    holds situation/open.state 'found pause:between-check-and-act - '
+
+    set -- fuzz writers.fence -j 1 --find single-holder --without effect-key --state unfinished
+    check "an old search for other rules is refused" 2 "$@"
+    check "an unfinished search of $release keeps its count" 0 "$@" --find token-order -n 1 --json
+    says '"schedules":64,'
+    check "it goes on" 0 "$@" --find token-order -n 200 --json
+    says '"schedules":200,'
+done
+
+take f8255ad
+sed 's/ttl 10s/ttl 11s/' redis.fence >edited.fence
+check "a corrected protocol does not excuse an edit" 2 fuzz edited.fence -j 1 -n 1 -k --state redis
+check "nor other options" 2 fuzz redis.fence --without effect-key -j 1 -n 1 -k --state redis
+check "a folder whose protocol was corrected keeps its finding" 1 fuzz redis.fence -j 1 -n 1 -k --state redis
+complains 'its counts begin again'
+says 'after 1 schedule; 1 finding in redis: no-stale-write by w1'
+same redis/open.no-stale-write.fence "$released/redis/open.no-stale-write.fence"
+check "it goes on as today's" 1 fuzz redis.fence -j 1 -n 2 -k --state redis
+silent
+check "and finds what the correction shows" 1 fuzz redis.fence -j 1 -n 300 -k --state redis
+says 'single-grant'
+
+for file in redis.shard redis.input; do
+    check "$file names the same fault" 0 shrink redis.fence $file --case open --as-is
+    says 'violates no-stale-write by w1'
+    says 'pause w1 for 30s'
+done
+check "a shard keeps its finding" 1 fuzz --merge redis.shard
+says 'range 0 300'
+says 'finding no-stale-write w1 '
+check "a shard without a finding keeps its samples" 0 fuzz --merge clean.shard
+says 'range 0 300'
+
+unpack
+for folder in systems/*; do
+    file=scenarios_systems_${folder#*/}.fence
+    check "a folder of $folder opens" 0 \
+        fuzz --state "$folder" -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$file")" "$file"
+done
+
+take fbe1da6
+rm findings/*.fence
+check "lost files are written again from an old state" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+holds findings/open.no-stale-write.fence 'violates no-stale-write by restore'
+holds findings/open.no-stale-write-2.fence 'violates no-stale-write by w1'
+complains 'line 27'
+
+cp harmless.state findings/open.state
+check "a finding that no longer breaks is set aside" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+complains 'open.no-stale-write.fence: this version no longer finds that failure'
+says '2 findings in findings: always, no-stale-write by w1'
+holds findings/open.no-stale-write.fence.old 'by restore'
+holds findings/open.no-stale-write.fence 'by w1'
+check "it does not hide a real failure of that node" 1 fuzz writers.fence -j 1 -n 3000 -k --state findings
+says 'no-stale-write by w1, no-stale-write by restore'
+
+check "the second shard" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o second
+check "an old shard merges with a new one, and keeps its findings" 1 fuzz --merge shard second
+says 'fencepost-shard 2'
+says 'range 0 600'
+grep '^finding' shard >old-findings
+grep -Ff old-findings out >kept
+same old-findings kept
+check "alone it stays as it is" 1 fuzz --merge shard
+same out shard
+
+for file in shard input; do
+    check "the old $file names the same fault" 0 shrink writers.fence $file --case open --find no-stale-write --as-is
+    says 'violates no-stale-write by restore'
+    says 'pause restore for'
+done
+
+# A search of a released file goes on with today's file, whose words may be others: see fuzz/saved/reworded.c.
+sed -n 's|^==> \(scenarios/\)|\1|p' "$library" >files
+unpack
+protocols=$(awk '$1 == "protocol" { printf "%s%s", bar, $2; bar = "|" }' "$tree"/scenarios/protocols/*.fence)
+while read -r file; do
+    set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$tree/$file")"
+    rm -rf reworded
+    check "a search of the released $file" 0 "$@" "$(echo "$file" | tr / _)"
+    if grep -Eq "^(lock|queue) +[^ ]+ +($protocols)( |\$)" "$tree/$file"; then
+        cp -R reworded before
+        check "is refused for today's $file, which uses a protocol" 2 "$@" "$tree/$file"
+        complains reworded
+        for state in before/*.state; do same "$state" "reworded/${state#*/}"; done
+        rm -r before
+    else
+        check "goes on with today's $file" 0 "$@" "$tree/$file"
+    fi
+done <files
+{ cat "$tree/$(tail -n 1 files)" && echo 'sync 2ms'; } >changed.fence
+check "but not with another scenario" 2 "$@" changed.fence
+complains reworded
+conclude

@@ -1,0 +1,27 @@
+#!/bin/sh
+# make shortcuts: breaks each shortcut of the search on purpose, and expects fuzz/tests/grid_test.c to notice.
+. sim/scripts/steps.sh
+
+here=$BUILD/shortcuts
+mkdir -p "$here"
+
+# is_noticed FILE SED-SCRIPT TEST. The changed file comes before the archive, so the linker takes it.
+is_noticed() {
+    sed "$2" "$1" >"$here/broken.c"
+    if cmp -s "$1" "$here/broken.c"; then echo "$1 no longer has the line that '$2' changes" && return 1; fi
+    ${CC:-cc} -std=c11 -O1 -w -I. -D_POSIX_C_SOURCE=200809L -D_FILE_OFFSET_BITS=64 -o "$here/tests" \
+        "$here/broken.c" sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" "$BUILD/all.a" || return
+    "$here/tests" "$3" >"$here/out" 2>&1
+    grep -m 1 'grid_test.c:[0-9]*: seed' "$here/out" || { echo "no plain run differs" && return 1; }
+}
+
+grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
+step "a sweep misses comparisons" is_noticed sim/gauge.c \
+    '/(struct margin){.value = a - b - less/d' "$grid"
+step "a leap passes a deadline" is_noticed scenarios/runner/idle.c \
+    's/if ((first.value >= 0) == (step > 0))/if (true)/' "$rounds"
+step "a state leaves out its times" is_noticed sim/gauge.c \
+    's/= (struct time_word){value, least, most}/= (struct time_word){0, 0, 0}/' "$grid"
+step "a length counts as known beside a known one" is_noticed fuzz/exhaust/known.c \
+    's/if (p->first > p->last)/if (true)/' "$merges"
+finish

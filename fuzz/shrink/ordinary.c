@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * ordinary.c - see ordinary.h.
+ */
+#include "fuzz/shrink/ordinary.h"
+
+#include <stdlib.h>
+
+#include "fuzz/search/search.h"
+
+#define HARM_SCHEDULES 5000
+#define HARM_EVENTS 2000000
+#define EVENTS_MAX 800000 /* of each try, as sweeper_work() counts them */
+
+bool ordinary_calm(struct player *p, struct culprit *culprit)
+{
+    uint64_t wanted = p->wanted;
+    p->wanted &= harms_wanted();
+    bool good = player_play(p, NULL);
+    if (good && p->found)
+        *culprit = p->culprit;
+    p->wanted = wanted;
+    return good;
+}
+
+/* Lower is better. */
+static uint32_t oddness(const struct space *sp, const struct schedule *s, struct culprit c)
+{
+    enum rank rank = RANK_STOP;
+    for (uint32_t i = 0; i < s->n; i++)
+        rank = space_rank(sp, s->row[i].fault) > rank ? space_rank(sp, s->row[i].fault) : rank;
+    return (culprit_bit(c) & harms_wanted() ? 0 : RANKS) + rank;
+}
+
+/* With the offers of these ranks alone. False: no memory. */
+static bool look_for(const struct player *p, const struct shrink_options *o, uint32_t odd, uint32_t faults,
+                     struct explored *out)
+{
+    uint64_t offers[OFFERS_MAX / 64] = {0};
+    const struct explore_options look = {.faults = faults < EXPLORE_FAULTS_MAX ? faults : EXPLORE_FAULTS_MAX,
+                                         .wanted = odd < RANKS ? p->wanted & harms_wanted() : p->wanted,
+                                         .memory = o->memory,
+                                         .work = EVENTS_MAX,
+                                         .offers = offers,
+                                         .tick = o->tick,
+                                         .context = o->context};
+    bool any = odd % RANKS == RANK_STOP;
+    for (uint32_t k = 0; k < p->sp->n_offers; k++) {
+        enum rank rank = space_rank(p->sp, p->sp->own + k);
+        offers[k / 64] |= (uint64_t)(rank <= odd % RANKS) << k % 64;
+        any |= rank == odd % RANKS;
+    }
+    *out = (struct explored){.end = EXPLORE_COMPLETE};
+    if (any && look.wanted != 0)
+        explore(p->sp, &look, out);
+    return out->end != EXPLORE_NO_MEMORY;
+}
+
+/* Samples reach further than a short exhaustive search. False: no memory. */
+static bool sample_harm(const struct player *p, uint32_t faults, const struct shrink_options *rough, struct shrunk *z,
+                        struct explored *out)
+{
+    const struct search_options o = {.seed = 1,
+                                     .schedules = HARM_SCHEDULES,
+                                     .memory = rough->memory,
+                                     .arms = PORTFOLIO,
+                                     .workers = 1,
+                                     .wanted = p->wanted & harms_wanted()};
+    struct search *s = search_new(p->sp, &o);
+    enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
+    while (o.wanted != 0 && (end == ROUND_MORE || end == ROUND_FOUND) && s->steps < HARM_EVENTS && !out->found) {
+        end = search_round(s);
+        if (end != ROUND_FOUND)
+            continue;
+        uint64_t before = s->player->steps_played;
+        end = shrink(s->player, &s->finding.schedule, s->finding.culprit, rough, z) ? end : ROUND_NO_MEMORY;
+        s->steps += s->player->steps_played - before;
+        *out = (struct explored){
+            .found = z->faults <= faults, .schedule = z->schedule, .culprit = z->culprit, .at = z->at};
+    }
+    search_free(s);
+    return end != ROUND_NO_MEMORY;
+}
+
+bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
+                    struct culprit *culprit, ns *at)
+{
+    struct shrink_options rough = *o;
+    struct shrunk *z = malloc(sizeof *z);
+    rough.rough = true;
+    bool good = z != NULL && shrink(p, schedule, *culprit, &rough, z);
+    uint32_t own = good ? oddness(p->sp, &z->schedule, z->culprit) : 0;
+    uint32_t needs = good ? z->faults : 0;
+    struct explored better = {.found = false};
+    for (uint32_t odd = 0; good && odd <= own && !better.found; odd++) {
+        uint32_t bound = odd < RANKS && own >= RANKS && faults > needs ? faults : needs;
+        if (odd == RANKS)
+            good = sample_harm(p, faults > needs ? faults : needs, &rough, z, &better);
+        if (better.found ||
+            (odd == own && bound-- <= 1)) /* else look for fewer of its kind: shrinking would take fewer of any kind */
+            break;
+        good = good && look_for(p, o, odd, bound, &better);
+    }
+    if (good && better.found) {
+        *schedule = better.schedule;
+        *culprit = better.culprit;
+        *at = better.at;
+    }
+    free(z);
+    return good;
+}

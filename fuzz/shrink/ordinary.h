@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * ordinary.h - of several failures, the one that people should see first: harm before a rule that only a service
+ * broke, and then by the rank of their faults (space.h).
+ */
+#ifndef FENCEPOST_FUZZ_ORDINARY_H
+#define FENCEPOST_FUZZ_ORDINARY_H
+
+#include "fuzz/shrink/shrink.h"
+
+/* Replaces what a search found by a more ordinary failure, if a short exhaustive search finds one. That has no more
+ * faults than the first needs, or at most `faults`. False: no memory. */
+bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t faults, struct schedule *schedule,
+                    struct culprit *culprit, ns *at);
+
+/* For a case that breaks with no added fault: if that run has a failure, *culprit becomes it. False: no memory. */
+bool ordinary_calm(struct player *p, struct culprit *culprit);
+
+#endif

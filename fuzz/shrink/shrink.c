@@ -1,0 +1,399 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * shrink.c - see shrink.h: the passes, and all of it.
+ */
+#include "fuzz/shrink/shrink_part.h"
+#include "fuzz/space/sample.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/space/interrupt.h"
+
+/* --- how small --------------------------------------------------------------------------------------- */
+
+#define COST_KIND 54 /* the bits below are the size */
+
+static uint64_t cost_of_step(const struct space *sp, struct step step)
+{
+    const struct fault_plan f = step_fault(sp, step);
+    uint64_t endless = space_rank(sp, step.fault) == RANK_ENDLESS, size = endless ? 0 : (uint64_t)fault_size(&f);
+    return endless << 60 | (uint64_t)fault_table[f.kind].harsh << 56 | (uint64_t)f.losing << COST_KIND |
+           size / NS_PER_MS << 6;
+}
+
+uint64_t shrink_cost(const struct space *sp, const struct schedule *s)
+{
+    uint64_t cost = 0;
+    for (uint32_t i = 0; i < s->n; i++)
+        cost += cost_of_step(sp, s->row[i]) >> 6;
+    return cost;
+}
+
+/* --- trying --------------------------------------------------------------------------------------------- */
+
+bool shrink_spent(const struct shrinker *z)
+{
+    return z->no_memory || interrupted() || z->out->replays >= z->until || z->p->steps_played >= z->steps_until;
+}
+
+bool shrink_same_break(const struct shrinker *z)
+{
+    const struct player *p = z->p;
+    return p->found && p->culprit.invariant == z->out->culprit.invariant &&
+           (z->out->culprit.node == NONE16 || p->culprit.node == z->out->culprit.node);
+}
+
+/* Takes what the player has just played, if it breaks the same and is smaller. */
+static bool take(struct shrinker *z)
+{
+    struct player *p = z->p;
+    if (!shrink_same_break(z) || p->made.n > z->best.n || schedule_faults(z->sp, &p->made) > shrink_faults(z))
+        return false;
+    uint64_t cost = shrink_cost(z->sp, &p->made);
+    if (p->made.n == z->best.n && cost >= z->best_cost)
+        return false;
+    z->best = p->made;
+    z->best_cost = cost;
+    z->passed = p->n_passed;
+    z->out->at = p->found_at;
+    return true;
+}
+
+static bool try_schedule(struct shrinker *z, const struct schedule *s)
+{
+    uint64_t hash = schedule_hash(s) | 1, *tried = &z->tried[hash >> 20 & 1023];
+    if (shrink_spent(z) || *tried == hash)
+        return false;
+    z->out->replays++;
+    if (!player_play(z->p, s)) {
+        z->no_memory = true;
+        return false;
+    }
+    if (take(z))
+        return true;
+    *tried = hash;
+    return false;
+}
+
+bool shrink_adopt(struct shrinker *z, const struct schedule *s)
+{
+    if (!player_play(z->p, s)) {
+        z->no_memory = true;
+        return false;
+    }
+    if (!shrink_same_break(z))
+        return false;
+    z->best = z->p->made;
+    z->best_cost = shrink_cost(z->sp, &z->best);
+    z->passed = z->p->n_passed;
+    z->out->at = z->p->found_at;
+    return true;
+}
+
+void shrink_blame(struct shrinker *z, struct culprit culprit)
+{
+    z->out->culprit = culprit;
+    memset(z->tried, 0, sizeof z->tried);
+}
+
+/* --- fewer ------------------------------------------------------------------------------------------------- */
+
+struct schedule shrink_without(const struct schedule *s, uint32_t from, uint32_t n)
+{
+    struct schedule out = {.n = 0};
+    for (uint32_t i = 0; i < s->n; i++)
+        if (i < from || i >= from + n)
+            out.row[out.n++] = s->row[i];
+    return out;
+}
+
+/* Which deviation goes when. Those at one point are told apart by their place. Order 0 is that of the schedule. */
+static uint32_t rank_in(const struct schedule *s, uint64_t order, uint32_t i)
+{
+    uint64_t own = sample_hash(order, s->row[i].address);
+    uint32_t rank = 0;
+    for (uint32_t k = 0; k < s->n; k++) {
+        uint64_t other = sample_hash(order, s->row[k].address);
+        rank += other < own || (other == own && k < i);
+    }
+    return rank;
+}
+
+static struct schedule without_ranked(const struct schedule *s, uint64_t order, uint32_t from, uint32_t n)
+{
+    struct schedule out = {.n = 0};
+    if (order == 0)
+        return shrink_without(s, from, n);
+    for (uint32_t i = 0; i < s->n; i++) {
+        uint32_t rank = rank_in(s, order, i);
+        if (rank < from || rank >= from + n)
+            out.row[out.n++] = s->row[i];
+    }
+    return out;
+}
+
+/* What struck after the violation had nothing to do with it. */
+static bool pass_later(struct shrinker *z)
+{
+    struct player *p = z->p;
+    bool points = p->note_points;
+    p->note_points = true;
+    bool played = player_play(p, &z->best);
+    p->note_points = points;
+    z->no_memory |= !played;
+    struct schedule s = {.n = 0};
+    for (uint32_t i = 0; i < p->made.n; i++)
+        if (step_time(p, p->made.row[i]) <= p->found_at)
+            s.row[s.n++] = p->made.row[i];
+    return played && s.n < z->best.n && try_schedule(z, &s);
+}
+
+bool shrink_pass_chunks(struct shrinker *z, uint64_t order)
+{
+    bool any = false;
+    for (uint32_t size = z->best.n / 2; size > 0; size = size > 1 ? size / 2 : 0) {
+        for (uint32_t from = 0; from < z->best.n && !shrink_spent(z);) {
+            struct schedule s = without_ranked(&z->best, order, from, size);
+            if (try_schedule(z, &s))
+                any = true;
+            else
+                from += size;
+        }
+    }
+    if (z->best.n == 1) {
+        struct schedule none = {.n = 0};
+        any |= try_schedule(z, &none);
+    }
+    return any;
+}
+
+#define PAIRS_MOST 12
+
+static bool pass_pairs(struct shrinker *z)
+{
+    for (uint32_t i = 0; i + 1 < z->best.n && z->best.n <= PAIRS_MOST; i++)
+        for (uint32_t k = i + 1; k < z->best.n; k++) {
+            struct schedule s = shrink_without(&z->best, k, 1);
+            s = shrink_without(&s, i, 1);
+            if (try_schedule(z, &s))
+                return true;
+        }
+    return false;
+}
+
+/* Puts a fault at a point of the run, or the next where it may be; or the first time that its own point's label
+ * comes. */
+struct putting {
+    const struct space *sp;
+    uint32_t at;
+    struct strike strike;
+    const struct choice_point *like; /* NULL: any */
+    bool done;
+};
+
+static bool same_label(const struct choice_point *a, const struct choice_point *b)
+{
+    return a->kind == b->kind && a->what == b->what && a->actor == b->actor && a->peer == b->peer;
+}
+
+static struct strike put(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
+{
+    struct putting *putting = context;
+    (void)sim;
+    if (putting->done || at < putting->at || (putting->like != NULL && !same_label(p, putting->like)))
+        return NO_STRIKE;
+    if (!space_offers(putting->sp, p, putting->strike.fault - putting->sp->own))
+        return NO_STRIKE;
+    if (fault_table[putting->sp->faults[putting->strike.fault].kind].timing &&
+        !space_allows(putting->sp, p, putting->strike))
+        return NO_STRIKE;
+    putting->done = true;
+    return putting->strike;
+}
+
+static bool try_moved(struct shrinker *z, const struct schedule *rest, struct step step, uint32_t at,
+                      const struct choice_point *like)
+{
+    struct putting putting = {z->sp, at, step_strike(step), like, false};
+    if (shrink_spent(z) || step.fault < z->sp->own)
+        return false;
+    z->out->replays++;
+    z->p->draw = put;
+    z->p->draw_context = &putting;
+    bool played = player_play(z->p, rest);
+    z->p->draw = NULL;
+    z->no_memory |= !played;
+    return played && take(z);
+}
+
+/* Where the deviations of the best stand. False: no memory. */
+static bool find_labels(struct shrinker *z, struct choice_point *labels)
+{
+    struct player *p = z->p;
+    p->note_points = true;
+    bool played = player_play(p, &z->best);
+    p->note_points = false;
+    z->no_memory |= !played;
+    for (uint32_t i = 0; played && i < z->best.n; i++) {
+        const struct passed *point = player_point(p, z->best.row[i].address);
+        labels[i] = point == NULL ? (struct choice_point){0} : point->p;
+    }
+    return played;
+}
+
+static bool pass_move(struct shrinker *z)
+{
+    struct choice_point labels[SCHEDULE_MAX];
+    if (z->best.n < 2 || !find_labels(z, labels))
+        return false;
+    for (uint32_t i = 0; i < z->best.n; i++)
+        for (uint32_t k = 0; k < z->best.n; k++) {
+            if (k == i || step_is_dated(&z->best.row[i]))
+                continue;
+            struct step step = z->best.row[i];
+            struct schedule rest = shrink_without(&z->best, i > k ? i : k, 1);
+            rest = shrink_without(&rest, i > k ? k : i, 1);
+            if (try_moved(z, &rest, step, 0, &labels[i]))
+                return true;
+            for (uint32_t by = 1; by <= SHRINK_MOVE && !shrink_spent(z); by++)
+                if (try_moved(z, &rest, step, step.at + by, NULL) ||
+                    (step.at >= by && try_moved(z, &rest, step, step.at - by, NULL)))
+                    return true;
+        }
+    return false;
+}
+
+#define ALONE_POINTS 64
+#define LATE_ROUND 100
+
+/* One of the faults alone, early in the run: for what no exhaustive search gets through. */
+bool shrink_pass_alone(struct shrinker *z)
+{
+    static const struct schedule nothing = {.n = 0};
+    for (uint32_t i = 0; z->best.n > 1 && i < z->best.n; i++)
+        for (uint32_t at = 0; at < ALONE_POINTS && !shrink_spent(z); at++)
+            if (try_moved(z, &nothing, z->best.row[i], at, NULL))
+                return true;
+    return false;
+}
+
+/* A lone fault in the thousandth round of a poll is easier to follow in the first. */
+static void pass_earlier(struct shrinker *z)
+{
+    static const struct schedule nothing = {.n = 0};
+    const struct step step = z->best.row[0];
+    struct choice_point point = {0};
+    if (z->best.n != 1 || z->o->chosen || !find_labels(z, &point) || point.occurrence < LATE_ROUND)
+        return;
+    z->best_cost++; /* so one that costs as much is taken */
+    for (uint32_t at = 0; at < ALONE_POINTS && !try_moved(z, &nothing, step, at, NULL);)
+        at++;
+    z->best_cost = shrink_cost(z->sp, &z->best);
+}
+
+/* --- milder ---------------------------------------------------------------------------------------------------- */
+
+static bool try_instead(struct shrinker *z, uint32_t i, struct step step)
+{
+    struct schedule s = shrink_without(&z->best, i, 1);
+    return !schedule_delays_again(z->sp, &s, step.address, step.fault) && schedule_put(&s, step) && try_schedule(z, &s);
+}
+
+static bool struck_alike(const struct offer *a, const struct offer *b)
+{
+    return a->at_message == b->at_message && (a->victim == b->victim || a->victim == NONE16);
+}
+
+/* The cheapest other fault for this step that costs more than `above`, and less than it. False: there is none. */
+static bool next_milder(const struct shrinker *z, struct step step, const struct choice_point *p, uint64_t above,
+                        struct step *out)
+{
+    const struct space *sp = z->sp;
+    uint64_t least = cost_of_step(sp, step), own = least;
+    if (shrink_has_windows(z)) /* they will choose its size */
+        least = own = own >> COST_KIND << COST_KIND;
+    ns size = step_size(sp, step);
+    for (uint32_t k = 0; k < sp->first_order; k++) {
+        const struct offer *o = &sp->offers[k];
+        struct step other = {step.address, sp->own + k, step.at, o->swept && size < o->most ? size : 0};
+        uint64_t cost = cost_of_step(sp, other);
+        if (cost > above && cost < least && !step_is_timing(sp, other) && struck_alike(offer_of(sp, step.fault), o) &&
+            space_offers(sp, step_is_dated(&step) ? NULL : p, k)) {
+            least = cost;
+            *out = other;
+        }
+    }
+    return least < own;
+}
+
+/* Any cheaper offer that strikes the same: a smaller magnitude, a milder kind. The cheapest first. */
+static bool pass_milder(struct shrinker *z)
+{
+    struct choice_point labels[SCHEDULE_MAX];
+    struct step other;
+    if (z->best.n == 0 || !find_labels(z, labels))
+        return false;
+    for (uint32_t i = 0; i < z->best.n; i++)
+        for (uint64_t above = 0; !shrink_spent(z) && next_milder(z, z->best.row[i], &labels[i], above, &other);) {
+            if (try_instead(z, i, other))
+                return true;
+            above = cost_of_step(z->sp, other);
+        }
+    return false;
+}
+
+/* --- all of it ---------------------------------------------------------------------------------------------------- */
+
+void shrink_pass_all(struct shrinker *z)
+{
+    bool any = true;
+    (void)pass_later(z);
+    while (any && !shrink_spent(z)) {
+        any = shrink_pass_chunks(z, 0);
+        any = any || pass_pairs(z) || pass_move(z);
+        any = any || pass_milder(z);
+    }
+}
+
+bool shrink(struct player *p, const struct schedule *schedule, struct culprit culprit, const struct shrink_options *o,
+            struct shrunk *out)
+{
+    struct shrinker *z = calloc(1, sizeof *z);
+    uint64_t wanted = p->wanted;
+    struct situation_set reach = p->reach;
+    bool states = p->note_states;
+    memset(out, 0, sizeof *out);
+    out->schedule = *schedule;
+    out->culprit = culprit;
+    if (z == NULL)
+        return false;
+    *z = (struct shrinker){.p = p, .sp = p->sp, .o = o, .out = out, .until = o->replays, .steps_until = UINT64_MAX};
+    p->wanted = culprit_bit(culprit);
+    if (is_reached(culprit)) {
+        p->reach = (struct situation_set){{0}};
+        situation_add(&p->reach, culprit.invariant - REACHED);
+    }
+    p->note_states = false;
+    out->from = schedule_faults(p->sp, schedule);
+    out->proved = NONE32;
+    out->certificate = o->as_is || o->rough ? UNCERTIFIED_AS_IS : UNCERTIFIED_STOPPED;
+    if (shrink_adopt(z, schedule) && !o->as_is) {
+        z->start = z->best;
+        shrink_pass_all(z);
+        pass_earlier(z);
+        if (!o->rough)
+            shrink_prove(z);
+    }
+    if (!o->as_is && !o->rough)
+        shrink_note_windows(z);
+    out->schedule = z->best;
+    out->faults = shrink_faults(z);
+    (void)shrink_adopt(z, &out->schedule);
+    bool good = !z->no_memory;
+    p->wanted = wanted;
+    p->reach = reach;
+    p->note_states = states;
+    free(z);
+    return good;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * flow.h - where the values of a case can go: see model/plan/flow.h.
+ */
+#ifndef FENCEPOST_FUZZ_FLOW_H
+#define FENCEPOST_FUZZ_FLOW_H
+
+#include "scenarios/language/scenario.h"
+#include "scenarios/language/syntax/arena.h"
+
+/* It lives in the arena. NULL: no memory. */
+const struct flow *flow_new(struct arena *arena, const struct compiled *c);
+
+/* live.c: fills in which variables may still be read. */
+void flow_find_live(struct arena *arena, const struct model_plan *p, struct flow *flow);
+
+#endif

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * space.h - what a search may choose in one case: a menu of faults, behind the plan's own.
+ *
+ * The menu is made of what the case's `may` lines allow, or of everything (but `losing everything`) where it has none.
+ * An *offer* is one fault of the menu. Faults of processes, machines and links strike before and after what the trace
+ * says, or at a time; faults of messages strike the one message at whose point they stand. The menu has three parts:
+ *
+ *     frozen   faults with a few sizes, taken from the scenario's own constants. Stored searches and fuzz inputs name
+ *              them by their place, so this part never changes
+ *     swept    one offer for each fault that has a size. It stands for every size up to its own
+ *     timing   what the file leaves open, and is no fault: ranges, and the order of events after a pause
+ *
+ * A schedule is a set of deviations, each an offer at the address of a decision point; see player.h. The same case with
+ * the same gates has the same menu in the same order, everywhere.
+ */
+#ifndef FENCEPOST_FUZZ_SPACE_H
+#define FENCEPOST_FUZZ_SPACE_H
+
+#include "scenarios/language/syntax/arena.h"
+#include "scenarios/runner/run.h"
+
+#define SCHEDULE_MAX 64          /* deviations of a schedule */
+#define SHORTEST_FAULT NS_PER_MS /* where another number is swept */
+#define LENGTHS_MAX 256          /* the faults that are left over all count as the last of them */
+#define MACHINES_SPLIT 5         /* more machines are not split in every way: see menu_links.c */
+#define FROZEN_MAX 4096
+#define OFFERS_MAX 16384
+#define MESSAGE_KINDS \
+    (1u << FAULT_DELAY | 1u << FAULT_DROP | 1u << FAULT_DUPLICATE | 1u << FAULT_REORDER | 1u << FAULT_STRETCH_MESSAGE)
+#define OWN_ROOM 32 /* faults of another file that may be brought in beside the menu */
+
+/* Over after a while, and somebody, or a message, is as late as that. */
+#define LASTING_KINDS \
+    (1u << FAULT_PAUSE | 1u << FAULT_SUSPEND | 1u << FAULT_CRASH | 1u << FAULT_CUT | 1u << FAULT_DELAY)
+
+/* Of two failures, people should first see the one whose faults come first here. */
+enum rank { RANK_STOP, RANK_OTHER, RANK_CLOCK, RANK_ENDLESS, RANKS };
+
+struct offer {
+    ns most;      /* the greatest size that its line allows; 0: it has no size to sweep */
+    uint8_t last; /* 1: an exhaustive search tries it as the last fault. The others are sizes of such an offer */
+    uint8_t swept;
+    uint8_t at_start;   /* 1: as the last fault, it is tried only at time 0 */
+    uint8_t kind;       /* enum fault_kind */
+    uint8_t at_message; /* 1: strikes messages */
+    uint8_t size;       /* place among the offers of its family, from 0: the mildest */
+    uint8_t may;        /* messages: 1 + the `may` line that allows it, which says which links; 0: any */
+    uint16_t family;    /* offers that differ in magnitude alone */
+    uint16_t victim;    /* process struck; of a machine, one of it; of a link, its sender; a partition: NONE16 */
+    uint16_t machine;   /* its machine, or NONE16 */
+    uint16_t peer;      /* of a link: the receiver's process; else NONE16 */
+    uint16_t length;    /* of LASTING_KINDS: an index into the space's lengths */
+};
+
+struct space {
+    struct compiled *whole;    /* as compiled; owned */
+    struct compiled c;         /* the same with the menu, and of the expectations only `always`: what a search plays */
+    struct fault_plan *faults; /* of c.sim, to be written from `room` on */
+    uint32_t own;              /* faults of the file: the first so many */
+    uint32_t n_offers;         /* offer i is fault own + i */
+    uint32_t n_frozen;         /* the first so many */
+    uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
+    uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
+    uint32_t room;             /* the first of OWN_ROOM faults behind them */
+    struct offer *offers;      /* n_offers, then OWN_ROOM */
+    uint16_t *ids;             /* of c.sim, to be written from ids_used to ids_room */
+    uint32_t ids_used, ids_room;
+    uint32_t n_families; /* in use; a family's offers stand together */
+    struct family {
+        uint32_t first, n; /* offers */
+        uint8_t kind, at_message;
+        uint16_t victim, peer;
+    } * families;
+    LIST(ns) lengths;           /* of the offers of LASTING_KINDS, each once */
+    uint32_t kinds;             /* bits of enum fault_kind on the menu */
+    struct ids of_kind[FAULTS]; /* a span of families, outside which none is of this kind */
+    uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
+    uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
+    bool said;            /* there are `may` lines */
+    ns calm_end;          /* when the calm run ends */
+    bool unbounded;       /* some fault has no `up to`, */
+    ns longest;           /* and its sizes go up to this */
+    struct space_bounds {
+        uint32_t faults; /* that differ in more than their size */
+        ns longest;      /* of them all; steps of a clock count only if there is nothing else */
+        ns horizon;      /* the file's `until`, or the end of simulated time */
+    } bounds;
+    int64_t rates;   /* what the rates of the file's own clocks have in common: see common_rate() */
+    bool steps_wall; /* the file itself sets a wall clock */
+    uint64_t calm_steps;
+    uint64_t sample_steps; /* a sampled run is cut after so many events, for there are many more to play */
+    uint64_t key; /* hash of the frozen menu and of the case: two spaces with one key have the same schedules */
+    struct arena arena;
+    struct names names;
+};
+
+enum space_problem {
+    SPACE_OK,
+    SPACE_NO_MEMORY,
+    SPACE_PROBLEM,  /* it does not compile: diags */
+    SPACE_NOTHING,  /* nothing may go wrong, or nothing that does has a point to do it at */
+    SPACE_TOO_MUCH, /* more than FROZEN_MAX or OFFERS_MAX */
+    SPACE_ENDLESS   /* the calm run comes to no end of its own */
+};
+
+/* without, put_back: bits GATE_x, as scenario_compile() takes them. signs: bits INV_x that count as if the case named
+ * them. On SPACE_OK *out is to be freed. */
+enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
+                             uint32_t signs, struct diags *diags, struct space **out);
+void space_free(struct space *sp);
+
+/* Whether offer i may strike at this point at all; NULL: at a time. */
+bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i);
+
+/* The sizes that offer i may have at a point; NULL: at a time. False: it has none to sweep. */
+bool space_sizes(const struct space *sp, const struct choice_point *p, uint32_t i, ns *least, ns *most);
+/* Whether a fault of the menu may strike at this point with this size. */
+bool space_allows(const struct space *sp, const struct choice_point *p, struct strike strike);
+/* The faults that give another order to what waits for a process that has just resumed. */
+struct orders {
+    uint32_t n, fault[2];
+};
+struct orders space_orders(const struct space *sp, const struct sim *s, const struct choice_point *resumes);
+enum rank space_rank(const struct space *sp, uint32_t fault);
+/* Makes a new run of sp->c one of a search, and returns it. It may be NULL. */
+struct run *space_run(const struct space *sp, struct run *r);
+
+/* The greatest number that divides `rates` and the rate that this fault gives a clock, in ppb. */
+int64_t common_rate(int64_t rates, const struct fault_plan *f);
+
+/* About as long as a request, its answer, and what either leads to. */
+static inline ns plan_exchange(const struct sim_plan *plan) { return 5 * plan->link_default.delay_min + NS_PER_MS; }
+
+static inline ns fault_length(const struct fault_plan *f)
+{
+    bool has_time = f->amount != 0 && fault_table[f->kind].sizes & SIZE_AMOUNT; /* a drift's amount is a rate */
+    return !has_time ? f->duration : f->amount < 0 ? -f->amount : f->amount;
+}
+
+static inline const struct offer *offer_of(const struct space *sp, uint32_t fault)
+{
+    return &sp->offers[fault - sp->own];
+}
+
+/* A fault beside the menu, in one of OWN_ROOM places. Its ids are those of a list that space_ids() kept. Returns its
+ * index. */
+uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan *f);
+/* Keeps a list of processes, or of sides. n 0: there is no room for it. */
+struct ids space_ids(struct space *sp, const uint16_t *list, uint32_t n);
+
+/* A key of a set of gates, which stays the same when a gate is added to Fencepost. */
+uint64_t saved_gates_key(uint32_t gates);
+
+#endif

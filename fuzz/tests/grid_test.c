@@ -1,0 +1,429 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * grid_test.c - the check of the checker: sweeps and exhaustive searches against plain runs, over a fine grid of
+ * lengths.
+ *
+ * A plain run has no gauge, no flow, no known states and no skipped rounds. fuzz/scripts/shortcuts.sh breaks those
+ * shortcuts on purpose, and expects these tests to fail. FENCEPOST_GRID="FROM N" gives other seeds.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/exhaust/sweep.h"
+#include "fuzz/space/found.h"
+#include "fuzz/space/sample.h"
+#include "fuzz/tests/small.h"
+#include "scenarios/language/tests/reading.h"
+#include "scenarios/tests/library.h"
+#include "sim/tests/test.h"
+
+enum { PLAIN_EVENTS = 6000, GRID = 160, OFFERS = 3, PLACES = 5, PARTS = 8, SAMPLES = 40, STRETCHES_MAX = 1 << 14 };
+#define SEARCH_WORK 1500000
+
+struct tally {
+    uint32_t files, searches, runs, broken, borders, skipping;
+};
+
+struct trial {
+    uint64_t seed;
+    const char *text;
+    struct space *sp;
+    struct compiled plain;
+    struct run *run;
+    struct player *player;
+    uint64_t wanted;
+    const struct schedule *schedule; /* of the plain run under way */
+    struct stretch *stretches;
+    uint32_t n_stretches;
+    struct sweeper w;
+    struct known *known; /* NULL: sweeps merge no states */
+    uint64_t *endings;   /* then: see ending_of() */
+    uint32_t n_endings;
+    struct tally *tally;
+    bool failed;
+};
+
+static void fail(struct trial *t, const struct schedule *s, const char *what)
+{
+    struct found_lines lines;
+    if (t->failed)
+        return;
+    t->failed = true;
+    test_failed(__FILE__, __LINE__, "seed %" PRIu64 ": %s\n%s", t->seed, what, t->text);
+    CHECK(found_lines(t->player, s, &lines));
+    for (uint32_t i = 0; i < lines.n; i++)
+        printf("%s\n", lines.line[i]);
+    found_free(&lines);
+}
+
+/* --- plain runs -------------------------------------------------------------------------------------------- */
+
+static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
+{
+    const struct schedule *s = ((struct trial *)context)->schedule;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->n && n < STRIKES_MAX; i++)
+        if (s->row[i].address == p->address && !step_is_dated(&s->row[i]))
+            strikes[n++] = step_strike(s->row[i]);
+    return n;
+}
+
+static void strike_dated(void *context, struct sim *sim)
+{
+    const struct schedule *s = ((struct trial *)context)->schedule;
+    for (uint32_t i = 0; i < s->n; i++)
+        if (step_is_dated(&s->row[i]))
+            step_strike_later(s->row[i], sim);
+}
+
+/* After a fault without an end, a search may excuse a lost job. A plain run never does. */
+static uint64_t excused_in(const struct run *r) { return (uint64_t)sim_excused(r->sim) << INV_NO_LOST_JOB; }
+
+/* The wanted rules that a run has broken before that time, and before it failed. */
+static uint64_t broken_by(const struct trial *t, const struct run *r, ns before)
+{
+    uint64_t bits = 0;
+    before = r->verdict == VERDICT_ERROR && r->end_ns < before ? r->end_ns : before;
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        bits |= (uint64_t)(r->violation[i].at < before) << r->violation[i].invariant;
+    for (uint32_t i = 0; i < r->n_misses; i++)
+        bits |= r->misses[i].at < before ? ALWAYS_WANTED : 0;
+    return bits & t->wanted & ~excused_in(r);
+}
+
+static uint64_t play_plainly(struct trial *t, const struct schedule *s)
+{
+    t->schedule = s;
+    CHECK(run_play(t->run, &(struct run_options){.choose = choose, .context = t, .begun = strike_dated}));
+    t->tally->runs++;
+    return broken_by(t, t->run, NS_NEVER);
+}
+
+/* --- one sweep ---------------------------------------------------------------------------------------------- */
+
+/* A hash of the numbers and texts that the stores hold. */
+static uint64_t ending_of(const struct run *r)
+{
+    uint64_t h = 0;
+    for (uint32_t i = 0; i < r->c->model.n_registers; i++) {
+        struct value v = query_register(r->sim, (uint16_t)i);
+        h = hash_step(hash_step(h, v.tag), v.tag == TAG_NS || v.v >= UNIQUE_LEAST ? 0 : (uint64_t)v.v);
+    }
+    return h;
+}
+
+static bool has_ending(const struct trial *t, uint64_t ending)
+{
+    for (uint32_t i = 0; i < t->n_endings; i++)
+        if (t->endings[i] == ending)
+            return true;
+    return false;
+}
+
+static void keep_stretch(void *context, const struct stretch *s)
+{
+    struct trial *t = context;
+    if (t->known != NULL && s->end != STRETCH_ENDED && s->end != STRETCH_KNOWN)
+        t->w.stop = SWEEP_STOPPED;
+    if (t->known != NULL && s->end == STRETCH_ENDED && !has_ending(t, ending_of(t->w.run)))
+        t->endings[t->n_endings++ % STRETCHES_MAX] = ending_of(t->w.run);
+    if (t->n_stretches == STRETCHES_MAX || sweeper_work(&t->w) > SEARCH_WORK)
+        t->w.stop = SWEEP_STOPPED;
+    else
+        t->stretches[t->n_stretches++] = *s;
+}
+
+static void list_stretches(struct trial *t, struct sweep s)
+{
+    t->n_stretches = 0;
+    CHECK(sweeper_begin(&t->w, t->sp));
+    run_begin(t->w.run, NULL);
+    void *base = malloc(run_copy_size(t->w.run));
+    ASSERT(base != NULL);
+    run_copy(t->w.run, base);
+    s.base = base;
+    t->w.wanted = t->wanted;
+    t->w.known = t->known;
+    t->w.tell = keep_stretch;
+    t->w.context = t;
+    sweep(&t->w, &s);
+    sweeper_end(&t->w);
+    free(base);
+}
+
+/* Returns what a plain run breaks with this value. Its stretch must say the same. */
+static uint64_t check_value(struct trial *t, const struct sweep *s, ns value, struct schedule *worst)
+{
+    struct schedule one = {.n = 1, .row = {sweep_step(s, value)}};
+    uint64_t bits = play_plainly(t, &one);
+    uint32_t inside = 0, undecided = 0;
+    for (const struct stretch *x = t->stretches; x < t->stretches + t->n_stretches; x++) {
+        if (value < x->least || value > x->most || (value - x->least) % x->step != 0)
+            continue;
+        inside++;
+        undecided += x->end == STRETCH_UNDECIDED;
+        if (x->end == STRETCH_ENDED && bits != 0)
+            fail(t, &one, "a run breaks a rule, and its stretch does not");
+        if (x->end == STRETCH_BROKE && t->run->verdict != VERDICT_ERROR &&
+            !((bits | excused_in(t->run)) & culprit_bit(x->culprit)))
+            fail(t, &one, "a stretch breaks a rule, and its run does not");
+    }
+    if (inside != 1 && undecided == 0 && t->w.stop == SWEEP_GOES_ON && value % sweep_grid(t->sp, &one) == 0)
+        fail(t, &one, "a value is not in exactly one stretch");
+    *worst = bits != 0 ? one : *worst;
+    t->tally->broken += bits != 0;
+    return bits;
+}
+
+/* Whole milliseconds are where events tie, so the grid has them, and values between them. Borders are tried too. */
+static uint64_t check_sweep(struct trial *t, struct sweep s, uint64_t h, struct schedule *worst)
+{
+    ns step = ((s.most - s.least) / GRID / NS_PER_MS + 1) * NS_PER_MS;
+    uint64_t bits = 0;
+    list_stretches(t, s);
+    for (ns at = (s.least / NS_PER_MS + (ns)(h % (uint64_t)(step / NS_PER_MS))) * NS_PER_MS; at <= s.most; at += step) {
+        h = sample_hash(h, 1);
+        ns value = at + (h % 4 == 0 ? NS_PER_MS / 2 : 0);
+        bits |= value < s.least || value > s.most ? 0 : check_value(t, &s, value, worst);
+    }
+    for (uint32_t i = 0; i < t->n_stretches; i += 1 + t->n_stretches / (GRID / 4)) {
+        bits |= check_value(t, &s, t->stretches[i].least, worst) | check_value(t, &s, t->stretches[i].most, worst);
+        t->tally->borders++;
+    }
+    return bits;
+}
+
+/* --- whole searches -------------------------------------------------------------------------------------------- */
+
+static void check_search(struct trial *t, const uint64_t *offers, uint64_t bits, const struct schedule *worst)
+{
+    const struct explore_options o = {
+        .faults = 1, .wanted = bits, .memory = 1 << 26, .work = SEARCH_WORK, .go_on = true, .offers = offers};
+    struct explored x;
+    if (bits == 0)
+        return;
+    explore(t->sp, &o, &x);
+    bool whole = x.work < SEARCH_WORK && x.broken_off == 0 && x.undecided == 0 && (x.bound == 1 || !x.found);
+    t->tally->searches += whole;
+    if (whole && x.broke != bits)
+        fail(t, worst, "a plain run breaks a rule that the search does not find");
+}
+
+/* The sweep of an offer at some point of the calm run, or between its events. False: there is none there. */
+static bool pick_sweep(struct trial *t, uint32_t offer, uint64_t h, struct sweep *s)
+{
+    const struct offer *o = &t->sp->offers[offer];
+    const struct passed *at = &t->player->points[sample_below(h, t->player->n_points)];
+    s->schedule->row[0] = (struct step){at->p.address, t->sp->own + offer, 0, 0};
+    s->by_start = h % 4 == 0 || !o->swept;
+    s->least = 0;
+    s->most = t->player->run->end_ns;
+    if (s->by_start)
+        s->schedule->row[0].at = STEP_DATED;
+    if (s->by_start)
+        return space_offers(t->sp, NULL, offer) && o->kind != FAULT_DRIFT;
+    return space_offers(t->sp, &at->p, offer) && space_sizes(t->sp, &at->p, offer, &s->least, &s->most);
+}
+
+static uint64_t check_offer(struct trial *t, uint32_t offer, uint64_t h, struct schedule *worst)
+{
+    uint64_t offers[OFFERS_MAX / 64] = {0}, bits = 0;
+    struct schedule one = {.n = 1};
+    for (uint32_t i = 0, places = 0; i < 8 * PLACES && places < PLACES && !t->failed; i++) {
+        struct sweep s = {.schedule = &one};
+        if (!pick_sweep(t, offer, sample_hash(h, i), &s))
+            continue;
+        bits |= check_sweep(t, s, sample_hash(h, 100 + i), worst);
+        places++;
+    }
+    offers[offer / 64] = UINT64_C(1) << offer % 64;
+    check_search(t, offers, bits, worst);
+    return bits;
+}
+
+static void check_grid(struct trial *t)
+{
+    struct schedule worst = {.n = 0};
+    uint64_t bits = 0;
+    t->wanted &= ~play_plainly(t, &worst);
+    t->player->note_points = true;
+    CHECK(player_play(t->player, NULL));
+    for (uint32_t i = 0, offers = 0; i < 50 * OFFERS && offers < OFFERS && t->player->n_points > 0; i++) {
+        uint32_t offer = sample_below(sample_hash(t->seed, i), t->sp->first_order);
+        if (!t->sp->offers[offer].last || t->sp->offers[offer].at_start)
+            continue;
+        bits |= check_offer(t, offer, sample_hash(t->seed, 1000 + i), &worst);
+        offers++;
+    }
+    check_search(t, NULL, bits, &worst);
+}
+
+/* --- known states ------------------------------------------------------------------------------------------- */
+
+/* A rule mostly breaks in many schedules, so a search finds it even if it merges too much. A rare ending gets lost. */
+static void check_endings(struct trial *t, uint32_t offer, uint64_t h, ns end)
+{
+    struct schedule one = {.n = 1};
+    struct sweep s = {.schedule = &one, .merges = true};
+    if (!space_offers(t->sp, NULL, offer) || !space_sizes(t->sp, NULL, offer, &s.least, &s.most))
+        return;
+    ns most = s.most;
+    for (uint32_t i = 1; i <= PARTS; i++) { /* ever longer, so each sweep meets what the one before has left */
+        one.row[0] = (struct step){sample_below(sample_hash(h, i / 2), (uint32_t)(end / NS_PER_MS + 1)) *
+                                       (uint64_t)NS_PER_MS,
+                                   t->sp->own + offer, STEP_DATED, 0};
+        s.most = s.least + (most - s.least) / PARTS * i;
+        list_stretches(t, s);
+        if (t->w.stop != SWEEP_GOES_ON)
+            return;
+        for (ns k = 1; k <= GRID / PARTS; k++) {
+            struct schedule plain = {.n = 1,
+                                     .row = {sweep_step(&s, s.least + (s.most - s.least) / (GRID / PARTS) * k)}};
+            (void)play_plainly(t, &plain);
+            t->tally->searches += t->run->end == END_IDLE;
+            if (t->run->end == END_IDLE && !has_ending(t, ending_of(t->run)))
+                fail(t, &plain, "a run ends with data that no stretch ends with");
+        }
+    }
+}
+
+static void check_merging(struct trial *t)
+{
+    static uint64_t endings[STRETCHES_MAX];
+    const struct schedule calm = {.n = 0};
+    t->wanted = 0;
+    t->endings = endings;
+    (void)play_plainly(t, &calm);
+    ns end = t->run->end_ns < 3600 * NS_PER_S ? t->run->end_ns : 3600 * NS_PER_S;
+    for (uint32_t i = 0; i < 4 * OFFERS && t->sp->first_order > t->sp->n_frozen && t->sp->rates == NS_PER_S; i++) {
+        uint64_t h = sample_hash(t->seed, i);
+        uint32_t offer = t->sp->n_frozen + sample_below(h, t->sp->first_order - t->sp->n_frozen);
+        struct known known;
+        CHECK(known_begin(&known, t->sp->c.sim.horizon == NS_NEVER ? LEFT_ENDLESS : LEFT_EXACT, 1 << 26));
+        t->known = &known;
+        t->n_endings = 0;
+        check_endings(t, offer, h, end);
+        known_end(&known);
+        t->known = NULL;
+    }
+}
+
+/* --- skipped rounds ----------------------------------------------------------------------------------------- */
+
+static void check_skipping(struct trial *t)
+{
+    const struct run *quick = t->player->run;
+    CHECK(player_play(t->player, NULL));
+    for (uint32_t i = 0, points = t->player->n_passed; i < SAMPLES && !t->failed; i++) {
+        struct sample sample = sample_begin(t->sp, SAMPLE_SWARM, sample_hash(t->seed, i), points);
+        sample.left = 1 + i % 3;
+        t->player->sampling = true;
+        CHECK(sample_play(t->player, &sample));
+        const struct schedule s = t->player->made;
+        (void)play_plainly(t, &s);
+        bool both = quick->verdict != VERDICT_ERROR && t->run->verdict != VERDICT_ERROR;
+        ns before = quick->verdict == VERDICT_ERROR    ? quick->end_ns
+                    : t->run->verdict == VERDICT_ERROR ? t->run->end_ns
+                                                       : NS_NEVER;
+        t->tally->skipping += sim_skipped(quick->sim) > 0;
+        if (broken_by(t, t->run, before) & ~broken_by(t, quick, before))
+            fail(t, &s, "skipped rounds hide what breaks");
+        before = !both && quick->end_ns < before ? quick->end_ns : before; /* what is judged at the end needs one */
+        if (broken_by(t, quick, before) & ~broken_by(t, t->run, before))
+            fail(t, &s, "skipped rounds break a rule");
+        if (both && sim_horizon(quick->sim) == t->plain.sim.horizon && quick->end == END_HORIZON &&
+            t->run->end == END_HORIZON && sim_steps(quick->sim) + sim_skipped(quick->sim) != sim_steps(t->run->sim))
+            fail(t, &s, "skipped rounds change the number of events");
+    }
+}
+
+/* --- seeds ---------------------------------------------------------------------------------------------------- */
+
+static void check_case(struct trial t, const struct scenario *s, uint32_t index, void (*check)(struct trial *t))
+{
+    static struct stretch stretches[STRETCHES_MAX];
+    struct diags d = {0};
+    t.stretches = stretches;
+    if (s != NULL && space_new(s, index, 0, 0, small_signs(t.seed), &d, &t.sp) == SPACE_OK) {
+        t.plain = t.sp->c;
+        t.plain.model.flow = NULL;
+        t.run = run_new_brief(&t.plain);
+        t.player = player_new(t.sp, 0);
+        ASSERT(t.run != NULL && t.player != NULL);
+        sim_limit_steps(t.run->sim, PLAIN_EVENTS);
+        t.wanted = player_verdict(t.sp) & ~(UINT64_C(1) << INV_LINEARIZABLE);
+        check(&t);
+        t.tally->files++;
+        player_free(t.player);
+        run_free(t.run);
+        space_free(t.sp);
+    }
+}
+
+/* One seed in three is of the generator of built-in parts. The others have tables, sessions and protocols. */
+static struct tally check_seeds(uint64_t n, void (*check)(struct trial *t))
+{
+    static char text[SMALL_TEXT_MAX];
+    struct tally tally = {0};
+    const char *more = getenv("FENCEPOST_GRID");
+    char *rest = NULL;
+    uint64_t from = more == NULL ? 0 : strtoull(more, &rest, 10);
+    n = more == NULL ? n : strtoull(rest, NULL, 10);
+    for (uint64_t seed = from; seed < from + n; seed++) {
+        (seed % 3 == 0 ? small_text : small_system_text)(seed, text);
+        struct scenario *s = reads(text);
+        check_case((struct trial){.seed = seed, .text = text, .tally = &tally}, s, 0, check);
+        scenario_free(s);
+    }
+    if (more != NULL)
+        printf("%u files, %u searches, %u plain runs, %u broken, %u borders, %u with skipped rounds\n", tally.files,
+               tally.searches, tally.runs, tally.broken, tally.borders, tally.skipping);
+    return tally;
+}
+
+TEST("over a grid of lengths and starts, a plain run breaks what its stretch says, and the search finds all of that")
+{
+    struct tally tally = check_seeds(TEST_FEWER(96), check_grid);
+    CHECK(TEST_SLOW || (tally.searches > 20 && tally.broken > 1000 && tally.borders > 1000));
+}
+
+TEST("sweeps that stop at known states reach every ending of plain runs")
+{
+    struct tally tally = check_seeds(TEST_FEWER(96), check_merging);
+    CHECK(TEST_SLOW || tally.searches > 1000);
+}
+
+TEST("a run with skipped rounds breaks what the plain run breaks")
+{
+    struct tally tally = check_seeds(TEST_FEWER(240), check_skipping);
+    CHECK(TEST_SLOW || tally.skipping > 50);
+}
+
+struct tour {
+    uint64_t seed, every, n;
+    struct tally tally;
+};
+
+static void visit(const char *path, const struct scenario *s, uint32_t i, void *context)
+{
+    struct tour *tour = context;
+    char where[512];
+    (void)snprintf(where, sizeof where, "%s, case %s", path, scenario_case_name(s, i));
+    const struct trial t = {.seed = tour->seed + tour->n, .text = where, .tally = &tour->tally};
+    if (tour->n++ % tour->every != 0)
+        return;
+    check_case(t, s, i, check_grid);
+    check_case(t, s, i, check_skipping);
+}
+
+TEST("the same holds for cases of the library")
+{
+    const char *more = getenv("FENCEPOST_GRID"); /* then for all of them */
+    struct tour tour = {.seed = more == NULL ? 0 : strtoull(more, NULL, 10),
+                        .every = more != NULL ? 1
+                                 : TEST_SLOW  ? 250
+                                              : 40};
+    visit_library(visit, &tour);
+    CHECK(tour.tally.runs > 1000);
+}

@@ -1,0 +1,50 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# Large scenarios cost memory and work in proportion. Work is the instructions inside one function, by callgrind.
+# shellcheck source=/dev/null disable=SC2154,SC2034
+. sim/tests/outside.sh
+
+# scenario N TEXT: a small scenario, and then TEXT for each number up to N, which replaces &.
+scenario() {
+    printf '%s\n' 'fencepost 1' 'scenario "large"' 'case a holds' 'limit events 10000000' 'store s' 'node w' 'w: write s me'
+    seq "$1" | sed "s/.*/$2/" | tr ';' '\n'
+}
+
+# grows FACTOR N TEXT FUNCTION ARGUMENTS...: four times N take at most FACTOR times the work.
+grows() {
+    factor=$1 size=$2 text=$3 inside=$4 large=0
+    shift 4
+    for n in "$size" $((4 * size)); do
+        scenario "$n" "$text" >large.fence
+        valgrind --tool=callgrind --callgrind-out-file=counts --toggle-collect="$inside" "$fencepost" "$@" large.fence >out 2>err
+        small=$large large=$(sed -n 's/.*Collected : //p' err)
+        [ "${large:-0}" -gt 0 ] || { skip "valgrind is missing, or cannot see $inside" && return; }
+    done
+    if [ "$large" -le $((factor * small)) ]; then good; else bad "$small instructions grow to $large"; fi
+}
+
+# shellcheck disable=SC3045
+within_48m() { (ulimit -v 49152 && exec "$fencepost" "$@") >out 2>err; }
+
+name="fuzz keeps neither the singles nor the trace of a long run"
+scenario 2 'node n&;n&:;  repeat 10000: write s me' >long.fence
+if ! within_48m --version; then
+    skip "the program cannot start under ulimit -v"
+elif within_48m fuzz -n 8 -j 1 --memory 16M long.fence && grep -q 'does not fit into --memory' out; then
+    good
+else
+    bad "48 MB are not enough"
+fi
+
+name="a mutation looks at the queue once for each length, not for each fault"
+grows 12 20 'w.t&: write s me' sim_due_times fuzz -n 12 -j 1 --strategy guided
+name="an event does not make the search look at every thread"
+grows 9 40 'w.t&: wait &s' abstract_next fuzz -n 12 -j 1 --strategy guided
+name="a pause does not look at every fault that is still to come"
+grows 6 500 'at &s: pause w for 1ms' timer_rekey run -q
+name="a menu does not compare its faults pair by pair"
+grows 6 100 'node n&;n&: write s me' menu_make fuzz
+name="explain reads the trace once for all faults"
+grows 6 100 'at &s: pause w for 1ms' explain_faults explain
+conclude

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * client_part.h - between client.c, which runs programs, and the step_*.c files, which know one kind of step each.
+ *
+ * An `act_` function runs a step at its stage ACT: it asks sim_before() before it has changed anything, and then goes
+ * on, fails, or waits for a call or a timer. `k` is the instruction under way.
+ */
+#ifndef FENCEPOST_MODEL_CLIENT_PART_H
+#define FENCEPOST_MODEL_CLIENT_PART_H
+
+#include "model/clients/client.h"
+
+/* client.c */
+/* The leases whose loss the step under way handles, a bit each: it does not act for them. */
+uint64_t client_handles_loss(const struct m *m, uint16_t client);
+void client_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
+void client_fail(struct m *m, uint16_t client, enum error e);      /* the step under way failed */
+void client_interrupt(struct m *m, uint16_t client, enum error e); /* a keeper or watchdog says so */
+void client_next(struct m *m, uint16_t client);                    /* the step is done: on to the next */
+void client_soon(struct m *m, uint16_t client);                    /* the same step goes on in an event of its own */
+void client_timer_set(struct m *m, uint16_t client, enum timer_kind kind, int clock, ns deadline, unsigned flags);
+void act_begin(struct m *m, uint16_t client, uint16_t owner, uint64_t locks);
+void act_end(struct m *m, uint16_t client);
+void client_drain_check(struct m *m, uint16_t process); /* an act ended: a release may go on */
+uint32_t client_record(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n);
+bool client_before(struct m *m, uint16_t client, uint16_t verb, name_id object);
+void client_leave_step(struct m *m, uint16_t client); /* stops its timers, and no longer waits for its call */
+void client_go_to(struct m *m, uint16_t client, uint32_t pc);
+void client_end(struct m *m, uint16_t client); /* the program is over */
+void client_broken(struct m *m, uint16_t client, enum model_failure f);
+/* A call of this step: the step waits for it. NONE16: no room, which was noted. */
+uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum request kind);
+void client_limit(struct m *m, uint16_t client, ns within); /* begins the time limit of a step, unless it has begun */
+/* Sends the call of this step, with its record. */
+void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n,
+                 ns timeout);
+/* The job or row that a variable holds; NONE16: none. */
+uint16_t client_holds(const struct m *m, uint16_t client, uint16_t var);
+/* What `for LOCK`, `for job` of a step names; NONE16: it has no `for`, or the variable is empty. */
+uint16_t client_for(const struct m *m, uint16_t client, const struct instr *k);
+
+/* The rows, and the locks without tokens, that the thread has: a bit a resource. */
+uint64_t client_rows_held(const struct m *m, uint16_t client);
+
+/* step_ask.c: what acquire and claim share */
+bool asks(const struct instr *k);
+void ask_within(struct m *m, uint16_t client, const struct instr *k); /* begins `within`, once a step */
+void act_ask(struct m *m, uint16_t client, const struct instr *k);    /* sends the ask, or sends it again */
+void ask_turn(struct m *m, uint16_t client, const struct instr *k);   /* called: asks anew */
+uint16_t ask_service(const struct m *m, const struct instr *k);
+
+/* step_lock.c */
+void act_acquire(struct m *m, uint16_t client, const struct instr *k);
+void act_keep(struct m *m, uint16_t client, const struct instr *k);
+void act_check(struct m *m, uint16_t client, const struct instr *k);
+void act_release(struct m *m, uint16_t client, const struct instr *k);
+void act_force_release(struct m *m, uint16_t client, const struct instr *k);
+void release_sent(struct m *m, uint16_t client, uint16_t lock); /* the client stops renewing and believing */
+/* The grant has reached the client: its record, its holding. */
+void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on);
+
+/* step_store.c */
+void act_write(struct m *m, uint16_t client, const struct instr *k);
+void act_fence(struct m *m, uint16_t client, const struct instr *k);
+void act_read(struct m *m, uint16_t client, const struct instr *k);
+void read_answered(struct m *m, uint16_t client, const struct message *msg);
+
+/* step_job.c */
+void act_claim(struct m *m, uint16_t client, const struct instr *k);
+void act_about_job(struct m *m, uint16_t client, const struct instr *k); /* heartbeat, complete, fail */
+void act_name_job(struct m *m, uint16_t client, const struct instr *k);  /* enqueue, requeue */
+void act_reap(struct m *m, uint16_t client, const struct instr *k);
+void act_for_init(struct m *m, uint16_t client, const struct instr *k);
+void act_for_next(struct m *m, uint16_t client, const struct instr *k);
+void claim_answered(struct m *m, uint16_t client, ns first_sent, const struct message *msg);
+/* An answer to heartbeat, complete, fail, reap, enqueue, requeue; false: the step is not over, or has failed. */
+bool job_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
+
+/* step_row.c */
+void act_statement(struct m *m, uint16_t client, const struct instr *k); /* update, insert, delete and read of a row */
+void watch_send(struct m *m, uint16_t client); /* sends the call of a `wait for`, or sends it again */
+void statement_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
+
+/* named.c: what `[EXPR]` of a step names. NONE16: the step has failed, or an error of the scenario was noted. */
+uint16_t named_process(struct m *m, uint16_t client, const struct instr *k);
+uint16_t named_register(struct m *m, uint16_t client, const struct instr *k);
+
+/* step_flow.c */
+void act_work(struct m *m, uint16_t client, const struct instr *k);
+void act_wait(struct m *m, uint16_t client, const struct instr *k);
+void act_effect(struct m *m, uint16_t client, const struct instr *k);
+void act_ping(struct m *m, uint16_t client, const struct instr *k);
+void act_require(struct m *m, uint16_t client, const struct instr *k);
+void act_let(struct m *m, uint16_t client, const struct instr *k);
+void act_unless(struct m *m, uint16_t client, const struct instr *k);
+void act_jump(struct m *m, uint16_t client, const struct instr *k);
+void act_loop_init(struct m *m, uint16_t client, const struct instr *k);
+void act_loop_next(struct m *m, uint16_t client, const struct instr *k);
+void act_every_init(struct m *m, uint16_t client, const struct instr *k);
+void act_every_next(struct m *m, uint16_t client, const struct instr *k);
+void act_resume(struct m *m, uint16_t client);
+void act_exit(struct m *m, uint16_t client, const struct instr *k);
+void act_stop(struct m *m, uint16_t client);
+struct var_state *client_variable(struct m *m, uint16_t client, uint16_t var);
+uint32_t *client_based(struct m *m, uint16_t client, uint16_t var); /* [n_sources] */
+/* A new value that was made from no read. */
+void client_set(struct m *m, uint16_t client, uint16_t var, struct var_state value);
+
+/* candidate.c */
+void canvass_begin(struct m *m, uint16_t client, const struct instr *k);
+void votes_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
+void votes_force(struct m *m, uint16_t client, const struct instr *k);
+void canvass_answer(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
+void canvass_over(struct m *m, uint16_t client); /* T_CANVASS */
+void votes_give_back(struct m *m, uint16_t client, uint16_t lock, uint64_t voters, int64_t epoch);
+/* Notes what strict-majority makes of these votes, where that decides. */
+void quorum_note(struct m *m, uint16_t client, uint16_t lock, uint64_t votes);
+bool quorum_wins(const struct m *m, uint16_t lock, uint64_t votes, uint64_t refusals, bool at_end);
+
+/* keeper.c */
+void keeper_watch(struct m *m, uint16_t client, uint16_t resource); /* extended by a step: the watchdog waits on */
+void keeper_begin(struct m *m, uint16_t client, uint16_t lock);
+void keeper_end(struct m *m, uint16_t client, uint16_t lock);          /* cancels its timers and calls */
+void keeper_too_late(struct m *m, uint16_t client, uint16_t resource); /* T_WATCHDOG: interrupts the program */
+
+/* step_session.c */
+void act_open(struct m *m, uint16_t client, const struct instr *k);
+void act_keep_session(struct m *m, uint16_t client, const struct instr *k);
+void act_close(struct m *m, uint16_t client, const struct instr *k);
+void open_answered(struct m *m, uint16_t client, const struct message *msg);
+void handle_keep(struct m *m, uint16_t client, struct session_handle *h);
+void handles_end(struct m *m, uint16_t client); /* its program has ended, or its process has crashed */
+
+/* hold_session.c */
+void act_hold_while(struct m *m, uint16_t client, const struct instr *k);
+void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64_t token);
+void hold_trusted(struct m *m, uint16_t keeper, const struct session_handle *h);    /* a beat was answered */
+void hold_distrusted(struct m *m, uint16_t client, const struct session_handle *h); /* of a protocol's session */
+void hold_kept(struct m *m, uint16_t client, uint16_t lock);                        /* `keep LOCK` keeps its session */
+
+/* step_transaction.c */
+void act_transaction(struct m *m, uint16_t client, const struct instr *k); /* begin or commit */
+void transaction_sends(struct m *m, uint16_t client, uint16_t call);
+bool transaction_answered(struct m *m, uint16_t client, const struct message *msg); /* false: step_row.c goes on */
+/* The program goes on at `to`, or (NONE32) ends. If that is outside the block, it rolls back. */
+void transaction_goes_to(struct m *m, uint16_t client, uint32_t to);
+
+#endif

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * hold_session.c - `hold while SESSION`: the grant ends when the server ends the session, and the holder believes in it
+ * for as long as it trusts the session.
+ *
+ * The session may be over before a slow client comes to `hold`. That client believes, but the rules see no grant.
+ */
+#include "model/clients/client_part.h"
+#include "model/clients/custom_lock.h"
+#include "model/tables/session.h"
+#include "model/world/gate_note.h"
+#include "model/world/holding.h"
+
+void act_hold_while(struct m *m, uint16_t client, const struct instr *k)
+{
+    const struct session_handle *h = handle_of(m, client, k->count);
+    ASSERT(m->sections[client].section == SECTION_ACQUIRE);
+    if (h->number == 0 || (gate_on(m->p, GATE_LEASE_CHECK) &&
+                           !time_before(m->s, client_clock(m, client, m->p->lease_clock), h->deadline)))
+        section_failed(m, client, ERR_REFUSED);
+    else
+        section_holds(m, client, k, 0, 0);
+}
+
+void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64_t token)
+{
+    const struct session_handle *h = handle_of(m, client, k->count);
+    ns left = session_time_left(m, h->number);
+    ASSERT(h->number != 0);
+    hold_of(m, client, k->lock)->session = h->number;
+    holding_of(m, client, k->lock)->deadline = h->deadline;
+    if (left == 0)
+        return;
+    hold_grant(m, client, k->lock, token, left, client_instr(m, client)->line);
+    holding_given(m, client, k->lock);
+}
+
+void hold_trusted(struct m *m, uint16_t keeper, const struct session_handle *h)
+{
+    uint16_t client = principal(m, keeper), lock = session_lock(m, client, h->plan, h->number);
+    if (lock == NONE16)
+        return;
+    struct holding *g = holding_of(m, client, lock);
+    struct value f[V_RENEWED_FIELDS] = {[RENEWED_TOKEN] = shown_token(m, lock, g->token)};
+    ASSERT(g->held && keeper != client);
+    record(m, client_process(m, client), client_name(m, keeper), V_RENEWED, m->p->locks[lock].name, f, V_RENEWED_FIELDS,
+           0);
+    g->deadline = h->deadline;
+    gate_clock_got(m, client, keeper, lock);
+    holding_renewed(m, client, lock, 0, 0);
+    keeper_watch(m, client, lock);
+}
+
+void hold_distrusted(struct m *m, uint16_t client, const struct session_handle *h)
+{
+    uint16_t lock = m->p->opens[h->plan].lock;
+    ASSERT(lock != NONE16);
+    if (m->sections[client].section == SECTION_ACQUIRE && m->sections[client].lock == lock)
+        section_failed(m, client, ERR_REFUSED);
+    else if (session_lock(m, client, h->plan, h->number) != lock)
+        return;
+    else if (holding_of(m, client, lock)->keeps)
+        keeper_lost(m, client, lock, ERR_LEASE_LOST);
+    else
+        holding_lose(m, client, lock);
+}
+
+void hold_kept(struct m *m, uint16_t client, uint16_t lock)
+{
+    for (uint32_t i = 0; i < m->p->n_opens; i++) {
+        struct session_handle *h = handle_of(m, client, (uint16_t)i);
+        if (session_lock(m, client, h->plan, h->number) == lock)
+            handle_keep(m, client, h);
+    }
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * step_row.c - what a program does with the rows of a table: update, insert, delete, read.
+ *
+ *  1. A statement takes along what the client has now: its variables and its name, not what they will be when it
+ *     lands.
+ *  2. A thread speaks for the grant that it was given last on that row, or, having none, for the latest that its
+ *     process was given.
+ */
+#include "model/clients/client_part.h"
+#include "model/clients/custom_lock.h"
+#include "model/queries/expr.h"
+#include "model/queries/query.h"
+#include "model/queries/scan.h"
+#include "model/tables/table.h"
+#include "model/tables/transaction.h"
+#include "model/world/call.h"
+#include "model/world/holding.h"
+
+static uint16_t statement_verb(const struct instr *k)
+{
+    return k->op == OP_UPDATE ? V_UPDATES : k->op == OP_INSERT ? V_INSERTS : k->op == OP_ERASE ? V_DELETES : V_READS;
+}
+
+static enum request statement_request(const struct instr *k)
+{
+    return k->op == OP_UPDATE ? REQ_UPDATE : k->op == OP_INSERT ? REQ_INSERT : k->op == OP_ERASE ? REQ_ERASE : REQ_GET;
+}
+
+/* The row that the step names, by itself or by a variable. NONE16: `first`, whichever matches. */
+static uint16_t statement_row(const struct m *m, uint16_t client, const struct instr *k)
+{
+    uint16_t resource = k->job_var == NONE16 ? NONE16 : client_holds(m, client, k->job_var);
+    return resource == NONE16 ? k->row : (uint16_t)(resource - m->p->n_locks - m->p->n_jobs);
+}
+
+static name_id statement_object(const struct m *m, const struct instr *k, uint16_t row)
+{
+    return row == NONE16 ? m->p->tables[k->table].name : m->p->rows[row].name;
+}
+
+static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_t call)
+{
+    const struct statement_plan *statement = &m->p->statements[k->statement];
+    for (uint32_t i = 0; i < statement->captures.n; i++) {
+        struct value v;
+        if (!expr_value(m, client, m->p->captures[statement->captures.first + i], k->line, &v))
+            return false;
+        captured(m, call)[i] = (struct cell_value){v.v, 0, (uint16_t)v.tag, 0};
+    }
+    if (k->op != OP_GET)
+        note_based(m, client, k, call, m->calls[call].reg);
+    return true;
+}
+
+/* The row of `TABLE/[EXPR]`. False: the step has failed, or the run is over. */
+static bool row_by_value(struct m *m, uint16_t client, const struct instr *k, uint16_t *row)
+{
+    struct value key;
+    if (!expr_value(m, client, m->p->statements[k->statement].key, k->line, &key))
+        return false;
+    if (key.tag == TAG_NONE && k->op != OP_INSERT) {
+        client_fail(m, client, ERR_REFUSED);
+        return false;
+    }
+    *row = row_for_key(m, k->table, key, failing_line(m, client, k->line));
+    return *row != NONE16;
+}
+
+void watch_send(struct m *m, uint16_t client)
+{
+    const struct instr *k = client_instr(m, client);
+    ASSERT(step_watches(m->p, k));
+    if (section_only_tries(m, client))
+        m->calls[m->clients[client].call].flags |= CALL_TRY;
+    if (!sim_flies(m->s, m->clients[client].call)) { /* else copies would pile up at a paused server */
+        client_record(m, client, V_READS, m->p->tables[k->table].name, NULL, 0);
+        call_send(m, m->clients[client].call);
+    }
+    watch_sent(m, m->clients[client].call);
+    if (k->within > 0)
+        client_limit(m, client, k->within);
+}
+
+void act_statement(struct m *m, uint16_t client, const struct instr *k)
+{
+    uint16_t row = statement_row(m, client, k);
+    if (m->p->statements[k->statement].key != NONE32 && !row_by_value(m, client, k, &row))
+        return;
+    name_id object = statement_object(m, k, row);
+    if (k->job_var != NONE16 && row == NONE16) {
+        client_fail(m, client, ERR_NOT_HOLDER); /* a statement that was refused left the variable empty */
+        return;
+    }
+    if (!client_before(m, client, statement_verb(k), object))
+        return;
+    uint16_t call = client_call(m, client, m->p->tables[k->table].service, statement_request(k));
+    if (call == NONE16)
+        return;
+    struct call *c = &m->calls[call];
+    c->reg = row;
+    if (!capture(m, client, k, call))
+        return;
+    c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
+    c->arg[ARG_SPEAKS] = -1;
+    if (k->flags & STEP_IN_TRANSACTION)
+        transaction_sends(m, client, call);
+    if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
+        holding_sign(m, c, NONE16);
+        act_begin(m, client, client, client_rows_held(m, client));
+    }
+    if (row != NONE16) {
+        c->about = row_resource(m->p, row);
+        uint16_t speaker = holding_owner(m, client, c->about);
+        c->arg[ARG_SPEAKS] = speaker == NONE16 ? -1 : speaker;
+        c->arg[ARG_TOKEN] = speaker == NONE16 ? -1 : holding_of(m, speaker, c->about)->epoch;
+    }
+    if (row != NONE16 && statement_gives_up(m->p, k))
+        holding_of(m, client, c->about)->held = 0; /* whatever the answer is, it works under this grant no more */
+    struct value none = value_none();
+    if (step_watches(m->p, k))
+        watch_send(m, client);
+    else
+        client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
+}
+
+/* The owner, the end of the lease and whatever a claim counts up differ from attempt to attempt. */
+static uint8_t column_origin(const struct model_plan *p, const struct instr *k, uint32_t row, uint16_t column)
+{
+    const struct table_plan *table = &p->tables[k->table];
+    if (column == table->token)
+        return (uint8_t)(row_resource(p, row) + 1);
+    bool counted = expr_reads_column(p, statement_sets(p, k, column), column) && statement_claims(p, k);
+    return column == table->owner || column == table->until || counted ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
+}
+
+/* The row, and behind it its columns, as the statement left them. */
+static void take_row(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row, int64_t token)
+{
+    const struct table_plan *table = &m->p->tables[k->table];
+    uint32_t cell = m->p->n_registers + table->first_cell + (row - table->first_row) * (uint32_t)table->columns;
+    uint16_t resource = row_resource(m->p, row);
+    client_set(m, client, k->var,
+               (struct var_state){.v = row_key(m, row).v,
+                                  .token = token,
+                                  .tag = (uint8_t)row_key(m, row).tag,
+                                  .resource = (uint16_t)(resource + 1)});
+    for (uint16_t i = 0; i < table->columns; i++) {
+        const struct cell_value *c = &carried_row(m, call)[i];
+        uint16_t var = (uint16_t)(k->var + 1 + i);
+        client_set(m, client, var,
+                   (struct var_state){.v = c->v,
+                                      .token = -1,
+                                      .version = c->version,
+                                      .tag = (uint8_t)c->tag,
+                                      .origin = column_origin(m->p, k, row, i)});
+        client_based(m, client, var)[cell + i] = c->version + 1;
+    }
+}
+
+/* What the statement did to the grant of its row, as this thread sees it from now on. */
+static void take_change(struct m *m, uint16_t client, const struct call *c, uint32_t row, const struct message *msg)
+{
+    enum change change = (enum change)msg->arg[REPLY_CHANGE];
+    uint16_t resource = row_resource(m->p, row);
+    struct holding *g = holding_of(m, client, resource);
+    if (change == CHANGE_GRANT)
+        grant_arrived(m, client, resource, msg->arg[REPLY_GRANT], c->first_sent, 0);
+    else if (change == CHANGE_END || change == CHANGE_FINISH)
+        g->held = 0;
+}
+
+static void value_answered(struct m *m, uint16_t client, const struct instr *k, const struct message *msg)
+{
+    struct value v = {msg->arg[REPLY_VALUE], (uint64_t)msg->arg[REPLY_TAG]};
+    ASSERT(k->op == OP_GET);
+    client_record(m, client, V_GETS, m->p->tables[k->table].name, &v, 1);
+    if (k->var != NONE16)
+        client_set(m, client, k->var, (struct var_state){.v = v.v, .token = -1, .tag = (uint8_t)v.tag});
+    client_next(m, client);
+}
+
+void statement_answered(struct m *m, uint16_t client, uint16_t call, const struct message *msg)
+{
+    const struct instr *k = client_instr(m, client);
+    const struct call *c = &m->calls[call];
+    uint32_t row = (uint32_t)msg->arg[REPLY_ROW];
+    if (msg->tags == ANS_REFUSED) {
+        if (c->reg != NONE16 && statement_claims(m->p, k) && !query_holds(m->s, c->about, client_process(m, client)))
+            holding_of(m, client, c->about)->held = 0;
+        client_fail(m, client, (enum error)msg->arg[REPLY_ERROR]);
+        return;
+    }
+    if (m->p->statements[k->statement].value != NONE32) {
+        value_answered(m, client, k, msg);
+        return;
+    }
+    const struct holding *g = holding_of(m, client, row_resource(m->p, row));
+    if (g->handed && msg->arg[REPLY_CHANGE] != CHANGE_GRANT)
+        holding_acquired(m, client, row_resource(m->p, row), g->epoch, c->first_sent, 0);
+    struct value none = value_none();
+    if (k->op == OP_GET)
+        client_record(m, client, V_GETS, m->p->rows[row].name, &none, 1);
+    else
+        take_change(m, client, c, row, msg);
+    if (k->var != NONE16)
+        take_row(m, client, k, call, row, k->op == OP_GET ? -1 : msg->arg[REPLY_GRANT]);
+    client_next(m, client);
+}

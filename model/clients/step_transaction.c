@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * step_transaction.c - how a program enters and leaves a `transaction` block.
+ */
+#include "model/clients/client_part.h"
+#include "model/tables/statement.h"
+#include "model/tables/table.h"
+#include "model/tables/transaction.h"
+
+static name_id server_name(const struct model_plan *p, const struct instr *k)
+{
+    ASSERT(k->op == OP_BEGIN || k->op == OP_COMMIT);
+    return p->servers[p->tables[k->table].server].name;
+}
+
+/* If the server has ended the transaction, the call belongs to none, and the server will refuse it. */
+void transaction_sends(struct m *m, uint16_t client, uint16_t call)
+{
+    struct transaction *x = transaction_of_client(m, client);
+    if (x == NULL)
+        return;
+    ASSERT(x->phase == TRANSACTION_OPEN && m->calls[call].kind != REQ_BEGIN);
+    if (x->call != NONE16)
+        m->calls[x->call].flags &= (uint8_t)~CALL_PINNED;
+    x->call = call;
+    m->calls[call].flags |= CALL_PINNED;
+}
+
+/* The jobs of `as queue locked` end with the block. */
+static void drop_jobs(struct m *m, uint16_t client)
+{
+    for (uint32_t row = 0; row < m->p->n_rows; row++)
+        if (is_locked_queue(&m->p->tables[m->p->rows[row].table]))
+            holding_of(m, client, row_resource(m->p, row))->held = 0;
+}
+
+void act_transaction(struct m *m, uint16_t client, const struct instr *k)
+{
+    bool begins = k->op == OP_BEGIN;
+    uint16_t verb = begins ? V_BEGINS : V_SENDS_COMMIT;
+    if (begins && transaction_of_client(m, client) != NULL) {
+        client_broken(m, client, FAIL_NESTED);
+        return;
+    }
+    if (!client_before(m, client, verb, server_name(m->p, k)))
+        return;
+    uint16_t call = client_call(m, client, m->p->tables[k->table].service, begins ? REQ_BEGIN : REQ_COMMIT);
+    if (call == NONE16)
+        return;
+    m->calls[call].arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
+    m->calls[call].arg[ARG_SPEAKS] = -1;
+    transaction_sends(m, client, call);
+    drop_jobs(m, client);
+    client_send(m, client, verb, server_name(m->p, k), NULL, 0, REQUEST_TIMEOUT_NS);
+}
+
+/* A claim in an owner column counts from the commit on. But the effects before that are already for this job. */
+static void take_job(struct m *m, uint16_t client, const struct instr *k, const struct message *msg)
+{
+    uint16_t resource = row_resource(m->p, (uint32_t)msg->arg[REPLY_ROW]);
+    ASSERT(is_queue_row(m->p, resource));
+    m->clients[client].last_job = (uint16_t)(resource + 1);
+    if (k->op == OP_GET && msg->arg[REPLY_CHANGE] == CHANGE_GRANT)
+        grant_arrived(m, client, resource, -1, m->calls[msg->call].first_sent, 0);
+}
+
+bool transaction_answered(struct m *m, uint16_t client, const struct message *msg)
+{
+    const struct instr *k = client_instr(m, client);
+    struct call *c = &m->calls[msg->call];
+    if (msg->tags == ANS_QUEUED) {
+        if (c->flags & CALL_BLOCKED)
+            timer_stop(m, &c->timer);
+        return true;
+    }
+    if (msg->tags == ANS_REFUSED)
+        return false;
+    if (m->p->tables[k->table].kind == TABLE_QUEUE &&
+        (reads_for_update(k) || (k->flags & STEP_IN_TRANSACTION && statement_claims(m->p, k))))
+        take_job(m, client, k, msg);
+    if (k->op != OP_BEGIN && k->op != OP_COMMIT)
+        return false;
+    for (uint32_t row = 0; row < m->p->n_rows; row++) {
+        uint16_t resource = row_resource(m->p, row);
+        if ((uint64_t)msg->arg[REPLY_JOBS] & row_bit(row))
+            grant_arrived(m, client, resource, holding_of(m, client, resource)->epoch, c->first_sent, 0);
+    }
+    client_next(m, client);
+    return true;
+}
+
+void transaction_goes_to(struct m *m, uint16_t client, uint32_t to)
+{
+    const struct instr *k = client_instr(m, client);
+    uint32_t end = transaction_end(m->p, m->clients[client].pc);
+    struct transaction *x = transaction_of_client(m, client);
+    if (to < end && m->p->code[to].flags & STEP_IN_TRANSACTION)
+        return;
+    if (k->op != OP_BEGIN && k->op != OP_COMMIT)
+        client_record(m, client, V_ROLLS_BACK, server_name(m->p, &m->p->code[end - 1]), NULL, 0);
+    drop_jobs(m, client);
+    if (x != NULL)
+        x->left = 1;
+    connections_look(m);
+}

@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * inv_digest.c - what of the invariants' memory counts as state.
+ *
+ * Numbers of records do not: they only say where a violation points. True times count as what is left until then, or
+ * how long ago they were, up to what a judgement can depend on. Rows that are looked up by what is in them are added up
+ * in whatever order they stand.
+ */
+#include "model/judge/rule.h"
+
+static inline uint64_t left(const struct judge *j, ns now, ns at) { return time_word_left(j->s, at - now); }
+
+static bool is_for_search(const struct judge *j) { return sim_head(j->s)->searching && j->p->flow != NULL; }
+
+/* What judgements ask of a resource's past. */
+struct asks {
+    bool tokens; /* a store's writes carry its tokens */
+    bool votes;  /* a quorum decides */
+    bool end;    /* a grant can be too early for it: no job's can */
+};
+
+static struct asks asks_of(const struct judge *j, uint32_t resource)
+{
+    const struct model_plan *p = j->p;
+    bool quorum = resource < p->n_locks && p->locks[resource].kind == LOCK_QUORUM;
+    return (struct asks){p->n_stores > 0, quorum, !judge_is_job(j, (uint16_t)resource)};
+}
+
+/* The past grants, oldest first: what a later one is compared with. */
+static void digest_past(const struct inv_lock *l, struct asks asks, const struct renaming *as, struct hasher *h)
+{
+    uint32_t first = l->grants < PAST_GRANTS ? 0 : l->next_past;
+    for (uint32_t i = 0; i < l->grants && (asks.tokens || asks.votes); i++) {
+        uint32_t row = (first + i) % PAST_GRANTS;
+        hash_words(h, (uint64_t)l->past_token[row], asks.votes ? l->past_votes[row] : 0);
+        if (asks.votes)
+            hash_word(h, as_name(as, l->past_who[row].name));
+    }
+}
+
+/* Nothing is asked of a lock before its first grant. Whether a regrant came too early is asked while the lease runs, or
+ * after it lapsed. */
+static void digest_lock(const struct judge *j, uint32_t resource, ns now, const struct renaming *as, struct hasher *h)
+{
+    const struct inv_lock *l = &j->m.locks[resource];
+    hash_word(h, both(as_who(as, l->holder),
+                      (uint32_t)(l->let_go && !judge_free(l)) << 16 | (uint32_t)l->grants << 8 | l->ended));
+    if (l->grants == 0)
+        return;
+    struct asks asks = asks_of(j, resource);
+    hash_words(h, (uint64_t)l->last_token, (uint64_t)l->max_token << 1 | (l->max_record != 0));
+    if (asks.end && l->ended <= INV_LAPSED)
+        hash_word(h, left(j, now, l->ends_at - l->margin));
+    if (asks.votes)
+        hash_word(h, l->rests_on);
+    digest_past(l, asks, as, h);
+}
+
+static void digest_voter(const struct judge *j, const struct inv_voter *v, ns ttl, ns now, const struct renaming *as,
+                         struct hasher *h)
+{
+    uint32_t rows = v->votes < PAST_GRANTS ? v->votes : PAST_GRANTS;
+    hash_word(h, both(as_who(as, v->who), rows << 8 | v->ended));
+    if (rows == 0)
+        return;
+    hash_words(h, left(j, now, v->voted_at + ttl), (uint64_t)v->epoch);
+    for (uint32_t i = 0; i < rows; i++) {
+        uint32_t row = (v->votes - rows + i) % PAST_GRANTS;
+        hash_words(h, (uint64_t)v->past_epoch[row], as_who(as, v->past_who[row]));
+    }
+}
+
+static void digest_locks(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    const struct model_plan *p = j->p;
+    for (uint32_t i = 0; i < n_resources(p); i++)
+        digest_lock(j, i, now, as, h);
+    for (uint32_t i = 0; i < p->n_services; i++) {
+        const struct inv_voter *v = &j->m.voters[i];
+        ns offered = v->called_at + REQUEST_TIMEOUT_NS - now;
+        if (v->longest)
+            feed(h, FEED_LEASE, i, time_word(j->s, v->longest));
+        if (v->down)
+            feed(h, FEED_SERVICE, 2 * i, v->down);
+        if (v->called_at > 0 && offered >= 0) /* what is over of it stands with who asks */
+            feed(h, FEED_SERVICE, 2 * i + 1, time_word(j->s, offered));
+        if (p->actor_of[p->services[i].thread].kind == ACTOR_VOTER)
+            digest_voter(j, v, p->locks[p->services[i].lock].ttl, now, as, h);
+    }
+}
+
+static void digest_stores(const struct judge *j, const struct renaming *as, struct hasher *h)
+{
+    const struct model_plan *p = j->p;
+    for (uint32_t i = 0; i < p->n_registers + p->n_cells; i++) {
+        const struct inv_register *r = &j->m.registers[i];
+        if ((r->version | r->acked_version | r->lost_version) == 0)
+            continue;
+        feed(h, FEED_REGISTER, 4 * i, both(r->version, r->other_version));
+        feed(h, FEED_REGISTER, 4 * i + 1, both(r->acked_version, r->lost_version));
+        feed(h, FEED_REGISTER, 4 * i + 2, as_who(as, r->who));
+    }
+}
+
+/* From when on a judgement counts, and how far. */
+struct span {
+    const struct sim *s;
+    ns now, quiet, most;
+};
+
+/* Where times are listed, which of the two it is belongs to the list: the later one is not linear across a change. */
+static ns later(struct span span, ns a, ns b)
+{
+    (void)time_word(span.s, a > b);
+    return a > b ? a : b;
+}
+
+/* How long something has gone on since the last fault, as far as a judgement can tell it from longer: what has lasted
+ * for just so long is not too late at this very instant. */
+static uint64_t lasted(struct span span, ns since)
+{
+    ns age = span.now - later(span, since, span.quiet); /* below zero while a fault is still to end */
+    return time_word_within(span.s, age, INT64_MIN, span.most + 1);
+}
+
+/* Until when what a service called somebody for is kept: nobody else waits in vain before. */
+static ns offered_until(const struct judge *j, uint16_t service)
+{
+    ns called_at = j->m.voters[service].called_at;
+    return called_at > 0 ? called_at + REQUEST_TIMEOUT_NS : 0;
+}
+
+/* Who waits, and for how long; a lock that is not free has yet to become so. */
+static void digest_asker(const struct judge *j, uint32_t client, uint32_t fed_as, struct span span, struct hasher *h)
+{
+    const struct inv_asker *a = &j->m.askers[client];
+    if (a->what == 0)
+        return;
+    feed(h, FEED_ASKER, 2 * fed_as, both(a->what, a->in_line));
+    uint32_t i = a->what - 1u; /* a lock, or behind them a queue */
+    if (i >= j->p->n_locks) {
+        feed(h, FEED_ASKER, 2 * fed_as + 1,
+             lasted(span, later(span, a->since, offered_until(j, j->p->queues[i - j->p->n_locks].service))));
+        return;
+    }
+    const struct inv_lock *l = &j->m.locks[i];
+    if (judge_free(l) && !(j->p->unjudged >> INV_PROGRESS & 1 && is_for_search(j)))
+        feed(h, FEED_ASKER, 2 * fed_as + 1,
+             lasted(span, later(span, later(span, a->since, l->free_at), judge_offered_until(j, i))));
+}
+
+/* Since when a job could be claimed. Of a finished one nobody asks; but where retries in vain end a run rests on it. */
+static void digest_job(const struct judge *j, uint32_t i, struct span span, struct hasher *h)
+{
+    const struct inv_job *job = &j->m.jobs[i];
+    uint32_t resource = j->p->n_locks + i;
+    const struct inv_lock *l = &j->m.locks[resource];
+    hash_word(h, both((uint32_t)(job->asked_record != 0) << 16 | (uint32_t)job->erased << 8 | job->phase,
+                      (uint32_t)job->lapsed << 8 | job->lost));
+    bool open = judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN;
+    if (judge_free(l) && (open || !is_for_search(j)))
+        hash_word(h, lasted(span, l->free_at));
+}
+
+/* What no-lost-job and progress wait for. */
+static void digest_waits(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    const struct invariant_state *state = j->m.state;
+    ns stated = j->longest_stated, longest = 2 * judge_longest_lease(j);
+    if (is_for_search(j) &&
+        j->p->n_rows > 0) /* a table's lease may not be known yet, and its job may wait for a sweep */
+        longest = (longest > 2 * j->p->flow->longest ? longest : 2 * j->p->flow->longest) + j->p->flow->longest;
+    struct span span = {j->s, now, state->quiet_from, stated > longest ? stated : longest};
+    hash_words(h, left(j, now, state->quiet_from), time_word(j->s, state->longest));
+    hash_word(h, both(state->closed, state->lasting));
+    for (uint32_t i = 0; i < j->p->n_clients; i++)
+        digest_asker(j, i, as == NULL ? i : ((const uint16_t *)as->model)[i], span, h);
+    for (uint32_t i = 0; i < j->p->n_jobs + j->p->n_rows; i++)
+        digest_job(j, i, span, h);
+}
+
+uint64_t invariants_digest_waits(const struct judge *j)
+{
+    struct hasher h = {0, 0};
+    digest_waits(j, sim_now(j->s), NULL, &h);
+    return h.h;
+}
+
+FLAT void invariants_digest_at(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    for (const struct rule *const *rule = j->digested; *rule != NULL; rule++)
+        (*rule)->digest(j, now, as, h);
+    struct hasher local = *h; /* it can stay in registers */
+    hash_word(&local, j->m.state->broken);
+    digest_locks(j, now, as, &local);
+    digest_stores(j, as, &local);
+    digest_waits(j, now, as, &local);
+    *h = local;
+}
+
+void invariants_digest(const struct judge *j, const struct renaming *as, struct hasher *h)
+{
+    invariants_digest_at(j, sim_now(j->s), as, h);
+}

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule.h - a rule is one file, rule_NAME.c, with one row. Its line in INVARIANT_TABLE (words.h) names that row.
+ *
+ *     event --> the rules that hear its verb --> the shared memory (inv_*.c): grants, jobs, writes, askers, faults
+ *
+ * So a rule sees the shared memory as it was before the event. It calls violated() when it breaks.
+ */
+#ifndef FENCEPOST_MODEL_RULE_H
+#define FENCEPOST_MODEL_RULE_H
+
+#include "model/judge/invariant.h"
+
+enum { HAS_LOCK = 1, HAS_QUORUM = 2, HAS_STORE = 4, HAS_QUEUE = 8, HAS_TABLE = 16 };
+
+struct hearing {
+    uint16_t verb;
+    hear_fn hear;
+};
+#define HEARS(...) ((const struct hearing[]){__VA_ARGS__, {0, NULL}})
+
+/* A template as in reports/text/template.h, with the words of reports/verdict/verdict.c. Its first event broke the
+ * rule; `b` is the earlier event that it conflicts with, if there is one. The first sentence whose verbs fit these two
+ * is used. */
+struct sentence {
+    uint16_t verb, earlier_verb;
+    const char *text;
+};
+enum { ANY_VERB = VERBS };
+#define SAYS(...) ((const struct sentence[]){__VA_ARGS__, {0, 0, NULL}})
+#define SAY_AFTER "[, after {b.did} at {b.at}]"
+
+struct rule {         /* NULL: nothing to do */
+    uint32_t needs;   /* HAS_x: a plan with none of these never calls the rule; 0: every plan does */
+    bool takes_time;  /* a case may say `with NAME DURATION`: see model_plan.stated */
+    bool needs_trace; /* it is judged after the run */
+    const struct hearing *hears;
+    hear_fn before_each; /* comes first at every event that any row names, and at the end with the time NS_NEVER */
+    size_t (*bytes)(const struct model_plan *p); /* of its own memory, j->own[its number], which begins as zeros */
+    /* Feeds all of that memory that a later verdict can depend on. A search merges states with equal digests. */
+    void (*digest)(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+    void (*at_end)(struct judge *j, ns now, bool idle);              /* idle: nothing more would ever happen */
+    uint32_t (*undecided)(const struct judge *j, uint16_t resource); /* after the end: 1 + enum undecided_why, or 0 */
+    const char *result;          /* a short template, which follows "At 13s" in an explanation */
+    const struct sentence *says; /* the full verdict */
+};
+
+#define X(id, row, ...) extern const struct rule row;
+INVARIANT_TABLE(X)
+#undef X
+extern const struct rule *const rule_table[INVARIANTS];
+
+/* The parts of the shared memory listen as rules do. */
+extern const struct rule memory_of_jobs, memory_of_grants, memory_of_votes, memory_of_stores, memory_of_tables,
+    memory_of_askers, memory_of_lines, memory_of_faults;
+
+/* --- what an event is about --------------------------------------------------------------------- */
+
+static inline struct inv_lock *judge_grant(const struct judge *j, const struct record *r)
+{
+    uint16_t resource = judge_resource(j, r);
+    ASSERT(resource != NONE16);
+    return &j->m.locks[resource];
+}
+
+/* By its own name, also where a voter speaks. */
+static inline name_id judge_lock_name(const struct judge *j, const struct record *r)
+{
+    return resource_name(j->p, judge_resource(j, r));
+}
+
+static inline struct who record_grantee(const struct record *r, int start)
+{
+    return (struct who){r->object, (uint16_t)r->field[start]};
+}
+
+/* The resource whose token a commit carries; NONE16: nobody's. */
+static inline uint16_t judge_issuer(const struct judge *j, const struct record *r)
+{
+    int field = record_has(r, COMMITS_SOURCE) ? COMMITS_SOURCE : COMMITS_ISSUER;
+    return record_has(r, field) ? judge_lock(j, (name_id)r->field[field]) : NONE16;
+}
+
+/* The thread that wrote: the object of a commit. A cell's change says `.by` whom it is. */
+static inline struct who record_writer(const struct record *r)
+{
+    bool cell = r->verb == V_SETS;
+    name_id thread = cell ? (name_id)r->field[SETS_BY] : r->object;
+    if (cell && !record_has(r, SETS_BY))
+        return (struct who){NONE16, 0};
+    return (struct who){thread, (uint16_t)r->field[cell ? SETS_START : COMMITS_START]};
+}
+
+static inline name_id judge_node(const struct judge *j, struct who thread)
+{
+    name_id process = thread.name == NONE16 ? NONE16 : judge_process(j, thread.name);
+    return process == NONE16 ? thread.name : process;
+}
+
+/* Whether this grant comes while somebody else's lease still runs. */
+static inline bool judge_overlaps(const struct judge *j, const struct record *r)
+{
+    const struct inv_lock *l = judge_grant(j, r);
+    return !judge_free(l) && !l->let_go && !same_who(l->holder, record_grantee(r, GRANTS_START)) &&
+           !judge_for_holder(j, r);
+}
+
+/* --- for digests -------------------------------------------------------------------------------- */
+
+/* Tags of the rules' memory, behind those of digest.c: what, and which of them. */
+enum {
+    FEED_SERVICE = 32,
+    FEED_MARK,
+    FEED_REGISTER,
+    FEED_EFFECT,
+    FEED_BELIEVER,
+    FEED_ACT,
+    FEED_ASKER,
+    FEED_WRITER,
+    FEED_LEASE,
+    FEED_RULE /* plus its number: the tag of any other rule */
+};
+
+static inline void feed(struct hasher *h, uint64_t what, uint64_t which, uint64_t word)
+{
+    hash_tagged(h, what << 32 | which, word);
+}
+
+static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 | b; }
+
+static inline name_id as_name(const struct renaming *as, name_id name) { return as == NULL ? name : as->name[name]; }
+
+/* Nobody has start 0. */
+static inline uint32_t as_who(const struct renaming *as, struct who w)
+{
+    return w.start == 0 ? 0 : (uint32_t)as_name(as, w.name) << 16 | w.start;
+}
+
+/* Whether effect-once knows this effect by its key. If not, it goes by the job. */
+bool effect_key_counts(const struct record *r);
+
+/* A file's own rules hear events like the others, so the judge calls up into own_rule.c. */
+uint32_t own_rules_bytes(const struct model_plan *p);
+bool own_rules_hear(const struct model_plan *p, uint32_t verb);
+void own_rules_on_record(struct judge *j, const struct record *r, uint32_t number);
+void own_rules_prepare(struct judge *j);
+void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h);
+
+#endif

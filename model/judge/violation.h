@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * violation.h - what the rules say about a run: which broke, and which could not be decided.
+ */
+#ifndef FENCEPOST_MODEL_VIOLATION_H
+#define FENCEPOST_MODEL_VIOLATION_H
+
+#include "model/plan/own_line.h"
+
+struct violation {
+    ns at;
+    uint32_t invariant; /* enum invariant */
+    uint32_t record;    /* 1 + index of the record that broke it (sim_trace with SIM_KEEP_TRACE and SIM_NOTES) */
+    uint32_t other;     /* 1 + index of the earlier record it conflicts with; 0: none */
+    name_id node;       /* whoever sent the message; for a grant whoever got it */
+    name_id resource;   /* store, lock ... */
+};
+_Static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
+
+/* What query_end() could not decide, and why not: fails nothing, and is said. */
+struct undecided {
+    uint32_t invariant; /* enum invariant */
+    name_id resource;   /* the job, row ... that it is about, as the trace names it */
+    uint16_t why;       /* enum undecided_why */
+};
+_Static_assert(sizeof(struct undecided) == 8, "struct undecided has no padding");
+enum undecided_why {
+    WHY_NOBODY_ASKED, /* no-lost-job: no worker asked late enough */
+    WHY_HORIZON,      /* no-lost-job, progress: the run ended before it could be said */
+    WHY_DOWN,         /* no-lost-job: its queue or table is down */
+    WHY_KEPT,         /* no-lost-job: its lease runs, and somebody keeps it */
+    WHY_FAULT,        /* no-lost-job: a fault goes on without an end */
+    WHY_TOO_MUCH      /* linearizable: it would take too long */
+};
+
+/* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */
+struct bad_values {
+    struct value value[2]; /* the two sides of an operator, or a key */
+    uint32_t op[2];        /* the last op of each side; NONE32: not known */
+    uint64_t step;         /* 1 + sim_steps() at that time */
+};
+
+struct breach {
+    const struct own_line *line;
+    ns since; /* when the wait began that ran out; -1: the line broke without waiting */
+};
+/* Called at the moment when a rule breaks, so that it can still read the values. */
+typedef void (*breach_fn)(void *context, const struct breach *b);
+
+#endif

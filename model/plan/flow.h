@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * flow.h - what a search knows about the values of a plan, before any run. fuzz/space/flow.c works it out.
+ *
+ * With it, a search's digest leaves out what no future can depend on. So one round of a poll looks like the next.
+ */
+#ifndef FENCEPOST_MODEL_FLOW_H
+#define FENCEPOST_MODEL_FLOW_H
+
+#include "sim/base.h"
+
+/* What a variable, a column or a capture may hold. */
+enum sort {
+    SORT_DURATION = 1,
+    SORT_READING = 2, /* of a clock, perhaps with a duration added */
+    SORT_UNIQUE = 4,
+    SORT_CLOCKED = 8, /* it was worked out from a reading */
+    SORT_READ = 16    /* something looks at it */
+};
+
+struct flow {
+    const uint64_t *live; /* by instruction, `live_words` each: the variables that may still be read from there on */
+    uint32_t live_words;
+    const uint8_t *vars, *columns, *captures; /* enum sort; by variable of the world, and as in the plan */
+    const uint8_t *curves;                    /* by op: it multiplies or divides by something clocked */
+    const uint8_t *counts;                    /* by instruction: it may be a step of counting */
+    bool absolute;                            /* it may matter what time it is, and not just how long ago things were */
+    bool opaque;                              /* all that is asked of a `unique` is whether it equals another */
+    bool scales;                              /* something may grow faster or slower than the clocks */
+    bool apart;                               /* threads that change no data cannot affect each other */
+    ns longest;                               /* of all leases, timeouts, waits and durations of programs */
+    ns ripe;                                  /* whatever has been started has shown its effect after this time */
+};
+
+#define UNIQUE_LEAST INT64_C(1000000000)
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * inner.c - see inner.h. All steps of a custom lock are inner, because `hold` writes the events that matter.
+ * A queue's protocol has no such step, so what its table says about a job stays in the story.
+ */
+#include "model/plan/inner.h"
+
+static bool is_protocol_line(const struct model_plan *p, uint32_t line)
+{
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->code[i].line == line && p->code[i].origin != 0)
+            return true;
+    return false;
+}
+
+/* A statement, the cells that it sets, or a poll that finds nothing. */
+static bool is_table_work(const struct model_plan *p, const struct record *r)
+{
+    switch (r->verb) {
+    case V_READS:
+    case V_UPDATES:
+    case V_INSERTS:
+    case V_DELETES:
+    case V_ANSWERS:
+    case V_GETS:
+    case V_HEARS:
+    case V_CHANGES:
+    case V_SETS: return true;
+    case V_REFUSES: return r->field[REFUSES_VALUE] == p->error_name[ERR_REFUSED] && r->tag[REFUSES_OF] == TAG_NONE;
+    case V_FAILED: return r->object == p->error_name[ERR_REFUSED];
+    default: return false;
+    }
+}
+
+bool is_inner_event(const struct model_plan *p, const struct record *r)
+{
+    ASSERT(r->verb < p->sim->n_verbs);
+    return r->verb >= SIM_VERBS && (is_inner_line(p, r->line) || (is_table_work(p, r) && is_protocol_line(p, r->line)));
+}

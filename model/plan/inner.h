@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * inner.h - which events only show how a protocol works. Explanations and pages leave them out.
+ */
+#ifndef FENCEPOST_MODEL_INNER_H
+#define FENCEPOST_MODEL_INNER_H
+
+#include "model/plan/plan.h"
+
+bool is_inner_event(const struct model_plan *p, const struct record *r);
+
+#endif

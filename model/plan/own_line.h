@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * own_line.h - the lines of a rule that a scenario file declares, compiled. own_rule.h judges them.
+ */
+#ifndef FENCEPOST_MODEL_OWN_LINE_H
+#define FENCEPOST_MODEL_OWN_LINE_H
+
+#include "model/plan/plan.h"
+
+/* A line of the printed trace, with or without its details. */
+struct pattern {
+    ns at;                 /* -1: whenever (a pasted line may begin with its time) */
+    name_id actor, object; /* NONE16: any */
+    uint16_t verb;
+    uint16_t n_fields;
+    uint8_t which[RECORD_FIELDS]; /* field index in the verb table */
+    uint8_t tag[RECORD_FIELDS];
+    int64_t value[RECORD_FIELDS];
+};
+
+/* A part of a rule's condition that is not a comparison. EX_FACT stands for it. */
+struct fact {
+    enum { FACT_EVENT, FACT_EFFECTS, FACT_NO_LEADER } kind;
+    uint32_t bit;           /* its bit in a set of the facts of its line */
+    struct pattern pattern; /* FACT_EVENT, FACT_EFFECTS */
+    uint32_t count;         /* FACT_EFFECTS */
+    struct ids among;       /* FACT_NO_LEADER: processes */
+    const char *text;       /* as the file has it */
+};
+#define LINE_FACTS_MAX 12
+
+struct own_line {
+    enum { OWN_ALWAYS, OWN_AFTER, OWN_EVERY, OWN_END } when;
+    uint32_t rule;
+    ns within; /* 0: it is judged at once */
+    struct pattern after;
+    uint32_t expr;
+    struct ids facts;      /* rows of plan->facts */
+    uint32_t first_window; /* see own_line_windows() */
+    uint32_t line;
+    name_id about;    /* the first node or service that it names: pictures mark the violation there */
+    const char *text; /* the condition, as the file has it */
+};
+
+/* How many waits a line can have at once. An older wait has seen all that a newer one has, and waits that have seen the
+ * same events are merged. So there is at most one for each number of events, and one that has just begun. */
+static inline uint32_t own_line_windows(const struct own_line *l) { return l->when == OWN_AFTER ? l->facts.n + 2 : 1; }
+
+#endif

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * plan.c - see plan.h.
+ */
+#include "model/plan/plan.h"
+
+name_id resource_name(const struct model_plan *p, uint32_t resource)
+{
+    ASSERT(resource < n_resources(p));
+    if (is_lock(p, resource))
+        return p->locks[resource].name;
+    if (is_job(p, resource))
+        return p->jobs[resource - p->n_locks].object;
+    return p->rows[resource - p->n_locks - p->n_jobs].name;
+}
+
+const struct lock_service lock_services[LOCK_SERVICES_MAX + 1] = {
+    {.word = "central", .kind = LOCK_CENTRAL},
+    {.word = "quorum", .kind = LOCK_QUORUM},
+    /* SET key value NX PX ttl. Source: the Redis manual, "Distributed Locks with Redis" and EXPIRE. */
+    {.word = "redis", .kind = LOCK_CENTRAL, .tokenless = true, .by_own_wall = true, .frees_at_expiry = true},
+    {.word = "custom", .kind = LOCK_CUSTOM},
+};
+
+/* The same text is the same value, whether it was written in quotes or is a name. */
+static bool same_text(const struct names *names, int64_t a, int64_t b)
+{
+    return a == b || names->hash[a] == names->hash[b];
+}
+
+bool value_equal(const struct names *names, struct value a, struct value b)
+{
+    if (a.tag == TAG_NONE || b.tag == TAG_NONE)
+        return a.tag == b.tag;
+    if (value_is_word(a) && value_is_word(b))
+        return same_text(names, a.v, b.v);
+    return a.tag == b.tag && a.v == b.v;
+}
+
+bool value_same(const struct sim *s, const struct model_plan *p, struct value a, struct value b)
+{
+    return value_is_number(a) && a.tag == b.tag ? time_same(s, a.v, b.v) : value_equal(p->sim->names, a, b);
+}
+
+const char *model_failure_text(enum model_failure f)
+{
+    switch (f) {
+    case FAIL_OVERFLOW: return "arithmetic overflow: the result does not fit into 64 bits";
+    case FAIL_TYPE: return "a value is none, or of the wrong type here";
+    case FAIL_COUNT: return "`repeat` needs a number that is not negative";
+    case FAIL_DURATION: return "a duration that is not negative is needed";
+    case FAIL_TOKEN: return "a token is a number that is not negative";
+    case FAIL_KEY: return "the key of an effect is none: a read has left it empty";
+    case FAIL_UNTIL:
+        return "the lease of this row ends more than 146 years away; for a lease without an end, set it to none";
+    case FAIL_BACKUP: return "this restore comes before its backup is taken; write an earlier time after `to`";
+    case FAIL_DIVISION: return "division by zero";
+    case FAIL_SPIN: return "this loop repeats without letting time pass; add a step such as 'wait 1s' to every round";
+    case FAIL_RULE:
+        return "this rule is false before anything has happened (a value is none until it is written); allow for that, "
+               "or use `always within` or `after`";
+    case FAIL_NO_PROCESS: return "the value in brackets is not the name of a node or service";
+    case FAIL_NO_REGISTER: return "the value in brackets is not a key; use a node, a job, a row, or a text of one word";
+    case FAIL_ROW_KEY: return "the key of a row must be a name, a text or a number";
+    case FAIL_NO_ROW: return "this value names no row: no line lists it, and no program inserts it";
+    case FAIL_ROWS: return "the table has no room for another row; delete old rows, or raise `limit rows`";
+    case FAIL_TRANSACTIONS:
+        return "too many transactions of dead clients are still open; give the server a shorter `keepalive`";
+    case FAIL_NESTED: return "this lock begins a transaction inside another; acquire and release it outside the block";
+    case FAIL_SESSIONS: return "a thread can have at most 8 sessions at one server; `close` the old ones";
+    case FAIL_CHANGES: return "a transaction can make at most 64 changes";
+    case FAIL_CALLS: return "more calls under way than the case has room for";
+    case FAIL_EFFECTS: return "more different effects than the case has room for";
+    }
+    return "unknown failure";
+}
+
+uint32_t transaction_end(const struct model_plan *p, uint32_t pc)
+{
+    ASSERT(p->code[pc].flags & STEP_IN_TRANSACTION);
+    while (p->code[pc].op != OP_COMMIT)
+        pc++;
+    return pc + 1;
+}

@@ -1,0 +1,408 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * words.h - the model's tables of words: verbs, gates, invariants, errors.
+ *
+ * Each list is written once. The enum, the printer, the parser, `fencepost list`, the suggestions
+ * and the reference are made from it, so that none can be forgotten.
+ */
+#ifndef FENCEPOST_MODEL_WORDS_H
+#define FENCEPOST_MODEL_WORDS_H
+
+#include "sim/sim.h"
+
+/* Rows are written as sim/sim.h says. A field whose name begins with '.' is
+ * not printed. `.start` is which start of the object's process is meant.
+ *
+ * `of` says which job (a TAG_TEXT: its name) or row (a TAG_NAME: `jobs/42`) a record is about; it is none where the
+ * actor alone says it: a lock. `by` is whoever did it, where that is not the object; `.by_start` which start of it,
+ * `.by_token` the token of the grant that it speaks for, none where it has none. */
+/* Where a trigger may stand: before and after, or only after. */
+enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
+
+// clang-format off
+#define MODEL_VERB_TABLE(X, F)                                                                                         \
+    /* clients */                                                                                                      \
+    X(V_ASKS, "asks", "a client asks for a lock, or a candidate asks a voter", BOTH, F(ASKS_EPOCH, "epoch"))           \
+    X(V_ACQUIRES, "acquires", "the grant has reached the client", LATER, F(ACQUIRES_TOKEN, "token"))                   \
+    X(V_CLAIMS, "claims", "a worker asks a queue for a job or a batch of jobs", BOTH, F(CLAIMS_VALUE, ""))             \
+    X(V_KEEPS, "keeps", "a client begins to renew in the background", LATER, )                                         \
+    X(V_RENEWS, "renews", "a renewal thread asks to extend a lease", BOTH, F(RENEWS_TOKEN, "token"))                   \
+    X(V_HEARTBEATS, "heartbeats", "a worker or its renewal thread asks to extend a job's lease", BOTH,                 \
+      F(HEARTBEATS_TOKEN, "token"))                                                                                    \
+    X(V_RENEWED, "renewed", "the renewal thread learns that the lease was extended", LATER,                            \
+      F(RENEWED_TOKEN, "token") F(RENEWED_VOTERS, ".voters"))                                                          \
+    X(V_RELEASES, "releases", "a client gives back a lock, or a candidate gives back a vote", BOTH,                    \
+      F(RELEASES_TOKEN, "token"))                                                                                      \
+    X(V_FORCE_RELEASES, "force-releases", "an operator asks for a lock to be freed", BOTH, )                           \
+    X(V_COMPLETES, "completes", "a worker says that its job is done", BOTH, F(COMPLETES_TOKEN, "token"))               \
+    X(V_FAILS, "fails", "a worker gives its job up", BOTH, F(FAILS_TOKEN, "token"))                                    \
+    X(V_ENQUEUES, "enqueues", "a client adds a job to a queue", BOTH, )                                                \
+    X(V_REAPS, "reaps", "a reaper looks for expired jobs", BOTH, )                                                     \
+    X(V_JUDGES, "judges", "a reaper asks the queue to put back a job that it saw expired", BOTH,                       \
+      F(JUDGES_TOKEN, "token"))                                                                                        \
+    X(V_REQUEUES, "requeues", "an operator asks for a job to be put back", BOTH, )                                     \
+    X(V_UPDATES, "updates", "a client sends an update to a table", BOTH, )                                             \
+    X(V_INSERTS, "inserts", "a client sends an insert to a table", BOTH, )                                             \
+    X(V_CHECKS, "checks", "a client checks its lease against its own clock", BOTH, )                                   \
+    X(V_READS, "reads", "a client asks for a stored value", BOTH, )                                                    \
+    X(V_GETS, "gets", "a client receives the value that it asked for", LATER, F(GETS_VALUE, ""))                       \
+    X(V_WRITES, "writes", "a client sends a write", BOTH, F(WRITES_TOKEN, "token") F(WRITES_VALUE, ""))                \
+    X(V_DELETES, "deletes", "a client sends a delete", BOTH, F(DELETES_TOKEN, "token"))                                \
+    X(V_FENCES, "fences", "a client sends its token to a store, to shut out older tokens", BOTH,                       \
+      F(FENCES_TOKEN, "token"))                                                                                        \
+    X(V_REQUIRES, "requires", "a client checks a condition on its side", BOTH, F(REQUIRES_VALUE, ""))                  \
+    X(V_WORKS, "works", "a client is busy", BOTH, F(WORKS_FOR, "for"))                                                 \
+    /* .attempt: the key is the attempt's own token. .varies: it differs between attempts in some other way */         \
+    X(V_EFFECTS, "effects", "a client causes a side effect, such as sending mail", BOTH | VERB_TAIL | VERB_EXTRA,      \
+      F(EFFECTS_VALUE, "") F(EFFECTS_KEY, "key") F(EFFECTS_JOB, "job") F(EFFECTS_ATTEMPT, ".attempt")                  \
+      F(EFFECTS_VARIES, ".varies"))                                                                                    \
+    X(V_REPEATS, "repeats", "the receiver ignores a side effect whose key it has already seen", LATER,                 \
+      F(REPEATS_VALUE, "") F(REPEATS_KEY, "key"))                                                                      \
+    X(V_PINGS, "pings", "a client asks whether a process answers", BOTH, )                                             \
+    X(V_FAILED, "failed", "a step failed with this error", LATER, F(FAILED_STEP, ".step"))                             \
+    X(V_STOPS, "stops", "a program reached `stop`", LATER, )                                                           \
+    /* lock services */                                                                                                \
+    X(V_GRANTS, "grants", "a lock or job is given to a client: the lease begins", BOTH | VERB_TAIL,                    \
+      F(GRANTS_TOKEN, "token") F(GRANTS_START, ".start") F(GRANTS_TTL, ".ttl") F(GRANTS_MARGIN, ".margin")             \
+      F(GRANTS_VOTERS, ".voters") F(GRANTS_QUORUM, ".quorum") F(GRANTS_DELAY, ".delay") F(GRANTS_OF, "of"))            \
+    X(V_QUEUES, "queues", "a client is put in line", LATER, )                                                          \
+    X(V_CALLS, "calls", "a service tells the first client in line that its turn has come", LATER, )                    \
+    X(V_VOTES, "votes", "a voter gives a candidate its vote", BOTH,                                                    \
+      F(VOTES_EPOCH, "epoch") F(VOTES_START, ".start") F(VOTES_TTL, ".ttl"))                                           \
+    X(V_EXTENDS, "extends", "a service moves the end of a lease", BOTH | 2 * VERB_TAIL,                                \
+      F(EXTENDS_TOKEN, "token") F(EXTENDS_BY, "by") F(EXTENDS_START, ".start") F(EXTENDS_BY_START, ".by_start")        \
+      F(EXTENDS_TTL, ".ttl") F(EXTENDS_VOTER, ".voter") F(EXTENDS_BY_TOKEN, ".by_token") F(EXTENDS_OF, "of"))          \
+    X(V_EXPIRES, "expires", "a service or voter sees that a lease is over", BOTH | 2 * VERB_TAIL,                      \
+      F(EXPIRES_TOKEN, "token") F(EXPIRES_START, ".start") F(EXPIRES_BY, "by") F(EXPIRES_OF, "of"))                    \
+    X(V_FREES, "frees", "a service or voter frees a grant because of a release", BOTH | 2 * VERB_TAIL,                 \
+      F(FREES_TOKEN, "token") F(FREES_BY, "by") F(FREES_START, ".start") F(FREES_BY_START, ".by_start")                \
+      F(FREES_VOTER, ".voter") F(FREES_BY_TOKEN, ".by_token") F(FREES_OF, "of"))                                       \
+    /* queues, and tables that say what their columns mean */                                                          \
+    X(V_ADDS, "adds", "a job or row is created", LATER | VERB_TAIL, F(ADDS_BY, "by") F(ADDS_KEY, "key"))               \
+    X(V_FINISHES, "finishes", "a job is done", BOTH,                                                                   \
+      F(FINISHES_TOKEN, "token") F(FINISHES_BY, "by") F(FINISHES_START, ".start") F(FINISHES_BY_START, ".by_start")    \
+      F(FINISHES_BY_TOKEN, ".by_token") F(FINISHES_OF, "of"))                                                          \
+    X(V_RETURNS, "returns", "a job is put back, so it can be claimed again", BOTH,                                     \
+      F(RETURNS_TOKEN, "token") F(RETURNS_BY, "by") F(RETURNS_START, ".start") F(RETURNS_BY_START, ".by_start")        \
+      F(RETURNS_BY_TOKEN, ".by_token") F(RETURNS_WHY, "why") F(RETURNS_OF, "of"))                                      \
+    X(V_DEAD_LETTERS, "dead-letters", "a job has used up its attempts and is marked dead", BOTH,                       \
+      F(DEAD_LETTERS_TOKEN, "token") F(DEAD_LETTERS_BY, "by") F(DEAD_LETTERS_START, ".start")                          \
+      F(DEAD_LETTERS_BY_START, ".by_start") F(DEAD_LETTERS_BY_TOKEN, ".by_token") F(DEAD_LETTERS_OF, "of"))            \
+    X(V_REWRITES, "rewrites", "a finished job is written again", BOTH,                                                 \
+      F(REWRITES_TOKEN, "token") F(REWRITES_BY, "by") F(REWRITES_START, ".start") F(REWRITES_BY_START, ".by_start")    \
+      F(REWRITES_BY_TOKEN, ".by_token") F(REWRITES_OF, "of"))                                                          \
+    X(V_LISTS, "lists", "a queue tells a reaper how many jobs have expired", LATER, F(LISTS_VALUE, ""))                \
+    X(V_CHANGES, "changes", "a table changes a row without granting, extending or ending a lease", BOTH,               \
+      F(CHANGES_OF, "of"))                                                                                             \
+    X(V_SETS, "sets", "a row's column has a new value", LATER,                                                         \
+      F(SETS_VALUE, "") F(SETS_BY, ".by") F(SETS_VERSION, ".version") F(SETS_BASED, ".based")                          \
+      F(SETS_START, ".start"))                                                                                         \
+    X(V_ERASES, "erases", "a table deletes a row", BOTH, F(ERASES_OF, "of"))                                           \
+    X(V_FORCES, "forces", "a service frees a lock because an operator asked", LATER,                                   \
+      F(FORCES_TOKEN, "token") F(FORCES_START, ".start") F(FORCES_VOTER, ".voter"))                                    \
+    /* .claim: a table found no row for what would have been a grant, with this lease (no duration: without one) */    \
+    X(V_REFUSES, "refuses", "a service rejects a request", LATER | 2 * VERB_TAIL,                                      \
+      F(REFUSES_VALUE, "") F(REFUSES_TOKEN, "token") F(REFUSES_EPOCH, "epoch") F(REFUSES_CLAIM, ".claim")              \
+      F(REFUSES_OF, "of"))                                                                                             \
+    X(V_FORGETS, "forgets", "a service loses data in a crash", LATER, F(FORGETS_VERSION, ".version"))                  \
+    /* to, lost: a value or a holder. Only registers and cells have a .version. .taken: the time of the backup */      \
+    X(V_REVERTS, "reverts", "a restore or a crash sets back a value, a grant or a store's highest token", LATER,       \
+      F(REVERTS_TO, "to") F(REVERTS_TOKEN, "token") F(REVERTS_LOST, "lost") F(REVERTS_LOST_TOKEN, "lost-token")        \
+      F(REVERTS_ISSUER, "issuer") F(REVERTS_VERSION, ".version") F(REVERTS_TAKEN, ".taken")                            \
+      F(REVERTS_START, ".start"))                                                                                      \
+    /* stores. .source: the lock or row that the token came from, where .issuer only names the store's guard */        \
+    X(V_COMMITS, "commits", "a write takes effect", BOTH | VERB_EXTRA,                                                 \
+      F(COMMITS_TOKEN, "token") F(COMMITS_KEY, "key") F(COMMITS_VALUE, "") F(COMMITS_VERSION, ".version")              \
+      F(COMMITS_BASED, ".based") F(COMMITS_ISSUER, ".issuer") F(COMMITS_START, ".start")                               \
+      F(COMMITS_SOURCE, ".source"))                                                                                    \
+    X(V_REMOVES, "removes", "a delete takes effect", BOTH | VERB_EXTRA,                                                \
+      F(REMOVES_TOKEN, "token") F(REMOVES_KEY, "key") F(REMOVES_NONE, ".none") F(REMOVES_VERSION, ".version")          \
+      F(REMOVES_BASED, ".based") F(REMOVES_ISSUER, ".issuer") F(REMOVES_START, ".start")                               \
+      F(REMOVES_SOURCE, ".source"))                                                                                    \
+    X(V_ANSWERS, "answers", "a store answers a read", LATER,                                                           \
+      F(ANSWERS_KEY, "key") F(ANSWERS_VALUE, "") F(ANSWERS_VERSION, ".version") F(ANSWERS_MARK, ".mark")               \
+      F(ANSWERS_START, ".start"))                                                                                      \
+    X(V_RAISES, "raises", "a store records a new highest token", BOTH | VERB_EXTRA,                                    \
+      F(RAISES_TOKEN, "token") F(RAISES_ISSUER, ".issuer") F(RAISES_SOURCE, ".source"))                                \
+    /* notes */                                                                                                        \
+    X(V_BELIEVES, "believes", "a node starts to believe that it holds a lease", VERB_NOTE, F(BELIEVES_TOKEN, "token")) \
+    X(V_DOUBTS, "doubts", "a node stops believing that it holds a lease", VERB_NOTE, F(DOUBTS_TOKEN, "token"))         \
+    X(V_LAPSES, "lapses", "a lease runs out on the clock of the service that granted it", VERB_NOTE,                   \
+      F(LAPSES_TOKEN, "token") F(LAPSES_START, ".start") F(LAPSES_VOTER, ".voter") F(LAPSES_OF, "of"))                 \
+    X(V_ACTS, "acts", "a thread starts to work as the holder", VERB_NOTE,                                              \
+      F(ACTS_TOKEN, "token") F(ACTS_PROCESS, ".process"))                                                              \
+    X(V_RESTS, "rests", "a thread stops working as the holder", VERB_NOTE,                                             \
+      F(RESTS_TOKEN, "token") F(RESTS_PROCESS, ".process"))                                                            \
+    X(V_HEARS, "hears", "an answer reached the caller", VERB_NOTE,                                                     \
+      F(HEARS_VALUE, "") F(HEARS_KEY, ".key") F(HEARS_VERSION, ".version"))                                            \
+    X(V_ENDS, "ends", "a program reaches its end", VERB_NOTE, )                                                        \
+    /* asides: model/world/gate.h says what the fields are */ \
+    X(V_TAKES, "takes", "a program comes to a line", VERB_NOTE | VERB_ASIDE, )                                         \
+    X(V_GUARDS, "guards", "a run reaches a safeguard, whether it is on or off", VERB_NOTE | VERB_ASIDE,                \
+      F(GUARDS_GATE, ".gate") F(GUARDS_FAILS, ".fails") F(GUARDS_ON, ".on"))                                           \
+    /* asides for the rules. This one follows a write: the version that the writer went by, and its grant */           \
+    /* .blind: it has no token, and its value does not build on the one that it replaces */                            \
+    X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
+      F(OVERWRITES_START, ".start") F(OVERWRITES_READ, ".read") F(OVERWRITES_UNDER, ".under")                          \
+      F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind"))                                                     \
+    /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
+    X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
+      F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))                                                                 \
+    X(V_BREAKS, "breaks", "a rule of the file breaks; the actor is the first one that its line names", VERB_NOTE, )    \
+    X(V_EXITS, "exits", "a program reached `exit`; its process then crashes", BOTH, )                                  \
+    /* sessions */                                                                                                     \
+    X(V_OPENS, "opens", "a client asks a server for a session", BOTH, )                                                \
+    X(V_BEATS, "beats", "a renewal thread sends a sign of life for a session", BOTH, F(BEATS_SESSION, "session"))      \
+    X(V_CLOSES, "closes", "a client asks a server to end its session", BOTH, F(CLOSES_SESSION, "session"))             \
+    X(V_ADMITS, "admits", "a server begins a session", LATER, F(ADMITS_SESSION, "session"))                            \
+    X(V_PROLONGS, "prolongs", "a server counts the ttl of a session anew", LATER, F(PROLONGS_SESSION, "session"))      \
+    X(V_DISMISSES, "dismisses", "a server ends a session and deletes its rows", LATER,                                 \
+      F(DISMISSES_SESSION, "session") F(DISMISSES_WHY, "why"))                                                         \
+    /* transactions */                                                                                                 \
+    X(V_BEGINS, "begins", "a client begins a transaction", BOTH, )                                                     \
+    X(V_SENDS_COMMIT, "sends-commit", "a client asks to commit its transaction", BOTH, )                               \
+    X(V_ROLLS_BACK, "rolls-back", "a client leaves its transaction without a commit", LATER, )                         \
+    X(V_LOCKS, "locks", "a table locks a row for a transaction", LATER, F(LOCKS_OF, "of"))                             \
+    X(V_BLOCKS, "blocks", "a statement has to wait for a locked row", LATER,                                           \
+      F(BLOCKS_OF, "of") F(BLOCKS_BEHIND, "behind"))                                                                   \
+    X(V_STAGES, "stages", "a transaction changes a row; others do not see it yet", LATER, F(STAGES_OF, "of"))          \
+    X(V_APPLIES, "applies", "a database commits a transaction", BOTH, F(APPLIES_CHANGES, "changes"))                   \
+    X(V_UNDOES, "undoes", "a database rolls a transaction back", LATER, F(UNDOES_WHY, "why"))
+// clang-format on
+
+MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
+
+enum speaks {
+    SPEAKS_FOR_NOBODY,
+    SPEAKS_FOR_OWN,    /* for a grant that its process was given, current or not */
+    SPEAKS_FOR_HOLDER, /* for the current grant, whoever sent it */
+    SPEAKS_AS_HEIR,    /* the same, from a later start of the holder, which goes on with the grant */
+    SPEAKS_IN_VAIN     /* such a later start asks for the row, and is refused */
+};
+
+enum model_verb {
+    MODEL_VERB_FIRST = SIM_VERBS - 1,
+#define X(id, ...) id,
+    MODEL_VERB_TABLE(X, VERB_FIELD_ID)
+#undef X
+        VERBS
+};
+
+extern const struct verb verb_table[]; /* SIM_VERBS rows, then the model's: VERBS in all */
+
+/* X(ID, name, built in this version, what it does, without it). Order of design.md 4. */
+#define GATE_TABLE(X)                                                                                            \
+    X(GATE_STORE_TOKEN, "store-token", 1,                                                                        \
+      "the store rejects a write or delete if it has already seen a newer token from the same lock or job",      \
+      "a delayed old holder overwrites the new holder's data")                                                   \
+    X(GATE_ATOMIC_CHECK, "atomic-check", 1, "the store checks and writes in one step",                           \
+      "another client can write between the check and the write")                                                \
+    X(GATE_LASTING_FENCE, "lasting-fence", 1,                                                                    \
+      "the store remembers the highest token seen, even after a key is deleted",                                 \
+      "a delete makes the store forget the token, so it accepts old tokens again")                               \
+    X(GATE_STRICT_MAJORITY, "strict-majority", 1,                                                                \
+      "a candidate needs votes from more than half of all voters, each counted once and from this election",     \
+      "half of the votes is enough, so an even split elects two leaders")                                        \
+    X(GATE_DURABLE_GRANT, "durable-grant", 1,                                                                    \
+      "the service saves each grant, renewal, release or vote before it answers; a voter that loses its disk "   \
+      "waits out the longest lease",                                                                             \
+      "the service forgets a lease when it crashes, and grants the lock again")                                  \
+    X(GATE_MONOTONIC_TOKEN, "monotonic-token", 1,                                                                \
+      "each new token is larger than all earlier ones, even after a restart",                                    \
+      "a restart resets the counter, so tokens are used again")                                                  \
+    X(GATE_FRESH_IDENTITY, "fresh-identity", 1, "a client gets a new identity each time it starts or acquires",  \
+      "clients are known by name only, so a restarted worker is mistaken for the old one")                       \
+    X(GATE_RELEASE_TOKEN, "release-token", 1, "a client can release or renew only its own current lease",        \
+      "a late client releases or renews somebody else's lock")                                                   \
+    X(GATE_DRAIN_FIRST, "drain-first", 1,                                                                        \
+      "a client stops its work before it releases the lock, and the service waits out any lock-delay",           \
+      "the lock is freed while the work still runs")                                                             \
+    X(GATE_FENCE_FIRST, "fence-first", 0,                                                                        \
+      "a replica is promoted only after the old primary is fenced or its lease has expired",                     \
+      "two primaries accept writes at the same time")                                                            \
+    X(GATE_LEASE_CHECK, "lease-check", 1,                                                                        \
+      "before it acts, a client checks on its own clock that its lease is still valid",                          \
+      "the client carries on after its lease has expired")                                                       \
+    X(GATE_SAFE_CLOCK, "safe-clock", 1, "leases are timed on the boottime clock, which never jumps or stops",    \
+      "leases use the monotonic clock, which stops during a suspend (`with clock wall`: the wall clock, which "  \
+      "can jump)")                                                                                               \
+    X(GATE_ONE_CLOCK, "one-clock", 1, "the same machine sets a deadline and checks it",                          \
+      "one machine sets the deadline and another checks it, though their clocks may differ")                     \
+    X(GATE_STOP_ON_LOSS, "stop-on-loss", 1,                                                                      \
+      "the worker stops when a renewal is refused, or when its lease is about to run out",                       \
+      "the worker logs the failure and carries on")                                                              \
+    X(GATE_ATOMIC_CLAIM, "atomic-claim", 1, "the queue picks a job, claims it and raises its token in one step", \
+      "two workers can find the same free job and both claim it")                                                \
+    X(GATE_HEARTBEAT_TOKEN, "heartbeat-token", 1,                                                                \
+      "the queue accepts a heartbeat only with the current token of a running job",                              \
+      "an old worker extends the new worker's lease")                                                            \
+    X(GATE_COMPLETE_TOKEN, "complete-token", 1,                                                                  \
+      "the queue lets a worker complete or fail a running job only with its current token",                      \
+      "an old worker completes or fails a job that it no longer has")                                            \
+    X(GATE_VERDICT_TOKEN, "verdict-token", 1,                                                                    \
+      "the queue puts a job back only if the attempt that the reaper saw is still running and still expired",    \
+      "a slow reaper puts back a job that has since been renewed, finished or claimed again")                    \
+    X(GATE_LEASE_COVERS_WORK, "lease-covers-work", 1,                                                            \
+      "a job's lease is at least 3 s, and `keep` sends three heartbeats per lease",                              \
+      "`keep` sends no heartbeats unless the queue has `renew`, so the lease can expire during the work")        \
+    X(GATE_EFFECT_KEY, "effect-key", 1, "the receiver ignores a side effect whose key it has already seen",      \
+      "a retry repeats the side effect")
+
+enum gate {
+#define X(id, ...) id,
+    GATE_TABLE(X)
+#undef X
+        GATES
+};
+
+struct gate_word {
+    const char *name;
+    const char *with;    /* what it does */
+    const char *without; /* what happens without it */
+    uint64_t built;      /* 0: known, but not in this version yet */
+};
+extern const struct gate_word gate_table[GATES];
+
+/* What `without all` takes away: a bit for each gate that is built. */
+#define X(id, name, built, ...) | (built) << (id)
+enum { ALL_GATES = 0 GATE_TABLE(X) };
+#undef X
+
+/* Whether `without all with ...` is the shorter way to name these gates. */
+static inline bool gates_are_most(uint32_t gates)
+{
+    uint32_t n = 0;
+    for (; gates != 0; gates &= gates - 1)
+        n++;
+    return 2 * n > GATES;
+}
+
+enum invariant_kind { INV_HARM, INV_PROTOCOL, INV_SIGN };
+
+/* What prose calls a kind. JSON has invariant_kind_name. */
+static inline const char *invariant_kind_title(uint32_t kind)
+{
+    return kind == INV_HARM ? "failure" : kind == INV_SIGN ? "warning" : "protocol";
+}
+
+/* X(ID, its row (see rule.h), name, kind, built, holds when, what it does not promise). A new rule goes last. */
+#define INVARIANT_TABLE(X)                                                                                             \
+    X(INV_NO_STALE_WRITE, rule_no_stale_write, "no-stale-write", INV_HARM, 1,                                          \
+      "an earlier holder never writes after a later one (judged by their tokens, or else by what is "                  \
+      "overwritten)",                                                                                                  \
+      "an old holder may still write before the new holder does")                                                      \
+    X(INV_NO_LOST_UPDATE, rule_no_lost_update, "no-lost-update", INV_HARM, 1,                                          \
+      "a write that depends on a read never overwrites what another thread wrote after that read",                     \
+      "a blind write that uses nothing it read may overwrite anything")                                                \
+    X(INV_NO_LOST_ACK, rule_no_lost_ack, "no-lost-ack", INV_HARM, 1,                                                   \
+      "an acknowledged write stays until another write replaces it",                                                   \
+      "a write whose answer was lost may be there or not")                                                             \
+    X(INV_OWNER_COMPLETES, rule_owner_completes, "owner-completes", INV_HARM, 1,                                       \
+      "while a worker has a job, only that worker and attempt completes it, fails it or puts it back",                 \
+      "the work itself may still be done twice")                                                                       \
+    X(INV_FINAL_STAYS_FINAL, rule_final_stays_final, "final-stays-final", INV_HARM, 1,                                 \
+      "a finished job is never written again", "it may have been finished by the wrong worker")                        \
+    X(INV_NO_LOST_JOB, rule_no_lost_job, "no-lost-job", INV_HARM, 1,                                                   \
+      "every job is finished in the end, or is marked dead",                                                           \
+      "a job counts as lost only if a worker asks for work and does not get it")                                       \
+    X(INV_EFFECT_ONCE, rule_effect_once, "effect-once", INV_HARM, 1, "each side effect of a job happens at most once", \
+      "it may never happen; side effects with no key and no job are not compared")                                     \
+    X(INV_LINEARIZABLE, rule_linearizable, "linearizable", INV_HARM, 1,                                                \
+      "the reads and writes of each key behave as if they ran one at a time, in real-time order",                      \
+      "reads from a named replica are not checked")                                                                    \
+    X(INV_SINGLE_GRANT, rule_single_grant, "single-grant", INV_PROTOCOL, 1,                                            \
+      "a lock is granted only after the previous lease was released or has expired",                                   \
+      "the previous holder may still believe that it has the lock")                                                    \
+    X(INV_TOKEN_ORDER, rule_token_order, "token-order", INV_PROTOCOL, 1,                                               \
+      "each grant of a lock has a larger token than the one before, even after a restart",                             \
+      "tokens of two locks are never compared")                                                                        \
+    X(INV_ONE_VOTE, rule_one_vote, "one-vote", INV_PROTOCOL, 1,                                                        \
+      "a voter votes for at most one candidate in an epoch; two winning quorums share a voter",                        \
+      "leaders of different epochs may both believe that they lead")                                                   \
+    X(INV_ONE_LEADER_PER_TERM, rule_one_leader_per_term, "one-leader-per-term", INV_PROTOCOL, 1,                       \
+      "at most one node is elected in an epoch", "leaders of different epochs may overlap")                            \
+    X(INV_NO_EARLY_REGRANT, rule_no_early_regrant, "no-early-regrant", INV_PROTOCOL, 1,                                \
+      "a lock is not granted again until the previous lease, minus the client's margin, has ended in simulated "       \
+      "time",                                                                                                          \
+      "a slow clock may make a lease last longer")                                                                     \
+    X(INV_OWNER_RELEASES, rule_owner_releases, "owner-releases", INV_PROTOCOL, 1,                                      \
+      "a client releases only its own lock", "an operator's force-release is not checked")                             \
+    X(INV_SINGLE_CLAIM, rule_single_claim, "single-claim", INV_PROTOCOL, 1,                                            \
+      "a job is never given to a worker while another worker has it",                                                  \
+      "a worker whose lease has expired may still be working")                                                         \
+    X(INV_OWNER_EXTENDS, rule_owner_extends, "owner-extends", INV_PROTOCOL, 1,                                         \
+      "only the current owner's renewal extends a lease", "the owner's renewal may come late")                         \
+    X(INV_SINGLE_PRIMARY, rule_not_built, "single-primary", INV_PROTOCOL, 0,                                           \
+      "two nodes never acknowledge writes while both count themselves primary", "reads are not checked")               \
+    X(INV_SINGLE_HOLDER, rule_single_holder, "single-holder", INV_SIGN, 1,                                             \
+      "two nodes never believe at the same time that they hold the same lock",                                         \
+      "a node that pauses after its check may still act after its deadline")                                           \
+    X(INV_SINGLE_ACTOR, rule_single_actor, "single-actor", INV_SIGN, 1,                                                \
+      "no node works as the lock holder after the lock has gone to another",                                           \
+      "such work may do no damage, because a store that checks tokens can reject it")                                  \
+    X(INV_NO_ZOMBIE_WRITE, rule_no_zombie_write, "no-zombie-write", INV_SIGN, 1,                                       \
+      "no write is accepted after a newer token has been granted",                                                     \
+      "fencing tokens ensure this only once the store has seen the newer token")                                       \
+    X(INV_PROGRESS, rule_progress, "progress", INV_SIGN, 1,                                                            \
+      "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                       \
+      "it is not checked while a fault lasts")                                                                         \
+    X(INV_NO_LOCK_FOREVER, rule_no_lock_forever, "no-lock-forever", INV_SIGN, 1,                                       \
+      "a lock whose holder has crashed is free again within a stated time (by default two leases)",                    \
+      "a holder that is alive may keep its lock for ever")
+
+enum invariant {
+#define X(id, ...) id,
+    INVARIANT_TABLE(X)
+#undef X
+        INVARIANTS
+};
+
+/* A file's own rules follow the built-in ones: see own_rule.h. */
+#define OWN_RULES_MAX 8
+#define RULES (INVARIANTS + OWN_RULES_MAX)
+
+/* Warnings that break when something has taken too long. */
+#define RULES_OF_WAITING (UINT32_C(1) << INV_PROGRESS | UINT32_C(1) << INV_NO_LOCK_FOREVER)
+_Static_assert(RULES <= 32, "a set of rules fits into 32 bits");
+
+/* A search judges these warnings only if it is asked to. Two need notes that nothing else hears. All that come after
+ * `progress` are newer than version 1 of the language, and their memory would change what an old search counts. */
+#define RULES_ON_REQUEST                                                  \
+    (UINT32_C(1) << INV_SINGLE_HOLDER | UINT32_C(1) << INV_SINGLE_ACTOR | \
+     ((UINT32_C(1) << INVARIANTS) - (UINT32_C(2) << INV_PROGRESS)))
+
+struct invariant_word {
+    const char *name;
+    const char *holds_when;
+    const char *not_promised;
+    uint32_t kind; /* enum invariant_kind */
+    uint32_t built;
+};
+extern const struct invariant_word invariant_table[INVARIANTS];
+extern const char *const invariant_kind_name[3]; /* "harm", "protocol", "sign" */
+
+/* X(ID, name, sentence) */
+#define ERROR_TABLE(X)                                                                                   \
+    X(ERR_STALE_TOKEN, "stale-token", "the store has seen a larger token")                               \
+    X(ERR_QUORUM_LOST, "quorum-lost", "the client did not get a majority of the voters")                 \
+    X(ERR_LEASE_LOST, "lease-lost", "the lease ran out on the client's clock, or a renewal was refused") \
+    X(ERR_ZOMBIE, "zombie", "the worker no longer has the job: its token is out of date")                \
+    X(ERR_TIMEOUT, "timeout", "no answer came in time; the request may or may not have taken effect")    \
+    X(ERR_UNREACHABLE, "unreachable", "the other process is not running, or has closed the connection")  \
+    X(ERR_CONFLICT, "conflict", "somebody else changed the value after it was read, or locked the row")  \
+    X(ERR_NOT_HOLDER, "not-holder", "the step needs a lock, job, row or session that the client lacks")  \
+    X(ERR_REFUSED, "refused", "a condition was not met, such as a `where` or a `require`")
+
+enum error {
+#define X(id, ...) id,
+    ERROR_TABLE(X)
+#undef X
+        ERRORS
+};
+struct error_word {
+    const char *name;
+    const char *sentence;
+};
+extern const struct error_word error_table[ERRORS];
+
+#endif

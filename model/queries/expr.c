@@ -1,0 +1,458 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * expr.c - expressions: postfix ops over 64-bit values with a tag.
+ *
+ * A comparison with `none` is false except `= none` and `!= none`. `+` and `-` take two numbers, two
+ * durations, or a duration and a number of nanoseconds is refused; what overflows is an error of the scenario.
+ *
+ * A variable remembers, for each register, the version of the read that its value was made from, so that a write can
+ * say what it was based on (no-lost-update). Of several reads the oldest counts.
+ */
+#include "model/queries/expr.h"
+#include "model/queries/own_rule.h"
+#include "model/queries/query.h"
+#include "model/queries/scan.h"
+
+static bool compare(const struct sim *s, uint16_t code, struct value a, struct value b, struct value *out,
+                    enum model_failure *failure)
+{
+    bool none = a.tag == TAG_NONE || b.tag == TAG_NONE;
+    bool yes;
+    if (code == EX_EQ || code == EX_NE) {
+        yes = value_same(s, sim_model_plan(s), a, b) == (code == EX_EQ);
+    } else if (none) {
+        yes = false;
+    } else if (!value_is_number(a) || a.tag != b.tag) {
+        *failure = FAIL_TYPE;
+        return false;
+    } else {
+        bool less = code == EX_LT || code == EX_GE ? time_before(s, a.v, b.v) : time_before(s, b.v, a.v);
+        yes = less == (code == EX_LT || code == EX_GT);
+    }
+    *out = (struct value){yes, TAG_BOOL};
+    return true;
+}
+
+static uint64_t magnitude(int64_t v) { return v < 0 ? 0 - (uint64_t)v : (uint64_t)v; }
+
+static bool overflows(enum expr_code code, int64_t a, int64_t b)
+{
+    switch (code) {
+    case EX_ADD: return b > 0 ? a > INT64_MAX - b : a < INT64_MIN - b;
+    case EX_SUB: return b < 0 ? a > INT64_MAX + b : a < INT64_MIN + b;
+    case EX_MUL: return b != 0 && magnitude(a) > magnitude((a < 0) == (b < 0) ? INT64_MAX : INT64_MIN) / magnitude(b);
+    default: ASSERT(code == EX_DIV); return a == INT64_MIN && b == -1;
+    }
+}
+
+int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out)
+{
+    if (overflows(code, a, b))
+        return FAIL_OVERFLOW;
+    if (code != EX_DIV)
+        *out = code == EX_ADD ? a + b : code == EX_SUB ? a - b : a * b;
+    else if (b != 0)
+        *out = a / b;
+    else
+        return FAIL_DIVISION;
+    return 0;
+}
+
+/* TAG_NONE: the operator does not take these two. */
+static uint64_t result_tag(uint16_t code, struct value a, struct value b)
+{
+    if (!value_is_number(a) || !value_is_number(b))
+        return TAG_NONE;
+    if (code == EX_ADD || code == EX_SUB)
+        return a.tag == b.tag ? a.tag : TAG_NONE;
+    if (b.tag == TAG_INT)
+        return a.tag;
+    if (code == EX_MUL)
+        return a.tag == TAG_INT ? TAG_NS : TAG_NONE;
+    return a.tag == TAG_NS ? TAG_INT : TAG_NONE;
+}
+
+static bool arithmetic(uint16_t code, struct value a, struct value b, struct value *out, enum model_failure *failure)
+{
+    uint64_t tag = result_tag(code, a, b);
+    int failed = tag == TAG_NONE ? FAIL_TYPE : expr_calculate((enum expr_code)code, a.v, b.v, &out->v);
+    if (failed)
+        *failure = (enum model_failure)failed;
+    else
+        out->tag = tag;
+    return !failed;
+}
+
+static bool is_arithmetic(uint16_t code)
+{
+    return code == EX_ADD || code == EX_SUB || code == EX_MUL || code == EX_DIV;
+}
+
+#define PARTS_MAX 10 /* a search follows each remainder of a division by a number up to this */
+
+/* A product or a quotient is no longer linear in what it was made of. */
+COLD static void note_product(const struct m *m, const struct expr_op *op, struct value a, struct value b)
+{
+    uint32_t at = (uint32_t)(op - m->p->exprs);
+    if (result_tag(op->code, a, b) == TAG_NONE)
+        return;
+    if (m->p->flow->curves[at])
+        gauge_note(m->s, (struct margin){0, 0, MARGIN_CURVE, at + 1});
+    if (op->code == EX_MUL) { /* of two numbers that move, one must stay */
+        const struct expr_op *right = op - 1;
+        if (right->code != EX_CONST)
+            gauge_note(m->s, (struct margin){a.tag == TAG_INT ? a.v : b.v, 1, MARGIN_QUOTIENT, at + 1});
+        return;
+    }
+    int64_t unit = magnitude(b.v) < NS_MAX ? (int64_t)magnitude(b.v) : NS_MAX;
+    bool part = a.tag == TAG_NS && b.tag == TAG_INT && unit <= PARTS_MAX;
+    gauge_note(m->s, (struct margin){b.v, 1, MARGIN_QUOTIENT, at + 1});
+    if (unit > 0)
+        gauge_note(m->s, (struct margin){time_before(m->s, a.v, 0) ? -(a.v + (a.v == INT64_MIN)) : a.v, unit,
+                                         part ? MARGIN_PART : MARGIN_QUOTIENT, at + 1});
+}
+
+static bool binary(const struct m *m, const struct expr_op *op, struct value a, struct value b, struct value *out,
+                   enum model_failure *failure)
+{
+    uint16_t code = op->code;
+    if (RARELY(code >= EX_MUL) && sim_head(m->s)->gauge != NULL)
+        note_product(m, op, a, b);
+    if (is_arithmetic(code))
+        return arithmetic(code, a, b, out, failure);
+    if (code == EX_AND || code == EX_OR) {
+        if (a.tag != TAG_BOOL || b.tag != TAG_BOOL) {
+            *failure = FAIL_TYPE;
+            return false;
+        }
+        *out = (struct value){code == EX_AND ? a.v && b.v : a.v || b.v, TAG_BOOL};
+        return true;
+    }
+    struct gauge *g = sim_head(m->s)->gauge;
+    uint32_t first = g == NULL ? 0 : g->n;
+    bool good = compare(m->s, code, a, b, out, failure);
+    for (; RARELY(g != NULL) && first < g->n && first < g->max; first++)
+        g->row[first].op = (uint32_t)(op - m->p->exprs) + 1;
+    return good;
+}
+
+static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
+{
+    if (code == EX_NOT && v->tag == TAG_BOOL) {
+        v->v = !v->v;
+        return true;
+    }
+    if (code == EX_NEG && value_is_number(*v)) {
+        if (v->v == INT64_MIN) {
+            *failure = FAIL_OVERFLOW;
+            return false;
+        }
+        v->v = -v->v;
+        return true;
+    }
+    *failure = FAIL_TYPE;
+    return false;
+}
+
+static inline uint32_t variable_at(const struct m *m, uint16_t client, const struct expr_op *op)
+{
+    return (op->code == EX_SHARED ? first_shared(m, client) : m->p->clients[client].first_var) + op->arg;
+}
+
+static bool is_variable(const struct expr_op *op) { return op->code == EX_SHARED || op->code == EX_VAR; }
+
+static struct value variable(const struct m *m, uint16_t client, const struct expr_op *op)
+{
+    const struct var_state *var = &m->vars[variable_at(m, client, op)];
+    if (op->code == EX_VAR_TOKEN)
+        return value_token(var->token);
+    if (op->code == EX_VAR_VERSION)
+        return value_int(var->version);
+    return (struct value){var->v, var->tag};
+}
+
+struct value client_identity(const struct m *m, uint16_t client)
+{
+    uint16_t process = client_process(m, client);
+    name_id identity = m->p->identity[process];
+    return identity != NONE16 ? value_text(identity) : value_name(process_name(m, process));
+}
+
+static struct value server_now(const struct m *m, const struct expr_scope *scope, const struct expr_op *op)
+{
+    ns now = m->fixed_now != NULL
+                 ? *m->fixed_now
+                 : thread_clock(m->s, m->p->services[m->p->tables[op->arg].service].thread, CLOCK_WALL);
+    return value_ns(now + (scope == NULL ? 0 : scope->ahead));
+}
+
+/* A column or a capture: only a statement on its server has them. */
+static struct value of_statement(const struct m *m, const struct expr_scope *scope, const struct expr_op *op)
+{
+    ASSERT(scope != NULL);
+    if (op->code == EX_COLUMN && !scope->after) {
+        const struct cell_state *cell = &m->cells[scope->first_cell + op->arg];
+        return (struct value){cell->v, cell->tag};
+    }
+    const struct cell_value *c = op->code == EX_COLUMN ? carried_row(m, scope->call) : captured(m, scope->call);
+    return (struct value){c[op->arg].v, c[op->arg].tag};
+}
+
+/* Ten digits, in no order, so that it cannot serve as a fencing token. The stride shares no factor with the range.
+ * Where no order is asked for, a search counts instead: its rounds then move by equal steps. */
+static struct value next_unique(struct m *m)
+{
+    const uint64_t least = UNIQUE_LEAST, range = 9 * least, stride = m->p->flow && m->p->flow->opaque ? 1 : 3437694103;
+    m->state->uniques++;
+    return value_int((int64_t)(least + m->state->uniques * stride % range));
+}
+
+APART static struct value rare_operand(struct m *m, uint16_t client, const struct expr_op *op)
+{
+    switch (op->code) {
+    case EX_ME: return client_identity(m, client);
+    case EX_CLOCK: return value_ns(thread_clock(m->s, client_thread(m, client), (enum clock_kind)op->arg));
+    case EX_UNIQUE: return next_unique(m);
+    case EX_REGISTER: return query_register(m->s, op->arg);
+    case EX_MARK: return query_mark(m->s, op->arg);
+    case EX_LOCK_TOKEN: return query_token(m->s, op->arg);
+    case EX_CELL: return (struct value){m->cells[op->arg].v, m->cells[op->arg].tag};
+    case EX_JOB:
+        return (struct value){query_job(m->s, op->arg, (enum job_phase)(op->imm & 0xff),
+                                        op->imm >> 8 ? (uint16_t)((op->imm >> 8) - 1) : NONE16),
+                              TAG_BOOL};
+    case EX_FACT: return (struct value){own_fact(m->s, op->arg), TAG_BOOL};
+    case EX_HOLDS: return (struct value){query_holds(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL};
+    case EX_BELIEVES: return (struct value){query_believes(m->s, op->arg, (uint16_t)op->imm), TAG_BOOL};
+    default: return variable(m, client, op);
+    }
+}
+
+static struct value operand(struct m *m, uint16_t client, const struct expr_scope *scope, const struct expr_op *op)
+{
+    if (op->code == EX_CONST)
+        return (struct value){op->imm, op->tag};
+    if (op->code == EX_VAR)
+        return variable(m, client, op);
+    if (op->code == EX_COLUMN || op->code == EX_CAPTURE)
+        return of_statement(m, scope, op);
+    return op->code == EX_NOW ? server_now(m, scope, op) : rare_operand(m, client, op);
+}
+
+static bool gives_none(const struct expr_op *op, struct value a, struct value b)
+{
+    return op->code != EX_AND && op->code != EX_OR && (a.tag == TAG_NONE || b.tag == TAG_NONE);
+}
+
+COLD void keep_bad_values(struct m *m, struct bad_values bad)
+{
+    bad.step = 1 + sim_steps(m->s);
+    if (sim_fail_code(m->s) == 0)
+        scratch_of(m->s)->bad = bad;
+}
+
+/* The last op of an operator's left side. NONE32: its right side is more than arithmetic. */
+static uint32_t left_side(const struct model_plan *p, uint32_t at)
+{
+    for (uint32_t missing = 1; missing > 0;) {
+        ASSERT(at > 1);
+        const struct expr_op *op = &p->exprs[--at];
+        if (is_scan_op(op) || op[1].code == EX_AND || op[1].code == EX_OR)
+            return NONE32;
+        if (is_arithmetic(op->code))
+            missing++;
+        else if (op->code != EX_NEG)
+            missing--;
+    }
+    return at - 1;
+}
+
+COLD static void keep_sides(struct m *m, const struct expr_op *op, struct value a, struct value b)
+{
+    uint32_t at = (uint32_t)(op - m->p->exprs);
+    keep_bad_values(m, (struct bad_values){.value = {a, b}, .op = {left_side(m->p, at), at - 1}});
+}
+
+/* A rule reads values before they are written, so there a sum with `none` is `none`, as it is in a scan. */
+static const struct expr_scope of_rule = {0};
+
+/* Before an op. Where one side decides an `and` or an `or`, it does not matter how near the other came. */
+COLD static void keep_deciding_margins(struct gauge *g, const struct expr_op *op, const struct value *stack,
+                                       uint32_t *noted, uint32_t n)
+{
+    noted[n] = g->n;
+    if ((op->code != EX_AND && op->code != EX_OR) || stack[n - 2].tag != TAG_BOOL || stack[n - 1].tag != TAG_BOOL)
+        return;
+    if (stack[n - 2].v == (op->code == EX_OR))
+        g->n = noted[n - 1];
+    else if (stack[n - 1].v == (op->code == EX_OR) && noted[n - 1] == g->n)
+        g->n = noted[n - 2];
+}
+
+APART FLAT static bool run_ops(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op,
+                               struct value *out, enum model_failure *failure)
+{
+    struct value stack[EXPR_STACK];
+    struct scan scan = {.depth = 0};
+    struct gauge *gauge = sim_head(m->s)->gauge;
+    uint32_t n = 0, noted[EXPR_STACK + 1]; /* the gauge's margins before each value was worked out */
+    for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
+        if (RARELY(gauge != NULL))
+            keep_deciding_margins(gauge, op, stack, noted, n);
+        if (is_operand(op)) {
+            ASSERT(n < EXPR_STACK);
+            stack[n++] = operand(m, client, scope, op);
+        } else if (op->code == EX_NEG || op->code == EX_NOT) {
+            ASSERT(n >= 1);
+            if (!unary(op->code, &stack[n - 1], failure))
+                return false;
+        } else if (is_scan_op(op)) {
+            *failure = FAIL_TYPE;
+            uint32_t depth = n; /* so that n can stay in a register */
+            op = scan_step(m, &scan, op, stack, &depth);
+            n = depth;
+            if (op == NULL)
+                return false;
+        } else {
+            ASSERT(n >= 2);
+            n--;
+            if (binary(m, op, stack[n - 1], stack[n], &stack[n - 1], failure))
+                continue;
+            if (!(scan.begun || scope == &of_rule) || !gives_none(op, stack[n - 1], stack[n])) {
+                keep_sides(m, op, stack[n - 1], stack[n]);
+                return false;
+            }
+            stack[n - 1] = value_none();
+        }
+    }
+    ASSERT(n == 1);
+    *out = stack[0];
+    return true;
+}
+
+/* Most expressions are one operand. */
+static bool run(struct m *m, uint16_t client, const struct expr_scope *scope, uint32_t first_op, struct value *out,
+                enum model_failure *failure)
+{
+    const struct expr_op *op = &m->p->exprs[first_op];
+    if (op[1].code != EX_END || !is_operand(op))
+        return run_ops(m, client, scope, first_op, out, failure);
+    *out = operand(m, client, scope, op);
+    return true;
+}
+
+bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure)
+{
+    return run(m, client, NULL, first_op, out, failure);
+}
+
+FLAT bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
+                         enum model_failure *failure)
+{
+    return run(m, NONE16, scope, first_op, out, failure);
+}
+
+bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure)
+{
+    return run(m, NONE16, &of_rule, first_op, out, failure);
+}
+
+FLAT bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out)
+{
+    enum model_failure failure;
+    if (expr_run(m, client, expr, out, &failure))
+        return true;
+    sim_fail(m->s, (int32_t)failure, failing_line(m, client, line));
+    return false;
+}
+
+uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source)
+{
+    uint32_t oldest = 0;
+    for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++) {
+        if (!is_variable(op) && op->code != EX_VAR_TOKEN && op->code != EX_VAR_VERSION)
+            continue;
+        uint32_t var = variable_at(m, client, op);
+        uint32_t based = m->var_based[var * n_sources(m->p) + source];
+        if (based && !(based & BASED_BY_CHOICE) && (!oldest || based < oldest))
+            oldest = based;
+    }
+    return oldest;
+}
+
+uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source)
+{
+    uint32_t latest = 0;
+    for (; expr != NONE32 && m->p->exprs[expr].code != EX_END; expr++) {
+        const struct expr_op *op = &m->p->exprs[expr];
+        bool looks = is_variable(op) || op->code == EX_VAR_VERSION;
+        uint32_t based = looks ? m->var_based[variable_at(m, client, op) * n_sources(m->p) + source] & ~BASED_BY_CHOICE
+                               : 0;
+        latest = based > latest ? based : latest;
+    }
+    return latest;
+}
+
+uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr)
+{
+    uint64_t sources = 0;
+    const uint32_t n = n_sources(m->p);
+    for (; expr != NONE32 && m->p->exprs[expr].code != EX_END; expr++) {
+        const struct expr_op *op = &m->p->exprs[expr];
+        if (!is_variable(op) && op->code != EX_VAR_TOKEN && op->code != EX_VAR_VERSION)
+            continue;
+        const uint32_t *based = &m->var_based[variable_at(m, client, op) * n];
+        for (uint32_t i = 0; i < n; i++)
+            sources |= (uint64_t)(based[i] != 0) << i % 64;
+    }
+    return sources;
+}
+
+uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k)
+{
+    uint64_t sources = expr_sources(m, client, k->expr);
+    while (k->condition != 0) {
+        k -= k->condition;
+        sources |= expr_sources(m, client, k->expr);
+    }
+    return sources;
+}
+
+uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source)
+{
+    uint32_t latest = expr_depends(m, client, k->expr, source);
+    while (k->condition != 0) {
+        k -= k->condition;
+        ASSERT(k->op == OP_UNLESS || k->op == OP_REQUIRE);
+        uint32_t based = expr_depends(m, client, k->expr, source);
+        latest = based > latest ? based : latest;
+    }
+    return latest;
+}
+
+static uint8_t op_origin(const struct m *m, uint16_t client, const struct expr_op *op)
+{
+    if (!is_variable(op) && op->code != EX_VAR_TOKEN)
+        return op->code == EX_ME || op->code == EX_CLOCK || op->code == EX_UNIQUE ? ORIGIN_ATTEMPT : ORIGIN_PLAIN;
+    const struct var_state *var = &m->vars[variable_at(m, client, op)];
+    if (is_variable(op) || var->origin != ORIGIN_PLAIN)
+        return var->origin;
+    return var->resource != 0 ? (uint8_t)var->resource : ORIGIN_ATTEMPT;
+}
+
+uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr)
+{
+    const struct expr_op *op = &m->p->exprs[expr];
+    if (op[1].code == EX_END)
+        return op_origin(m, client, op);
+    for (; op->code != EX_END; op++)
+        if (op_origin(m, client, op) != ORIGIN_PLAIN)
+            return ORIGIN_ATTEMPT;
+    return ORIGIN_PLAIN;
+}
+
+bool expr_eval(struct sim *s, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure)
+{
+    struct m m = m_open(s);
+    return expr_run(&m, client, first_op, out, failure);
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * expr.h - expressions, and the reads that their values were made from: see expr.c.
+ */
+#ifndef FENCEPOST_MODEL_EXPR_H
+#define FENCEPOST_MODEL_EXPR_H
+
+#include "model/world/state.h"
+
+void keep_bad_values(struct m *m, struct bad_values bad); /* call it before sim_fail() */
+/* Evaluates for a client; sim_fail()s and returns false on an error. */
+bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);
+bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure);
+bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
+/* The same on a table's server: the row looked at, what the call brought along, the server's clock. */
+struct expr_scope {
+    uint32_t first_cell;
+    uint16_t call;
+    uint16_t after; /* 1: the columns are those that the call is about to write */
+    ns ahead;       /* added to `now`, to see what will be true later */
+};
+_Static_assert(sizeof(struct expr_scope) == 16, "struct expr_scope has no padding");
+bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
+                    enum model_failure *failure);
+/* The oldest version of a register (or n_registers + cell) that the variables of an expression were made from, + 1; 0:
+ * of none. */
+uint32_t expr_based(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
+/* In var_based: the value was not made from that reading, but an `if` that looked at the reading chose it. */
+#define BASED_BY_CHOICE (UINT32_C(1) << 31)
+/* The latest reading that an expression depends on in either way, + 1; 0: none. */
+uint32_t expr_depends(const struct m *m, uint16_t client, uint32_t expr, uint32_t source);
+/* The same for a step: its value and the conditions that lead to it. */
+uint32_t expr_looked(const struct m *m, uint16_t client, const struct instr *k, uint32_t source);
+/* The sources for which these three can be other than 0 in this step: a bit for each, modulo 64. */
+uint64_t step_sources(const struct m *m, uint16_t client, const struct instr *k);
+uint64_t expr_sources(const struct m *m, uint16_t client, uint32_t expr); /* the same for one expression */
+uint8_t expr_origin(const struct m *m, uint16_t client, uint32_t expr);   /* enum origin */
+struct value client_identity(const struct m *m, uint16_t client);         /* `me` */
+
+#endif

@@ -1,0 +1,390 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * own_rule.c - see own_rule.h.
+ *
+ * A window is a line that waits for its condition. `after` opens one at each of its events; `always within` and `every`
+ * have one open while their condition is false. A line without a time keeps the events of the whole run in its first
+ * window.
+ */
+#include "model/queries/own_rule.h"
+
+#include "model/judge/rule.h"
+#include "model/queries/expr.h"
+#include "model/queries/scan.h"
+
+struct window {
+    ns since;
+    uint32_t record; /* the event at which it began */
+    uint16_t seen;   /* the facts that have happened since then */
+    uint16_t open;
+};
+_Static_assert(sizeof(struct window) == 16 && LINE_FACTS_MAX <= 16, "struct window has no padding, and a bit a fact");
+
+struct own_memory {
+    uint16_t exiting; /* the last event was `exits` */
+    uint16_t struck;  /* a fault began or ended in this event */
+    uint32_t frozen;  /* a fault with `for` lasts */
+    struct window windows[];
+};
+
+uint32_t own_rules_bytes(const struct model_plan *p)
+{
+    if (p->n_own_lines == 0)
+        return 0;
+    const struct own_line *last = &p->own_lines[p->n_own_lines - 1];
+    size_t windows = last->first_window + own_line_windows(last);
+    return (uint32_t)(sizeof(struct own_memory) + windows * sizeof(struct window));
+}
+
+static struct judge *judge_of(struct sim *s) { return &scratch_of(s)->judge; }
+
+static struct window *windows_of(const struct judge *j, const struct own_line *l)
+{
+    return &j->own_memory->windows[l->first_window];
+}
+
+static bool is_broken(const struct judge *j, const struct own_line *l) { return j->m.state->broken >> l->rule & 1; }
+
+/* --- conditions --------------------------------------------------------------------------------- */
+
+bool pattern_matches(const struct pattern *p, const struct record *r)
+{
+    if (r->verb != p->verb || (p->actor != NONE16 && r->actor != p->actor) ||
+        (p->object != NONE16 && r->object != p->object) || (p->at >= 0 && p->at != r->at))
+        return false;
+    for (uint16_t i = 0; i < p->n_fields; i++) {
+        ASSERT(p->which[i] < RECORD_FIELDS);
+        if (r->tag[p->which[i]] != p->tag[i] || r->field[p->which[i]] != p->value[i])
+            return false;
+    }
+    return true;
+}
+
+bool own_fact(struct sim *s, uint32_t fact)
+{
+    const struct judge *j = judge_of(s);
+    const struct fact *f = &j->p->facts[fact];
+    if (f->kind == FACT_EVENT)
+        return j->facts_seen & f->bit;
+    if (f->kind == FACT_EFFECTS)
+        return query_effects(s, (name_id)f->pattern.value[0]) == f->count;
+    ASSERT(f->kind == FACT_NO_LEADER);
+    return !query_leader_among(s, j->p->sim->ids + f->among.first, f->among.n);
+}
+
+/* A condition that cannot be evaluated ends the run with an error. */
+static bool is_true(struct judge *j, const struct own_line *l, uint16_t seen)
+{
+    struct value v;
+    enum model_failure failure;
+    ASSERT(seen >> l->facts.n == 0);
+    j->facts_seen = seen;
+    if (expr_of_rule(m_of(j->s), l->expr, &v, &failure))
+        return v.v != 0;
+    sim_fail(j->s, (int32_t)failure, l->line);
+    return false;
+}
+
+/* `after A within D: expect not B` would always be true at once. It means that B does not happen in all of D. */
+static bool forbids(struct judge *j, const struct own_line *l)
+{
+    if (l->when != OWN_AFTER)
+        return false;
+    for (const struct expr_op *op = &j->p->exprs[l->expr]; op->code != EX_END; op++) {
+        bool joins = op->code == EX_NOT || op->code == EX_AND || op->code == EX_OR;
+        if (!joins && (op->code != EX_FACT || j->p->facts[op->arg].kind != FACT_EVENT))
+            return false;
+    }
+    return is_true(j, l, 0);
+}
+
+static void break_rule(struct judge *j, const struct own_line *l, const struct window *w, ns since)
+{
+    ASSERT(l->rule >= INVARIANTS && !is_broken(j, l));
+    ASSERT(j->report != NULL);
+    if (sim_fail_code(j->s) != 0)
+        return;
+    j->facts_seen = w->seen;
+    if (since >= 0 || l->when == OWN_END)
+        sim_set_cause(j->s, w->record);
+    name_id name = j->p->own_rule_name[l->rule - INVARIANTS];
+    uint32_t number = sim_record(j->s, NONE16, l->about, V_BREAKS, name, NULL, 0, l->line);
+    if (number == 0 && sim_lists(j->s, V_BREAKS))
+        return; /* the trace is full, and that has ended the run */
+    uint32_t other = l->when == OWN_AFTER ? w->record : 0;
+    violation_add(j, (struct violation){sim_now(j->s), l->rule, number, other, NONE16, l->about});
+    j->report(j->report_context, &(struct breach){l, since});
+}
+
+static bool reads_data_alone(const struct expr_op *op)
+{
+    while (op->code != EX_END && (!is_operand(op) || op->code == EX_CONST || op->code == EX_CELL ||
+                                  op->code == EX_REGISTER || op->code == EX_MARK))
+        op++;
+    return op->code == EX_END;
+}
+
+void own_rules_prepare(struct judge *j)
+{
+    for (uint32_t i = 0; i < j->p->n_own_lines && i < 64; i++)
+        if (j->p->own_lines[i].when == OWN_ALWAYS && reads_data_alone(&j->p->exprs[j->p->own_lines[i].expr]))
+            j->data_lines |= UINT64_C(1) << i;
+}
+
+void own_rules_report_to(struct sim *s, breach_fn report, void *context)
+{
+    judge_of(s)->report = report;
+    judge_of(s)->report_context = context;
+}
+
+/* --- during an event ---------------------------------------------------------------------------- */
+
+/* What a closed link does to each message is not a new fault, and neither is a program's own `exit`. Otherwise a cut
+ * for ever, or a crash loop, would excuse everything. The end of a real crash shows in `frozen`. */
+static bool is_fault(const struct judge *j, const struct record *r)
+{
+    switch (r->verb) {
+    case V_HOLDS:
+    case V_RESTARTS: return false;
+    case V_LOSES: return sim_in_handler(j->s); /* a `drop` strikes while the sender runs */
+    case V_CRASHES: return !j->own_memory->exiting;
+    default: return r->verb < V_RECEIVES;
+    }
+}
+
+bool own_rules_hear(const struct model_plan *p, uint32_t verb)
+{
+    ASSERT(verb < VERBS);
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
+        if ((l->within > 0 && (verb < V_RECEIVES || verb == V_EXITS)) ||
+            (l->when == OWN_AFTER && l->after.verb == verb))
+            return true;
+        for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
+            if (p->facts[i].kind == FACT_EVENT && p->facts[i].pattern.verb == verb)
+                return true;
+    }
+    return false;
+}
+
+/* Moves the open windows to the front, oldest first, and returns how many there are. Of those that have seen the same
+ * events only the strictest stays: the oldest, or the newest if the line forbids events. */
+static uint32_t merge_windows(struct judge *j, const struct own_line *l)
+{
+    struct window *w = windows_of(j, l);
+    uint32_t n = 0;
+    ASSERT(l->when == OWN_AFTER && l->within > 0);
+    for (uint32_t i = 0; i < own_line_windows(l); i++) {
+        struct window one = w[i];
+        w[i] = (struct window){0};
+        if (one.open && (n == 0 || w[n - 1].seen != one.seen))
+            w[n++] = one;
+        else if (one.open && forbids(j, l))
+            w[n - 1] = one;
+    }
+    ASSERT(n < own_line_windows(l));
+    return n;
+}
+
+/* A pattern may name a time or a number, so a gauge has to see how near the record came. */
+static bool hears_pattern(const struct judge *j, const struct pattern *p, const struct record *r)
+{
+    if (r->verb != p->verb)
+        return false;
+    if (p->at >= 0)
+        (void)time_same(j->s, p->at, r->at);
+    for (uint16_t i = 0; i < p->n_fields; i++)
+        (void)time_same(j->s, r->field[p->which[i]], p->value[i]);
+    return pattern_matches(p, r);
+}
+
+static void line_hears(struct judge *j, const struct own_line *l, const struct record *r, uint32_t number)
+{
+    struct window *w = windows_of(j, l);
+    for (uint32_t i = 0; i < l->facts.n; i++) {
+        const struct fact *f = &j->p->facts[l->facts.first + i];
+        if (f->kind != FACT_EVENT || !hears_pattern(j, &f->pattern, r))
+            continue;
+        for (uint32_t k = 0; k < own_line_windows(l); k++)
+            w[k].seen |= (uint16_t)f->bit;
+    }
+    if (l->when != OWN_AFTER || !hears_pattern(j, &l->after, r))
+        return;
+    if (l->within > 0)
+        w[merge_windows(j, l)] = (struct window){r->at, number, 0, true};
+    else
+        *w = (struct window){r->at, number, w->seen, true};
+}
+
+void own_rules_on_record(struct judge *j, const struct record *r, uint32_t number)
+{
+    ASSERT(j->p->n_own_lines > 0);
+    j->own_memory->struck |= is_fault(j, r);
+    j->own_memory->exiting = r->verb == V_EXITS;
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++)
+        line_hears(j, &j->p->own_lines[i], r, number);
+}
+
+/* --- between two events ------------------------------------------------------------------------- */
+
+static void judge_at_once(struct judge *j, const struct own_line *l)
+{
+    struct window *w = windows_of(j, l);
+    ASSERT(l->within == 0);
+    if ((l->when == OWN_ALWAYS || w->open) && !is_true(j, l, w->seen))
+        break_rule(j, l, w, -1);
+    w->open = false;
+}
+
+static void judge_after_within(struct judge *j, const struct own_line *l, bool anew)
+{
+    struct window *w = windows_of(j, l);
+    bool forbidding = w->open && forbids(j, l);
+    for (uint32_t i = 0; i < own_line_windows(l) && w[i].open && !is_broken(j, l); i++) {
+        bool yes = is_true(j, l, w[i].seen);
+        if (forbidding && !yes)
+            break_rule(j, l, &w[i], -1);
+        w[i].open = forbidding || !yes;
+        if (anew && !forbidding)
+            w[i].since = sim_now(j->s);
+    }
+    merge_windows(j, l);
+}
+
+/* Events that have made the condition true are used up, so the next wait may begin at once. */
+static void judge_always_within(struct judge *j, const struct own_line *l, bool anew, bool as_before)
+{
+    struct window *w = windows_of(j, l);
+    ASSERT(l->within > 0 && own_line_windows(l) == 1);
+    if (as_before ? !w->open : is_true(j, l, w->seen))
+        *w = (struct window){sim_now(j->s), sim_cause(j->s), 0, w->seen != 0 && !is_true(j, l, 0)};
+    else if (!w->open)
+        *w = (struct window){sim_now(j->s), sim_cause(j->s), w->seen, true};
+    else if (anew)
+        w->since = sim_now(j->s);
+}
+
+void own_rules_after_event(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    struct own_memory *memory = j->own_memory;
+    bool anew = memory->struck || memory->frozen;
+    ASSERT(j->p->n_own_lines > 0);
+    ASSERT(!sim_in_handler(s));
+    memory->frozen = anew && sim_fault_lasts(s);
+    memory->struck = false;
+    uint64_t as_before = services_changed(m_of(s)) ? 0 : j->data_lines;
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++, as_before >>= 1) {
+        if (is_broken(j, l) || (l->within == 0 && as_before & 1))
+            continue;
+        if (l->within == 0)
+            judge_at_once(j, l);
+        else if (l->when == OWN_AFTER)
+            judge_after_within(j, l, anew);
+        else
+            judge_always_within(j, l, anew, as_before & 1);
+    }
+}
+
+void own_rules_begin(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    ASSERT(sim_steps(s) == 0);
+    sim_set_cause(s, 0);
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        if (l->when == OWN_ALWAYS && l->within == 0 && !is_true(j, l, 0))
+            sim_fail(s, FAIL_RULE, l->line);
+        else if (l->when != OWN_AFTER && l->within > 0)
+            judge_always_within(j, l, false, false);
+    }
+    own_rules_expire(s);
+}
+
+static bool waits(struct judge *j, const struct own_line *l)
+{
+    return windows_of(j, l)->open && !is_broken(j, l) && (!sim_excused(j->s) || forbids(j, l));
+}
+
+/* The line whose time runs out first, before *due, which becomes that time. NULL: there is none. */
+static const struct own_line *first_due(struct judge *j, ns *due)
+{
+    const struct own_line *first = NULL;
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        ns at = windows_of(j, l)->since + l->within;
+        if (waits(j, l) && (!j->own_memory->frozen || forbids(j, l)) && time_before(j->s, at, *due) &&
+            !time_before(j->s, sim_horizon(j->s), at)) {
+            first = l;
+            *due = at;
+        }
+    }
+    return first;
+}
+
+void own_rules_expire(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    const struct own_line *l;
+    if (sim_fail_code(s) != 0)
+        return;
+    for (ns due = sim_next_at(s); (l = first_due(j, &due)) != NULL; due = sim_next_at(s)) {
+        struct window *w = windows_of(j, l);
+        ASSERT(l->within > 0);
+        w->open = false;
+        if (!forbids(j, l)) {
+            sim_pass_time(s, due);
+            break_rule(j, l, w, w->since);
+        }
+        if (l->when == OWN_AFTER)
+            merge_windows(j, l);
+    }
+}
+
+bool own_rules_wait(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++)
+        if (waits(j, &j->p->own_lines[i]))
+            return true;
+    return false;
+}
+
+void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    (void)as; /* nodes that a rule names are never renamed */
+    for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
+        if (is_broken(j, l))
+            continue;
+        const struct window *w = windows_of(j, l);
+        for (uint32_t i = 0; i < own_line_windows(l); i++) {
+            hash_word(h, both(w[i].open, w[i].seen));
+            hash_word(h, w[i].open && (l->within > 0 || !sim_head(j->s)->searching) ? time_word(j->s, now - w[i].since)
+                                                                                    : 0);
+        }
+        for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
+            if (j->p->facts[i].kind == FACT_EFFECTS)
+                hash_word(h, query_effects(j->s, (name_id)j->p->facts[i].pattern.value[0]));
+    }
+}
+
+/* --- the end of the run ------------------------------------------------------------------------- */
+
+void own_rules_end(struct sim *s)
+{
+    struct judge *j = judge_of(s);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
+        const struct own_line *l = &j->p->own_lines[i];
+        if (l->when == OWN_END && !sim_excused(s) && !is_broken(j, l) && !is_true(j, l, windows_of(j, l)->seen))
+            break_rule(j, l, windows_of(j, l), -1);
+    }
+}
+
+/* An `every` line always waits for its next event, so it is undecided only if it was never true. */
+uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most)
+{
+    struct judge *j = judge_of(s);
+    for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
+        const struct own_line *l = &j->p->own_lines[i];
+        if ((l->when != OWN_EVERY || windows_of(j, l)->record == 0) && waits(j, l) && n++ < most)
+            out[n - 1] = (struct undecided){l->rule, l->about, WHY_HORIZON};
+    }
+    return n;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * own_rule.h - the rules that a scenario file declares with `rule`. They are numbered from INVARIANTS on.
+ *
+ * Unlike built-in rules they read the state of the servers, so the runner calls them between two events.
+ * They set no timers: a rule can make a run longer, but it changes no event of it.
+ */
+#ifndef FENCEPOST_MODEL_OWN_RULE_H
+#define FENCEPOST_MODEL_OWN_RULE_H
+
+#include "model/queries/query.h"
+
+void own_rules_report_to(struct sim *s, breach_fn report, void *context);
+/* Before the first event. Fails the run if an `always` line is false already. */
+void own_rules_begin(struct sim *s);
+void own_rules_after_event(struct sim *s);
+/* Breaks the rules whose time runs out before the next event, and moves the clock there. */
+void own_rules_expire(struct sim *s);
+bool own_rules_wait(struct sim *s); /* whether the run has to go on until a rule is decided */
+void own_rules_end(struct sim *s);
+/* Adds to the n rows of `out` as query_undecided() does, and returns how many there are then. */
+uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most);
+bool own_fact(struct sim *s, uint32_t fact); /* of the line that is being judged */
+
+bool pattern_matches(const struct pattern *p, const struct record *r);
+
+#endif

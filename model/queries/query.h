@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * query.h - what a runner may ask about a world between two events: for expectations only.
+ * Invariants do not use this: they read the trace.
+ */
+#ifndef FENCEPOST_MODEL_QUERY_H
+#define FENCEPOST_MODEL_QUERY_H
+
+#include "model/judge/violation.h"
+
+struct value query_register(struct sim *s, uint16_t reg);   /* TAG_NONE: never written or deleted */
+struct value query_mark(struct sim *s, uint16_t store);     /* the largest mark of any issuer; 0: none seen */
+struct value query_token(struct sim *s, uint16_t resource); /* the last granted token; TAG_NONE: never granted */
+bool query_holds(struct sim *s, uint16_t resource, uint16_t process); /* by the service's word, now */
+bool query_believes(struct sim *s, uint16_t resource,
+                    uint16_t process);                 /* by the node's own check, now. A row: never */
+struct value query_cell(struct sim *s, uint32_t cell); /* TAG_NONE also where the row is not there */
+/* Whether a job is in this phase; process NONE16, or whoever finished it (JOB_DONE), runs it (JOB_RUNNING), ran it
+ * last (JOB_DEAD). */
+bool query_job(struct sim *s, uint16_t job, enum job_phase phase, uint16_t process);
+/* `no leader among`: no listed node holds a lock, and no holder's votes all come from the listed voters.
+ * procs: processes of nodes and voters. */
+bool query_leader_among(struct sim *s, const uint16_t *procs, uint32_t n);
+uint32_t query_effects(struct sim *s, name_id name); /* how often this effect happened */
+
+/* Evaluates a compiled expression of a plan. thread's variables may stand in it (client index, or NONE16 for
+ * expectations). Returns false on overflow or wrong types: *failure says which. */
+bool expr_eval(struct sim *s, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
+
+const struct bad_values *query_bad_values(struct sim *s); /* NULL: they are not known */
+
+/* The step at which a program waits for a lock, a job, a locked row or a `wait for`. NULL: it does not. */
+const struct instr *query_waits_at(struct sim *s, uint16_t client);
+/* The step at which an error or a crash ended a program. NULL: none did. */
+const struct instr *query_died_at(struct sim *s, uint16_t client);
+
+/* The rows that meet the `where` of one outermost EX_SCAN in the expression that begins at first_op. */
+struct matches {
+    uint32_t scan, count;
+    uint16_t first_row; /* NONE16: there is none */
+};
+struct matches query_matches(struct sim *s, uint32_t first_op, uint32_t scan);
+
+/* It changes whenever a run gets something done: a grant, a write, an effect, a restart. Polls and renewals leave
+ * it. */
+uint64_t query_progress(struct sim *s);
+/* The same for a change of any cell, for counting in a program, and for a fault. */
+uint64_t query_activity(struct sim *s);
+uint64_t query_shared(struct sim *s); /* a hash of all `my.` variables */
+/* A hash of what has come of a run: its data, effects and grants, and where its programs stand. No time enters. */
+uint64_t query_outcome(struct sim *s);
+/* After a restore: forgets which events of another run changed something, so that two runs evaluate the same. */
+void query_restored(struct sim *s);
+/* Whether a rule waits for something to get done, so that mere time can break it. */
+bool query_awaits(struct sim *s);
+/* Whether a run that ends at its horizon may break a rule that a longer run keeps, as far as this sim has seen. */
+bool query_end_matters(struct sim *s);
+
+/* Violations so far, in order of the records that broke them; at most one for each invariant. */
+uint32_t query_violations(struct sim *s, const struct violation **out);
+const uint32_t *query_violation_count(struct sim *s); /* it stays up to date */
+/* The rules that were broken by the same write as this one, a bit each. */
+uint32_t query_broken_with(struct sim *s, uint32_t invariant);
+
+/* The run is over: judges what can only be judged at its end (no-lost-job, progress), once. idle: nothing more would
+ * ever come; else it ended at its horizon, and what would have had to come later stays undecided. */
+void query_end(struct sim *s, bool idle);
+
+/* Fills at most `most` rows, returns how many there are. */
+uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most);
+
+#endif

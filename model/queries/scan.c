@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * scan.c - see scan.h. A scan is a loop in the postfix code, with its count on the stack.
+ */
+#include "model/queries/scan.h"
+
+#include "model/queries/query.h"
+
+/* Moves the innermost scan to the first row from this one on that exists. False: the scan is over. */
+/* The text "7" names the same row as the number 7. */
+struct value normal_key(const struct m *m, struct value key)
+{
+    if (!value_is_word(key))
+        return key;
+    const char *text = m->p->sim->names->text[key.v];
+    int64_t number = 0;
+    int n = 0;
+    for (; n < 18 && text[n] >= '0' && text[n] <= '9'; n++)
+        number = number * 10 + (text[n] - '0');
+    return n > 0 && text[n] == '\0' && (text[0] != '0' || n == 1) ? value_int(number) : key;
+}
+
+struct value row_key(const struct m *m, uint32_t row)
+{
+    ASSERT(row < m->p->n_rows);
+    return is_spare_row(m->p, row) ? m->keys[row] : value_text(m->p->rows[row].key);
+}
+
+static bool is_key_of(const struct m *m, uint32_t row, struct value normal)
+{
+    struct value its = row_key(m, row);
+    return its.tag != TAG_NONE && value_same(m->s, m->p, value_is_word(normal) ? its : normal_key(m, its), normal);
+}
+
+FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
+{
+    ASSERT(table < m->p->n_tables);
+    const struct table_plan *t = &m->p->tables[table];
+    key = normal_key(m, key);
+    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && key.tag != TAG_NONE; row++)
+        if (is_key_of(m, row, key))
+            return (uint16_t)row;
+    return NONE16;
+}
+
+static bool move_to(const struct m *m, struct scan *scan, const struct table_plan *table, uint32_t row)
+{
+    ASSERT(scan->depth > 0 && scan->depth <= SCANS_MAX);
+    for (; row < (uint32_t)table->first_row + table->rows; row++)
+        if (m->rows[row].exists) {
+            scan->row[scan->depth - 1] = (uint16_t)row;
+            return true;
+        }
+    scan->depth--;
+    return false;
+}
+
+static struct value cell_value(const struct m *m, uint16_t row, uint32_t column)
+{
+    if (row == NONE16 || !m->rows[row].exists)
+        return value_none();
+    const struct cell_state *cell = &m->cells[cell_at(m->p, row, column)];
+    return (struct value){cell->v, cell->tag};
+}
+
+FLAT const struct expr_op *scan_step(const struct m *m, struct scan *scan, const struct expr_op *op,
+                                     struct value *stack, uint32_t *n)
+{
+    scan->begun = true;
+    if (op->code == EX_SCAN_COLUMN) {
+        ASSERT(*n < EXPR_STACK && op->imm < scan->depth);
+        stack[(*n)++] = cell_value(m, scan->row[op->imm], op->arg);
+        return op;
+    }
+    const struct table_plan *table = &m->p->tables[op->arg];
+    if (op->code == EX_SCAN) {
+        ASSERT(*n < EXPR_STACK);
+        stack[(*n)++] = value_int(0);
+        scan->depth++;
+        return move_to(m, scan, table, table->first_row) ? op : op + op->imm;
+    }
+    if (op->code == EX_CELL_AT) {
+        stack[*n - 1] = cell_value(m, row_with_key(m, op->arg, stack[*n - 1]), (uint32_t)op->imm);
+        return op;
+    }
+    ASSERT(op->code == EX_SCAN_END && *n >= 2);
+    struct value met = stack[--*n];
+    if (met.tag != TAG_BOOL)
+        return NULL;
+    stack[*n - 1].v += met.v;
+    if (met.v && m->matches != NULL && op - op->imm == &m->p->exprs[m->matches->scan] && m->matches->count++ == 0)
+        m->matches->first_row = scan->row[0];
+    return move_to(m, scan, table, scan->row[scan->depth - 1] + 1u) ? op - op->imm : op;
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_linearizable.c - this rule needs the whole trace, so it hears nothing: linear.c judges it after the run.
+ */
+#include "model/judge/rule.h"
+
+#define READ "{node} read {value} from {resource} at {at}, which contradicts the other reads and writes"
+#define ANSWERED " by {b.actor}, sent at {b.at}, was answered before the read began"
+
+const struct rule rule_linearizable = {
+    .needs_trace = true,
+    .result = "{node} read a value from {resource} that contradicts the other reads and writes",
+    .says = SAYS({ANY_VERB, V_GETS, READ ": {b.actor} had read {b.value} at {b.at}"},
+                 {ANY_VERB, V_DELETES, READ ": the delete" ANSWERED},
+                 {ANY_VERB, V_WRITES, READ ": the write of {b.value}" ANSWERED}, {ANY_VERB, ANY_VERB, READ}),
+};

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_no_lost_ack.c - an acknowledged write that nothing overwrote is still there: a store forgets no version that a
+ * client heard of.
+ */
+#include "model/judge/rule.h"
+
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    if (r->tag[HEARS_KEY] == TAG_NONE)
+        return;
+    struct inv_register *reg = &j->m.registers[judge_register(j, (name_id)r->field[HEARS_KEY])];
+    if ((uint32_t)r->field[HEARS_VERSION] >= reg->acked_version) {
+        reg->acked_version = (uint32_t)r->field[HEARS_VERSION];
+        reg->acked_record = number;
+        reg->acked_by = judge_process(j, r->actor);
+    }
+    if (reg->lost_version && reg->acked_version == reg->lost_version) /* acknowledged, and gone already */
+        violated(j, INV_NO_LOST_ACK, r, number, reg->lost_record, judge_process(j, r->actor), r->object);
+}
+
+static void check_loss(struct judge *j, const struct record *r, uint32_t number)
+{
+    if (judge_register(j, r->object) == NONE16) /* not a store's */
+        return;
+    struct inv_register *reg = &j->m.registers[judge_register(j, r->object)];
+    reg->lost_version = reg->version;
+    reg->lost_record = number;
+    if (reg->acked_version && reg->acked_version == reg->version)
+        violated(j, INV_NO_LOST_ACK, r, number, reg->acked_record, judge_node(j, reg->who), r->actor);
+}
+
+static void check_revert(struct judge *j, const struct record *r, uint32_t number)
+{
+    if (!record_has(r, REVERTS_VERSION))
+        return;
+    struct inv_register *reg = &j->m.registers[judge_register(j, r->object)];
+    uint32_t version = (uint32_t)r->field[REVERTS_VERSION];
+    reg->lost_version = reg->version > version ? reg->version : 0;
+    reg->lost_record = number;
+    if (reg->acked_version <= version)
+        return;
+    violated(j, INV_NO_LOST_ACK, r, number, reg->acked_record, reg->acked_by, r->actor);
+    reg->acked_version = version;
+}
+
+const struct rule rule_no_lost_ack = {
+    .needs = HAS_STORE | HAS_TABLE,
+    .hears = HEARS({V_HEARS, check}, {V_FORGETS, check_loss}, {V_REVERTS, check_revert}),
+    .result = "a write of {node} was gone, although {resource} had confirmed it",
+    .says = SAYS(
+        {V_HEARS, ANY_VERB,
+         "{node}'s write was acknowledged at {at}, but it was already gone: {resource} forgot it[ at {b.at}]"},
+        {V_REVERTS, ANY_VERB,
+         "{node}'s write of {object}[, acknowledged at {b.at},] is gone: {actor} went back to a backup at {at}"},
+        {ANY_VERB, ANY_VERB,
+         "{node}'s write of {object}[, acknowledged at {b.at},] is gone: {actor} forgot it at {at}"}),
+};

@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_no_lost_job.c - every job is finished or given up on record.
+ *
+ * One is lost when, twice the longest lease after the last fault and after its own lease, a worker has asked and got
+ * none. A worker has asked a queue that put it in line while it asked, or refused its `try`; whoever stands in line
+ * when the time has come has asked too, and so has, once nothing more can come and no fault goes on without an end, a
+ * worker that its queue never answers. It has asked a table when an update that would have been a grant of that row
+ * found no row to change. At the end of a run a job that nobody asked for late enough is undecided.
+ *
+ * If a protocol sweeps less often than once a lease, the time is one lease and one sweep.
+ *
+ * Only the leases of the job's own queue or table count. Without a lease there is no time after which a job is due, so
+ * it is judged at the end: it is lost if its worker is dead or its row deleted, and a worker has asked in vain since.
+ */
+#include "model/judge/rule.h"
+
+/* A search has stopped somebody for ever. No design gets its jobs done then. */
+static bool is_excused(const struct judge *j) { return j->m.state->lasting && j->p->flow != NULL && sim_excused(j->s); }
+
+static bool is_open(const struct judge *j, uint32_t resource)
+{
+    return !is_excused(j) && judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN &&
+           !judge_job(j, (uint16_t)resource)->lost;
+}
+
+/* The longest lease of the job's queue or table; 0: it has none. */
+static ns own_lease(const struct judge *j, uint32_t resource)
+{
+    const struct model_plan *p = j->p;
+    if (is_job(p, resource))
+        return p->queues[p->jobs[resource - p->n_locks].queue].lease;
+    if (!judge_free(&j->m.locks[resource]) && j->m.locks[resource].ends_at == 0)
+        return 0;
+    return j->m.voters[p->tables[p->rows[resource - p->n_locks - p->n_jobs].table].service].longest;
+}
+
+static bool is_abandoned(const struct judge *j, uint32_t resource)
+{
+    const struct inv_lock *l = &j->m.locks[resource];
+    return judge_job(j, (uint16_t)resource)->erased ||
+           (l->record && l->ended <= INV_LAPSED && judge_is_dead(j, l->holder));
+}
+
+/* The longest sleep of the threads that a protocol runs for the job's table. They all have the line of the `queue`. */
+static ns longest_sweep(const struct model_plan *p, uint32_t resource)
+{
+    if (!is_row(p, resource))
+        return 0;
+    uint16_t table = p->rows[resource - p->n_locks - p->n_jobs].table;
+    uint32_t line = 0;
+    ns longest = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->origin != 0 && k->step_end == 0 && k->table == table)
+            line = k->line;
+    for (const struct instr *k = p->code; line != 0 && k < p->code + p->n_code; k++)
+        if (k->line == line && (k->op == OP_EVERY_NEXT || k->op == OP_WAIT) && k->duration > longest)
+            longest = k->duration;
+    return longest;
+}
+
+/* From when on asking in vain means that it is lost. NS_NEVER: its lease runs, or it has none that could end. */
+static ns lost_from(const struct judge *j, uint32_t resource)
+{
+    const struct inv_lock *l = &j->m.locks[resource];
+    ns quiet = j->m.state->quiet_from;
+    if (!judge_free(l))
+        return NS_NEVER;
+    ns lease = own_lease(j, resource), sweep = longest_sweep(j->p, resource);
+    return time_later(j->s, l->free_at, quiet) + lease + time_later(j->s, sweep, lease);
+}
+
+/* The asking that was noted, at this time, has lost the job. */
+static void lose(struct judge *j, uint32_t resource, ns at)
+{
+    struct inv_job *job = judge_job(j, (uint16_t)resource);
+    job->lost = 1;
+    violated_at_end(j, INV_NO_LOST_JOB, at, job->asked_record, j->m.locks[resource].record, job->asker,
+                    resource_name(j->p, resource));
+}
+
+static void nobody_got(struct judge *j, const struct record *r, uint32_t number, uint32_t resource, name_id node)
+{
+    if (!is_open(j, resource))
+        return;
+    struct inv_job *job = judge_job(j, (uint16_t)resource);
+    bool leased = own_lease(j, resource) > 0;
+    if (leased ? time_before(j->s, r->at, lost_from(j, resource)) : !is_abandoned(j, resource))
+        return;
+    if (is_job(j->p, resource) && !time_before(j->s, judge_offered_until(j, resource), r->at))
+        return; /* it is kept for another, who may have gone */
+    job->asked_record = number;
+    job->asker = node;
+    j->end_matters |= !leased;
+    if (r->verb == V_QUEUES)
+        j->m.state->lined_up_at = r->at;
+    else if (leased)
+        lose(j, resource, r->at);
+}
+
+/* A worker that is put in line and called in the same instant has not asked in vain. */
+static void check_line(struct judge *j, const struct record *r, uint32_t number)
+{
+    ns at = j->m.state->lined_up_at;
+    (void)number;
+    if (at == 0 || !time_before(j->s, at, r->at))
+        return;
+    j->m.state->lined_up_at = 0;
+    for (uint32_t i = j->p->n_locks; i < j->p->n_locks + j->p->n_jobs; i++) {
+        struct inv_job *job = judge_job(j, (uint16_t)i);
+        if (job->asked_record != 0 && is_open(j, i) && time_before(j->s, judge_offered_until(j, i), at))
+            lose(j, i, at);
+        job->asked_record = 0;
+    }
+}
+
+/* A late copy of a request puts in line who has given up since, and is called in vain. */
+static bool asks_still(const struct judge *j, uint16_t what, name_id node)
+{
+    for (uint32_t i = 0; i < j->p->n_clients; i++)
+        if (j->m.askers[i].what == what && judge_client_node(j, i) == node)
+            return true;
+    return false;
+}
+
+static void asked_queue(struct judge *j, const struct record *r, uint32_t number, uint16_t queue)
+{
+    const struct queue_plan *q = &j->p->queues[queue];
+    name_id process = judge_process(j, r->object); /* it queues a node, and refuses a thread */
+    if (q->jobs == 0)
+        return;
+    if (r->verb == V_QUEUES && !asks_still(j, judge_asked(j, (uint16_t)job_resource(j->p, q->first_job)), r->object))
+        return;
+    for (uint32_t i = q->first_job; i < (uint32_t)q->first_job + q->jobs; i++)
+        nobody_got(j, r, number, job_resource(j->p, i), process == NONE16 ? r->object : process);
+}
+
+/* Of one row, or of none in particular: then any would have done. */
+static void asked_table(struct judge *j, const struct record *r, uint32_t number, uint16_t table)
+{
+    const struct table_plan *t = &j->p->tables[table];
+    uint16_t named = judge_resource(j, r);
+    for (uint32_t i = t->first_row; i < (uint32_t)t->first_row + t->rows; i++)
+        if (named == NONE16 || named == row_resource(j->p, i))
+            nobody_got(j, r, number, row_resource(j->p, i), judge_process(j, r->object));
+}
+
+static bool refuses_a_job(const struct judge *j, const struct record *r)
+{
+    return r->field[REFUSES_VALUE] == j->p->error_name[ERR_REFUSED] && judge_resource(j, r) == NONE16;
+}
+
+/* A service tells a worker that there is none. */
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    const struct judge_name *service = &j->names[r->actor];
+    if (service->queue != NONE16 && (r->verb == V_QUEUES || refuses_a_job(j, r)))
+        asked_queue(j, r, number, service->queue);
+    if (service->table == NONE16 || r->verb != V_REFUSES || !record_has(r, REFUSES_CLAIM))
+        return;
+    judge_lease_seen(j, r, r->tag[REFUSES_CLAIM] == TAG_NS ? r->field[REFUSES_CLAIM] : 0);
+    asked_table(j, r, number, service->table);
+}
+
+/* A restarted worker asks for the row that still bears its name. */
+static void check_heir(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    if (r->field[SPEAKS_FOR] == SPEAKS_IN_VAIN)
+        nobody_got(j, r, j->m.state->latest, judge_lock(j, r->object), judge_process(j, r->actor));
+}
+
+/* --- the end of a run --------------------------------------------------------------------------- */
+
+/* A fault without an end is at work: there is no time after the last one, in which an answer would be due. */
+static bool goes_on(const struct judge *j) { return j->m.state->lasting || j->m.state->closed; }
+
+/* Who has asked for a job and got none: whoever stands in line; and, once nothing comes any more, whoever was never
+ * answered. NONE32: nobody. */
+static uint32_t asker_for(const struct judge *j, uint32_t resource, bool idle)
+{
+    uint16_t what = judge_asked(j, (uint16_t)resource);
+    bool unanswered = idle && !goes_on(j);
+    for (uint32_t i = 0; i < j->p->n_clients; i++)
+        if (what && j->m.askers[i].what == what && (unanswered || j->m.askers[i].in_line))
+            return i;
+    return NONE32;
+}
+
+static uint8_t why_undecided(const struct judge *j, uint32_t resource, bool come, bool idle)
+{
+    if (judge_is_down(j, resource))
+        return WHY_DOWN;
+    if (idle && goes_on(j))
+        return WHY_FAULT;
+    if (asker_for(j, resource, idle) == NONE32)
+        return WHY_NOBODY_ASKED;
+    return come || !idle ? WHY_HORIZON : WHY_KEPT;
+}
+
+static void ends_open(struct judge *j, uint32_t resource, ns now, bool idle)
+{
+    struct inv_job *job = judge_job(j, (uint16_t)resource);
+    if (job->asked_record != 0) {
+        lose(j, resource, now);
+        return;
+    }
+    bool kept = !judge_free(&j->m.locks[resource]),
+         come = !kept && (idle || !time_before(j->s, now, lost_from(j, resource)));
+    uint32_t client = judge_is_down(j, resource) ? NONE32 : asker_for(j, resource, idle);
+    if (!come || client == NONE32) {
+        job->undecided = 1 + why_undecided(j, resource, come, idle);
+        return;
+    }
+    job->lost = 1;
+    violated_at_end(j, INV_NO_LOST_JOB, now, j->m.askers[client].record, j->m.locks[resource].record,
+                    judge_client_node(j, client), resource_name(j->p, resource));
+}
+
+/* idle: the time comes, since nothing else does. */
+static void at_end(struct judge *j, ns now, bool idle)
+{
+    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++)
+        if (is_open(j, i))
+            ends_open(j, i, now, idle);
+}
+
+static uint32_t undecided(const struct judge *j, uint16_t resource)
+{
+    return is_lock(j->p, resource) ? 0 : judge_job(j, resource)->undecided;
+}
+
+const struct rule rule_no_lost_job = {
+    .needs = HAS_QUEUE | HAS_TABLE,
+    .hears = HEARS({V_QUEUES, check}, {V_REFUSES, check}, {V_SPEAKS, check_heir}),
+    .before_each = check_line,
+    .at_end = at_end,
+    .undecided = undecided,
+    .result = "job {resource} was lost: it was not finished, and no worker got it",
+    .says = SAYS(
+        {ANY_VERB, ANY_VERB, "{resource} is lost: [{asker} asked for a job and got none|{did}] at {at}" SAY_AFTER}),
+};

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_no_stale_write.c - an earlier holder never writes after a later one.
+ */
+#include "model/judge/rule.h"
+
+struct inv_mark {   /* one store and issuer */
+    uint64_t token; /* largest committed + 1; 0: none */
+    uint32_t record;
+    uint32_t spare;
+};
+_Static_assert(sizeof(struct inv_mark) == 16, "struct inv_mark has no padding");
+
+struct inv_writer { /* one register or cell, and one resource: the latest grant that wrote there */
+    uint32_t grant;
+    uint32_t record;
+};
+_Static_assert(sizeof(struct inv_writer) == 8, "struct inv_writer has no padding");
+
+static uint32_t n_marks(const struct model_plan *p) { return p->n_stores * n_issuers(p); }
+/* The writers are many and seldom change, so their part of the state digest is kept up to date. */
+static uint64_t *writers_hash(const struct judge *j) { return j->own[INV_NO_STALE_WRITE]; }
+static struct inv_mark *marks(const struct judge *j) { return (struct inv_mark *)(writers_hash(j) + 1); }
+static struct inv_writer *writers(const struct judge *j) { return (struct inv_writer *)(marks(j) + n_marks(j->p)); }
+
+static size_t bytes(const struct model_plan *p)
+{
+    return sizeof(uint64_t) + n_marks(p) * sizeof(struct inv_mark) +
+           sizeof(struct inv_writer) * judge_data_count(p) * n_resources(p);
+}
+
+static void set_writer(struct judge *j, struct inv_writer *w, struct inv_writer to)
+{
+    uint32_t i = (uint32_t)(w - writers(j));
+    if (w->grant != to.grant)
+        *writers_hash(j) += hash_mix(both(i, to.grant)) - hash_mix(both(i, w->grant));
+    *w = to;
+}
+
+/* The row of a commit's store and issuer; NULL: it carried no token. */
+static struct inv_mark *mark_of(const struct judge *j, const struct record *r)
+{
+    uint32_t issuers = n_issuers(j->p);
+    uint16_t store = judge_store(j, r->actor);
+    ASSERT(store != NONE16);
+    if (!record_has(r, COMMITS_TOKEN))
+        return NULL;
+    uint16_t issuer = judge_issuer(j, r);
+    if (issuer == NONE16)
+        issuer = (uint16_t)(issuers - 1);
+    return &marks(j)[store * issuers + issuer];
+}
+
+/* No write or delete commits on a store, whichever key, after one with a larger token of the same issuer. */
+static void check_token(struct judge *j, const struct record *r, uint32_t number)
+{
+    struct inv_mark *mark = mark_of(j, r);
+    uint64_t token = (uint64_t)r->field[COMMITS_TOKEN] + 1;
+    if (mark && mark->token > token)
+        violated(j, INV_NO_STALE_WRITE, r, number, mark->record, judge_process(j, r->object), r->actor);
+    else if (mark && mark->token < token)
+        *mark = (struct inv_mark){token, number, 0};
+}
+
+/* A write without a token is stale where a later grant of the same lock or job has written. */
+static void check_grant(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    if (!record_has(r, OVERWRITES_UNDER))
+        return;
+    uint16_t data = j->names[r->object].data, under = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
+    ASSERT(data != NONE16);
+    struct inv_writer *w = &writers(j)[data * n_resources(j->p) + under];
+    if (r->field[OVERWRITES_GRANT] >= w->grant)
+        set_writer(j, w, (struct inv_writer){(uint32_t)r->field[OVERWRITES_GRANT], j->m.state->latest});
+    else if (r->field[OVERWRITES_BLIND])
+        violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, judge_process(j, r->actor),
+                 j->m.state->service);
+}
+
+void inv_forget_writers(struct judge *j, name_id cell)
+{
+    uint16_t data = j->names[cell].data;
+    for (uint32_t i = 0; data != NONE16 && i < n_resources(j->p); i++)
+        set_writer(j, &writers(j)[data * n_resources(j->p) + i], (struct inv_writer){0, 0});
+}
+
+static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    (void)now;
+    (void)as;
+    for (uint32_t i = 0; i < n_marks(j->p); i++)
+        if (marks(j)[i].token)
+            feed(h, FEED_MARK, i, marks(j)[i].token);
+    feed(h, FEED_WRITER, 0, *writers_hash(j));
+}
+
+const struct rule rule_no_stale_write = {
+    .needs = HAS_STORE | HAS_TABLE,
+    .hears = HEARS({V_COMMITS, check_token}, {V_REMOVES, check_token}, {V_OVERWRITES, check_grant}),
+    .bytes = bytes,
+    .digest = digest,
+    .result = "{resource} accepted a stale write from {node}",
+    .says = SAYS({ANY_VERB, ANY_VERB,
+                  "{did} [with token {token} at {at}[, after [{b.writer_of_same}|{b.did}] {b.with_token} at {b.at}]"
+                  "|at {at}, over what the later holder {b.writer} wrote at {b.at}"
+                  "|without a token at {at}]"}),
+};

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_no_zombie_write.c - no write commits after a newer token than its own was granted.
+ */
+#include "model/judge/rule.h"
+
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t lock = judge_issuer(j, r);
+    if (!record_has(r, COMMITS_TOKEN) || lock == NONE16)
+        return;
+    const struct inv_lock *l = &j->m.locks[lock];
+    int64_t token = r->field[COMMITS_TOKEN];
+    if (!l->record || token == l->last_token)
+        return;
+    bool older = token < l->last_token;
+    for (uint32_t i = 0; i < l->grants; i++)
+        older = older || l->past_token[i] == token; /* tokens without an order: the order of grants counts */
+    if (older)
+        violated(j, INV_NO_ZOMBIE_WRITE, r, number, l->record, judge_process(j, r->object), r->actor);
+}
+
+const struct rule rule_no_zombie_write = {
+    .needs = HAS_STORE,
+    .hears = HEARS({V_COMMITS, check}, {V_REMOVES, check}),
+    .result = "{resource} accepted a write from {node}, although a newer token had been granted",
+    .says = SAYS({ANY_VERB, ANY_VERB, "{did} {with_token} at {at}" SAY_AFTER}),
+};

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_one_leader_per_term.c - at most one node is elected in an epoch.
+ */
+#include "model/judge/rule.h"
+
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    const struct inv_lock *l = judge_grant(j, r);
+    if (!record_has(r, GRANTS_VOTERS))
+        return;
+    for (uint32_t i = 0; i < l->grants; i++)
+        if (record_has(r, GRANTS_TOKEN) && l->past_token[i] == r->field[GRANTS_TOKEN] &&
+            l->past_who[i].name != r->object)
+            violated(j, INV_ONE_LEADER_PER_TERM, r, number, l->past_record[i], r->object, r->actor);
+}
+
+const struct rule rule_one_leader_per_term = {
+    .needs = HAS_QUORUM,
+    .hears = HEARS({V_GRANTS, check}),
+    .result = "{node} was elected in an epoch that already had a leader",
+    .says = SAYS(
+        {ANY_VERB, ANY_VERB,
+         "{object} was elected in epoch {token} at {at}[, but {b.object} had already won that epoch at {b.at}]"}),
+};

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_owner_extends.c - only the current owner's renewal or heartbeat extends a lease: nobody's, once the job was
+ * given up or put back. What extends a finished job is final-stays-final's.
+ */
+#include "model/judge/rule.h"
+
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    struct who by = judge_doer(j, r);
+    const struct inv_lock *l = judge_grant(j, r);
+    bool nobody = judge_is_job(j, judge_resource(j, r)) && (!l->record || l->ended == INV_RELEASED);
+    if ((nobody || !same_who(by, record_grantee(r, T_START))) && !judge_for_holder(j, r))
+        violated(j, INV_OWNER_EXTENDS, r, number, judge_last_word(j, judge_resource(j, r)), by.name,
+                 judge_lock_name(j, r));
+}
+
+const struct rule rule_owner_extends = {
+    .hears = HEARS({V_EXTENDS, check}),
+    .result = "{node} changed the end of a lease on {resource} without a current claim on it",
+    .says = SAYS({ANY_VERB, ANY_VERB, "{did} at {at}, at the request of [{by}|{node}]" SAY_AFTER}),
+};

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_single_holder.c - at no true time would two nodes' own checks both say "I hold it". Of locks only: a job may be
+ * believed in twice.
+ */
+#include "model/judge/rule.h"
+
+struct inv_believer { /* one lock, one node */
+    struct who who;
+    uint32_t threads; /* how many of its threads believe; 0: the row is free */
+    uint32_t record;
+};
+_Static_assert(sizeof(struct inv_believer) == 12, "struct inv_believer has no padding");
+
+static size_t bytes(const struct model_plan *p) { return sizeof(struct inv_believer) * p->n_locks * p->n_clients; }
+static struct inv_believer *believers(const struct judge *j) { return j->own[INV_SINGLE_HOLDER]; }
+
+static struct inv_believer *believers_of(const struct judge *j, uint16_t lock)
+{
+    return &believers(j)[(uint32_t)lock * j->p->n_clients];
+}
+
+static struct inv_believer *find_believer(const struct judge *j, uint16_t lock, struct who who)
+{
+    struct inv_believer *rows = believers_of(j, lock), *free_row = NULL;
+    for (uint32_t i = 0; i < j->p->n_clients; i++) {
+        if (rows[i].threads && same_who(rows[i].who, who))
+            return &rows[i];
+        if (!rows[i].threads && !free_row)
+            free_row = &rows[i];
+    }
+    return free_row;
+}
+
+static void check(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t lock = judge_lock(j, r->object);
+    if (!is_lock(j->p, lock))
+        return;
+    struct who who = {r->actor, r->start};
+    struct inv_believer *mine = find_believer(j, lock, who);
+    if (r->verb == V_DOUBTS) {
+        if (mine && mine->threads)
+            mine->threads--;
+        return;
+    }
+    ASSERT(mine);
+    for (uint32_t i = 0; i < j->p->n_clients; i++) {
+        const struct inv_believer *other = &believers_of(j, lock)[i];
+        if (other->threads && other->who.name != who.name)
+            violated(j, INV_SINGLE_HOLDER, r, number, other->record, r->actor, r->object);
+    }
+    if (!mine->threads)
+        *mine = (struct inv_believer){who, 0, number};
+    mine->threads++;
+}
+
+static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    const struct model_plan *p = j->p;
+    (void)now;
+    for (uint32_t i = 0; i < p->n_locks * p->n_clients; i++) {
+        const struct inv_believer *b = &believers(j)[i];
+        if (b->threads)
+            feed(h, FEED_BELIEVER, i / p->n_clients, both(as_who(as, b->who), b->threads));
+    }
+}
+
+const struct rule rule_single_holder = {
+    .needs = HAS_LOCK,
+    .hears = HEARS({V_BELIEVES, check}, {V_DOUBTS, check}),
+    .bytes = bytes,
+    .digest = digest,
+    .result = "{node} and another process both believed that they held {resource}",
+    .says = SAYS({ANY_VERB, ANY_VERB,
+                  "{actor} believed that it held {resource} at {at}[, while {b.actor} had believed so since {b.at}]"}),
+};

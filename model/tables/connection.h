@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * connection.h - when a server learns that a client is gone. Transactions and sessions end with their connection.
+ *
+ *  1. A process that ends closes its connections. The server hears of it if the link is open at that moment.
+ *  2. Behind a closed link or on a suspended machine, a client is silent. The server gives up after `keepalive`.
+ *  3. A paused process is not silent, because its kernel answers.
+ *  4. A crash of any table of a server ends all connections to that server.
+ *
+ * A server has no process of its own. Its first table runs its timers.
+ */
+#ifndef FENCEPOST_MODEL_CONNECTION_H
+#define FENCEPOST_MODEL_CONNECTION_H
+
+#include "model/world/state.h"
+
+enum connection_use { CONNECTION_FREE, CONNECTION_TRANSACTION, CONNECTION_SESSION, CONNECTION_USES };
+enum connection_end { END_CLOSED, END_KEEPALIVE, END_SERVER_CRASH };
+
+struct connection {
+    uint32_t timer;
+    uint16_t server, client, start;
+    uint16_t id;   /* which transaction or session it carries */
+    uint8_t use;   /* enum connection_use */
+    uint8_t phase; /* see connection.c */
+    uint16_t spare;
+};
+_Static_assert(sizeof(struct connection) == 16, "struct connection has no padding");
+
+/* The server watches the sender of this call to one of its tables. If the connection dies, connection.c closes it and
+ * calls the use's function in its table `lost`. Each use adds the most that it opens to plan->n_connections. */
+void connection_open(struct m *m, const struct call *k, enum connection_use use, uint16_t id);
+void connection_close(struct m *m, enum connection_use use, uint16_t id); /* it need not be open */
+
+static inline uint16_t server_of(const struct model_plan *p, uint16_t service)
+{
+    return p->tables[p->services[service].table].server;
+}
+
+static inline uint16_t server_thread(const struct model_plan *p, uint16_t server)
+{
+    return p->services[p->servers[server].service].thread;
+}
+
+void connections_look(struct m *m); /* a fault began or ended, or a program ended */
+void connections_crashed(struct m *m, uint16_t process);
+void connection_timer(struct m *m, const struct timer *t);
+void connections_digest(const struct m *m, struct hasher *h);
+
+#endif

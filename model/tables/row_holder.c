@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * row_holder.c - who is given a row, and whose grant a statement speaks for.
+ *
+ *  1. Whoever fills the owner column gets the row, unless the text is the `me` of just one other node: then that node.
+ *  2. Two living processes under one name are two holders. A restarted process goes on with what still bears its name.
+ *  3. A statement speaks for the grant that its WHERE names, by token or by owner. These name no grant: a value that
+ *     was read from that row, a name that others use too, and a number that two grants had.
+ */
+#include "model/queries/expr.h"
+#include "model/tables/statement.h"
+
+static const struct instr *step_of(const struct m *m, uint16_t call)
+{
+    ASSERT(m->calls[call].kind >= REQ_UPDATE && m->calls[call].kind <= REQ_ERASE);
+    return &m->p->code[m->calls[call].arg[ARG_INSTR]];
+}
+
+static const struct table_plan *table_of(const struct m *m, uint32_t row)
+{
+    return &m->p->tables[m->p->rows[row].table];
+}
+
+static struct value cell(const struct m *m, uint32_t row, uint16_t column)
+{
+    if (column == NONE16)
+        return value_none();
+    const struct cell_state *c = &m->cells[cell_at(m->p, row, column)];
+    return (struct value){c->v, c->tag};
+}
+
+static bool same(const struct m *m, struct value a, struct value b) { return value_same(m->s, m->p, a, b); }
+
+/* How many nodes with a program go by this name. *client: the first thread of the last of them. */
+static uint32_t nodes_named(const struct m *m, struct value name, uint16_t *client)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < m->p->sim->n_processes; i++) {
+        uint16_t first = m->p->actor_of[m->p->sim->processes[i].first_thread].client;
+        if (first == NONE16 || !same(m, client_identity(m, first), name))
+            continue;
+        *client = first;
+        n++;
+    }
+    return n;
+}
+
+uint16_t row_grantee(const struct m *m, uint16_t call, struct value owner)
+{
+    const struct instr *k = step_of(m, call);
+    uint16_t sender = m->calls[call].client, named = NONE16;
+    if (same(m, client_identity(m, sender), owner) || statement_sets(m->p, k, m->p->tables[k->table].owner) == NONE32)
+        return sender;
+    return nodes_named(m, owner, &named) == 1 ? named : sender;
+}
+
+/* Whether the sender's process writes this name into the owner column when it takes a row. */
+static bool signs_with(const struct m *m, uint16_t call, struct value name)
+{
+    const struct model_plan *p = m->p;
+    const struct call *c = &m->calls[call];
+    uint16_t table = step_of(m, call)->table;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        if (p->clients[i].keeps_for != NONE16 || client_process(m, (uint16_t)i) != client_process(m, c->client))
+            continue;
+        for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++) {
+            const struct instr *k = &p->code[pc];
+            uint32_t expr = k->table == table ? statement_sets(p, k, p->tables[table].owner) : NONE32;
+            if (expr == NONE32)
+                continue;
+            const struct expr_op *op = &p->exprs[expr];
+            if (op->code == EX_CAPTURE)
+                op = &p->exprs[p->captures[p->statements[k->statement].captures.first + op->arg]];
+            /* A variable can hold any name. */
+            if (op->code == EX_CONST ? same(m, (struct value){op->imm, op->tag}, name) : op->code != EX_ME)
+                return true;
+        }
+    }
+    return false;
+}
+
+bool row_taken_by_namesake(const struct m *m, uint16_t call, uint32_t row)
+{
+    const struct row_state *r = &m->rows[row];
+    uint16_t column = table_of(m, row)->owner;
+    uint32_t expr = statement_sets(m->p, step_of(m, call), column);
+    if (expr == NONE32 || expr_reads_column(m->p, expr, column) || carried_row(m, call)[column].version != 0)
+        return false; /* it only writes back the name that it found */
+    return !r->held || client_process(m, row_grantee(m, call, cell(m, row, column))) != client_process(m, r->holder);
+}
+
+bool row_inherited(const struct m *m, uint16_t call, uint32_t row)
+{
+    const struct row_state *r = &m->rows[row];
+    const struct call *c = &m->calls[call];
+    if (!r->held || client_process(m, r->holder) != client_process(m, c->client) || c->start <= r->holder_start)
+        return false;
+    struct value owner = cell(m, row, table_of(m, row)->owner);
+    return same(m, client_identity(m, c->client), owner) || signs_with(m, call, owner);
+}
+
+/* Whether the WHERE has `COLUMN = X`, where X is what the column holds and was not read from this row. */
+static bool names(const struct m *m, uint16_t call, uint32_t row, uint16_t column)
+{
+    struct value now = cell(m, row, column);
+    uint32_t cursor = 0;
+    while (now.tag != TAG_NONE) {
+        const struct expr_op *x = statement_compares(m->p, step_of(m, call), column, &cursor);
+        if (x == NULL)
+            break;
+        struct cell_value given = x->code == EX_CAPTURE ? captured(m, call)[x->arg]
+                                                        : (struct cell_value){x->imm, 0, (uint16_t)x->tag, 0};
+        if (given.version == 0 && same(m, (struct value){given.v, given.tag}, now))
+            return true;
+    }
+    return false;
+}
+
+bool row_grant_named(const struct m *m, uint16_t call, uint32_t row)
+{
+    const struct table_plan *t = table_of(m, row);
+    const struct row_state *r = &m->rows[row];
+    const struct call *c = &m->calls[call];
+    struct value owner = cell(m, row, t->owner);
+    uint16_t named = NONE16;
+    if (!r->held) /* the file may list a row with its owner */
+        return !r->granted && (names(m, call, row, t->token) || names(m, call, row, t->owner));
+    if (!r->token_reused && names(m, call, row, t->token))
+        return true;
+    if (!names(m, call, row, t->owner) || nodes_named(m, owner, &named) > 1)
+        return false;
+    /* The sender's own name is also the name of its earlier grants. */
+    return !same(m, client_identity(m, c->client), owner) && !signs_with(m, call, owner);
+}
+
+bool row_state_named(const struct m *m, uint16_t call, uint32_t row)
+{
+    return names(m, call, row, table_of(m, row)->state);
+}

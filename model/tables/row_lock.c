@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * row_lock.c - who has a row locked, and who waits for it: first come, first served.
+ */
+#include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
+#include "model/world/call.h"
+
+#define DEADLOCK_CHECK_NS NS_PER_S /* PostgreSQL's deadlock_timeout */
+
+static const struct transaction *locker_of(const struct m *m, uint32_t row)
+{
+    ASSERT(row < m->p->n_rows);
+    for (const struct transaction *x = m->transactions; x < m->transactions + m->p->n_transactions; x++)
+        if (x->locks & row_bit(row))
+            return x;
+    return NULL;
+}
+
+static bool waits_for(const struct m *m, uint32_t call, uint32_t row)
+{
+    return m->calls[call].flags & CALL_BLOCKED && line_place(m, call)->v == row;
+}
+
+static uint16_t first_in_line(const struct m *m, uint32_t row)
+{
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        if (waits_for(m, i, row) && line_place(m, i)->version == 0)
+            return (uint16_t)i;
+    return NONE16;
+}
+
+bool row_is_busy(const struct m *m, uint16_t call, uint32_t row)
+{
+    const struct transaction *locker = locker_of(m, row);
+    if (locker != NULL)
+        return locker->call != call;
+    uint16_t first = first_in_line(m, row);
+    return first != NONE16 && first != call;
+}
+
+bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row)
+{
+    return call_step(m, call)->mode == LOCKED_SKIP && row_is_busy(m, call, row);
+}
+
+/* --- locks --------------------------------------------------------------------------------------------- */
+
+bool row_lock(struct table *t, struct transaction *x, uint32_t row)
+{
+    const struct call *k = &t->m->calls[x->call];
+    struct value of = row_name(t, row);
+    if (x->locks & row_bit(row))
+        return false;
+    ASSERT(locker_of(t->m, row) == NULL);
+    x->locks |= row_bit(row);
+    record(t->m, t->process, t->plan->name, V_LOCKS, client_name(t->m, x->client), &of, 1, k->line);
+    if (!is_locked_queue(t->plan) || !t->m->rows[row].exists ||
+        judge_is_done(t->m->p, t->plan, column_before(t, row, t->plan->state)))
+        return false;
+    x->jobs |= row_bit(row);
+    table_change_holder(t, k, row, CHANGE_GRANT);
+    return true;
+}
+
+/* The first in line keeps its place until it has been served, so that nobody overtakes it. */
+static void call_first(struct m *m, uint32_t row)
+{
+    uint16_t call = first_in_line(m, row);
+    if (call == NONE16 || locker_of(m, row) != NULL || m->calls[call].serving)
+        return;
+    struct call *k = &m->calls[call];
+    timer_stop(m, &k->wait_timer);
+    k->serving++;
+    sim_soon(m->s, m->p->services[k->service].thread, T_SERVE, call, TIMER_KEEPS);
+}
+
+void rows_unlock(struct m *m, struct transaction *x)
+{
+    ASSERT((x->jobs & ~x->locks) == 0);
+    for (uint32_t row = 0; x->locks != 0; row++) {
+        if (!(x->locks & row_bit(row)))
+            continue;
+        struct table t = table_of(m, m->p->tables[m->p->rows[row].table].service);
+        if (x->jobs & row_bit(row) && m->rows[row].held)
+            table_change_holder(&t, &m->calls[x->begin], row, CHANGE_END);
+        x->locks &= ~row_bit(row);
+        call_first(m, row);
+    }
+}
+
+/* --- the line ------------------------------------------------------------------------------------------ */
+
+static ns lock_wait(const struct m *m, const struct call *k)
+{
+    return m->p->servers[server_of(m->p, k->service)].lock_wait;
+}
+
+void row_line_join(struct table *t, uint16_t call, uint32_t row)
+{
+    struct m *m = t->m;
+    struct call *k = &m->calls[call];
+    const struct transaction *locker = locker_of(m, row);
+    ASSERT(row_is_busy(m, call, row));
+    row_line_leave(m, call);
+    line_place(m, call)->v = row;
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        line_place(m, call)->version += waits_for(m, i, row);
+    k->flags |= CALL_BLOCKED;
+    uint16_t other = locker != NULL ? locker->client : m->calls[first_in_line(m, row)].client;
+    struct value f[V_BLOCKS_FIELDS] = {
+        [BLOCKS_OF] = row_name(t, row), [BLOCKS_BEHIND] = value_name(client_name(m, other))};
+    record(m, t->process, t->plan->name, V_BLOCKS, client_name(m, k->client), f, V_BLOCKS_FIELDS, k->line);
+    if (lock_wait(m, k) > DEADLOCK_CHECK_NS)
+        k->wait_timer = transaction_timer(m, k->service, T_DEADLOCK, call, DEADLOCK_CHECK_NS);
+    else
+        k->wait_timer = transaction_timer(m, k->service, T_LOCK_WAIT, call, lock_wait(m, k));
+    call_answer(m, call, ANS_QUEUED);
+}
+
+/* The client's 5 s count again from here, or a lost answer would leave it waiting for ever. */
+static void stop_waiting(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    ASSERT(k->flags & CALL_BLOCKED);
+    k->flags &= (uint8_t)~CALL_BLOCKED;
+    *line_place(m, call) = (struct cell_value){0};
+    if (k->answer == ANS_QUEUED) { /* a late copy of the request finds its connection closed */
+        k->answer = ANS_REFUSED;
+        k->reply[REPLY_ERROR] = ERR_UNREACHABLE;
+    }
+    if (k->waiting && k->timer == NONE32 && call_step(m, call)->within == 0)
+        client_call_timer(m, k->client, call, REQUEST_TIMEOUT_NS, TIMER_KEEPS);
+}
+
+void row_line_leave(struct m *m, uint16_t call)
+{
+    const struct cell_value place = *line_place(m, call);
+    if (!(m->calls[call].flags & CALL_BLOCKED))
+        return;
+    timer_stop(m, &m->calls[call].wait_timer);
+    stop_waiting(m, call);
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        if (waits_for(m, i, (uint32_t)place.v) && line_place(m, i)->version > place.version)
+            line_place(m, i)->version--;
+    call_first(m, (uint32_t)place.v);
+}
+
+void row_lines_crashed(struct m *m, uint16_t service)
+{
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        if (m->calls[i].flags & CALL_BLOCKED && m->calls[i].service == service)
+            stop_waiting(m, (uint16_t)i);
+}
+
+static bool waits_for_itself(const struct m *m, uint16_t call)
+{
+    uint16_t waiter = call;
+    for (uint32_t n = 0; n < m->p->n_transactions && m->calls[waiter].flags & CALL_BLOCKED; n++) {
+        const struct transaction *locker = locker_of(m, (uint32_t)line_place(m, waiter)->v);
+        if (locker == NULL || locker->call == call)
+            return locker != NULL;
+        waiter = locker->call;
+        ASSERT(waiter != NONE16);
+    }
+    return false;
+}
+
+void row_line_timer(struct m *m, const struct timer *t)
+{
+    uint16_t call = (uint16_t)t->subject;
+    struct call *k = &m->calls[call];
+    ASSERT(k->flags & CALL_BLOCKED);
+    k->wait_timer = NONE32;
+    if (t->kind == T_LOCK_WAIT)
+        transaction_conflict(m, call, UNDO_LOCK_WAIT);
+    else if (waits_for_itself(m, call))
+        transaction_conflict(m, call, UNDO_DEADLOCK);
+    else if (lock_wait(m, k) != NS_NEVER)
+        k->wait_timer = transaction_timer(m, k->service, T_LOCK_WAIT, call, lock_wait(m, k) - DEADLOCK_CHECK_NS);
+}

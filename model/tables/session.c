@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * session.c - the server's side of sessions: see session.h.
+ */
+#include "model/tables/session.h"
+
+#include "model/tables/table_part.h"
+#include "model/world/call.h"
+#include "model/world/hold.h"
+#include "model/world/holding.h"
+
+uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number)
+{
+    uint16_t lock = m->p->opens[open].lock;
+    return lock != NONE16 && number != 0 && hold_of(m, client, lock)->session == number ? lock : NONE16;
+}
+
+static void hold_prolonged(struct m *m, const struct session *s)
+{
+    uint16_t lock = session_lock(m, s->client, s->plan, s->number);
+    if (lock != NONE16 && hold_of(m, s->client, lock)->running)
+        hold_extend(m, s->client, lock, holding_of(m, s->client, lock)->token, m->p->opens[s->plan].ttl);
+}
+
+static void hold_dismissed(struct m *m, const struct session *s)
+{
+    uint16_t lock = m->p->opens[s->plan].lock;
+    if (lock == NONE16)
+        return;
+    const struct hold *h = hold_of(m, s->client, lock);
+    if (h->session == s->number && h->running)
+        hold_expire(m, s->client, lock);
+    else if (handle_of(m, s->client, s->plan)->number == s->number)
+        holding_given(m, s->client, lock); /* if it still comes to `hold`, its writes are older than later grants */
+}
+
+static const struct open_plan *plan_of(const struct m *m, const struct session *s) { return &m->p->opens[s->plan]; }
+
+static uint16_t home_of(const struct m *m, const struct session *s)
+{
+    return m->p->servers[plan_of(m, s)->server].service;
+}
+
+static struct session *sessions_of(const struct m *m, uint16_t service)
+{
+    return &m->sessions[server_of(m->p, service) * m->p->sessions_per_server];
+}
+
+/* How many slots a table looks after: the first table of a server has all of them. */
+static uint32_t slots_of(const struct m *m, uint16_t service)
+{
+    bool first = m->p->n_opens > 0 && m->p->servers[server_of(m->p, service)].service == service;
+    return first ? m->p->sessions_per_server : 0;
+}
+
+static struct session *find(const struct m *m, int64_t number)
+{
+    for (uint32_t i = 0; number != 0 && i < n_sessions(m->p); i++)
+        if (m->sessions[i].number == number)
+            return &m->sessions[i];
+    return NULL;
+}
+
+static void tell(struct m *m, const struct session *s, uint16_t verb, name_id why)
+{
+    uint16_t home = home_of(m, s);
+    struct value f[V_DISMISSES_FIELDS] = {value_int(s->number), value_name(why)};
+    uint32_t n = verb_table[verb].fields;
+    ASSERT(n <= V_DISMISSES_FIELDS);
+    record(m, service_process(m, home), service_name(m, home), verb, client_node(m, s->client), f, n, 0);
+}
+
+static uint16_t thread_of(const struct m *m, const struct session *s)
+{
+    return server_thread(m->p, plan_of(m, s)->server);
+}
+
+static bool is_fading(const struct m *m, const struct session *s)
+{
+    const struct session_handle *h = handle_of(m, s->client, s->plan);
+    return h->number != s->number || !h->keeps ||
+           !sim_reaches(m->s, thread_of(m, s), client_thread(m, m->p->clients[s->client].keeper));
+}
+
+static void set_timer(struct m *m, struct session *s)
+{
+    ASSERT(s->number != 0 && plan_of(m, s)->ttl > 0);
+    timer_stop(m, &s->timer);
+    s->fading = is_fading(m, s);
+    s->timer = timer_set(m->s, &(struct timer){.thread = thread_of(m, s),
+                                               .clock = CLOCK_BOOTTIME,
+                                               .flags = s->fading ? TIMER_KEEPS : 0,
+                                               .kind = T_SESSION,
+                                               .subject = s - m->sessions,
+                                               .deadline = s->until});
+}
+
+static void count_anew(struct m *m, struct session *s)
+{
+    s->until = thread_clock(m->s, thread_of(m, s), CLOCK_BOOTTIME) + plan_of(m, s)->ttl;
+    hold_prolonged(m, s);
+    set_timer(m, s);
+}
+
+void sessions_look(struct m *m)
+{
+    for (struct session *s = m->sessions; s < m->sessions + n_sessions(m->p); s++)
+        if (s->number != 0 && s->timer != NONE32 && !s->fading && is_fading(m, s))
+            set_timer(m, s);
+}
+
+ns session_time_left(const struct m *m, uint32_t number)
+{
+    const struct session *s = find(m, number);
+    if (s == NULL || plan_of(m, s)->ttl == 0)
+        return s == NULL ? 0 : NS_NEVER;
+    ns left = s->timer == NONE32 ? plan_of(m, s)->ttl : s->until - thread_clock(m->s, thread_of(m, s), CLOCK_BOOTTIME);
+    return time_later(m->s, left, 1); /* a paused server has not ended it yet */
+}
+
+/* --- rows -------------------------------------------------------------------------------------------- */
+
+/* The number after `of`; 0: there is none. */
+static uint32_t named_session(const struct table *t, uint16_t call)
+{
+    uint32_t expr = instr_of(t, &t->m->calls[call])->token_expr;
+    if (expr == NONE32)
+        return 0;
+    ASSERT(t->m->p->exprs[expr].code == EX_CAPTURE);
+    return (uint32_t)captured(t->m, call)[t->m->p->exprs[expr].arg].v;
+}
+
+bool session_is_gone(struct m *m, uint16_t call)
+{
+    struct table t = table_of(m, m->calls[call].service);
+    return instr_of(&t, &m->calls[call])->token_expr != NONE32 && find(m, named_session(&t, call)) == NULL;
+}
+
+void session_takes_row(struct m *m, uint16_t call, uint32_t row)
+{
+    struct table t = table_of(m, m->calls[call].service);
+    ASSERT(m->p->n_opens > 0 && m->calls[call].kind != REQ_UPDATE);
+    m->row_sessions[row] = named_session(&t, call);
+}
+
+/* The session was the lease of a row that is a lock or a job. */
+static void end_grant(const struct table *t, uint32_t row)
+{
+    struct m *m = t->m;
+    struct row_state *r = &m->rows[row];
+    name_id holder = client_node(m, r->holder);
+    struct value lapses[V_LAPSES_FIELDS] = {[LAPSES_TOKEN] = row_token(m, row), [LAPSES_OF] = row_name(t, row)};
+    struct value expires[V_EXPIRES_FIELDS] = {[EXPIRES_TOKEN] = row_token(m, row),
+                                              [EXPIRES_START] = value_int(r->holder_start),
+                                              [EXPIRES_OF] = row_name(t, row)};
+    ASSERT(r->held && t->plan->kind != TABLE_PLAIN);
+    record(m, t->process, t->plan->name, V_LAPSES, holder, lapses, V_LAPSES_FIELDS, 0);
+    record(m, t->process, t->plan->name, V_EXPIRES, holder, expires, V_EXPIRES_FIELDS, 0);
+    timer_stop(m, &r->lapse_timer);
+    r->promised = 0;
+    r->held = 0;
+}
+
+/* Deletes the rows whose session has ended. `who` is the name that the trace gives for it. */
+static void drop_rows(struct m *m, name_id who)
+{
+    for (uint32_t row = 0; row < m->p->n_rows; row++) {
+        if (m->row_sessions[row] == 0 || find(m, m->row_sessions[row]) != NULL)
+            continue;
+        struct table t = table_of(m, m->p->tables[m->p->rows[row].table].service);
+        struct value name = row_name(&t, row);
+        m->row_sessions[row] = 0;
+        if (!m->rows[row].exists)
+            continue;
+        if (m->rows[row].held)
+            end_grant(&t, row);
+        record(m, t.process, t.plan->name, V_ERASES, who, &name, 1, 0);
+        m->rows[row].exists = 0;
+        table_clear_cells(&t, row);
+    }
+    if (m->p->watched)
+        tables_changed(m);
+}
+
+/* --- the end of a session ---------------------------------------------------------------------------- */
+
+static void end(struct m *m, struct session *s, enum session_word why)
+{
+    name_id who = client_name(m, s->client);
+    ASSERT(s->number != 0);
+    tell(m, s, V_DISMISSES, m->p->session_words[why]);
+    hold_dismissed(m, s);
+    timer_stop(m, &s->timer);
+    connection_close(m, CONNECTION_SESSION, (uint16_t)(s - m->sessions));
+    *s = (struct session){0};
+    if (why != SESSION_RESTORE) /* the other tables may not have their backups yet */
+        drop_rows(m, who);
+}
+
+void session_expires(struct m *m, const struct timer *t)
+{
+    m->sessions[t->subject].timer = NONE32;
+    end(m, &m->sessions[t->subject], SESSION_EXPIRED);
+}
+
+void session_hang_up(struct m *m, uint32_t number)
+{
+    struct session *s = find(m, number);
+    if (s == NULL || plan_of(m, s)->ttl > 0)
+        return;
+    s->fading = 1;
+    connections_look(m);
+}
+
+void session_disconnected(struct m *m, uint16_t slot, enum connection_end why)
+{
+    ASSERT(plan_of(m, &m->sessions[slot])->ttl == 0);
+    end(m, &m->sessions[slot],
+        why == END_CLOSED      ? SESSION_DISCONNECTED
+        : why == END_KEEPALIVE ? SESSION_KEEPALIVE
+                               : SESSION_CRASH);
+}
+
+/* --- requests ---------------------------------------------------------------------------------------- */
+
+/* The client has given this connection up: it lost an answer, or it opens another into the same variable. */
+static bool is_abandoned(const struct m *m, const struct session *s, const struct call *k)
+{
+    return plan_of(m, s)->ttl == 0 && s->start == k->start &&
+           plan_of(m, s)->handle == m->p->opens[k->arg[ARG_OPEN]].handle &&
+           handle_of(m, s->client, s->plan)->number != s->number;
+}
+
+/* NULL: the client has too many sessions. */
+static struct session *admit(struct m *m, const struct call *k)
+{
+    struct session *all = sessions_of(m, k->service), *s = NULL;
+    uint32_t own = 0;
+    for (uint32_t i = slots_of(m, k->service); i-- > 0;) {
+        bool is_own = all[i].number != 0 && all[i].client == k->client;
+        if (is_own && k->waiting && is_abandoned(m, &all[i], k))
+            end(m, &all[i], SESSION_DISCONNECTED);
+        else
+            own += is_own;
+        s = all[i].number == 0 ? &all[i] : s;
+    }
+    if (own == SESSIONS_PER_THREAD)
+        return NULL;
+    ASSERT(s != NULL);
+    *s = (struct session){0, ++*m->last_session, NONE32, (uint16_t)k->arg[ARG_OPEN], k->client, k->start, 0};
+    tell(m, s, V_ADMITS, NONE16);
+    if (plan_of(m, s)->ttl == 0)
+        connection_open(m, k, CONNECTION_SESSION, (uint16_t)(s - m->sessions));
+    return s;
+}
+
+static void refuse(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    k->reply[REPLY_ERROR] = k->kind == REQ_BEAT ? ERR_LEASE_LOST : ERR_REFUSED;
+    struct value f[V_REFUSES_FIELDS] = {[REFUSES_VALUE] = value_name(m->p->error_name[k->reply[REPLY_ERROR]])};
+    record(m, service_process(m, k->service), service_name(m, k->service), V_REFUSES, client_name(m, k->client), f,
+           V_REFUSES_FIELDS, k->line);
+    call_answer(m, call, ANS_REFUSED);
+}
+
+void session_serve(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    ASSERT(is_session_call(k));
+    struct session *s = k->kind == REQ_OPEN ? admit(m, k) : find(m, k->arg[ARG_SESSION]);
+    if (k->kind == REQ_CLOSE) {
+        if (s != NULL)
+            end(m, s, SESSION_CLOSED);
+    } else if (s == NULL) {
+        refuse(m, call);
+        return;
+    } else {
+        if (k->kind == REQ_BEAT)
+            tell(m, s, V_PROLONGS, NONE16);
+        if (plan_of(m, s)->ttl > 0)
+            count_anew(m, s);
+        k->reply[REPLY_TOKEN] = s->number;
+    }
+    call_answer(m, call, ANS_OK);
+}
+
+/* --- crashes and backups ----------------------------------------------------------------------------- */
+
+void sessions_crashed(struct m *m, uint16_t service, enum losing losing)
+{
+    for (uint32_t i = 0; i < slots_of(m, service); i++) {
+        struct session *s = &sessions_of(m, service)[i];
+        s->timer = NONE32;
+        if (s->number != 0 && plan_of(m, s)->ttl > 0 && losing == LOSING_EVERYTHING)
+            end(m, s, SESSION_CRASH);
+    }
+}
+
+void sessions_restarted(struct m *m, uint16_t service)
+{
+    for (uint32_t i = 0; i < slots_of(m, service); i++)
+        if (sessions_of(m, service)[i].number != 0)
+            count_anew(m, &sessions_of(m, service)[i]);
+    if (m->p->n_opens > 0)
+        drop_rows(m, service_name(m, service));
+}
+
+void sessions_data(const struct copy *c)
+{
+    const struct table_plan *t = table_of(c->to, c->service).plan;
+    for (uint32_t i = 0; i < slots_of(c->to, c->service); i++) {
+        struct session *to = &sessions_of(c->to, c->service)[i];
+        const struct session *from = &sessions_of(c->from, c->service)[i];
+        if (c->restores && to->number != 0 && to->number != from->number)
+            end(c->to, to, SESSION_RESTORE);
+        *to = plan_of(c->to, from)->ttl > 0 ? *from : (struct session){0};
+        to->timer = NONE32;
+    }
+    for (uint32_t i = 0; c->to->p->n_opens > 0 && i < t->rows; i++)
+        c->to->row_sessions[t->first_row + i] = c->from->row_sessions[t->first_row + i];
+}
+
+void sessions_digest(const struct m *m, struct hasher *h)
+{
+    const uint16_t *as = m->as == NULL ? NULL : m->as->model;
+    hash_word(h, *m->last_session);
+    for (uint32_t i = 0; i < n_sessions(m->p); i++) {
+        const struct session *s = &m->sessions[i];
+        if (s->number == 0)
+            continue;
+        hash_word(h, (uint64_t)i << 33 | (uint64_t)s->fading << 32 | s->number);
+        hash_word(h, (uint64_t)s->plan << 32 | (uint64_t)s->start << 16 | (as == NULL ? s->client : as[s->client]));
+    }
+    for (uint32_t row = 0; row < m->p->n_rows; row++)
+        if (m->row_sessions[row] != 0)
+            hash_word(h, (uint64_t)row << 32 | m->row_sessions[row]);
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * statement.h - what a statement on a table means: what it sets, what its WHERE asks for, whose grant it speaks for.
+ */
+#ifndef FENCEPOST_MODEL_STATEMENT_H
+#define FENCEPOST_MODEL_STATEMENT_H
+
+#include "model/world/state.h"
+
+/* --- statement.c: from its text alone --- */
+
+/* The expression that the statement sets a column to; NONE32: it leaves the column alone. */
+uint32_t statement_sets(const struct model_plan *p, const struct instr *k, uint32_t column);
+/* Whether an expression (NONE32: there is none) reads this column of the row. */
+bool expr_reads_column(const struct model_plan *p, uint32_t expr, uint32_t column);
+/* The next X of `COLUMN = X` in the WHERE, where X is a constant or a value of the client. NULL: there are no more.
+ * *cursor is 0 at first. */
+const struct expr_op *statement_compares(const struct model_plan *p, const struct instr *k, uint32_t column,
+                                         uint32_t *cursor);
+/* It asks for a row of a lock or queue table: it fills the owner, and its WHERE does not insist on a grant. */
+bool statement_claims(const struct model_plan *p, const struct instr *k);
+/* It gives such a row up: it deletes it, clears its owner or finishes it. */
+bool statement_gives_up(const struct model_plan *p, const struct instr *k);
+
+/* --- row_holder.c: at the server, before the row changes --- */
+
+/* The client that gets the row if this call grants it to the name `owner`. */
+uint16_t row_grantee(const struct m *m, uint16_t call, struct value owner);
+/* Whether the call takes a row that bears the name it writes: a grant, although the owner column stays the same. */
+bool row_taken_by_namesake(const struct m *m, uint16_t call, uint32_t row);
+/* Whether the sender is a later start of the holder, and the row still bears its name. */
+bool row_inherited(const struct m *m, uint16_t call, uint32_t row);
+/* Whether the WHERE names the current grant, by its token or by its owner. */
+bool row_grant_named(const struct m *m, uint16_t call, uint32_t row);
+/* Whether the WHERE asks for the state that the row is in. */
+bool row_state_named(const struct m *m, uint16_t call, uint32_t row);
+
+#endif

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table.c - rows and columns of one's own, changed by statements: the lock or queue that most people have.
+ *
+ *     update -> sync -> find a row that the WHERE takes, change it, answer: all in one event (atomic-check)
+ *     without atomic-check:  update -> find -> sync -> change that row, whatever became of it in between
+ *
+ *  1. A statement is atomic: its expressions see the row as it was before, its clock is this server's wall clock, and
+ *     what it took from the client is what the client had when it was sent.
+ *  2. What a statement did to the grant of a row is read from the row before and after it, by the five rules of
+ *     scenarios/rules.md, and said in the words of the built-in services, so that every invariant applies.
+ *  3. The holder of a row is the process of the last grant. row_holder.c says who gets a grant, and who speaks for it.
+ *  4. No row changed is `refused`, and nothing else: the table does not know why.
+ *
+ * Known weakness: nothing here is safe by itself. The WHERE clause is the protocol.
+ *
+ * Sources: conditional updates, SKIP LOCKED and RETURNING as PostgreSQL and SQLite have them.
+ */
+#include "model/tables/session.h"
+#include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
+#include "model/world/call.h"
+#include "model/world/gate_note.h"
+
+static void read_value(struct table *t, uint16_t call)
+{
+    struct call *k = &t->m->calls[call];
+    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_START] = value_int(k->start)};
+    if (!table_value(t, call, &f[ANSWERS_VALUE]))
+        return;
+    record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, V_ANSWERS_FIELDS, k->line);
+    k->reply[REPLY_VALUE] = f[ANSWERS_VALUE].v;
+    k->reply[REPLY_TAG] = (int64_t)f[ANSWERS_VALUE].tag;
+    call_answer(t->m, call, ANS_VALUE);
+}
+
+void table_read(struct table *t, uint16_t call)
+{
+    struct call *k = &t->m->calls[call];
+    uint32_t row;
+    if (statement_of(t, k)->waits && watch_holds_back(t, call))
+        return;
+    if (statement_of(t, k)->value != NONE32) {
+        read_value(t, call);
+        return;
+    }
+    if (table_check(t, call, &row))
+        table_answer_row(t, call, row);
+}
+
+void table_answer_row(struct table *t, uint16_t call, uint32_t row)
+{
+    const struct call *k = &t->m->calls[call];
+    struct value f[V_ANSWERS_FIELDS] = {[ANSWERS_KEY] = row_name(t, row), [ANSWERS_START] = value_int(k->start)};
+    record(t->m, t->process, t->plan->name, V_ANSWERS, client_name(t->m, k->client), f, V_ANSWERS_FIELDS, k->line);
+    table_carry_back(t, row, call);
+    call_answer(t->m, call, ANS_VALUE);
+}
+
+/* --- requests ----------------------------------------------------------------------------------------------- */
+
+bool table_check(struct table *t, uint16_t call, uint32_t *row)
+{
+    struct call *k = &t->m->calls[call];
+    uint32_t found = k->kind == REQ_INSERT && !t->m->rows[k->reg].exists ? k->reg + 1u : 0;
+    if (k->kind != REQ_INSERT && !table_find(t, call, &found))
+        return false;
+    if (found == 0) {
+        table_refuse(t, call);
+        return false;
+    }
+    *row = found - 1;
+    return true;
+}
+
+/* `update first` is a claim: without atomic-claim it looks a row up, and takes that one a sync later. */
+static bool is_claim(const struct table *t, const struct call *k)
+{
+    return k->kind == REQ_UPDATE && k->reg == NONE16 && t->plan->kind == TABLE_QUEUE;
+}
+
+static bool looks_first(const struct table *t, const struct call *k)
+{
+    if (k->kind == REQ_INSERT && k->reg == NONE16) /* `[next]` has no row yet */
+        return false;
+    return !gate_on(t->m->p, GATE_ATOMIC_CHECK) || (is_claim(t, k) && !gate_on(t->m->p, GATE_ATOMIC_CLAIM));
+}
+
+/* --- what the gates would have found, for the notes ------------------------------------------------------ */
+
+static void note_row(struct table *t, uint16_t call)
+{
+    const struct call *k = &t->m->calls[call];
+    uint32_t found = t->m->early[call].found;
+    enum model_failure failure;
+    bool still;
+    if (!t->m->asides || found == 0 || !table_would_take(t, call, found - 1, &still, &failure))
+        return;
+    if (k->kind == REQ_INSERT)
+        still = !t->m->rows[k->reg].exists;
+    bool claim = is_claim(t, k);
+    gate_note(t->m, claim ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK, by_call(k),
+              conjunct_bit(claim ? C_STILL_FREE : C_CHECK_ROW, !still));
+}
+
+static void table_arrived(struct m *m, uint16_t call, bool sync)
+{
+    struct call *k = &m->calls[call];
+    struct table t = table_of(m, k->service);
+    if (is_session_call(k)) {
+        call_serve_later(m, call, sync);
+        return;
+    }
+    if (m->p->n_transactions > 0 && transaction_arrived(m, call))
+        return;
+    if (m->asides)
+        m->early[call].found = table_early_row(&t, call);
+    if (k->kind != REQ_GET && looks_first(&t, k)) {
+        uint32_t row;
+        if (!table_check(&t, call, &row))
+            return;
+        k->flags |= CALL_CHECKED;
+        k->arg[ARG_FOUND] = row;
+        for (uint16_t i = 0; i < t.plan->columns; i++)
+            carried_looks(m, call)[i].v = m->cells[first_cell(&t, row) + i].version + 1;
+    }
+    call_serve_later(m, call, sync);
+}
+
+static void table_serve(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    struct table t = table_of(m, k->service);
+    uint32_t row = (uint32_t)k->arg[ARG_FOUND];
+    bool checked = k->flags & CALL_CHECKED;
+    if (is_session_call(k)) {
+        session_serve(m, call);
+        return;
+    }
+    if (m->p->n_transactions > 0 && transaction_serve(&t, call))
+        return;
+    if (!table_take_number(&t, call))
+        return;
+    note_row(&t, call);
+    if (k->kind == REQ_GET)
+        table_read(&t, call);
+    else if (k->kind == REQ_INSERT ? session_is_gone(m, call) : checked && !m->rows[row].exists)
+        table_refuse(&t, call);
+    else if (checked || table_check(&t, call, &row))
+        table_apply(&t, call, row);
+}
+
+const struct service table_service = {
+    .arrived = table_arrived,
+    .serve = table_serve,
+    .crashed = table_crashed,
+    .data = table_data,
+    .lapsed = table_lapsed,
+};

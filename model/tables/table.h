@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table.h - what the rest of the model may use of tables. session.h, transaction.h and connection.h add their parts.
+ */
+#ifndef FENCEPOST_MODEL_TABLE_H
+#define FENCEPOST_MODEL_TABLE_H
+
+#include "model/tables/statement.h"
+#include "model/world/service.h"
+
+extern const struct service table_service;
+
+void rows_ready(struct m *m);
+struct value row_grant(const struct m *m, uint32_t row); /* token of its last grant; none: the table has no token */
+/* What a statement did to the grant of its row (scenarios/rules.md, "Tables"). */
+enum change { CHANGE_NONE, CHANGE_REWRITE, CHANGE_FINISH, CHANGE_GRANT, CHANGE_END, CHANGE_EXTEND };
+
+/* row_based.c: what the values of a statement were made from, of this row; NONE16: not known yet, none */
+void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t call, uint32_t row);
+
+/* table_key.c */
+/* As row_with_key(), but a new key gets a spare row. NONE16: the run is over. */
+uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t line);
+
+/* table_watch.c */
+static inline bool step_watches(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_GET && p->statements[k->statement].waits;
+}
+void watch_sent(struct m *m, uint16_t call); /* its client will ask again, unless the table holds the call back */
+void watches_faulted(struct m *m);           /* a fault began or ended */
+void tables_changed(struct m *m);            /* after an event that may have changed rows: for watches and `alive` */
+
+#endif

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table_key.c - rows that a value names, and the numbers of `next`.
+ *
+ * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that.
+ */
+#include "model/queries/expr.h"
+#include "model/queries/scan.h"
+#include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
+#include "model/world/call.h"
+
+#include <string.h>
+
+/* --- spare rows --------------------------------------------------------------------------------------- */
+
+static bool is_in_a_call(const struct m *m, uint32_t row)
+{
+    for (uint32_t i = 0; i < m->state->calls_used; i++) {
+        const struct call *k = &m->calls[i];
+        if (call_is_free(m, i) || k->service != m->p->tables[m->p->rows[row].table].service)
+            continue;
+        if (k->reg == row || (k->answer != ANS_NONE && k->reply[REPLY_ROW] == row) ||
+            (k->flags & CALL_CHECKED && k->arg[ARG_FOUND] == row))
+            return true;
+    }
+    return false;
+}
+
+static bool is_known_to(const struct m *m, uint16_t client, uint16_t resource)
+{
+    const struct client_plan *plan = &m->p->clients[client];
+    bool known = holding_of(m, client, resource)->held || m->clients[client].last_job == resource + 1;
+    for (uint32_t i = 0; i < plan->vars; i++)
+        known = known || m->vars[plan->first_var + i].resource == resource + 1;
+    return known && m->clients[client].stage != STAGE_ENDED;
+}
+
+static bool is_in_use(const struct m *m, uint32_t row)
+{
+    const struct row_state *r = &m->rows[row];
+    bool used = r->exists || r->lapse_timer != NONE32 || r->lost_timer != NONE32 ||
+                m->inv.jobs[m->p->n_jobs + row].phase == INV_OPEN;
+    for (uint32_t i = 0; i < m->p->sim->n_backups; i++)
+        used = used || (m->backup_states[i].services > 0 && backup_open(m, i).rows[row].exists);
+    for (uint32_t i = 0; i < m->p->n_clients; i++)
+        used = used || is_known_to(m, (uint16_t)i, row_resource(m->p, row));
+    return used || is_in_a_call(m, row) || row_in_transaction(m, row);
+}
+
+/* Under a new key it is another row, so the rules must not compare it with the old one. */
+static void forget_row(struct m *m, uint32_t row)
+{
+    uint16_t resource = row_resource(m->p, row);
+    ASSERT(is_spare_row(m->p, row) && !m->rows[row].exists);
+    services_change(m);
+    m->rows[row].tokens_below = m->rows[row].granted = 0;
+    memset(&m->inv.locks[resource], 0, sizeof *m->inv.locks);
+    for (uint32_t i = 0; i < m->p->n_clients; i++)
+        holding_of(m, (uint16_t)i, resource)->ever = 0;
+    for (uint32_t column = 0; column < m->p->tables[m->p->rows[row].table].columns; column++) {
+        uint32_t cell = cell_at(m->p, row, column);
+        inv_forget_writers(&scratch_of(m->s)->judge, m->p->cells[cell].name);
+        for (uint32_t var = 0; var < m->p->n_vars; var++)
+            m->var_based[var * n_sources(m->p) + m->p->n_registers + cell] = 0;
+    }
+}
+
+/* One that was never used is best, because the trace is easier to read. */
+static uint16_t free_spare_row(const struct m *m, const struct table_plan *t)
+{
+    uint32_t end = (uint32_t)t->first_row + t->rows;
+    for (uint32_t row = end - t->spare_rows; row < end; row++)
+        if (m->keys[row].tag == TAG_NONE)
+            return (uint16_t)row;
+    for (uint32_t row = end - t->spare_rows; row < end; row++)
+        if (!is_in_use(m, row))
+            return (uint16_t)row;
+    return NONE16;
+}
+
+uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t line)
+{
+    const struct table_plan *t = &m->p->tables[table];
+    bool valid = value_is_word(key) || key.tag == TAG_INT;
+    uint16_t row = row_with_key(m, table, key);
+    if (row != NONE16)
+        return row;
+    row = valid ? free_spare_row(m, t) : NONE16;
+    if (row == NONE16) {
+        keep_bad_values(m, (struct bad_values){.value = {key}});
+        sim_fail(m->s, !valid ? FAIL_ROW_KEY : t->spare_rows > 0 ? FAIL_ROWS : FAIL_NO_ROW, line);
+        return NONE16;
+    }
+    forget_row(m, row);
+    m->keys[row] = normal_key(m, key);
+    return row;
+}
+
+/* --- next ---------------------------------------------------------------------------------------------- */
+
+/* Each table keeps the last number that it was given, so that a crash or a restore can hit one table alone. */
+static int64_t last_number(const struct table *t)
+{
+    int64_t last = 0;
+    for (uint32_t i = 0; i < t->m->p->n_tables; i++)
+        if (t->m->p->tables[i].server == t->plan->server && t->m->numbers[i] > last)
+            last = t->m->numbers[i];
+    return last;
+}
+
+static int64_t above_listed_keys(const struct table *t, int64_t number)
+{
+    for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
+        struct value key = t->m->p->rows[row].listed ? normal_key(t->m, row_key(t->m, row)) : value_none();
+        if (key.tag == TAG_INT && !time_before(t->m->s, key.v, number))
+            number = key.v + 1;
+    }
+    return number;
+}
+
+bool table_take_number(const struct table *t, uint16_t call)
+{
+    struct call *k = &t->m->calls[call];
+    uint16_t next = statement_of(t, k)->next;
+    if (next == NONE16 || captured(t->m, call)[next].tag != TAG_NONE)
+        return true;
+    ASSERT(next < t->m->p->captures_max);
+    bool is_key = k->kind == REQ_INSERT && k->reg == NONE16;
+    int64_t number = is_key ? above_listed_keys(t, last_number(t) + 1) : last_number(t) + 1;
+    t->m->numbers[t->table] = number;
+    captured(t->m, call)[next] = (struct cell_value){.v = number, .tag = TAG_INT};
+    if (is_key)
+        k->reg = row_for_key(t->m, t->table, value_int(number), failing_line(t->m, k->client, k->line));
+    return !is_key || k->reg != NONE16;
+}
+
+/* An update that finds no row works out no value. A refused insert leaves a gap. */
+void table_return_number(const struct table *t, uint16_t call)
+{
+    const struct call *k = &t->m->calls[call];
+    uint16_t next = k->kind == REQ_UPDATE ? statement_of(t, k)->next : NONE16;
+    struct cell_value *taken = next == NONE16 ? NULL : &captured(t->m, call)[next];
+    if (taken == NULL || taken->tag == TAG_NONE || taken->v != t->m->numbers[t->table])
+        return;
+    t->m->numbers[t->table]--;
+    *taken = (struct cell_value){0};
+}

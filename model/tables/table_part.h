@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table_part.h - the server side of a table, for the files that serve statements.
+ */
+#ifndef FENCEPOST_MODEL_TABLE_PART_H
+#define FENCEPOST_MODEL_TABLE_PART_H
+
+#include "model/queries/expr.h"
+#include "model/tables/table.h"
+#include "model/world/backup.h"
+
+struct table {
+    struct m *m;
+    const struct table_plan *plan;
+    uint16_t table, service, thread, process;
+};
+
+static inline struct table table_of(struct m *m, uint16_t service)
+{
+    struct table t;
+    t.m = m;
+    t.service = service;
+    t.table = m->p->services[service].table;
+    t.plan = &m->p->tables[t.table];
+    t.thread = m->p->services[service].thread;
+    t.process = service_process(m, service);
+    return t;
+}
+
+static inline const struct instr *instr_of(const struct table *t, const struct call *k)
+{
+    return &t->m->p->code[k->arg[ARG_INSTR]];
+}
+
+static inline const struct statement_plan *statement_of(const struct table *t, const struct call *k)
+{
+    return &t->m->p->statements[instr_of(t, k)->statement];
+}
+
+static inline ns server_wall(const struct table *t) { return thread_clock(t->m->s, t->thread, CLOCK_WALL); }
+
+static inline uint32_t first_cell(const struct table *t, uint32_t row) { return cell_at(t->m->p, row, 0); }
+
+static inline struct value row_token(const struct m *m, uint32_t row)
+{
+    return m->rows[row].granted ? row_grant(m, row) : value_none();
+}
+
+static inline struct value column_before(const struct table *t, uint32_t row, uint16_t column)
+{
+    if (column == NONE16 || !t->m->rows[row].exists)
+        return value_none();
+    const struct cell_state *cell = &t->m->cells[first_cell(t, row) + column];
+    return (struct value){cell->v, cell->tag};
+}
+
+static inline struct value row_name(const struct table *t, uint32_t row) { return value_name(t->m->p->rows[row].name); }
+
+/* --- table_find.c --- */
+
+bool table_evaluate(const struct table *t, uint16_t call, uint32_t row, uint32_t expr, struct value *out,
+                    enum model_failure *failure);
+/* The statement is an error of the scenario: this ends the run, and returns false. */
+bool table_broken(const struct table *t, uint16_t call, enum model_failure failure);
+/* Whether the row is there and the WHERE takes it. False: it cannot be worked out, and why. */
+bool table_would_take(const struct table *t, uint16_t call, uint32_t row, bool *yes, enum model_failure *failure);
+/* The same. False, and the run is over, if it cannot be worked out. */
+bool table_takes(const struct table *t, uint16_t call, uint32_t row, bool *yes);
+/* The row that a statement is about: 1 + its index; 0: none matches. False: the run is over. */
+bool table_find(const struct table *t, uint16_t call, uint32_t *found);
+/* The order in which `first` takes rows. */
+bool table_comes_before(const struct table *t, uint16_t call, uint32_t row, uint32_t other);
+/* What a read asks for in place of a row. False: the run is over. */
+bool table_value(const struct table *t, uint16_t call, struct value *out);
+/* Puts the row as the statement leaves it into carried_row(). The versions that it is based on stay there. */
+bool table_work_out(const struct table *t, uint16_t call, uint32_t row, enum model_failure *failure);
+/* 1 + the row that a statement would change now; 0: no row, or it cannot be worked out. */
+uint32_t table_early_row(const struct table *t, uint16_t call);
+
+/* --- table_change.c --- */
+
+/* Updates, inserts or deletes the row, and answers the call. */
+void table_apply(struct table *t, uint16_t call, uint32_t row);
+/* Its two halves, without the answer. A transaction does the second at its commit. False: it was not done. */
+bool table_prepare(struct table *t, uint16_t call, uint32_t row);
+bool table_change(struct table *t, uint16_t call, uint32_t row);
+/* Whether the row that the call was going to change has gone, or the session of the row that it inserts. */
+bool table_row_is_gone(const struct table *t, uint16_t call, uint32_t row);
+/* `as queue locked`: the sender of the call gets the job (CHANGE_GRANT), or gives it back (CHANGE_END). */
+void table_change_holder(struct table *t, const struct call *k, uint32_t row, enum change change);
+void table_set_lease(struct table *t, uint32_t row, struct value until);
+void table_refuse(struct table *t, uint16_t call);
+/* Puts the row into the answer of the call. */
+void table_carry_back(struct table *t, uint32_t row, uint16_t call);
+void table_clear_cells(struct table *t, uint32_t row);
+
+/* --- table_key.c --- */
+
+/* Fills in `next`, and the row of `insert TABLE/[next]`. False: the run is over. */
+bool table_take_number(const struct table *t, uint16_t call);
+void table_return_number(const struct table *t, uint16_t call); /* the statement is refused */
+
+/* --- table_watch.c --- */
+
+/* In how long a condition will have this value if no row changes: 0 if it has it now, or NS_NEVER.
+ * scope.ahead may hold a guess. */
+ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted);
+bool watch_holds_back(struct table *t, uint16_t call); /* false: it is to be answered now */
+void watch_timer(struct m *m, uint32_t slot, const struct timer *timer);
+void watches_crashed(struct m *m, uint16_t service);
+
+/* --- table_alive.c --- */
+
+/* The end of the grant that this call makes; none: it has no end yet. */
+struct value alive_until(const struct table *t, uint16_t call);
+void alive_update(struct table *t);
+
+/* --- table.c --- */
+
+/* A new row must not be there yet; any other must, and match. *row: which; false: refused, or the run is over. */
+bool table_check(struct table *t, uint16_t call, uint32_t *row);
+void table_read(struct table *t, uint16_t call);
+void table_answer_row(struct table *t, uint16_t call, uint32_t row);
+
+/* --- table_data.c: see struct service --- */
+
+void table_crashed(struct m *m, uint16_t service, enum losing losing);
+struct lapse table_lapsed(struct m *m, uint16_t service, int64_t subject);
+void table_data(const struct copy *c);
+
+#endif

@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table_watch.c - `wait for`: a read that the table answers once its condition is true.
+ *
+ *  1. While the table holds the request, no message travels. So a watch that waits in vain lets the run end.
+ *  2. If the request or the answer is lost, or the table crashes, the client asks again every 5 s.
+ *  3. The timer that wakes a watch is the table's. It is kept as the timer of the client's step, and ends with it.
+ */
+#include "model/queries/expr.h"
+#include "model/tables/table_part.h"
+#include "model/world/call.h"
+
+/* Where a program reads a clock no state comes twice, so the kernel cannot tell that retries are in vain. After so
+ * many since the last fault they go on, but no longer keep the run going. */
+enum { ARG_TRIES = ARG_TOKEN, TRIES_MAX = 12 };
+
+/* What cannot be worked out counts as come, so that the caller meets the error. */
+static bool has_come(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns ahead)
+{
+    struct value v;
+    enum model_failure failure;
+    scope.ahead = ahead;
+    return !expr_on_server(m, &scope, expr, &v, &failure) || v.tag != TAG_BOOL || (v.v != 0) == wanted;
+}
+
+static bool reads_now(const struct model_plan *p, uint32_t expr)
+{
+    while (p->exprs[expr].code != EX_END && p->exprs[expr].code != EX_NOW)
+        expr++;
+    return p->exprs[expr].code == EX_NOW;
+}
+
+/* A binary search: it takes for granted that time alone turns a condition only once. */
+static ns time_of_turn(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted, ns late)
+{
+    ns early = 0;
+    if (scope.ahead > 0 && has_come(m, scope, expr, wanted, scope.ahead) &&
+        !has_come(m, scope, expr, wanted, scope.ahead - 1))
+        return scope.ahead;
+    while (late - early > 1) {
+        ns middle = early + (late - early) / 2;
+        if (has_come(m, scope, expr, wanted, middle))
+            late = middle;
+        else
+            early = middle;
+    }
+    return late;
+}
+
+/* A gauge sees the two sides of the turn, and not the way there. */
+ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted)
+{
+    ASSERT(expr < m->p->n_exprs);
+    if (has_come(m, scope, expr, wanted, 0))
+        return 0;
+    if (!reads_now(m->p, expr) || !has_come(m, scope, expr, wanted, NS_MAX / 2))
+        return NS_NEVER;
+    struct gauge *gauge = sim_gauge(m->s, NULL);
+    ns turn = time_of_turn(m, scope, expr, wanted, NS_MAX / 2);
+    sim_gauge(m->s, gauge);
+    for (ns side = turn - 1; gauge != NULL && side <= turn; side++)
+        (void)has_come(m, scope, expr, wanted, side);
+    return turn;
+}
+
+static ns time_to_answer(const struct table *t, uint16_t call)
+{
+    const struct statement_plan *statement = statement_of(t, &t->m->calls[call]);
+    struct expr_scope scope = {.call = call};
+    ns soonest = NS_NEVER;
+    ASSERT(statement->waits);
+    if (statement->value != NONE32)
+        return time_until(t->m, scope, statement->value, true);
+    for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
+        if (!t->m->rows[row].exists)
+            continue;
+        scope.first_cell = first_cell(t, row);
+        ns time = statement->where == NONE32 ? 0 : time_until(t->m, scope, statement->where, true);
+        soonest = time_earlier(t->m->s, time, soonest);
+    }
+    return soonest;
+}
+
+/* The client's call, if a table holds it back; else NONE16. */
+static uint16_t watch_of(const struct m *m, uint32_t client)
+{
+    uint16_t call = m->clients[client].call;
+    return call != NONE16 && m->calls[call].flags & CALL_WATCHES ? call : NONE16;
+}
+
+static void ask_again_later(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    ASSERT(k->waiting && k->timer == NONE32);
+    k->flags &= (uint8_t)~CALL_WATCHES;
+    client_call_timer(m, k->client, call, REQUEST_TIMEOUT_NS, k->arg[ARG_TRIES] < TRIES_MAX ? TIMER_RETRY : 0);
+}
+
+void watch_sent(struct m *m, uint16_t call)
+{
+    int64_t *tries = &m->calls[call].arg[ARG_TRIES];
+    *tries += m->p->sim->clocks_are_read != 0 && time_before(m->s, *tries, TRIES_MAX);
+    ask_again_later(m, call);
+}
+
+bool watch_holds_back(struct table *t, uint16_t call)
+{
+    struct call *k = &t->m->calls[call];
+    if (time_to_answer(t, call) > 0) {
+        if (k->flags & CALL_TRY) {
+            table_refuse(t, call);
+            return true;
+        }
+        k->flags |= CALL_WATCHES;
+        k->arg[ARG_TRIES] = 0;
+        timer_stop(t->m, &k->timer);
+        return true;
+    }
+    if (watch_of(t->m, k->client) == call) {
+        timer_stop(t->m, &t->m->clients[k->client].timer);
+        ask_again_later(t->m, call);
+    }
+    return false;
+}
+
+void watch_timer(struct m *m, uint32_t slot, const struct timer *timer)
+{
+    struct client_state *c = &m->clients[timer->subject];
+    if (c->timer != slot) /* the client has crashed */
+        return;
+    c->timer = NONE32;
+    ASSERT(watch_of(m, (uint32_t)timer->subject) != NONE16);
+    call_serve_later(m, c->call, false);
+}
+
+void watches_crashed(struct m *m, uint16_t service)
+{
+    for (uint32_t client = 0; client < m->p->n_clients; client++) {
+        uint16_t call = watch_of(m, client);
+        if (call == NONE16 || m->calls[call].service != service)
+            continue;
+        m->clients[client].timer = NONE32;
+        ask_again_later(m, call);
+    }
+}
+
+void watches_faulted(struct m *m)
+{
+    for (uint32_t client = 0; client < m->p->n_clients; client++) {
+        uint16_t call = m->clients[client].call;
+        if (call == NONE16 || m->calls[call].timer == NONE32 || !step_watches(m->p, client_instr(m, (uint16_t)client)))
+            continue;
+        bool tired = m->calls[call].arg[ARG_TRIES] == TRIES_MAX;
+        m->calls[call].arg[ARG_TRIES] = 0;
+        if (tired) {
+            timer_stop(m, &m->calls[call].timer);
+            ask_again_later(m, call);
+        }
+    }
+}
+
+static void set_alarm(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    struct table t = table_of(m, k->service);
+    ns time = k->serving ? NS_NEVER : time_to_answer(&t, call);
+    timer_stop(m, &m->clients[k->client].timer);
+    if (time == NS_NEVER)
+        return;
+    m->clients[k->client].timer = timer_set(
+        m->s, &(struct timer){.thread = t.thread,
+                              .clock = time == 0 ? CLOCK_TRUE : CLOCK_WALL,
+                              .flags = TIMER_KEEPS,
+                              .kind = T_WATCH,
+                              .subject = k->client,
+                              .deadline = time == 0 ? sim_now(m->s) : server_wall(&t) + time});
+}
+
+void tables_changed(struct m *m)
+{
+    ASSERT(m->p->watched);
+    for (uint32_t i = 0; i < m->p->n_tables; i++)
+        if (m->p->tables[i].alive != NONE32) {
+            struct table t = table_of(m, m->p->tables[i].service);
+            alive_update(&t);
+        }
+    for (uint32_t client = 0; client < m->p->n_clients; client++)
+        if (watch_of(m, client) != NONE16)
+            set_alarm(m, watch_of(m, client));
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * transaction.h - transactions and row locks.
+ *
+ *  1. The tables hold only what is committed. A transaction keeps a log of its changes, and its commit applies the
+ *     whole log in one event. So rules, backups and other clients never see half of it.
+ *  2. A statement runs on a view: the tables or a snapshot of them, with its transaction's log on top.
+ *  3. Log entries, snapshots and waiting statements are calls that keep their slots, so they are in the state digest.
+ *  4. A rollback has no answer, and TCP repeats it. The server hears of it as soon as the link is open.
+ *
+ * Source: the PostgreSQL manual, "Transaction Isolation" and "Explicit Locking".
+ */
+#ifndef FENCEPOST_MODEL_TRANSACTION_H
+#define FENCEPOST_MODEL_TRANSACTION_H
+
+#include "model/tables/connection.h"
+
+#define CHANGES_MAX 64
+
+enum transaction_phase { TRANSACTION_FREE, TRANSACTION_OPEN, TRANSACTION_COMMITTING };
+
+struct transaction {
+    ns began;       /* on the server's wall clock */
+    uint64_t locks; /* a bit a row */
+    uint64_t jobs;  /* the locked rows that are its jobs, by `as queue locked` */
+    uint32_t idle_timer;
+    uint16_t client, start;
+    uint16_t service; /* the table that speaks for the server */
+    uint16_t begin;   /* the call that began it; it carries the snapshot */
+    uint16_t call;    /* the latest statement, or the commit; NONE16 */
+    uint16_t phase;   /* enum transaction_phase */
+    uint32_t left;    /* 1: the client has left the block */
+    uint32_t changes;
+    uint16_t log[CHANGES_MAX];
+};
+_Static_assert(sizeof(struct transaction) == 48 + 2 * CHANGES_MAX, "struct transaction has no padding");
+
+struct table;
+
+static inline uint64_t row_bit(uint32_t row) { return UINT64_C(1) << row; }
+static inline const struct instr *call_step(const struct m *m, uint16_t call)
+{
+    return &m->p->code[m->calls[call].arg[ARG_INSTR]];
+}
+
+/* What a call carries last: its place in a line, then a snapshot. */
+static inline uint32_t transaction_carry(const struct model_plan *p)
+{
+    return p->n_transactions == 0 ? 0 : 1 + (p->snapshots ? p->n_rows + p->n_cells : 0);
+}
+/* .v is the row that the call waits for; .version counts the calls before it. */
+static inline struct cell_value *line_place(const struct m *m, uint32_t call)
+{
+    return captured(m, call) + m->carry - transaction_carry(m->p);
+}
+
+/* --- transaction.c: begin, commit and undo, on the server --- */
+
+struct transaction *transaction_of_call(const struct m *m, uint16_t call);     /* NULL: it has none */
+struct transaction *transaction_of_client(const struct m *m, uint16_t client); /* whose block it is in, or NULL */
+bool transaction_arrived(struct m *m, uint16_t call); /* these two return false if the call is left to table.c */
+bool transaction_serve(struct table *t, uint16_t call);
+void transaction_refuse(struct m *m, uint16_t call, enum error e);
+void transaction_conflict(struct m *m, uint16_t call, enum undo why); /* also undoes the call's transaction */
+void transaction_lost(struct m *m, uint16_t id, enum connection_end why);
+void transaction_idle(struct m *m, const struct timer *t);
+void transactions_crashed(struct m *m, uint16_t service);
+void transactions_digest(const struct m *m, struct hasher *h);
+uint32_t transaction_timer(struct m *m, uint16_t service, enum timer_kind kind, int64_t subject, ns after);
+
+/* --- transaction_statement.c --- */
+
+void snapshot_take(struct m *m, uint16_t call);
+bool row_in_transaction(const struct m *m, uint32_t row); /* one has it locked, or in its snapshot */
+bool statement_serve(struct table *t, uint16_t call);     /* false: no lock or transaction concerns it */
+
+/* --- row_lock.c --- */
+
+bool row_is_busy(const struct m *m, uint16_t call, uint32_t row); /* another has it locked, or waits for it longer */
+bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row);
+bool row_lock(struct table *t, struct transaction *x, uint32_t row); /* true: the row has become its job */
+void rows_unlock(struct m *m, struct transaction *x);
+void row_line_join(struct table *t, uint16_t call, uint32_t row);
+void row_line_leave(struct m *m, uint16_t call); /* it need not be in a line */
+void row_line_timer(struct m *m, const struct timer *t);
+void row_lines_crashed(struct m *m, uint16_t service);
+
+#endif

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * call.h - requests and their answers: see call.c. state.h has the structure of a call.
+ */
+#ifndef FENCEPOST_MODEL_CALL_H
+#define FENCEPOST_MODEL_CALL_H
+
+#include "model/world/state.h"
+
+static inline bool call_is_kept(const struct call *c) { return c->flags & (CALL_STANDS | CALL_BLOCKED | CALL_PINNED); }
+static inline bool call_is_at_service(const struct call *c) { return c->serving || call_is_kept(c); }
+/* Nobody waits for it, or works on it; but it may travel. */
+static inline bool call_is_idle(const struct call *c) { return !c->waiting && !call_is_at_service(c); }
+static inline bool call_is_free(const struct m *m, uint32_t call)
+{
+    return call_is_idle(&m->calls[call]) && !sim_flies(m->s, call);
+}
+uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line);
+void call_send(struct m *m, uint16_t call);                  /* sends (again); the first time reads first_sent */
+void call_answer(struct m *m, uint16_t call, enum answer a); /* remembers and sends calls[call].reply */
+void call_answer_again(struct m *m, uint16_t call);
+void call_abandon(struct m *m, uint16_t call); /* the client no longer waits; cancels its timer */
+void call_abandon_all(struct m *m, uint16_t client, uint16_t resource); /* its calls about this one (NONE16: any) */
+void call_serve_later(struct m *m, uint16_t call, bool sync); /* T_SERVE after sync and slowness, or at once */
+void call_serve(struct m *m, uint16_t call);                  /* T_SERVE: the service does it now */
+void call_deliver(struct m *m, const struct message *msg);    /* a request has arrived at its service */
+void conn_broken(const struct m *m, uint16_t client, uint16_t service);  /* one of them crashed */
+void call_forget_served(struct m *m, uint16_t service, bool everything); /* the service crashed */
+name_id call_what(const struct m *m, enum request kind);
+
+void client_call_timer(struct m *m, uint16_t client, uint16_t call, ns after, unsigned flags);
+/* What a state digest has in place of the slot: see digest.c. */
+static inline uint64_t digest_call_name(const struct m *m, uint16_t call)
+{
+    return call == NONE16 ? NONE16 : m->call_name[call];
+}
+
+#endif

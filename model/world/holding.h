@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * holding.h - a grant as its client sees it: see holding.c.
+ */
+#ifndef FENCEPOST_MODEL_HOLDING_H
+#define FENCEPOST_MODEL_HOLDING_H
+
+#include "model/world/state.h"
+
+void holding_given(struct m *m, uint16_t client, uint16_t resource); /* a service grants it; the client hears later */
+/* Notes in a write's call which grant it speaks for: of this resource, or (NONE16) what the thread was given last. */
+void holding_sign(struct m *m, struct call *k, uint16_t resource);
+/* Tells the rules what the write that was just recorded rested on. source: the register or cell. */
+void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind);
+void holding_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on);
+void holding_renewed(struct m *m, uint16_t client, uint16_t lock, ns first_sent, uint64_t rests_on);
+void holding_end(struct m *m, uint16_t client, uint16_t lock);         /* a release was sent */
+void holding_lose(struct m *m, uint16_t client, uint16_t lock);        /* told or seen that it is over */
+bool holding_valid(const struct m *m, uint16_t client, uint16_t lock); /* the node's own check, now */
+void holding_belief_over(struct m *m, uint16_t client, uint16_t lock); /* T_BELIEF */
+uint16_t holding_latest(const struct m *m,
+                        uint16_t client); /* its thread's latest grant not ended: lock or job, or NONE16 */
+uint16_t holding_owner(const struct m *m, uint16_t client,
+                       uint16_t lock); /* `for LOCK`: which thread of the process holds it */
+
+#endif

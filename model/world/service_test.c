@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * C is silent about a field that a row leaves out, so these tests ask for each.
+ */
+#include "model/world/service.h"
+
+#include "sim/tests/test.h"
+
+TEST("every kind of service has a complete row")
+{
+    for (int kind = 0; kind < ACTOR_KINDS; kind++) {
+        const struct service *row = service_table[kind];
+        CHECK((row == NULL) == (kind == ACTOR_CLIENT || kind == ACTOR_IDLE));
+        if (row == NULL)
+            continue;
+        CHECK(row->arrived != NULL && row->serve != NULL && row->crashed != NULL && row->data != NULL);
+        CHECK((row->timer == NULL) == (row->restarted == NULL));
+        CHECK(row->again == NULL || row->timer != NULL); /* a turn in the line ends by a timer */
+        CHECK((row->lapsed == NULL) == (kind == ACTOR_STORE));
+        int client_steps = (row->acquire != NULL) + (row->release != NULL) + (row->force_release != NULL);
+        CHECK_EQ(client_steps, kind == ACTOR_CENTRAL || kind == ACTOR_VOTER ? 3 : 0);
+    }
+}

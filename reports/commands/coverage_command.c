@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * coverage_command.c - `fencepost coverage`: what the scenarios have shown, and what not yet.
+ *
+ * A case that is not as expected counts as any other: what it came to, it came to. A file that is wrong ends it, before
+ * anything is written: half a set would be told as a whole one.
+ */
+#include "reports/coverage/coverage.h"
+#include "reports/coverage/covered_lines.h"
+#include "reports/text/folder.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- the kinds -------------------------------------------------------------------------------------------- */
+
+/* In the order of the list of pages. */
+static const struct coverage_kind coverage_kinds[] = {
+    {"examples.html", "Examples for teachers", "the scenarios that show each safeguard and each fault",
+     .page = coverage_examples},
+    {"protocol.html", "Safeguards in detail", "what each safeguard accepted and refused, and under which faults",
+     .page = protocol_page},
+    {"protocol.spec", .data = protocol_spec},
+    {"protocol.info", .data = protocol_info},
+    {"situations.html", "Faults in detail", "what was going on when each kind of fault happened",
+     .page = situation_page},
+    {"situations.json", .data = situation_table_json},
+    {"covered-lines.html", "Which scenarios run this line", "the code, line by line", covered_lines_are_there,
+     .page = covered_lines_list},
+};
+#define KINDS (sizeof coverage_kinds / sizeof *coverage_kinds)
+
+/* --- lines of the scenarios ------------------------------------------------------------------------------- */
+
+/* The cases of a file together: what one came to, is come to. */
+static bool add_lines(struct covered *c)
+{
+    const struct protocol *p = &c->protocol;
+    for (uint32_t i = 0; i < p->n_lines; i++) {
+        struct covered_file *f = &c->file[c->run[p->line[i].run].file];
+        f->lines = p->line[i].line > f->lines ? p->line[i].line : f->lines;
+    }
+    for (uint32_t i = 0; i < c->n_files; i++) {
+        c->file[i].times = malloc((c->file[i].lines + 1) * sizeof *c->file[i].times);
+        for (uint32_t line = 0; c->file[i].times != NULL && line <= c->file[i].lines; line++)
+            c->file[i].times[line] = LINE_IS_NONE;
+        if (c->file[i].times == NULL)
+            return false;
+    }
+    for (uint32_t i = 0; i < p->n_lines; i++) {
+        uint64_t *times = &c->file[c->run[p->line[i].run].file].times[p->line[i].line];
+        *times = (*times == LINE_IS_NONE ? 0 : *times) + p->line[i].times;
+    }
+    return true;
+}
+
+/* --- writing ---------------------------------------------------------------------------------------------- */
+
+static int write_kind(const struct covered *c, const struct coverage_kind *kind)
+{
+    struct text t = {0};
+    if (kind->is_there != NULL && !kind->is_there(c))
+        return STATUS_GOOD;
+    (kind->page != NULL ? kind->page : kind->data)(&t, c);
+    int status = front_write(c->folder, kind->name, &t);
+    text_free(&t);
+    return status;
+}
+
+static int write_all(const struct covered *c)
+{
+    int status = STATUS_GOOD;
+    for (size_t i = 0; i < KINDS && status == STATUS_GOOD; i++)
+        status = write_kind(c, &coverage_kinds[i]);
+    if (status == STATUS_GOOD)
+        status = covered_lines_write(c, c->folder);
+    if (status != STATUS_GOOD)
+        return status;
+    struct text t = {0};
+    coverage_index(&t, c, coverage_kinds, KINDS);
+    status = front_write(c->folder, "index.html", &t);
+    text_free(&t);
+    return status;
+}
+
+static void put_summaries(struct text *t, const struct covered *c)
+{
+    protocol_summary(t, c);
+    situation_summary(t, c);
+    text_char(t, '\n');
+}
+
+static int put_summary(const struct covered *c, const struct options *o)
+{
+    struct text t = front_report(1);
+    if (o->format == FORMAT_JSON)
+        protocol_json(&t, c);
+    else
+        put_summaries(&t, c);
+    int status = front_put(&t);
+    text_free(&t);
+    return status;
+}
+
+/* --- all of it -------------------------------------------------------------------------------------------- */
+
+int command_coverage(const struct options *o)
+{
+    struct covered c = {.folder = o->output, .pages = o->pages, .n_links = o->n_links};
+    if (o->output != NULL && o->output[0] == '\0') {
+        front_complain("coverage takes a folder to write to: fencepost coverage -o DIR FILE...");
+        return STATUS_WRONG;
+    }
+    if (o->output == NULL && (o->pages != NULL || o->code != NULL || o->n_links > 0)) {
+        front_complain(
+            "--pages, --code and --see are for the pages, and those go to a folder: fencepost coverage -o DIR "
+            "FILE...");
+        return STATUS_WRONG;
+    }
+    memcpy(c.link, o->link, sizeof c.link);
+    int status = o->code != NULL ? covered_lines_load(&c.code, o->code) : STATUS_GOOD;
+    if (status == STATUS_GOOD)
+        status = covered_play(&c, o);
+    if (status == STATUS_GOOD && !add_lines(&c))
+        status = front_no_memory();
+    if (status == STATUS_GOOD && c.folder != NULL)
+        status = write_all(&c);
+    if (status == STATUS_GOOD)
+        status = put_summary(&c, o);
+    covered_free(&c);
+    return status;
+}

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * exhaust_command.c - `fencepost exhaust`: every schedule with at most so many faults.
+ */
+#include "model/judge/linear.h"
+#include "reports/front/finding.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#define TARGETS_MAX 1024
+#define MORE_FAULTS 5 /* two faults or more get so many times the work of one */
+
+struct exhausted {
+    struct target target;
+    const struct options *o;
+    struct options own; /* what `o` points to */
+    bool traces;        /* `linearizable` is judged */
+    struct explored x;
+    ns begun;
+    bool timed_out;
+};
+
+/* --- progress --------------------------------------------------------------------------------------------- */
+
+static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
+{
+    struct exhausted *e = context;
+    ns gone = looking_now() - e->begun;
+    looking_progress("case %s: up to %" PRIu32 " faults, %" PRIu32 ".%" PRIu32 " %% done, %" PRIu64 " million events",
+                     e->target.name, bound, thousandths / 10, thousandths % 10, steps / 1000000);
+    e->timed_out = e->o->look.time > 0 && gone >= e->o->look.time;
+    return !looking_stopped() && !e->timed_out;
+}
+
+/* --- the statement ----------------------------------------------------------------------------------------------- */
+
+static void add_end(struct text *t, const struct exhausted *e)
+{
+    const struct explored *x = &e->x;
+    uint32_t faults = schedule_faults(e->target.sp, &x->schedule);
+    switch (x->end) {
+    case EXPLORE_COMPLETE: SAY(t, "complete: no schedule with at most {#fault|faults} breaks it", x->bound); return;
+    case EXPLORE_FOUND:
+        finding_add_break(t, e->target.sp, x->culprit, x->at, finding_line(&e->target, x->culprit));
+        SAY(t, ", with {#fault|faults}[?. No schedule with fewer faults does that]", faults, faults > 0);
+        if (faults > 0 && x->proved + 1 != faults)
+            text_add(t, ", but some stopped at an error or a limit and gave no verdict");
+        if (faults == 0 && x->schedule.n > 0)
+            text_add(t, ". Ordinary timing within the file's ranges is enough");
+        return;
+    case EXPLORE_UNDECIDED:
+        SAY(t, "not complete: {#range of lengths is|ranges of lengths are} undecided, because ", x->undecided);
+        SAY(t, "[?line {} multiplies or divides by a measured time|the runs in them differ in too many ways]",
+            x->undecided_line > 0, finding_line(&e->target, (struct culprit){FAILS + x->undecided_line, NONE16}));
+        text_add(t, ". No schedule that it played breaks it");
+        return;
+    case EXPLORE_STEPS: SAY(t, "not complete: [?--steps ran out|it gave up]", e->o->look.steps > 0); break;
+    case EXPLORE_MEMORY: text_add(t, "not complete: --memory ran out"); break;
+    case EXPLORE_LIMITS:
+        SAY(t,
+            "not complete: {#schedule|schedules} stopped at an error or a limit. No schedule that it played breaks it",
+            x->broken_off);
+        SAY(t, "[. A line `limit {} N` raises the limit that it met]", x->limit);
+        return;
+    case EXPLORE_STOPPED:
+    case EXPLORE_NO_MEMORY:
+        text_add(t, e->timed_out ? "not complete: --time ran out" : "not complete: interrupted");
+        break;
+    }
+    SAY(t, " while trying schedules with {#fault|faults}", x->bound);
+    if (x->proved != NONE32 && x->proved > 0)
+        SAY(t, ". No schedule with at most {#fault|faults} breaks it", x->proved);
+}
+
+/* n^2 / 2^61, rounded up to a power of two: 2^-20 is one in a million. */
+static void add_collisions(struct text *t, uint64_t states)
+{
+    int exponent = 0;
+    while (exponent < 63 && UINT64_C(1) << exponent < states)
+        exponent++;
+    SAY(t, "  The chance that it mistook two states for one is at most 2^{}.\n",
+        2 * exponent < 61 ? 2 * exponent - 61 : 0);
+}
+
+static const char *twin_name(const struct exhausted *e, uint32_t i)
+{
+    const struct sim_plan *plan = &e->target.sp->c.sim;
+    return plan->names->text[plan->processes[e->x.twins[i]].name];
+}
+
+/* "w1 and w2, w3 and w4 are alike: ..." */
+static void add_twins(struct text *t, const struct exhausted *e)
+{
+    const struct explored *x = &e->x;
+    for (uint32_t i = 0; i < x->n_twins; i++) {
+        if (x->twins[i] == NONE16)
+            continue;
+        bool first = i == 0 || x->twins[i - 1] == NONE16;
+        text_add(t, i == 0 ? "  " : first ? ", " : " and ");
+        text_add(t, twin_name(e, i));
+    }
+    if (x->n_twins > 0)
+        text_add(t, " are alike, so the search skipped states that only swap them.\n");
+}
+
+/* What "every schedule" means: see explore.h. */
+static void add_sweeps(struct text *t, const struct exhausted *e)
+{
+    const struct space *sp = e->target.sp;
+    if (e->x.bound > 0 && e->x.schedules == 1)
+        text_add(t, "  No fault had a place to strike. Check the `may` lines.\n");
+    else if (e->x.bound > 0)
+        SAY(t,
+            "  [?A|The last] fault had every length at every event. Between events it had every start, but only its "
+            "shortest and longest length.\n",
+            e->x.bound == 1);
+    if (e->x.bound > 1)
+        text_add(
+            t,
+            "  Earlier faults began at events. They had a few lengths, and those next to a change in the outcome.\n");
+    if (e->x.piled > 0)
+        text_add(
+            t,
+            "  Where retries piled up, it tried no longer faults once two more rounds of them had changed nothing.\n");
+    if (e->x.idled)
+        text_add(t, "  Where only idle rounds were left, faults struck in the first rounds of each loop, and where a "
+                    "deadline passes.\n");
+    if (sp->kinds >> FAULT_SLOW & 1)
+        text_add(t, "  A slow service had every amount or every length, but not both at once.\n");
+    if (sp->c.sim.n_ranges > 0)
+        text_add(t, "  Ranges were all at their lower end, all at their upper end, and each alone at its upper end. "
+                    "With no fault, each single use also had every length.\n");
+    if (sp->rates != NS_PER_S)
+        SAY(t, "  A clock of this case drifts, so lengths and starts went in steps of {:duration}.\n",
+            sweep_grid(sp, &(struct schedule){0}));
+    if (sp->kinds >> FAULT_DRIFT & 1)
+        text_add(t, "  Clocks drifted at a few rates only.\n");
+    if (sp->kinds >> FAULT_PARTITION & 1 && sp->c.sim.n_machines > MACHINES_SPLIT)
+        text_add(t, "  Partitions cut off one machine, or split a quorum.\n");
+}
+
+static void add_exhausted(struct text *t, const struct exhausted *e)
+{
+    const struct explored *x = &e->x;
+    SAY(t, "case {:shown}: ", e->target.name);
+    add_end(t, e);
+    if (!x->found)
+        looking_add_first_limits(t, &e->target);
+    if (x->end >= EXPLORE_STEPS && x->end <= EXPLORE_STOPPED && !looking_stopped())
+        SAY(t,
+            "\n  [?Raise that limit|Give it longer with --time or --steps], lower --faults, or allow less in `may` "
+            "lines.",
+            x->end != EXPLORE_STEPS || e->o->look.steps > 0);
+    SAY(t, "\n  The search ran {#schedule|schedules}[?|, each to its end or to a known state] (", x->schedules,
+        e->o->look.enumerate);
+    if (!e->o->look.enumerate)
+        SAY(t, "{#state|states}, ", x->states);
+    text_count(t, x->steps, "event", "events");
+    if (e->o->look.enumerate)
+        SAY(t, "; {#event|events} if each runs from its start", x->whole);
+    text_add(t, ").\n");
+    if (x->found)
+        return;
+    looking_add_limits(t, &e->target);
+    if (x->end == EXPLORE_COMPLETE)
+        add_sweeps(t, e);
+    if (!e->traces && linear_bytes(&e->target.sp->c.model, NULL, 0) > 0)
+        text_add(t, "  It did not check the rule linearizable. That is slower: --find linearizable\n");
+    if (!e->o->look.enumerate)
+        add_collisions(t, x->states);
+    add_twins(t, e);
+    if (x->capped > 0)
+        SAY(t, "  {#schedule was|schedules were} still running at the file's `until`.\n", x->capped);
+    if (x->excused > 0)
+        SAY(t,
+            "  In {#schedule|schedules} a server was out of reach for ever, so no deadline counted. A `may` line for "
+            "that fault makes them count.\n",
+            x->excused);
+}
+
+/* "alike":[["w1","w2"],["w3","w4"]] */
+static void json_twins(struct text *t, const struct exhausted *e)
+{
+    const struct explored *x = &e->x;
+    text_key(t, "alike");
+    text_add(t, x->n_twins > 0 ? "[[" : "[");
+    for (uint32_t i = 0; i < x->n_twins; i++) {
+        if (x->twins[i] == NONE16) {
+            text_add(t, "],[");
+            continue;
+        }
+        text_add(t, i > 0 && x->twins[i - 1] != NONE16 ? "," : "");
+        text_json(t, twin_name(e, i));
+    }
+    text_add(t, x->n_twins > 0 ? "]]" : "]");
+}
+
+static void json_exhausted(struct text *t, const struct exhausted *e)
+{
+    static const char *const ends[] = {"complete",    "found",  "steps",  "memory",
+                                       "interrupted", "memory", "limits", "undecided"};
+    const struct explored *x = &e->x;
+    text_char(t, '{');
+    JSON_FIELDS(t, "file", e->target.l->file.path, "case", e->target.name);
+    JSON_FIELDS(t, "end", x->end == EXPLORE_STOPPED && e->timed_out ? "out of time" : ends[x->end]);
+    text_key_bool(t, "complete", x->end == EXPLORE_COMPLETE);
+    JSON_FIELDS(t, "bound", x->bound, "schedules", x->schedules, "states", x->states, "events", x->steps);
+    if (e->o->look.enumerate)
+        text_key_u64(t, "events_from_start", x->whole);
+    JSON_FIELDS(t, "bytes", x->bytes, "menu", e->target.sp->bounds.faults);
+    JSON_FIELDS(t, "horizon_ns", e->target.sp->bounds.horizon, "capped", x->capped);
+    json_twins(t, e);
+    JSON_FIELDS(t, "invariant", x->found ? culprit_name(e->target.sp, x->culprit) : NULL);
+    JSON_FIELDS(t, "faults", x->found ? schedule_faults(e->target.sp, &x->schedule) : 0);
+    if (x->found)
+        return;
+    JSON_FIELDS(t, "undecided", x->undecided, "excused", x->excused);
+    looking_json_limits(t, &e->target);
+}
+
+/* --- one case ---------------------------------------------------------------------------------------------------- */
+
+static void add_statement(struct text *t, const struct exhausted *e)
+{
+    if (e->o->format == FORMAT_JSON)
+        json_exhausted(t, e);
+    else
+        add_exhausted(t, e);
+}
+
+/* Nothing was found. */
+static int put_statement(const struct exhausted *e)
+{
+    struct text t = front_report(1);
+    add_statement(&t, e);
+    looking_add_needed(&t, &e->target, e->o, e->o->look.faults, e->x.schedules);
+    text_add(&t, e->o->format == FORMAT_JSON ? "}\n" : "");
+    int status = looking_tell(e->o, &t);
+    text_free(&t);
+    return status;
+}
+
+static void add_how(struct text *t, const struct exhausted *e)
+{
+    SAY(t, "found by: fencepost exhaust {:shell} --case {}", e->target.l->file.path, e->target.name);
+    looking_add_options(t, e->o);
+    SAY(t, " --faults {}", e->o->look.faults);
+}
+
+/* What was found is minimal in number by the search itself: it is made milder and rounder, and told as the file has
+ * it. */
+static int put_found(struct exhausted *e)
+{
+    const struct shrink_options so = finding_shrinks(e->o);
+    struct player *p = player_new(e->target.sp, e->target.wanted);
+    struct shrunk *z = malloc(sizeof *z);
+    struct text how = {0}, said = front_report(e->o->format == FORMAT_JSON ? 1 : 2);
+    int status = STATUS_FAILED;
+    add_how(&how, e);
+    if (p == NULL || z == NULL || !shrink(p, &e->x.schedule, e->x.culprit, &so, z)) {
+        status = front_no_memory();
+    } else {
+        looking_progress_end();
+        e->x.culprit = z->culprit;
+        e->x.at = z->at;
+        e->x.schedule = z->schedule;
+        e->x.proved = e->traces ? e->x.proved : z->proved;
+        add_statement(&said, e);
+        const struct finding_told f = {
+            .target = &e->target, .o = e->o, .player = p, .z = z, .so = &so, .how = text_c(&how)};
+        status = front_worse(status, finding_put(&f, &said));
+    }
+    text_free(&said);
+    text_free(&how);
+    free(z);
+    player_free(p);
+    return status;
+}
+
+/* Warnings and `linearizable` count only where they are named: by --find, or by the case whose faults are taken out. */
+static int take_named_rules(struct exhausted *e, struct loaded *l, uint32_t case_index)
+{
+    struct looking *look = &e->own.look;
+    uint64_t named = look->find;
+    int status = STATUS_GOOD;
+    struct compiled *c = look->rediscover > 0 && named == 0 ? front_compile(l, case_index, 0, 0, &status) : NULL;
+    if (c != NULL) {
+        look->signs |= c->signs;
+        for (uint32_t i = 0; i < c->n_expected; i++)
+            named |= UINT64_C(1) << c->expected[i].invariant;
+        compiled_free(c);
+    }
+    e->traces = named >> INV_LINEARIZABLE & 1;
+    return status;
+}
+
+static int exhaust_case(struct loaded *l, uint32_t i, const struct options *o)
+{
+    struct exhausted *e = calloc(1, sizeof *e);
+    if (e == NULL)
+        return front_no_memory();
+    *e = (struct exhausted){.o = &e->own, .own = *o, .begun = looking_now()};
+    int status = take_named_rules(e, l, i);
+    e->own.look.enumerate |= e->traces;
+    if (status == STATUS_GOOD)
+        status = target_open(&e->target, l, i, e->o);
+    if (status == STATUS_GOOD) {
+        uint64_t work = o->look.steps == 0 && o->look.time == 0 ? EXPLORE_WORK : 0;
+        const struct explore_options eo = {.faults = o->look.faults,
+                                           .wanted = e->target.wanted,
+                                           .memory = o->look.memory,
+                                           .steps = o->look.steps,
+                                           .work = MORE_FAULTS * work,
+                                           .first_work = work,
+                                           .glances = !e->o->look.enumerate,
+                                           .harm_first = true,
+                                           .plain = e->o->look.enumerate,
+                                           .traces = e->traces,
+                                           .tick = tick,
+                                           .context = e};
+        explore(e->target.sp, &eo, &e->x);
+        looking_progress_end();
+        status = e->x.end == EXPLORE_NO_MEMORY ? front_no_memory() : e->x.found ? put_found(e) : put_statement(e);
+        if (status == STATUS_GOOD && e->x.end != EXPLORE_COMPLETE)
+            status = STATUS_UNDONE;
+    }
+    target_close(&e->target);
+    free(e);
+    return status;
+}
+
+int command_exhaust(const struct options *o)
+{
+    struct loaded l;
+    bool which[TARGETS_MAX];
+    int worst = STATUS_GOOD;
+    if (o->n_operands != 1) {
+        front_complain("exhaust takes one file, but got %" PRIu32, o->n_operands);
+        return STATUS_WRONG;
+    }
+    int status = looking_check_output(o);
+    if (status == STATUS_GOOD)
+        status = front_load(&l, o->operand[0], o);
+    if (status != STATUS_GOOD)
+        return status;
+    interrupt_listen();
+    status = target_cases(&l, o, which, TARGETS_MAX);
+    for (uint32_t i = 0; i < TARGETS_MAX && status == STATUS_GOOD && !looking_stopped(); i++) {
+        status = which[i] ? exhaust_case(&l, i, o) : STATUS_GOOD;
+        worst = front_worse(worst, status);
+        status = status == STATUS_UNDONE || looking_goes_on(o, status) ? STATUS_GOOD : status;
+    }
+    worst = front_worse(worst, looking_tell_all());
+    front_unload(&l);
+    looking_die();
+    return front_worse(worst, status);
+}

@@ -1,0 +1,350 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * fuzz_command.c - `fencepost fuzz`: samples schedules until one breaks the case or the budget ends.
+ */
+#include "fuzz/shrink/ordinary.h"
+#include "reports/commands/fuzz_part.h"
+#include "reports/text/template.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TARGETS_MAX 1024
+#define SWEEP_FIRST 2048 /* schedules */
+#define SWEEP_GROWTH 16
+
+/* --- what was found ------------------------------------------------------------------------------------------- */
+
+static void add_how(struct text *t, const struct looked *k, const struct discovery *d)
+{
+    const struct search *s = k->search;
+    SAY(t, "found by: fencepost fuzz {:shell} --case {}", k->target.l->file.path, k->target.name);
+    looking_add_options(t, k->o);
+    SAY(t, " --seed {} (schedule {}, {})", s->o.seed, d->after, arm_name[d->arm]);
+}
+
+struct shrink_options fuzz_shrinks(const struct looked *k)
+{
+    struct shrink_options so = finding_shrinks(k->o);
+    so.held = k->held;
+    return so;
+}
+
+struct finding_told fuzz_finding(const struct looked *k, const struct discovery *d, const struct shrunk *z,
+                                 const struct shrink_options *so, struct text *how)
+{
+    add_how(how, k, d);
+    return (struct finding_told){
+        .target = &k->target, .o = k->o, .player = k->search->player, .z = z, .so = so, .by = d, .how = text_c(how)};
+}
+
+bool fuzz_shrink(struct looked *k, const struct discovery *d, struct shrunk *z)
+{
+    const struct shrink_options so = fuzz_shrinks(k);
+    bool good = shrink(k->search->player, &d->schedule, d->culprit, &so, z);
+    looking_progress_end();
+    return good;
+}
+
+/* The search's own finding. */
+static int put_found(struct looked *k)
+{
+    const struct discovery *d = &k->search->finding;
+    const struct shrink_options so = fuzz_shrinks(k);
+    bool json = k->o->format == FORMAT_JSON;
+    struct text how = {0}, said = front_report(json ? 1 : 2);
+    struct shrunk *z = malloc(sizeof *z);
+    int status = STATUS_FAILED;
+    if (z == NULL || !fuzz_shrink(k, d, z)) {
+        status = front_no_memory();
+    } else {
+        const struct finding_told f = fuzz_finding(k, d, z, &so, &how);
+        if (json)
+            fuzz_add_object(&said, k);
+        status = front_worse(status, finding_put(&f, &said));
+    }
+    free(z);
+    text_free(&how);
+    text_free(&said);
+    return status;
+}
+
+/* --- what breaks by itself -------------------------------------------------------------------------------------- */
+
+/* The calm run breaks it: found, with no fault at all. */
+static int put_calm(const struct looked *k, struct culprit c)
+{
+    struct text t = front_report(1);
+    fuzz_add_object(&t, k);
+    text_key_text(&t, "calm", culprit_name(k->search->sp, c));
+    text_add(&t, "}\n");
+    int status = front_worse(STATUS_FAILED, front_put(&t));
+    text_free(&t);
+    return status;
+}
+
+/* goes_on: the search has other rules to look for. */
+static int say_calm(const struct looked *k, struct culprit c, bool goes_on)
+{
+    struct text t = front_report(2);
+    SAY(&t,
+        "fencepost: {:shown}: case {:shown} [?reaches|breaks] {} before the search adds a fault, so [?the search skips "
+        "that rule|there is nothing to search for]",
+        k->target.l->file.path, k->target.name, is_reached(c), culprit_name(k->search->sp, c), goes_on);
+    if (!goes_on && !is_reached(c)) {
+        text_add(&t, "\n  To see the run: ");
+        if (k->o->look.rediscover > 0)
+            text_add(&t, "remove the faults from the file, then ");
+        front_add_command(&t, "fencepost", "trace", k->o, k->target.name, k->target.l->file.path);
+    }
+    text_char(&t, '\n');
+    int status = front_put_complaint(&t);
+    text_free(&t);
+    return status;
+}
+
+int fuzz_complain_calm(const struct looked *k, struct culprit c)
+{
+    if (!ordinary_calm(k->search->player, &c))
+        return front_no_memory();
+    if (k->o->format == FORMAT_JSON)
+        return put_calm(k, c);
+    return front_worse(STATUS_FAILED, say_calm(k, c, false));
+}
+
+bool fuzz_calm_breaks(struct looked *k, struct culprit *c)
+{
+    while (search_calm_breaks(k->search, c)) {
+        uint64_t others = c->invariant < RULES ? k->target.wanted & ~(UINT64_C(1) << c->invariant) : 0;
+        if (k->o->look.find == 0 || others == 0)
+            return true;
+        (void)say_calm(k, *c, true);
+        k->target.wanted = others;
+        search_want(k->search, others);
+    }
+    return false;
+}
+
+/* --- one case ------------------------------------------------------------------------------------------------- */
+
+int fuzz_complain_round(const struct looked *k)
+{
+    if (k->end == ROUND_NO_MEMORY)
+        return front_no_memory();
+    front_complain("case %s: a search process did not start, or died: %s. Use -j 1 to search in one process",
+                   k->target.name, k->search->error != 0 ? strerror(k->search->error) : "it ended early");
+    return STATUS_BROKEN;
+}
+
+static void show_progress(const struct looked *k, ns begun)
+{
+    const struct search *s = k->search;
+    ns gone = looking_now() - begun;
+    looking_progress("case %s: %" PRIu64 " of %" PRIu64 " schedules, %" PRIu32 " kinds of state, %" PRIu64 " a second",
+                     k->target.name, s->played, s->o.schedules, s->n_reached,
+                     s->played * 1000 / (uint64_t)(gone / NS_PER_MS + 1));
+}
+
+static bool has_time(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
+{
+    const struct looked *k = context;
+    (void)bound;
+    (void)thousandths;
+    (void)steps;
+    return k->o->look.time == 0 || looking_now() - k->begun < k->o->look.time;
+}
+
+/* A sample hardly ever hits a narrow window, so single faults are swept too. That gets as many events as the samples
+ * have had: when those have grown sixteenfold, and at the end. */
+static void sweep_singles(struct looked *k, uint64_t played_before)
+{
+    struct search *s = k->search;
+    uint64_t due = SWEEP_FIRST;
+    while (due <= played_before && due < UINT64_MAX / SWEEP_GROWTH)
+        due *= SWEEP_GROWTH;
+    bool is_due = k->end == ROUND_MORE && (s->played >= due || s->played == s->o.schedules);
+    if (!is_due || k->swept_all || s->o.arms != PORTFOLIO || s->o.reach != NULL)
+        return;
+    struct explore_options o = {.faults = 1,
+                                .wanted = s->o.wanted,
+                                .memory = k->o->look.memory,
+                                .work = s->steps + 1,
+                                .tick = has_time,
+                                .context = k};
+    struct explored x;
+    for (uint32_t i = 0; i < s->n_known; i++)
+        o.wanted &= ~culprit_bit(s->known[i]);
+    explore(s->sp, &o, &x);
+    k->sweeps++;
+    k->swept_all = x.end == EXPLORE_COMPLETE;
+    k->end = x.found ? ROUND_FOUND : x.end == EXPLORE_NO_MEMORY ? ROUND_NO_MEMORY : k->end;
+    s->found = x.found;
+    s->finding = (struct discovery){x.schedule, x.culprit, x.at, s->played, ARM_SINGLE, 0};
+}
+
+/* Until something is found, or with --keep-going to the end. */
+static int play_rounds(struct looked *k)
+{
+    ns begun = k->begun = looking_now();
+    int status = k->n_found > 0 ? STATUS_FAILED : STATUS_GOOD;
+    k->end = ROUND_MORE;
+    while (status < STATUS_WRONG && !looking_stopped() && !k->timed_out) {
+        if (search_cuts_round(k->search)) {
+            status = front_worse(status, fuzz_state_save(k));
+            k->cut = true;
+        }
+        uint64_t played = k->search->played;
+        k->end = search_round(k->search);
+        sweep_singles(k, played);
+        show_progress(k, begun);
+        k->timed_out = k->o->look.time > 0 && looking_now() - begun >= k->o->look.time;
+        if (k->end == ROUND_FOUND && k->o->look.keep_going)
+            status = front_worse(status, fuzz_state_note(k));
+        else if (k->end != ROUND_MORE)
+            break;
+        else
+            status = front_worse(status, fuzz_state_save_sometimes(k));
+    }
+    looking_progress_end();
+    return status;
+}
+
+/* With a finding that is in the folder. */
+static int end_found(const struct looked *k, int status)
+{
+    return k->o->format == FORMAT_JSON ? front_worse(status, fuzz_put_nothing(k)) : status;
+}
+
+/* Harm is worth a second fault. With --keep-going every failure is shown anyway. */
+static void prefer_ordinary(struct looked *k)
+{
+    const struct shrink_options so = fuzz_shrinks(k);
+    struct discovery *d = &k->search->finding;
+    if (k->end != ROUND_FOUND || k->o->look.keep_going || k->o->look.reaches)
+        return;
+    if (!ordinary_first(k->search->player, &so, 2, &d->schedule, &d->culprit, &d->at))
+        k->end = ROUND_NO_MEMORY;
+}
+
+static int end_search(struct looked *k, int status)
+{
+    prefer_ordinary(k); /* if a signal ends this, the finding is shown but not saved: the next run may choose another */
+    if (k->end == ROUND_NO_MEMORY || k->end == ROUND_BROKEN)
+        return fuzz_complain_round(k);
+    if (k->end == ROUND_FOUND && !k->o->look.keep_going && (k->keep == NULL || looking_stopped()))
+        return put_found(k);
+    if (k->end == ROUND_FOUND && !k->o->look.keep_going)
+        return end_found(k, front_worse(fuzz_state_note(k), STATUS_FAILED));
+    return front_worse(front_worse(status, fuzz_state_save(k)), fuzz_put_nothing(k));
+}
+
+static int open_search(struct looked *k)
+{
+    const struct search_options so = {.seed = k->o->look.seed,
+                                      .schedules = k->o->look.schedules,
+                                      .memory = k->o->look.memory,
+                                      .arms = k->o->look.arms,
+                                      .workers = k->o->look.jobs,
+                                      .wanted = k->target.wanted,
+                                      .reach = k->o->look.reaches ? &k->o->look.reach : NULL};
+    k->search = search_new(k->target.sp, &so);
+    return k->search == NULL ? front_no_memory() : STATUS_GOOD;
+}
+
+static int look_into(struct loaded *l, uint32_t i, const struct options *o, struct keep *keep)
+{
+    struct looked k = {.o = o, .keep = keep};
+    struct culprit c;
+    int status = target_open(&k.target, l, i, o);
+    if (status == STATUS_GOOD)
+        status = open_search(&k);
+    if (status == STATUS_GOOD && fuzz_calm_breaks(&k, &c)) {
+        status = fuzz_complain_calm(&k, c);
+    } else if (status == STATUS_GOOD) {
+        status = fuzz_state_take_up(&k);
+        if (status == STATUS_FAILED && !o->look.keep_going)
+            status = end_found(&k, status);
+        else if (status <= STATUS_FAILED)
+            status = end_search(&k, play_rounds(&k));
+    }
+    free(k.found);
+    search_free(k.search);
+    target_close(&k.target);
+    return status;
+}
+
+/* --- the command -------------------------------------------------------------------------------------------------- */
+
+static int check_options(const struct options *o)
+{
+    const struct looking *look = &o->look;
+    const char *wrong = NULL;
+    if (o->n_operands != 1)
+        wrong = "fuzz takes one file. Only --merge takes several";
+    else if (look->reaches && look->find != 0)
+        wrong = "--find and --reach do not work together. Use one of them";
+    else if (look->reaches && look->shards > 0)
+        wrong = "--shard saves only broken rules. Leave out --reach";
+    else if (look->shards > 0 && look->state != NULL)
+        wrong = "--shard writes its own file. Leave out --state";
+    else if (look->shards > 0 && o->format == FORMAT_JSON)
+        wrong = "--shard has its own file format. Leave out --json";
+    else if (look->shards > 0 && look->arms != PORTFOLIO && look->arms != 1u << ARM_SWARM)
+        wrong = "--shard always uses the strategy swarm. Leave out --strategy";
+    else if (look->shards > 0 && look->time > 0)
+        wrong = "--shard must run all its samples. Leave out --time";
+    else if (look->keep_going && look->state == NULL)
+        wrong = "--keep-going needs a folder for its findings. Add --state FOLDER";
+    else if (look->state != NULL && o->output != NULL)
+        wrong = "--state saves findings in its folder. Leave out --output";
+    if (wrong != NULL)
+        front_complain("%s", wrong);
+    return wrong == NULL ? STATUS_GOOD : STATUS_WRONG;
+}
+
+static int look_into_all(struct loaded *l, const struct options *o)
+{
+    bool which[TARGETS_MAX];
+    struct keep keep = {.lock = -1};
+    struct shards shards = {0};
+    int status = target_cases(l, o, which, TARGETS_MAX), worst = STATUS_GOOD;
+    if (status == STATUS_GOOD && o->look.state != NULL)
+        status = fuzz_state_open(l, o, &keep);
+    for (uint32_t i = 0; i < TARGETS_MAX && status == STATUS_GOOD && !looking_stopped(); i++) {
+        if (!which[i])
+            continue;
+        status = o->look.shards > 0 ? fuzz_shard_case(l, i, o, &shards)
+                                    : look_into(l, i, o, o->look.state != NULL ? &keep : NULL);
+        worst = front_worse(worst, status);
+        status = looking_goes_on(o, status) ? STATUS_GOOD : status;
+    }
+    if (worst < STATUS_WRONG && o->look.shards > 0 && looking_stopped())
+        front_complain("the shard was interrupted, so nothing was written. Run it again");
+    else if (worst < STATUS_WRONG && o->look.shards > 0)
+        worst = front_worse(worst, fuzz_shards_put(o, &shards));
+    shards_free(&shards);
+    if (o->look.state != NULL)
+        keep_close(&keep);
+    return front_worse(worst, status);
+}
+
+int command_fuzz(const struct options *o)
+{
+    struct loaded l;
+    if (o->look.merge)
+        return fuzz_merge(o);
+    int status = check_options(o);
+    status = status == STATUS_GOOD ? looking_check_output(o) : status;
+    if (status != STATUS_GOOD)
+        return status;
+    status = front_load(&l, o->operand[0], o);
+    if (status != STATUS_GOOD)
+        return status;
+    interrupt_listen();
+    status = look_into_all(&l, o);
+    status = front_worse(status, looking_tell_all());
+    front_unload(&l);
+    looking_die();
+    return status;
+}

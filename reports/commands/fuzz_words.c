@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * fuzz_words.c - what `fencepost fuzz` says of a search: what was covered, and what follows from it.
+ */
+#include "reports/commands/fuzz_part.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+/* --- what was covered ------------------------------------------------------------------------------------ */
+
+static void add_arms(struct text *t, const struct search *s)
+{
+    bool first = true;
+    for (int arm = 0; arm < ARMS; arm++) {
+        if (s->played_by[arm] == 0)
+            continue;
+        SAY(t, "[?  Schedules by strategy:|,] {} {:grouped}", first, arm_name[arm], s->played_by[arm]);
+        if (arm == ARM_SINGLE)
+            SAY(t, " of {:grouped}", s->singles.n);
+        first = false;
+    }
+    text_add(t, first ? "" : ".\n");
+}
+
+/* Of situations that are looked for: which no run can reach, as is known. */
+static void add_never(struct text *t, const struct options *o)
+{
+    for (uint32_t i = 0; i < SITUATION_CELLS; i++) {
+        if (!situation_has(&o->look.reach, i) || situation_never(i) == NULL)
+            continue;
+        SAY(t, "  {} is never reached: {}\n", situation_name(i), situation_never(i));
+    }
+}
+
+/* Only the independent arm speaks for what was not played. */
+static void add_statement(struct text *t, const struct search *s)
+{
+    if (s->calm_points == 0) {
+        text_add(t, "  No fault could be added, because nothing happens in this case. Give a node a program.\n");
+        return;
+    }
+    uint64_t n = s->played_by[ARM_SWARM];
+    n = n > s->errors ? n - s->errors : 0; /* what came to no end shows nothing */
+    if (n == 0 || s->found || s->n_known > 0) {
+        text_add(t, n == 0 ? "  There were no random samples, so this says nothing about other schedules.\n" : "");
+        return;
+    }
+    SAY(t, "  Of {:grouped} random sample[?s], none [?reached it|failed]. ", n, n != 1, s->o.reach != NULL);
+    SAY(t, "[?That is too few to say more|With 95 % confidence, fewer than 3 in {:grouped} such samples do].\n", n <= 3,
+        n);
+}
+
+static void add_covered(struct text *t, const struct looked *k)
+{
+    const struct search *s = k->search;
+    add_statement(t, s);
+    add_never(t, k->o);
+    if (s->errors > 0)
+        SAY(t, "  {#schedule|schedules} stopped at an error or a limit, and gave no verdict.\n", s->errors);
+    if (k->sweeps > 0)
+        SAY(t, "  It also did [?all|a part] of what `exhaust --faults 1` does.\n", k->swept_all);
+    looking_add_limits(t, &k->target);
+    add_arms(t, s);
+    if (s->o.arms & (1u << ARM_GUIDED | 1u << ARM_BRANCH))
+        SAY(t, "  The search saw {#kind of state|kinds of state}. The last new one came in schedule {:grouped}.\n",
+            s->n_reached, s->reached_at);
+}
+
+static const char *end_word(const struct looked *k)
+{
+    return looking_stopped()                                ? "interrupted"
+           : k->timed_out                                   ? "out of time"
+           : k->n_found > 0                                 ? "finished"
+           : k->end == ROUND_DONE || k->end == ROUND_BUDGET ? "nothing found"
+                                                            : "stopped";
+}
+
+static void add_findings(struct text *t, const struct looked *k)
+{
+    if (k->n_found == 0)
+        return;
+    SAY(t, "; {#finding|findings} in {:shown}", k->n_found, k->o->look.state);
+    for (uint32_t i = 0; i < k->n_found; i++) {
+        SAY(t, "[?:|,] {}", i == 0, culprit_name(k->search->sp, k->found[i].culprit));
+        finding_add_whom(t, k->search->sp, k->found[i].culprit);
+    }
+}
+
+static void add_nothing(struct text *t, const struct looked *k)
+{
+    SAY(t, "case {:shown}: {} [?after|in] {:grouped} [?schedule|schedules]", k->target.name, end_word(k),
+        looking_stopped() || k->timed_out || k->n_found > 0, k->search->played, k->search->played == 1);
+    add_findings(t, k);
+    if (!k->o->look.reaches)
+        looking_add_first_limits(t, &k->target);
+    text_char(t, '\n');
+    add_covered(t, k);
+}
+
+/* --- JSON --------------------------------------------------------------------------------------------------- */
+
+void fuzz_add_object(struct text *t, const struct looked *k)
+{
+    const struct search *s = k->search;
+    text_char(t, '{');
+    JSON_FIELDS(t, "file", k->target.l->file.path, "case", k->target.name);
+    JSON_FIELDS(t, "end", s->found || k->n_found > 0 ? "found" : end_word(k));
+    JSON_FIELDS(t, "findings", k->n_found > 0 ? k->n_found : s->found, "seed", s->o.seed, "schedules", s->played);
+    json_open(t, "arms", '{');
+    for (int arm = 0; arm < ARMS; arm++)
+        if (s->o.arms >> arm & 1)
+            text_key_u64(t, arm_name[arm], s->played_by[arm]);
+    text_char(t, '}');
+    JSON_FIELDS(t, "singles", s->singles.n, "abstract_states", s->n_reached, "menu", s->sp->bounds.faults);
+    JSON_FIELDS(t, "horizon_ns", s->sp->bounds.horizon, "events", s->steps, "without_end", s->errors);
+    JSON_FIELDS(t, "own_faults", k->target.own_faults);
+    if (!s->found && k->n_found == 0)
+        looking_json_limits(t, &k->target);
+}
+
+int fuzz_put_nothing(const struct looked *k)
+{
+    struct text t = front_report(1);
+    bool json = k->o->format == FORMAT_JSON;
+    if (json)
+        fuzz_add_object(&t, k);
+    else
+        add_nothing(&t, k);
+    if (!k->search->found && k->n_found == 0 && k->search->calm_points > 0)
+        looking_add_needed(&t, &k->target, k->o, NONE32, k->search->played);
+    text_add(&t, json ? "}\n" : "");
+    int status = looking_tell(k->o, &t);
+    text_free(&t);
+    return status;
+}

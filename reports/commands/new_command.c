@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * new_command.c - `fencepost new KIND`: a first file to adapt. The files are those of scenarios/start.
+ */
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "reports/embedded.h"
+#include "reports/front/front.h"
+
+#define KINDS_MAX 32
+
+static int complain_kind(const struct options *o)
+{
+    const char *names[KINDS_MAX], *near = NULL, *word = o->n_operands == 1 ? o->operand[0] : NULL;
+    struct text all = {0};
+    ASSERT(starters_n <= KINDS_MAX);
+    for (uint32_t i = 0; i < starters_n; i++) {
+        names[i] = starters[i].name;
+        text_add(&all, i == 0 ? "" : i + 1 < starters_n ? ", " : " or ");
+        text_add(&all, names[i]);
+        if (word != NULL && word[0] != '\0' && near == NULL && strstr(names[i], word) != NULL)
+            near = names[i];
+    }
+    if (word != NULL && near == NULL)
+        near = nearest_word(word, strlen(word), names, starters_n);
+    if (word == NULL)
+        front_complain("new takes one kind: %s", text_c(&all));
+    else if (near == NULL)
+        front_complain("there is no kind '%s'; expected %s", word, text_c(&all));
+    else
+        front_complain("there is no kind '%s'; expected %s; did you mean '%s'?", word, text_c(&all), near);
+    text_free(&all);
+    return STATUS_WRONG;
+}
+
+/* Never over another file, and whole or not at all. */
+static int write_new(const char *path, const struct embedded_file *file)
+{
+    FILE *f = fopen(path, "wbx");
+    if (f == NULL && errno == EEXIST) {
+        front_complain("%s exists already; choose another name, or remove it first", path);
+        return STATUS_WRONG;
+    }
+    bool opened = f != NULL, good = opened && fwrite(file->text, 1, file->n, f) == file->n;
+    if (opened && fclose(f) == 0 && good)
+        return STATUS_GOOD;
+    front_complain("%s: %s", path, strerror(errno));
+    if (opened)
+        (void)remove(path);
+    return STATUS_BROKEN;
+}
+
+int command_new(const struct options *o)
+{
+    const struct embedded_file *file = NULL;
+    for (uint32_t i = 0; i < starters_n && o->n_operands == 1; i++)
+        if (strcmp(starters[i].name, o->operand[0]) == 0)
+            file = &starters[i];
+    if (file == NULL)
+        return complain_kind(o);
+    if (o->output != NULL)
+        return write_new(o->output, file);
+    struct text t = {0};
+    text_bytes(&t, file->text, file->n);
+    int status = front_put(&t);
+    text_free(&t);
+    return status;
+}

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain.c - see explain.h: the list of lines, the commands, and the words that all parts use.
+ */
+#include "reports/explain/explain.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/explain/explain_part.h"
+#include "reports/text/line.h"
+#include "reports/text/template.h"
+
+const char *const told_part_name[TOLD_PARTS] = {
+#define X(id, name, heading) name,
+    TOLD_PARTS_TABLE(X)
+#undef X
+};
+
+const char *telling_heading(const struct telling *k, enum told_part part)
+{
+    static const char *const heading[TOLD_PARTS] = {
+#define X(id, name, heading) heading,
+        TOLD_PARTS_TABLE(X)
+#undef X
+    };
+    static const char *const of_others[TOLD_PARTS] = {[TOLD_RULE] = "The result",
+                                                      [TOLD_FAULTS] = "Which faults happened",
+                                                      [TOLD_GATES] = "Which safeguards it needs"};
+    bool broke = k->x->what == EXPLAINED_RULE || k->x->what == EXPLAINED_ALWAYS;
+    if (k->x->what == EXPLAINED_HOLDS && part == TOLD_CHAIN)
+        return "What was stopped";
+    return broke || of_others[part] == NULL ? heading[part] : of_others[part];
+}
+
+/* --- lines ------------------------------------------------------------------------------------- */
+
+struct told *telling_add(struct telling *k, enum told_part part, enum told_kind kind)
+{
+    struct told *row = LIST_ADD(&k->arena, k);
+    *row = (struct told){.part = (uint16_t)part, .kind = (uint16_t)kind, .case_index = k->x->case_index};
+    if (row == &k->spare)
+        k->failed = row->words.failed = row->command.failed = true;
+    return row;
+}
+
+/* The command line's change and another: the second counts. */
+static void add_change(struct options *o, const struct scenario *s, const struct change *c)
+{
+    front_turn_gates(o, s, c->without, c->put_back);
+    for (uint32_t i = 0; i < c->n; i++) {
+        uint32_t at = 0;
+        while (at < o->n_revisions && o->revision[at].line != c->revision[i].line)
+            at++;
+        if (at == REVISIONS_MAX)
+            return;
+        o->revision[at] = c->revision[i];
+        o->n_revisions += at == o->n_revisions;
+    }
+}
+
+static void add_command(struct text *t, const struct telling *k, const struct change *change, uint32_t case_index)
+{
+    struct options *o = malloc(sizeof *o);
+    if (o == NULL) {
+        t->failed = true;
+        return;
+    }
+    *o = *k->o;
+    add_change(o, k->x->scenario, change);
+    front_add_command(t, k->program, "run", o, scenario_case_name(k->x->scenario, case_index), k->file->path);
+    free(o);
+}
+
+struct told *telling_add_replay(struct telling *k, enum told_part part, enum told_kind kind, const struct replayed *r,
+                                uint32_t case_index)
+{
+    struct told *row = telling_add(k, part, kind);
+    row->replay = r;
+    row->number = ++k->n_commands;
+    row->case_index = case_index;
+    add_command(&row->command, k, &r->change, case_index);
+    return row;
+}
+
+struct text *telling_sentence(struct telling *k, enum told_part part, const struct replayed *r)
+{
+    if (r == NULL)
+        return &telling_add(k, part, TOLD_SENTENCE)->words;
+    return &telling_add_replay(k, part, TOLD_SENTENCE, r, k->x->case_index)->words;
+}
+
+/* --- words ---------------------------------------------------------------------------------------- */
+
+static struct text rule_name(const struct explanation *x, uint32_t invariant)
+{
+    if (invariant < RULES)
+        return PHRASE("{}", rule_of(&x->c->model, invariant)->name);
+    return PHRASE("the `always` of line {}", x->c->expectations[invariant - RULES].line);
+}
+
+struct text told_outcome(const struct explanation *x, const struct replayed *r)
+{
+    switch (r->end) {
+    case REPLAY_HOLDS: return PHRASE("nothing breaks");
+    case REPLAY_NO_END: return PHRASE("the run stops at an error or a limit");
+    case REPLAY_LONG: return PHRASE("the run takes too long, so its result is unknown");
+    case REPLAY_IMPOSSIBLE: return PHRASE("the case cannot run");
+    case REPLAY_UNASKED: return PHRASE("the result was not checked");
+    default: break;
+    }
+    return PHRASE("[{:shown} breaks {rule}|{rule} breaks] at {:time}", r->node,
+                  NAMED("rule", rule_name(x, r->invariant)), r->at);
+}
+
+/* --- all of it ------------------------------------------------------------------------------------- */
+
+void telling_make(struct telling *k, const struct explanation *x, const struct outcome_file *file,
+                  const struct options *o, const char *program)
+{
+    *k = (struct telling){.x = x, .file = file, .o = o, .program = program};
+    struct reason reason = {0};
+    if (x->what == EXPLAINED_HOLDS)
+        reason_make(&reason, file, x->run);
+    else if (x->what == EXPLAINED_RULE)
+        reason_read_trace(&reason, x->run);
+    tell_story(k, &reason);
+    tell_rule(k, &reason);
+    reason_done(&k->story, &reason);
+    k->failed |= k->story.failed;
+    tell_chain(k);
+    tell_beliefs(k);
+    tell_faults(k);
+    tell_nearest(k);
+    tell_gates(k);
+    for (uint32_t i = 0; i < k->n; i++)
+        k->failed |= k->row[i].words.failed || k->row[i].command.failed;
+}
+
+void telling_free(struct telling *k)
+{
+    for (uint32_t i = 0; i < k->n; i++) {
+        text_free(&k->row[i].words);
+        text_free(&k->row[i].command);
+    }
+    text_free(&k->story);
+    arena_free(&k->arena);
+    memset(k, 0, sizeof *k);
+}

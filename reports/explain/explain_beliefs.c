@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_beliefs.c - who believed what, by its own clock, and where that parted from what the service knew.
+ *
+ * What a node believes stands in the trace's notes; the timeline has them as bars, each with the stretches in which
+ * the service's word was the same. Told are the nodes of the chain alone: first those that were wrong, the most wrong
+ * first. A node can also do right by what it believes and still be late: then the last that it asked is told, and
+ * when it acted on that.
+ */
+#include <stdio.h>
+
+#include "reports/explain/explain_part.h"
+#include "reports/page/timeline.h"
+#include "reports/text/line.h"
+#include "reports/text/template.h"
+
+#define BELIEFS_TOLD 2
+#define LATE (100 * NS_PER_MS) /* between a check and what rests on it: worth telling from here on */
+
+struct believing {
+    struct telling *k;
+    struct timeline line;
+    uint8_t *in_chain; /* by lane */
+    ns until;          /* what is explained happened then: what was believed later led to nothing */
+};
+
+static void mark_lanes(struct believing *b)
+{
+    const struct explanation *x = b->k->x;
+    for (uint32_t i = 0; i < x->n_links; i++) {
+        const struct record *r = &b->line.h.records[x->link[i].record - 1];
+        uint16_t lane = history_lane(&b->line.h, r);
+        if (lane != NONE16)
+            b->in_chain[lane] = 1;
+    }
+}
+
+/* --- how wrong a belief was ------------------------------------------------------------------------- */
+
+/* The first stretch of a bar, before it broke, in which the service's word is another; false: there is none. */
+static bool first_wrong(const struct believing *b, const struct span *bar, struct interval *wrong)
+{
+    uint32_t next = bar->truth.n > 0 && bar->truth.row[0].from == bar->from;
+    wrong->from = next == 0 ? bar->from : bar->truth.row[0].to;
+    wrong->to = next < bar->truth.n ? bar->truth.row[next].from : bar->to;
+    return wrong->from < wrong->to && wrong->from < b->until;
+}
+
+static bool is_belief(const struct span *b) { return b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS; }
+
+/* --- one sentence each -------------------------------------------------------------------------------- */
+
+static ns whole_ms(ns at) { return at / NS_PER_MS * NS_PER_MS; }
+
+static struct text *sentence(struct believing *b) { return telling_sentence(b->k, TOLD_BELIEFS, NULL); }
+
+/* What the node's lease clock read. A wall clock counts from midnight: 12:00:05.003. */
+static struct text reading(const struct history *h, const struct span *bar, ns at)
+{
+    enum clock_kind clock = (enum clock_kind)h->plan->lease_clock;
+    ns read = history_clock(h, h->lanes[bar->lane].machine, clock, at, h->n_records);
+    if (clock != CLOCK_WALL || read < 0)
+        return PHRASE("{:time}", whole_ms(read));
+    int64_t s = read / NS_PER_S;
+    char text[48];
+    (void)snprintf(text, sizeof text, "%02d:%02d:%02d.%03d", (int)(s / 3600 % 24), (int)(s / 60 % 60), (int)(s % 60),
+                   (int)(read / NS_PER_MS % 1000));
+    return PHRASE("{}", text);
+}
+
+static const char *const clock_name[CLOCKS] = {"monotonic", "boottime", "wall"};
+
+/* The first refusal that told the node of its loss while the bar went on; NULL: there was none. */
+static const struct record *ignored_refusal(const struct believing *b, const struct span *bar,
+                                            const struct interval *wrong)
+{
+    const struct record *all = b->line.h.records;
+    const struct model_plan *p = &b->k->x->c->model;
+    for (const struct record *r = all + bar->first; r < all + b->line.h.n_records && r->at < wrong->to; r++) {
+        if (r->verb != V_FAILED || r->at < wrong->from || history_lane(&b->line.h, r) != bar->lane)
+            continue;
+        const struct record *asked = r;
+        while (asked->cause > 0 && (asked == r || asked->actor != r->actor || line_is_detail(p, asked)))
+            asked = &all[asked->cause - 1];
+        bool lost = r->object == p->error_name[ERR_NOT_HOLDER] || r->object == p->error_name[ERR_ZOMBIE];
+        if (lost && asked->object == bar->of)
+            return r;
+    }
+    return NULL;
+}
+
+static void tell_belief(struct believing *b, const struct span *bar)
+{
+    const struct history *h = &b->line.h;
+    struct interval wrong;
+    struct text *t = sentence(b);
+    SAY(t, "{:name} believed that it [?was the owner of|held] {:name}[ with token {}]", h->plan->sim,
+        h->lanes[bar->lane].name, bar->kind == SPAN_HAS, bar->of, bar->token);
+    SAY(t, " from {:time} to {:time} ({} to {} by its {} clock).", whole_ms(bar->from), whole_ms(bar->to),
+        reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[h->plan->lease_clock]);
+    bool custom = is_custom(h->plan, h->names[bar->of].resource); /* then no service has a say */
+    if (!first_wrong(b, bar, &wrong)) {
+        text_add(t, custom ? "" : " The service agreed.");
+        return;
+    }
+    SAY(t, " [?Its lease was over|The service disagreed] from {:time} [?to {:time}|on].", custom, whole_ms(wrong.from),
+        wrong.to < bar->to, whole_ms(wrong.to));
+    const struct record *refusal = ignored_refusal(b, bar, &wrong);
+    if (refusal != NULL)
+        SAY(t, " The node was told so at {:time} ({event}), and ignored that.", h->plan->sim, refusal,
+            whole_ms(refusal->at));
+}
+
+/* Two nodes that believed it at one time, whatever the service said. */
+static void tell_both(struct believing *b)
+{
+    for (uint32_t i = 0; i < b->line.n_bars; i++)
+        for (uint32_t j = i + 1; j < b->line.n_bars; j++) {
+            const struct span *p = &b->line.bars[i], *q = &b->line.bars[j];
+            ns from = p->from > q->from ? p->from : q->from, to = p->to < q->to ? p->to : q->to;
+            if (!is_belief(p) || !is_belief(q) || p->of != q->of || p->lane == q->lane || from >= to ||
+                !b->in_chain[p->lane] || !b->in_chain[q->lane])
+                continue;
+            SAY(sentence(b), "From {:time} to {:time} both believed it.", whole_ms(from), whole_ms(to));
+            return;
+        }
+}
+
+/* When the lease ended under which this bar acts, wrongly at `at`. A row's renewals may have raised its token. */
+static ns wrong_since(const struct believing *b, const struct span *bar, ns at)
+{
+    bool row = is_row(&b->k->x->c->model, b->line.h.names[bar->of].resource);
+    ns since = -1;
+    for (uint32_t i = 0; i < b->line.n_bars; i++) {
+        const struct span *word = &b->line.bars[i];
+        bool same = word->token.v == bar->token.v || (row && word->from == since);
+        if (span_is_grant(word) && same && word->who == bar->lane && word->of == bar->of && word->to <= at &&
+            word->to > since)
+            since = word->to;
+    }
+    return since < 0 ? at : since;
+}
+
+/* It acted under a grant that was over, whether or not it still believed in it. */
+static void tell_act(struct believing *b, const struct span *bar, const struct interval *wrong)
+{
+    const struct history *h = &b->line.h;
+    ns since = wrong_since(b, bar, wrong->from);
+    struct text *t = sentence(b);
+    SAY(t, "{:name} was still working as the holder of {:name}[ with token {}] at {:time} ({} by its {} clock).",
+        h->plan->sim, h->lanes[bar->lane].name, bar->of, bar->token, whole_ms(bar->to), reading(h, bar, bar->to),
+        clock_name[h->plan->lease_clock]);
+    SAY(t, " That was {:duration} after it lost its lease at {:time}.", whole_ms(bar->to - since), whole_ms(since));
+}
+
+/* The bar of this kind that was wrong for longest before it broke, of those not told so far; n_bars: there is none. */
+static uint32_t most_wrong(const struct believing *b, const uint8_t *told, bool acts, struct interval *out)
+{
+    uint32_t best = b->line.n_bars;
+    ns most = 0;
+    for (uint32_t i = 0; i < b->line.n_bars; i++) {
+        const struct span *bar = &b->line.bars[i];
+        struct interval wrong;
+        bool kind = acts ? bar->kind == SPAN_ACTS : is_belief(bar);
+        if (!kind || told[i] || !b->in_chain[bar->lane] || !first_wrong(b, bar, &wrong))
+            continue;
+        ns to = wrong.to < b->until ? wrong.to : b->until;
+        ns since = acts ? wrong_since(b, bar, wrong.from) : wrong.from; /* each step acts anew */
+        if (to - since <= most)
+            continue;
+        most = to - since;
+        best = i;
+        *out = wrong;
+    }
+    return best;
+}
+
+/* --- the last look ------------------------------------------------------------------------------------- */
+
+static bool is_look(uint16_t verb) { return verb == V_REQUIRES || verb == V_CHECKS || verb == V_GETS; }
+static bool is_deed(uint16_t verb)
+{
+    return verb == V_WRITES || verb == V_DELETES || verb == V_COMPLETES || verb == V_EFFECTS || verb == V_UPDATES ||
+           verb == V_RELEASES || verb == V_JUDGES;
+}
+
+/* The client's deed that led to the record that broke it. */
+static const struct record *last_deed(const struct believing *b)
+{
+    const struct explanation *x = b->k->x;
+    for (uint32_t i = x->n_links; i-- > 0;) {
+        const struct record *r = &b->line.h.records[x->link[i].record - 1];
+        if (is_deed(r->verb) && !line_is_detail(&x->c->model, r))
+            return r;
+    }
+    return NULL;
+}
+
+static void tell_last_look(struct believing *b)
+{
+    const struct record *deed = last_deed(b), *look = NULL;
+    for (const struct record *r = b->line.h.records; deed != NULL && r < deed; r++)
+        if (is_look(r->verb) && r->actor == deed->actor && r->start == deed->start &&
+            !line_is_detail(b->line.h.plan, r))
+            look = r;
+    if (look == NULL || deed->at - look->at < LATE)
+        return;
+    SAY(sentence(b), "{actor} last checked at {at} ({event}). It acted on the answer at {b.at}, {:duration} later.",
+        b->line.h.plan->sim, look, deed, whole_ms(deed->at - look->at));
+}
+
+/* --- all --------------------------------------------------------------------------------------------------- */
+
+/* What the chain leads to. */
+static ns broke_at(const struct explanation *x, const struct record *records)
+{
+    ns at = 0;
+    for (uint32_t i = 0; i < x->n_links; i++)
+        if (x->link[i].why == LINK_BROKE)
+            at = records[x->link[i].record - 1].at;
+    return at;
+}
+
+/* What two threads of a node believe at the same time is told once. */
+static void mark_told(const struct believing *b, uint8_t *told, const struct span *bar)
+{
+    for (uint32_t i = 0; i < b->line.n_bars; i++) {
+        const struct span *other = &b->line.bars[i];
+        if (is_belief(other) && other->lane == bar->lane && other->of == bar->of && other->from < bar->to &&
+            bar->from < other->to)
+            told[i] = 1;
+    }
+}
+
+static void tell_all(struct believing *b, uint8_t *told)
+{
+    struct interval wrong = {0, 0};
+    uint32_t n = 0;
+    for (; n < BELIEFS_TOLD; n++) {
+        uint32_t i = most_wrong(b, told, false, &wrong);
+        if (i == b->line.n_bars)
+            break;
+        mark_told(b, told, &b->line.bars[i]);
+        tell_belief(b, &b->line.bars[i]);
+    }
+    for (uint32_t i = 0; i < b->line.n_bars && n < BELIEFS_TOLD; i++) {
+        const struct span *bar = &b->line.bars[i];
+        if (!is_belief(bar) || told[i] || !b->in_chain[bar->lane] || bar->to == bar->from || bar->from > b->until)
+            continue;
+        mark_told(b, told, bar);
+        tell_belief(b, bar);
+        n++;
+    }
+    tell_both(b);
+    uint32_t act = most_wrong(b, told, true, &wrong);
+    if (act < b->line.n_bars)
+        tell_act(b, &b->line.bars[act], &wrong);
+    tell_last_look(b);
+}
+
+void tell_beliefs(struct telling *k)
+{
+    struct believing b = {.k = k};
+    if (k->x->n_links == 0)
+        return;
+    timeline_make(&b.line, k->x->run);
+    b.in_chain = arena_alloc(&b.line.h.arena, b.line.h.n_lanes);
+    uint8_t *told = arena_alloc(&b.line.h.arena, b.line.n_bars);
+    k->failed |= b.line.failed || b.in_chain == NULL || told == NULL;
+    if (!k->failed) {
+        mark_lanes(&b);
+        b.until = broke_at(k->x, b.line.h.records);
+        tell_all(&b, told);
+    }
+    timeline_free(&b.line);
+}

@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_gates.c - which gates would have stopped it and which would not; of a case that holds, which gate it rests
+ * on. A gate that changes nothing is named as such, unless nothing in the file could use it.
+ */
+#include "fuzz/explain/gates.h"
+#include "reports/explain/explain_part.h"
+#include "reports/text/line.h"
+#include "reports/text/template.h"
+
+#define GATES_LISTED 4 /* where a case lacks more, those that do not help would bury those that do */
+
+static bool is_broken(const struct explanation *x) { return x->what == EXPLAINED_RULE || x->what == EXPLAINED_ALWAYS; }
+
+static struct text *add(struct telling *k, const struct replayed *r) { return telling_sentence(k, TOLD_GATES, r); }
+
+/* --- a case that broke ---------------------------------------------------------------------------- */
+
+static void tell_put_back(struct telling *k, const struct gate_fact *g)
+{
+    const struct replayed *r = &g->replay;
+    const char *sentence = r->end == REPLAY_HOLDS   ? "{gate} would have stopped it: {how:shown}."
+                           : r->end == REPLAY_OTHER ? "{gate} would have stopped this, but then {outcome}."
+                           : r->end != REPLAY_SAME  ? "{gate} gives no verdict when it is switched on alone: {outcome}."
+                           : r->same_trace          ? "{gate} would have changed nothing."
+                                                    : "{gate} would not have stopped it: {outcome}.";
+    SAY(add(k, r), sentence, NAMED("gate", scenario_gate_name(k->x->scenario, g->gate)),
+        NAMED("how", scenario_gate_text(k->x->scenario, g->gate)), NAMED("outcome", told_outcome(k->x, r)));
+}
+
+static void tell_pair(struct telling *k, const struct gate_pair *p)
+{
+    const char *a = scenario_gate_name(k->x->scenario, p->a), *b = scenario_gate_name(k->x->scenario, p->b);
+    struct text *t = add(k, &p->replay);
+    if (is_broken(k->x))
+        SAY(t, "Two safeguards together would have stopped it: {} and {}.", a, b);
+    else
+        SAY(t, "Two safeguards cover for each other. Without {} and {}, {}.", a, b, told_outcome(k->x, &p->replay));
+}
+
+/* What the file says decides its story, and does not by being put back here. */
+static void tell_decided(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    bool there = x->decided_in != NONE32;
+    const struct replayed *r = there ? &x->decided_there : &x->decided;
+    if (x->decided_by < 0 || r->end == REPLAY_UNASKED)
+        return;
+    struct text *t = &telling_add_replay(k, TOLD_GATES, TOLD_SENTENCE, r, there ? x->decided_in : x->case_index)->words;
+    SAY(t, "The file says that {} decides the result. ", scenario_gate_name(k->x->scenario, (uint32_t)x->decided_by));
+    if (there)
+        SAY(t, "Case {:shown} holds with it, and fails in the same way without it: {}.",
+            scenario_case_name(x->scenario, x->decided_in), told_outcome(x, r));
+    else
+        SAY(t, "It is on in this case, and did not stop this. [?Switching it off changes nothing|Without it, {}].",
+            r->same_trace, told_outcome(x, r));
+}
+
+static bool writes_with_token(const struct explanation *x)
+{
+    uint32_t n;
+    const struct record *r = sim_trace(x->run->sim, &n);
+    for (; n-- > 0; r++)
+        if ((r->verb == V_WRITES && r->tag[WRITES_TOKEN] != TAG_NONE) ||
+            (r->verb == V_DELETES && r->tag[DELETES_TOKEN] != TAG_NONE))
+            return true;
+    return false;
+}
+
+/* A gate that does not help is listed only if the file could use it. Most live in the built-in locks and queues. */
+static bool is_listed(const struct explanation *x, const struct gate_fact *g)
+{
+    const struct model_plan *p = &x->c->model;
+    if (g->replay.end != REPLAY_SAME || (int32_t)g->gate == x->decided_by || g->gate >= GATES)
+        return true;
+    if (x->n_gates > GATES_LISTED)
+        return false;
+    if (!g->replay.same_trace)
+        return true;
+    if (g->gate == GATE_STORE_TOKEN || g->gate == GATE_LASTING_FENCE || g->gate == GATE_MONOTONIC_TOKEN)
+        return writes_with_token(x);
+    return p->n_locks + p->n_queues > 0 && gate_could_matter(p, (enum gate)g->gate);
+}
+
+/* Why the gate that is made for this rule is no cure here; "" if there is nothing to add. */
+static const char *why_no_cure(const struct explanation *x)
+{
+    if (x->invariant != INV_EFFECT_ONCE && x->invariant != INV_NO_STALE_WRITE)
+        return "";
+    uint32_t n;
+    const struct record *records = sim_trace(x->run->sim, &n);
+    const struct violation *v = &x->run->violation[x->index];
+    if (x->invariant == INV_NO_STALE_WRITE)
+        return writes_with_token(x) ? "" : " No write carries a fencing token, so there is none to compare.";
+    struct value key = line_field(&x->c->sim, &records[v->record - 1], "key");
+    if (key.tag == TAG_NONE)
+        return " The side effect has no key, so its receiver cannot see that it is a repeat.";
+    if (v->other > 0 && !value_equal(x->c->sim.names, key, line_field(&x->c->sim, &records[v->other - 1], "key")))
+        return " The two side effects have different keys. A key helps only if it stays the same after a retry or a "
+               "restart.";
+    return "";
+}
+
+static void tell_no_cure(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    for (uint32_t i = 0; i < x->n_gates; i++)
+        if (x->gate[i].replay.end != REPLAY_SAME)
+            return;
+    if (x->n_pairs > 0)
+        return;
+    if (x->n_gates == 0)
+        SAY(add(k, NULL), "Every safeguard is already on, and none of them prevents this.{}", why_no_cure(x));
+    else
+        SAY(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.{}", why_no_cure(x));
+}
+
+/* Whatever else stops this one run, the lasting cure for a late write is a token that the file does not have. */
+static void tell_token(struct telling *k)
+{
+    if (k->x->invariant == INV_NO_STALE_WRITE && !writes_with_token(k->x) && k->x->c->model.n_stores > 0)
+        text_add(add(k, NULL), "A pause just before the write defeats any check by the worker. To be safe, send a "
+                               "fencing token with each write, and let the store compare it.");
+}
+
+static void tell_broken(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    tell_no_cure(k);
+    for (int helps = 1; helps >= 0; helps--)
+        for (uint32_t i = 0; i < x->n_gates; i++)
+            if ((x->gate[i].replay.end == REPLAY_HOLDS) == (helps == 1) && is_listed(x, &x->gate[i]))
+                tell_put_back(k, &x->gate[i]);
+    for (uint32_t i = 0; i < x->n_pairs; i++)
+        tell_pair(k, &x->pair[i]);
+    tell_token(k);
+    tell_decided(k);
+}
+
+/* --- a case that holds ------------------------------------------------------------------------------ */
+
+static void tell_taken(struct telling *k, const struct gate_fact *g)
+{
+    const struct replayed *r = &g->replay;
+    if (r->same_trace && k->x->idle.end != REPLAY_UNASKED)
+        return;
+    const char *need = replay_breaks(r)         ? "It needs {}."
+                       : r->end != REPLAY_HOLDS ? "It may need {}."
+                       : r->same_trace          ? "This run does not need {}."
+                                                : "This run uses {}, but does not need it.";
+    SAY(add(k, r), "{} Without it, [?the run is the same|{}].",
+        PHRASE(need, scenario_gate_name(k->x->scenario, g->gate)), r->same_trace, told_outcome(k->x, r));
+}
+
+static void tell_idle(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    uint32_t left = 0;
+    if (x->idle.end == REPLAY_UNASKED)
+        return;
+    struct text *t = add(k, &x->idle);
+    for (uint32_t i = 0; i < x->n_gates; i++)
+        left += x->gate[i].replay.same_trace;
+    text_add(t, "This run never used these safeguards, so switching them off changes nothing: ");
+    for (uint32_t i = 0; i < x->n_gates; i++) {
+        if (!x->gate[i].replay.same_trace)
+            continue;
+        text_add(t, scenario_gate_name(k->x->scenario, x->gate[i].gate));
+        text_add(t, --left > 1 ? ", " : left == 1 ? " and " : "");
+    }
+    text_char(t, '.');
+}
+
+static void tell_held(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    for (int breaks = 1; breaks >= 0; breaks--)
+        for (uint32_t i = 0; i < x->n_gates; i++)
+            if (replay_breaks(&x->gate[i].replay) == (breaks == 1))
+                tell_taken(k, &x->gate[i]);
+    for (uint32_t i = 0; i < x->n_pairs; i++)
+        tell_pair(k, &x->pair[i]);
+    tell_idle(k);
+}
+
+/* A re-run judges rules alone: it cannot say whether an expectation would have been met. */
+static void tell_unasked(struct telling *k)
+{
+    text_add(add(k, NULL), "This was not checked. Safeguards are tested against the rules, and no rule broke here.");
+}
+
+void tell_gates(struct telling *k)
+{
+    if (is_broken(k->x))
+        tell_broken(k);
+    else if (k->x->what == EXPLAINED_HOLDS)
+        tell_held(k);
+    else
+        tell_unasked(k);
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_page.c - an explanation as a section of the run page: to be read without scripts, and on paper.
+ *
+ * The section stands below what the viewer draws, and is hidden while a class predicts. Its data-case is the place of
+ * the case on the page: the viewer shows that of the case it shows.
+ */
+#include "reports/explain/explain.h"
+
+#include "reports/text/html.h"
+#include "reports/text/template.h"
+#include "reports/verdict/lease_words.h"
+
+static void add_commands(struct text *t, const struct telling *k)
+{
+    if (k->n_commands == 0)
+        return;
+    text_add(t, "<h3>" COMMANDS_HEADING "</h3>\n<ol>\n");
+    for (uint32_t i = 0; i < k->n; i++)
+        if (k->row[i].number != 0)
+            SAY(t, "<li><code>{:html}</code></li>\n", &k->row[i].command);
+    text_add(t, "</ol>\n");
+}
+
+static void add_event(struct text *t, const struct telling *k, const struct told *row)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(k->x->run->sim, &n);
+    const struct record *r = &records[row->record - 1];
+    struct text line = {0};
+    lease_words(&line, k->x->run, r);
+    SAY(t, "<tr><td>{:time}<td>{:html}<td>{:html}\n", r->at, line, &row->words);
+}
+
+/* What is open: a table of events, a list of values, or nothing. */
+static const char *const opens[] = {
+    [TOLD_SENTENCE] = "", [TOLD_EVENT] = "<table class=\"events\">\n", [TOLD_TRY] = "<ul>\n"};
+static const char *const closes[] = {[TOLD_SENTENCE] = "", [TOLD_EVENT] = "</table>\n", [TOLD_TRY] = "</ul>\n"};
+
+static void add_row(struct text *t, const struct telling *k, const struct told *row)
+{
+    if (row->kind == TOLD_EVENT) {
+        add_event(t, k, row);
+        return;
+    }
+    SAY(t, "<{tag}>{:html}[? \\[{}\\]]</{tag}>\n", NAMED("tag", row->kind == TOLD_TRY ? "li" : "p"), &row->words,
+        row->number > 0, row->number);
+}
+
+void explain_page(struct text *t, const struct telling *k, uint32_t number)
+{
+    uint32_t part = TOLD_PARTS, kind = TOLD_SENTENCE;
+    SAY(t, "<section data-case=\"{}\">\n<h2>Why case {:html} fails</h2>\n<p>{:html}</p>\n", number, k->x->c->name,
+        &k->story);
+    for (uint32_t i = 0; i < k->n; i++) {
+        const struct told *row = &k->row[i];
+        if (row->part != part || row->kind != kind)
+            text_add(t, closes[kind]);
+        if (row->part != part)
+            SAY(t, "<h3>{:html}</h3>\n", telling_heading(k, (enum told_part)row->part));
+        if (row->part != part || row->kind != kind)
+            text_add(t, opens[row->kind]);
+        part = row->part;
+        kind = row->kind;
+        add_row(t, k, row);
+    }
+    text_add(t, closes[kind]);
+    add_commands(t, k);
+    text_add(t, "</section>\n");
+    t->failed = t->failed || k->failed;
+}

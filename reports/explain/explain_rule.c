@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_rule.c - which rule broke, by which two facts, and what led to it.
+ */
+#include <string.h>
+
+#include "reports/explain/explain_part.h"
+#include "reports/page/page.h"
+#include "reports/text/template.h"
+#include "reports/verdict/lease_words.h"
+#include "reports/verdict/reason.h"
+#include "reports/verdict/verdict.h"
+
+static const struct record *record_of(const struct telling *k, uint32_t record)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(k->x->run->sim, &n);
+    return record == 0 || record > n ? NULL : &records[record - 1];
+}
+
+/* --- the rule --------------------------------------------------------------------------------- */
+
+static struct text *add(struct telling *k) { return telling_sentence(k, TOLD_RULE, NULL); }
+
+/* Where a value that a rule of the file read came from. r: the last event that changed it, or NULL. */
+static void tell_source(struct telling *k, const struct found *found, const struct record *r)
+{
+    const struct model_plan *p = &k->x->c->model;
+    const struct expr_op *op = &p->exprs[found->op];
+    struct text value = {0};
+    if (op->code == EX_FACT) {
+        if (r != NULL)
+            SAY(add(k), "The last such event was `{event}` at {at}.", p->sim, r);
+        return;
+    }
+    outcome_value(&value, k->x->run, found);
+    SAY(add(k),
+        r == NULL              ? "{}: nothing had changed that since the start."
+        : r->verb == V_COMMITS ? "{}: {object} wrote last, at {at}."
+        : r->verb == V_SETS    ? "{}: [{by}|{actor}] set {object} to {value} at {at}."
+                               : "{}: the last change was `{event}` at {at}.",
+        value, p->sim, r);
+}
+
+static void tell_evidence(struct telling *k, const struct violation *v)
+{
+    const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
+    SAY(add(k), "Line {} expects `{}`.", e->breach.line->line, e->breach.line->text);
+    for (const struct found *f = e->found; f < e->found + e->n_found; f++)
+        tell_source(k, f, record_of(k, last_change(&k->x->c->model, f, record_of(k, 1), v->record)));
+    for (uint32_t i = explain_open_lock(k->x->run, v, 0); i != 0; i = explain_open_lock(k->x->run, v, i))
+        SAY(add(k), "{object} had locked {of} at {at}, and its transaction was still open.", &k->x->c->sim,
+            record_of(k, i));
+}
+
+static void tell_violation(struct telling *k, const struct violation *v)
+{
+    SAY(add(k), "The rule {} says: {}.", rule_of(&k->x->c->model, v->invariant)->name,
+        rule_of(&k->x->c->model, v->invariant)->holds_when);
+    struct text facts = {0};
+    verdict_sentence(&facts, k->x->run, v);
+    SAY(add(k), "But {}.", facts);
+    if (v->invariant >= INVARIANTS)
+        tell_evidence(k, v);
+}
+
+/* What else broke, and counts. */
+static void tell_and_then(struct telling *k)
+{
+    const struct run *r = k->x->run;
+    struct text list = {0};
+    for (uint32_t i = 0; i < r->n_violations; i++) {
+        if (i == k->x->index || !run_counts(r, i))
+            continue;
+        SAY(&list, "[?, ]{} at {:time}", list.n > 0, rule_of(&r->c->model, r->violation[i].invariant)->name,
+            r->violation[i].at);
+    }
+    if (list.n > 0)
+        SAY(add(k), "This run also breaks {}.", &list);
+    k->failed |= list.failed;
+    text_free(&list);
+}
+
+static void tell_miss(struct telling *k, bool always)
+{
+    struct text miss = {0};
+    page_miss(&miss, k->file, k->x->run, &k->x->run->misses[k->x->index]);
+    SAY(add(k), "[?An `always` expectation was false|No rule broke, but the run is not what the file expects]: {}.",
+        always, miss);
+}
+
+static void tell_end(struct telling *k)
+{
+    struct text error = {0};
+    outcome_error(&error, k->file, k->x->run);
+    SAY(add(k), "The run did not finish: {}.", error);
+}
+
+/* At a limit: which record comes again and again. */
+static void tell_repeated(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    uint32_t n, best = 0, times = 0;
+    const struct record *r = sim_trace(x->run->sim, &n);
+    uint32_t from = n > 400 ? n - 400 : 0;
+    for (uint32_t i = from; i < n; i++) {
+        uint32_t count = 0;
+        if (line_is_note(&x->c->sim, &r[i]))
+            continue;
+        for (uint32_t j = from; j < n; j++)
+            count += r[j].verb == r[i].verb && r[j].actor == r[i].actor && r[j].object == r[i].object;
+        if (count > times) {
+            times = count;
+            best = i + 1;
+        }
+    }
+    if (times >= 3)
+        SAY(add(k), "One event keeps repeating, {} times in the last {} events: `{event}`.", times, n - from,
+            &x->c->sim, record_of(k, best));
+}
+
+static void tell_open(struct telling *k)
+{
+    const struct run *r = k->x->run;
+    for (uint32_t i = 0; i < r->n_undecided; i++) {
+        struct text open = {0};
+        outcome_open(&open, r, &r->undecided[i]);
+        SAY(add(k), "Undecided: {}.", open);
+    }
+}
+
+static void tell_holds(struct telling *k, struct reason *reason)
+{
+    const struct compiled *c = k->x->c;
+    struct text *t = add(k);
+    if (c->violates) {
+        text_add(t, "The case says `");
+        page_expects(t, c);
+        text_add(t, "`, but that did not happen. ");
+    }
+    text_add(t, "The run broke no rule that counts in this case");
+    for (uint32_t i = 0; i < reason->n_notes; i++)
+        SAY(t, ". Note: {}", &reason->note[i]);
+    text_char(t, '.');
+}
+
+void tell_rule(struct telling *k, struct reason *reason)
+{
+    const struct explanation *x = k->x;
+    switch (x->what) {
+    case EXPLAINED_RULE:
+        tell_violation(k, &x->run->violation[x->index]);
+        tell_and_then(k);
+        break;
+    case EXPLAINED_ALWAYS: tell_miss(k, true); break;
+    case EXPLAINED_EXPECTATION: tell_miss(k, false); break;
+    case EXPLAINED_HOLDS: tell_holds(k, reason); break;
+    case EXPLAINED_END: break;
+    }
+    if (x->run->verdict == VERDICT_ERROR) {
+        tell_end(k);
+        if (x->run->end == END_STEPS || x->run->end == END_FULL)
+            tell_repeated(k);
+    }
+    tell_open(k);
+}
+
+/* --- the chain ---------------------------------------------------------------------------------- */
+
+/* Whether two records are about the same lock, vote, job or row. */
+static bool same_thing(const struct telling *k, const struct record *a, const struct record *b)
+{
+    struct value x = line_field(&k->x->c->sim, a, "of"), y = line_field(&k->x->c->sim, b, "of");
+    return a->actor == b->actor && x.tag == y.tag && x.v == y.v;
+}
+
+/* Whether a thread of this node is meant: w1, or w1.keeper. */
+static bool is_of_node(const struct telling *k, name_id thread, name_id node)
+{
+    const char *a = line_name(&k->x->c->sim, thread), *b = line_name(&k->x->c->sim, node);
+    size_t n = strlen(b);
+    return strncmp(a, b, n) == 0 && (a[n] == '\0' || a[n] == '.');
+}
+
+/* Whether the wall clock of the service that ends this lease jumped ahead in the same instant. */
+static bool jumped_past(const struct telling *k, const struct record *r, const struct record *end)
+{
+    const struct sim_plan *sim = &k->x->c->sim;
+    if (r->verb != V_JUMPS || r->at != end->at || r->field[JUMPS_BY] <= 0)
+        return false;
+    for (uint32_t i = 0; i < sim->n_processes; i++)
+        if (sim->processes[i].name == end->actor && sim->machines[sim->processes[i].machine].name == r->actor)
+            return true;
+    return false;
+}
+
+/* Why the session behind a lease ended. NULL: this event is not its end, or its ttl ran out. */
+static const char *session_end(struct telling *k, const struct record *r, const struct record *end)
+{
+    static const char *const reasons[SESSION_WORDS] = {
+        [SESSION_CLOSED] = "it closed its session",
+        [SESSION_DISCONNECTED] = "its session ended with its connection",
+        [SESSION_KEEPALIVE] = "the server's keepalive gave up on its connection",
+        [SESSION_CRASH] = "its session ended because the server crashed",
+        [SESSION_RESTORE] = "its session was not in the backup"};
+    for (uint32_t i = 0; i < SESSION_WORDS && r->verb == V_DISMISSES && r->at == end->at; i++)
+        if (r->object == end->object && r->field[DISMISSES_WHY] == k->x->c->model.session_words[i])
+            return reasons[i];
+    return NULL;
+}
+
+/* A lease ends because nobody lengthened it: what was tried, as far as the trace knows. */
+static void add_waiting(struct telling *k, struct text *t, uint32_t record)
+{
+    const struct record *end = record_of(k, record), *extended = NULL;
+    bool keeps = false, jumped = false;
+    for (uint32_t i = 1; i < record; i++) {
+        const struct record *r = record_of(k, i);
+        if ((r->verb == V_GRANTS || r->verb == V_VOTES) && same_thing(k, r, end))
+            extended = NULL;
+        if (r->verb == V_EXTENDS && same_thing(k, r, end))
+            extended = r;
+        if (session_end(k, r, end) != NULL) {
+            text_add(t, session_end(k, r, end));
+            return;
+        }
+        keeps |= (r->verb == V_RENEWS || r->verb == V_BEATS || r->verb == V_HEARTBEATS) &&
+                 is_of_node(k, r->actor, end->object);
+        jumped |= jumped_past(k, r, end);
+    }
+    if (jumped)
+        text_add(t, "the service's wall clock had just jumped ahead");
+    else if (extended != NULL)
+        SAY(t, "[?it was shortened at|no renewal came after] {:time}", lease_shortened(k->x->run, extended),
+            extended->at);
+    else
+        text_add(t, keeps ? "no renewal came" : "nobody renewed it");
+}
+
+static bool moves_clock(uint16_t verb)
+{
+    return verb == V_JUMPS || verb == V_DRIFTS || verb == V_SLEWS || verb == V_SUSPENDS;
+}
+
+static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    if (r->verb == V_BREAKS)
+        SAY(t, "the rule in line {}", r->line);
+    else if (link->why == LINK_CONFLICT && k->x->invariant >= INVARIANTS)
+        text_add(t, "the rule looks at this");
+    else if (link->why == LINK_BROKE)
+        text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "the file did not expect this"
+                    : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
+                                                        : "this broke the rule");
+    else if (link->why == LINK_CONFLICT)
+        text_add(t, r->verb == V_ERASES && k->x->invariant == INV_NO_LOST_JOB ? "this delete lost the job"
+                                                                              : "the earlier event in the conflict");
+    else if (r->verb == V_EXTENDS && link->why == LINK_STATE && !lease_shortened(k->x->run, r))
+        text_add(t, "the last renewal");
+    else if (r->verb == V_EXPIRES)
+        add_waiting(k, t, link->record);
+    else if (link->why == LINK_ABSENCE)
+        text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
+    if (r->verb < V_RECEIVES && r->line > 0)
+        SAY(t, "[?; ]line {}", t->n > 0, r->line);
+}
+
+void tell_chain(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    for (uint32_t i = 0; i < x->n_links; i++) {
+        const struct chain_link *link = &x->link[i];
+        if (!link->told)
+            continue;
+        struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
+        row->record = link->record;
+        add_mark(k, &row->words, link);
+    }
+}

@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_story.c - the two sentences that open an explanation: what went wrong for whom, and what came of it.
+ *
+ * They say "and", never "because": a re-run shows that a fault was needed, not that it was the cause.
+ */
+#include "reports/explain/explain_part.h"
+#include "reports/text/template.h"
+#include "reports/verdict/verdict.h"
+
+#define FAULTS_NAMED 3 /* more are only counted */
+
+static struct text name_words(const struct explanation *x, name_id name)
+{
+    return PHRASE("[{:name}|a node]", &x->c->sim, name);
+}
+
+static const struct record *record_at(const struct explanation *x, uint32_t record)
+{
+    uint32_t n;
+    return &sim_trace(x->run->sim, &n)[record - 1];
+}
+
+/* --- what went wrong -------------------------------------------------------------------------------- */
+
+static void add_fault(struct text *t, const struct explanation *x, const struct fault_plan *f, const char *words)
+{
+    SAY(t, words, NAMED("who", name_words(x, f->text)),
+        NAMED("length", PHRASE("[?{:duration}]", f->duration != NS_NEVER, f->duration)),
+        NAMED("size", f->amount < 0 ? -f->amount : f->amount), NAMED("direction", f->amount < 0 ? "back" : "ahead"));
+}
+
+struct text told_fault(const struct explanation *x, const struct fault_fact *row)
+{
+    const struct fault_plan *f = &x->c->sim.faults[row->fault];
+    struct text t = {0};
+    add_fault(&t, x, f, fault_table[f->kind].noun);
+    return t;
+}
+
+/* A fault that waits for a message may never get one. Then it leaves no event. */
+static bool happened(const struct fault_fact *row) { return row->record > 0 || row->need == NEED_NEEDED; }
+
+static bool is_needed(const struct fault_fact *row) { return row->need == NEED_NEEDED || row->need == NEED_EITHER; }
+
+static uint32_t count_faults(const struct explanation *x, bool (*counts)(const struct fault_fact *))
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < x->n_faults; i++)
+        n += counts(&x->fault[i]);
+    return n;
+}
+
+/* The last lease that ran out on the way to the result; one of the node that broke the rule goes first. NULL: none. */
+static const struct record *lost_lease(const struct explanation *x)
+{
+    name_id culprit = x->what == EXPLAINED_RULE ? x->run->violation[x->index].node : NONE16;
+    const struct record *lost = NULL;
+    for (uint32_t i = 0; i < x->n_links; i++) {
+        const struct record *r = record_at(x, x->link[i].record);
+        if (r->verb == V_EXPIRES && (lost == NULL || lost->object != culprit || r->object == culprit))
+            lost = r;
+    }
+    return lost;
+}
+
+static void add_lost_lease(struct text *t, const struct explanation *x, const struct record *lost)
+{
+    SAY(t, "[{object}|a node]'s lease on [{of}|{actor}] ran out at {at}", &x->c->sim, lost);
+}
+
+/* "At 5.000s w1 paused for 12s, and w1's lease on leader ran out at 10.002s" */
+static void add_faults(struct text *t, const struct explanation *x, const struct record *lost)
+{
+    bool (*counts)(const struct fault_fact *) = count_faults(x, is_needed) > 0 ? is_needed : happened;
+    uint32_t n = count_faults(x, counts), named = n > FAULTS_NAMED ? FAULTS_NAMED - 1 : n, told = 0;
+    bool more = named < n;
+    for (const struct fault_fact *row = x->fault; told < named; row++) {
+        if (!counts(row))
+            continue;
+        told++;
+        text_add(t, told == 1 ? "At " : told == named && !more ? ", and at " : ", at ");
+        ns at = row->record > 0 ? record_at(x, row->record)->at : row->at;
+        more = more || (n == 1 && lost != NULL && lost->at >= at);
+        SAY(t, "{:time} ", at);
+        const struct fault_plan *f = &x->c->sim.faults[row->fault];
+        add_fault(t, x, f, fault_table[f->kind].story);
+    }
+    text_add(t, more ? ", and " : "");
+    if (named < n)
+        SAY(t, "{} more faults happened", n - named);
+    else if (more)
+        add_lost_lease(t, x, lost);
+}
+
+/* Two nodes that worked at once before the rule broke, one of them the node that broke it. NULL: none. */
+static const struct overlap *overlap_before(const struct explanation *x, const struct reason *reason)
+{
+    for (uint32_t i = 0; x->what == EXPLAINED_RULE && i < reason->n_overlaps; i++) {
+        const struct overlap *o = &reason->overlap[i];
+        const struct violation *v = &x->run->violation[x->index];
+        if (o->from < v->at && (o->first == v->node || o->second == v->node))
+            return o;
+    }
+    return NULL;
+}
+
+static void add_beginning(struct text *t, const struct explanation *x, const struct reason *reason)
+{
+    const struct record *lost = lost_lease(x);
+    const struct overlap *overlap = overlap_before(x, reason);
+    bool any = count_faults(x, happened) > 0;
+    if (any && x->calm.end != REPLAY_SAME) {
+        add_faults(t, x, lost);
+        return;
+    }
+    text_add(t, any ? "No fault was needed" : "No fault happened");
+    text_add(t, lost == NULL && overlap == NULL ? "" : any ? ": " : ", but ");
+    if (lost != NULL)
+        add_lost_lease(t, x, lost);
+    else if (overlap != NULL)
+        reason_add_overlap(t, x->run, overlap);
+    else if (x->what == EXPLAINED_RULE)
+        text_add(t, ": the normal steps of the programs are enough to break a rule");
+}
+
+/* --- what came of it -------------------------------------------------------------------------------- */
+
+static void add_violation(struct text *t, const struct explanation *x, const struct violation *v)
+{
+    SAY(t, "At {:time} ", v->at);
+    verdict_result(t, &x->c->sim, v, record_at(x, v->record));
+}
+
+static void add_miss(struct text *t, const struct explanation *x, const struct miss *m)
+{
+    SAY(t, "At {:time} the expectation in line {} was false", m->at, x->c->expectations[m->expectation].line);
+}
+
+void tell_story(struct telling *k, struct reason *reason)
+{
+    const struct explanation *x = k->x;
+    struct text *t = &k->story;
+    add_beginning(t, x, reason);
+    text_add(t, ". ");
+    switch (x->what) {
+    case EXPLAINED_RULE: add_violation(t, x, &x->run->violation[x->index]); break;
+    case EXPLAINED_ALWAYS:
+    case EXPLAINED_EXPECTATION: add_miss(t, x, &x->run->misses[x->index]); break;
+    case EXPLAINED_END: text_add(t, "The run stopped at an error or a limit, so it has no verdict"); break;
+    case EXPLAINED_HOLDS: SAY(t, "The case {}", &reason->sentence); break;
+    }
+    text_char(t, '.');
+}

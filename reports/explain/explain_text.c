@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_text.c - an explanation to be read on a screen: parts with headings, sentences in lines of a hundred columns,
+ * and at the end the commands that repeat them.
+ */
+#include "reports/explain/explain.h"
+
+#include "reports/page/page.h"
+#include "reports/text/template.h"
+#include "reports/verdict/lease_words.h"
+
+#define COLUMNS 100u
+
+/* Breaks at blanks. The later lines of an indented sentence are indented by two more. */
+static void add_wrapped(struct text *t, const struct text *words, size_t indent)
+{
+    size_t column = 0; /* 0: nothing stands in this line */
+    size_t begin = indent;
+    for (size_t at = 0; at < words->n;) {
+        size_t n = 0;
+        while (at + n < words->n && words->bytes[at + n] != ' ')
+            n++;
+        if (column > 0 && column + 1 + n > COLUMNS) {
+            text_char(t, '\n');
+            column = 0;
+            begin = indent > 0 ? indent + 2 : 0;
+        }
+        text_repeat(t, ' ', column == 0 ? begin : 1);
+        column += (column == 0 ? begin : 1) + n;
+        text_bytes(t, words->bytes + at, n);
+        for (at += n; at < words->n && words->bytes[at] == ' ';)
+            at++;
+    }
+    text_char(t, '\n');
+}
+
+static size_t event_width(const struct telling *k)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(k->x->run->sim, &n);
+    size_t width = LINE_TIME_WIDTH;
+    for (uint32_t i = 0; i < k->n; i++)
+        if (k->row[i].kind == TOLD_EVENT)
+            width = line_wider(width, records[k->row[i].record - 1].at);
+    return width;
+}
+
+static void add_event(struct text *t, const struct telling *k, const struct told *row, size_t width)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(k->x->run->sim, &n);
+    const struct record *r = &records[row->record - 1];
+    bool note = line_is_note(&k->x->c->sim, r);
+    line_time(t, r->at, width);
+    text_add(t, note ? "  (" : "  ");
+    lease_words(t, k->x->run, r);
+    text_add(t, note ? ")" : "");
+    if (row->words.n > 0) {
+        text_style(t, STYLE_DIM);
+        SAY(t, "   <- {}", &row->words);
+        text_style(t, STYLE_PLAIN);
+    }
+    text_char(t, '\n');
+}
+
+static void add_sentence(struct text *t, const struct told *row)
+{
+    struct text words = PHRASE("{}[? \\[{}\\]]", &row->words, row->number > 0, row->number);
+    add_wrapped(t, &words, row->kind == TOLD_TRY ? 4 : 2);
+    text_done(t, &words);
+}
+
+static void add_heading(struct text *t, const char *heading)
+{
+    text_char(t, '\n');
+    text_style(t, STYLE_BOLD);
+    text_add(t, heading);
+    text_style(t, STYLE_PLAIN);
+    text_char(t, '\n');
+}
+
+static void add_commands(struct text *t, const struct telling *k)
+{
+    if (k->n_commands > 0)
+        add_heading(t, COMMANDS_HEADING);
+    for (uint32_t i = 0; i < k->n; i++) {
+        const struct told *row = &k->row[i];
+        if (row->number > 0)
+            SAY(t, "  \\[{}\\] {}\n", row->number, &row->command);
+    }
+}
+
+static void add_head(struct text *t, const struct telling *k)
+{
+    const struct run *r = k->x->run;
+    text_style(t, STYLE_BOLD);
+    text_shown(t, k->file->path);
+    text_style(t, STYLE_PLAIN);
+    SAY(t, ": {:shown}\ncase {:shown} says `", scenario_title(k->x->scenario), r->c->name);
+    page_expects(t, r->c);
+    SAY(t, "`: {}\n", outcome_as_expected(r));
+}
+
+void explain_text(struct text *t, const struct telling *k)
+{
+    size_t width = event_width(k);
+    uint32_t part = TOLD_PARTS;
+    add_wrapped(t, &k->story, 0);
+    text_char(t, '\n');
+    add_head(t, k);
+    for (uint32_t i = 0; i < k->n; i++) {
+        const struct told *row = &k->row[i];
+        if (row->part != part)
+            add_heading(t, telling_heading(k, (enum told_part)row->part));
+        part = row->part;
+        if (row->kind == TOLD_EVENT)
+            add_event(t, k, row, width);
+        else
+            add_sentence(t, row);
+    }
+    add_commands(t, k);
+    t->failed = t->failed || k->failed;
+}

@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * export_mermaid.c - a sequence diagram for a README or an issue.
+ *
+ *  1. It has order and no scale: each line begins with its time. An arrow stands where the message arrives.
+ *  2. At most MESSAGES_MAX messages: of a longer story a window round the first violation.
+ *  3. Of partitions and cuts the first that closes something opens a rectangle, and the last that heals closes it.
+ *  4. A lease activates its holder. What began before the window is active from its beginning.
+ *  5. Letters that the syntax would take for its own become numbers (#59;).
+ *  6. Lanes are p1, p2 ..., with their names behind `as`: Mermaid takes names like `loop` or `w-x` for its syntax.
+ */
+#include "reports/export/export.h"
+
+#include "reports/text/template.h"
+
+#include <string.h>
+
+#define MESSAGES_MAX 40u
+#define MESSAGES_BEFORE 30u /* of them, what comes before the centre or with it */
+
+struct window {
+    uint32_t first, end;         /* records: end is not in it */
+    uint32_t from, to, messages; /* of the messages: those in it, from 1, and how many there are */
+    uint32_t closed;             /* partitions and cuts that have not healed, up to here */
+};
+
+/* --- text ------------------------------------------------------------------------------------------------ */
+
+static bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+
+/* The bare word `end` would close a block. */
+static bool is_end(const struct text *t, size_t i)
+{
+    bool word = i + 3 <= t->n && (t->bytes[i] == 'e' || t->bytes[i] == 'E') &&
+                (t->bytes[i + 1] == 'n' || t->bytes[i + 1] == 'N') &&
+                (t->bytes[i + 2] == 'd' || t->bytes[i + 2] == 'D');
+    return word && (i == 0 || !is_letter(t->bytes[i - 1])) && (i + 3 == t->n || !is_letter(t->bytes[i + 3]));
+}
+
+/* Takes over a text, and adds it as the label that ends a line. */
+static void label(struct text *t, struct text raw)
+{
+    static const char own[] = ";#<>&%\"`{}[]\\$";
+    for (size_t i = 0; i < raw.n; i++) {
+        if (strchr(own, raw.bytes[i]) == NULL && !is_end(&raw, i))
+            text_char(t, raw.bytes[i]);
+        else
+            SAY(t, "#{};", (unsigned char)raw.bytes[i]);
+    }
+    text_char(t, '\n');
+    text_done(t, &raw);
+}
+
+/* "13.005s", and what the record says: its words without the actor's where that is the lane's own name. */
+static struct text words(const struct exported *x, uint32_t i, uint32_t at)
+{
+    struct text raw = PHRASE("{:time} ", x->record[at].at), said = export_words(x, i);
+    const char *lane = export_lane_name(x, x->lane[i]);
+    size_t skip = strlen(lane);
+    bool own = !said.failed && said.n > skip && memcmp(said.bytes, lane, skip) == 0 && said.bytes[skip] == ' ';
+    text_bytes(&raw, said.n > 0 ? said.bytes + (own ? skip + 1 : 0) : "", said.n - (own ? skip + 1 : 0));
+    text_done(&raw, &said);
+    return raw;
+}
+
+/* --- the window ------------------------------------------------------------------------------------------ */
+
+static bool is_message(const struct exported *x, uint32_t i) { return export_sender(x, i) != NONE32; }
+
+static uint32_t count_messages(const struct exported *x, uint32_t end)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < end; i++)
+        n += is_message(x, i);
+    return n;
+}
+
+/* Behind which record the n-th message is the last, from 1; 0: before all. */
+static uint32_t behind_message(const struct exported *x, uint32_t n)
+{
+    uint32_t i = 0;
+    for (uint32_t seen = 0; i < x->n && seen < n; i++)
+        seen += is_message(x, i);
+    return i;
+}
+
+static struct window find_window(const struct exported *x)
+{
+    uint32_t centre = export_centre(x), all = count_messages(x, x->n);
+    struct window w = {0, x->n, 1, all, all, 0};
+    if (all <= MESSAGES_MAX)
+        return w;
+    uint32_t before = centre == NONE32 ? 0 : count_messages(x, centre + 1);
+    uint32_t skipped = before > MESSAGES_BEFORE ? before - MESSAGES_BEFORE : 0;
+    if (skipped > all - MESSAGES_MAX)
+        skipped = all - MESSAGES_MAX;
+    w.first = behind_message(x, skipped);
+    w.end = behind_message(x, skipped + MESSAGES_MAX);
+    w.from = skipped + 1;
+    w.to = skipped + MESSAGES_MAX;
+    return w;
+}
+
+/* --- lines ----------------------------------------------------------------------------------------------- */
+
+static bool is_service(const struct exported *x, uint32_t lane)
+{
+    return lane != export_net(x) && x->model->actor_of[x->sim->processes[lane].first_thread].kind != ACTOR_CLIENT;
+}
+
+static void arrow(struct text *t, const struct exported *x, uint32_t i)
+{
+    uint32_t sender = export_sender(x, i), from = x->lane[sender], to = x->lane[i];
+    bool lost = x->record[i].verb == V_LOSES;
+    if (lost && x->h.names[x->record[i].field[LOSES_TO]].process != NONE16)
+        to = x->h.names[x->record[i].field[LOSES_TO]].process;
+    SAY(t, "  p{}[?--|-][?x|>>]p{}: ", from + 1, is_service(x, from), lost, to + 1);
+    if (export_is_note(x, sender))
+        label(t, PHRASE("{:time} {:shown}", x->record[i].at, export_what(x, i)));
+    else
+        label(t, words(x, sender, i));
+}
+
+static void note(struct text *t, uint32_t lane, struct text raw)
+{
+    SAY(t, "  Note over p{}: ", lane + 1);
+    label(t, raw);
+}
+
+static void activation(struct text *t, const struct exported *x, const struct span *lease, const char *word)
+{
+    if (lease->who != NONE16)
+        SAY(t, "  {} p{}\n", word, x->h.lanes[lease->who].process + 1);
+}
+
+/* Leases that begin or end at a record of the window. Only what was activated is deactivated. */
+static void activations(struct text *t, const struct exported *x, uint32_t i)
+{
+    for (uint32_t k = 0; k < x->leases.n && x->leases.row[k]->first <= i + 1; k++) {
+        if (x->leases.row[k]->first == i + 1)
+            activation(t, x, x->leases.row[k], "activate");
+        if (x->leases.row[k]->last == i + 1)
+            activation(t, x, x->leases.row[k], "deactivate");
+    }
+}
+
+/* Rule 3. */
+static void closures(struct text *t, struct window *w, uint16_t verb)
+{
+    if (verb == V_PARTITIONS || verb == V_CUTS) {
+        if (w->closed++ == 0)
+            text_add(t, "  rect rgba(122, 79, 163, 0.1)\n");
+    } else if (verb == V_HEALS && w->closed > 0 && --w->closed == 0) {
+        text_add(t, "  end\n");
+    }
+}
+
+/* A message is told by its arrow; so is the record that sent it, unless it broke something. */
+static void tell(struct text *t, const struct exported *x, struct window *w, uint32_t i)
+{
+    uint16_t verb = x->record[i].verb;
+    bool opens = verb == V_PARTITIONS || verb == V_CUTS;
+    if (opens)
+        closures(t, w, verb);
+    if (is_message(x, i))
+        arrow(t, x, i);
+    else if (!export_is_note(x, i) && !x->sends[i])
+        note(t, x->lane[i], words(x, i, i));
+    if (!opens)
+        closures(t, w, verb);
+    if (export_is_broken(x, i))
+        note(t, x->lane[i], PHRASE("{:time} {}", x->record[i].at, export_marks(x, i)));
+    activations(t, x, i);
+}
+
+static void participants(struct text *t, const struct exported *x)
+{
+    for (uint32_t lane = 0; lane < x->lanes; lane++) {
+        bool seen = lane != export_net(x);
+        for (uint32_t i = 0; i < x->n && !seen; i++)
+            seen = x->lane[i] == lane;
+        if (seen)
+            SAY(t, "  participant p{} as {}\n", lane + 1, export_lane_name(x, lane));
+    }
+}
+
+/* What holds already where the window begins. */
+static void begin_window(struct text *t, const struct exported *x, struct window *w)
+{
+    for (uint32_t i = 0; i < w->first; i++) {
+        uint16_t verb = x->record[i].verb;
+        w->closed += verb == V_PARTITIONS || verb == V_CUTS;
+        w->closed -= verb == V_HEALS && w->closed > 0;
+    }
+    if (w->closed > 0)
+        text_add(t, "  rect rgba(122, 79, 163, 0.1)\n");
+    for (uint32_t k = 0; k < x->leases.n; k++)
+        if (x->leases.row[k]->first <= w->first &&
+            (span_is_open(x->leases.row[k]) || x->leases.row[k]->last > w->first))
+            activation(t, x, x->leases.row[k], "activate");
+}
+
+void export_mermaid(struct text *t, const struct exported *x)
+{
+    struct window w = find_window(x);
+    struct text raw = PHRASE("sequenceDiagram\n  title ");
+    label(&raw, PHRASE("{:shown}, case {:shown}", scenario_title(x->f->scenario), x->r->c->name));
+    participants(&raw, x);
+    if (w.from > 1 || w.to < w.messages)
+        note(&raw, 0, PHRASE("messages {} to {} of {}", w.from, w.to, w.messages));
+    begin_window(&raw, x, &w);
+    for (uint32_t i = w.first; i < w.end; i++)
+        tell(&raw, x, &w, i);
+    if (w.closed > 0)
+        text_add(&raw, "  end\n");
+    export_plain(t, &raw);
+}

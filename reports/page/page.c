@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * page.c - see page.h.
+ */
+#include "reports/page/page.h"
+#include "reports/export/export.h"
+
+#include "reports/embedded.h"
+#include "reports/text/html.h"
+#include "reports/text/json.h"
+
+#include <string.h>
+
+uint32_t page_share(const uint32_t *records, uint32_t n, uint32_t events)
+{
+    uint32_t low = WINDOW_LEAST, high = events > WINDOW_LEAST ? events : WINDOW_LEAST;
+    while (low < high) {
+        uint32_t middle = low + (high - low + 1) / 2;
+        uint64_t sum = 0;
+        for (uint32_t i = 0; i < n; i++)
+            sum += records[i] < middle ? records[i] : middle;
+        if (sum <= events)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return low;
+}
+
+size_t page_bytes(const struct page *p)
+{
+    return p->summary.n + p->sections.n + p->data.n + (p->why == NULL ? 0 : p->why->n);
+}
+
+void page_begin(struct page *p, const struct outcome_file *file, uint32_t most)
+{
+    memset(p, 0, sizeof *p);
+    p->file = file;
+    p->name = export_path(file->path);
+    p->index = "";
+    p->most = most;
+}
+
+void page_free(struct page *p)
+{
+    text_free(&p->summary);
+    text_free(&p->sections);
+    text_free(&p->data);
+}
+
+/* --- cases ---------------------------------------------------------------------------------------------- */
+
+/* What `decided-by` shows about this case; nothing for the others. */
+static void decided(struct text *t, const struct page *p, uint32_t case_index)
+{
+    const struct decision *d = p->decision;
+    if (d == NULL)
+        return;
+    if (d->how == DECIDED_PUT_BACK && d->failing == (int32_t)case_index)
+        SAY(t, "switching it on makes case {} hold", scenario_case_name(p->file->scenario, case_index));
+    else if (d->how == DECIDED_TAKEN && d->holding == (int32_t)case_index)
+        SAY(t, "switching it off breaks case {}", scenario_case_name(p->file->scenario, case_index));
+}
+
+void page_case(struct page *p, const struct run *r, uint32_t case_index)
+{
+    struct timeline line;
+    struct window w;
+    struct text words = {0};
+    struct outcome_file file = *p->file;
+    file.path = p->name; /* an error must not put a path of this machine on the page */
+    timeline_make(&line, r);
+    window_make_story(&w, r, p->most);
+    decided(&words, p, case_index);
+    if (line.failed || w.failed) {
+        p->failed = true;
+    } else {
+        page_data_case(&p->data, &file, &line, &w, text_c(&words));
+        if (!p->data_only) {
+            page_static_summary(&p->summary, r, p->added);
+            page_static_section(&p->sections, &file, &line, &w, p->added);
+        }
+    }
+    p->added++;
+    text_done(&p->data, &words);
+    window_free(&w);
+    timeline_free(&line);
+}
+
+/* --- the page ------------------------------------------------------------------------------------------------ */
+
+static void embed(struct text *t, const unsigned char *bytes, size_t n) { text_bytes(t, (const char *)bytes, n); }
+
+static void put_head(struct text *t, const struct page *p)
+{
+    html_head(t, scenario_title(p->file->scenario));
+    embed(t, embedded_page_css, embedded_page_css_n);
+    embed(t, embedded_viewer_css, embedded_viewer_css_n);
+    text_add(t, "</style>\n</head>\n<body>\n<div id=\"app\"></div>\n<div id=\"static\">\n");
+}
+
+static const char *or_nothing(const char *s) { return s == NULL ? "" : s; }
+
+static void put_title(struct text *t, const struct page *p)
+{
+    const struct scenario *s = p->file->scenario;
+    int32_t gate = scenario_decided_by(s);
+    SAY(t, "<header>\n<p>[<a href=\"{:link}\">All scenarios</a>: ]{:html}</p>\n", p->index, p->name);
+    SAY(t, "<h1>{:html}</h1>\n", scenario_title(s));
+    SAY(t, "[<p class=\"lesson\">{:html}</p>\n][<p>Source: {:html}</p>\n]", scenario_lesson(s), scenario_source(s));
+    if (gate >= 0)
+        SAY(t, "<p>Prevented by <b>{}</b>: {:html}.[ Without it: {:html}.]</p>\n",
+            scenario_gate_name(s, (uint32_t)gate), scenario_gate_text(s, (uint32_t)gate),
+            gate < GATES ? gate_table[gate].without : NULL);
+    text_add(t, "</header>\n<noscript><p>Turn on JavaScript to see the run as a timeline.</p></noscript>\n");
+}
+
+/* The line of the file that begins at *at, which moves on behind it; NULL: the file is over. */
+static const char *next_line(const struct page *p, size_t *at, size_t *n)
+{
+    const char *line = p->file->source + *at;
+    size_t left = p->file->n - *at;
+    const char *end = left == 0 ? NULL : memchr(line, '\n', left);
+    *n = end == NULL ? left : (size_t)(end - line);
+    *at += *n + (end != NULL);
+    *n -= *n > 0 && line[*n - 1] == '\r';
+    return left == 0 ? NULL : line;
+}
+
+static void put_static(struct text *t, const struct page *p)
+{
+    put_title(t, p);
+    text_add(t,
+             "<table><caption>Verdicts</caption><thead><tr><th scope=\"col\">Case</th><th scope=\"col\">Safeguards</th>"
+             "<th scope=\"col\">Verdict</th><th scope=\"col\">Expected</th><th scope=\"col\">What broke</th></tr>"
+             "</thead><tbody>\n");
+    SAY(t, "{}</tbody></table>\n{}<section>\n<h2>The scenario</h2>\n<pre>", &p->summary, &p->sections);
+    size_t n, at = 0;
+    for (const char *line = next_line(p, &at, &n); line != NULL; line = next_line(p, &at, &n)) {
+        html_bytes(t, line, n);
+        text_char(t, '\n');
+    }
+    text_add(t, "</pre>\n</section>\n</div>\n");
+}
+
+static void put_lines(struct text *t, const struct page *p)
+{
+    size_t n, at = 0;
+    json_open(t, "lines", '[');
+    for (const char *line = next_line(p, &at, &n); line != NULL; line = next_line(p, &at, &n)) {
+        text_comma(t);
+        text_json_bytes(t, line, n);
+    }
+    text_char(t, ']');
+}
+
+static void data(struct text *t, const struct page *p)
+{
+    const struct scenario *s = p->file->scenario;
+    struct text name = {0};
+    int32_t gate = scenario_decided_by(s);
+    html_visible(&name, p->name, strlen(p->name));
+    JSON_BEGIN(t, "v", 2, "file", name, "index", p->index, "title", scenario_title(s));
+    JSON_FIELDS(t, "source", or_nothing(scenario_source(s)), "lesson", or_nothing(scenario_lesson(s)));
+    JSON_FIELDS(t, "decidedBy", gate < 0 ? "" : scenario_gate_name(s, (uint32_t)gate));
+    put_lines(t, p);
+    json_open(t, "cases", '[');
+    SAY(t, "{}", &p->data);
+    text_add(t, "]}");
+    t->failed |= p->failed;
+}
+
+void page_end(struct page *p, struct text *out)
+{
+    struct text json = {0};
+    put_head(out, p);
+    put_static(out, p);
+    if (p->why != NULL)
+        SAY(out, "[<div id=\"why\" class=\"spoils\">\n{}</div>\n]", p->why);
+    text_add(out, "<script type=\"application/json\" id=\"run\">");
+    data(&json, p);
+    html_json(out, &json);
+    text_add(out, "</script>\n<script>\n");
+    embed(out, embedded_viewer_js, embedded_viewer_js_n);
+    text_add(out, "</script>\n</body>\n</html>\n");
+    text_done(out, &json);
+}
+
+void page_json(struct text *out, const struct outcome_file *file, const struct run *r)
+{
+    struct page p;
+    page_begin(&p, file, PAGE_EVENTS);
+    p.data_only = true;
+    page_case(&p, r, (uint32_t)scenario_case_find(file->scenario, r->c->name));
+    data(out, &p);
+    page_free(&p);
+}

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * page_words.c - what a page says of a case and of a bar, in words.
+ */
+#include "reports/page/page.h"
+#include "reports/text/line.h"
+#include "reports/text/template.h"
+#include "reports/verdict/problem.h"
+
+#include <string.h>
+
+/* --- a case ------------------------------------------------------------------------------------------ */
+
+void page_expects(struct text *t, const struct compiled *c)
+{
+    text_add(t, c->violates ? "violates " : "holds");
+    for (uint32_t i = 0; c->violates && i < c->n_expected; i++) {
+        text_add(t, i > 0 ? " and " : "");
+        SAY(t, "{}", outcome_prediction(c, &c->expected[i]));
+    }
+    text_add(t, c->to_mend ? " until mended" : "");
+    for (uint32_t i = 0; i < INVARIANTS && !c->violates; i++)
+        if (c->signs >> i & 1)
+            SAY(t, " and {}", rule_of(&c->model, i)->name);
+}
+
+static void options_of(const struct model_plan *p, void (*each)(struct text *t, const char *word), struct text *t)
+{
+    if (p->lease_clock == CLOCK_WALL)
+        each(t, "clock wall");
+    if (p->count_mode == COUNT_REACHABLE)
+        each(t, "count reachable");
+    if (p->token_mode != TOKEN_COUNTER)
+        each(t, p->token_mode == TOKEN_RANDOM ? "token random" : "token per-owner");
+}
+
+void page_removed(const struct compiled *c, bool with, void (*each)(struct text *t, const char *word), struct text *t)
+{
+    if (with) {
+        options_of(&c->model, each, t);
+        return;
+    }
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (!gate_on(&c->model, (enum gate)g))
+            each(t, gate_name(&c->own_gates, g));
+}
+
+void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m)
+{
+    uint32_t number = r->c->expectations[m->expectation].line;
+    size_t n = 0;
+    const char *line = problem_source_line(f->source, f->n, number, &n);
+    while (n > 0 && *line == ' ') {
+        line++;
+        n--;
+    }
+    while (n > 0 && (line[n - 1] == ' ' || line[n - 1] == '\r'))
+        n--;
+    SAY(t, "line {}: ", number);
+    text_bytes(t, line == NULL ? "" : line, line == NULL ? 0 : n);
+    text_add(t, ": found ");
+    outcome_found(t, r, m);
+}
+
+/* --- a bar ------------------------------------------------------------------------------------------- */
+
+static const char *bar_words(enum span_kind kind)
+{
+    switch (kind) {
+    case SPAN_HOLDS: return "{who:name} holds {of}[, token {token}]";
+    case SPAN_VOTES: return "{lane} votes for {who:name}[, epoch {token}]";
+    case SPAN_ATTEMPT: return "{who:name} runs {of}[, token {token}][; {lapsed}]";
+    case SPAN_WAITING: return "{of} can be claimed";
+    case SPAN_DONE: return "{of} is done[, by {who:name}]";
+    case SPAN_DEAD: return "{of} is given up";
+    case SPAN_VALUE: return "{value}";
+    case SPAN_MARK: return "the highest token seen[ from {of}] rises to {token}";
+    case SPAN_BELIEVES: return "{who:name} thinks it holds {of}[, token {token}]";
+    case SPAN_HAS: return "{who:name} has {of}[, token {token}]";
+    case SPAN_ACTS: return "{who:name} acts as the holder of {of}[, token {token}]";
+    case SPAN_WORKS: return "{lane} works for {value}";
+    case SPAN_WAITS: return "{who:name} waits for {of}[, token {token}]";
+    case SPAN_PAUSED: return "[{of}|{lane}] is paused";
+    case SPAN_SUSPENDED: return "[{of}|{lane}]'s machine is suspended";
+    case SPAN_DOWN: return "[{of}|{lane}] is down";
+    case SPAN_SLOW: return "{lane} answers {value} late";
+    case SPAN_PARTITION:
+    case SPAN_CUT: return "{of}";
+    case SPAN_LEASE:
+    case SPAN_ELECTED:
+    case SPAN_RUNS:
+    case SPAN_KINDS: break;
+    }
+    return "";
+}
+
+void page_bar(struct text *t, const struct timeline *line, const struct span *b)
+{
+    const struct sim_plan *plan = &line->h.run->c->sim;
+    name_id who = b->who == NONE16 ? NONE16 : line->h.lanes[b->who].name;
+    name_id lane = b->lane == NONE16 ? NONE16 : line->h.lanes[b->lane].name;
+    SAY(t, bar_words((enum span_kind)b->kind), plan, NAMED("who", who), NAMED("lane", PHRASE("[{:name}]", plan, lane)),
+        NAMED("of", PHRASE("[{:name}]", plan, b->of)), NAMED("token", b->token), NAMED("value", b->value),
+        NAMED("lapsed", b->lapsed ? "its lease is over" : ""));
+}

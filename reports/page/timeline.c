@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * timeline.c - see timeline.h. All memory comes from the history's arena.
+ */
+#include "reports/page/timeline.h"
+
+#include "reports/text/line.h"
+
+#include <stdlib.h>
+
+#define X(id, name) name,
+const char *const bar_kind_name[SPANS_DRAWN] = {SPAN_TABLE(X)};
+#undef X
+const char *const lane_kind_name[LANE_KINDS] = {
+    [LANE_LOCK] = "lock", [LANE_VOTER] = "voter", [LANE_QUEUE] = "queue", [LANE_CLIENT] = "client",
+    [LANE_NODE] = "node", [LANE_STORE] = "store", [LANE_TABLE] = "table"};
+const char *const fate_name[3] = {"arrives", "lost", "held"};
+
+/* Joins a fault to the latest bar like it, if the two touch. */
+static bool join(struct timeline *t, const struct span *s)
+{
+    for (uint32_t i = t->n_bars; i-- > 0;) {
+        struct span *b = &t->bars[i];
+        if (b->kind != s->kind || b->lane != s->lane || b->of != s->of)
+            continue;
+        if (b->to < s->from || b->value.v != s->value.v)
+            return false;
+        if (s->to > b->to || (s->to == b->to && s->last != 0)) {
+            b->to = s->to;
+            b->last = s->last;
+        }
+        return true;
+    }
+    return false;
+}
+
+static int bar_order(const void *left, const void *right)
+{
+    const struct span *a = left, *b = right;
+    if (a->lane != b->lane)
+        return a->lane - b->lane;
+    if (a->from != b->from)
+        return a->from < b->from ? -1 : 1;
+    if (a->to != b->to)
+        return a->to < b->to ? -1 : 1;
+    return a->kind != b->kind ? a->kind - b->kind : (a->id > b->id) - (a->id < b->id);
+}
+
+static void make_bars(struct timeline *t)
+{
+    t->bars = arena_alloc(&t->h.arena, t->h.n_spans * sizeof *t->bars);
+    if (t->bars == NULL)
+        return;
+    for (const struct span *s = t->h.spans; s != NULL; s = s->next) {
+        if (s->kind >= SPANS_DRAWN || (s->kind >= SPAN_PAUSED && s->kind <= SPAN_SLOW && join(t, s)))
+            continue;
+        struct span *b = &t->bars[t->n_bars++];
+        *b = *s;
+        if (b->kind == SPAN_MARK) {
+            b->to = b->from;
+            b->last = b->first;
+        }
+    }
+    qsort(t->bars, t->n_bars, sizeof *t->bars, bar_order);
+}
+
+static void make_marks(struct timeline *t)
+{
+    LIST(struct mark) marks = {0};
+    for (uint32_t i = 0; i < t->h.n_records; i++) {
+        const struct record *r = &t->h.records[i];
+        const struct name_ref *actor = &t->h.names[r->actor];
+        if ((r->verb == V_JUMPS || r->verb == V_DRIFTS || r->verb == V_SLEWS) && actor->lane != NONE16)
+            *LIST_ADD(&t->h.arena, &marks) = (struct mark){i + 1, actor->lane, actor->machine};
+    }
+    t->marks = marks.row;
+    t->n_marks = marks.n;
+}
+
+/* Of two pieces that begin at one instant, the later one counts. */
+static struct pieces make_pieces(struct arena *arena, const struct clock_history *c, enum clock_kind kind)
+{
+    struct pieces p = {arena_alloc(arena, c->states.n * sizeof *p.row), 0};
+    for (uint32_t i = 0; i < c->states.n && p.row != NULL; i++) {
+        const struct machine *m = &c->states.row[i].machine;
+        ns now = c->states.row[i].from;
+        bool stands = kind == CLOCK_MONOTONIC && m->suspended > 0;
+        struct piece piece = {now, stands ? now : m->clock[kind].since, m->clock[kind].read,
+                              stands ? TIMELINE_STANDS : m->ppb};
+        const struct piece *last = p.n == 0 ? NULL : &p.row[p.n - 1];
+        if (last != NULL && last->since == piece.since && last->read == piece.read && last->ppb == piece.ppb)
+            continue;
+        if (last != NULL && last->from == now)
+            p.n--;
+        p.row[p.n++] = piece;
+    }
+    return p;
+}
+
+void timeline_make(struct timeline *t, const struct run *r)
+{
+    *t = (struct timeline){.failed = true};
+    if (!history_make(&t->h, r))
+        return;
+    make_bars(t);
+    make_marks(t);
+    timeline_messages(t);
+    uint32_t clocks = r->c->sim.n_machines * CLOCKS;
+    t->clocks = arena_alloc(&t->h.arena, clocks * sizeof *t->clocks);
+    for (uint32_t i = 0; i < clocks && t->clocks != NULL; i++)
+        t->clocks[i] = make_pieces(&t->h.arena, &t->h.clocks[i / CLOCKS], (enum clock_kind)(i % CLOCKS));
+    t->failed = t->h.arena.failed;
+}
+
+bool timeline_hides_lane(const struct timeline *t, uint32_t lane)
+{
+    const struct history *h = &t->h;
+    if (!h->plan->has_custom || h->lanes[lane].kind != LANE_TABLE)
+        return false;
+    for (uint32_t i = 0; i < h->n_records; i++)
+        if (history_lane(h, &h->records[i]) == lane && !line_is_detail(h->plan, &h->records[i]))
+            return false;
+    for (uint32_t i = 0; i < h->run->n_violations; i++) {
+        uint32_t number = h->run->violation[i].record;
+        if (h->run->role[i] != ROLE_WARNING && number > 0 && history_lane(h, &h->records[number - 1]) == lane)
+            return false;
+    }
+    for (uint32_t i = 0; i < t->n_marks; i++)
+        if (t->marks[i].lane == lane)
+            return false;
+    for (uint32_t i = 0; i < t->n_flights; i++) {
+        const struct flight *f = &t->flights[i];
+        if (f->fate != FATE_ARRIVES && (f->from == lane || f->to == lane))
+            return false;
+    }
+    return true;
+}
+
+void timeline_free(struct timeline *t) { history_free(&t->h); }

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * timeline_svg.h - a run as one SVG picture, for a README, a slide or the front page.
+ *
+ * The picture has no script and brings its own background, light or dark. It shows less than the viewer: the bars, the
+ * requests to stores and tables, lost messages, clock changes and the failure. A long run is cut to the part around
+ * its failure.
+ */
+#ifndef FENCEPOST_REPORTS_TIMELINE_SVG_H
+#define FENCEPOST_REPORTS_TIMELINE_SVG_H
+
+#include "reports/text/text.h"
+#include "scenarios/runner/run.h"
+
+enum { SVG_WIDE = 960, SVG_NARROW = 440 };
+
+void timeline_svg(struct text *t, const struct run *r, int width);
+/* One sentence as HTML: what failed, or else the verdict. */
+void timeline_caption(struct text *t, const struct run *r);
+
+#endif

@@ -1,0 +1,402 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * lesson_report.c - see lesson_report.h.
+ */
+#include "reports/site/lesson_report.h"
+
+#include "reports/embedded.h"
+#include "reports/export/export.h"
+#include "reports/site/lesson_page.h"
+#include "reports/site/report.h"
+#include "reports/text/html.h"
+#include "reports/text/prose.h"
+#include "reports/verdict/problem.h"
+#include "scenarios/language/syntax/arena.h"
+#include "scenarios/runner/encoding.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define PLAN "A plan for 90 minutes"
+#define DOT " &middot; "
+#define BESIDE_BYTES_MAX (UINT32_C(1) << 20) /* of words, or of a key: they are a page, and a line */
+
+/* --- what stands beside a scenario ------------------------------------------------------------------------------ */
+
+/* "x.fence" and "-lesson.fence" make "x-lesson.fence". */
+static void beside(struct text *t, const char *path, const char *ending)
+{
+    static const char scenario[] = ".fence";
+    size_t n = strlen(path), tail = sizeof scenario - 1;
+    text_bytes(t, path, n > tail && strcmp(path + n - tail, scenario) == 0 ? n - tail : n);
+    text_add(t, ending);
+}
+
+/* Reads a file beside the scenario. *bytes is NULL where there is none. */
+static int read_beside(const char *path, const char *ending, char **bytes, size_t *n)
+{
+    struct text name = {0};
+    int error, status = STATUS_GOOD;
+    *bytes = NULL;
+    *n = 0;
+    beside(&name, path, ending);
+    enum file_problem problem = name.failed ? FILE_NO_MEMORY : file_read_text(text_c(&name), bytes, n, &error);
+    bool large = problem == FILE_OK && *n > BESIDE_BYTES_MAX;
+    if (problem != FILE_OK && problem != FILE_MISSING)
+        status = front_complain_file(text_c(&name), problem, error);
+    if (large) {
+        front_complain("%s: too large: a lesson's text or key may have at most %u bytes; this has %zu", text_c(&name),
+                       BESIDE_BYTES_MAX, *n);
+        status = STATUS_WRONG;
+    }
+    if (problem != FILE_OK || large) {
+        free(*bytes);
+        *bytes = NULL;
+    }
+    text_free(&name);
+    return status;
+}
+
+/* --- the lesson as it should be ------------------------------------------------------------------ */
+
+/* The scenario with another line in the place of the one to change. */
+struct mended {
+    struct loaded l;
+    struct text source;
+    struct text line; /* as the key has it */
+    struct compiled *c;
+    struct run *run; /* NULL: there is no key */
+};
+
+static void free_mended(struct mended *m)
+{
+    run_free(m->run);
+    compiled_free(m->c);
+    scenario_free(m->l.scenario);
+    text_free(&m->source);
+    text_free(&m->line);
+}
+
+/* The first line of the key. */
+static void take_key(struct text *t, const char *key, size_t n)
+{
+    const char *end = memchr(key, '\n', n);
+    n = end == NULL ? n : (size_t)(end - key);
+    text_bytes(t, key, n);
+}
+
+static void replace_line(struct mended *m, const struct loaded *l)
+{
+    size_t n = 0, indent = 0;
+    const char *line = problem_source_line(l->bytes, l->file.n, scenario_change(l->scenario), &n);
+    ASSERT(line != NULL);
+    while (indent < n && line[indent] == ' ')
+        indent++;
+    text_bytes(&m->source, l->bytes, (size_t)(line - l->bytes) + indent);
+    text_bytes(&m->source, m->line.n > 0 ? m->line.bytes : "", m->line.n);
+    text_bytes(&m->source, line + n, l->file.n - (size_t)(line + n - l->bytes));
+}
+
+/* Plays the mended case. A key that mends nothing is as wrong as an expectation that fails. */
+static int play_mended(struct mended *m, const struct loaded *l, const struct options *o, const char *path)
+{
+    static struct diags diags;
+    int status = STATUS_GOOD;
+    struct text name = {0};
+    beside(&name, path, ".key");
+    m->l.scenario = scenario_parse_using(m->source.bytes, m->source.n, text_c(&name), o->setting, o->n_settings,
+                                         file_read_used, &diags);
+    m->l.bytes = m->source.bytes;
+    m->l.file.n = m->source.n;
+    m->l.file.path = text_c(&name);
+    if (m->l.scenario == NULL && !diags.no_memory) /* one line for one: the numbers are those of the scenario */
+        front_complain("%s: with this line in the place of line %u of %s:", text_c(&name),
+                       (unsigned)scenario_change(l->scenario), path);
+    if (m->l.scenario == NULL)
+        status = front_complain_diags(&m->l, path, &diags);
+    else
+        m->run = report_play(&m->l, (uint32_t)scenario_to_mend(l->scenario), &m->c, &status);
+    if (m->run != NULL && !(m->run->as_expected && m->run->verdict == VERDICT_HOLDS)) {
+        front_complain("%s: this line does not fix case %s", text_c(&name), m->run->c->name);
+        status = STATUS_FAILED;
+    }
+    m->l.file.path = NULL;
+    text_done(&m->source, &name);
+    return status;
+}
+
+static int mend(struct mended *m, const struct loaded *l, const struct options *o, const char *path)
+{
+    char *key;
+    size_t n;
+    int status = read_beside(path, ".key", &key, &n);
+    if (key == NULL)
+        return status;
+    take_key(&m->line, key, n);
+    replace_line(m, l);
+    free(key);
+    (void)text_c(&m->line); /* ends it */
+    if (m->line.failed || m->source.failed)
+        return front_no_memory();
+    return play_mended(m, l, o, path);
+}
+
+/* --- one lesson ---------------------------------------------------------------------------------- */
+
+/* The name of one more page of the lesson; NULL: no memory. */
+static const char *page_name(struct lesson_report *x, const char *root, const char *path, const char *ending)
+{
+    struct text name = {0};
+    beside(&name, path, ending);
+    const char *page = name.failed ? NULL : folder_name(x->names, root, text_c(&name));
+    text_free(&name);
+    return page;
+}
+
+static const char *in_folder(const char *name)
+{
+    const char *last = strrchr(name, '/');
+    return last == NULL ? name : last + 1;
+}
+
+/* Room for one more row, which counts once its lesson has run; NULL: no memory. */
+static struct lesson_row *new_row(struct lesson_report *x)
+{
+    if (!LIST_ROOM(x->row, x->n, x->capacity))
+        return NULL;
+    x->row[x->n] = (struct lesson_row){0};
+    return &x->row[x->n];
+}
+
+/* The first case that is to stay as it is; where there is none, the one to mend. */
+static uint32_t case_before(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < scenario_cases(s); i++)
+        if ((int32_t)i != scenario_to_mend(s))
+            return i;
+    return (uint32_t)scenario_to_mend(s);
+}
+
+static int read_course(struct lesson_report *x, const char *path)
+{
+    struct text folder = {0};
+    char *words = NULL;
+    size_t n = 0;
+    text_bytes(&folder, path, (size_t)(in_folder(path) - path));
+    int status = read_beside(text_c(&folder), "README.md", &words, &n);
+    if (words != NULL && x->plan.n == 0)
+        prose_add(&x->plan, words, n, PLAN);
+    if (words != NULL && x->terms.n == 0)
+        prose_add(&x->terms, words, n, "Terms");
+    free(words);
+    text_done(&x->plan, &folder);
+    return x->plan.failed || x->terms.failed ? front_no_memory() : status;
+}
+
+static void put_entry(struct lesson_row *row, const struct lesson_page *page, const char *run)
+{
+    struct text *t = &row->entry;
+    text_add(t, "<h2>");
+    lesson_page_link(t, row->name[LESSON_READ], "", page->title);
+    text_add(t, "</h2>\n");
+    lesson_page_about(t, page);
+    text_add(t, "<p class=\"source\">");
+    lesson_page_link(t, run, LESSON_PROJECTOR, "Projector view");
+    text_add(t, DOT);
+    lesson_page_link(t, row->name[LESSON_WORKSHEET], "", "Worksheet");
+    text_add(t, DOT);
+    lesson_page_link(t, row->name[LESSON_ANSWERS], "", "Answers");
+    text_add(t, "</p>\n");
+}
+
+/* All of its pages, from runs that were played. */
+static int draw(struct lesson_row *row, const struct loaded *l, const struct run *before, const struct mended *m,
+                const char *run)
+{
+    char *words;
+    size_t n;
+    int status = read_beside(l->file.path, ".md", &words, &n);
+    if (words == NULL || !prose_title(&row->title, words, n))
+        text_add(&row->title, scenario_title(l->scenario));
+    struct lesson_page page = {.file = &l->file,
+                               .path = export_path(l->file.path),
+                               .before = before,
+                               .mended = m->run,
+                               .key = m->run == NULL ? NULL : m->line.bytes,
+                               .words = words == NULL ? "" : words,
+                               .n_words = words == NULL ? 0 : n,
+                               .title = text_c(&row->title),
+                               .run = in_folder(run),
+                               .worksheet = in_folder(row->name[LESSON_WORKSHEET])};
+    lesson_page_read(&row->article[LESSON_READ], &page);
+    lesson_page_worksheet(&row->article[LESSON_WORKSHEET], &page);
+    lesson_page_answers(&row->article[LESSON_ANSWERS], &page);
+    put_entry(row, &page, run);
+    free(words);
+    return row->title.failed ? front_no_memory() : status;
+}
+
+int lesson_report_add(struct lesson_report *x, const struct loaded *l, const char *root, const char *path,
+                      const char *run)
+{
+    static const char *const ending[LESSON_PARTS] = {"-lesson.fence", "-worksheet.fence", "-answers.fence"};
+    struct lesson_row *row = new_row(x);
+    if (row == NULL)
+        return front_no_memory();
+    for (int part = 0; part < LESSON_PARTS; part++) {
+        row->name[part] = page_name(x, root, path, ending[part]);
+        if (row->name[part] == NULL)
+            return front_no_memory();
+    }
+    struct compiled *c = NULL;
+    struct mended m = {0};
+    int status = mend(&m, l, x->o, path);
+    struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &c, &status) : NULL;
+    if (before != NULL) {
+        x->n++;
+        status = front_worse(status, draw(row, l, before, &m, run));
+        status = front_worse(status, read_course(x, path));
+    }
+    run_free(before);
+    compiled_free(c);
+    free_mended(&m);
+    return status;
+}
+
+/* --- all of them --------------------------------------------------------------------------------- */
+
+static int compare(const void *left, const void *right)
+{
+    const struct lesson_row *a = left, *b = right;
+    return strcmp(a->name[LESSON_READ], b->name[LESSON_READ]); /* no two pages have one name */
+}
+
+static void append(struct text *t, const struct text *part)
+{
+    text_bytes(t, part->n > 0 ? part->bytes : "", part->n);
+    t->failed = t->failed || part->failed;
+}
+
+static void link_from(struct text *t, const char *from, const char *to, const char *words)
+{
+    struct text link = {0};
+    report_link(&link, from, to);
+    lesson_page_link(t, text_c(&link), "", words);
+    text_done(t, &link);
+}
+
+static void begin_page(struct text *t, const struct lesson_report *x, const char *name, const char *title)
+{
+    html_head(t, title);
+    text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
+    text_bytes(t, (const char *)embedded_lesson_css, embedded_lesson_css_n);
+    text_add(t, "</style>\n</head>\n<body class=\"lesson\">\n<nav>");
+    link_from(t, name, "index.html", "Fencepost");
+    text_add(t, DOT);
+    link_from(t, name, LESSON_LIST, "All lessons");
+    if (x->terms_name != NULL) {
+        text_add(t, DOT);
+        link_from(t, name, x->terms_name, "Terms");
+    }
+    text_add(t, "</nav>\n<main>\n");
+}
+
+/* Writes the page and frees it. */
+static int end_page(struct text *t, const struct lesson_report *x, const char *name)
+{
+    text_add(t, "</main>\n</body>\n</html>\n");
+    int status = front_write(x->o->output, name, t);
+    text_free(t);
+    return status;
+}
+
+static int write_one(const struct lesson_report *x, uint32_t i, int part)
+{
+    struct text t = {0};
+    struct lesson_row *row = &x->row[i];
+    begin_page(&t, x, row->name[part], text_c(&row->title));
+    append(&t, &row->article[part]);
+    if (i + 1 < x->n) {
+        text_add(&t, "<nav>Next: ");
+        link_from(&t, row->name[part], row[1].name[part], text_c(&row[1].title));
+        text_add(&t, "</nav>\n");
+    }
+    return end_page(&t, x, row->name[part]);
+}
+
+static int write_together(const struct lesson_report *x, int part, const char *name, const char *title)
+{
+    struct text t = {0};
+    begin_page(&t, x, name, title);
+    for (uint32_t i = 0; i < x->n; i++)
+        append(&t, &x->row[i].article[part]);
+    return end_page(&t, x, name);
+}
+
+/* A name for a page about all lessons. It is taken last, so that no scenario's page has to give way. */
+static const char *shared_name(struct lesson_report *x, const char *file) { return folder_name(x->names, file, file); }
+
+static int write_terms(struct lesson_report *x)
+{
+    struct text t = {0};
+    x->terms_name = shared_name(x, "lessons-terms.fence");
+    if (x->terms_name == NULL)
+        return front_no_memory();
+    begin_page(&t, x, x->terms_name, "Terms");
+    text_add(&t, "<h1>Terms</h1>\n");
+    append(&t, &x->terms);
+    return end_page(&t, x, x->terms_name);
+}
+
+static int write_list(const struct lesson_report *x, const char *worksheets, const char *answers)
+{
+    struct text t = {0};
+    begin_page(&t, x, LESSON_LIST, "Lessons");
+    text_add(&t, "<h1>Lessons</h1>\n<p>In each lesson you predict what a small system will do, watch the run, and fix "
+                 "it by changing one line.</p>\n<p>Teachers can print ");
+    lesson_page_link(&t, worksheets, "", "all worksheets");
+    text_add(&t, " and ");
+    lesson_page_link(&t, answers, "", "all answers with teaching notes");
+    text_add(&t, ". To grade solutions, run <code>fencepost run --grade FOLDER</code>.</p>\n");
+    if (x->plan.n > 0) {
+        text_add(&t, "<details><summary>" PLAN "</summary>\n");
+        append(&t, &x->plan);
+        text_add(&t, "</details>\n");
+    }
+    for (uint32_t i = 0; i < x->n; i++)
+        append(&t, &x->row[i].entry);
+    return end_page(&t, x, LESSON_LIST);
+}
+
+int lesson_report_end(struct lesson_report *x)
+{
+    if (x->n == 0)
+        return STATUS_GOOD;
+    const char *worksheets = shared_name(x, "lessons-worksheets.fence");
+    const char *answers = shared_name(x, "lessons-answers.fence");
+    if (worksheets == NULL || answers == NULL)
+        return front_no_memory();
+    qsort(x->row, x->n, sizeof *x->row, compare);
+    int status = x->terms.n > 0 ? write_terms(x) : STATUS_GOOD;
+    for (uint32_t i = 0; i < x->n; i++)
+        for (int part = 0; part < LESSON_PARTS && status == STATUS_GOOD; part++)
+            status = write_one(x, i, part);
+    if (status == STATUS_GOOD)
+        status = write_together(x, LESSON_WORKSHEET, worksheets, "All worksheets");
+    if (status == STATUS_GOOD)
+        status = write_together(x, LESSON_ANSWERS, answers, "All answers");
+    return status == STATUS_GOOD ? write_list(x, worksheets, answers) : status;
+}
+
+void lesson_report_free(struct lesson_report *x)
+{
+    for (uint32_t i = 0; i < x->n; i++) {
+        text_free(&x->row[i].title);
+        text_free(&x->row[i].entry);
+        for (int part = 0; part < LESSON_PARTS; part++)
+            text_free(&x->row[i].article[part]);
+    }
+    text_free(&x->plan);
+    text_free(&x->terms);
+    free(x->row);
+}

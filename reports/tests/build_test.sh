@@ -1,0 +1,86 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# build_test.sh: the build compiles several files at a time where there are several cores, and as many as -j says. What
+# stands in for the compiler waits until another runs beside it.
+# shellcheck disable=SC2016 # it writes scripts, which expand their own variables
+. sim/tests/outside.sh
+
+make=${MAKE:-make}
+cores=$({ nproc || getconf _NPROCESSORS_ONLN || echo 1; } 2>/dev/null)
+cat >cc <<'END'
+#!/bin/sh
+# The first to come waits for a second, PATIENCE tenths of a second at most; whoever is there beside another says so.
+here=$(dirname "$0")
+while [ $# -gt 0 ]; do [ "$1" = -o ] && out=$2; shift; done
+: >"$out"
+[ -e "$here/beside" ] || [ -e "$here/alone" ] && exit 0
+mkdir "$here/first" 2>/dev/null || { : >"$here/beside"; exit 0; }
+while [ $((PATIENCE -= 1)) -ge 0 ]; do
+    [ -e "$here/beside" ] && exit 0
+    sleep 0.1
+done
+: >"$here/alone"
+END
+chmod +x cc
+
+# builds NAME beside|alone OPTIONS AND GOALS...
+builds() {
+    name=$1 wanted=$2
+    shift 2
+    export PATIENCE=3
+    [ "$wanted" = alone ] || PATIENCE=100
+    rm -rf first beside alone built
+    env -u MAKEFLAGS -u MFLAGS -u MAKELEVEL "$make" -C "$tree" -s SAY=@ BUILD="$work/built" CC="$work/cc" \
+        FOUND="sim/base.c sim/net.c" "$@" >out 2>err
+    got=$?
+    if [ $got -eq 0 ]; then good; else bad "status $got"; fi
+    if [ -e "$wanted" ]; then good; else bad "not $wanted"; fi
+}
+
+builds "make -j2 compiles two at a time" beside -j2
+builds "make -j1 compiles one at a time" alone -j1
+if [ "$cores" -gt 1 ]; then
+    builds "make compiles as many at a time as there are cores" beside
+else
+    name="make compiles as many at a time as there are cores"
+    skip "there is one"
+fi
+builds "several goals are made one after the other" alone "$work/built/fencepost" "$work/built/tests"
+
+# optimises FILE LEVEL [VARIABLE=VALUE]: the last -O on the file's command line is this one.
+optimises() {
+    name="$1.c gets $2 ${3:-by default}"
+    env -i PATH="$PATH" ${3:+"$3"} "$make" -C "$tree" -n BUILD="$work/dry" "$work/dry/$1.o" >out 2>err
+    got=$(sed -n '/ -c /s/.* \(-O.\) .*/\1/p' out)
+    if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
+}
+for file in sim/sim sim/bench/bench_floor reports/bench/bench scenarios/language/syntax/lexer fuzz/search/search; do optimises $file -O2; done
+optimises reports/page/page -O1
+optimises reports/page/page -Os CFLAGS=-Os
+optimises sim/sim -Os CFLAGS=-Os
+
+name="one line embeds a folder"
+mkdir files
+printf 'a "b"\n' >files/x-1.fence
+: >files/empty.fence
+printf '#include "scenarios/embedded.h"\nEMBED_FOLDER(mine, "files");\n' >mine.h
+cat >main.c <<'END'
+#include "mine.h"
+#include <stdio.h>
+int main(void) { printf("%u %s %zu %s %s", mine_n, mine[0].name, mine[0].n, mine[1].name, mine[1].text); }
+END
+sh "$tree/scenarios/scripts/embed.sh" ./mine.h mine.c && ${CC:-cc} -I"$tree" -o mine main.c mine.c && ./mine >out
+says '2 empty 0 x-1 a "b"'
+
+# What is installed first is no compiler here: all others come behind it, as many at a time as there are cores.
+mkdir bin
+printf '#!/bin/sh\n[ "$1" = sim/scripts/deps.sh ] || exec /bin/sh "$@"\nsleep 0.3\n: >"%s/installed"\n' "$work" >bin/sh
+chmod +x bin/sh
+sed -i 's|^mkdir "$here/first"|[ -e "$here/installed" ] \|\| : >"$here/early"\n&|' cc
+PATH=$work/bin:$PATH
+if [ "$cores" -gt 1 ]; then builds "make deps test: as many at a time" beside deps "$work/built/fencepost"; fi
+name="make deps test installs before it compiles"
+if [ -e installed ]; then good; else bad "nothing was installed"; fi
+is_not_there early
+conclude

@@ -1,0 +1,62 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# install_paths_test.sh: `make install` takes GNU's names and any path, and the installed program finds its library.
+built=${FENCEPOST:-build/fencepost}
+. sim/tests/outside.sh
+
+# makes STATUS ARGUMENTS...
+makes() {
+    wanted=$1
+    shift
+    name="make $*"
+    MAKEFLAGS='' "${MAKE:-make}" -s -C "$tree" -o "$built" BUILD="${built%/*}" DESTDIR= PREFIX="$work/unused" "$@" \
+        >out 2>err
+    got=$?
+    if [ $got -eq "$wanted" ]; then good; else bad "status $got"; fi
+}
+is_empty() { if [ -z "$(find "$1" ! -type d)" ]; then good; else bad "leaves files in $1"; fi; }
+
+check "a program that is not installed has no library" 2 run scenarios
+
+odd="$work/a  b'c\"d\\n,#%*;é"
+makes 0 install prefix="$odd"
+is_not_there unused
+is_there "$odd/share/doc/fencepost/scenarios/README.md"
+makes 0 installcheck prefix="$odd"
+says "all as expected"
+fencepost=$odd/bin/fencepost
+check "a file of the library is found from any folder" 0 trace --case fenced scenarios/seeds/f1-paused-leader.fence
+check "installed lessons have their solutions" 0 report -o pages scenarios/lessons
+holds pages/02-seventy-nine-seconds-answers.html '[yours] fence wal'
+holds pages/02-seventy-nine-seconds-lesson.html "cp &#39;$work/"
+mkdir scenarios
+check "the user's own folder hides the whole library" 2 run scenarios/seeds
+rmdir scenarios
+makes 0 uninstall prefix="$odd"
+is_empty "$odd"
+makes 2 installcheck prefix="$odd"
+
+set -- bindir="$work/x/b in" datadir="$work/x/da ta" mandir="$work/x/m an" docdir="$work/x/d oc"
+makes 0 install "$@"
+is_not_there unused
+is_there "x/m an/man1/fencepost.1"
+is_there "x/d oc/scenarios/README.md"
+fencepost="$work/x/b in/fencepost"
+check "the library is found in any datadir" 0 run scenarios/seeds
+echo mine >"x/d oc/notes"
+makes 0 uninstall "$@"
+is_there "x/d oc/notes"
+rm "x/d oc/notes"
+is_empty x
+
+mkdir -p src/fencepost
+: >src/fencepost/fencepost.c
+makes 2 install datadir="$work/src"
+complains "holds the sources"
+
+unset WERROR
+makes 0 -n CI=1 CFLAGS= BUILD="$work/dry" "$work/dry/sim/base.o"
+says -Wall
+says_not -Werror
+conclude

@@ -1,0 +1,117 @@
+#!/bin/sh
+# Every command that the README and the manual show with its output (a line "    $ COMMAND") is run, and prints just that.
+# Every other command that they name is there, with the options it is given; so is every target of make, and every page
+# that they link to. A scenario under a name (```fence NAME) is there for the commands of its page. Ends with "N passed, N failed".
+set -u
+fencepost=$(realpath "${FENCEPOST:-build/fencepost}")
+work=$(mktemp -d) || exit 3
+trap 'rm -rf "$work"' EXIT
+passed=0 failed=0
+
+check() { # page name expected actual
+    if cmp -s "$3" "$4"; then
+        passed=$((passed + 1))
+    else
+        failed=$((failed + 1))
+        echo "$1 is not true: $2"
+        diff "$3" "$4" | head -n 10
+    fi
+}
+
+# Splits what a page shows: N.command, N.expected, and its scenarios. A session ends where the indentation does.
+split() { # page folder
+    awk -v work="$2" '
+        /^    \$ /          { n = sprintf("%03d", n + 1); print substr($0, 7) > (work "/" n ".command"); on = 1; blank = 0
+                              printf "" > (work "/" n ".expected"); next }
+        on && /^    /       { while (blank > 0) { print "" > (work "/" n ".expected"); blank-- }
+                              print substr($0, 5) > (work "/" n ".expected"); next }
+        on && /^$/          { blank++; next }
+                            { on = 0; blank = 0 }
+        /^```fence$/        { file = "example.fence"; next }
+        /^```fence /        { file = substr($0, 10); next }
+        /^```$/             { file = ""; next }
+        file != ""          { print > (work "/" file) }
+    ' "$1"
+}
+
+# The commands find the program and the library where a reader has them.
+play() { # page folder
+    mkdir -p "$2/build"
+    ln -s "$fencepost" "$2/build/fencepost"
+    ln -s "$(pwd)/scenarios" "$2/scenarios"
+    split "$1" "$2"
+    for command in "$2"/*.command; do
+        [ -e "$command" ] || continue
+        (cd "$2" && sh -c "$(cat "$command")") >"$work/actual" 2>&1
+        check "$1" "$(cat "$command")" "${command%.command}.expected" "$work/actual"
+    done
+}
+
+# The commands of a page, without those that play() runs: one a line, from its name on, without what is said about it.
+named() { # page
+    grep -v '^    \$ ' "$1" | grep -oE '(^    .*|`)(build/)?fencepost [a-z][^`|>]*' |
+        sed "s/.*fencepost //; s/   *.*//; s/'.*//"
+}
+
+# The options of a command, as its --help has them.
+options() { "$fencepost" "$1" --help | grep '^  -' | grep -oE -e '--?[a-z-]+' | LC_ALL=C sort -u; }
+
+exists() { # page
+    named "$1" | while read -r command words; do
+        options "$command" >"$work/options" 2>/dev/null
+        [ -s "$work/options" ] || echo "there is no command $command"
+        for word in $words; do
+            case $word in -?*) grep -qxF -e "${word%%=*}" "$work/options" || echo "$command has no $word" ;; esac
+        done
+    done
+    grep -oE '(^    |`)make [a-z-]+( [a-z-]+)?' "$1" | sed 's/.*make //' | tr ' ' '\n' | LC_ALL=C sort -u |
+        while read -r target; do
+            MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 || echo "there is no make $target"
+        done
+}
+
+links() { # page
+    grep -oE '\]\([^):#]+' "$1" | cut -c3- | while read -r link; do
+        [ -e "$(dirname "$1")/$link" ] || echo "there is no $link"
+    done
+}
+
+: >"$work/nothing"
+for page in README.md scenarios/README.md scenarios/rules.md scenarios/lessons/README.md fuzz/README.md reports/README.md \
+    .github/CONTRIBUTING.md; do
+    { exists $page; links $page; } >"$work/actual" 2>&1
+    check $page "a command, target or page that it names" "$work/nothing" "$work/actual"
+    play $page "$work/$(echo $page | tr / _)"
+done
+sed -n '151p' README.md >"$work/actual"
+check README.md "it has at most 150 lines" "$work/nothing" "$work/actual"
+
+cat >"$work/expected" <<'END'
+A Redis lock of 30 seconds, and 40 seconds of work:
+   0s  worker-1 takes the lock.
+   0s  worker-1 starts 40s of work.
+  30s  The lock expires. worker-1 does not know, and works on.
+  31s  worker-2 takes the lock.
+  31s  worker-2 starts 5s of work.
+  36s  worker-2 writes "new".
+  40s  worker-1 writes "old" over "new".
+The run violates the rule no-stale-write.
+With fencing tokens it holds, because the store refused the late write of worker-1.
+
+The library:
+6 scenarios, 12 cases: all as expected
+END
+sh scenarios/scripts/replay.sh "$fencepost" scenarios/start | head -n 13 >"$work/actual"
+check README.md "the story of make replay" "$work/expected" "$work/actual"
+
+# Each scenario that the tables of the seeds name is there.
+grep '^|' scenarios/seeds/README.md | awk -F'|' 'NF > 3 && !/^\|---/ && $4 !~ /shown by/ && $4 !~ /`/ { print $4 }' |
+    tr ',' '\n' | awk '$1 != "case" { print $1 }' >"$work/named"
+for name in $(cat "$work/named"); do
+    ls "scenarios/seeds/$name.fence" "scenarios/$name.fence" 2>/dev/null
+done >"$work/there"
+sed 's|.*/||; s|\.fence$||' "$work/there" >"$work/actual"
+sed 's|.*/||' "$work/named" >"$work/expected"
+check scenarios/seeds/README.md "a scenario that its tables name" "$work/expected" "$work/actual"
+echo "$passed passed, $failed failed"
+[ "$failed" -eq 0 ]

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * outcome.h - what `fencepost run` says of a case and of a file, in words. description.h has it as data.
+ *
+ *     advisory  violates  as expected  no-stale-write: w1 wrote ledger with token 1 at 13.005s, after ...
+ *     fenced    holds     as expected
+ */
+#ifndef FENCEPOST_REPORTS_OUTCOME_H
+#define FENCEPOST_REPORTS_OUTCOME_H
+
+#include "reports/text/text.h"
+#include "scenarios/runner/replay.h"
+
+/* A file being reported. */
+/* The exit status. When several hold, the largest is returned. */
+enum status {
+    STATUS_GOOD = 0,   /* as expected; two runs are the same */
+    STATUS_FAILED = 1, /* a case is not as it says, two runs differ, a run hit its event limit */
+    STATUS_WRONG = 2,  /* the command line or a scenario is wrong */
+    STATUS_BROKEN = 3, /* the machine failed: output cannot be written, no memory */
+    STATUS_UNDONE = 4  /* an exhaustive search ended before it was complete */
+};
+
+struct outcome_file {
+    const char *path;
+    const char *source; /* the text of the file */
+    size_t n;
+    const struct scenario *scenario;
+    int name_width;     /* of the longest case name */
+    bool quiet;         /* what is as it should be is not said */
+    bool warnings;      /* signs that the case does not name are said too */
+    const char *search; /* the command that searches the case; NULL: only its name is said */
+};
+
+/* One case, one line and what hangs below it. again: the command that shows it again, NULL: none. */
+void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
+
+/* The violation that stands for the case: the first predicted one, else the first that fails it. NONE32: none. */
+uint32_t outcome_headline(const struct run *r);
+/* "no-stale-write: w1 wrote ..." and "no-stale-write by w1 at 13s..14s". The caller frees them. */
+struct text outcome_violation(const struct run *r, uint32_t i);
+struct text outcome_prediction(const struct compiled *c, const struct expected_violation *e);
+/* If the command line changed the case, only a failed `always` counts. */
+bool outcome_miss_counts(const struct run *r, const struct miss *m);
+/* "as expected", "NOT as expected"; of a case that says `until mended` "to fix", "fixed". */
+const char *outcome_as_expected(const struct run *r);
+/* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */
+void outcome_found(struct text *t, const struct run *r, const struct miss *m);
+void outcome_value(struct text *t, const struct run *r, const struct found *found);  /* "db/x was 3" */
+void outcome_breach(struct text *t, const struct run *r, const struct violation *v); /* of a rule of the file */
+/* Why a run came to no end of its own: "the limit ... was reached"; nothing when it did. */
+void outcome_error(struct text *t, const struct outcome_file *f, const struct run *r);
+/* The line of the file at which the run failed, with its newline; nothing where no line did it. */
+void outcome_error_line(struct text *t, const struct outcome_file *f, const struct run *r, size_t indent);
+/* What to suggest instead of a limit that was reached: that many times it, but no more than the language takes; 0: it
+ * is the most already. */
+uint64_t outcome_raised(const char *word, uint64_t limit, uint64_t times);
+/* What the run left undecided, and why: `no-lost-job "mail-7": no worker asked late enough`. */
+void outcome_open(struct text *t, const struct run *r, const struct undecided *u);
+const char *outcome_open_why(const struct undecided *u);
+/* Why question i has not one answer: `this question has no answer ...`. */
+void outcome_unanswered(struct text *t, const struct run *r, uint32_t i);
+/* The sentence that says that a trigger is idle or a question's time never comes, or that `decided-by` does not
+ * decide. */
+void outcome_idle(struct text *t, const struct idle_line *line);
+void outcome_undecided(struct text *t, const struct scenario *s, const struct decision *d);
+
+#endif

@@ -1,0 +1,337 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * reason.c - see reason.h: the gates that a verdict rests on, and its sentence.
+ *
+ * A gate counts if it refused or stopped something, and the run is another without it. A gate whose absence breaks a
+ * rule is named first.
+ */
+#include "reports/verdict/reason.h"
+
+#include <string.h>
+
+#include "fuzz/explain/needed.h"
+#include "model/tables/statement.h"
+#include "model/world/gate.h"
+#include "reports/text/json.h"
+#include "reports/text/line.h"
+#include "reports/text/template.h"
+
+#define NAMES_MAX 3 /* in one clause */
+
+/* What a gate did. {who} stands for the nodes that it concerned. */
+static const char *const gate_did[GATES] = {
+    [GATE_STORE_TOKEN] = "the store refused the late write of {who}",
+    [GATE_ATOMIC_CHECK] = "the server checked the write of {who} at the moment of writing, and refused it",
+    [GATE_LASTING_FENCE] = "the store remembered the highest token after a delete",
+    [GATE_STRICT_MAJORITY] = "{who} got no majority of the voters",
+    [GATE_DURABLE_GRANT] = "the service kept its promises across a crash",
+    [GATE_MONOTONIC_TOKEN] = "the token counter did not start again",
+    [GATE_FRESH_IDENTITY] = "the service told {who} from another process of the same name",
+    [GATE_RELEASE_TOKEN] = "the lock refused the late release or renewal of {who}",
+    [GATE_DRAIN_FIRST] = "the lock was not passed on while {who} could still be working",
+    [GATE_FENCE_FIRST] = "the old primary was stopped first",
+    [GATE_LEASE_CHECK] = "{who} checked the lease, found it over and stopped",
+    [GATE_SAFE_CLOCK] = "the lease was measured on a clock that neither jumps nor stops",
+    [GATE_ONE_CLOCK] = "the service went by its own clock, not by the timestamp of {who}",
+    [GATE_STOP_ON_LOSS] = "{who} stopped when the lease could not be renewed",
+    [GATE_ATOMIC_CLAIM] = "the queue did not give {who} a job that another had just taken",
+    [GATE_HEARTBEAT_TOKEN] = "the queue refused the late heartbeat of {who}",
+    [GATE_COMPLETE_TOKEN] = "the queue refused the late result of {who}",
+    [GATE_VERDICT_TOKEN] = "the queue refused an outdated request of {who} to put a job back",
+    [GATE_LEASE_COVERS_WORK] = "heartbeats extended the lease while {who} worked",
+    [GATE_EFFECT_KEY] = "the receiver dropped the repeated side effect of {who}",
+};
+
+struct stop {
+    const char *did; /* NULL: nothing */
+    uint32_t line;   /* of the step whose own condition failed; 0: a built-in gate stopped it */
+    uint32_t n;
+    name_id node[NAMES_MAX + 1];
+};
+
+struct stops {
+    struct stop gate[GATES_MAX];
+    struct stop own;   /* by a condition of the file that no gate marks */
+    uint32_t decisive; /* gates without which a rule breaks */
+    bool faults;
+};
+
+/* --- what was stopped ------------------------------------------------------------------------------------ */
+
+/* The node that a thread or process of this name belongs to; NONE16: it runs no program. */
+static name_id node_named(const struct model_plan *p, name_id name)
+{
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const struct thread_plan *thread = &p->sim->threads[p->clients[i].thread];
+        name_id node = p->sim->processes[thread->process].name;
+        if (name == thread->name || name == node)
+            return node;
+    }
+    return NONE16;
+}
+
+static void add_stop(struct stop *stop, const struct model_plan *p, const struct record *r, const char *did)
+{
+    uint32_t line = r->verb == V_FAILED ? r->line : 0;
+    if (stop->did == NULL)
+        *stop = (struct stop){.did = did, .line = line};
+    if (stop->did != did || stop->line != line || stop->n > NAMES_MAX)
+        return;
+    name_id node = node_named(p, r->object);
+    node = node != NONE16 ? node : node_named(p, r->actor);
+    for (uint32_t i = 0; i < stop->n; i++)
+        if (stop->node[i] == node)
+            return;
+    if (node != NONE16)
+        stop->node[stop->n++] = node;
+}
+
+/* Whether a step that failed was a write that its own condition held back. A claim that finds nothing is not, and
+ * neither is a sweep: only a condition that uses a value of the client guards against being late. */
+static bool held_back(const struct model_plan *p, const struct record *r)
+{
+    for (uint32_t i = 0; i < p->n_code && r->object == p->error_name[ERR_REFUSED]; i++) {
+        const struct instr *k = &p->code[i];
+        if (k->line != r->line || k->statement == NONE32 || statement_claims(p, k))
+            continue;
+        for (uint32_t op = p->statements[k->statement].where; op != NONE32 && p->exprs[op].code != EX_END; op++)
+            if (p->exprs[op].code == EX_CAPTURE)
+                return true;
+        return p->tables[k->table].kind == TABLE_PLAIN;
+    }
+    return r->object == p->error_name[ERR_CONFLICT];
+}
+
+static const char by_condition[] = "a condition refused a step of {who}";
+
+/* Why a table answered `conflict`. Its rollback says so; a statement outside a transaction has none. */
+static const char *table_conflict(const struct model_plan *p, const struct record *first, const struct record *failed)
+{
+    for (const struct record *r = failed; r > first && (r->verb != V_REFUSES || r->object != failed->actor); r--) {
+        if (r->verb != V_UNDOES || r->object != failed->actor)
+            continue;
+        const char *why = line_name(p->sim, (name_id)r->field[UNDOES_WHY]);
+        if (strcmp(why, "deadlock") == 0)
+            return "the database ended a deadlock by rolling back the transaction of {who}";
+        if (strcmp(why, "changed") == 0)
+            return "the database refused {who} a row that had changed during the transaction";
+    }
+    return "a locked row stopped a step of {who}";
+}
+
+static const char *why_failed(const struct model_plan *p, const struct record *first, const struct record *r)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code && p->n_transactions > 0; k++) {
+        if (k->line != r->line || k->statement == NONE32)
+            continue;
+        if (r->object == p->error_name[ERR_CONFLICT])
+            return table_conflict(p, first, r);
+        if (r->object == p->error_name[ERR_REFUSED] && k->mode == LOCKED_SKIP)
+            return "{who} skipped locked rows and found no row to take";
+    }
+    return by_condition;
+}
+
+/* A program's own `exit` is not a fault. A restart follows a crash, which has been counted if it was one. */
+static bool is_fault(const struct record *first, const struct record *r)
+{
+    return r->verb < V_RECEIVES && r->verb != V_RESTARTS && !(r > first && r[-1].verb == V_EXITS);
+}
+
+static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked)
+{
+    const struct model_plan *p = &asked->c->model;
+    uint32_t n;
+    const struct record *first = sim_trace(asked->sim, &n);
+    for (const struct record *r = first; r < first + n; r++) {
+        out->faults = out->faults || is_fault(first, r);
+        if (r->verb != V_GUARDS && r->verb != V_FAILED)
+            continue;
+        uint32_t gates = needed_at(s, p, r);
+        bool bare = r->verb == V_GUARDS && (uint64_t)r->field[GUARDS_FAILS] == conjunct_bit(C_TOKEN_CARRIED, true);
+        for (uint32_t g = 0; gates >> g != 0; g++)
+            if (gates >> g & 1)
+                add_stop(&out->gate[g], p, r,
+                         r->verb == V_FAILED ? why_failed(p, first, r)
+                         : bare              ? "the store refused a write of {who} that had no token"
+                                             : gate_did[g]);
+        if (r->verb == V_FAILED && held_back(p, r))
+            add_stop(&out->own, p, r, why_failed(p, first, r));
+    }
+}
+
+/* Plays the case without one gate, to see whether the verdict rests on it. */
+static void try_without(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r,
+                        uint32_t gate)
+{
+    uint32_t bit = UINT32_C(1) << gate, removed = r->c->model.removed | bit;
+    struct diags diags;
+    struct compiled *c = scenario_compile(s, (uint32_t)scenario_case_find(s, r->c->name), removed, ~removed, &diags);
+    if (c != NULL && c->sim.limits.steps > 20 * r->events + 10000)
+        c->sim.limits.steps = 20 * r->events + 10000; /* without the gate it may never end */
+    struct run *again = c == NULL ? NULL : run_for_verdict(c);
+    out->failed = out->failed || diags.no_memory || (c != NULL && again == NULL);
+    if (again != NULL && again->verdict == VERDICT_VIOLATES)
+        stops->decisive |= bit;
+    if (stops->decisive & bit || (stops->gate[gate].did != NULL && (again == NULL || again->digest != r->digest)))
+        out->gates |= bit;
+    run_free(again);
+    compiled_free(c);
+}
+
+static void find_stops(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r)
+{
+    struct compiled roomy = *r->c; /* asides must not use up the file's `limit records` */
+    uint32_t n;
+    (void)sim_trace(r->sim, &n);
+    roomy.sim.limits.records = (uint32_t)(r->events > UINT32_MAX / 16 ? n : n + 4 * r->events + SHORT_TRACE);
+    struct run *asked = run_for_trace(&roomy, SIM_ASIDES, r->events);
+    out->failed = out->failed || asked == NULL;
+    if (asked != NULL) {
+        read_stops(stops, s, asked);
+        reason_note_check(out, asked);
+    }
+    run_free(asked);
+}
+
+static void try_gates(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r)
+{
+    uint32_t marked = scenario_gates_marked(s, 0) & ~r->c->model.removed;
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (stops->gate[g].did != NULL || marked >> g & 1)
+            try_without(out, stops, s, r, g);
+}
+
+/* --- the sentence ---------------------------------------------------------------------------------------- */
+
+static void add_clause(struct text *t, const struct sim_plan *plan, const struct stop *stop)
+{
+    struct text who = {0};
+    line_names(&who, plan, stop->node, stop->n, NAMES_MAX);
+    SAY(t, stop->did != NULL ? stop->did : "the file's own lines prevented a failure",
+        NAMED("who", PHRASE("[{}|a worker]", who)));
+    SAY(t, "[? in line {}]", stop->line > 0, stop->line);
+}
+
+/* The gate that the sentence tells of. Every ordinary race needs the atomic ones, so they say least about this run. */
+static uint32_t leading_gate(uint32_t gates)
+{
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (gates >> g & 1 && g != GATE_ATOMIC_CHECK && g != GATE_ATOMIC_CLAIM)
+            return g;
+    return gates >> GATE_ATOMIC_CLAIM & 1 ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK;
+}
+
+static struct text gate_names(const struct scenario *s, uint32_t gates)
+{
+    struct text names = {0};
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (gates >> g & 1)
+            SAY(&names, "[?, ]{}", names.n > 0, scenario_gate_name(s, g));
+    return names;
+}
+
+static void add_gates(struct text *t, const struct scenario *s, const struct sim_plan *plan, const struct stops *stops,
+                      uint32_t gates)
+{
+    uint32_t lead = leading_gate(stops->decisive != 0 ? stops->decisive : gates);
+    text_add(t, ", because ");
+    if (lead >= GATES && stops->decisive != 0)
+        text_shown(t, scenario_gate_text(s, lead));
+    else
+        add_clause(t, plan, &stops->gate[lead]);
+    SAY(t, " ({}[; also {}])", scenario_gate_name(s, lead), gate_names(s, gates & ~(UINT32_C(1) << lead)));
+}
+
+static void write_sentence(struct reason *out, const struct stops *stops, const struct outcome_file *f,
+                           const struct run *r)
+{
+    struct text *t = &out->sentence;
+    text_add(t, "holds");
+    bool races_only = (out->gates & ~(UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)) == 0;
+    if (out->gates != 0 && !(races_only && stops->own.did != NULL)) {
+        add_gates(t, f->scenario, &r->c->sim, stops, out->gates);
+    } else if (stops->own.did != NULL) {
+        text_add(t, ", because ");
+        add_clause(t, &r->c->sim, &stops->own);
+        SAY(t, "[ (also {})]", gate_names(f->scenario, out->gates));
+    } else if (out->n_overlaps == 0) {
+        bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
+        SAY(t,
+            ", because [?this run broke no [?built-in ]rule|nothing went wrong in this run[?, despite its faults]]; "
+            "`[{}|fencepost fuzz]` searches for a run that fails",
+            doubts, r->model.n_own_rules == 0, stops->faults, f->search);
+    }
+    if (out->n_overlaps == 0)
+        return;
+    text_add(t, ", but ");
+    reason_add_overlap(t, r, &out->overlap[0]);
+}
+
+void reason_make(struct reason *out, const struct outcome_file *f, const struct run *r)
+{
+    struct stops stops = {0};
+    memset(out, 0, sizeof *out);
+    if (r->verdict == VERDICT_ERROR)
+        return;
+    reason_read_trace(out, r);
+    if (r->verdict == VERDICT_HOLDS || reason_checks_are_off(&r->model))
+        find_stops(out, &stops, f->scenario, r);
+    if (r->verdict != VERDICT_HOLDS)
+        return;
+    try_gates(out, &stops, f->scenario, r);
+    /* Where a safeguard acted, it is no news that somebody was stopped, or still waits at `until`. */
+    bool unexplained = out->gates == 0 && stops.own.did == NULL;
+    if (unexplained || r->end == END_IDLE)
+        reason_note_waiting(out, r);
+    if (unexplained && !out->stopped_early)
+        reason_note_dead(out, r);
+    reason_note_unjudged(out, r);
+    write_sentence(out, &stops, f, r);
+}
+
+void reason_done(struct text *t, struct reason *reason)
+{
+    t->failed = t->failed || reason->failed;
+    text_done(t, &reason->sentence);
+    for (uint32_t i = 0; i < reason->n_notes; i++)
+        text_done(t, &reason->note[i]);
+}
+
+/* --- JSON ------------------------------------------------------------------------------------------------ */
+
+static void json_overlap(struct text *t, const struct model_plan *p, const struct overlap *o)
+{
+    text_comma(t);
+    text_add(t, "{\"nodes\":[");
+    line_json_name(t, p, o->first);
+    text_char(t, ',');
+    line_json_name(t, p, o->second);
+    text_char(t, ']');
+    text_key(t, "resource");
+    line_json_name(t, p, resource_name(p, o->resource));
+    JSON_FIELDS(t, "from_ns", o->from, "to_ns", o->to);
+    text_char(t, '}');
+}
+
+void reason_json(struct text *t, const struct outcome_file *f, const struct run *r)
+{
+    struct reason reason;
+    reason_make(&reason, f, r);
+    text_key_text(t, "reason", reason.sentence.n > 0 ? text_c(&reason.sentence) : NULL);
+    text_add(t, ",\"rests_on\":[");
+    for (uint32_t g = 0; g < GATES_MAX; g++) {
+        if (!(reason.gates >> g & 1))
+            continue;
+        JSON_ITEMS(t, scenario_gate_name(f->scenario, g));
+    }
+    text_add(t, "],\"at_once\":[");
+    for (uint32_t i = 0; i < reason.n_overlaps; i++)
+        json_overlap(t, &r->c->model, &reason.overlap[i]);
+    text_add(t, "],\"notes\":[");
+    for (uint32_t i = 0; i < reason.n_notes; i++) {
+        JSON_ITEMS(t, text_c(&reason.note[i]));
+    }
+    text_char(t, ']');
+    reason_done(t, &reason);
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * reason.h - what a verdict `holds` rests on, and what else a reader should know of a run that no rule says.
+ * `run`, `explain` and the page all show these sentences.
+ */
+#ifndef FENCEPOST_REPORTS_REASON_H
+#define FENCEPOST_REPORTS_REASON_H
+
+#include "reports/verdict/outcome.h"
+
+#define NOTES_MAX 20
+
+/* Two nodes that worked under one lock, or on one job, at the same time. */
+struct overlap {
+    ns from, to;
+    name_id first, second; /* who began earlier, and who later */
+    uint16_t resource;
+};
+
+struct reason {
+    struct text sentence; /* "holds, because ..."; empty for any other verdict */
+    uint32_t gates;       /* that it rests on, a bit each */
+    uint32_t n_overlaps, n_notes;
+    struct overlap overlap[RESOURCES_MAX]; /* the first of each resource */
+    struct text note[NOTES_MAX];
+    bool stopped_early; /* a note says so of all writers */
+    bool failed;        /* no memory */
+};
+
+/* Plays the case again, to ask its gates. To be ended by reason_done(), which tells t if memory ran out. */
+void reason_make(struct reason *out, const struct outcome_file *f, const struct run *r);
+void reason_done(struct text *t, struct reason *reason);
+/* The keys "reason", "rests_on", "at_once" and "notes" of a case. */
+void reason_json(struct text *t, const struct outcome_file *f, const struct run *r);
+
+/* reason_notes.c: the overlaps and the notes, from the trace. */
+void reason_read_trace(struct reason *out, const struct run *r);
+void reason_add_overlap(struct text *t, const struct run *r, const struct overlap *o);
+
+/* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
+void reason_note_waiting(struct reason *out, const struct run *r);
+void reason_note_dead(struct reason *out, const struct run *r);
+void reason_note_unjudged(struct reason *out, const struct run *r);
+bool reason_checks_are_off(const struct model_plan *p);              /* it has a `check`, but no lease-check */
+void reason_note_check(struct reason *out, const struct run *asked); /* a run with asides */
+
+#endif

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * reason_doubts.c - notes on what a run left undone: programs that still wait or have died, rules that were never
+ * judged, and a `check` that was switched off.
+ */
+#include "model/world/gate.h"
+#include "reports/text/template.h"
+#include "reports/verdict/reason.h"
+
+#define PROGRAMS_TOLD 3
+
+/* Frees the words. A note that has no room is left out. */
+static void add_note(struct reason *out, struct text words)
+{
+    if (out->n_notes < NOTES_MAX)
+        out->note[out->n_notes++] = words;
+    else
+        text_done(&out->sentence, &words);
+}
+
+static name_id thread_name(const struct model_plan *p, uint32_t client)
+{
+    return p->sim->threads[p->clients[client].thread].name;
+}
+
+/* A worker is meant to wait at an empty queue, and no-lost-job judges a job that it should have got. */
+void reason_note_waiting(struct reason *out, const struct run *r)
+{
+    const struct model_plan *p = &r->model;
+    struct text who = {0};
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const struct instr *k = query_waits_at(r->sim, (uint16_t)i);
+        if (k != NULL && k->op != OP_CLAIM && n++ < PROGRAMS_TOLD)
+            SAY(&who, "[?, ]{:name}[? was still waiting] in line {}", p->sim, n > 1, thread_name(p, i), n == 1,
+                k->line);
+    }
+    if (n > 0)
+        add_note(out, PHRASE("when the run ended at {:time}, {}[?, and {} more]", r->end_ns, who, n > PROGRAMS_TOLD,
+                             n - PROGRAMS_TOLD));
+}
+
+/* The failure that ended a program. NULL: it ended in another way, or not at all. */
+static const struct record *fatal_error(const struct run *r, uint32_t client)
+{
+    const struct instr *k = query_died_at(r->sim, (uint16_t)client);
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    bool ended = false;
+    while (k != NULL && n > 0) {
+        const struct record *e = &records[--n];
+        if (e->actor != thread_name(&r->model, client))
+            continue;
+        if (e->verb == V_FAILED)
+            return ended && e->line == k->line ? e : NULL;
+        ended = ended || e->verb == V_ENDS;
+    }
+    return NULL;
+}
+
+void reason_note_dead(struct reason *out, const struct run *r)
+{
+    for (uint32_t i = 0, n = 0; i < r->model.n_clients && n < PROGRAMS_TOLD; i++) {
+        const struct record *e = fatal_error(r, i);
+        if (e == NULL)
+            continue;
+        add_note(out, PHRASE("{actor} ended at {at}, because line {} failed with `{object}` and nothing handled that",
+                             &r->c->sim, e, e->line));
+        n++;
+    }
+}
+
+static bool happened(const struct run *r, const struct pattern *event)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    for (uint32_t i = 0; i < n; i++)
+        if (pattern_matches(event, &records[i]))
+            return true;
+    return false;
+}
+
+void reason_note_unjudged(struct reason *out, const struct run *r)
+{
+    const struct model_plan *p = &r->model;
+    uint32_t with_lines = 0;
+    for (uint32_t i = 0; i < p->n_own_lines; i++) {
+        const struct own_line *l = &p->own_lines[i];
+        with_lines |= UINT32_C(1) << l->rule;
+        if (l->when == OWN_AFTER && !happened(r, &l->after))
+            add_note(out, PHRASE("line {} of the rule {} was never judged, because its `after` event did not happen",
+                                 l->line, rule_of(p, l->rule)->name));
+    }
+    for (uint32_t rule = INVARIANTS; rule < n_rules(p); rule++)
+        if (!(with_lines >> rule & 1))
+            add_note(out, PHRASE("the rule {} was never judged, because it has no line in this case",
+                                 rule_of(p, rule)->name));
+}
+
+bool reason_checks_are_off(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->code[i].op == OP_CHECK)
+            return !gate_on(p, GATE_LEASE_CHECK);
+    return false;
+}
+
+/* Whether lease-check would have stopped the step that made this event. */
+static bool lease_was_over(const struct record *first, const struct record *check)
+{
+    for (const struct record *e = check; e > first; e--)
+        if (e->actor == check->actor && e->verb == V_GUARDS && e->field[GUARDS_GATE] == GATE_LEASE_CHECK)
+            return e->line == check->line && e->field[GUARDS_FAILS] != 0;
+    return false;
+}
+
+void reason_note_check(struct reason *out, const struct run *asked)
+{
+    uint32_t n;
+    const struct record *first = sim_trace(asked->sim, &n);
+    for (const struct record *e = first; e < first + n && !gate_on(&asked->model, GATE_LEASE_CHECK); e++) {
+        if (e->verb != V_CHECKS || !lease_was_over(first, e))
+            continue;
+        add_note(out, PHRASE("the `check` in line {} let {actor} pass at {at} without a valid lease, because `without "
+                             "lease-check` switches it off too; to check just once, read `boottime` and use `require`",
+                             &asked->c->sim, e, e->line));
+        return;
+    }
+}

@@ -1,0 +1,74 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# reason_doubts_test.sh: a run says what it left undone, and names the true cause of a refusal or an error.
+# shellcheck disable=SC2016
+. sim/tests/outside.sh
+
+# story WHAT STATUS LINES [CASE]: the lines begin at line 4.
+story() {
+    printf 'fencepost 1\nscenario "t"\ncase c %s\n%b\n' "${4:-holds}" "$3" >t.fence
+    check "$1" "$2" run t.fence
+}
+rows='table t at db\n  row x n 1\n  row y n 2\nnode a b'
+
+story "two programs wait for each other" 0 "$rows\na: wait for no t\nb: wait for no t"
+says 'a was still waiting in line 8, b in line 9'
+says_not 'nothing went wrong'
+check "explain says so too" 0 explain --json t.fence
+says 'a was still waiting in line 8'
+story "a custom lock is never given" 0 'node a\na: acquire l\nlock l custom\n  to acquire:\n    if 1 = 2: hold for 1s'
+says 'a was still waiting in line 5'
+story "an error in a handler ends the program" 0 'node a\na:\n  on failure: require 1 = 2\n  require 1 = 2'
+says 'a ended at 0.000s, because line 6 failed with `refused`'
+story "a handled error does not" 0 'node a\na:\n  on failure: go on\n  require 1 = 2'
+says 'nothing went wrong'
+story "too many sessions are an error" 2 "$rows\na, b:\n  repeat 9:\n    open db ttl 10s as s\n    keep s\n  delete t/x"
+says 't.fence:10: error: a thread can have at most 8 sessions'
+story "an exit is not a fault" 0 'node a\na: exit for 1s\nuntil 3s'
+says 'nothing went wrong in this run;'
+story "a run without an end needs until" 1 'node a\na: exit for 1s\nlimit events 100'
+says '`until 1m`'
+
+both() { printf '\n  transaction db:\n    update t/%s set n 5\n    work 1s\n    update t/%s set n 5' "$1" "$2"; }
+story "a deadlock is named" 0 "$rows\na:$(both x y)\nb:$(both y x)"
+says 'ended a deadlock by rolling back the transaction of a in line 12'
+story "so is skip locked" 0 "$rows\na, b:\n  transaction db:\n    read t/x for update skip locked as j\n    work 1s"
+says 'b skipped locked rows'
+story "and nowait" 0 "$rows\na, b:\n  transaction db:\n    read t/x for update nowait as j\n    work 1s"
+says 'a locked row stopped a step of b'
+
+story "a key that varies is not blamed" 1 'queue q lease 5s\n  job "j"\nnode a b\na, b:\n  claim q as j\n  effect "e" key unique\n  wait 9s'
+says 'did "e" for "j" again'
+says 'does not count, because it can differ between attempts'
+
+story "an error names the value that is none" 2 'store db\nnode a b\na: let my.x = 1\nb:\n  let y = 2\n  write db my.x + y * 3'
+says '(my.x is none, and the right side is 6)'
+story "and a key without a row" 2 "$rows\na, b:\n  let k = \"zz\"\n  update t/[k] set n 1"
+says '(it is "zz")'
+
+rule='store db\nnode a\na: write db/x 0\nuntil 10s\nrule r "r"\n '
+for when in 'at end' 'always within 5s' 'after db commits'; do
+    story "$when: a division by zero is no violation" 2 "$rule $when: expect 1 / db/x = 1" 'violates r'
+    says 't.fence:9: error: division by zero, at 0.00'
+done
+story "neither is a wrong type" 2 "$rule always: expect not db/x > 0s"
+says '(db/x is 0, and the right side is 0s)'
+story "a rule can allow for none" 0 "$rule always: expect db/x = none or db/x + 1 = 1"
+story "an every line that was never true is undecided" 0 "$rule every 1m: expect db/x = 2"
+says 'undecided  r: the run ended too early'
+story "one that was true is not" 0 "$rule every 1m: expect a writes"
+says 'nothing went wrong'
+story "a rule without a line" 0 "$rule [-lease-check] always: expect db/x = 7"
+says 'the rule r was never judged'
+story "a rule without its event" 0 "$rule after a crashes: expect db/x = 7"
+says 'line 9 of the rule r was never judged'
+
+late='lock l central ttl 1s\nnode a\na:\n  acquire l\n  check l\n  wait 5s'
+story "a check that is off and would have failed" 0 "$late\n  check l" 'without lease-check holds'
+says 'the `check` in line 10 let a pass at 5.003s'
+story "also if a rule breaks" 0 "$late\n  check l\nrule r \"r\"\n  at end: expect a stops" 'without lease-check violates r'
+says 'the `check` in line 10'
+story "a check that would have passed" 0 "$late\n  work 1s" 'without lease-check holds'
+says_not '`check`'
+conclude

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * verdict.c - see verdict.h. The sentences stand in the rules' rows (model/judge/rule.h). Here are the words for their
+ * gaps.
+ */
+#include "reports/verdict/verdict.h"
+
+#include "fuzz/explain/explain.h"
+#include "model/judge/rule.h"
+#include "reports/text/template.h"
+#include "reports/verdict/lease_words.h"
+#include "reports/verdict/outcome.h"
+
+#include <string.h>
+
+/* The two facts. b is NULL where the invariant needs no second one. */
+struct facts {
+    const struct sim_plan *plan;
+    const struct violation *v;
+    const struct record *a, *b;
+    const struct run *run; /* whose trace has them; NULL: they stand alone */
+};
+
+void verdict_effect(struct text *t, const struct sim_plan *plan, const struct record *r)
+{
+    if (r->object != NONE16)
+        text_quoted(t, line_name(plan, r->object));
+    else
+        line_value(t, plan, line_field(plan, r, ""));
+}
+
+/* A word stands for a template. The first row that fits the event's verb counts; if none does, the gap is empty. */
+static const struct {
+    const char *word;
+    uint16_t verb;
+    const char *text;
+} phrases[] = {
+    {"did", V_COMMITS, "{object} wrote [{key}|{actor}]"},
+    {"did", V_REMOVES, "{object} deleted [{key}|{actor}]"},
+    {"did", V_GRANTS, "{actor} granted [{object} token {token}[ of {of}]|{of} to {object}|{object}]"},
+    {"did", V_VOTES, "{actor} voted for {object} in epoch {epoch}"},
+    {"did", V_RAISES, "{object} raised the highest token seen by {actor}"},
+    {"did", V_EFFECTS, "{actor} did {effect}"},
+    {"did", V_ADDS, "[{by}|{actor}] added {object}"},
+    {"did", V_SETS, "{writer} set {object}"},
+    {"did", V_FINISHES, "{doer} finished {subject}"},
+    {"did", V_RETURNS, "{doer} put {subject} back"},
+    {"did", V_DEAD_LETTERS, "[{by}|{actor}] gave {subject} up for good"},
+    {"did", V_REWRITES, "{doer} wrote {subject} again"},
+    {"did", V_CHANGES, "{doer} changed {subject}"},
+    {"did", V_ERASES, "{doer} deleted {subject}"},
+    {"did", V_FREES, "{actor} released the lock of {holder}"},
+    {"did", V_FORCES, "{actor} was forced by an operator to release the lock of {holder}"},
+    {"did", V_EXTENDS, "{actor} [{shortened}|extended] the lease of {holder}"},
+    {"did", V_EXPIRES, "{actor} ended the lease of {holder}"},
+    {"did", V_DISMISSES, "{actor} ended the session of {object}"},
+    {"did", V_ASKS, "{actor} asked {object}"},
+    {"did", V_CLAIMS, "{actor} asked {object}"},
+    {"did", V_UPDATES, "{actor} asked {object}"},
+    {"did", V_QUEUES, "{actor} put {object} in line"},
+    {"did", V_REFUSES, "{actor} refused {object}"},
+    {"did", ANY_VERB, "`{event}`"},
+    {"asker", V_ASKS, "{actor}"},
+    {"asker", V_CLAIMS, "{actor}"},
+    {"asker", V_UPDATES, "{actor}"},
+    {"asker", V_QUEUES, "{object}"},
+    {"asker", V_REFUSES, "{object}"},
+    {"writer", V_SETS, "[{by}|{actor}]"},
+    {"writer", ANY_VERB, "{object}"},
+    {"doer", ANY_VERB, "[{by}|{object}|somebody]"},
+    {"subject", ANY_VERB, "[{of}|{resource}]"},
+    {"holder", ANY_VERB, "{object}[ (token {token})][ on {of}]"},
+    {"with_token", ANY_VERB, "[with token {token}|without a token]"},
+};
+
+static bool fits(uint16_t verb, const struct record *r) { return verb == ANY_VERB || (r != NULL && r->verb == verb); }
+
+static bool writes_the_same(const struct record *a, const struct record *b)
+{
+    return (a->verb == V_COMMITS || a->verb == V_REMOVES) && a->verb == b->verb && a->actor == b->actor &&
+           a->tag[COMMITS_KEY] == b->tag[COMMITS_KEY] && a->field[COMMITS_KEY] == b->field[COMMITS_KEY];
+}
+
+static void fill(struct text *t, const struct facts *f, const char *text, const struct record *r);
+
+static bool add_phrase(struct text *t, const struct facts *f, const char *word, const struct record *r)
+{
+    bool known = false;
+    for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++) {
+        if (strcmp(phrases[i].word, word) != 0)
+            continue;
+        known = true;
+        if (fits(phrases[i].verb, r)) {
+            fill(t, f, phrases[i].text, r);
+            break;
+        }
+    }
+    return known;
+}
+
+static bool add_word(struct text *t, const void *context, const char *word, const struct record *r)
+{
+    const struct facts *f = context;
+    if (strcmp(word, "node") == 0)
+        SAY(t, "{:name}", f->plan, f->v->node);
+    else if (strcmp(word, "resource") == 0)
+        SAY(t, "{:name}", f->plan, f->v->resource);
+    else if (strcmp(word, "effect") == 0)
+        verdict_effect(t, f->plan, r);
+    else if (strcmp(word, "lasting_key") == 0)
+        SAY(t, "[?[{key}]]", f->plan, r, effect_key_counts(r));
+    else if (strcmp(word, "changing_key") == 0)
+        SAY(t, "[?[{key}]]", f->plan, r, !effect_key_counts(r));
+    else if (strcmp(word, "shortened") == 0)
+        SAY(t, "[?shortened]", f->run != NULL && lease_shortened(f->run, r));
+    else if (strcmp(word, "writer_of_same") == 0)
+        SAY(t, "[?{object}]", f->plan, r, writes_the_same(f->a, r));
+    else
+        return add_phrase(t, f, word, r);
+    return true;
+}
+
+static void fill(struct text *t, const struct facts *f, const char *text, const struct record *r)
+{
+    struct vocabulary words = {add_word, f};
+    SAY(t, text, f->plan, r, f->b, words);
+}
+
+static void tell(struct text *t, const struct facts *f)
+{
+    ASSERT(f->v->invariant < INVARIANTS);
+    ASSERT(f->a != NULL);
+    const struct sentence *s = rule_table[f->v->invariant]->says;
+    while (!fits(s->verb, f->a) || !fits(s->earlier_verb, f->b))
+        s++;
+    fill(t, f, s->text, f->a);
+}
+
+void verdict_result(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a)
+{
+    const char *result = v->invariant < INVARIANTS ? rule_table[v->invariant]->result : "the rule {object} broke";
+    fill(t, &(struct facts){plan, v, a, NULL, NULL}, result, a);
+}
+
+void verdict_words(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a,
+                   const struct record *b)
+{
+    tell(t, &(struct facts){plan, v, a, b, NULL});
+}
+
+void verdict_sentence(struct text *t, const struct run *r, const struct violation *v)
+{
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    ASSERT(v->record > 0 && v->record <= n);
+    ASSERT(v->other < v->record);
+    if (v->invariant >= INVARIANTS) {
+        outcome_breach(t, r, v);
+        return;
+    }
+    uint32_t other = explain_conflict(r, v);
+    tell(t, &(struct facts){&r->c->sim, v, &records[v->record - 1], other > 0 ? &records[other - 1] : NULL, r});
+}

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * history.c - see history.h. This file has the lanes, the names and the walk over the records.
+ */
+#include "scenarios/history/history_part.h"
+
+#include "model/judge/invariant.h"
+
+/* --- spans ------------------------------------------------------------------------------------------- */
+
+struct span *span_begin(struct history *h, enum span_kind kind, uint16_t lane, uint16_t who, name_id of)
+{
+    struct span *s = arena_alloc(&h->arena, sizeof *s);
+    if (s == NULL)
+        return &h->spare;
+    *s = (struct span){.from = h->now,
+                       .to = h->run->end_ns,
+                       .next_open = h->open[kind],
+                       .id = h->n_spans++,
+                       .first = h->number,
+                       .key = who,
+                       .of = of,
+                       .lane = lane,
+                       .who = who,
+                       .kind = (uint8_t)kind};
+    *(h->newest == NULL ? &h->spans : &h->newest->next) = s;
+    h->newest = h->open[kind] = s;
+    return s;
+}
+
+void span_end(struct history *h, struct span *s)
+{
+    if (!span_is_open(s) || s == &h->spare)
+        return;
+    s->to = h->now;
+    s->last = h->number;
+    struct span **link = &h->open[s->kind];
+    while (*link != s)
+        link = &(*link)->next_open;
+    *link = s->next_open;
+}
+
+struct span *span_replace(struct history *h, name_id name, struct span *s)
+{
+    s->before = h->names[name].latest;
+    span_end(h, s->before);
+    h->names[name].latest = s;
+    return s;
+}
+
+struct span *span_find(const struct history *h, enum span_kind kind, uint32_t key, name_id of)
+{
+    FOR_OPEN (s, h, kind)
+        if (s->key == key && s->of == of)
+            return s;
+    return NULL;
+}
+
+/* --- lanes and names --------------------------------------------------------------------------------- */
+
+static const struct name_ref nothing = {NULL, NONE16, NONE16, NONE16, NONE16, NONE16, NONE16, NONE16, NONE16, NONE16};
+
+const struct name_ref *history_name(const struct history *h, name_id name)
+{
+    return name == NONE16 ? &nothing : &h->names[name];
+}
+
+uint16_t history_resource(const struct history *h, const struct record *r)
+{
+    int of = judge_of_field[r->verb] - 1;
+    if (of < 0 || r->tag[of] == TAG_NONE)
+        return h->names[r->actor].resource;
+    return r->tag[of] == TAG_TEXT ? h->names[r->field[of]].job : h->names[r->field[of]].resource;
+}
+
+bool history_is_quorum(const struct history *h, uint16_t resource)
+{
+    return is_lock(h->plan, resource) && h->plan->locks[resource].kind == LOCK_QUORUM;
+}
+
+static struct lane process_lane(const struct model_plan *p, uint16_t process)
+{
+    static const uint16_t kinds[ACTOR_KINDS] = {
+        [ACTOR_CENTRAL] = LANE_LOCK, [ACTOR_VOTER] = LANE_VOTER, [ACTOR_QUEUE] = LANE_QUEUE,
+        [ACTOR_STORE] = LANE_STORE,  [ACTOR_TABLE] = LANE_TABLE, [ACTOR_CLIENT] = LANE_CLIENT,
+        [ACTOR_IDLE] = LANE_NODE};
+    const struct process_plan *plan = &p->sim->processes[process];
+    const struct actor *a = &p->actor_of[plan->first_thread];
+    struct lane lane = {plan->name, kinds[a->kind], process, plan->machine, a->service, NONE16};
+    if (a->service == NONE16)
+        return lane;
+    const struct service_plan *s = &p->services[a->service];
+    lane.index = a->kind == ACTOR_STORE   ? s->store
+                 : a->kind == ACTOR_QUEUE ? s->queue
+                 : a->kind == ACTOR_TABLE ? s->table
+                                          : s->lock;
+    return lane;
+}
+
+/* Lanes of one kind keep the order of the file. Clients and nodes count as one kind. */
+static void make_lanes(struct history *h)
+{
+    const struct model_plan *p = h->plan;
+    for (int kind = 0; kind < LANE_KINDS; kind++) {
+        for (uint16_t i = 0; i < p->sim->n_processes; i++) {
+            struct lane lane = process_lane(p, i);
+            if ((lane.kind == LANE_NODE ? LANE_CLIENT : lane.kind) == kind)
+                h->lanes[h->n_lanes++] = lane;
+        }
+        for (uint16_t i = 0; kind == LANE_LOCK && i < p->n_locks; i++)
+            if (history_is_quorum(h, i) || is_custom(p, i))
+                h->lanes[h->n_lanes++] = (struct lane){p->locks[i].name, LANE_LOCK, NONE16, NONE16, NONE16, i};
+    }
+}
+
+/* Machines come first, so that a process with the name of its machine wins. */
+static void name_actors(struct history *h)
+{
+    const struct sim_plan *sim = h->plan->sim;
+    for (uint16_t i = 0; i < sim->n_machines; i++)
+        h->names[sim->machines[i].name].machine = i;
+    for (uint32_t i = 0; i < h->n_lanes; i++) {
+        if (h->lanes[i].machine == NONE16)
+            continue;
+        struct name_ref *n = &h->names[sim->machines[h->lanes[i].machine].name];
+        n->lane = i < n->lane ? (uint16_t)i : n->lane;
+        n->process = h->lanes[i].process < n->process ? h->lanes[i].process : n->process;
+    }
+    for (uint32_t i = 0; i < h->n_lanes; i++) {
+        struct name_ref *n = &h->names[h->lanes[i].name];
+        n->lane = (uint16_t)i;
+        n->process = h->lanes[i].process;
+        if (h->lanes[i].kind <= LANE_VOTER)
+            n->resource = h->lanes[i].index;
+    }
+    for (uint32_t i = 0; i < sim->n_threads; i++) {
+        const struct thread_plan *t = &sim->threads[i];
+        h->names[t->name].lane = h->names[t->alone].lane = lane_of(h, sim->processes[t->process].name);
+        h->names[t->name].process = h->names[t->alone].process = t->process;
+    }
+    for (uint16_t i = 0; i < h->plan->n_clients; i++)
+        h->names[sim->threads[h->plan->clients[i].thread].name].client = i;
+}
+
+static void name_data(struct history *h)
+{
+    const struct model_plan *p = h->plan;
+    for (uint16_t i = 0; i < p->n_jobs; i++)
+        h->names[p->jobs[i].object].resource = h->names[p->jobs[i].name].job = job_resource(p, i);
+    for (uint16_t i = 0; i < p->n_registers; i++)
+        h->names[p->registers[i].name].reg = i;
+    for (uint16_t row = 0; row < p->n_rows; row++) {
+        h->names[p->rows[row].name].resource = row_resource(p, row);
+        for (uint16_t column = 0; column < p->tables[p->rows[row].table].columns; column++) {
+            struct name_ref *cell = &h->names[p->cells[cell_at(p, row, column)].name];
+            cell->row = row;
+            cell->column = column;
+        }
+    }
+}
+
+/* --- the walk ---------------------------------------------------------------------------------------- */
+
+bool history_start(struct history *h, const struct run *r)
+{
+    const struct sim_plan *sim = &r->c->sim;
+    *h = (struct history){.run = r, .plan = &r->c->model};
+    h->records = sim_trace(r->sim, &h->n_records);
+    h->lanes = arena_alloc(&h->arena, (sim->n_processes + h->plan->n_locks) * sizeof *h->lanes);
+    h->names = arena_alloc(&h->arena, sim->names->n * sizeof *h->names);
+    h->clocks = arena_alloc(&h->arena, sim->n_machines * sizeof *h->clocks);
+    h->bad_news = arena_alloc(&h->arena, h->plan->n_clients * sizeof *h->bad_news);
+    if (h->arena.failed)
+        return false;
+    for (uint32_t i = 0; i < sim->names->n; i++)
+        h->names[i] = nothing;
+    make_lanes(h);
+    name_actors(h);
+    name_data(h);
+    history_grants_start(h);
+    history_stores_start(h);
+    history_faults_start(h);
+    for (uint32_t i = 0; i < h->n_lanes; i++)
+        history_clients_start(h, i);
+    return !h->arena.failed;
+}
+
+static void pass(struct history *h, ns to)
+{
+    if (to <= h->now)
+        return;
+    history_clients_pass(h, to);
+    history_faults_pass(h, to);
+    h->now = to;
+}
+
+bool history_step(struct history *h)
+{
+    const struct record *r = history_record(h, h->number + 1);
+    pass(h, r->at);
+    h->number++;
+    history_grants(h, r);
+    history_stores(h, r);
+    history_clients(h, r);
+    history_faults(h, r);
+    return !h->arena.failed;
+}
+
+bool history_make(struct history *h, const struct run *r)
+{
+    bool good = history_start(h, r);
+    while (good && h->number < h->n_records)
+        good = history_step(h);
+    if (good)
+        pass(h, r->end_ns);
+    return !h->arena.failed;
+}
+
+void history_free(struct history *h) { arena_free(&h->arena); }

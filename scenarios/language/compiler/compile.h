@@ -1,0 +1,434 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * compile.h - the compiler's own state: one scenario, one case, one plan in the making.
+ *
+ * The compiler reads a case's lines in three passes: parameters; what exists; the rest in the file's
+ * order (programs, faults, expectations). It is also the checker: scenario_parse() compiles every case
+ * and throws the plans away. A problem spoils the rest of its statement (`bad`), never more.
+ *
+ * This room takes words, numbers and names off a statement. The rooms above it each read one kind of line, and
+ * scenario.c runs the passes.
+ */
+#ifndef FENCEPOST_LANGUAGE_COMPILE_H
+#define FENCEPOST_LANGUAGE_COMPILE_H
+
+#include "scenarios/language/syntax/bounds.h"
+#include "scenarios/language/syntax/tree.h"
+
+enum symbol_kind {
+    SYM_NODE = 1,    /* declared with `node` */
+    SYM_MACHINE = 2, /* a machine that `at`, or a service's own name, made */
+    SYM_LOCK = 4,
+    SYM_VOTER = 8,
+    SYM_STORE = 16,
+    SYM_THREAD = 32, /* a second thread or a keeper */
+    SYM_GROUP = 64,
+    SYM_PARAM = 128,
+    SYM_NET = 256,
+    SYM_QUEUE = 512,
+    SYM_TABLE = 1024,
+    SYM_MAIN = 2048 /* w1.main: the main thread where it alone is meant; what it does is told of w1 */
+};
+#define SYM_SERVICE (SYM_LOCK | SYM_VOTER | SYM_STORE | SYM_QUEUE | SYM_TABLE)
+#define SYM_PLACE (SYM_NODE | SYM_MACHINE | SYM_SERVICE) /* has a machine */
+#define SYM_ACTOR (SYM_PLACE | SYM_THREAD | SYM_NET)
+#define SYM_STRUCK (SYM_PLACE | SYM_GROUP)
+
+#define MAIN_THREAD "main"
+
+struct symbol {
+    name_id name;
+    uint16_t kinds;           /* enum symbol_kind */
+    uint16_t machine;         /* of the node of this name, NONE16 */
+    uint16_t service_machine; /* of the service of this name, NONE16 */
+    uint16_t program;         /* process of its program (or idle process), NONE16 */
+    uint16_t service_process; /* process of the service of this name; a quorum: the first voter's */
+    uint16_t thread;          /* SYM_THREAD, SYM_MAIN; a node: its main thread */
+    uint16_t lock, store, queue, table;
+    uint32_t line[2];   /* where it was declared, 0: nowhere; as a node or machine, as anything else */
+    uint32_t first, n;  /* SYM_GROUP: its members, in group_members; n GROUP_OPEN: they are being read */
+    struct token value; /* SYM_PARAM */
+};
+
+#define GROUP_OPEN UINT32_MAX
+
+/* A program: one header line, which may stand for several nodes. */
+struct program {
+    uint32_t line; /* index */
+    uint32_t code; /* first instruction */
+    uint32_t vars;
+    struct ids handlers;
+    bool keeps;
+    bool timeless; /* repeats without end or `stop` */
+    bool restless; /* and does so by `repeat:`, which keeps the run going on any thread */
+    struct place repeats;
+};
+
+/* Indices of the lines of a custom lock. A section that it lacks is 0. */
+struct custom_lock {
+    uint32_t line, section[SECTIONS];
+    bool timed; /* it has a `hold for` */
+};
+
+/* A thread that runs a program. */
+struct runner {
+    uint32_t symbol; /* the node */
+    uint32_t program;
+    const char *thread; /* "checkin", or NULL: the main one */
+    const struct token *at;
+};
+
+enum value_type {
+    TYPE_ANY,
+    TYPE_NONE,
+    TYPE_INT,
+    TYPE_NS,
+    TYPE_TEXT,
+    TYPE_BOOL,
+    TYPE_GRANT, /* from here on no values: what a variable can hold besides */
+    TYPE_JOB,
+    TYPE_BATCH,
+    TYPE_ROW,
+    TYPE_SESSION /* the variable's `table` is its first `open` */
+};
+
+struct variable {
+    const char *name; /* "": hidden */
+    uint8_t type;     /* enum value_type */
+    uint8_t reads;    /* a read set it: .token and .version may stand behind it */
+    uint8_t set;      /* a line that was compiled before, or one of the loop around, sets it */
+    uint8_t empty;    /* so far only `let NAME = none` sets it */
+    uint16_t sets;    /* how many lines set it */
+    uint16_t table;   /* TYPE_ROW: whose; TYPE_BATCH: which queue. Those of its columns, or jobs, follow it */
+    uint16_t lock;    /* TYPE_GRANT: of which lock */
+};
+
+/* What a line makes of a variable. */
+struct variable_kind {
+    enum value_type type;
+    bool reads;
+    uint16_t table; /* or queue, or lock */
+};
+
+/* A table's column in the making. */
+struct column {
+    name_id name;
+    uint16_t table;
+    uint8_t type; /* enum value_type of what it holds besides none; TYPE_ANY: not known */
+};
+
+/* What a cell holds at the start. */
+struct cell_start {
+    name_id row;
+    uint16_t column;
+    struct word_value value;
+};
+
+/* A `some`, `no` or `count` in a program: the table is asked before the step runs. */
+struct hidden_query {
+    const struct token *at;
+    uint16_t var;
+};
+
+/* `alive` names other tables, so it is compiled when all are laid out. */
+struct alive_line {
+    const struct line *line;
+    const struct token *from, *to;
+    uint16_t table;
+};
+
+struct hidden_read {
+    uint16_t reg, var;
+};
+
+/* `ACTOR VERB [OBJECT] [#N]` of a trigger; actor: its symbol. */
+struct event {
+    struct trigger_plan plan;
+    uint32_t actor;
+};
+
+/* The lines of a block that are still to come: indices. */
+struct block {
+    uint32_t at, end;
+};
+
+/* Of a question: its time has to come in one of its cases. */
+struct ask_time {
+    struct place place;
+    ns until; /* the latest horizon */
+    bool comes;
+};
+
+/* What scenario_parse() remembers over all cases. */
+struct checks {
+    struct arena *arena;
+    struct diags *warnings;
+    struct interner names;
+    LIST(uint8_t) used;          /* by number in names */
+    LIST(struct place) declared; /* by number; line 0: never */
+    LIST(const char *) what;     /* "node", "lock" ... */
+    uint8_t *seen;               /* by line: some case kept it */
+    LIST(struct ask_time) ask_times;
+    struct compile **others; /* by case: see elsewhere.c */
+};
+
+struct compile {
+    const struct scenario *s;
+    uint32_t case_index, removed;
+    struct diags *diags;
+    struct checks *checks; /* NULL: compile only */
+    struct arena *arena;
+    struct compiled *out;
+
+    const struct token *t;   /* the statement's next token */
+    const struct line *line; /* of the statement */
+    bool bad;                /* the statement has been complained of */
+    bool broken;             /* what exists cannot be laid out: nothing more is read of this case */
+    bool is_other;           /* only what exists is asked of this one: see elsewhere.c */
+    bool is_variant;         /* gates are turned: see variant.c */
+    struct compile **others; /* where there are no checks */
+
+    struct compile *turned[GATES_MAX]; /* this case with one gate switched: see elsewhere.c */
+
+    struct interner names;
+    LIST(const char *) used_names;
+    LIST(bool) name_is_used;
+    LIST(uint32_t) symbol_of; /* by name: 1 + index of symbols */
+    LIST(struct symbol) symbols;
+    LIST(uint32_t) group_members; /* symbols */
+    LIST(struct program) programs;
+    LIST(struct runner) runners;
+    LIST(uint32_t) program_of; /* by client */
+
+    LIST(struct machine_plan) machines;
+    LIST(struct process_plan) processes;
+    LIST(struct thread_plan) threads;
+    LIST(name_id) identity_of; /* by machine: what `identity` says */
+    LIST(name_id) identity;    /* by process */
+    LIST(struct actor) actors;
+    LIST(struct service_plan) services;
+    LIST(struct client_plan) clients;
+    LIST(struct lock_plan) locks;
+    struct custom_lock custom[LOCKS_MAX];
+    ns patience;            /* see struct sim_plan; 0: no lock is custom */
+    LIST(uint8_t) acquired; /* by lock: some program acquires it */
+    LIST(struct store_plan) stores;
+    LIST(struct queue_plan) queues;
+    LIST(struct job_plan) jobs; /* sorted by queue when the programs have been looked through */
+    LIST(struct table_plan) tables;
+    LIST(struct server_plan) servers;
+    LIST(struct open_plan) opens;
+    LIST(struct place) open_places;
+    bool has_sessions;
+    LIST(struct column) columns; /* these two by table, likewise */
+    LIST(struct row_plan) rows;
+    LIST(struct cell_start) cell_starts;
+    LIST(struct column_plan) column_plans;
+    LIST(struct cell_plan) cells;
+    LIST(struct word_value) words;
+    LIST(struct statement_plan) statements;
+    LIST(struct set_plan) sets;
+    LIST(uint32_t) captures;
+    LIST(struct register_plan) registers;
+    LIST(uint32_t) register_of; /* by name: 1 + index of registers */
+    LIST(struct link_plan) links;
+    LIST(struct range_plan) ranges;
+    LIST(struct fault_plan) faults;
+    LIST(struct trigger_plan) triggers;
+    LIST(uint32_t) trigger_lines;
+    LIST(uint16_t) ids;
+    LIST(uint32_t) marks; /* by process: see ids_add_process() */
+    LIST(uint32_t) thread_marks;
+    LIST(uint16_t) process_on; /* by machine: the first of its processes */
+    LIST(struct instr) code;
+    LIST(struct expr_op) exprs;
+    LIST(struct value_name) value_names;
+    LIST(struct handler) handlers;
+    LIST(struct expectation) expectations;
+    LIST(struct own_line) own_lines;
+    LIST(struct fact) facts;
+    struct own_line *own_line; /* the line of a rule that is being read; else NULL */
+    const struct token *every; /* a rule's `every`, which needs `until` */
+    LIST(struct fault_plan) mays;
+    LIST(uint32_t) inert; /* lines; see variant.c */
+    LIST(struct ask) asks;
+    LIST(struct place) ask_places; /* of their times */
+    LIST(struct ask_choice) choices;
+    struct link_plan link_default;
+    bool has_net, has_sync;
+    ns sync_ns, until;
+    uint64_t limit[8]; /* enum limit_kind; 0: not said */
+
+    LIST(struct variable) vars; /* of the program being compiled */
+    LIST(const char *) shared;  /* the names of `my.` variables */
+    uint32_t hidden_vars;
+    uint32_t first_variable; /* those before it cannot be named here */
+    uint8_t section;         /* enum lock_section: being compiled, of section_lock */
+    uint16_t section_lock;
+    struct program *program;
+    struct block *block;
+    uint32_t condition; /* 1 + the `if` or `require` that leads to the next instruction; 0: none */
+    uint32_t loops;     /* around the next instruction */
+    bool in_transaction;
+    uint16_t transaction_server;
+    struct ids handled;                    /* the code that the next `on` line stands beside */
+    uint8_t within_is;                     /* see time_limit.c */
+    bool in_constant;                      /* only literals and params may stand in expressions */
+    bool after_loss;                       /* below `on lease-lost:` or `on zombie:` */
+    LIST(struct hidden_read) hidden_reads; /* of the `require` being compiled */
+    bool in_expectation;                   /* registers and locks may stand in expressions */
+    bool in_require;                       /* registers may, and are read first */
+    bool in_let;                           /* clocks may */
+    bool in_statement;                     /* columns of statement_table may; what is the client's is captured */
+    bool has_row;                          /* and there is a row, whose columns have values */
+    uint16_t statement_table;
+    struct statement_plan statement; /* in the making */
+    uint16_t scanned[SCANS_MAX];     /* the tables of the `some`, `no` and `count` that are open */
+    uint16_t scans;
+    bool may_take_next;
+    LIST(struct alive_line) alive_lines;
+    LIST(struct hidden_query) hidden_queries;
+    LIST(struct expr_op) leaves; /* of the statement being compiled: what its client gives it */
+    bool in_notes;               /* what only `trace --notes` prints may */
+    bool has_above;              /* an expectation stands above */
+    uint8_t above;               /* the `when` of the last one */
+    uint32_t parentheses, stack; /* of the expression being compiled */
+    bool has_at_most;
+    uint32_t at_most;
+    struct fault_plan may;   /* in the making */
+    struct fault_plan fault; /* likewise */
+    const struct event *fault_event;
+};
+
+enum limit_kind {
+    LIMIT_EVENTS,
+    LIMIT_PENDING,
+    LIMIT_MESSAGES,
+    LIMIT_RECORDS,
+    LIMIT_LABELS,
+    LIMIT_CALLS,
+    LIMIT_EFFECTS,
+    LIMIT_ROWS,
+    LIMITS
+};
+
+typedef void (*word_handler)(struct compile *c);
+struct dispatch {
+    const char *name;
+    uint32_t built;
+    word_handler run;
+};
+
+typedef void (*line_take)(struct compile *c, void *above);
+typedef void (*step_visit)(struct compile *c, const struct token *step, void *context);
+typedef void (*symbol_visit)(struct compile *c, uint32_t symbol, void *context);
+typedef void (*text_visit)(struct compile *c, const struct token *at, const char *text, void *context);
+
+/* w1..w9 */
+struct range {
+    char stem[NAME_BYTES_MAX + 1];
+    int width;
+    int64_t from, to;
+};
+
+struct expr {
+    uint32_t first; /* NONE32: none */
+    uint8_t type;   /* enum value_type */
+    bool constant;
+    int64_t value; /* a constant's */
+};
+
+static inline const struct line *line_at(const struct compile *c, uint32_t index)
+{
+    return &c->s->src.lines.row[index];
+}
+
+/* parse.c */
+/* The grammar is recursive: a time can be arithmetic, an expression can name an event, and a message can ask what
+ * another case has. So these few are defined in higher rooms. */
+void complain(struct compile *c, const struct token *at, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* "expected WHAT, found 'x'" */
+void complain_expected(struct compile *c, const char *what);
+void complain_unknown(struct compile *c, const struct token *at, const char *what, const char *const *words,
+                      uint32_t n);
+bool line_seen(struct compile *c, const struct line *line);       /* kept? and notes it for the checks */
+void statement_begin(struct compile *c, const struct line *line); /* c->t: its tokens, continuation lines included */
+/* Calls back for each kept line below, begun as a statement of its own. above: what is known of what stands above. */
+void statements_below(struct compile *c, const struct line *line, line_take take, void *above);
+void statement_end(struct compile *c); /* nothing may be left */
+/* Calls back with the first word of each step of the lines from..to that the case keeps. */
+void visit_steps(struct compile *c, uint32_t from, uint32_t to, step_visit visit, void *context);
+/* Runs the handler of the word at c->t, which stays there. */
+void dispatch_word(struct compile *c, const struct dispatch *rows, uint32_t n, const char *what);
+bool at_word(const struct compile *c, const char *word);
+bool take_word(struct compile *c, const char *word);
+void need_word(struct compile *c, const char *word);
+bool take_symbol(struct compile *c, enum token_kind kind);
+void need_symbol(struct compile *c, enum token_kind kind);
+const struct token *take_name(struct compile *c, const char *what); /* a token, T_END when there is none */
+const char *take_text(struct compile *c);
+int64_t take_count(struct compile *c, int64_t least, int64_t most, const char *what);
+ns take_duration(struct compile *c, ns least);
+ns take_signed_duration(struct compile *c);
+int64_t take_ppb(struct compile *c);
+void take_range(struct compile *c, ns *from, ns *to);
+/* The literal at c->t, or the param of that name. NULL: neither. */
+const struct token *peek_literal(struct compile *c);
+bool is_session_clause(const struct compile *c, const struct token *t); /* `of SESSION` */
+/* Whether the word stands as a step in the kept lines of this block, or behind one of their colons. */
+bool block_says(struct compile *c, const struct line *line, const char *word);
+ns take_range_most(struct compile *c, const struct token *at, ns least); /* behind the `..` */
+
+/* range.c */
+uint16_t range_of_line(struct compile *c, ns least, ns most); /* 1 + its row; 0: the two ends are the same */
+void take_range_end(struct compile *c, const struct token *at, struct instr *i); /* behind the time of a step */
+void check_stretches(struct compile *c);
+
+/* symbols.c */
+name_id name_of(struct compile *c, const char *text);
+name_id name_known(const struct compile *c, const char *text); /* NONE16: nowhere interned */
+const char *name_text(const struct compile *c, name_id name);
+uint32_t symbol_find(const struct compile *c, const char *text); /* NONE32 */
+struct symbol *symbol_at(struct compile *c, uint32_t index);
+/* Declares a name; a second role for one that has another is allowed only for a node and a service. */
+uint32_t symbol_declare(struct compile *c, const struct token *at, const char *text, uint16_t kind, const char *what);
+uint32_t symbol_make(struct compile *c, const char *text);
+void name_used(struct compile *c, const char *text);
+void name_declared(struct compile *c, const struct token *at, const char *text, const char *what);
+/* A name with dots: w1, leader.1, w1.checkin.keeper. Returns the symbol, NONE32 and a problem if there is none of
+ * these kinds. what: "node", "lock" ... */
+uint32_t take_path(struct compile *c, uint16_t kinds, const char *what);
+const char *take_path_text(struct compile *c, char *buffer, size_t size);
+void symbol_unknown(struct compile *c, const struct token *at, const char *text, uint16_t kinds, const char *what);
+/* "'x' is declared already, as a lock on line 5", of a name that was to be of this kind. */
+void complain_declared(struct compile *c, const struct token *at, uint32_t symbol, uint16_t kind);
+/* NAME... with ranges, groups and leader.*; calls back once for each symbol. */
+void take_paths(struct compile *c, uint16_t kinds, const char *what, symbol_visit visit, void *context);
+/* `w1` or `w1..w9`: calls back with each text. */
+void take_names(struct compile *c, text_visit visit, void *context);
+bool range_read(const char *from, const char *to, struct range *r);
+bool lock_is_custom(const struct compile *c, uint32_t lock);
+uint16_t voter_process(const struct compile *c, const struct lock_plan *lock, uint32_t voter);
+uint32_t variable_find(const struct compile *c, const char *name);
+
+/* elsewhere.c */
+/* "'x' exists only in case one", if that is so; the second: of a register, row or job. */
+void complain_elsewhere(struct compile *c, const struct token *at, const char *text, uint16_t kinds);
+void complain_thing_elsewhere(struct compile *c, const struct token *at, const char *text);
+/* Whether some case that keeps the line has the thing: a register that a program touches, a row, a job (in quotes). */
+bool thing_elsewhere(struct compile *c, const char *text);
+/* Whether another case has a symbol of this name, of one of these kinds. */
+bool symbol_elsewhere(struct compile *c, const char *text, uint16_t kinds);
+
+/* time_limit.c */
+void take_with_time_limit(struct compile *c, word_handler take); /* `take` reads the rest of the step */
+/* The tokens of a step without its `within D`; *limit: where that stood, NULL: it has none. */
+const struct token *without_time_limit(struct compile *c, const struct token *step, const struct token **limit);
+
+void compile_what_exists(struct compile *c);
+void scenario_check_protocol(const char *text, size_t length, struct diags *diags);
+struct expr take_constant(struct compile *c); /* arithmetic on literals and params; it leaves no code */
+bool fact_is_next(struct compile *c);
+uint16_t take_fact(struct compile *c);
+
+#endif

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * range.c - times that a file leaves open: `net delay 1ms..200ms`, `work 1s..1m`, `wait 0s..5s`.
+ *
+ * One line is one range, however many links or programs it stands for.
+ */
+#include "scenarios/language/compiler/compile.h"
+
+uint16_t range_of_line(struct compile *c, ns least, ns most)
+{
+    struct range_plan range = {least, most, c->line->number, 1};
+    if (c->bad || least == most)
+        return 0;
+    for (uint32_t i = 0; i < c->ranges.n; i++) {
+        const struct range_plan *other = &c->ranges.row[i];
+        if (other->least == least && other->most == most && other->line == range.line)
+            return (uint16_t)(i + 1);
+        range.ordinal += other->least == least && other->most == most;
+    }
+    if (c->ranges.n >= RANGES_MAX) {
+        complain(c, c->t - 1, "a case can have at most %u ranges", RANGES_MAX);
+        return 0;
+    }
+    *LIST_ADD(c->arena, &c->ranges) = range;
+    return (uint16_t)c->ranges.n;
+}
+
+void take_range_end(struct compile *c, const struct token *at, struct instr *i)
+{
+    ASSERT(i->op == OP_WORK || i->op == OP_WAIT);
+    if (i->expr != NONE32)
+        complain(c, at, "a range needs two fixed times, as in 1s..1m; this one is not known before the run");
+    i->count = range_of_line(c, i->duration, take_range_most(c, at, i->duration));
+}
+
+static bool has_range(const struct compile *c, const struct fault_plan *f)
+{
+    for (const struct range_plan *r = c->ranges.row; r != NULL && r < c->ranges.row + c->ranges.n; r++)
+        if (stretch_names(f, r))
+            return true;
+    return false;
+}
+
+static bool has_ranged_step(const struct model_plan *p, uint16_t thread)
+{
+    return p->actor_of[thread].client != NONE16 && client_has_range(p, p->actor_of[thread].client);
+}
+
+void check_stretches(struct compile *c)
+{
+    for (const struct fault_plan *f = c->faults.row; f != NULL && f < c->faults.row + c->faults.n; f++) {
+        const struct line *line = c->s->src.lines.row;
+        const char *problem = NULL;
+        if (f->kind == FAULT_STRETCH_ALL && !has_range(c, f))
+            problem = "this case has no such range; write it as its line does, as in stretch all 1s..1m";
+        if (f->kind == FAULT_STRETCH_STEP && !has_ranged_step(&c->out->model, f->thread))
+            problem = "this thread has no step to stretch; give its 'work' or 'wait' a range, as in work 1s..1m";
+        if (problem == NULL)
+            continue;
+        while (line->number != f->line)
+            line++;
+        const struct token *word = line_start(c->s, line);
+        while (word[1].kind != T_END && !token_is(word, "stretch"))
+            word++;
+        diag_add(c->diags, token_place(word), "%s", problem);
+    }
+}

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * server.c - servers. Every machine with a table is one; a `server` line names it and changes its time limits.
+ */
+#include "scenarios/language/declarations/declarations.h"
+
+#define KEEPALIVE_NS ((7200 + 9 * 75) * NS_PER_S) /* Linux waits two hours, then sends nine probes */
+
+static uint16_t server_find(const struct compile *c, uint16_t machine)
+{
+    for (uint32_t i = 0; i < c->servers.n; i++)
+        if (c->servers.row[i].machine == machine)
+            return (uint16_t)i;
+    return NONE16;
+}
+
+static struct server_plan *server_add(struct compile *c, uint16_t machine)
+{
+    struct server_plan *server = LIST_ADD(c->arena, &c->servers);
+    *server = (struct server_plan){.name = c->machines.row[machine].name,
+                                   .machine = machine,
+                                   .service = NONE16,
+                                   .keepalive = KEEPALIVE_NS,
+                                   .idle = NS_NEVER,
+                                   .lock_wait = NS_NEVER};
+    return server;
+}
+
+static void server_option(struct compile *c, struct server_plan *server, uint32_t *seen)
+{
+    static const char *const words[] = {"keepalive", "idle", "lock-wait"};
+    option_once(c, words, 3, seen);
+    if (take_word(c, "keepalive"))
+        server->keepalive = take_duration(c, 1);
+    else if (take_word(c, "idle"))
+        server->idle = take_duration(c, 1);
+    else if (take_word(c, "lock-wait"))
+        server->lock_wait = take_duration(c, 1);
+    else if (at_word(c, "replicas") || at_word(c, "lag"))
+        complain(c, c->t, "'%s' is not in this version yet", c->t->text);
+    else if (c->t->kind == T_WORD)
+        complain_unknown(c, c->t, "option of a server", words, 3);
+    else
+        complain_expected(c, "'keepalive', 'idle' or 'lock-wait'");
+}
+
+/* The services are declared first, so their `at` has made the machine. */
+void declare_server(struct compile *c)
+{
+    c->t++;
+    const struct token *name = take_name(c, "the name of the server");
+    uint32_t index = c->bad ? NONE32 : symbol_find(c, name->text), seen = 0;
+    if (index != NONE32 && symbol_at(c, index)->kinds != SYM_MACHINE)
+        complain_declared(c, name, index, SYM_MACHINE);
+    else if (index == NONE32)
+        complain(c, name, "nothing is at server '%.40s'; add 'table jobs at %.40s', or use 'node' for a program",
+                 name->text, name->text);
+    else if (server_find(c, symbol_at(c, index)->machine) != NONE16)
+        complain(c, name, "server '%.40s' is declared twice; put its options on one line", name->text);
+    if (c->bad || c->arena->failed)
+        return;
+    struct server_plan *server = server_add(c, symbol_at(c, index)->machine);
+    server->declared = 1;
+    while (!c->bad && c->t->kind != T_END)
+        server_option(c, server, &seen);
+}
+
+void layout_servers(struct compile *c)
+{
+    for (uint32_t i = 0; i < c->tables.n && !c->arena->failed; i++) {
+        struct table_plan *table = &c->tables.row[i];
+        if (table->service >= c->services.n)
+            continue;
+        uint16_t machine = c->processes.row[c->threads.row[c->services.row[table->service].thread].process].machine;
+        if (machine >= c->machines.n)
+            continue;
+        uint16_t found = server_find(c, machine);
+        struct server_plan *server = found == NONE16 ? server_add(c, machine) : &c->servers.row[found];
+        table->server = server_find(c, machine);
+        if (server->service == NONE16)
+            server->service = table->service;
+    }
+}
+
+uint16_t take_server(struct compile *c)
+{
+    const struct token *at = c->t;
+    uint32_t index = take_path(c, SYM_NODE | SYM_MACHINE | SYM_TABLE, "server");
+    if (index == NONE32)
+        return NONE16;
+    uint16_t server = server_find(c, symbol_machine(c, index));
+    if (server != NONE16 && c->servers.row[server].service != NONE16)
+        return server;
+    complain(c, at, "'%.40s' has no table; add a line such as 'table jobs at %.40s'", at->text, at->text);
+    return NONE16;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * events.h - the lines about what happens in a run: faults, `may`, expectations, rules and questions.
+ */
+#ifndef FENCEPOST_LANGUAGE_EVENTS_H
+#define FENCEPOST_LANGUAGE_EVENTS_H
+
+#include "scenarios/language/programs/programs.h"
+
+struct link_ends {
+    struct ids from, to;
+    bool both_ways;
+};
+
+/* expect.c */
+void compile_case_line(struct compile *c);
+void compile_expectation(struct compile *c, enum expect_when when, ns time, const struct event *event);
+/* effect "NAME" once, or N times; the number. After `not` it may be left out: NONE32. */
+uint32_t take_effects(struct compile *c, name_id *effect, bool negated);
+bool pattern_is_next(struct compile *c);
+void take_pattern(struct compile *c, struct expectation *e);
+void take_no_leader(struct compile *c, struct expectation *e);
+uint32_t take_times(struct compile *c); /* `once`, or N `times` */
+void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level);
+
+/* event.c */
+void take_event(struct compile *c, bool before, struct event *out);
+name_id take_actor(struct compile *c, uint32_t *symbol);
+/* Whoever stands before a verb: an actor, or a main thread alone, of which only some verbs tell. */
+name_id take_subject(struct compile *c, uint32_t *symbol);
+void check_subject(struct compile *c, const struct token *at, uint32_t symbol, uint32_t verb);
+uint32_t take_verb(struct compile *c);
+name_id take_object(struct compile *c, uint32_t verb);
+bool object_is_next(const struct compile *c, uint32_t verb);
+name_id take_row_name(struct compile *c, bool cell); /* TABLE/KEY, or TABLE/KEY.COLUMN */
+
+/* fault.c */
+bool is_fault_word(const char *text);
+void compile_fault(struct compile *c, ns at, const struct event *event); /* one of the two: at >= 0, or an event */
+void ids_add_thread(struct compile *c, uint32_t first, uint16_t thread);
+void ids_fit(struct compile *c); /* complains if the lists are too long already */
+/* The processes a name stands for; first_id: a uint32_t, where the list in c->ids begins. */
+void visit_processes(struct compile *c, uint32_t symbol, void *first_id);
+/* NAME..., as lists of processes: theirs; one that stands for each of their machines; those of services alone. */
+struct ids take_processes(struct compile *c, const char *what);
+struct ids take_machines(struct compile *c);
+struct ids take_services(struct compile *c);
+void take_losing(struct compile *c, uint8_t *losing); /* `losing X`, if nothing is lost so far; enum losing */
+/* A -> B, and A - B where that is allowed. */
+struct link_ends take_link(struct compile *c, bool both_allowed);
+
+/* may.c */
+void compile_may(struct compile *c);
+void compile_at_most(struct compile *c); /* `most N faults`, behind `at` */
+
+/* ask.c */
+void compile_ask(struct compile *c);
+void note_ask_times(struct compile *c); /* when all lines of the case are known */
+void check_ask_times(const struct checks *checks, struct diags *d);
+
+/* rule.c */
+void compile_rule(struct compile *c);
+void finish_rules(struct compile *c);
+
+#endif

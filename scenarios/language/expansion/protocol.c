@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * protocol.c - finds protocols and reads their parameters.
+ *
+ * Those of the file and its `use` lines hide those of the library, so a larger library changes no file.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "scenarios/embedded.h"
+#include "scenarios/language/expansion/expand.h"
+#include "scenarios/language/syntax/hints.h"
+
+static const char *const kind_names[BIND_CHOICE] = {"DURATION", "NUMBER", "TEXT", "NAME", "NAMES"};
+
+bool is_protocol_line(const struct token *t) { return token_is(t, "protocol") && t[1].kind == T_WORD; }
+bool is_use_line(const struct token *t) { return token_is(t, "use") && t[1].kind == T_STRING; }
+bool is_action(const struct token *t, const char *action) { return token_is(t, "to") && token_is(&t[1], action); }
+
+static bool is_built_in(const char *word)
+{
+    for (uint32_t i = 0; lock_services[i].word != NULL; i++)
+        if (strcmp(lock_services[i].word, word) == 0)
+            return true;
+    return word_among(word, "lease attempts margin renew at ttl custom");
+}
+
+bool names_protocol(const struct token *t)
+{
+    return (token_is(t, "lock") || token_is(t, "queue")) && t[1].kind == T_WORD && t[2].kind == T_WORD &&
+           (t[3].kind == T_WORD || t[3].kind == T_END) && !is_built_in(t[2].text);
+}
+
+const struct parameter *parameter_find(const struct protocol *p, const char *name)
+{
+    for (uint32_t i = 0; i < p->parameters.n; i++)
+        if (strcmp(p->parameters.row[i].name, name) == 0)
+            return &p->parameters.row[i];
+    return NULL;
+}
+
+const char *parameter_example(const struct parameter *p)
+{
+    static const char *const examples[BIND_CHOICE] = {"30s", "3", "\"text\"", "db", "r1..r5"};
+    return p->kind == BIND_CHOICE ? p->choices.row[0] : examples[p->kind];
+}
+
+bool protocol_has(const struct protocol *p, const char *action)
+{
+    for (uint32_t i = p->body; i < p->end; i = p->src->lines.row[i].end)
+        if (is_action(source_start(p->src, &p->src->lines.row[i]), action))
+            return true;
+    return false;
+}
+
+static const struct protocol *protocol_known(const struct scenario *s, const char *name)
+{
+    const struct protocol *p = s->protocols;
+    while (p != NULL && strcmp(p->name, name) != 0)
+        p = p->next;
+    return p;
+}
+
+/* --- one protocol ----------------------------------------------------------------------------------- */
+
+static bool is_parameter_line(const struct token *t)
+{
+    if (t->kind != T_WORD || t[1].kind != T_WORD || find_colon(t)->kind == T_COLON || is_protocol_line(t))
+        return false;
+    return t[2].kind == T_BAR || !is_top_word(t->text) ||
+           t[1].text[strspn(t[1].text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\0';
+}
+
+/* NAME KIND [= VALUE], or NAME CHOICE | CHOICE ... [= CHOICE] */
+static void read_parameter(struct scenario *s, struct protocol *p, const struct token *t, struct diags *d)
+{
+    struct parameter row = {.name = t->text};
+    if (parameter_find(p, t->text) != NULL)
+        diag_add(d, token_place(t), "parameter '%s' appears twice; remove one", t->text);
+    if (p->parameters.n == PARAMETERS_MAX)
+        diag_add(d, token_place(t), "a protocol can have at most %u parameters", PARAMETERS_MAX);
+    t++;
+    while (row.kind < BIND_CHOICE && !token_is(t, kind_names[row.kind]))
+        row.kind++;
+    if (row.kind == BIND_CHOICE) {
+        if (t[1].kind != T_BAR)
+            diag_unknown(d, token_place(t), "kind of parameter", t->text, kind_names, BIND_CHOICE);
+        *LIST_ADD(&s->arena, &row.choices) = t->text;
+        for (; t[1].kind == T_BAR && t[2].kind == T_WORD; t += 2)
+            *LIST_ADD(&s->arena, &row.choices) = t[2].text;
+    }
+    if (t[1].kind == T_EQ)
+        row.fallback = &t[2];
+    else if (t[1].kind != T_END)
+        diag_add(d, token_place(&t[1]), "expected '=' and a default, or the end of the line");
+    *LIST_ADD(&s->arena, &p->parameters) = row;
+}
+
+static void add_optional(struct scenario *s, struct protocol *p, const char *name)
+{
+    if (parameter_find(p, name) == NULL)
+        *LIST_ADD(&s->arena, &p->parameters) = (struct parameter){name, BIND_DURATION, .optional = true};
+}
+
+static void check_body_line(const struct protocol *p, const struct token *t, struct diags *d)
+{
+    static const char *const of_lock[] = {"acquire", "renew", "release"};
+    static const char *const of_queue[] = {"claim",    "keep", "heartbeat", "check",
+                                           "complete", "fail", "reap",      "enqueue"};
+    const char *const *words = p->is_queue ? of_queue : of_lock;
+    uint32_t n = p->is_queue ? sizeof of_queue / sizeof *of_queue : sizeof of_lock / sizeof *of_lock, i = 0;
+    if (!token_is(t, "to"))
+        return;
+    while (i < n && !token_is(&t[1], words[i]))
+        i++;
+    if (i == n)
+        diag_unknown(d, token_place(&t[1]), p->is_queue ? "action of a queue" : "action of a lock", t[1].text, words,
+                     n);
+    else if (t[2].kind != T_COLON)
+        diag_add(d, token_place(&t[2]), "expected ':'");
+}
+
+static void read_body(struct scenario *s, struct protocol *p, struct diags *d)
+{
+    const struct line *lines = p->src->lines.row;
+    for (p->body = p->line + 1; p->body < p->end && d->total == 0; p->body++) {
+        if (lines[p->body].n == 0)
+            continue;
+        const struct token *t = &p->src->tokens.row[lines[p->body].first];
+        if (!is_parameter_line(t))
+            break;
+        read_parameter(s, p, t, d);
+    }
+    p->is_queue = protocol_has(p, "claim");
+    if (!p->is_queue && !protocol_has(p, "acquire"))
+        diag_add(d, token_place(source_start(p->src, &lines[p->line])),
+                 "a protocol needs 'to acquire:' for a lock, or 'to claim:' for a queue");
+    for (uint32_t i = p->body; i < p->end && d->total == 0; i = lines[i].end)
+        check_body_line(p, source_start(p->src, &lines[i]), d);
+    add_optional(s, p, "retry");
+    if (protocol_has(p, "renew"))
+        add_optional(s, p, "renew");
+}
+
+/* from: its file and its first line. */
+static void read_protocol(struct scenario *s, struct protocol from, struct diags *d)
+{
+    const struct line *line = &from.src->lines.row[from.line];
+    const struct token *t = source_start(from.src, line), *end = &t[2 + (t[2].kind == T_STRING)];
+    struct protocol *p = arena_alloc(&s->arena, sizeof *p);
+    if (end->kind != T_END)
+        diag_add(d, token_place(end), "expected a title in double quotes, then the end of the line");
+    else if (is_built_in(t[1].text))
+        diag_add(d, token_place(&t[1]), "'%s' is built in; give the protocol another name", t[1].text);
+    else if (protocol_known(s, t[1].text) != NULL)
+        diag_add(d, token_place(&t[1]), "there is already a protocol '%s'", t[1].text);
+    if (p == NULL)
+        return;
+    *p = from;
+    p->name = t[1].text;
+    p->title = t[2].text;
+    p->end = line->end;
+    p->next = s->protocols;
+    s->protocols = p;
+    read_body(s, p, d);
+}
+
+/* --- files ------------------------------------------------------------------------------------------ */
+
+void protocol_file_read(struct scenario *s, const char *file, const char *text, size_t n, uint32_t used_at,
+                        struct diags *d)
+{
+    const struct protocol *before = s->protocols;
+    struct source *src = arena_alloc(&s->arena, sizeof *src);
+    if (src == NULL)
+        return;
+    source_read(src, &s->arena, text, n, d);
+    for (uint32_t i = 0; i < src->lines.n && d->total == 0 && !s->arena.failed; i = src->lines.row[i].end) {
+        if (src->lines.row[i].n == 0)
+            continue;
+        const struct token *t = &src->tokens.row[src->lines.row[i].first];
+        if (t == src->tokens.row) {
+            if (!token_is(t, "fencepost") || t[1].kind != T_NUMBER || t[1].value != LANGUAGE_VERSION)
+                diag_add(d, token_place(t), "expected 'fencepost %d'", LANGUAGE_VERSION);
+        } else if (is_protocol_line(t)) {
+            read_protocol(s, (struct protocol){.file = file, .src = src, .line = i, .used_at = used_at}, d);
+        } else {
+            diag_add(d, token_place(t), "%s",
+                     is_use_line(t) ? "a protocol file cannot use itself or another file"
+                                    : "expected 'protocol'; a protocol file holds nothing else");
+        }
+    }
+    if (s->protocols == before && d->total == 0 && !s->arena.failed)
+        diag_add(d, (struct place){.line = 1}, "this file has no protocol");
+}
+
+/* The first problem of the other file is reported at the word that names it. */
+static void read_other(struct scenario *s, const struct token *at, struct embedded_file file, struct diags *d)
+{
+    struct diags inner = {0};
+    char origin[128];
+    protocol_file_read(s, file.name, file.text, file.n, at->kind == T_STRING ? at->line : 0, &inner);
+    if (inner.n == 0)
+        return;
+    (void)snprintf(origin, sizeof origin, "in %.100s:%u", file.name, inner.row[0].line);
+    diag_append(&inner.row[0], origin);
+    diag_add(d, token_place(at), "%s", inner.row[0].text);
+}
+
+static void read_use(struct scenario *s, const struct token *name, file_reader reader, struct diags *d)
+{
+    const char *suffix = strrchr(name->text, '.');
+    if (name[1].kind != T_END || name->text[0] == '/' || suffix == NULL || strcmp(suffix, ".fence") != 0) {
+        diag_add(d, token_place(name), "expected one .fence file, named from this file's folder: use \"mine.fence\"");
+        return;
+    }
+    struct used_file file = {.problem = "there are no files here; paste the protocol into this file"};
+    if (reader != NULL)
+        file = reader(s->file, name->text);
+    s->arena.failed |= file.text == NULL && file.problem == NULL;
+    if (file.problem != NULL)
+        diag_add(d, token_place(name), "cannot use this file: %s", file.problem);
+    else if (file.text != NULL)
+        read_other(s, name, (struct embedded_file){name->text, file.text, file.n}, d);
+    free(file.text);
+}
+
+void protocols_read(struct scenario *s, file_reader reader, struct diags *d)
+{
+    const char *slash = strrchr(s->file, '/'), *file = slash == NULL ? s->file : slash + 1;
+    for (uint32_t i = 0; i < s->src.lines.n && d->total == 0 && !s->arena.failed; i = s->src.lines.row[i].end) {
+        const struct token *t = source_start(&s->src, &s->src.lines.row[i]);
+        if (!is_protocol_line(t) && !is_use_line(t))
+            continue;
+        if (t != line_token(s, &s->src.lines.row[i], 0))
+            diag_add(d, token_place(t), "'%s' applies to every case; remove the [...] before it", t->text);
+        else if (is_use_line(t))
+            read_use(s, &t[1], reader, d);
+        else
+            read_protocol(s, (struct protocol){.file = file, .src = &s->src, .line = i}, d);
+    }
+}
+
+void protocols_read_released(struct scenario *s, struct diags *d)
+{
+    for (const struct embedded_file *f = released_protocols; f < released_protocols + released_protocols_n; f++)
+        if (protocol_known(s, f->name) == NULL)
+            protocol_file_read(s, f->name, f->text, f->n, 0, d);
+}
+
+/* --- by name ---------------------------------------------------------------------------------------- */
+
+static void complain_no_protocol(struct scenario *s, const struct token *t, struct diags *d)
+{
+    LIST(const char *) words = {0};
+    for (uint32_t i = 0; token_is(t, "lock") && lock_services[i].word != NULL; i++)
+        *LIST_ADD(&s->arena, &words) = lock_services[i].word;
+    if (token_is(t, "queue"))
+        *LIST_ADD(&s->arena, &words) = "lease";
+    for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
+        *LIST_ADD(&s->arena, &words) = p->name;
+    for (uint32_t i = 0; i < protocol_files_n; i++)
+        if ((strstr(protocol_files[i].text, "to claim:") != NULL) == token_is(t, "queue"))
+            *LIST_ADD(&s->arena, &words) = protocol_files[i].name;
+    diag_unknown(d, token_place(&t[2]), token_is(t, "lock") ? "kind of lock" : "kind of queue", t[2].text, words.row,
+                 words.n);
+}
+
+const struct protocol *protocol_find(struct scenario *s, const struct token *t, struct diags *d)
+{
+    for (uint32_t i = 0; i < protocol_files_n; i++) {
+        struct embedded_file file = protocol_files[i];
+        char name[2 * NAME_BYTES_MAX];
+        if (!token_is(&t[2], file.name) || protocol_known(s, file.name) != NULL)
+            continue;
+        (void)snprintf(name, sizeof name, "scenarios/protocols/%s.fence", file.name);
+        file.name = arena_text(&s->arena, name, strlen(name));
+        read_other(s, &t[2], file, d);
+    }
+    const struct protocol *p = protocol_known(s, t[2].text);
+    if (p == NULL)
+        complain_no_protocol(s, t, d);
+    else if (p->is_queue != token_is(t, "queue"))
+        diag_add(d, token_place(&t[2]), "'%s' is no protocol for a %s; write '%s %s %s'", p->name, t->text,
+                 p->is_queue ? "queue" : "lock", t[1].text, p->name);
+    return d->total == 0 && !s->arena.failed ? p : NULL;
+}
+
+uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h)
+{
+    for (uint32_t i = 0; s->protocols != NULL && i < s->src.lines.n; i++) {
+        const struct line *line = &s->src.lines.row[i];
+        for (uint32_t k = 0; k < line->n; k++) {
+            const struct token *t = line_token(s, line, k);
+            uint64_t word = t->kind == T_DURATION ? (uint64_t)t->value : hash_bytes(t->text, strlen(t->text));
+            h = hash_step(hash_step(hash_step(h, line->depth), t->kind), word);
+        }
+    }
+    return h;
+}

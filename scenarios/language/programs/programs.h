@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * programs.h - what other rooms may use of programs, their steps and their expressions.
+ */
+#ifndef FENCEPOST_LANGUAGE_PROGRAMS_H
+#define FENCEPOST_LANGUAGE_PROGRAMS_H
+
+#include "scenarios/language/declarations/declarations.h"
+
+/* sections.c */
+ns patience_of_run(const struct compile *c);
+
+/* session.c */
+void note_sessions(struct compile *c); /* some program opens one */
+void finish_sessions(struct compile *c);
+
+/* expr.c */
+struct expr take_expr(struct compile *c);
+bool holds_is_next(struct compile *c); /* NODE holds|believes LOCK, job "NAME" or row */
+uint16_t take_register(struct compile *c);
+
+/* query.c */
+void compile_alive(struct compile *c);
+bool query_is_next(struct compile *c); /* `some`, `no` or `count`, and a table */
+
+/* program.c */
+void compile_programs(struct compile *c);
+
+/* transaction.c */
+void plan_transactions(struct compile *c);
+
+/* variant.c */
+/* Runs the handler of a line, or of a step that is no block. In a variant what does not read is inert, or fails. */
+void take_line(struct compile *c, word_handler take);
+/* Says in each problem which gates of case i were turned; removed: those that are off. */
+void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, struct diags *diags);
+
+#endif

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * programs_part.h - what the files that compile programs share.
+ */
+#ifndef FENCEPOST_LANGUAGE_PROGRAMS_PART_H
+#define FENCEPOST_LANGUAGE_PROGRAMS_PART_H
+
+#include "scenarios/language/programs/programs.h"
+
+/* sections.c */
+void compile_custom_locks(struct compile *c); /* those that c->program uses */
+void step_hold(struct compile *c);
+void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
+
+/* statement.c */
+void take_rest(struct compile *c, struct instr *i); /* the options, in any order; emits the statement */
+void statement_start(struct compile *c, uint16_t table, bool has_row);
+uint32_t statement_add(struct compile *c); /* c->statement, with its sets and captures */
+void step_update(struct compile *c);
+void step_insert(struct compile *c);
+void step_get(struct compile *c);
+bool row_variable_is_next(const struct compile *c); /* a variable that holds a row */
+void step_erase(struct compile *c);
+
+/* session.c */
+void step_open(struct compile *c);
+void step_close(struct compile *c);
+bool session_is_next(const struct compile *c);
+uint16_t take_session(struct compile *c); /* its first `open`; else NONE16 and a problem */
+void emit_session_step(struct compile *c, enum op op);
+void take_session_clause(struct compile *c, struct instr *i); /* into token_expr */
+
+/* expr.c */
+struct expr take_inner_expr(struct compile *c); /* a part of the expression under way */
+struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
+uint16_t register_get(struct compile *c, uint16_t store, const char *key); /* key NULL: the lone one */
+
+/* program.c */
+void variable_used(struct compile *c, uint32_t variable);
+void compile_body(struct compile *c);
+void find_variables(struct compile *c, const struct line *line);
+uint32_t block_next(struct compile *c, struct block *b);
+void step_repeat(struct compile *c);
+void step_if(struct compile *c);
+void step_else(struct compile *c);
+void step_on(struct compile *c);
+void step_raise(struct compile *c);
+void step_leave(struct compile *c); /* break, continue */
+void step_let(struct compile *c);
+void step_for(struct compile *c);
+struct instr instr_none(enum op op);
+struct instr *emit(struct compile *c, enum op op);
+void emit_instr(struct compile *c, struct instr i); /* with the line of the statement */
+uint16_t hidden_variable(struct compile *c);
+void variables_set(struct compile *c, uint32_t from, uint32_t to); /* those that these kept lines set have a value */
+bool ok_follows(struct compile *c, struct block b);                /* an `on ok` is among the next lines */
+
+/* query.c */
+void step_wait_for(struct compile *c); /* c->t is behind `wait for` */
+bool is_own_name(struct compile *c);   /* the file uses the word at c->t as a name, which wins over a newer keyword */
+uint16_t next_capture(struct compile *c);                /* the statement's capture for `next` */
+struct expr take_row_key(struct compile *c, bool inner); /* [EXPR] */
+/* A value that only tables have. False: none is next. */
+bool take_table_value(struct compile *c, struct expr *out);
+void emit_hidden_queries(struct compile *c);                   /* those of the expression that has just ended */
+void finish_hidden_queries(struct compile *c, uint32_t start); /* those of the step whose code began there */
+
+/* steps.c */
+void compile_step(struct compile *c);      /* the step at c->t, to the end of its line */
+uint16_t take_variable(struct compile *c); /* the one that the line sets */
+/* The variable at c->t, which has to hold one of these types (bits) and have a value; NONE16: there is none of its
+ * name, and nothing is taken. what: "a job" ... */
+uint16_t take_held(struct compile *c, uint32_t types, const char *what);
+void complain_no_variable(struct compile *c);                            /* at c->t should stand one that holds a job */
+void no_option(struct compile *c, const char *const *words, uint32_t n); /* one of these words, or the end */
+/* `try`, `within D`, `as NAME`; false: none of them is next. */
+bool take_waiting(struct compile *c, struct instr *i);
+
+/* job_steps.c */
+void step_claim(struct compile *c);
+void step_job(struct compile *c);
+void step_enqueue(struct compile *c);
+void step_reap(struct compile *c);
+void step_requeue(struct compile *c);
+
+/* shared.c */
+bool shared_is_next(struct compile *c); /* my.NAME */
+uint16_t take_shared(struct compile *c);
+void complain_node_variable(struct compile *c); /* if NODE.NAME stands here as a value */
+
+/* named.c */
+uint32_t take_name_expr(struct compile *c);                  /* [EXPR] */
+void take_step_register(struct compile *c, struct instr *i); /* STORE, STORE/KEY or STORE/[EXPR] */
+void add_named_registers(struct compile *c);                 /* when all programs are compiled */
+
+/* transaction.c */
+void step_transaction(struct compile *c);
+void step_rollback(struct compile *c);
+bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
+void join_transaction(struct compile *c, struct instr *i);
+void warn_of_inner_failure(struct compile *c, const struct token *word);
+void check_inner_handler(struct compile *c, const struct token *word);
+
+/* variant.c */
+void take_step(struct compile *c, word_handler take);
+void emit_failure(struct compile *c, uint16_t raises); /* a false OP_REQUIRE; raises: its count */
+
+#endif

@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * sections.c - the three sections of a custom lock, and `hold`.
+ *
+ * The sections are compiled behind each program that uses the lock. Their variables follow the program's own, and
+ * neither side can name those of the other.
+ */
+#include "scenarios/language/programs/programs_part.h"
+
+/* --- steps ------------------------------------------------------------------------------------------ */
+
+static void take_hold_token(struct compile *c, struct instr *i)
+{
+    if (take_word(c, "token")) {
+        const struct token *at = c->t;
+        struct expr e = take_expr(c);
+        if (e.type != TYPE_INT && e.type != TYPE_ANY && (e.type != TYPE_NS || e.constant))
+            complain(c, at, "a token must be a number");
+        i->token_expr = e.first;
+    } else if (!c->bad && c->section == SECTION_ACQUIRE && !c->locks.row[i->lock].tokenless) {
+        complain_expected(c, "'token', because another 'hold' of this lock has one");
+    }
+}
+
+void step_hold(struct compile *c)
+{
+    struct instr i = instr_none(OP_HOLD);
+    if (c->section != SECTION_ACQUIRE && c->section != SECTION_RENEW) {
+        complain(c, c->t, "'hold' belongs below 'to acquire:' or 'to renew:' of a custom lock");
+        return;
+    }
+    i.lock = c->section_lock;
+    bool own_line = token_is(line_start(c->s, c->line), "hold");
+    if (own_line && block_next(c, c->block) < c->block->end)
+        complain(c, c->t, "'hold' ends 'to %s', so the steps below it never run; put it last",
+                 section_words[c->section]);
+    c->t++;
+    if (take_word(c, "while")) {
+        if (c->locks.row[i.lock].renews || c->custom[i.lock].timed)
+            complain(c, c->t - 1, "the beats of its session renew this lock; remove 'to renew:' and 'hold for'");
+        i.count = take_session(c);
+        take_hold_token(c, &i);
+        emit_instr(c, i);
+        return;
+    }
+    need_word(c, "for");
+    if (c->bad)
+        return;
+    const struct token *at = c->t;
+    c->in_let = true; /* a pause between a `let` and this step would make the grant too long */
+    struct expr e = take_expr(c);
+    c->in_let = false;
+    if ((e.type != TYPE_NS && e.type != TYPE_ANY) || (e.constant && e.value <= 0))
+        complain(c, at, "'hold for' needs a duration above 0s, with a unit, as in 10s");
+    i.expr = e.first;
+    if (take_word(c, "trust"))
+        i.duration = take_duration(c, 1);
+    take_hold_token(c, &i);
+    emit_instr(c, i);
+}
+
+void check_custom_step(struct compile *c, const struct token *at, const struct instr *i)
+{
+    if (c->section != SECTION_NONE && i->lock != NONE16)
+        complain(c, at, "the steps of a custom lock cannot use a lock");
+    if (!lock_is_custom(c, i->lock))
+        return;
+    if (i->op == OP_FORCE_RELEASE)
+        complain(c, at, "no service can free '%.40s'; change the rows that its protocol uses", at->text);
+    if (i->op == OP_KEEP && !c->locks.row[i->lock].renews && c->custom[i->lock].timed)
+        complain(c, at, "'keep' cannot renew '%.40s', because its protocol has no 'to renew:'", at->text);
+}
+
+static void check_inner_step(struct compile *c, const struct token *step, void *context)
+{
+    (void)context;
+    c->bad = false;
+    if (token_is(step, "acquire") || token_is(step, "claim") || token_is(step, "stop"))
+        complain(c, step, "the steps of a custom lock cannot use '%s'", step->text);
+}
+
+/* --- the sections ----------------------------------------------------------------------------------- */
+
+static void compile_section(struct compile *c, const struct line *line)
+{
+    struct block none = {0, 0};
+    bool holds = block_says(c, line, "hold");
+    statement_begin(c, line);
+    if (c->section != SECTION_RELEASE && !holds)
+        complain(c, c->t, "'to %s' can never succeed; end it with a step such as 'hold for 30s'",
+                 section_words[c->section]);
+    c->t += 2;
+    c->block = &none;
+    compile_body(c);
+    c->block = NULL;
+}
+
+/* The variables that the length of a `hold for` is computed from. */
+struct hold_sources {
+    bool *known;
+    LIST(uint16_t) vars;
+};
+
+/* Returns whether the expression reads `monotonic`. */
+static bool add_sources(struct compile *c, struct hold_sources *s, uint32_t expr)
+{
+    bool reads = false;
+    for (const struct expr_op *op = &c->exprs.row[expr]; op->code != EX_END; op++) {
+        reads = reads || (op->code == EX_CLOCK && op->arg == CLOCK_MONOTONIC);
+        if (op->code != EX_VAR || op->arg >= c->vars.n || s->known[op->arg])
+            continue;
+        s->known[op->arg] = true;
+        *LIST_ADD(c->arena, &s->vars) = op->arg;
+    }
+    return reads;
+}
+
+static void mark_hold_times(struct compile *c, uint32_t code)
+{
+    struct hold_sources s = {.known = arena_alloc(c->arena, c->vars.n + 1)};
+    if (c->diags->total > 0 || c->arena->failed)
+        return;
+    for (uint32_t i = code; i < c->code.n; i++)
+        if (c->code.row[i].op == OP_HOLD && c->code.row[i].expr != NONE32)
+            (void)add_sources(c, &s, c->code.row[i].expr);
+    for (uint32_t v = 0; v < s.vars.n; v++)
+        for (struct instr *k = &c->code.row[code]; k < c->code.row + c->code.n; k++)
+            if (k->op == OP_LET && k->var == s.vars.row[v] && add_sources(c, &s, k->expr))
+                k->flags |= STEP_TIMES_HOLD;
+}
+
+static void compile_sections(struct compile *c, uint16_t lock)
+{
+    const struct custom_lock *custom = &c->custom[lock];
+    const struct line *line = line_at(c, custom->line);
+    struct program inner = {.line = custom->line, .code = c->code.n}, *outer = c->program;
+    c->program = &inner;
+    c->section_lock = lock;
+    c->section = SECTION_ACQUIRE;
+    c->first_variable = c->vars.n;
+    visit_sections(c, lock, check_inner_step, NULL);
+    for (uint32_t i = SECTION_ACQUIRE; i < SECTIONS; i++)
+        if (custom->section[i] != 0)
+            find_variables(c, line_at(c, custom->section[i]));
+    variables_set(c, custom->line + 1, line->end); /* an earlier attempt may have set any of them */
+    for (; c->section < SECTIONS; c->section++) {
+        struct instr end = instr_none(OP_RETURN);
+        end.jump = c->code.n;
+        c->condition = 0;
+        if (custom->section[c->section] != 0)
+            compile_section(c, line_at(c, custom->section[c->section]));
+        end.lock = lock;
+        end.mode = c->section;
+        end.var = (uint16_t)c->first_variable;
+        end.count = (uint16_t)(c->vars.n - c->first_variable);
+        c->line = line;
+        emit_instr(c, end);
+    }
+    for (uint32_t i = inner.code; i < c->code.n; i++)
+        c->code.row[i].flags |= STEP_IN_SECTION;
+    mark_hold_times(c, inner.code);
+    c->section = SECTION_NONE;
+    c->first_variable = 0;
+    c->program = outer;
+}
+
+void compile_custom_locks(struct compile *c)
+{
+    uint64_t used = 0;
+    for (uint32_t i = c->program->code; i < c->code.n; i++)
+        if (lock_is_custom(c, c->code.row[i].lock))
+            used |= UINT64_C(1) << c->code.row[i].lock;
+    for (uint16_t lock = 0; lock < c->locks.n && !c->arena->failed; lock++)
+        if (used >> lock & 1)
+            compile_sections(c, lock);
+}
+
+/* Whoever waits for a built-in lock or a job must be able to wait out its lease too. */
+ns patience_of_run(const struct compile *c)
+{
+    ns patience = c->patience;
+    for (uint32_t i = 0; i < c->code.n && patience > 0; i++) {
+        const struct instr *k = &c->code.row[i];
+        const struct lock_plan *lock = k->op == OP_ACQUIRE ? &c->locks.row[k->lock] : NULL;
+        ns lease = lock != NULL        ? lock->ttl + lock->service_margin + lock->lock_delay
+                   : k->op == OP_CLAIM ? c->queues.row[k->queue].lease
+                                       : 0;
+        ns wait = LEASES_OF_PATIENCE * (lease + REQUEST_TIMEOUT_NS);
+        patience = wait > patience ? wait : patience;
+    }
+    return patience;
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * shared.c - `my.NAME`: a variable that all threads of a process share.
+ *
+ * It exists if any line of the file sets it, in whichever case: it is none until then.
+ */
+#include "scenarios/language/programs/programs_part.h"
+
+#define SHARED_MAX 64
+
+bool shared_is_next(struct compile *c)
+{
+    if (!at_word(c, "my") || c->t[1].kind != T_DOT)
+        return false;
+    uint32_t index = symbol_find(c, "my");
+    return index == NONE32 || !(symbol_at(c, index)->kinds & SYM_STORE);
+}
+
+static uint16_t shared_find(const struct compile *c, const char *name)
+{
+    for (uint16_t i = 0; i < c->shared.n; i++)
+        if (strcmp(c->shared.row[i], name) == 0)
+            return i;
+    return NONE16;
+}
+
+static void find_shared(struct compile *c)
+{
+    for (uint32_t i = 0; i < c->s->src.tokens.n; i++) {
+        const struct token *t = &c->s->src.tokens.row[i];
+        /* A protocol may set it in an action that this file never uses. */
+        bool in_protocol = t->kind != T_END && t->origin != 0 && !c->s->checks_protocol;
+        if (!(token_is(t, "let") || in_protocol) || !token_is(&t[1], "my") || t[2].kind != T_DOT ||
+            t[3].kind != T_WORD || shared_find(c, t[3].text) != NONE16)
+            continue;
+        if (c->shared.n == SHARED_MAX)
+            complain(c, &t[3], "a scenario has at most %d 'my.' variables", SHARED_MAX);
+        else
+            *LIST_ADD(c->arena, &c->shared) = t[3].text;
+    }
+}
+
+void complain_node_variable(struct compile *c)
+{
+    const struct token *t = c->t;
+    if (t[1].kind != T_DOT || t[2].kind != T_WORD)
+        return;
+    const struct token *name = token_is(&t[2], "my") && t[3].kind == T_DOT ? &t[4] : &t[2];
+    complain(c, t,
+             "only a node itself can read its variables; write the value to a store, as in 'write %.30s/[me] 1', "
+             "and use %.30s/%.30s",
+             name->text, name->text, t->text);
+}
+
+uint16_t take_shared(struct compile *c)
+{
+    if (c->program == NULL)
+        complain(c, c->t, "only a program can read a 'my.' variable; write it to a store to check it here");
+    else if (variable_find(c, c->t->text) != NONE32)
+        complain(c, c->t, "this program has a variable named 'my'; give it another name");
+    if (c->shared.n == 0)
+        find_shared(c);
+    c->t += 2;
+    const struct token *name = take_name(c, "a name after 'my.'");
+    uint16_t index = shared_find(c, name->text);
+    if (c->shared.n == 0)
+        complain(c, name, "no line sets my.%.40s; set it with 'let'", name->text);
+    else if (index == NONE16)
+        complain_unknown(c, name, "'my.' variable", c->shared.row, c->shared.n);
+    return index;
+}

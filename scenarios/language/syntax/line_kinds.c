@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * line_kinds.c - what kind of line this is, as far as its words alone tell.
+ */
+#include "scenarios/language/syntax/tree.h"
+#include "scenarios/language/syntax/words.h"
+
+bool is_top_word(const char *text)
+{
+#define X(name, ...) name,
+    static const char *const words[] = {TOP_WORDS(X)};
+#undef X
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (strcmp(words[i], text) == 0)
+            return true;
+    return false;
+}
+
+bool is_header_word(const char *text)
+{
+    return strcmp(text, "scenario") == 0 || strcmp(text, "fencepost") == 0 || strcmp(text, "case") == 0;
+}
+
+bool line_is_block(const struct scenario *s, const struct line *line)
+{
+    return line_token(s, line, line->n - 1)->kind == T_COLON;
+}
+
+/* These words came after version 0.1, so a file may have a node or a group of that name. */
+static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
+{
+    if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "gate"))
+        return false;
+    bool declares = false;
+    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++) {
+        if (line->n == 0)
+            continue;
+        const struct token *t = line_start(s, line);
+        if (line->depth == 0)
+            declares = token_is(t, "node") || token_is(t, "group");
+        for (; declares && t->kind != T_END; t++)
+            if (token_is(t, word->text))
+                return true;
+    }
+    return false;
+}
+
+bool line_is_program(const struct scenario *s, const struct line *line)
+{
+    if (line->depth > 0)
+        return false;
+    const struct token *t = line_start(s, line);
+    if (t->kind != T_WORD || token_is(t, "always"))
+        return false;
+    uint8_t next = t[1].kind;
+    return next == T_COLON || next == T_COMMA || next == T_DOT || next == T_DOTS ||
+           (line_is_block(s, line) && (!is_top_word(t->text) || is_new_word_as_name(s, t)));
+}
+
+bool is_operator(const struct token *t)
+{
+    return (t->kind == T_PLUS || t->kind == T_MINUS || t->kind == T_STAR || t->kind == T_SLASH) && !t->glued;
+}
+
+/* The words that stand where a name can stand, or end a list of names. Every other word of the language may be
+ * a name too: `lock lock central` is clear enough, and a word that a later version adds breaks no old file. */
+bool word_reserved(const char *text)
+{
+    static const char *const words[] = {
+        "and",      "or",     "not",    "none",    "true",   "false",  "me",     "now",   "wall",    "monotonic",
+        "boottime", "token",  "effect", "no",      "net",    "expect", "always", "end",   "at",      "before",
+        "after",    "within", "for",    "holding", "losing", "up",     "to",     "by",    "over",    "as",
+        "if",       "else",   "on",     "delay",   "jumps",  "drifts", "slews",  "holds", "believes"};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (words[i][0] == text[0] && strcmp(words[i], text) == 0)
+            return true;
+    return false;
+}

@@ -1,0 +1,430 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * words.h - the table of words: every word of the language, once.
+ *
+ * From these lists come the dispatch of the parser (the handler), what it suggests, `fencepost list`
+ * and the reference. Verbs, gates, invariants and errors stand in model/plan/words.h and join the table
+ * in words.c. A word with handler NULL and built 0 is known, and refused as "not in this version yet".
+ *
+ * X(name, group, built, handler, syntax, sentence, example)
+ */
+#ifndef FENCEPOST_LANGUAGE_WORDS_H
+#define FENCEPOST_LANGUAGE_WORDS_H
+
+/* clang-format off */
+
+/* The first word of a line of its own. */
+#define TOP_WORDS(X)                                                                                                   \
+    X("fencepost", WORDS_DECLARATIONS, 1, top_header, "fencepost VERSION",                                             \
+      "gives the version of the language; it must be the first statement", "fencepost 1")                              \
+    X("scenario", WORDS_DECLARATIONS, 1, top_header, "scenario \"TITLE\"",                                             \
+      "gives the title; indent `source`, `lesson`, `decided-by` and `reach` below it",                                 \
+      "scenario \"A paused leader overwrites its successor\"")                                                         \
+    X("case", WORDS_DECLARATIONS, 1, top_case,                                                                         \
+      "case NAME [without SAFEGUARD ... | all] [with SAFEGUARD | OPTION VALUE ...] holds | violates RULE [by "         \
+      "NODE] [at T1..T2] [and ...] [until mended]",                                                                    \
+      "names one run and predicts its result; with `until mended` (for lessons), the case also passes once it "        \
+      "is fixed", "case fenced holds")                                                                                 \
+    X("gate", WORDS_DECLARATIONS, 1, top_header, "gate NAME \"TEXT\"",                                                 \
+      "declares a safeguard of your own; lines marked `[NAME]` count only with it, `[-NAME]` only without it",         \
+      "gate read-again \"the worker reads the price again before it prints\"")                                         \
+    X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
+      "names a number, duration or text that `--set NAME=VALUE` can change", "param ttl = 10s")                        \
+    X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME",                                                         \
+      "ends the run at this time, if it has not ended before", "until 5m")                                             \
+    X("limit", WORDS_DECLARATIONS, 1, top_limit, "limit NAME COUNT", "changes a limit on the size of a run",           \
+      "limit messages 500")                                                                                            \
+    X("net", WORDS_DECLARATIONS, 1, top_net, "net [A -> B | A - B] delay D[..D] [datagram | stream]",                  \
+      "sets how long messages take, on all links or on one", "net w1 -> ledger delay 80ms..120ms datagram")            \
+    X("sync", WORDS_DECLARATIONS, 1, top_sync, "sync DURATION", "sets how long a write to disk takes", "sync 5ms")     \
+    X("node", WORDS_DECLARATIONS, 1, top_node, "node NAME... [wall +D] [drift +Nppm] [identity \"TEXT\"]",             \
+      "declares machines that can run a program", "node w8 wall +3s drift +200ppm identity \"host-7\"")                \
+    X("lock", WORDS_DECLARATIONS, 1, top_lock,                                                                         \
+      "lock NAME central | redis | quorum voters N, ttl D [margin D] [service-margin D] [lock-delay D] [renew D] "   \
+      "[at NODE] [token none]", "declares a lock service; with `token none` it gives no fencing token",             \
+      "lock backup central ttl 10s")                                                                                   \
+    X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
+      "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK]",                                     \
+      "declares a key-value store; use NAME/KEY for a key, or NAME alone for a single value", "store archive at w2")   \
+    X("group", WORDS_DECLARATIONS, 1, top_group, "group NAME = NAME...",                                               \
+      "gives one name to several nodes or services", "group east = w1 leader.1 leader.2")                              \
+    X("may", WORDS_MAY, 1, top_may, "may FAULT ...", "lets a search try this fault; `run` ignores it",                 \
+      "may pause w1 w2 up to 30s")                                                                                     \
+    X("at", WORDS_FAULTS, 1, top_at, "at TIME: FAULT, at TIME: expect ..., at end: expect ...",                        \
+      "applies a fault or checks an expectation at a simulated time", "at 5s: pause w1 for 12s")                       \
+    X("before", WORDS_FAULTS, 1, top_before, "before ACTOR VERB [OBJECT] [#N]: FAULT",                                 \
+      "applies a fault just before the actor acts, after its own checks have passed",                                  \
+      "before w1 writes ledger: pause w1 for 12s")                                                                     \
+    X("after", WORDS_FAULTS, 1, top_after, "after ACTOR VERB [OBJECT] [#N]: FAULT | expect ...",                       \
+      "applies a fault or checks an expectation just after an event",                                                  \
+      "after leader.1 votes w2: crash leader.1 for 2s")                                                                \
+    X("within", WORDS_EXPECTATIONS, 1, top_within, "within D: expect ...",                                             \
+      "expects something within this time of the expectation above",                                                   \
+      "at 5s: expect w1 holds leader\nwithin 20s: expect w2 acquires leader")                                          \
+    X("always", WORDS_EXPECTATIONS, 1, top_always, "always: expect EXPR",                                              \
+      "expects something after every event; searches judge it too", "always: expect not ledger = 3")                  \
+    X("rule", WORDS_EXPECTATIONS, 1, compile_rule, \
+      "rule NAME \"TEXT\", below it always [within D]: | after EVENT [within D]: | every D: | at end: expect ...", \
+      "adds a rule of your own, which every command treats like a built-in one", \
+      "rule saved \"a holder saves its work\"\n  after w1 acquires leader within 1m: expect ledger commits w1") \
+    X("ask", WORDS_EXPECTATIONS, 1, top_ask, "ask at TIME \"QUESTION\", below it \"CHOICE\" if EXPR ...",              \
+      "asks students a question; the answer is the choice that is true at the end",                                    \
+      "ask at 5s \"What will it say at the end?\"\n  \"one\" if ledger = 1\n  \"another\" if not ledger = 1")          \
+    X("protocol", WORDS_DECLARATIONS, 1, top_protocol, "protocol NAME [\"TITLE\"], below it parameters and actions",   \
+      "defines a kind of lock or queue; `fencepost list protocols` shows those of the library",                        \
+      "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
+    X("queue", WORDS_QUEUES, 1, top_queue,                                                                             \
+      "queue NAME lease D [attempts N] [margin D] [renew D] [at NODE], below it job \"NAME\" ...",                     \
+      "declares a job queue; a job is dead after N attempts; `renew` needs a case without lease-covers-work",          \
+      "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
+    X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
+      "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
+    X("server", WORDS_TABLES, 1, pass_over, "server NAME [keepalive D] [idle D] [lock-wait D]",                        \
+      "sets how long a database waits for a silent client (2h11m15s), an idle transaction and a locked row",           \
+      "server db keepalive 30s\ntable tasks at db\n  row 42 epoch 0")                                                  \
+    X("table", WORDS_TABLES, 1, top_table, "table NAME [at NODE], below it as ..., row ...",                           \
+      "declares an SQL-like table; its statements run on the server",                                                  \
+      "table tasks at w2\n  row 42 state \"ready\" epoch 0")
+
+/* Indented below `scenario`. */
+#define HEADER_WORDS(X)                                                                                                \
+    X("source", WORDS_DECLARATIONS, 1, header_source, "source \"TEXT\"", "says where the story comes from",            \
+      "source \"M. Kleppmann, How to do distributed locking, 2016\"")                                                  \
+    X("lesson", WORDS_DECLARATIONS, 1, header_lesson, "lesson \"TEXT\"", "says what the story teaches",                \
+      "lesson \"A lock that expires cannot stop a write that is already on its way.\"")                                \
+    X("decided-by", WORDS_DECLARATIONS, 1, header_decided_by, "decided-by SAFEGUARD",                                  \
+      "names the safeguard that prevents the failure; `run` checks this", "decided-by store-token")                    \
+    X("reach", WORDS_DECLARATIONS, 1, header_reach, "reach FAULT PLACE \"TEXT\"",                                      \
+      "names and describes a situation that students should search for",                                               \
+      "reach pause between-check-and-act \"w1 pauses just after it checks its lease.\"")
+
+/* The first word of a line of a program. */
+#define STEP_WORDS(X)                                                                                                  \
+    X("acquire", WORDS_STEPS, 1, step_acquire, "acquire LOCK [try | within D] [as NAME]",                              \
+      "waits for the lock; `try` fails if it is taken; with `as NAME`, the token is NAME.token",                       \
+      "acquire leader within 5s as first")                                                                             \
+    X("keep", WORDS_STEPS, 1, step_lock, "keep LOCK | JOB | SESSION",                                                  \
+      "renews the lease in the background, on the thread NODE.keeper", "keep leader")                                  \
+    X("check", WORDS_STEPS, 1, step_lock, "check LOCK | JOB",                                                          \
+      "checks on the client's own clock that the lease is still valid", "check leader")                                \
+    X("read", WORDS_STEPS, 1, step_read, "read STORE[/KEY] | TABLE/KEY [as NAME]",                                     \
+      "reads a value or a row; the columns of a row are then NAME.COLUMN", "read ledger/x as y")                       \
+    X("write", WORDS_STEPS, 1, step_write, "write STORE[/KEY] EXPR [if unchanged] [token EXPR] [for LOCK | JOB]",      \
+      "writes a value; by default it sends the token of the lock acquired last", "write ledger/x x + 1 if unchanged")  \
+    X("delete", WORDS_STEPS, 1, step_delete,                                                                           \
+      "delete STORE[/KEY] [token EXPR] [for LOCK | JOB], delete TABLE/KEY [where EXPR]", "deletes a value or a row",   \
+      "delete ledger/x")                                                                                               \
+    X("fence", WORDS_STEPS, 1, step_fence, "fence STORE [token EXPR] [for LOCK | JOB]",                                \
+      "sends the token to the store and waits; the store then rejects older tokens", "fence ledger")                   \
+    X("require", WORDS_STEPS, 1, step_require, "require EXPR",                                                         \
+      "reads the values in a condition, then checks it on the client; fails with `refused` if it is false",            \
+      "require ledger.token < 5")                                                                                      \
+    X("effect", WORDS_STEPS, 1, step_effect, "effect \"NAME\" [key EXPR] [for LOCK | JOB]",                            \
+      "causes a side effect that cannot be undone, such as sending mail", "effect \"charge card\" key \"order-7\"")    \
+    X("ping", WORDS_STEPS, 1, step_ping, "ping NAME [within D]", "asks whether a node or service answers",             \
+      "ping ledger within 3s")                                                                                         \
+    X("work", WORDS_STEPS, 1, step_work, "work D[..D] [for LOCK | JOB]",                                               \
+      "works for this long; of a range, `run` takes the lower end and a search tries all", "work 2s")                  \
+    X("wait", WORDS_STEPS, 1, step_wait, "wait D[..D] | wait until TIME",                                              \
+      "sleeps on the node's monotonic clock; `wait until` uses simulated time", "wait 10s")                            \
+    X("release", WORDS_STEPS, 1, step_lock, "release LOCK", "gives the lock back", "release leader")                   \
+    X("force-release", WORDS_STEPS, 1, step_lock, "force-release LOCK",                                                \
+      "frees the lock whoever holds it, as an operator would", "force-release leader")                                 \
+    X("let", WORDS_STEPS, 1, step_let, "let NAME = EXPR",                                                              \
+      "sets a variable; the values `wall`, `monotonic` and `boottime` read this node's clocks", "let t = wall")        \
+    X("repeat", WORDS_STEPS, 1, step_repeat, "repeat EXPR: | repeat every D: | repeat:",                               \
+      "runs the lines below a number of times, at a fixed interval, or without end", "repeat 3:\n  work 1s")           \
+    X("break", WORDS_STEPS, 1, step_leave, "break", "leaves the nearest `repeat` or `for`",                            \
+      "repeat:\n  ping w2\n  on ok: break\n  on failure: wait 1s")                                                     \
+    X("continue", WORDS_STEPS, 1, step_leave, "continue", "begins the next round of the nearest `repeat` or `for`",    \
+      "repeat 3:\n  ping w2\n  on failure: continue\n  work 1s")                                                       \
+    X("if", WORDS_STEPS, 1, step_if, "if EXPR: ... else:", "runs the lines below if the condition is true",            \
+      "if x = 3:\n  stop\nelse:\n  work 1s")                                                                           \
+    X("else", WORDS_STEPS, 1, step_else, "else:", "runs the lines below if the condition of the `if` is false",        \
+      "if x != none:\n  work 1s\nelse:\n  stop")                                                                       \
+    X("on", WORDS_STEPS, 1, step_on, "on ERROR[, ERROR] | failure | ok: STEPS, on ERROR: go on",                       \
+      "handles an error of the step or block above; at the top of a program, it covers every step; `failure` is "      \
+      "any other error, and `ok` is success",                                                                          \
+      "ping w2 within 1s\non timeout:\n  wait 1s")                                                                     \
+    X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
+    X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
+      "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
+    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] [token EXPR]",                                          \
+      "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock",     \
+      "lock mine custom\n  to acquire: hold for 30s token 1")                                                          \
+    X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
+      "commits all its changes at once, and keeps their rows locked until then; `repeatable` reads one snapshot",      \
+      "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42")                  \
+    X("rollback", WORDS_TABLES, 1, step_rollback, "rollback", "undoes the transaction and leaves its block",           \
+      "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42\n    rollback")    \
+    X("promote", WORDS_STEPS, 0, NULL, "promote REPLICA", "makes a replica the primary", "")                           \
+    X("demote", WORDS_STEPS, 0, NULL, "demote REPLICA", "makes a primary a replica", "")                               \
+    X("claim", WORDS_QUEUES, 1, step_claim, "claim QUEUE [N] [try | within D] [as NAME]",                              \
+      "waits for a job, or for up to N jobs under one lease; with `as NAME`, the attempt's token is NAME.token",       \
+      "claim jobs within 5s as mine\ncomplete mine")                                                                   \
+    X("heartbeat", WORDS_QUEUES, 1, step_job, "heartbeat JOB",                                                         \
+      "extends a job's lease once; use `keep` to go on extending it", "claim jobs as mine\nheartbeat mine")            \
+    X("complete", WORDS_QUEUES, 1, step_job, "complete JOB", "marks the job as done",                                  \
+      "claim jobs as mine\ncomplete mine")                                                                             \
+    X("fail", WORDS_QUEUES, 1, step_job, "fail JOB",                                                                   \
+      "gives the job up; it returns to the queue, or is dead if it has no attempts left",                              \
+      "claim jobs as mine\nfail mine")                                                                                 \
+    X("enqueue", WORDS_QUEUES, 1, step_enqueue, "enqueue QUEUE \"NAME\"",                                              \
+      "adds a job, unless the queue already has one of that name", "enqueue jobs \"mail-9\"")                          \
+    X("reap", WORDS_QUEUES, 1, step_reap, "reap QUEUE",                                                                \
+      "finds jobs whose lease has expired, then asks the queue to put each back", "reap jobs")                         \
+    X("raise", WORDS_STEPS, 1, step_raise, "raise ERROR", "fails with this error; protocols use it", "raise zombie")   \
+    X("requeue", WORDS_QUEUES, 1, step_requeue, "requeue job \"NAME\"",                                                \
+      "puts the job back whoever has it, as an operator would", "requeue job \"invoice-42\"")                          \
+    X("for", WORDS_QUEUES, 1, step_for, "for JOB in BATCH:", "runs the lines below for each job of a batch",           \
+      "claim jobs 10 as batch\nfor mine in batch:\n  work 1s\n  complete mine")                                        \
+    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D]] as NAME",                           \
+      "begins a session, which ends one ttl after the last beat of `keep NAME`, or else with its connection",          \
+      "open lease ttl 10s as s\nkeep s")                                                                               \
+    X("close", WORDS_TABLES, 1, step_close, "close SESSION", "ends a session", "open lease as s\nclose s")             \
+    X("update", WORDS_TABLES, 1, step_update,                                                                          \
+      "update TABLE/KEY | first TABLE | ROW set COLUMN EXPR ... [where EXPR] [as NAME]",                               \
+      "changes one row atomically if it matches `where`, or else fails with `refused`; `first` takes the first "       \
+      "row that matches; ROW is a variable that holds a row",                                                          \
+      "update lease/a set owner me epoch epoch + 1 until now + 30s\n  where owner = none or until < now as mine\n"     \
+      "update lease/a set owner none\n  where owner = me\n  [complete-token] and epoch = mine.epoch")                  \
+    X("insert", WORDS_TABLES, 1, step_insert, "insert TABLE/KEY COLUMN EXPR ...",                                      \
+      "adds a row; fails with `refused` if the row exists", "insert lease/b owner me epoch 1")
+
+/* The first word of a fault. */
+#define FAULT_WORDS(X)                                                                                                 \
+    X("pause", WORDS_FAULTS, 1, fault_pause, "pause NAME... [for D]",                                                  \
+      "freezes a process or one thread (`w1.keeper`, `w1.main`), as a GC pause does; the clocks keep running",         \
+      "at 5s: pause w1 for 12s\nat 9s: pause w1.main for 2s")                                                          \
+    X("suspend", WORDS_FAULTS, 1, fault_suspend, "suspend NAME... [for D]",                                            \
+      "freezes a machine and its monotonic clock, as when a VM is suspended", "at 5s: suspend w1 for 30m")             \
+    X("crash", WORDS_FAULTS, 1, fault_crash, "crash NAME... [for D] [losing unsynced | everything]",                   \
+      "kills a process, which loses its memory; with `for D`, it restarts after that time",                            \
+      "at 5s: crash leader.1 for 2s losing unsynced")                                                                  \
+    X("partition", WORDS_FAULTS, 1, fault_partition, "partition NAME... | NAME... [| ...] [for D] [holding]",          \
+      "splits the network between the groups; nodes in no group still reach everyone",                                 \
+      "at 5s: partition w1 leader.1 | w2 leader.2 for 30s")                                                            \
+    X("cut", WORDS_FAULTS, 1, fault_cut, "cut A -> B | A - B [for D] [holding]",                                       \
+      "closes a link one way (`->`) or both ways (`-`); with `holding`, messages wait and are not lost",               \
+      "at 5s: cut w1 -> ledger for 5s holding")                                                                        \
+    X("heal", WORDS_FAULTS, 1, fault_heal, "heal", "every partition and cut ends", "at 5s: heal")                      \
+    X("delay", WORDS_FAULTS, 1, fault_message, "delay A -> B [#N] by D", "the next message is late",                   \
+      "at 5s: delay w1 -> ledger by 14s")                                                                              \
+    X("drop", WORDS_FAULTS, 1, fault_message, "drop A -> B [#N]", "the next message is lost",                          \
+      "at 5s: drop w1 -> ledger #2")                                                                                   \
+    X("duplicate", WORDS_FAULTS, 1, fault_message, "duplicate A -> B [#N] after D",                                    \
+      "the next message arrives twice", "at 5s: duplicate w1 -> ledger after 3s")                                      \
+    X("reorder", WORDS_FAULTS, 1, fault_message, "reorder A -> B [#N]",                                                \
+      "the next message is overtaken by the one after it", "at 5s: reorder w1 -> ledger")                              \
+    X("wall", WORDS_FAULTS, 1, fault_wall, "wall NAME... jumps -D", "a wall clock jumps forward or back",              \
+      "at 5s: wall w1 jumps -1h")                                                                                      \
+    X("clock", WORDS_FAULTS, 1, fault_clock, "clock NAME... drifts +Nppm | slews +D over D",                           \
+      "all clocks of a machine run fast or slow", "at 5s: clock w1 slews +2s over 10m")                                \
+    X("slow", WORDS_FAULTS, 1, fault_slow, "slow SERVICE... by D [for D]", "a service answers late",                   \
+      "at 5s: slow ledger by 3s for 10s")                                                                              \
+    X("restore", WORDS_FAULTS, 1, fault_restore, "restore NAME... to TIME",                                            \
+      "a service or a whole server restarts with the data and tokens that it had at that time",                        \
+      "at 5s: restore ledger to 2s")                                                                                   \
+    X("stretch", WORDS_FAULTS, 1, fault_stretch, "stretch A -> B [#N] to D | NAME [#N] to D | all [D..D [#N]]",        \
+      "the next message, or the next step with a range, takes this long; with `all`, ranges take their upper end",     \
+      "at 5s: stretch w1 -> ledger to 80ms")                                                                           \
+    X("timers", WORDS_FAULTS, 1, fault_order, "after NAME resumes: timers first",                                      \
+      "after a pause, overdue timers run before waiting messages", "after w1 resumes: timers first")                   \
+    X("messages", WORDS_FAULTS, 1, fault_order, "after NAME resumes: messages first",                                  \
+      "after a pause, waiting messages are handled before overdue timers", "after w1 resumes: messages first")
+
+/* Behind `may`. */
+#define MAY_WORDS(X)                                                                                                   \
+    X("pause", WORDS_MAY, 1, may_fault, "may pause [NAME...] [up to D]", "processes or threads may stop",              \
+      "may pause w1 w2 w1.keeper up to 30s")                                                                           \
+    X("suspend", WORDS_MAY, 1, may_fault, "may suspend [NAME...] [up to D]", "machines may be suspended",              \
+      "may suspend w1 up to 1h")                                                                                       \
+    X("crash", WORDS_MAY, 1, may_fault, "may crash [NAME...] [up to D] [losing unsynced | everything]",                \
+      "processes may crash", "may crash leader.*")                                                                     \
+    X("partition", WORDS_MAY, 1, may_fault, "may partition [NAME...] [up to D] [holding]",                             \
+      "the network may split", "may partition")                                                                        \
+    X("cut", WORDS_MAY, 1, may_fault, "may cut [A -> B | A - B] [up to D] [holding]", "links may close", "may cut")    \
+    X("delay", WORDS_MAY, 1, may_fault, "may delay [A -> B | A - B] [up to D]", "messages may be late",                \
+      "may delay up to 20s")                                                                                           \
+    X("reorder", WORDS_MAY, 1, may_fault, "may reorder [A -> B | A - B]", "messages may arrive out of order",          \
+      "may reorder")                                                                                                   \
+    X("drop", WORDS_MAY, 1, may_fault, "may drop [A -> B | A - B]", "messages may be lost", "may drop")                \
+    X("duplicate", WORDS_MAY, 1, may_fault, "may duplicate [A -> B | A - B] [up to D]",                                \
+      "messages may arrive twice", "may duplicate")                                                                    \
+    X("slow", WORDS_MAY, 1, may_fault, "may slow [SERVICE...] [up to D]", "services may answer late",                  \
+      "may slow ledger up to 5s")                                                                                      \
+    X("step", WORDS_MAY, 1, may_fault, "may step wall [NAME...] [up to D]", "wall clocks may jump",                    \
+      "may step wall up to 1h")                                                                                        \
+    X("drift", WORDS_MAY, 1, may_fault, "may drift [NAME...] [up to Nppm]", "clocks may run fast or slow",             \
+      "may drift up to 500ppm")
+
+/* Words inside lines: X(name, group, built, syntax, sentence, example) */
+#define INNER_WORDS(X)                                                                                                 \
+    X("use", WORDS_DECLARATIONS, 1, "use \"FILE\"", "reads the protocols of a file in this file's folder",             \
+      "use \"mine.fence\"")                                                                                            \
+    X("for", WORDS_DECLARATIONS, 1, "for NAME in NAME...:",                                                            \
+      "repeats the lines below for each name, in a program or at the left margin",                                     \
+      "for w in w1 w2:\n  at 5s: pause w for 1s")                                                                      \
+    X("central", WORDS_LOCKS, 1, "lock NAME central ttl D", "one server grants the lease and counts the tokens",       \
+      "lock backup central ttl 10s margin 100ms lock-delay 15s renew 3s at w2")                                        \
+    X("quorum", WORDS_LOCKS, 1, "lock NAME quorum voters N ttl D",                                                     \
+      "a client needs a majority of the voters NAME.1 to NAME.N; its token is the election's number (the epoch)",      \
+      "lock chief quorum voters 5 ttl 10s service-margin 200ms")                                                       \
+    X("redis", WORDS_LOCKS, 1, "lock NAME redis ttl D", \
+      "one Redis server: it gives no token, expires the key by its wall clock, and releases by value", \
+      "lock cache redis ttl 30s") \
+    X("within", WORDS_STEPS, 1, "STEP ... within D",                                                                   \
+      "limits the time of a request; after a `timeout`, nobody knows if it was done", "write ledger/x 1 within 50ms")  \
+    X("my.NAME", WORDS_STEPS, 1, "let my.NAME = EXPR",                                                                 \
+      "a variable that all threads of the process share; it is `none` at the start and after a crash",                 \
+      "let my.count = 1")                                                                                              \
+    X("unique", WORDS_STEPS, 1, "let NAME = unique", "a new value each time, in no order, like a UUID",                \
+      "write ledger/x unique")                                                                                         \
+    X("[EXPR]", WORDS_STEPS, 1, "ping [EXPR], STORE/[EXPR]", "uses a value as the name of a node or as a key",         \
+      "write ledger/[me] 1")                                                                                           \
+    X("custom", WORDS_LOCKS, 1, "lock NAME custom [retry D] [renew D] [ttl D]",                                        \
+      "a lock whose steps you write below it; `ttl` only tells searches and rules how long its lease usually is",      \
+      "lock mine custom retry 2s\n  to acquire: hold for 30s")                                                         \
+    X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS",                                                     \
+      "the steps of a custom lock: one attempt, one renewal, and what runs at `release` and after a failed attempt",   \
+      "lock mine custom\n  to acquire: hold for 30s\n  to renew: hold for 30s")                                        \
+    X("single", WORDS_STORES, 1, "store NAME", "a single server holds the data", "store archive")                      \
+    X("marks per key", WORDS_STORES, 1, "store NAME marks per key",                                                    \
+      "the store tracks the highest token per key, so an old holder can still write other keys",                       \
+      "store archive marks per key")                                                                                   \
+    X("forgets requests", WORDS_STORES, 1, "store NAME forgets requests",                                              \
+      "the store applies a duplicated request twice", "store archive forgets requests")                                \
+    X("guarded by", WORDS_STORES, 1, "store NAME guarded by LOCK",                                                     \
+      "says which lock a number in `token EXPR` belongs to; not needed if there is only one lock",                     \
+      "store archive guarded by leader")                                                                               \
+    X("as queue", WORDS_TABLES, 1,                                                                                     \
+      "as queue owner COL [token COL] [until COL] [running COL = VALUE [or VALUE ...]] done COL = VALUE [or ...]",     \
+      "says that the table is a job queue and what its columns mean, so the rules for jobs apply",                     \
+      "table tasks\n  as queue owner owner token epoch until ends running state = \"busy\" done state = \"done\"\n"    \
+      "  row 42 state \"ready\" owner none epoch 0 ends 0s")                                                           \
+    X("as lock", WORDS_TABLES, 1, "as lock owner COL [token COL] [until COL]",                                         \
+      "says that each row is a lock and what its columns mean, so the rules for locks apply",                          \
+      "table leases\n  as lock owner holder\n  row a holder none")                                                     \
+    X("row", WORDS_TABLES, 1, "row KEY COLUMN VALUE ...",                                                              \
+      "gives the table a row at the start; columns that it leaves out are `none`",                                     \
+      "table tasks\n  row 42 state \"ready\" epoch 0")                                                                 \
+    X("in memory", WORDS_TABLES, 1, "in memory",                                                                       \
+      "says that only `durable-grant` saves the table's changes, as in Redis; without it, a crash undoes them all",    \
+      "table tasks\n  in memory\n  row 42 state \"ready\"")                                                            \
+    X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
+      "takes the first row that matches, or fails with `refused`",                                                     \
+      "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
+    X("for update", WORDS_TABLES, 1, "read ROW ... for update [skip locked | nowait]",                                 \
+      "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`; " \
+      "a deadlock is a `conflict` too",        \
+      "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n"                                      \
+      "    read first tasks for update skip locked")                                                                   \
+    X("locked", WORDS_TABLES, 1, "as queue locked done COLUMN = VALUE",                                                \
+      "says that a job belongs to whoever has its row locked",                                                         \
+      "table tasks\n  as queue locked done state = \"done\"\n  row 42 state \"ready\"\nw2.two:\n  read tasks/42")      \
+    X("by", WORDS_TABLES, 1, "... first TABLE ... by COLUMN [down]",                                                   \
+      "takes the row with the smallest value in this column; with `down`, the largest",                                \
+      "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  read first tasks by rank down")                        \
+    X("some", WORDS_TABLES, 1, "some TABLE [where EXPR]",                                                              \
+      "is true if a row matches; in a program it asks the server",                                                     \
+      "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect some tasks where rank = 1")                        \
+    X("no", WORDS_TABLES, 1, "no TABLE [where EXPR]",                                                                  \
+      "is true if no row matches",                                                                                     \
+      "table tasks\n  row 42 state \"ready\" rank 1\nalways: expect no tasks where rank > 1")                          \
+    X("count", WORDS_TABLES, 1, "count TABLE [where EXPR]",                                                            \
+      "is the number of rows that match; put it in parentheses if more follows its `where`",                           \
+      "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
+    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "makes an ephemeral row, which goes with its session", \
+      "w2.two:\n  open lease as s\n  insert lease/b owner me of s")                                                    \
+    X("wait for", WORDS_TABLES, 1, "wait for some TABLE [where EXPR] [by COLUMN] as NAME, wait for EXPR",              \
+      "waits until a condition on the tables of one server is true, as a watch or LISTEN does",                        \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1")                                     \
+    X("next", WORDS_TABLES, 1, "insert TABLE/[next] ..., set COLUMN next",                                             \
+      "is the server's next number, as from a sequence; a statement takes only one",                                   \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[next] rank next")                                        \
+    X("TABLE/[EXPR]", WORDS_TABLES, 1, "TABLE/[EXPR], TABLE/[EXPR].COLUMN",                                            \
+      "names a row by a value; a statement can read the cells of any table on its server",                             \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[me] rank tasks/42.rank + 1")                             \
+    X("alive", WORDS_TABLES, 1, "as lock | queue ... alive EXPR",                                                      \
+      "says that a grant lasts while this is true of its row; use it in place of `until`",                             \
+      "table tasks\n  as lock owner who alive seen + 5m > now\n  row 42 who none seen 0s")                             \
+    X("hold while", WORDS_LOCKS, 1, "hold while SESSION [token EXPR]",                                                 \
+      "ends `to acquire`: the lock is held until the server ends the session",                                         \
+      "lock mine custom\n  to acquire:\n    open lease as s\n    hold while s\nw2.two: acquire mine")                  \
+    X("now", WORDS_TABLES, 1, "update ... until now + D", "reads the server's wall clock inside a statement",          \
+      "table tasks\n  row 42 until 0s\nw2.two:\n  update tasks/42 set until now + 30s\n    where until < now")         \
+    X("replicas", WORDS_STORES, 0, "store NAME replicas N async | sync | quorum", "a replicated store", "")            \
+    X("expect", WORDS_EXPECTATIONS, 1, "expect [not] ...", "states what must be true at that point",                   \
+      "at end: expect ledger/x = 3")                                                                                   \
+    X("holds", WORDS_EXPECTATIONS, 1, "expect NODE holds LOCK | job \"NAME\" | TABLE/KEY",                             \
+      "the node is the holder, according to the service", "at 13s: expect w2 holds leader")                            \
+    X("believes", WORDS_EXPECTATIONS, 1, "expect NODE believes LOCK | job \"NAME\"",                                   \
+      "the node thinks that it is the holder", "at 13s: expect not w2 believes leader")                                \
+    X("token", WORDS_EXPECTATIONS, 1, "expect token LOCK | job \"NAME\" | TABLE/KEY = N",                              \
+      "checks the latest token granted", "at end: expect token leader = 34")                                           \
+    X("job", WORDS_EXPECTATIONS, 1,                                                                                    \
+      "expect job \"NAME\" absent | waiting | running [by NODE] | completed [by NODE] | dead",                         \
+      "checks the state of a job in the queue", "at end: expect job \"invoice-42\" waiting")                           \
+    X("TABLE/KEY.COLUMN", WORDS_EXPECTATIONS, 1, "expect TABLE/KEY.COLUMN = VALUE",                                    \
+      "checks a column of a row; the value is `none` if the row does not exist", "at end: expect lease/a.epoch = 1")   \
+    X("STORE.token", WORDS_EXPECTATIONS, 1, "expect STORE.token = N",                                                  \
+      "checks the highest token that the store has seen", "at end: expect ledger.token <= 2")                          \
+    X("effect", WORDS_EXPECTATIONS, 1, "expect effect \"NAME\" once | N times",                                        \
+      "checks how often a side effect has happened", "at end: expect effect \"charge card\" once")                     \
+    X("no leader among", WORDS_EXPECTATIONS, 1, "expect no leader among NAME...",                                      \
+      "none of these nodes holds a lock, and no holder's votes all come from these voters",                            \
+      "at 5s: expect no leader among leader.2 leader.3")                                                               \
+    X("ACTOR VERB", WORDS_EXPECTATIONS, 1, "expect [TIME] ACTOR VERB [OBJECT] [DETAILS]",                              \
+      "checks that an event happened; write it as `trace` prints it, with or without details",                         \
+      "at end: expect w1 failed stale-token")                                                                          \
+    X("at most", WORDS_MAY, 1, "at most N faults", "limits the number of faults that a search puts in one run",        \
+      "at most 3 faults")                                                                                              \
+    X("events", WORDS_LIMITS, 1, "limit events N", "events that a run may process (default 1000000)",                  \
+      "limit events 2000000")                                                                                          \
+    X("pending", WORDS_LIMITS, 1, "limit pending N", "events that wait at one time", "limit pending 500")              \
+    X("messages", WORDS_LIMITS, 1, "limit messages N", "messages in flight at one time", "limit messages 500")         \
+    X("records", WORDS_LIMITS, 1, "limit records N", "lines of the trace that are kept (default 1000000)",             \
+      "limit records 100000")                                                                                          \
+    X("labels", WORDS_LIMITS, 1, "limit labels N", "different points where a search can add a fault",                  \
+      "limit labels 5000")                                                                                             \
+    X("calls", WORDS_LIMITS, 1, "limit calls N", "calls under way at one time", "limit calls 200")                     \
+    X("effects", WORDS_LIMITS, 1, "limit effects N", "different side effects (default 32)", "limit effects 64")        \
+    X("rows", WORDS_LIMITS, 1, "limit rows N",                                                                         \
+      "numbered rows of a table whose keys are values, plus half as many spare rows (default 16)", "limit rows 8")     \
+    X("link", WORDS_DEFAULTS, 1, "net delay D", "a message takes 1 ms, and messages arrive in order (`stream`)",       \
+      "net delay 1ms")                                                                                                 \
+    X("disk", WORDS_DEFAULTS, 1, "sync D", "a write to disk takes 1 ms", "sync 1ms")                                   \
+    X("request timeout", WORDS_DEFAULTS, 1, "ping NAME within D",                                                      \
+      "a request times out after 5 s (for `keep`, a sixth of the lease if that is less); only `acquire`, "             \
+      "`claim` and `keep` retry", "ping w2 within 5s")                                                                 \
+    X("renewal", WORDS_DEFAULTS, 1, "lock NAME ... renew D", "`keep` renews three times per lease",                    \
+      "lock backup central ttl 9s renew 3s")                                                                           \
+    X("margin", WORDS_DEFAULTS, 1, "lock NAME ... margin D",                                                           \
+      "a client counts its lease from when it first sent the request, and ends it 1 % early",                          \
+      "lock backup central ttl 10s margin 100ms")                                                                      \
+    X("service-margin", WORDS_DEFAULTS, 1, "lock NAME ... service-margin D",                                           \
+      "the service adds no extra time to a lease", "lock backup central ttl 10s service-margin 0s")                    \
+    X("lock-delay", WORDS_DEFAULTS, 1, "lock NAME ... lock-delay D",                                                   \
+      "an expired lock can be granted again at once; a lock-delay never follows a release",                            \
+      "lock backup central ttl 10s lock-delay 0s")                                                                     \
+    X("lease clock", WORDS_DEFAULTS, 1, "with clock monotonic | wall",                                                 \
+      "leases use the boottime clock; without safe-clock, they use the monotonic clock",                               \
+      "case drifting without safe-clock with clock wall holds")                                                        \
+    X("job lease", WORDS_DEFAULTS, 1, "queue NAME lease D",                                                            \
+      "you must give the lease; there are three heartbeats per lease and a margin of 1 %; an expired job can be"       \
+      " claimed at once", "queue mails lease 30s margin 300ms")                                                        \
+    X("attempts", WORDS_DEFAULTS, 1, "queue NAME ... attempts N", "a job is retried without limit",                    \
+      "queue mails lease 30s attempts 5")                                                                              \
+    X("progress", WORDS_DEFAULTS, 1, "with progress D",                                                                \
+      "after the last fault, work must resume within twice the longest lease",                                         \
+      "case slow with progress 5m holds and progress")                                                                 \
+    X("token mode", WORDS_DEFAULTS, 1, "with token per-owner | random",                                                \
+      "tokens come from a counter on disk; without monotonic-token, the counter is in memory",                         \
+      "case dice without monotonic-token with token random holds")                                                     \
+    X("count mode", WORDS_DEFAULTS, 1, "with count reachable",                                                         \
+      "a majority is counted among all configured voters; without strict-majority, half of them is enough",            \
+      "case half without strict-majority with count reachable holds")
+
+/* clang-format on */
+
+#endif

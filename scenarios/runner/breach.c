@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * breach.c - see breach.h.
+ */
+#include "scenarios/runner/breach.h"
+
+static bool field_is(const struct model_plan *p, const struct record *r, const char *field, name_id name)
+{
+    struct value v = record_field(p->sim, r, field);
+    return v.tag != TAG_NONE && v.v == name;
+}
+
+static bool loses(const struct record *r, name_id service, name_id what)
+{
+    return (r->verb == V_REVERTS || r->verb == V_FORGETS) && r->actor == service &&
+           (r->object == what || r->object == NONE16);
+}
+
+static bool changes_register(const struct model_plan *p, const struct register_plan *reg, const struct record *r)
+{
+    name_id store = p->stores[reg->store].name;
+    if (r->verb != V_COMMITS && r->verb != V_REMOVES)
+        return loses(r, store, reg->name);
+    return r->actor == store && (r->tag[COMMITS_KEY] == TAG_NONE ? reg->lone != 0 : r->field[COMMITS_KEY] == reg->name);
+}
+
+static bool changes_cell(const struct model_plan *p, uint32_t cell, const struct record *r)
+{
+    uint32_t row = p->n_rows - 1;
+    while (cell_at(p, row, 0) > cell)
+        row--;
+    return (r->verb == V_SETS && r->object == p->cells[cell].name) ||
+           loses(r, p->tables[p->rows[row].table].name, p->cells[cell].name) ||
+           (r->verb == V_ERASES && field_is(p, r, "of", p->rows[row].name));
+}
+
+/* The row that matched comes or goes, or gets a new value in a column of the `where`. If none matched: any row. */
+static bool changes_matches(const struct model_plan *p, const struct found *found, const struct record *r)
+{
+    const struct expr_op *scan = &p->exprs[found->op];
+    const struct table_plan *table = &p->tables[scan->arg];
+    for (uint32_t row = table->first_row; row < (uint32_t)table->first_row + table->rows; row++) {
+        name_id name = p->rows[row].name;
+        if (found->row != NONE16 && found->row != row)
+            continue;
+        if ((r->verb == V_ADDS && r->object == name) || (r->verb == V_ERASES && field_is(p, r, "of", name)))
+            return true;
+        for (const struct expr_op *op = scan; op < scan + scan->imm; op++)
+            if (op->code == EX_SCAN_COLUMN && op->imm == 0 && changes_cell(p, cell_at(p, row, op->arg), r))
+                return true;
+    }
+    return false;
+}
+
+static bool changes_holder(const struct model_plan *p, uint32_t resource, const struct record *r)
+{
+    name_id name = resource_name(p, resource);
+    switch (r->verb) {
+    case V_ADDS:
+    case V_REVERTS: return r->object == name;
+    case V_GRANTS:
+    case V_EXPIRES:
+    case V_FREES:
+    case V_FORCES:
+    case V_RETURNS:
+    case V_FINISHES:
+    case V_DEAD_LETTERS:
+    case V_ERASES:
+        return r->actor == name ||
+               field_is(p, r, "of", is_job(p, resource) ? p->jobs[resource - p->n_locks].name : name);
+    default: return false;
+    }
+}
+
+static bool changes(const struct model_plan *p, const struct found *found, const struct record *r)
+{
+    const struct expr_op *op = &p->exprs[found->op];
+    switch (op->code) {
+    case EX_REGISTER: return changes_register(p, &p->registers[op->arg], r);
+    case EX_CELL: return changes_cell(p, op->arg, r);
+    case EX_SCAN: return changes_matches(p, found, r);
+    case EX_MARK: return r->actor == p->stores[op->arg].name && (r->verb == V_RAISES || r->verb == V_COMMITS);
+    case EX_LOCK_TOKEN: return r->verb == V_GRANTS && changes_holder(p, op->arg, r);
+    case EX_HOLDS: return changes_holder(p, op->arg, r);
+    case EX_JOB: return changes_holder(p, job_resource(p, op->arg), r);
+    case EX_BELIEVES:
+        return (r->verb == V_BELIEVES || r->verb == V_DOUBTS) && r->actor == p->sim->processes[op->imm].name &&
+               r->object == resource_name(p, op->arg);
+    case EX_FACT: return p->facts[op->arg].kind != FACT_NO_LEADER && pattern_matches(&p->facts[op->arg].pattern, r);
+    default: return false;
+    }
+}
+
+uint32_t last_change(const struct model_plan *p, const struct found *found, const struct record *records, uint32_t n)
+{
+    while (n > 0 && !changes(p, found, &records[n - 1]))
+        n--;
+    return n;
+}

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * encoding.c - see encoding.h.
+ */
+#include "scenarios/runner/encoding.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define BYTE_ORDER_MARK 0xFEFF
+#define NOT_UTF8 0xFF
+
+struct encoding {
+    size_t width; /* bytes in a code unit */
+    bool big_endian;
+};
+
+static uint32_t unit_at(const char *p, const struct encoding *e)
+{
+    uint32_t unit = 0;
+    for (size_t i = 0; i < e->width; i++)
+        unit = unit << 8 | (unsigned char)p[e->big_endian ? i : e->width - 1 - i];
+    return unit;
+}
+
+static bool is_ascii_text(uint32_t unit) { return unit >= '\t' && unit <= '~'; }
+
+/* NULL: UTF-8. Without a byte order mark the first character decides, since a scenario begins with ASCII. */
+static const struct encoding *detect(const char *bytes, size_t n)
+{
+    static const struct encoding wide[] = {{4, false}, {4, true}, {2, false}, {2, true}};
+    for (size_t i = 0; i < sizeof wide / sizeof *wide; i++) {
+        uint32_t first = n < wide[i].width ? 0 : unit_at(bytes, &wide[i]);
+        if (first == BYTE_ORDER_MARK || is_ascii_text(first))
+            return &wide[i];
+    }
+    return NULL;
+}
+
+static size_t put_utf8(unsigned char *out, uint32_t code)
+{
+    static const unsigned char lead[] = {0, 0, 0xC0, 0xE0, 0xF0};
+    if (code > 0x10FFFF) {
+        *out = NOT_UTF8;
+        return 1;
+    }
+    size_t length = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
+    for (size_t i = length - 1; i > 0; i--, code >>= 6)
+        out[i] = (unsigned char)(0x80 | (code & 0x3F));
+    out[0] = (unsigned char)(lead[length] | code);
+    return length;
+}
+
+/* NULL: no memory. */
+static char *to_utf8(const char *in, size_t *n, const struct encoding *e)
+{
+    unsigned char *out = calloc(*n / 2 * 3 + 2, 1);
+    size_t at = 0, length = 0;
+    if (out == NULL)
+        return NULL;
+    for (; at + e->width <= *n; at += e->width) {
+        uint32_t code = unit_at(in + at, e), next = at + 2 * e->width <= *n ? unit_at(in + at + e->width, e) : 0;
+        if (code >= 0xD800 && code < 0xDC00 && next >= 0xDC00 && next < 0xE000) { /* a surrogate pair */
+            code = 0x10000 + ((code - 0xD800) << 10) + (next - 0xDC00);
+            at += e->width;
+        }
+        length += put_utf8(out + length, code);
+    }
+    if (at < *n)
+        out[length++] = NOT_UTF8;
+    *n = length;
+    return (char *)out;
+}
+
+/* A lone CR ends lines only if the first line ends with one. In other files most tools do not count it as a line
+ * end, so it could hide a statement inside a comment. */
+static bool cr_ends_lines(const char *text, size_t n)
+{
+    size_t i = 0;
+    while (i < n && text[i] != '\r' && text[i] != '\n')
+        i++;
+    while (i < n && text[i] == '\r')
+        i++;
+    return i == n || text[i] != '\n';
+}
+
+static size_t normalize(char *text, size_t n)
+{
+    bool cr = cr_ends_lines(text, n);
+    size_t at = 0, length = 0;
+    while (n - at >= 3 && memcmp(text + at, "\xEF\xBB\xBF", 3) == 0)
+        at += 3;
+    for (; at < n; at++) {
+        char c = text[at];
+        if (c == '\r' && cr && (at + 1 == n || text[at + 1] != '\n'))
+            c = '\n';
+        while (c == '\n' && length > 0 && text[length - 1] == '\r')
+            length--;
+        text[length++] = c;
+    }
+    return length;
+}
+
+enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int *error)
+{
+    enum file_problem problem = file_read(path, bytes, n, error);
+    if (problem != FILE_OK)
+        return problem;
+    const struct encoding *e = detect(*bytes, *n);
+    if (e != NULL) {
+        char *converted = to_utf8(*bytes, n, e);
+        free(*bytes);
+        *bytes = converted;
+        if (converted == NULL)
+            return FILE_NO_MEMORY;
+    }
+    *n = normalize(*bytes, *n);
+    return FILE_OK;
+}
+
+struct used_file file_read_used(const char *scenario_file, const char *name)
+{
+    char path[PLACE_BYTES];
+    const char *slash = strrchr(scenario_file, '/');
+    int folder = slash == NULL ? 0 : (int)(slash + 1 - scenario_file), error = 0;
+    if (snprintf(path, sizeof path, "%.*s%s", folder, scenario_file, name) >= (int)sizeof path)
+        return (struct used_file){.problem = "its path is too long"};
+    struct used_file file = {0};
+    enum file_problem problem = file_read_text(path, &file.text, &file.n, &error);
+    if (problem == FILE_OK)
+        return file;
+    return (struct used_file){.problem = problem == FILE_NO_MEMORY ? NULL : file_problem_text(problem, error)};
+}

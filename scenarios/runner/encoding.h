@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * encoding.h - reads a text file as an editor saved it. All other code sees UTF-8 with LF line ends.
+ */
+#ifndef FENCEPOST_SCENARIOS_ENCODING_H
+#define FENCEPOST_SCENARIOS_ENCODING_H
+
+#include "scenarios/language/scenario.h"
+#include "scenarios/runner/files.h"
+
+/* Like file_read(), but drops a byte order mark, converts UTF-16 and UTF-32, and turns CRLF and CR into LF.
+ * A damaged character stays invalid, so that the lexer can name its line and column. */
+enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int *error);
+/* The file_reader for `use`: reads a file from the folder of a scenario. */
+struct used_file file_read_used(const char *scenario_file, const char *name);
+
+#endif

@@ -1,0 +1,44 @@
+#!/bin/sh
+# facts.sh RELEASE: prints what FENCEPOST does with the scenarios and command lines of that release, one fact a line.
+. sim/tests/outside.sh
+released=$tree/scenarios/tests/released/$1
+export LC_ALL=C
+
+sed -n 's/^==> //p' "$released/scenarios.txt" >files
+sed 's|/[^/]*$||' files | sort -u | xargs mkdir -p
+awk '/^==> / { close(file); file = $2; next } { print >file }' "$released/scenarios.txt"
+
+"$fencepost" run --json scenarios fuzz | awk -F '"' '{
+    for (i = 2; i < NF; i++) {
+        if ($(i + 1) != ":") continue
+        if ($i == "file") file = $(i + 2)
+        if ($i == "case") name = $(i + 2)
+        if ($i == "verdict") verdict = $(i + 2)
+        if ($i == "invariant") verdict = verdict " " $(i + 2)
+        if ($i == "digest") printf "verdict %s %s = %s\ndigest %s %s = %s\n", file, name, verdict, file, name, $(i + 2)
+    }
+}'
+
+while read -r file; do
+    "$fencepost" run -q "$file" >out 2>err
+    echo "status $file = $?"
+    echo "text $file = $("$fencepost" run --format fence "$file" 2>err | cksum)"
+done <files
+
+cp scenarios/seeds/f1-paused-leader.fence leader.fence
+sed 's/acquire/aquire/' leader.fence >wrong.fence
+write_writers
+while read -r line; do
+    eval "set -- $line"
+    "$fencepost" "$@" >out 2>err <leader.fence
+    echo "status $line = $?"
+    # Which safeguards a search needed depends on its samples.
+    awk -f "$released/../fields.awk" out | grep -v '^\.needed\.gates\.' | sort -u |
+        sed "s|.*|field & of $line = present|"
+done <"$released/commands.txt"
+
+# A command need not be run with each of its options, but its help has to list them.
+for command in new run trace diff explain fuzz exhaust shrink gates growth situations report coverage bench; do
+    "$fencepost" $command --help | grep -oE '^  (-[a-z], )?--[a-z-]+' | tr -s ', ' '\n' |
+        sed -n "s/^-.*/option $command & = present/p"
+done

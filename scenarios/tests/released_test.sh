@@ -1,0 +1,30 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# released_test.sh: the scenarios and command lines of the released versions still do what they did.
+released=scenarios/tests/released
+
+for release in fbe1da6 f8255ad; do
+    sh $released/facts.sh $release | sed "s/^/$release /"
+done | awk -F ' = ' '
+/^#/ || !NF { next }
+!today { split(FILENAME, folder, "/"); $0 = folder[4] " " $0 }
+!today {
+    if (!($1 in wanted)) facts[++n] = $1
+    wanted[$1] = $2
+    next
+}
+{ got[$1] = $2 }
+END {
+    for (i = 1; i <= n; i++) {
+        fact = facts[i]
+        if (fact in got && got[fact] == wanted[fact]) continue
+        failed++
+        blank = index(fact, " ")
+        printf "FAIL  %s had %s, but now:\n", substr(fact, 1, blank - 1), wanted[fact]
+        printf "%s = %s\n", substr(fact, blank + 1), fact in got ? got[fact] : "missing"
+    }
+    if (failed) print "If the old result was wrong, add the new line and the reason to scenarios/tests/released/RELEASE/changes.txt."
+    printf "%d passed, %d failed\n", n - failed, failed
+    exit failed || !n
+}' $released/*/facts.txt $released/*/changes.txt today=1 -

@@ -1,0 +1,43 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# sessions_test.sh: servers, sessions and the protocols on them give the right verdicts, and clear errors.
+. sim/tests/outside.sh
+
+awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/sessions.stories"
+for file in story-*; do
+    check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
+done
+check "a session that nobody keeps gets a warning" 0 run story-3.fence
+complains "nobody keeps this session"
+
+# wrong MESSAGE STEPS [LINES]
+wrong() {
+    printf 'fencepost 1\ncase c holds\ntable far\ntable t at db\nnode w\nw:\n  %b\n%b\n' "$2" "${3:-}" >bad.fence
+    check "an error: $1" 2 run bad.fence
+    complains "$1"
+}
+wrong "nothing is at server 'pg'" stop 'server pg'
+wrong "already declared as a node" stop 'server w'
+wrong "declared twice" stop 'server db\nserver db'
+wrong "did you mean 'keepalive'" stop 'server db keepalife 1s'
+wrong "'replicas' is not in this version" stop 'server db replicas 3 async'
+wrong "'w' has no table" 'open w as s'
+wrong "a name for the session" 'open db'
+wrong "has no beats" 'open db trust 5s as s'
+wrong "lost before its first beat" 'open db ttl 5s renew 5s as s'
+wrong "sessions of two servers" 'open db as s\n  open far as s'
+wrong "on another server" 'open db as s\n  insert far/a n 1 of s'
+wrong "just the name of a session" 'open db as s\n  insert t/a n 1 of s + 1'
+wrong "is a value, not a session" 'let s = 1\n  close s'
+wrong "no line above opens" 'repeat 2:\n    close s\n    open db as s'
+wrong "remove 'to renew:'" 'acquire m' 'lock m custom\n  to acquire:\n    open db as s\n    hold while s\n  to renew: hold for 5s'
+
+systems=$tree/scenarios/systems
+check "a search finds the pause that breaks etcd" 1 fuzz --rediscover kinds --case paused -j 1 -n 500 -o found.fence "$systems/etcd.fence"
+check "and its file replays" 0 run -q found.fence
+check "no fault makes etcd grant a lock twice" 0 fuzz --case calm -j 1 -n 300 "$systems/etcd.fence"
+check "a search finds the end of an advisory lock" 1 fuzz --rediscover kinds --case restarted -j 1 -n 500 "$systems/advisory.fence"
+check "explain says why the session ended" 0 explain --case restarted "$systems/advisory.fence"
+says "its session ended because the server crashed"
+conclude

@@ -1,0 +1,106 @@
+#!/bin/sh
+# deps.sh test [ci] | peers: installs what is missing, by apt where there is apt; elsewhere says what is missing.
+# Apart from make, nothing that it installs is needed to build or to replay, and no test fails for want of it.
+set -u
+[ $# -gt 0 ] || set -- test
+. sim/scripts/steps.sh
+
+want() { missing="$missing $*"; }
+
+fuzzer_runtime() { # prints libFuzzer's file, if clang has it
+    for arch in "-$(uname -m)" ""; do
+        lib=$(clang -print-file-name="libclang_rt.fuzzer$arch.a" 2>/dev/null)
+        [ -f "$lib" ] && echo "$lib" && return
+    done
+}
+
+# The runtime is a package of its own, named after clang's version, or the version that apt would install.
+runtime_package() { # [SUFFIX]
+    version=$(clang -dumpversion 2>/dev/null | cut -d. -f1)
+    [ -n "$version" ] ||
+        version=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
+    if [ -n "$version" ]; then
+        echo "libclang-rt-$version-dev${1:-}"
+    elif ! have apt-get; then
+        echo "libclang-rt-dev${1:- (libFuzzer)}"
+    fi
+}
+
+wants_test() {
+    have clang || want clang
+    [ -n "$(fuzzer_runtime)" ] || want "$(runtime_package)"
+    can_wasm || want lld wasi-libc "$(runtime_package -wasm32)"
+    have lcov || want lcov
+    have python3 || { have zip && have unzip; } || want zip unzip
+    have mandoc || want mandoc
+    have zsh || want zsh
+    have fish || want fish
+    have prove || want perl
+    have xmllint || want libxml2-utils
+    have dot || want graphviz
+}
+
+wants_ci() {
+    have make || want make
+    have gcc || want gcc libc6-dev
+    have clang-tidy || want clang-tidy
+    have shellcheck || want shellcheck
+    have tsc || [ -z "$(sh .ci/new_files.sh -name '*.js' ! -name '*_test.js')" ] || want node-typescript
+    have i686-linux-gnu-gcc || want gcc-i686-linux-gnu libc6-dev-i386-cross
+    have s390x-linux-gnu-gcc || want gcc-s390x-linux-gnu libc6-dev-s390x-cross
+    have musl-gcc || want musl-tools
+    have qemu-s390x || want qemu-user
+    have python3 || want python3
+    have chromium || have chromium-browser || have google-chrome || want chromium
+    have valgrind || want valgrind
+    have clang-format || want clang-format
+}
+
+wants_peers() {
+    have g++ || want g++
+    have spin || want spin
+    [ -f /usr/include/ns3/simulator.h ] || want libns3-dev
+    [ -f /usr/include/systemc ] || want libsystemc-dev
+}
+
+look() {
+    missing=
+    for set in "$@"; do "wants_$set"; done
+    missing=$(echo $missing)
+}
+
+as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
+
+apt() { as_root env DEBIAN_FRONTEND=noninteractive apt-get "$@" >>"$BUILD/log/apt" 2>&1 </dev/null; }
+
+# Readers for reports/export/readers_test.sh. npm itself is too large to install for them.
+npm_readers() {
+    [ ! -d "$BUILD/readers/node_modules/edn-data" ] || return 0
+    have npm || { echo "deps: there is no npm here, so the Mermaid and EDN readers are skipped"; return; }
+    echo "deps: installing the Mermaid and EDN readers into $BUILD/readers"
+    npm install --prefix "$BUILD/readers" --ignore-scripts --no-audit --no-fund @mermaid-js/tiny@11.17.2 edn-data@1.2.2 \
+        >"$BUILD/log/npm" 2>&1 </dev/null || tail -n 3 "$BUILD/log/npm"
+}
+
+mkdir -p "$BUILD/log"
+[ "$1" = peers ] || npm_readers
+look "$@"
+if [ -z "$missing" ]; then
+    echo "deps: nothing is missing"
+elif ! have apt-get; then
+    echo "deps: there is no apt here; without these, by their Debian names, some tests are skipped: $missing"
+elif [ "$(id -u)" -ne 0 ] && ! have sudo; then
+    echo "deps: neither root nor sudo; without these some tests are skipped: $missing"
+else
+    if ! ls /var/lib/apt/lists/*Packages* >/dev/null 2>&1; then
+        apt update
+        look "$@"
+    fi
+    echo "deps: installing $missing"
+    apt install -y --no-install-recommends $missing || {
+        apt update
+        apt install -y --no-install-recommends $missing
+    } || tail -n 3 "$BUILD/log/apt"
+    look "$@"
+    [ -z "$missing" ] || echo "deps: still missing, so some tests will be skipped: $missing"
+fi

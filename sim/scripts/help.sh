@@ -1,0 +1,29 @@
+#!/bin/sh
+# make help
+cat <<END
+make                  $BUILD/fencepost
+make replay           build, tell one story, and check the library
+make install          install below prefix=/usr/local; also takes bindir, datadir, mandir, docdir, DESTDIR
+make installcheck     run the installed library with the installed program; uninstall removes both
+make check            test the built program, in under a minute
+make deps test        install what the tests want; run them all
+make golden, bless    compare with the golden digests and traces; rewrite them
+make reference        write scenarios/manual/reference.md, from the table of words
+make report           lessons, the library and examples for teachers, as pages: build/site/index.html
+make pages            the library alone, as pages; pages-test opens each in a headless chromium
+make playground       all of Fencepost in one page: $BUILD/playground.html; playground-test tests it in chromium
+make tidy             directions of includes, banned calls, padding, layout
+make portable         one digest with every compiler and machine at hand
+make coverage         what the scenarios have shown: $BUILD/coverage/index.html; coverage-tests: the tests, against a bound
+make fuzz             a libFuzzer target: SCENARIO=FILE, RUNS=N, SEED=N, TARGET=language; fuzz/scripts/fuzz.sh says more
+make fuzz-coverage    lines of the parser that its corpus reaches; fuzz-language: as CI fuzzes
+make fuzz-selftest    seeded bugs against the goals; fuzz-results: how soon each strategy finds them
+make fuzz-gates       print which safeguard stops what, in the whole library
+make shortcuts        break each shortcut of the search, and check that the tests notice
+make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)
+make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)
+make bench-peers      install ns-3, SystemC and Spin with apt, and compare their speed with ours
+make top              the ten longest functions
+make deps-ci          cross compilers, musl, qemu-user, valgrind, linters, chromium
+make format, clean, distclean
+END
