@@ -13,7 +13,7 @@ import xml.etree.ElementTree as xml
 
 command, files = sys.argv[1], sys.argv[2:]
 here = os.path.dirname(os.path.abspath(__file__))
-schema = json.load(open(os.path.join(here, "trace.schema.json"), encoding="utf-8"))
+schema = json.load(open(os.path.join(here, "../../scenarios/manual/trace.schema.json"), encoding="utf-8"))
 problems = []
 checks = 0
 about = ""

@@ -1,43 +1,17 @@
 #!/bin/sh
-# make test: everything that needs no more than a C compiler, and more where there is more.
-# PART=plain or PART=sanitized runs one half. PART=quick is `make check`.
+# make test: the tests that need no more than a C compiler, and more where there is more. Each core takes the next one.
+#
+#   PART=plain       the default: unit tests, the library, and the program from outside
+#   PART=slow        tests that take a minute, or build the program again
+#   PART=sanitized   the unit tests and the library under sanitizers
+#   PART=all         these three
+#   PART=quick       make check
+#
+# test.sh JOB runs one line of a list below.
 . sim/scripts/steps.sh
 
 fencepost=$BUILD/fencepost
-
-skip() { echo "skipped: $*"; return 77; }
-
-# The compiler that has the sanitizers' runtime: ours, or another that is here.
-sanitizer_cc=
-for cc in "${CC:-cc}" gcc clang; do
-    if can "$cc" $SANITIZE; then sanitizer_cc=$cc; break; fi
-done
-
-build() { # variant target flags...: its output only when it fails
-    build_dir=$BUILD/$1 build_target=$2 build_cc=$3
-    shift 3
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$build_dir" CC="$build_cc" CFLAGS="$*" LDFLAGS= $build_target
-}
-
-sanitized_build() {
-    [ -n "$sanitizer_cc" ] || { skip "no compiler here has the runtime of the sanitizers"; return; }
-    build asan "$BUILD/asan/fencepost $BUILD/asan/tests drivers" "$sanitizer_cc" -O1 $SANITIZE
-}
-
-sanitized() {
-    [ -n "$sanitizer_cc" ] || { skip "no compiler here has the runtime of the sanitizers"; return; }
-    "$BUILD/asan/$1" $2 $3
-}
-
-# As make portable has it from other builds: the golden digests, and the same outputs as of the plain build.
-sanitized_outputs() {
-    [ -n "$sanitizer_cc" ] || { skip "no compiler here has the runtime of the sanitizers"; return; }
-    BUILD=$BUILD/asan sh scenarios/scripts/golden.sh digests "$BUILD/asan/fencepost" >"$BUILD/asan/digests" &&
-        diff scenarios/golden.digests "$BUILD/asan/digests" &&
-        sh reports/scripts/outputs.sh "$BUILD/outputs" "$fencepost" >"$BUILD/log/outputs.sums" &&
-        sh reports/scripts/outputs.sh "$BUILD/asan/outputs" "$BUILD/asan/fencepost" >"$BUILD/log/outputs_asan.sums" &&
-        diff "$BUILD/log/outputs.sums" "$BUILD/log/outputs_asan.sums"
-}
+asan=$BUILD/asan
 
 # Not even another locale, time zone, environment or folder may change a byte.
 twice() {
@@ -47,45 +21,106 @@ twice() {
         cmp "$BUILD/log/first.json" "$BUILD/log/second.json"
 }
 
-drivers() {
-    [ -n "$(ls fuzz/targets/*_fuzz.c 2>/dev/null)" ] || { skip "there is no fuzz target yet"; return; }
+# As make portable has it from other builds: the golden digests, and the same outputs as of the plain build.
+sanitized_outputs() {
+    BUILD=$asan sh scenarios/scripts/golden.sh digests "$asan/fencepost" >"$asan/digests" &&
+        diff scenarios/golden.digests "$asan/digests" &&
+        sh reports/scripts/outputs.sh "$BUILD/outputs" "$fencepost" >"$BUILD/log/outputs.sums" &&
+        sh reports/scripts/outputs.sh "$asan/outputs" "$asan/fencepost" >"$BUILD/log/outputs_asan.sums" &&
+        diff "$BUILD/log/outputs.sums" "$BUILD/log/outputs_asan.sums"
+}
+
+drivers() { # FOLDER of a build
     for target in fuzz/targets/*_fuzz.c; do
         name=$(basename "$target" _fuzz.c)
-        if [ -n "$sanitizer_cc" ]; then
-            driver=$BUILD/asan/${name}_driver
-        else
-            driver=$BUILD/${name}_driver
-            $MAKE -s SAY=@ "$driver" || return
-        fi
+        [ "$1" = "$asan" ] || $MAKE -s SAY=@ "$1/${name}_driver" || return
         sh fuzz/scripts/fuzz_seeds.sh "$name" "$BUILD/log/first-inputs-$name" &&
-            "$driver" "$BUILD/log/first-inputs-$name/seeds" || return
+            "$1/${name}_driver" "$BUILD/log/first-inputs-$name/seeds" || return
     done
 }
 
-if [ "${PART:-}" = quick ]; then
-    step "the library, every case as expected" "$fencepost" run scenarios
-    step "golden digests and traces" sh scenarios/scripts/golden.sh compare "$fencepost"
-    for script in scenarios/tests/released_test.sh scenarios/tests/stories/verdicts_test.sh reports/site/grade_test.sh reports/site/report_test.sh; do
-        step "$script" env FENCEPOST="$fencepost" sh "$script"
+run_job() {
+    case $1 in
+    unit:*) step "unit tests of ${1#*:}" "$BUILD/tests" "${1#*:}"/*_test.c ;;
+    asan:*) step "unit tests of ${1#*:}, sanitized" "$asan/tests" "${1#*:}"/*_test.c ;;
+    library) step "the library, every case as expected" "$fencepost" run scenarios ;;
+    golden) step "golden digests and traces" sh scenarios/scripts/golden.sh compare "$fencepost" ;;
+    twice) step "the library twice, byte for byte" twice ;;
+    asan-library) step "the library, sanitized" "$asan/fencepost" run scenarios ;;
+    asan-outputs) step "digests, pages, exports and findings, sanitized" sanitized_outputs ;;
+    asan-drivers) step "fuzz drivers over their first inputs" drivers "$asan" ;;
+    drivers) step "fuzz drivers over their first inputs" drivers "$BUILD" ;;
+    *) step "$1" env FENCEPOST="$fencepost" sh "$1" ;;
+    esac
+}
+
+if [ $# -gt 0 ]; then
+    said=$(run_job "$1" && echo "$1 $passed $failed $skipped" >>"$TALLY")
+    # The reasons for skipped checks go to a file.
+    printf '%s\n' "$said" | awk -v to="$TALLY.skipped" 'NR > 1 && /^ *skipped/ { print >>to; next } { print }'
+    exit 0
+fi
+
+# --- the lists. Searches come first: they take longest, and no core should be idle at the end ---
+
+tests() { find fuzz reports scenarios model sim -name "$1" ! -path '*/scripts/*' | LC_ALL=C sort; }
+rooms() { tests '*_test.c' | sed "s|/[^/]*\$||; s|^|$1:|" | LC_ALL=C sort -u; }
+is_slow='/(oss_fuzz|rediscover|package)_test.sh$'
+
+list_plain() {
+    tests '*_test.sh' | grep -Ev "$is_slow" | grep ^fuzz
+    rooms unit
+    tests '*_test.sh' | grep -Ev "$is_slow|^fuzz"
+    printf '%s\n' library golden twice
+}
+
+list_slow() { tests '*_test.sh' | grep -E "$is_slow"; }
+
+list_quick() {
+    printf '%s\n' library golden scenarios/tests/released_test.sh scenarios/tests/stories/verdicts_test.sh \
+        reports/site/grade_test.sh reports/site/report_test.sh
+}
+
+list_sanitized() {
+    [ -n "$sanitizer" ] || { echo drivers && return; }
+    rooms asan
+    printf '%s\n' asan-library asan-outputs asan-drivers
+}
+
+# With the first compiler here that has the runtime of the sanitizers.
+build_sanitized() {
+    for sanitizer in "${CC:-cc}" gcc clang ''; do
+        # shellcheck disable=SC2086 # a list of flags
+        [ -z "$sanitizer" ] || ! can "$sanitizer" $SANITIZE || break
     done
-fi
-if [ "${PART:-plain}" = plain ]; then
-    step "unit tests" "$BUILD/tests"
-    step "the library, every case as expected" "$fencepost" run scenarios
-    step "golden digests and traces" sh scenarios/scripts/golden.sh compare "$fencepost"
-    step "the library twice, byte for byte" twice
-    for script in $(find sim model scenarios fuzz reports -name '*_test.sh' ! -path '*/scripts/*' | LC_ALL=C sort); do
-        step "$script" env FENCEPOST="$fencepost" sh "$script"
-    done
-    step "tidy" sh .ci/tidy.sh .
-    step "tidy can fail" sh .ci/tidy_selftest.sh
-fi
-if [ "${PART:-sanitized}" = sanitized ]; then
-    step "build with address and undefined sanitizers" sanitized_build
-    step "unit tests, sanitized" sanitized tests
-    step "the library, sanitized" sanitized fencepost run scenarios
-    step "digests, pages, exports and findings, sanitized" sanitized_outputs
-    step "fuzz drivers over their first inputs" drivers
-fi
-[ $((passed + failed + skipped)) -gt 0 ] || { echo "PART is plain, sanitized or quick, not '$PART'"; exit 2; }
+    [ -n "$sanitizer" ] || { echo "skipped: no compiler here has the runtime of the sanitizers" && return 77; }
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$asan" CC="$sanitizer" CFLAGS="-O1 $SANITIZE" LDFLAGS= \
+        "$asan/fencepost" "$asan/tests" drivers
+}
+
+parts=${PART:-plain}
+case $parts in
+all) parts='plain slow sanitized' ;;
+plain | slow | sanitized | quick) ;;
+*) echo "PART is plain, slow, sanitized, all or quick, not '$PART'" >&2 && exit 2 ;;
+esac
+export TALLY="$BUILD/log/test-${PART:-plain}" BUILD
+mkdir -p "$BUILD/log"
+rm -f "$TALLY.skipped"
+: >"$TALLY"
+case $parts in *sanitized) step "build with address and undefined sanitizers" build_sanitized ;; esac
+for part in $parts; do "list_$part"; done >"$TALLY.jobs"
+xargs -n 1 -P "$JOBS" sh "$0" <"$TALLY.jobs"
+
+where=
+while read -r job p f s; do
+    passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
+    [ "$s" -eq 0 ] || where="$where${where:+, }$(basename "${job#*:}" _test.sh)"
+done <"$TALLY"
+lost=$(($(wc -l <"$TALLY.jobs") - $(wc -l <"$TALLY")))
+[ $lost -eq 0 ] || { echo "FAIL  $lost tests did not end" && failed=$((failed + lost)); }
+
+left=${where:+"$skipped checks in $where ($TALLY.skipped says why)"}
+[ "$parts" != plain ] || left="$left${left:+; }slow tests and sanitizers (make test PART=all)"
+[ -z "$left" ] || echo "Skipped: $left."
 finish
