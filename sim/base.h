@@ -137,7 +137,7 @@ static inline uint16_t lowest_bit(uint64_t bits)
 /* --- hashing ---------------------------------------------------------------------- */
 
 /* 64-bit FNV-1a over bytes: the hash of a name. It fixes clocks' starting values
- * (design.md 7), so it never changes. */
+ * and digests, so it never changes. */
 uint64_t hash_bytes(const void *bytes, size_t n);
 uint64_t hash_text(const char *text);
 

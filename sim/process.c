@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * process.c - the ways to stop, which differ (design.md 3).
+ * process.c - the ways to stop, which differ (scenarios/manual/runs.md).
  *
  *     pause a process   all its threads stand; clocks and network run on
  *     pause a thread    it alone stands

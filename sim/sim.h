@@ -7,7 +7,7 @@
  * nothing of locks. A model is a table of functions (struct sim_model) that the kernel calls
  * with one event at a time.
  *
- * The rules a reader may rely on (design.md 3 and 7):
+ * The rules a reader may rely on:
  *
  *  1. Events run in order of (true time, class, sequence). Classes: fault, backlog (and observers),
  *     message, timer or step. Sequence is the order of insertion.

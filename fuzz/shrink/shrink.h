@@ -2,7 +2,7 @@
  *
  * shrink.h - from a schedule that breaks an invariant to the smallest that breaks the same one by the same culprit.
  *
- * Passes, until none helps (search.md C6): what strikes after the violation; halves, then single deviations; pairs; one
+ * Passes, until none helps: what strikes after the violation; halves, then single deviations; pairs; one
  * moved by up to SHRINK_MOVE points, or to the first time that its label comes, while another goes; milder kinds and
  * smaller magnitudes. At the end each size is a round number from the middle of its window (stretches.h).
  *

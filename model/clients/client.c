@@ -4,7 +4,7 @@
  *
  *     FRESH --- lease-check asked here ---> ACT --- `before` strikes here, packet leaves ---> WAIT ---> next step
  *
- *  1. A check and the act that follows it are two events (design.md 1.6), with the gate and without: a gate
+ *  1. A check and the act that follows it are two events, with the gate and without: a gate
  *     changes a step, it never adds one.
  *  2. A step that fails ends the program, unless a handler of the step, or of the program, takes the error.
  *  3. A keeper or watchdog interrupts the program wherever it is. Steps and timers carry a generation; those of

@@ -190,7 +190,7 @@ enum model_verb {
 
 extern const struct verb verb_table[]; /* SIM_VERBS rows, then the model's: VERBS in all */
 
-/* X(ID, name, built in this version, what it does, without it). Order of design.md 4. */
+/* X(ID, name, built in this version, what it does, without it). */
 #define GATE_TABLE(X)                                                                                            \
     X(GATE_STORE_TOKEN, "store-token", 1,                                                                        \
       "the store rejects a write or delete if it has already seen a newer token from the same lock or job",      \
@@ -204,8 +204,8 @@ extern const struct verb verb_table[]; /* SIM_VERBS rows, then the model's: VERB
       "a candidate needs votes from more than half of all voters, each counted once and from this election",     \
       "half of the votes is enough, so an even split elects two leaders")                                        \
     X(GATE_DURABLE_GRANT, "durable-grant", 1,                                                                    \
-      "the service saves each grant, renewal, release or vote before it answers; a voter that loses its disk "   \
-      "waits out the longest lease",                                                                             \
+      "the service saves each grant, renewal, release or vote before it answers; a voter that has lost its "     \
+      "disk does not vote until the longest lease has passed",                                                   \
       "the service forgets a lease when it crashes, and grants the lock again")                                  \
     X(GATE_MONOTONIC_TOKEN, "monotonic-token", 1,                                                                \
       "each new token is larger than all earlier ones, even after a restart",                                    \
@@ -215,7 +215,8 @@ extern const struct verb verb_table[]; /* SIM_VERBS rows, then the model's: VERB
     X(GATE_RELEASE_TOKEN, "release-token", 1, "a client can release or renew only its own current lease",        \
       "a late client releases or renews somebody else's lock")                                                   \
     X(GATE_DRAIN_FIRST, "drain-first", 1,                                                                        \
-      "a client stops its work before it releases the lock, and the service waits out any lock-delay",           \
+      "a client stops its work before it releases the lock; after an expiry, the service waits for the "         \
+      "lock-delay",                                                                                              \
       "the lock is freed while the work still runs")                                                             \
     X(GATE_FENCE_FIRST, "fence-first", 0,                                                                        \
       "a replica is promoted only after the old primary is fenced or its lease has expired",                     \
@@ -288,8 +289,8 @@ static inline const char *invariant_kind_title(uint32_t kind)
 /* X(ID, its row (see rule.h), name, kind, built, holds when, what it does not promise). A new rule goes last. */
 #define INVARIANT_TABLE(X)                                                                                             \
     X(INV_NO_STALE_WRITE, rule_no_stale_write, "no-stale-write", INV_HARM, 1,                                          \
-      "an earlier holder never writes after a later one (judged by their tokens, or else by what is "                  \
-      "overwritten)",                                                                                                  \
+      "an earlier holder never writes after a later one (tokens decide who is earlier; without tokens, both must "     \
+      "write the same key)",                                                                                           \
       "an old holder may still write before the new holder does")                                                      \
     X(INV_NO_LOST_UPDATE, rule_no_lost_update, "no-lost-update", INV_HARM, 1,                                          \
       "a write that depends on a read never overwrites what another thread wrote after that read",                     \
@@ -309,7 +310,7 @@ static inline const char *invariant_kind_title(uint32_t kind)
       "it may never happen; side effects with no key and no job are not compared")                                     \
     X(INV_LINEARIZABLE, rule_linearizable, "linearizable", INV_HARM, 1,                                                \
       "the reads and writes of each key behave as if they ran one at a time, in real-time order",                      \
-      "reads from a named replica are not checked")                                                                    \
+      "`exhaust` checks it only with `--find linearizable`")                                                           \
     X(INV_SINGLE_GRANT, rule_single_grant, "single-grant", INV_PROTOCOL, 1,                                            \
       "a lock is granted only after the previous lease was released or has expired",                                   \
       "the previous holder may still believe that it has the lock")                                                    \
@@ -322,8 +323,8 @@ static inline const char *invariant_kind_title(uint32_t kind)
     X(INV_ONE_LEADER_PER_TERM, rule_one_leader_per_term, "one-leader-per-term", INV_PROTOCOL, 1,                       \
       "at most one node is elected in an epoch", "leaders of different epochs may overlap")                            \
     X(INV_NO_EARLY_REGRANT, rule_no_early_regrant, "no-early-regrant", INV_PROTOCOL, 1,                                \
-      "a lock is not granted again until the previous lease, minus the client's margin, has ended in simulated "       \
-      "time",                                                                                                          \
+      "an expired lock is not granted again until its lease, less the client's margin, is also over in "               \
+      "simulated time",                                                                                                \
       "a slow clock may make a lease last longer")                                                                     \
     X(INV_OWNER_RELEASES, rule_owner_releases, "owner-releases", INV_PROTOCOL, 1,                                      \
       "a client releases only its own lock", "an operator's force-release is not checked")                             \

@@ -116,7 +116,7 @@ words() { tr -s ' \n' '\n\n' | grep . | LC_ALL=C sort -u | tr '\n' ' ' | sed 's/
 commands=$(fencepost --help | sed -n 's/^  fencepost \([a-z]*\).*/\1/p')
 options_of() { fencepost "$1" --help | sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | words; }
 # Of a group, those that this version has.
-listed() { fencepost list "$1" | grep -v 'not in this version' | sed -n 's/^  \([^ ]*\) .*/\1/p'; }
+listed() { fencepost list "$1" | sed -n 's/^  \([^ ]*\) .*/\1/p'; }
 
 # Words of --help and of `list` are what is offered, and no other.
 tables() {

@@ -43,14 +43,12 @@ static void group(struct text *t, enum word_group g)
         if (w[i].group == (uint32_t)g && strlen(w[i].name) > width)
             width = strlen(w[i].name);
     for (uint32_t i = 0; i < n; i++) {
-        if (w[i].group != (uint32_t)g)
+        if (w[i].group != (uint32_t)g || (!w[i].built && g != WORDS_VERBS))
             continue;
         text_add(t, "  ");
         text_pad(t, w[i].name, (int)width);
         SAY(t, "  {}", w[i].sentence);
-        text_add(t, w[i].built                  ? "\n"
-                    : w[i].group == WORDS_VERBS ? " (a note: no fault can wait for it)\n"
-                                                : " (not in this version yet)\n");
+        text_add(t, w[i].built ? "\n" : " (a note: no fault can wait for it)\n");
     }
 }
 

@@ -18,7 +18,7 @@ static bool lists(const char *word, const char *what)
     return found;
 }
 
-TEST("the list of everything has every word of the table, and the words that the models know")
+TEST("the list of everything has every word that works, and the words that the models know")
 {
     uint32_t n;
     const struct word *w = words_all(&n);
@@ -27,11 +27,12 @@ TEST("the list of everything has every word of the table, and the words that the
     CHECK(list_words(&t, NULL, &near));
     const char *all = text_c(&t);
     for (uint32_t i = 0; i < n; i++)
-        CHECK(strstr(all, w[i].name) != NULL && strstr(all, w[i].sentence) != NULL);
+        if (w[i].built)
+            CHECK(strstr(all, w[i].name) != NULL && strstr(all, w[i].sentence) != NULL);
     for (int i = 0; i < GATES; i++)
-        CHECK(strstr(all, gate_table[i].name) != NULL);
+        CHECK_EQ(strstr(all, gate_table[i].name) != NULL, gate_table[i].built);
     for (int i = 0; i < INVARIANTS; i++)
-        CHECK(strstr(all, invariant_table[i].name) != NULL);
+        CHECK_EQ(strstr(all, invariant_table[i].name) != NULL, invariant_table[i].built);
     for (int i = 0; i < ERRORS; i++)
         CHECK(strstr(all, error_table[i].name) != NULL);
     text_free(&t);

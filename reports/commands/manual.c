@@ -108,8 +108,8 @@ static void put_description(struct text *t, const struct tables *tables, const c
                   "result: it holds, or it violates a rule. A safeguard is a protection, such as a check of fencing "
                   "tokens. Every safeguard is on unless the case turns it off. To begin, run `fencepost new`.");
     text_add(t, ".Pp\n");
-    roff_prose(t, "The guide to the language is");
-    SAY(t, ".Pa {}/README.md ,\n", escaped(library));
+    roff_prose(t, "The manual begins at");
+    SAY(t, ".Pa {}/manual/README.md ,\n", escaped(library));
     roff_prose(t, "and `fencepost list` describes every word.");
     text_add(t, ".Pp\n");
     roff_prose(t, "The command comes first. Options and operands follow in any order. Give an option's value as the "
@@ -141,7 +141,7 @@ static void put_invariants(struct text *t)
     text_add(t, ".Ss Rules\n");
     roff_prose(t, "Every run is checked against these rules. A failure or a broken protocol rule decides the verdict. "
                   "A warning shows a risk, and counts only if the case or `--find` names it. `--find split-brain` "
-                  "means single-grant, one-leader-per-term, single-primary, single-holder and single-actor together.");
+                  "means single-grant, one-leader-per-term, single-holder and single-actor together.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < INVARIANTS; i++) {
         if (!invariant_table[i].built)
@@ -161,8 +161,9 @@ static void put_surroundings(struct text *t, const char *library)
              ".Bl -tag -width NO_COLOR\n.It Ev NO_COLOR\nIf set and not empty, a terminal gets no colours.\n"
              ".It Ev TERM\nIf unset or\n.Ql dumb ,\na terminal gets no colours.\n.El\n.Sh FILES\n.Bl -tag -width Ds\n");
     roff_macro(t, "It Pa", library);
-    roff_prose(t, "The library of scenarios: basic failures, real incidents, safe designs and lessons. It includes the "
-                  "guide to the language (README.md) and the list of its words (reference.md).");
+    roff_prose(t,
+               "The library of scenarios: basic failures, real incidents, safe designs and lessons. The manual is in "
+               "its folder `manual`.");
     text_add(t, ".El\n");
 }
 

@@ -56,7 +56,7 @@ for command in $("$fencepost" --help | sed -n 's/^  fencepost \([a-z]*\).*/\1/p'
     done
 done
 for word in $(for group in gates invariants; do
-    "$fencepost" list $group | grep -v 'not in this version' | sed -n 's/^  \([^ ]*\) .*/\1/p'
+    "$fencepost" list $group | sed -n 's/^  \([^ ]*\) .*/\1/p'
 done); do
     if sed 's/\\-/-/g' page | grep -q "^\.It Cm $word\( Pq [a-z]*\)\{0,1\}$"; then good; else bad "no $word"; fi
 done

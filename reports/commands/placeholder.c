@@ -45,7 +45,7 @@ static void add_invariants(struct word_list *to, unsigned bit)
     for (int i = 0; i < INVARIANTS; i++)
         if (invariant_table[i].built)
             word_list_add(to, invariant_table[i].name, invariant_table[i].holds_when);
-    word_list_add(to, "split-brain", "the five rules against two holders or leaders at once");
+    word_list_add(to, "split-brain", "the rules against two holders or leaders at once");
 }
 
 static void add_formats(struct word_list *to, unsigned bit)

@@ -140,7 +140,7 @@ static void page_all(struct page *p)
     _Static_assert(sizeof sections / sizeof *sections == WORD_GROUPS, "every group of words has a section");
     page_text(
         p, "# Language reference\n\n"
-           "This page lists every word of the scenario language. To learn the language, read [the guide](README.md).\n"
+           "This page lists every word of the scenario language. To learn the language, read [the guide](writing.md).\n"
            "`fencepost list WORD` prints one entry. `make reference` writes this page, so do not edit it by hand.\n\n"
            "Replace words in capitals with your own. `D` is a duration such as `30s`, `N` is a number, and `EXPR` is "
            "an expression.\n"

@@ -3,7 +3,7 @@
  * expect.h - the expectations of a case, judged while it runs.
  *
  * The runner calls jury_event() after every event and jury_instant() when an instant is over: a
- * state is read after every event of its time. The rules (scenario-language.md, "What must be true"):
+ * state is read after every event of its time. The rules:
  *
  *  1. `at T` is judged when every event due at or before T has run; `after EVENT` when every event
  *     of the instant at which EVENT came has run; `at end` when the run is over; `always` after

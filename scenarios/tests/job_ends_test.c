@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * job_ends_test.c - how an attempt goes on and ends: keepers, attempts used up, reapers, operators, enqueueing anew.
- * See story.h; times are those of design.md.
+ * See story.h; the manual has the default times (runs.md).
  */
 #include "scenarios/tests/story.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * job_words_test.c - what a worker says of its job: heartbeats, completions, failures; in time, late, lost and
- * repeated, with their gates and without. See story.h; times are those of design.md.
+ * repeated, with their gates and without. See story.h; the manual has the default times (runs.md).
  */
 #include "scenarios/tests/story.h"
 

@@ -2,7 +2,7 @@
  *
  * models_test.c - what lock services, stores and clients do, each by a small scenario.
  *
- * See story.h. Times are those of design.md: a link takes 1 ms, a sync 1 ms, a request waits 5 s.
+ * See story.h. Times are those of the manual (runs.md): a link takes 1 ms, a sync 1 ms, a request waits 5 s.
  */
 #include "scenarios/tests/story.h"
 
@@ -12,7 +12,7 @@
 
 /* --- the central lock --------------------------------------------------------------------------- */
 
-TEST("the example of design.md 7 happens at exactly its times")
+TEST("the paused leader happens at exactly its times")
 {
     story("case checked without store-token violates no-stale-write by w1 at 13.005s\n"
           "lock leader central ttl 10s\n"

@@ -14,7 +14,7 @@ struct played_case {
     struct diags diags;
 };
 
-/* The example of scenario-language.md, word for word. */
+/* A whole scenario, with every kind of line. */
 extern const char played_example[];
 
 /* Reads, compiles and plays; a text that does not come so far fails the running test. without: bits GATE_x. */

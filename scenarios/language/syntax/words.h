@@ -75,7 +75,8 @@
       "protocol trusting \"Everybody gets it\"\n  ttl DURATION = 10s\n  to acquire: hold for ttl")                     \
     X("queue", WORDS_QUEUES, 1, top_queue,                                                                             \
       "queue NAME lease D [attempts N] [margin D] [renew D] [at NODE], below it job \"NAME\" ...",                     \
-      "declares a job queue; a job is dead after N attempts; `renew` needs a case without lease-covers-work",          \
+      "declares a job queue; a job is dead after N attempts; `renew` takes effect only in a case "                  \
+      "without lease-covers-work",                                                                                     \
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
       "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
@@ -110,7 +111,8 @@
     X("read", WORDS_STEPS, 1, step_read, "read STORE[/KEY] | TABLE/KEY [as NAME]",                                     \
       "reads a value or a row; the columns of a row are then NAME.COLUMN", "read ledger/x as y")                       \
     X("write", WORDS_STEPS, 1, step_write, "write STORE[/KEY] EXPR [if unchanged] [token EXPR] [for LOCK | JOB]",      \
-      "writes a value; by default it sends the token of the lock acquired last", "write ledger/x x + 1 if unchanged")  \
+      "writes a value; by default it sends the token of the lock or job that the thread got last and still has",       \
+      "write ledger/x x + 1 if unchanged")                                                                             \
     X("delete", WORDS_STEPS, 1, step_delete,                                                                           \
       "delete STORE[/KEY] [token EXPR] [for LOCK | JOB], delete TABLE/KEY [where EXPR]", "deletes a value or a row",   \
       "delete ledger/x")                                                                                               \
@@ -334,13 +336,13 @@
     X("count", WORDS_TABLES, 1, "count TABLE [where EXPR]",                                                            \
       "is the number of rows that match; put it in parentheses if more follows its `where`",                           \
       "table tasks\n  row 42 state \"ready\" rank 1\nat end: expect (count tasks where rank = 1) = 1")                 \
-    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "makes an ephemeral row, which goes with its session", \
+    X("of", WORDS_TABLES, 1, "insert TABLE/KEY ... of SESSION", "makes a row that is deleted when its session ends",   \
       "w2.two:\n  open lease as s\n  insert lease/b owner me of s")                                                    \
     X("wait for", WORDS_TABLES, 1, "wait for some TABLE [where EXPR] [by COLUMN] as NAME, wait for EXPR",              \
       "waits until a condition on the tables of one server is true, as a watch or LISTEN does",                        \
       "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1")                                     \
     X("next", WORDS_TABLES, 1, "insert TABLE/[next] ..., set COLUMN next",                                             \
-      "is the server's next number, as from a sequence; a statement takes only one",                                   \
+      "is the server's next number, as from a sequence; all uses in one statement give the same number",               \
       "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[next] rank next")                                        \
     X("TABLE/[EXPR]", WORDS_TABLES, 1, "TABLE/[EXPR], TABLE/[EXPR].COLUMN",                                            \
       "names a row by a value; a statement can read the cells of any table on its server",                             \
@@ -372,7 +374,7 @@
     X("effect", WORDS_EXPECTATIONS, 1, "expect effect \"NAME\" once | N times",                                        \
       "checks how often a side effect has happened", "at end: expect effect \"charge card\" once")                     \
     X("no leader among", WORDS_EXPECTATIONS, 1, "expect no leader among NAME...",                                      \
-      "none of these nodes holds a lock, and no holder's votes all come from these voters",                            \
+      "none of these nodes holds a lock, and nobody was elected by these voters alone",                                \
       "at 5s: expect no leader among leader.2 leader.3")                                                               \
     X("ACTOR VERB", WORDS_EXPECTATIONS, 1, "expect [TIME] ACTOR VERB [OBJECT] [DETAILS]",                              \
       "checks that an event happened; write it as `trace` prints it, with or without details",                         \

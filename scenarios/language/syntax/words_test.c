@@ -97,7 +97,7 @@ TEST("every group of words has a name, and every word a group")
 
 /* --- the reference ------------------------------------------------------------------------------- */
 
-#define README "scenarios/README.md"
+#define GUIDE "scenarios/manual/writing.md"
 #define REFERENCE "scenarios/manual/reference.md"
 
 TEST("the reference has every word of the table, as the table has it")
@@ -109,7 +109,7 @@ TEST("the reference has every word of the table, as the table has it")
         CHECK(f != NULL && fputs(words, f) >= 0);
         CHECK(f != NULL && fclose(f) == 0);
     }
-    char *guide = read_file(README, &n), *page = read_file(REFERENCE, &n);
+    char *guide = read_file(GUIDE, &n), *page = read_file(REFERENCE, &n);
     if (guide == NULL)
         test_skip("the tests do not run in the tree");
     else if (page == NULL || words == NULL || strcmp(page, words) != 0)
@@ -135,7 +135,7 @@ TEST("the reference names each word, and has no filler examples")
 TEST("every whole file in the guide reads, and prints as it stands there")
 {
     size_t n = 0, files = 0;
-    char *page = read_file(README, &n);
+    char *page = read_file(GUIDE, &n);
     if (page == NULL) {
         test_skip("the tests do not run in the tree");
         return;
