@@ -48,17 +48,6 @@ const char *keep_result_text(enum keep_result result)
     return "good";
 }
 
-static bool hash_printed(const struct scenario *s, uint64_t *out)
-{
-    size_t n;
-    char *text = scenario_print(s, &n);
-    if (text == NULL)
-        return false;
-    *out = keep_released_text(hash_bytes(text, n));
-    free(text);
-    return true;
-}
-
 static uint64_t hash_options(uint64_t h, const struct setting *settings, uint32_t n_settings, uint32_t without,
                              uint32_t put_back, uint32_t signs)
 {
@@ -70,20 +59,19 @@ static uint64_t hash_options(uint64_t h, const struct setting *settings, uint32_
 }
 
 bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
-                   uint32_t put_back, uint32_t signs, uint64_t *out)
+                   uint32_t put_back, uint32_t signs, struct keep_keys *out)
 {
-    if (!hash_printed(s, out))
+    size_t n;
+    char *text = scenario_print(s, &n);
+    if (text == NULL)
         return false;
-    *out = hash_options(scenario_hash_protocols(s, *out), settings, n_settings, without, put_back, signs);
-    return true;
-}
-
-bool keep_released_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings,
-                            uint32_t without, uint32_t put_back, uint32_t signs, uint64_t *out)
-{
-    if (!hash_printed(s, out) || !scenario_hash_released_protocols(s, out))
+    uint64_t printed = keep_released_text(hash_bytes(text, n)), released = printed, meaning = scenario_meaning(s);
+    free(text);
+    if (meaning == 0 || !scenario_hash_released_protocols(s, &released))
         return false;
-    *out = hash_options(*out, settings, n_settings, without, put_back, signs);
+    out->meaning = hash_options(meaning, settings, n_settings, without, put_back, signs);
+    out->text = hash_options(scenario_hash_protocols(s, printed), settings, n_settings, without, put_back, signs);
+    out->uncorrected = hash_options(released, settings, n_settings, without, put_back, signs);
     return true;
 }
 
@@ -127,7 +115,7 @@ static void say_what(struct lines *l, const char *word, const struct keep_what *
     lines_u64(l, KEEP_VERSION);
     lines_line(l);
     lines_word(l, "scenario");
-    lines_hash(l, what->scenario);
+    lines_hash(l, what->scenario.meaning);
     lines_line(l);
     lines_word(l, "seed");
     lines_u64(l, what->seed);
@@ -158,8 +146,9 @@ static enum keep_result check_what(struct keep *k, struct reading *r)
     const struct keep_what *what = &k->what;
     reading_line(r, "scenario");
     uint64_t hash = reading_hash(r);
-    k->corrected = hash != what->scenario && hash == what->released;
-    bool scenario = hash == what->scenario || k->corrected;
+    k->old_key = hash != what->scenario.meaning;
+    k->corrected = k->old_key && hash != what->scenario.text && hash == what->scenario.uncorrected;
+    bool scenario = !k->old_key || hash == what->scenario.text || k->corrected;
     reading_line_over(r);
     reading_line(r, "seed");
     bool seed = reading_u64(r, UINT64_MAX) == what->seed;
@@ -220,6 +209,11 @@ static enum keep_result check_folder(struct keep *k, bool *fresh)
     result = reading_next_is(&r, FOLDER_WORD) ? check_version(k, &r, FOLDER_WORD) : KEEP_FOREIGN;
     if (result == KEEP_OK)
         result = check_what(k, &r);
+    if (result == KEEP_OK && reading_next_is(&r, "earlier")) {
+        reading_line(&r, "earlier");
+        k->what.scenario.text = reading_hash(&r);
+        k->what.scenario.uncorrected = reading_hash(&r);
+    }
     free(bytes);
     return result;
 }
@@ -243,6 +237,12 @@ static enum keep_result write_folder(struct keep *k)
     if (!set_path(k, "search", NULL))
         return KEEP_NO_MEMORY;
     say_what(&l, FOLDER_WORD, &k->what);
+    if (k->old_key) { /* each state has such a key until its case is searched again */
+        lines_word(&l, "earlier");
+        lines_hash(&l, k->what.scenario.text);
+        lines_hash(&l, k->what.scenario.uncorrected);
+        lines_line(&l);
+    }
     lines_end(&l);
     enum keep_result result = failed(k, lines_write(k->path, &l));
     lines_free(&l);
@@ -274,7 +274,7 @@ enum keep_result keep_open(struct keep *k, const char *folder, const struct keep
         result = take_lock(k);
     if (result == KEEP_OK)
         result = check_folder(k, &fresh);
-    return result == KEEP_OK && fresh ? write_folder(k) : result;
+    return result == KEEP_OK && (fresh || k->old_key) ? write_folder(k) : result;
 }
 
 void keep_close(struct keep *k)

@@ -40,10 +40,16 @@ enum keep_result {
 };
 const char *keep_result_text(enum keep_result result); /* "another seed", ...: a few words, without the path */
 
+/* Hashes of a scenario, and of what the command line adds to it. */
+struct keep_keys {
+    uint64_t meaning;     /* scenario_meaning(): a comment or a new title leaves it as it is */
+    uint64_t text;        /* of the canonical form with its comments: what the released versions wrote */
+    uint64_t uncorrected; /* the same, as it was before a protocol of the library was corrected */
+};
+
 /* What is searched in a folder, in whichever case. */
 struct keep_what {
-    uint64_t scenario; /* keep_scenario() */
-    uint64_t released; /* keep_released_scenario(): a folder may have this in its place */
+    struct keep_keys scenario;
     uint64_t seed;
     uint32_t arms;
     uint64_t first_swarm;
@@ -56,16 +62,14 @@ struct keep {
     int error;       /* of the last call: errno */
     char *path;      /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
     bool old_format; /* of the file that was read last */
+    bool old_key;    /* likewise: it names its scenario by the text */
     bool corrected;  /* likewise: a protocol of its scenario was corrected since it was written */
 };
 
-/* A hash of a scenario's text in canonical form, with its comments, and of what the command line adds: settings, gates
- * taken away and put back, signs (as space_new() takes them). False: no memory. */
+/* The command line adds settings, gates taken away and put back, and signs (as space_new() takes them). False: no
+ * memory. */
 bool keep_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings, uint32_t without,
-                   uint32_t put_back, uint32_t signs, uint64_t *out);
-/* The same hash as it was before a protocol of the library was corrected. */
-bool keep_released_scenario(const struct scenario *s, const struct setting *settings, uint32_t n_settings,
-                            uint32_t without, uint32_t put_back, uint32_t signs, uint64_t *out);
+                   uint32_t put_back, uint32_t signs, struct keep_keys *out);
 
 /* Makes the folder if it is not there (its parent is), and locks it until keep_close(), or until this process is dead;
  * processes that it forks do not hold the lock. Within one process a folder is opened once. Nothing is written into a

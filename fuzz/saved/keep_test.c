@@ -361,7 +361,7 @@ TEST("a folder of another scenario, seed, arms, sample or version is refused, ea
     (void)new_folder();
     CHECK_EQ(open_as(&w.what), KEEP_OK);
     CHECK_EQ(open_as(&w.what), KEEP_OK);
-    other.scenario++;
+    other.scenario.meaning++;
     CHECK_EQ(open_as(&other), KEEP_OTHER_SCENARIO);
     other = w.what;
     other.seed++;
@@ -400,7 +400,7 @@ TEST("a corrected protocol keeps the findings alone, also where the menu has bec
     CHECK_EQ(keep_open(&k, new_folder(), &old.what), KEEP_OK);
     CHECK_EQ(keep_save(&k, before, &saved, 1), KEEP_OK);
     keep_close(&k);
-    now.what.released = old.what.scenario;
+    now.what.scenario.uncorrected = old.what.scenario.meaning;
     CHECK_EQ(keep_open(&k, folder, &now.what), KEEP_OK);
     CHECK_EQ(keep_load(&k, after, &found, &n), KEEP_OK);
     CHECK(k.corrected && all.n > 0 && after->played < before->played);
@@ -418,16 +418,16 @@ TEST("settings and gates make another scenario to be kept, and so does another t
 {
     struct world_of w = world_of("checked", text);
     const struct setting five = {"ttl", "5s"}, six = {"ttl", "6s"};
-    uint64_t key[5];
+    struct keep_keys key[5];
     CHECK(keep_scenario(w.scenario, &five, 1, 0, 0, 0, &key[0]));
     CHECK(keep_scenario(w.scenario, &six, 1, 0, 0, 0, &key[1]));
     CHECK(keep_scenario(w.scenario, NULL, 0, 1, 0, 0, &key[2]));
     CHECK(keep_scenario(w.scenario, NULL, 0, 0, 1, 0, &key[3]));
     CHECK(keep_scenario(w.scenario, NULL, 0, 0, 0, 1, &key[4]));
     for (int i = 0; i < 5; i++) {
-        CHECK(key[i] != w.what.scenario);
+        CHECK(key[i].meaning != w.what.scenario.meaning);
         for (int k = 0; k < i; k++)
-            CHECK(key[i] != key[k]);
+            CHECK(key[i].meaning != key[k].meaning);
     }
     world_end(&w);
 }

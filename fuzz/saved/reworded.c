@@ -2,9 +2,9 @@
  *
  * reworded.c - files of the library whose title, lesson, questions or comments changed after the release.
  *
- * A saved search is tied to the text of its scenario. These files still run as they did, so they keep the hash of
- * their released text, and their saved searches still open. A hash is the FNV-1a of `fencepost run --format fence`.
- * A file that now runs differently must have no row here.
+ * The released versions tied a saved search to the whole text of its scenario. These files still run as they did, so
+ * they keep the hash of their released text, and those searches still open. A hash is the FNV-1a of `fencepost run
+ * --format fence`. Never add a row: searches are now tied to scenario_meaning().
  */
 #include "fuzz/saved/keep.h"
 

@@ -48,6 +48,42 @@ for release in fbe1da6 f8255ad; do
     says '"schedules":200,'
 done
 
+# reword FILE: the same design with other comments, layout and title.
+reword() { sed '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
+
+for release in fbe1da6 f8255ad; do
+    take $release
+    reword writers.fence
+    check "a folder of $release is opened once" 0 fuzz writers.fence -j 1 -n 1 --find single-holder --find token-order \
+        --without effect-key --state unfinished
+    cp "$released/unfinished/"*.state unfinished
+    check "then a comment leaves it usable, also a case that was not searched since" 0 fuzz noted.fence -j 1 -n 1 --json \
+        --find single-holder --find token-order --without effect-key --state unfinished
+    says '"schedules":64,'
+done
+for file in writers.fence "$tree/scenarios/start/etcd.fence"; do
+    rm -rf mine
+    reword "$file"
+    set -- fuzz -j 1 --json --find token-order --case "$(first_case "$file")"
+    check "a new search" 0 "$@" -n 64 --state mine "$file"
+    check "goes on after a comment is added" 0 "$@" -n 1 --state mine noted.fence
+    says '"schedules":64,'
+    echo 'sync 2ms' >>noted.fence
+    check "but not after a step is changed" 2 "$@" -n 1 --state mine noted.fence
+done
+reword writers.fence
+check "a shard" 0 fuzz writers.fence --find token-order -n 8 --shard 1/2 -o one
+check "and one of the file with a comment" 0 fuzz noted.fence --find token-order -n 8 --shard 2/2 -o two
+check "merge" 0 fuzz --merge one two
+says 'range 0 8'
+
+printf '%s\n' 'fencepost 1' 'case a holds' 'store s' 'node w1 w2' 'w1: write s 1' 'w2:' '  wait 1s' '  read s as x' \
+    '  write s x + 1' 'may drop w1 -> s' >error.fence
+check "an error in a line is a finding" 1 fuzz error.fence -j 1 -n 64 -k --state error
+reword error.fence
+check "that stays one when a comment moves the line" 1 fuzz noted.fence -j 1 -n 1 -k --state error
+silent
+
 take f8255ad
 sed 's/ttl 10s/ttl 11s/' redis.fence >edited.fence
 check "a corrected protocol does not excuse an edit" 2 fuzz edited.fence -j 1 -n 1 -k --state redis

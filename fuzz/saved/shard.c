@@ -187,12 +187,13 @@ void shard_options(struct shard_range range, struct search_options *o)
 
 /* --- making a record ------------------------------------------------------------------------------------------ */
 
-enum shard_result shard_begin(struct shard *r, const struct search *s, const char *title, uint64_t scenario,
+enum shard_result shard_begin(struct shard *r, const struct search *s, const char *title, struct keep_keys scenario,
                               uint64_t samples)
 {
     ASSERT(s->o.arms == 1u << ARM_SWARM && s->o.note_all);
     *r = (struct shard){.version = SHARD_VERSION,
-                        .scenario = scenario,
+                        .scenario = scenario.text,
+                        .meaning = scenario.meaning,
                         .key = s->sp->key,
                         .wanted = saved_rules_key(s->o.wanted),
                         .seed = s->o.seed,
@@ -323,7 +324,8 @@ enum shard_result shard_play(struct shard *r, struct search *s, bool (*stopped)(
 /* Whether two records are parts of the same search: of one scenario at least, and of one case if it is the same. */
 static enum shard_result fit(const struct shard *a, const struct shard *b)
 {
-    if (a->scenario != b->scenario || strcmp(a->title, b->title) != 0)
+    if (a->meaning != 0 && b->meaning != 0 ? a->meaning != b->meaning
+                                           : a->scenario != b->scenario || strcmp(a->title, b->title) != 0)
         return SHARD_OTHER_SCENARIO;
     if (a->seed != b->seed)
         return SHARD_OTHER_SEED;
@@ -361,12 +363,13 @@ static bool put_findings(struct shard *out, const struct shard *from)
 static bool unite(const struct shard *a, const struct shard *b, struct shard *out)
 {
     *out = (struct shard){.version = a->version > b->version ? a->version : b->version,
-                          .scenario = a->scenario,
+                          .scenario = a->scenario < b->scenario ? a->scenario : b->scenario,
+                          .meaning = a->meaning != 0 ? a->meaning : b->meaning,
                           .key = a->key,
                           .wanted = a->wanted,
                           .seed = a->seed,
                           .samples = a->samples,
-                          .title = copy_text(a->title),
+                          .title = copy_text(strcmp(a->title, b->title) < 0 ? a->title : b->title),
                           .case_name = copy_text(a->case_name)};
     for (size_t i = 0; i < sizeof out->reached; i++)
         out->reached[i] = a->reached[i] | b->reached[i];

@@ -14,7 +14,8 @@
  *     fencepost-shard 2         of merged records, the highest
  *     title TEXT               as the scenario has it; a byte that would not be seen is %HH, as in names
  *     case NAME
- *     scenario HASH            keep_scenario()
+ *     scenario HASH            the key `text` of keep.h; of merged records, the smallest
+ *     meaning HASH             the key `meaning`; version 1 has no such line
  *     key HASH                 the menu's, space.h
  *     wanted HASH              the violations that are looked for, saved_rules_key()
  *     seed NUMBER
@@ -31,8 +32,8 @@
 #ifndef FENCEPOST_FUZZ_SHARD_H
 #define FENCEPOST_FUZZ_SHARD_H
 
+#include "fuzz/saved/keep.h"
 #include "fuzz/saved/lines.h"
-#include "fuzz/search/search.h"
 
 /* Raised when the text changes, or what a sample does. In version 1, faults are of the frozen menu (space.h). */
 #define SHARD_VERSION 2
@@ -60,7 +61,7 @@ struct shard_finding {
 
 struct shard {
     char *title, *case_name; /* as in the text; owned */
-    uint64_t version, scenario, key, wanted, seed, samples;
+    uint64_t version, scenario, meaning, key, wanted, seed, samples;
     struct shard_set played, endless;
     uint8_t reached[ABSTRACT_SLOTS / 8]; /* abstract states, state 0 in the lowest bit of the first byte */
     uint32_t n_findings, findings_max;
@@ -98,8 +99,8 @@ void shard_options(struct shard_range range, struct search_options *o);
 
 /* --- making a record ---------------------------------------------------------------------------- */
 
-/* An empty record of this search, which has shard_options(). scenario: keep_scenario(). samples: N. */
-enum shard_result shard_begin(struct shard *r, const struct search *s, const char *title, uint64_t scenario,
+/* An empty record of this search, which has shard_options(). samples: N. */
+enum shard_result shard_begin(struct shard *r, const struct search *s, const char *title, struct keep_keys scenario,
                               uint64_t samples);
 /* Behind ROUND_FOUND, and for each discovery of a kept state: takes it in, and has the search pass over its culprit.
  * Plays it for its lines. */

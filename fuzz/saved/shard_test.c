@@ -28,7 +28,7 @@ static const char *text = TEXT;
 
 static struct scenario *read_once; /* spaces need it for as long as they live */
 
-static struct space *space_of(const char *case_name, uint64_t *scenario)
+static struct space *space_of(const char *case_name, struct keep_keys *scenario)
 {
     struct diags diags = {0};
     if (read_once == NULL)
@@ -42,7 +42,7 @@ static struct space *space_of(const char *case_name, uint64_t *scenario)
 }
 
 /* The record of these samples, added to f. */
-static void play(struct shards *f, struct space *sp, uint64_t scenario, struct shard_range range)
+static void play(struct shards *f, struct space *sp, struct keep_keys scenario, struct shard_range range)
 {
     uint64_t wanted = player_verdict(sp) | (UINT64_C(0xffffffff) & ~RULES_ON_REQUEST);
     struct search_options o = {.seed = 11, .workers = 1, .wanted = wanted};
@@ -105,7 +105,7 @@ static void check_shards(const char *case_name)
 {
     struct shards whole = {0}, shard[SHARDS] = {{0}};
     struct lines wanted = {0};
-    uint64_t scenario;
+    struct keep_keys scenario;
     struct space *sp = space_of(case_name, &scenario);
     play(&whole, sp, scenario, (struct shard_range){0, SAMPLES});
     shards_print(&whole, &wanted);
@@ -151,7 +151,7 @@ TEST("samples that come to no end are counted once each, wherever a finding cuts
 
 TEST("shards that overlap count once what both played, and the earliest sample of a culprit stays")
 {
-    uint64_t scenario;
+    struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards a = {0}, b = {0}, whole = {0};
     struct lines wanted = {0};
@@ -175,7 +175,7 @@ TEST("shards that overlap count once what both played, and the earliest sample o
 
 TEST("shards without samples are read and merged, and change nothing")
 {
-    uint64_t scenario;
+    struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards some = {0}, none = {0};
     struct lines wanted = {0};
@@ -195,7 +195,7 @@ TEST("shards without samples are read and merged, and change nothing")
 
 TEST("several cases are one file, sorted, whatever came first")
 {
-    uint64_t scenario;
+    struct keep_keys scenario;
     struct space *a = space_of("checked", &scenario), *b = space_of("unchecked", &scenario);
     struct shards f = {0}, g = {0};
     struct lines wanted = {0};
@@ -256,7 +256,7 @@ TEST("the shards of any number of samples are all of them, one behind the other"
 
 static struct lines small_file(void)
 {
-    uint64_t scenario;
+    struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards f = {0};
     struct lines out = {0};
@@ -364,7 +364,7 @@ TEST("a record that says what cannot be is not read, and the line is named")
 
 TEST("records of another scenario, menu, seed or number of samples do not merge, each by its own name")
 {
-    uint64_t scenario;
+    struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards a = {0}, b = {0};
     play(&a, sp, scenario, (struct shard_range){0, 50});

@@ -83,6 +83,8 @@ void shards_print(const struct shards *f, struct lines *out)
         say_text(out, "title", r->title);
         say_text(out, "case", r->case_name);
         say_hash(out, "scenario", r->scenario);
+        if (r->meaning != 0)
+            say_hash(out, "meaning", r->meaning);
         say_hash(out, "key", r->key);
         say_hash(out, "wanted", r->wanted);
         say_u64(out, "seed", r->seed);
@@ -217,6 +219,8 @@ static void load_record(struct loading *l, struct shard *r)
     r->title = load_text(l, "title");
     r->case_name = load_text(l, "case");
     r->scenario = load_hash(l, "scenario");
+    if (reading_next_is(&l->r, "meaning"))
+        r->meaning = load_hash(l, "meaning");
     r->key = load_hash(l, "key");
     r->wanted = load_hash(l, "wanted");
     r->seed = load_u64(l, "seed");

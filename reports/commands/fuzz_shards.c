@@ -38,7 +38,7 @@ int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struc
     struct looked k = {.o = o};
     struct shard r = {0};
     struct culprit c;
-    uint64_t scenario;
+    struct keep_keys scenario;
     int status = target_open(&k.target, l, i, o);
     struct search_options so = {.seed = o->look.seed, .workers = o->look.jobs, .wanted = k.target.wanted};
     shard_options(shard_samples(o->look.shard, o->look.shards, o->look.schedules), &so);

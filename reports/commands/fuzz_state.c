@@ -146,7 +146,7 @@ static int write_missing(struct looked *k)
 }
 
 /* Plays a saved finding under today's rules, passing over whatever else breaks first. False: no memory. */
-static bool replay(struct search *s, const struct discovery *d, bool *breaks)
+static bool replay(struct search *s, struct discovery *d, bool *breaks)
 {
     struct player *p = s->player;
     bool good;
@@ -154,6 +154,8 @@ static bool replay(struct search *s, const struct discovery *d, bool *breaks)
         p->known = s->known;
         p->n_known = s->n_known;
         good = player_play(p, &d->schedule);
+        if (p->found && is_error(p->culprit) && is_error(d->culprit))
+            d->culprit = p->culprit; /* a new comment moves the line of an error */
         *breaks = p->found && same_culprit(p->culprit, d->culprit);
     } while (good && p->found && !*breaks && (good = search_pass_over(s, p->culprit)));
     p->n_known = s->n_known = 0;
@@ -219,14 +221,13 @@ int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep
     struct looked k = {.o = o, .keep = keep};
     struct keep_what what = {.seed = o->look.seed, .arms = o->look.arms};
     uint32_t without = front_without(o, l->scenario), put_back = front_put_back(o, l->scenario);
-    if (!keep_scenario(l->scenario, o->setting, o->n_settings, without, put_back, target_signs(o), &what.scenario) ||
-        !keep_released_scenario(l->scenario, o->setting, o->n_settings, without, put_back, target_signs(o),
-                                &what.released))
+    struct keep_keys *keys = &what.scenario;
+    if (!keep_scenario(l->scenario, o->setting, o->n_settings, without, put_back, target_signs(o), keys))
         return front_no_memory();
-    if (o->look.reaches) {
-        what.scenario = saved_situations_key(what.scenario, &o->look.reach);
-        what.released = saved_situations_key(what.released, &o->look.reach);
-    }
+    if (o->look.reaches)
+        *keys = (struct keep_keys){saved_situations_key(keys->meaning, &o->look.reach),
+                                   saved_situations_key(keys->text, &o->look.reach),
+                                   saved_situations_key(keys->uncorrected, &o->look.reach)};
     enum keep_result result = keep_open(keep, o->look.state, &what);
     return result == KEEP_OK ? STATUS_GOOD : complain_keep(&k, result);
 }

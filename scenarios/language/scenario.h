@@ -232,6 +232,8 @@ bool scenario_check(const struct scenario *s, struct diags *diags);
 
 /* The canonical form. Returns a malloc'd text (NUL-terminated, *length without it), NULL: no memory. */
 char *scenario_print(const struct scenario *s, size_t *length);
+/* A hash of the file and its protocols, without comments, layout, title, questions and descriptions. 0: no memory. */
+uint64_t scenario_meaning(const struct scenario *s);
 
 /* --- a finding as a file ----------------------------------------------------------------------- */
 

@@ -130,3 +130,41 @@ char *scenario_print(const struct scenario *s, size_t *length)
     free(o.text);
     return NULL;
 }
+
+/* --- what a file means ---------------------------------------------------------------------------- */
+
+/* The title with the lines below it, and questions for a class. */
+static bool is_for_readers(const struct scenario *s, const struct line *line)
+{
+    const struct token *word = line_start(s, line);
+    return line->depth == 0 && (token_is(word, "scenario") || token_is(word, "ask")) && !line_is_program(s, line);
+}
+
+static uint64_t hash_lines(const struct scenario *s, uint64_t h)
+{
+    for (uint32_t i = 0; i < s->src.lines.n; i++) {
+        const struct line *line = &s->src.lines.row[i];
+        if (line->n == 0)
+            continue;
+        if (is_for_readers(s, line)) {
+            i = line->end - 1;
+            continue;
+        }
+        const struct token *word = line_start(s, line), *first = line_token(s, line, 0);
+        bool described = line->depth == 0 && (token_is(word, "rule") || token_is(word, "gate")) &&
+                         !line_is_program(s, line);
+        struct out o = {0};
+        out_tokens(&o, first, first + line->n - (described && first[line->n - 1].kind == T_STRING));
+        h = hash_step(hash_step(h, line->depth), o.failed ? 0 : hash_bytes(o.text, o.n));
+        free(o.text);
+        if (o.failed)
+            return 0;
+    }
+    return h | 1;
+}
+
+uint64_t scenario_meaning(const struct scenario *s)
+{
+    uint64_t h = hash_lines(unexpanded(s), 0);
+    return h == 0 || s->written == NULL ? h : hash_lines(s, h);
+}
