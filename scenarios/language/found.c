@@ -23,10 +23,10 @@ struct writer {
     bool guards;      /* those by gates stay */
     bool variables;   /* unused ones stay: they are only warnings, and some steps need theirs */
     struct arena arena;
-    LIST(const char *) readers; /* lines that read columns: see read_column() */
-    uint8_t *dropped;           /* by index of lines */
-    uint8_t *gone;              /* by index of tokens */
-    bool failed;                /* there is no such file */
+    bool keeps_columns; /* one that only expectations read: what it is set to stands in the trace, so it stays */
+    uint8_t *dropped;   /* by index of lines */
+    uint8_t *gone;      /* by index of tokens */
+    bool failed;        /* there is no such file */
     struct out out;
     uint32_t number;         /* of the line of `out` that comes next, from 1 */
     LIST(uint32_t) comes_of; /* by number - 1: the index of the file's line, NONE32: it is a new one */
@@ -443,7 +443,7 @@ static void write_all(struct writer *g)
         if (i == notes)
             write_notes(g);
     }
-    write_block(g, g->readers.row, g->readers.n);
+    write_block(g, &(const char *){NOTE_OF_COLUMNS}, g->keeps_columns);
     write_block(g, g->f->lines, g->f->n_lines);
 }
 
@@ -488,33 +488,13 @@ static void leave_variable(struct writer *g, uint32_t index, const char *name)
         g->failed = true;
 }
 
-/* A column that only expectations read: what it is set to stands in the trace, so it stays, and a line that is always
- * true reads it. */
-static void read_column(struct writer *g, const struct unused *u)
-{
-    const struct model_plan *m = &g->c->model;
-    const struct names *names = g->c->sim.names;
-    char line[4 * NAME_BYTES_MAX + 256];
-    for (uint32_t t = 0; t < m->n_tables; t++) {
-        if (strcmp(names->text[m->tables[t].name], u->of) != 0 || m->tables[t].rows == 0)
-            continue;
-        const char *row = names->text[m->rows[m->tables[t].first_row].name];
-        int n = snprintf(line, sizeof line, "always: expect %s.%s = none or %s.%s != none", row, u->name, row, u->name);
-        if (n > 0 && (size_t)n < sizeof line) {
-            *LIST_ADD(&g->arena, &g->readers) = arena_text(&g->arena, line, (size_t)n);
-            return;
-        }
-    }
-    g->failed = true;
-}
-
 static void leave_out(struct writer *g, const struct unused *u)
 {
     uint32_t number = u->place.line;
     bool column = strcmp(u->what, "column") == 0;
     uint32_t index = number == 0 || number > g->comes_of.n ? NONE32 : g->comes_of.row[number - 1];
     if (column)
-        read_column(g, u);
+        g->keeps_columns = true;
     else if (index == NONE32)
         g->failed = true;
     else if (strcmp(u->what, "node") == 0)

@@ -350,14 +350,14 @@ TEST("a guard by a gate that cannot stay, for what it keeps names another case's
                                   "  write s 2\n");
 }
 
-TEST("a column that only expectations read stays, and is read by a line that is always true")
+TEST("a column that only expectations read stays, and a note allows that")
 {
     static const char text[] = "fencepost 1\ncase a holds\ntable t\n  row k-1 u 1\nnode w1\n"
                                "w1: update t/k-1 set v 2\nat end: expect t/k-1.v = 2\n";
     struct finding f = {.claim = "holds"};
     CHECK_STR(found(text, 0, &f), "fencepost 1\ncase a holds\ntable t\n  row k-1 u 1\nnode w1\n"
                                   "w1: update t/k-1 set v 2\n\n"
-                                  "always: expect t/k-1.v = none or t/k-1.v != none\n");
+                                  "# this finding may have columns that no line reads\n");
 }
 
 TEST("a line that a turned gate made inert is left out; a step that it spoiled leaves no file to write")

@@ -157,6 +157,8 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
             continue;
         struct unused unused = {checks->declared.row[i], checks->what.row[i], colon == NULL ? text : colon + 1,
                                 arena_text(&s->arena, text, colon == NULL ? 0 : (size_t)(colon - text))};
+        if (strcmp(unused.what, "column") == 0 && allows_unused_columns(s))
+            continue;
         if (s->lists_unused)
             *LIST_ADD(&s->arena, &s->unused) = unused;
         else if (strcmp(unused.what, "variable") == 0)

@@ -98,7 +98,7 @@ static uint64_t digest_of(const struct scenario *s, uint32_t i)
     struct sim *sim = c == NULL ? NULL : sim_new(&c->sim, &fencepost_model, &c->model, SIM_DIGEST);
     uint64_t digest = 0;
     if (sim != NULL) {
-        sim_reset(sim, NULL, 0);
+        sim_reset(sim);
         for (int k = 0; k < 20000 && sim_step(sim, -1) == SIM_RAN; k++)
             ;
         digest = sim_trace_digest(sim);

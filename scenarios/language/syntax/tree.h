@@ -105,6 +105,9 @@ void tree_read_lesson(struct scenario *s, struct diags *d);
 bool line_expects(const struct token *t);
 /* notes.c: whether line `index` is a comment that a search wrote at the top of what it found. */
 bool line_notes_finding(const struct scenario *s, uint32_t index);
+/* A finding has lost the expectations of its file, and with them the only readers of some columns. */
+#define NOTE_OF_COLUMNS "# this finding may have columns that no line reads"
+bool allows_unused_columns(const struct scenario *s);
 
 /* line_kinds.c */
 bool line_is_program(const struct scenario *s, const struct line *line);
