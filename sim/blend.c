@@ -148,7 +148,7 @@ void sim_gauge_queue(struct sim *s)
 void sim_rehearse(struct sim *s, bool on)
 {
     s->rehearses = on;
-    s->sieve = on || s->deviations_n > 0 || s->options & SIM_POINTS ? NULL : s->offered_sieve;
+    s->sieve = on || s->options & SIM_POINTS ? NULL : s->offered_sieve;
 }
 
 bool rounds_are_even(const struct rounds *r)

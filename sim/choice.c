@@ -7,17 +7,17 @@
  *     kind     actor             site    peer               struck by
  *     before   the actor         verb    object             faults, at once
  *     after    the actor         verb    object             faults, when the handler has ended
- *     message  sending process   -       receiving process  an option, or a fault on this message
- *     resume   resumed process   -       -                  enum resume_order
- *     delay    sending process   -       receiving process  0 lower end, 1 upper end
+ *     message  sending process   -       receiving process  a fault on this message
+ *     resume   resumed process   -       -                  nothing: it is only listed
+ *     delay    sending process   -       receiving process  likewise
  *     range    the thread        -       -                  a stretch of this step
  *
  *  1. No index and no clock stands in an address, so taking one deviation away leaves the others
  *     where they were, unless it changes how often their very label occurs.
- *  2. Counters are bookkeeping. They are counted only when deviations were given, somebody chooses, or
+ *  2. Counters are bookkeeping. They are counted only when somebody chooses, or
  *     SIM_POINTS is on; restore a snapshot only under the same. What a label is called stands outside the
  *     world and outlives a run: its number differs with what ran before, and no run can tell.
- *  3. An address occurs at most once in a run, so deviations_met counts each deviation once.
+ *  3. An address occurs at most once in a run.
  */
 #include "sim/choice.h"
 
@@ -28,12 +28,6 @@
 static inline uint64_t label_hash(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash)
 {
     return hash_step(hash_step(hash_step(kind_hash, actor_hash), site_hash), peer_hash);
-}
-
-uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash,
-                        uint32_t occurrence)
-{
-    return occurrence_hash(label_hash(kind_hash, actor_hash, site_hash, peer_hash), occurrence);
 }
 
 uint64_t choice_kind_hash(enum choice_kind kind)
@@ -165,66 +159,18 @@ static inline bool pass_point(struct sim *s, struct choice_point *d)
     return true;
 }
 
-static inline bool deviates(const struct sim *s, uint64_t address) { return s->deviations_seen >> (address & 63) & 1; }
-
-/* The next deviation at this address, from *i on; NULL: none. */
-static const struct deviation *next_deviation(struct sim *s, uint64_t address, uint32_t *i)
+/* Passes a point where faults strike, and hands them to strike(). */
+static void pass_faults(struct sim *s, struct choice_point *p, choice_strike_fn strike, void *context)
 {
-    while (*i < s->deviations_n) {
-        const struct deviation *d = &s->deviations[*i];
-        *i += 1;
-        if (d->address == address) {
-            s->world->deviations_met++;
-            return d;
-        }
-    }
-    return NULL;
-}
-
-/* The option that the last deviation at this point takes. */
-static uint32_t pass_option(struct sim *s, struct choice_point *p)
-{
-    uint32_t option = 0, i = 0;
-    if (!pass_point(s, p) || !deviates(s, p->address))
-        return 0;
-    uint64_t address = p->address;
-    for (const struct deviation *d = next_deviation(s, address, &i); d != NULL; d = next_deviation(s, address, &i))
-        option = d->option;
-    return option;
-}
-
-/* Hands what deviations say at this point to strike(). Returns the option. */
-COLD static uint32_t strike_deviations(struct sim *s, uint64_t address, choice_strike_fn strike, void *context)
-{
-    uint32_t option = 0, i = 0;
-    for (const struct deviation *d = next_deviation(s, address, &i); d != NULL; d = next_deviation(s, address, &i)) {
-        if (d->fault == NONE32)
-            option = d->option;
-        else
-            strike(s, (struct strike){d->fault, 0}, context);
-        world_forget_states(s->world);
-    }
-    return option;
-}
-
-/* Passes a point where faults strike, and hands them to strike(). Returns the option. */
-static uint32_t pass_faults(struct sim *s, struct choice_point *p, choice_strike_fn strike, void *context)
-{
-    uint32_t option = 0;
     struct strike strikes[STRIKES_MAX];
-    if (!pass_point(s, p))
-        return 0;
-    if (deviates(s, p->address))
-        option = strike_deviations(s, p->address, strike, context);
-    if (s->choose == NULL || s->rehearses)
-        return option;
+    if (!pass_point(s, p) || s->choose == NULL || s->rehearses)
+        return;
     uint32_t n = s->choose(s->choose_context, p, strikes);
     ASSERT(n <= STRIKES_MAX);
     if (n > 0)
         world_forget_states(s->world);
     for (uint32_t i = 0; i < n; i++)
         strike(s, strikes[i], context);
-    return option;
 }
 
 static struct choice_point point_of(enum choice_kind kind, name_id actor, name_id peer, uint16_t what)
@@ -265,23 +211,17 @@ FLAT void choice_before(struct sim *s, name_id actor, uint16_t verb, name_id obj
     s->cause = cause;
 }
 
-uint32_t choice_resume(struct sim *s, uint16_t process)
+void choice_pass(struct sim *s, enum choice_kind kind, uint16_t from, uint16_t to)
 {
-    struct choice_point p = way_point(s, CHOICE_RESUME, process, NONE16, NONE16);
-    return pass_option(s, &p);
+    struct choice_point p = way_point(s, kind, from, to, NONE16);
+    pass_point(s, &p);
 }
 
-uint32_t choice_delay(struct sim *s, uint16_t from, uint16_t to)
-{
-    struct choice_point p = way_point(s, CHOICE_DELAY, from, to, NONE16);
-    return pass_option(s, &p);
-}
-
-FLAT uint32_t choice_message(struct sim *s, uint16_t from, uint16_t to, name_id what, choice_strike_fn strike,
-                             void *context)
+FLAT void choice_message(struct sim *s, uint16_t from, uint16_t to, name_id what, choice_strike_fn strike,
+                         void *context)
 {
     struct choice_point p = way_point(s, CHOICE_MESSAGE, from, to, what);
-    return pass_faults(s, &p, strike, context);
+    pass_faults(s, &p, strike, context);
 }
 
 void choice_range(struct sim *s, uint16_t thread, uint16_t range, choice_strike_fn strike, void *context)
@@ -289,10 +229,4 @@ void choice_range(struct sim *s, uint16_t thread, uint16_t range, choice_strike_
     struct choice_point p = point_of(CHOICE_RANGE, s->plan->threads[thread].alone, NONE16, range);
     p.from = thread;
     pass_faults(s, &p, strike, context);
-}
-
-uint32_t sim_deviations_inert(const struct sim *s)
-{
-    uint32_t met = s->world->deviations_met;
-    return met < s->deviations_n ? s->deviations_n - met : 0;
 }

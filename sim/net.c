@@ -217,17 +217,6 @@ static void strike_armed(struct sim *s, struct fate *fate)
     w->armed_n = kept;
 }
 
-static void strike_chosen(struct sim *s, struct fate *fate)
-{
-    const struct way *way = fate->way;
-    uint32_t option = choice_message(s, way->from, way->to, fate->message->what, fate_strike, fate);
-    fate->struck |= option != 0;
-    if (option == 1)
-        fate_lose(fate, 0);
-    if (option == 2)
-        fate_duplicate(s, fate, way->link->delay_min, 0);
-}
-
 /* --- sending ------------------------------------------------------------------------------- */
 
 static bool in_stream(const struct message *m, const struct link_plan *link)
@@ -307,8 +296,8 @@ static inline ns stream_arrival(struct sim *s, const struct message *m, ns at)
 static ns link_delay(struct sim *s, const struct way *way)
 {
     const struct link_plan *link = way->link;
-    if (s->points && link->delay_min < link->delay_max && choice_delay(s, way->from, way->to) > 0)
-        return link->delay_max;
+    if (s->points && link->delay_min < link->delay_max)
+        choice_pass(s, CHOICE_DELAY, way->from, way->to);
     return range_delay(s, link);
 }
 
@@ -322,7 +311,7 @@ static bool send_struck(struct sim *s, const struct message *m, const struct way
     if (s->world->armed_n > 0)
         strike_armed(s, &fate);
     if (s->points)
-        strike_chosen(s, &fate);
+        choice_message(s, way->from, way->to, m->what, fate_strike, &fate);
     ns usual = link_delay(s, way), at = later(s->world->now, fate.takes < 0 ? usual : fate.takes);
     if (!fate.struck && usual == way->link->delay_min &&
         (s->plan->n_links | s->world->armed_n | s->world->reordered) == 0)

@@ -136,11 +136,8 @@ void process_restart(struct sim *s, uint16_t process)
 
 void process_release(struct sim *s, uint16_t process)
 {
-    if (s->points && s->processes[process].runs) {
-        uint32_t order = choice_resume(s, process);
-        if (order > RESUME_MERGED && order <= RESUME_MESSAGES_FIRST)
-            s->processes[process].order = (uint8_t)order;
-    }
+    if (s->points && s->processes[process].runs)
+        choice_pass(s, CHOICE_RESUME, process, NONE16);
     event_add(s, EVENT_RELEASE, NONE16, 0, s->world->now);
 }
 

@@ -80,8 +80,9 @@ COLD static void note_receipt(struct sim *s, const struct message *m)
     struct value call = {m->call, TAG_INT};
     if (m->call == NONE16)
         call = (struct value){0, TAG_NONE};
-    struct value fields[3] = {value_name(threads[m->from].name), value_name(m->what), call};
-    sim_record(s, threads[m->to].process, threads[m->to].name, V_RECEIVES, NONE16, fields, 3, 0);
+    struct value bounced = {m->flags & MESSAGE_BOUNCE, m->flags & MESSAGE_BOUNCE ? TAG_BOOL : TAG_NONE};
+    struct value fields[4] = {value_name(threads[m->from].name), value_name(m->what), call, bounced};
+    sim_record(s, threads[m->to].process, threads[m->to].name, V_RECEIVES, NONE16, fields, 4, 0);
 }
 
 static ALWAYS_INLINE enum sim_status deliver(struct sim *s, const struct message *m)

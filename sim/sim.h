@@ -113,7 +113,7 @@ struct verb {
       F(SLEWS_BY, "by") F(SLEWS_OVER, "over"))                                                                         \
     X(V_RESTORES, "restores", "a service gets its data back from a backup", VERB_AFTER, F(RESTORES_TO, "to"))          \
     X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE,                                                          \
-      F(RECEIVES_FROM, "from") F(RECEIVES_WHAT, "what") F(RECEIVES_CALL, ".call"))                                     \
+      F(RECEIVES_FROM, "from") F(RECEIVES_WHAT, "what") F(RECEIVES_CALL, ".call") F(RECEIVES_BOUNCED, ".bounced"))                                     \
     /* kind: enum choice_kind; what: a verb, or a message's name */                                                    \
     X(V_CHOICE, "chooses", "the run reaches a point where a search can add a fault", VERB_NOTE,                        \
       F(CHOICE_KIND, "kind") F(CHOICE_WHAT, "what") F(CHOICE_NUMBER, "#") F(CHOICE_OPTIONS, "options")                 \
@@ -393,18 +393,11 @@ _Static_assert(sizeof(struct timer) == 24, "struct timer has no padding");
 enum choice_kind {
     CHOICE_BEFORE,
     CHOICE_AFTER,   /* a fault may strike here */
-    CHOICE_MESSAGE, /* option 0: as is; 1: dropped; 2: duplicated */
-    CHOICE_RESUME,  /* enum resume_order */
-    CHOICE_DELAY,   /* where in a link's range: 0 the lower end, 1 the upper */
+    CHOICE_MESSAGE, /* a fault may strike this message */
+    CHOICE_RESUME,  /* a process runs on */
+    CHOICE_DELAY,   /* a message takes a link with a range of delays */
     CHOICE_RANGE,   /* a step with a range of lengths begins */
     CHOICES
-};
-
-/* What a deviation says happens at one point. Address: see choice_address(). */
-struct deviation {
-    uint64_t address;
-    uint32_t option; /* CHOICE_MESSAGE, CHOICE_RESUME, CHOICE_DELAY */
-    uint32_t fault; /* CHOICE_BEFORE, CHOICE_AFTER, CHOICE_MESSAGE: index into plan->faults (with at = -1), or NONE32 */
 };
 
 /* A decision point as whoever chooses sees it. */
@@ -452,9 +445,6 @@ static inline bool sieve_catches(const struct sieve *v, uint64_t address)
     return sieve_names(v, address) || (v->rate > 0 && point_lot(v->seed, address) >> 32 < v->rate);
 }
 
-/* The address of a decision point: a hash of names and of which time, never of an index or a clock. */
-uint64_t choice_address(uint64_t kind_hash, uint64_t actor_hash, uint64_t site_hash, uint64_t peer_hash,
-                        uint32_t occurrence);
 uint64_t choice_kind_hash(enum choice_kind kind); /* hash_text of "before", "after", "message" ... */
 
 /* --- what a model is ---------------------------------------------------------------------- */
@@ -575,23 +565,19 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
                     unsigned options);
 void sim_free(struct sim *s);
 
-/* Back to time 0 with these deviations (may be NULL, 0; must outlive the run). Touches used memory only. */
-void sim_reset(struct sim *s, const struct deviation *deviations, uint32_t n);
+/* Back to time 0. Touches used memory only. */
+void sim_reset(struct sim *s);
 
-/* Other deviations from here on, as after sim_restore(); counters of points must have been on until now
- * (SIM_POINTS, or deviations from the start). */
-void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n);
 /* From now on it numbers the labels of decision points as the other sim does, so it can go on from that one's
  * snapshots. Call it again after the other was reset. It must not be reset itself. */
 void sim_share_labels(struct sim *s, struct sim *with);
 /* Fault i of the plan is another now: whoever owns the plan changed it between two runs. */
 void sim_refault(struct sim *s, uint32_t fault);
-/* Asks choose() at each point from the next sim_reset() on, besides the deviations; NULL: nobody. */
+/* Asks choose() at each point from here on; NULL: nobody. In mid-run, points must have been counted until now: by
+ * somebody who chose, or by SIM_POINTS. */
 void sim_choose(struct sim *s, choose_fn choose, void *context);
 /* Call it before sim_reset(). The sieve is the caller's, who may change it at any time. NULL: there is none. */
 void sim_sieve(struct sim *s, struct sieve *sieve);
-/* How many of them met no decision point so far: with these the run would be the same without. */
-uint32_t sim_deviations_inert(const struct sim *s);
 
 /* Processes the next event. SIM_IDLE and SIM_HORIZON process nothing; SIM_IDLE can be overridden:
  * with until >= 0 the run goes on through idle events due at or before `until`. */
@@ -639,7 +625,6 @@ uint64_t sim_full_limit(const struct sim *s);
 uint32_t sim_fail_line(const struct sim *s); /* what sim_fail() was given */
 int32_t sim_fail_code(const struct sim *s);
 bool sim_trigger_fired(const struct sim *s, uint32_t trigger, ns *at); /* at may be NULL */
-uint32_t sim_triggers_fired(const struct sim *s);                      /* how many so far */
 /* A process ends itself, as by a crash. Unless `duration` is NS_NEVER, the model restarts it after that time. */
 void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line);
 void sim_restart(struct sim *s, uint16_t process, uint32_t line);

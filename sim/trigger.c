@@ -36,7 +36,6 @@ static bool trigger_count(struct sim *s, uint32_t i)
         return false;
     t->at = s->world->now;
     s->world->waiting[s->plan->triggers[i].before != 0]--;
-    s->world->fired++;
     return s->plan->triggers[i].fault != NONE32;
 }
 
@@ -106,5 +105,3 @@ bool sim_trigger_fired(const struct sim *s, uint32_t trigger, ns *at)
         *at = s->triggers[trigger].at;
     return true;
 }
-
-uint32_t sim_triggers_fired(const struct sim *s) { return s->world->fired; }

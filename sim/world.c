@@ -212,7 +212,7 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
         model->prepare(s);
     trace_ask_model(s);
     sim_snapshot(s, s->initial, sim_snapshot_size(s));
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     return s;
 }
 
@@ -307,30 +307,21 @@ void sim_restore(struct sim *s, const void *snapshot)
     s->flights_n = 0;
 }
 
-void sim_deviate(struct sim *s, const struct deviation *deviations, uint32_t n)
-{
-    s->deviations = deviations;
-    s->deviations_n = n;
-    s->deviations_seen = 0;
-    for (uint32_t i = 0; i < n; i++)
-        s->deviations_seen |= UINT64_C(1) << (deviations[i].address & 63);
-    s->points = n > 0 || s->choose != NULL || (s->options & SIM_POINTS) != 0;
-    sim_rehearse(s, false);
-}
-
 void sim_sieve(struct sim *s, struct sieve *sieve) { s->offered_sieve = sieve; }
 
 void sim_choose(struct sim *s, choose_fn choose, void *context)
 {
     s->choose = choose;
     s->choose_context = context;
+    s->points = choose != NULL || (s->options & SIM_POINTS) != 0;
+    sim_rehearse(s, false);
 }
 
-void sim_reset(struct sim *s, const struct deviation *deviations, uint32_t n)
+void sim_reset(struct sim *s)
 {
     sim_restore(s, s->initial);
     choice_forget(s);
-    sim_deviate(s, deviations, n);
+    sim_choose(s, s->choose, s->choose_context);
 }
 
 void *sim_model_start(struct sim *s) { return (void *)world_at_start(s, sim_model_state(s)); }

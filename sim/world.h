@@ -162,11 +162,9 @@ struct world {
     uint32_t labels_n; /* of them: how many are not 0 */
     uint32_t closures_n;
     uint32_t armed_n;
-    uint32_t closed;     /* closures in force */
-    uint32_t reordered;  /* messages that wait for a successor */
-    uint32_t waiting[2]; /* triggers not yet fired: [0] after, [1] before */
-    uint32_t fired;
-    uint32_t deviations_met;
+    uint32_t closed;         /* closures in force */
+    uint32_t reordered;      /* messages that wait for a successor */
+    uint32_t waiting[2];     /* triggers not yet fired: [0] after, [1] before */
     uint32_t pending[KEEPS]; /* queued events that will come, by enum event_keep */
     uint32_t status;         /* enum sim_status: SIM_RAN while the run can go on */
     uint32_t full;           /* enum full: what SIM_FULL means */
@@ -179,7 +177,7 @@ struct world {
     uint16_t dated_added;       /* by sim_strike_at() */
     uint16_t excused;
 };
-_Static_assert(sizeof(struct world) == 10 * 8 + 32 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 10 * 8 + 30 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 
@@ -263,15 +261,12 @@ struct sim {
     size_t scratch_bytes;
 
     /* this run */
-    const struct deviation *deviations;
-    uint32_t deviations_n;
-    uint64_t deviations_seen; /* addresses of deviations, by address mod 64 */
-    bool points;              /* decision points are counted */
-    bool rehearses;           /* see sim_rehearse() */
+    bool points;    /* decision points are counted */
+    bool rehearses; /* see sim_rehearse() */
     uint64_t steps_most;
     choose_fn choose; /* NULL: nobody */
     void *choose_context;
-    struct sieve *offered_sieve, *sieve; /* the second is NULL where deviations or notes need every point */
+    struct sieve *offered_sieve, *sieve; /* the second is NULL where notes need every point */
     const struct renaming *as;           /* of the digest under way; NULL: none */
 
     /* labels of all runs so far: scratch that a run cannot tell from new */

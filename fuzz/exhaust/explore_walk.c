@@ -82,7 +82,6 @@ static bool play_event(struct explorer *x, struct points *points)
     x->points = points;
     points->n = 0;
     sim_choose(r->sim, choose, x);
-    sim_deviate(r->sim, NULL, 0);
     bool more = run_step(r);
     if (++x->w.steps >= x->w.next_tick)
         x->w.tick(x);

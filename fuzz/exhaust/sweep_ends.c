@@ -92,7 +92,6 @@ static void watch_points(struct sweep_room *room, bool on)
 {
     for (uint32_t k = 0; k < 2; k++) {
         sim_choose(room->end[k].run->sim, on ? choose : NULL, &room->end[k]);
-        sim_deviate(room->end[k].run->sim, NULL, 0);
     }
     room->watching = on;
 }

@@ -48,29 +48,6 @@ bool corpus_begin(const struct space *sp, const char *folder)
     return write_file(folder, CORPUS_FILE, text, (size_t)n);
 }
 
-bool corpus_check(const struct space *sp, const char *folder, char *problem)
-{
-    char path[PATH_BYTES], text[HEAD_BYTES + 1], want[HEAD_BYTES];
-    FILE *f = path_of(folder, CORPUS_FILE, path) ? fopen(path, "rb") : NULL;
-    size_t n = f == NULL ? 0 : fread(text, 1, HEAD_BYTES, f);
-    if (f != NULL)
-        fclose(f);
-    text[n] = '\0';
-    (void)say_head(sp, want);
-    problem[0] = '\0';
-    if (f == NULL)
-        snprintf(problem, CORPUS_TEXT_MAX,
-                 "no file " CORPUS_FILE " stands there: it says of which case the inputs are");
-    else if (strncmp(text, HEAD, sizeof HEAD - 1) != 0)
-        snprintf(problem, CORPUS_TEXT_MAX,
-                 CORPUS_FILE " is not of this version: its first line is not `fencepost corpus 1`");
-    else if (strcmp(text, want) != 0)
-        snprintf(problem, CORPUS_TEXT_MAX,
-                 "the inputs are of another case, or of one with other faults or gates: space %.16s, not %.16s",
-                 text + sizeof HEAD - 1, want + sizeof HEAD - 1);
-    return problem[0] == '\0';
-}
-
 /* --- first inputs -------------------------------------------------------------------------------------- */
 
 static bool write_input(const struct space *sp, const char *folder, const char *name, const struct schedule *s)

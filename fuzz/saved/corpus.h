@@ -12,13 +12,9 @@
 #include "fuzz/shrink/input.h"
 
 #define CORPUS_FILE "FENCEPOST"
-#define CORPUS_TEXT_MAX 256
 
 /* Writes the file. The folder is made if it is not there. False: it cannot be. */
 bool corpus_begin(const struct space *sp, const char *folder);
-
-/* Whether the folder is a corpus of this space. If not, `problem` (CORPUS_TEXT_MAX bytes) says why. */
-bool corpus_check(const struct space *sp, const char *folder, char *problem);
 
 /* First inputs, with names that are always the same: `calm`; for each family of the menu its mildest and its gravest
  * offer at some point of the calm run where it may strike and concerns who acts (`single-0012-mild`); and what the

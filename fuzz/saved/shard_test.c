@@ -330,27 +330,27 @@ TEST("a record that says what cannot be is not read, and the line is named")
                 {"title", NULL, SHARD_DAMAGED, 2},
                 {"case", NULL, SHARD_DAMAGED, 3},
                 {"scenario", "scenario 12", SHARD_DAMAGED, 4},
-                {"key", "key 0123456789ABCDEF", SHARD_DAMAGED, 5},
-                {"seed", "seed 011", SHARD_DAMAGED, 7},
-                {"seed", "seed 18446744073709551616", SHARD_DAMAGED, 7},
+                {"key", "key 0123456789ABCDEF", SHARD_DAMAGED, 6},
+                {"seed", "seed 011", SHARD_DAMAGED, 8},
+                {"seed", "seed 18446744073709551616", SHARD_DAMAGED, 8},
                 {"seed", "seed 18446744073709551615", SHARD_OK, 0},
-                {"seed", "seed 1 1", SHARD_DAMAGED, 7},
-                {"samples", "samples 399", SHARD_DAMAGED, 9},
+                {"seed", "seed 1 1", SHARD_DAMAGED, 8},
+                {"samples", "samples 399", SHARD_DAMAGED, 10},
                 {"samples", "samples 400", SHARD_OK, 0},
-                {"range", "range 100 100", SHARD_DAMAGED, 9},
-                {"range", "range 400 100", SHARD_DAMAGED, 9},
-                {"range", "range 100 250\nrange 250 400", SHARD_DAMAGED, 10},
-                {"range", "range 100 400\nendless 399 401", SHARD_DAMAGED, 10},
-                {"range", "range 0 1", SHARD_DAMAGED, 42},
-                {"range", NULL, SHARD_DAMAGED, 41},
-                {"states", "states 0", SHARD_DAMAGED, 10},
-                {"states", NULL, SHARD_DAMAGED, 41},
-                {"finding", "finding no-stale-write a 200", SHARD_DAMAGED, 42},
-                {"finding", "finding no-stale-write a 200 1 0123456789abcdef:16384:1", SHARD_DAMAGED, 42},
-                {"finding", "finding no-stale-write a 99 1", SHARD_DAMAGED, 42},
-                {"finding", "finding a a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 43},
-                {"finding", "finding b a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 43},
-                {"line", "lines", SHARD_DAMAGED, 43}};
+                {"range", "range 100 100", SHARD_DAMAGED, 10},
+                {"range", "range 400 100", SHARD_DAMAGED, 10},
+                {"range", "range 100 250\nrange 250 400", SHARD_DAMAGED, 11},
+                {"range", "range 100 400\nendless 399 401", SHARD_DAMAGED, 11},
+                {"range", "range 0 1", SHARD_DAMAGED, 43},
+                {"range", NULL, SHARD_DAMAGED, 42},
+                {"states", "states 0", SHARD_DAMAGED, 11},
+                {"states", NULL, SHARD_DAMAGED, 42},
+                {"finding", "finding no-stale-write a 200", SHARD_DAMAGED, 43},
+                {"finding", "finding no-stale-write a 200 1 0123456789abcdef:16384:1", SHARD_DAMAGED, 43},
+                {"finding", "finding no-stale-write a 99 1", SHARD_DAMAGED, 43},
+                {"finding", "finding a a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 44},
+                {"finding", "finding b a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 44},
+                {"line", "lines", SHARD_DAMAGED, 44}};
     struct lines file = small_file();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint32_t line = 0;
@@ -370,9 +370,9 @@ TEST("records of another scenario, menu, seed or number of samples do not merge,
     play(&a, sp, scenario, (struct shard_range){0, 50});
     play(&b, sp, scenario, (struct shard_range){50, 100});
     struct shard *r = &b.row[0];
-    r->scenario++;
+    r->meaning++;
     CHECK_EQ(shards_merge(&a, &b), SHARD_OTHER_SCENARIO);
-    r->scenario--;
+    r->meaning--;
     r->key++;
     CHECK_EQ(shards_merge(&a, &b), SHARD_OTHER_MENU);
     r->key--;

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "fuzz/saved/corpus.h"
+#include "fuzz/space/found.h"
 #include "fuzz/targets/feed.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"
@@ -41,6 +42,83 @@ static const char *const central = "fencepost 1\n"
                                    "  wait 11s\n"
                                    "  acquire leader\n"
                                    "  write ledger \"from w2\"\n";
+
+#define CONVERT_TEXT_MAX 256
+
+/* --- to a file --------------------------------------------------------------------------------- */
+
+/* "violates no-stale-write by w1 and effect-once": all that makes the run's verdict. */
+static void say_claim(const struct player *p, char *out, size_t size)
+{
+    const struct run *r = p->run;
+    const char *before = "violates ";
+    size_t n = (size_t)snprintf(out, size, "holds");
+    uint32_t said = 0;
+    for (uint32_t i = 0; i < r->n_violations && said < VIOLATIONS_MAX; i++) {
+        const struct violation *v = &r->violation[i];
+        if (!run_counts(r, i))
+            continue;
+        n = said == 0 ? 0 : n;
+        n += (size_t)snprintf(out + n, n < size ? size - n : 0, "%s%s%s%s", before,
+                              rule_of(&r->c->model, v->invariant)->name, v->node == NONE16 ? "" : " by ",
+                              v->node == NONE16 ? "" : p->sp->names.text[v->node]);
+        before = " and ";
+        said++;
+    }
+}
+
+static char *print(const struct scenario *s, uint32_t case_index, uint32_t without, struct player *p,
+                   const struct found_lines *lines, size_t *length)
+{
+    char claim[VIOLATIONS_MAX * 320];
+    say_claim(p, claim, sizeof claim);
+    const char **line = calloc(lines->n + 1, sizeof *line);
+    if (line == NULL)
+        return NULL;
+    for (uint32_t i = 0; i < lines->n; i++)
+        line[i] = lines->line[i];
+    struct finding f = {.without = without, .claim = claim, .lines = line, .n_lines = lines->n};
+    found_bounds(p, &f);
+    char *text = scenario_print_found(s, case_index, &f, length);
+    free(line);
+    return text;
+}
+
+/* Plays the bytes, and then what struck, by whole addresses. */
+static bool play_bytes(struct player *p, const struct schedule *s, struct found_lines *lines)
+{
+    bool low = p->low_addresses;
+    p->low_addresses = true;
+    bool played = player_play(p, s);
+    p->low_addresses = false;
+    played = played && found_lines(p, &p->made, lines);
+    p->low_addresses = low;
+    return played;
+}
+
+static char *convert_to_file(const struct scenario *s, uint32_t case_index, uint32_t without, struct player *p,
+                             const uint8_t *data, size_t n, size_t *length, char *problem)
+{
+    const char *bad = input_problem(p->sp, data, n);
+    struct schedule schedule;
+    struct found_lines lines = {0};
+    char *text = NULL;
+    *length = 0;
+    problem[0] = '\0';
+    (void)input_read(p->sp, data, n, &schedule);
+    if (bad == NULL && !play_bytes(p, &schedule, &lines))
+        bad = "no memory";
+    if (bad == NULL) {
+        text = print(s, case_index, without, p, &lines, length);
+        bad = text == NULL ? "no file says it, or no memory" : NULL;
+    }
+    found_free(&lines);
+    if (bad != NULL)
+        snprintf(problem, CONVERT_TEXT_MAX, "%s", bad);
+    return text;
+}
+
+/* --- and back ---------------------------------------------------------------------------------- */
 
 static struct scenario *scenario;
 static struct space *space;
@@ -221,36 +299,15 @@ static void sweep(const char *folder)
     CHECK_EQ(system(command), 0);
 }
 
-TEST("first inputs stand in a folder that says of which case they are, and no other case takes them")
+TEST("first inputs stand in a folder that says of which case they are")
 {
-    char folder[] = "/tmp/fencepost-corpus-XXXXXX", problem[CORPUS_TEXT_MAX];
+    char folder[] = "/tmp/fencepost-corpus-XXXXXX";
     CHECK(mkdtemp(folder) != NULL);
     begin(central, "may pause w1 up to 20s\nmay drop w1 -> ledger\n", 0);
-    CHECK(!corpus_check(space, folder, problem));
-    CHECK(strstr(problem, "no file FENCEPOST") != NULL);
     CHECK(corpus_seeds(space, NULL, folder));
-    CHECK(has(folder, "calm") && has(folder, "single-0000-mild") && has(folder, "single-0000-grave"));
+    CHECK(has(folder, CORPUS_FILE) && has(folder, "calm"));
+    CHECK(has(folder, "single-0000-mild") && has(folder, "single-0000-grave"));
     CHECK(has(folder, "single-0001-mild") && !has(folder, "single-0001-grave") && !has(folder, "like-lines"));
-    CHECK(corpus_check(space, folder, problem));
-    CHECK_STR(problem, "");
-    end();
-    begin(central, "may pause w1 up to 19s\n", 0);
-    CHECK(!corpus_check(space, folder, problem));
-    CHECK(strstr(problem, "another case") != NULL);
-    end();
-    sweep(folder);
-}
-
-TEST("a folder of another version is refused")
-{
-    char folder[] = "/tmp/fencepost-corpus-XXXXXX", path[512], problem[CORPUS_TEXT_MAX];
-    CHECK(mkdtemp(folder) != NULL);
-    snprintf(path, sizeof path, "%s/" CORPUS_FILE, folder);
-    FILE *f = fopen(path, "w");
-    CHECK(f != NULL && fputs("fencepost corpus 2\nspace 0\n", f) >= 0 && fclose(f) == 0);
-    begin(central, "may pause w1 up to 20s\n", 0);
-    CHECK(!corpus_check(space, folder, problem));
-    CHECK(strstr(problem, "version") != NULL);
     end();
     sweep(folder);
 }

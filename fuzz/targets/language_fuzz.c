@@ -83,7 +83,7 @@ static struct outcome run_case(const struct scenario *s, struct variant variant)
     struct sim *sim = sim_new(&c->sim, &fencepost_model, &c->model, SIM_DIGEST);
     if (sim) {
         const struct violation *v;
-        sim_reset(sim, NULL, 0);
+        sim_reset(sim);
         while (sim_step(sim, -1) == SIM_RAN)
             ;
         out.digest = sim_trace_digest(sim);

@@ -147,7 +147,7 @@ static bool add_phold(struct bench *b, uint32_t i, enum arm arm, uint32_t nodes,
     b->sim[i] = sim_new(&b->phold[i]->plan, &b->phold[i]->model, b->phold[i], SIM_DIGEST);
     if (!b->sim[i])
         return false;
-    sim_reset(b->sim[i], NULL, 0);
+    sim_reset(b->sim[i]);
     b->arm[arm] = (struct bench_arm){run_phold, b->sim[i]};
     run_phold(b->sim[i]); /* past the start, when all nodes begin at once */
     return true;

@@ -50,7 +50,6 @@ void bench_search_free(struct bench_search *b);
 struct bench_arm bench_search_arm(struct bench_search *b, enum search_arm arm);
 uint64_t bench_search_states(const struct bench_search *b); /* B8: of the last exhaustive search */
 uint64_t bench_search_bytes(const struct bench_search *b);  /* B8: all memory of its states */
-uint64_t bench_search_calm_events(const struct bench_search *b);
 
 /* Zeroes that begin where a cache line does; the caller's to free. NULL: out of memory. */
 void *bench_block(size_t size);

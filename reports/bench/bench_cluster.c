@@ -115,7 +115,7 @@ static void unload(struct loaded *l)
 static uint64_t run_once(struct sim *s)
 {
     const struct violation *violations;
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     while (sim_step(s, -1) == SIM_RAN)
         ;
     sink = sink + query_violations(s, &violations) + sim_trace_digest(s);
@@ -148,7 +148,7 @@ static uint64_t run_reset(void *context)
     enum { RESETS = 20000 };
     struct bench_cluster *c = context;
     for (uint32_t i = 0; i < RESETS; i++)
-        sim_reset(c->brief.sim, NULL, 0);
+        sim_reset(c->brief.sim);
     return RESETS;
 }
 
@@ -236,7 +236,7 @@ static char *make_long(size_t *length)
 static void measure_short(struct bench_cluster *c)
 {
     struct sim *s = c->brief.sim;
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     do {
         size_t size = sim_snapshot_size(s);
         c->used_bytes = size > c->used_bytes ? size : c->used_bytes;
@@ -247,7 +247,7 @@ static void measure_short(struct bench_cluster *c)
 static bool make_copies(struct bench_cluster *c)
 {
     uint64_t half = run_once(c->copied.sim) / 2;
-    sim_reset(c->copied.sim, NULL, 0);
+    sim_reset(c->copied.sim);
     while (sim_steps(c->copied.sim) < half)
         sim_step(c->copied.sim, -1);
     c->bytes = sim_snapshot_size(c->copied.sim);

@@ -210,4 +210,3 @@ struct bench_arm bench_search_arm(struct bench_search *b, enum search_arm arm)
 
 uint64_t bench_search_states(const struct bench_search *b) { return b->states; }
 uint64_t bench_search_bytes(const struct bench_search *b) { return b->bytes; }
-uint64_t bench_search_calm_events(const struct bench_search *b) { return b->sampled.space->calm_steps; }

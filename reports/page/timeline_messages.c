@@ -79,14 +79,6 @@ static void add_bounced(struct messages *k, const struct record *r, uint32_t num
     add(k, back);
 }
 
-/* A caller that hears from itself: a service's answer is caused by something at the service. */
-static bool came_back(const struct messages *k, const struct flight *f)
-{
-    uint16_t kind = k->h->lanes[f->to].kind;
-    bool caller = kind == LANE_CLIENT || kind == LANE_NODE;
-    return caller && f->a > 0 && f->from != f->to && history_lane(k->h, history_record(k->h, f->a)) == f->to;
-}
-
 /* The many messages of a protocol would hide the story. Those that are late or lost, or concern a job, are drawn. */
 static bool is_routine(const struct messages *k, const struct flight *f)
 {
@@ -111,7 +103,7 @@ static void received(struct messages *k, const struct record *r, uint32_t number
     f.sent = f.a > 0 ? history_record(k->h, f.a)->at : r->at - delay_between(k, f.from, f.to);
     f.sent = f.sent < 0 ? 0 : f.sent;
     const struct model_plan *p = &k->h->run->c->model;
-    if (came_back(k, &f))
+    if (r->tag[RECEIVES_BOUNCED] != TAG_NONE)
         add_bounced(k, r, number, f, p->error_name[ERR_UNREACHABLE]);
     else if (!is_routine(k, &f))
         add(k, f);

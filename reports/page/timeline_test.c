@@ -458,7 +458,7 @@ TEST("clocks that drift, jump, slew and are suspended read at every instant what
           "at 4s: clock w1 slews +2s over 10s\nat 15.123456789s: wall w2 jumps 5m\n",
           NULL);
     struct sim *s = story.run->sim;
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     uint32_t steps = 0;
     while (sim_step(s, -1) == SIM_RAN)
         for (uint16_t m = 0; m < 2; m++, steps++)

@@ -58,10 +58,8 @@ enum choice_state { CHOICE_FALSE, CHOICE_TRUE, CHOICE_FAILED };
 #define UNDECIDED_MAX (2 * RESOURCES_MAX + 32)
 
 struct run_options {
-    bool plain;    /* expectations are judged */
-    unsigned more; /* SIM_POINTS, or 0; the trace is always kept whole */
-    const struct deviation *deviations;
-    uint32_t n_deviations;
+    bool plain;                                  /* expectations are judged */
+    unsigned more;                               /* SIM_POINTS, or 0; the trace is always kept whole */
     choose_fn choose;                            /* NULL: nobody */
     void (*after)(void *context, struct sim *s); /* after each event; changes nothing in the sim. NULL: nobody */
     void *context;                               /* of both */
@@ -157,11 +155,6 @@ bool run_counts(const struct run *r, uint32_t i);
 
 /* The answer to question i, as an index into compiled.choices; NONE32: none, several, or it was not judged. */
 uint32_t run_answer(const struct run *r, uint32_t i);
-
-/* Plays the case twice, and once more from a snapshot taken in mid-run, and compares trace digests,
- * state digests at the end, counts of records and events, verdicts, violations, misses and what stayed
- * undecided. NULL: they agree; else what differs. */
-const char *run_verify(const struct compiled *c);
 
 /* The sim that is running now, NULL: none. For the hook that reports failed assertions. */
 struct sim *run_under_way(void);

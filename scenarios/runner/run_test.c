@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "scenarios/tests/played.h"
 
+#include "scenarios/tests/verify.h"
 #include "sim/tests/test.h"
 
 #include <stdio.h>

@@ -60,7 +60,7 @@ TEST("a run allocates nothing, from its reset through snapshots to its verdict")
         const struct violation *v;
         int64_t before = test_allocations();
         for (uint32_t round = 0; round < 2; round++) {
-            sim_reset(sim, NULL, 0);
+            sim_reset(sim);
             for (uint32_t i = 0; sim_step(sim, -1) == SIM_RAN; i++) {
                 if (i % 50 != 0)
                     continue;

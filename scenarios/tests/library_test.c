@@ -10,6 +10,7 @@
 
 #include "scenarios/runner/files.h"
 #include "scenarios/runner/run.h"
+#include "scenarios/tests/verify.h"
 #include "sim/tests/test.h"
 
 static void visit_file(const char *path, visit_fn visit, void *context)

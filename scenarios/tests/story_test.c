@@ -2,6 +2,7 @@
 #include "scenarios/tests/story.h"
 
 #include "scenarios/runner/run.h"
+#include "scenarios/tests/verify.h"
 #include "sim/tests/test.h"
 
 #include <stdio.h>

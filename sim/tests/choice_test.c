@@ -4,6 +4,42 @@
 #include "sim/tests/test.h"
 #include "sim/tests/toy.h"
 
+static uint64_t choice_address(uint64_t kind, uint64_t actor, uint64_t site, uint64_t peer, uint32_t occurrence)
+{
+    return occurrence_hash(hash_step(hash_step(hash_step(kind, actor), site), peer), occurrence);
+}
+
+/* A fault of the plan, and the point at which it strikes. */
+struct deviation {
+    uint64_t address;
+    uint32_t fault;
+};
+
+static struct {
+    const struct deviation *row;
+    uint32_t n, met;
+} listed;
+
+static uint32_t choose_listed(void *context, const struct choice_point *p, struct strike *strikes)
+{
+    uint32_t n = 0;
+    (void)context;
+    for (uint32_t i = 0; i < listed.n; i++)
+        if (listed.row[i].address == p->address)
+            strikes[n++] = (struct strike){listed.row[i].fault, 0};
+    listed.met += n;
+    return n;
+}
+
+static void begin_with(struct sim *s, const struct deviation *deviations, uint32_t n)
+{
+    listed.row = deviations;
+    listed.n = n;
+    listed.met = 0;
+    sim_choose(s, n > 0 ? choose_listed : NULL, NULL);
+    sim_reset(s);
+}
+
 static uint64_t at_record(enum choice_kind kind, const char *actor, const char *verb, const char *object,
                           uint32_t occurrence)
 {
@@ -30,7 +66,7 @@ static void run_with(const struct deviation *deviations, uint32_t n)
 {
     toy.on_timer = asks_and_acts;
     struct sim *s = toy_new();
-    sim_reset(s, deviations, n);
+    begin_with(s, deviations, n);
     for (ns at = 1; at <= 3; at++)
         toy_in(s, MAIN(A), CLOCK_TRUE, 1000 * at, 0);
     toy_run();
@@ -53,11 +89,11 @@ TEST("a deviation after the second act pauses there")
 {
     toy_begin();
     toy_fault(FAULT_PAUSE, A, -1)->duration = 1500 * NS_PER_MS;
-    struct deviation d = {at_record(CHOICE_AFTER, "a", "acts", "thing", 2), 0, 0};
+    struct deviation d = {at_record(CHOICE_AFTER, "a", "acts", "thing", 2), 0};
     run_with(&d, 1);
     CHECK_STR(toy.said, "1.000 a acts thing\n2.000 a acts thing\n2.000 a pauses for 1.500\n3.500 a resumes\n"
                         "3.500 a acts thing\n");
-    CHECK_EQ(sim_deviations_inert(toy.s), 0);
+    CHECK_EQ(listed.n - listed.met, 0);
     toy_end();
 }
 
@@ -66,20 +102,22 @@ TEST("a deviation before the second act pauses there, and the act is no new occu
 {
     toy_begin();
     toy_fault(FAULT_PAUSE, A, -1)->duration = 500 * NS_PER_MS;
-    struct deviation d[] = {{at_record(CHOICE_BEFORE, "a", "acts", "thing", 2), 0, 0},
-                            {at_record(CHOICE_BEFORE, "a", "acts", "thing", 3), 0, 0},
-                            {at_record(CHOICE_BEFORE, "a", "acts", "thing", 4), 0, 0}};
+    struct deviation d[] = {{at_record(CHOICE_BEFORE, "a", "acts", "thing", 2), 0},
+                            {at_record(CHOICE_BEFORE, "a", "acts", "thing", 3), 0},
+                            {at_record(CHOICE_BEFORE, "a", "acts", "thing", 4), 0}};
     run_with(d, 3);
     CHECK_STR(toy.said, "1.000 a acts thing\n2.000 a pauses for 0.500\n2.500 a resumes\n2.500 a acts thing\n"
                         "3.000 a pauses for 0.500\n3.500 a resumes\n3.500 a acts thing\n");
-    CHECK_EQ(sim_deviations_inert(toy.s), 1);
+    CHECK_EQ(listed.n - listed.met, 1);
     toy_end();
 }
 
-TEST("a message can be dropped or duplicated by an option")
+TEST("a message can be dropped or duplicated")
 {
     toy_begin();
-    struct deviation d[] = {{at_message("a", "b", 1), 1, NONE32}, {at_message("a", "b", 3), 2, NONE32}};
+    toy_link_fault(FAULT_DROP, A, B, -1);
+    toy_link_fault(FAULT_DUPLICATE, A, B, -1)->amount = NS_PER_MS;
+    struct deviation d[] = {{at_message("a", "b", 1), 0}, {at_message("a", "b", 3), 1}};
     run_with(d, 2);
     CHECK_STR(toy.log, "1.000 a timer 0\n2.000 a timer 0\n2.001 b gets ping\n3.000 a timer 0\n3.001 b gets ping\n"
                        "3.002 b gets again ping\n");
@@ -93,7 +131,7 @@ TEST("a fault on a message strikes that very message, whatever links it names")
     toy_begin();
     toy_link_fault(FAULT_DELAY, C, C, -1)->amount = NS_PER_S;
     toy_link_fault(FAULT_REORDER, C, C, -1);
-    struct deviation d[] = {{at_message("a", "b", 2), 0, 1}, {at_message("a", "b", 3), 0, 0}};
+    struct deviation d[] = {{at_message("a", "b", 2), 1}, {at_message("a", "b", 3), 0}};
     run_with(d, 2);
     CHECK_STR(toy.log, "1.000 a timer 0\n1.001 b gets ping\n2.000 a timer 0\n3.000 a timer 0\n"
                        "4.001 b gets ping\n4.001 b gets ping\n");
@@ -104,7 +142,7 @@ TEST("a fault of another kind at a message strikes when the handler has ended")
 {
     toy_begin();
     toy_fault(FAULT_CRASH, A, -1);
-    struct deviation d = {at_message("a", "b", 1), 0, 0};
+    struct deviation d = {at_message("a", "b", 1), 0};
     run_with(&d, 1);
     CHECK_STR(toy.log, "1.000 a timer 0\n1.000 a is gone\n1.001 b gets ping\n");
     toy_end();
@@ -112,12 +150,13 @@ TEST("a fault of another kind at a message strikes when the handler has ended")
 
 TEST("a deviation puts timers or messages first at a resume")
 {
-    for (uint32_t order = 0; order < 4; order++) {
+    for (uint32_t order = 0; order < 3; order++) {
         toy_begin();
         toy_fault(FAULT_PAUSE, A, 500)->duration = 5 * NS_PER_S;
-        struct deviation d = {choice_address(choice_kind_hash(CHOICE_RESUME), hash_text("a"), 0, 0, 1), order, NONE32};
+        toy_fault(FAULT_RESUME_ORDER, A, -1)->order = (uint8_t)order;
+        struct deviation d = {at_record(CHOICE_AFTER, "a", "resumes", NULL, 1), 1};
         struct sim *s = toy_new();
-        sim_reset(s, &d, 1);
+        begin_with(s, &d, 1);
         toy_in(s, MAIN(A), CLOCK_WALL, 1000, 1);
         toy_run_until(600);
         toy_send(s, MAIN(B), MAIN(A), 0, N_PING);
@@ -128,26 +167,24 @@ TEST("a deviation puts timers or messages first at a resume")
             "5.500 a gets ping\n5.500 a timer 1\n5.500 a gets pong\n",
             "5.500 a timer 1\n5.500 a gets ping\n5.500 a gets pong\n",
             "5.500 a gets ping\n5.500 a gets pong\n5.500 a timer 1\n",
-            "5.500 a gets ping\n5.500 a timer 1\n5.500 a gets pong\n", /* no such order: the calm one */
         };
         CHECK_STR(toy.log, story[order]);
         toy_end();
     }
 }
 
-TEST("a link's delay is the lower end of its range, or by a deviation the upper")
+TEST("a link's delay is the lower end of its range, also where somebody chooses")
 {
     toy_begin();
     toy.plan.link_default.delay_max = 9 * NS_PER_MS;
-    struct deviation d = {choice_address(choice_kind_hash(CHOICE_DELAY), hash_text("a"), 0, hash_text("b"), 2), 1,
-                          NONE32};
+    struct deviation d = {choice_address(choice_kind_hash(CHOICE_DELAY), hash_text("a"), 0, hash_text("b"), 2), 0};
     run_with(&d, 1);
-    CHECK_STR(toy.log, "1.000 a timer 0\n1.001 b gets ping\n2.000 a timer 0\n2.009 b gets ping\n3.000 a timer 0\n"
+    CHECK_STR(toy.log, "1.000 a timer 0\n1.001 b gets ping\n2.000 a timer 0\n2.001 b gets ping\n3.000 a timer 0\n"
                        "3.001 b gets ping\n");
     toy_end();
 }
 
-TEST("a deviation that meets no point changes nothing and is counted as inert")
+TEST("a deviation that meets no point changes nothing")
 {
     toy_begin();
     run_with(NULL, 0);
@@ -155,12 +192,10 @@ TEST("a deviation that meets no point changes nothing and is counted as inert")
     toy_end();
     toy_begin();
     toy_fault(FAULT_CRASH, A, -1);
-    struct deviation d = {at_record(CHOICE_AFTER, "a", "acts", "thing", 9), 0, 0};
+    struct deviation d = {at_record(CHOICE_AFTER, "a", "acts", "thing", 9), 0};
     run_with(&d, 1);
     CHECK(sim_trace_digest(toy.s) == calm);
-    CHECK_EQ(sim_deviations_inert(toy.s), 1);
-    sim_deviate(toy.s, NULL, 0);
-    CHECK_EQ(sim_deviations_inert(toy.s), 0);
+    CHECK_EQ(listed.n - listed.met, 1);
     toy_end();
 }
 
@@ -206,17 +241,25 @@ TEST("records of the network are no decision points")
     toy_end();
 }
 
-TEST("faults that a deviation names may be more than are waiting at one time, and then the run "
-     "says so")
+static void acts_often(struct sim *s, uint32_t slot, const struct timer *t)
+{
+    (void)slot;
+    for (int i = 0; i < 9; i++)
+        toy_act(s, t->thread, N_THING);
+}
+
+TEST("more faults may be chosen than can wait at one time, and then the run says so")
 {
     toy_begin();
     toy_fault(FAULT_HEAL, C, -1);
+    toy.on_timer = acts_often;
     static struct deviation d[70];
-    for (int i = 0; i < 70; i++)
-        d[i] = (struct deviation){at_record(CHOICE_AFTER, "a", "acts", "thing", 1), 0, 0};
-    run_with(d, 64);
-    CHECK_EQ(sim_step(toy.s, -1), SIM_EMPTY);
-    sim_reset(toy.s, d, 70);
+    for (uint32_t i = 0; i < 70; i++)
+        d[i] = (struct deviation){at_record(CHOICE_AFTER, "a", "acts", "thing", 1 + i / STRIKES_MAX), 0};
+    begin_with(toy_new(), d, 64);
+    toy_in(toy.s, MAIN(A), CLOCK_TRUE, 1, 0);
+    CHECK(toy_run() != SIM_FULL);
+    begin_with(toy.s, d, 70);
     toy_in(toy.s, MAIN(A), CLOCK_TRUE, 1, 0);
     CHECK_EQ(toy_run(), SIM_FULL);
     CHECK_STR(sim_full_name(toy.s), "faults");
@@ -250,7 +293,7 @@ static void run_chosen(struct chooser *c)
     toy.on_timer = asks_and_acts;
     struct sim *s = toy_new();
     sim_choose(s, choose_one, c);
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     for (ns at = 1; at <= 3; at++)
         toy_in(s, MAIN(A), CLOCK_TRUE, 1000 * at, 0);
     toy_run();
@@ -264,7 +307,7 @@ TEST("whoever chooses is asked before, after and at each message, and strikes as
     for (int i = 0; i < 2; i++) {
         toy_begin();
         toy_fault(FAULT_PAUSE, A, -1)->duration = 500 * NS_PER_MS;
-        struct deviation d = {addresses[i], 0, 0};
+        struct deviation d = {addresses[i], 0};
         run_with(&d, 1);
         static char said[sizeof toy.said];
         memcpy(said, toy.said, sizeof said);

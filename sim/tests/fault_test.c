@@ -193,7 +193,6 @@ TEST("a trigger without a fault only notes when it fired")
     CHECK(sim_trigger_fired(s, 0, &at));
     CHECK(sim_trigger_fired(s, 0, NULL));
     CHECK_EQ(at, 2 * NS_PER_S);
-    CHECK_EQ(sim_triggers_fired(s), 1);
     toy_end();
 }
 

@@ -27,7 +27,7 @@ static enum sim_status compare_runs(void)
         laned += with->world->lane_n;
         if (i % 300 == 299) {
             sim_snapshot(with, copy, sizeof copy);
-            sim_reset(with, NULL, 0);
+            sim_reset(with);
             sim_restore(with, copy);
         }
     }

@@ -64,7 +64,7 @@ TEST("a run that goes on from a snapshot of any of its instants ends with the sa
     uint64_t digest = sim_trace_digest(s);
     CHECK(steps > 150 && steps < 400);
     for (uint32_t at = 0; at < steps; at += 7) {
-        sim_reset(s, NULL, 0);
+        sim_reset(s);
         for (uint32_t i = 0; i <= at; i++)
             sim_step(s, -1);
         CHECK_EQ(sim_snapshot(s, snapshot, sizeof snapshot), sim_snapshot_size(s));
@@ -102,7 +102,7 @@ TEST("a second run after a reset is the first again")
     uint64_t young = sim_state_digest(s);
     toy_run();
     uint64_t digest = sim_trace_digest(s), old = sim_state_digest(s), steps = sim_steps(s);
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     CHECK(sim_state_digest(s) == young);
     CHECK(sim_trace_digest(s) == 0);
     CHECK_EQ(sim_now(s), 0);
@@ -148,7 +148,7 @@ static uint32_t noted_after(uint32_t runs)
     toy.plan.limits.labels = 2;
     struct sim *s = toy_new();
     for (uint32_t i = 0; i < runs; i++) {
-        sim_reset(s, NULL, 0);
+        sim_reset(s);
         toy_act(s, MAIN(A + i % 3), NONE16);
         toy_act(s, MAIN(A), i % 2 ? N_THING : NONE16);
     }
@@ -302,7 +302,6 @@ TEST("bookkeeping is in no state digest")
     STATE_KEEPS(s->world->digest);
     STATE_KEEPS(s->world->trace_n);
     STATE_KEEPS(s->world->labels_n);
-    STATE_KEEPS(s->world->deviations_met);
     STATE_KEEPS(s->triggers[0].at);
     STATE_KEEPS(s->held[0].at);
     toy_end();
@@ -506,7 +505,7 @@ TEST("the limit of events holds as many and no more")
     CHECK_EQ(toy_in(s, MAIN(A), CLOCK_TRUE, 1, 0), NONE32);
     toy_send(s, MAIN(A), MAIN(B), 0, N_PING);
     check_full("events", 3);
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     CHECK_EQ(toy_run(), SIM_EMPTY);
     toy_end();
 }
@@ -650,7 +649,7 @@ TEST("a sim is two allocations, and its runs, resets and snapshots are none")
     before = test_allocations();
     toy_run();
     sim_snapshot(s, snapshot, sizeof snapshot);
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     sim_restore(s, snapshot);
     CHECK_EQ(test_allocations(), before);
     toy_end();

@@ -15,7 +15,7 @@ int main(int argc, char **argv)
     phold_plan(&p, (uint32_t)strtoul(argv[1], NULL, 10), 1);
     struct sim *s = sim_new(&p.plan, &p.model, &p, SIM_DIGEST);
     ASSERT(s != NULL);
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     while (sim_next_at(s) == 0) /* the nodes start */
         (void)sim_step(s, -1);
     while (sim_step(s, -1) == SIM_RAN && meter_count())

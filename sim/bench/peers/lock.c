@@ -92,7 +92,7 @@ static struct sim *start_world(void)
     p.model.digest = digest;
     struct sim *s = sim_new(&p.plan, &p.model, NULL, 0);
     ASSERT(s != NULL);
-    sim_reset(s, NULL, 0);
+    sim_reset(s);
     while (sim_next_at(s) == 0)
         (void)sim_step(s, -1);
     return s;
