@@ -156,16 +156,10 @@ static inline uint32_t as_code(const struct m *m, uint16_t client, uint32_t pc)
 
 /* --- calls ------------------------------------------------------------------------------------------- */
 
-static bool is_stamped(const struct call *c)
-{
-    return c->kind == REQ_ASK || c->kind == REQ_VOTE || c->kind == REQ_RENEW || c->kind == REQ_CLAIM ||
-           (c->kind >= REQ_HEARTBEAT && c->kind <= REQ_FAIL);
-}
-
 /* A stamp is a wall time that a service counts from on its own wall clock, without one-clock; else nobody reads it. */
 static uint64_t stamp_of(const struct m *m, const struct call *c)
 {
-    if (gate_on(m->p, GATE_ONE_CLOCK))
+    if (gate_acts(m, GATE_ONE_CLOCK))
         return 0;
     uint16_t machine = thread_machine(m->s, m->p->services[c->service].thread);
     return time_word(m->s, c->arg[ARG_STAMP] - clock_now(m->s, machine, CLOCK_WALL));
@@ -173,16 +167,14 @@ static uint64_t stamp_of(const struct m *m, const struct call *c)
 
 static bool is_of_table(const struct call *c)
 {
-    const uint32_t kinds = 1u << REQ_UPDATE | 1u << REQ_INSERT | 1u << REQ_ERASE | 1u << REQ_GET | 1u << REQ_BEGIN |
-                           1u << REQ_COMMIT;
-    return kinds >> c->kind & 1;
+    return call_is_about(c, ABOUT_ROW) || call_is_about(c, ABOUT_TRANSACTION);
 }
 
 static bool carries(const struct call *c) { return c->kind == REQ_CLAIM || c->kind == REQ_REAP || is_of_table(c); }
 
 static inline uint64_t argument(const struct m *m, const struct call *c, uint32_t k)
 {
-    if (k == ARG_STAMP && is_stamped(c))
+    if (k == ARG_STAMP && request_table[c->kind].stamped)
         return stamp_of(m, c);
     if (k == ARG_INSTR && is_of_table(c))
         return as_code(m, c->client, (uint32_t)c->arg[k]);
@@ -200,7 +192,7 @@ static inline uint64_t reply(const struct m *m, const struct call *c, uint32_t k
 static inline uint64_t as_carried(const struct m *m, const struct call *c, const struct cell_value *v, uint32_t k)
 {
     const struct model_plan *p = m->p;
-    if (v->tag != TAG_NS || flow_of(m) == NULL || c->kind < REQ_UPDATE || c->kind > REQ_GET)
+    if (v->tag != TAG_NS || flow_of(m) == NULL || !call_is_about(c, ABOUT_ROW))
         return as_value(m, v->v, v->tag);
     const struct instr *step = &p->code[c->arg[ARG_INSTR]];
     if (step->statement != NONE32 && k < p->statements[step->statement].captures.n)
@@ -338,7 +330,7 @@ static void digest_locks(struct m *m, struct hasher *h)
         const struct lock_state *l = &m->locks[i];
         hash_word(h, (uint64_t)l->last_token << 1 | l->granted);
         if (p->locks[i].kind == LOCK_QUORUM) {
-            digest_voters(m, p->locks[i].service, p->locks[i].voters, (int)judging_clock(p, i), h);
+            digest_voters(m, p->locks[i].service, p->locks[i].voters, (int)service_clock(m, i), h);
             continue;
         }
         hash_words(h, (uint64_t)l->counter,
@@ -348,7 +340,7 @@ static void digest_locks(struct m *m, struct hasher *h)
             continue;
         uint16_t thread = p->services[p->locks[i].service].thread;
         if (l->lease.holder != NONE16) {
-            hash_words(h, (uint64_t)l->lease.token, left(m, thread, (int)judging_clock(p, i), l->lease.until));
+            hash_words(h, (uint64_t)l->lease.token, left(m, thread, (int)service_clock(m, i), l->lease.until));
         }
         if (l->lease.delayed)
             hash_word(h, left(m, thread, p->lease_clock, l->lease.delay_until));
@@ -415,7 +407,7 @@ static void digest_jobs(struct m *m, struct hasher *h)
                    both((uint32_t)as_client(m, job->lease.holder) << 16 | job->lease.holder_start,
                         (uint32_t)job->attempts << 16 | as_process(m, job->finisher)));
         if (job->phase == JOB_RUNNING)
-            hash_word(h, left(m, p->services[q->service].thread, (int)judging_clock(p, job_resource(p, i)),
+            hash_word(h, left(m, p->services[q->service].thread, (int)service_clock(m, job_resource(p, i)),
                               job->lease.until));
     }
 }

@@ -67,6 +67,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     uint32_t issuers = n_issuers(p), resources = n_resources(p), carry = values_carried(p);
     m.s = s;
     m.p = p;
+    m.gates_asked = p->gates_asked;
     m.resources = resources;
     m.carry = carry;
     m.asides = s != NULL && sim_makes(s, V_GUARDS);

@@ -46,14 +46,7 @@ static void on_deliver(struct sim *s, const struct message *msg)
         return;
     }
     ASSERT(a->kind == ACTOR_CLIENT);
-    if (msg->kind == MSG_TURN)
-        client_turn(m, a->client, msg);
-    else if (m->p->n_opens > 0 && m->calls[msg->call].kind == REQ_BEAT)
-        beat_answered(m, msg);
-    else if (m->p->clients[a->client].keeps_for != NONE16)
-        keeper_answer(m, a->client, msg->call, msg);
-    else
-        client_answer(m, a->client, msg);
+    clients_message(m, a->client, msg);
 }
 
 /* A promised lease is over on the clock that promised it: the trace's own observation. */
@@ -71,30 +64,17 @@ COLD static void lapse(struct m *m, uint32_t slot, const struct timer *t)
 APART static void any_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
     const struct actor *a = &m->p->actor_of[t->thread];
-    if (a->kind != ACTOR_CLIENT)
-        services_change(m);
-    if (t->kind == T_SESSION_BEAT || t->kind == T_SESSION_WATCHDOG)
-        handle_timer(m, slot, t);
-    else if (a->kind == ACTOR_CLIENT && m->p->clients[a->client].keeps_for == NONE16)
-        client_timer(m, a->client, t);
-    else if (a->kind == ACTOR_CLIENT)
-        keeper_timer(m, a->client, t);
-    else if (t->kind == T_SERVE)
+    if (a->kind == ACTOR_CLIENT) {
+        clients_timer(m, a->client, slot, t);
+        return;
+    }
+    services_change(m);
+    if (t->kind == T_SERVE)
         call_serve(m, (uint16_t)t->subject);
-    else if (t->kind == T_WATCH)
-        watch_timer(m, slot, t);
     else if (t->kind == T_LAPSE)
         lapse(m, slot, t);
-    else if (t->kind == T_IDLE)
-        transaction_idle(m, t);
-    else if (t->kind == T_DEADLOCK || t->kind == T_LOCK_WAIT)
-        row_line_timer(m, t);
-    else if (t->kind == T_CONNECTION)
-        connection_timer(m, t);
-    else if (t->kind == T_SESSION)
-        session_expires(m, t);
     else
-        service_on(m, t->thread)->timer(m, t);
+        service_on(m, t->thread)->timer(m, slot, t);
     if (a->kind == ACTOR_TABLE && m->p->watched)
         tables_changed(m);
 }
@@ -147,10 +127,6 @@ static void on_restarted(struct sim *s, uint16_t process)
     anything_changes(m);
     if (service != NULL && service->restarted != NULL)
         service->restarted(m, a->service);
-    if (a->kind == ACTOR_TABLE)
-        sessions_restarted(m, a->service);
-    if (m->p->watched && a->kind == ACTOR_TABLE)
-        tables_changed(m);
 }
 
 static bool hears(struct sim *s, uint16_t verb) { return scratch_of(s)->judge.first[verb] != NULL; }

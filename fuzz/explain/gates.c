@@ -364,7 +364,6 @@ static bool begin_case(struct looker *k)
         return false;
     list_gates(k->out, c);
     compiled_free(c);
-    gates_asked = 0;
     if (space_new(of->s, of->index, 0, 0, k->o->signs, &diags, &of->whole) == SPACE_NO_MEMORY)
         return false;
     if (of->whole != NULL) {

@@ -176,12 +176,6 @@ static bool replay_whole(const struct trial_case *c, const struct space *sp, str
     return true;
 }
 
-/* The compiler reads these without gate_on(). */
-static uint32_t asked_by_compiler(const struct scenario *s, const struct model_plan *p)
-{
-    return scenario_gates_marked(s, 0) | (uint32_t)(p->n_queues > 0) << GATE_LEASE_COVERS_WORK;
-}
-
 /* Only leases are measured on that clock, and only a suspension tells it from the other. */
 static bool clock_matters(const struct space *sp)
 {
@@ -194,7 +188,8 @@ static bool clock_matters(const struct space *sp)
 
 uint32_t trial_asked(const struct scenario *s, const struct space *sp)
 {
-    return (gates_asked & ~((uint32_t)!clock_matters(sp) << GATE_SAFE_CLOCK)) | asked_by_compiler(s, &sp->c.model);
+    uint32_t asked = sp->gates_asked | sp->c.gates_read;
+    return (asked & ~((uint32_t)!clock_matters(sp) << GATE_SAFE_CLOCK)) | scenario_gates_marked(s, 0);
 }
 
 static bool search_space(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
@@ -217,7 +212,6 @@ bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_r
     memset(out, 0, sizeof *out);
     out->trial = *t;
     out->asked = UINT32_MAX;
-    gates_asked = 0;
     enum space_problem problem = space_new(c->s, c->index, t->without, 0, c->o->signs, &diags, &sp);
     if (problem != SPACE_OK) {
         out->what = problem == SPACE_PROBLEM || problem == SPACE_ENDLESS ? LOOKED_IMPOSSIBLE : LOOKED_NOTHING;

@@ -48,7 +48,7 @@ struct trial_result {
 
 /* False: no memory. */
 bool trial_run(const struct trial_case *c, const struct trial *t, struct trial_result *out);
-/* The gates that the runs in this space depend on, since gates_asked was cleared. */
+/* The gates that the runs in this space have depended on so far. */
 uint32_t trial_asked(const struct scenario *s, const struct space *sp);
 /* A search with every gate in place ends as a plain one that finds nothing. These two give that search, and its result.
  * False: there is no such result. */

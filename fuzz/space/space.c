@@ -295,6 +295,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     enum space_problem problem;
     sp->c = *sp->whole;
     sp->c.model.sim = &sp->c.sim;
+    sp->c.model.gates_asked = &sp->gates_asked;
     sp->c.signs |= signs;
     sp->at_most = sp->c.at_most > 0 && sp->c.at_most < SCHEDULE_MAX ? sp->c.at_most : SCHEDULE_MAX;
     sp->said = sp->c.n_mays > 0;

@@ -52,7 +52,7 @@ bool quorum_wins(const struct m *m, uint16_t lock, uint64_t votes, uint64_t refu
     unsigned n = m->p->locks[lock].voters;
     if (m->p->count_mode == COUNT_REACHABLE)
         return at_end && votes && 2 * count(votes) >= count(votes | refusals);
-    return 2 * count(votes) > n || (2 * count(votes) == n && !gate_on(m->p, GATE_STRICT_MAJORITY));
+    return 2 * count(votes) > n || (2 * count(votes) == n && !gate_acts(m, GATE_STRICT_MAJORITY));
 }
 
 /* Candidates of this lock that were declared before: a step aside for each keeps retries apart. */

@@ -659,14 +659,14 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
         asked_answer(m, client, call, msg);
         return;
     }
-    if (c->kind >= REQ_HEARTBEAT && c->kind <= REQ_REQUEUE) {
+    if (call_is_about(c, ABOUT_JOB)) {
         if (job_answered(m, client, call, msg))
             client_next(m, client);
         return;
     }
     if (m->p->n_transactions > 0 && k->table != NONE16 && transaction_answered(m, client, msg))
         return;
-    if (c->kind >= REQ_UPDATE && c->kind <= REQ_GET) {
+    if (call_is_about(c, ABOUT_ROW)) {
         statement_answered(m, client, call, msg);
         return;
     }

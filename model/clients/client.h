@@ -24,4 +24,26 @@ void handle_timer(struct m *m, uint32_t slot, const struct timer *t);
 void handles_digest(const struct m *m, uint16_t client, struct hasher *h);
 void custom_digest(const struct m *m, uint16_t client, struct hasher *h);
 
+static inline void clients_message(struct m *m, uint16_t client, const struct message *msg)
+{
+    if (msg->kind == MSG_TURN)
+        client_turn(m, client, msg);
+    else if (m->p->n_opens > 0 && m->calls[msg->call].kind == REQ_BEAT)
+        beat_answered(m, msg);
+    else if (m->p->clients[client].keeps_for != NONE16)
+        keeper_answer(m, client, msg->call, msg);
+    else
+        client_answer(m, client, msg);
+}
+
+static inline void clients_timer(struct m *m, uint16_t client, uint32_t slot, const struct timer *t)
+{
+    if (t->kind == T_SESSION_BEAT || t->kind == T_SESSION_WATCHDOG)
+        handle_timer(m, slot, t);
+    else if (m->p->clients[client].keeps_for == NONE16)
+        client_timer(m, client, t);
+    else
+        keeper_timer(m, client, t);
+}
+
 #endif

@@ -40,7 +40,7 @@ static void watchdog_set(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
     timer_stop(m, &g->watchdog_timer);
-    if (!gate_on(m->p, GATE_STOP_ON_LOSS) || g->deadline == NS_NEVER)
+    if (!gate_acts(m, GATE_STOP_ON_LOSS) || g->deadline == NS_NEVER)
         return;
     g->watchdog_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                         .clock = (uint8_t)m->p->lease_clock,

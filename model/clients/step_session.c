@@ -127,7 +127,7 @@ static void watch(struct m *m, uint16_t client, struct session_handle *h)
 {
     ASSERT(h->keeps);
     timer_stop(m, &h->watchdog_timer);
-    if (gate_on(m->p, GATE_STOP_ON_LOSS))
+    if (gate_acts(m, GATE_STOP_ON_LOSS))
         h->watchdog_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                             .clock = (uint8_t)m->p->lease_clock,
                                                             .kind = T_SESSION_WATCHDOG,

@@ -4,6 +4,10 @@
  */
 #include "model/plan/plan.h"
 
+#define X(id, ...) [id] = {__VA_ARGS__},
+const struct request_row request_table[REQUESTS] = {REQUEST_TABLE(X)};
+#undef X
+
 name_id resource_name(const struct model_plan *p, uint32_t resource)
 {
     ASSERT(resource < n_resources(p));

@@ -20,6 +20,7 @@
 #define FENCEPOST_MODEL_PLAN_H
 
 #include "model/plan/flow.h"
+#include "model/plan/request.h"
 #include "model/plan/words.h"
 #include "sim/gauge.h"
 
@@ -185,12 +186,8 @@ struct open_plan {
 };
 #define SESSIONS_PER_THREAD 8u /* at one server, which refuses more */
 
-/* For the trace: four messages, then why a session ends. */
+/* For the trace: why a session ends. */
 enum session_word {
-    SESSION_OPEN,
-    SESSION_BEAT,
-    SESSION_CLOSE,
-    SESSION_ANSWER,
     SESSION_CLOSED,
     SESSION_EXPIRED,
     SESSION_DISCONNECTED,
@@ -498,15 +495,11 @@ struct model_plan {
     const struct own_line *own_lines;
     const struct fact *facts;
     uint32_t hidden_rules; /* built-in rules whose names the file has taken */
+    uint32_t *gates_asked; /* NULL, or where all runs of this plan note them: see gate_acts() */
     name_id own_rule_name[OWN_RULES_MAX];
     name_id error_name[ERRORS];
     name_id session_words[SESSION_WORDS];
-    name_id what_ask, what_grant, what_turn, what_queued, what_refusal, what_renew, what_extended, what_release,
-        what_freed, what_read, what_value, what_write, what_written, what_delete, what_fence, what_ping, what_pong,
-        what_vote; /* names of messages: "ask", "grant" ... for the trace */
-    name_id what_claim, what_job, what_heartbeat, what_complete, what_finished, what_fail, what_returned, what_enqueue,
-        what_added, what_reap, what_list, what_verdict, what_requeue, what_update, what_insert, what_changed, what_row;
-    name_id what_begin, what_begun, what_commit, what_committed, why_undone[UNDOS];
+    name_id what[MESSAGE_WORDS], why_undone[UNDOS];
     name_id why_failed, why_expired, why_operator, why_enqueued; /* of V_RETURNS: "failed", "expired" ... */
 };
 
@@ -520,16 +513,8 @@ static inline const struct invariant_word *rule_of(const struct model_plan *p, u
     return rule < INVARIANTS ? &invariant_table[rule] : &p->own_rules[rule - INVARIANTS];
 }
 
-/* The gates that gate_on() was called for since this was cleared. No run reads it. A search that never asked for a
- * gate is the same with and without it, and is not repeated (fuzz/explain/trial.h). So the model reads `removed` only
- * here, and asks last in a condition, when the answer matters. */
-extern uint32_t gates_asked;
-
-static inline bool gate_on(const struct model_plan *p, enum gate g)
-{
-    gates_asked |= UINT32_C(1) << g;
-    return !(p->removed >> g & 1);
-}
+/* For whoever looks at a plan or a finished run. The model asks gate_acts() of state.h. */
+static inline bool gate_on(const struct model_plan *p, enum gate g) { return !(p->removed >> g & 1); }
 
 /* Behind the last instruction of a client's program: its steps, then its handlers, then the next program. */
 static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
@@ -605,11 +590,6 @@ static inline bool is_tokenless(const struct model_plan *p, uint32_t resource)
 static inline bool expires_by_own_wall(const struct model_plan *p, uint32_t resource)
 {
     return is_lock(p, resource) && lock_services[p->locks[resource].row].by_own_wall;
-}
-/* Whether the service counts a lease from the wall time that its caller sent. */
-static inline bool counts_from_stamp(const struct model_plan *p, uint32_t resource)
-{
-    return !expires_by_own_wall(p, resource) && !gate_on(p, GATE_ONE_CLOCK);
 }
 /* The clock on which the service ends the lease of a lock, a job or a row. */
 static inline enum clock_kind judging_clock(const struct model_plan *p, uint32_t resource)

@@ -78,7 +78,7 @@ bool query_job(struct sim *s, uint16_t job, enum job_phase phase, uint16_t proce
 
 static bool passed(const struct m *m, uint32_t resource, uint16_t service, ns deadline)
 {
-    return clock_passed(m->s, thread_machine(m->s, m->p->services[service].thread), judging_clock(m->p, resource),
+    return clock_passed(m->s, thread_machine(m->s, m->p->services[service].thread), service_clock(m, resource),
                         deadline);
 }
 

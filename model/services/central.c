@@ -72,7 +72,7 @@ static int64_t next_token(struct central *c, uint16_t client)
 static void note_token(struct central *c, const struct call *k)
 {
     bool falls = c->l->granted && c->l->lease.token <= c->l->last_token;
-    if (c->m->asides && !gate_on(c->m->p, GATE_MONOTONIC_TOKEN))
+    if (c->m->asides && !gate_acts(c->m, GATE_MONOTONIC_TOKEN))
         gate_note(c->m, GATE_MONOTONIC_TOKEN, by_call(k), conjunct_bit(C_COUNT_KEPT, falls));
 }
 
@@ -135,7 +135,7 @@ static void serve_ask(struct central *c, uint16_t call)
     struct call *k = &c->m->calls[call];
     bool held = c->l->lease.holder != NONE16;
     gate_note_identity(c->m, k, c->l->lease.holder, c->l->lease.holder_start);
-    if (held && lock_lease_is_callers(&c->g, k) && !gate_on(c->m->p, GATE_FRESH_IDENTITY)) {
+    if (held && lock_lease_is_callers(&c->g, k) && !gate_acts(c->m, GATE_FRESH_IDENTITY)) {
         grant(c, call, true);
         return;
     }
@@ -179,8 +179,9 @@ static void central_serve(struct m *m, uint16_t call)
 
 /* --- time, crashes -------------------------------------------------------------------------------- */
 
-static void central_timer(struct m *m, const struct timer *t)
+static void central_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
+    (void)slot;
     struct central c;
     central_open(&c, m, m->p->actor_of[t->thread].service);
     if (t->kind == T_TURN)
@@ -196,14 +197,14 @@ static void central_crashed(struct m *m, uint16_t service, enum losing losing)
     central_open(&c, m, service);
     uint16_t holder = c.l->lease.holder;
     line_forget(&c.line);
-    if (!grants_survive(m->p, losing))
+    if (!grants_survive(m, losing))
         c.l->lease.delayed = 0;
     lock_lease_crashed(&c.g, losing, holder != NONE16);
     if (c.plan->tokenless) /* the count stands for the clients' random values, which no crash can repeat */
         return;
     if (losing != LOSING_EVERYTHING)
         gate_note(m, GATE_MONOTONIC_TOKEN, by_service(service, holder), conjunct_bit(C_COUNT_KEPT, c.l->issued > 0));
-    if (tokens_survive(m->p, losing))
+    if (tokens_survive(m, losing))
         return;
     c.l->counter = 0;
     for (uint32_t i = 0; i < m->p->n_clients && m->p->token_mode == TOKEN_PER_OWNER; i++)

@@ -36,7 +36,7 @@ static struct value job_field(const struct grantor *g)
 void lease_set_expiry_timer(const struct grantor *g)
 {
     ASSERT(g->lease->expiry_timer == NONE32);
-    g->lease->expiry_timer = set_timer(g, T_EXPIRE, judging_clock(g->m->p, g->resource), g->lease->until);
+    g->lease->expiry_timer = set_timer(g, T_EXPIRE, service_clock(g->m, g->resource), g->lease->until);
 }
 
 void lease_begin(const struct grantor *g, const struct call *k)
@@ -44,8 +44,8 @@ void lease_begin(const struct grantor *g, const struct call *k)
     struct m *m = g->m;
     struct lease *l = g->lease;
     ASSERT(l->holder != NONE16);
-    enum clock_kind clock = judging_clock(m->p, g->resource);
-    ns from = counts_from_stamp(m->p, g->resource) ? k->arg[ARG_STAMP] : thread_clock(m->s, g->thread, clock);
+    enum clock_kind clock = service_clock(m, g->resource);
+    ns from = counts_from_stamp(m, g->resource) ? k->arg[ARG_STAMP] : thread_clock(m->s, g->thread, clock);
     ns promised = from + lease_of(m->p, g->resource);
     if (m->asides) {
         gate_note_stamp(m, k, g->resource);
@@ -68,8 +68,7 @@ struct lapse lease_lapsed(struct m *m, uint16_t service, int64_t subject)
 
 bool lease_is_over(const struct grantor *g)
 {
-    return clock_passed(g->m->s, thread_machine(g->m->s, g->thread), judging_clock(g->m->p, g->resource),
-                        g->lease->until);
+    return clock_passed(g->m->s, thread_machine(g->m->s, g->thread), service_clock(g->m, g->resource), g->lease->until);
 }
 
 bool lease_timer_fired(const struct grantor *g)
@@ -164,7 +163,7 @@ bool lock_lease_is_callers(const struct grantor *g, const struct call *k)
 {
     ASSERT(g->lease->holder != NONE16);
     return sent_by_holder(g, k) ||
-           (same_identity(g->m, g->lease->holder, k->client) && !gate_on(g->m->p, GATE_FRESH_IDENTITY));
+           (same_identity(g->m, g->lease->holder, k->client) && !gate_acts(g->m, GATE_FRESH_IDENTITY));
 }
 
 static bool may_touch(const struct grantor *g, const struct call *k)
@@ -246,7 +245,7 @@ enum lease_result lock_lease_serve(const struct grantor *g, uint16_t call)
 void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promised)
 {
     struct lease *l = g->lease;
-    bool lost_disk = losing == LOSING_EVERYTHING, durable = grants_survive(g->m->p, losing);
+    bool lost_disk = losing == LOSING_EVERYTHING, durable = grants_survive(g->m, losing);
     gate_note(g->m, GATE_DURABLE_GRANT, by_service(g->service, l->holder),
               conjunct_bit(lost_disk ? C_WAITED_OUT : C_ON_DISK, promised));
     l->expiry_timer = NONE32;
@@ -255,7 +254,7 @@ void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promis
         l->token = 0;
     }
     if (lost_disk &&
-        gate_on(g->m->p, GATE_DURABLE_GRANT)) { /* it cannot know what it promised, so it waits a whole lease */
+        gate_acts(g->m, GATE_DURABLE_GRANT)) { /* it cannot know what it promised, so it waits a whole lease */
         l->delayed = 1;
         l->delay_until = FROM_THE_RESTART;
     }

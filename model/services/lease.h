@@ -76,13 +76,13 @@ bool lock_lease_timer(const struct grantor *g, const struct timer *t);
 void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promised);
 void lock_lease_restarted(struct m *m, uint16_t service);
 
-static inline bool grants_survive(const struct model_plan *p, enum losing losing)
+static inline bool grants_survive(const struct m *m, enum losing losing)
 {
-    return gate_on(p, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
+    return gate_acts(m, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
 }
-static inline bool tokens_survive(const struct model_plan *p, enum losing losing)
+static inline bool tokens_survive(const struct m *m, enum losing losing)
 {
-    return gate_on(p, GATE_MONOTONIC_TOKEN) && losing != LOSING_EVERYTHING;
+    return gate_acts(m, GATE_MONOTONIC_TOKEN) && losing != LOSING_EVERYTHING;
 }
 
 #endif

@@ -87,7 +87,7 @@ static void send_turn(const struct line *l, const struct place *place)
     msg.conn = (uint16_t)(2 * (place->client * l->m->p->n_services + l->service) + 1);
     msg.kind = MSG_TURN;
     msg.call = place->call;
-    msg.what = l->m->p->what_turn;
+    msg.what = l->m->p->what[WHAT_TURN];
     msg.arg[0] = l->service;
     msg.arg[1] = place->start;
     sim_send(l->m->s, &msg);

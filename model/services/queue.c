@@ -292,7 +292,7 @@ static void give_all(struct queue *q, uint16_t call, uint64_t jobs, bool again)
 static uint64_t own_already(const struct queue *q, const struct call *k)
 {
     uint64_t own = 0;
-    for (uint32_t i = 0; i < q->plan->jobs && !gate_on(q->m->p, GATE_FRESH_IDENTITY); i++) {
+    for (uint32_t i = 0; i < q->plan->jobs && !gate_acts(q->m, GATE_FRESH_IDENTITY); i++) {
         const struct job_state *job = job_at(q, i);
         bool other = job->lease.holder != NONE16 &&
                      (job->lease.holder != k->client || job->lease.holder_start != k->start);
@@ -329,7 +329,7 @@ static void serve_claim(struct queue *q, uint16_t call)
     note_identities(q, k);
     note_atomic_claim(q, k);
     uint64_t own = own_already(q, k);
-    uint64_t found = gate_on(q->m->p, GATE_ATOMIC_CLAIM) ? look_up(q, k) : (uint64_t)k->arg[ARG_JOB];
+    uint64_t found = gate_acts(q->m, GATE_ATOMIC_CLAIM) ? look_up(q, k) : (uint64_t)k->arg[ARG_JOB];
     if (own || found) {
         give_all(q, call, own ? own : found, own != 0);
         return;
@@ -458,7 +458,7 @@ static void serve_enqueue(struct queue *q, uint16_t call)
         struct value f = value_name(client_node(q->m, k->client));
         record(q->m, q->process, q->plan->name, V_ADDS, q->m->p->jobs[q->plan->first_job + i].object, &f, 1, k->line);
         enter(q, job);
-    } else if (!gate_on(q->m->p, GATE_MONOTONIC_TOKEN)) {
+    } else if (!gate_acts(q->m, GATE_MONOTONIC_TOKEN)) {
         if (!put_back(q, i, k, q->m->p->why_enqueued, false))
             return;
         job->token = 0;
@@ -535,7 +535,7 @@ static void queue_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct queue q = queue_of(m, k->service);
-    if (k->kind == REQ_CLAIM && !gate_on(m->p, GATE_ATOMIC_CLAIM)) {
+    if (k->kind == REQ_CLAIM && !gate_acts(m, GATE_ATOMIC_CLAIM)) {
         expire_all(&q);
         k->arg[ARG_JOB] = (int64_t)look_up(&q, k);
     }
@@ -580,8 +580,9 @@ static void queue_serve(struct m *m, uint16_t call)
 
 /* --- time, crashes ------------------------------------------------------------------------------------------ */
 
-static void queue_timer(struct m *m, const struct timer *t)
+static void queue_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
+    (void)slot;
     struct queue q = queue_of(m, m->p->actor_of[t->thread].service);
     if (t->kind == T_TURN) {
         line_turn_over(&q.line, (uint16_t)t->subject);
@@ -613,7 +614,7 @@ static void job_crashed(struct queue *q, uint32_t i, enum losing losing)
     struct job_state *job = job_at(q, i);
     job->lease.expiry_timer = NONE32;
     note_crash(q, job, losing);
-    if (!grants_survive(q->m->p, losing)) {
+    if (!grants_survive(q->m, losing)) {
         if (job->phase != JOB_ABSENT)
             job->phase = losing == LOSING_EVERYTHING ? JOB_ABSENT : JOB_WAITING;
         job->lease.holder = job->finisher = NONE16;
@@ -621,7 +622,7 @@ static void job_crashed(struct queue *q, uint32_t i, enum losing losing)
         job->expired = 0;
         job->lease.lapse_timer = NONE32; /* the trace's, which goes on */
     }
-    if (!tokens_survive(q->m->p, losing))
+    if (!tokens_survive(q->m, losing))
         job->token = 0;
 }
 
@@ -631,7 +632,7 @@ static void queue_crashed(struct m *m, uint16_t service, enum losing losing)
     line_forget(&q.line);
     for (uint32_t i = 0; i < q.plan->jobs; i++)
         job_crashed(&q, i, losing);
-    call_forget_served(m, service, !grants_survive(m->p, losing));
+    call_forget_served(m, service, !grants_survive(m, losing));
 }
 
 static void queue_restarted(struct m *m, uint16_t service)

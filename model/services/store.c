@@ -192,7 +192,7 @@ static void serve_fence(struct store *w, uint16_t call)
 /* What stands against a write now. Without store-token no mark does. */
 static uint64_t write_fails(const struct store *w, const struct call *k)
 {
-    bool stale = gate_on(w->m->p, GATE_STORE_TOKEN) && token_fails(w, k) != 0;
+    bool stale = gate_acts(w->m, GATE_STORE_TOKEN) && token_fails(w, k) != 0;
     return conjunct_bit(C_CHECK_MARK, stale) | conjunct_bit(C_CHECK_REGISTER, !unchanged(w, k));
 }
 
@@ -225,7 +225,7 @@ static void store_arrived(struct m *m, uint16_t call, bool sync)
     bool writes = k->kind == REQ_WRITE || k->kind == REQ_DELETE;
     if (m->asides)
         m->early[call].good = writes && write_fails(&w, k) == 0;
-    if (writes && !gate_on(m->p, GATE_ATOMIC_CHECK)) {
+    if (writes && !gate_acts(m, GATE_ATOMIC_CHECK)) {
         if (!check(&w, call))
             return;
         k->flags |= CALL_CHECKED;

@@ -32,7 +32,7 @@ static struct voter_state *state_of(const struct grantor *w) { return &w->m->vot
 static bool has_vote(const struct grantor *w, const struct call *k)
 {
     return (w->lease->holder == principal(w->m, k->client) && w->lease->holder_start == k->start) ||
-           (same_identity(w->m, w->lease->holder, k->client) && !gate_on(w->m->p, GATE_FRESH_IDENTITY));
+           (same_identity(w->m, w->lease->holder, k->client) && !gate_acts(w->m, GATE_FRESH_IDENTITY));
 }
 
 static void refuse(const struct grantor *w, uint16_t call, enum error e)
@@ -96,8 +96,9 @@ static void voter_serve(struct m *m, uint16_t call)
         refuse(&w, call, ERR_NOT_HOLDER);
 }
 
-static void voter_timer(struct m *m, const struct timer *t)
+static void voter_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
+    (void)slot;
     struct grantor w = voter_of(m, m->p->actor_of[t->thread].service);
     lock_lease_timer(&w, t);
 }
@@ -111,9 +112,9 @@ static void voter_crashed(struct m *m, uint16_t service, enum losing losing)
     lock_lease_crashed(&w, losing, holder != NONE16 && !lease_is_over(&w));
     if (losing != LOSING_EVERYTHING)
         gate_note(m, GATE_MONOTONIC_TOKEN, by_service(service, holder), conjunct_bit(C_COUNT_KEPT, v->promised > 0));
-    if (!grants_survive(m->p, losing))
+    if (!grants_survive(m, losing))
         v->voted = NONE16;
-    if (!tokens_survive(m->p, losing))
+    if (!tokens_survive(m, losing))
         v->promised = 0;
 }
 

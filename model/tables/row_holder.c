@@ -9,10 +9,11 @@
  */
 #include "model/queries/expr.h"
 #include "model/tables/statement.h"
+#include "model/world/call.h"
 
 static const struct instr *step_of(const struct m *m, uint16_t call)
 {
-    ASSERT(m->calls[call].kind >= REQ_UPDATE && m->calls[call].kind <= REQ_ERASE);
+    ASSERT(call_is_about(&m->calls[call], ABOUT_ROW) && m->calls[call].kind != REQ_GET);
     return &m->p->code[m->calls[call].arg[ARG_INSTR]];
 }
 

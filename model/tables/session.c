@@ -267,7 +267,7 @@ static void refuse(struct m *m, uint16_t call)
 void session_serve(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
-    ASSERT(is_session_call(k));
+    ASSERT(call_is_about(k, ABOUT_SESSION));
     struct session *s = k->kind == REQ_OPEN ? admit(m, k) : find(m, k->arg[ARG_SESSION]);
     if (k->kind == REQ_CLOSE) {
         if (s != NULL)

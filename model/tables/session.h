@@ -37,8 +37,6 @@ struct session_handle {
 };
 _Static_assert(sizeof(struct session_handle) == 24, "struct session_handle has no padding");
 
-static inline bool is_session_call(const struct call *k) { return k->kind >= REQ_OPEN && k->kind <= REQ_CLOSE; }
-
 static inline uint32_t n_sessions(const struct model_plan *p) { return p->n_servers * p->sessions_per_server; }
 
 static inline struct session_handle *handle_of(const struct m *m, uint16_t client, uint16_t open)

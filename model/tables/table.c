@@ -83,7 +83,7 @@ static bool looks_first(const struct table *t, const struct call *k)
 {
     if (k->kind == REQ_INSERT && k->reg == NONE16) /* `[next]` has no row yet */
         return false;
-    return !gate_on(t->m->p, GATE_ATOMIC_CHECK) || (is_claim(t, k) && !gate_on(t->m->p, GATE_ATOMIC_CLAIM));
+    return !gate_acts(t->m, GATE_ATOMIC_CHECK) || (is_claim(t, k) && !gate_acts(t->m, GATE_ATOMIC_CLAIM));
 }
 
 /* --- what the gates would have found, for the notes ------------------------------------------------------ */
@@ -107,7 +107,7 @@ static void table_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct table t = table_of(m, k->service);
-    if (is_session_call(k)) {
+    if (call_is_about(k, ABOUT_SESSION)) {
         call_serve_later(m, call, sync);
         return;
     }
@@ -133,7 +133,7 @@ static void table_serve(struct m *m, uint16_t call)
     struct table t = table_of(m, k->service);
     uint32_t row = (uint32_t)k->arg[ARG_FOUND];
     bool checked = k->flags & CALL_CHECKED;
-    if (is_session_call(k)) {
+    if (call_is_about(k, ABOUT_SESSION)) {
         session_serve(m, call);
         return;
     }
@@ -150,10 +150,30 @@ static void table_serve(struct m *m, uint16_t call)
         table_apply(&t, call, row);
 }
 
+static void table_timer(struct m *m, uint32_t slot, const struct timer *t)
+{
+    switch (t->kind) {
+    case T_WATCH: watch_timer(m, slot, t); break;
+    case T_IDLE: transaction_idle(m, t); break;
+    case T_CONNECTION: connection_timer(m, t); break;
+    case T_SESSION: session_expires(m, t); break;
+    default: ASSERT(t->kind == T_DEADLOCK || t->kind == T_LOCK_WAIT); row_line_timer(m, t);
+    }
+}
+
+static void table_restarted(struct m *m, uint16_t service)
+{
+    sessions_restarted(m, service);
+    if (m->p->watched)
+        tables_changed(m);
+}
+
 const struct service table_service = {
     .arrived = table_arrived,
     .serve = table_serve,
     .crashed = table_crashed,
     .data = table_data,
+    .timer = table_timer,
+    .restarted = table_restarted,
     .lapsed = table_lapsed,
 };

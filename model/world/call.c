@@ -21,78 +21,9 @@ static uint16_t conn_of(const struct m *m, uint16_t client, uint16_t service, un
     return service == NONE16 ? NONE16 : (uint16_t)(2 * (client * m->p->n_services + service) + back);
 }
 
-name_id call_what(const struct m *m, enum request kind)
+static enum message_word answer_what(const struct call *c)
 {
-    const struct model_plan *p = m->p;
-    switch (kind) {
-    case REQ_ASK:
-    case REQ_VOTE: return p->what_ask;
-    case REQ_RENEW: return p->what_renew;
-    case REQ_RELEASE:
-    case REQ_FORCE: return p->what_release;
-    case REQ_READ: return p->what_read;
-    case REQ_WRITE: return p->what_write;
-    case REQ_DELETE: return p->what_delete;
-    case REQ_FENCE: return p->what_fence;
-    case REQ_CLAIM: return p->what_claim;
-    case REQ_HEARTBEAT: return p->what_heartbeat;
-    case REQ_COMPLETE: return p->what_complete;
-    case REQ_FAIL: return p->what_fail;
-    case REQ_ENQUEUE: return p->what_enqueue;
-    case REQ_REAP: return p->what_reap;
-    case REQ_VERDICT: return p->what_verdict;
-    case REQ_REQUEUE: return p->what_requeue;
-    case REQ_UPDATE: return p->what_update;
-    case REQ_INSERT: return p->what_insert;
-    case REQ_ERASE: return p->what_delete;
-    case REQ_GET: return p->what_read;
-    case REQ_PING: return p->what_ping;
-    case REQ_BEGIN: return p->what_begin;
-    case REQ_COMMIT: return p->what_commit;
-    case REQ_OPEN: return p->session_words[SESSION_OPEN];
-    case REQ_BEAT: return p->session_words[SESSION_BEAT];
-    case REQ_CLOSE: return p->session_words[SESSION_CLOSE];
-    }
-    return NONE16;
-}
-
-/* What a yes to each request is called. */
-static name_id yes_what(const struct model_plan *p, enum request kind)
-{
-    switch (kind) {
-    case REQ_RENEW:
-    case REQ_HEARTBEAT: return p->what_extended;
-    case REQ_RELEASE:
-    case REQ_FORCE: return p->what_freed;
-    case REQ_COMPLETE: return p->what_finished;
-    case REQ_FAIL:
-    case REQ_VERDICT:
-    case REQ_REQUEUE: return p->what_returned;
-    case REQ_ENQUEUE: return p->what_added;
-    case REQ_UPDATE:
-    case REQ_INSERT:
-    case REQ_ERASE: return p->what_changed;
-    case REQ_PING: return p->what_pong;
-    case REQ_BEGIN: return p->what_begun;
-    case REQ_COMMIT: return p->what_committed;
-    case REQ_OPEN:
-    case REQ_BEAT: return p->session_words[SESSION_ANSWER];
-    case REQ_CLOSE: return p->session_words[SESSION_CLOSED];
-    default: return p->what_written;
-    }
-}
-
-static name_id answer_what(const struct m *m, const struct call *c)
-{
-    const struct model_plan *p = m->p;
-    switch (c->answer) {
-    case ANS_GRANT: return c->kind == REQ_CLAIM ? p->what_job : p->what_grant;
-    case ANS_QUEUED: return p->what_queued;
-    case ANS_VOTE: return p->what_vote;
-    case ANS_REFUSED: return p->what_refusal;
-    case ANS_VALUE: return c->kind == REQ_REAP ? p->what_list : c->kind == REQ_GET ? p->what_row : p->what_value;
-    default: return yes_what(p, (enum request)c->kind);
-    }
+    return c->answer == ANS_QUEUED ? WHAT_QUEUED : c->answer == ANS_REFUSED ? WHAT_REFUSAL : request_table[c->kind].yes;
 }
 
 /* abstract_next() takes it that a call changes only while its service keeps it, by a fault, or where this is called. */
@@ -174,7 +105,7 @@ void call_answer_again(struct m *m, uint16_t call)
     msg.conn = conn_of(m, c->client, c->service, 1);
     msg.kind = MSG_ANSWER;
     msg.call = call;
-    msg.what = answer_what(m, c);
+    msg.what = m->p->what[answer_what(c)];
     msg.tags = (uint16_t)c->answer;
     for (int i = 0; i < 4; i++)
         msg.arg[i] = c->reply[i];
@@ -261,17 +192,10 @@ void call_serve_later(struct m *m, uint16_t call, bool sync)
                                     .deadline = sim_now(m->s) + after});
 }
 
-/* Whether answering this request changes what has to be on disk. */
 static bool needs_sync(const struct m *m, const struct call *c)
 {
-    switch (c->kind) {
-    case REQ_READ:
-    case REQ_REAP:
-    case REQ_BEAT:
-    case REQ_GET: return false;
-    case REQ_ENQUEUE: return true;
-    default: return c->kind >= REQ_READ || gate_on(m->p, GATE_DURABLE_GRANT);
-    }
+    uint8_t sync = request_table[c->kind].sync;
+    return sync == SYNC_ALWAYS || (sync == SYNC_DURABLE && gate_acts(m, GATE_DURABLE_GRANT));
 }
 
 static void ping_arrived(struct m *m, uint16_t call, uint16_t thread)

@@ -26,7 +26,11 @@ void call_serve(struct m *m, uint16_t call);                  /* T_SERVE: the se
 void call_deliver(struct m *m, const struct message *msg);    /* a request has arrived at its service */
 void conn_broken(const struct m *m, uint16_t client, uint16_t service);  /* one of them crashed */
 void call_forget_served(struct m *m, uint16_t service, bool everything); /* the service crashed */
-name_id call_what(const struct m *m, enum request kind);
+static inline name_id call_what(const struct m *m, enum request kind) { return m->p->what[request_table[kind].what]; }
+static inline bool call_is_about(const struct call *c, enum request_about about)
+{
+    return request_table[c->kind].about == about;
+}
 
 void client_call_timer(struct m *m, uint16_t client, uint16_t call, ns after, unsigned flags);
 /* What a state digest has in place of the slot: see digest.c. */

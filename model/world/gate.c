@@ -7,8 +7,6 @@
 #include "model/world/gate_note.h"
 #include "model/world/state.h"
 
-uint32_t gates_asked;
-
 const struct conjunct_word conjunct_table[CONJUNCTS] = {
 #define X(id, gate, name, holds, fails) {gate, 0, name, holds, fails},
     CONJUNCT_TABLE(X)
@@ -52,7 +50,7 @@ COLD void gate_tell(struct m *m, enum gate gate, struct asked_by by, uint64_t fa
     struct value f[V_GUARDS_FIELDS];
     f[GUARDS_GATE] = value_int(gate);
     f[GUARDS_FAILS] = value_int((int64_t)fails);
-    f[GUARDS_ON] = (struct value){gate_on(m->p, gate), TAG_BOOL};
+    f[GUARDS_ON] = (struct value){gate_acts(m, gate), TAG_BOOL};
     record(m, service ? service_process(m, by.service) : client_process(m, by.client),
            service ? service_actor(m, by.service) : client_name(m, by.client), V_GUARDS, about(m, &by), f,
            V_GUARDS_FIELDS, line_of(m, &by));

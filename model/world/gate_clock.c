@@ -61,7 +61,7 @@ void gate_clock_gives(struct m *m, uint16_t service, uint32_t resource)
 static uint64_t other_words(const struct m *m, const struct clock_gap *then, struct clock_gap now, ns left)
 {
     ns stood = now.monotonic - then->monotonic, stepped = now.wall - then->wall;
-    bool on = gate_on(m->p, GATE_SAFE_CLOCK), by_wall = m->p->lease_clock == CLOCK_WALL;
+    bool on = gate_acts(m, GATE_SAFE_CLOCK), by_wall = m->p->lease_clock == CLOCK_WALL;
     ns boottime = on ? left : left + (by_wall ? stepped : stood);
     bool over = boottime <= 0;
     bool monotonic_errs = (boottime - stood <= 0) != over, wall_errs = (boottime - stepped <= 0) != over;
@@ -72,7 +72,7 @@ static uint64_t other_words(const struct m *m, const struct clock_gap *then, str
 void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t resource)
 {
     const struct holding *g = holding_of(m, owner, resource);
-    if (!m->asides || !gate_on(m->p, GATE_LEASE_CHECK) || !g->held || g->lost || g->deadline == NS_NEVER)
+    if (!m->asides || !gate_acts(m, GATE_LEASE_CHECK) || !g->held || g->lost || g->deadline == NS_NEVER)
         return;
     ns left = g->deadline - client_clock(m, owner, m->p->lease_clock);
     gate_note(m, GATE_SAFE_CLOCK, by_client(client, resource),
@@ -82,10 +82,10 @@ void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t res
 void gate_clock_judged(struct m *m, uint16_t service, uint32_t resource, ns until)
 {
     /* These services use their wall clock with safe-clock and without it. */
-    if (!m->asides || counts_from_stamp(m->p, resource) || expires_by_own_wall(m->p, resource))
+    if (!m->asides || counts_from_stamp(m, resource) || expires_by_own_wall(m->p, resource))
         return;
     uint16_t thread = m->p->services[service].thread;
-    ns left = until - thread_clock(m->s, thread, judging_clock(m->p, resource));
+    ns left = until - thread_clock(m->s, thread, service_clock(m, resource));
     gate_note(m, GATE_SAFE_CLOCK, by_service(service, NONE16),
               other_words(m, gap_given(m, service, resource), gap_now(m, thread), left));
 }

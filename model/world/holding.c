@@ -33,8 +33,8 @@ bool holding_valid(const struct m *m, uint16_t client, uint16_t resource)
     const struct holding *g = holding_of(m, client, resource);
     if (!g->held || g->lost)
         return false;
-    return !gate_on(m->p, GATE_LEASE_CHECK) || !clock_passed(m->s, thread_machine(m->s, client_thread(m, client)),
-                                                             (enum clock_kind)lease_clock(m), g->deadline);
+    return !gate_acts(m, GATE_LEASE_CHECK) || !clock_passed(m->s, thread_machine(m->s, client_thread(m, client)),
+                                                            (enum clock_kind)lease_clock(m), g->deadline);
 }
 
 static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct holding *g)
@@ -47,7 +47,7 @@ static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct
         return;
     }
     note_belief(m, client, resource, g, true);
-    if (gate_on(m->p, GATE_LEASE_CHECK) && g->deadline != NS_NEVER)
+    if (gate_acts(m, GATE_LEASE_CHECK) && g->deadline != NS_NEVER)
         g->belief_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                           .clock = (uint8_t)lease_clock(m),
                                                           .flags = TIMER_OBSERVER,

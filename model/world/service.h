@@ -27,7 +27,7 @@ struct service {
     /* A client that stands in line has sent its request again. NULL if the service has no line. */
     void (*again)(struct m *m, uint16_t call);
     /* A crash cancels timers, so a service that has timers sets them again at its restart. Else both are NULL. */
-    void (*timer)(struct m *m, const struct timer *t);
+    void (*timer)(struct m *m, uint32_t slot, const struct timer *t);
     void (*restarted)(struct m *m, uint16_t service);
     /* Decodes the subject that the service gave to set_lapse(). NULL if it grants no leases. */
     struct lapse (*lapsed)(struct m *m, uint16_t service, int64_t subject);

@@ -18,35 +18,6 @@
 
 /* --- calls: a request under way, and what its service remembers of it ------------------- */
 
-enum request {
-    REQ_ASK,
-    REQ_VOTE,
-    REQ_RENEW,
-    REQ_RELEASE,
-    REQ_FORCE,
-    REQ_CLAIM, /* queues */
-    REQ_HEARTBEAT,
-    REQ_COMPLETE,
-    REQ_FAIL,
-    REQ_ENQUEUE,
-    REQ_REAP,
-    REQ_VERDICT,
-    REQ_REQUEUE,
-    REQ_READ, /* stores */
-    REQ_WRITE,
-    REQ_DELETE,
-    REQ_FENCE,
-    REQ_UPDATE, /* tables */
-    REQ_INSERT,
-    REQ_ERASE,
-    REQ_GET,
-    REQ_PING,
-    REQ_OPEN, /* sessions */
-    REQ_BEAT,
-    REQ_CLOSE,
-    REQ_BEGIN, /* transactions */
-    REQ_COMMIT
-};
 enum answer { ANS_NONE, ANS_GRANT, ANS_QUEUED, ANS_VOTE, ANS_OK, ANS_REFUSED, ANS_VALUE };
 enum message_kind { MSG_REQUEST, MSG_ANSWER, MSG_TURN };
 enum call_flag {
@@ -90,6 +61,14 @@ struct call {
 };
 _Static_assert(sizeof(struct call) == 112, "struct call has no padding");
 
+/* What the four arguments of a call mean depends on what its request is about:
+ *
+ *     lock       TOKEN    STAMP
+ *     job        TOKEN    STAMP   COUNT    JOB
+ *     register   TOKEN    VALUE   BASED    UNCHANGED
+ *     row        TOKEN    INSTR   SPEAKS   FOUND
+ *     session    SESSION  -       OPEN
+ */
 enum call_arg {
     ARG_TOKEN, /* tables: of the grant on that row that the thread spoke for at sending; -1: it had none */
     ARG_VALUE,
@@ -342,6 +321,7 @@ _Static_assert(sizeof(struct model_state) == 40 + sizeof(struct invariant_state)
 struct m {
     struct sim *s;
     const struct model_plan *p;
+    uint32_t *gates_asked; /* see gate_acts() */
     struct model_state *state;
     struct call *calls;
     uint64_t *stirred;    /* beside the world: a bit a call, see call_stir() */
@@ -436,6 +416,25 @@ static inline void services_change(struct m *m) { m->changed_in = sim_steps(m->s
 /* For a fault, and for a thread that moves another one on. */
 static inline void anything_changes(struct m *m) { m->upset_in = m->changed_in = sim_steps(m->s); }
 static inline bool services_changed(const struct m *m) { return m->changed_in == sim_steps(m->s); }
+
+/* Whether a gate is on. The run notes that it asked: a search that never asked for a gate is the same with and without
+ * it, and is not repeated (fuzz/explain/trial.h). So ask last in a condition, when the answer matters. */
+static inline bool gate_acts(const struct m *m, enum gate g)
+{
+    if (m->gates_asked != NULL)
+        *m->gates_asked |= UINT32_C(1) << g;
+    return gate_on(m->p, g);
+}
+/* Whether the service counts a lease from the wall time that its caller sent. */
+static inline bool counts_from_stamp(const struct m *m, uint32_t resource)
+{
+    return !expires_by_own_wall(m->p, resource) && !gate_acts(m, GATE_ONE_CLOCK);
+}
+/* judging_clock(), for a run. */
+static inline enum clock_kind service_clock(const struct m *m, uint32_t resource)
+{
+    return !is_row(m->p, resource) && counts_from_stamp(m, resource) ? CLOCK_WALL : judging_clock(m->p, resource);
+}
 
 static inline void put_in_play(struct m *m, uint16_t resource)
 {

@@ -253,7 +253,8 @@ static void heard(struct writer *w, const struct record *r)
 {
     struct client *c = busy_client(w, r->actor);
     struct value what = field_value(r, HEARS_VALUE);
-    if (c == NULL || what.tag == TAG_NONE || what.v == w->x->model->what_refusal || what.v == w->x->model->what_queued)
+    if (c == NULL || what.tag == TAG_NONE || what.v == w->x->model->what[WHAT_REFUSAL] ||
+        what.v == w->x->model->what[WHAT_QUEUED])
         return;
     uint16_t verb = w->x->record[c->invoke].verb;
     if (verb != V_ASKS && verb != V_CLAIMS && verb != V_READS)
@@ -278,7 +279,7 @@ static bool was_refused(const struct exported *x, uint32_t i)
         if (c->at != r->at || c->actor != r->actor)
             return false;
         if (c->verb == V_RECEIVES)
-            return c->field[RECEIVES_WHAT] == x->model->what_refusal;
+            return c->field[RECEIVES_WHAT] == x->model->what[WHAT_REFUSAL];
         cause = c->cause;
     }
     return false;

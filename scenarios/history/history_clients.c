@@ -105,9 +105,9 @@ static void blocked(struct history *h, const struct record *r)
 static void hears_database(struct history *h, uint16_t client, name_id what)
 {
     struct span *waits = of_thread(h, SPAN_WAITS, client);
-    if (waits != NULL && is_row(h->plan, history_name(h, waits->of)->resource) && what != h->plan->what_queued)
+    if (waits != NULL && is_row(h->plan, history_name(h, waits->of)->resource) && what != h->plan->what[WHAT_QUEUED])
         span_end(h, waits);
-    if (what == h->plan->what_committed)
+    if (what == h->plan->what[WHAT_COMMITTED])
         leaves_transaction(h, client, true);
 }
 

@@ -140,22 +140,22 @@ static void strike_message(struct blow *s, enum situation_kind kind, const struc
         name_id what;
         enum situation_phase is;
     } words[] = {
-        {p->what_ask, IS_ASK},           {p->what_claim, IS_ASK},
-        {p->what_grant, IS_GRANT},       {p->what_job, IS_GRANT},
-        {p->what_vote, IS_VOTE},         {p->what_turn, IS_TURN},
-        {p->what_queued, IS_TURN},       {p->what_renew, IS_RENEWAL},
-        {p->what_heartbeat, IS_RENEWAL}, {p->what_extended, IS_EXTENSION},
-        {p->what_release, IS_REPORT},    {p->what_complete, IS_REPORT},
-        {p->what_fail, IS_REPORT},       {p->what_freed, IS_RECEIPT},
-        {p->what_finished, IS_RECEIPT},  {p->what_returned, IS_RECEIPT},
-        {p->what_write, IS_WRITE},       {p->what_fence, IS_WRITE},
-        {p->what_written, IS_WRITTEN},   {p->what_read, IS_READ},
-        {p->what_value, IS_VALUE},       {p->what_row, IS_VALUE},
-        {p->what_reap, IS_VERDICT},      {p->what_list, IS_VERDICT},
-        {p->what_verdict, IS_VERDICT},   {p->what_refusal, IS_REFUSAL},
-        {p->what_enqueue, IS_ENQUEUE},   {p->what_requeue, IS_ENQUEUE},
-        {p->what_added, IS_ENQUEUE},     {p->what_update, IS_STATEMENT},
-        {p->what_insert, IS_STATEMENT},  {p->what_changed, IS_CHANGED},
+        {p->what[WHAT_ASK], IS_ASK},           {p->what[WHAT_CLAIM], IS_ASK},
+        {p->what[WHAT_GRANT], IS_GRANT},       {p->what[WHAT_JOB], IS_GRANT},
+        {p->what[WHAT_VOTE], IS_VOTE},         {p->what[WHAT_TURN], IS_TURN},
+        {p->what[WHAT_QUEUED], IS_TURN},       {p->what[WHAT_RENEW], IS_RENEWAL},
+        {p->what[WHAT_HEARTBEAT], IS_RENEWAL}, {p->what[WHAT_EXTENDED], IS_EXTENSION},
+        {p->what[WHAT_RELEASE], IS_REPORT},    {p->what[WHAT_COMPLETE], IS_REPORT},
+        {p->what[WHAT_FAIL], IS_REPORT},       {p->what[WHAT_FREED], IS_RECEIPT},
+        {p->what[WHAT_FINISHED], IS_RECEIPT},  {p->what[WHAT_RETURNED], IS_RECEIPT},
+        {p->what[WHAT_WRITE], IS_WRITE},       {p->what[WHAT_FENCE], IS_WRITE},
+        {p->what[WHAT_WRITTEN], IS_WRITTEN},   {p->what[WHAT_READ], IS_READ},
+        {p->what[WHAT_VALUE], IS_VALUE},       {p->what[WHAT_ROW], IS_VALUE},
+        {p->what[WHAT_REAP], IS_VERDICT},      {p->what[WHAT_LIST], IS_VERDICT},
+        {p->what[WHAT_VERDICT], IS_VERDICT},   {p->what[WHAT_REFUSAL], IS_REFUSAL},
+        {p->what[WHAT_ENQUEUE], IS_ENQUEUE},   {p->what[WHAT_REQUEUE], IS_ENQUEUE},
+        {p->what[WHAT_ADDED], IS_ENQUEUE},     {p->what[WHAT_UPDATE], IS_STATEMENT},
+        {p->what[WHAT_INSERT], IS_STATEMENT},  {p->what[WHAT_CHANGED], IS_CHANGED},
     };
     name_id what = field_name(r, FIELD_WHAT);
     uint16_t to = history_name(s->h, field_name(r, FIELD_TO))->lane;
@@ -163,7 +163,7 @@ static void strike_message(struct blow *s, enum situation_kind kind, const struc
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (words[i].what == what)
             hit(s, words[i].is);
-    if (what == p->what_delete)
+    if (what == p->what[WHAT_DELETE])
         hit(s, to != NONE16 && s->h->lanes[to].kind == LANE_TABLE ? IS_STATEMENT : IS_WRITE);
 }
 

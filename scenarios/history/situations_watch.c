@@ -154,19 +154,20 @@ static void of_thread(struct watch *w, uint32_t client, const struct record *r)
 /* The phase of a service that works on this request; 0: none of interest. */
 static uint32_t under_way(const struct model_plan *p, uint16_t kind, name_id what)
 {
-    if (what == p->what_ask)
+    if (what == p->what[WHAT_ASK])
         return kind == LANE_VOTER ? AT_VOTING : AT_GRANTING;
-    if (what == p->what_claim)
+    if (what == p->what[WHAT_CLAIM])
         return AT_GRANTING;
-    if (what == p->what_renew || what == p->what_heartbeat)
+    if (what == p->what[WHAT_RENEW] || what == p->what[WHAT_HEARTBEAT])
         return AT_EXTENDING;
-    if (what == p->what_release || what == p->what_complete || what == p->what_fail)
+    if (what == p->what[WHAT_RELEASE] || what == p->what[WHAT_COMPLETE] || what == p->what[WHAT_FAIL])
         return AT_ENDING;
-    if (what == p->what_reap || what == p->what_verdict)
+    if (what == p->what[WHAT_REAP] || what == p->what[WHAT_VERDICT])
         return AT_JUDGING;
-    if (what == p->what_update || what == p->what_insert || (kind == LANE_TABLE && what == p->what_delete))
+    if (what == p->what[WHAT_UPDATE] || what == p->what[WHAT_INSERT] ||
+        (kind == LANE_TABLE && what == p->what[WHAT_DELETE]))
         return AT_CHANGING;
-    if (what == p->what_write || what == p->what_delete || what == p->what_fence)
+    if (what == p->what[WHAT_WRITE] || what == p->what[WHAT_DELETE] || what == p->what[WHAT_FENCE])
         return AT_COMMITTING;
     return 0;
 }

@@ -118,41 +118,7 @@ static void set_names(struct compile *c)
     s->losing_name[LOSING_EVERYTHING] = name_of(c, "everything");
     for (uint32_t e = 0; e < ERRORS; e++)
         m->error_name[e] = name_of(c, error_table[e].name);
-    m->what_ask = name_of(c, "ask");
-    m->what_grant = name_of(c, "grant");
-    m->what_turn = name_of(c, "turn");
-    m->what_queued = name_of(c, "queued");
-    m->what_refusal = name_of(c, "refusal");
-    m->what_renew = name_of(c, "renew");
-    m->what_extended = name_of(c, "extended");
-    m->what_release = name_of(c, "release");
-    m->what_freed = name_of(c, "freed");
-    m->what_read = name_of(c, "read");
-    m->what_value = name_of(c, "value");
-    m->what_write = name_of(c, "write");
-    m->what_written = name_of(c, "written");
-    m->what_delete = name_of(c, "delete");
-    m->what_fence = name_of(c, "fence");
-    m->what_ping = name_of(c, "ping");
-    m->what_pong = name_of(c, "pong");
-    m->what_vote = name_of(c, "vote");
-    m->what_claim = name_of(c, "claim");
-    m->what_job = name_of(c, "job");
-    m->what_heartbeat = name_of(c, "heartbeat");
-    m->what_complete = name_of(c, "complete");
-    m->what_finished = name_of(c, "finished");
-    m->what_fail = name_of(c, "fail");
-    m->what_returned = name_of(c, "returned");
-    m->what_enqueue = name_of(c, "enqueue");
-    m->what_added = name_of(c, "added");
-    m->what_reap = name_of(c, "reap");
-    m->what_list = name_of(c, "list");
-    m->what_verdict = name_of(c, "verdict");
-    m->what_requeue = name_of(c, "requeue");
-    m->what_update = name_of(c, "update");
-    m->what_insert = name_of(c, "insert");
-    m->what_changed = name_of(c, "changed");
-    m->what_row = name_of(c, "row");
+    name_messages(c, MESSAGES_COMMON);
     m->why_failed = name_of(c, "failed");
     m->why_expired = name_of(c, "expired");
     m->why_operator = name_of(c, "operator");
@@ -282,6 +248,10 @@ static void set_modes(struct compile *c)
     m->count_mode = COUNT_CONFIGURED;
     if (row->count_mode != NONE16 && !gate_on(m, GATE_STRICT_MAJORITY))
         m->count_mode = row->count_mode;
+    c->out->gates_read = UINT32_C(1) << GATE_SAFE_CLOCK |
+                         (uint32_t)(row->token_mode != NONE16) << GATE_MONOTONIC_TOKEN |
+                         (uint32_t)(row->count_mode != NONE16) << GATE_STRICT_MAJORITY |
+                         (uint32_t)(m->n_queues > 0) << GATE_LEASE_COVERS_WORK;
 }
 
 /* Which clocks' readings a program can keep, so that they are state. */

@@ -121,6 +121,7 @@ struct compiled {
     uint32_t n_mays;
     const struct fault_plan *mays; /* in file order */
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
+    uint32_t gates_read;           /* those that shaped the plan, whatever a run asks: a bit each */
     struct own_gates own_gates;
     void *arena;
     const struct value_name *value_names;

@@ -385,6 +385,8 @@ void take_range_end(struct compile *c, const struct token *at, struct instr *i);
 void check_stretches(struct compile *c);
 
 /* symbols.c */
+enum message_group { MESSAGES_COMMON, MESSAGES_OF_TRANSACTIONS, MESSAGES_OF_SESSIONS };
+void name_messages(struct compile *c, enum message_group group);
 name_id name_of(struct compile *c, const char *text);
 name_id name_known(const struct compile *c, const char *text); /* NONE16: nowhere interned */
 const char *name_text(const struct compile *c, name_id name);

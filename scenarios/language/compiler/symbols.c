@@ -467,3 +467,18 @@ bool lock_is_custom(const struct compile *c, uint32_t lock)
 {
     return lock < c->locks.n && c->locks.row[lock].kind == LOCK_CUSTOM;
 }
+
+void name_messages(struct compile *c, enum message_group group)
+{
+    static const struct {
+        const char *text;
+        enum message_group group;
+    } words[MESSAGE_WORDS] = {
+#define COMMON(id, text) {text, MESSAGES_COMMON},
+#define TRANSACTION(id, text) {text, MESSAGES_OF_TRANSACTIONS},
+#define SESSION(id, text) {text, MESSAGES_OF_SESSIONS},
+        COMMON_MESSAGES(COMMON) TRANSACTION_MESSAGES(TRANSACTION) SESSION_MESSAGES(SESSION)};
+    for (uint32_t i = 0; i < MESSAGE_WORDS; i++)
+        if (words[i].group == group)
+            c->out->model.what[i] = name_of(c, words[i].text);
+}

@@ -41,9 +41,10 @@ static void settle_times(struct compile *c, const struct token *at, struct open_
 
 void note_sessions(struct compile *c)
 {
-    static const char *const words[SESSION_WORDS] = {"open",    "beat",         "close",     "session", "closed",
-                                                     "expired", "disconnected", "keepalive", "crash",   "restore"};
+    static const char *const words[SESSION_WORDS] = {"closed",    "expired", "disconnected",
+                                                     "keepalive", "crash",   "restore"};
     c->has_sessions = true;
+    name_messages(c, MESSAGES_OF_SESSIONS);
     for (uint32_t i = 0; i < SESSION_WORDS; i++)
         c->out->model.session_words[i] = name_of(c, words[i]);
 }

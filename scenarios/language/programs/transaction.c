@@ -93,10 +93,7 @@ static void name_events(struct compile *c)
                                            [UNDO_LOCK_WAIT] = "lock-wait", [UNDO_NOWAIT] = "nowait",
                                            [UNDO_CHANGED] = "changed"};
     struct model_plan *m = &c->out->model;
-    m->what_begin = name_of(c, "begin");
-    m->what_begun = name_of(c, "begun");
-    m->what_commit = name_of(c, "commit");
-    m->what_committed = name_of(c, "committed");
+    name_messages(c, MESSAGES_OF_TRANSACTIONS);
     for (uint32_t i = 0; i < UNDOS; i++)
         m->why_undone[i] = name_of(c, why[i]);
 }
