@@ -3,7 +3,9 @@
 #
 #   top level   only the rooms and the files named below
 #   files       an SPDX line; no tabs, no blanks at a line's end, no line over 120 columns
-#   includes    one way: fencepost.c -> reports -> fuzz -> scenarios -> model -> sim
+#   rooms       each C file stands in a room of the map in its top folder's README.md; a room has at most 40 names
+#   includes    one way: fencepost.c -> reports -> fuzz -> scenarios -> model -> sim, and within these a room includes
+#               only the rooms above it in the map. A *_part.h is for its own room. Tests are free within their folder
 #   calls       nothing that allocates, prints, or reads the machine, below the places named in `allowed`
 #   types       no float, no 128-bit integer, no type whose size the machine chooses
 #   structs     those that live in the world or the trace assert their size and have no padding
@@ -25,6 +27,16 @@ done
 
 sources=$(find sim model scenarios fuzz reports fencepost.c -name '*.[ch]' ! -path '*/peers/*' 2>/dev/null | LC_ALL=C sort)
 
+# --- rooms ------------------------------------------------------------------------------
+
+# The first column of the maps, lowest room first.
+ROOMS=$(for top in sim model scenarios fuzz reports; do sed -n 's/^| `\([a-z]*\/[^`]*\)` |.*/\1/p' $top/README.md; done)
+export ROOMS
+for room in $ROOMS; do
+    [ -e "$room" ] || echo "${room%%/*}/README.md: there is no room $room" >>"$bad"
+    [ ! -d "$room" ] || [ "$(ls "$room" | wc -l)" -le 40 ] || echo "$room: more than 40 names; split the room" >>"$bad"
+done
+
 # --- line by line -----------------------------------------------------------------------
 
 [ -z "$sources" ] || awk '
@@ -37,6 +49,11 @@ function room(path) {
     if (path ~ /^reports\//) return 4
     return 5
 }
+function folder(path) { sub(/[^\/]*$/, "", path); return path }
+# Its place in the maps; 0: it is in none. A map may name a single header.
+function rank(path) { return path in place ? place[path] : folder(path) in place ? place[folder(path)] : 0 }
+function is_test(path) { return path ~ /_test\.c$|\/tests\// }
+BEGIN { for (i = split(ENVIRON["ROOMS"], rooms, "\n"); i > 0; i--) place[rooms[i]] = i }
 # Does the file, by its path, have leave to use a group of words? Each row is a decision.
 function allowed(group) {
     if (FILENAME ~ /_test\.c$/ || FILENAME ~ /^sim\/tests\/test\.[ch]$/ || FILENAME ~ /^fuzz\/targets\/(driver|.*_(fuzz|seeds))\.c$/) return 1
@@ -73,6 +90,7 @@ function call(list) { return (" " text) ~ ("[^A-Za-z0-9_.>](" list ")[ \t]*\\(")
 
 FNR == 1 {
     in_comment = 0
+    if (FILENAME != "fencepost.c" && FILENAME !~ /\/wasi\// && !rank(FILENAME)) breach("its folder is in no map")
     if ($0 !~ /SPDX-License-Identifier: MIT/) breach("the first line has no SPDX-License-Identifier")
 }
 /\t/ { breach("a tab") }
@@ -84,6 +102,9 @@ length($0) > 120 { breach("longer than 120 columns") }
     sub(/".*/, "", path)
     if (path !~ /^(sim|model|scenarios|fuzz|reports)\//) breach("an include names its room: " path)
     else if (room(path) > room(FILENAME)) breach("a lower room includes a higher one: " path)
+    else if (!is_test(FILENAME) && rank(FILENAME) && rank(path) > rank(FILENAME)) breach("a lower room includes a higher one: " path)
+    else if (!is_test(FILENAME) && is_test(path)) breach("only tests include " path)
+    else if (!is_test(FILENAME) && path ~ /_part\.h$/ && folder(path) != folder(FILENAME)) breach("a header of another room: " path)
     if (path == "sim/tests/test.h" && !(FILENAME ~ /_test\.c$/ || FILENAME == "sim/tests/test.c"))
         breach("only tests include sim/tests/test.h")
 }
@@ -102,6 +123,8 @@ length($0) > 120 { breach("longer than 120 columns") }
     text = code($0)
     if (call("malloc|calloc|realloc|free|strdup|strndup|posix_memalign|aligned_alloc|getline|getdelim|asprintf") && !allowed("alloc"))
         breach("allocates")
+    if (call("gate_on|judging_clock") && FILENAME ~ /^model\// && FILENAME !~ /^model\/(plan\/plan|world\/state)\.h$/)
+        breach("a run asks gate_acts() or service_clock(), which note the question")
     if (call("alloca")) breach("alloca")
     if ((call("[a-z]*printf|f?puts|f?putc|putchar|perror|fopen|fread|fwrite|fclose|fflush|scanf|[fs]scanf|gets") || word("FILE|stdout|stderr|stdin")) && !allowed("stdio"))
         breach("stdio")

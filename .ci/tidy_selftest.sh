@@ -9,9 +9,12 @@ passed=0 failed=0
 
 fresh() {
     rm -rf "$tree"
-    mkdir -p "$tree/sim" "$tree/model" "$tree/scenarios/language" "$tree/fuzz" "$tree/reports"
+    mkdir -p "$tree/sim" "$tree/model" "$tree/scenarios/language" "$tree/fuzz/low" "$tree/fuzz/high" "$tree/reports"
+    for room in sim/ model/ scenarios/language/ fuzz/low/ fuzz/high/ fuzz/ reports/; do
+        echo "| \`$room\` | what is there |" >>"$tree/${room%%/*}/README.md"
+    done
     echo '/* SPDX-License-Identifier: MIT */' | tee "$tree/sim/a.c" "$tree/model/a.c" "$tree/sim/world.h" \
-        "$tree/scenarios/language/a.c" "$tree/fuzz/a.c" "$tree/reports/a.c" >"$tree/fencepost.c"
+        "$tree/scenarios/language/a.c" "$tree/fuzz/a.c" "$tree/fuzz/low/a.c" "$tree/fuzz/high/a.c" "$tree/reports/a.c" >"$tree/fencepost.c"
 }
 
 verdict() { # rule, what was tried: reads the output of tidy, and its status
@@ -44,6 +47,7 @@ fresh
 good sim/a.c '/* malloc(1), 1.0 as a double, "time(0)" */\nconst char *text = "malloc(double) %d";'
 good scenarios/language/a.c '#include <stdlib.h>\n#include "model/a.h"\n#include "sim/sim.h"'
 good fuzz/a.c '#include <stdlib.h>\nvoid f(void *p)\n{\n    free(p);\n}'
+good fuzz/high/a.c '#include "fuzz/low/a.h"\n#include "fuzz/high/a_part.h"'
 good fencepost.c '#include "reports/a.h"'
 good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct tight) == 4, "no padding");'
 tidy
@@ -53,6 +57,12 @@ bad sim/a.c 'lower room' '#include "model/plan/words.h"'
 bad model/a.c 'lower room' '#include "scenarios/runner/run.h"'
 bad scenarios/language/a.c 'lower room' '#include "fuzz/space/sample.h"'
 bad fuzz/a.c 'lower room' '#include "reports/text/text.h"'
+bad fuzz/low/a.c 'lower room' '#include "fuzz/high/a.h"'
+bad fuzz/high/a.c 'another room' '#include "fuzz/low/a_part.h"'
+bad fuzz/high/a.c 'only tests' '#include "fuzz/tests/a.h"'
+bad scenarios/a.c 'in no map' '/* SPDX-License-Identifier: MIT */'
+bad fuzz/README.md 'no room' '| `fuzz/gone/` | nothing |'
+bad model/a.c 'gate_acts' 'int a = gate_on(p, 0);'
 bad sim/a.c 'names its room' '#include "queue.h"'
 bad model/a.c 'only tests' '#include "sim/tests/test.h"'
 bad sim/a.c 'no use for' '#include <stdio.h>'
@@ -86,6 +96,11 @@ fresh
 echo 'int x;' >"$tree/sim/b.c"
 tidy
 verdict 'SPDX' 'a file without a licence line'
+
+fresh
+for i in $(seq 40); do : >"$tree/fuzz/low/$i.txt"; done
+tidy
+verdict 'more than 40' 'a room that is too full'
 
 fresh
 mkdir "$tree/src"

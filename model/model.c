@@ -9,7 +9,6 @@
 #include "model/tables/connection.h"
 #include "model/tables/session.h"
 #include "model/tables/table.h"
-#include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
 #include "model/world/backup.h"
 #include "model/world/call.h"

@@ -113,7 +113,8 @@ struct verb {
       F(SLEWS_BY, "by") F(SLEWS_OVER, "over"))                                                                         \
     X(V_RESTORES, "restores", "a service gets its data back from a backup", VERB_AFTER, F(RESTORES_TO, "to"))          \
     X(V_RECEIVES, "receives", "a message arrives", VERB_NOTE,                                                          \
-      F(RECEIVES_FROM, "from") F(RECEIVES_WHAT, "what") F(RECEIVES_CALL, ".call") F(RECEIVES_BOUNCED, ".bounced"))                                     \
+      F(RECEIVES_FROM, "from") F(RECEIVES_WHAT, "what") F(RECEIVES_CALL, ".call")                                      \
+      F(RECEIVES_BOUNCED, ".bounced"))                                                                                 \
     /* kind: enum choice_kind; what: a verb, or a message's name */                                                    \
     X(V_CHOICE, "chooses", "the run reaches a point where a search can add a fault", VERB_NOTE,                        \
       F(CHOICE_KIND, "kind") F(CHOICE_WHAT, "what") F(CHOICE_NUMBER, "#") F(CHOICE_OPTIONS, "options")                 \

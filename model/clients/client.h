@@ -20,6 +20,18 @@ void keeper_answer(struct m *m, uint16_t keeper, uint16_t call, const struct mes
 void beat_answered(struct m *m, const struct message *msg);
 void handle_timer(struct m *m, uint32_t slot, const struct timer *t);
 
+/* For the client's half of a lock service: see struct service. */
+/* A call of this step: the step waits for it. NONE16: no room, which was noted. */
+uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum request kind);
+/* Sends the call of this step, with its record. */
+void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n,
+                 ns timeout);
+void release_sent(struct m *m, uint16_t client, uint16_t lock);    /* the client stops renewing and believing */
+void act_ask(struct m *m, uint16_t client, const struct instr *k); /* sends the ask, or sends it again */
+void canvass_begin(struct m *m, uint16_t client, const struct instr *k);
+void votes_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
+void votes_force(struct m *m, uint16_t client, const struct instr *k);
+
 /* For the state digest. */
 void handles_digest(const struct m *m, uint16_t client, struct hasher *h);
 void custom_digest(const struct m *m, uint16_t client, struct hasher *h);

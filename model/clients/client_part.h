@@ -28,12 +28,7 @@ void client_leave_step(struct m *m, uint16_t client); /* stops its timers, and n
 void client_go_to(struct m *m, uint16_t client, uint32_t pc);
 void client_end(struct m *m, uint16_t client); /* the program is over */
 void client_broken(struct m *m, uint16_t client, enum model_failure f);
-/* A call of this step: the step waits for it. NONE16: no room, which was noted. */
-uint16_t client_call(struct m *m, uint16_t client, uint16_t service, enum request kind);
 void client_limit(struct m *m, uint16_t client, ns within); /* begins the time limit of a step, unless it has begun */
-/* Sends the call of this step, with its record. */
-void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n,
-                 ns timeout);
 /* The job or row that a variable holds; NONE16: none. */
 uint16_t client_holds(const struct m *m, uint16_t client, uint16_t var);
 /* What `for LOCK`, `for job` of a step names; NONE16: it has no `for`, or the variable is empty. */
@@ -45,7 +40,6 @@ uint64_t client_rows_held(const struct m *m, uint16_t client);
 /* step_ask.c: what acquire and claim share */
 bool asks(const struct instr *k);
 void ask_within(struct m *m, uint16_t client, const struct instr *k); /* begins `within`, once a step */
-void act_ask(struct m *m, uint16_t client, const struct instr *k);    /* sends the ask, or sends it again */
 void ask_turn(struct m *m, uint16_t client, const struct instr *k);   /* called: asks anew */
 uint16_t ask_service(const struct m *m, const struct instr *k);
 
@@ -55,7 +49,6 @@ void act_keep(struct m *m, uint16_t client, const struct instr *k);
 void act_check(struct m *m, uint16_t client, const struct instr *k);
 void act_release(struct m *m, uint16_t client, const struct instr *k);
 void act_force_release(struct m *m, uint16_t client, const struct instr *k);
-void release_sent(struct m *m, uint16_t client, uint16_t lock); /* the client stops renewing and believing */
 /* The grant has reached the client: its record, its holding. */
 void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on);
 
@@ -107,9 +100,6 @@ uint32_t *client_based(struct m *m, uint16_t client, uint16_t var); /* [n_source
 void client_set(struct m *m, uint16_t client, uint16_t var, struct var_state value);
 
 /* candidate.c */
-void canvass_begin(struct m *m, uint16_t client, const struct instr *k);
-void votes_release(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
-void votes_force(struct m *m, uint16_t client, const struct instr *k);
 void canvass_answer(struct m *m, uint16_t client, uint16_t call, const struct message *msg);
 void canvass_over(struct m *m, uint16_t client); /* T_CANVASS */
 void votes_give_back(struct m *m, uint16_t client, uint16_t lock, uint64_t voters, int64_t epoch);

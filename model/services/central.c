@@ -19,7 +19,7 @@
  * Sources: M. Kleppmann, "How to do distributed locking" (2016); the lock-delay is that of Chubby (OSDI 2006, 2.4) and
  * Consul.
  */
-#include "model/clients/client_part.h"
+#include "model/clients/client.h"
 #include "model/services/lease.h"
 #include "model/services/line.h"
 #include "model/world/backup.h"

@@ -16,7 +16,7 @@
  * Sources: HA controllers that canvass their peers; the delayed restart of Redlock for voters that lost their
  * memory.
  */
-#include "model/clients/client_part.h"
+#include "model/clients/client.h"
 #include "model/services/lease.h"
 #include "model/world/backup.h"
 #include "model/world/call.h"

@@ -42,7 +42,7 @@ play() { # page folder
     split "$1" "$2"
     for command in "$2"/*.command; do
         [ -e "$command" ] || continue
-        (cd "$2" && sh -c "$(cat "$command")") >"$work/actual" 2>&1
+        (cd "$2" && PATH=$2/build:$PATH sh -c "$(cat "$command")") >"$work/actual" 2>&1
         check "$1" "$(cat "$command")" "${command%.command}.expected" "$work/actual"
     done
 }
@@ -70,19 +70,31 @@ exists() { # page
         done
 }
 
+# As GitHub makes them.
+anchors() { sed -n 's/^##* //p' "$1" | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
+
 links() { # page
-    grep -oE '\]\([^):#]+' "$1" | cut -c3- | while read -r link; do
-        [ -e "$(dirname "$1")/$link" ] || echo "there is no $link"
+    grep -oE '\]\([^):]+\)' "$1" | sed 's/^..//; s/)$//' | while IFS='#' read -r link anchor; do
+        file=$(dirname "$1")/${link:-$(basename "$1")}
+        [ -e "$file" ] || echo "there is no $link"
+        [ -z "$anchor" ] || anchors "$file" | grep -qx -e "$anchor" || echo "there is no $link#$anchor"
+    done
+    # Source files that it names.
+    grep -oE '`(sim|model|scenarios|fuzz|reports|\.ci)/[a-z_/-]*(\.[a-z]+)?`' "$1" | tr -d '`' | while read -r file; do
+        [ -e "$file" ] || echo "there is no $file"
     done
 }
 
 : >"$work/nothing"
-for page in README.md scenarios/README.md scenarios/rules.md scenarios/lessons/README.md fuzz/README.md reports/README.md \
-    .github/CONTRIBUTING.md; do
+for page in README.md ./*/README.md scenarios/r*.md scenarios/*/README.md scenarios/manual/[a-z]*.md .github/CONTRIBUTING.md; do
     { exists $page; links $page; } >"$work/actual" 2>&1
     check $page "a command, target or page that it names" "$work/nothing" "$work/actual"
     play $page "$work/$(echo $page | tr / _)"
 done
+for page in scenarios/manual/[a-z]*.md; do
+    grep -qF "(${page##*/})" scenarios/manual/README.md || echo "it lacks $page"
+done >"$work/actual"
+check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/actual"
 sed -n '151p' README.md >"$work/actual"
 check README.md "it has at most 150 lines" "$work/nothing" "$work/actual"
 
