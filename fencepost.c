@@ -4,8 +4,8 @@
  *
  * What a command does is in reports/: run_command.c, grade_command.c (run --grade), case_command.c, explain_command.c,
  * fuzz_command.c, exhaust_command.c, shrink_command.c, gates_command.c, growth_command.c, situations_command.c,
- * report_command.c, coverage_command.c, list.c, bench.c, completion.c, manual.c. The exit status is described in
- * reports/front/front.h. The manual and the completions are written from the tables here, as --help is.
+ * report_command.c, coverage_command.c, editors_command.c, list.c, bench.c, completion.c, manual.c. The exit status is
+ * described in reports/front/front.h. The manual and the completions are written from the tables here, as --help is.
  */
 #include "reports/bench/bench.h"
 #include "reports/commands/usage.h"
@@ -53,11 +53,12 @@ enum {
     ON_GROWTH = 16384,
     ON_EXPLAIN = 32768,
     ON_NEW = 65536,
+    ON_EDITORS = 131072,
     ON_LOOKING = ON_FUZZ | ON_EXHAUST | ON_SHRINK | ON_GATES,
     ON_TELLING = ON_TRACE | ON_EXPLAIN,
     ON_COUNTING = ON_COVERAGE | ON_SITUATIONS | ON_GROWTH,
     ON_ALL = ON_RUN | ON_TRACE | ON_DIFF | ON_LIST | ON_REPORT | ON_BENCH | ON_COMPLETION | ON_MANUAL | ON_LOOKING |
-             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW
+             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW | ON_EDITORS
 };
 
 /* The common commands come first: --help starts its second group at diff. */
@@ -128,6 +129,10 @@ static const struct command commands[] = {
     {"completion", "SHELL", "print a tab-completion script", "source <(fencepost completion bash)",
      "fencepost completion fish > ~/.config/fish/completions/fencepost.fish", "SHELL is bash, zsh or fish.",
      command_completion, ON_COMPLETION, 1},
+    {"editors", "-o DIR", "write support for Vim and VS Code", "fencepost editors -o editors", NULL,
+     "DIR/vim is a package for Vim and Neovim. It colours .fence files, and :make jumps to their errors. DIR/vscode is "
+     "an extension that colours them in VS Code.",
+     command_editors, ON_EDITORS, 0},
     {"manual", "[LIBRARY]", "print the man page", "fencepost manual | man -l -", "fencepost manual > fencepost.1",
      "LIBRARY is the folder where the scenarios are installed.", command_manual, ON_MANUAL, 0},
 };
@@ -181,6 +186,7 @@ static const struct option_word options_table[] = {
     {"--output", 'o', "DIR", "write the pages to this folder", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
     {"--output", 'o', "DIR", "write situations.html to this folder", OPT_OUTPUT, ON_SITUATIONS},
     {"--output", 'o', "DIR", "write search.html, with charts of the results, to this folder", OPT_OUTPUT, ON_GROWTH},
+    {"--output", 'o', "DIR", "write vim/ and vscode/ to this folder", OPT_OUTPUT, ON_EDITORS},
     {"--output", 'o', "FILE", "write the failing scenario to this file; - is standard output", OPT_OUTPUT,
      ON_FUZZ | ON_EXHAUST | ON_SHRINK},
     {"--schedules", 'n', "N", "try at most N schedules per case (default 100000)", OPT_SCHEDULES, ON_FUZZ},

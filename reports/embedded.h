@@ -25,4 +25,13 @@ EMBED_FILE(embedded_completion_bash, "commands/completion.bash");
 EMBED_FILE(embedded_completion_zsh, "commands/completion.zsh");
 EMBED_FILE(embedded_completion_fish, "commands/completion.fish");
 
+/* The files of `fencepost editors`, with gaps for the words. */
+EMBED_FILE(embedded_vim_compiler, "editors/vim_compiler.vim");
+EMBED_FILE(embedded_vim_ftdetect, "editors/vim_ftdetect.vim");
+EMBED_FILE(embedded_vim_ftplugin, "editors/vim_ftplugin.vim");
+EMBED_FILE(embedded_vim_syntax, "editors/vim_syntax.vim");
+EMBED_FILE(embedded_vscode_grammar, "editors/vscode_grammar.json");
+EMBED_FILE(embedded_vscode_language, "editors/vscode_language.json");
+EMBED_FILE(embedded_vscode_package, "editors/vscode_package.json");
+
 #endif

@@ -141,10 +141,12 @@ const struct placeholder *placeholder_of_option(const struct option_word *w)
     return placeholder_find(w->value, strlen(w->value), false);
 }
 
-/* "FILE [INPUT]" is FILE; so is "-o DIR FILE...", whose folder is an option's. */
+/* "FILE [INPUT]" is FILE; so is "-o DIR FILE...", whose folder is an option's. "-o DIR" has none. */
 const struct placeholder *placeholder_of_operands(const struct command *c)
 {
     const char *at = c->operands + (c->operands[0] == '[');
+    if (at[0] == '-' && strchr(at, ' ') == strrchr(at, ' '))
+        return NULL;
     if (at[0] == '-')
         at = strrchr(at, ' ') + 1;
     size_t length = strspn(at, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");

@@ -400,7 +400,7 @@ while read -r line; do
     check "the way to begin works: $line" 0 $line
 done <begin
 rm mine.fence
-for command in run trace diff explain fuzz exhaust shrink gates report bench list completion manual; do
+for command in run trace diff explain fuzz exhaust shrink gates report bench list completion editors manual; do
     check "help on $command" 0 $command --help
     says "  fencepost $command"
     silent
@@ -424,7 +424,7 @@ check "one --case of a trace" 2 trace --case fenced --case checked paused.fence
 complains 'trace takes one --case'
 check "short help" 0 run -h
 check "short help, bench" 0 bench -h
-for command in run trace diff fuzz exhaust shrink gates report bench list completion manual; do
+for command in run trace diff fuzz exhaust shrink gates report bench list completion editors manual; do
     check "help $command" 0 help $command
     says "fencepost $command"
 done
