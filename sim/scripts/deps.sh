@@ -38,6 +38,7 @@ wants_test() {
     have prove || want perl
     have xmllint || want libxml2-utils
     have dot || want graphviz
+    have vim || want vim
 }
 
 wants_ci() {
@@ -73,12 +74,15 @@ as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 apt() { as_root env DEBIAN_FRONTEND=noninteractive apt-get "$@" >>"$BUILD/log/apt" 2>&1 </dev/null; }
 
-# Readers for reports/export/readers_test.sh. npm itself is too large to install for them.
+# Readers for reports/export/readers_test.sh and reports/editors/colours_test.sh. npm itself is too large to install
+# for them.
 npm_readers() {
-    [ ! -d "$BUILD/readers/node_modules/edn-data" ] || return 0
-    have npm || { echo "deps: there is no npm here, so the Mermaid and EDN readers are skipped"; return; }
-    echo "deps: installing the Mermaid and EDN readers into $BUILD/readers"
-    npm install --prefix "$BUILD/readers" --ignore-scripts --no-audit --no-fund @mermaid-js/tiny@11.17.2 edn-data@1.2.2 \
+    packages='@mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 vscode-oniguruma@2.0.1' absent=
+    for package in $packages; do [ -d "$BUILD/readers/node_modules/${package%@*}" ] || absent=yes; done
+    [ -n "$absent" ] || return 0
+    have npm || { echo "deps: there is no npm here, so the Mermaid, EDN and TextMate readers are skipped"; return; }
+    echo "deps: installing the Mermaid, EDN and TextMate readers into $BUILD/readers"
+    npm install --prefix "$BUILD/readers" --ignore-scripts --no-audit --no-fund $packages \
         >"$BUILD/log/npm" 2>&1 </dev/null || tail -n 3 "$BUILD/log/npm"
 }
 
