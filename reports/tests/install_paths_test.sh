@@ -3,6 +3,7 @@
 #
 # install_paths_test.sh: `make install` takes GNU's names and any path, and the installed program finds its library.
 built=${FENCEPOST:-build/fencepost}
+. reports/tests/links.sh
 . sim/tests/outside.sh
 
 # makes STATUS ARGUMENTS...
@@ -10,8 +11,8 @@ makes() {
     wanted=$1
     shift
     name="make $*"
-    MAKEFLAGS='' "${MAKE:-make}" -s -C "$tree" -o "$built" BUILD="${built%/*}" DESTDIR= PREFIX="$work/unused" "$@" \
-        >out 2>err
+    MAKEFLAGS='' "${MAKE:-make}" -s -C "$tree" -o "$built" BUILD="${built%/*}" DESTDIR= PREFIX="$work/unused" \
+        PLAYGROUND=no "$@" >out 2>err
     got=$?
     if [ $got -eq "$wanted" ]; then good; else bad "status $got"; fi
 }
@@ -22,7 +23,10 @@ check "a program that is not installed has no library" 2 run scenarios
 odd="$work/a  b'c\"d\\n,#%*;é"
 makes 0 install prefix="$odd"
 is_not_there unused
-is_there "$odd/share/doc/fencepost/scenarios/README.md"
+says "$odd/share/doc/fencepost/scenarios/manual/README.md"
+says "playground: not installed: PLAYGROUND=no"
+links_resolve "$odd/share/doc/fencepost"
+for file in README.md tests scripts; do is_not_there "$odd/share/fencepost/scenarios/$file"; done
 makes 0 installcheck prefix="$odd"
 says "all as expected"
 fencepost=$odd/bin/fencepost
@@ -41,7 +45,7 @@ set -- bindir="$work/x/b in" datadir="$work/x/da ta" mandir="$work/x/m an" docdi
 makes 0 install "$@"
 is_not_there unused
 is_there "x/m an/man1/fencepost.1"
-is_there "x/d oc/scenarios/README.md"
+links_resolve "x/d oc"
 fencepost="$work/x/b in/fencepost"
 check "the library is found in any datadir" 0 run scenarios/seeds
 echo mine >"x/d oc/notes"
@@ -49,6 +53,28 @@ makes 0 uninstall "$@"
 is_there "x/d oc/notes"
 rm "x/d oc/notes"
 is_empty x
+
+# Pages of version 0.1, and a playground that would no longer match the program.
+write_old_pages() {
+    for file in doc/fencepost/.github/CONTRIBUTING.md doc/fencepost/fuzz/README.md doc/fencepost/sim/README.md \
+        doc/fencepost/reports/README.md doc/fencepost/reports/timeline.svg doc/fencepost/reports/playground.webp \
+        doc/fencepost/reports/trace.schema.json doc/fencepost/playground.html fencepost/scenarios/README.md; do
+        mkdir -p "old/share/${file%/*}" && echo 'a stale page' >"old/share/$file"
+    done
+}
+write_old_pages
+makes 0 install prefix="$work/old"
+if grep -rlx 'a stale page' old >out; then bad "leaves stale pages"; else good; fi
+write_old_pages
+makes 0 uninstall prefix="$work/old"
+is_empty old
+is_not_there old/share/doc/fencepost
+
+set -- prefix="$work/one" docdir="$work/one/share/fencepost"
+makes 0 install "$@"
+links_resolve one/share/fencepost
+makes 0 uninstall "$@"
+is_empty one
 
 mkdir -p src/fencepost
 : >src/fencepost/fencepost.c

@@ -21,7 +21,8 @@ skip() {
 }
 
 build() {
-    MAKEFLAGS='' "${MAKE:-make}" -s -o "$fencepost" BUILD="$(dirname "$fencepost")" DESTDIR="$root" PREFIX=/usr "$@"
+    MAKEFLAGS='' "${MAKE:-make}" -s -o "$fencepost" BUILD="$(dirname "$fencepost")" DESTDIR="$root" PREFIX=/usr \
+        PLAYGROUND=no "$@"
 }
 
 umask 077 # who installs may have any
@@ -33,7 +34,10 @@ rm -f "$root.log"
 library=/usr/share/fencepost/scenarios
 for file in bin/fencepost share/man/man1/fencepost.1 share/bash-completion/completions/fencepost \
     share/zsh/site-functions/_fencepost share/fish/vendor_completions.d/fencepost.fish \
-    share/fencepost/scenarios/README.md share/doc/fencepost/LICENSE; do
+    share/fencepost/scenarios/manual/README.md share/doc/fencepost/LICENSE \
+    share/doc/fencepost/scenarios/manual/timeline.svg share/doc/fencepost/scenarios/manual/trace.schema.json \
+    share/vim/vimfiles/syntax/fence.vim share/vim/vimfiles/ftdetect/fence.vim share/vim/vimfiles/ftplugin/fence.vim \
+    share/vim/vimfiles/compiler/fence.vim share/fencepost/vscode/package.json; do
     if [ -s "$root/usr/$file" ]; then good; else bad "there is no $file"; fi
 done
 if [ "$(find scenarios -name '*.fence' | wc -l)" -eq "$(find "$root$library" -name '*.fence' | wc -l)" ]; then
