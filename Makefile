@@ -136,7 +136,7 @@ WITH_PROGRAM = check test report pages golden bless bench bench-instructions cov
     playground-test
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
     coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
-    shortcuts
+    shortcuts dist deb
 $(SCRIPTED):
 	@$(SCRIPT) $(or $(wildcard $(addsuffix /$(subst -,_,$@).sh,*/scripts sim/bench)),.ci/$(subst -,_,$@).sh)
 $(WITH_PROGRAM): $(BUILD)/fencepost

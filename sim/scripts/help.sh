@@ -3,10 +3,12 @@
 cat <<END
 make                  $BUILD/fencepost
 make replay           build, tell one story, and check the library
-make install          install below prefix=/usr/local; also takes bindir, datadir, mandir, docdir, DESTDIR
+make install          install below prefix=/usr/local; also takes bindir, datadir, mandir, docdir, DESTDIR, PLAYGROUND=no
 make installcheck     run the installed library with the installed program; uninstall removes both
 make check            test the built program, in under a minute
 make deps test        install what the tests want; run them. PART=all adds slow tests and sanitizers
+make dist             a source archive: $BUILD/fencepost-VERSION.tar.gz
+make deb              a Debian package: $BUILD/fencepost_VERSION_ARCH.deb
 make golden, bless    compare with the golden digests and traces; rewrite them
 make reference        write scenarios/manual/reference.md, from the table of words
 make report           lessons, the library and examples for teachers, as pages: build/site/index.html
