@@ -1,5 +1,6 @@
 #!/bin/sh
-# lint.sh: runs clang-tidy, shellcheck and TypeScript's checker on the files that are new since the release.
+# lint.sh: runs clang-tidy, shellcheck and TypeScript's checker on the files that are new since the release,
+# and actionlint on all workflows.
 . sim/scripts/steps.sh
 
 new() { sh .ci/new_files.sh "$@"; }
@@ -27,8 +28,16 @@ lint_browser() {
     ! grep '^[^ ]' "$BUILD/log/tsc" | grep -vFf .ci/sources.txt
 }
 
+# make deps-ci puts it below $BUILD, because Debian does not have it.
+lint_workflows() (
+    PATH=$PATH:$BUILD/actionlint/bin
+    have actionlint || { echo "skipped: actionlint is missing (make deps-ci installs it with micromamba)" && exit 77; }
+    actionlint .github/workflows/*
+)
+
 step clang-tidy lint_c
 step shellcheck lint_shell
+step actionlint lint_workflows
 scripts=$(new -name '*.js' ! -name '*_test.js')
 [ -z "$scripts" ] || step "TypeScript's checker" lint_browser
 finish

@@ -55,6 +55,8 @@ wants_ci() {
     have chromium || have chromium-browser || have google-chrome || want chromium
     have valgrind || want valgrind
     have clang-format || want clang-format
+    have dpkg-shlibdeps || want dpkg-dev
+    have lintian || want lintian
 }
 
 wants_peers() {
@@ -86,8 +88,18 @@ npm_readers() {
         >"$BUILD/log/npm" 2>&1 </dev/null || tail -n 3 "$BUILD/log/npm"
 }
 
+# Debian does not have actionlint.
+conda_actionlint() {
+    if have actionlint || [ -x "$BUILD/actionlint/bin/actionlint" ]; then return; fi
+    have micromamba || { echo "deps: there is neither actionlint nor micromamba here, so the workflows are not checked"; return; }
+    echo "deps: installing actionlint into $BUILD/actionlint"
+    micromamba create -y -p "$(cd "$BUILD" && pwd)/actionlint" --override-channels -c conda-forge actionlint \
+        >"$BUILD/log/micromamba" 2>&1 </dev/null || tail -n 3 "$BUILD/log/micromamba"
+}
+
 mkdir -p "$BUILD/log"
 [ "$1" = peers ] || npm_readers
+case " $* " in *" ci "*) conda_actionlint ;; esac
 look "$@"
 if [ -z "$missing" ]; then
     echo "deps: nothing is missing"

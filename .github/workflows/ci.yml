@@ -1,0 +1,34 @@
+name: CI
+on:
+  push:
+  pull_request:
+permissions:
+  contents: read
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  ci:
+    runs-on: ubuntu-latest
+    # Warnings are errors here, and other versions of the compilers and linters warn of other things.
+    container: debian:12
+    timeout-minutes: 60
+    steps:
+      - name: Install git and a compiler
+        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gcc libc6-dev make
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      # The checkout belongs to the runner's user, and the container runs as root.
+      - name: Let git read the checkout
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Build and check everything
+        run: .ci/run
+        timeout-minutes: 50
+      - name: Keep the logs
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs
+          path: build/log
+          retention-days: 14
