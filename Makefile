@@ -15,7 +15,7 @@ COLD_CFLAGS ?= -O1
 endif
 COLD := fencepost.c $(filter-out reports/bench/% reports/playground/% %/bench_clock.c,$(wildcard reports/*/*.c)) \
     $(wildcard $(patsubst %,fuzz/%.c,explain/explain* saved/keep saved/lines saved/reworded saved/saved saved/shard* \
-        shrink/convert space/found space/strip)) \
+        shrink/convert schedules/found schedules/strip)) \
     $(patsubst %,scenarios/language/%.c,compiler/elsewhere fault_text found reference revise syntax/hints syntax/notes \
         syntax/print)
 

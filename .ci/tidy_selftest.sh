@@ -55,7 +55,7 @@ if [ $status -eq 0 ]; then passed=$((passed + 1)); else failed=$((failed + 1)); 
 
 bad sim/a.c 'lower room' '#include "model/plan/words.h"'
 bad model/a.c 'lower room' '#include "scenarios/runner/run.h"'
-bad scenarios/language/a.c 'lower room' '#include "fuzz/space/sample.h"'
+bad scenarios/language/a.c 'lower room' '#include "fuzz/schedules/sample.h"'
 bad fuzz/a.c 'lower room' '#include "reports/text/text.h"'
 bad fuzz/low/a.c 'lower room' '#include "fuzz/high/a.h"'
 bad fuzz/high/a.c 'another room' '#include "fuzz/low/a_part.h"'

@@ -25,7 +25,7 @@
 #include "model/abstract.h"
 
 #include "model/world/call.h"
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 #include "model/world/state.h"
 
 /* What the last look found. The arrays follow it. */

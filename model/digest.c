@@ -25,7 +25,7 @@
 #include "model/tables/transaction.h"
 #include "model/world/backup.h"
 #include "model/world/call.h"
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 
 #include <string.h>

@@ -14,7 +14,7 @@
 #include "model/tables/table.h"
 #include "model/tables/transaction.h"
 #include "model/world/backup.h"
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 
 #include <string.h>
 

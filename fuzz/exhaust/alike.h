@@ -10,7 +10,7 @@
 #ifndef FENCEPOST_FUZZ_ALIKE_H
 #define FENCEPOST_FUZZ_ALIKE_H
 
-#include "fuzz/space/space.h"
+#include "fuzz/schedules/space.h"
 
 struct alike;
 

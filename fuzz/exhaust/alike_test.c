@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "fuzz/tests/small.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "fuzz/exhaust/explore_part.h"
-#include "fuzz/space/interrupt.h"
+#include "fuzz/schedules/interrupt.h"
 
 #define TICK_STEPS 4096 /* the most events between two looks for a signal */
 #define REPORT_STEPS (UINT64_C(1) << 18)

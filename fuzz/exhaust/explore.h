@@ -22,7 +22,7 @@
 #ifndef FENCEPOST_FUZZ_EXPLORE_H
 #define FENCEPOST_FUZZ_EXPLORE_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 #define EXPLORE_FAULTS_MAX 8
 #define EXPLORE_TWINS_MAX 64

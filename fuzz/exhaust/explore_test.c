@@ -4,7 +4,7 @@
  * its ends, its bounds, its counts.
  */
 #include "fuzz/exhaust/explore.h"
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "fuzz/tests/small.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"

@@ -14,7 +14,7 @@
 
 #include "fuzz/exhaust/explore_part.h"
 #include "fuzz/exhaust/stretches.h"
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 
 #define BLOCK_BYTES (UINT64_C(32) << 20)
 

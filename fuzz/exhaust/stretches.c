@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "fuzz/space/interrupt.h"
+#include "fuzz/schedules/interrupt.h"
 
 #define BORDER_WORK 200000
 #define TICK_STEPS 4096

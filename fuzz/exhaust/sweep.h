@@ -21,7 +21,7 @@
 #include "fuzz/exhaust/alike.h"
 #include "fuzz/exhaust/known.h"
 #include "fuzz/exhaust/later.h"
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 enum stretch_end {
     STRETCH_ENDED,     /* by itself, or at the horizon */

@@ -3,7 +3,7 @@
  * visited_test.c - the table of states: what counts as seen, growth, and no byte more than it may take.
  */
 #include "fuzz/exhaust/visited.h"
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "sim/tests/test.h"
 
 #include <stdlib.h>

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
-#include "fuzz/space/found.h"
+#include "fuzz/schedules/found.h"
 #include "scenarios/language/syntax/lexer.h"
 
 /* --- changes --------------------------------------------------------------------------------- */

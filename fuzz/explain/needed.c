@@ -4,7 +4,7 @@
  */
 #include "fuzz/explain/needed.h"
 
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "model/world/gate.h"
 
 #define SAMPLES_MAX 2000

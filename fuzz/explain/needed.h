@@ -7,7 +7,7 @@
 #ifndef FENCEPOST_FUZZ_NEEDED_H
 #define FENCEPOST_FUZZ_NEEDED_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 /* The gates that refused or stopped something in this record of a run with asides, a bit each. */
 uint32_t needed_at(const struct scenario *s, const struct model_plan *p, const struct record *r);

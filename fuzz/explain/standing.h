@@ -11,7 +11,7 @@
 #ifndef FENCEPOST_FUZZ_STANDING_H
 #define FENCEPOST_FUZZ_STANDING_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 #define STANDING_FAULTS 1 /* of the exhaustive search, unless told otherwise */
 

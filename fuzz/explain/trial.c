@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/found.h"
 #include "fuzz/search/search.h"
-#include "fuzz/space/found.h"
 
 #define SEARCH_BYTES (UINT64_C(4) << 20) /* about what one search takes */
 

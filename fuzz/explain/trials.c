@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "fuzz/space/interrupt.h"
+#include "fuzz/schedules/interrupt.h"
 
 struct kept_result {
     struct kept_result *next;

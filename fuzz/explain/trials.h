@@ -6,7 +6,7 @@
 #define FENCEPOST_FUZZ_TRIALS_H
 
 #include "fuzz/explain/trial.h"
-#include "fuzz/space/worker.h"
+#include "fuzz/schedules/worker.h"
 
 #define TRIALS_AT_ONCE 64
 

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "fuzz/schedules/sample.h"
 #include "fuzz/shrink/convert.h"
-#include "fuzz/space/sample.h"
 
 #define PATH_BYTES 4096
 #define HEAD "fencepost corpus 1\nspace "

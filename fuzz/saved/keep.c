@@ -19,7 +19,7 @@
 #include <unistd.h>
 
 #include "fuzz/saved/saved.h"
-#include "fuzz/space/found.h"
+#include "fuzz/schedules/found.h"
 #include "scenarios/language/syntax/arena.h"
 #include "scenarios/runner/files.h"
 

@@ -10,7 +10,7 @@
 #ifndef FENCEPOST_FUZZ_LINES_H
 #define FENCEPOST_FUZZ_LINES_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 /* --- building --------------------------------------------------------------------------------- */
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "fuzz/space/found.h"
+#include "fuzz/schedules/found.h"
 
 /* What the numbers of format 5 mean. Never change these lists: a new word needs no entry here. */
 /* clang-format off */

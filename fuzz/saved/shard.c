@@ -14,7 +14,7 @@
 #include "fuzz/saved/keep.h"
 #include "fuzz/saved/saved.h"
 #include "fuzz/saved/shard_part.h"
-#include "fuzz/space/found.h"
+#include "fuzz/schedules/found.h"
 #include "scenarios/language/syntax/arena.h"
 
 const char *shard_result_text(enum shard_result result)

@@ -11,8 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "fuzz/space/interrupt.h"
-#include "fuzz/space/worker.h"
+#include "fuzz/schedules/interrupt.h"
+#include "fuzz/schedules/worker.h"
 #include "scenarios/language/syntax/arena.h"
 
 #define CREW_LEAST 256 /* schedules of a round that are worth starting processes for */

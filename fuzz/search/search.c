@@ -17,9 +17,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/schedules/interrupt.h"
+#include "fuzz/schedules/mutate.h"
 #include "fuzz/search/crew.h"
-#include "fuzz/space/interrupt.h"
-#include "fuzz/space/mutate.h"
 #include "scenarios/language/syntax/arena.h"
 
 const char *const arm_name[ARMS] = {"single", "swarm", "guided", "branch", "uniform", "pct"};

@@ -15,8 +15,8 @@
 #ifndef FENCEPOST_FUZZ_SEARCH_H
 #define FENCEPOST_FUZZ_SEARCH_H
 
-#include "fuzz/space/sample.h"
-#include "fuzz/space/singles.h"
+#include "fuzz/schedules/sample.h"
+#include "fuzz/schedules/singles.h"
 
 enum arm { ARM_SINGLE, ARM_SWARM, ARM_GUIDED, ARM_BRANCH, ARM_UNIFORM, ARM_PCT, ARMS };
 extern const char *const arm_name[ARMS];

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "fuzz/saved/corpus.h"
-#include "fuzz/space/found.h"
+#include "fuzz/schedules/found.h"
 #include "fuzz/targets/feed.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"

@@ -19,7 +19,7 @@
 #ifndef FENCEPOST_FUZZ_INPUT_H
 #define FENCEPOST_FUZZ_INPUT_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 #define INPUT_RECORD 8
 #define INPUT_MAX (3 * SCHEDULE_MAX * INPUT_RECORD)

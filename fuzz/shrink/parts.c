@@ -4,8 +4,8 @@
  */
 #include "fuzz/shrink/parts.h"
 
-#include "fuzz/space/found.h"
-#include "fuzz/space/interrupt.h"
+#include "fuzz/schedules/found.h"
+#include "fuzz/schedules/interrupt.h"
 
 #define PARTS_MAX 64
 

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_FUZZ_PARTS_H
 #define FENCEPOST_FUZZ_PARTS_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 /* The scenario of a finding without the programs and jobs that it does not need; its case says `holds`. sp has the name
  * of the node in `what`. The caller frees it. NULL: every part is needed, or there is no memory. */

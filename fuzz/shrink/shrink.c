@@ -2,13 +2,13 @@
  *
  * shrink.c - see shrink.h: the passes, and all of it.
  */
+#include "fuzz/schedules/sample.h"
 #include "fuzz/shrink/shrink_part.h"
-#include "fuzz/space/sample.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/space/interrupt.h"
+#include "fuzz/schedules/interrupt.h"
 
 /* --- how small --------------------------------------------------------------------------------------- */
 

@@ -2,8 +2,8 @@
  *
  * shrink_again.c - another way down, where nothing proves that the first came to the bottom.
  */
+#include "fuzz/schedules/mutate.h"
 #include "fuzz/shrink/shrink_part.h"
-#include "fuzz/space/mutate.h"
 
 #define AGAIN_ORDERS 32
 #define AGAIN_WALK 2000

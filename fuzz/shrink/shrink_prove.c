@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/space/interrupt.h"
+#include "fuzz/schedules/interrupt.h"
 
 /* EXPLORE_FOUND: below where it was found, some schedules were broken off. */
 static enum certificate why_not(enum explore_end end)

@@ -2,9 +2,9 @@
  *
  * shrink_test.c - what many findings shrink to: the same failure, nothing too much, and what their certificates say.
  */
+#include "fuzz/schedules/found.h"
+#include "fuzz/schedules/strip.h"
 #include "fuzz/shrink/shrink.h"
-#include "fuzz/space/found.h"
-#include "fuzz/space/strip.h"
 #include "fuzz/tests/small.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"

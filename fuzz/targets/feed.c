@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/space/mutate.h"
+#include "fuzz/schedules/mutate.h"
 
 #define PARENTS 1024   /* remembered; a power of two */
 #define CROSS_ONE_IN 4 /* libFuzzer crosses as often as it mutates: most of those are declined */

@@ -21,7 +21,7 @@
 #include <string.h>
 
 #include "fuzz/saved/corpus.h"
-#include "fuzz/space/found.h"
+#include "fuzz/schedules/found.h"
 #include "fuzz/targets/feed.h"
 #include "scenarios/runner/encoding.h"
 

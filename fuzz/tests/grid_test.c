@@ -11,8 +11,8 @@
 
 #include "fuzz/exhaust/explore.h"
 #include "fuzz/exhaust/sweep.h"
-#include "fuzz/space/found.h"
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/found.h"
+#include "fuzz/schedules/sample.h"
 #include "fuzz/tests/small.h"
 #include "scenarios/language/tests/reading.h"
 #include "scenarios/tests/library.h"

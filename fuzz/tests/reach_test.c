@@ -2,8 +2,8 @@
  *
  * reach_test.c - looking for a situation: it is found, made small, certified and written; what no run can reach is not.
  */
+#include "fuzz/schedules/found.h"
 #include "fuzz/shrink/shrink.h"
-#include "fuzz/space/found.h"
 #include "fuzz/tests/searched.h"
 #include "sim/tests/test.h"
 

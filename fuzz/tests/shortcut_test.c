@@ -4,7 +4,7 @@
  */
 #include <stdio.h>
 
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "model/world/state.h"
 #include "scenarios/tests/library.h"
 #include "sim/tests/test.h"

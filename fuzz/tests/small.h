@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_FUZZ_SMALL_H
 #define FENCEPOST_FUZZ_SMALL_H
 
-#include "fuzz/space/player.h"
+#include "fuzz/schedules/player.h"
 
 #define SMALL_TEXT_MAX 4096
 

@@ -10,7 +10,7 @@
  */
 #include "fuzz/tests/small.h"
 
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "scenarios/embedded.h"
 #include "scenarios/tests/played.h"
 #include "sim/tests/test.h"

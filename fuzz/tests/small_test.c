@@ -4,7 +4,7 @@
  */
 #include "fuzz/tests/small.h"
 
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "scenarios/language/tests/reading.h"
 #include "sim/tests/test.h"
 

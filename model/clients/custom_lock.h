@@ -12,7 +12,7 @@
 #ifndef FENCEPOST_MODEL_CUSTOM_LOCK_H
 #define FENCEPOST_MODEL_CUSTOM_LOCK_H
 
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 
 /* custom_lock.c */
 void custom_acquire(struct m *m, uint16_t client, const struct instr *k);

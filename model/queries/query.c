@@ -5,7 +5,7 @@
 #include "model/queries/query.h"
 
 #include "model/queries/expr.h"
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 
 struct value query_register(struct sim *s, uint16_t reg)

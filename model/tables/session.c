@@ -6,7 +6,7 @@
 
 #include "model/tables/table_part.h"
 #include "model/world/call.h"
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 
 uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number)

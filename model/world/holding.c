@@ -14,7 +14,7 @@
  */
 #include "model/world/holding.h"
 
-#include "model/world/hold.h"
+#include "model/world/custom_grant.h"
 
 static int lease_clock(const struct m *m) { return m->p->lease_clock; }
 

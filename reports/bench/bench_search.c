@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "fuzz/exhaust/explore.h"
-#include "fuzz/space/sample.h"
+#include "fuzz/schedules/sample.h"
 #include "reports/bench/bench.h"
 #include "sim/bench/bench_floor.h"
 

@@ -3,9 +3,9 @@
  * case_command.c - the commands that take one case of one file: `fencepost trace`, and `fencepost diff`, which
  * takes two. FILE:CASE names a case, where no file has that whole name.
  */
+#include "reports/cli/front.h"
 #include "reports/export/export.h"
 #include "reports/export/trace.h"
-#include "reports/front/front.h"
 #include "reports/text/template.h"
 #include "reports/verdict/diff.h"
 

@@ -4,9 +4,9 @@
  */
 #include "reports/commands/completion.h"
 
+#include "reports/cli/front.h"
 #include "reports/commands/usage.h"
 #include "reports/embedded.h"
-#include "reports/front/front.h"
 #include "reports/text/template.h"
 
 #include "scenarios/language/scenario.h"

@@ -5,10 +5,10 @@
  * The files are those of reports/editors. A gap such as {{keyword}} becomes the words of that class, and {{version}}
  * the program's version.
  */
+#include "reports/cli/front.h"
+#include "reports/cli/tables.h"
 #include "reports/editors/word_classes.h"
 #include "reports/embedded.h"
-#include "reports/front/front.h"
-#include "reports/front/tables.h"
 #include "reports/text/template.h"
 
 #include <string.h>

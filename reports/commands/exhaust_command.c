@@ -3,7 +3,7 @@
  * exhaust_command.c - `fencepost exhaust`: every schedule with at most so many faults.
  */
 #include "model/judge/linear.h"
-#include "reports/front/finding.h"
+#include "reports/cli/finding.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 

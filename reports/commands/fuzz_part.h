@@ -8,7 +8,7 @@
 
 #include "fuzz/saved/keep.h"
 #include "fuzz/saved/shard.h"
-#include "reports/front/finding.h"
+#include "reports/cli/finding.h"
 
 /* One case being searched. */
 struct looked {

@@ -3,8 +3,8 @@
  * gates_command.c - `fencepost gates`: remove each gate in turn: what breaks, and how soon.
  */
 #include "fuzz/explain/gates.h"
+#include "reports/cli/looking.h"
 #include "reports/coverage/search_report.h"
-#include "reports/front/looking.h"
 #include "reports/text/json.h"
 #include "scenarios/language/syntax/arena.h"
 

@@ -3,8 +3,8 @@
  * growth_command.c - `fencepost growth`: how many abstract states each strategy of search passes, and when the last new
  * one came. With -o it is a page, which has the gates table and its survival curves too.
  */
+#include "reports/cli/looking.h"
 #include "reports/coverage/search_report.h"
-#include "reports/front/looking.h"
 #include "reports/text/folder.h"
 
 #include <inttypes.h>

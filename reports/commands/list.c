@@ -4,8 +4,8 @@
  */
 #include "reports/commands/list.h"
 
+#include "reports/cli/front.h"
 #include "reports/coverage/coverage.h"
-#include "reports/front/front.h"
 
 #include "reports/text/template.h"
 #include "scenarios/embedded.h"

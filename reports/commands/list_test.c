@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
+#include "reports/cli/front.h"
 #include "reports/commands/list.h"
-#include "reports/front/front.h"
 
 #include "model/plan/words.h"
 #include "scenarios/language/scenario.h"

@@ -5,8 +5,8 @@
  * What it says beside them is how a command line is read, what the program asks of its surroundings, and a first walk
  * through it. The same program writes the same bytes; no day of a build stands in them.
  */
+#include "reports/cli/front.h"
 #include "reports/commands/usage.h"
-#include "reports/front/front.h"
 #include "reports/text/roff.h"
 #include "reports/text/template.h"
 

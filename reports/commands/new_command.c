@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "reports/cli/front.h"
 #include "reports/embedded.h"
-#include "reports/front/front.h"
 
 #define KINDS_MAX 32
 

@@ -6,9 +6,9 @@
 #include "reports/embedded.h"
 
 #include "reports/bench/bench.h"
+#include "reports/cli/front.h"
+#include "reports/cli/looking.h"
 #include "reports/commands/completion.h"
-#include "reports/front/front.h"
-#include "reports/front/looking.h"
 
 #include "scenarios/language/scenario.h"
 

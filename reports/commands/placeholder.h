@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_REPORTS_PLACEHOLDER_H
 #define FENCEPOST_REPORTS_PLACEHOLDER_H
 
-#include "reports/front/tables.h"
+#include "reports/cli/tables.h"
 
 enum placeholder_kind {
     TAKES_ANY,      /* a number, a duration, a name: only the user knows */

@@ -5,9 +5,9 @@
  * A file that is wrong has no page, and the others are written. A case that is not as expected is on its page, which
  * is written all the same. Each file is written whole or not at all; the first that cannot be written ends it.
  */
+#include "reports/cli/front.h"
 #include "reports/explain/explain.h"
 #include "reports/export/export.h"
-#include "reports/front/front.h"
 #include "reports/page/page.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/site/index.h"

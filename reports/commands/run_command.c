@@ -6,10 +6,10 @@
  * whole (a trigger that no case fires, a `decided-by` that does not decide) is judged only when all of its
  * cases ran as they stand. As TAP or JUnit XML all files are one report, which is written at the end.
  */
+#include "reports/cli/front.h"
 #include "reports/export/export.h"
 #include "reports/export/export_run.h"
 #include "reports/export/trace.h"
-#include "reports/front/front.h"
 #include "reports/text/json.h"
 #include "reports/verdict/description.h"
 #include "reports/verdict/problem.h"

@@ -6,7 +6,7 @@
 #include "fuzz/saved/shard.h"
 #include "fuzz/shrink/convert.h"
 #include "fuzz/shrink/input.h"
-#include "reports/front/finding.h"
+#include "reports/cli/finding.h"
 #include "reports/text/json.h"
 
 #include <inttypes.h>

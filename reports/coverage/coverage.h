@@ -9,9 +9,9 @@
 #define FENCEPOST_REPORTS_COVERAGE_H
 
 #include "fuzz/explain/protocol.h"
+#include "reports/cli/front.h"
 #include "reports/coverage/matrix.h"
 #include "reports/coverage/tracefile.h"
-#include "reports/front/front.h"
 #include "reports/text/folder.h"
 
 /* A case that was played. */

@@ -10,7 +10,7 @@
 #define FENCEPOST_REPORTS_EXPLAIN_H
 
 #include "fuzz/explain/explain.h"
-#include "reports/front/front.h"
+#include "reports/cli/front.h"
 #include "scenarios/language/syntax/arena.h"
 
 /* X(ID, name in JSON, heading). In the order in which they are read. */

@@ -11,7 +11,7 @@
  * They keep no state, so one instance can serve many requests. Any other command goes to the program's main().
  */
 #include "fuzz/explain/gates.h"
-#include "reports/front/front.h"
+#include "reports/cli/front.h"
 #include "reports/page/page.h"
 #include "reports/text/json.h"
 #include "reports/verdict/verdict.h"

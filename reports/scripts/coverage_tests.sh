@@ -17,7 +17,7 @@ build_counted "$dir/fencepost" "$dir/tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
 # A test that fails is make test's to report; what it reached counts.
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
-"$dir/tests" sim/ model/ scenarios/ fuzz/exhaust/alike fuzz/explain/protocol fuzz/space/player fuzz/tests/small \
+"$dir/tests" sim/ model/ scenarios/ fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player fuzz/tests/small \
     >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
 for name in stories/verdicts stories/queries stories/sessions stories/custom_locks stories/transactions restore \
     stuck_locks; do

@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_GRADE_H
 #define FENCEPOST_REPORTS_GRADE_H
 
-#include "reports/front/front.h"
+#include "reports/cli/front.h"
 
 enum grade {
     GRADE_MENDED,

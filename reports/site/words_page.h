@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_WORDS_PAGE_H
 #define FENCEPOST_REPORTS_WORDS_PAGE_H
 
-#include "reports/front/front.h"
+#include "reports/cli/front.h"
 #include "reports/text/folder.h"
 
 struct words_page {

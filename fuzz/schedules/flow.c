@@ -1,0 +1,390 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * flow.c - the sort of each variable and column, and the times of a case.
+ *
+ * Each expression is evaluated on sorts in place of values, again and again, until no place gets a new sort. The order
+ * of steps is not looked at. Whatever is not plainly harmless makes the flow `absolute`, or not `opaque`: a search then
+ * merges fewer states, and is still right.
+ */
+#include "fuzz/schedules/flow.h"
+
+#include "model/queries/scan.h"
+
+enum { SORT_TIMES = SORT_DURATION | SORT_READING };
+#define INT_SMALL 1000000                       /* no sum of such numbers is taken for a value of `unique` */
+#define TIME_LONGEST (NS_PER_S * 3600 * 24 * 8) /* a run with a few such times still fits into simulated time */
+
+struct sorter {
+    const struct model_plan *p;
+    struct flow *flow;
+    uint8_t *vars, *columns, *captures, *curves, *counts;
+    uint8_t stored; /* in any register */
+    bool grew, has_unique, has_reading;
+    /* of the expression under way */
+    bool expects;
+    uint32_t first_var;
+    uint16_t table;
+    const struct statement_plan *statement;
+};
+
+static void note_time(ns *longest, ns time)
+{
+    time = time < 0 ? -(time + 1) : time;
+    if (time != NS_NEVER && time > *longest)
+        *longest = time < TIME_LONGEST ? time : TIME_LONGEST;
+}
+
+static void add(struct sorter *x, uint8_t *place, uint8_t sort)
+{
+    x->grew |= (sort & ~*place) != 0;
+    *place |= sort;
+    x->flow->absolute |= (*place & SORT_TIMES) == SORT_TIMES;
+}
+
+static uint8_t read_from(struct sorter *x, uint8_t *place)
+{
+    add(x, place, SORT_READ);
+    return *place & (uint8_t)~SORT_READ;
+}
+
+/* The value itself matters from here on: not only how old it is, or what it equals. */
+static void use_as_is(struct sorter *x, uint8_t sort)
+{
+    x->flow->absolute |= (sort & SORT_READING) != 0;
+    x->flow->opaque &= !(sort & SORT_UNIQUE);
+}
+
+static uint8_t *column_of(const struct sorter *x, uint32_t table, uint32_t column)
+{
+    ASSERT(table < x->p->n_tables && column < x->p->tables[table].columns);
+    return &x->columns[x->p->tables[table].first_column + column];
+}
+
+/* The `my.` variables of all processes are taken together, in the places of the last one. */
+static uint8_t *shared_of(const struct sorter *x, uint32_t which)
+{
+    return &x->vars[x->p->n_vars - x->p->n_shared + which];
+}
+
+static uint8_t *cell_column(const struct sorter *x, uint32_t cell)
+{
+    const struct table_plan *t = x->p->tables;
+    while (cell >= t->first_cell + (uint32_t)t->rows * t->columns)
+        t++;
+    return &x->columns[t->first_column + (cell - t->first_cell) % t->columns];
+}
+
+static uint8_t of_constant(struct sorter *x, uint32_t tag, int64_t v)
+{
+    note_time(&x->flow->longest, tag == TAG_NS && !x->expects ? v : 0);
+    x->flow->opaque &= tag != TAG_INT || v < INT_SMALL;
+    return tag == TAG_NS ? SORT_DURATION : 0;
+}
+
+static uint8_t of_operand(struct sorter *x, const struct expr_op *op)
+{
+    x->has_unique |= op->code == EX_UNIQUE;
+    x->has_reading |= op->code == EX_CLOCK || op->code == EX_NOW;
+    switch (op->code) {
+    case EX_CONST: return of_constant(x, op->tag, op->imm);
+    case EX_VAR: return read_from(x, &x->vars[x->first_var + op->arg]);
+    case EX_SHARED: return read_from(x, shared_of(x, op->arg));
+    case EX_CLOCK:
+    case EX_NOW: return SORT_READING | SORT_CLOCKED;
+    case EX_UNIQUE: return SORT_UNIQUE;
+    case EX_REGISTER: return x->stored;
+    case EX_CELL: return read_from(x, cell_column(x, op->arg));
+    case EX_COLUMN: return read_from(x, column_of(x, x->table, op->arg));
+    case EX_CAPTURE: return x->statement == NULL ? 0 : x->captures[x->statement->captures.first + op->arg];
+    default: return 0;
+    }
+}
+
+static uint8_t of_sum(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
+{
+    uint8_t clocked = (a | b) & SORT_CLOCKED;
+    x->flow->scales |= code == EX_ADD && a & b & SORT_CLOCKED;
+    if (!(a & SORT_TIMES) || !(b & SORT_TIMES))
+        return clocked;
+    if (!(b & SORT_READING))
+        return clocked | (a & SORT_TIMES);
+    x->flow->absolute |= (code == EX_ADD) == ((a & SORT_READING) != 0);
+    return clocked | (code == EX_ADD ? SORT_READING : SORT_DURATION);
+}
+
+static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a, uint8_t b)
+{
+    uint8_t both = a | b;
+    if (op->code != EX_EQ && op->code != EX_NE)
+        use_as_is(x, both & SORT_UNIQUE);
+    if (op->code == EX_ADD || op->code == EX_SUB)
+        return of_sum(x, op->code, a, b);
+    if (op->code != EX_MUL && op->code != EX_DIV) {
+        x->flow->absolute |= (both & SORT_TIMES) == SORT_TIMES;
+        return 0;
+    }
+    bool gives_time = op->code == EX_MUL ? both & SORT_TIMES : a & SORT_TIMES && !(b & SORT_TIMES);
+    use_as_is(x, both);
+    x->flow->scales |= (both & SORT_CLOCKED) != 0;
+    x->flow->opaque &= gives_time || (op->code == EX_DIV && !(a & SORT_TIMES)) || !x->has_unique;
+    x->curves[op - x->p->exprs] |= b & SORT_CLOCKED && (op->code == EX_DIV || a & SORT_CLOCKED);
+    return (both & SORT_CLOCKED) | (gives_time ? SORT_DURATION : 0);
+}
+
+static uint8_t sort_of(struct sorter *x, uint32_t expr)
+{
+    uint8_t stack[EXPR_STACK + 1] = {0};
+    uint16_t scanned[SCANS_MAX] = {0};
+    uint32_t n = 0, depth = 0;
+    if (expr == NONE32)
+        return 0;
+    for (const struct expr_op *op = &x->p->exprs[expr]; op->code != EX_END; op++) {
+        ASSERT(n <= EXPR_STACK);
+        if (is_operand(op)) {
+            stack[n++] = of_operand(x, op);
+        } else if (op->code == EX_SCAN) {
+            ASSERT(depth < SCANS_MAX);
+            scanned[depth++] = op->arg;
+            stack[n++] = 0;
+        } else if (op->code == EX_SCAN_COLUMN) {
+            stack[n++] = read_from(x, column_of(x, scanned[op->imm], op->arg));
+        } else if (op->code == EX_CELL_AT || op->code == EX_NEG || op->code == EX_NOT) {
+            ASSERT(n > 0);
+            use_as_is(x, stack[n - 1]);
+            if (op->code == EX_CELL_AT)
+                stack[n - 1] = read_from(x, column_of(x, op->arg, (uint32_t)op->imm));
+        } else {
+            ASSERT(n > 1);
+            n--;
+            depth -= op->code == EX_SCAN_END;
+            stack[n - 1] = op->code == EX_SCAN_END ? 0 : of_operator(x, op, stack[n - 1], stack[n]);
+        }
+    }
+    return stack[0];
+}
+
+/* --- steps and tables --------------------------------------------------------------------------------- */
+
+static void sort_statement(struct sorter *x, const struct instr *k)
+{
+    const struct statement_plan *s = x->statement = &x->p->statements[k->statement];
+    x->table = k->table;
+    for (uint32_t i = s->captures.first; i < s->captures.first + s->captures.n; i++)
+        add(x, &x->captures[i], sort_of(x, x->p->captures[i]));
+    for (const struct set_plan *set = &x->p->sets[s->sets.first];
+         s->sets.n > 0 && set < &x->p->sets[s->sets.first + s->sets.n]; set++)
+        add(x, column_of(x, k->table, set->column), sort_of(x, set->expr));
+    (void)sort_of(x, s->where);
+    use_as_is(x, sort_of(x, s->key));
+    if (s->by != NONE16)
+        use_as_is(x, read_from(x, column_of(x, k->table, s->by)) & SORT_UNIQUE);
+    uint8_t value = sort_of(x, s->value);
+    use_as_is(x, value & SORT_READING);
+    if (s->value != NONE32 && k->var != NONE16)
+        add(x, &x->vars[x->first_var + k->var], value);
+    x->statement = NULL;
+}
+
+static void sort_row(struct sorter *x, const struct instr *k)
+{
+    for (uint32_t i = 0; i < x->p->tables[k->table].columns; i++) {
+        uint8_t *var = &x->vars[x->first_var + k->var + 1 + i], *column = column_of(x, k->table, i);
+        add(x, var, *column & (uint8_t)~SORT_READ);
+        add(x, column, *var & SORT_READ);
+    }
+}
+
+/* A sum with a variable in it, and with no clock. */
+static bool may_count(const struct expr_op *op)
+{
+    bool sum = false, variable = false;
+    for (; op->code != EX_END && op->code != EX_CLOCK; op++) {
+        sum |= op->code == EX_ADD || op->code == EX_SUB || op->code == EX_MUL || op->code == EX_DIV;
+        variable |= op->code == EX_VAR || op->code == EX_SHARED;
+    }
+    return sum && variable && op->code == EX_END;
+}
+
+static void sort_step(struct sorter *x, const struct instr *k)
+{
+    uint8_t sort = sort_of(x, k->expr);
+    use_as_is(x, sort_of(x, k->token_expr) | sort_of(x, k->name_expr));
+    if (k->statement != NONE32)
+        sort_statement(x, k);
+    if (step_gives_row(x->p, k))
+        sort_row(x, k);
+    if (k->op == OP_READ && k->var != NONE16)
+        add(x, &x->vars[x->first_var + k->var], x->stored);
+    if (k->op == OP_LET || k->op == OP_SHARE) {
+        add(x, k->op == OP_LET ? &x->vars[x->first_var + k->var] : shared_of(x, k->count), sort);
+        x->counts[k - x->p->code] = may_count(&x->p->exprs[k->expr]);
+        return;
+    }
+    if (k->op == OP_WRITE)
+        add(x, &x->stored, sort);
+    use_as_is(x, k->op == OP_WRITE ? sort & SORT_READING : sort);
+}
+
+static void sort_table(struct sorter *x, uint16_t table)
+{
+    const struct table_plan *t = &x->p->tables[table];
+    x->table = table;
+    (void)sort_of(x, t->alive);
+    for (uint32_t i = 0; i < t->columns; i++) {
+        uint8_t sort = column_has_meaning(t, i) ? read_from(x, column_of(x, table, i)) : 0;
+        use_as_is(x, i == t->until ? 0 : i == t->owner ? sort & SORT_READING : sort);
+        x->flow->absolute |= i == t->until && sort & SORT_DURATION;
+    }
+}
+
+static void sort_all(struct sorter *x, const struct compiled *c)
+{
+    const struct model_plan *p = x->p;
+    do {
+        x->grew = false;
+        for (uint32_t i = 0; i < p->n_clients; i++) {
+            uint32_t end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
+            x->first_var = p->clients[i].first_var;
+            for (uint32_t pc = p->clients[i].code; pc < end; pc++)
+                sort_step(x, &p->code[pc]);
+        }
+        for (uint32_t i = 0; i < p->n_tables; i++)
+            sort_table(x, (uint16_t)i);
+        for (uint32_t i = 0; i < p->n_own_lines; i++)
+            (void)sort_of(x, p->own_lines[i].expr);
+        x->expects = true;
+        for (uint32_t i = 0; i < c->n_expectations; i++)
+            (void)sort_of(x, c->expectations[i].expr);
+        x->expects = false;
+    } while (x->grew);
+}
+
+/* In a column that gets readings, a time that a row has from the start is a reading too: `expires 0s` is long ago. */
+static void sort_first_values(struct sorter *x)
+{
+    for (uint32_t i = 0; i < x->p->n_cells; i++) {
+        uint8_t *column = cell_column(x, i), sort = of_constant(x, x->p->cells[i].tag, x->p->cells[i].v);
+        add(x, column, *column & SORT_READING ? 0 : sort);
+    }
+    x->grew = true;
+}
+
+static bool names_a_time(const struct pattern *p)
+{
+    bool names = p->at >= 0;
+    for (uint32_t i = 0; i < p->n_fields; i++)
+        names |= p->tag[i] == TAG_NS || (p->tag[i] == TAG_INT && p->value[i] >= INT_SMALL);
+    return names;
+}
+
+static bool rules_name_a_time(const struct model_plan *p)
+{
+    bool names = false;
+    for (const struct own_line *l = p->own_lines; l != NULL && l < p->own_lines + p->n_own_lines; l++) {
+        names |= l->when == OWN_AFTER && names_a_time(&l->after);
+        for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
+            names |= p->facts[i].kind == FACT_EVENT && names_a_time(&p->facts[i].pattern);
+    }
+    return names;
+}
+
+/* --- times ---------------------------------------------------------------------------------------------- */
+
+static ns time_of_step(const struct model_plan *p, const struct instr *k)
+{
+    ns time = step_has_range(k) ? p->sim->ranges[k->count - 1].most : 0;
+    note_time(&time, k->duration);
+    note_time(&time, k->within);
+    note_time(&time, k->statement != NONE32 || k->reg != NONE16 || k->store != NONE16 ? REQUEST_TIMEOUT_NS : 0);
+    return time < TIME_LONGEST ? time : TIME_LONGEST;
+}
+
+static ns longest_of_services(const struct model_plan *p)
+{
+    ns longest = p->n_services > 0 ? REQUEST_TIMEOUT_NS : NS_PER_S;
+    for (const struct lock_plan *l = p->locks; l != NULL && l < p->locks + p->n_locks; l++) {
+        note_time(&longest, l->ttl + l->service_margin + l->lock_delay);
+        note_time(&longest, l->retry);
+    }
+    for (uint32_t i = 0; i < p->n_queues; i++)
+        note_time(&longest, p->queues[i].lease);
+    for (uint32_t i = 0; i < p->n_opens; i++) {
+        note_time(&longest, p->opens[i].ttl);
+        note_time(&longest, p->opens[i].trust < 3 * p->opens[i].ttl ? p->opens[i].trust : 0); /* else it means never */
+    }
+    for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++) {
+        note_time(&longest, p->servers[i].keepalive);
+        note_time(&longest, p->servers[i].idle);
+        note_time(&longest, p->servers[i].lock_wait);
+    }
+    return longest;
+}
+
+/* A program may go through all of its steps before anything comes of them. */
+static void find_times(const struct model_plan *p, struct flow *flow)
+{
+    ns longest = longest_of_services(p), program = 0, sum = 0;
+    note_time(&longest, flow->longest);
+    for (uint32_t pc = 0; pc < p->n_code; pc++) {
+        ns time = time_of_step(p, &p->code[pc]);
+        note_time(&longest, time);
+        sum = p->code[pc].op == OP_END ? 0 : sum < TIME_LONGEST ? sum + time : sum;
+        note_time(&program, sum);
+    }
+    for (uint32_t i = 0; i < p->sim->n_ranges; i++)
+        note_time(&longest, p->sim->ranges[i].most);
+    flow->longest = longest;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        note_time(&longest, p->own_lines[i].within);
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        note_time(&longest, p->stated[i]);
+    flow->ripe = program + 3 * longest;
+}
+
+/* Keepers, sessions and transactions act on each other without a change of any data. So do the events of two threads,
+ * for a rule that relates them. */
+static bool loops_are_apart(const struct model_plan *p)
+{
+    bool apart = p->n_opens == 0 && p->n_connections == 0 && p->n_transactions == 0;
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        apart &= p->clients[i].keeps_for == NONE16;
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        apart &= p->own_lines[i].when != OWN_AFTER;
+    return apart;
+}
+
+const struct flow *flow_new(struct arena *arena, const struct compiled *c)
+{
+    const struct model_plan *p = &c->model;
+    uint32_t n_captures = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        struct ids captures = k->statement == NONE32 ? (struct ids){0, 0} : p->statements[k->statement].captures;
+        n_captures = captures.first + captures.n > n_captures ? captures.first + captures.n : n_captures;
+    }
+    struct sorter x = {.p = p,
+                       .flow = arena_alloc(arena, sizeof *x.flow),
+                       .vars = arena_alloc(arena, p->n_vars + 1),
+                       .columns = arena_alloc(arena, p->n_columns + 1),
+                       .captures = arena_alloc(arena, n_captures + 1),
+                       .curves = arena_alloc(arena, p->n_exprs + 1),
+                       .counts = arena_alloc(arena, p->n_code + 1)};
+    if (arena->failed)
+        return NULL;
+    *x.flow = (struct flow){.vars = x.vars,
+                            .columns = x.columns,
+                            .captures = x.captures,
+                            .curves = x.curves,
+                            .counts = x.counts,
+                            .opaque = true};
+    sort_all(&x, c);
+    sort_first_values(&x);
+    sort_all(&x, c);
+    for (uint32_t i = 0; i < p->sim->n_processes * p->n_shared; i++)
+        x.vars[p->n_vars - 1 - i] = *shared_of(&x, p->n_shared - 1 - i % p->n_shared);
+    x.flow->absolute |= rules_name_a_time(p) || (x.has_reading && p->n_transactions > 0);
+    x.flow->opaque &= x.has_unique && !rules_name_a_time(p);
+    x.flow->apart = loops_are_apart(p);
+    find_times(p, x.flow);
+    flow_find_live(arena, p, x.flow);
+    return arena->failed ? NULL : x.flow;
+}

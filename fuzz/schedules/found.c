@@ -1,0 +1,337 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * found.c - see found.h.
+ *
+ *  1. A deviation before or after what the trace says becomes a trigger with the same names and ordinal; where the
+ *     record names no object the trigger counts every object, so it is counted anew in this run.
+ *  2. A deviation at a message becomes a fault of time 0 that counts the messages of that link: the same count. So
+ *     does one at a step with a range, which counts such steps of its thread.
+ *  3. A file plays the idle rounds that a search has skipped. It ends soon after what it breaks, and gets the limits
+ *     that it needs until then.
+ */
+#include "fuzz/schedules/found.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define NAMESAKES_MAX 4   /* processes of one name: a program and a service */
+#define NAME_ROOM 128     /* " by " and a name */
+#define SKIPPED_FEW 10000 /* events: a file may play so many more than the search did */
+#define RECORDS_PER_EVENT 4
+#define RECORDS_MAX 10000000
+#define IDLE_MAX 256 /* lines that a found file leaves out */
+
+/* How often this came by then, whatever its object. Skipped rounds pass no points, but each point has its number. */
+static uint32_t count_any(const struct player *p, const struct passed *point)
+{
+    uint64_t counted[(NONE16 + 1) / 64] = {0}; /* by object */
+    uint32_t n = 0;
+    for (size_t i = (size_t)(point - p->points) + 1; i-- > 0;) {
+        const struct choice_point *q = &p->points[i].p;
+        if (q->kind != point->p.kind || q->actor != point->p.actor || q->what != point->p.what)
+            continue;
+        n += counted[q->peer / 64] >> q->peer % 64 & 1 ? 0 : q->occurrence;
+        counted[q->peer / 64] |= UINT64_C(1) << q->peer % 64;
+    }
+    return n;
+}
+
+/* All processes of the name of this one, to *ids from n on. Returns how many there are then. */
+static uint32_t add_namesakes(const struct sim_plan *plan, uint16_t process, uint16_t *ids, uint32_t n)
+{
+    for (uint16_t i = 0; i < plan->n_processes && n < 2 * NAMESAKES_MAX; i++)
+        if (plan->processes[i].name == plan->processes[process].name)
+            ids[n++] = i;
+    return n;
+}
+
+/* A link's ends are names, and so is its count: a node's program and its service of the same name are one. */
+static void say_message(const struct player *p, const struct passed *point, struct fault_plan f, char *out, size_t size)
+{
+    struct sim_plan plan = p->sp->c.sim;
+    uint16_t ends[2 * NAMESAKES_MAX];
+    uint32_t from = add_namesakes(&plan, point->p.from, ends, 0);
+    uint32_t both = add_namesakes(&plan, point->p.to, ends, from);
+    plan.ids = ends;
+    f.a = (struct ids){0, from};
+    f.b = (struct ids){from, both - from};
+    fault_text(&plan, &f, out, size);
+}
+
+static size_t say_trigger(const struct player *p, const struct passed *point, char *out, size_t size)
+{
+    struct trigger_plan t = {.before = point->p.kind == CHOICE_BEFORE,
+                             .verb = point->p.what,
+                             .actor = point->p.actor,
+                             .object = point->p.peer,
+                             .ordinal = point->p.peer == NONE16 ? count_any(p, point) : point->p.occurrence};
+    return trigger_text(&p->sp->c.sim, &t, out, size);
+}
+
+static void say_step(const struct player *p, struct step step, char *out)
+{
+    const struct passed *point = step_is_dated(&step) ? NULL : player_point(p, step.address);
+    struct fault_plan f = step_fault(p->sp, step);
+    bool counts = point != NULL && (point->p.kind == CHOICE_MESSAGE || point->p.kind == CHOICE_RANGE);
+    size_t n = point == NULL || counts ? date_text(counts ? 0 : (ns)step.address, out, FOUND_LINE_MAX)
+                                       : say_trigger(p, point, out, FOUND_LINE_MAX);
+    if (n >= FOUND_LINE_MAX - 3)
+        return;
+    memcpy(out + n, ": ", 3);
+    n += 2;
+    f.ordinal = counts ? point->p.occurrence : f.ordinal;
+    if (counts && point->p.kind == CHOICE_MESSAGE)
+        say_message(p, point, f, out + n, FOUND_LINE_MAX - n);
+    else
+        fault_text(&p->sp->c.sim, &f, out + n, FOUND_LINE_MAX - n);
+}
+
+/* A dated fault is the first event of its instant. */
+static bool strikes_before(const struct player *p, struct step a, struct step b)
+{
+    ns first = step_time(p, a), second = step_time(p, b);
+    if (first != second)
+        return first < second;
+    return a.at != b.at ? a.at + 1U < b.at + 1U : a.fault < b.fault;
+}
+
+static void sort_steps(const struct player *p, struct schedule *s)
+{
+    for (uint32_t i = 1; i < s->n; i++) {
+        struct step one = s->row[i];
+        uint32_t k = i;
+        for (; k > 0 && strikes_before(p, one, s->row[k - 1]); k--)
+            s->row[k] = s->row[k - 1];
+        s->row[k] = one;
+    }
+}
+
+/* The file of a run that came to no end of its own ends right after what it broke: a run that is an error breaks
+ * nothing. So does that of a run with idle rounds or an excused outage. 0: it needs no such end. */
+static ns ends_early(const struct player *p)
+{
+    const struct sim *s = p->run->sim;
+    ns until = (p->found_at / NS_PER_S + 1) * NS_PER_S;
+    bool idled = sim_skipped(s) > SKIPPED_FEW || sim_excused(s) || sim_horizon(s) != p->sp->c.sim.horizon;
+    if (!p->found || is_error(p->culprit) || (p->whole && !idled))
+        return 0;
+    if (p->whole)
+        return until < p->run->end_ns ? until : p->run->end_ns;
+    return until < p->run->end_ns ? until : p->found_at;
+}
+
+void found_bounds(const struct player *p, struct finding *f)
+{
+    const struct sim *s = p->run->sim;
+    const struct sim_limits *limits = &p->sp->c.sim.limits;
+    uint64_t records = RECORDS_PER_EVENT * (sim_steps(s) + sim_skipped(s));
+    if (f->until == 0 && sim_horizon(s) != p->sp->c.sim.horizon)
+        f->until = sim_horizon(s);
+    if (sim_skipped(s) > 0 && (records > limits->steps || records > limits->records))
+        f->records = RECORDS_MAX;
+}
+
+/* early: of such a run, what struck before its file ends. */
+static bool lines_until(struct player *p, const struct schedule *s, bool early, struct found_lines *out)
+{
+    memset(out, 0, sizeof *out);
+    bool points = p->note_points;
+    p->note_points = true;
+    bool played = player_play(p, s);
+    p->note_points = points;
+    out->line = calloc(p->made.n + 1, sizeof *out->line);
+    if (!played || out->line == NULL)
+        return false;
+    struct schedule made = p->made;
+    ns until = early ? ends_early(p) : 0;
+    sort_steps(p, &made);
+    for (uint32_t i = 0; i < made.n; i++) {
+        if (until != 0 && step_time(p, made.row[i]) > until)
+            continue;
+        say_step(p, made.row[i], out->line[out->n++]);
+        out->made.row[out->made.n++] = made.row[i];
+    }
+    out->inert = s->n - made.n;
+    return true;
+}
+
+bool found_lines(struct player *p, const struct schedule *s, struct found_lines *out)
+{
+    return lines_until(p, s, false, out);
+}
+
+void found_free(struct found_lines *f)
+{
+    free(f->line);
+    memset(f, 0, sizeof *f);
+}
+
+const char *culprit_name(const struct space *sp, struct culprit c)
+{
+    return is_reached(c)         ? situation_name(c.invariant - REACHED)
+           : c.invariant < RULES ? rule_of(&sp->c.model, c.invariant)->name
+           : is_error(c)         ? "error"
+                                 : "always";
+}
+
+uint32_t culprit_line(const struct space *sp, struct culprit c)
+{
+    if (c.invariant < RULES || is_reached(c))
+        return 0;
+    return is_error(c) ? c.invariant - FAILS : sp->c.expectations[c.invariant - RULES].line;
+}
+
+/* "violates no-stale-write by w1"; a broken sign is named as one. What breaks besides is named too: the file's case
+ * must do what it says. */
+static size_t say_claim(const struct run *r, const struct space *sp, struct culprit c, char *out, size_t size)
+{
+    size_t n = 0;
+    const char *before = "violates";
+    if (c.invariant >= RULES && !is_reached(c))
+        return (size_t)snprintf(out, size, "holds");
+    if (!is_reached(c)) {
+        n += (size_t)snprintf(out, size, "violates %s", rule_of(&sp->c.model, c.invariant)->name);
+        before = " and";
+    }
+    if (c.node != NONE16)
+        n += (size_t)snprintf(out + n, size - n, " by %s", sp->c.sim.names->text[c.node]);
+    for (uint32_t i = 0; i < r->n_violations; i++) {
+        uint32_t k = r->violation[i].invariant;
+        bool sign = rule_of(&sp->c.model, k)->kind == INV_SIGN && !(sp->whole->signs >> k & 1);
+        if (k == c.invariant || sign)
+            continue;
+        n += (size_t)snprintf(out + n, size - n, "%s %s", before, rule_of(&sp->c.model, k)->name);
+        before = " and";
+    }
+    return n > 0 ? n : (size_t)snprintf(out, size, "holds");
+}
+
+/* What its name says is reached there as well. *no_memory: nobody could look. */
+static bool reaches(const struct run *r, uint32_t cell, bool *no_memory)
+{
+    struct situations reached;
+    *no_memory = !situations_of_run(&reached, r);
+    return !*no_memory && situation_has(&reached.set, cell);
+}
+
+bool found_in_run(const struct run *r, const struct space *sp, struct culprit c)
+{
+    for (const struct violation *v = r->violation; v < r->violation + r->n_violations; v++)
+        if (v->invariant == c.invariant &&
+            (c.node == NONE16 ||
+             (v->node != NONE16 && strcmp(r->c->sim.names->text[v->node], sp->c.sim.names->text[c.node]) == 0)))
+            return true;
+    return false;
+}
+
+/* The file does what it says: it reads, and its case breaks what was found. *no_memory: it could not be asked. */
+static bool check_file(const char *text, size_t length, struct space *sp, struct culprit c, bool *no_memory)
+{
+    struct diags diags = {0};
+    struct scenario *s = scenario_parse(text, length, "found", NULL, 0, &diags);
+    struct compiled *compiled = s == NULL ? NULL : scenario_compile(s, 0, 0, 0, &diags);
+    struct run *r = compiled == NULL ? NULL : run_case(compiled, NULL);
+    bool good = false;
+    *no_memory = diags.no_memory || (compiled != NULL && r == NULL);
+    bool says_so = r != NULL && (r->as_expected || r->n_misses > 0); /* no case line can predict a false `always` */
+    if (is_reached(c))
+        good = says_so && reaches(r, c.invariant - REACHED, no_memory);
+    else if (c.invariant < RULES)
+        good = says_so && found_in_run(r, sp, c);
+    else
+        good = r != NULL && (is_error(c) ? r->end == END_FAILED : r->n_misses > 0);
+    run_free(r);
+    compiled_free(compiled);
+    scenario_free(s);
+    return good;
+}
+
+/* A line below a `for` has several triggers. */
+static bool line_fired(const struct player *p, uint32_t line)
+{
+    const struct sim_plan *plan = &p->sp->c.sim;
+    for (uint32_t i = 0; i < plan->n_triggers; i++)
+        if (plan->faults[plan->triggers[i].fault].line == line && sim_trigger_fired(p->run->sim, i, NULL))
+            return true;
+    return false;
+}
+
+/* Lines that wait for what does not come in this run: a file in which nothing comes of them is refused. */
+static uint32_t list_idle(const struct player *p, const struct found_file *f, uint32_t *lines)
+{
+    const struct sim_plan *plan = &p->sp->c.sim;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < f->n_dropped && n < IDLE_MAX; i++)
+        lines[n++] = f->dropped[i];
+    for (uint32_t i = 0; i < plan->n_triggers && n < IDLE_MAX; i++)
+        if (!line_fired(p, plan->faults[plan->triggers[i].fault].line))
+            lines[n++] = plan->faults[plan->triggers[i].fault].line;
+    return n;
+}
+
+/* A file that ends earlier than the search's run, or that excuses no outage, may break other rules besides. False: no
+ * memory. */
+static bool claim_anew(const struct scenario *file, const struct space *sp, struct culprit c, char *claim, size_t size)
+{
+    struct diags diags = {0};
+    struct compiled *compiled = scenario_compile(file, 0, 0, 0, &diags);
+    struct run *r = compiled == NULL ? NULL : run_case(compiled, NULL);
+    bool good = r != NULL || (compiled == NULL && !diags.no_memory);
+    if (r != NULL)
+        say_claim(r, sp, c, claim, size);
+    run_free(r);
+    compiled_free(compiled);
+    return good;
+}
+
+struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, struct player *p,
+                                const struct schedule *schedule, struct culprit culprit, const struct found_file *f)
+{
+    char claim[64 + RULES * NAME_ROOM + NAME_ROOM];
+    struct found_lines lines;
+    if (!lines_until(p, schedule, true, &lines)) {
+        found_free(&lines);
+        return NULL;
+    }
+    const char *rows[SCHEDULE_MAX];
+    for (uint32_t i = 0; i < lines.n; i++)
+        rows[i] = lines.line[i];
+    ns early = ends_early(p);
+    say_claim(p->run, p->sp, culprit, claim, sizeof claim);
+    uint32_t dropped[IDLE_MAX], n_dropped = list_idle(p, f, dropped);
+    struct finding finding = {.without = f->without,
+                              .put_back = f->put_back,
+                              .claim = claim,
+                              .lines = rows,
+                              .n_lines = lines.n,
+                              .notes = f->notes,
+                              .n_notes = f->n_notes,
+                              .dropped = dropped,
+                              .n_dropped = n_dropped,
+                              .until = early > 0 ? early : f->until};
+    found_bounds(p, &finding);
+    struct scenario *found = scenario_edited(s, case_index, &finding);
+    if (found != NULL && (finding.until > 0 || sim_excused(p->run->sim))) {
+        bool good = claim_anew(found, p->sp, culprit, claim, sizeof claim);
+        scenario_free(found);
+        found = good ? scenario_edited(s, case_index, &finding) : NULL;
+    }
+    found_free(&lines);
+    return found;
+}
+
+char *found_text(const struct scenario *s, uint32_t case_index, struct player *p, const struct schedule *schedule,
+                 struct culprit culprit, const struct found_file *f, size_t *length, bool *good)
+{
+    struct scenario *found = found_scenario(s, case_index, p, schedule, culprit, f);
+    char *text = found == NULL ? NULL : scenario_print(found, length);
+    scenario_free(found);
+    bool no_memory = false;
+    *good = text != NULL && check_file(text, *length, p->sp, culprit, &no_memory);
+    if (no_memory) {
+        free(text);
+        text = NULL;
+    }
+    return text;
+}

@@ -1,0 +1,518 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * menu.c - what may be done to processes, machines, clocks and messages.
+ */
+#include <string.h>
+
+#include "fuzz/schedules/menu.h"
+
+/* --- one offer --------------------------------------------------------------------------------- */
+
+/* A `server` line makes its services fail together, unless the `may` line leaves one of them out. */
+bool menu_hits_server(const struct build *b, uint16_t process)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    uint16_t machine = plan->processes[process].machine;
+    bool whole = false;
+    for (uint32_t i = 0; i < b->c->model.n_servers; i++)
+        whole |= b->c->model.servers[i].declared && b->c->model.servers[i].machine == machine;
+    for (uint16_t p = 0; whole && p < plan->n_processes; p++)
+        whole = plan->processes[p].machine != machine || menu_may_process(b, p) ||
+                (b->may->kind == FAULT_CUT && ids_hold(plan, b->may->b, p));
+    return whole;
+}
+
+struct ids menu_process(struct build *b, uint16_t process)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    uint32_t first = b->ids.n;
+    bool server = menu_hits_server(b, process);
+    for (uint16_t p = 0; p < plan->n_processes; p++)
+        if (plan->processes[p].name == plan->processes[process].name ||
+            (server && plan->processes[p].machine == plan->processes[process].machine))
+            *LIST_ADD(b->arena, &b->ids) = p;
+    return (struct ids){first, b->ids.n - first};
+}
+
+struct ids menu_one(struct build *b, uint16_t process)
+{
+    uint32_t first = b->ids.n;
+    *LIST_ADD(b->arena, &b->ids) = process;
+    return (struct ids){first, 1};
+}
+
+name_id menu_name(struct build *b, const char *text)
+{
+    uint32_t id = intern(b->arena, &b->names, text, strlen(text));
+    if (id < NONE16)
+        return (name_id)id;
+    b->arena->failed = true;
+    return NONE16;
+}
+
+struct fault_plan menu_blank(enum fault_kind kind)
+{
+    return (struct fault_plan){
+        .kind = (uint8_t)kind, .thread = NONE16, .at = -1, .duration = NS_NEVER, .ordinal = 1, .text = NONE16};
+}
+
+static bool same_fault(const struct build *b, const struct fault_plan *x, const struct fault_plan *y)
+{
+    return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->holding == y->holding &&
+           x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->text == y->text &&
+           x->sized == y->sized && x->order == y->order && x->a.n == y->a.n && x->a.n > 0 &&
+           memcmp(&b->ids.row[x->a.first], &b->ids.row[y->a.first], x->a.n * sizeof(uint16_t)) == 0;
+}
+
+static bool can_be_said(const struct build *b, const struct fault_plan *f)
+{
+    struct sim_plan plan = b->c->sim;
+    char out[8];
+    struct names names = {b->names.text.n, b->names.text.row, b->names.hash.row};
+    plan.ids = b->ids.row;
+    plan.names = &names;
+    return fault_hits(f, HITS_MESSAGE) || fault_text(&plan, f, out, sizeof out) > 0;
+}
+
+/* The slot of b->offered that holds this fault, or else a free one. */
+static uint16_t *slot_of(struct build *b, const struct fault_plan *f)
+{
+    uint64_t h = hash_step((uint64_t)f->kind << 32 | (uint64_t)f->thread << 16 | f->text, (uint64_t)f->duration);
+    h = hash_step(hash_step(h, (uint64_t)f->amount), f->a.n > 0 ? b->ids.row[f->a.first] : b->offers.n);
+    for (h = hash_mix(h);; h++) {
+        uint16_t *slot = &b->offered[h % OFFERED_SLOTS];
+        if (*slot == 0 || same_fault(b, &b->faults.row[b->sp->own + *slot - 1], f))
+            return slot;
+    }
+}
+
+static ns most_allowed(const struct build *b)
+{
+    return b->may == NULL || b->may->amount == 0 ? NS_NEVER : b->may->amount;
+}
+
+/* A wall clock is off by an hour twice a year. */
+static ns most_size(const struct build *b, uint8_t kind)
+{
+    const ns hour = 3600 * NS_PER_S;
+    b->sp->unbounded |= most_allowed(b) == NS_NEVER;
+    if (most_allowed(b) != NS_NEVER)
+        return most_allowed(b);
+    return kind == FAULT_WALL_JUMP && b->sp->longest < hour ? hour : b->sp->longest;
+}
+
+/* Of a fault without an end. A design may have to survive a client that dies. A `may pause` does not ask for a server
+ * that never runs again, as a `may crash` does. */
+static bool is_excused(const struct build *b, const struct fault_plan *f, uint16_t victim)
+{
+    if (f->kind == FAULT_CRASH || fault_hits(f, HITS_LINKS))
+        return b->may == NULL && (f->kind != FAULT_CRASH || !menu_is_client(b, victim));
+    return b->may == NULL || !menu_is_client(b, victim);
+}
+
+/* Leaves out what another line has offered, and what the language cannot say. */
+static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16_t victim, uint16_t peer)
+{
+    if (menu_failed(b))
+        return;
+    uint16_t *slot = slot_of(b, f);
+    if (*slot != 0)
+        b->offers.row[*slot - 1].last |= b->sweeps;
+    if (*slot != 0 || !can_be_said(b, f))
+        return;
+    ns most = f->sized != 0                                     ? fault_size(f)
+              : fault_size(f) == NS_NEVER || fault_size(f) == 0 ? 0
+                                                                : most_size(b, f->kind);
+    bool endless = fault_table[f->kind].sizes & SIZE_LENGTH && f->duration == NS_NEVER;
+    *slot = (uint16_t)(b->offers.n + 1);
+    uint16_t machine = victim == NONE16 ? NONE16 : b->c->sim.processes[victim].machine;
+    struct fault_plan *added = LIST_ADD(b->arena, &b->faults);
+    *added = *f;
+    added->excuses = endless && is_excused(b, f, victim);
+    *LIST_ADD(b->arena, &b->offers) = (struct offer){
+        .most = most,
+        .last = b->sweeps || f->kind == FAULT_DROP || f->kind == FAULT_REORDER,
+        .swept = f->sized != 0,
+        .at_start = f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && b->may == NULL,
+        .kind = f->kind,
+        .at_message = fault_hits(f, HITS_MESSAGE),
+        .size = size,
+        .may = (uint8_t)(b->may_index < 255 ? b->may_index : 255),
+        .family = b->family,
+        .victim = victim,
+        .machine = machine,
+        .peer = peer,
+    };
+}
+
+/* One offer for every size of this number. */
+static void add_swept(struct build *b, struct fault_plan f, enum fault_size sized, ns most, uint16_t victim,
+                      uint16_t peer)
+{
+    f.sized = (uint16_t)sized;
+    f = fault_sized(&f, most);
+    add_offer(b, &f, 0, victim, peer);
+}
+
+/* Every length up to what the line says; without `up to`, for ever too. */
+static void add_lengths(struct build *b, struct fault_plan f, ns most, uint16_t victim, uint16_t peer)
+{
+    add_swept(b, f, SIZE_LENGTH, most, victim, peer);
+    f.duration = NS_NEVER;
+    if (most_allowed(b) == NS_NEVER)
+        add_offer(b, &f, 1, victim, peer);
+    b->family++;
+}
+
+/* A family: one for each duration up to what the line says. last: one without an end, too. */
+void menu_durations(struct build *b, struct fault_plan f, uint16_t victim, uint16_t peer, bool last)
+{
+    ns up_to = most_allowed(b);
+    uint8_t size = 0;
+    ns longest = 0;
+    if (b->sweeps) {
+        add_lengths(b, f, most_size(b, f.kind), victim, peer);
+        return;
+    }
+    for (uint32_t i = 0; i < b->n_stops && b->stop[i] <= up_to; i++) {
+        f.duration = longest = b->stop[i];
+        add_offer(b, &f, size++, victim, peer);
+    }
+    if (up_to != NS_NEVER && up_to - up_to / 10 > longest) {
+        f.duration = up_to;
+        add_offer(b, &f, size++, victim, peer);
+    }
+    if (last && up_to == NS_NEVER) {
+        f.duration = NS_NEVER;
+        add_offer(b, &f, size, victim, peer);
+    }
+    b->family++;
+}
+
+/* --- whom a line names --------------------------------------------------------------------------- */
+
+bool menu_may_process(const struct build *b, uint16_t process)
+{
+    return b->may == NULL || b->may->all || ids_hold(&b->c->sim, b->may->a, process);
+}
+
+/* Some process of the machine is named; the first one stands for it. NONE16: none is. */
+uint16_t menu_may_machine(const struct build *b, uint16_t machine)
+{
+    uint16_t first = NONE16;
+    bool named = false;
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        if (b->c->sim.processes[p].machine != machine)
+            continue;
+        first = first == NONE16 ? p : first;
+        named = named || menu_may_process(b, p);
+    }
+    return named ? first : NONE16;
+}
+
+static enum actor_kind actor_kind(const struct build *b, uint16_t process)
+{
+    return (enum actor_kind)b->c->model.actor_of[b->c->sim.processes[process].first_thread].kind;
+}
+
+bool menu_is_client(const struct build *b, uint16_t process) { return actor_kind(b, process) == ACTOR_CLIENT; }
+
+/* A node without a program has nothing to stop. */
+bool menu_does_something(const struct build *b, uint16_t process) { return actor_kind(b, process) != ACTOR_IDLE; }
+
+/* --- processes and machines ---------------------------------------------------------------------- */
+
+static void menu_pause_threads(struct build *b, uint16_t process)
+{
+    const struct process_plan *p = &b->c->sim.processes[process];
+    for (uint16_t k = 0; k < p->threads; k++) {
+        uint16_t thread = (uint16_t)(p->first_thread + k);
+        bool named = b->may == NULL || b->may->all ? p->threads > 1 : ids_hold(&b->c->sim, b->may->b, thread);
+        struct fault_plan f = menu_blank(FAULT_PAUSE);
+        named = named || (b->sweeps && p->threads > 1 && menu_may_process(b, process));
+        f.thread = thread;
+        f.a = menu_one(b, process);
+        if (named)
+            menu_durations(b, f, process, NONE16, false);
+    }
+}
+
+static void menu_pause(struct build *b)
+{
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        struct fault_plan f = menu_blank(FAULT_PAUSE);
+        if (!menu_does_something(b, p))
+            continue;
+        f.a = menu_process(b, p);
+        if (menu_may_process(b, p))
+            menu_durations(b, f, p, NONE16, false);
+        menu_pause_threads(b, p);
+    }
+}
+
+static void menu_suspend(struct build *b)
+{
+    for (uint16_t m = 0; m < b->c->sim.n_machines; m++) {
+        uint16_t process = menu_may_machine(b, m);
+        struct fault_plan f = menu_blank(FAULT_SUSPEND);
+        if (process == NONE16)
+            continue;
+        f.a = menu_one(b, process);
+        menu_durations(b, f, process, NONE16, false);
+    }
+}
+
+/* A crash that the process comes back from at once, as a supervisor makes it; and for as long as others. */
+static void menu_crash_of(struct build *b, uint16_t process, enum losing losing)
+{
+    struct fault_plan f = menu_blank(FAULT_CRASH);
+    f.a = menu_process(b, process);
+    f.losing = (uint8_t)losing;
+    f.duration = b->lease[0] / 5 < NS_PER_S ? round_up(b->lease[0] / 5) : NS_PER_S;
+    if (!b->sweeps && most_allowed(b) > f.duration)
+        add_offer(b, &f, 0, process, NONE16);
+    menu_durations(b, f, process, NONE16, true);
+}
+
+static void menu_crash(struct build *b)
+{
+    enum losing worst = b->may == NULL ? LOSING_UNSYNCED : (enum losing)b->may->losing;
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        if (!menu_does_something(b, p) || !menu_may_process(b, p))
+            continue;
+        menu_crash_of(b, p, LOSING_VOLATILE);
+        if (!menu_is_client(b, p) && worst != LOSING_VOLATILE)
+            menu_crash_of(b, p, worst);
+        if (!menu_is_client(b, p) && b->sweeps && worst == LOSING_EVERYTHING)
+            menu_crash_of(b, p, LOSING_UNSYNCED);
+    }
+}
+
+/* Every amount, for the shortest and the longest time; and every time, for the greatest amount. A long slowness shifts
+ * every later round, which is dear: unless a `may` line asks for it, its amount is swept at one start only. */
+static void sweep_slow(struct build *b, uint16_t process)
+{
+    struct fault_plan f = menu_blank(FAULT_SLOW);
+    f.a = menu_process(b, process);
+    f.duration = b->sp->longest;
+    add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_SLOW), process, NONE16);
+    f.duration = SHORTEST_FAULT;
+    add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_SLOW), process, NONE16);
+    f.amount = most_size(b, FAULT_SLOW);
+    add_lengths(b, f, b->sp->longest, process, NONE16);
+}
+
+static void menu_slow(struct build *b)
+{
+    ns amounts[4];
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < b->n_leases; i++)
+        add_duration(amounts, &n, 4, round_up(b->lease[i] + b->lease[i] / 5));
+    add_duration(amounts, &n, 4, round_up(b->lease[0] / 2));
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        if (menu_is_client(b, p) || !menu_does_something(b, p) || !menu_may_process(b, p))
+            continue;
+        ns up_to = most_allowed(b);
+        if (b->sweeps) {
+            sweep_slow(b, p);
+            continue;
+        }
+        for (uint32_t i = 0; i < n; i++) {
+            struct fault_plan f = menu_blank(FAULT_SLOW);
+            f.a = menu_process(b, p);
+            f.amount = amounts[i] < up_to ? amounts[i] : up_to;
+            f.duration = b->stop[b->n_stops - 1];
+            add_offer(b, &f, (uint8_t)i, p, NONE16);
+            if (f.amount == up_to)
+                break;
+        }
+        b->family++;
+    }
+}
+
+/* --- messages ------------------------------------------------------------------------------------------ */
+
+static void menu_amounts(struct build *b, enum fault_kind kind)
+{
+    ns up_to = most_allowed(b);
+    struct fault_plan f = menu_blank(kind);
+    ns amounts[DURATIONS_MAX + 1];
+    uint32_t n = 0;
+    if (b->sweeps) {
+        add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), NONE16, NONE16);
+        b->family++;
+        return;
+    }
+    add_duration(amounts, &n, DURATIONS_MAX, round_up(plan_exchange(&b->c->sim)));
+    for (uint32_t i = 0; i < b->n_stops; i++)
+        add_duration(amounts, &n, DURATIONS_MAX, b->stop[i]);
+    uint8_t size = 0;
+    ns largest = 0;
+    for (uint32_t i = 0; i < n && amounts[i] <= up_to; i++) {
+        f.amount = largest = amounts[i];
+        add_offer(b, &f, size++, NONE16, NONE16);
+    }
+    if (up_to != NS_NEVER && up_to - up_to / 10 > largest) {
+        f.amount = up_to;
+        add_offer(b, &f, size, NONE16, NONE16);
+    }
+    b->family++;
+}
+
+static void menu_delay(struct build *b) { menu_amounts(b, FAULT_DELAY); }
+
+static void menu_duplicate(struct build *b) { menu_amounts(b, FAULT_DUPLICATE); }
+
+static void menu_single(struct build *b, enum fault_kind kind)
+{
+    struct fault_plan f = menu_blank(kind);
+    if (!b->sweeps)
+        add_offer(b, &f, 0, NONE16, NONE16);
+    b->family++;
+}
+
+static void menu_drop(struct build *b) { menu_single(b, FAULT_DROP); }
+
+static void menu_reorder(struct build *b) { menu_single(b, FAULT_REORDER); }
+
+/* --- clocks --------------------------------------------------------------------------------------------- */
+
+#define MAGNITUDES_MAX (DURATIONS_MAX + 2)
+
+static void menu_step(struct build *b)
+{
+    ns up_to = most_allowed(b);
+    ns sizes[MAGNITUDES_MAX];
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < b->n_stops; i++)
+        add_duration(sizes, &n, MAGNITUDES_MAX, b->stop[i]);
+    add_duration(sizes, &n, MAGNITUDES_MAX, 3600 * NS_PER_S);
+    if (up_to != NS_NEVER)
+        add_duration(sizes, &n, MAGNITUDES_MAX, up_to);
+    for (uint16_t m = 0; m < b->c->sim.n_machines; m++) {
+        uint16_t process = menu_may_machine(b, m);
+        for (int sign = 1; process != NONE16 && sign >= -1; sign -= 2) {
+            uint8_t size = 0;
+            struct fault_plan f = menu_blank(FAULT_WALL_JUMP);
+            f.a = menu_one(b, process);
+            f.amount = sign;
+            if (b->sweeps)
+                add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), process, NONE16);
+            for (uint32_t i = 0; !b->sweeps && i < n && sizes[i] <= up_to; i++) {
+                f.amount = sign * sizes[i];
+                add_offer(b, &f, size++, process, NONE16);
+            }
+            b->family++;
+        }
+    }
+}
+
+/* NTP slews by at most 500 ppm: what no line mentions drifts no faster. */
+static void menu_drift(struct build *b)
+{
+    bool said = b->may != NULL && b->may->amount > 0;
+    for (uint16_t m = 0; m < b->c->sim.n_machines; m++) {
+        uint16_t process = menu_may_machine(b, m);
+        for (int sign = 1; process != NONE16 && sign >= -1; sign -= 2) {
+            int64_t most = said ? b->may->amount : 500000;
+            for (uint8_t i = 0; i < (said ? 3 : 1); i++) {
+                struct fault_plan f = menu_blank(FAULT_DRIFT);
+                f.a = menu_one(b, process);
+                f.amount = sign * (said ? most / (3 - i) / 1000 * 1000 : most);
+                if (f.amount != 0)
+                    add_offer(b, &f, i, process, NONE16);
+            }
+            b->family++;
+        }
+    }
+}
+
+/* --- all of it --------------------------------------------------------------------------------------------- */
+
+static const struct {
+    enum fault_kind kind;
+    void (*run)(struct build *b);
+} menu[] = {
+    {FAULT_PAUSE, menu_pause},     {FAULT_SUSPEND, menu_suspend},     {FAULT_CRASH, menu_crash},
+    {FAULT_SLOW, menu_slow},       {FAULT_PARTITION, menu_partition}, {FAULT_CUT, menu_cut},
+    {FAULT_DELAY, menu_delay},     {FAULT_DROP, menu_drop},           {FAULT_DUPLICATE, menu_duplicate},
+    {FAULT_REORDER, menu_reorder}, {FAULT_WALL_JUMP, menu_step},      {FAULT_DRIFT, menu_drift},
+};
+#define MENU (sizeof menu / sizeof *menu)
+
+void menu_make(struct build *b)
+{
+    for (size_t i = 0; i < MENU && b->c->n_mays == 0 && !menu_failed(b); i++)
+        menu[i].run(b);
+    for (uint32_t k = 0; k < b->c->n_mays && !menu_failed(b); k++) {
+        b->may = &b->c->mays[k];
+        b->may_index = k + 1;
+        for (size_t i = 0; i < MENU; i++)
+            if (menu[i].kind == b->may->kind)
+                menu[i].run(b);
+    }
+}
+
+void menu_add_swept(struct build *b)
+{
+    b->sweeps = true;
+    menu_make(b);
+}
+
+/* --- timing -------------------------------------------------------------------------------------------------- */
+
+static void add_stretches(struct build *b)
+{
+    const struct model_plan *p = &b->c->model;
+    bool links = p->sim->link_default.range != 0;
+    for (uint32_t i = 0; i < p->sim->n_links; i++)
+        links |= p->sim->links[i].range != 0;
+    if (links)
+        add_swept(b, menu_blank(FAULT_STRETCH_MESSAGE), SIZE_AMOUNT, 0, NONE16, NONE16);
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        struct fault_plan f = menu_blank(FAULT_STRETCH_STEP);
+        f.thread = p->clients[i].thread;
+        b->family++;
+        if (!client_has_range(p, i))
+            continue;
+        f.a = menu_one(b, p->sim->threads[f.thread].process);
+        add_swept(b, f, SIZE_AMOUNT, 0, p->sim->threads[f.thread].process, NONE16);
+    }
+}
+
+static void add_orders(struct build *b)
+{
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        struct fault_plan f = menu_blank(FAULT_RESUME_ORDER);
+        f.a = menu_one(b, p);
+        for (f.order = RESUME_TIMERS_FIRST; f.order <= RESUME_MESSAGES_FIRST; f.order++)
+            add_offer(b, &f, 0, p, NONE16);
+    }
+}
+
+static void add_bases(struct build *b)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    struct fault_plan f = menu_blank(FAULT_STRETCH_ALL);
+    f.all = 1;
+    if (plan->n_ranges > 0)
+        add_offer(b, &f, 0, NONE16, NONE16);
+    f.all = 0;
+    for (uint32_t i = 0; plan->n_ranges > 1 && i < plan->n_ranges; i++) {
+        f.duration = plan->ranges[i].least;
+        f.amount = plan->ranges[i].most;
+        f.ordinal = plan->ranges[i].ordinal;
+        add_offer(b, &f, 0, NONE16, NONE16);
+    }
+}
+
+void menu_add_timing(struct build *b)
+{
+    b->may = NULL;
+    b->may_index = 0;
+    add_stretches(b);
+    b->sp->first_order = b->offers.n;
+    add_orders(b);
+    b->sp->first_base = b->offers.n;
+    add_bases(b);
+}

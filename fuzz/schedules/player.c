@@ -1,0 +1,512 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * player.c - see player.h.
+ */
+#include "fuzz/schedules/player.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define POINTS_MAX (UINT32_C(1) << 20) /* that are kept of one run */
+
+/* --- schedules ------------------------------------------------------------------------------------ */
+
+static bool before(const struct step *a, uint64_t address, uint32_t fault)
+{
+    return a->address < address || (a->address == address && a->fault < fault);
+}
+
+bool schedule_put(struct schedule *s, struct step step)
+{
+    uint32_t i = s->n;
+    if (s->n == SCHEDULE_MAX || schedule_has(s, step.address, step.fault))
+        return false;
+    for (; i > 0 && !before(&s->row[i - 1], step.address, step.fault); i--)
+        s->row[i] = s->row[i - 1];
+    s->row[i] = step;
+    s->n++;
+    return true;
+}
+
+uint32_t schedule_faults(const struct space *sp, const struct schedule *s)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->n; i++)
+        n += !step_is_timing(sp, s->row[i]);
+    return n;
+}
+
+bool schedule_delays_again(const struct space *sp, const struct schedule *s, uint64_t address, uint32_t fault)
+{
+    uint8_t kind = sp->faults[fault].kind;
+    for (uint32_t i = 0; (kind == FAULT_DELAY || kind == FAULT_DUPLICATE) && i < s->n; i++)
+        if (s->row[i].address == address && sp->faults[s->row[i].fault].kind == kind)
+            return true;
+    return false;
+}
+
+void schedule_remove(struct schedule *s, uint32_t i)
+{
+    ASSERT(i < s->n);
+    s->n--;
+    memmove(&s->row[i], &s->row[i + 1], (s->n - i) * sizeof s->row[0]);
+}
+
+uint32_t schedule_find(const struct schedule *s, uint64_t address, uint32_t fault)
+{
+    for (uint32_t i = 0; i < s->n; i++)
+        if (s->row[i].address == address && s->row[i].fault == fault)
+            return i;
+    return NONE32;
+}
+
+bool schedule_equal(const struct schedule *a, const struct schedule *b)
+{
+    for (uint32_t i = 0; i < a->n && a->n == b->n; i++)
+        if (a->row[i].address != b->row[i].address || a->row[i].fault != b->row[i].fault ||
+            a->row[i].size != b->row[i].size)
+            return false;
+    return a->n == b->n;
+}
+
+uint64_t schedule_hash(const struct schedule *s)
+{
+    uint64_t h = s->n;
+    for (uint32_t i = 0; i < s->n; i++)
+        h = hash_step(hash_step(h, s->row[i].address), s->row[i].fault + ((uint64_t)s->row[i].size << 10));
+    return h;
+}
+
+/* --- at a point -------------------------------------------------------------------------------------- */
+
+/* Room for one more point; false: there is none. */
+COLD static bool grow_points(struct player *p)
+{
+    uint32_t room = p->points_max == 0 ? 256 : 2 * p->points_max;
+    struct passed *grown = room > POINTS_MAX ? NULL : realloc(p->points, room * sizeof *grown);
+    if (grown == NULL) {
+        p->failed = true;
+        return false;
+    }
+    p->points = grown;
+    p->points_max = room;
+    return true;
+}
+
+static void note_point(struct player *p, const struct choice_point *point)
+{
+    struct sim *s = p->run->sim;
+    if (p->n_points < p->points_max || grow_points(p))
+        p->points[p->n_points++] = (struct passed){*point, (uint32_t)sim_steps(s) - 1, sim_now(s)};
+}
+
+static void stop_awaiting(struct player *p, uint64_t address)
+{
+    struct awaited *awaited = &p->run->awaited;
+    for (uint32_t i = 0; i < awaited->n; i++)
+        if (p->awaited[i] == address)
+            p->awaited[i--] = p->awaited[--awaited->n];
+}
+
+/* A schedule out of bytes may say what the case does not allow. point NULL: the step is dated. */
+static bool is_allowed(const struct player *p, const struct choice_point *point, const struct step *step)
+{
+    if (!p->low_addresses)
+        return step->address == point->address;
+    if (point != NULL && ((uint32_t)step->address != (uint32_t)point->address ||
+                          schedule_delays_again(p->sp, &p->made, point->address, step->fault)))
+        return false;
+    return space_allows(p->sp, point, step_strike(*step)) &&
+           (step_is_timing(p->sp, *step) || schedule_faults(p->sp, &p->made) < p->sp->at_most);
+}
+
+static bool put_made(struct player *p, const struct choice_point *point, struct strike strike)
+{
+    idle_after_fault(&p->run->idler, p->run->sim);
+    return schedule_put(&p->made, (struct step){point->address, strike.fault, p->n_passed, strike.size});
+}
+
+/* What the schedule does at this point, into `made` too. What that has no room for, because so much was drawn before,
+ * does not strike: it alone plays the run. */
+COLD static uint32_t strike(struct player *p, const struct choice_point *point, struct strike *strikes)
+{
+    uint32_t n = 0;
+    for (const struct step *step = p->schedule->row; step < p->schedule->row + p->schedule->n && n < STRIKES_MAX;
+         step++)
+        if (!step_is_dated(step) && is_allowed(p, point, step) && put_made(p, point, step_strike(*step)))
+            strikes[n++] = step_strike(*step);
+    stop_awaiting(p, p->low_addresses ? (uint32_t)point->address : point->address);
+    p->struck += n;
+    return n;
+}
+
+/* In the order of the menu, as whoever plays `made` has them. Returns how many strike then. */
+COLD static uint32_t put_drawn(struct player *p, const struct choice_point *point, struct strike *strikes, uint32_t n,
+                               struct strike drawn)
+{
+    uint32_t i = n;
+    if (schedule_delays_again(p->sp, &p->made, point->address, drawn.fault) || !put_made(p, point, drawn))
+        return n;
+    for (; i > 0 && strikes[i - 1].fault > drawn.fault; i--)
+        strikes[i] = strikes[i - 1];
+    strikes[i] = drawn;
+    return n + 1;
+}
+
+static void strike_dated(void *context, struct sim *s)
+{
+    struct player *p = context;
+    for (const struct step *step = p->schedule->row; step < p->schedule->row + p->schedule->n; step++) {
+        if (!step_is_dated(step) || (ns)step->address > sim_horizon(s) ||
+            (p->low_addresses && !is_allowed(p, NULL, step)) || !schedule_put(&p->made, *step))
+            continue;
+        step_strike_later(*step, s);
+        p->struck++;
+    }
+}
+
+static uint32_t asked_from(const struct player *p)
+{
+    return p->note_points ? 0 : p->draw == NULL ? NONE32 : p->draws.from == NULL ? 0 : *p->draws.from;
+}
+
+static uint32_t choose(void *context, const struct choice_point *point, struct strike *strikes)
+{
+    struct player *p = context;
+    p->n_passed = p->sieve.passed;
+    sieve_count(&p->sieve, point->address);
+    uint32_t n = 0;
+    struct strike drawn = NO_STRIKE;
+    bool before_it = p->from_event > 0 && sim_steps(p->run->sim) <= p->from_event;
+    if (p->note_points)
+        note_point(p, point);
+    if (sieve_names(&p->sieve, point->address) && (before_it || p->from_event == 0))
+        n = strike(p, point, strikes);
+    if (p->draw != NULL && !before_it && n < STRIKES_MAX)
+        drawn = p->draw(p->draw_context, p->run->sim, point, p->n_passed);
+    if (drawn.fault != NONE32)
+        n = put_drawn(p, point, strikes, n, drawn);
+    p->sieve.from = asked_from(p);
+    return n;
+}
+
+/* Until its first fault, every run passes the states of the calm run. */
+static uint32_t slot_after(struct player *p, struct sim *s, uint64_t events)
+{
+    bool calm = p->made.n == 0 && events < CALM_EVENTS && sim_skipped(s) == 0;
+    if (calm && p->calm_slot[events] != 0) {
+        p->follows = false;
+        return p->calm_slot[events] - 1u;
+    }
+    uint32_t slot = (uint32_t)(p->follows && p->run->rehearsed == p->looked ? abstract_next(s)
+                                                                            : abstract_state(s, p->level)) &
+                    (ABSTRACT_SLOTS - 1);
+    p->follows = p->level == ABSTRACT_COARSE;
+    p->looked = p->run->rehearsed;
+    if (calm)
+        p->calm_slot[events] = (uint16_t)(slot + 1);
+    return slot;
+}
+
+static void note_slot(struct player *p, uint32_t slot, uint64_t events)
+{
+    if (p->slot_seen[slot])
+        return;
+    p->slot_seen[slot] = 1;
+    p->slot_event[p->n_slots] = (uint32_t)events;
+    p->slots[p->n_slots++] = (uint16_t)slot;
+}
+
+static void after_event(void *context, struct sim *s)
+{
+    struct player *p = context;
+    uint64_t events = sim_steps(s);
+    if (events > p->from_event && p->from_event > 0)
+        p->run->awaited.n = 0;
+    if (events > p->from_event)
+        note_slot(p, slot_after(p, s, events), events);
+}
+
+/* --- what broke ----------------------------------------------------------------------------------------- */
+
+uint64_t player_verdict(const struct space *sp)
+{
+    uint64_t wanted = ALWAYS_WANTED;
+    for (uint32_t i = 0; i < n_rules(&sp->c.model); i++)
+        if (rule_of(&sp->c.model, i)->kind != INV_SIGN || sp->c.signs >> i & 1)
+            wanted |= UINT64_C(1) << i;
+    return wanted;
+}
+
+uint64_t harms_wanted(void)
+{
+    uint64_t bits = ALWAYS_WANTED;
+    for (uint32_t i = 0; i < RULES; i++)
+        bits |= (uint64_t)(i >= INVARIANTS || invariant_table[i].kind == INV_HARM) << i;
+    return bits;
+}
+
+/* A full capacity is a limit, and no error of the scenario. */
+static bool run_error(const struct run *r, struct culprit *out)
+{
+    int32_t code = sim_fail_code(r->sim);
+    *out = (struct culprit){FAILS + sim_fail_line(r->sim) % FAIL_ORIGIN, NONE16};
+    return code != 0 && !failure_is_limit((enum model_failure)code);
+}
+
+bool run_culprit(const struct run *r, uint64_t wanted, struct culprit *out)
+{
+    const struct violation *v;
+    uint32_t n = run_broken(r, &v), first;
+    for (uint32_t i = 0; i < n; i++) {
+        *out = (struct culprit){v[i].invariant, v[i].node};
+        if (wanted & culprit_bit(*out))
+            return true;
+    }
+    if (wanted & ALWAYS_WANTED && r->c->n_expectations > 0 && run_missed(r, &first) > 0) {
+        *out = (struct culprit){RULES + first, NONE16};
+        return true;
+    }
+    return wanted & ERRORS_WANTED && run_error(r, out);
+}
+
+bool culprit_among(const struct culprit *list, uint32_t n, struct culprit c)
+{
+    for (uint32_t i = 0; i < n; i++)
+        if (same_culprit(list[i], c))
+            return true;
+    return false;
+}
+
+static bool is_news(const struct player *p, struct culprit c) { return !culprit_among(p->known, p->n_known, c); }
+
+/* The first wanted violation of the run. */
+static bool judge_broken(struct player *p)
+{
+    const struct run *r = p->run;
+    ASSERT(!(p->wanted & RULES_ON_REQUEST & ~(uint64_t)p->sp->c.signs)); /* or nobody would tell: run_new_brief() */
+    for (uint32_t i = 0; i < r->n_violations; i++) {
+        p->culprit = (struct culprit){r->violation[i].invariant, r->violation[i].node};
+        p->found_at = r->violation[i].at;
+        if (p->wanted >> r->violation[i].invariant & 1 && is_news(p, p->culprit))
+            return true;
+    }
+    for (uint32_t i = 0; p->wanted & ALWAYS_WANTED && i < r->n_misses; i++) {
+        p->culprit = (struct culprit){RULES + r->misses[i].expectation, NONE16};
+        p->found_at = r->misses[i].at;
+        if (is_news(p, p->culprit))
+            return true;
+    }
+    return false;
+}
+
+/* The first wanted situation of the run. */
+static bool judge_reached(struct player *p)
+{
+    struct situations reached;
+    p->failed = !situations_of_run(&reached, p->run);
+    for (uint32_t i = 0; i < reached.n && !p->failed; i++) {
+        if (!situation_has(&p->reach, reached.row[i].cell))
+            continue;
+        p->culprit = (struct culprit){REACHED + reached.row[i].cell, NONE16};
+        p->found_at = reached.row[i].at;
+        if (is_news(p, p->culprit))
+            return true;
+    }
+    return false;
+}
+
+/* --- life ------------------------------------------------------------------------------------------------ */
+
+/* Situations are read from the trace and its notes, which a brief run has not. */
+static struct player *new_player(struct space *sp, uint64_t wanted, const struct situation_set *reach)
+{
+    struct player *p = calloc(1, sizeof *p);
+    if (p == NULL)
+        return NULL;
+    p->sp = sp;
+    p->wanted = wanted;
+    p->run = space_run(sp, reach == NULL ? run_new_brief(&sp->c) : run_new(&sp->c, 0));
+    if (p->run != NULL) /* situations are read from the whole trace */
+        p->run->idling = reach == NULL ? IDLE_SKIPPED : IDLE_ENDS;
+    if (reach != NULL) {
+        p->reach = *reach;
+        p->reaching = true;
+    }
+    p->slots = calloc(ABSTRACT_SLOTS, sizeof *p->slots);
+    p->slot_event = calloc(ABSTRACT_SLOTS, sizeof *p->slot_event);
+    p->slot_seen = calloc(ABSTRACT_SLOTS, 1);
+    if (p->run != NULL && p->slots != NULL && p->slot_event != NULL && p->slot_seen != NULL)
+        return p;
+    player_free(p);
+    return NULL;
+}
+
+struct player *player_new(struct space *sp, uint64_t wanted) { return new_player(sp, wanted, NULL); }
+
+struct player *player_new_reaching(struct space *sp, const struct situation_set *reach)
+{
+    return new_player(sp, 0, reach);
+}
+
+void player_free(struct player *p)
+{
+    if (p == NULL)
+        return;
+    run_free(p->run);
+    free(p->points);
+    calm_free(p->calm);
+    free(p->slots);
+    free(p->slot_event);
+    free(p->slot_seen);
+    free(p);
+}
+
+static void begin(struct player *p, const struct schedule *schedule)
+{
+    for (uint32_t i = 0; i < p->n_slots; i++)
+        p->slot_seen[p->slots[i]] = 0;
+    p->n_slots = p->n_points = p->n_passed = p->struck = 0;
+    p->made.n = 0;
+    p->found = p->failed = p->follows = false;
+    p->schedule = schedule;
+    p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate, .log = p->draws.log};
+    sim_sieve(p->run->sim, &p->sieve);
+    sim_limit_steps(p->run->sim, p->sampling ? p->sp->sample_steps : p->sp->c.sim.limits.steps);
+    p->run->awaited = (struct awaited){p->awaited, 0, p->low_addresses};
+    for (const struct step *step = schedule->row; step < schedule->row + schedule->n; step++) {
+        if (step_is_dated(step))
+            continue;
+        sieve_name(&p->sieve, step->address);
+        p->awaited[p->run->awaited.n++] = p->low_addresses ? (uint32_t)step->address : step->address;
+    }
+}
+
+static void end(struct player *p)
+{
+    sim_sieve(p->run->sim, NULL);
+    p->n_passed = p->sieve.passed;
+    p->draws = (struct draws){0};
+}
+
+static bool judge(struct player *p, bool played)
+{
+    end(p);
+    p->steps_played += p->run->events - p->from_event;
+    if (!played || p->failed)
+        return false;
+    p->whole = p->run->verdict != VERDICT_ERROR;
+    bool fails = p->run->end == END_FAILED || p->run->end == END_FULL;
+    p->found = (p->reaching ? judge_reached(p) : judge_broken(p)) && !(fails && p->found_at >= p->run->end_ns);
+    p->fails = run_error(p->run, &p->error);
+    if (!p->found && p->fails && p->wanted & ERRORS_WANTED && is_news(p, p->error)) {
+        p->found = true;
+        p->culprit = p->error;
+        p->found_at = p->run->end_ns;
+    }
+    return !p->failed;
+}
+
+void *player_keep(struct player *p, const struct schedule *schedule, uint32_t events, size_t *size)
+{
+    bool more = true;
+    begin(p, schedule);
+    run_begin(p->run, &(struct run_options){.choose = choose, .context = p, .begun = strike_dated});
+    while (more && sim_steps(p->run->sim) < events)
+        more = run_step(p->run);
+    end(p);
+    return more ? run_keep(p->run, size) : NULL;
+}
+
+bool player_play_on(struct player *p, const void *copy, uint32_t n_passed, const struct schedule *prefix)
+{
+    static const struct schedule nothing = {.n = 0};
+    const struct run_options options = {.choose = choose, .after = p->note_states ? after_event : NULL, .context = p};
+    begin(p, &nothing);
+    p->made = *prefix;
+    p->struck = prefix->n;
+    p->sieve.passed = n_passed;
+    return judge(p, run_play_kept(p->run, copy, &options));
+}
+
+const uint32_t draws_nowhere = NONE32;
+
+/* Whoever reads asides wants those of every event. */
+static bool may_skip(struct player *p, const struct schedule *schedule)
+{
+    for (uint32_t i = 0; schedule != NULL && i < schedule->n; i++)
+        if (step_is_dated(&schedule->row[i]))
+            return false;
+    if (p->draws.from == NULL || p->from_event > 0 || p->run->options & SIM_ASIDES)
+        return false;
+    if (p->calm == NULL) {
+        p->run->awaited.n = 0;
+        p->calm = calm_new(p->run, p->sp->calm_steps);
+    }
+    return p->calm != NULL && sim_keeps_labels(p->run->sim);
+}
+
+/* Notes what the run would have noted up to the copy that it can start from. NULL: it starts at time 0. */
+static const struct calm_copy *skip_calm(struct player *p)
+{
+    const struct calm_copy *start = calm_start(p->calm, &p->sieve);
+    while (p->calm_slots + 1 < CALM_EVENTS && p->calm_slot[p->calm_slots + 1] != 0)
+        p->calm_slots++;
+    if (start == NULL || (p->note_states && start->events > p->calm_slots))
+        return NULL;
+    for (uint32_t event = 1; p->note_states && event <= start->events; event++)
+        note_slot(p, p->calm_slot[event] - 1u, event);
+    while (p->sieve.log != NULL && p->sieve.passed < start->passed)
+        sieve_count(&p->sieve, p->calm->address[p->sieve.passed]);
+    p->sieve.passed = start->passed;
+    return start;
+}
+
+bool player_play(struct player *p, const struct schedule *schedule)
+{
+    struct schedule copy;
+    const struct run_options options = {
+        .choose = choose, .after = p->note_states ? after_event : NULL, .context = p, .begun = strike_dated};
+    copy.n = 0;
+    if (schedule == &p->made) {
+        copy = *schedule;
+        schedule = &copy;
+    }
+    bool skips = may_skip(p, schedule);
+    begin(p, schedule == NULL ? &copy : schedule);
+    const struct calm_copy *start = skips ? skip_calm(p) : NULL;
+    return judge(p, start != NULL ? run_play_kept(p->run, start->run, &options) : run_play(p->run, &options));
+}
+
+const struct passed *player_point(const struct player *p, uint64_t address)
+{
+    for (uint32_t i = 0; i < p->n_points; i++)
+        if (p->points[i].p.address == address)
+            return &p->points[i];
+    return NULL;
+}
+
+ns step_time(const struct player *p, struct step step)
+{
+    const struct passed *point = step_is_dated(&step) ? NULL : player_point(p, step.address);
+    return step_is_dated(&step) ? (ns)step.address : point == NULL ? NS_NEVER : point->at;
+}
+
+bool step_bounds(struct player *p, const struct schedule *s, uint32_t i, bool by_start, ns *least, ns *most)
+{
+    struct step step = s->row[i];
+    bool points = p->note_points;
+    ASSERT(!by_start || step_is_dated(&step));
+    p->note_points = true;
+    p->failed = !player_play(p, s);
+    p->note_points = points;
+    const struct passed *point = p->failed || step_is_dated(&step) ? NULL : player_point(p, step.address);
+    *least = 0;
+    *most = p->run->end_ns;
+    if (p->failed ||
+        (!by_start && !space_sizes(p->sp, point == NULL ? NULL : &point->p, step.fault - p->sp->own, least, most)))
+        return false;
+    ns value = by_start ? (ns)step.address : step_size(p->sp, step);
+    *most = value > *most ? value : *most;
+    return true;
+}

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * player.h - schedules, and how one is played.
+ *
+ * A schedule is a set of deviations: (address of a decision point, fault). It is kept sorted by address and fault, so
+ * equal sets are equal arrays; at one point faults strike in the order of the menu. What it does depends on nothing
+ * else. A deviation may also be dated, and give its fault another size. One whose point did not occur is inert: played
+ * without it, the run is the same.
+ *
+ * While it plays a schedule a player can draw more deviations, by a function of each point; what was drawn and struck
+ * is written into `made`, which alone plays the same run again.
+ */
+#ifndef FENCEPOST_FUZZ_PLAYER_H
+#define FENCEPOST_FUZZ_PLAYER_H
+
+#include "fuzz/schedules/calm.h"
+#include "fuzz/schedules/space.h"
+#include "model/abstract.h"
+#include "scenarios/history/situations.h"
+
+struct schedule {
+    uint32_t n;
+    struct step {
+        uint64_t address; /* of a dated step: its time */
+        uint32_t fault;   /* index into the space's faults */
+        uint32_t at;      /* STEP_DATED; else how many points the run had passed when it struck, which changes no run */
+        ns size;          /* as in struct strike */
+    } row[SCHEDULE_MAX];
+};
+
+#define STEP_DATED NONE32
+static inline bool step_is_dated(const struct step *step) { return step->at == STEP_DATED; }
+static inline struct strike step_strike(struct step step) { return (struct strike){step.fault, step.size}; }
+static inline void step_strike_later(struct step step, struct sim *s)
+{
+    sim_strike_at(s, step_strike(step), (ns)step.address);
+}
+static inline struct fault_plan step_fault(const struct space *sp, struct step step)
+{
+    return fault_sized(&sp->faults[step.fault], step.size);
+}
+static inline ns step_size(const struct space *sp, struct step step)
+{
+    return step.size > 0 ? step.size : fault_size(&sp->faults[step.fault]);
+}
+/* The step with another size, or another start. */
+static inline struct step step_with(struct step step, bool start, ns value)
+{
+    return (struct step){start ? (uint64_t)value : step.address, step.fault, step.at, start ? step.size : value};
+}
+static inline bool step_is_timing(const struct space *sp, struct step step)
+{
+    return fault_table[sp->faults[step.fault].kind].timing;
+}
+
+/* In its place; false: its fault is at that address already, or there is no room. */
+bool schedule_put(struct schedule *s, struct step step);
+/* The same for a fault with its own size. */
+static inline bool schedule_add(struct schedule *s, uint64_t address, uint32_t fault, uint32_t at)
+{
+    return schedule_put(s, (struct step){address, fault, at, 0});
+}
+uint32_t schedule_faults(const struct space *sp, const struct schedule *s); /* its steps without those of timing */
+/* `up to` bounds the whole delay of a message, so a search delays it, or a copy of it, once. Whether this would be the
+ * second time. */
+bool schedule_delays_again(const struct space *sp, const struct schedule *s, uint64_t address, uint32_t fault);
+void schedule_remove(struct schedule *s, uint32_t i);
+uint32_t schedule_find(const struct schedule *s, uint64_t address, uint32_t fault); /* NONE32: it is not there */
+static inline bool schedule_has(const struct schedule *s, uint64_t address, uint32_t fault)
+{
+    return schedule_find(s, address, fault) != NONE32;
+}
+bool schedule_equal(const struct schedule *a, const struct schedule *b);
+uint64_t schedule_hash(const struct schedule *s);
+
+/* --- what broke ---------------------------------------------------------------------------------- */
+
+/* An invariant and whose message, grant ... broke it; or an `always` line; or a situation, which is found where it is
+ * reached. */
+struct culprit {
+    /* enum invariant; RULES + i: expectation i of the space's case; FAILS + i: an error on line i; REACHED + i: cell
+     * i */
+    uint32_t invariant;
+    name_id node;
+};
+static inline bool same_culprit(struct culprit a, struct culprit b)
+{
+    return a.invariant == b.invariant && a.node == b.node;
+}
+bool culprit_among(const struct culprit *list, uint32_t n, struct culprit c);
+
+#define FAILS (UINT32_C(1) << 20)
+#define REACHED (UINT32_C(1) << 24)
+static inline bool is_error(struct culprit c) { return c.invariant >= FAILS && c.invariant < REACHED; }
+static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED; }
+
+/* Which violations a search looks for: bits INV_x, ALWAYS_WANTED for `always` lines, and ERRORS_WANTED for errors of
+ * the scenario's programs and rules. */
+#define ALWAYS_WANTED (UINT64_C(1) << 63)
+#define ERRORS_WANTED (UINT64_C(1) << 62)
+
+static inline uint64_t culprit_bit(struct culprit c)
+{
+    return c.invariant < RULES ? UINT64_C(1) << c.invariant : is_error(c) ? ERRORS_WANTED : ALWAYS_WANTED;
+}
+uint64_t harms_wanted(void); /* all that is worse than a broken promise of a service */
+
+/* The first of these that a run has broken so far. False: none. */
+bool run_culprit(const struct run *r, uint64_t wanted, struct culprit *out);
+
+/* --- playing ---------------------------------------------------------------------------------------- */
+
+/* Called at each point, after what the schedule does there: says which fault strikes besides, or NO_STRIKE. s is the
+ * run as it stands, to be asked; `at` counts the points of it so far, from 0. */
+#define NO_STRIKE ((struct strike){NONE32, 0})
+typedef struct strike (*draw_fn)(void *context, const struct sim *s, const struct choice_point *p, uint32_t at);
+
+/* One point that a run passed. */
+struct passed {
+    struct choice_point p;
+    uint32_t event; /* how many events had run before the one in which it stands */
+    ns at;
+};
+
+/* Where a draw function may draw anything, as in struct sieve. A run that says so skips its calm beginning. */
+struct draws {
+    const uint32_t *from; /* the function may raise it; NULL: at every point */
+    uint64_t seed, rate;
+    uint32_t *log;
+};
+
+struct player {
+    struct space *sp;
+    struct run *run;
+    /* what to do: set before play */
+    uint64_t wanted;             /* which violations count as found, */
+    const struct culprit *known; /* but for these; the caller's */
+    uint32_t n_known;
+    struct situation_set reach; /* and which situations, of a player that reads them */
+    draw_fn draw;               /* NULL: nothing besides the schedule */
+    void *draw_context;
+    struct draws draws; /* for the next run alone */
+    /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
+     * a point, or would be one too many, does not. `made` has whole addresses */
+    bool low_addresses;
+    bool sampling;             /* its runs are cut after the space's sample_steps */
+    bool note_points;          /* keep points[] */
+    bool note_states;          /* mark slots[] */
+    enum abstract_level level; /* the same in all runs */
+    /* what came of it */
+    bool found;             /* the first wanted violation, unless it comes as the run fails: no file can show it */
+    struct culprit culprit; /* the first of them */
+    ns found_at;
+    bool fails; /* the run ended with an error of the scenario, wanted or not */
+    struct culprit error;
+    bool whole;            /* the run came to its own end, or its horizon */
+    uint32_t n_passed;     /* points of the run */
+    uint32_t struck;       /* deviations that met their point */
+    struct schedule made;  /* what struck: the schedule without what was inert, and what was drawn */
+    struct passed *points; /* with note_points: the first n_points */
+    uint32_t n_points, points_max;
+    uint16_t *slots; /* with note_states: abstract states in the order of their first time, and when */
+    uint32_t n_slots;
+    uint32_t *slot_event; /* how many events had run at that time */
+    uint8_t *slot_seen;
+    uint64_t steps_played; /* events of all runs so far, each from where it went on from a copy, or as if it did */
+
+    /* with from_event > 0: plays as if on from a copy that was kept then. Before, nothing is drawn and no state noted;
+     * from then on the schedule does nothing */
+    uint32_t from_event;
+    uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
+    uint32_t calm_slots;             /* the first so many events have theirs */
+    struct calm *calm;               /* NULL: not made yet */
+
+    /* within one run */
+    bool follows;    /* the coarse state was worked out after the last event */
+    uint64_t looked; /* the run's `rehearsed` then: while that stays the same, nothing else has moved the world */
+    bool reaching;   /* it looks for situations */
+    const struct schedule *schedule;
+    struct sieve sieve;
+    uint64_t awaited[SCHEDULE_MAX]; /* the addresses of steps that have not struck */
+    bool failed;                    /* no memory */
+};
+
+/* NULL: no memory. The space outlives it. wanted: see above. */
+struct player *player_new(struct space *sp, uint64_t wanted);
+/* The same, which looks for situations and nothing else. */
+struct player *player_new_reaching(struct space *sp, const struct situation_set *reach);
+void player_free(struct player *p);
+
+/* Plays it from the start. False: no memory. schedule NULL: the calm run. It may be &p->made. */
+bool player_play(struct player *p, const struct schedule *schedule);
+
+extern const uint32_t draws_nowhere; /* for draws.from */
+
+/* Plays the first events of a schedule, and returns a copy of the run there: see run_keep(). `made` and `n_passed` say
+ * what happened until then. NULL: the run ends before, or there is no memory. */
+void *player_keep(struct player *p, const struct schedule *schedule, uint32_t events, size_t *size);
+
+/* Plays on from a copy: passed points were n_passed, and what struck by then is `prefix`. from_event says when it was
+ * kept. */
+bool player_play_on(struct player *p, const void *copy, uint32_t n_passed, const struct schedule *prefix);
+
+/* The values that the size of step i may have, or its start. It plays the schedule. False: it has none to sweep, or
+ * p->failed. */
+bool step_bounds(struct player *p, const struct schedule *s, uint32_t i, bool by_start, ns *least, ns *most);
+const struct passed *player_point(const struct player *p, uint64_t address); /* of points[]; NULL: it was not passed */
+
+ns step_time(const struct player *p, struct step step); /* when it struck in the last run, which kept points[] */
+
+/* What a search of this space looks for unless told otherwise: all that makes the verdict of the case. */
+uint64_t player_verdict(const struct space *sp);
+
+#endif

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * sample.c - see sample.h.
+ */
+#include "fuzz/schedules/sample.h"
+
+#define ONE (UINT64_C(1) << 32)
+
+/* Draws are hashes of hashes: one that mixes less makes some of them never meet. */
+uint64_t sample_hash(uint64_t a, uint64_t b)
+{
+    const uint64_t golden = UINT64_C(0x9E3779B97F4A7C15);
+    return split_mix(split_mix(a + golden) + (b + 1) * golden);
+}
+
+/* --- which fault ---------------------------------------------------------------------------------- */
+
+bool sample_concerns(const struct space *sp, const struct family *f, const struct choice_point *p)
+{
+    uint16_t actor = p->actor == NONE16 ? NONE16 : sp->process_of[p->actor];
+    uint16_t peer = p->peer == NONE16 ? NONE16 : sp->process_of[p->peer];
+    if (f->victim == NONE16)
+        return f->kind == FAULT_PARTITION;
+    return f->victim == actor || f->victim == peer || (f->peer != NONE16 && (f->peer == actor || f->peer == peer));
+}
+
+bool sample_fits(const struct space *sp, const struct family *f, const struct choice_point *p, uint32_t kinds)
+{
+    return kinds >> f->kind & 1 && f->at_message == (p->kind == CHOICE_MESSAGE) &&
+           ((!f->at_message && f->kind != FAULT_STRETCH_STEP && p->kind != CHOICE_RANGE) ||
+            space_offers(sp, p, f->first));
+}
+
+/* kind: one bit. */
+static uint32_t count_fitting(const struct space *sp, const struct choice_point *p, uint32_t kind, bool near)
+{
+    struct ids span = sp->of_kind[lowest_bit(kind)];
+    uint32_t n = 0;
+    for (uint32_t f = span.first; f < span.first + span.n; f++)
+        n += sample_fits(sp, &sp->families[f], p, kind) && (!near || sample_concerns(sp, &sp->families[f], p));
+    return n;
+}
+
+/* The pick-th kind on the menu of this point; kinds that it does not have are passed over. */
+static uint32_t pick_kind(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
+{
+    const uint32_t steps = 1U << FAULT_STRETCH_STEP;
+    uint32_t there = kinds & sp->kinds &
+                     (p->kind == CHOICE_MESSAGE ? MESSAGE_KINDS
+                      : p->kind == CHOICE_RANGE ? steps
+                                                : ~(MESSAGE_KINDS | steps)),
+             n = 0;
+    for (uint32_t left = there; left != 0; left &= left - 1) {
+        uint32_t kind = left & (0 - left);
+        if (p->kind != CHOICE_MESSAGE || count_fitting(sp, p, kind, false) > 0)
+            n++;
+        else
+            there &= ~kind;
+    }
+    for (uint32_t pick = n == 0 ? 0 : sample_below(h, n); pick > 0; pick--)
+        there &= there - 1;
+    return there & (0 - there); /* the lowest that is left */
+}
+
+/* Half of the sizes are spread evenly over the range, and a quarter evenly over its powers of two. The others are the
+ * greatest. They are whole milliseconds where the range allows it. */
+struct strike sample_size(const struct space *sp, const struct choice_point *p, uint32_t fault, uint64_t h)
+{
+    ns least, most;
+    if (!offer_of(sp, fault)->swept || !space_sizes(sp, p, fault - sp->own, &least, &most))
+        return (struct strike){fault, 0};
+    uint64_t lot = sample_hash(h, 8), span = (uint64_t)(most - least);
+    for (uint32_t halvings = lot % 4 == 1 ? sample_below(lot, 16) : 0; halvings > 0 && span > 2 * NS_PER_MS; halvings--)
+        span /= 2;
+    ns size = lot % 4 == 0 ? most : least + (ns)(sample_hash(h, 9) % (span + 1));
+    ns round = (size + NS_PER_MS - 1) / NS_PER_MS * NS_PER_MS;
+    return (struct strike){fault, round <= most ? round : size};
+}
+
+FLAT struct strike sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
+{
+    uint32_t kind = pick_kind(sp, p, kinds, h);
+    if (kind == 0)
+        return NO_STRIKE;
+    h = sample_hash(h, 1);
+    bool near = h & 1;
+    uint32_t n = count_fitting(sp, p, kind, near);
+    if (n == 0) {
+        near = false;
+        n = count_fitting(sp, p, kind, near);
+    }
+    uint32_t pick = sample_below(h, n);
+    for (uint32_t f = sp->of_kind[lowest_bit(kind)].first; f < sp->n_families; f++) {
+        const struct family *family = &sp->families[f];
+        if (!sample_fits(sp, family, p, kind) || (near && !sample_concerns(sp, family, p)) || pick-- > 0)
+            continue;
+        return sample_size(sp, p, sp->own + family->first + sample_below(sample_hash(h, 2), family->n), h);
+    }
+    ASSERT(n == 0);
+    return NO_STRIKE;
+}
+
+/* --- samplers ----------------------------------------------------------------------------------------- */
+
+uint64_t sample_rate(uint64_t halves, uint64_t points)
+{
+    uint64_t rate = ONE * halves / 2 / (points > 0 ? points : 1);
+    return rate < ONE / 2 ? rate : ONE / 2;
+}
+
+/* Faults that a run expects: 1, 1.5, 2, 3, 4, 6, 8, 12, spread over the points of the calm run. */
+static uint64_t swarm_rate(uint64_t h, uint32_t points)
+{
+    static const uint8_t halves[] = {2, 3, 4, 6, 8, 12, 16, 24};
+    return sample_rate(halves[sample_below(h, 8)], points);
+}
+
+static uint32_t swarm_kinds(const struct space *sp, uint64_t h)
+{
+    uint32_t kinds = sp->kinds & (uint32_t)(h >> 8);
+    return kinds != 0 ? kinds : sp->kinds;
+}
+
+struct sample sample_begin(const struct space *sp, enum sampler how, uint64_t seed, uint32_t points)
+{
+    struct sample s = {.sp = sp, .how = how, .seed = sample_hash(seed, 3), .kinds = sp->kinds, .left = sp->at_most};
+    uint64_t h = sample_hash(seed, 4);
+    switch (how) {
+    case SAMPLE_SWARM:
+        s.kinds = swarm_kinds(sp, h);
+        s.rate = swarm_rate(sample_hash(h, 5), points);
+        break;
+    case SAMPLE_UNIFORM: break;
+    case SAMPLE_PCT:
+        s.n_places = 1 + sample_below(h, 3);
+        for (uint32_t i = 0; i < s.n_places; i++)
+            s.place[i] = sample_below(sample_hash(h, 6 + i), points > 0 ? points : 1);
+        break;
+    }
+    return s;
+}
+
+static struct strike draw_uniform(const struct sample *s, const struct choice_point *p, uint64_t h)
+{
+    const struct space *sp = s->sp;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < sp->first_order; i++)
+        n += space_offers(sp, p, i);
+    uint32_t pick = sample_below(h, n + 1);
+    for (uint32_t i = 0; i < sp->first_order && pick < n; i++)
+        if (space_offers(sp, p, i) && pick-- == 0)
+            return sample_size(sp, p, sp->own + i, h);
+    return NO_STRIKE;
+}
+
+static struct strike draw_pct(const struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
+{
+    for (uint32_t i = 0; i < s->n_places; i++)
+        if (s->place[i] == at)
+            return sample_fault(s->sp, p, s->kinds, h);
+    return NO_STRIKE;
+}
+
+/* Where something may strike: of a swarm's points, the few that its rate picks. */
+static struct strike draw(const struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
+{
+    switch (s->how) {
+    case SAMPLE_UNIFORM: return draw_uniform(s, p, h);
+    case SAMPLE_PCT: return draw_pct(s, p, at, sample_hash(h, 7));
+    case SAMPLE_SWARM: break;
+    }
+    return sample_fault(s->sp, p, s->kinds, sample_hash(h, 7));
+}
+
+APART static struct strike draw_counted(struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
+{
+    struct strike strike = draw(s, p, at, h);
+    s->left -= strike.fault != NONE32 && !fault_table[s->sp->faults[strike.fault].kind].timing;
+    return strike;
+}
+
+struct strike sample_draw(void *context, const struct sim *sim, const struct choice_point *p, uint32_t at)
+{
+    struct sample *s = context;
+    (void)sim;
+    if (s->left == 0)
+        return NO_STRIKE;
+    uint64_t h = point_lot(s->seed, p->address);
+    if (s->how == SAMPLE_SWARM && h >> 32 >= s->rate)
+        return NO_STRIKE;
+    return draw_counted(s, p, at, h);
+}
+
+/* Half of the samples have their ranges at the lower end, and the others on one of the bases. */
+static void draw_base(const struct sample *s, struct schedule *out)
+{
+    const struct space *sp = s->sp;
+    uint32_t bases = sp->n_offers - sp->first_base, pick = sample_below(sample_hash(s->seed, 10), 2 * bases);
+    out->n = 0;
+    if (pick < bases)
+        (void)schedule_add(out, 0, sp->own + sp->first_base + pick, STEP_DATED);
+}
+
+bool sample_play(struct player *p, struct sample *s)
+{
+    struct schedule base;
+    draw_base(s, &base);
+    p->draw = sample_draw;
+    p->draw_context = s;
+    if (s->how == SAMPLE_SWARM)
+        p->draws = (struct draws){&draws_nowhere, s->seed, s->rate, NULL};
+    bool played = player_play(p, &base);
+    p->draw = NULL;
+    return played;
+}

@@ -1,0 +1,465 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * space.c - see space.h: a compiled case and its menu, as one plan.
+ *
+ *  1. The plan's own faults, names and ids keep their places, so the case runs as it did.
+ *  2. Of its expectations only `always` is kept, and of its triggers those that strike: searches judge no others.
+ *  3. The menu depends on how long the calm run is, so that is played first.
+ */
+#include "fuzz/schedules/space.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/schedules/flow.h"
+#include "fuzz/schedules/menu.h"
+#include "sim/clock.h"
+
+#define MOSTLY_SILENT 10 /* a run that is so many times longer than its programs */
+#define IDS_ROOM 4096    /* ids of faults beside the menu */
+
+/* --- what a search plays ------------------------------------------------------------------------ */
+
+static void keep_always(struct build *b)
+{
+    const struct compiled *c = b->c;
+    struct compiled *out = &b->sp->c;
+    LIST(struct expectation) kept = {0};
+    for (uint32_t i = 0; i < c->n_expectations; i++)
+        if (c->expectations[i].when == EXPECT_ALWAYS)
+            *LIST_ADD(b->arena, &kept) = c->expectations[i];
+    out->expectations = kept.row;
+    out->n_expectations = kept.n;
+    out->n_asks = out->n_choices = 0;
+}
+
+static void keep_strikes(struct build *b)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    struct sim_plan *out = &b->sp->c.sim;
+    LIST(struct trigger_plan) kept = {0};
+    for (uint32_t i = 0; i < plan->n_triggers; i++)
+        if (plan->triggers[i].fault != NONE32)
+            *LIST_ADD(b->arena, &kept) = plan->triggers[i];
+    out->triggers = kept.row;
+    out->n_triggers = kept.n;
+}
+
+static void copy_lists(struct build *b)
+{
+    const struct sim_plan *plan = &b->c->sim;
+    for (uint32_t i = 0; i < plan->names->n; i++)
+        intern(b->arena, &b->names, plan->names->text[i], strlen(plan->names->text[i]));
+    for (uint32_t i = 0; i < plan->n_faults; i++)
+        *LIST_ADD(b->arena, &b->faults) = plan->faults[i];
+    for (uint32_t i = 0; i < plan->n_ids; i++)
+        *LIST_ADD(b->arena, &b->ids) = plan->ids[i];
+    b->sp->own = plan->n_faults;
+    ASSERT(b->arena->failed || b->names.text.n == plan->names->n);
+}
+
+static bool uses_protocol(const struct model_plan *p)
+{
+    bool uses = p->has_custom;
+    for (uint32_t i = 0; i < p->n_code; i++)
+        uses |= p->code[i].origin != 0;
+    return uses;
+}
+
+/* A fault such as a slew can outlast the programs by hours. A search would make its own faults as long, and the clients
+ * of a protocol would poll all that time. */
+static ns end_without_silence(const struct run *r)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(r->sim, &n);
+    while (n > 0 && trace[n - 1].verb < SIM_VERBS)
+        n--;
+    return r->end == END_IDLE && n > 0 && trace[n - 1].at < r->end_ns / MOSTLY_SILENT ? trace[n - 1].at : r->end_ns;
+}
+
+static void note_progress(void *context, struct sim *s)
+{
+    struct build *b = context;
+    uint64_t progress = query_progress(s);
+    b->busy_until = progress == b->progress ? b->busy_until : sim_now(s);
+    b->progress = progress;
+}
+
+/* False: no memory. */
+static bool play_calm(struct build *b, enum space_problem *problem)
+{
+    struct space *sp = b->sp;
+    bool polls = uses_protocol(&sp->c.model);
+    struct run *r = polls ? run_new(&sp->c, 0) : run_new_brief(&sp->c);
+    const struct run_options options = {.after = note_progress, .context = b};
+    bool played = r != NULL && run_play(r, &options);
+    *problem = !played ? SPACE_NO_MEMORY : r->verdict == VERDICT_ERROR ? SPACE_ENDLESS : SPACE_OK;
+    if (played) {
+        sp->calm_end = polls ? end_without_silence(r) : r->end_ns;
+        sp->calm_steps = r->events;
+        b->busy_until = r->end == END_IDLE ? sp->calm_end : b->busy_until;
+    }
+    run_free(r);
+    return *problem == SPACE_OK;
+}
+
+/* --- the plan -------------------------------------------------------------------------------------- */
+
+static uint64_t hash_ids(const struct build *b, uint64_t h, struct ids ids)
+{
+    for (uint32_t k = 0; k < ids.n; k++)
+        h = hash_step(h, b->ids.row[ids.first + k]);
+    return hash_step(h, ids.n);
+}
+
+/* Which messages an offer may strike is said by its line alone. */
+static uint64_t hash_links(const struct build *b, uint64_t h, const struct offer *o)
+{
+    if (!o->at_message || o->may == 0)
+        return hash_step(h, 0);
+    const struct fault_plan *may = &b->c->mays[o->may - 1];
+    h = hash_step(h, 1u + (uint64_t)may->all + 2u * (uint64_t)may->both_ways);
+    return hash_ids(b, hash_ids(b, h, may->a), may->b);
+}
+
+/* Their places are their bits in a key. Never change this list: a newer gate counts by its hash. */
+/* clang-format off */
+static const char *const old_gates[] = {
+    "store-token", "atomic-check", "lasting-fence", "strict-majority", "durable-grant", "monotonic-token",
+    "fresh-identity", "release-token", "drain-first", "fence-first", "lease-check", "safe-clock", "one-clock",
+    "stop-on-loss", "atomic-claim", "heartbeat-token", "complete-token", "verdict-token", "lease-covers-work",
+    "effect-key"};
+/* clang-format on */
+
+uint64_t saved_gates_key(uint32_t gates)
+{
+    uint64_t key = (uint64_t)(gates >> GATES) << 32; /* a file's own count by their order in it */
+    for (uint32_t i = 0; i < GATES; i++) {
+        if (!(gates >> i & 1))
+            continue;
+        uint32_t old = 0, n_old = sizeof old_gates / sizeof *old_gates;
+        while (old < n_old && strcmp(old_gates[old], gate_table[i].name) != 0)
+            old++;
+        key ^= old < n_old ? UINT64_C(1) << old : hash_text(gate_table[i].name);
+    }
+    return key;
+}
+
+static uint64_t key_of(const struct build *b, ns horizon)
+{
+    uint64_t h = hash_step(hash_step(hash_text(b->c->name), saved_gates_key(b->c->model.removed)), b->sp->at_most);
+    for (uint32_t i = b->sp->own; i < b->faults.n; i++) {
+        const struct fault_plan *f = &b->faults.row[i];
+        h = hash_step(h, (uint64_t)f->kind << 32 | (uint64_t)f->losing << 24 | (uint64_t)f->holding << 16 | f->thread);
+        h = hash_step(hash_step(h, (uint64_t)f->duration), (uint64_t)f->amount);
+        h = hash_step(h, f->text == NONE16 ? 0 : b->names.hash.row[f->text]);
+        h = hash_links(b, hash_ids(b, h, f->a), &b->offers.row[i - b->sp->own]);
+    }
+    return hash_step(hash_step(h, (uint64_t)horizon), b->sp->calm_steps);
+}
+
+static void put_plan(struct build *b)
+{
+    struct space *sp = b->sp;
+    sp->n_offers = b->offers.n;
+    sp->room = b->faults.n;
+    sp->n_families = b->family;
+    for (uint32_t i = 0; i < OWN_ROOM; i++) {
+        *LIST_ADD(b->arena, &b->faults) = menu_blank(FAULT_REORDER);
+        *LIST_ADD(b->arena, &b->offers) = (struct offer){.kind = FAULT_REORDER, .at_message = 1};
+    }
+    sp->faults = b->faults.row;
+    sp->offers = b->offers.row;
+    sp->c.sim.faults = sp->faults;
+    sp->c.sim.n_faults = b->faults.n;
+    sp->ids_used = b->ids.n;
+    for (uint32_t i = 0; i < IDS_ROOM; i++)
+        *LIST_ADD(b->arena, &b->ids) = 0;
+    sp->ids = b->ids.row;
+    sp->ids_room = b->ids.n;
+    sp->c.sim.ids = b->ids.row;
+    sp->c.sim.n_ids = b->ids.n;
+    sp->names = (struct names){b->names.text.n, b->names.text.row, b->names.hash.row};
+    sp->c.sim.names = &sp->names;
+}
+
+/* --- what samplers ask -------------------------------------------------------------------------------- */
+
+static void index_families(struct space *sp)
+{
+    struct family *rows = arena_alloc(&sp->arena, (sp->n_families + 1) * sizeof *rows);
+    uint32_t n = 0;
+    for (uint32_t i = 0; rows != NULL && i < sp->first_order; i++) {
+        struct offer *o = &sp->offers[i];
+        sp->kinds |= UINT32_C(1) << o->kind;
+        if (i == 0 || o->family != sp->offers[i - 1].family)
+            rows[n++] = (struct family){i, 0, o->kind, o->at_message, o->victim, o->peer};
+        rows[n - 1].n++;
+    }
+    sp->families = rows;
+    sp->n_families = n;
+    for (uint32_t f = 0; f < n; f++) {
+        struct ids *span = &sp->of_kind[rows[f].kind];
+        span->first = span->n == 0 ? f : span->first;
+        span->n = f + 1 - span->first;
+    }
+    for (uint32_t f = 0; f < n; f++)
+        for (uint32_t k = 0; k < rows[f].n; k++)
+            sp->offers[rows[f].first + k].family = (uint16_t)f;
+}
+
+static void index_lengths(struct space *sp)
+{
+    for (uint32_t i = 0; i < sp->first_order && !sp->arena.failed; i++) {
+        struct offer *o = &sp->offers[i];
+        if (!(LASTING_KINDS >> o->kind & 1))
+            continue;
+        ns length = fault_length(&sp->faults[sp->own + i]);
+        while (o->length < sp->lengths.n && o->length < LENGTHS_MAX - 1 && sp->lengths.row[o->length] != length)
+            o->length++;
+        if (o->length == sp->lengths.n)
+            *LIST_ADD(&sp->arena, &sp->lengths) = length;
+    }
+}
+
+static void index_names(struct space *sp)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    sp->process_of = arena_alloc(&sp->arena, plan->names->n * sizeof *sp->process_of);
+    for (uint32_t i = 0; sp->process_of != NULL && i < plan->names->n; i++)
+        sp->process_of[i] = NONE16;
+    for (uint16_t i = 0; sp->process_of != NULL && i < plan->n_threads; i++)
+        sp->process_of[plan->threads[i].name] = sp->process_of[plan->threads[i].alone] = plan->threads[i].process;
+    for (uint16_t i = 0; sp->process_of != NULL && i < plan->n_processes; i++)
+        sp->process_of[plan->processes[i].name] = i;
+}
+
+/* The key of stored searches has a time in it, by which the frozen faults have shown what they do to the calm run. A
+ * sampled run gets about the events of that time. */
+static void freeze(struct build *b)
+{
+    struct space *sp = b->sp;
+    ns longest = b->stop[b->n_stops - 1];
+    ns time = 2 * sp->calm_end + 4 * (longest < NS_MAX / 16 ? longest : NS_MAX / 16);
+    uint64_t steps = 64 * sp->calm_steps + 4096;
+    ns wait = 0; /* the file's rules need this much more time, and the events in it */
+    for (uint32_t i = 0; i < sp->c.model.n_own_lines; i++)
+        wait = sp->c.model.own_lines[i].within > wait ? sp->c.model.own_lines[i].within : wait;
+    steps *= 1 + (uint64_t)(wait / (time + NS_PER_S));
+    time += wait;
+    sp->n_frozen = b->offers.n;
+    sp->key = key_of(b, time < sp->c.sim.horizon ? round_up(time) : sp->c.sim.horizon);
+    sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
+}
+
+int64_t common_rate(int64_t rates, const struct fault_plan *f)
+{
+    int64_t ppb = f->kind == FAULT_DRIFT  ? f->amount
+                  : f->kind == FAULT_SLEW ? clock_slew_ppb(f->amount, f->duration)
+                                          : 0;
+    for (ppb = llabs(ppb); ppb != 0;) {
+        int64_t rest = rates % ppb;
+        rates = ppb;
+        ppb = rest;
+    }
+    return rates;
+}
+
+static void note_own_faults(struct space *sp)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    sp->rates = NS_PER_S;
+    for (uint32_t i = 0; i < plan->n_machines; i++)
+        sp->rates = common_rate(sp->rates, &(struct fault_plan){.kind = FAULT_DRIFT, .amount = plan->machines[i].ppb});
+    for (uint32_t i = 0; i < sp->own; i++) {
+        sp->rates = common_rate(sp->rates, &plan->faults[i]);
+        sp->steps_wall |= plan->faults[i].kind == FAULT_WALL_JUMP;
+    }
+}
+
+static void note_bounds(struct space *sp)
+{
+    ns step = 0;
+    for (const struct offer *o = sp->offers; o < sp->offers + sp->first_order; o++) {
+        ns *longest = o->kind == FAULT_WALL_JUMP ? &step : &sp->bounds.longest;
+        sp->bounds.faults += o->last && !fault_table[o->kind].timing;
+        *longest = o->swept && o->most > *longest ? o->most : *longest;
+    }
+    sp->bounds.longest = sp->bounds.longest > 0 ? sp->bounds.longest : step;
+    sp->bounds.horizon = sp->c.sim.horizon < NS_MAX ? sp->c.sim.horizon : NS_MAX;
+}
+
+static enum space_problem fill(struct space *sp, uint32_t signs)
+{
+    struct build b = {.sp = sp, .arena = &sp->arena, .c = sp->whole};
+    enum space_problem problem;
+    sp->c = *sp->whole;
+    sp->c.model.sim = &sp->c.sim;
+    sp->c.model.gates_asked = &sp->gates_asked;
+    sp->c.signs |= signs;
+    sp->at_most = sp->c.at_most > 0 && sp->c.at_most < SCHEDULE_MAX ? sp->c.at_most : SCHEDULE_MAX;
+    sp->said = sp->c.n_mays > 0;
+    keep_always(&b);
+    keep_strikes(&b);
+    copy_lists(&b);
+    sp->c.model.flow = flow_new(b.arena, &sp->c);
+    if (b.arena->failed || !play_calm(&b, &problem))
+        return b.arena->failed ? SPACE_NO_MEMORY : problem;
+    collect_durations(&b);
+    note_own_faults(sp);
+    menu_make(&b);
+    freeze(&b);
+    if (sp->n_frozen > FROZEN_MAX)
+        return SPACE_TOO_MUCH;
+    menu_add_swept(&b);
+    menu_add_timing(&b);
+    put_plan(&b);
+    if (b.arena->failed)
+        return SPACE_NO_MEMORY;
+    note_bounds(sp);
+    index_families(sp);
+    index_lengths(sp);
+    index_names(sp);
+    return b.arena->failed             ? SPACE_NO_MEMORY
+           : sp->n_families == 0       ? SPACE_NOTHING
+           : sp->n_offers > OFFERS_MAX ? SPACE_TOO_MUCH
+                                       : SPACE_OK;
+}
+
+enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
+                             uint32_t signs, struct diags *diags, struct space **out)
+{
+    struct space *sp = calloc(1, sizeof *sp);
+    *out = sp;
+    if (sp == NULL)
+        return SPACE_NO_MEMORY;
+    sp->whole = scenario_compile(s, case_index, without, put_back, diags);
+    enum space_problem problem = sp->whole != NULL  ? fill(sp, signs)
+                                 : diags->no_memory ? SPACE_NO_MEMORY
+                                                    : SPACE_PROBLEM;
+    if (problem == SPACE_OK)
+        return problem;
+    space_free(sp);
+    *out = NULL;
+    return problem;
+}
+
+void space_free(struct space *sp)
+{
+    if (sp == NULL)
+        return;
+    if (sp->whole != NULL)
+        compiled_free(sp->whole);
+    arena_free(&sp->arena);
+    free(sp);
+}
+
+/* --- where an offer may strike ------------------------------------------------------------------------ */
+
+static const struct link_plan *link_at(const struct space *sp, const struct choice_point *p)
+{
+    const struct process_plan *processes = sp->c.sim.processes;
+    return plan_link(&sp->c.sim, processes[p->from].machine, processes[p->to].machine);
+}
+
+bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i)
+{
+    const struct offer *o = &sp->offers[i];
+    if (p == NULL)
+        return !o->at_message && o->kind != FAULT_STRETCH_STEP && o->kind != FAULT_RESUME_ORDER;
+    if (o->at_message != (p->kind == CHOICE_MESSAGE))
+        return false;
+    if (o->kind == FAULT_STRETCH_STEP || p->kind == CHOICE_RANGE)
+        return o->kind == FAULT_STRETCH_STEP && p->kind == CHOICE_RANGE && sp->faults[sp->own + i].thread == p->from;
+    if (i >= sp->first_order && i < sp->n_offers)
+        return o->kind == FAULT_RESUME_ORDER && p->kind == CHOICE_AFTER && p->what == V_RESUMES;
+    if (!o->at_message)
+        return true;
+    if (o->kind == FAULT_STRETCH_MESSAGE)
+        return link_at(sp, p)->range != 0;
+    const struct process_plan *processes = sp->c.sim.processes;
+    if (processes[p->from].machine == processes[p->to].machine)
+        return false;
+    return o->may == 0 || fault_covers_link(&sp->c.sim, &sp->c.mays[o->may - 1], p->from, p->to);
+}
+
+bool space_sizes(const struct space *sp, const struct choice_point *p, uint32_t i, ns *least, ns *most)
+{
+    const struct offer *o = &sp->offers[i];
+    *least = 1;
+    *most = o->most;
+    if (p == NULL || !fault_table[o->kind].timing || !space_offers(sp, p, i) || o->kind == FAULT_RESUME_ORDER)
+        return *most > 0;
+    const struct range_plan *range = &sp->c.sim.ranges[o->at_message ? link_at(sp, p)->range - 1 : p->what];
+    *least = range->least;
+    *most = range->most;
+    return true;
+}
+
+bool space_allows(const struct space *sp, const struct choice_point *p, struct strike strike)
+{
+    ns least, most;
+    if (!space_offers(sp, p, strike.fault - sp->own))
+        return false;
+    bool sized = space_sizes(sp, p, strike.fault - sp->own, &least, &most);
+    return strike.size == 0 ? !sized || least <= 1 : sized && strike.size >= least && strike.size <= most;
+}
+
+/* A suspension ends under the name of the machine. */
+struct orders space_orders(const struct space *sp, const struct sim *s, const struct choice_point *resumes)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    struct orders orders = {0};
+    for (uint32_t i = sp->first_order; i < sp->first_base && orders.n < 2; i++) {
+        const struct offer *o = &sp->offers[i];
+        bool named = sp->process_of[resumes->actor] == o->victim || plan->processes[o->victim].name == resumes->actor ||
+                     plan->machines[o->machine].name == resumes->actor;
+        if (named && sim_other_orders(s, o->victim) >> sp->faults[sp->own + i].order & 1)
+            orders.fault[orders.n++] = sp->own + i;
+    }
+    return orders;
+}
+
+enum rank space_rank(const struct space *sp, uint32_t fault)
+{
+    const struct fault_plan *f = &sp->faults[fault];
+    if (fault_table[f->kind].sizes & SIZE_LENGTH && f->duration == NS_NEVER)
+        return RANK_ENDLESS;
+    if (fault_hits(f, HITS_MACHINES))
+        return RANK_CLOCK;
+    return f->kind == FAULT_PAUSE || f->kind == FAULT_CRASH || fault_table[f->kind].timing ? RANK_STOP : RANK_OTHER;
+}
+
+/* A wall clock can go back only if the file sets it, or while the search may still do so. */
+struct run *space_run(const struct space *sp, struct run *r)
+{
+    if (r != NULL)
+        sim_expect_wall_steps(r->sim, sp->steps_wall);
+    return r;
+}
+
+uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan *f)
+{
+    ASSERT(place < OWN_ROOM);
+    uint32_t fault = sp->room + place;
+    bool message = fault_hits(f, HITS_MESSAGE);
+    uint16_t victim = f->kind == FAULT_PARTITION || f->a.n == 0 ? NONE16 : sp->ids[f->a.first];
+    sp->faults[fault] = *f;
+    sp->offers[fault - sp->own] = (struct offer){.kind = f->kind,
+                                                 .at_message = message,
+                                                 .victim = victim,
+                                                 .machine = victim == NONE16 ? NONE16
+                                                                             : sp->c.sim.processes[victim].machine,
+                                                 .peer = f->b.n == 0 ? NONE16 : sp->ids[f->b.first]};
+    return fault;
+}
+
+struct ids space_ids(struct space *sp, const uint16_t *list, uint32_t n)
+{
+    uint32_t first = sp->ids_used;
+    if (n > sp->ids_room - first)
+        return (struct ids){0, 0};
+    memcpy(&sp->ids[first], list, n * sizeof *list);
+    sp->ids_used += n;
+    return (struct ids){first, n};
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * custom_grant.h - the grant of a custom lock, and the section of it that a thread is in. custom_lock.h runs the
+ * sections.
+ */
+#ifndef FENCEPOST_MODEL_HOLD_H
+#define FENCEPOST_MODEL_HOLD_H
+
+#include "model/world/state.h"
+
+struct section_run { /* one a client; all zero outside a section */
+    ns slept_before; /* how long its machine had been suspended when the lease began */
+    uint32_t read;   /* 1: it has read `monotonic` for a `hold for`, so the lease begins with its next request */
+    uint32_t begun;  /* 1: there was such a request */
+    uint32_t caller; /* the `acquire` or `release`, counted from the start of the program */
+    uint16_t lock;
+    uint8_t section; /* enum lock_section */
+    uint8_t error;   /* 1 + what the caller fails with after `to release`; 0: nothing */
+};
+_Static_assert(sizeof(struct section_run) == 24, "struct section_run has no padding");
+
+struct hold {  /* one a client and lock */
+    ns rhythm; /* of its renewals */
+    uint32_t timer;
+    uint32_t running; /* 1: the rules count it as a grant */
+    uint64_t session; /* its number after `hold while`, else 0 */
+};
+_Static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
+
+static inline struct hold *hold_of(const struct m *m, uint16_t client, uint16_t lock)
+{
+    ASSERT(is_custom(m->p, lock));
+    return &m->holds[client * m->p->n_locks + lock];
+}
+
+static inline bool in_section(const struct m *m, uint16_t client)
+{
+    return m->p->has_custom && m->sections[client].section != SECTION_NONE;
+}
+
+/* The grant as the rules see it. `client` is a program thread. */
+void hold_grant(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length, uint32_t line);
+void hold_extend(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length);
+void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length); /* what the holder believes from now on */
+void hold_expire(struct m *m, uint16_t client, uint16_t lock);           /* its timer has fired or was stopped */
+void hold_free(struct m *m, uint16_t client, uint16_t lock, uint32_t line);
+bool hold_runs(const struct m *m, uint16_t lock, uint16_t process);
+
+#endif

@@ -1,0 +1,317 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * finding.c - see finding.h: the words, and JSON. finding_text.c makes the scenario text.
+ */
+#include "reports/cli/finding.h"
+
+#include <inttypes.h>
+
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+/* --- how it is shrunk ---------------------------------------------------------------------------------------- */
+
+static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
+{
+    (void)context;
+    (void)steps;
+    looking_progress("looking for a smaller schedule: up to %" PRIu32 " faults, %" PRIu32 ".%" PRIu32 " %%", bound,
+                     thousandths / 10, thousandths % 10);
+    return !looking_stopped();
+}
+
+struct shrink_options finding_shrinks(const struct options *o)
+{
+    return (struct shrink_options){
+        .replays = SHRINK_REPLAYS, .steps = o->look.steps, .memory = o->look.memory, .tick = tick};
+}
+
+/* --- words ------------------------------------------------------------------------------------------------------ */
+
+void finding_add_whom(struct text *t, const struct space *sp, struct culprit c)
+{
+    if (c.node == NONE16)
+        return;
+    text_add(t, " by ");
+    text_shown(t, sp->c.sim.names->text[c.node]);
+}
+
+/* Two compiled forms of a case have the same steps and rules. */
+static uint32_t same_line(const struct model_plan *searched, uint32_t line, const struct model_plan *written)
+{
+    for (uint32_t i = 0; i < searched->n_code && i < written->n_code; i++)
+        if (searched->code[i].line == line)
+            return written->code[i].line;
+    for (uint32_t i = 0; i < searched->n_own_lines && i < written->n_own_lines; i++)
+        if (searched->own_lines[i].line == line)
+            return written->own_lines[i].line;
+    return line;
+}
+
+uint32_t finding_line(const struct target *target, struct culprit c)
+{
+    uint32_t line = culprit_line(target->sp, c), always = 0;
+    struct compiled *k = line == 0 || target->stripped == NULL ? NULL : target_as_written(target);
+    if (k == NULL)
+        return line;
+    for (uint32_t i = 0; i < k->n_expectations && !is_error(c); i++)
+        if (k->expectations[i].when == EXPECT_ALWAYS && RULES + always++ == c.invariant)
+            line = k->expectations[i].line;
+    line = is_error(c) ? same_line(&target->sp->c.model, line, &k->model) : line;
+    compiled_free(k);
+    return line;
+}
+
+void finding_add_break(struct text *t, const struct space *sp, struct culprit c, ns at, uint32_t line)
+{
+    if (is_reached(c)) {
+        text_add(t, culprit_name(sp, c));
+        text_add(t, " is reached");
+    } else if (is_error(c)) {
+        SAY(t, "the run stops with an error[? in line {}]", line > 0, line);
+    } else if (c.invariant >= RULES) {
+        text_add(t, line > 0 ? "the `always` in line " : "an `always` line");
+        if (line > 0)
+            text_u64(t, line);
+        text_add(t, " is false");
+    } else {
+        text_add(t, rule_of(&sp->c.model, c.invariant)->name);
+        text_add(t, " is broken");
+    }
+    finding_add_whom(t, sp, c);
+    text_add(t, " at ");
+    text_time(t, at);
+}
+
+void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z)
+{
+    /* Those that the file has itself are no part of a schedule: they strike whatever is left out. */
+    const char *beside = target->sp->own > 0 ? " besides those in the file" : "";
+    if (z->certificate == CERTIFIED_TRIVIALLY) {
+        text_add(t, "minimal: it needs no fault");
+        text_add(t, target->sp->own > 0 ? beside : z->schedule.n > 0 ? "" : " at all");
+        text_add(t, z->schedule.n > 0 ? ", only ordinary timing within the file's ranges" : "");
+        return;
+    }
+    bool reached = is_reached(z->culprit);
+    if (z->certificate == CERTIFIED) {
+        text_add(t, z->faults == 1 ? "minimal: without a fault" : "minimal: no schedule with fewer faults");
+        text_add(t, beside);
+        text_add(t, z->faults == 1 ? " it " : " ");
+        text_add(t, reached          ? z->faults == 1 ? "is not reached" : "reaches it"
+                    : z->faults == 1 ? "holds"
+                                     : "breaks it");
+        text_add(t, " (fully searched: ");
+        if (reached)
+            text_count(t, z->last.schedules, "schedule", "schedules");
+        else
+            text_count(t, z->last.states, "state", "states");
+        SAY(t, ", {})", bounds_text(target->sp->bounds));
+        return;
+    }
+    static const char *const why[] = {
+        [UNCERTIFIED_STEPS] = "there are too many schedules to try (raise --steps)",
+        [UNCERTIFIED_MEMORY] = "there are too many states to keep (raise --memory)",
+        [UNCERTIFIED_JUDGED_LATE] = "an exhaustive search cannot check linearizable",
+        [UNCERTIFIED_FIXED] = "it has more faults than an exhaustive search can try",
+        [UNCERTIFIED_LIMITS] = "some schedules stopped at an error or a limit",
+        [UNCERTIFIED_UNDECIDED] = "some lengths of a fault are undecided",
+        [UNCERTIFIED_ANOTHER] = "with fewer faults, another node breaks the rule",
+        [UNCERTIFIED_STOPPED] = "the search was interrupted",
+        [UNCERTIFIED_AS_IS] = "--as-is skips shrinking",
+    };
+    text_add(t, "may not be minimal: ");
+    text_add(t, reached && z->certificate == UNCERTIFIED_JUDGED_LATE ? "an exhaustive search cannot check situations"
+                                                                     : why[z->certificate]);
+    if (z->proved != NONE32) {
+        text_add(t, "; at least ");
+        text_count(t, z->proved + 1, "fault is", "faults are");
+        text_add(t, " needed");
+    }
+}
+
+void finding_add_words(struct text *t, const struct finding_told *f)
+{
+    const struct shrunk *z = f->z;
+    text_add(t, "case ");
+    text_shown(t, f->target->name);
+    text_add(t, ": ");
+    finding_add_break(t, f->target->sp, z->culprit, z->at, finding_line(f->target, z->culprit));
+    if (f->by != NULL) {
+        text_add(t, ", found after ");
+        text_grouped(t, f->by->after);
+        text_add(t, f->by->after == 1 ? " schedule (strategy " : " schedules (strategy ");
+        text_add(t, arm_name[f->by->arm]);
+        text_char(t, ')');
+    }
+    text_add(t, ", with ");
+    text_count(t, z->from, "fault", "faults");
+    if (z->faults < z->from) {
+        text_add(t, ", shrunk to ");
+        text_u64(t, z->faults);
+    }
+    text_add(t, "\n  ");
+    finding_add_certificate(t, f->target, z);
+    text_char(t, '\n');
+}
+
+/* --- what the faults are ---------------------------------------------------------------------------------------- */
+
+static const char *line_of_step(const struct found_lines *lines, struct step step)
+{
+    uint32_t i = schedule_find(&lines->made, step.address, step.fault);
+    return i == NONE32 ? NULL : lines->line[i];
+}
+
+static const char *number_word(const struct space *sp, const struct step_window *w)
+{
+    const struct fault_plan *f = &sp->faults[w->step.fault];
+    bool amount = f->kind == FAULT_WALL_JUMP || (f->kind == FAULT_SLOW && f->sized != SIZE_LENGTH);
+    return w->start ? "start" : amount ? "amount" : "length";
+}
+
+/* People get whole milliseconds, if there are some in it. */
+static struct text window_text(struct size_window w)
+{
+    ns unit = NS_PER_MS;
+    while (unit > 1 && (w.least + unit - 1) / unit >= w.most / unit)
+        unit /= 1000;
+    return PHRASE("{:duration}..{:duration}", (w.least + unit - 1) / unit * unit, w.most / unit * unit);
+}
+
+static void add_error(struct text *t, const struct finding_told *f)
+{
+    struct run shown = *f->player->run;
+    shown.fail_line = finding_line(f->target, f->z->culprit);
+    outcome_error(t, &f->target->l->file, &shown);
+}
+
+/* The player has just played it. */
+static void add_details(struct text *t, const struct finding_told *f, const struct found_lines *lines)
+{
+    for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++)
+        SAY(t, "[  window: `{}` fails with every {} in {}[?|, and perhaps with more]\n]", line_of_step(lines, w->step),
+            number_word(f->target->sp, w), window_text(w->values), w->values.exact);
+    if (!is_error(f->z->culprit))
+        return;
+    add_error(t, f);
+    text_char(t, '\n');
+}
+
+void finding_add_details(struct text *t, const struct finding_told *f)
+{
+    struct found_lines lines;
+    if (found_lines(f->player, &f->z->schedule, &lines))
+        add_details(t, f, &lines);
+    else
+        t->failed = true;
+    found_free(&lines);
+}
+
+/* --- JSON ------------------------------------------------------------------------------------------------------- */
+
+static void add_lines(struct text *t, const struct space *sp, const struct found_lines *lines, bool timing)
+{
+    json_open(t, timing ? "timing" : "faults", '[');
+    for (uint32_t i = 0; i < lines->n; i++)
+        if (step_is_timing(sp, lines->made.row[i]) == timing)
+            JSON_ITEMS(t, (const char *)lines->line[i]);
+    text_char(t, ']');
+}
+
+static void add_windows(struct text *t, const struct finding_told *f, const struct found_lines *lines)
+{
+    json_open(t, "windows", '[');
+    for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++) {
+        JSON_BEGIN(t, "fault", line_of_step(lines, w->step), "of", number_word(f->target->sp, w));
+        JSON_FIELDS(t, "least_ns", w->values.least, "most_ns", w->values.most);
+        text_key_bool(t, "exact", w->values.exact);
+        text_char(t, '}');
+    }
+    text_char(t, ']');
+}
+
+/* "finding":{...}; text: its scenario file. Returns a status. */
+static int add_json(struct text *t, const struct finding_told *f, const char *text)
+{
+    const struct space *sp = f->target->sp;
+    const struct shrunk *z = f->z;
+    struct found_lines lines;
+    bool good = found_lines(f->player, &z->schedule, &lines);
+    text_key(t, "finding");
+    text_char(t, '{');
+    text_key_text(t, is_reached(z->culprit) ? "situation" : "invariant", culprit_name(sp, z->culprit));
+    if (finding_line(f->target, z->culprit) > 0)
+        text_key_u64(t, "line", finding_line(f->target, z->culprit));
+    text_key_text(t, "by", z->culprit.node == NONE16 ? NULL : sp->c.sim.names->text[z->culprit.node]);
+    text_key_u64(t, "at_ns", (uint64_t)z->at);
+    if (f->by != NULL) {
+        text_key_u64(t, "after", f->by->after);
+        text_key_text(t, "arm", arm_name[f->by->arm]);
+    }
+    text_key_u64(t, "found_with", z->from);
+    add_lines(t, sp, &lines, false);
+    text_key_bool(t, "minimal", z->certificate <= CERTIFIED_TRIVIALLY);
+    text_key(t, "proved");
+    if (z->proved == NONE32)
+        text_add(t, "null");
+    else
+        text_u64(t, z->proved);
+    text_key_u64(t, "replays", z->replays);
+    text_key_u64(t, "states", z->last.states);
+    add_lines(t, sp, &lines, true);
+    add_windows(t, f, &lines);
+    if (good && is_error(z->culprit)) {
+        struct text error = {0};
+        add_error(&error, f);
+        text_key_text(t, "error", text_c(&error));
+        text_free(&error);
+    }
+    text_key_text(t, "scenario", text);
+    text_char(t, '}');
+    found_free(&lines);
+    return good ? STATUS_GOOD : front_no_memory();
+}
+
+/* --- out it goes ------------------------------------------------------------------------------------------------- */
+
+/* What to do with the file. It follows the file, so that it is the last thing on the screen. */
+static void say_next(const struct options *o)
+{
+    struct text t = front_report(2);
+    if (o->output == NULL) {
+        text_add(&t, "To see why, save this scenario with -o FILE and run: fencepost explain FILE");
+    } else {
+        text_add(&t, o->output[0] == '-' ? "To see why, run: fencepost explain -- "
+                                         : "To see why, run: fencepost explain ");
+        text_shell(&t, o->output);
+    }
+    text_char(&t, '\n');
+    (void)front_put_complaint(&t);
+    text_free(&t);
+}
+
+int finding_put(const struct finding_told *f, struct text *said)
+{
+    bool json = f->o->format == FORMAT_JSON;
+    struct finding_made made;
+    int status = finding_make(f, &made);
+    looking_progress_end();
+    if (!json) {
+        if (said->n == 0)
+            finding_add_words(said, &made.of);
+        finding_add_details(said, &made.of);
+        looking_tell_aside(f->o);
+        (void)front_put_complaint(said);
+    } else if (made.text != NULL) {
+        status = front_worse(status, add_json(said, &made.of, made.text));
+        text_add(said, "}\n");
+        status = front_worse(status, front_put(said));
+    }
+    if (made.text != NULL && (!json || f->o->output != NULL))
+        status = front_worse(status, write_result_file(f->o, made.text, made.length));
+    if (status == STATUS_GOOD && !json && !is_reached(f->z->culprit) && !is_error(f->z->culprit))
+        say_next(f->o);
+    finding_unmake(&made);
+    return status;
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * looking_limits.c - what a search says that it has left out: see looking.h.
+ */
+#include "reports/cli/looking.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+#define LINES_MAX 256
+
+/* A search checks rules and `always` lines. Other expectations describe one run. */
+struct unchecked {
+    uint32_t line[LINES_MAX], n; /* those with `at end:` */
+    bool others;
+};
+
+struct text bounds_text(struct space_bounds b)
+{
+    return PHRASE("{#possible fault|possible faults}[? of up to {:duration}]", b.faults, b.longest > 0, b.longest);
+}
+
+static struct unchecked unchecked_of(struct text *t, const struct target *target)
+{
+    struct unchecked u = {.n = 0};
+    struct compiled *c = target_as_written(target);
+    t->failed |= c == NULL;
+    for (uint32_t i = 0; c != NULL && i < c->n_expectations; i++) {
+        const struct expectation *e = &c->expectations[i];
+        u.others |= e->when != EXPECT_END && e->when != EXPECT_ALWAYS;
+        if (e->when == EXPECT_END && u.n < LINES_MAX && (u.n == 0 || u.line[u.n - 1] != e->line))
+            u.line[u.n++] = e->line;
+    }
+    if (c != NULL)
+        compiled_free(c);
+    return u;
+}
+
+void looking_add_first_limits(struct text *t, const struct target *target)
+{
+    const struct unchecked u = unchecked_of(t, target);
+    bool unbounded = target->sp->unbounded;
+    SAY(t, "[? (faults[? without `up to`] last up to {:duration}]", unbounded, target->sp->said, target->sp->longest);
+    SAY(t, "[?[?; | (]line[?s] ]", u.n > 0, unbounded, u.n > 1);
+    for (uint32_t i = 0; i < u.n; i++)
+        SAY(t, "[?[? and |, ]]{}", i > 0, i + 1 == u.n, u.line[i]);
+    SAY(t, "[? [?were|was] not checked][?)]", u.n > 0, u.n > 1, u.n > 0 || unbounded);
+}
+
+void looking_add_limits(struct text *t, const struct target *target)
+{
+    const struct space *sp = target->sp;
+    const struct unchecked u = unchecked_of(t, target);
+    SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
+        sp->said);
+    SAY(t, "[? For longer ones, write `may ... up to`.]\n", sp->unbounded);
+    SAY(t, "[?  Each run ended by {:duration}, the file's `until`.\n]", sp->c.sim.horizon != NS_NEVER,
+        sp->bounds.horizon);
+    text_add(t, "  It did not reorder events that happen at the same instant.\n");
+    if (u.n > 0)
+        text_add(t, "  To have an `at end:` line checked, indent it below a line like: rule NAME \"what must hold\"\n");
+    if (u.others)
+        text_add(t, "  It did not check expectations at a time or after an event, which describe one run.\n");
+}
+
+void looking_json_limits(struct text *t, const struct target *target)
+{
+    const struct unchecked u = unchecked_of(t, target);
+    JSON_FIELDS(t, "longest_ns", target->sp->bounds.longest);
+    json_open(t, "unchecked_lines", '[');
+    for (uint32_t i = 0; i < u.n; i++)
+        JSON_ITEMS(t, u.line[i]);
+    text_char(t, ']');
+}
