@@ -101,7 +101,7 @@ static void add_listed(struct word_list *to, unsigned bit)
         word_list_add(to, protocol_files[i].name, "print this protocol");
     word_list_add(to, "formats", "list this group");
     for (uint32_t i = 0; i < n; i++)
-        if (strpbrk(w[i].name, " [") == NULL)
+        if (strpbrk(w[i].name, " [") == NULL && (w[i].built || w[i].group == WORDS_VERBS))
             word_list_add(to, w[i].name, w[i].sentence);
 }
 

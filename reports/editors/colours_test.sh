@@ -80,7 +80,9 @@ listed() {
     listed declarations locks stores queues tables steps faults may expectations limits verbs | grep -vx single |
         sed 's/.*/x <keyword:&>/'
     for file in "$tree"/scenarios/protocols/*.fence; do echo "x <protocol:$(basename "$file" .fence)>"; done
-    "$fencepost" list | sed -n 's/^  \([a-z-]*\)  .*not in this version yet.*/x \1/p'
+    for word in promote replicas fence-first single-primary; do # words that do not work get no colour
+        if "$fencepost" list $word | grep -q 'not in this version'; then echo "x $word"; fi
+    done
 } >table.wanted
 sed 's/<[a-z]*:\([^>]*\)>/\1/g' table.wanted >table.fence
 name="the table is read"

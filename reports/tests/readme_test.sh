@@ -64,7 +64,7 @@ exists() { # page
             case $word in -?*) grep -qxF -e "${word%%=*}" "$work/options" || echo "$command has no $word" ;; esac
         done
     done
-    grep -oE '(^    |`)make [a-z-]+( [a-z-]+)?' "$1" | sed 's/.*make //' | tr ' ' '\n' | LC_ALL=C sort -u |
+    grep -oE '(^    |`)make [a-z-]+( [a-z-]+=?)?' "$1" | sed 's/.*make //' | tr ' ' '\n' | grep -v = | LC_ALL=C sort -u |
         while read -r target; do
             MAKEFLAGS='' "${MAKE:-make}" -n "$target" >/dev/null 2>&1 || echo "there is no make $target"
         done

@@ -115,7 +115,7 @@ xargs -n 1 -P "$JOBS" sh "$0" <"$TALLY.jobs"
 where=
 while read -r job p f s; do
     passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
-    [ "$s" -eq 0 ] || where="$where${where:+, }$(basename "${job#*:}" _test.sh)"
+    [ "$s" -eq 0 ] || where="$where${where:+, }${job#*:}"
 done <"$TALLY"
 lost=$(($(wc -l <"$TALLY.jobs") - $(wc -l <"$TALLY")))
 [ $lost -eq 0 ] || { echo "FAIL  $lost tests did not end" && failed=$((failed + lost)); }
