@@ -54,11 +54,12 @@ enum {
     ON_EXPLAIN = 32768,
     ON_NEW = 65536,
     ON_EDITORS = 131072,
+    ON_UPGRADE = 262144,
     ON_LOOKING = ON_FUZZ | ON_EXHAUST | ON_SHRINK | ON_GATES,
     ON_TELLING = ON_TRACE | ON_EXPLAIN,
     ON_COUNTING = ON_COVERAGE | ON_SITUATIONS | ON_GROWTH,
     ON_ALL = ON_RUN | ON_TRACE | ON_DIFF | ON_LIST | ON_REPORT | ON_BENCH | ON_COMPLETION | ON_MANUAL | ON_LOOKING |
-             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW | ON_EDITORS
+             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW | ON_EDITORS | ON_UPGRADE
 };
 
 /* The common commands come first: --help starts its second group at diff. */
@@ -129,6 +130,10 @@ static const struct command commands[] = {
     {"completion", "SHELL", "print a tab-completion script", "source <(fencepost completion bash)",
      "fencepost completion fish > ~/.config/fish/completions/fencepost.fish", "SHELL is bash, zsh or fish.",
      command_completion, ON_COMPLETION, 1},
+    {"upgrade", "FILE...", "rewrite files of language 1 in language 2", "fencepost upgrade mine.fence", NULL,
+     "Each case keeps its safeguards and its run, and the file keeps its comments and layout. A file whose result "
+     "would change is left as it is, and the exit status is 1.",
+     command_upgrade, ON_UPGRADE, 1},
     {"editors", "-o DIR", "write support for Vim and VS Code", "fencepost editors -o editors", NULL,
      "DIR/vim is a package for Vim and Neovim. It colours .fence files, and :make jumps to their errors. DIR/vscode is "
      "an extension that colours them in VS Code.",

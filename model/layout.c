@@ -152,6 +152,11 @@ static void make_ready(struct m *m)
     }
     for (uint32_t i = 0; i < m->p->n_locks + m->p->n_jobs; i++)
         m->state->in_play |= UINT64_C(1) << i;
+    for (uint32_t i = 0; i < m->p->n_registers; i++) {
+        const struct register_plan *r = &m->p->registers[i];
+        m->registers[i] = (struct register_state){
+            .value = r->first, .tag = r->first_tag, .exists = r->first_tag != TAG_NONE};
+    }
     jobs_ready(m);
     rows_ready(m);
     backups_ready(m);

@@ -25,6 +25,7 @@
 
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"
+#define GUESSES_MAX 3000   /* of what a file was before its upgrade. Each costs a parse */
 #define NUMBERED_VERSION 5 /* it has numbers for rules and nodes. Up to 6, faults are of the frozen menu (space.h) */
 
 const char *keep_result_text(enum keep_result result)
@@ -141,14 +142,32 @@ static enum keep_result check_version(struct keep *k, struct reading *r, const c
     return r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)) ? KEEP_DAMAGED : KEEP_OK;
 }
 
+static bool is_key(const struct keep_keys *keys, uint64_t hash)
+{
+    return hash == keys->meaning || hash == keys->text || hash == keys->uncorrected;
+}
+
+static void look_before_upgrade(struct keep *k, uint64_t hash)
+{
+    struct keep_keys keys;
+    for (uint32_t guess = 0; guess < GUESSES_MAX && !is_key(&k->earlier, hash); guess++) {
+        if (k->what.before_upgrade == NULL || !k->what.before_upgrade(k->what.file, guess, &keys))
+            return;
+        if (is_key(&keys, hash))
+            k->earlier = keys;
+    }
+}
+
 static enum keep_result check_what(struct keep *k, struct reading *r)
 {
     const struct keep_what *what = &k->what;
     reading_line(r, "scenario");
     uint64_t hash = reading_hash(r);
     k->old_key = hash != what->scenario.meaning;
-    k->corrected = k->old_key && hash != what->scenario.text && hash == what->scenario.uncorrected;
-    bool scenario = !k->old_key || hash == what->scenario.text || k->corrected;
+    if (k->old_key && !r->bad)
+        look_before_upgrade(k, hash);
+    bool scenario = !k->old_key || is_key(&k->earlier, hash);
+    k->corrected = k->old_key && scenario && hash != k->earlier.meaning && hash != k->earlier.text;
     reading_line_over(r);
     reading_line(r, "seed");
     bool seed = reading_u64(r, UINT64_MAX) == what->seed;
@@ -211,8 +230,10 @@ static enum keep_result check_folder(struct keep *k, bool *fresh)
         result = check_what(k, &r);
     if (result == KEEP_OK && reading_next_is(&r, "earlier")) {
         reading_line(&r, "earlier");
-        k->what.scenario.text = reading_hash(&r);
-        k->what.scenario.uncorrected = reading_hash(&r);
+        uint64_t meaning = reading_hash(&r);
+        k->earlier.meaning = k->old_key ? k->earlier.meaning : meaning;
+        k->earlier.text = reading_hash(&r);
+        k->earlier.uncorrected = reading_hash(&r);
     }
     free(bytes);
     return result;
@@ -239,8 +260,9 @@ static enum keep_result write_folder(struct keep *k)
     say_what(&l, FOLDER_WORD, &k->what);
     if (k->old_key) { /* each state has such a key until its case is searched again */
         lines_word(&l, "earlier");
-        lines_hash(&l, k->what.scenario.text);
-        lines_hash(&l, k->what.scenario.uncorrected);
+        lines_hash(&l, k->earlier.meaning);
+        lines_hash(&l, k->earlier.text);
+        lines_hash(&l, k->earlier.uncorrected);
         lines_line(&l);
     }
     lines_end(&l);
@@ -260,7 +282,7 @@ static bool is_folder(const char *path)
 enum keep_result keep_open(struct keep *k, const char *folder, const struct keep_what *what)
 {
     bool fresh;
-    *k = (struct keep){.what = *what, .lock = -1};
+    *k = (struct keep){.what = *what, .earlier = what->scenario, .lock = -1};
     k->folder = malloc(strlen(folder) + 1);
     if (k->folder == NULL)
         return KEEP_NO_MEMORY;
@@ -435,17 +457,19 @@ static void read_each(struct reading *r, const char *word, uint64_t *row)
     reading_line_over(r);
 }
 
-static enum keep_result check_case(struct reading *r, const struct search *s, bool any_menu)
+static enum keep_result check_case(const struct keep *k, struct reading *r, const struct search *s)
 {
     reading_line(r, "key");
-    bool same = reading_hash(r) == s->sp->key || any_menu;
+    bool same = reading_hash(r) == s->sp->key || k->corrected;
     reading_line_over(r);
     reading_line(r, "case");
     size_t n;
     const char *name = reading_rest(r, &n);
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
-    bool wanted = reading_hash(r) == saved_rules_key(s->o.wanted);
+    uint64_t rules = reading_hash(r), warned = UINT64_C(1) << INV_NO_LOCK_FOREVER; /* a warning before the upgrade */
+    bool wanted = rules == saved_rules_key(s->o.wanted) ||
+                  (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(s->o.wanted & ~warned));
     wanted = reading_u64(r, 1) == s->o.note_all && wanted;
     wanted = reading_u64(r, ABSTRACT_FINE) == s->player->level && wanted;
     reading_line_over(r);
@@ -555,7 +579,7 @@ static enum keep_result read_state(struct keep *k, const char *bytes, size_t n, 
         return result;
     result = check_what(k, &r);
     if (result == KEEP_OK)
-        result = check_case(&r, t->s, k->corrected);
+        result = check_case(k, &r, t->s);
     if (result != KEEP_OK)
         return result;
     t->read_culprit = k->old_format ? saved_read_numbered_culprit : saved_read_culprit;

@@ -53,17 +53,21 @@ struct keep_what {
     uint64_t seed;
     uint32_t arms;
     uint64_t first_swarm;
+    /* The keys that the file may have had before its upgrade. Guesses count from 0. False: there are no more. */
+    bool (*before_upgrade)(const void *file, uint32_t guess, struct keep_keys *out); /* may be NULL */
+    const void *file;
 };
 
 struct keep {
     struct keep_what what;
-    char *folder;    /* owned */
-    int lock;        /* file descriptor */
-    int error;       /* of the last call: errno */
-    char *path;      /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
-    bool old_format; /* of the file that was read last */
-    bool old_key;    /* likewise: it names its scenario by the text */
-    bool corrected;  /* likewise: a protocol of its scenario was corrected since it was written */
+    struct keep_keys earlier; /* by which its states may still name the scenario */
+    char *folder;             /* owned */
+    int lock;                 /* file descriptor */
+    int error;                /* of the last call: errno */
+    char *path;               /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
+    bool old_format;          /* of the file that was read last */
+    bool old_key;             /* likewise: it names its scenario by an earlier key */
+    bool corrected;           /* likewise: a protocol of its scenario was corrected since it was written */
 };
 
 /* The command line adds settings, gates taken away and put back, and signs (as space_new() takes them). False: no

@@ -432,11 +432,11 @@ static bool has_answered_read(const struct history *h, uint16_t reg)
     return false;
 }
 
-/* At first a register has no value. */
 static void begin(struct search *s, uint16_t reg)
 {
-    uint32_t none = *find_value(s->h, reg, (struct value){0, TAG_NONE});
-    s->now[0] = (struct configuration){0, none > 0 ? none - 1 : UNSEEN, 0};
+    const struct register_plan *r = &s->h->p->registers[reg];
+    uint32_t first = *find_value(s->h, reg, (struct value){r->first, r->first_tag});
+    s->now[0] = (struct configuration){0, first > 0 ? first - 1 : UNSEEN, 0};
     s->n_now = 1;
     s->n_next = s->slots = 0;
     s->taken = s->reads = s->sure = 0;

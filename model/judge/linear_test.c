@@ -57,8 +57,8 @@ static void world(void)
     w.sim = (struct sim_plan){.names = &w.names, .n_processes = WORKERS, .n_threads = WORKERS};
     w.sim.processes = w.processes;
     w.sim.threads = w.threads;
-    w.registers[0] = (struct register_plan){N_LEDGER, 0, 1, 0};
-    w.registers[1] = (struct register_plan){N_MAIL, 0, 0, 0};
+    w.registers[0] = (struct register_plan){.name = N_LEDGER, .lone = 1};
+    w.registers[1] = (struct register_plan){.name = N_MAIL, .lone = 0};
     w.code[0] = (struct instr){.op = OP_READ, .reg = 0, .store = NONE16};
     w.code[1] = (struct instr){.op = OP_READ, .reg = 1, .store = NONE16};
     w.plan.sim = &w.sim;

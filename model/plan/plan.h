@@ -115,8 +115,9 @@ struct store_plan {
 struct register_plan {
     name_id name; /* "ledger/x", or "ledger" for the lone register */
     uint16_t store;
-    uint16_t lone; /* 1: the store's name alone */
-    uint16_t spare;
+    uint16_t lone;      /* 1: the store's name alone */
+    uint16_t first_tag; /* of its value at the start; TAG_NONE: it has none */
+    int64_t first;
 };
 
 /* What can be granted: locks, then jobs, then the rows of all tables. The index of one of them is a *resource*:

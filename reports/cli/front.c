@@ -350,3 +350,18 @@ int front_write(const char *folder, const char *name, struct text *t)
     front_complain("cannot write %s/%s: %s", folder, name, strerror(error));
     return STATUS_BROKEN;
 }
+
+int front_upgrade(struct loaded *l, const struct text_edits *edits)
+{
+    static struct diags diags;
+    size_t n = l->file.n;
+    char *bytes = file_edited(l->bytes, &n, edits);
+    if (bytes == NULL)
+        return front_no_memory();
+    scenario_free(l->scenario);
+    free(l->bytes);
+    l->file.source = l->bytes = bytes;
+    l->file.n = n;
+    l->file.scenario = l->scenario = scenario_parse_using(bytes, n, l->file.path, NULL, 0, file_read_used, &diags);
+    return l->scenario != NULL ? STATUS_GOOD : front_complain_diags(l, l->file.path, &diags);
+}

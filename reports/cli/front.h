@@ -92,6 +92,7 @@ struct options {
 
 /* The commands. They return an exit status. */
 int command_new(const struct options *o);
+int command_upgrade(const struct options *o);
 int command_run(const struct options *o);
 int command_grade(const struct options *o); /* run --grade */
 int command_trace(const struct options *o);
@@ -139,6 +140,8 @@ int front_load_kept(struct loaded *l, const char *path, const struct options *o,
 /* Its two halves. */
 int front_read(struct loaded *l, const char *path, struct text *why);
 int front_parse(struct loaded *l, const char *path, const struct options *o);
+/* Makes l the file with the edits of scenario_upgrade(). It is to be unloaded whatever the status. */
+int front_upgrade(struct loaded *l, const struct text_edits *edits);
 void front_unload(struct loaded *l);
 /* The plan of a case, without these gates and with those put back. NULL: *status says why. */
 struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t without, uint32_t put_back, int *status);

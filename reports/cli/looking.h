@@ -101,6 +101,8 @@ int looking_check_output(const struct options *o);
 /* To standard output, or whole or not at all to the file of -o; if that fails, to standard output, unless JSON has it
  * already. */
 int write_result_file(const struct options *o, const char *text, size_t length);
+/* Whole or not at all; a link's target, not the link. 0, or errno. */
+int write_output(const char *path, const struct text *t);
 
 /* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
 

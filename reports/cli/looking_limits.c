@@ -5,6 +5,7 @@
 #include "reports/cli/looking.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/reason.h"
 
 #define LINES_MAX 256
 
@@ -57,9 +58,13 @@ void looking_add_limits(struct text *t, const struct target *target)
         sp->bounds.horizon);
     text_add(t, "  It did not reorder events that happen at the same instant.\n");
     if (u.n > 0)
-        text_add(t, "  To have an `at end:` line checked, indent it below a line like: rule NAME \"what must hold\"\n");
+        SAY(t,
+            "  To have an `at end:` line checked, [?take away the names of cases before it|indent it below a line "
+            "like: rule NAME \"what must hold\"]\n",
+            scenario_language(target->scenario) > 1);
     if (u.others)
         text_add(t, "  It did not check expectations at a time or after an event, which describe one run.\n");
+    reason_add_simplified(t, target->scenario);
 }
 
 void looking_json_limits(struct text *t, const struct target *target)

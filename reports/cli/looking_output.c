@@ -59,8 +59,7 @@ static int write_through(const char *path, const struct text *t)
     return good ? 0 : ENOSPC;
 }
 
-/* Whole or not at all; a link's target, not the link. 0, or errno. */
-static int write_output(const char *path, const struct text *t)
+int write_output(const char *path, const struct text *t)
 {
     char folder[PATH_MAX], real[PATH_MAX];
     struct stat st;

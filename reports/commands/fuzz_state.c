@@ -9,6 +9,7 @@
 
 #include "fuzz/saved/saved.h"
 #include "reports/text/template.h"
+#include "scenarios/runner/encoding.h"
 
 #define SAVE_EVERY NS_PER_S
 
@@ -216,18 +217,47 @@ int fuzz_state_take_up(struct looked *k)
     return status == STATUS_GOOD ? write_missing(k) : status;
 }
 
-int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep)
+static bool keys_of(const struct scenario *s, const struct options *o, struct keep_keys *keys)
 {
-    struct looked k = {.o = o, .keep = keep};
-    struct keep_what what = {.seed = o->look.seed, .arms = o->look.arms};
-    uint32_t without = front_without(o, l->scenario), put_back = front_put_back(o, l->scenario);
-    struct keep_keys *keys = &what.scenario;
-    if (!keep_scenario(l->scenario, o->setting, o->n_settings, without, put_back, target_signs(o), keys))
-        return front_no_memory();
+    if (!keep_scenario(s, o->setting, o->n_settings, front_without(o, s), front_put_back(o, s), target_signs(o), keys))
+        return false;
     if (o->look.reaches)
         *keys = (struct keep_keys){saved_situations_key(keys->meaning, &o->look.reach),
                                    saved_situations_key(keys->text, &o->look.reach),
                                    saved_situations_key(keys->uncorrected, &o->look.reach)};
+    return true;
+}
+
+struct searched_file {
+    const struct loaded *l;
+    const struct options *o;
+};
+
+static bool keys_before_upgrade(const void *file, uint32_t guess, struct keep_keys *keys)
+{
+    static struct diags diags;
+    const struct searched_file *f = file;
+    size_t n;
+    char *text = scenario_language(f->l->scenario) > 1 ? scenario_downgrade(f->l->scenario, guess, &n) : NULL;
+    if (text == NULL)
+        return false;
+    struct scenario *s = scenario_parse_using(text, n, f->l->file.path, f->o->setting, f->o->n_settings, file_read_used,
+                                              &diags);
+    bool good = s != NULL && keys_of(s, f->o, keys);
+    scenario_free(s);
+    free(text);
+    return good;
+}
+
+int fuzz_state_open(struct loaded *l, const struct options *o, struct keep *keep)
+{
+    struct looked k = {.o = o, .keep = keep};
+    const struct searched_file file = {l, o};
+    struct keep_what what = {
+        .seed = o->look.seed, .arms = o->look.arms, .before_upgrade = keys_before_upgrade, .file = &file};
+    if (!keys_of(l->scenario, o, &what.scenario))
+        return front_no_memory();
     enum keep_result result = keep_open(keep, o->look.state, &what);
+    keep->what.before_upgrade = NULL; /* the folder has told its keys, and `file` ends here */
     return result == KEEP_OK ? STATUS_GOOD : complain_keep(&k, result);
 }

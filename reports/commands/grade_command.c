@@ -113,11 +113,16 @@ static int grade_file(const struct course *course, struct sheet *sheet, const ch
 {
     struct loaded l;
     int status = front_load(&l, path, course->o);
+    bool loaded = status == STATUS_GOOD;
+    struct text_edits edits = {0};
+    if (loaded && scenario_language(l.scenario) == 1) /* the lessons are of language 2 */
+        status = scenario_upgrade(l.scenario, &edits) ? front_upgrade(&l, &edits) : front_no_memory();
+    text_edits_free(&edits);
     bool reads = status == STATUS_GOOD;
     uint32_t i = lesson_of(course, path, reads ? l.scenario : NULL);
-    if (status == STATUS_BROKEN)
-        return status;
-    if (i == NONE32) {
+    if (status == STATUS_BROKEN) {
+        /* nothing can be graded */
+    } else if (i == NONE32) {
         add_stranger(sheet, path);
     } else if (sheet->row[i].path != NULL) {
         add_again(&sheet->row[i], path);
@@ -127,7 +132,7 @@ static int grade_file(const struct course *course, struct sheet *sheet, const ch
         if (reads)
             status = grade_lesson(&sheet->row[i].g, course->given[i], &l);
     }
-    if (reads)
+    if (loaded)
         front_unload(&l);
     return status;
 }

@@ -10,6 +10,7 @@
 #include "reports/text/template.h"
 #include "scenarios/embedded.h"
 #include "scenarios/language/scenario.h"
+#include "scenarios/language/syntax/hints.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -168,6 +169,38 @@ static bool protocol_named(struct text *t, const char *word)
     return false;
 }
 
+/* Clients and products that people know, by the protocol that comes nearest. */
+static const struct {
+    const char *protocol, *names;
+} clients[] = {
+    {"redis-nx", "redisson redis-py ioredis jedis lettuce valkey elasticache memcached"},
+    {"redlock", "redsync node-redlock redlock-py"},
+    {"zookeeper", "curator kazoo zk"},
+    {"etcd", "jetcd etcdctl etcd3"},
+    {"client-go", "kubernetes k8s controller-runtime kubebuilder leaderelection"},
+    {"advisory", "postgres postgresql pg_advisory_lock pgbouncer with_advisory_lock"},
+    {"dynamodb", "dynamo aws-lock-client"},
+    {"shedlock", "quartz db-scheduler"},
+    {"skip-locked", "pg-boss pgboss pgmq que good_job goodjob procrastinate delayed_job hangfire"},
+    {"sqs", "bullmq bull pubsub servicebus service-bus beanstalkd rabbitmq"},
+    {"sidekiq", "resque rq faktory"},
+    {"celery", "kombu dramatiq"},
+    {"graphile", "graphile-worker"},
+    {"solid-queue", "solid_queue activejob"},
+};
+
+static bool client_named(struct text *t, const char *word)
+{
+    for (size_t i = 0; i < sizeof clients / sizeof *clients; i++) {
+        if (!word_among(word, clients[i].names))
+            continue;
+        SAY(t, "# There is no protocol of the name {:shown}. The nearest is {}: check where your client differs.\n",
+            word, clients[i].protocol);
+        return protocol_named(t, clients[i].protocol);
+    }
+    return false;
+}
+
 /* The nearest of all names of words and groups; NULL: none is near, or no memory to look. */
 static const char *nearest(const char *word)
 {
@@ -253,8 +286,8 @@ bool list_words(struct text *t, const char *word, const char **near)
     }
     if (word == NULL || found)
         return true;
-    found = protocol_named(t, word) || all_named(t, word, by_name) || all_named(t, word, by_plural) ||
-            all_named(t, word, by_syntax) || all_named(t, word, by_sentence);
+    found = protocol_named(t, word) || client_named(t, word) || all_named(t, word, by_name) ||
+            all_named(t, word, by_plural) || all_named(t, word, by_syntax) || all_named(t, word, by_sentence);
     if (!found)
         *near = nearest(word);
     return found;

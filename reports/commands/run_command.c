@@ -13,6 +13,7 @@
 #include "reports/text/json.h"
 #include "reports/verdict/description.h"
 #include "reports/verdict/problem.h"
+#include "reports/verdict/reason.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -45,6 +46,7 @@ struct aside {
     struct text reason; /* the same for JSON, on one line */
     const char *path;   /* of the file, as it was given; test points show less of it */
     bool undecided, wrong;
+    bool holds; /* some case does */
 };
 
 static bool case_is_wanted(const struct options *o, const char *name)
@@ -143,6 +145,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     text_done(t, &again);
     t->failed = t->failed || !tally_add(tally, r);
     status = front_status_of(r);
+    aside->holds |= r->verdict == VERDICT_HOLDS;
     totals->cases++;
     totals->unexpected += status == STATUS_FAILED;
     totals->broken += status == STATUS_WRONG;
@@ -277,6 +280,8 @@ static int run_text(const struct loaded *l, const struct options *o, struct text
     struct aside aside = {.errors = front_report(2), .path = l->file.path};
     struct text cases = front_report(1);
     int status = run_cases(l, o, &cases, &aside, totals);
+    if (aside.holds && !o->points && !o->quiet)
+        reason_add_simplified(&cases, l->scenario);
     if (!o->points && (cases.n > 0 || !o->quiet))
         title(t, l);
     text_bytes(t, cases.bytes, cases.n);

@@ -223,7 +223,7 @@ static uint32_t leading_gate(uint32_t gates)
     return gates >> GATE_ATOMIC_CLAIM & 1 ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK;
 }
 
-static struct text gate_names(const struct scenario *s, uint32_t gates)
+struct text reason_gate_names(const struct scenario *s, uint32_t gates)
 {
     struct text names = {0};
     for (uint32_t g = 0; g < GATES_MAX; g++)
@@ -241,7 +241,7 @@ static void add_gates(struct text *t, const struct scenario *s, const struct sim
         text_shown(t, scenario_gate_text(s, lead));
     else
         add_clause(t, plan, &stops->gate[lead]);
-    SAY(t, " ({}[; also {}])", scenario_gate_name(s, lead), gate_names(s, gates & ~(UINT32_C(1) << lead)));
+    SAY(t, " ({}[; also {}])", scenario_gate_name(s, lead), reason_gate_names(s, gates & ~(UINT32_C(1) << lead)));
 }
 
 static void write_sentence(struct reason *out, const struct stops *stops, const struct outcome_file *f,
@@ -255,7 +255,7 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
     } else if (stops->own.did != NULL) {
         text_add(t, ", because ");
         add_clause(t, &r->c->sim, &stops->own);
-        SAY(t, "[ (also {})]", gate_names(f->scenario, out->gates));
+        SAY(t, "[ (also {})]", reason_gate_names(f->scenario, out->gates));
     } else if (out->n_overlaps == 0) {
         bool doubts = out->n_notes + r->n_violations + r->n_undecided > 0 || (r->n_misses > 0 && !r->as_expected);
         SAY(t,
@@ -288,6 +288,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     if (unexplained && !out->stopped_early)
         reason_note_dead(out, r);
     reason_note_unjudged(out, r);
+    reason_note_lacking(out, f->scenario, r);
     write_sentence(out, &stops, f, r);
 }
 

@@ -44,4 +44,9 @@ void reason_note_unjudged(struct reason *out, const struct run *r);
 bool reason_checks_are_off(const struct model_plan *p);              /* it has a `check`, but no lease-check */
 void reason_note_check(struct reason *out, const struct run *asked); /* a run with asides */
 
+/* reason_system.c */
+void reason_note_lacking(struct reason *out, const struct scenario *s, const struct run *r);
+void reason_add_simplified(struct text *t, const struct scenario *s); /* a line for each protocol */
+struct text reason_gate_names(const struct scenario *s, uint32_t gates);
+
 #endif

@@ -156,6 +156,9 @@ void history_stores(struct history *h, const struct record *r)
 
 void history_stores_start(struct history *h)
 {
+    for (const struct register_plan *r = h->plan->registers; r < h->plan->registers + h->plan->n_registers; r++)
+        if (r->first_tag != TAG_NONE)
+            set_value(h, h->plan->stores[r->store].name, NONE16, r->name, (struct value){r->first, r->first_tag});
     for (uint32_t i = 0; i < h->plan->n_cells; i++) {
         const struct cell_plan *cell = &h->plan->cells[i];
         if (h->plan->rows[h->names[cell->name].row].listed)

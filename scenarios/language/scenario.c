@@ -108,6 +108,7 @@ struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t
     if (out != NULL) {
         out->without = without;
         out->put_back = put_back;
+        out->asked_for = s->cases.row[i].with | put_back;
     }
     explain_variant(s, i, off, diags);
     explain_origins(s, diags);
@@ -127,15 +128,16 @@ void compiled_free(struct compiled *c)
 
 /* --- all cases ------------------------------------------------------------------------------------------ */
 
-static void check_case(const struct scenario *s, uint32_t i, struct gates_off off, struct checks *checks,
-                       struct diags *d)
+static void check_case(struct scenario *s, uint32_t i, struct gates_off off, struct checks *checks, struct diags *d)
 {
     struct compiled *out = compile_case(s, i, off, checks, d);
+    if (out != NULL && gates_same(off, s->cases.row[i].off))
+        s->cases.row[i].idle = out->idle;
     compiled_free(out);
 }
 
 /* A line that no case keeps may be one for `--without`: it is checked with its gates turned. */
-static void check_turned(const struct scenario *s, struct checks *checks, struct diags *d)
+static void check_turned(struct scenario *s, struct checks *checks, struct diags *d)
 {
     uint32_t gates = 0;
     for (uint32_t i = 0; i < s->src.lines.n; i++) {
@@ -350,6 +352,7 @@ void scenario_free(struct scenario *s)
 
 const struct diags *scenario_warnings(const struct scenario *s) { return &s->warnings; }
 const char *scenario_title(const struct scenario *s) { return s->title == NULL ? "" : s->title; }
+uint32_t scenario_language(const struct scenario *s) { return s->language; }
 const char *scenario_source(const struct scenario *s) { return s->cites; }
 const char *scenario_lesson(const struct scenario *s) { return s->lesson; }
 int32_t scenario_decided_by(const struct scenario *s) { return s->decided_by; }

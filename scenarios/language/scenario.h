@@ -123,6 +123,7 @@ struct compiled {
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
     uint32_t without, put_back;    /* as scenario_compile() got them */
     uint32_t lacks;                /* the gates that its locks and queues lack, whatever the case says */
+    uint32_t asked_for;            /* the gates that stand behind `with`, or are put back */
     uint32_t idle;                 /* the built-in gates that change none of its runs */
     uint32_t gates_read;           /* those that shaped the plan, whatever a run asks: a bit each */
     struct own_gates own_gates;
@@ -158,6 +159,7 @@ void scenario_free(struct scenario *s);
 const struct diags *scenario_warnings(const struct scenario *s);
 
 const char *scenario_title(const struct scenario *s);
+uint32_t scenario_language(const struct scenario *s);  /* 1 or 2 */
 const char *scenario_source(const struct scenario *s); /* NULL: none */
 const char *scenario_lesson(const struct scenario *s);
 int32_t scenario_decided_by(const struct scenario *s);      /* a gate, or -1 */
@@ -184,6 +186,10 @@ const char *scenario_origin(const struct scenario *s, uint32_t origin);
 uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h);
 /* The same with the library's protocols as they were before their correction. False: no memory. */
 bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h);
+
+/* Calls back for each protocol in use whose header has a comment `# Simplified: TEXT`. The text lasts for the call. */
+typedef void (*simplified_fn)(void *context, const char *protocol, const char *text);
+void scenario_simplified(const struct scenario *s, simplified_fn each, void *context);
 
 bool text_is_protocol(const char *text, size_t n); /* it has protocols and is no scenario */
 enum protocol_text { PROTOCOL_SUMMARY, PROTOCOL_CHECKED_SUMMARY, PROTOCOL_CANONICAL };
@@ -238,6 +244,27 @@ bool scenario_check(const struct scenario *s, struct diags *diags);
 char *scenario_print(const struct scenario *s, size_t *length);
 /* A hash of the file and its protocols, without comments, layout, title, questions and descriptions. 0: no memory. */
 uint64_t scenario_meaning(const struct scenario *s);
+
+/* --- from language 1 to 2 ------------------------------------------------------------------------ */
+
+#define END_RULE "at-end" /* in language 2, the rule of the `at end:` lines that name no case */
+
+/* So many bytes of a line, from this column on, become the text. */
+struct text_edit {
+    uint32_t line, column, length;
+    const char *text; /* ASCII */
+};
+struct text_edits {
+    struct text_edit *row; /* in the order of the file */
+    uint32_t n;
+    void *arena;
+};
+/* What makes a file of language 1 say the same in language 2. False: no memory. Free the edits in either case. */
+bool scenario_upgrade(const struct scenario *s, struct text_edits *out);
+bool protocol_file_upgrade(const char *text, size_t n, struct text_edits *out); /* no edits: it is of language 2 */
+void text_edits_free(struct text_edits *e);
+/* What a file of language 2 may have been before its upgrade; malloc'd. Guesses count from 0. NULL: there are no more. */
+char *scenario_downgrade(const struct scenario *s, uint32_t guess, size_t *length);
 
 /* --- a finding as a file ----------------------------------------------------------------------- */
 

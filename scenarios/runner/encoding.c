@@ -119,6 +119,99 @@ enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int 
     return FILE_OK;
 }
 
+/* --- editing a file as it was saved -------------------------------------------------------------------- */
+
+struct editing {
+    const char *in;
+    size_t n, at;
+    struct encoding e;
+    char *out;
+    size_t length;
+    uint32_t line, column; /* of the unit at `at`, as the lexer counts them */
+    bool cr;               /* a lone CR ends a line */
+    const char *line_end;  /* as the file's first line has it */
+};
+
+static uint32_t unit_ahead(const struct editing *x, size_t units)
+{
+    return x->at + (units + 1) * x->e.width <= x->n ? unit_at(x->in + x->at + units * x->e.width, &x->e) : 0;
+}
+
+static void find_line_end(struct editing *x)
+{
+    size_t i = 0, crs = 0;
+    while (unit_ahead(x, i) != '\r' && unit_ahead(x, i) != '\n' && (i + 1) * x->e.width <= x->n)
+        i++;
+    while (unit_ahead(x, i + crs) == '\r')
+        crs++;
+    x->cr = crs > 0 && unit_ahead(x, i + crs) != '\n';
+    x->line_end = x->cr ? "\r" : crs > 0 ? "\r\n" : "\n";
+}
+
+static void pass_unit(struct editing *x, bool copy)
+{
+    unsigned char utf8[4];
+    uint32_t unit = unit_ahead(x, 0);
+    bool half = x->e.width == 2 && unit >= 0xD800 && unit < 0xE000;
+    x->column += x->e.width == 1 ? 1 : half ? 2 : (uint32_t)put_utf8(utf8, unit);
+    if (unit == '\n' || (unit == '\r' && x->cr && unit_ahead(x, 1) != '\n')) {
+        x->line++;
+        x->column = 1;
+    }
+    memcpy(x->out + x->length, x->in + x->at, x->e.width);
+    x->length += copy ? x->e.width : 0;
+    x->at += x->e.width;
+}
+
+static void pass_byte_order_marks(struct editing *x)
+{
+    size_t units = x->e.width == 1 ? 3 : 1;
+    while (x->e.width == 1 ? x->n - x->at >= 3 && memcmp(x->in + x->at, "\xEF\xBB\xBF", 3) == 0
+                           : unit_ahead(x, 0) == BYTE_ORDER_MARK)
+        for (size_t i = 0; i < units; i++)
+            pass_unit(x, true);
+    x->column = 1;
+}
+
+static void put_ascii(struct editing *x, char c)
+{
+    memset(x->out + x->length, 0, x->e.width);
+    x->out[x->length + (x->e.big_endian ? x->e.width - 1 : 0)] = c;
+    x->length += x->e.width;
+}
+
+static void apply(struct editing *x, const struct text_edit *edit)
+{
+    while (x->at + x->e.width <= x->n && (x->line < edit->line || x->column < edit->column + edit->length))
+        pass_unit(x, x->line < edit->line || x->column < edit->column);
+    for (const char *c = edit->text; *c != '\0'; c++) {
+        for (const char *end = x->line_end; *c == '\n' && *end != '\0'; end++)
+            put_ascii(x, *end);
+        if (*c != '\n')
+            put_ascii(x, *c);
+    }
+}
+
+char *file_edited(const char *bytes, size_t *n, const struct text_edits *edits)
+{
+    const struct encoding *wide = detect(bytes, *n);
+    struct editing x = {.in = bytes, .n = *n, .e = wide != NULL ? *wide : (struct encoding){1, false}, .line = 1};
+    size_t room = *n + 1;
+    for (uint32_t i = 0; i < edits->n; i++)
+        room += 2 * x.e.width * strlen(edits->row[i].text);
+    x.out = calloc(room, 1);
+    if (x.out == NULL)
+        return NULL;
+    find_line_end(&x);
+    pass_byte_order_marks(&x);
+    for (uint32_t i = 0; i < edits->n; i++)
+        apply(&x, &edits->row[i]);
+    memcpy(x.out + x.length, bytes + x.at, *n - x.at);
+    *n = x.length + (*n - x.at);
+    x.out[*n] = '\0';
+    return x.out;
+}
+
 struct used_file file_read_used(const char *scenario_file, const char *name)
 {
     char path[PLACE_BYTES];

@@ -207,7 +207,8 @@ static enum role role_of(const struct run *r, const struct violation *v, bool na
     for (uint32_t i = 0; i < c->n_expected; i++)
         if (r->broken_by[i] > 0 && query_broken_with(r->sim, v->invariant) >> c->expected[i].invariant & 1)
             return ROLE_AND_THEN;
-    return kind == INV_PROTOCOL && behind ? ROLE_AND_THEN : ROLE_UNEXPECTED;
+    bool follows = kind == INV_PROTOCOL || strcmp(rule_of(&c->model, v->invariant)->name, END_RULE) == 0;
+    return follows && behind ? ROLE_AND_THEN : ROLE_UNEXPECTED;
 }
 
 /* Finds for each violation that the case names the one that broke. Returns the record of the first; NONE32:

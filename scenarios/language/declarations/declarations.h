@@ -41,6 +41,7 @@ void complain_other_queue(struct compile *c, const struct token *at, uint16_t jo
 void declare_queue(struct compile *c);
 
 /* table.c */
+struct word_value take_cell(struct compile *c, uint8_t *type);    /* a literal with its sign, a param, or none */
 void step_finds_row(struct compile *c, const struct token *step); /* `update`, `insert`: their columns and rows */
 void sort_rows(struct compile *c);
 /* The table whose name stands at t; NONE16: it is none of a table. */
@@ -68,5 +69,9 @@ void declare_table(struct compile *c);
 void layout_servers(struct compile *c);
 uint16_t take_server(struct compile *c); /* one that has a table; else NONE16 and a problem */
 void declare_server(struct compile *c);
+
+/* A store's value of this key. key NULL: the lone one. */
+void register_name(struct compile *c, uint16_t store, const char *key, char *out, size_t size);
+uint16_t register_get(struct compile *c, uint16_t store, const char *key);
 
 #endif

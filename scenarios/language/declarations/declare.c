@@ -424,6 +424,55 @@ struct store_line {
     uint32_t seen;
 };
 
+void register_name(struct compile *c, uint16_t store, const char *key, char *out, size_t size)
+{
+    const char *name = name_text(c, c->stores.row[store].name);
+    size_t n = append_text(out, size, 0, name);
+    if (key != NULL)
+        append_text(out, size, append_text(out, size, n, "/"), key);
+}
+
+uint16_t register_get(struct compile *c, uint16_t store, const char *key)
+{
+    char text[NAME_BYTES_MAX * 2 + 2];
+    register_name(c, store, key, text, sizeof text);
+    name_id name = name_of(c, text);
+    while (c->register_of.n <= name && !c->arena->failed)
+        LIST_ADD(c->arena, &c->register_of);
+    if (c->arena->failed)
+        return 0;
+    if (c->register_of.row[name] != 0)
+        return (uint16_t)(c->register_of.row[name] - 1);
+    *LIST_ADD(c->arena, &c->registers) = (struct register_plan){.name = name, .store = store, .lone = key == NULL};
+    c->register_of.row[name] = c->registers.n;
+    return (uint16_t)(c->registers.n - 1);
+}
+
+/* KEY VALUE, or = VALUE for the store's name alone. */
+static void take_first_value(struct compile *c)
+{
+    const struct token *key = c->t++;
+    uint8_t type;
+    struct word_value v = take_cell(c, &type);
+    uint16_t reg = register_get(c, (uint16_t)(c->stores.n - 1), key->kind == T_EQ ? NULL : key->text);
+    if (c->bad || c->arena->failed)
+        return;
+    if (c->registers.row[reg].first_tag != TAG_NONE)
+        complain(c, key, "'%s' has a first value already; remove one", key->kind == T_EQ ? "the store" : key->text);
+    c->registers.row[reg].first = v.v;
+    c->registers.row[reg].first_tag = (uint16_t)v.tag;
+}
+
+static bool first_value_is_next(struct compile *c)
+{
+    if (c->t->kind != T_WORD)
+        return c->t->kind == T_EQ;
+    c->t++;
+    bool value = peek_literal(c) != NULL || c->t->kind == T_MINUS;
+    c->t--;
+    return value;
+}
+
 static void store_option(struct compile *c, struct store_plan *store, struct store_line *l)
 {
     static const char *const words[] = {"at", "marks", "forgets", "guarded"};
@@ -444,6 +493,8 @@ static void store_option(struct compile *c, struct store_plan *store, struct sto
     } else if (take_word(c, "guarded")) {
         need_word(c, "by");
         l->guard = take_name(c, "the name of a lock");
+    } else if (first_value_is_next(c)) {
+        take_first_value(c);
     } else if (c->t->kind == T_WORD) {
         complain_unknown(c, c->t, "option of a store", words, 4);
     } else {

@@ -102,8 +102,7 @@ void column_holds(struct compile *c, const struct token *at, uint16_t table, uin
 
 /* --- values ------------------------------------------------------------------------------------------- */
 
-/* A literal with its sign, a param, or none. */
-static struct word_value take_cell(struct compile *c, uint8_t *type)
+struct word_value take_cell(struct compile *c, uint8_t *type)
 {
     const struct token *at = c->t, *t = at->kind == T_MINUS && at->glued ? at + 1 : at;
     *type = TYPE_NONE;

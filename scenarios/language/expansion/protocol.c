@@ -310,3 +310,39 @@ uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h)
     }
     return h;
 }
+
+/* The header is the comments above the protocol's line. A further line of one entry is indented. */
+static void tell_simplified(const struct protocol *p, simplified_fn each, void *context)
+{
+    static const char begins[] = "# Simplified: ", goes_on[] = "#   ";
+    const struct line *lines = p->src->lines.row;
+    char text[1024] = "";
+    uint32_t i = p->line;
+    while (i > 0 && (lines[i - 1].n == 0 || lines[i - 1].first == 0))
+        i--;
+    while (i < p->line && (lines[i].n > 0 || strncmp(lines[i].comment, begins, sizeof begins - 1) != 0))
+        i++;
+    if (i == p->line)
+        return;
+    (void)snprintf(text, sizeof text, "%s", lines[i].comment + sizeof begins - 1);
+    for (i++; i < p->line && lines[i].n == 0 && strncmp(lines[i].comment, goes_on, sizeof goes_on - 1) == 0; i++)
+        (void)snprintf(text + strlen(text), sizeof text - strlen(text), " %s", lines[i].comment + sizeof goes_on - 1);
+    each(context, p->name, text);
+}
+
+static bool is_used(const struct scenario *written, const struct protocol *p)
+{
+    for (uint32_t i = 0; i < written->src.lines.n; i++) {
+        const struct token *t = source_start(&written->src, &written->src.lines.row[i]);
+        if (names_protocol(t) && token_is(&t[2], p->name))
+            return true;
+    }
+    return false;
+}
+
+void scenario_simplified(const struct scenario *s, simplified_fn each, void *context)
+{
+    for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
+        if (is_used(unexpanded(s), p))
+            tell_simplified(p, each, context);
+}

@@ -160,30 +160,6 @@ static struct expr unary(struct compile *c, const struct token *at, enum expr_co
 
 /* --- registers ----------------------------------------------------------------------------------------------- */
 
-static void register_name(struct compile *c, uint16_t store, const char *key, char *out, size_t size)
-{
-    const char *name = name_text(c, c->stores.row[store].name);
-    size_t n = append_text(out, size, 0, name);
-    if (key != NULL)
-        append_text(out, size, append_text(out, size, n, "/"), key);
-}
-
-uint16_t register_get(struct compile *c, uint16_t store, const char *key)
-{
-    char text[NAME_BYTES_MAX * 2 + 2];
-    register_name(c, store, key, text, sizeof text);
-    name_id name = name_of(c, text);
-    while (c->register_of.n <= name && !c->arena->failed)
-        LIST_ADD(c->arena, &c->register_of);
-    if (c->arena->failed)
-        return 0;
-    if (c->register_of.row[name] != 0)
-        return (uint16_t)(c->register_of.row[name] - 1);
-    *LIST_ADD(c->arena, &c->registers) = (struct register_plan){name, store, key == NULL, 0};
-    c->register_of.row[name] = c->registers.n;
-    return (uint16_t)(c->registers.n - 1);
-}
-
 /* A store of which only keys are touched is no register itself. */
 static void complain_keys(struct compile *c, const struct token *at, uint16_t store)
 {

@@ -33,7 +33,6 @@ void take_session_clause(struct compile *c, struct instr *i); /* into token_expr
 /* expr.c */
 struct expr take_inner_expr(struct compile *c); /* a part of the expression under way */
 struct expr expr_push(struct compile *c, struct expr_op op, enum value_type type);
-uint16_t register_get(struct compile *c, uint16_t store, const char *key); /* key NULL: the lone one */
 
 /* program.c */
 void variable_used(struct compile *c, uint32_t variable);

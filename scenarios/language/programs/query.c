@@ -186,7 +186,7 @@ static bool cell_is_next(struct compile *c)
 }
 
 /* TABLE/[EXPR].COLUMN or TABLE/KEY.COLUMN */
-static struct expr take_cell(struct compile *c)
+static struct expr take_table_cell(struct compile *c)
 {
     const struct token *at = c->t;
     uint16_t table = take_visible_table(c);
@@ -231,7 +231,7 @@ bool take_table_value(struct compile *c, struct expr *out)
     else if (c->scans > 0 && take_word(c, "now"))
         *out = expr_push(c, (struct expr_op){EX_NOW, c->scanned[c->scans - 1], 0, 0}, TYPE_NS);
     else if (cell_is_next(c))
-        *out = take_cell(c);
+        *out = take_table_cell(c);
     else if (take_scanned_column(c, out))
         return true;
     else if (at_word(c, "next") && !is_own_name(c))

@@ -101,20 +101,30 @@ const char *tokens_text(struct arena *a, const struct token *from, const struct 
     return text;
 }
 
-void out_line(struct out *o, const struct source *src, const struct line *line)
+void out_line_begin(struct out *o, const struct line *line)
 {
     if (line->blank_before)
         out_text(o, "\n");
     for (uint32_t i = 0; i < line->depth; i++)
         out_text(o, "  ");
-    const struct token *first = &src->tokens.row[line->first];
-    if (line->n > 0)
-        out_tokens(o, first, first + line->n);
+}
+
+void out_line_end(struct out *o, const struct line *line)
+{
     if (line->n > 0 && line->comment != NULL)
         out_text(o, "  ");
     if (line->comment != NULL)
         out_text(o, line->comment);
     out_text(o, "\n");
+}
+
+void out_line(struct out *o, const struct source *src, const struct line *line)
+{
+    const struct token *first = &src->tokens.row[line->first];
+    out_line_begin(o, line);
+    if (line->n > 0)
+        out_tokens(o, first, first + line->n);
+    out_line_end(o, line);
 }
 
 char *scenario_print(const struct scenario *s, size_t *length)

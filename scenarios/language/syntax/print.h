@@ -24,3 +24,6 @@ void out_line(struct out *o, const struct source *src, const struct line *line);
 const char *tokens_text(struct arena *a, const struct token *from, const struct token *to);
 
 #endif
+/* What out_line() puts before the tokens, and behind them. */
+void out_line_begin(struct out *o, const struct line *line);
+void out_line_end(struct out *o, const struct line *line);

@@ -17,6 +17,7 @@ struct case_row {
     uint32_t line; /* index of its line */
     struct gates_off off;
     uint32_t with, without;                 /* the gates that its line names, a bit each */
+    uint32_t idle;                          /* as in struct compiled, once the file is checked */
     uint32_t lacks;                         /* what its locks and queues lack, whatever the line says */
     uint32_t result;                        /* token index of `holds` or `violates`, or of the end of the line */
     uint16_t clock, token_mode, count_mode; /* NONE16, or what `with` chose */
@@ -106,7 +107,6 @@ static inline uint32_t gates_off_by_default(const struct scenario *s)
 void tree_read_services(struct scenario *s, struct diags *d);
 /* Whether this is an `at end:` that names no case, and stands in no rule. Language 2 makes a rule of such lines. */
 bool line_requires(const struct scenario *s, const struct line *line);
-#define END_RULE "at-end"
 void tree_add_end_rule(struct scenario *s, struct diags *d);
 /* Gives a file without a `case` line the case `today`. */
 void imply_case(struct source *src, struct arena *a);

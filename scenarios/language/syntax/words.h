@@ -46,8 +46,8 @@
       "[at NODE] [token none]", "declares a lock service; with `token none` it gives no fencing token",             \
       "lock backup central ttl 10s")                                                                                   \
     X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
-      "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK]",                                     \
-      "declares a key-value store; use NAME/KEY for a key, or NAME alone for a single value", "store archive at w2")   \
+      "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK] [KEY VALUE]... [= VALUE]",                                     \
+      "declares a key-value store; use NAME/KEY for a key, or NAME alone for a single value. Both may have a first value", "store archive at w2")   \
     X("group", WORDS_DECLARATIONS, 1, top_group, "group NAME = NAME...",                                               \
       "gives one name to several nodes or services", "group east = w1 leader.1 leader.2")                              \
     X("may", WORDS_MAY, 1, top_may, "may FAULT ...", "lets a search try this fault; `run` ignores it",                 \

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * reason_system.c - where a result says more of the model than of the real system.
+ */
+#include "reports/text/template.h"
+#include "reports/verdict/reason.h"
+
+static void add_simplified(void *t, const char *protocol, const char *text)
+{
+    SAY(t, "  The model of {:shown} is simplified: {:shown}\n", protocol, text);
+}
+
+void reason_add_simplified(struct text *t, const struct scenario *s) { scenario_simplified(s, add_simplified, t); }
+
+static bool has_real_system(const struct scenario *s, const struct compiled *c)
+{
+    return c->lacks != 0 || scenario_hash_protocols(s, 0) != 0;
+}
+
+/* Language 1 gives a file the safeguards that its system lacks. Plays the case without them. */
+void reason_note_lacking(struct reason *out, const struct scenario *s, const struct run *r)
+{
+    const struct compiled *c = r->c;
+    uint32_t given = (GATES_OF_USER | c->lacks) & ~c->model.off_for_all & ~c->idle & ~c->asked_for;
+    if (c->model.language > 1 || given == 0 || !has_real_system(s, c) || out->n_notes == NOTES_MAX)
+        return;
+    struct diags diags;
+    struct compiled *real = scenario_compile(s, (uint32_t)scenario_case_find(s, c->name), c->without | given,
+                                             c->put_back, &diags);
+    if (real != NULL && real->sim.limits.steps > 20 * r->events + 10000)
+        real->sim.limits.steps = 20 * r->events + 10000; /* without them it may never end */
+    struct run *again = real == NULL ? NULL : run_for_verdict(real);
+    out->failed = out->failed || diags.no_memory || (real != NULL && again == NULL);
+    uint32_t broken = 0;
+    while (again != NULL && broken < again->n_violations && !run_counts(again, broken))
+        broken++;
+    if (again != NULL && again->verdict == VERDICT_VIOLATES && broken < again->n_violations)
+        out->note[out->n_notes++] = PHRASE("it violates {} unless you supply [{}|a safeguard], which language 1 takes "
+                                           "for granted and the real system lacks",
+                                           rule_of(&real->model, again->violation[broken].invariant)->name,
+                                           reason_gate_names(s, out->gates & given));
+    run_free(again);
+    compiled_free(real);
+}
