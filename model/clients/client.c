@@ -12,6 +12,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/plan/within.h"
 #include "model/queries/query.h"
 #include "model/tables/connection.h"
 #include "model/tables/session.h"
@@ -422,7 +423,8 @@ void client_send(struct m *m, uint16_t client, uint16_t verb, name_id object, co
     if (within > 0)
         client_limit(m, client, within);
     else
-        client_call_timer(m, client, m->clients[client].call, timeout, TIMER_KEEPS);
+        client_call_timer(m, client, m->clients[client].call, timeout,
+                          within == WITHIN_FOREVER ? TIMER_RETRY : TIMER_KEEPS);
 }
 
 static ALWAYS_INLINE void step_act(struct m *m, uint16_t client, const struct instr *k)
@@ -537,6 +539,12 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
     const struct instr *k = client_instr(m, client);
     ASSERT(m->clients[client].call == call);
     m->calls[call].timer = NONE32;
+    if (k->within == WITHIN_FOREVER) { /* its connection repeats what was lost, and the table answers as before */
+        if (!sim_flies(m->s, call))
+            call_send(m, call);
+        client_call_timer(m, client, call, REQUEST_TIMEOUT_NS, TIMER_RETRY);
+        return;
+    }
     if (step_watches(m->p, k) && !section_only_tries(m, client)) {
         watch_send(m, client);
         return;

@@ -9,6 +9,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/plan/within.h"
 #include "model/queries/expr.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
@@ -82,6 +83,13 @@ void watch_send(struct m *m, uint16_t client)
         client_limit(m, client, k->within);
 }
 
+static void finish_unsent(struct m *m, uint16_t client, uint16_t call, name_id object)
+{
+    client_record(m, client, V_UPDATES, object, NULL, 0);
+    table_finish(m, call);
+    client_next(m, client);
+}
+
 void act_statement(struct m *m, uint16_t client, const struct instr *k)
 {
     uint16_t row = statement_row(m, client, k);
@@ -120,6 +128,8 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
     struct value none = value_none();
     if (step_watches(m->p, k))
         watch_send(m, client);
+    else if (k->within == WITHIN_UNSENT)
+        finish_unsent(m, client, call, object);
     else
         client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
 }
@@ -203,6 +213,8 @@ void statement_answered(struct m *m, uint16_t client, uint16_t call, const struc
         client_record(m, client, V_GETS, m->p->rows[row].name, &none, 1);
     else
         take_change(m, client, c, row, msg);
+    if (k->op == OP_GET && k->step_end != 0 && k->var != NONE16 && g->held)
+        m->clients[client].last_job = (uint16_t)(row_resource(m->p, row) + 1); /* a protocol picks one of its jobs */
     if (k->var != NONE16)
         take_row(m, client, k, call, row, k->op == OP_GET ? -1 : msg->arg[REPLY_GRANT]);
     client_next(m, client);

@@ -129,7 +129,7 @@ static void stop_waiting(struct m *m, uint16_t call)
         k->answer = ANS_REFUSED;
         k->reply[REPLY_ERROR] = ERR_UNREACHABLE;
     }
-    if (k->waiting && k->timer == NONE32 && call_step(m, call)->within == 0)
+    if (k->waiting && k->timer == NONE32 && call_step(m, call)->within <= 0)
         client_call_timer(m, k->client, call, REQUEST_TIMEOUT_NS, TIMER_KEEPS);
 }
 

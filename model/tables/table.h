@@ -27,8 +27,9 @@ static inline bool step_watches(const struct model_plan *p, const struct instr *
 {
     return k->op == OP_GET && p->statements[k->statement].waits;
 }
-void watch_sent(struct m *m, uint16_t call); /* its client will ask again, unless the table holds the call back */
-void watches_faulted(struct m *m);           /* a fault began or ended */
-void tables_changed(struct m *m);            /* after an event that may have changed rows: for watches and `alive` */
+void watch_sent(struct m *m, uint16_t call);   /* its client will ask again, unless the table holds the call back */
+void watches_faulted(struct m *m);             /* a fault began or ended */
+void table_finish(struct m *m, uint16_t call); /* `finish`: does the call at once, and does not answer it */
+void tables_changed(struct m *m);              /* after an event that may have changed rows: for watches and `alive` */
 
 #endif

@@ -424,6 +424,14 @@ static enum speaks speaker_of(const struct table *t, uint16_t call, uint32_t row
     return k->arg[ARG_SPEAKS] >= 0 ? SPEAKS_FOR_OWN : SPEAKS_FOR_NOBODY;
 }
 
+/* A protocol's thread, or its search through the table. If that gives a job up, it does not speak for an attempt that
+ * its process once had. */
+static bool is_sweep(const struct table *t, const struct call *k)
+{
+    const struct instr *step = instr_of(t, k);
+    return step->origin != 0 && (step->step_end == 0 || k->reg == NONE16);
+}
+
 static bool may_change(struct table *t, uint16_t verb, const struct touch *x, const struct call *k)
 {
     if (k->kind == REQ_ERASE && verb == V_CHANGES)
@@ -460,6 +468,8 @@ bool table_change(struct table *t, uint16_t call, uint32_t row)
         table_broken(t, call, FAIL_UNTIL);
         return false;
     }
+    if (change == CHANGE_FINISH && is_sweep(t, k) && !touch_of(t, row, k, k->client).own)
+        k->arg[ARG_SPEAKS] = -1;
     struct touch x = touch_of(t, row, k, change == CHANGE_GRANT ? row_grantee(t->m, call, is.owner) : k->client);
     enum speaks speaks = speaker_of(t, call, row, change, &x);
     uint16_t verb = verb_of(t, change, &x);
@@ -498,6 +508,22 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
 {
     if (table_prepare(t, call, row) && table_change(t, call, row))
         call_answer(t->m, call, ANS_OK);
+}
+
+/* The server takes no part in this, so it may be down or paused. */
+void table_finish(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    struct table t = table_of(m, k->service);
+    uint32_t row = k->reg;
+    if (!m->rows[row].exists || !touch_of(&t, row, k, k->client).own ||
+        judge_is_done(m->p, t.plan, column_before(&t, row, t.plan->state)))
+        return;
+    services_change(m);
+    k->flags |= CALL_LOGGED;
+    if (table_prepare(&t, call, row) && table_change(&t, call, row) && m->p->watched)
+        tables_changed(m);
+    k->flags &= (uint8_t)~CALL_LOGGED;
 }
 
 void table_change_holder(struct table *t, const struct call *k, uint32_t row, enum change change)

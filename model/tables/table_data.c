@@ -2,6 +2,7 @@
  *
  * table_data.c - the rows of a table at the start, after a crash and after a restore.
  */
+#include "model/plan/within.h"
 #include "model/tables/session.h"
 #include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
@@ -52,6 +53,19 @@ static void lose_memory(const struct table *t)
     call_forget_served(m, t->service, true);
 }
 
+/* A statement without a time limit finds its connection closed when it is sent again. */
+static void close_connections(struct m *m, uint16_t service)
+{
+    for (uint16_t client = 0; client < m->p->n_clients; client++) {
+        uint16_t call = m->clients[client].call;
+        if (call == NONE16 || m->calls[call].service != service ||
+            m->p->code[m->clients[client].pc].within != WITHIN_FOREVER)
+            continue;
+        m->calls[call].answer = ANS_REFUSED;
+        m->calls[call].reply[REPLY_ERROR] = ERR_UNREACHABLE;
+    }
+}
+
 /* What was committed is on disk and survives, but for `losing everything` and `in memory`. */
 void table_crashed(struct m *m, uint16_t service, enum losing losing)
 {
@@ -64,6 +78,7 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
         m->numbers[t.table] = 0;
     else if (t.plan->in_memory)
         lose_memory(&t);
+    close_connections(m, service);
     for (uint32_t i = 0; i < t.plan->rows && losing == LOSING_EVERYTHING; i++) {
         uint32_t row = t.plan->first_row + i;
         m->rows[row].exists = m->rows[row].held = m->rows[row].granted = 0; /* what was promised lapses all the same */

@@ -5,6 +5,7 @@
  * A column may be called `within`, so `set a 1 within 5s` has two readings. It sets that column if the file uses the
  * word as a name anywhere else, or if version 0.1 could read the file. After a comma, it is always a time limit.
  */
+#include "model/plan/within.h"
 #include "scenarios/language/compiler/compile.h"
 
 enum { WITHIN_UNKNOWN, WITHIN_KEYWORD, WITHIN_COLUMN, WITHIN_AS_RELEASED };
@@ -129,6 +130,17 @@ const struct token *without_time_limit(struct compile *c, const struct token *st
     }
 }
 
+/* A `param` may be called `forever`. */
+static ns take_limit(struct compile *c, const struct token *step, uint32_t start)
+{
+    if (!at_word(c, "forever") || peek_literal(c) != NULL)
+        return take_duration(c, 1);
+    if (c->code.n != start + 1 || c->code.row[start].statement == NONE32 || token_is(step, "wait"))
+        complain(c, c->t, "only an update, insert, delete or read of a row can wait forever; give a duration");
+    c->t++;
+    return WITHIN_FOREVER;
+}
+
 void take_with_time_limit(struct compile *c, word_handler take)
 {
     const struct token *limit, *step = without_time_limit(c, c->t, &limit);
@@ -145,7 +157,7 @@ void take_with_time_limit(struct compile *c, word_handler take)
         return;
     const struct token *end = c->t;
     c->t = limit + 1;
-    ns within = take_duration(c, 1);
+    ns within = take_limit(c, step, start);
     if (c->t != limit_end(limit))
         complain_expected(c, "the end of the line");
     c->t = end;

@@ -278,11 +278,13 @@ struct scope scope_below(struct scope in)
     return in;
 }
 
-/* t: behind the bracket of [NAME = CHOICE] or [NAME != CHOICE]. */
+/* t: behind the bracket of [NAME = CHOICE] or [NAME != CHOICE]. A parameter that is left out is `none`. */
 static bool choice_holds(struct expander *x, struct scope in, const struct token *t)
 {
     const struct parameter *p = parameter_find(in.instance->protocol, t->text);
     const struct binding *b = binding_at(in, t);
+    if (p != NULL && p->optional && token_is(&t[2], "none") && t[3].kind == T_CLOSE)
+        return (b == NULL) == (t[1].kind == T_EQ);
     if (p == NULL || b == NULL || p->kind != BIND_CHOICE || t[2].kind != T_WORD || t[3].kind != T_CLOSE) {
         diag_add(x->diags, scope_place(x, in, t), "expected a parameter and one of its choices, as in [acks = late]");
         return false;

@@ -89,7 +89,10 @@ static void read_parameter(struct scenario *s, struct protocol *p, const struct 
         for (; t[1].kind == T_BAR && t[2].kind == T_WORD; t += 2)
             *LIST_ADD(&s->arena, &row.choices) = t[2].text;
     }
-    if (t[1].kind == T_EQ)
+    if (t[1].kind == T_EQ && (row.kind == BIND_DURATION || row.kind == BIND_NUMBER) && token_is(&t[2], "none") &&
+        t[3].kind == T_END)
+        row.optional = true;
+    else if (t[1].kind == T_EQ)
         row.fallback = &t[2];
     else if (t[1].kind != T_END)
         diag_add(d, token_place(&t[1]), "expected '=' and a default, or the end of the line");

@@ -2,7 +2,8 @@
  *
  * protocol_check.c - a protocol file on its own: recognises it, checks it and describes it.
  *
- * The check appends a small scenario that uses every action, once with the defaults and once for each choice.
+ * The check appends a small scenario that uses every action, once with the defaults and once for each choice
+ * and each parameter that may be left out.
  */
 #include <stdlib.h>
 
@@ -84,9 +85,13 @@ static void check_with(const struct protocol *p, uint32_t chosen, const char *ch
 static void check(const struct protocol *p, struct diags *d)
 {
     check_with(p, NONE32, "", d);
-    for (uint32_t i = 0; i < p->parameters.n; i++)
-        for (uint32_t k = 0; k < p->parameters.row[i].choices.n; k++)
-            check_with(p, i, p->parameters.row[i].choices.row[k], d);
+    for (uint32_t i = 0; i < p->parameters.n; i++) {
+        const struct parameter *row = &p->parameters.row[i];
+        if (row->optional)
+            check_with(p, i, parameter_example(row), d);
+        for (uint32_t k = 0; k < row->choices.n; k++)
+            check_with(p, i, row->choices.row[k], d);
+    }
 }
 
 static void describe(struct out *o, const struct protocol *p)

@@ -17,6 +17,7 @@ void take_rest(struct compile *c, struct instr *i); /* the options, in any order
 void statement_start(struct compile *c, uint16_t table, bool has_row);
 uint32_t statement_add(struct compile *c); /* c->statement, with its sets and captures */
 void step_update(struct compile *c);
+void step_finish(struct compile *c);
 void step_insert(struct compile *c);
 void step_get(struct compile *c);
 bool row_variable_is_next(const struct compile *c); /* a variable that holds a row */

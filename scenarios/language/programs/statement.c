@@ -19,6 +19,7 @@
  *       where state = "running"
  *       [complete-token] and epoch = job.epoch
  */
+#include "model/plan/within.h"
 #include "scenarios/language/programs/programs_part.h"
 
 void statement_start(struct compile *c, uint16_t table, bool has_row)
@@ -229,6 +230,31 @@ void step_update(struct compile *c)
     need_word(c, "set");
     take_sets(c);
     take_rest(c, &i);
+}
+
+/* finish ROW: an update to the first `done` state, which is not sent. */
+void step_finish(struct compile *c)
+{
+    struct instr i = instr_none(OP_UPDATE);
+    const struct token *at = ++c->t;
+    if (c->in_transaction)
+        complain(c, at - 1, "'finish' sends nothing, so it cannot be part of a transaction; use 'update'");
+    else if (!row_variable_is_next(c))
+        complain_expected(c, "a variable that holds a row of a table 'as queue'");
+    if (c->bad || !take_target(c, &i))
+        return;
+    const struct table_plan *t = &c->tables.row[i.table];
+    if (t->kind != TABLE_QUEUE || is_locked_queue(t) || t->done.n == 0) {
+        complain(c, at, "'finish' needs a row of a table with 'as queue owner'");
+    } else {
+        const struct word_value *done = &c->words.row[t->done.first];
+        *LIST_ADD(c->arena, &c->sets) = (struct set_plan){t->state, c->exprs.n};
+        *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_CONST, 0, (uint32_t)done->tag, done->v};
+        *LIST_ADD(c->arena, &c->exprs) = (struct expr_op){EX_END, 0, 0, 0};
+    }
+    i.within = WITHIN_UNSENT;
+    i.statement = statement_add(c);
+    emit_instr(c, i);
 }
 
 void step_insert(struct compile *c)

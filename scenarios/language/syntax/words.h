@@ -159,6 +159,10 @@
       "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42")                  \
     X("rollback", WORDS_TABLES, 1, step_rollback, "rollback", "undoes the transaction and leaves its block",           \
       "table tasks at db\n  row 42 state \"ready\"\nw2.two:\n  transaction db:\n    delete tasks/42\n    rollback")    \
+    X("finish", WORDS_TABLES, 1, step_finish, "finish ROW",                                                            \
+      "marks a job as done without a message, if this worker still has it; for a queue that is never told",            \
+      "table tasks\n  as queue owner who done state = \"done\"\n  row 42 state \"ready\" who none\n"                   \
+      "w2.two:\n  update first tasks set who me as task\n  finish task")                                               \
     X("promote", WORDS_STEPS, 0, NULL, "promote REPLICA", "makes a replica the primary", "")                           \
     X("demote", WORDS_STEPS, 0, NULL, "demote REPLICA", "makes a primary a replica", "")                               \
     X("claim", WORDS_QUEUES, 1, step_claim, "claim QUEUE [N] [try | within D] [as NAME]",                              \
@@ -277,6 +281,9 @@
       "lock cache redis ttl 30s") \
     X("within", WORDS_STEPS, 1, "STEP ... within D",                                                                   \
       "limits the time of a request; after a `timeout`, nobody knows if it was done", "write ledger/x 1 within 50ms")  \
+    X("forever", WORDS_TABLES, 1, "STATEMENT ... within forever",                                                      \
+      "waits for the answer as long as the server runs; a lost message is sent again, and the statement is done once", \
+      "read lease/a within forever")                                                                                   \
     X("my.NAME", WORDS_STEPS, 1, "let my.NAME = EXPR",                                                                 \
       "a variable that all threads of the process share; it is `none` at the start and after a crash",                 \
       "let my.count = 1")                                                                                              \
