@@ -299,6 +299,13 @@ void act_every_init(struct m *m, uint16_t client, const struct instr *k)
     client_next(m, client);
 }
 
+static bool polls_to_the_end(const struct m *m, uint16_t client, const struct instr *k)
+{
+    const struct sim_plan *plan = m->p->sim;
+    return m->p->language >= 2 && plan->horizon != NS_NEVER && k->origin == 0 &&
+           client_thread(m, client) == plan->processes[client_process(m, client)].first_thread;
+}
+
 /* Rounds that a pause or a long body missed are not made up for: the next one is at the next multiple. */
 void act_every_next(struct m *m, uint16_t client, const struct instr *k)
 {
@@ -309,9 +316,9 @@ void act_every_next(struct m *m, uint16_t client, const struct instr *k)
         v->v += (1 + time_units(m->s, time_later(m->s, now - v->v, 1) - 1, k->duration)) * k->duration;
     m->clients[client].stage = STAGE_WAIT;
     client_timer_set(m, client, T_WAIT, CLOCK_MONOTONIC, v->v,
-                     m->p->endless            ? TIMER_KEEPS
-                     : k->mode == EVERY_POLLS ? TIMER_RETRY
-                                              : 0);
+                     m->p->endless || polls_to_the_end(m, client, k) ? TIMER_KEEPS
+                     : k->mode == EVERY_POLLS                        ? TIMER_RETRY
+                                                                     : 0);
 }
 
 void act_resume(struct m *m, uint16_t client)

@@ -22,7 +22,12 @@ const struct lock_service lock_services[LOCK_SERVICES_MAX + 1] = {
     {.word = "central", .kind = LOCK_CENTRAL},
     {.word = "quorum", .kind = LOCK_QUORUM},
     /* SET key value NX PX ttl. Source: the Redis manual, "Distributed Locks with Redis" and EXPIRE. */
-    {.word = "redis", .kind = LOCK_CENTRAL, .tokenless = true, .by_own_wall = true, .frees_at_expiry = true},
+    {.word = "redis",
+     .kind = LOCK_CENTRAL,
+     .tokenless = true,
+     .by_own_wall = true,
+     .frees_at_expiry = true,
+     .lacks = UINT32_C(1) << GATE_SAFE_CLOCK | UINT32_C(1) << GATE_DURABLE_GRANT},
     {.word = "custom", .kind = LOCK_CUSTOM},
 };
 

@@ -79,6 +79,7 @@ struct lock_service {
     bool tokenless;       /* it never gives a fencing token */
     bool by_own_wall;     /* leases expire by the server's wall clock, whatever safe-clock and one-clock say */
     bool frees_at_expiry; /* an expired lock is free at once: it has no service-margin and no lock-delay */
+    uint32_t lacks;       /* gates, a bit each */
 };
 #define LOCK_SERVICES_MAX 8
 extern const struct lock_service lock_services[LOCK_SERVICES_MAX + 1]; /* a row without a word ends them */
@@ -97,6 +98,7 @@ struct lock_plan {
     uint32_t row;       /* index into lock_services */
     ns retry;           /* custom: between two attempts. Its `renew` is 0 where the `hold` decides */
     uint64_t renews;    /* custom: 1 if it has `to renew` */
+    uint64_t lacks;     /* gates, a bit each: see gate_acts_for() */
 };
 
 struct store_plan {
@@ -159,6 +161,7 @@ struct table_plan {
     uint32_t alive;      /* on the server: a grant lasts while this is true of its row; NONE32 */
     uint16_t spare_rows; /* the last so many rows take keys that have no row of their own: model/tables/table_key.c */
     uint16_t keyed;      /* 1: some line names a row by a value */
+    uint64_t lacks;      /* the gates that the protocol lacks which made it */
     struct ids running;  /* rows of plan->words: the values of `state` that mean a running attempt */
     struct ids done;     /* and those that mean a finished job */
 };
@@ -443,7 +446,10 @@ struct handler {
 struct model_plan {
     const struct sim_plan *sim;
     const struct flow *flow; /* only the plan of a search has it */
-    uint32_t removed;        /* bit GATE_x: the case runs without it */
+    uint32_t removed;        /* bit GATE_x: the case runs without it, as reports say */
+    uint32_t off_for_all;    /* what a run goes by: off for every service, */
+    uint32_t off_for_some;   /* and off for those that lack it */
+    uint32_t language;       /* From 2 on no-lock-forever is a failure, and a main program polls until `until` */
     uint32_t unjudged;       /* bits of warnings that nobody asks for: no note is made for their sake */
     uint16_t lease_clock;    /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */
     uint16_t token_mode;     /* enum token_mode */
@@ -506,15 +512,20 @@ struct model_plan {
 static inline uint32_t n_rules(const struct model_plan *p) { return INVARIANTS + p->n_own_rules; }
 uint32_t rule_named(const struct model_plan *p, const char *name); /* NONE32: there is none */
 
+extern const struct invariant_word no_lock_forever_as_failure;
 /* The name, kind and meaning of a rule that runs of this plan can break. */
 static inline const struct invariant_word *rule_of(const struct model_plan *p, uint32_t rule)
 {
     ASSERT(p != NULL && rule < n_rules(p));
+    if (rule == INV_NO_LOCK_FOREVER && p->language >= 2)
+        return &no_lock_forever_as_failure;
     return rule < INVARIANTS ? &invariant_table[rule] : &p->own_rules[rule - INVARIANTS];
 }
 
 /* For whoever looks at a plan or a finished run. The model asks gate_acts() of state.h. */
 static inline bool gate_on(const struct model_plan *p, enum gate g) { return !(p->removed >> g & 1); }
+/* Why no run of the plan depends on this gate: "no side effect has a key". NULL: one may. A line in [...] can still. */
+const char *gate_idle_because(const struct model_plan *p, enum gate g);
 
 /* Behind the last instruction of a client's program: its steps, then its handlers, then the next program. */
 static inline uint32_t program_end(const struct model_plan *p, uint32_t client)
@@ -594,7 +605,7 @@ static inline bool expires_by_own_wall(const struct model_plan *p, uint32_t reso
 /* The clock on which the service ends the lease of a lock, a job or a row. */
 static inline enum clock_kind judging_clock(const struct model_plan *p, uint32_t resource)
 {
-    bool by_wall = is_row(p, resource) || expires_by_own_wall(p, resource) || !gate_on(p, GATE_ONE_CLOCK);
+    bool by_wall = is_row(p, resource) || expires_by_own_wall(p, resource) || p->off_for_all >> GATE_ONE_CLOCK & 1;
     return by_wall ? CLOCK_WALL : (enum clock_kind)p->lease_clock;
 }
 

@@ -14,6 +14,7 @@ const struct gate_word gate_table[GATES] = {GATE_TABLE(X)};
 #define X(id, row, name, kind, built, holds_when, not_promised) {name, holds_when, not_promised, kind, built},
 const struct invariant_word invariant_table[INVARIANTS] = {INVARIANT_TABLE(X)};
 #undef X
+const struct invariant_word no_lock_forever_as_failure = {"no-lock-forever", FOREVER_HOLDS, FOREVER_BUT, INV_HARM, 1};
 
 const char *const invariant_kind_name[3] = {"harm", "protocol", "sign"};
 

@@ -269,6 +269,11 @@ extern const struct gate_word gate_table[GATES];
 enum { ALL_GATES = 0 GATE_TABLE(X) };
 #undef X
 
+/* The gates that the user's code or database must supply. No lock and no queue has them. */
+#define GATES_OF_USER                                                                                       \
+    (UINT32_C(1) << GATE_STORE_TOKEN | UINT32_C(1) << GATE_LEASE_CHECK | UINT32_C(1) << GATE_STOP_ON_LOSS | \
+     UINT32_C(1) << GATE_EFFECT_KEY | UINT32_C(1) << GATE_FENCE_FIRST)
+
 /* Whether `without all with ...` is the shorter way to name these gates. */
 static inline bool gates_are_most(uint32_t gates)
 {
@@ -347,9 +352,9 @@ static inline const char *invariant_kind_title(uint32_t kind)
     X(INV_PROGRESS, rule_progress, "progress", INV_SIGN, 1,                                                            \
       "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                       \
       "it is not checked while a fault lasts")                                                                         \
-    X(INV_NO_LOCK_FOREVER, rule_no_lock_forever, "no-lock-forever", INV_SIGN, 1,                                       \
-      "a lock whose holder has crashed is free again within a stated time (by default two leases)",                    \
-      "a holder that is alive may keep its lock for ever")
+    X(INV_NO_LOCK_FOREVER, rule_no_lock_forever, "no-lock-forever", INV_SIGN, 1, FOREVER_HOLDS, FOREVER_BUT)
+#define FOREVER_HOLDS "a lock whose holder has crashed is free again within a stated time (by default two leases)"
+#define FOREVER_BUT "a holder that is alive may keep its lock for ever"
 
 enum invariant {
 #define X(id, ...) id,

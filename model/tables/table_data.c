@@ -45,7 +45,7 @@ static void lose_memory(const struct table *t)
 {
     struct m *m = t->m;
     gate_note(m, GATE_DURABLE_GRANT, by_service(t->service, NONE16), conjunct_bit(C_ON_DISK, !is_as_listed(t)));
-    if (gate_acts(m, GATE_DURABLE_GRANT))
+    if (gate_acts_for(m, GATE_DURABLE_GRANT, (uint32_t)t->plan->lacks))
         return;
     const struct m start = m_layout(m->s, m->p, sim_model_start(m->s), NULL);
     table_data(&(struct copy){.to = m, .from = &start, .service = t->service, .restores = 1});

@@ -423,7 +423,12 @@ static inline bool gate_acts(const struct m *m, enum gate g)
 {
     if (m->gates_asked != NULL)
         *m->gates_asked |= UINT32_C(1) << g;
-    return gate_on(m->p, g);
+    return !(m->p->off_for_all >> g & 1);
+}
+/* The same for a lock, table or session whose protocol lacks these gates. */
+static inline bool gate_acts_for(const struct m *m, enum gate g, uint32_t lacks)
+{
+    return gate_acts(m, g) && !((m->p->off_for_some & lacks) >> g & 1);
 }
 /* Whether the service counts a lease from the wall time that its caller sent. */
 static inline bool counts_from_stamp(const struct m *m, uint32_t resource)

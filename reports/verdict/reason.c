@@ -164,9 +164,10 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
 static void try_without(struct reason *out, struct stops *stops, const struct scenario *s, const struct run *r,
                         uint32_t gate)
 {
-    uint32_t bit = UINT32_C(1) << gate, removed = r->c->model.removed | bit;
+    uint32_t bit = UINT32_C(1) << gate;
     struct diags diags;
-    struct compiled *c = scenario_compile(s, (uint32_t)scenario_case_find(s, r->c->name), removed, ~removed, &diags);
+    struct compiled *c = scenario_compile(s, (uint32_t)scenario_case_find(s, r->c->name), r->c->without | bit,
+                                          r->c->put_back, &diags);
     if (c != NULL && c->sim.limits.steps > 20 * r->events + 10000)
         c->sim.limits.steps = 20 * r->events + 10000; /* without the gate it may never end */
     struct run *again = c == NULL ? NULL : run_for_verdict(c);

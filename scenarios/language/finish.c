@@ -232,21 +232,36 @@ static bool all_repeat_for_ever(const struct compile *c)
     return n > 0;
 }
 
+static uint32_t idle_gates(const struct compile *c)
+{
+    uint32_t idle = 0;
+    for (uint32_t gate = 0; gate < GATES; gate++)
+        idle |= (uint32_t)(gate_idle_because(&c->out->model, (enum gate)gate) != NULL) << gate;
+    return idle & ~scenario_gates_marked(c->s, 0);
+}
+
 static void set_modes(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
     const struct case_row *row = &c->s->cases.row[c->case_index];
-    m->removed = c->removed;
+    /* What is off only by default, and guards nothing here, is not worth a word in any report. */
+    uint32_t unsaid = c->off.any & (gates_off_by_default(c->s) | row->lacks) & ~row->without;
+    m->language = c->s->language;
+    c->out->idle = idle_gates(c);
+    m->removed = c->off.any & ~(m->language >= 2 ? unsaid & c->out->idle : 0);
+    m->off_for_all = c->off.all;
+    m->off_for_some = c->off.any;
+    c->out->lacks = row->lacks;
     m->endless = all_repeat_for_ever(c);
     memcpy(m->stated, row->stated, sizeof m->stated);
     m->lease_clock = CLOCK_BOOTTIME;
-    if (!gate_on(m, GATE_SAFE_CLOCK))
+    if (c->off.all >> GATE_SAFE_CLOCK & 1)
         m->lease_clock = row->clock != NONE16 ? row->clock : CLOCK_MONOTONIC;
     m->token_mode = TOKEN_COUNTER;
-    if (row->token_mode != NONE16 && !gate_on(m, GATE_MONOTONIC_TOKEN))
+    if (row->token_mode != NONE16 && c->off.all >> GATE_MONOTONIC_TOKEN & 1)
         m->token_mode = row->token_mode;
     m->count_mode = COUNT_CONFIGURED;
-    if (row->count_mode != NONE16 && !gate_on(m, GATE_STRICT_MAJORITY))
+    if (row->count_mode != NONE16 && c->off.all >> GATE_STRICT_MAJORITY & 1)
         m->count_mode = row->count_mode;
     c->out->gates_read = UINT32_C(1) << GATE_SAFE_CLOCK |
                          (uint32_t)(row->token_mode != NONE16) << GATE_MONOTONIC_TOKEN |
@@ -263,7 +278,7 @@ static void note_clocks(struct compile *c)
         read |= op->code == EX_NOW ? 1U << CLOCK_WALL : op->code == EX_CLOCK ? 1U << op->arg : 0;
     }
     c->out->sim.clocks_are_read = read;
-    c->out->sim.clocks_are_sent = (c->removed >> GATE_ONE_CLOCK & 1) << CLOCK_WALL;
+    c->out->sim.clocks_are_sent = (c->off.all >> GATE_ONE_CLOCK & 1) << CLOCK_WALL;
 }
 
 void finish_plan(struct compile *c)

@@ -15,7 +15,7 @@
 #include "scenarios/language/syntax/print.h"
 
 struct writer {
-    const struct scenario *s;
+    const struct scenario *s, *expanded;
     const struct finding *f;
     const struct compiled *c; /* the case with its gates turned */
     uint32_t case_index;
@@ -132,6 +132,13 @@ static bool begins_protocol(const struct scenario *s, const struct line *line)
     return line->depth == 0 && is_protocol_line(source_start(&s->src, line));
 }
 
+/* Asked of the expanded file, where a `for` around the line has become its brackets. */
+static bool is_requirement(const struct writer *g, const struct line *line)
+{
+    const struct line *expanded = source_line(&g->expanded->src, line->number);
+    return g->s->language >= 2 && expanded != NULL && line_requires(g->expanded, expanded);
+}
+
 /* What a finding has no use for; the case's own line is written anew. */
 static bool is_left_out(const struct writer *g, uint32_t index)
 {
@@ -147,7 +154,7 @@ static bool is_left_out(const struct writer *g, uint32_t index)
         return false; /* a program, whatever it is called */
     if (token_is(t, "case"))
         return g->s->cases.row[g->case_index].line != index;
-    return token_is(t, "ask") || (line_expects(t) && !token_is(t, "always")) ||
+    return token_is(t, "ask") || (line_expects(t) && !token_is(t, "always") && !is_requirement(g, line)) ||
            (token_is(t, "until") && g->f->until > 0) ||
            (token_is(t, "limit") && g->f->records > 0 && (token_is(t + 1, "events") || token_is(t + 1, "records")));
 }
@@ -276,19 +283,26 @@ static bool write_param(struct writer *g, const struct line *line)
     return true;
 }
 
-static void write_gates(struct writer *g)
+static void write_names(struct writer *g, const char *before, uint32_t gates)
 {
-    bool all = gates_are_most(g->removed);
-    uint32_t named = all ? gates_all(&g->s->own_gates) & ~g->removed : g->removed;
-    const char *before = all ? " with " : " without ";
-    out_text(&g->out, all ? " without all" : "");
     for (uint32_t gate = 0; gate < GATES_MAX; gate++) {
-        if (!(named >> gate & 1))
+        if (!(gates >> gate & 1))
             continue;
         out_text(&g->out, before);
         out_text(&g->out, scenario_gate_name(g->s, gate));
         before = " ";
     }
+}
+
+static void write_gates(struct writer *g)
+{
+    const struct model_plan *p = &g->c->model;
+    uint32_t by_default = gates_off_by_default(g->s), lacked = g->s->language >= 2 ? g->c->lacks : 0;
+    bool all = gates_are_most(p->off_for_all) && p->off_for_all == p->off_for_some;
+    out_text(&g->out, all ? " without all" : "");
+    write_names(g, " without ", all ? 0 : p->off_for_all & ~by_default);
+    write_names(g, " with ",
+                (all ? gates_all(&g->s->own_gates) : (by_default | lacked) & ~g->c->idle) & ~p->off_for_some);
 }
 
 static void write_options(struct writer *g, const struct case_row *row)
@@ -560,7 +574,8 @@ struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, 
                            .f = f,
                            .c = c,
                            .case_index = case_index,
-                           .removed = c->model.removed,
+                           .expanded = s,
+                           .removed = c->model.off_for_some,
                            .guards = attempt < 2,
                            .variables = attempt % 2 == 1};
         edited = edit(&g);

@@ -66,7 +66,7 @@ static void compile_all(struct compile *c)
         find_warnings(c);
 }
 
-static struct compiled *compile_case(const struct scenario *s, uint32_t i, uint32_t removed, struct checks *checks,
+static struct compiled *compile_case(const struct scenario *s, uint32_t i, struct gates_off off, struct checks *checks,
                                      struct diags *diags)
 {
     struct arena *arena = calloc(1, sizeof *arena);
@@ -84,10 +84,10 @@ static struct compiled *compile_case(const struct scenario *s, uint32_t i, uint3
     out->own_gates = s->own_gates;
     c->s = s;
     c->case_index = i;
-    c->removed = removed;
+    c->off = off;
     c->diags = diags;
     c->checks = checks;
-    c->is_variant = checks == NULL && removed != row->removed;
+    c->is_variant = checks == NULL && !gates_same(off, row->off);
     c->arena = arena;
     c->out = out;
     compile_all(c);
@@ -103,9 +103,13 @@ struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t
 {
     ASSERT(i < s->cases.n);
     *diags = (struct diags){0};
-    uint32_t removed = (s->cases.row[i].removed & ~put_back) | without;
-    struct compiled *out = compile_case(s, i, removed, NULL, diags);
-    explain_variant(s, i, removed, diags);
+    struct gates_off off = gates_turned(s->cases.row[i].off, without, put_back);
+    struct compiled *out = compile_case(s, i, off, NULL, diags);
+    if (out != NULL) {
+        out->without = without;
+        out->put_back = put_back;
+    }
+    explain_variant(s, i, off, diags);
     explain_origins(s, diags);
     explain_revisions(s, diags);
     diag_sort(diags);
@@ -123,9 +127,10 @@ void compiled_free(struct compiled *c)
 
 /* --- all cases ------------------------------------------------------------------------------------------ */
 
-static void check_case(const struct scenario *s, uint32_t i, uint32_t removed, struct checks *checks, struct diags *d)
+static void check_case(const struct scenario *s, uint32_t i, struct gates_off off, struct checks *checks,
+                       struct diags *d)
 {
-    struct compiled *out = compile_case(s, i, removed, checks, d);
+    struct compiled *out = compile_case(s, i, off, checks, d);
     compiled_free(out);
 }
 
@@ -144,7 +149,7 @@ static void check_turned(const struct scenario *s, struct checks *checks, struct
     }
     for (uint32_t g = 0; g < GATES_MAX && d->total == 0; g++)
         if (gates >> g & 1)
-            check_case(s, 0, s->cases.row[0].removed ^ (UINT32_C(1) << g), checks, d);
+            check_case(s, 0, gate_flipped(s->cases.row[0].off, g), checks, d);
 }
 
 static void check_unused(struct scenario *s, const struct checks *checks, struct diags *d)
@@ -176,7 +181,7 @@ static void check_all(struct scenario *s, struct diags *d)
         return;
     /* Past the tenth problem the next case would only find, and count, the same again. */
     for (uint32_t i = 0; i < s->cases.n && !d->no_memory && d->total <= DIAGS_MAX; i++)
-        check_case(s, i, s->cases.row[i].removed, &checks, d);
+        check_case(s, i, s->cases.row[i].off, &checks, d);
     if (d->total == 0 && !d->no_memory)
         check_turned(s, &checks, d);
     if (d->total == 0 && !d->no_memory)
@@ -205,6 +210,8 @@ static void read_header(struct scenario *s, struct diags *d)
     if (s->arena.failed || (d->total > 0 && s->src.lines.n == 0))
         return;
     tree_read_header(s, d);
+    if (s->written != NULL || !source_expands(&s->src))
+        tree_read_services(s, d);
     if (s->written == NULL)
         tree_read_lesson(s, d);
     check_settings(s, d);
@@ -285,6 +292,8 @@ static struct scenario *scenario_read(const char *text, size_t length, const str
     if (s == NULL)
         return NULL;
     source_read(&s->src, &s->arena, text, length, d);
+    if (!s->arena.failed)
+        imply_case(&s->src, &s->arena);
     if (d->total == 0 && !s->arena.failed && source_expands(&s->src)) {
         read_written(s, reader, d);
         s = scenario_expanded(s, d);

@@ -121,6 +121,9 @@ struct compiled {
     uint32_t n_mays;
     const struct fault_plan *mays; /* in file order */
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */
+    uint32_t without, put_back;    /* as scenario_compile() got them */
+    uint32_t lacks;                /* the gates that its locks and queues lack, whatever the case says */
+    uint32_t idle;                 /* the built-in gates that change none of its runs */
     uint32_t gates_read;           /* those that shaped the plan, whatever a run asks: a bit each */
     struct own_gates own_gates;
     void *arena;

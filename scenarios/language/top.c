@@ -159,6 +159,10 @@ static void top_net(struct compile *c)
 
 static void top_at(struct compile *c)
 {
+    if (c->s->language >= 2 && line_requires(c->s, c->line)) {
+        compile_requirement(c);
+        return;
+    }
     c->t++;
     if (take_word(c, "end")) {
         need_symbol(c, T_COLON);

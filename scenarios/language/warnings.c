@@ -147,7 +147,7 @@ static void warn_of_idle_target(struct compile *c, uint8_t kind, struct ids stru
 static void warn_of_token_mode(struct compile *c)
 {
     const struct case_row *row = &c->s->cases.row[c->case_index];
-    if (row->token_mode == NONE16 || c->removed != row->removed || c->locks.n == 0)
+    if (row->token_mode == NONE16 || !gates_same(c->off, row->off) || c->locks.n == 0)
         return;
     for (uint32_t i = 0; i < c->locks.n; i++)
         if (!c->locks.row[i].tokenless)
@@ -158,6 +158,26 @@ static void warn_of_token_mode(struct compile *c)
                       "'with token %s' is about fencing tokens, and no lock of this case gives any; remove it. The "
                       "safeguard release-token models a random value that marks the owner",
                       t[1].text);
+}
+
+/* --- a safeguard that guards nothing ---------------------------------------------------------------------- */
+
+/* A lesson's case is exempt: the student's line may be what the safeguard guards. */
+static void warn_of_idle_gates(struct compile *c)
+{
+    const struct case_row *row = &c->s->cases.row[c->case_index];
+    if (row->without_all || row->to_mend || !gates_same(c->off, row->off))
+        return;
+    uint32_t idle = (row->with | row->without) & c->out->idle;
+    const char *said = "with";
+    for (const struct token *t = line_token(c->s, &c->s->src.lines.row[row->line], 2);
+         t < &c->s->src.tokens.row[row->result]; t++) {
+        int32_t gate = t->kind == T_WORD ? gate_find(&c->s->own_gates, t->text) : -1;
+        said = token_is(t, "with") || token_is(t, "without") ? t->text : said;
+        if (gate >= 0 && idle >> gate & 1)
+            diag_warn(c->checks->warnings, DIAG_WARNING, token_place(t), "'%s %s' changes nothing in this case: %s",
+                      said, t->text, gate_idle_because(&c->out->model, (enum gate)gate));
+    }
 }
 
 /* --- an `on` or `else` whose own step is left out -------------------------------------------------------- */
@@ -181,7 +201,7 @@ static const struct line *step_above(const struct scenario *s, const struct line
 static bool are_alternatives(const struct scenario *s, const struct line *a, const struct line *b)
 {
     for (uint32_t i = 0; i < s->cases.n; i++)
-        if (line_kept(s, a, i, s->cases.row[i].removed) && line_kept(s, b, i, s->cases.row[i].removed))
+        if (line_kept(s, a, i, s->cases.row[i].off) && line_kept(s, b, i, s->cases.row[i].off))
             return false;
     return line_token(s, a, 0)->kind == T_OPEN;
 }
@@ -192,7 +212,7 @@ static void warn_of_orphan(struct compile *c, const struct line *line)
     if (word->origin != 0 || !(token_is(word, "on") || token_is(word, "else")))
         return;
     const struct line *own = step_above(c->s, line), *step = own;
-    while (step != NULL && !line_kept(c->s, step, c->case_index, c->removed))
+    while (step != NULL && !line_kept(c->s, step, c->case_index, c->off))
         step = step_above(c->s, step);
     if (step == own || (step != NULL && are_alternatives(c->s, step, own)))
         return;
@@ -205,12 +225,13 @@ void find_warnings(struct compile *c)
 {
     for (uint32_t i = 0; i < c->s->src.lines.n;) {
         const struct line *line = &c->s->src.lines.row[i];
-        bool kept = line->n > 0 && line_kept(c->s, line, c->case_index, c->removed);
+        bool kept = line->n > 0 && line_kept(c->s, line, c->case_index, c->off);
         if (kept && line->depth > 0)
             warn_of_orphan(c, line);
         i = kept || line->n == 0 ? i + 1 : line->end;
     }
     warn_of_token_mode(c);
+    warn_of_idle_gates(c);
     for (uint32_t i = 0; i < c->tables.n; i++)
         note_unwatched_table(c, i);
     for (uint32_t i = 0; i < c->faults.n; i++)

@@ -174,7 +174,8 @@ struct checks {
 
 struct compile {
     const struct scenario *s;
-    uint32_t case_index, removed;
+    uint32_t case_index;
+    struct gates_off off;
     struct diags *diags;
     struct checks *checks; /* NULL: compile only */
     struct arena *arena;

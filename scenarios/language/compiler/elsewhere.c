@@ -10,7 +10,7 @@
 
 #include "scenarios/language/compiler/compile.h"
 
-static struct compile *other_make(struct compile *c, struct arena *arena, uint32_t i, uint32_t removed)
+static struct compile *other_make(struct compile *c, struct arena *arena, uint32_t i, struct gates_off off)
 {
     struct compile *other = arena_alloc(arena, sizeof *other);
     struct compiled *out = arena_alloc(arena, sizeof *out);
@@ -21,7 +21,7 @@ static struct compile *other_make(struct compile *c, struct arena *arena, uint32
     unheard->n = DIAGS_MAX; /* full: nobody works for a message */
     other->s = c->s;
     other->case_index = i;
-    other->removed = removed;
+    other->off = off;
     other->diags = unheard;
     other->arena = arena;
     other->out = out;
@@ -35,14 +35,14 @@ static struct compile *other_case(struct compile *c, uint32_t i)
 {
     struct arena *arena = c->checks == NULL ? c->arena : c->checks->arena;
     struct compile ***others = c->checks == NULL ? &c->others : &c->checks->others;
-    if (c->is_other || (i == c->case_index && c->removed == c->s->cases.row[i].removed))
+    if (c->is_other || (i == c->case_index && gates_same(c->off, c->s->cases.row[i].off)))
         return NULL;
     if (*others == NULL)
         *others = arena_alloc(arena, c->s->cases.n * sizeof **others);
     if (*others == NULL)
         return NULL;
     if ((*others)[i] == NULL)
-        (*others)[i] = other_make(c, arena, i, c->s->cases.row[i].removed);
+        (*others)[i] = other_make(c, arena, i, c->s->cases.row[i].off);
     return (*others)[i];
 }
 
@@ -77,7 +77,7 @@ static bool thing_behind_gate(struct compile *c, const char *text)
     uint32_t marked = c->is_other ? 0 : scenario_gates_marked(c->s, 0);
     for (uint32_t g = 0; g < GATES_MAX; g++) {
         if (marked >> g & 1 && c->turned[g] == NULL)
-            c->turned[g] = other_make(c, c->arena, c->case_index, c->removed ^ UINT32_C(1) << g);
+            c->turned[g] = other_make(c, c->arena, c->case_index, gate_flipped(c->off, g));
         if (has_thing(c->turned[g], text))
             return true;
     }
@@ -90,7 +90,7 @@ bool thing_elsewhere(struct compile *c, const char *text)
     for (uint32_t i = 0; i < c->s->cases.n; i++) {
         if (!has_thing(other_case(c, i), text))
             continue;
-        if (line_kept(c->s, c->line, i, c->s->cases.row[i].removed))
+        if (line_kept(c->s, c->line, i, c->s->cases.row[i].off))
             return true;
         in_some_case = true;
     }

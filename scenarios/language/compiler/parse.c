@@ -55,7 +55,7 @@ void complain_unknown(struct compile *c, const struct token *at, const char *wha
 
 bool line_seen(struct compile *c, const struct line *line)
 {
-    if (line->n == 0 || line->bad || !line_kept(c->s, line, c->case_index, c->removed))
+    if (line->n == 0 || line->bad || !line_kept(c->s, line, c->case_index, c->off))
         return false;
     if (c->checks != NULL)
         c->checks->seen[line - c->s->src.lines.row] = 1;
@@ -122,7 +122,7 @@ void visit_steps(struct compile *c, uint32_t from, uint32_t to, step_visit visit
 {
     const struct line *lines = c->s->src.lines.row;
     for (uint32_t i = from; i < to;) {
-        bool kept = lines[i].n > 0 && line_kept(c->s, &lines[i], c->case_index, c->removed);
+        bool kept = lines[i].n > 0 && line_kept(c->s, &lines[i], c->case_index, c->off);
         if (kept)
             visit_line(c, &lines[i], visit, context);
         i = lines[i].n == 0 || (kept && line_is_block(c->s, &lines[i])) ? i + 1 : lines[i].end;

@@ -400,6 +400,7 @@ static void top_lock(struct compile *c)
     *lock = (struct lock_plan){.name = symbol_at(c, index)->name, .service = NONE16, .ttl = NS_PER_S};
     symbol_at(c, index)->lock = number;
     take_lock_kind(c, lock);
+    lock->lacks = c->line->lacks | lock_services[lock->row].lacks;
     if (lock->kind == LOCK_CUSTOM && !c->arena->failed) {
         declare_custom_lock(c, number);
         return;

@@ -127,7 +127,7 @@ static void queue_option(struct compile *c, struct queue_line *l)
 /* What the gate lease-covers-work is for. */
 static void check_beats(struct compile *c, struct queue_plan *queue, const struct queue_line *l)
 {
-    if (c->removed >> GATE_LEASE_COVERS_WORK & 1)
+    if (c->off.all >> GATE_LEASE_COVERS_WORK & 1)
         return;
     if (!c->bad && queue->lease < LEASE_LEAST)
         complain(c, l->lease,

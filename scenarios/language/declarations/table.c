@@ -452,6 +452,8 @@ void declare_table(struct compile *c)
         return;
     struct table_line l = {.number = (uint16_t)c->tables.n};
     *LIST_ADD(c->arena, &c->tables) = table_none(symbol_at(c, index)->name);
+    if (!c->arena->failed)
+        c->tables.row[l.number].lacks = line->lacks;
     symbol_at(c, index)->table = l.number;
     table_options(c, &l);
     bool bad = c->bad;

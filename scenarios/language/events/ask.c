@@ -12,7 +12,7 @@
 /* Whether the case is compiled for the checks, with the gates that the file itself gives it. */
 static bool as_written(const struct compile *c)
 {
-    return c->checks != NULL && c->removed == c->s->cases.row[c->case_index].removed;
+    return c->checks != NULL && gates_same(c->off, c->s->cases.row[c->case_index].off);
 }
 
 static void check_twice(struct compile *c, const struct token *at, uint32_t first_choice, name_id text)

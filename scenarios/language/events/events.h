@@ -60,6 +60,7 @@ void check_ask_times(const struct checks *checks, struct diags *d);
 
 /* rule.c */
 void compile_rule(struct compile *c);
+void compile_requirement(struct compile *c); /* see line_requires() */
 void finish_rules(struct compile *c);
 
 #endif

@@ -422,7 +422,7 @@ void compile_case_line(struct compile *c)
     c->out->violates = take_word(c, "violates");
     if (c->out->violates)
         take_violation(c);
-    else
+    else if (c->t->kind != T_END)
         need_word(c, "holds");
     while (take_word(c, "and"))
         c->out->violates ? take_violation(c) : take_sign(c);
@@ -431,7 +431,7 @@ void compile_case_line(struct compile *c)
         need_word(c, "mended");
     statement_end(c);
     for (uint32_t i = 0; i < INVARIANTS && !c->out->violates && c->checks != NULL; i++)
-        if (row->stated[i] != 0 && !(c->out->signs >> i & 1))
+        if (row->stated[i] != 0 && !(c->out->signs >> i & 1) && (i != INV_NO_LOCK_FOREVER || c->s->language < 2))
             diag_warn(c->checks->warnings, DIAG_WARNING, token_place(&c->s->src.tokens.row[row->result]),
                       "'with' only sets the time of this warning; to check it, write 'holds and %s'",
                       invariant_table[i].name);

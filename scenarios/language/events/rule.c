@@ -148,6 +148,19 @@ void compile_rule(struct compile *c)
     statements_below(c, c->line, take_line_below, &rule);
 }
 
+void compile_requirement(struct compile *c)
+{
+    uint32_t rule = find_rule(c->s, &(struct token){.kind = T_WORD, .text = END_RULE});
+    if (rule == NONE32) { /* there was no room for it, which was said */
+        c->bad = true;
+        return;
+    }
+    c->out->model.own_rule_name[rule - INVARIANTS] = name_of(c, END_RULE);
+    c->has_above = true;
+    c->above = EXPECT_END;
+    take_line_below(c, &rule);
+}
+
 void finish_rules(struct compile *c)
 {
     struct model_plan *p = &c->out->model;

@@ -159,8 +159,12 @@ void line_open(struct expander *x, struct scope in, const struct token *at)
     x->place = placed((struct token){.kind = T_END, .text = ""}, scope_place(x, in, at));
     if (in.depth >= DEPTH_MAX)
         diag_add(x->diags, token_place(&x->place), "blocks nest at most %u deep, with those of protocols", DEPTH_MAX);
-    *LIST_ADD(x->arena, &x->out.lines) = (struct line){
-        .number = x->place.line, .first = x->out.tokens.n, .depth = (uint16_t)in.depth};
+    *LIST_ADD(x->arena,
+              &x->out.lines) = (struct line){.number = x->place.line,
+                                             .first = x->out.tokens.n,
+                                             .depth = (uint16_t)in.depth,
+                                             .of_queue = in.instance != NULL && in.instance->protocol->is_queue,
+                                             .lacks = in.instance != NULL ? in.instance->lacks : 0};
     for (uint32_t i = 0; i < in.filters.n; i++)
         add_token(x, in.filters.first[i]);
 }
@@ -332,7 +336,7 @@ static void check_header_word(struct expander *x, struct scope in, const struct 
         return;
     if (in.instance != NULL && (names_protocol(t) || is_use_line(t)))
         diag_add(x->diags, scope_place(x, in, t), "a protocol cannot use itself or another protocol");
-    else if (word_among(t->text, "fencepost scenario case gate rule param protocol use"))
+    else if (word_among(t->text, "fencepost scenario case gate safeguard rule param protocol use"))
         diag_add(x->diags, scope_place(x, in, t), "'%s' cannot stand in a 'for' or a protocol; move it out", t->text);
 }
 
@@ -342,6 +346,8 @@ void copy_statement(struct expander *x, struct scope in, const struct line *line
     line_open(x, in, start);
     put_replaced(x, in, start, &in.src->tokens.row[line->first + line->n]);
     line_close(x);
+    if (line->implied && expander_ok(x))
+        x->out.lines.row[x->out.lines.n - 1].implied = 1;
     copy_lines(x, scope_below(in), (uint32_t)(line - in.src->lines.row) + 1, line->end);
 }
 

@@ -62,6 +62,7 @@ struct instance {
     const struct protocol *protocol; /* NULL: a built-in queue */
     const struct line *line;
     const struct token *name;
+    uint32_t lacks; /* gates, a bit each */
     struct scope scope;
     const struct instance *next;
 };
@@ -148,6 +149,7 @@ void protocols_read_released(struct scenario *s, struct diags *d);
 const struct protocol *protocol_find(struct scenario *s, const struct token *t, struct diags *d);
 const struct parameter *parameter_find(const struct protocol *p, const char *name);
 bool protocol_has(const struct protocol *p, const char *action);
+bool is_lacks_line(const struct token *t);
 bool is_action(const struct token *t, const char *action); /* `to ACTION` */
 const char *parameter_example(const struct parameter *p);
 

@@ -63,12 +63,24 @@ static const struct protocol *protocol_known(const struct scenario *s, const cha
 
 /* --- one protocol ----------------------------------------------------------------------------------- */
 
+static bool is_capitals(const struct token *t)
+{
+    return t->text[strspn(t->text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\0';
+}
+
+/* A parameter may be called `lacks` too. */
+bool is_lacks_line(const struct token *t)
+{
+    return token_is(t, "lacks") &&
+           (t[1].kind == T_END || (t[1].kind == T_WORD && t[2].kind != T_BAR && !is_capitals(&t[1])));
+}
+
 static bool is_parameter_line(const struct token *t)
 {
-    if (t->kind != T_WORD || t[1].kind != T_WORD || find_colon(t)->kind == T_COLON || is_protocol_line(t))
+    if (is_lacks_line(t) || t->kind != T_WORD || t[1].kind != T_WORD || find_colon(t)->kind == T_COLON ||
+        is_protocol_line(t))
         return false;
-    return t[2].kind == T_BAR || !is_top_word(t->text) ||
-           t[1].text[strspn(t[1].text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\0';
+    return t[2].kind == T_BAR || !is_top_word(t->text) || is_capitals(&t[1]);
 }
 
 /* NAME KIND [= VALUE], or NAME CHOICE | CHOICE ... [= CHOICE] */
@@ -180,7 +192,7 @@ void protocol_file_read(struct scenario *s, const char *file, const char *text, 
             continue;
         const struct token *t = &src->tokens.row[src->lines.row[i].first];
         if (t == src->tokens.row) {
-            if (!token_is(t, "fencepost") || t[1].kind != T_NUMBER || t[1].value != LANGUAGE_VERSION)
+            if (!token_is(t, "fencepost") || t[1].kind != T_NUMBER || t[1].value < 1 || t[1].value > LANGUAGE_VERSION)
                 diag_add(d, token_place(t), "expected 'fencepost %d'", LANGUAGE_VERSION);
         } else if (is_protocol_line(t)) {
             read_protocol(s, (struct protocol){.file = file, .src = src, .line = i, .used_at = used_at}, d);

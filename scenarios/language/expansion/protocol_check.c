@@ -24,7 +24,8 @@ static bool has_line(const char *text, size_t n, const char *word)
 
 bool text_is_protocol(const char *text, size_t n)
 {
-    return !has_line(text, n, "case") && !has_line(text, n, "scenario") && has_line(text, n, "protocol");
+    return !has_line(text, n, "case") && !has_line(text, n, "scenario") && !has_line(text, n, "node") &&
+           has_line(text, n, "protocol");
 }
 
 static void out_pair(struct out *o, const char *first, const char *second)

@@ -144,6 +144,38 @@ static void bind_inner_names(struct expander *x, struct instance *of)
         bind_word(x, &of->scope, jobs, BIND_INNER, of->name->text);
 }
 
+/* --- what it lacks ---------------------------------------------------------------------------------- */
+
+static uint32_t lacked_gates(struct expander *x, struct scope in, const struct token *t)
+{
+    static const struct own_gates none;
+    const char *words[GATES_MAX];
+    uint32_t gates = 0, n = gates_list(&none, gates_all(&none), words);
+    if (in.filters.n > 0 || t->kind == T_END)
+        diag_add(x->diags, scope_place(x, in, t),
+                 "expected safeguards, as in 'lacks safe-clock' or '[acks = late] lacks complete-token'");
+    for (; t->kind != T_END; t++) {
+        int32_t gate = t->kind == T_WORD ? gate_find(&none, t->text) : -1;
+        if (gate >= 0 && gate_is_built((uint32_t)gate))
+            gates |= UINT32_C(1) << gate;
+        else
+            diag_unknown(x->diags, scope_place(x, in, t), "safeguard", t->text, words, n);
+    }
+    return gates & ~GATES_OF_USER;
+}
+
+static void take_lacks(struct expander *x, struct instance *of)
+{
+    const struct protocol *p = of->protocol;
+    for (uint32_t i = p->body; i < p->end && expander_ok(x); i = p->src->lines.row[i].end) {
+        const struct line *line = &p->src->lines.row[i];
+        struct scope in = of->scope;
+        in.filters.n = 0;
+        if (is_lacks_line(source_start(p->src, line)) && take_filters(x, &in, p->src, line))
+            of->lacks |= lacked_gates(x, in, source_start(p->src, line) + 1);
+    }
+}
+
 /* --- instances -------------------------------------------------------------------------------------- */
 
 /* One case, with some safeguards off. */
@@ -154,7 +186,7 @@ struct setup {
 static bool keeps(const struct expander *x, struct setup setup, const struct line *line)
 {
     return line->n > 0 && !token_is(line_start(x->s, line), "job") &&
-           line_kept(x->s, line, setup.case_index, setup.removed);
+           line_kept(x->s, line, setup.case_index, (struct gates_off){setup.removed, setup.removed});
 }
 
 static void add_instance(struct expander *x, struct instance from, struct setup setup)
@@ -176,6 +208,7 @@ static void add_instance(struct expander *x, struct instance from, struct setup 
     for (uint32_t i = 0; i < p->parameters.n && expander_ok(x); i++)
         take_default(x, of, &p->parameters.row[i]);
     bind_inner_names(x, of);
+    take_lacks(x, of);
 }
 
 static bool same_arguments(const struct expander *x, const struct line *head, struct setup a, uint32_t other_case)
@@ -268,7 +301,8 @@ static void copy_parts(struct expander *x, struct scope in, bool actions)
     const struct protocol *p = in.instance->protocol;
     const struct line *lines = p->src->lines.row;
     for (uint32_t i = p->body; i < p->end; i = lines[i].end)
-        if (token_is(source_start(p->src, &lines[i]), "to") == actions)
+        if (token_is(source_start(p->src, &lines[i]), "to") == actions &&
+            !is_lacks_line(source_start(p->src, &lines[i])))
             copy_lines(x, in, i, lines[i].end);
 }
 
@@ -293,6 +327,8 @@ static void put_lock(struct expander *x, const struct instance *of)
     if (!put_option(x, of, "ttl", "ttl"))
         put_option(x, of, "ttl", "lease");
     line_close(x);
+    if (expander_ok(x))
+        x->out.lines.row[x->out.lines.n - 1].lacks = of->lacks;
     copy_parts(x, scope_below(of->scope), true);
 }
 

@@ -32,7 +32,7 @@ void plan_transactions(struct compile *c);
 /* variant.c */
 /* Runs the handler of a line, or of a step that is no block. In a variant what does not read is inert, or fails. */
 void take_line(struct compile *c, word_handler take);
-/* Says in each problem which gates of case i were turned; removed: those that are off. */
-void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, struct diags *diags);
+/* Says in each problem which gates of case i were turned. */
+void explain_variant(const struct scenario *s, uint32_t i, struct gates_off off, struct diags *diags);
 
 #endif

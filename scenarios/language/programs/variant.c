@@ -129,14 +129,14 @@ static void name_gates(const struct scenario *s, uint32_t gates, char *out, size
             n += (size_t)snprintf(out + n, size - n, "%s%s", n == 0 ? "" : " and ", scenario_gate_name(s, g));
 }
 
-void explain_variant(const struct scenario *s, uint32_t i, uint32_t removed, struct diags *diags)
+void explain_variant(const struct scenario *s, uint32_t i, struct gates_off off, struct diags *diags)
 {
-    uint32_t written = s->cases.row[i].removed, taken = removed & ~written, back = written & ~removed;
+    uint32_t taken = off.all & ~s->cases.row[i].off.all, back = s->cases.row[i].off.any & ~off.any;
     char gates[160] = "", text[sizeof diags->row[0].text];
     if (taken == 0 && back == 0)
         return;
     if (gates_are_most(taken))
-        snprintf(gates, sizeof gates, "these gates");
+        snprintf(gates, sizeof gates, "these safeguards");
     else
         name_gates(s, taken != 0 ? taken : back, gates, sizeof gates);
     for (uint32_t k = 0; k < diags->n; k++) {

@@ -16,6 +16,22 @@
 enum { GATES_MAX = GATES + OWN_GATES_MAX };
 _Static_assert(GATES_MAX < 32, "a set of gates is a uint32_t");
 
+/* Which gates are off, a bit each. The two differ where a lock or queue lacks a gate that the case does not name. */
+struct gates_off {
+    uint32_t any; /* for at least one service */
+    uint32_t all; /* for every service */
+};
+static inline struct gates_off gates_turned(struct gates_off off, uint32_t without, uint32_t put_back)
+{
+    return (struct gates_off){(off.any & ~put_back) | without, (off.all & ~put_back) | without};
+}
+static inline struct gates_off gate_flipped(struct gates_off off, uint32_t gate)
+{
+    uint32_t bit = UINT32_C(1) << gate;
+    return gates_turned(off, ~off.any & bit, off.any & bit);
+}
+static inline bool gates_same(struct gates_off a, struct gates_off b) { return a.any == b.any && a.all == b.all; }
+
 /* It holds no pointers, so a copy may outlive the file. */
 struct own_gates {
     uint32_t n;

@@ -71,8 +71,8 @@ static const struct {
     {{"statement"}, "replica replicas promote demote", NO_REPLICAS},
     {{"kind of lock"}, "patroni", NO_REPLICAS},
     {{"option of a lock", "option of a queue"}, "replica replicas", NO_REPLICAS},
-    {{"statement"}, "safeguard guard", "declare a safeguard as in 'gate NAME \"what it does\"'"},
-    {{"step", "word below 'scenario'"}, "gate", "a 'gate' line begins at the left margin"},
+    {{"statement"}, "guard", "declare a safeguard as in 'safeguard NAME \"what it does\"'"},
+    {{"step", "word below 'scenario'"}, "gate safeguard", "a 'safeguard' line begins at the left margin"},
     {{"verb"}, "locks", "did you mean 'acquires'?"},
     {{"verb"}, "unlocks", "did you mean 'releases'?"},
 };

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * own_gate.c - reads the lines `gate NAME "TEXT"`. They are read before the cases, which name them.
+ * own_gate.c - reads the lines `safeguard NAME "TEXT"`, before the cases, which name them.
  */
 #include "scenarios/language/syntax/bounds.h"
 #include "scenarios/language/syntax/tree.h"
@@ -10,7 +10,7 @@ _Static_assert(NAME_BYTES_MAX <= GATE_NAME_MAX, "every name can be the name of a
 /* `gate:` begins the program of a node with that name. */
 static bool declares_gate(const struct scenario *s, const struct line *line)
 {
-    return line->n > 0 && !line->bad && line->depth == 0 && token_is(line_start(s, line), "gate") &&
+    return line->n > 0 && !line->bad && line->depth == 0 && is_gate_word(line_start(s, line)) &&
            !line_is_program(s, line);
 }
 
@@ -34,9 +34,11 @@ static void read_gate_line(struct scenario *s, const struct line *line, struct d
 {
     const struct token *t = line_start(s, line);
     if (t != line_token(s, line, 0))
-        diag_add(d, token_place(line_token(s, line, 0)), "'gate' applies to every case; remove the [...] before it");
+        diag_add(d, token_place(line_token(s, line, 0)), "'%s' applies to every case; remove the [...] before it",
+                 t->text);
     if (t[1].kind != T_WORD) {
-        diag_add(d, token_place(&t[1]), "expected a name, as in gate read-again \"the worker reads the price again\"");
+        diag_add(d, token_place(&t[1]),
+                 "expected a name, as in safeguard read-again \"the worker reads the price again\"");
         return;
     }
     add_name(s, &t[1], d);
@@ -48,7 +50,8 @@ static void read_gate_line(struct scenario *s, const struct line *line, struct d
         for (const struct line *below = line + 1; below < s->src.lines.row + line->end; below++)
             if (below->n > 0)
                 diag_add(d, token_place(line_token(s, below, 0)),
-                         "'gate' takes no indented lines; write [%s] before each line that belongs to it", t[1].text);
+                         "'%s' takes no indented lines; write [%s] before each line that belongs to it", t->text,
+                         t[1].text);
 }
 
 void tree_read_gates(struct scenario *s, struct diags *d)

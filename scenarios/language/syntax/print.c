@@ -123,7 +123,8 @@ char *scenario_print(const struct scenario *s, size_t *length)
     s = unexpanded(s);
     out_bytes(&o, "", 0);
     for (uint32_t i = 0; i < s->src.lines.n; i++)
-        out_line(&o, &s->src, &s->src.lines.row[i]);
+        if (!s->src.lines.row[i].implied)
+            out_line(&o, &s->src, &s->src.lines.row[i]);
     *length = o.n;
     if (!o.failed)
         return o.text;
@@ -151,7 +152,7 @@ static uint64_t hash_lines(const struct scenario *s, uint64_t h)
             continue;
         }
         const struct token *word = line_start(s, line), *first = line_token(s, line, 0);
-        bool described = line->depth == 0 && (token_is(word, "rule") || token_is(word, "gate")) &&
+        bool described = line->depth == 0 && (token_is(word, "rule") || is_gate_word(word)) &&
                          !line_is_program(s, line);
         struct out o = {0};
         out_tokens(&o, first, first + line->n - (described && first[line->n - 1].kind == T_STRING));

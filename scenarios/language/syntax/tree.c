@@ -35,14 +35,15 @@ static bool prefix_holds(const struct token *t, bool minus, uint32_t case_index,
     return t->value < 0 && (removed >> (-1 - t->value) & 1) == minus;
 }
 
-bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_index, uint32_t removed)
+bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_index, struct gates_off off)
 {
     const struct token *t = line_token(s, line, 0);
+    uint32_t of_protocol = off.all | (off.any & line->lacks); /* its brackets ask its own service */
     while (t->kind == T_OPEN) {
         bool any = false, minus = false;
         for (t++; t->kind != T_CLOSE && t->kind != T_END; t++) {
             if (t->kind == T_WORD)
-                any |= prefix_holds(t, minus, case_index, removed);
+                any |= prefix_holds(t, minus, case_index, t->origin != 0 ? of_protocol : off.any);
             minus = t->kind == T_MINUS;
         }
         if (!any)
@@ -134,7 +135,7 @@ static const struct option_row options[] = {
 #define OPTIONS (sizeof options / sizeof *options)
 
 static void option_unknown(const struct scenario *s, const struct token *option, const struct token *value,
-                           uint32_t removed, struct diags *d)
+                           struct diags *d)
 {
     const char *words[OPTIONS + INVARIANTS + GATES_MAX];
     uint32_t n = 0;
@@ -149,7 +150,7 @@ static void option_unknown(const struct scenario *s, const struct token *option,
     for (uint32_t i = 0; i < INVARIANTS && !known; i++)
         if (rule_table[i]->takes_time)
             words[n++] = invariant_table[i].name;
-    n += gates_list(&s->own_gates, known ? 0 : removed, words + n);
+    n += gates_list(&s->own_gates, known ? 0 : gates_all(&s->own_gates), words + n);
     if (!known)
         diag_unknown(d, token_place(option), "option", option->text, words, n);
     else
@@ -188,20 +189,20 @@ static const struct token *read_stated_time(struct case_row *row, uint32_t rule,
     return value->kind == T_END ? value : value + 1;
 }
 
-/* `with GATE` puts back one of the gates that `without all` took away. */
 static void put_back(struct case_row *row, const struct token *t, uint32_t gate, struct diags *d)
 {
     const char *option, *value;
+    uint32_t bit = UINT32_C(1) << gate;
     if (!gate_is_built(gate))
         diag_add(d, token_place(t), "'%s' is not in this version yet", t->text);
-    else if (!(row->removed >> gate & 1))
-        diag_add(d, token_place(t), "'%s' is already on; to keep only some safeguards, write 'without all with %s'",
-                 t->text, t->text);
-    else if (case_option(row, UINT32_C(1) << gate, 0, &option, &value))
+    else if (row->with & bit)
+        diag_add(d, token_place(t), "'%s' appears twice; remove one", t->text);
+    else if (case_option(row, bit, 0, &option, &value))
         diag_add(d, token_place(t), "'%s' contradicts 'with %s %s': keep one of the two", t->text, option, value);
-    else if (!row->without_all)
+    else if (row->without & bit && !row->without_all)
         diag_add(d, token_place(t), "'%s' stands after both 'without' and 'with'; keep one of the two", t->text);
-    row->removed &= ~(UINT32_C(1) << gate);
+    row->with |= bit;
+    row->without &= ~bit;
 }
 
 static const struct token *read_option(const struct scenario *s, struct case_row *row, const struct token *t,
@@ -224,7 +225,9 @@ static const struct token *read_option(const struct scenario *s, struct case_row
         const struct option_row *o = &options[i];
         if (!token_is(t, o->option) || !token_is(value, o->value))
             continue;
-        if (!(row->removed >> o->gate & 1))
+        if (s->language >= 2 && !(row->with >> o->gate & 1)) /* the option says how the gate is lacking */
+            row->without |= UINT32_C(1) << o->gate;
+        if (!(row->without >> o->gate & 1))
             diag_add(d, token_place(t), "'with %s %s' needs %s to be off; write 'without %s' first", o->option,
                      o->value, gate_table[o->gate].name, gate_table[o->gate].name);
         row->clock = o->clock != NONE16 ? o->clock : row->clock;
@@ -232,7 +235,7 @@ static const struct token *read_option(const struct scenario *s, struct case_row
         row->count_mode = o->count_mode != NONE16 ? o->count_mode : row->count_mode;
         return value + 1;
     }
-    option_unknown(s, t, value, row->removed, d);
+    option_unknown(s, t, value, d);
     return t;
 }
 
@@ -280,18 +283,20 @@ static const struct token *read_gates(const struct scenario *s, struct case_row 
         diag_add(d, token_place(t), "expected the name of a safeguard after 'without'");
     for (; !case_clause_ends(t); t++) {
         if (token_is(t, "all")) {
-            row->removed = gates_all(&s->own_gates);
+            row->without = gates_all(&s->own_gates) & ~row->with;
             row->without_all = true;
             continue;
         }
         int32_t gate = read_gate(s, t, d);
-        if (gate >= 0 && (row->removed >> gate & 1))
+        if (gate >= 0 && row->with >> gate & 1 && !row->without_all)
+            diag_add(d, token_place(t), "'%s' stands after both 'with' and 'without'; keep one of the two", t->text);
+        else if (gate >= 0 && (row->without >> gate & 1))
             diag_add(d, token_place(t),
                      row->without_all ? "'all' includes '%s'; to keep this safeguard, write 'with' before it"
                                       : "'%s' appears twice; remove one",
                      t->text);
         if (gate >= 0)
-            row->removed |= UINT32_C(1) << gate;
+            row->without |= UINT32_C(1) << gate;
     }
     return t;
 }
@@ -335,13 +340,14 @@ static void read_case(struct scenario *s, struct line *line, struct diags *d)
                                  .token_mode = NONE16,
                                  .count_mode = NONE16};
         t = read_clauses(s, row, t + 1, d);
+        row->with &= ~row->without;
+        row->off = gates_turned((struct gates_off){gates_off_by_default(s), gates_off_by_default(s)}, row->without,
+                                row->with);
         row->result = (uint32_t)(t - s->src.tokens.row);
         const struct token *last = line_token(s, line, line->n - 1);
         row->to_mend = token_is(t, "violates") && token_is(last, "mended") && token_is(last - 1, "until");
         static const char *const words[] = {"without", "with", "holds", "violates"};
-        if (d->total == before && t->kind == T_END)
-            diag_add(d, token_place(t), "expected 'holds' or 'violates'");
-        else if (d->total == before && !token_is(t, "holds") && !token_is(t, "violates"))
+        if (d->total == before && t->kind != T_END && !token_is(t, "holds") && !token_is(t, "violates"))
             diag_unknown(d, token_place(t), "word", t->text, words, 4);
     }
     line->bad = d->total != before;
@@ -451,7 +457,7 @@ static void read_version(struct scenario *s, struct diags *d)
     if (d->n > 0 && d->row[0].line <= top.line)
         return; /* the version may be on the line that the lexer refused */
     if (line == NULL || !token_is(line_token(s, line, 0), "fencepost")) {
-        diag_add(d, top, "a scenario must begin with the language's version: expected 'fencepost %d'",
+        diag_add(d, top, "a scenario must begin with 'fencepost %d'; `fencepost new` writes a file to start from",
                  LANGUAGE_VERSION);
         return;
     }
@@ -464,9 +470,10 @@ static void read_version(struct scenario *s, struct diags *d)
                  (long long)t->value, LANGUAGE_VERSION);
     else if (t[1].kind != T_END)
         diag_add(d, token_place(&t[1]), "expected the end of the line");
+    s->language = (uint32_t)t->value;
 }
 
-/* Without a case nothing is compiled, so no later pass would find a mistyped one. */
+/* In a file that seems to have no case, these messages say more than those of a later pass. */
 static void find_mistyped_cases(const struct scenario *s, struct diags *d)
 {
     static const char *const word = "case";
@@ -492,11 +499,8 @@ static void read_cases(struct scenario *s, struct diags *d)
         if (line->n > 0 && !line->bad && line->depth == 0 && token_is(line_token(s, line, 0), "case"))
             read_case(s, line, d);
     }
-    if (s->cases.n == 0)
+    if (s->cases.n == 0 || s->src.lines.row[s->cases.row[0].line].implied)
         find_mistyped_cases(s, d);
-    if (s->cases.n == 0 && d->total == 0)
-        diag_add(d, (struct place){s->src.lines.row[s->version].number, 1, 1, 0},
-                 "a scenario needs at least one case, as in 'case plain holds'");
 }
 
 /* What stands at the left margin and belongs to every case. */
@@ -529,4 +533,5 @@ void tree_read_header(struct scenario *s, struct diags *d)
         if (line->depth == 0 && !line->bad)
             read_margin(s, line, i, d);
     }
+    tree_add_end_rule(s, d);
 }

@@ -14,9 +14,11 @@
 
 struct case_row {
     const char *name;
-    uint32_t line;                          /* index of its line */
-    uint32_t removed;                       /* bit GATE_x */
-    uint32_t result;                        /* token index of `holds` or `violates` */
+    uint32_t line; /* index of its line */
+    struct gates_off off;
+    uint32_t with, without;                 /* the gates that its line names, a bit each */
+    uint32_t lacks;                         /* what its locks and queues lack, whatever the line says */
+    uint32_t result;                        /* token index of `holds` or `violates`, or of the end of the line */
     uint16_t clock, token_mode, count_mode; /* NONE16, or what `with` chose */
     bool without_all;
     bool to_mend;          /* `until mended` */
@@ -44,7 +46,8 @@ struct scenario {
     const char *reach_cell, *reach_words; /* `reach`; NULL: it has none */
     int32_t to_mend;                      /* the case that says `until mended`, or -1 */
     uint32_t change;                      /* index of the one line to change, NONE32: nothing is to be mended */
-    uint32_t version;                     /* index of the line `fencepost 1` */
+    uint32_t version;                     /* index of the line `fencepost 2` */
+    uint32_t language;                    /* the number in it */
     LIST(struct case_row) cases;
     struct own_gates own_gates;
     struct gate_line gate_line[OWN_GATES_MAX];
@@ -81,7 +84,7 @@ static inline const struct token *line_token(const struct scenario *s, const str
 const struct token *line_start(const struct scenario *s, const struct line *line);
 
 /* Whether the case keeps the line for itself: its ancestors are not asked. */
-bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_index, uint32_t removed);
+bool line_kept(const struct scenario *s, const struct line *line, uint32_t case_index, struct gates_off off);
 
 /* The i-th `with OPTION VALUE` of a case that is without these gates, in the order of the table of options; false: it
  * has no more. Its `progress` is not among them. */
@@ -92,6 +95,21 @@ void tree_read_header(struct scenario *s, struct diags *d);
 
 /* Whether the word has a meaning behind `with` or `without`, so that it cannot name a gate. */
 bool is_case_word(const struct token *t);
+
+/* defaults.c: all that differs between the two languages. */
+uint32_t gates_of_user(const struct scenario *s); /* those that no service supplies */
+static inline uint32_t gates_off_by_default(const struct scenario *s)
+{
+    return s->language >= 2 ? gates_of_user(s) : 0;
+}
+/* Switches off in each case what its locks and queues lack. It needs the expanded file. */
+void tree_read_services(struct scenario *s, struct diags *d);
+/* Whether this is an `at end:` that names no case, and stands in no rule. Language 2 makes a rule of such lines. */
+bool line_requires(const struct scenario *s, const struct line *line);
+#define END_RULE "at-end"
+void tree_add_end_rule(struct scenario *s, struct diags *d);
+/* Gives a file without a `case` line the case `today`. */
+void imply_case(struct source *src, struct arena *a);
 
 /* own_gate.c */
 void tree_read_gates(struct scenario *s, struct diags *d);
@@ -122,5 +140,7 @@ static inline bool token_is(const struct token *t, const char *word)
 {
     return t->kind == T_WORD && t->text[0] == word[0] && t->text[1] == word[1] && strcmp(t->text, word) == 0;
 }
+
+static inline bool is_gate_word(const struct token *t) { return token_is(t, "safeguard") || token_is(t, "gate"); }
 
 #endif

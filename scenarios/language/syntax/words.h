@@ -16,17 +16,19 @@
 /* The first word of a line of its own. */
 #define TOP_WORDS(X)                                                                                                   \
     X("fencepost", WORDS_DECLARATIONS, 1, top_header, "fencepost VERSION",                                             \
-      "gives the version of the language; it must be the first statement", "fencepost 1")                              \
+      "gives the version of the language; it must be the first statement", "fencepost 2")                              \
     X("scenario", WORDS_DECLARATIONS, 1, top_header, "scenario \"TITLE\"",                                             \
       "gives the title; indent `source`, `lesson`, `decided-by` and `reach` below it",                                 \
       "scenario \"A paused leader overwrites its successor\"")                                                         \
     X("case", WORDS_DECLARATIONS, 1, top_case,                                                                         \
-      "case NAME [without SAFEGUARD ... | all] [with SAFEGUARD | OPTION VALUE ...] holds | violates RULE [by "         \
-      "NODE] [at T1..T2] [and ...] [until mended]",                                                                    \
+      "case NAME [with SAFEGUARD | OPTION VALUE ...] [without SAFEGUARD ... | all] [holds | violates RULE [by "        \
+      "NODE] [at T1..T2] [and ...] [until mended]]",                                                                   \
       "names one run and predicts its result; with `until mended` (for lessons), the case also passes once it "        \
       "is fixed", "case fenced holds")                                                                                 \
-    X("gate", WORDS_DECLARATIONS, 1, top_header, "gate NAME \"TEXT\"",                                                 \
+    X("safeguard", WORDS_DECLARATIONS, 1, top_header, "safeguard NAME \"TEXT\"",                                       \
       "declares a safeguard of your own; lines marked `[NAME]` count only with it, `[-NAME]` only without it",         \
+      "safeguard read-again \"the worker reads the price again before it prints\"")                                    \
+    X("gate", WORDS_DECLARATIONS, 1, top_header, "gate NAME \"TEXT\"", "is another spelling of `safeguard`",           \
       "gate read-again \"the worker reads the price again before it prints\"")                                         \
     X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
       "names a number, duration or text that `--set NAME=VALUE` can change", "param ttl = 10s")                        \

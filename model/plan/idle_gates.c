@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * idle_gates.c - which gates can change a run of a plan. Where it is not sure, it says that they can.
+ */
+#include "model/plan/plan.h"
+
+/* What the plan has that a gate could guard. */
+struct parts {
+    bool lock_service, quorum, tokens, in_memory, job_table, keeper;
+    bool writes, deletes, checks, keys;
+};
+
+static struct parts parts_of(const struct model_plan *p)
+{
+    struct parts has = {.tokens = p->n_queues > 0};
+    for (const struct lock_plan *l = p->locks; l < p->locks + p->n_locks; l++) {
+        has.lock_service |= l->kind != LOCK_CUSTOM;
+        has.quorum |= l->kind == LOCK_QUORUM;
+        has.tokens |= !l->tokenless;
+    }
+    for (const struct table_plan *t = p->tables; t < p->tables + p->n_tables; t++) {
+        has.in_memory |= t->in_memory;
+        has.job_table |= t->kind == TABLE_QUEUE;
+        has.tokens |= t->token != NONE16;
+    }
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        has.keeper |= p->clients[i].keeper != NONE16;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        bool writes = k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_FENCE;
+        has.writes |= writes;
+        has.tokens |= writes && k->token_expr != NONE32;
+        has.deletes |= k->op == OP_DELETE;
+        has.checks |= k->op == OP_CHECK || k->for_var != NONE16;
+        has.keys |= k->op == OP_EFFECT && k->expr != NONE32;
+    }
+    return has;
+}
+
+static const char *unless(bool matters, const char *why) { return matters ? NULL : why; }
+
+const char *gate_idle_because(const struct model_plan *p, enum gate g)
+{
+    static const char no_service[] = "no lock or queue here depends on it";
+    const struct parts has = parts_of(p);
+    const bool built_in = has.lock_service || p->n_queues > 0;
+    ASSERT(g < GATES);
+    switch (g) {
+    case GATE_STORE_TOKEN:
+        return !has.writes ? "nothing writes to a store, and a table compares tokens only in your own `where`"
+                           : unless(has.tokens, "no lock or job gives fencing tokens");
+    case GATE_ATOMIC_CHECK: return unless(has.writes || p->n_tables > 0, "nothing writes to a store or a table");
+    case GATE_LASTING_FENCE: return unless(has.deletes, "nothing deletes from a store");
+    case GATE_STRICT_MAJORITY: return unless(has.quorum, "there is no `quorum` lock");
+    case GATE_DURABLE_GRANT:
+        return unless(built_in || has.in_memory, "tables are on disk, unless they say `in memory`");
+    case GATE_MONOTONIC_TOKEN:
+    case GATE_FRESH_IDENTITY:
+    case GATE_ONE_CLOCK: return unless(built_in, no_service);
+    case GATE_RELEASE_TOKEN: return unless(has.lock_service, no_service);
+    case GATE_DRAIN_FIRST: return unless(p->n_locks > 0, "there is no lock");
+    case GATE_LEASE_CHECK:
+        return unless(p->n_locks + p->n_queues > 0 || has.checks,
+                      "a worker cannot see the lease of a row; compare it in a `where`");
+    case GATE_SAFE_CLOCK: return unless(p->n_locks + p->n_queues + p->n_opens > 0, "no client times a lease");
+    case GATE_STOP_ON_LOSS: return unless(has.keeper || p->n_opens > 0, "no worker hears of a failed renewal");
+    case GATE_ATOMIC_CLAIM: return unless(p->n_queues > 0 || has.job_table, "there is no queue");
+    case GATE_EFFECT_KEY: return unless(has.keys, "no side effect has a `key`");
+    case GATE_FENCE_FIRST: return "there are no replicas";
+    default: return unless(p->n_queues > 0, no_service);
+    }
+}
