@@ -33,7 +33,7 @@ comes_back 'river retry 1m' 1h 1h2m
 comes_back 'oban plugin lifeline retry 1m' 1h 1h3m
 comes_back 'solid-queue pruned retried retry 10s' 5m 6m
 comes_back 'celery acks late retry 1m' 1h 1h3m
-comes_back 'sidekiq fetch super retry 1m' 1h 1h2m
+comes_back 'sidekiq fetch super recover-every 1h retry 1m' 1h 1h2m
 # A job that waits for a rare sweep is not lost.
 comes_back 'river rescue-after 10s rescue-every 5m retry 10s' 4m 6m
 comes_back 'celery acks late visibility 10s retry 10s' 1m 2m
