@@ -65,6 +65,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     struct m m = {0};
     struct room room = {base, 0};
     uint32_t issuers = n_issuers(p), resources = n_resources(p), carry = values_carried(p);
+    uint32_t views = p->n_transactions > 0 ? 1 + p->snapshots : 0;
     m.s = s;
     m.p = p;
     m.gates_asked = p->gates_asked;
@@ -97,8 +98,8 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.last_session = take(&room, p->n_opens > 0, sizeof *m.last_session);
     m.handles = take(&room, p->n_clients * p->n_opens, sizeof *m.handles);
     m.transactions = take(&room, p->n_transactions, sizeof *m.transactions);
-    m.view_rows = take(&room, p->n_transactions > 0 ? p->n_rows : 0, sizeof *m.view_rows);
-    m.view_cells = take(&room, p->n_transactions > 0 ? p->n_cells : 0, sizeof *m.view_cells);
+    m.view_rows = take(&room, views * p->n_rows, sizeof *m.view_rows);
+    m.view_cells = take(&room, views * p->n_cells, sizeof *m.view_cells);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.sections = take(&room, p->has_custom * p->n_clients, sizeof *m.sections);

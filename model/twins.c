@@ -103,7 +103,7 @@ static bool same_statement(const struct model_plan *p, uint32_t a, uint32_t b)
     if (!same_expr(p, one->where, other->where) || one->sets.n != other->sets.n || one->captures.n != other->captures.n)
         return false;
     if (!same_expr(p, one->key, other->key) || !same_expr(p, one->value, other->value) || one->by != other->by ||
-        one->down != other->down || one->next != other->next)
+        one->down != other->down || one->next != other->next || one->all != other->all || one->upsert != other->upsert)
         return false;
     for (uint32_t i = 0; i < one->sets.n; i++) {
         const struct set_plan *set = &p->sets[one->sets.first + i], *as = &p->sets[other->sets.first + i];
@@ -218,9 +218,9 @@ static bool statement_names_one(const struct pair *x, uint32_t statement)
 {
     const struct model_plan *p = x->p;
     const struct statement_plan *of = &p->statements[statement];
-    /* `by` may sort names, and watchers are answered in the order of the file. */
-    bool named = of->by != NONE16 || of->waits || expr_names_one(x, of->where) || expr_names_one(x, of->key) ||
-                 expr_names_one(x, of->value);
+    /* `by` and `all` may sort names, and watchers are answered in the order of the file. */
+    bool named = of->by != NONE16 || of->all || of->waits || expr_names_one(x, of->where) ||
+                 expr_names_one(x, of->key) || expr_names_one(x, of->value);
     for (uint32_t i = 0; i < of->sets.n; i++)
         named = named || expr_names_one(x, p->sets[of->sets.first + i].expr);
     for (uint32_t i = 0; i < of->captures.n; i++)

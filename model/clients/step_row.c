@@ -39,6 +39,12 @@ static name_id statement_object(const struct m *m, const struct instr *k, uint16
     return row == NONE16 ? m->p->tables[k->table].name : m->p->rows[row].name;
 }
 
+/* Of `insert ... or update`, only the update can meet a row that the client has read or holds. */
+static const struct instr *on_old_row(const struct model_plan *p, const struct instr *k)
+{
+    return p->statements[k->statement].upsert ? k - 1 : k;
+}
+
 static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_t call)
 {
     const struct statement_plan *statement = &m->p->statements[k->statement];
@@ -49,7 +55,7 @@ static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_
         captured(m, call)[i] = (struct cell_value){v.v, 0, (uint16_t)v.tag, 0};
     }
     if (k->op != OP_GET)
-        note_based(m, client, k, call, m->calls[call].reg);
+        note_based(m, client, on_old_row(m->p, k), call, m->calls[call].reg);
     return true;
 }
 
@@ -103,7 +109,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
-    if (k->flags & STEP_IN_TRANSACTION)
+    if (step_joins_transaction(m->p, k))
         transaction_sends(m, client, call);
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
         holding_sign(m, c, NONE16);
@@ -115,7 +121,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         c->arg[ARG_SPEAKS] = speaker == NONE16 ? -1 : speaker;
         c->arg[ARG_TOKEN] = speaker == NONE16 ? -1 : holding_of(m, speaker, c->about)->epoch;
     }
-    if (row != NONE16 && statement_gives_up(m->p, k))
+    if (row != NONE16 && statement_gives_up(m->p, on_old_row(m->p, k)))
         holding_of(m, client, c->about)->held = 0; /* whatever the answer is, it works under this grant no more */
     struct value none = value_none();
     if (step_watches(m->p, k))
@@ -153,7 +159,7 @@ static void take_row(struct m *m, uint16_t client, const struct instr *k, uint16
                                       .token = -1,
                                       .version = c->version,
                                       .tag = (uint8_t)c->tag,
-                                      .origin = column_origin(m->p, k, row, i)});
+                                      .origin = column_origin(m->p, on_old_row(m->p, k), row, i)});
         client_based(m, client, var)[cell + i] = c->version + 1;
     }
 }

@@ -75,13 +75,16 @@ bool transaction_answered(struct m *m, uint16_t client, const struct message *ms
     }
     if (msg->tags == ANS_REFUSED)
         return false;
-    if (m->p->tables[k->table].kind == TABLE_QUEUE &&
-        (reads_for_update(k) || (k->flags & STEP_IN_TRANSACTION && statement_claims(m->p, k))))
+    bool all = k->statement != NONE32 && m->p->statements[k->statement].all;
+    if (m->p->tables[k->table].kind == TABLE_QUEUE && !all &&
+        (reads_for_update(k) || (step_joins_transaction(m->p, k) && statement_claims(m->p, k))))
         take_job(m, client, k, msg);
-    if (k->op != OP_BEGIN && k->op != OP_COMMIT)
+    if (k->op != OP_BEGIN && k->op != OP_COMMIT && !all)
         return false;
     for (uint32_t row = 0; row < m->p->n_rows; row++) {
         uint16_t resource = row_resource(m->p, row);
+        if (all && (uint64_t)msg->arg[REPLY_ROWS] & row_bit(row) && statement_gives_up(m->p, k))
+            holding_of(m, client, resource)->held = 0;
         if ((uint64_t)msg->arg[REPLY_JOBS] & row_bit(row))
             grant_arrived(m, client, resource, holding_of(m, client, resource)->epoch, c->first_sent, 0);
     }

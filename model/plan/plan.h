@@ -238,6 +238,9 @@ struct statement_plan {
     uint16_t next;       /* the capture that the server fills with its next number; NONE16 */
     uint16_t down;       /* 1: the largest comes first */
     uint16_t waits;      /* 1: `wait for` */
+    uint8_t all;         /* 1: it changes every row that matches */
+    uint8_t upsert;      /* 1: a half of `insert ... or update`. The update is the instruction before the insert */
+    uint16_t outside;    /* 1: it stands in a `transaction` block, but goes to another server */
 };
 
 /* --- expressions --------------------------------------------------------------------------- */
@@ -468,7 +471,8 @@ struct model_plan {
     const struct table_plan *tables;
     const struct server_plan *servers;
     uint32_t n_servers, n_connections;
-    uint32_t n_transactions; /* open at once; 0: no program locks a row */
+    uint32_t n_transactions; /* open at once; 0: there are none. An `all` outside a block is one too */
+    uint32_t row_locks;      /* 1: some program keeps a row locked, so statements may wait */
     uint32_t snapshots;      /* 1: a transaction or a waiting statement may need the tables as they were */
     const struct open_plan *opens;
     uint32_t n_opens, sessions_per_server;
@@ -536,6 +540,12 @@ static inline bool client_has_range(const struct model_plan *p, uint32_t client)
         if (step_has_range(&p->code[pc]))
             return true;
     return false;
+}
+
+/* Whether its server runs it as a part of the transaction around it. */
+static inline bool step_joins_transaction(const struct model_plan *p, const struct instr *k)
+{
+    return k->flags & STEP_IN_TRANSACTION && (k->statement == NONE32 || !p->statements[k->statement].outside);
 }
 
 /* Whether it puts a row and its columns into variables. */

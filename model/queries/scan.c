@@ -6,7 +6,6 @@
 
 #include "model/queries/query.h"
 
-/* Moves the innermost scan to the first row from this one on that exists. False: the scan is over. */
 /* The text "7" names the same row as the number 7. */
 struct value normal_key(const struct m *m, struct value key)
 {
@@ -43,6 +42,7 @@ FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
     return NONE16;
 }
 
+/* Moves the innermost scan to the first row from this one on that exists. False: the scan is over. */
 static bool move_to(const struct m *m, struct scan *scan, const struct table_plan *table, uint32_t row)
 {
     ASSERT(scan->depth > 0 && scan->depth <= SCANS_MAX);
@@ -67,6 +67,7 @@ FLAT const struct expr_op *scan_step(const struct m *m, struct scan *scan, const
                                      struct value *stack, uint32_t *n)
 {
     scan->begun = true;
+    m = m->scanned != NULL ? m->scanned : m;
     if (op->code == EX_SCAN_COLUMN) {
         ASSERT(*n < EXPR_STACK && op->imm < scan->depth);
         stack[(*n)++] = cell_value(m, scan->row[op->imm], op->arg);

@@ -2,8 +2,7 @@
  *
  * row_lock.c - who has a row locked, and who waits for it: first come, first served.
  */
-#include "model/tables/table_part.h"
-#include "model/tables/transaction.h"
+#include "model/tables/snapshot.h"
 #include "model/world/call.h"
 
 #define DEADLOCK_CHECK_NS NS_PER_S /* PostgreSQL's deadlock_timeout */
@@ -41,33 +40,60 @@ bool row_is_busy(const struct m *m, uint16_t call, uint32_t row)
 
 bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row)
 {
-    return call_step(m, call)->mode == LOCKED_SKIP && row_is_busy(m, call, row);
+    return row_is_passed(m, call, row) ||
+           (call_step(m, call)->mode == LOCKED_SKIP && row_is_busy(m, call, row) &&
+            !is_repeatable(m, transaction_of_call(m, call))); /* that one first asks whether the row has changed */
+}
+
+bool insert_passes_lock(const struct m *m, uint16_t call, uint32_t row)
+{
+    const struct call *k = &m->calls[call];
+    const struct transaction *locker = locker_of(m, row);
+    return k->kind == REQ_INSERT && !(k->flags & CALL_CHECKED) &&
+           !m->p->statements[call_step(m, call)->statement].upsert && m->rows[row].exists &&
+           (locker == NULL || !transaction_has_changed(m, locker, row));
 }
 
 /* --- locks --------------------------------------------------------------------------------------------- */
 
-bool row_lock(struct table *t, struct transaction *x, uint32_t row)
+void row_lock(struct table *t, struct transaction *x, uint32_t row)
 {
-    const struct call *k = &t->m->calls[x->call];
     struct value of = row_name(t, row);
-    if (x->locks & row_bit(row))
-        return false;
+    if (x == NULL || x->locks & row_bit(row))
+        return;
     ASSERT(locker_of(t->m, row) == NULL);
     x->locks |= row_bit(row);
-    record(t->m, t->process, t->plan->name, V_LOCKS, client_name(t->m, x->client), &of, 1, k->line);
+    record(t->m, t->process, t->plan->name, V_LOCKS, client_name(t->m, x->client), &of, 1, t->m->calls[x->call].line);
+}
+
+bool row_becomes_job(struct table *t, struct transaction *x, uint32_t row)
+{
+    if (x == NULL || x->phase == TRANSACTION_ALONE || x->jobs & row_bit(row))
+        return false;
+    ASSERT(x->locks & row_bit(row));
     if (!is_locked_queue(t->plan) || !t->m->rows[row].exists ||
         judge_is_done(t->m->p, t->plan, column_before(t, row, t->plan->state)))
         return false;
     x->jobs |= row_bit(row);
-    table_change_holder(t, k, row, CHANGE_GRANT);
+    table_change_holder(t, &t->m->calls[x->call], row, CHANGE_GRANT);
     return true;
+}
+
+static uint16_t first_to_pass(const struct m *m, uint32_t row)
+{
+    uint16_t first = NONE16;
+    for (uint32_t i = 0; i < m->state->calls_used; i++)
+        if (waits_for(m, i, row) && insert_passes_lock(m, (uint16_t)i, row) &&
+            (first == NONE16 || line_place(m, i)->version < line_place(m, first)->version))
+            first = (uint16_t)i;
+    return first;
 }
 
 /* The first in line keeps its place until it has been served, so that nobody overtakes it. */
 static void call_first(struct m *m, uint32_t row)
 {
-    uint16_t call = first_in_line(m, row);
-    if (call == NONE16 || locker_of(m, row) != NULL || m->calls[call].serving)
+    uint16_t call = locker_of(m, row) == NULL ? first_in_line(m, row) : first_to_pass(m, row);
+    if (call == NONE16 || m->calls[call].serving)
         return;
     struct call *k = &m->calls[call];
     timer_stop(m, &k->wait_timer);

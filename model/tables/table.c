@@ -59,6 +59,22 @@ void table_answer_row(struct table *t, uint16_t call, uint32_t row)
 
 /* --- requests ----------------------------------------------------------------------------------------------- */
 
+void upsert_choose(const struct table *t, uint16_t call, enum request kind)
+{
+    struct call *k = &t->m->calls[call];
+    ASSERT(kind == REQ_INSERT || kind == REQ_UPDATE);
+    if (!statement_of(t, k)->upsert || k->kind == kind || k->flags & CALL_CHECKED)
+        return;
+    k->kind = (uint8_t)kind;
+    k->arg[ARG_INSTR] += kind == REQ_INSERT ? 1 : -1;
+}
+
+static void upsert_look(const struct table *t, uint16_t call)
+{
+    uint16_t row = t->m->calls[call].reg;
+    upsert_choose(t, call, row != NONE16 && t->m->rows[row].exists ? REQ_UPDATE : REQ_INSERT);
+}
+
 bool table_check(struct table *t, uint16_t call, uint32_t *row)
 {
     struct call *k = &t->m->calls[call];
@@ -83,6 +99,8 @@ static bool looks_first(const struct table *t, const struct call *k)
 {
     if (k->kind == REQ_INSERT && k->reg == NONE16) /* `[next]` has no row yet */
         return false;
+    if (statement_of(t, k)->all)
+        return false;
     return !gate_acts(t->m, GATE_ATOMIC_CHECK) || (is_claim(t, k) && !gate_acts(t->m, GATE_ATOMIC_CLAIM));
 }
 
@@ -98,6 +116,7 @@ static void note_row(struct table *t, uint16_t call)
         return;
     if (k->kind == REQ_INSERT)
         still = !t->m->rows[k->reg].exists;
+    still = still && k->kind == t->m->early[call].good;
     bool claim = is_claim(t, k);
     gate_note(t->m, claim ? GATE_ATOMIC_CLAIM : GATE_ATOMIC_CHECK, by_call(k),
               conjunct_bit(claim ? C_STILL_FREE : C_CHECK_ROW, !still));
@@ -113,8 +132,9 @@ static void table_arrived(struct m *m, uint16_t call, bool sync)
     }
     if (m->p->n_transactions > 0 && transaction_arrived(m, call))
         return;
+    upsert_look(&t, call);
     if (m->asides)
-        m->early[call].found = table_early_row(&t, call);
+        m->early[call] = (struct early){.found = table_early_row(&t, call), .good = k->kind};
     if (k->kind != REQ_GET && looks_first(&t, k)) {
         uint32_t row;
         if (!table_check(&t, call, &row))
@@ -139,6 +159,10 @@ static void table_serve(struct m *m, uint16_t call)
     }
     if (m->p->n_transactions > 0 && transaction_serve(&t, call))
         return;
+    upsert_choose(&t, call, REQ_INSERT); /* the new row draws its number even if it is not needed */
+    if (!table_take_number(&t, call))
+        return;
+    upsert_look(&t, call);
     if (!table_take_number(&t, call))
         return;
     note_row(&t, call);

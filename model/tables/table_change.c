@@ -4,7 +4,7 @@
  */
 #include "model/queries/scan.h"
 #include "model/tables/session.h"
-#include "model/tables/table_part.h"
+#include "model/tables/snapshot.h"
 #include "model/world/call.h"
 #include "model/world/holding.h"
 
@@ -479,6 +479,8 @@ bool table_change(struct table *t, uint16_t call, uint32_t row)
     bool returns_old = k->kind == REQ_ERASE && instr_of(t, k)->var != NONE16;
     if (returns_old)
         table_carry_back(t, row, call);
+    if (k->kind == REQ_INSERT && t->m->p->n_transactions > 0)
+        snapshots_note_insert(t->m, row);
     t->m->rows[row].exists = k->kind != REQ_ERASE;
     set_cells(t, row, call);
     if (t->m->p->n_opens > 0 && k->kind != REQ_UPDATE)

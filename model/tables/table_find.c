@@ -3,6 +3,7 @@
  * table_find.c - finds the row of a statement, and works out its new values.
  */
 #include "model/queries/expr.h"
+#include "model/queries/scan.h"
 #include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
 
@@ -60,8 +61,8 @@ bool table_comes_before(const struct table *t, uint16_t call, uint32_t row, uint
     int order = a.tag == TAG_NONE ? 0 : value_order(t->m, a, b);
     if (order != 0)
         return (order > 0) == statement->down;
-    if (is_spare_row(t->m->p, row) && is_spare_row(t->m->p, other))
-        return value_order(t->m, t->m->keys[row], t->m->keys[other]) < 0;
+    if (statement->all || (is_spare_row(t->m->p, row) && is_spare_row(t->m->p, other)))
+        return value_order(t->m, normal_key(t->m, row_key(t->m, row)), normal_key(t->m, row_key(t->m, other))) < 0;
     return row < other;
 }
 
@@ -70,7 +71,7 @@ static bool search(const struct table *t, uint16_t call, uint32_t *found, enum m
     const struct call *k = &t->m->calls[call];
     uint32_t from = k->reg != NONE16 ? k->reg : t->plan->first_row;
     uint32_t to = k->reg != NONE16 ? k->reg + 1u : t->plan->first_row + (uint32_t)t->plan->rows;
-    bool ordered = statement_of(t, k)->by != NONE16 || t->plan->spare_rows > 0;
+    bool ordered = statement_of(t, k)->by != NONE16 || statement_of(t, k)->all || t->plan->spare_rows > 0;
     *found = 0;
     for (uint32_t row = from; row < to && (*found == 0 || ordered); row++) {
         bool yes;

@@ -140,9 +140,16 @@ void table_return_number(const struct table *t, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];
     uint16_t next = k->kind == REQ_UPDATE ? statement_of(t, k)->next : NONE16;
-    struct cell_value *taken = next == NONE16 ? NULL : &captured(t->m, call)[next];
+    const struct cell_value *taken = next == NONE16 ? NULL : &captured(t->m, call)[next];
     if (taken == NULL || taken->tag == TAG_NONE || taken->v != t->m->numbers[t->table])
         return;
     t->m->numbers[t->table]--;
-    *taken = (struct cell_value){0};
+    table_forget_number(t, call);
+}
+
+void table_forget_number(const struct table *t, uint16_t call)
+{
+    uint16_t next = statement_of(t, &t->m->calls[call])->next;
+    if (next != NONE16)
+        captured(t->m, call)[next] = (struct cell_value){0};
 }

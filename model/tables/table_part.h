@@ -99,6 +99,7 @@ void table_clear_cells(struct table *t, uint32_t row);
 /* Fills in `next`, and the row of `insert TABLE/[next]`. False: the run is over. */
 bool table_take_number(const struct table *t, uint16_t call);
 void table_return_number(const struct table *t, uint16_t call); /* the statement is refused */
+void table_forget_number(const struct table *t, uint16_t call); /* it is used up, and the statement needs another */
 
 /* --- table_watch.c --- */
 
@@ -117,6 +118,8 @@ void alive_update(struct table *t);
 
 /* --- table.c --- */
 
+/* Makes an `insert ... or update` the one or the other, unless that was settled when it arrived. */
+void upsert_choose(const struct table *t, uint16_t call, enum request kind);
 /* A new row must not be there yet; any other must, and match. *row: which; false: refused, or the run is over. */
 bool table_check(struct table *t, uint16_t call, uint32_t *row);
 void table_read(struct table *t, uint16_t call);

@@ -4,7 +4,7 @@
  */
 #include "model/tables/transaction.h"
 
-#include "model/tables/table_part.h"
+#include "model/tables/snapshot.h"
 #include "model/world/call.h"
 
 struct transaction *transaction_of_call(const struct m *m, uint16_t call)
@@ -22,6 +22,14 @@ struct transaction *transaction_of_client(const struct m *m, uint16_t client)
         if (x->phase != TRANSACTION_FREE && x->client == client && x->start == start && !x->left)
             return x;
     return NULL;
+}
+
+bool transaction_has_changed(const struct m *m, const struct transaction *x, uint32_t row)
+{
+    for (uint32_t i = 0; i < x->changes; i++)
+        if (m->calls[x->log[i]].arg[ARG_FOUND] == row)
+            return true;
+    return false;
 }
 
 static uint16_t id_of(const struct m *m, const struct transaction *x) { return (uint16_t)(x - m->transactions); }
@@ -69,7 +77,7 @@ static void finish(struct m *m, struct transaction *x)
     timer_stop(m, &x->idle_timer);
     connection_close(m, CONNECTION_TRANSACTION, id_of(m, x));
     unpin(m, x->begin);
-    if (x->call != NONE16)
+    if (x->call != NONE16 && x->call != x->begin)
         unpin(m, x->call);
     for (uint32_t i = 0; i < x->changes; i++)
         unpin(m, x->log[i]);
@@ -81,6 +89,7 @@ void transaction_refuse(struct m *m, uint16_t call, enum error e)
     struct call *k = &m->calls[call];
     ASSERT(e == ERR_CONFLICT || e == ERR_UNREACHABLE);
     row_line_leave(m, call);
+    snapshot_drop(m, call);
     struct value f[V_REFUSES_FIELDS] = {[REFUSES_VALUE] = value_name(m->p->error_name[e]),
                                         [REFUSES_OF] = value_name(k->reg != NONE16 ? m->p->rows[k->reg].name : NONE16)};
     record(m, service_process(m, k->service), service_name(m, k->service), V_REFUSES, client_name(m, k->client), f,
@@ -91,7 +100,7 @@ void transaction_refuse(struct m *m, uint16_t call, enum error e)
 
 static void undo(struct m *m, struct transaction *x, enum undo why)
 {
-    ASSERT(x->phase == TRANSACTION_OPEN || why == UNDO_CRASH);
+    ASSERT(x->phase != TRANSACTION_COMMITTING || why == UNDO_CRASH);
     tell(m, x, V_UNDOES, value_name(m->p->why_undone[why]));
     if (x->call != NONE16)
         row_line_leave(m, x->call);
@@ -134,20 +143,18 @@ void transactions_crashed(struct m *m, uint16_t service)
 
 /* --- begin and commit ---------------------------------------------------------------------------------- */
 
-static void begin(struct table *t, uint16_t call)
+/* NULL: the run is over. */
+static struct transaction *open_transaction(struct table *t, uint16_t call)
 {
     struct m *m = t->m;
     struct call *k = &m->calls[call];
     struct transaction *x = m->transactions, *end = x + m->p->n_transactions;
-    if (!k->waiting)
-        return; /* its rollback is right behind it */
     while (x < end && x->phase != TRANSACTION_FREE)
         x++;
     if (x == end) {
         table_broken(t, call, FAIL_TRANSACTIONS);
-        return;
+        return NULL;
     }
-    ASSERT(transaction_of_client(m, k->client) == NULL);
     *x = (struct transaction){.began = server_wall(t),
                               .idle_timer = NONE32,
                               .client = k->client,
@@ -157,8 +164,19 @@ static void begin(struct table *t, uint16_t call)
                               .call = NONE16,
                               .phase = TRANSACTION_OPEN};
     k->flags |= CALL_PINNED;
-    if (call_step(m, call)->mode == BEGIN_REPEATABLE)
-        snapshot_take(m, call);
+    return x;
+}
+
+static void begin(struct table *t, uint16_t call)
+{
+    struct m *m = t->m;
+    const struct call *k = &m->calls[call];
+    if (!k->waiting)
+        return; /* its rollback is right behind it */
+    ASSERT(transaction_of_client(m, k->client) == NULL);
+    struct transaction *x = open_transaction(t, call);
+    if (x == NULL)
+        return;
     connection_open(m, k, CONNECTION_TRANSACTION, id_of(m, x));
     await_statement(m, x);
     call_answer(m, call, ANS_OK);
@@ -191,7 +209,7 @@ static void commit(struct table *t, struct transaction *x)
     struct m *m = t->m;
     uint16_t call = x->call;
     uint64_t granted = 0;
-    ASSERT(x->phase == TRANSACTION_COMMITTING);
+    ASSERT(x->phase == TRANSACTION_COMMITTING || x->phase == TRANSACTION_ALONE);
     if (!sim_before(m->s, t->thread, t->plan->name, V_APPLIES, client_name(m, x->client)))
         return;
     if (x->phase == TRANSACTION_FREE) { /* a fault at this point has crashed another table of the server */
@@ -204,6 +222,26 @@ static void commit(struct table *t, struct transaction *x)
     finish(m, x);
     m->calls[call].reply[REPLY_JOBS] = (int64_t)granted;
     call_answer(m, call, ANS_OK);
+}
+
+bool transaction_begin_alone(struct table *t, uint16_t call)
+{
+    struct transaction *x = open_transaction(t, call);
+    if (x == NULL)
+        return false;
+    x->phase = TRANSACTION_ALONE;
+    x->call = call;
+    x->left = 1; /* its client is in no block */
+    return true;
+}
+
+void transaction_end_alone(struct table *t, struct transaction *x)
+{
+    ASSERT(x->phase == TRANSACTION_ALONE);
+    if (x->changes == 0)
+        finish(t->m, x);
+    else
+        commit(t, x);
 }
 
 /* --- requests ------------------------------------------------------------------------------------------ */
@@ -223,7 +261,7 @@ bool transaction_arrived(struct m *m, uint16_t call)
     struct transaction *x = transaction_of_call(m, call);
     bool commits = x != NULL && m->calls[call].kind == REQ_COMMIT;
     hear_rollback(m, call);
-    if (!(call_step(m, call)->flags & STEP_IN_TRANSACTION))
+    if (!step_joins_transaction(m->p, call_step(m, call)))
         return false;
     if (x != NULL)
         timer_stop(m, &x->idle_timer);
@@ -240,7 +278,7 @@ bool transaction_serve(struct table *t, uint16_t call)
     struct m *m = t->m;
     const struct call *k = &m->calls[call];
     struct transaction *x = transaction_of_call(m, call);
-    if (!(call_step(m, call)->flags & STEP_IN_TRANSACTION))
+    if (!step_joins_transaction(m->p, call_step(m, call)))
         return statement_serve(t, call);
     if (k->kind == REQ_BEGIN)
         begin(t, call);

@@ -4,9 +4,10 @@
  *
  *  1. The tables hold only what is committed. A transaction keeps a log of its changes, and its commit applies the
  *     whole log in one event. So rules, backups and other clients never see half of it.
- *  2. A statement runs on a view: the tables or a snapshot of them, with its transaction's log on top.
+ *  2. A statement runs on a view: a snapshot of the tables, with its transaction's log on top. See snapshot.h.
  *  3. Log entries, snapshots and waiting statements are calls that keep their slots, so they are in the state digest.
  *  4. A rollback has no answer, and TCP repeats it. The server hears of it as soon as the link is open.
+ *  5. `update all` and `delete all` outside a block are a transaction alone. It has no connection, and commits itself.
  *
  * Source: the PostgreSQL manual, "Transaction Isolation" and "Explicit Locking".
  */
@@ -17,7 +18,7 @@
 
 #define CHANGES_MAX 64
 
-enum transaction_phase { TRANSACTION_FREE, TRANSACTION_OPEN, TRANSACTION_COMMITTING };
+enum transaction_phase { TRANSACTION_FREE, TRANSACTION_OPEN, TRANSACTION_COMMITTING, TRANSACTION_ALONE };
 
 struct transaction {
     ns began;       /* on the server's wall clock */
@@ -43,10 +44,15 @@ static inline const struct instr *call_step(const struct m *m, uint16_t call)
     return &m->p->code[m->calls[call].arg[ARG_INSTR]];
 }
 
+static inline bool is_repeatable(const struct m *m, const struct transaction *x)
+{
+    return x != NULL && x->phase != TRANSACTION_ALONE && call_step(m, x->begin)->mode == BEGIN_REPEATABLE;
+}
+
 /* What a call carries last: its place in a line, then a snapshot. */
 static inline uint32_t transaction_carry(const struct model_plan *p)
 {
-    return p->n_transactions == 0 ? 0 : 1 + (p->snapshots ? p->n_rows + p->n_cells : 0);
+    return p->n_transactions == 0 ? 0 : 2 + p->n_rows + (p->snapshots ? p->n_cells : 0);
 }
 /* .v is the row that the call waits for; .version counts the calls before it. */
 static inline struct cell_value *line_place(const struct m *m, uint32_t call)
@@ -60,6 +66,9 @@ struct transaction *transaction_of_call(const struct m *m, uint16_t call);     /
 struct transaction *transaction_of_client(const struct m *m, uint16_t client); /* whose block it is in, or NULL */
 bool transaction_arrived(struct m *m, uint16_t call); /* these two return false if the call is left to table.c */
 bool transaction_serve(struct table *t, uint16_t call);
+bool transaction_has_changed(const struct m *m, const struct transaction *x, uint32_t row);
+bool transaction_begin_alone(struct table *t, uint16_t call);       /* false: the run is over */
+void transaction_end_alone(struct table *t, struct transaction *x); /* if it has changed a row, this answers it */
 void transaction_refuse(struct m *m, uint16_t call, enum error e);
 void transaction_conflict(struct m *m, uint16_t call, enum undo why); /* also undoes the call's transaction */
 void transaction_lost(struct m *m, uint16_t id, enum connection_end why);
@@ -68,9 +77,8 @@ void transactions_crashed(struct m *m, uint16_t service);
 void transactions_digest(const struct m *m, struct hasher *h);
 uint32_t transaction_timer(struct m *m, uint16_t service, enum timer_kind kind, int64_t subject, ns after);
 
-/* --- transaction_statement.c --- */
+/* --- snapshot.c and transaction_statement.c --- */
 
-void snapshot_take(struct m *m, uint16_t call);
 bool row_in_transaction(const struct m *m, uint32_t row); /* one has it locked, or in its snapshot */
 bool statement_serve(struct table *t, uint16_t call);     /* false: no lock or transaction concerns it */
 
@@ -78,7 +86,10 @@ bool statement_serve(struct table *t, uint16_t call);     /* false: no lock or t
 
 bool row_is_busy(const struct m *m, uint16_t call, uint32_t row); /* another has it locked, or waits for it longer */
 bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row);
-bool row_lock(struct table *t, struct transaction *x, uint32_t row); /* true: the row has become its job */
+/* The call only wants to know that the row is there, and nobody is changing it. */
+bool insert_passes_lock(const struct m *m, uint16_t call, uint32_t row);
+void row_lock(struct table *t, struct transaction *x, uint32_t row);        /* these two do nothing if x is NULL */
+bool row_becomes_job(struct table *t, struct transaction *x, uint32_t row); /* by `as queue locked` */
 void rows_unlock(struct m *m, struct transaction *x);
 void row_line_join(struct table *t, uint16_t call, uint32_t row);
 void row_line_leave(struct m *m, uint16_t call); /* it need not be in a line */

@@ -1,133 +1,42 @@
 /* SPDX-License-Identifier: MIT
  *
- * transaction_statement.c - runs a statement that stands in a transaction, or that meets a locked row.
+ * transaction_statement.c - runs a statement that stands in a transaction, meets a locked row, or changes many rows.
+ *
+ *  1. It goes through the rows that match in its snapshot, in the order that they had there, and waits for each.
+ *  2. If such a row has changed, the WHERE looks again at that row alone. The row stays locked whatever it says.
+ *  3. An insert goes by the present row, not by the snapshot. It waits only for a change, not for a bare lock.
+ *
+ * `t` is the table as it is committed. Source: the PostgreSQL manual, "Transaction Isolation". PostgreSQL calls the
+ * second look EvalPlanQual.
  */
 #include "model/tables/session.h"
-#include "model/tables/table_part.h"
-#include "model/tables/transaction.h"
+#include "model/tables/snapshot.h"
 #include "model/world/call.h"
 
 #include <string.h>
 
-/* --- snapshots and views ------------------------------------------------------------------------------- */
+enum outcome {
+    SERVED,    /* it is answered, or the run is over, or a fault has interrupted it */
+    WAITS,     /* in the line of a row */
+    UNTOUCHED, /* no lock or transaction concerns it */
+    GOES_ON    /* with its next row */
+};
 
-/* The cells, then one value for each row. */
-static struct cell_value *snapshot_of(const struct m *m, uint16_t call)
-{
-    ASSERT(m->p->snapshots);
-    return line_place(m, call) + 1;
-}
+/* --- one row ----------------------------------------------------------------------------------------------- */
 
-void snapshot_take(struct m *m, uint16_t call)
-{
-    struct cell_value *to = snapshot_of(m, call);
-    for (uint32_t i = 0; i < m->p->n_cells; i++)
-        *to++ = (struct cell_value){m->cells[i].v, m->cells[i].version, m->cells[i].tag, 0};
-    for (uint32_t i = 0; i < m->p->n_rows; i++)
-        *to++ = (struct cell_value){.version = m->rows[i].exists};
-}
-
-static void show_old_row(struct m *view, uint16_t snapshot, uint32_t row)
-{
-    const struct model_plan *p = view->p;
-    const struct cell_value *old = snapshot_of(view, snapshot);
-    view->rows[row].exists = (uint8_t)old[p->n_cells + row].version;
-    for (uint32_t i = cell_at(p, row, 0); i < cell_at(p, row, p->tables[p->rows[row].table].columns); i++)
-        view->cells[i] = (struct cell_state){old[i].v, old[i].version, old[i].tag, 0};
-}
-
-static void show_change(struct m *view, uint16_t entry)
-{
-    const struct call *k = &view->calls[entry];
-    uint32_t row = (uint32_t)k->arg[ARG_FOUND];
-    ASSERT(k->flags & CALL_LOGGED);
-    view->rows[row].exists = k->kind != REQ_ERASE;
-    for (uint32_t i = 0; i < view->p->tables[view->p->rows[row].table].columns; i++) {
-        struct cell_state *cell = &view->cells[cell_at(view->p, row, i)];
-        cell->v = carried_row(view, entry)[i].v;
-        cell->tag = carried_row(view, entry)[i].tag;
-        cell->version += statement_sets(view->p, call_step(view, entry), i) != NONE32;
-    }
-}
-
-static bool is_repeatable(const struct m *m, const struct transaction *x)
-{
-    return x != NULL && call_step(m, x->begin)->mode == BEGIN_REPEATABLE;
-}
-
-bool row_in_transaction(const struct m *m, uint32_t row)
-{
-    bool known = false;
-    for (const struct transaction *x = m->transactions; x < m->transactions + m->p->n_transactions; x++)
-        if (x->phase != TRANSACTION_FREE)
-            known |= x->locks & row_bit(row) ||
-                     (is_repeatable(m, x) && snapshot_of(m, x->begin)[m->p->n_cells + row].version);
-    return known;
-}
-
-/* A statement that has waited sees that row as it is now, and the others as they were. awaited: NONE32 if none. */
-static struct m view_for(const struct m *m, uint16_t call, uint32_t awaited)
-{
-    const struct transaction *x = transaction_of_call(m, call);
-    struct m view = *m;
-    view.rows = memcpy(m->view_rows, m->rows, m->p->n_rows * sizeof *m->rows);
-    view.cells = memcpy(m->view_cells, m->cells, m->p->n_cells * sizeof *m->cells);
-    view.fixed_now = x == NULL ? NULL : &x->began;
-    for (uint32_t row = 0; row < m->p->n_rows && m->p->snapshots; row++) {
-        if (is_repeatable(m, x))
-            show_old_row(&view, x->begin, row);
-        else if (awaited != NONE32 && row != awaited)
-            show_old_row(&view, call, row);
-    }
-    for (uint32_t i = 0; x != NULL && i < x->changes; i++)
-        show_change(&view, x->log[i]);
-    return view;
-}
-
-static bool changed_since(const struct table *t, uint16_t snapshot, uint32_t row)
-{
-    const struct cell_value *old = snapshot_of(t->m, snapshot);
-    bool exists = t->m->rows[row].exists;
-    for (uint32_t i = first_cell(t, row); exists && i < first_cell(t, row) + t->plan->columns; i++)
-        if (old[i].version != t->m->cells[i].version)
-            return true;
-    return old[t->m->p->n_cells + row].version != exists;
-}
-
-/* --- statements: `t` is the table as it is committed, `seen` as the statement sees it ---------------------- */
-
-/* Fills the view. *found is 1 + the row that the statement needs, or 0. False: the run is over. */
-static bool find_row(const struct table *t, struct table *seen, uint16_t call, uint32_t *found)
-{
-    const struct call *k = &t->m->calls[call];
-    uint32_t awaited = k->flags & CALL_BLOCKED ? (uint32_t)line_place(t->m, call)->v : NONE32;
-    *seen->m = view_for(t->m, call, awaited);
-    if (k->kind == REQ_INSERT || k->flags & CALL_CHECKED) {
-        *found = 1 + (k->kind == REQ_INSERT ? k->reg : (uint32_t)k->arg[ARG_FOUND]);
-        return true;
-    }
-    if (awaited != NONE32) {
-        bool fits;
-        if (!table_takes(seen, call, awaited, &fits))
-            return false;
-        *found = fits ? awaited + 1 : 0;
-        if (fits || k->reg != NONE16)
-            return true;
-        *seen->m = view_for(t->m, call, NONE32);
-    }
-    return table_find(seen, call, found);
-}
-
-/* The answer overwrites what the call carries, so the log takes a copy. */
-static void log_change(struct table *seen, struct transaction *x, uint32_t row)
+/* The answer overwrites what the call carries, so the log takes a copy. False: the run is over. */
+static bool log_change(struct table *seen, struct transaction *x, uint32_t row)
 {
     struct m *m = seen->m;
-    struct call *k = &m->calls[x->call];
+    const struct call *k = &m->calls[x->call];
     struct value of = row_name(seen, row);
-    uint16_t entry = call_new(m, k->client, k->service, (enum request)k->kind, k->line);
-    ASSERT(x->changes < CHANGES_MAX);
+    if (x->changes == CHANGES_MAX)
+        return table_broken(seen, x->call, FAIL_CHANGES);
+    uint16_t entry = table_prepare(seen, x->call, row)
+                         ? call_new(m, k->client, k->service, (enum request)k->kind, k->line)
+                         : NONE16;
     if (entry == NONE16)
-        return;
+        return false;
     struct call *copy = &m->calls[entry];
     *copy = *k;
     copy->waiting = copy->serving = 0;
@@ -138,74 +47,217 @@ static void log_change(struct table *seen, struct transaction *x, uint32_t row)
     memcpy(captured(m, entry), captured(m, x->call), (m->carry - transaction_carry(m->p)) * sizeof *m->carried);
     x->log[x->changes++] = entry;
     record(m, seen->process, seen->plan->name, V_STAGES, client_name(m, k->client), &of, 1, k->line);
+    return true;
+}
+
+static void answer_change(struct table *seen, const struct transaction *x, uint32_t row)
+{
+    struct call *k = &seen->m->calls[x->call];
     if (k->kind != REQ_ERASE) /* a delete answers with the row as it was */
-        show_change(m, entry);
+        view_show_change(seen->m, x->log[x->changes - 1]);
     struct value token = column_before(seen, row, seen->plan->token);
     k->reply[REPLY_GRANT] = token.tag == TAG_INT || token.tag == TAG_NS ? token.v : -1;
     table_carry_back(seen, row, x->call);
-    call_answer(m, x->call, ANS_OK);
+    call_answer(seen->m, x->call, ANS_OK);
 }
 
-static void run_on_row(struct table *t, struct table *seen, uint16_t call, uint32_t row)
+static enum outcome run_on_row(struct table *t, struct table *seen, uint16_t call, uint32_t row)
 {
     struct call *k = &t->m->calls[call];
     struct transaction *x = transaction_of_call(t->m, call);
     ASSERT(!row_is_busy(t->m, call, row));
-    k->reply[REPLY_CHANGE] = x != NULL && row_lock(t, x, row) ? CHANGE_GRANT : CHANGE_NONE;
-    if (k->kind == REQ_GET)
+    if (!table_take_number(t, call))
+        return SERVED;
+    row_lock(t, x, row);
+    k->reply[REPLY_CHANGE] = row_becomes_job(t, x, row) ? CHANGE_GRANT : CHANGE_NONE;
+    if (k->kind == REQ_GET) {
         table_answer_row(seen, call, row);
-    else if (x != NULL && x->changes == CHANGES_MAX)
-        table_broken(t, call, FAIL_CHANGES);
-    else if (!table_prepare(seen, call, row))
-        return;
-    else if (x != NULL)
-        log_change(seen, x, row);
-    else if (table_change(t, call, row))
-        call_answer(t->m, call, ANS_OK);
-}
-
-static void meet_lock(struct table *t, uint16_t call, uint32_t row)
-{
-    if (call_step(t->m, call)->mode == LOCKED_NOWAIT) {
-        transaction_conflict(t->m, call, UNDO_NOWAIT);
-        return;
+    } else if (x == NULL) {
+        if (table_prepare(seen, call, row) && table_change(t, call, row))
+            call_answer(t->m, call, ANS_OK);
+    } else if (log_change(seen, x, row)) {
+        if (statement_of(t, k)->all)
+            return GOES_ON;
+        answer_change(seen, x, row);
     }
-    if (t->m->p->snapshots)
-        snapshot_take(t->m, call);
-    row_line_join(t, call, row);
+    return SERVED;
 }
 
-bool statement_serve(struct table *t, uint16_t call)
+static enum outcome conflict(struct table *t, uint16_t call, enum undo why)
+{
+    transaction_conflict(t->m, call, why);
+    return SERVED;
+}
+
+static enum outcome meet_lock(struct table *t, uint16_t call, uint32_t row)
+{
+    if (call_step(t->m, call)->mode == LOCKED_SKIP)
+        return GOES_ON;
+    if (call_step(t->m, call)->mode == LOCKED_NOWAIT)
+        return conflict(t, call, UNDO_NOWAIT);
+    row_line_join(t, call, row);
+    return WAITS;
+}
+
+/* The refusal tells the rules what the statement would have set, so it needs a number. It gives that back. */
+static enum outcome refuse(struct table *t, struct table *seen, uint16_t call)
+{
+    if (table_take_number(t, call))
+        table_refuse(seen, call);
+    return SERVED;
+}
+
+static bool is_untouched(const struct m *m, uint16_t call)
+{
+    return transaction_of_call(m, call) == NULL && !(m->calls[call].flags & CALL_BLOCKED);
+}
+
+/* --- insert ------------------------------------------------------------------------------------------------ */
+
+static enum outcome update_instead(struct table *t, struct view *v, uint16_t call, uint32_t row)
+{
+    bool fits;
+    upsert_choose(t, call, REQ_UPDATE);
+    if (!table_takes(&v->present, call, row, &fits))
+        return SERVED;
+    row_lock(t, transaction_of_call(t->m, call), row);
+    return fits ? run_on_row(t, &v->present, call, row) : refuse(t, &v->present, call);
+}
+
+static enum outcome serve_insert(struct table *t, struct view *v, uint16_t call)
 {
     const struct call *k = &t->m->calls[call];
     const struct transaction *x = transaction_of_call(t->m, call);
-    bool plain_read = k->kind == REQ_GET && call_step(t->m, call)->mode == LOCKED_DEFAULT;
-    struct m view;
-    struct table seen = *t;
-    uint32_t found;
-    seen.m = &view;
-    if (plain_read && x != NULL) {
-        view = view_for(t->m, call, NONE32);
-        table_read(&seen, call);
+    if (!table_take_number(t, call))
+        return SERVED;
+    uint32_t row = k->reg;
+    bool exists = v->present_m.rows[row].exists;
+    if (row_is_busy(t->m, call, row) && !insert_passes_lock(t->m, call, row))
+        return meet_lock(t, call, row);
+    if (is_untouched(t->m, call))
+        return UNTOUCHED;
+    if (exists && is_repeatable(t->m, x) && !transaction_has_changed(t->m, x, row) &&
+        row_has_changed(t->m, x->begin, row))
+        return conflict(t, call, UNDO_CHANGED);
+    if (exists && statement_of(t, k)->upsert && !(k->flags & CALL_CHECKED))
+        return update_instead(t, v, call, row);
+    return exists || session_is_gone(t->m, call) ? refuse(t, &v->present, call) : run_on_row(t, &v->present, call, row);
+}
+
+/* --- update, delete, and read for update --------------------------------------------------------------------- */
+
+/* *found is 1 + the row, or 0. False: the run is over. */
+static bool next_row(struct view *v, uint16_t call, uint32_t *found)
+{
+    const struct m *m = &v->old_m;
+    const struct call *k = &m->calls[call];
+    if (k->flags & (CALL_BLOCKED | CALL_CHECKED)) {
+        uint32_t row = (uint32_t)(k->flags & CALL_BLOCKED ? line_place(m, call)->v : k->arg[ARG_FOUND]);
+        *found = row_is_passed(m, call, row) ? 0 : row + 1;
+        if (*found != 0 || k->flags & CALL_CHECKED)
+            return true;
     }
-    if (plain_read)
-        return x != NULL;
-    if (!table_take_number(t, call) || !find_row(t, &seen, call, &found))
-        return true;
-    if (found != 0 && row_is_busy(t->m, call, found - 1)) {
-        meet_lock(t, call, found - 1);
+    return table_find(&v->old, call, found);
+}
+
+/* An update draws its number before it waits, and again if the row has changed. `first` locks its row before that. */
+static enum outcome try_row(struct table *t, struct view *v, uint16_t call, uint32_t row)
+{
+    struct m *m = t->m;
+    bool fits = true;
+    if (call_step(m, call)->mode != LOCKED_SKIP && !table_take_number(t, call))
+        return SERVED;
+    if (row_is_outdated(m, call, row))
+        return conflict(t, call, UNDO_CHANGED);
+    if (!v->present_m.rows[row].exists || row_is_replaced(m, call, row))
+        return GOES_ON;
+    if (row_is_busy(m, call, row))
+        return meet_lock(t, call, row);
+    if (is_untouched(m, call))
+        return UNTOUCHED;
+    if (row_has_changed(m, call, row)) {
+        if (!(m->calls[call].flags & CALL_CHECKED) && !table_takes(&v->present, call, row, &fits))
+            return SERVED;
+        table_forget_number(t, call);
+        row_change_seen(m, call, row);
+        row_lock(t, transaction_of_call(m, call), row);
+    }
+    return fits ? run_on_row(t, &v->present, call, row) : GOES_ON;
+}
+
+/* What the call has learnt about this row does not hold for the next. */
+static void leave_row(struct table *t, uint16_t call, uint32_t row)
+{
+    struct call *k = &t->m->calls[call];
+    row_pass(t->m, call, row);
+    table_forget_number(t, call);
+    if (!statement_of(t, k)->all)
+        return;
+    k->arg[ARG_SPEAKS] = -1;
+    k->arg[ARG_TOKEN] = 0;
+    for (uint32_t i = 0; i < statement_of(t, k)->captures.n; i++)
+        captured(t->m, call)[i].version = 0;
+}
+
+static enum outcome end_of_rows(struct table *t, struct view *v, uint16_t call)
+{
+    struct transaction *x = transaction_of_call(t->m, call);
+    uint64_t changed = 0;
+    for (uint32_t i = snapshot_changes(t->m, call); x != NULL && i < x->changes; i++)
+        changed |= row_bit((uint32_t)t->m->calls[x->log[i]].arg[ARG_FOUND]);
+    t->m->calls[call].reply[REPLY_ROWS] = (int64_t)changed;
+    if (changed == 0)
+        refuse(t, &v->old, call);
+    if (x != NULL && x->phase == TRANSACTION_ALONE)
+        transaction_end_alone(t, x);
+    else if (changed != 0)
+        call_answer(t->m, call, ANS_OK);
+    return SERVED;
+}
+
+static enum outcome serve_rows(struct table *t, struct view *v, uint16_t call)
+{
+    for (uint32_t round = 0;; round++) {
+        uint32_t found;
+        ASSERT(round <= t->plan->rows);
+        if (!next_row(v, call, &found))
+            return SERVED;
+        if (found == 0)
+            return is_untouched(t->m, call) ? UNTOUCHED : end_of_rows(t, v, call);
+        enum outcome outcome = try_row(t, v, call, found - 1);
+        if (outcome != GOES_ON)
+            return outcome;
+        leave_row(t, call, found - 1);
+    }
+}
+
+/* --- a statement ------------------------------------------------------------------------------------------- */
+
+bool statement_serve(struct table *t, uint16_t call)
+{
+    struct m *m = t->m;
+    const struct call *k = &m->calls[call];
+    const struct transaction *x = transaction_of_call(m, call);
+    struct view v;
+    if (is_repeatable(m, x) && !snapshot_is_taken(m, x->begin))
+        snapshot_take(t, x->begin);
+    if (k->kind == REQ_GET && call_step(m, call)->mode == LOCKED_DEFAULT) {
+        if (x == NULL)
+            return false;
+        view_open(&v, t, call);
+        table_read(&v.old, call);
         return true;
     }
-    if (x == NULL && !(k->flags & CALL_BLOCKED))
-        return false;
-    if (found == 0 || view.rows[found - 1].exists == (k->kind == REQ_INSERT) ||
-        (k->kind == REQ_INSERT && session_is_gone(t->m, call)))
-        table_refuse(&seen, call);
-    else if (is_repeatable(t->m, x) && changed_since(t, x->begin, found - 1))
-        transaction_conflict(t->m, call, UNDO_CHANGED);
-    else
-        run_on_row(t, &seen, call, found - 1);
-    if (!sim_interrupted(t->m->s))
-        row_line_leave(t->m, call);
-    return true;
+    if (!(k->flags & CALL_BLOCKED) && (x == NULL || x->phase != TRANSACTION_ALONE))
+        snapshot_take(t, call);
+    if (x == NULL && statement_of(t, k)->all && !transaction_begin_alone(t, call))
+        return true;
+    upsert_choose(t, call, REQ_INSERT);
+    view_open(&v, t, call);
+    enum outcome outcome = k->kind == REQ_INSERT ? serve_insert(t, &v, call) : serve_rows(t, &v, call);
+    if (outcome != WAITS && !sim_interrupted(m->s)) {
+        row_line_leave(m, call);
+        snapshot_drop(m, call);
+    }
+    return outcome != UNTOUCHED;
 }

@@ -92,6 +92,7 @@ enum reply_arg {
     REPLY_EPOCH = REPLY_VERSION,
     REPLY_JOBS = REPLY_TOKEN,   /* claim, reap: a bit a job, from the queue's first */
     REPLY_ROW = REPLY_TOKEN,    /* tables: which row it was */
+    REPLY_ROWS = REPLY_VERSION, /* `all`: a bit for each row that it changed */
     REPLY_CHANGE = REPLY_VALUE, /* tables: enum change, what the statement did to the grant of that row */
     REPLY_GRANT = REPLY_VERSION /* tables: the token of a grant, -1: it has none */
 };
@@ -299,7 +300,7 @@ _Static_assert(sizeof(struct clock_gap) == 16, "struct clock_gap has no padding"
 struct early {
     uint64_t jobs;  /* a claim: those that it would have been given, a bit each */
     uint32_t found; /* a statement: 1 + the row; 0: none matches */
-    uint32_t good;  /* a write: 1: nothing stood against it */
+    uint32_t good;  /* a write: 1: nothing stood against it. A statement: its enum request */
 };
 _Static_assert(sizeof(struct early) == 16, "struct early has no padding");
 
@@ -349,9 +350,10 @@ struct m {
     struct effect_state *effects;
     struct connection *connections;
     struct transaction *transactions;
-    struct row_state *view_rows; /* room for what a statement sees: see transaction.h */
+    struct row_state *view_rows; /* room for what a statement sees: see snapshot.h */
     struct cell_state *view_cells;
     const ns *fixed_now;      /* in such a view, what `now` is; NULL: the clock */
+    const struct m *scanned;  /* and where a scan looks; NULL: here */
     struct session *sessions; /* [server][sessions_per_server] */
     uint32_t *row_sessions;   /* [row]: the number of the session that it goes with; 0: none */
     uint32_t *last_session;

@@ -32,5 +32,6 @@ void finish_plan(struct compile *c);
 
 /* warnings.c */
 void find_warnings(struct compile *c); /* needs c->checks, and a case without errors */
+void warn_of_null(struct compile *c, const struct instr *step);
 
 #endif

@@ -211,6 +211,8 @@ void find_warnings(struct compile *c)
         i = kept || line->n == 0 ? i + 1 : line->end;
     }
     warn_of_token_mode(c);
+    for (uint32_t i = 0; i < c->code.n; i++)
+        warn_of_null(c, &c->code.row[i]);
     for (uint32_t i = 0; i < c->tables.n; i++)
         note_unwatched_table(c, i);
     for (uint32_t i = 0; i < c->faults.n; i++)

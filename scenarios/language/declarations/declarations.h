@@ -58,6 +58,8 @@ void column_used(struct compile *c, uint16_t table, uint32_t column);
 void column_holds(struct compile *c, const struct token *at, uint16_t table, uint32_t column, uint8_t type);
 bool statement_on_row(struct compile *c, const struct token *step, uint16_t *table); /* of `update`, `read` */
 bool first_is_next(struct compile *c, const struct token *t);                        /* `first TABLE` */
+bool all_is_next(struct compile *c, const struct token *t);                          /* `all TABLE` */
+bool is_or_update(const struct token *t);                                            /* `or update set` */
 bool is_order_down(const struct token *t); /* `by COL down`, where that cannot be columns and values */
 void row_foresee(struct compile *c, const struct token *at, uint16_t table,
                  const char *key);                            /* adds it, if it is new */

@@ -263,7 +263,8 @@ static bool is_query(const struct token *t)
     if (!(token_is(t, "some") || token_is(t, "no") || token_is(t, "count")) || t[1].kind != T_WORD ||
         column_reserved(t[1].text))
         return false;
-    return token_is(&t[2], "where") || token_is(&t[2], "as") || t[2].kind == T_PLUS || t[2].kind == T_END;
+    return token_is(&t[2], "where") || token_is(&t[2], "as") || is_or_update(&t[2]) || t[2].kind == T_PLUS ||
+           t[2].kind == T_END;
 }
 
 /* To the last word of `count TABLE [where]`. */
@@ -273,12 +274,17 @@ static const struct token *skip_query_head(const struct token *t, bool *value_is
     return t + 1 + *value_is_due;
 }
 
+bool is_or_update(const struct token *t)
+{
+    return token_is(t, "or") && token_is(&t[1], "update") && token_is(&t[2], "set");
+}
+
 /* Behind an expression, whatever it says. */
 static const struct token *skip_expr(const struct token *t)
 {
     uint32_t open = 0;
     bool value = true; /* one is due */
-    for (; t->kind != T_END; t++) {
+    for (; t->kind != T_END && !is_or_update(t); t++) {
         bool sign = t->kind == T_MINUS || t->kind == T_PLUS;
         if (t->kind == T_LPAREN)
             open++;
@@ -499,13 +505,17 @@ uint16_t table_at(struct compile *c, const struct token *t)
     return index == NONE32 ? NONE16 : symbol_at(c, index)->table;
 }
 
-bool first_is_next(struct compile *c, const struct token *t)
+static bool stands_before_table(struct compile *c, const struct token *t, const char *word)
 {
-    if (!token_is(t, "first") || t[1].kind != T_WORD)
+    if (!token_is(t, word) || t[1].kind != T_WORD)
         return false;
-    /* A store or a variable may be called `first`. */
+    /* A store or a variable may have that name. */
     return table_at(c, &t[1]) != NONE16 || (symbol_find(c, t->text) == NONE32 && variable_find(c, t->text) == NONE32);
 }
+
+bool first_is_next(struct compile *c, const struct token *t) { return stands_before_table(c, t, "first"); }
+
+bool all_is_next(struct compile *c, const struct token *t) { return stands_before_table(c, t, "all"); }
 
 bool statement_on_row(struct compile *c, const struct token *step, uint16_t *table)
 {
@@ -514,7 +524,7 @@ bool statement_on_row(struct compile *c, const struct token *step, uint16_t *tab
         *table = table_at(c, &step[3]);
     if (token_is(step, "update") || token_is(step, "read") || token_is(step, "insert") || token_is(step, "delete")) {
         uint32_t var = step[1].kind == T_WORD ? variable_find(c, step[1].text) : NONE32;
-        *table = table_at(c, &step[1 + first_is_next(c, &step[1])]);
+        *table = table_at(c, &step[1 + (first_is_next(c, &step[1]) || all_is_next(c, &step[1]))]);
         if (*table == NONE16 && var != NONE32 && c->vars.row[var].type == TYPE_ROW)
             *table = c->vars.row[var].table;
     }
@@ -536,6 +546,9 @@ void step_finds_row(struct compile *c, const struct token *step)
             row_foresee(c, &step[3], table, step[3].text);
         if (step[3].kind == T_WORD || step[3].kind == T_OPEN)
             find_columns(c, table, step[3].kind == T_WORD ? &step[4] : skip_brackets(&step[3]), false);
+        for (const struct token *t = step; t->kind != T_END; t++)
+            if (is_or_update(t))
+                find_columns(c, table, t + 3, true);
     }
 }
 

@@ -718,7 +718,7 @@ static struct expr parse_and(struct compile *c)
 static struct expr parse_or(struct compile *c)
 {
     struct expr e = parse_and(c);
-    while (at_word(c, "or")) {
+    while (at_word(c, "or") && !is_or_update(c->t)) {
         const struct token *op = c->t++;
         e = binary(c, op, EX_OR, e, parse_and(c));
     }

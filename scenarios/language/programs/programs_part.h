@@ -96,6 +96,7 @@ void add_named_registers(struct compile *c);                 /* when all program
 /* transaction.c */
 void step_transaction(struct compile *c);
 void step_rollback(struct compile *c);
+void name_transaction_events(struct compile *c);
 bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
 void join_transaction(struct compile *c, struct instr *i);
 void warn_of_inner_failure(struct compile *c, const struct token *word);

@@ -4,7 +4,8 @@
  *
  *     update ROW set COL EXPR ... [where EXPR] [by COL [down]] [as NAME]
  *     read ROW, delete ROW        with the same options
- *     insert TABLE/KEY COL EXPR ... [as NAME]
+ *     insert TABLE/KEY COL EXPR ... [or update set COL EXPR ... [where EXPR]] [as NAME]
+ *     update all TABLE set COL EXPR ... [where EXPR]      delete all TABLE [where EXPR]
  *
  * ROW is TABLE/KEY, TABLE/[EXPR], `first TABLE`, or a variable that holds a row.
  *
@@ -105,7 +106,7 @@ static void take_sets(struct compile *c)
     do
         take_set(c);
     while (!c->bad && c->t->kind == T_WORD && !is_session_clause(c, c->t) && !at_word(c, "where") &&
-           !at_word(c, "as") && !is_order_down(c->t));
+           !at_word(c, "as") && !is_order_down(c->t) && !is_or_update(c->t));
 }
 
 static void warn_of_bare_key(struct compile *c, const struct token *key)
@@ -134,14 +135,16 @@ bool row_variable_is_next(const struct compile *c)
     return index != NONE32 && c->vars.row[index].type == TYPE_ROW;
 }
 
-/* first TABLE: whichever row matches first. */
-static void take_first(struct compile *c, struct instr *i)
+/* first TABLE, or all TABLE */
+static void take_whole_table(struct compile *c, struct instr *i)
 {
-    c->t++;
+    const struct token *word = c->t++;
+    if (i->op == OP_GET && token_is(word, "all"))
+        complain(c, word, "a 'read' gives one row; write 'read first', or use 'count'");
     uint32_t index = take_path(c, SYM_TABLE, "table");
     i->table = index == NONE32 ? NONE16 : symbol_at(c, index)->table;
     if (!c->bad && c->t->kind == T_SLASH)
-        complain(c, c->t, "'first' searches a whole table; to %s one row, leave it out, as in %s %.60s/...",
+        complain(c, c->t, "'%s' searches a whole table; to %s one row, leave it out, as in %s %.60s/...", word->text,
                  i->op == OP_GET ? "read" : "change", c->t[-3].text, c->t[-1].text);
 }
 
@@ -172,8 +175,9 @@ static bool take_target(struct compile *c, struct instr *i)
 {
     if (table_at(c, c->t) != NONE16 && c->t[1].kind == T_SLASH && c->t[2].kind == T_OPEN)
         return take_keyed_target(c, i);
-    if (i->op != OP_INSERT && first_is_next(c, c->t)) {
-        take_first(c, i);
+    bool all = all_is_next(c, c->t);
+    if (i->op != OP_INSERT && (all || first_is_next(c, c->t))) {
+        take_whole_table(c, i);
     } else if (i->op != OP_INSERT && row_variable_is_next(c)) {
         i->job_var = take_held(c, 1u << TYPE_ROW, "a row");
         i->table = c->bad ? NONE16 : c->vars.row[i->job_var].table;
@@ -182,16 +186,21 @@ static bool take_target(struct compile *c, struct instr *i)
     }
     if (!c->bad && i->op != OP_INSERT)
         check_lines(c);
-    if (!c->bad)
-        statement_start(c, i->table, i->op != OP_INSERT);
-    return !c->bad;
+    if (c->bad)
+        return false;
+    statement_start(c, i->table, i->op != OP_INSERT);
+    c->statement.all = all;
+    if (all)
+        name_transaction_events(c);
+    return true;
 }
 
 static bool take_order(struct compile *c, const struct instr *i)
 {
     if (c->statement.by != NONE16 || !take_word(c, "by"))
         return false;
-    if (i->row != NONE16 || i->job_var != NONE16 || c->statement.key != NONE32)
+    if (i->row != NONE16 || i->job_var != NONE16 || c->statement.key != NONE32 || c->statement.all ||
+        c->statement.upsert)
         complain(c, c->t - 1, "'by' chooses among rows, so it needs 'first', as in read first jobs by priority");
     c->statement.by = (uint16_t)take_column_name(c, i->table);
     c->statement.down = take_word(c, "down");
@@ -200,7 +209,9 @@ static bool take_order(struct compile *c, const struct instr *i)
 
 static bool take_option(struct compile *c, struct instr *i)
 {
-    if (i->op != OP_INSERT && c->statement.where == NONE32 && take_word(c, "where"))
+    if (c->statement.all && at_word(c, "as"))
+        complain(c, c->t, "'as' keeps one row, but 'all' changes many; remove the 'as', or write 'first'");
+    else if (i->op != OP_INSERT && c->statement.where == NONE32 && take_word(c, "where"))
         c->statement.where = take_where(c);
     else if (i->var == NONE16 && take_word(c, "as"))
         i->var = take_variable(c);
@@ -209,12 +220,17 @@ static bool take_option(struct compile *c, struct instr *i)
     return true;
 }
 
-void take_rest(struct compile *c, struct instr *i)
+static void take_options(struct compile *c, struct instr *i)
 {
     static const char *const words[] = {"as", "where", "by"};
     while (!c->bad && c->t->kind != T_END)
         if (!take_option(c, i))
             no_option(c, words, i->op == OP_INSERT ? 1 : 3);
+}
+
+void take_rest(struct compile *c, struct instr *i)
+{
+    take_options(c, i);
     i->statement = statement_add(c);
     emit_instr(c, *i);
 }
@@ -231,19 +247,55 @@ void step_update(struct compile *c)
     take_rest(c, &i);
 }
 
+/* Two statements with the same captures. The program jumps over the update, which only the server looks at. */
+static void take_or_update(struct compile *c, struct instr *insert)
+{
+    struct instr update = instr_none(OP_UPDATE);
+    struct statement_plan inserts = c->statement;
+    inserts.sets.n = c->sets.n - inserts.sets.first;
+    inserts.upsert = c->statement.upsert = 1;
+    update.table = insert->table;
+    update.row = insert->row;
+    c->t += 3;
+    c->has_row = true;
+    c->statement.sets.first = c->sets.n;
+    c->statement.next = NONE16;
+    check_lines(c);
+    take_sets(c);
+    take_options(c, &update);
+    update.statement = statement_add(c);
+    if (c->arena->failed)
+        return;
+    inserts.captures = c->statements.row[update.statement].captures;
+    insert->statement = c->statements.n;
+    insert->var = update.var;
+    *LIST_ADD(c->arena, &c->statements) = inserts;
+    struct instr jump = instr_none(OP_JUMP);
+    jump.jump = c->code.n + 2;
+    emit_instr(c, jump);
+    emit_instr(c, update);
+    emit_instr(c, *insert);
+}
+
 void step_insert(struct compile *c)
 {
     struct instr i = instr_none(OP_INSERT);
     c->t++;
     if (!take_target(c, &i))
         return;
+    for (const struct token *t = c->t; t->kind != T_END; t++)
+        if (token_is(t, "or") && token_is(&t[1], "update") && !is_or_update(t) && variable_find(c, "update") == NONE32)
+            complain(c, &t[2], "expected 'set' after 'or update', then columns and their new values");
     if (at_word(c, "set"))
         complain(c, c->t, "'insert' takes no 'set'; write the columns and values right after the row");
     if (!is_session_clause(c, c->t))
         take_sets(c);
     if (is_session_clause(c, c->t))
         take_session_clause(c, &i);
-    take_rest(c, &i);
+    if (!c->bad && is_or_update(c->t))
+        take_or_update(c, &i);
+    else
+        take_rest(c, &i);
 }
 
 /* c->t is behind `delete`. */

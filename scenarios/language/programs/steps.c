@@ -225,7 +225,7 @@ static void step_read(struct compile *c)
 {
     struct instr i = instr_none(OP_READ);
     c->t++;
-    if (first_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
+    if (first_is_next(c, c->t) || all_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
         step_get(c);
         return;
     }
@@ -271,7 +271,7 @@ static void step_delete(struct compile *c)
 {
     struct instr i = instr_none(OP_DELETE);
     c->t++;
-    if (first_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
+    if (first_is_next(c, c->t) || all_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
         step_erase(c);
         return;
     }

@@ -8,6 +8,21 @@
 
 static bool is_statement(const struct instr *i) { return i->op >= OP_UPDATE && i->op <= OP_GET; }
 
+/* A statement of the block's own server. */
+static bool is_covered(const struct compile *c, const struct instr *i)
+{
+    return is_statement(i) && !c->statements.row[i->statement].outside;
+}
+
+/* A protocol stands for another service, with a connection of its own. But it may not span two servers itself. */
+static bool is_of_other_service(const struct compile *c, const struct instr *i)
+{
+    const struct instr *begin = &c->code.row[c->code.n - 1];
+    while (begin->op != OP_BEGIN)
+        begin--;
+    return i->origin != 0 && begin->origin == 0;
+}
+
 /* The store or queue that a step changes or reads; NONE16: none. */
 static uint16_t other_service(const struct compile *c, const struct instr *i)
 {
@@ -25,7 +40,10 @@ void join_transaction(struct compile *c, struct instr *i)
     const struct server_plan *server = &c->servers.row[c->transaction_server];
     const char *name = name_text(c, server->name);
     uint16_t other = other_service(c, i);
-    if (is_statement(i) && c->tables.row[i->table].server != c->transaction_server)
+    bool elsewhere = is_statement(i) && c->tables.row[i->table].server != c->transaction_server;
+    if (elsewhere && is_of_other_service(c, i))
+        c->statements.row[i->statement].outside = 1;
+    else if (elsewhere)
         complain(c, at, "a transaction cannot span two databases: table '%.40s' is not at %.40s",
                  name_text(c, c->tables.row[i->table].name), name);
     else if (is_statement(i) && c->statements.row[i->statement].waits)
@@ -42,7 +60,7 @@ void join_transaction(struct compile *c, struct instr *i)
 void check_inner_handler(struct compile *c, const struct token *word)
 {
     for (uint32_t i = c->handled.first; i < c->handled.first + c->handled.n; i++)
-        if (c->code.row[i].op <= OP_PING && !is_statement(&c->code.row[i]))
+        if (c->code.row[i].op <= OP_PING && !is_covered(c, &c->code.row[i]))
             return;
     if (c->handled.n > 0)
         complain(c, word,
@@ -55,7 +73,7 @@ void warn_of_inner_failure(struct compile *c, const struct token *word)
     if (c->checks == NULL || word->origin != 0)
         return;
     for (uint32_t i = c->handled.first; i < c->handled.first + c->handled.n; i++)
-        if (is_statement(&c->code.row[i]))
+        if (is_covered(c, &c->code.row[i]))
             diag_warn(c->checks->warnings, DIAG_WARNING, token_place(word),
                       "a deadlock or timeout undoes the transaction and skips this line; write 'on refused' here, and "
                       "put 'on failure' beside the 'transaction' line, below its block");
@@ -77,7 +95,7 @@ static void finish_block(struct compile *c, uint32_t begin, uint16_t server)
         struct instr *i = &c->code.row[at];
         if (i->op == OP_JUMP && i->mode == JUMP_ROLLBACK)
             i->jump = c->code.n + ok_follows(c, *c->block);
-        if (!is_statement(i))
+        if (!is_covered(c, i))
             continue;
         table = i->table;
         i->handlers = only_refused(c, i->handlers);
@@ -85,7 +103,7 @@ static void finish_block(struct compile *c, uint32_t begin, uint16_t server)
     c->code.row[begin].table = c->code.row[c->code.n - 1].table = table;
 }
 
-static void name_events(struct compile *c)
+void name_transaction_events(struct compile *c)
 {
     static const char *const why[UNDOS] = {[UNDO_ROLLBACK] = "rollback",   [UNDO_DISCONNECT] = "disconnect",
                                            [UNDO_KEEPALIVE] = "keepalive", [UNDO_CRASH] = "crash",
@@ -112,7 +130,7 @@ void step_transaction(struct compile *c)
     bool repeatable = take_word(c, "repeatable");
     if (!repeatable && c->t->kind == T_WORD)
         complain_unknown(c, c->t, "option of a transaction", words, 1);
-    name_events(c);
+    name_transaction_events(c);
     c->in_transaction = true;
     c->transaction_server = server;
     emit(c, OP_BEGIN)->mode = repeatable ? BEGIN_REPEATABLE : BEGIN_PLAIN;
@@ -160,19 +178,31 @@ static bool reads_other_rows(const struct compile *c, uint32_t expr)
     return false;
 }
 
+/* Whether it searches a whole table for one row. */
+static bool takes_first(const struct compile *c, const struct instr *i)
+{
+    const struct statement_plan *s = is_statement(i) ? &c->statements.row[i->statement] : NULL;
+    return s != NULL && i->op != OP_INSERT && i->row == NONE16 && i->job_var == NONE16 && s->key == NONE32 && !s->all &&
+           !s->upsert;
+}
+
 void plan_transactions(struct compile *c)
 {
     struct model_plan *m = &c->out->model;
-    for (const struct instr *i = c->code.row; c->code.n > 0 && i < c->code.row + c->code.n; i++) {
-        if (i->op == OP_BEGIN || reads_for_update(i))
-            m->n_transactions = 2 * c->clients.n + 4; /* those of dead clients stay until the keepalive */
-        m->snapshots |= i->op == OP_BEGIN && i->mode == BEGIN_REPEATABLE;
+    bool all = false;
+    for (uint32_t k = 0; k < c->code.n; k++) {
+        const struct instr *i = &c->code.row[k];
+        m->row_locks |= i->op == OP_BEGIN || reads_for_update(i);
+        m->snapshots |= i->op == OP_BEGIN ? i->mode == BEGIN_REPEATABLE : i->mode == LOCKED_WAIT && takes_first(c, i);
+        all = all || (is_statement(i) && c->statements.row[i->statement].all);
     }
-    if (m->n_transactions == 0)
+    m->snapshots |= all;
+    if (m->row_locks || all)
+        m->n_transactions = 2 * c->clients.n + 4; /* those of dead clients stay until the keepalive */
+    if (!m->row_locks)
         return;
     for (struct instr *i = c->code.row; i < c->code.row + c->code.n; i++)
-        if ((i->op == OP_UPDATE || i->op == OP_ERASE) && i->row == NONE16 && i->job_var == NONE16 &&
-            c->statements.row[i->statement].key == NONE32)
+        if (i->op != OP_GET && takes_first(c, i))
             i->mode = LOCKED_SKIP;
     for (uint32_t i = 0; i < c->statements.n; i++)
         m->snapshots |= reads_other_rows(c, c->statements.row[i].where);

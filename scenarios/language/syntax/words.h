@@ -316,6 +316,12 @@
     X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
       "takes the first row that matches, or fails with `refused`",                                                     \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
+    X("all", WORDS_TABLES, 1, "update all TABLE set COLUMN EXPR ... [where EXPR], delete all TABLE [where EXPR]",      \
+      "changes every row that matches, in one atomic statement; fails with `refused` if there is none",                \
+      "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  update all tasks set rank 0 where rank > 0")           \
+    X("or update", WORDS_TABLES, 1, "insert TABLE/KEY ... or update set COLUMN EXPR ... [where EXPR] [as NAME]",       \
+      "updates the row if it exists already; fails with `refused` if it does not match `where`",                       \
+      "table tasks\nw2.two:\n  insert tasks/42 tries 1 or update set tries tries + 1 where tries < 3")                 \
     X("for update", WORDS_TABLES, 1, "read ROW ... for update [skip locked | nowait]",                                 \
       "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`; " \
       "a deadlock is a `conflict` too",        \
