@@ -4,7 +4,6 @@
  *
  * `none` is a value, so `owner != me` and `not until < now` are true of it. In SQL both are NULL.
  */
-#include "model/queries/scan.h"
 #include "scenarios/language/declarations/declarations.h"
 #include "scenarios/language/passes.h"
 
@@ -77,6 +76,13 @@ static bool tests_for_none(const struct expr_op *first, uint16_t table, struct c
     return false;
 }
 
+/* Of the ops that a statement can have. */
+static bool pushes(const struct expr_op *op)
+{
+    return op->code == EX_CONST || op->code == EX_COLUMN || op->code == EX_CAPTURE || op->code == EX_NOW ||
+           op->code == EX_SCAN || op->code == EX_SCAN_COLUMN;
+}
+
 /* The stack holds, for each value, a column that would make it NULL. in_where: else only its scans have a `where`. */
 static struct column_ref negated_column(const struct compile *c, uint32_t expr, uint16_t table, bool in_where)
 {
@@ -87,7 +93,7 @@ static struct column_ref negated_column(const struct compile *c, uint32_t expr, 
         struct column_ref ref = walk_to(&w, op);
         if (ref.table != NONE16 && (!can_be_none(c, ref) || tests_for_none(&c->exprs.row[expr], table, ref)))
             ref = no_column;
-        if (is_operand(op) || op->code == EX_SCAN || op->code == EX_SCAN_COLUMN) {
+        if (pushes(op)) {
             ASSERT(n <= EXPR_STACK);
             stack[n++] = ref;
             continue;

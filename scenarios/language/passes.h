@@ -32,6 +32,8 @@ void finish_plan(struct compile *c);
 
 /* warnings.c */
 void find_warnings(struct compile *c); /* needs c->checks, and a case without errors */
+
+/* null_warning.c */
 void warn_of_null(struct compile *c, const struct instr *step);
 
 #endif
