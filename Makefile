@@ -133,7 +133,7 @@ uninstall installcheck:
 # A script also finds the variables of make's command line in its environment.
 SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAKEFLAGS= sh
 WITH_PROGRAM = check test report pages golden bless bench bench-instructions coverage-attack fuzz-results fuzz-gates \
-    playground-test
+    playground-test conformance
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
     coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
     shortcuts dist deb

@@ -23,6 +23,20 @@ export UBSAN_OPTIONS=print_stacktrace=1:${UBSAN_OPTIONS:-}
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
+# python_with MODULE: prints a Python that has it. Debian's modules belong to /usr/bin/python3, which may not be the first.
+python_with() {
+    for python in /usr/bin/python3 python3; do
+        "$python" -c "import $1" >/dev/null 2>&1 && echo "$python" && return
+    done
+}
+
+# Prints the folder of PostgreSQL's server programs. Debian keeps them off the PATH, in a folder for each version.
+postgres_folder() {
+    for initdb in $(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -t / -k 5nr) "$(command -v initdb)"; do
+        [ -x "$initdb" ] && dirname "$initdb" && return
+    done
+}
+
 # build_counted TARGET...: builds below $BUILD/cover, which all coverage scripts share.
 build_counted() {
     $MAKE -s -j"$JOBS" SAY=@ BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 --coverage -DFENCEPOST_COVERAGE' LDFLAGS= "$@"

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: MIT
+"""Runs scenarios on the model."""
+import json
+import subprocess
+from pathlib import Path
+
+from scenario import scenario
+from story import Fault, Outcome
+
+
+class Model:
+    def __init__(self, program: Path, folder: Path) -> None:
+        self.program = program
+        self.folder = folder
+
+    def agrees(self, outcomes: list[Outcome]) -> list[bool]:
+        """Runs them all in one process. A file that the model cannot run is a fault, and stays for a look."""
+        if not outcomes:
+            return []
+        files = [self.folder / f"running-{outcome.story.seed}.fence" for outcome in outcomes]
+        for file, outcome in zip(files, outcomes):
+            file.write_text(scenario(outcome))
+        run = subprocess.run([self.program, "run", "--json", *files], capture_output=True, text=True, check=False)
+        results = [json.loads(line) for line in run.stdout.splitlines() if line.endswith("}")]
+        if run.returncode not in (0, 1) or len(results) != len(files):
+            errors = [line for line in run.stderr.splitlines() if "error:" in line]
+            errors += [case["error"] for result in results for case in result.get("cases", []) if case.get("error")]
+            raise Fault("\n".join([f"{self.program} ended with status {run.returncode}", *errors[:5]]))
+        agreed = {result["file"]: bool(result["as_expected"]) for result in results}
+        for file in files:
+            file.unlink()
+        return [agreed[str(file)] for file in files]
