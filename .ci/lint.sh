@@ -1,6 +1,6 @@
 #!/bin/sh
-# lint.sh: runs clang-tidy, shellcheck and TypeScript's checker on the files that are new since the release,
-# and actionlint on all workflows.
+# lint.sh: runs clang-tidy, shellcheck, flake8, mypy and TypeScript's checker on the files that are new since the
+# release, and actionlint on all workflows.
 . sim/scripts/steps.sh
 
 new() { sh .ci/new_files.sh "$@"; }
@@ -20,6 +20,20 @@ lint_shell() {
     new -name '*.sh' | xargs shellcheck --external-sources --source-path=SCRIPTDIR .ci/run
 }
 
+# run_python MODULE ARGUMENT...
+run_python() {
+    python=$(python_with "$1") || { echo "skipped: $1 is missing (make deps-ci)" && return 77; }
+    "$python" -m "$@"
+}
+
+# shellcheck disable=SC2046 # lists of files
+lint_python() { run_python flake8 --max-line-length 120 $(new -name '*.py'); }
+
+# shellcheck disable=SC2046
+lint_python_types() {
+    run_python mypy --strict --cache-dir "$BUILD/mypy" $(new -name '*.py' ! -name '*_test.py' ! -path '*/tests/*')
+}
+
 # The scripts of a page share their names, so tsc reads the old ones too. Only errors in new ones count.
 lint_browser() {
     need tsc || return
@@ -37,6 +51,8 @@ lint_workflows() (
 
 step clang-tidy lint_c
 step shellcheck lint_shell
+step flake8 lint_python
+step mypy lint_python_types
 step actionlint lint_workflows
 scripts=$(new -name '*.js' ! -name '*_test.js')
 [ -z "$scripts" ] || step "TypeScript's checker" lint_browser

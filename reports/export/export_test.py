@@ -206,7 +206,8 @@ def edn(line):
             stack[-1].append(dict(zip(items[::2], items[1::2])) if word == "}" else items)
         else:
             stack[-1].append(json.loads(word) if word[0] == '"' else word if word[0] == ":" else
-                             {"nil": None, "true": True, "false": False}.get(word, word) if word[0] in "ntf" else int(word))
+                             {"nil": None, "true": True, "false": False}.get(word, word) if word[0] in "ntf" else
+                             int(word))
     check(len(stack) == 1 and len(stack[0]) == 1, "not one form a line")
     return stack[0][0]
 
@@ -279,7 +280,8 @@ def check_dot(text):
 def check_reports(paths):
     global about
     about = "tap"
-    plain, tap, junit = run("run", *paths), run("run", "--format", "tap", *paths), run("run", "--format", "junit", *paths)
+    plain = run("run", *paths)
+    tap, junit = run("run", "--format", "tap", *paths), run("run", "--format", "junit", *paths)
     check(plain.returncode == tap.returncode == junit.returncode, "another status")
     lines = tap.stdout.decode("utf-8").splitlines()
     check(lines[0] == "TAP version 13" and re.fullmatch(r"1\.\.\d+", lines[1]), "the first lines")

@@ -18,8 +18,12 @@ import subprocess
 import sys
 import tempfile
 import urllib.parse
+from collections.abc import Iterator
+from typing import Any
 
 MOST_BYTES = 400_000
+
+Message = dict[str, Any]
 
 # For each case: switches to it by its link, and counts the rows of the table.
 COUNT = """(async () => {
@@ -43,14 +47,16 @@ LAYOUT = """(() => {
   setCase(Math.max(0, data.cases.findIndex(isBad)));
   const p = panels[0], {x: left, y: top} = rect(p.svg);
   for (const text of p.svg.querySelectorAll("text:not(.unknown, .sign-text)")) {
-    const r = rect(text).toJSON(), inside = (x, y) => x > r.left + 2 && x < r.right - 2 && y > r.top + 2 && y < r.bottom - 2;
+    const r = rect(text).toJSON();
+    const inside = (x, y) => x > r.left + 2 && x < r.right - 2 && y > r.top + 2 && y < r.bottom - 2;
     const through = ({ends: [x1, y1, x2, y2]}) => {
       for (let s = 0; s <= 1; s += 0.01) if (inside(left + x1 + (x2 - x1) * s, top + y1 + (y2 - y1) * s)) return true;
     };
     if (p.messages.some(through)) wrong.push("an arrow crosses " + text.textContent);
   }
   const ring = p.svg.querySelector(".cross-bad");
-  if (p.down && ring && (rect(ring).left < 0 || rect(ring).right > innerWidth)) wrong.push("the failure is off the screen");
+  if (p.down && ring && (rect(ring).left < 0 || rect(ring).right > innerWidth))
+    wrong.push("the failure is off the screen");
   if (p.down || !current().asks.length) return wrong;
   askAt(0);
   if (rect(page.quiz).bottom > Math.min(innerHeight, rect(page.figure).top)) wrong.push("the question is not on top");
@@ -70,30 +76,31 @@ LAYOUT = """(() => {
 class Browser:
     """One chromium, one tab."""
 
-    def __init__(self, program, home):
+    def __init__(self, program: str, home: str) -> None:
         to_read, self.out = os.pipe()
         self.into, to_write = os.pipe()
 
-        def ends():  # the browser reads commands from 3 and answers on 4
+        def ends() -> None:  # the browser reads commands from 3 and answers on 4
             a, b = os.dup(to_read), os.dup(to_write)
             os.dup2(a, 3)
             os.dup2(b, 4)
 
         self.process = subprocess.Popen(
-            [program, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking",
-             "--disable-component-update", "--remote-debugging-pipe",
+            [program, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run",
+             "--disable-background-networking", "--disable-component-update", "--remote-debugging-pipe",
              "--user-data-dir=" + home, "about:blank"],
             close_fds=False, preexec_fn=ends, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         os.close(to_read)
         os.close(to_write)
-        self.rest, self.number, self.session, self.events = b"", 0, None, []
+        self.rest, self.number, self.session = b"", 0, ""
+        self.events: list[Message] = []
         target = self.call("Target.createTarget", url="about:blank")["targetId"]
         self.session = self.call("Target.attachToTarget", targetId=target, flatten=True)["sessionId"]
         for domain in ("Page", "Runtime", "Log", "Network"):
             self.call(domain + ".enable")
         self.call("Page.setLifecycleEventsEnabled", enabled=True)
 
-    def message(self):
+    def message(self) -> Any:
         while b"\0" not in self.rest:
             more = os.read(self.into, 1 << 20)
             if not more:
@@ -102,7 +109,7 @@ class Browser:
         one, self.rest = self.rest.split(b"\0", 1)
         return json.loads(one)
 
-    def call(self, method, **params):
+    def call(self, method: str, **params: object) -> Any:
         self.number += 1
         command = {"id": self.number, "method": method, "params": params}
         if self.session:
@@ -116,20 +123,20 @@ class Browser:
                 return m["result"]
             self.events.append(m)
 
-    def go(self, url):
+    def go(self, url: str) -> None:
         """Loads a page, and waits until that very load is done."""
         loader = self.call("Page.navigate", url=url)["loaderId"]
 
-        def done(e):
+        def done(e: Message) -> bool:
             p = e.get("params", {})
-            return e["method"] == "Page.lifecycleEvent" and p["name"] == "load" and p["loaderId"] == loader
+            return bool(e["method"] == "Page.lifecycleEvent" and p["name"] == "load" and p["loaderId"] == loader)
 
         while not any(map(done, self.events)):
             m = self.message()
             if "method" in m:
                 self.events.append(m)
 
-    def open(self, url):
+    def open(self, url: str) -> tuple[Message, list[Message]]:
         """Returns what COUNT says of a page, and all that happened meanwhile."""
         self.go("about:blank")
         self.events = []
@@ -137,12 +144,12 @@ class Browser:
         found = self.call("Runtime.evaluate", expression=COUNT, awaitPromise=True, returnByValue=True)
         return found["result"].get("value") or {}, self.events
 
-    def close(self):
+    def close(self) -> None:
         self.process.terminate()
         self.process.wait()
 
 
-def complaints(events, url):
+def complaints(events: list[Message], url: str) -> Iterator[str]:
     for e in events:
         p = e.get("params", {})
         if e["method"] == "Runtime.exceptionThrown":
@@ -157,7 +164,7 @@ def complaints(events, url):
                 yield "request: " + asked
 
 
-def check(browser, path):
+def check(browser: Browser, path: str) -> tuple[list[str], int]:
     url = "file://" + urllib.parse.quote(os.path.abspath(path))
     found, events = browser.open(url)
     wrong = list(complaints(events, url))
@@ -175,8 +182,8 @@ def check(browser, path):
     return wrong, int(found.get("drawn") or 0)
 
 
-def main():
-    program = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
+def main() -> int:
+    program = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
     if program is None:
         print("skipped: there is no chromium here")
         return 0

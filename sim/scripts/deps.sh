@@ -39,6 +39,8 @@ wants_test() {
     have xmllint || want libxml2-utils
     have dot || want graphviz
     have vim || want vim
+    postgres_folder >/dev/null || want postgresql
+    python_with psycopg2 >/dev/null || want python3-psycopg2
 }
 
 wants_ci() {
@@ -46,6 +48,9 @@ wants_ci() {
     have gcc || want gcc libc6-dev
     have clang-tidy || want clang-tidy
     have shellcheck || want shellcheck
+    python_with flake8 >/dev/null || want flake8
+    python_with mypy >/dev/null || want mypy
+    [ -d /usr/lib/python3/dist-packages/psycopg2-stubs ] || want python3-typeshed
     have tsc || [ -z "$(sh .ci/new_files.sh -name '*.js' ! -name '*_test.js')" ] || want node-typescript
     have i686-linux-gnu-gcc || want gcc-i686-linux-gnu libc6-dev-i386-cross
     have s390x-linux-gnu-gcc || want gcc-s390x-linux-gnu libc6-dev-s390x-cross

@@ -12,7 +12,7 @@ import sys
 import traceback
 
 sys.dont_write_bytecode = True
-from tab import CHROMIUM, opened
+from tab import CHROMIUM, opened  # noqa: E402
 
 
 def chosen_tests(parts):

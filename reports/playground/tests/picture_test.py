@@ -22,7 +22,8 @@ def touch(tab, start, *moves):
 def spot(tab, lane, seconds):
     """Where a moment of a lane is on the screen."""
     return tab.js("""(name, seconds) => {
-      const p = panels[0], [x, y] = p.geo.xy(p.geo.at(seconds * 1e9), p.pic.lanes.find(lane => lane.name === name).line);
+      const p = panels[0];
+      const [x, y] = p.geo.xy(p.geo.at(seconds * 1e9), p.pic.lanes.find(lane => lane.name === name).line);
       const { left, top } = p.svg.getBoundingClientRect();
       return [left + x, top + y];
     }""", lane, seconds)
@@ -61,7 +62,8 @@ def test_a_fault_names_the_time_if_its_event_would_strike_earlier(tab):
 def test_a_drag_shortens_a_pause_in_one_undo_step(tab):
     text = CALM + PAUSE + "12s # GC\n"
     tab.show(text)
-    for kind, seconds in [("mousePressed", 13.003), ("mouseMoved", 9.003), ("mouseMoved", 6.003), ("mouseReleased", 6.003)]:
+    for kind, seconds in [("mousePressed", 13.003), ("mouseMoved", 9.003), ("mouseMoved", 6.003),
+                          ("mouseReleased", 6.003)]:
         x, y = spot(tab, "w1", seconds)
         tab.call("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
     assert outcome(tab, text) == (PAUSE + "5s # GC", "holds")
@@ -100,7 +102,8 @@ def test_a_strip_shows_where_the_verdict_changes_and_its_slider_gets_there(tab):
         text = CALM + line + "12s\n"
         tab.show(text)
         tab.wait("document.querySelector('.ranges span')")
-        assert "It holds from 1s to 10s. It violates no-stale-write from 11s to 1m." in tab.text(".slider"), tab.text(".slider")
+        said = tab.text(".slider")
+        assert "It holds from 1s to 10s. It violates no-stale-write from 11s to 1m." in said, said
         tab.js("document.querySelector('.slider input').focus()")
         press(tab, "Home", "ArrowRight")
         assert outcome(tab, text) == (line.splitlines()[-1] + "2s", "holds")
@@ -114,8 +117,10 @@ def test_a_switch_changes_the_line_of_its_case(tab):
     assert outcome(tab, text)[1] == "holds"
     assert tab.js("app.text") == text.replace("without store-token lease-check", "without lease-check")
     for old, on, new in [("", False, "without safe-clock "), ("without all ", True, "without all with safe-clock "),
-                         ("without all with safe-clock ", False, "without all "), ("without safe-clock with clock wall ", True, "")]:
-        assert tab.js("rewrite.safeguard", f"case a {old}holds # holds", "a", "safe-clock", on) == f"case a {new}holds # holds"
+                         ("without all with safe-clock ", False, "without all "),
+                         ("without safe-clock with clock wall ", True, "")]:
+        rewritten = tab.js("rewrite.safeguard", f"case a {old}holds # holds", "a", "safe-clock", on)
+        assert rewritten == f"case a {new}holds # holds"
 
 
 def test_an_old_picture_adds_no_fault(tab):
@@ -127,7 +132,8 @@ def test_an_old_picture_adds_no_fault(tab):
 
 
 def test_a_repeated_event_is_named_by_its_number(tab):
-    tab.show('fencepost 1\nscenario "x"\ncase a holds\nstore s\nnode w\nw:\n  write s/a 1\n  write s/b 1\n  write s/a 2\n')
+    tab.show('fencepost 1\nscenario "x"\ncase a holds\nstore s\nnode w\n'
+             'w:\n  write s/a 1\n  write s/b 1\n  write s/a 2\n')
     assert tab.js("current().events.filter(event => event[2] === 'writes').map(event => event[8])") == [
         "before w writes s/a", "before w writes s/b", "before w writes s/a #2"]
 

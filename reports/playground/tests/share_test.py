@@ -9,7 +9,8 @@ from editor_test import OWN, press, start_from, type_text
 
 
 def link(text, version=1):
-    return f"#v={version}&case=night&text=" + base64.urlsafe_b64encode(zlib.compress(text.encode())).decode().rstrip("=")
+    packed = base64.urlsafe_b64encode(zlib.compress(text.encode())).decode().rstrip("=")
+    return f"#v={version}&case=night&text={packed}"
 
 
 def drop(tab, text):

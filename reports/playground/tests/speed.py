@@ -9,13 +9,14 @@ import statistics
 import sys
 
 sys.dont_write_bytecode = True
-from tab import CHROMIUM, ROOT, leader_without_fault, opened
+from tab import CHROMIUM, ROOT, leader_without_fault, opened  # noqa: E402
 
 PLAY_TARGET_MS, SEARCH_TARGET_MS = 5, 2000
 
 
 def milliseconds(tab, call, text=""):
-    return tab.js(f"async text => {{ const begun = performance.now(); await {call}; return performance.now() - begun; }}", text)
+    timed = f"async text => {{ const begun = performance.now(); await {call}; return performance.now() - begun; }}"
+    return tab.js(timed, text)
 
 
 def main(page):

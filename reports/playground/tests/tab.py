@@ -11,8 +11,8 @@ import tempfile
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path.append(str(ROOT / "reports"))
-from pages_check import Browser, complaints
+sys.path.append(str(ROOT / "reports/scripts"))
+from pages_check import Browser, complaints  # noqa: E402
 
 CHROMIUM = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
 PATIENCE = 30  # seconds; it only keeps a broken page from hanging the tests
@@ -53,7 +53,8 @@ class Tab(Browser):
     def wait(self, condition):
         end = time.monotonic() + PATIENCE
         while not self.js(f"Boolean({condition})"):
-            assert time.monotonic() < end, f"this never became true: {condition}; {list(complaints(self.events, self.url))}"
+            assert time.monotonic() < end, \
+                f"this never became true: {condition}; {list(complaints(self.events, self.url))}"
             time.sleep(0.02)
 
     def show(self, text, case=""):
@@ -88,7 +89,8 @@ class Tab(Browser):
 
 @contextlib.contextmanager
 def opened(path, program=None):
-    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as home, contextlib.closing(Tab(home, path, program)) as tab:
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as home, \
+            contextlib.closing(Tab(home, path, program)) as tab:
         tab.load()
         yield tab
 
