@@ -86,13 +86,15 @@ def final_table(outcome: Outcome) -> list[str]:
     return [f"at {end(len(outcome.turns))}: expect {fact}" for fact in facts]
 
 
-def missing_key(outcome: Outcome) -> list[str]:
-    """A file may name only keys that it lists or could insert."""
-    key = len(outcome.story.rows) + 1
-    steps = [turn.step for turn in outcome.turns if key in turn.step.keys()]
-    if not steps or any(step.values and step.key == key for step in steps):
-        return []
-    return ["node idle", "idle:", f"  if 0 = 1: insert t/{key} id {key} v 0 stamp 0"]
+def idle_node(outcome: Outcome) -> list[str]:
+    """A file may name only rows that it lists or could insert, and release only locks that it could acquire."""
+    steps = [turn.step for turn in outcome.turns]
+    missing = {key for step in steps for key in step.keys() if key > len(outcome.story.rows)}
+    missing -= {step.key for step in steps if step.values}
+    untaken = {step.key for step in steps if step.verb == "unlock"}
+    untaken -= {step.key for step in steps if step.verb in ("lock", "try")}
+    never = [f"insert t/{key} id {key} v 0 stamp 0" for key in missing] + [f"acquire l{key}" for key in sorted(untaken)]
+    return ["node idle", "idle:", *indented([f"if 0 = 1: {line}" for line in never])] if never else []
 
 
 def scenario(outcome: Outcome) -> str:
@@ -103,7 +105,7 @@ def scenario(outcome: Outcome) -> str:
     lines += ["case real holds", f"until {start(last + 1)}", "table t at db"]
     lines += [f"  row {key} id {key} v {v} stamp 0" for key, v in enumerate(outcome.story.rows, 1)]
     lines += [f"lock l{key} advisory database db" for key in locks]
-    lines += ["store seen", "node " + " ".join(programs), *missing_key(outcome)]
+    lines += ["store seen", "node " + " ".join(programs), *idle_node(outcome)]
     for client, own in programs.items():
         lines += [f"{client}:", *indented(program(own, last + 2))]
     lines += [line for turn in turns for line in expectations(turn, last)] + final_table(outcome)
