@@ -100,6 +100,8 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
     anything_changes(m);
     for (uint16_t i = 0; i < p->threads; i++) {
         const struct actor *a = &m->p->actor_of[p->first_thread + i];
+        if (a->kind == ACTOR_TABLE)
+            connections_break(m, a->service);
         if (a->kind == ACTOR_CLIENT)
             client_crashed(m, a->client);
         else if (a->kind != ACTOR_IDLE)

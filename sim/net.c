@@ -437,6 +437,25 @@ static void hold(struct sim *s, uint32_t slot, const struct way *way, struct key
     event_hold(s, slot, key);
 }
 
+/* Makes a request its own bounce. Returns when that arrives. */
+static ns turn_back(struct sim *s, struct message *m)
+{
+    uint16_t from = m->from;
+    m->from = m->to;
+    m->to = from;
+    m->flags |= MESSAGE_BOUNCE;
+    m->wants_answer = 0;
+    return later(s->world->now, range_delay(s, way_of(s, m).link));
+}
+
+void sim_bounce(struct sim *s, const struct message *request)
+{
+    struct message m = *request;
+    ASSERT(m.wants_answer);
+    ns at = turn_back(s, &m);
+    queue_message(s, &m, s->cause, at, MARK_LOOSE);
+}
+
 /* Nobody runs there: a request comes back, anything else is lost. */
 static void bounce(struct sim *s, uint32_t slot)
 {
@@ -447,15 +466,11 @@ static void bounce(struct sim *s, uint32_t slot)
         event_free(s, slot);
         return;
     }
-    uint16_t from = m->from;
-    m->from = m->to;
-    m->to = from;
-    m->flags |= MESSAGE_BOUNCE;
-    m->wants_answer = 0;
+    ns at = turn_back(s, m);
     e->target = m->to;
     e->marks = MARK_LOOSE;
     e->asked = 0;
-    event_push(s, slot, KEEP_RUN, later(s->world->now, range_delay(s, way_of(s, m).link)), CLASS_MESSAGE);
+    event_push(s, slot, KEEP_RUN, at, CLASS_MESSAGE);
 }
 
 bool net_arrives(struct sim *s, uint32_t slot, struct key key)

@@ -692,6 +692,8 @@ ns thread_clock(const struct sim *s, uint16_t thread, enum clock_kind clock); /*
 
 /* Sends m (kind, from, to, conn, call, wants_answer, what, arg set by the caller). */
 void sim_send(struct sim *s, const struct message *m);
+/* The receiver of this request has crashed with it unanswered, so it comes back now. Only a closed link can stop it. */
+void sim_bounce(struct sim *s, const struct message *request);
 /* A process at one end of the connection has ended: its next start has a new one, and does not wait behind what still
  * travels. */
 void sim_conn_break(struct sim *s, uint16_t conn);

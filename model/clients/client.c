@@ -649,7 +649,7 @@ static void step_answered(struct m *m, uint16_t client, uint16_t call, const str
     const struct instr *k = client_instr(m, client);
     struct call *c = &m->calls[call];
     if (msg->flags & MESSAGE_BOUNCE) {
-        if ((asks(k) && k->mode != ACQUIRE_TRY) || step_watches(m->p, k))
+        if ((asks(k) && k->mode != ACQUIRE_TRY) || (step_watches(m->p, k) && !attempt_is_connected(m, c)))
             return; /* asks again when the time has come */
         client_fail(m, client, ERR_UNREACHABLE);
         return;

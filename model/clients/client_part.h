@@ -49,6 +49,7 @@ void act_keep(struct m *m, uint16_t client, const struct instr *k);
 void act_check(struct m *m, uint16_t client, const struct instr *k);
 void act_release(struct m *m, uint16_t client, const struct instr *k);
 void act_force_release(struct m *m, uint16_t client, const struct instr *k);
+void acquire_done(struct m *m, uint16_t client, uint16_t lock, int64_t token); /* on to the next step */
 /* The grant has reached the client: its record, its holding. */
 void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t token, ns first_sent, uint64_t rests_on);
 
@@ -127,6 +128,9 @@ void hold_grant_while(struct m *m, uint16_t client, const struct instr *k, int64
 void hold_trusted(struct m *m, uint16_t keeper, const struct session_handle *h);    /* a beat was answered */
 void hold_distrusted(struct m *m, uint16_t client, const struct session_handle *h); /* of a protocol's session */
 void hold_kept(struct m *m, uint16_t client, uint16_t lock);                        /* `keep LOCK` keeps its session */
+/* An `acquire` or `release` that only changes the count of a `counted` lock. False: it has to run its section. */
+bool hold_counts_up(struct m *m, uint16_t client, const struct instr *k);
+bool hold_counts_down(struct m *m, uint16_t client, const struct instr *k, uint16_t owner);
 
 /* step_transaction.c */
 void act_transaction(struct m *m, uint16_t client, const struct instr *k); /* begin or commit */

@@ -104,7 +104,7 @@ void custom_acquire(struct m *m, uint16_t client, const struct instr *k)
 {
     name_id name = m->p->locks[k->lock].name;
     ASSERT(!in_section(m, client));
-    if (!client_before(m, client, V_ASKS, name))
+    if (hold_counts_up(m, client, k) || !client_before(m, client, V_ASKS, name))
         return;
     keeper_end(m, client, k->lock); /* the attempt overwrites the variables that a renewal needs */
     limit_time(m, client, k->lock, k->mode == ACQUIRE_WITHIN ? k->duration : 0);
@@ -132,6 +132,8 @@ void custom_release(struct m *m, uint16_t client, const struct instr *k, uint16_
 {
     const struct holding *g = holding_of(m, owner, k->lock);
     struct value token = shown_token(m, k->lock, g->token);
+    if (hold_counts_down(m, client, k, owner))
+        return;
     client_record(m, client, V_RELEASES, m->p->locks[k->lock].name, &token, 1);
     if (!g->held) {
         client_fail(m, client, ERR_NOT_HOLDER);

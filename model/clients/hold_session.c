@@ -4,6 +4,7 @@
  * for as long as it trusts the session.
  *
  * The session may be over before a slow client comes to `hold`. That client believes, but the rules see no grant.
+ * Of a `counted` lock, only the first `acquire` and the last `release` run a section and show in the trace.
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
@@ -72,4 +73,40 @@ void hold_kept(struct m *m, uint16_t client, uint16_t lock)
         if (session_lock(m, client, h->plan, h->number) == lock)
             handle_keep(m, client, h);
     }
+}
+
+/* --- `counted` --------------------------------------------------------------------------------------- */
+
+/* The session under which the thread holds a counted lock. NULL: none, or its count has gone with the connection. */
+static struct session_handle *counting(const struct m *m, uint16_t client, uint16_t lock)
+{
+    for (uint16_t i = 0; i < m->p->n_opens; i++) {
+        struct session_handle *h = handle_of(m, client, i);
+        if (m->p->opens[i].traits & OPEN_COUNTED && session_lock(m, client, h->plan, h->number) == lock)
+            return m->p->opens[h->plan].ttl > 0 || session_time_left(m, h->number) != 0 ? h : NULL;
+    }
+    return NULL;
+}
+
+bool hold_counts_up(struct m *m, uint16_t client, const struct instr *k)
+{
+    struct session_handle *h = counting(m, client, k->lock);
+    if (h == NULL || !holding_valid(m, client, k->lock))
+        return false;
+    h->again++;
+    acquire_done(m, client, k->lock, holding_of(m, client, k->lock)->token);
+    return true;
+}
+
+bool hold_counts_down(struct m *m, uint16_t client, const struct instr *k, uint16_t owner)
+{
+    struct session_handle *h = counting(m, owner, k->lock);
+    if (h == NULL || !time_before(m->s, 0, h->again))
+        return false;
+    if (owner != client)
+        anything_changes(m);
+    h->again--;
+    holding_of(m, owner, k->lock)->draining = 0;
+    client_next(m, client);
+    return true;
 }

@@ -37,8 +37,13 @@ void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t toke
 
 void client_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on)
 {
-    const struct instr *k = client_instr(m, client);
     grant_arrived(m, client, lock, token, first_sent, rests_on);
+    acquire_done(m, client, lock, token);
+}
+
+void acquire_done(struct m *m, uint16_t client, uint16_t lock, int64_t token)
+{
+    const struct instr *k = client_instr(m, client);
     if (k->var != NONE16)
         client_set(m, client, k->var,
                    (struct var_state){.v = token, .token = token, .tag = TAG_INT, .origin = (uint8_t)(lock + 1)});

@@ -57,13 +57,20 @@ void act_open(struct m *m, uint16_t client, const struct instr *k)
     client_send(m, client, V_OPENS, server->name, NULL, 0, REQUEST_TIMEOUT_NS);
 }
 
+/* The answer to this `open` or beat has just come. */
+static ns trusted_until(const struct m *m, const struct call *k, const struct open_plan *plan)
+{
+    bool from_answer = plan->traits & OPEN_FROM_ANSWER;
+    return (from_answer ? client_clock(m, k->client, m->p->lease_clock) : k->first_sent) + plan->trust;
+}
+
 void open_answered(struct m *m, uint16_t client, const struct message *msg)
 {
     const struct instr *k = client_instr(m, client);
     ASSERT(k->op == OP_OPEN && msg->tags == ANS_OK);
     const struct open_plan *plan = &m->p->opens[k->count];
     *handle_of(m, client, k->count) = (struct session_handle){
-        .deadline = plan->ttl == 0 ? NS_NEVER : m->calls[msg->call].first_sent + plan->trust,
+        .deadline = plan->ttl == 0 ? NS_NEVER : trusted_until(m, &m->calls[msg->call], plan),
         .number = (uint32_t)msg->arg[REPLY_TOKEN],
         .beat_timer = NONE32,
         .watchdog_timer = NONE32,
@@ -166,11 +173,9 @@ static void beat(struct m *m, uint16_t keeper, struct session_handle *h)
     h->beat_timer = NONE32;
     if (!client_before(m, keeper, V_BEATS, server->name))
         return;
-    uint16_t call = call_new(m, keeper, server->service, REQ_BEAT, 0);
+    uint16_t call = beat_new(m, keeper, h);
     if (call == NONE16)
         return;
-    m->calls[call].arg[ARG_SESSION] = h->number;
-    m->calls[call].arg[ARG_OPEN] = h->plan;
     beat_at(m, principal(m, keeper), h, m->calls[call].first_sent + m->p->opens[h->plan].renew);
     record(m, client_process(m, keeper), client_name(m, keeper), V_BEATS, server->name, &number, 1, 0);
     gate_clock_sends(m, keeper);
@@ -203,22 +208,35 @@ void handle_timer(struct m *m, uint32_t slot, const struct timer *t)
     }
 }
 
+/* Any other client reconnects and goes on beating. So does one that still waits for its lock. */
+static bool minds_disconnection(const struct m *m, uint16_t client, const struct session_handle *h)
+{
+    const struct open_plan *plan = &m->p->opens[h->plan];
+    return plan->traits & OPEN_WHILE_CONNECTED &&
+           (plan->lock == NONE16 || session_lock(m, client, h->plan, h->number) != NONE16) &&
+           gate_acts(m, GATE_STOP_ON_LOSS);
+}
+
 void beat_answered(struct m *m, const struct message *msg)
 {
     const struct call *k = &m->calls[msg->call];
     uint16_t client = principal(m, k->client);
     struct session_handle *h = handle_of(m, client, (uint16_t)k->arg[ARG_OPEN]);
     ASSERT(k->kind == REQ_BEAT);
-    if (!h->keeps || h->number != k->arg[ARG_SESSION] || msg->flags & MESSAGE_BOUNCE)
+    if (!h->keeps || h->number != k->arg[ARG_SESSION])
         return;
+    if (msg->flags & MESSAGE_BOUNCE) {
+        if (minds_disconnection(m, client, h))
+            lose(m, k->client, h, C_RENEWED_IN_TIME);
+        return;
+    }
     if (msg->tags == ANS_REFUSED) {
         record(m, client_process(m, client), client_name(m, k->client), V_FAILED, m->p->error_name[ERR_LEASE_LOST],
                NULL, 0, 0);
         lose(m, k->client, h, C_ACCEPTED);
         return;
     }
-    ns deadline = k->first_sent + m->p->opens[h->plan].trust;
-    h->deadline = time_later(m->s, deadline, h->deadline);
+    h->deadline = time_later(m->s, trusted_until(m, k, &m->p->opens[h->plan]), h->deadline);
     gate_note(m, GATE_STOP_ON_LOSS, by_client(k->client, NONE16), 0);
     watch(m, client, h);
     hold_trusted(m, k->client, h);
@@ -231,6 +249,8 @@ void handles_digest(const struct m *m, uint16_t client, struct hasher *h)
         const struct session_handle *handle = handle_of(m, client, (uint16_t)i);
         ns over = m->p->lease_clock == CLOCK_WALL ? INT64_MIN : 0; /* a wall clock can go back */
         hash_word(h, (uint64_t)handle->number << 32 | (uint64_t)handle->plan << 16 | handle->keeps);
+        if (m->p->opens[i].traits & OPEN_COUNTED)
+            hash_word(h, time_word(m->s, handle->again));
         if (handle->number != 0 && handle->deadline != NS_NEVER)
             hash_word(h, time_word_within(m->s, handle->deadline - now, over, INT64_MAX));
     }

@@ -170,10 +170,16 @@ static inline bool is_locked_queue(const struct table_plan *t) { return t->kind 
 struct server_plan {
     name_id name;
     uint16_t machine;
-    uint16_t service;  /* of its first table; NONE16: it has none */
-    uint16_t declared; /* 1: it has a `server` line */
-    ns keepalive;
-    ns idle, lock_wait; /* NS_NEVER: no limit */
+    uint16_t service;    /* of its first table; NONE16: it has none */
+    uint16_t declared;   /* 1: it has a `server` line */
+    ns keepalive, probe; /* after the last packet: when it gives up, and when it first asks */
+    ns idle, lock_wait;  /* NS_NEVER: no limit */
+};
+
+enum open_trait {
+    OPEN_FROM_ANSWER = 1,     /* the trust counts from the answer, not from the sending */
+    OPEN_WHILE_CONNECTED = 2, /* the trust ends when the server closes the connection */
+    OPEN_COUNTED = 4          /* its holder can acquire the lock again; only on the first `open` of a variable */
 };
 
 /* An `open` step. */
@@ -182,7 +188,7 @@ struct open_plan {
     uint16_t server;
     uint16_t handle; /* the first `open` with the same variable */
     uint16_t lock;   /* the custom lock whose step it is; NONE16: a program's */
-    uint16_t spare;
+    uint16_t traits; /* enum open_trait */
 };
 #define SESSIONS_PER_THREAD 8u /* at one server, which refuses more */
 

@@ -5,13 +5,18 @@
 #include "model/tables/connection.h"
 #include "model/tables/session.h"
 #include "model/tables/transaction.h"
+#include "model/world/call.h"
+
+#define CLOSE_REPEATED_NS (100 * NS_PER_S) /* Linux's eight tcp_orphan_retries, on a fast link */
 
 enum phase {
     PHASE_ALIVE,
     PHASE_SILENT,   /* the keepalive runs, but the client may come back */
+    PHASE_LEAVING,  /* the keepalive runs, the program has ended, and its machine repeats the close */
     PHASE_ORPHANED, /* the keepalive runs, and the client ended unheard */
     PHASE_CLOSING,  /* the news of the client's end is on its way */
-    PHASE_DRAINING  /* the server finishes the request that came before that news */
+    PHASE_DRAINING, /* the server finishes the request that came before that news */
+    PHASE_UNNOTICED /* it is dead, but a statement of its client still waits for a row */
 };
 
 /* After END_SERVER_CRASH some tables of the server are down, and their timers are gone. */
@@ -20,44 +25,94 @@ static void (*const lost[CONNECTION_USES])(struct m *m, uint16_t id, enum connec
     [CONNECTION_SESSION] = session_disconnected,
 };
 
-static void enter(struct m *m, struct connection *c, enum phase phase, ns length)
+static ns server_now(const struct m *m, const struct connection *c)
 {
-    uint16_t thread = server_thread(m->p, c->server);
+    return thread_clock(m->s, server_thread(m->p, c->server), CLOCK_BOOTTIME);
+}
+
+static bool server_is_down(const struct m *m, const struct connection *c)
+{
+    return sim_condition(m->s, server_thread(m->p, c->server)) & CONDITION_DOWN;
+}
+
+static void enter(struct m *m, struct connection *c, enum phase phase, ns deadline)
+{
     ASSERT(c->use != CONNECTION_FREE);
     timer_stop(m, &c->timer);
     c->phase = (uint8_t)phase;
-    if (phase != PHASE_ALIVE)
-        c->timer = timer_set(m->s, &(struct timer){.thread = thread,
+    if (deadline != NS_NEVER)
+        c->timer = timer_set(m->s, &(struct timer){.thread = server_thread(m->p, c->server),
                                                    .clock = CLOCK_BOOTTIME,
                                                    .flags = TIMER_KEEPS,
                                                    .kind = T_CONNECTION,
                                                    .subject = c - m->connections,
-                                                   .deadline = thread_clock(m->s, thread, CLOCK_BOOTTIME) + length});
+                                                   .deadline = deadline});
 }
 
-static bool client_is_gone(const struct m *m, const struct connection *c)
+static void fall_silent(struct m *m, struct connection *c)
 {
-    return m->clients[c->client].stage == STAGE_ENDED ||
-           sim_start_count(m->s, client_process(m, c->client)) != c->start;
+    const struct server_plan *server = &m->p->servers[c->server];
+    c->since += time_units(m->s, server_now(m, c) - c->since, server->probe) * server->probe;
+    c->why = END_KEEPALIVE;
+    enter(m, c, PHASE_SILENT, c->since + server->keepalive);
+}
+
+static void come_back(struct m *m, struct connection *c)
+{
+    if (!time_before(m->s, server_now(m, c) - c->since, m->p->servers[c->server].probe))
+        c->since = server_now(m, c); /* it answers the probes that have begun */
+    c->why = END_CLOSED;
+    enter(m, c, PHASE_ALIVE, NS_NEVER);
+}
+
+static void hear_close(struct m *m, struct connection *c, ns way)
+{
+    c->why = END_CLOSED;
+    enter(m, c, PHASE_CLOSING, server_now(m, c) + way);
+}
+
+static bool client_has_crashed(const struct m *m, const struct connection *c)
+{
+    uint16_t process = client_process(m, c->client);
+    return !sim_process_up(m->s, process) || sim_start_count(m->s, process) != c->start;
+}
+
+/* A rollback or a `close`. A living client repeats it for ever. */
+static bool said_goodbye(const struct m *m, const struct connection *c)
+{
+    return c->use == CONNECTION_TRANSACTION ? m->transactions[c->id].left != 0 : m->sessions[c->id].fading != 0;
+}
+
+static void look_at_leaving(struct m *m, struct connection *c, ns way)
+{
+    if (client_has_crashed(m, c) || !time_before(m->s, server_now(m, c) - c->since, CLOSE_REPEATED_NS))
+        c->phase = PHASE_ORPHANED;
+    else if (way != NS_NEVER)
+        hear_close(m, c, way);
 }
 
 static void look(struct m *m, struct connection *c)
 {
     uint16_t client = client_thread(m, c->client), server = server_thread(m->p, c->server);
-    if (c->phase > PHASE_SILENT || sim_condition(m->s, server) & CONDITION_DOWN)
+    if (c->phase > PHASE_LEAVING || server_is_down(m, c))
         return;
     ns way = sim_condition(m->s, client) & CONDITION_SUSPENDED ? NS_NEVER : sim_link_delay(m->s, client, server);
-    bool silent = way == NS_NEVER || sim_link_delay(m->s, server, client) == NS_NEVER;
-    if (silent != (c->phase == PHASE_SILENT))
-        enter(m, c, silent ? PHASE_SILENT : PHASE_ALIVE, m->p->servers[c->server].keepalive);
-    bool left = c->use == CONNECTION_TRANSACTION ? m->transactions[c->id].left != 0 : m->sessions[c->id].fading != 0;
-    if (!client_is_gone(m, c) && !(left && way != NS_NEVER)) /* a living client repeats its goodbye */
+    if (c->phase == PHASE_LEAVING) {
+        look_at_leaving(m, c, way);
         return;
-    if (way == NS_NEVER)
-        c->phase = PHASE_ORPHANED;
-    else
-        enter(m, c, PHASE_CLOSING, way);
-    ASSERT(c->phase > PHASE_SILENT);
+    }
+    bool silent = way == NS_NEVER || sim_link_delay(m->s, server, client) == NS_NEVER;
+    if (silent && c->phase == PHASE_ALIVE)
+        fall_silent(m, c);
+    else if (!silent && c->phase == PHASE_SILENT)
+        come_back(m, c);
+    bool gone = m->clients[c->client].stage == STAGE_ENDED || client_has_crashed(m, c);
+    if (way != NS_NEVER && (gone || said_goodbye(m, c))) {
+        hear_close(m, c, way);
+    } else if (gone) {
+        c->phase = client_has_crashed(m, c) ? PHASE_ORPHANED : PHASE_LEAVING;
+        c->since = server_now(m, c);
+    }
 }
 
 void connections_look(struct m *m)
@@ -80,13 +135,14 @@ void connection_open(struct m *m, const struct call *k, enum connection_use use,
                                             .start = k->start,
                                             .id = id,
                                             .use = (uint8_t)use};
+    m->connections[i].since = server_now(m, &m->connections[i]);
     look(m, &m->connections[i]);
 }
 
 static void forget(struct m *m, struct connection *c)
 {
     ASSERT(c->use != CONNECTION_FREE);
-    if (!(sim_condition(m->s, server_thread(m->p, c->server)) & CONDITION_DOWN)) /* else the crash took the timer */
+    if (!server_is_down(m, c)) /* else the crash took the timer */
         timer_stop(m, &c->timer);
     *c = (struct connection){0};
 }
@@ -105,28 +161,76 @@ static void lose(struct m *m, struct connection *c, enum connection_end why)
     lost[was.use](m, was.id, why);
 }
 
+/* A thread has one connection to a server, which carries all its sessions and statements. */
+static bool carries(const struct m *m, const struct connection *c, const struct call *k)
+{
+    return k->client == c->client && k->start == c->start && k->service != NONE16 &&
+           m->p->services[k->service].table != NONE16 && server_of(m->p, k->service) == c->server;
+}
+
 /* How long the server may still need for a request of this client; 0: it works on none. */
 static ns work_left(const struct m *m, const struct connection *c)
 {
-    for (uint32_t i = 0; i < m->state->calls_used; i++) {
-        const struct call *k = &m->calls[i];
-        if (k->serving && k->client == c->client && k->start == c->start &&
-            m->p->services[k->service].table != NONE16 && server_of(m->p, k->service) == c->server)
+    for (const struct call *k = m->calls; k < m->calls + m->state->calls_used; k++)
+        if (k->serving && carries(m, c, k))
             return m->p->sim->sync_ns + sim_slowness(m->s, service_process(m, k->service));
-    }
     return 0;
+}
+
+static bool waits_for_row(const struct m *m, const struct connection *c)
+{
+    for (const struct call *k = m->calls; k < m->calls + m->state->calls_used; k++)
+        if (k->flags & CALL_BLOCKED && carries(m, c, k))
+            return true;
+    return false;
 }
 
 void connection_timer(struct m *m, const struct timer *t)
 {
     struct connection *c = &m->connections[t->subject];
-    ASSERT(c->phase != PHASE_ALIVE);
+    ASSERT(c->phase != PHASE_ALIVE && c->phase != PHASE_UNNOTICED);
     c->timer = NONE32;
     ns left = c->phase == PHASE_CLOSING ? work_left(m, c) : 0;
+    bool cancels = c->why == END_CLOSED && said_goodbye(m, c);
     if (left > 0)
-        enter(m, c, PHASE_DRAINING, left);
+        enter(m, c, PHASE_DRAINING, server_now(m, c) + left);
+    else if (!cancels && waits_for_row(m, c))
+        enter(m, c, PHASE_UNNOTICED, NS_NEVER);
     else
-        lose(m, c, c->phase >= PHASE_CLOSING ? END_CLOSED : END_KEEPALIVE);
+        lose(m, c, (enum connection_end)c->why);
+}
+
+void connections_used(struct m *m, const struct call *k)
+{
+    for (uint32_t i = 0; i < m->p->n_connections; i++) {
+        struct connection *c = &m->connections[i];
+        if (c->use == CONNECTION_FREE || !carries(m, c, k) || server_is_down(m, c))
+            continue;
+        if (c->phase == PHASE_ALIVE)
+            c->since = server_now(m, c);
+        else if (c->phase == PHASE_UNNOTICED)
+            enter(m, c, PHASE_DRAINING, server_now(m, c));
+    }
+}
+
+/* A statement in a transaction ends with any table of its server. Other watches reconnect by themselves. */
+static bool breaks_with(const struct m *m, uint16_t call, uint16_t service)
+{
+    const struct call *k = &m->calls[call];
+    if (!k->waiting || !(k->flags & (CALL_BLOCKED | CALL_WATCHES)) ||
+        server_of(m->p, k->service) != server_of(m->p, service))
+        return false;
+    if (k->flags & CALL_WATCHES)
+        return attempt_is_connected(m, k);
+    return k->service == service || transaction_of_call(m, call) != NULL;
+}
+
+void connections_break(struct m *m, uint16_t service)
+{
+    for (uint16_t call = 0; call < m->state->calls_used; call++)
+        if (breaks_with(m, call, service))
+            call_bounce(m, call);
+    sessions_break(m, service);
 }
 
 void connections_crashed(struct m *m, uint16_t process)
@@ -147,7 +251,12 @@ void connections_digest(const struct m *m, struct hasher *h)
         if (c->use == CONNECTION_FREE)
             continue;
         uint64_t client = as == NULL ? c->client : as[c->client];
-        hash_word(h, (uint64_t)i << 16 | (uint64_t)c->use << 8 | c->phase);
+        hash_word(h, (uint64_t)c->why << 48 | (uint64_t)i << 16 | (uint64_t)c->use << 8 | c->phase);
         hash_word(h, client << 48 | (uint64_t)c->start << 32 | (uint64_t)c->server << 16 | c->id);
+        /* Only a later fault asks for the last packet. A plain run must see that its retries repeat themselves. */
+        if (c->phase == PHASE_LEAVING)
+            hash_word(h, time_word_within(m->s, server_now(m, c) - c->since, 0, CLOSE_REPEATED_NS));
+        else if (c->phase == PHASE_ALIVE && sim_head(m->s)->searching)
+            hash_word(h, time_word(m->s, server_now(m, c) - c->since));
     }
 }

@@ -2,10 +2,13 @@
  *
  * connection.h - when a server learns that a client is gone. Transactions and sessions end with their connection.
  *
- *  1. A process that ends closes its connections. The server hears of it if the link is open at that moment.
- *  2. Behind a closed link or on a suspended machine, a client is silent. The server gives up after `keepalive`.
+ *  1. A process that ends closes its connections. The server hears of it if the link is open at that moment. If only
+ *     a program has ended, its machine repeats the close for 100 s. A crash may have taken the machine too.
+ *  2. Behind a closed link or on a suspended machine, a client is silent. The server gives up `keepalive` after the
+ *     last packet. It probes an idle client, and the answer to a probe is a packet too.
  *  3. A paused process is not silent, because its kernel answers.
- *  4. A crash of any table of a server ends all connections to that server.
+ *  4. While a statement waits for a row, the server does not notice that its client is gone.
+ *  5. A crash of any table of a server ends all connections to that server. Those who wait there hear of it at once.
  *
  * A server has no process of its own. Its first table runs its timers.
  */
@@ -18,14 +21,15 @@ enum connection_use { CONNECTION_FREE, CONNECTION_TRANSACTION, CONNECTION_SESSIO
 enum connection_end { END_CLOSED, END_KEEPALIVE, END_SERVER_CRASH };
 
 struct connection {
+    ns since; /* on the server's boottime: the last packet, or the end of a program that nobody has heard of */
     uint32_t timer;
     uint16_t server, client, start;
     uint16_t id;   /* which transaction or session it carries */
     uint8_t use;   /* enum connection_use */
     uint8_t phase; /* see connection.c */
-    uint16_t spare;
+    uint16_t why;  /* enum connection_end: what its timer means */
 };
-_Static_assert(sizeof(struct connection) == 16, "struct connection has no padding");
+_Static_assert(sizeof(struct connection) == 24, "struct connection has no padding");
 
 /* The server watches the sender of this call to one of its tables. If the connection dies, connection.c closes it and
  * calls the use's function in its table `lost`. Each use adds the most that it opens to plan->n_connections. */
@@ -43,6 +47,9 @@ static inline uint16_t server_thread(const struct model_plan *p, uint16_t server
 }
 
 void connections_look(struct m *m); /* a fault began or ended, or a program ended */
+void connections_used(struct m *m,
+                      const struct call *k);           /* it has arrived at its table, or has stopped waiting there */
+void connections_break(struct m *m, uint16_t service); /* this table has crashed, and still knows who waits */
 void connections_crashed(struct m *m, uint16_t process);
 void connection_timer(struct m *m, const struct timer *t);
 void connections_digest(const struct m *m, struct hasher *h);

@@ -124,6 +124,7 @@ static void stop_waiting(struct m *m, uint16_t call)
     struct call *k = &m->calls[call];
     ASSERT(k->flags & CALL_BLOCKED);
     k->flags &= (uint8_t)~CALL_BLOCKED;
+    connections_used(m, k);
     *line_place(m, call) = (struct cell_value){0};
     if (k->answer == ANS_QUEUED) { /* a late copy of the request finds its connection closed */
         k->answer = ANS_REFUSED;

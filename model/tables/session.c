@@ -15,6 +15,18 @@ uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_
     return lock != NONE16 && number != 0 && hold_of(m, client, lock)->session == number ? lock : NONE16;
 }
 
+bool attempt_is_connected(const struct m *m, const struct call *k)
+{
+    for (uint16_t i = 0; i < m->p->n_opens && in_section(m, k->client); i++) {
+        const struct session_handle *h = handle_of(m, k->client, i);
+        const struct open_plan *open = &m->p->opens[h->plan];
+        if (h->number != 0 && open->ttl == 0 && open->lock == m->sections[k->client].lock &&
+            open->server == server_of(m->p, k->service))
+            return true;
+    }
+    return false;
+}
+
 static void hold_prolonged(struct m *m, const struct session *s)
 {
     uint16_t lock = session_lock(m, s->client, s->plan, s->number);
@@ -254,6 +266,16 @@ static struct session *admit(struct m *m, const struct call *k)
     return s;
 }
 
+uint16_t beat_new(struct m *m, uint16_t keeper, const struct session_handle *h)
+{
+    uint16_t call = call_new(m, keeper, m->p->servers[m->p->opens[h->plan].server].service, REQ_BEAT, 0);
+    if (call != NONE16) {
+        m->calls[call].arg[ARG_SESSION] = h->number;
+        m->calls[call].arg[ARG_OPEN] = h->plan;
+    }
+    return call;
+}
+
 static void refuse(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
@@ -286,6 +308,22 @@ void session_serve(struct m *m, uint16_t call)
 }
 
 /* --- crashes and backups ----------------------------------------------------------------------------- */
+
+/* The news travels as a beat that comes back. */
+void sessions_break(struct m *m, uint16_t service)
+{
+    for (uint32_t i = 0; i < slots_of(m, service); i++) {
+        const struct session *s = &sessions_of(m, service)[i];
+        if (s->number == 0 || !(plan_of(m, s)->traits & OPEN_WHILE_CONNECTED))
+            continue;
+        const struct session_handle *h = handle_of(m, s->client, s->plan);
+        uint16_t call = h->number == s->number && h->keeps ? beat_new(m, m->p->clients[s->client].keeper, h) : NONE16;
+        if (call == NONE16)
+            continue;
+        call_bounce(m, call);
+        call_abandon(m, call);
+    }
+}
 
 void sessions_crashed(struct m *m, uint16_t service, enum losing losing)
 {

@@ -6,6 +6,7 @@
  *     restarts counts the ttl anew.
  *  2. A session without a ttl ends with its connection: see connection.h. Its client learns nothing of that.
  *  3. A client trusts a session for some time after it sent the last beat that was answered, by its own clock.
+ *     `from answer` counts from the answer instead. `while connected` ends the trust when the server crashes.
  *  4. No two sessions of a run have the same number, even after a restore.
  *
  * Sources: leases of etcd, sessions of ZooKeeper and Consul, advisory locks of PostgreSQL.
@@ -30,12 +31,13 @@ _Static_assert(sizeof(struct session) == 24, "struct session has no padding");
 /* What a thread knows of the session in one of its variables. */
 struct session_handle {
     ns deadline;     /* on the lease clock; NS_NEVER without a ttl */
+    int64_t again;   /* how often it has acquired a `counted` lock that it held already */
     uint32_t number; /* 0: it has none */
     uint32_t beat_timer, watchdog_timer;
     uint16_t plan;
     uint16_t keeps;
 };
-_Static_assert(sizeof(struct session_handle) == 24, "struct session_handle has no padding");
+_Static_assert(sizeof(struct session_handle) == 32, "struct session_handle has no padding");
 
 static inline uint32_t n_sessions(const struct model_plan *p) { return p->n_servers * p->sessions_per_server; }
 
@@ -48,15 +50,20 @@ static inline struct session_handle *handle_of(const struct m *m, uint16_t clien
 ns session_time_left(const struct m *m, uint32_t number); /* 0: it has ended; NS_NEVER: it has no ttl */
 void sessions_look(struct m *m);                          /* beats may have stopped */
 void session_hang_up(struct m *m, uint32_t number);       /* the client closes the connection, if it has one */
+uint16_t beat_new(struct m *m, uint16_t keeper, const struct session_handle *h); /* as call_new() */
 void session_serve(struct m *m, uint16_t call);
 void session_expires(struct m *m, const struct timer *t);
 void session_disconnected(struct m *m, uint16_t slot, enum connection_end why);
 bool session_is_gone(struct m *m, uint16_t call);                 /* the statement says `of` a session that has ended */
 void session_takes_row(struct m *m, uint16_t call, uint32_t row); /* the statement has inserted or deleted it */
+void sessions_break(struct m *m, uint16_t service);               /* tells those who trust only `while connected` */
 void sessions_crashed(struct m *m, uint16_t service, enum losing losing);
 void sessions_restarted(struct m *m, uint16_t service);
 void sessions_data(const struct copy *c);
 void sessions_digest(const struct m *m, struct hasher *h);
+
+/* The call is a step of a lock that has opened a session without a ttl at that server. */
+bool attempt_is_connected(const struct m *m, const struct call *k);
 
 /* The lock that the thread holds while this session lasts; NONE16: none. */
 uint16_t session_lock(const struct m *m, uint16_t client, uint16_t open, uint32_t number);

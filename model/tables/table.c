@@ -107,6 +107,7 @@ static void table_arrived(struct m *m, uint16_t call, bool sync)
 {
     struct call *k = &m->calls[call];
     struct table t = table_of(m, k->service);
+    connections_used(m, k);
     if (call_is_about(k, ABOUT_SESSION)) {
         call_serve_later(m, call, sync);
         return;

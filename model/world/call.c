@@ -82,9 +82,9 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
     return (uint16_t)i;
 }
 
-FLAT void call_send(struct m *m, uint16_t call)
+static ALWAYS_INLINE struct message request_of(const struct m *m, uint16_t call)
 {
-    struct call *c = &m->calls[call];
+    const struct call *c = &m->calls[call];
     struct message msg = {0};
     msg.from = client_thread(m, c->client);
     msg.to = c->service == NONE16 ? (uint16_t)c->arg[ARG_VALUE] : m->p->services[c->service].thread;
@@ -93,7 +93,19 @@ FLAT void call_send(struct m *m, uint16_t call)
     msg.wants_answer = 1;
     msg.call = call;
     msg.what = call_what(m, (enum request)c->kind);
+    return msg;
+}
+
+FLAT void call_send(struct m *m, uint16_t call)
+{
+    struct message msg = request_of(m, call);
     sim_send(m->s, &msg);
+}
+
+void call_bounce(struct m *m, uint16_t call)
+{
+    struct message msg = request_of(m, call);
+    sim_bounce(m->s, &msg);
 }
 
 void call_answer_again(struct m *m, uint16_t call)

@@ -16,7 +16,8 @@ static inline bool call_is_free(const struct m *m, uint32_t call)
     return call_is_idle(&m->calls[call]) && !sim_flies(m->s, call);
 }
 uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request kind, uint32_t line);
-void call_send(struct m *m, uint16_t call);                  /* sends (again); the first time reads first_sent */
+void call_send(struct m *m, uint16_t call);   /* sends (again); the first time reads first_sent */
+void call_bounce(struct m *m, uint16_t call); /* its service has crashed, and the machine closes the connection */
 void call_answer(struct m *m, uint16_t call, enum answer a); /* remembers and sends calls[call].reply */
 void call_answer_again(struct m *m, uint16_t call);
 void call_abandon(struct m *m, uint16_t call); /* the client no longer waits; cancels its timer */

@@ -4,7 +4,8 @@
  */
 #include "scenarios/language/declarations/declarations.h"
 
-#define KEEPALIVE_NS ((7200 + 9 * 75) * NS_PER_S) /* Linux waits two hours, then sends nine probes */
+#define PROBE_NS (7200 * NS_PER_S) /* Linux waits two hours, then sends nine probes */
+#define PROBING_NS (75 * NS_PER_S * 9)
 
 static uint16_t server_find(const struct compile *c, uint16_t machine)
 {
@@ -20,7 +21,8 @@ static struct server_plan *server_add(struct compile *c, uint16_t machine)
     *server = (struct server_plan){.name = c->machines.row[machine].name,
                                    .machine = machine,
                                    .service = NONE16,
-                                   .keepalive = KEEPALIVE_NS,
+                                   .keepalive = PROBE_NS + PROBING_NS,
+                                   .probe = PROBE_NS,
                                    .idle = NS_NEVER,
                                    .lock_wait = NS_NEVER};
     return server;
@@ -28,10 +30,12 @@ static struct server_plan *server_add(struct compile *c, uint16_t machine)
 
 static void server_option(struct compile *c, struct server_plan *server, uint32_t *seen)
 {
-    static const char *const words[] = {"keepalive", "idle", "lock-wait"};
-    option_once(c, words, 3, seen);
+    static const char *const words[] = {"keepalive", "probe", "idle", "lock-wait"};
+    option_once(c, words, 4, seen);
     if (take_word(c, "keepalive"))
         server->keepalive = take_duration(c, 1);
+    else if (take_word(c, "probe"))
+        server->probe = take_duration(c, 1);
     else if (take_word(c, "idle"))
         server->idle = take_duration(c, 1);
     else if (take_word(c, "lock-wait"))
@@ -39,9 +43,19 @@ static void server_option(struct compile *c, struct server_plan *server, uint32_
     else if (at_word(c, "replicas") || at_word(c, "lag"))
         complain(c, c->t, "'%s' is not in this version yet", c->t->text);
     else if (c->t->kind == T_WORD)
-        complain_unknown(c, c->t, "option of a server", words, 3);
+        complain_unknown(c, c->t, "option of a server", words, 4);
     else
-        complain_expected(c, "'keepalive', 'idle' or 'lock-wait'");
+        complain_expected(c, "'keepalive', 'probe', 'idle' or 'lock-wait'");
+}
+
+/* Unless the file says when, the probes take the last third of the keepalive, but no longer than Linux's. */
+static void settle_probe(struct compile *c, const struct token *name, struct server_plan *server)
+{
+    ns third = server->keepalive / 3;
+    if (server->probe == 0)
+        server->probe = server->keepalive - (third < PROBING_NS ? third : PROBING_NS);
+    else if (server->probe >= server->keepalive)
+        complain(c, name, "this server gives up before its first probe; make 'probe' shorter than 'keepalive'");
 }
 
 /* The services are declared first, so their `at` has made the machine. */
@@ -61,8 +75,10 @@ void declare_server(struct compile *c)
         return;
     struct server_plan *server = server_add(c, symbol_at(c, index)->machine);
     server->declared = 1;
+    server->probe = 0;
     while (!c->bad && c->t->kind != T_END)
         server_option(c, server, &seen);
+    settle_probe(c, name, server);
 }
 
 void layout_servers(struct compile *c)

@@ -39,6 +39,8 @@ void step_hold(struct compile *c)
         if (c->locks.row[i.lock].renews || c->custom[i.lock].timed)
             complain(c, c->t - 1, "the beats of its session renew this lock; remove 'to renew:' and 'hold for'");
         i.count = take_session(c);
+        if (!c->bad && take_word(c, "counted"))
+            c->opens.row[i.count].traits |= OPEN_COUNTED;
         take_hold_token(c, &i);
         emit_instr(c, i);
         return;

@@ -2,7 +2,7 @@
  *
  * session.c - the words for sessions.
  *
- *     open SERVER [ttl D [renew D] [trust D]] as NAME
+ *     open SERVER [ttl D [renew D] [trust D] [from answer] [while connected]] as NAME
  *     keep NAME,  close NAME,  insert ... of NAME
  */
 #include "scenarios/language/programs/programs_part.h"
@@ -10,20 +10,30 @@
 #define OPENS_MAX 64u
 #define SESSIONS_MAX 30000u
 
+static void take_trait(struct compile *c, struct open_plan *open, const char *word, enum open_trait trait)
+{
+    need_word(c, word);
+    open->traits |= (uint16_t)trait;
+}
+
 static void open_option(struct compile *c, struct open_plan *open, struct instr *i, uint32_t *seen)
 {
-    static const char *const words[] = {"ttl", "renew", "trust", "as"};
-    option_once(c, words, 4, seen);
+    static const char *const words[] = {"ttl", "renew", "trust", "from", "while", "as"};
+    option_once(c, words, 6, seen);
     if (take_word(c, "ttl"))
         open->ttl = take_duration(c, 1);
     else if (take_word(c, "renew"))
         open->renew = take_duration(c, 1);
     else if (take_word(c, "trust"))
         open->trust = take_duration(c, 1);
+    else if (take_word(c, "from"))
+        take_trait(c, open, "answer", OPEN_FROM_ANSWER);
+    else if (take_word(c, "while"))
+        take_trait(c, open, "connected", OPEN_WHILE_CONNECTED);
     else if (take_word(c, "as"))
         i->var = take_variable(c);
     else
-        no_option(c, words, 4);
+        no_option(c, words, 6);
 }
 
 static void settle_times(struct compile *c, const struct token *at, struct open_plan *open)
@@ -31,6 +41,10 @@ static void settle_times(struct compile *c, const struct token *at, struct open_
     if (open->ttl == 0) {
         if (open->renew != 0 || open->trust != 0)
             complain(c, at, "a session without 'ttl' has no beats; add 'ttl', or remove 'renew' and 'trust'");
+        else if (open->traits != 0)
+            complain(c, at,
+                     "a session without 'ttl' has no beats; add 'ttl', or remove 'from answer' and "
+                     "'while connected'");
         return;
     }
     open->renew = open->renew != 0 ? open->renew : (open->ttl + 2) / 3;

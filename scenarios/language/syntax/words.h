@@ -80,7 +80,7 @@
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
       "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
-    X("server", WORDS_TABLES, 1, pass_over, "server NAME [keepalive D] [idle D] [lock-wait D]",                        \
+    X("server", WORDS_TABLES, 1, pass_over, "server NAME [keepalive D] [probe D] [idle D] [lock-wait D]",                        \
       "sets how long a database waits for a silent client (2h11m15s), an idle transaction and a locked row",           \
       "server db keepalive 30s\ntable tasks at db\n  row 42 epoch 0")                                                  \
     X("table", WORDS_TABLES, 1, top_table, "table NAME [at NODE], below it as ..., row ...",                           \
@@ -151,7 +151,7 @@
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
-    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] [token EXPR]",                                          \
+    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] | while SESSION [counted] [token EXPR]",                                          \
       "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock",     \
       "lock mine custom\n  to acquire: hold for 30s token 1")                                                          \
     X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
@@ -180,7 +180,7 @@
       "puts the job back whoever has it, as an operator would", "requeue job \"invoice-42\"")                          \
     X("for", WORDS_QUEUES, 1, step_for, "for JOB in BATCH:", "runs the lines below for each job of a batch",           \
       "claim jobs 10 as batch\nfor mine in batch:\n  work 1s\n  complete mine")                                        \
-    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D]] as NAME",                           \
+    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D] [from answer] [while connected]] as NAME",                           \
       "begins a session, which ends one ttl after the last beat of `keep NAME`, or else with its connection",          \
       "open lease ttl 10s as s\nkeep s")                                                                               \
     X("close", WORDS_TABLES, 1, step_close, "close SESSION", "ends a session", "open lease as s\nclose s")             \
