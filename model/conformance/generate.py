@@ -110,7 +110,10 @@ class Author:
                 steps.append(self.statement(client))
             else:
                 steps.append(Step(client, "begin", mode="repeatable" if self.chance(35) else ""))
-                steps += [self.statement(client) for _ in range(self.random.randint(1, 3))]
+                for _ in range(self.random.randint(1, 3)):
+                    steps.append(self.statement(client))
+                    if self.chance(self.advisory_percent // 2):
+                        steps.append(self.advisory(client, steps))
                 steps.append(Step(client, "commit" if self.chance(80) else "rollback"))
         return steps
 
