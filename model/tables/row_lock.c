@@ -45,13 +45,17 @@ bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row)
             !is_repeatable(m, transaction_of_call(m, call))); /* that one first asks whether the row has changed */
 }
 
+bool row_is_settled(const struct m *m, uint32_t row)
+{
+    const struct transaction *locker = locker_of(m, row);
+    return m->rows[row].exists && (locker == NULL || !transaction_has_changed(m, locker, row));
+}
+
 bool insert_passes_lock(const struct m *m, uint16_t call, uint32_t row)
 {
     const struct call *k = &m->calls[call];
-    const struct transaction *locker = locker_of(m, row);
     return k->kind == REQ_INSERT && !(k->flags & CALL_CHECKED) &&
-           !m->p->statements[call_step(m, call)->statement].upsert && m->rows[row].exists &&
-           (locker == NULL || !transaction_has_changed(m, locker, row));
+           !m->p->statements[call_step(m, call)->statement].upsert && row_is_settled(m, row);
 }
 
 /* --- locks --------------------------------------------------------------------------------------------- */

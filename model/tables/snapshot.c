@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-enum { ROW_THERE = 1, ROW_REPLACED = 2, ROW_PASSED = 4 };
+enum { ROW_THERE = 1, ROW_REPLACED = 2, ROW_PASSED = 4, ROW_MET = 8 };
 
 /* .v is the server's wall clock; .version is 1 + the length of the transaction's log, or 0 without a snapshot. */
 static struct cell_value *head_of(const struct m *m, uint16_t call) { return line_place(m, call) + 1; }
@@ -111,6 +111,10 @@ bool row_is_passed(const struct m *m, uint16_t call, uint32_t row)
 {
     return mark_of(m, call, row)->version & ROW_PASSED;
 }
+
+void row_meet(struct m *m, uint16_t call, uint32_t row) { mark_of(m, call, row)->version |= ROW_MET; }
+
+bool row_was_met(const struct m *m, uint16_t call, uint32_t row) { return mark_of(m, call, row)->version & ROW_MET; }
 
 bool row_is_outdated(const struct m *m, uint16_t call, uint32_t row)
 {

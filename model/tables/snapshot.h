@@ -31,6 +31,8 @@ void snapshots_note_insert(struct m *m, uint32_t row);
 
 void row_pass(struct m *m, uint16_t call, uint32_t row); /* the statement is done with it */
 bool row_is_passed(const struct m *m, uint16_t call, uint32_t row);
+void row_meet(struct m *m, uint16_t call, uint32_t row); /* an upsert has found it there, and only waits for its lock */
+bool row_was_met(const struct m *m, uint16_t call, uint32_t row);
 /* The call's transaction is `repeatable`, and its snapshot has an old version of the row. */
 bool row_is_outdated(const struct m *m, uint16_t call, uint32_t row);
 

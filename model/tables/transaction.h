@@ -86,8 +86,8 @@ bool statement_serve(struct table *t, uint16_t call);     /* false: no lock or t
 
 bool row_is_busy(const struct m *m, uint16_t call, uint32_t row); /* another has it locked, or waits for it longer */
 bool row_is_skipped(const struct m *m, uint16_t call, uint32_t row);
-/* The call only wants to know that the row is there, and nobody is changing it. */
-bool insert_passes_lock(const struct m *m, uint16_t call, uint32_t row);
+bool row_is_settled(const struct m *m, uint32_t row); /* it is there, and no transaction is changing it */
+bool insert_passes_lock(const struct m *m, uint16_t call, uint32_t row);    /* that is all that the call asks */
 void row_lock(struct table *t, struct transaction *x, uint32_t row);        /* these two do nothing if x is NULL */
 bool row_becomes_job(struct table *t, struct transaction *x, uint32_t row); /* by `as queue locked` */
 void rows_unlock(struct m *m, struct transaction *x);

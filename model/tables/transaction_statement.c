@@ -132,12 +132,15 @@ static enum outcome serve_insert(struct table *t, struct view *v, uint16_t call)
         return SERVED;
     uint32_t row = k->reg;
     bool exists = v->present_m.rows[row].exists;
-    if (row_is_busy(t->m, call, row) && !insert_passes_lock(t->m, call, row))
+    if (row_is_busy(t->m, call, row) && !insert_passes_lock(t->m, call, row)) {
+        if (row_is_settled(t->m, row))
+            row_meet(t->m, call, row);
         return meet_lock(t, call, row);
+    }
     if (is_untouched(t->m, call))
         return UNTOUCHED;
-    if (exists && is_repeatable(t->m, x) && !transaction_has_changed(t->m, x, row) &&
-        row_has_changed(t->m, x->begin, row))
+    if (is_repeatable(t->m, x) && !transaction_has_changed(t->m, x, row) &&
+        (exists ? row_has_changed(t->m, x->begin, row) : row_was_met(t->m, call, row)))
         return conflict(t, call, UNDO_CHANGED);
     if (exists && statement_of(t, k)->upsert && !(k->flags & CALL_CHECKED))
         return update_instead(t, v, call, row);

@@ -247,6 +247,17 @@ void step_update(struct compile *c)
     take_rest(c, &i);
 }
 
+/* Without its `set`, the word would be taken for an unknown value. */
+static void check_or_update(struct compile *c)
+{
+    const struct token *start = c->t;
+    for (; c->t->kind != T_END; c->t++)
+        if (token_is(c->t - 1, "or") && token_is(c->t, "update") && !is_or_update(c->t - 1) && !is_own_name(c) &&
+            peek_literal(c) == NULL)
+            complain(c, c->t + 1, "expected 'set' after 'or update', then columns and their new values");
+    c->t = start;
+}
+
 /* Two statements with the same captures. The program jumps over the update, which only the server looks at. */
 static void take_or_update(struct compile *c, struct instr *insert)
 {
@@ -283,9 +294,7 @@ void step_insert(struct compile *c)
     c->t++;
     if (!take_target(c, &i))
         return;
-    for (const struct token *t = c->t; t->kind != T_END; t++)
-        if (token_is(t, "or") && token_is(&t[1], "update") && !is_or_update(t) && variable_find(c, "update") == NONE32)
-            complain(c, &t[2], "expected 'set' after 'or update', then columns and their new values");
+    check_or_update(c);
     if (at_word(c, "set"))
         complain(c, c->t, "'insert' takes no 'set'; write the columns and values right after the row");
     if (!is_session_clause(c, c->t))
