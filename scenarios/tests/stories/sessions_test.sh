@@ -4,7 +4,8 @@
 # sessions_test.sh: servers, sessions and the protocols on them give the right verdicts, and clear errors.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/sessions.stories"
+awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
+    "$tree/scenarios/tests/stories/sessions.stories" "$tree/scenarios/tests/stories/connections.stories"
 for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
 done
@@ -25,6 +26,10 @@ wrong "'replicas' is not in this version" stop 'server db replicas 3 async'
 wrong "'w' has no table" 'open w as s'
 wrong "a name for the session" 'open db'
 wrong "has no beats" 'open db trust 5s as s'
+wrong "remove 'from answer'" 'open db from answer as s'
+wrong "'answer'" 'open db ttl 5s from sending as s'
+wrong "'connected'" 'open db ttl 5s while as s'
+wrong "before its first probe" stop 'server db keepalive 30s probe 30s'
 wrong "lost before its first beat" 'open db ttl 5s renew 5s as s'
 wrong "sessions of two servers" 'open db as s\n  open far as s'
 wrong "on another server" 'open db as s\n  insert far/a n 1 of s'
