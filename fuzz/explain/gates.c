@@ -52,6 +52,14 @@ static bool has_quorum(const struct model_plan *p)
     return false;
 }
 
+static bool keeps(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        if (p->locks[i].keeps_itself)
+            return true;
+    return does_op(p, OP_KEEP);
+}
+
 /* What a case has none of cannot be what a gate guards. The gates of a table's own statements are asked by taking them
  * away, as any other. */
 bool gate_could_matter(const struct model_plan *p, enum gate gate)
@@ -63,9 +71,9 @@ bool gate_could_matter(const struct model_plan *p, enum gate gate)
     case GATE_ATOMIC_CHECK: return writes || p->n_tables > 0;
     case GATE_LASTING_FENCE: return writes || jobs;
     case GATE_STRICT_MAJORITY: return has_quorum(p);
-    case GATE_RELEASE_TOKEN: return does_op(p, OP_RELEASE) || does_op(p, OP_KEEP) || p->n_tables > 0;
+    case GATE_RELEASE_TOKEN: return does_op(p, OP_RELEASE) || keeps(p) || p->n_tables > 0;
     case GATE_DRAIN_FIRST: return does_op(p, OP_RELEASE);
-    case GATE_STOP_ON_LOSS: return does_op(p, OP_KEEP) || does_op(p, OP_KEEP_SESSION);
+    case GATE_STOP_ON_LOSS: return keeps(p) || does_op(p, OP_KEEP_SESSION);
     case GATE_ATOMIC_CLAIM:
     case GATE_HEARTBEAT_TOKEN:
     case GATE_COMPLETE_TOKEN:

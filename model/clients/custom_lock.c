@@ -59,7 +59,8 @@ static void enter(struct m *m, uint16_t client, uint16_t lock, enum lock_section
     run->lock = lock;
     run->section = (uint8_t)section;
     break_step_off(m, client);
-    client_go_to(m, client, return_of(m, client, lock, section)->jump);
+    bool resigns = section == SECTION_RENEW && hold_of(m, principal(m, client), lock)->resigns;
+    client_go_to(m, client, return_of(m, client, lock, resigns ? SECTION_RELEASE : section)->jump);
 }
 
 /* A program is at the calling step again, and a keeper is idle. */
@@ -207,7 +208,7 @@ void custom_stop_renewal(struct m *m, uint16_t keeper, uint16_t lock)
     custom_renew(m, keeper);
 }
 
-/* --- suspensions that `monotonic` does not show ----------------------------------------------------- */
+/* --- clients that come to `hold` late --------------------------------------------------------------- */
 
 static ns slept_ever(const struct m *m, uint16_t client)
 {
@@ -228,22 +229,42 @@ void section_sends(struct m *m, uint16_t client)
         run->read = 0;
         run->begun = 1;
     }
-    if (run->begun && run->section == SECTION_ACQUIRE) /* this request may be the one that gets the lock */
+    if (run->section != SECTION_ACQUIRE)
+        return;
+    run->asked = 1; /* this request may be the one that gets the lock */
+    run->overtaken = 0;
+    if (run->begun || m->p->locks[run->lock].holds_late)
         holding_of(m, client, run->lock)->given = 0;
 }
 
-/* A client that has slept may have the lock already, and come to `hold` too late for a grant. Its writes are then older
- * than those of every grant from now on. All get one number, because nothing tells their order. */
-static void number_sleepers(struct m *m, uint16_t lock)
+/* The server has answered its last request, though the client may not have read that yet. */
+static bool is_answered(const struct m *m, uint16_t client)
+{
+    uint16_t call = m->clients[client].call;
+    return m->sections[client].asked && (call == NONE16 || m->calls[call].answer != ANS_NONE);
+}
+
+/* Another client may have got the lock before this one, and be slow to say so. Its token is then the older one.
+ * If it comes too late for a grant, its writes are older than those of every grant from now on.
+ * All such clients get one number, because nothing tells their order. */
+static void overtake_others(struct m *m, uint16_t client, uint16_t lock)
 {
     const uint32_t grants = m->grants[lock];
-    for (uint32_t i = 0; i < m->p->n_clients; i++) {
-        const struct section_run *run = &m->sections[i];
-        if (run->section != SECTION_ACQUIRE || run->lock != lock || holding_of(m, (uint16_t)i, lock)->given != 0 ||
-            !time_before(m->s, 0, slept_in_lease(m, (uint16_t)i)))
+    const struct lock_plan *plan = &m->p->locks[lock];
+    for (uint16_t i = 0; i < m->p->n_clients; i++) {
+        struct section_run *run = &m->sections[i];
+        if (run->section != SECTION_ACQUIRE || run->lock != lock)
+            continue;
+        bool overtaken = i != client && is_answered(m, i);
+        if (overtaken && !plan->tokenless) {
+            run->overtaken = 1;
+            anything_changes(m);
+        }
+        if (holding_of(m, i, lock)->given != 0 ||
+            !((overtaken && plan->holds_late) || time_before(m->s, 0, slept_in_lease(m, i))))
             continue;
         m->grants[lock] = grants;
-        holding_given(m, (uint16_t)i, lock);
+        holding_given(m, i, lock);
         anything_changes(m);
     }
 }
@@ -311,12 +332,15 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
         keeper_held(m, principal(m, client), k->lock);
         return;
     }
-    number_sleepers(m, k->lock);
+    bool overtaken = m->sections[client].overtaken;
+    overtake_others(m, client, k->lock);
     leave(m, client);
     custom_left(m, client);
     if (k->expr == NONE32) {
         hold_grant_while(m, client, k, token);
     } else if (time_before(m->s, 0, length)) {
+        if (overtaken)
+            hold_overtaken(m, client, k->lock);
         hold_grant(m, client, k->lock, token, length, client_instr(m, client)->line);
         holding_given(m, client, k->lock);
     } else if (m->locks[k->lock].lease.holder == client) {
@@ -325,6 +349,8 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     if (k->expr != NONE32)
         hold_trust(m, client, k->lock, trust);
     client_acquired(m, client, k->lock, token, 0, 0);
+    if (m->p->locks[k->lock].keeps_itself)
+        keeper_start(m, client, k->lock);
 }
 
 void act_hold(struct m *m, uint16_t client, const struct instr *k)
@@ -344,7 +370,7 @@ void act_hold(struct m *m, uint16_t client, const struct instr *k)
     ns covered = is_over ? 0 : length.v - slept_in_lease(m, client);
     if (k->duration > 0)
         section_holds(m, client, k, time_earlier(m->s, covered, k->duration), k->duration);
-    else if (is_over)
+    else if (is_over && !k->mode)
         section_failed(m, client, ERR_REFUSED);
     else
         section_holds(m, client, k, covered, length.v);
@@ -368,11 +394,12 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
     hash_word(h, (uint64_t)run->caller << 32 | (uint64_t)run->lock << 16 | (uint64_t)run->section << 8 | run->error);
     hash_word(h, in_section(m, client) ? m->clients[client].lost : 0);
     hash_word(h, time_word(m->s, slept_in_lease(m, client)) << 2 | run->read << 1 | run->begun);
+    hash_word(h, (uint64_t)run->asked << 1 | run->overtaken);
     for (uint16_t lock = 0; lock < m->p->n_locks; lock++) {
         if (!is_custom(m->p, lock))
             continue;
         const struct hold *hold = hold_of(m, client, lock);
         hash_word(h, time_word(m->s, hold->rhythm));
-        hash_word(h, (uint64_t)hold->session << 1 | hold->running);
+        hash_word(h, (uint64_t)hold->session << 2 | (uint64_t)hold->resigns << 1 | hold->running);
     }
 }

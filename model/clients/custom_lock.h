@@ -8,6 +8,7 @@
  *
  * `hold for ttl - (monotonic - start)` misses a suspension, but the server's lease runs on. So the grant is shorter by
  * the time slept since the request, and only the client's belief is as long as it has computed.
+ * With `anyway` or `trust`, an attempt whose lease is over succeeds too. The rules then see no grant.
  */
 #ifndef FENCEPOST_MODEL_CUSTOM_LOCK_H
 #define FENCEPOST_MODEL_CUSTOM_LOCK_H
@@ -32,7 +33,9 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
 void section_failed(struct m *m, uint16_t client, enum error e);    /* no handler of the section takes it */
 void section_interrupt(struct m *m, uint16_t client, enum error e); /* the caller has to fail with it */
 
-/* keeper.c: how `to renew` ended */
+/* keeper.c */
+void keeper_start(struct m *m, uint16_t client, uint16_t resource); /* without a `keep` step */
+/* How `to renew` ended. */
 void keeper_held(struct m *m, uint16_t client, uint16_t lock);
 void keeper_lost(struct m *m, uint16_t client, uint16_t resource, enum error e);
 void keeper_missed(struct m *m, uint16_t client, uint16_t lock, enum error e);

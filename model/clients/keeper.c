@@ -15,6 +15,8 @@
  *  5. A job's renewal is its heartbeat; refused, it is `zombie`. Without lease-covers-work
  *     there are no beats, unless the queue says `renew`; the watchdog stays.
  *  6. For a custom lock the keeper runs `to renew`, and the rhythm counts from the last `hold`.
+ *  7. With `keep within`, the watchdog counts from the start of a renewal, and not from the last `hold`. It alone ends
+ *     the renewals, also without stop-on-loss. With `then release` the keeper first runs `to release`.
  */
 #include "model/clients/client.h"
 #include "model/clients/client_part.h"
@@ -36,18 +38,28 @@ static uint32_t keeper_timer_set(struct m *m, uint16_t client, uint16_t resource
                                            .deadline = deadline});
 }
 
-static void watchdog_set(struct m *m, uint16_t client, uint16_t resource)
+static ns round_of(const struct m *m, uint16_t resource)
+{
+    return is_custom(m->p, resource) ? m->p->locks[resource].round : 0;
+}
+
+static void watchdog_at(struct m *m, uint16_t client, uint16_t resource, ns deadline)
 {
     struct holding *g = holding_of(m, client, resource);
-    timer_stop(m, &g->watchdog_timer);
-    if (!gate_acts(m, GATE_STOP_ON_LOSS) || g->deadline == NS_NEVER)
-        return;
     g->watchdog_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
                                                         .clock = (uint8_t)m->p->lease_clock,
                                                         .kind = T_WATCHDOG,
                                                         .process_wide = 1,
                                                         .subject = resource,
-                                                        .deadline = g->deadline});
+                                                        .deadline = deadline});
+}
+
+static void watchdog_set(struct m *m, uint16_t client, uint16_t resource)
+{
+    struct holding *g = holding_of(m, client, resource);
+    timer_stop(m, &g->watchdog_timer);
+    if (round_of(m, resource) == 0 && gate_acts(m, GATE_STOP_ON_LOSS) && g->deadline != NS_NEVER)
+        watchdog_at(m, client, resource, g->deadline);
 }
 
 void keeper_watch(struct m *m, uint16_t client, uint16_t resource)
@@ -76,11 +88,9 @@ static void next_beat(struct m *m, uint16_t client, uint16_t resource)
     beat_set(m, client, resource);
 }
 
-void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
+void keeper_start(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
-    record(m, client_process(m, client), client_name(m, client), V_KEEPS, resource_name(m->p, resource), NULL, 0,
-           client_instr(m, client)->line);
     if (g->keeps)
         return; /* kept already: the rhythm stays */
     g->keeps = 1;
@@ -95,6 +105,14 @@ void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
     watchdog_set(m, client, resource);
 }
 
+void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
+{
+    record(m, client_process(m, client), client_name(m, client), V_KEEPS, resource_name(m->p, resource), NULL, 0,
+           client_instr(m, client)->line);
+    if (!is_custom(m->p, resource) || !m->p->locks[resource].keeps_itself)
+        keeper_start(m, client, resource);
+}
+
 void keeper_end(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
@@ -105,8 +123,10 @@ void keeper_end(struct m *m, uint16_t client, uint16_t resource)
     timer_stop(m, &g->retry_timer);
     call_abandon_all(m, keeper_of(m, client), resource);
     g->keeps = g->renewing = 0;
-    if (is_custom(m->p, resource))
-        custom_stop_renewal(m, keeper_of(m, client), resource);
+    if (!is_custom(m->p, resource))
+        return;
+    hold_of(m, client, resource)->resigns = 0;
+    custom_stop_renewal(m, keeper_of(m, client), resource);
 }
 
 /* --- renewing ------------------------------------------------------------------------------------ */
@@ -212,6 +232,8 @@ static void renew_custom(struct m *m, uint16_t client, uint16_t lock)
     struct value f = shown_token(m, lock, g->token);
     g->renewing = 1;
     g->sent = client_clock(m, client, m->p->lease_clock);
+    if (round_of(m, lock) > 0 && g->watchdog_timer == NONE32)
+        watchdog_at(m, client, lock, g->sent + round_of(m, lock));
     record(m, client_process(m, client), client_name(m, keeper), V_RENEWS, m->p->locks[lock].name, &f, 1, 0);
     custom_renew(m, keeper);
 }
@@ -293,11 +315,45 @@ void keeper_lost(struct m *m, uint16_t client, uint16_t resource, enum error e)
         client_interrupt(m, client, e);
 }
 
+static void give_up(struct m *m, uint16_t client, uint16_t resource)
+{
+    if (gate_lets(m, GATE_STOP_ON_LOSS, by_client(client, resource), conjunct_bit(C_RENEWED_IN_TIME, true))) {
+        keeper_end(m, client, resource);
+        log_failure(m, keeper_of(m, client), ERR_LEASE_LOST);
+    } else {
+        keeper_lost(m, client, resource, ERR_LEASE_LOST);
+    }
+}
+
+/* `then release` counts only where some program releases the lock. */
+static bool releases_first(const struct m *m, uint16_t resource)
+{
+    if (!is_custom(m->p, resource) || !m->p->locks[resource].releases_first)
+        return false;
+    for (const struct instr *k = m->p->code; k < m->p->code + m->p->n_code; k++)
+        if (k->op == OP_RELEASE && k->lock == resource)
+            return true;
+    return false;
+}
+
+/* The grant ends here, as at a `release`. The program works on, and hears nothing until `to release` has ended. */
+static void resign(struct m *m, uint16_t client, uint16_t lock)
+{
+    struct holding *g = holding_of(m, client, lock);
+    keeper_end(m, client, lock);
+    hold_free(m, client, lock, 0);
+    hold_of(m, client, lock)->resigns = 1;
+    g->keeps = g->renewing = 1;
+    custom_renew(m, keeper_of(m, client));
+}
+
 void keeper_too_late(struct m *m, uint16_t client, uint16_t resource)
 {
     holding_of(m, client, resource)->watchdog_timer = NONE32;
-    gate_note(m, GATE_STOP_ON_LOSS, by_client(client, resource), conjunct_bit(C_RENEWED_IN_TIME, true));
-    keeper_lost(m, client, resource, ERR_LEASE_LOST);
+    if (releases_first(m, resource))
+        resign(m, client, resource);
+    else
+        give_up(m, client, resource);
 }
 
 static void refused(struct m *m, uint16_t client, uint16_t resource, int64_t error)
@@ -335,8 +391,13 @@ void keeper_held(struct m *m, uint16_t client, uint16_t lock)
 void keeper_missed(struct m *m, uint16_t client, uint16_t lock, enum error e)
 {
     ns rhythm = hold_of(m, client, lock)->rhythm, retry = m->p->locks[lock].retry;
-    beat_after(m, client, lock, e != ERR_NOT_HOLDER && time_before(m->s, retry, rhythm) ? retry : rhythm);
-    if (e == ERR_NOT_HOLDER)
+    bool is_refusal = e == ERR_NOT_HOLDER && round_of(m, lock) == 0;
+    if (hold_of(m, client, lock)->resigns) {
+        give_up(m, client, lock);
+        return;
+    }
+    beat_after(m, client, lock, !is_refusal && time_before(m->s, retry, rhythm) ? retry : rhythm);
+    if (is_refusal)
         refused(m, client, lock, e);
     else
         log_failure(m, keeper_of(m, client), e);

@@ -85,18 +85,22 @@ extern const struct lock_service lock_services[LOCK_SERVICES_MAX + 1]; /* a row 
 
 struct lock_plan {
     name_id name;
-    uint16_t kind;      /* enum lock_kind */
-    uint16_t service;   /* central: its service; quorum: the first voter's; custom: NONE16 */
-    uint16_t voters;    /* 1..64; central: 0 */
-    ns ttl;             /* the lease, > 0 */
-    ns margin;          /* the client's, 0 <= margin < ttl; default ttl / 100 */
-    ns service_margin;  /* added to the lease at the service; default 0 */
-    ns lock_delay;      /* after an expiry; default 0 */
-    ns renew;           /* a keeper's rhythm; default ttl / 3 */
-    uint32_t tokenless; /* 1: `token none`. It still tells its grants apart, but no program gets the number */
-    uint32_t row;       /* index into lock_services */
-    ns retry;           /* custom: between two attempts. Its `renew` is 0 where the `hold` decides */
-    uint64_t renews;    /* custom: 1 if it has `to renew` */
+    uint16_t kind;           /* enum lock_kind */
+    uint16_t service;        /* central: its service; quorum: the first voter's; custom: NONE16 */
+    uint16_t voters;         /* 1..64; central: 0 */
+    ns ttl;                  /* the lease, > 0 */
+    ns margin;               /* the client's, 0 <= margin < ttl; default ttl / 100 */
+    ns service_margin;       /* added to the lease at the service; default 0 */
+    ns lock_delay;           /* after an expiry; default 0 */
+    ns renew;                /* a keeper's rhythm; default ttl / 3 */
+    uint32_t tokenless;      /* 1: `token none`. It still tells its grants apart, but no program gets the number */
+    uint32_t row;            /* index into lock_services */
+    ns retry;                /* custom: between two attempts. Its `renew` is 0 where the `hold` decides */
+    ns round;                /* custom: `keep within`, the time for one renewal and its retries; else 0 */
+    uint16_t renews;         /* custom: 1 if it has `to renew` */
+    uint16_t keeps_itself;   /* custom: 1 if `to acquire` says `keep` */
+    uint16_t releases_first; /* custom: 1 for `keep within D then release` */
+    uint16_t holds_late;     /* custom: 1 if a `hold for` says `anyway` or `trust` */
 };
 
 struct store_plan {
@@ -352,7 +356,7 @@ enum op {
     OP_OPEN,  /* count: index into opens, also for the next two; var */
     OP_KEEP_SESSION,
     OP_CLOSE,
-    OP_HOLD,   /* lock; expr = how long; duration = `trust`, or 0; token_expr */
+    OP_HOLD,   /* lock; expr = how long; duration = `trust`, or 0; mode = 1: `anyway`; token_expr */
     OP_RETURN, /* ends a section: lock; mode: enum lock_section; jump: its start; var, count: the variables so far */
     OP_BEGIN,  /* table: the one that speaks for its server; mode: enum begin_mode */
     OP_COMMIT, /* the same table */

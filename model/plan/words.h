@@ -148,6 +148,7 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
     X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
       F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))                                                                 \
+    X(V_OVERTAKEN, "overtaken", "the next grant was issued before the last one", VERB_NOTE | VERB_ASIDE, )             \
     X(V_BREAKS, "breaks", "a rule of the file breaks; the actor is the first one that its line names", VERB_NOTE, )    \
     X(V_EXITS, "exits", "a program reached `exit`; its process then crashes", BOTH, )                                  \
     /* sessions */                                                                                                     \

@@ -1,18 +1,38 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_token_order.c - tokens of one lock, job or row strictly increase in the order of their grants, across restarts.
+ *
+ * The grant of a custom lock shows only at `hold`, so a slow client may show its token after one that was issued later.
+ * Such a token only has to be new.
  */
 #include "model/judge/rule.h"
+
+/* The note and its grant come in one event, so no state has this set. */
+static uint8_t *overtaken(const struct judge *j) { return (uint8_t *)j->own[INV_TOKEN_ORDER]; }
+
+static size_t bytes(const struct model_plan *p) { return p->has_custom; }
+
+static void note_overtaken(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)r, (void)number;
+    *overtaken(j) = 1;
+}
 
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {
     const struct inv_lock *l = judge_grant(j, r);
-    if (record_has(r, GRANTS_TOKEN) && l->max_record && !time_before(j->s, l->max_token, r->field[GRANTS_TOKEN]))
+    bool late = j->p->has_custom && *overtaken(j);
+    if (late)
+        *overtaken(j) = 0;
+    if (!record_has(r, GRANTS_TOKEN) || !l->max_record || time_before(j->s, l->max_token, r->field[GRANTS_TOKEN]))
+        return;
+    if (!late || time_same(j->s, l->max_token, r->field[GRANTS_TOKEN]))
         violated(j, INV_TOKEN_ORDER, r, number, l->max_record, r->object, judge_resource_name(j, r));
 }
 
 const struct rule rule_token_order = {
-    .hears = HEARS({V_GRANTS, check}),
+    .hears = HEARS({V_GRANTS, check}, {V_OVERTAKEN, note_overtaken}),
+    .bytes = bytes,
     .result = "{node} got a token for {resource} that was no higher than an earlier one",
     .says = SAYS({ANY_VERB, ANY_VERB, "{did} at {at}[, after it granted {b.object}[ token {b.token}] at {b.at}]"}),
 };

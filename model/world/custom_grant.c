@@ -26,11 +26,12 @@ static struct value token_of(const struct m *m, uint16_t client, uint16_t lock)
 
 void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length)
 {
-    ns renew = m->p->locks[lock].renew;
-    ASSERT(length > 0);
+    const struct lock_plan *plan = &m->p->locks[lock];
     holding_of(m, client, lock)->deadline = client_clock(m, client, m->p->lease_clock) + length;
-    if (m->p->clients[client].keeper != NONE16)
-        hold_of(m, client, lock)->rhythm = renew > 0 ? renew : time_part(m->s, length + 2, 3);
+    if (m->p->clients[client].keeper == NONE16)
+        return;
+    ns whole = plan->holds_late && !time_before(m->s, 0, length) ? plan->ttl : length;
+    hold_of(m, client, lock)->rhythm = plan->renew > 0 ? plan->renew : time_part(m->s, whole + 2, 3);
 }
 
 static void run_for(struct m *m, uint16_t client, uint16_t lock, ns length)
@@ -68,6 +69,8 @@ void hold_grant(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns l
     tell(m, client, lock, V_GRANTS, f, V_GRANTS_FIELDS, line);
     run_for(m, client, lock, length);
 }
+
+void hold_overtaken(struct m *m, uint16_t client, uint16_t lock) { tell(m, client, lock, V_OVERTAKEN, NULL, 0, 0); }
 
 /* With another token, or after another holder, a renewal is a new grant, so that the rules look at it. */
 void hold_extend(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length)

@@ -8,10 +8,13 @@
 
 #include "model/world/state.h"
 
-struct section_run { /* one a client; all zero outside a section */
-    ns slept_before; /* how long its machine had been suspended when the lease began */
-    uint32_t read;   /* 1: it has read `monotonic` for a `hold for`, so the lease begins with its next request */
-    uint32_t begun;  /* 1: there was such a request */
+struct section_run {   /* one a client; all zero outside a section */
+    ns slept_before;   /* how long its machine had been suspended when the lease began */
+    uint8_t read;      /* 1: it has read `monotonic` for a `hold for`, so the lease begins with its next request */
+    uint8_t begun;     /* 1: there was such a request */
+    uint8_t asked;     /* 1: this attempt has made a request */
+    uint8_t overtaken; /* 1: another client came to `hold` after the server had answered the last of them */
+    uint32_t spare;
     uint32_t caller; /* the `acquire` or `release`, counted from the start of the program */
     uint16_t lock;
     uint8_t section; /* enum lock_section */
@@ -22,7 +25,8 @@ _Static_assert(sizeof(struct section_run) == 24, "struct section_run has no padd
 struct hold {  /* one a client and lock */
     ns rhythm; /* of its renewals */
     uint32_t timer;
-    uint32_t running; /* 1: the rules count it as a grant */
+    uint16_t running; /* 1: the rules count it as a grant */
+    uint16_t resigns; /* 1: its keeper runs `to release` in place of a renewal */
     uint64_t session; /* its number after `hold while`, else 0 */
 };
 _Static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
@@ -40,6 +44,7 @@ static inline bool in_section(const struct m *m, uint16_t client)
 
 /* The grant as the rules see it. `client` is a program thread. */
 void hold_grant(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length, uint32_t line);
+void hold_overtaken(struct m *m, uint16_t client, uint16_t lock); /* comes just before its hold_grant() */
 void hold_extend(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns length);
 void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length); /* what the holder believes from now on */
 void hold_expire(struct m *m, uint16_t client, uint16_t lock);           /* its timer has fired or was stopped */

@@ -482,11 +482,23 @@ static struct expr primary_last_token(struct compile *c)
     return push_arg(c, EX_LOCK_TOKEN, resource, row ? TYPE_ANY : TYPE_INT);
 }
 
+/* The clock on which the lock of this section measures its lease. */
+static enum clock_kind lease_clock_of(const struct compile *c)
+{
+    uint16_t stated = c->s->cases.row[c->case_index].clock;
+    if (!(c->removed >> GATE_SAFE_CLOCK & 1))
+        return CLOCK_BOOTTIME;
+    return stated != NONE16 ? (enum clock_kind)stated : CLOCK_MONOTONIC;
+}
+
 static struct expr primary_clock(struct compile *c)
 {
     enum clock_kind clock = token_is(c->t, "wall")        ? CLOCK_WALL
                             : token_is(c->t, "monotonic") ? CLOCK_MONOTONIC
-                                                          : CLOCK_BOOTTIME;
+                            : token_is(c->t, "boottime")  ? CLOCK_BOOTTIME
+                                                          : lease_clock_of(c);
+    if (token_is(c->t, "lease-clock") && c->section == SECTION_NONE)
+        complain(c, c->t, "only the steps of a custom lock can read 'lease-clock'; use 'monotonic' or 'boottime'");
     if (!c->in_let)
         complain(c, c->t, "read the clock into a variable first, as in let t = %s", c->t->text);
     c->t++;
@@ -589,7 +601,7 @@ static struct expr primary_word(struct compile *c)
         return primary_node(c, index);
     if (!c->in_expectation && take_word(c, "unique"))
         return push_client(c, EX_UNIQUE, 0, TYPE_ANY);
-    return unknown_value(c);
+    return at_word(c, "lease-clock") ? primary_clock(c) : unknown_value(c);
 }
 
 /* Keeps the word as it is written, for the errors of a run. */

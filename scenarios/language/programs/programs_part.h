@@ -10,6 +10,7 @@
 /* sections.c */
 void compile_custom_locks(struct compile *c); /* those that c->program uses */
 void step_hold(struct compile *c);
+void step_keep_itself(struct compile *c); /* behind a `keep` that names nothing */
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
 
 /* statement.c */

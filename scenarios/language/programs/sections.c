@@ -55,8 +55,36 @@ void step_hold(struct compile *c)
     i.expr = e.first;
     if (take_word(c, "trust"))
         i.duration = take_duration(c, 1);
+    else
+        i.mode = take_word(c, "anyway");
+    if (i.duration > 0 && at_word(c, "anyway"))
+        complain(c, c->t, "a 'hold' with 'trust' never fails; remove 'anyway'");
+    c->locks.row[i.lock].holds_late |= i.duration > 0 || i.mode;
     take_hold_token(c, &i);
     emit_instr(c, i);
+}
+
+/* It is a fact about the lock, so it makes no instruction. */
+void step_keep_itself(struct compile *c)
+{
+    struct lock_plan *lock = &c->locks.row[c->section_lock];
+    const struct line *section = line_at(c, c->custom[c->section_lock].section[SECTION_ACQUIRE]);
+    const struct token *at = c->t - 1;
+    if (c->section != SECTION_ACQUIRE || at != line_start(c->s, c->line) || c->line->depth != section->depth + 1)
+        complain(c, at, "this 'keep' counts for every attempt; put it on its own line, directly below 'to acquire:'");
+    else if (!lock->renews)
+        complain(c, at, "'keep' cannot renew this lock, because it has no 'to renew:'");
+    lock->keeps_itself = 1;
+    if (!take_word(c, "within"))
+        return;
+    lock->round = take_duration(c, 1);
+    if (!take_word(c, "then"))
+        return;
+    need_word(c, "release");
+    lock->releases_first = 1;
+    uint32_t release = c->custom[c->section_lock].section[SECTION_RELEASE];
+    if (!c->bad && (release == 0 || block_says(c, line_at(c, release), "close")))
+        complain(c, at, "'then release' needs a 'to release:' that the keeper can run, so one without 'close'");
 }
 
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i)

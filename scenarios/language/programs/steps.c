@@ -198,6 +198,10 @@ static void step_lock(struct compile *c)
         emit_session_step(c, OP_KEEP_SESSION);
         return;
     }
+    if (i.op == OP_KEEP && c->section != SECTION_NONE && (c->t->kind == T_END || at_word(c, "within"))) {
+        step_keep_itself(c);
+        return;
+    }
     bool job = i.op == OP_KEEP || i.op == OP_CHECK;
     if (job)
         i.job_var = take_held(c, 1u << TYPE_JOB, "a job");

@@ -151,7 +151,7 @@
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
-    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] [token EXPR]",                                          \
+    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D | anyway] [token EXPR]",                                 \
       "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock",     \
       "lock mine custom\n  to acquire: hold for 30s token 1")                                                          \
     X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
@@ -350,6 +350,17 @@
     X("alive", WORDS_TABLES, 1, "as lock | queue ... alive EXPR",                                                      \
       "says that a grant lasts while this is true of its row; use it in place of `until`",                             \
       "table tasks\n  as lock owner who alive seen + 5m > now\n  row 42 who none seen 0s")                             \
+    X("anyway", WORDS_LOCKS, 1, "hold for D anyway",                                                                   \
+      "succeeds even if no time is left, as a client does that never looks at its clock",                              \
+      "lock mine custom\n  to acquire: hold for 30s anyway")                                                           \
+    X("lease-clock", WORDS_LOCKS, 1, "let NAME = lease-clock",                                                         \
+      "in a custom lock, reads the clock that measures its lease; safe-clock chooses that clock",                      \
+      "lock mine custom\n  to acquire:\n    let t = lease-clock\n    hold for 30s - (lease-clock - t)\n"               \
+      "w2.two: acquire mine")                                                                                          \
+    X("keep within", WORDS_LOCKS, 1, "keep [within D [then release]]",                                                 \
+      "below `to acquire:`, makes the lock renew itself; it gives up when one renewal and its retries take D",         \
+      "lock mine custom\n  to acquire:\n    keep within 9s\n    hold for 30s\n  to renew: hold for 30s\n"              \
+      "w2.two: acquire mine")                                                                                          \
     X("hold while", WORDS_LOCKS, 1, "hold while SESSION [token EXPR]",                                                 \
       "ends `to acquire`: the lock is held until the server ends the session",                                         \
       "lock mine custom\n  to acquire:\n    open lease as s\n    hold while s\nw2.two: acquire mine")                  \

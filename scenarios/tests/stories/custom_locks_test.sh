@@ -99,6 +99,14 @@ wrong "cannot use 'acquire'" "$good\n  to release: acquire m"
 wrong "cannot use a lock" "$good\n  to release: release m"
 wrong "'hold' belongs below" "$good" '  hold for 1s'
 wrong "has no 'to renew:'" "$good" '  keep m'
+renews='\n  to renew: hold for 1s'
+wrong "it has no 'to renew:'" '\n  to acquire:\n    keep\n    hold for 1s'
+wrong "counts for every attempt" "\n  to acquire:\n    if me = a: keep\n    hold for 1s$renews"
+wrong "counts for every attempt" "$good\n  to renew:\n    keep\n    hold for 1s"
+wrong "expected 'release'" "\n  to acquire:\n    keep within 1s then stop\n    hold for 1s$renews"
+wrong "needs a 'to release:'" "\n  to acquire:\n    keep within 1s then release\n    hold for 1s$renews"
+wrong "remove 'anyway'" "$good trust 1s anyway"
+wrong "can read 'lease-clock'" "$good" '  let t = lease-clock'
 wrong "no service can free" "$good" '  force-release m'
 wrong "ping a table" "$good" '  ping m'
 wrong "no server of its own" "$good" 'at 1s: crash m'
