@@ -82,7 +82,7 @@
       "queue mails lease 30s attempts 5\n  job \"mail-7\" \"mail-8\"")                                                 \
     X("job", WORDS_QUEUES, 1, top_job, "job \"NAME\" ...", "lists the jobs that are in the queue at the start",        \
       "queue mails lease 30s\n  job \"mail-7\"")                                                                       \
-    X("server", WORDS_TABLES, 1, pass_over, "server NAME [keepalive D] [probe D] [idle D] [lock-wait D]",                        \
+    X("server", WORDS_TABLES, 1, pass_over, "server NAME [keepalive D] [probe D] [idle D] [lock-wait D]",              \
       "sets how long a database waits for a silent client (2h11m15s), an idle transaction and a locked row",           \
       "server db keepalive 30s\ntable tasks at db\n  row 42 epoch 0")                                                  \
     X("table", WORDS_TABLES, 1, top_table, "table NAME [at NODE], below it as ..., row ...",                           \
@@ -153,7 +153,7 @@
     X("stop", WORDS_STEPS, 1, step_stop, "stop", "ends the program", "stop")                                           \
     X("exit", WORDS_STEPS, 1, step_exit, "exit [for D]",                                                               \
       "ends the process with all its threads, as a crash does; with `for D`, it restarts after that time", "exit")     \
-    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D] | while SESSION [counted] [token EXPR]",                                          \
+    X("hold", WORDS_LOCKS, 1, step_hold, "hold for D [trust D | anyway] | while SESSION [counted] [token EXPR]",       \
       "ends `to acquire` or `to renew` with success: the process holds the lock for D from now, by its own clock",     \
       "lock mine custom\n  to acquire: hold for 30s token 1")                                                          \
     X("transaction", WORDS_TABLES, 1, step_transaction, "transaction SERVER [repeatable]: STEPS",                      \
@@ -182,7 +182,7 @@
       "puts the job back whoever has it, as an operator would", "requeue job \"invoice-42\"")                          \
     X("for", WORDS_QUEUES, 1, step_for, "for JOB in BATCH:", "runs the lines below for each job of a batch",           \
       "claim jobs 10 as batch\nfor mine in batch:\n  work 1s\n  complete mine")                                        \
-    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D] [from answer] [while connected]] as NAME",                           \
+    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D] [from answer] [while connected]] as NAME",\
       "begins a session, which ends one ttl after the last beat of `keep NAME`, or else with its connection",          \
       "open lease ttl 10s as s\nkeep s")                                                                               \
     X("close", WORDS_TABLES, 1, step_close, "close SESSION", "ends a session", "open lease as s\nclose s")             \
@@ -352,6 +352,17 @@
     X("alive", WORDS_TABLES, 1, "as lock | queue ... alive EXPR",                                                      \
       "says that a grant lasts while this is true of its row; use it in place of `until`",                             \
       "table tasks\n  as lock owner who alive seen + 5m > now\n  row 42 who none seen 0s")                             \
+    X("anyway", WORDS_LOCKS, 1, "hold for D anyway",                                                                   \
+      "succeeds even if no time is left, as a client does that never looks at its clock",                              \
+      "lock mine custom\n  to acquire: hold for 30s anyway")                                                           \
+    X("lease-clock", WORDS_LOCKS, 1, "let NAME = lease-clock",                                                         \
+      "in a custom lock, reads the clock that measures its lease; safe-clock chooses that clock",                      \
+      "lock mine custom\n  to acquire:\n    let t = lease-clock\n    hold for 30s - (lease-clock - t)\n"               \
+      "w2.two: acquire mine")                                                                                          \
+    X("keep within", WORDS_LOCKS, 1, "keep [within D [then release]]",                                                 \
+      "below `to acquire:`, makes the lock renew itself; it gives up when one renewal and its retries take D",         \
+      "lock mine custom\n  to acquire:\n    keep within 9s\n    hold for 30s\n  to renew: hold for 30s\n"              \
+      "w2.two: acquire mine")                                                                                          \
     X("hold while", WORDS_LOCKS, 1, "hold while SESSION [token EXPR]",                                                 \
       "ends `to acquire`: the lock is held until the server ends the session",                                         \
       "lock mine custom\n  to acquire:\n    open lease as s\n    hold while s\nw2.two: acquire mine")                  \
