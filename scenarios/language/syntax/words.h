@@ -182,7 +182,8 @@
       "puts the job back whoever has it, as an operator would", "requeue job \"invoice-42\"")                          \
     X("for", WORDS_QUEUES, 1, step_for, "for JOB in BATCH:", "runs the lines below for each job of a batch",           \
       "claim jobs 10 as batch\nfor mine in batch:\n  work 1s\n  complete mine")                                        \
-    X("open", WORDS_TABLES, 1, step_open, "open SERVER [ttl D [renew D] [trust D] [from answer] [while connected]] as NAME",\
+    X("open", WORDS_TABLES, 1, step_open,                                                                              \
+      "open SERVER [ttl D [renew D] [trust D] [from answer] [while connected]] as NAME",                               \
       "begins a session, which ends one ttl after the last beat of `keep NAME`, or else with its connection",          \
       "open lease ttl 10s as s\nkeep s")                                                                               \
     X("close", WORDS_TABLES, 1, step_close, "close SESSION", "ends a session", "open lease as s\nclose s")             \
@@ -318,6 +319,12 @@
     X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
       "takes the first row that matches, or fails with `refused`",                                                     \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
+    X("all", WORDS_TABLES, 1, "update all TABLE set COLUMN EXPR ... [where EXPR], delete all TABLE [where EXPR]",      \
+      "changes every row that matches, in one atomic statement; fails with `refused` if there is none",                \
+      "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  update all tasks set rank 0 where rank > 0")           \
+    X("or update", WORDS_TABLES, 1, "insert TABLE/KEY ... or update set COLUMN EXPR ... [where EXPR] [as NAME]",       \
+      "updates the row if it exists already; fails with `refused` if it does not match `where`",                       \
+      "table tasks\nw2.two:\n  insert tasks/42 tries 1 or update set tries tries + 1 where tries < 3")                 \
     X("for update", WORDS_TABLES, 1, "read ROW ... for update [skip locked | nowait]",                                 \
       "locks the row until the transaction ends; at a locked row it waits, skips it, or fails with `conflict`; " \
       "a deadlock is a `conflict` too",        \
