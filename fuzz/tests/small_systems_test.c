@@ -115,7 +115,7 @@ static const struct design by_hand[] = {
      "table cash at pg\n  row 1 n 10\ntable bank at pg\n  row 1 n 0\n"
      "$A:\n  if me = \"w2\": wait $H\n  if me = \"w3\": wait $L\n"
      "  repeat 3:\n    transaction pg{?{| repeatable}|}:\n      read cash/1{? for update|} as old\n      work $W\n"
-     "      update cash/1 set n old.n - 1\n      update bank/1 set n n + 1\n"
+     "      update {cash/1|all cash} set n old.n - 1\n      {update bank/1|insert bank/1 n 1 or update} set n n + 1\n"
      "    on ok: break\n    on failure: wait $R\n"
      "rule total \"no money is made or lost\"\n  {always|at end}: expect cash/1.n + bank/1.n = 10\n"},
 
@@ -167,7 +167,7 @@ static const struct design by_hand[] = {
      "  require job != none\n  work $W\n"
      "  update job set state \"done\" where state = \"busy\"{? and attempt = job.attempt|}\n"
      "w2.reaper:\n  repeat every $H:\n"
-     "    update first jobs set state \"ready\" worker none where state = \"busy\" and ends < now\n"
+     "    update {first|all} jobs set state \"ready\" worker none where state = \"busy\" and ends < now\n"
      "    on failure: go on\n"},
 };
 
