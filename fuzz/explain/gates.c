@@ -73,7 +73,7 @@ bool gate_could_matter(const struct model_plan *p, enum gate gate)
     case GATE_STRICT_MAJORITY: return has_quorum(p);
     case GATE_RELEASE_TOKEN: return does_op(p, OP_RELEASE) || keeps(p) || p->n_tables > 0;
     case GATE_DRAIN_FIRST: return does_op(p, OP_RELEASE);
-    case GATE_STOP_ON_LOSS: return keeps(p) || does_op(p, OP_KEEP_SESSION);
+    case GATE_STOP_ON_LOSS: return does_op(p, OP_KEEP) || does_op(p, OP_KEEP_SESSION);
     case GATE_ATOMIC_CLAIM:
     case GATE_HEARTBEAT_TOKEN:
     case GATE_COMPLETE_TOKEN:

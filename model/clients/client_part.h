@@ -108,8 +108,8 @@ void quorum_note(struct m *m, uint16_t client, uint16_t lock, uint64_t votes);
 bool quorum_wins(const struct m *m, uint16_t lock, uint64_t votes, uint64_t refusals, bool at_end);
 
 /* keeper.c */
-void keeper_watch(struct m *m, uint16_t client, uint16_t resource); /* extended by a step: the watchdog waits on */
-void keeper_begin(struct m *m, uint16_t client, uint16_t lock);
+void keeper_watch(struct m *m, uint16_t client, uint16_t resource);    /* extended by a step: the watchdog waits on */
+bool keeper_begin(struct m *m, uint16_t client, uint16_t resource);    /* false: the lease is lost already */
 void keeper_end(struct m *m, uint16_t client, uint16_t lock);          /* cancels its timers and calls */
 void keeper_too_late(struct m *m, uint16_t client, uint16_t resource); /* T_WATCHDOG: interrupts the program */
 

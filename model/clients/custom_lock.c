@@ -349,6 +349,7 @@ void section_holds(struct m *m, uint16_t client, const struct instr *k, ns lengt
     if (k->expr != NONE32)
         hold_trust(m, client, k->lock, trust);
     client_acquired(m, client, k->lock, token, 0, 0);
+    hold_of(m, client, k->lock)->heeded = 0;
     if (m->p->locks[k->lock].keeps_itself)
         keeper_start(m, client, k->lock);
 }
@@ -400,6 +401,7 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
             continue;
         const struct hold *hold = hold_of(m, client, lock);
         hash_word(h, time_word(m->s, hold->rhythm));
-        hash_word(h, (uint64_t)hold->session << 2 | (uint64_t)hold->resigns << 1 | hold->running);
+        hash_word(h, (uint64_t)hold->session << 3 | (uint64_t)hold->heeded << 2 | (uint64_t)hold->resigns << 1 |
+                         hold->running);
     }
 }

@@ -17,6 +17,7 @@
  *  6. For a custom lock the keeper runs `to renew`, and the rhythm counts from the last `hold`.
  *  7. With `keep within`, the watchdog counts from the start of a renewal, and not from the last `hold`. It alone ends
  *     the renewals, also without stop-on-loss. With `then release` the keeper first runs `to release`.
+ *  8. A lock that renews itself interrupts only a program that has said `keep`, as a session does.
  */
 #include "model/clients/client.h"
 #include "model/clients/client_part.h"
@@ -43,6 +44,23 @@ static ns round_of(const struct m *m, uint16_t resource)
     return is_custom(m->p, resource) ? m->p->locks[resource].round : 0;
 }
 
+static bool keeps_itself(const struct m *m, uint16_t resource)
+{
+    return is_custom(m->p, resource) && m->p->locks[resource].keeps_itself;
+}
+
+static bool is_heeded(const struct m *m, uint16_t client, uint16_t resource)
+{
+    return !keeps_itself(m, resource) || hold_of(m, client, resource)->heeded;
+}
+
+/* Whether the keeper, which knows this against the lease, interrupts the program. */
+static bool stops(struct m *m, uint16_t asker, uint16_t resource, enum conjunct which)
+{
+    return is_heeded(m, principal(m, asker), resource) &&
+           !gate_lets(m, GATE_STOP_ON_LOSS, by_client(asker, resource), conjunct_bit(which, true));
+}
+
 static void watchdog_at(struct m *m, uint16_t client, uint16_t resource, ns deadline)
 {
     struct holding *g = holding_of(m, client, resource);
@@ -58,7 +76,8 @@ static void watchdog_set(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
     timer_stop(m, &g->watchdog_timer);
-    if (round_of(m, resource) == 0 && gate_acts(m, GATE_STOP_ON_LOSS) && g->deadline != NS_NEVER)
+    if (round_of(m, resource) == 0 && is_heeded(m, client, resource) && gate_acts(m, GATE_STOP_ON_LOSS) &&
+        g->deadline != NS_NEVER)
         watchdog_at(m, client, resource, g->deadline);
 }
 
@@ -105,12 +124,22 @@ void keeper_start(struct m *m, uint16_t client, uint16_t resource)
     watchdog_set(m, client, resource);
 }
 
-void keeper_begin(struct m *m, uint16_t client, uint16_t resource)
+bool keeper_begin(struct m *m, uint16_t client, uint16_t resource)
 {
     record(m, client_process(m, client), client_name(m, client), V_KEEPS, resource_name(m->p, resource), NULL, 0,
            client_instr(m, client)->line);
-    if (!is_custom(m->p, resource) || !m->p->locks[resource].keeps_itself)
+    if (!keeps_itself(m, resource)) {
         keeper_start(m, client, resource);
+        return true;
+    }
+    hold_of(m, client, resource)->heeded = 1;
+    if (!holding_of(m, client, resource)->keeps && stops(m, client, resource, C_RENEWED_IN_TIME)) {
+        holding_lose(m, client, resource);
+        return false;
+    }
+    if (round_of(m, resource) == 0)
+        keeper_watch(m, client, resource);
+    return true;
 }
 
 void keeper_end(struct m *m, uint16_t client, uint16_t resource)
@@ -317,12 +346,12 @@ void keeper_lost(struct m *m, uint16_t client, uint16_t resource, enum error e)
 
 static void give_up(struct m *m, uint16_t client, uint16_t resource)
 {
-    if (gate_lets(m, GATE_STOP_ON_LOSS, by_client(client, resource), conjunct_bit(C_RENEWED_IN_TIME, true))) {
-        keeper_end(m, client, resource);
-        log_failure(m, keeper_of(m, client), ERR_LEASE_LOST);
-    } else {
+    if (stops(m, client, resource, C_RENEWED_IN_TIME)) {
         keeper_lost(m, client, resource, ERR_LEASE_LOST);
+        return;
     }
+    keeper_end(m, client, resource);
+    log_failure(m, keeper_of(m, client), ERR_LEASE_LOST);
 }
 
 /* `then release` counts only where some program releases the lock. */
@@ -340,9 +369,11 @@ static bool releases_first(const struct m *m, uint16_t resource)
 static void resign(struct m *m, uint16_t client, uint16_t lock)
 {
     struct holding *g = holding_of(m, client, lock);
+    struct hold *h = hold_of(m, client, lock);
+    uint8_t heeded = h->heeded;
     keeper_end(m, client, lock);
     hold_free(m, client, lock, 0);
-    hold_of(m, client, lock)->resigns = 1;
+    *h = (struct hold){.heeded = heeded, .resigns = 1};
     g->keeps = g->renewing = 1;
     custom_renew(m, keeper_of(m, client));
 }
@@ -368,7 +399,7 @@ static void refused(struct m *m, uint16_t client, uint16_t resource, int64_t err
     renewal_over(m, client, resource);
     log_failure(m, keeper, error);
     enum conjunct which = is_quorum(m, resource) ? C_MAJORITY_LEFT : C_ACCEPTED;
-    if (!gate_lets(m, GATE_STOP_ON_LOSS, by_client(keeper, resource), conjunct_bit(which, true)))
+    if (stops(m, keeper, resource, which))
         keeper_lost(m, client, resource, error == ERR_ZOMBIE ? ERR_ZOMBIE : ERR_LEASE_LOST);
 }
 

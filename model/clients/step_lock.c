@@ -59,8 +59,10 @@ void act_keep(struct m *m, uint16_t client, const struct instr *k)
         client_fail(m, client, ERR_NOT_HOLDER);
         return;
     }
-    keeper_begin(m, client, resource);
-    client_next(m, client);
+    if (keeper_begin(m, client, resource))
+        client_next(m, client);
+    else
+        client_fail(m, client, ERR_LEASE_LOST);
 }
 
 void act_check(struct m *m, uint16_t client, const struct instr *k)

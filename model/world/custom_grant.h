@@ -26,7 +26,8 @@ struct hold {  /* one a client and lock */
     ns rhythm; /* of its renewals */
     uint32_t timer;
     uint16_t running; /* 1: the rules count it as a grant */
-    uint16_t resigns; /* 1: its keeper runs `to release` in place of a renewal */
+    uint8_t heeded;   /* 1: the lock renews itself, and the program has said `keep` too */
+    uint8_t resigns;  /* 1: its keeper runs `to release` in place of a renewal */
     uint64_t session; /* its number after `hold while`, else 0 */
 };
 _Static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
