@@ -486,7 +486,8 @@ static struct expr primary_last_token(struct compile *c)
 static enum clock_kind lease_clock_of(const struct compile *c)
 {
     uint16_t stated = c->s->cases.row[c->case_index].clock;
-    if (!(c->removed >> GATE_SAFE_CLOCK & 1))
+    uint64_t lacks = c->section == SECTION_NONE ? 0 : c->locks.row[c->section_lock].lacks;
+    if (!((c->off.all | (c->off.any & lacks)) >> GATE_SAFE_CLOCK & 1))
         return CLOCK_BOOTTIME;
     return stated != NONE16 ? (enum clock_kind)stated : CLOCK_MONOTONIC;
 }
