@@ -86,19 +86,23 @@ extern const struct lock_service lock_services[LOCK_SERVICES_MAX + 1]; /* a row 
 
 struct lock_plan {
     name_id name;
-    uint16_t kind;      /* enum lock_kind */
-    uint16_t service;   /* central: its service; quorum: the first voter's; custom: NONE16 */
-    uint16_t voters;    /* 1..64; central: 0 */
-    ns ttl;             /* the lease, > 0 */
-    ns margin;          /* the client's, 0 <= margin < ttl; default ttl / 100 */
-    ns service_margin;  /* added to the lease at the service; default 0 */
-    ns lock_delay;      /* after an expiry; default 0 */
-    ns renew;           /* a keeper's rhythm; default ttl / 3 */
-    uint32_t tokenless; /* 1: `token none`. It still tells its grants apart, but no program gets the number */
-    uint32_t row;       /* index into lock_services */
-    ns retry;           /* custom: between two attempts. Its `renew` is 0 where the `hold` decides */
-    uint64_t renews;    /* custom: 1 if it has `to renew` */
-    uint64_t lacks;     /* gates, a bit each: see gate_acts_for() */
+    uint16_t kind;           /* enum lock_kind */
+    uint16_t service;        /* central: its service; quorum: the first voter's; custom: NONE16 */
+    uint16_t voters;         /* 1..64; central: 0 */
+    ns ttl;                  /* the lease, > 0 */
+    ns margin;               /* the client's, 0 <= margin < ttl; default ttl / 100 */
+    ns service_margin;       /* added to the lease at the service; default 0 */
+    ns lock_delay;           /* after an expiry; default 0 */
+    ns renew;                /* a keeper's rhythm; default ttl / 3 */
+    uint32_t tokenless;      /* 1: `token none`. It still tells its grants apart, but no program gets the number */
+    uint32_t row;            /* index into lock_services */
+    ns retry;                /* custom: between two attempts. Its `renew` is 0 where the `hold` decides */
+    ns round;                /* custom: `keep within`, the time for one renewal and its retries; else 0 */
+    uint16_t renews;         /* custom: 1 if it has `to renew` */
+    uint16_t keeps_itself;   /* custom: 1 if `to acquire` says `keep` */
+    uint16_t releases_first; /* custom: 1 for `keep within D then release` */
+    uint16_t holds_late;     /* custom: 1 if a `hold for` says `anyway` or `trust` */
+    uint64_t lacks;          /* gates, a bit each: see gate_acts_for() */
 };
 
 struct store_plan {
@@ -173,10 +177,16 @@ static inline bool is_locked_queue(const struct table_plan *t) { return t->kind 
 struct server_plan {
     name_id name;
     uint16_t machine;
-    uint16_t service;  /* of its first table; NONE16: it has none */
-    uint16_t declared; /* 1: it has a `server` line */
-    ns keepalive;
-    ns idle, lock_wait; /* NS_NEVER: no limit */
+    uint16_t service;    /* of its first table; NONE16: it has none */
+    uint16_t declared;   /* 1: it has a `server` line */
+    ns keepalive, probe; /* after the last packet: when it gives up, and when it first asks */
+    ns idle, lock_wait;  /* NS_NEVER: no limit */
+};
+
+enum open_trait {
+    OPEN_FROM_ANSWER = 1,     /* the trust counts from the answer, not from the sending */
+    OPEN_WHILE_CONNECTED = 2, /* the trust ends when the server closes the connection */
+    OPEN_COUNTED = 4          /* its holder can acquire the lock again; only on the first `open` of a variable */
 };
 
 /* An `open` step. */
@@ -185,7 +195,7 @@ struct open_plan {
     uint16_t server;
     uint16_t handle; /* the first `open` with the same variable */
     uint16_t lock;   /* the custom lock whose step it is; NONE16: a program's */
-    uint16_t spare;
+    uint16_t traits; /* enum open_trait */
 };
 #define SESSIONS_PER_THREAD 8u /* at one server, which refuses more */
 
@@ -241,6 +251,9 @@ struct statement_plan {
     uint16_t next;       /* the capture that the server fills with its next number; NONE16 */
     uint16_t down;       /* 1: the largest comes first */
     uint16_t waits;      /* 1: `wait for` */
+    uint8_t all;         /* 1: it changes every row that matches */
+    uint8_t upsert;      /* 1: a half of `insert ... or update`. The update is the instruction before the insert */
+    uint16_t outside;    /* 1: it stands in a `transaction` block, but goes to another server */
 };
 
 /* --- expressions --------------------------------------------------------------------------- */
@@ -355,7 +368,7 @@ enum op {
     OP_OPEN,  /* count: index into opens, also for the next two; var */
     OP_KEEP_SESSION,
     OP_CLOSE,
-    OP_HOLD,   /* lock; expr = how long; duration = `trust`, or 0; token_expr */
+    OP_HOLD,   /* lock; expr = how long; duration = `trust`, or 0; mode = 1: `anyway`; token_expr */
     OP_RETURN, /* ends a section: lock; mode: enum lock_section; jump: its start; var, count: the variables so far */
     OP_BEGIN,  /* table: the one that speaks for its server; mode: enum begin_mode */
     OP_COMMIT, /* the same table */
@@ -474,7 +487,8 @@ struct model_plan {
     const struct table_plan *tables;
     const struct server_plan *servers;
     uint32_t n_servers, n_connections;
-    uint32_t n_transactions; /* open at once; 0: no program locks a row */
+    uint32_t n_transactions; /* open at once; 0: there are none. An `all` outside a block is one too */
+    uint32_t row_locks;      /* 1: some program keeps a row locked, so statements may wait */
     uint32_t snapshots;      /* 1: a transaction or a waiting statement may need the tables as they were */
     const struct open_plan *opens;
     uint32_t n_opens, sessions_per_server;
@@ -547,6 +561,12 @@ static inline bool client_has_range(const struct model_plan *p, uint32_t client)
         if (step_has_range(&p->code[pc]))
             return true;
     return false;
+}
+
+/* Whether its server runs it as a part of the transaction around it. */
+static inline bool step_joins_transaction(const struct model_plan *p, const struct instr *k)
+{
+    return k->flags & STEP_IN_TRANSACTION && (k->statement == NONE32 || !p->statements[k->statement].outside);
 }
 
 /* Whether it puts a row and its columns into variables. */

@@ -135,7 +135,7 @@ static ns take_limit(struct compile *c, const struct token *step, uint32_t start
 {
     if (!at_word(c, "forever") || peek_literal(c) != NULL)
         return take_duration(c, 1);
-    if (c->code.n != start + 1 || c->code.row[start].statement == NONE32 || token_is(step, "wait"))
+    if (c->code.n == start || c->code.row[c->code.n - 1].statement == NONE32 || token_is(step, "wait"))
         complain(c, c->t, "only an update, insert, delete or read of a row can wait forever; give a duration");
     c->t++;
     return WITHIN_FOREVER;

@@ -10,6 +10,7 @@
 /* sections.c */
 void compile_custom_locks(struct compile *c); /* those that c->program uses */
 void step_hold(struct compile *c);
+void step_keep_itself(struct compile *c); /* behind a `keep` that names nothing */
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
 
 /* statement.c */
@@ -97,6 +98,7 @@ void add_named_registers(struct compile *c);                 /* when all program
 /* transaction.c */
 void step_transaction(struct compile *c);
 void step_rollback(struct compile *c);
+void name_transaction_events(struct compile *c);
 bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
 void join_transaction(struct compile *c, struct instr *i);
 void warn_of_inner_failure(struct compile *c, const struct token *word);

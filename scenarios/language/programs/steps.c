@@ -198,6 +198,10 @@ static void step_lock(struct compile *c)
         emit_session_step(c, OP_KEEP_SESSION);
         return;
     }
+    if (i.op == OP_KEEP && c->section != SECTION_NONE && (c->t->kind == T_END || at_word(c, "within"))) {
+        step_keep_itself(c);
+        return;
+    }
     bool job = i.op == OP_KEEP || i.op == OP_CHECK;
     if (job)
         i.job_var = take_held(c, 1u << TYPE_JOB, "a job");
@@ -225,7 +229,7 @@ static void step_read(struct compile *c)
 {
     struct instr i = instr_none(OP_READ);
     c->t++;
-    if (first_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
+    if (first_is_next(c, c->t) || all_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
         step_get(c);
         return;
     }
@@ -271,7 +275,7 @@ static void step_delete(struct compile *c)
 {
     struct instr i = instr_none(OP_DELETE);
     c->t++;
-    if (first_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
+    if (first_is_next(c, c->t) || all_is_next(c, c->t) || row_variable_is_next(c) || row_is_next(c)) {
         step_erase(c);
         return;
     }
