@@ -9,6 +9,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/plan/within.h"
 #include "model/queries/expr.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
@@ -39,6 +40,12 @@ static name_id statement_object(const struct m *m, const struct instr *k, uint16
     return row == NONE16 ? m->p->tables[k->table].name : m->p->rows[row].name;
 }
 
+/* Of `insert ... or update`, only the update can meet a row that the client has read or holds. */
+static const struct instr *on_old_row(const struct model_plan *p, const struct instr *k)
+{
+    return p->statements[k->statement].upsert ? k - 1 : k;
+}
+
 static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_t call)
 {
     const struct statement_plan *statement = &m->p->statements[k->statement];
@@ -49,7 +56,7 @@ static bool capture(struct m *m, uint16_t client, const struct instr *k, uint16_
         captured(m, call)[i] = (struct cell_value){v.v, 0, (uint16_t)v.tag, 0};
     }
     if (k->op != OP_GET)
-        note_based(m, client, k, call, m->calls[call].reg);
+        note_based(m, client, on_old_row(m->p, k), call, m->calls[call].reg);
     return true;
 }
 
@@ -82,6 +89,13 @@ void watch_send(struct m *m, uint16_t client)
         client_limit(m, client, k->within);
 }
 
+static void finish_unsent(struct m *m, uint16_t client, uint16_t call, name_id object)
+{
+    client_record(m, client, V_UPDATES, object, NULL, 0);
+    table_finish(m, call);
+    client_next(m, client);
+}
+
 void act_statement(struct m *m, uint16_t client, const struct instr *k)
 {
     uint16_t row = statement_row(m, client, k);
@@ -103,7 +117,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
-    if (k->flags & STEP_IN_TRANSACTION)
+    if (step_joins_transaction(m->p, k))
         transaction_sends(m, client, call);
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
         holding_sign(m, c, NONE16);
@@ -115,11 +129,13 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         c->arg[ARG_SPEAKS] = speaker == NONE16 ? -1 : speaker;
         c->arg[ARG_TOKEN] = speaker == NONE16 ? -1 : holding_of(m, speaker, c->about)->epoch;
     }
-    if (row != NONE16 && statement_gives_up(m->p, k))
+    if (row != NONE16 && statement_gives_up(m->p, on_old_row(m->p, k)))
         holding_of(m, client, c->about)->held = 0; /* whatever the answer is, it works under this grant no more */
     struct value none = value_none();
     if (step_watches(m->p, k))
         watch_send(m, client);
+    else if (k->within == WITHIN_UNSENT)
+        finish_unsent(m, client, call, object);
     else
         client_send(m, client, statement_verb(k), object, &none, k->op == OP_ERASE ? 1 : 0, REQUEST_TIMEOUT_NS);
 }
@@ -153,7 +169,7 @@ static void take_row(struct m *m, uint16_t client, const struct instr *k, uint16
                                       .token = -1,
                                       .version = c->version,
                                       .tag = (uint8_t)c->tag,
-                                      .origin = column_origin(m->p, k, row, i)});
+                                      .origin = column_origin(m->p, on_old_row(m->p, k), row, i)});
         client_based(m, client, var)[cell + i] = c->version + 1;
     }
 }
@@ -203,6 +219,8 @@ void statement_answered(struct m *m, uint16_t client, uint16_t call, const struc
         client_record(m, client, V_GETS, m->p->rows[row].name, &none, 1);
     else
         take_change(m, client, c, row, msg);
+    if (k->op == OP_GET && k->step_end != 0 && k->var != NONE16 && g->held)
+        m->clients[client].last_job = (uint16_t)(row_resource(m->p, row) + 1); /* a protocol picks one of its jobs */
     if (k->var != NONE16)
         take_row(m, client, k, call, row, k->op == OP_GET ? -1 : msg->arg[REPLY_GRANT]);
     client_next(m, client);

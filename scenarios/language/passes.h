@@ -33,4 +33,7 @@ void finish_plan(struct compile *c);
 /* warnings.c */
 void find_warnings(struct compile *c); /* needs c->checks, and a case without errors */
 
+/* null_warning.c */
+void warn_of_null(struct compile *c, const struct instr *step);
+
 #endif

@@ -232,6 +232,8 @@ void find_warnings(struct compile *c)
     }
     warn_of_token_mode(c);
     warn_of_idle_gates(c);
+    for (uint32_t i = 0; i < c->code.n; i++)
+        warn_of_null(c, &c->code.row[i]);
     for (uint32_t i = 0; i < c->tables.n; i++)
         note_unwatched_table(c, i);
     for (uint32_t i = 0; i < c->faults.n; i++)

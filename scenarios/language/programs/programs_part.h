@@ -10,6 +10,7 @@
 /* sections.c */
 void compile_custom_locks(struct compile *c); /* those that c->program uses */
 void step_hold(struct compile *c);
+void step_keep_itself(struct compile *c); /* behind a `keep` that names nothing */
 void check_custom_step(struct compile *c, const struct token *at, const struct instr *i); /* a step on a lock */
 
 /* statement.c */
@@ -17,6 +18,7 @@ void take_rest(struct compile *c, struct instr *i); /* the options, in any order
 void statement_start(struct compile *c, uint16_t table, bool has_row);
 uint32_t statement_add(struct compile *c); /* c->statement, with its sets and captures */
 void step_update(struct compile *c);
+void step_finish(struct compile *c);
 void step_insert(struct compile *c);
 void step_get(struct compile *c);
 bool row_variable_is_next(const struct compile *c); /* a variable that holds a row */
@@ -95,6 +97,7 @@ void add_named_registers(struct compile *c);                 /* when all program
 /* transaction.c */
 void step_transaction(struct compile *c);
 void step_rollback(struct compile *c);
+void name_transaction_events(struct compile *c);
 bool take_locking(struct compile *c, struct instr *i); /* `for update ...`; false: that is not next */
 void join_transaction(struct compile *c, struct instr *i);
 void warn_of_inner_failure(struct compile *c, const struct token *word);
