@@ -394,7 +394,7 @@ void custom_digest(const struct m *m, uint16_t client, struct hasher *h)
     ASSERT(m->p->has_custom);
     hash_word(h, (uint64_t)run->caller << 32 | (uint64_t)run->lock << 16 | (uint64_t)run->section << 8 | run->error);
     hash_word(h, in_section(m, client) ? m->clients[client].lost : 0);
-    hash_word(h, time_word(m->s, slept_in_lease(m, client)) << 2 | run->read << 1 | run->begun);
+    hash_word(h, time_word(m->s, slept_in_lease(m, client)) << 2 | (uint64_t)run->read << 1 | run->begun);
     hash_word(h, (uint64_t)run->asked << 1 | run->overtaken);
     for (uint16_t lock = 0; lock < m->p->n_locks; lock++) {
         if (!is_custom(m->p, lock))
