@@ -211,8 +211,8 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
                (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
                    (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
     hash_word(&h, c->waiting || c->kind == REQ_BEAT ? age(m, c->client, c->first_sent) : 0);
-    if (c->grant | c->looked)
-        hash_tagged(&h, c->under, both(c->grant, c->looked));
+    if (c->grant | c->looked | c->tally)
+        hash_tagged(&h, both(c->tally, (uint32_t)c->released << 8 | c->under), both(c->grant, c->looked));
     hash_words(&h, argument(m, c, 0), argument(m, c, 1));
     hash_words(&h, argument(m, c, 2), argument(m, c, 3));
     if (c->answer != ANS_NONE) {
@@ -626,6 +626,8 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
                      (c->acting ? (uint64_t)as_client(m, c->acting_owner) : 0));
     if (c->acting)
         feed(h, FEED_CLIENT, 0, c->acting_on);
+    if (c->told)
+        feed(h, FEED_CLIENT, 3, c->told);
     if (c->todo)
         feed(h, FEED_CLIENT, 1, c->todo);
     if (c->lost && client_instr(m, client)->flags & STEP_AFTER_LOSS)

@@ -166,6 +166,7 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
         fail_in_section(m, client, e, own);
         return;
     }
+    c->told = 0;
     custom_left(m, client);
     client_record(m, client, V_FAILED, m->p->error_name[e], NULL, 0);
     if ((own || wide) && (e == ERR_LEASE_LOST || e == ERR_ZOMBIE))
@@ -190,6 +191,8 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     } else if (k->op == OP_OPEN && e == ERR_REFUSED) {
         client_broken(m, client, FAIL_SESSIONS);
     } else {
+        if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST)
+            note_deed_owed(m, client);
         client_end(m, client);
     }
 }
@@ -207,6 +210,38 @@ void client_fail(struct m *m, uint16_t client, enum error e)
     fail(m, client, e, hidden ? k->jump : m->clients[client].pc + 1);
 }
 
+/* It takes no time, sends nothing and cannot fail. */
+static bool is_silent(const struct instr *k)
+{
+    switch (k->op) {
+    case OP_LET:
+    case OP_SHARE:
+    case OP_JUMP:
+    case OP_UNLESS:
+    case OP_LOOP_INIT:
+    case OP_LOOP_NEXT:
+    case OP_FOR_INIT:
+    case OP_FOR_NEXT:
+    case OP_EVERY_INIT:
+    case OP_RESUME: return true;
+    default: return false;
+    }
+}
+
+/* Whether a loss would end the program here, and pass a handler that a later step may have for it. */
+static bool loss_waits(const struct m *m, uint16_t client, enum error e)
+{
+    const struct client_plan *plan = &m->p->clients[client];
+    const struct instr *k = client_instr(m, client);
+    if (!is_silent(k) || find_handler(m, k->handlers, e) ||
+        (!m->clients[client].in_handler && find_handler(m, plan->handlers, e)))
+        return false;
+    for (uint32_t pc = plan->code, end = program_end(m->p, client); pc < end; pc++)
+        if (!(m->p->code[pc].flags & STEP_IN_SECTION) && find_handler(m, m->p->code[pc].handlers, e))
+            return true;
+    return false;
+}
+
 /* A loss that comes between two steps fails none: the next one is still to come, and so is the next round of
  * `repeat every`. */
 void client_interrupt(struct m *m, uint16_t client, enum error e)
@@ -217,6 +252,10 @@ void client_interrupt(struct m *m, uint16_t client, enum error e)
         return;
     if (in_section(m, client)) {
         section_interrupt(m, client, e);
+        return;
+    }
+    if (loss_waits(m, client, e)) {
+        c->told = (uint8_t)(1 + e);
         return;
     }
     if (k->op == OP_ACQUIRE) {
@@ -502,7 +541,9 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     if (generation != c->generation)
         return;
     m->stepped = k;
-    if (RARELY(m->asides) && c->stage == STAGE_FRESH)
+    if (RARELY(c->told != 0) && !is_silent(k))
+        client_interrupt(m, client, (enum error)(c->told - 1));
+    else if (RARELY(m->asides) && c->stage == STAGE_FRESH)
         note_and_take_step(m, client, k);
     else
         take_step(m, client, k);
@@ -699,6 +740,8 @@ void client_answer(struct m *m, uint16_t client, const struct message *msg)
 void client_crashed(struct m *m, uint16_t client)
 {
     struct client_state *c = &m->clients[client];
+    if (c->stage != STAGE_ENDED)
+        note_deed_owed(m, client);
     if (m->p->has_custom)
         custom_crashed(m, client);
     for (uint16_t i = 0; i < m->resources; i++) {

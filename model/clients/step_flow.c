@@ -7,6 +7,7 @@
 #include "model/queries/expr.h"
 #include "model/tables/transaction.h"
 #include "model/world/gate_note.h"
+#include "model/world/shared_count.h"
 
 #include <string.h>
 
@@ -196,6 +197,7 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
     if (!expr_value(m, client, k->expr, k->line, &v))
         return;
     uint64_t sources = step_sources(m, client, k);
+    uint32_t count = k->op == OP_SHARE ? shared_count_after(m, client, k) : 0;
     if (m->p->flow != NULL)
         m->state->counted += m->p->flow->counts[k - m->p->code];
     for (uint16_t i = 0; i < n_sources(m->p); i++) { /* right also where the variable stands in its own expression */
@@ -207,7 +209,7 @@ void act_let(struct m *m, uint16_t client, const struct instr *k)
         based[i] = looked != 0 ? looked | BASED_BY_CHOICE : made;
     }
     m->vars[var] = (struct var_state){
-        .v = v.v, .token = -1, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
+        .v = v.v, .token = -1, .version = count, .tag = (uint8_t)v.tag, .origin = expr_origin(m, client, k->expr)};
     for (uint16_t i = 1; i <= k->count && k->op == OP_LET; i++)
         client_set(m, client, (uint16_t)(k->var + i), (struct var_state){0});
     if (k->flags & STEP_TIMES_HOLD)

@@ -16,6 +16,7 @@
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
 #include "model/world/holding.h"
+#include "model/world/shared_count.h"
 
 static uint16_t statement_verb(const struct instr *k)
 {
@@ -103,6 +104,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
+    shared_count_sign(m, c, k);
     if (k->flags & STEP_IN_TRANSACTION)
         transaction_sends(m, client, call);
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {

@@ -5,6 +5,7 @@
 #include "model/clients/client_part.h"
 #include "model/queries/expr.h"
 #include "model/world/holding.h"
+#include "model/world/shared_count.h"
 
 /* What a write or a fence brings along. */
 struct authority {
@@ -107,6 +108,7 @@ void act_write(struct m *m, uint16_t client, const struct instr *k)
     c->reg = key;
     authorise(c, &a);
     holding_sign(m, c, a.under);
+    shared_count_sign(m, c, k);
     c->tag = (uint8_t)v.tag;
     c->arg[ARG_VALUE] = v.v;
     c->arg[ARG_BASED] = is_delete ? -1 : (int64_t)expr_based(m, client, k->expr, key) - 1;

@@ -51,6 +51,8 @@ static void digest_lock(const struct judge *j, uint32_t resource, ns now, const 
     hash_words(h, (uint64_t)l->last_token, (uint64_t)l->max_token << 1 | (l->max_record != 0));
     if (asks.end && l->ended <= INV_LAPSED)
         hash_word(h, left(j, now, l->ends_at - l->margin));
+    if (judge_first_start(l) != l->holder.start)
+        hash_word(h, judge_first_start(l));
     if (asks.votes)
         hash_word(h, l->rests_on);
     digest_past(l, asks, as, h);
@@ -156,7 +158,11 @@ static void digest_job(const struct judge *j, uint32_t i, struct span span, stru
     uint32_t resource = j->p->n_locks + i;
     const struct inv_lock *l = &j->m.locks[resource];
     hash_word(h, both((uint32_t)(job->asked_record != 0) << 16 | (uint32_t)job->erased << 8 | job->phase,
-                      (uint32_t)job->lapsed << 8 | job->lost));
+                      (uint32_t)job->early << 16 | (uint32_t)job->lapsed << 8 | job->lost));
+    if (job->refused_by != 0)
+        hash_word(h, job->refused_by);
+    if (job->deeds != 0 || job->owed != 0 || job->done_record != 0)
+        hash_word(h, both(job->done_record != 0, (uint32_t)job->owed << 8 | job->deeds));
     bool open = judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN;
     if (judge_free(l) && (open || !is_for_search(j)))
         hash_word(h, lasted(span, l->free_at));

@@ -31,7 +31,7 @@ uint32_t judge_last_word(const struct judge *j, uint16_t resource)
 bool judge_by_owner(const struct judge *j, const struct inv_lock *l, const struct record *r)
 {
     bool own = l->record && same_who(judge_doer(j, r), l->holder) && record_token(r, RETURNS_BY_TOKEN) == l->last_token;
-    return (own || judge_for_holder(j, r)) && l->ended != INV_RELEASED;
+    return (own || judge_for_holder(j, r) || judge_by_forebear(j, r)) && l->ended != INV_RELEASED;
 }
 
 static void remember_final(struct judge *j, uint16_t job, uint32_t number)
@@ -51,6 +51,7 @@ static void remember_end(struct judge *j, uint16_t job, const struct record *r, 
 static void begin_anew(struct judge *j, uint16_t job)
 {
     judge_job(j, job)->phase = INV_OPEN;
+    judge_job(j, job)->deeds = 0;
     if (!is_row(j->p, job))
         return;
     inv_forget_effects(j, job);
@@ -85,7 +86,8 @@ static void remember_added(struct judge *j, const struct record *r, uint32_t num
     uint16_t job = judge_lock(j, r->object);
     if (job == NONE16 || !judge_is_job(j, job))
         return;
-    judge_job(j, job)->asked_record = judge_job(j, job)->erased = 0;
+    judge_job_moves(judge_job(j, job));
+    judge_job(j, job)->erased = 0;
     if (judge_phase(j, job) != INV_ABSENT)
         return;
     begin_anew(j, job);
@@ -146,7 +148,7 @@ static void remember(struct judge *j, const struct record *r, uint32_t number)
     if (job == NONE16)
         return;
     if (r->verb != V_LAPSES && r->verb != V_ERASES)
-        judge_job(j, job)->asked_record = 0;
+        judge_job_moves(judge_job(j, job));
     switch (r->verb) {
     case V_GRANTS: judge_job(j, job)->lapsed = 0; break;
     case V_EXTENDS:

@@ -67,7 +67,7 @@ static void remember_speaker(struct judge *j, const struct record *r, uint32_t n
     j->m.state->speaks = (uint16_t)r->field[SPEAKS_FOR];
     if (r->field[SPEAKS_FOR] == SPEAKS_AS_HEIR) {
         j->m.locks[row].holder.start = (uint16_t)r->field[SPEAKS_START];
-        judge_job(j, row)->asked_record = 0;
+        judge_job_moves(judge_job(j, row));
     }
 }
 

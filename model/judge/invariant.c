@@ -192,6 +192,20 @@ bool judge_for_holder(const struct judge *j, const struct record *r)
     return (speaks == SPEAKS_FOR_HOLDER || speaks == SPEAKS_AS_HEIR) && is_row(j->p, judge_resource(j, r));
 }
 
+/* A late release is not meant here: it takes the grant from an heir that counts on it. */
+bool judge_by_forebear(const struct judge *j, const struct record *r)
+{
+    uint16_t resource = judge_resource(j, r);
+    const struct inv_lock *l = &j->m.locks[resource];
+    if ((r->verb != V_EXTENDS && r->verb != V_FINISHES) || !is_row(j->p, resource) || !l->record ||
+        l->ended > INV_LAPSED)
+        return false;
+    struct who by = judge_doer(j, r);
+    int token = r->verb == V_EXTENDS ? EXTENDS_BY_TOKEN : FINISHES_BY_TOKEN;
+    return by.name == l->holder.name && by.start >= judge_first_start(l) && by.start < l->holder.start &&
+           (!record_has(r, token) || record_token(r, token) == l->last_token);
+}
+
 void judge_lease_seen(struct judge *j, const struct record *r, ns lease)
 {
     uint16_t table = j->names[r->actor].table;

@@ -70,6 +70,9 @@ enum inv_end { INV_RUNNING, INV_LAPSED, INV_RELEASED, INV_FINISHED };
 
 /* What a job, or a row of a table `as queue`, has come to. */
 struct inv_job {
+    ns asked_at;           /* of asked_record, once `lost` is set */
+    uint64_t refused_by;   /* the statements that did not take it since it last changed: see rule_no_lost_job.c */
+    uint32_t done_record;  /* its own worker finished it, or deleted its row; 0: not so */
     uint32_t final_record; /* what finished it, or gave it up; 0: so from the start */
     uint32_t end_record;   /* what put its latest attempt back; 0: nothing */
     uint32_t asked_record; /* a worker asked for it in vain, and that is judged later; 0: none did */
@@ -77,10 +80,15 @@ struct inv_job {
     uint16_t erased;   /* its row was deleted before it was finished */
     uint8_t phase;     /* enum inv_phase; see judge_phase() */
     uint8_t lapsed;    /* the lease of its latest attempt ran out, whatever happened before or since */
-    uint8_t lost;      /* no-lost-job has spoken of it */
+    uint8_t lost;      /* that asking came so late that it is lost, unless it moves again */
     uint8_t undecided; /* 1 + enum undecided_why, at the end */
+    uint8_t early;     /* it waits, and a statement will take it when its time has come */
+    uint8_t deeds;     /* enum inv_deed: what was done for it, by any attempt */
+    uint8_t owed;      /* enum inv_deed: what the worker of its latest attempt died before */
+    uint8_t spare[5];
 };
-_Static_assert(sizeof(struct inv_job) == 20, "struct inv_job has no padding");
+enum inv_deed { DEED_EFFECT = 1, DEED_WRITE = 2 };
+_Static_assert(sizeof(struct inv_job) == 48, "struct inv_job has no padding");
 enum inv_phase { INV_PLANNED /* as the plan says it is at the start */, INV_ABSENT, INV_OPEN, INV_FINAL };
 
 /* What a thread asks for, without an answer so far. */
@@ -241,6 +249,14 @@ bool judge_is_dead(const struct judge *j, struct who who); /* this start of the 
 /* Whether the statement behind this record speaks for the current grant of its row, whoever sent it. */
 bool judge_for_holder(const struct judge *j, const struct record *r);
 
+/* Whether an earlier start of the holder sent this renewal or result, for the grant that the holder has inherited. */
+bool judge_by_forebear(const struct judge *j, const struct record *r);
+/* The start of its process that the latest grant went to. A later one may hold it now. */
+static inline uint16_t judge_first_start(const struct inv_lock *l)
+{
+    return l->past_who[(l->next_past + PAST_GRANTS - 1) % PAST_GRANTS].start;
+}
+
 /* The latest record that says whose a resource is: the grant, or what put that attempt back. */
 uint32_t judge_last_word(const struct judge *j, uint16_t resource);
 uint16_t judge_job_of(const struct judge *j, const struct record *r);
@@ -266,6 +282,12 @@ static inline bool same_who(struct who a, struct who b) { return a.name == b.nam
 static inline struct inv_job *judge_job(const struct judge *j, uint16_t resource)
 {
     return &j->m.jobs[resource - j->p->n_locks];
+}
+/* Something has happened to the job, so whoever asked for it before has not asked in vain. */
+static inline void judge_job_moves(struct inv_job *job)
+{
+    job->refused_by = job->asked_record = 0;
+    job->lost = job->early = 0;
 }
 /* Whether nobody's lease on it runs: it was never granted, or that is over. */
 static inline bool judge_free(const struct inv_lock *l) { return !l->record || l->ended != INV_RUNNING; }

@@ -25,10 +25,10 @@ static const uint8_t heard_first[] = {INV_OWNER_COMPLETES, INV_FINAL_STAYS_FINAL
                                       INV_SINGLE_GRANT,    INV_SINGLE_CLAIM,        INV_NO_EARLY_REGRANT,
                                       INV_ONE_VOTE,        INV_ONE_LEADER_PER_TERM, INV_PROGRESS};
 
-/* Jobs come before grants, because they look at a lease before its end moves. */
-static const struct rule *const memories[] = {&memory_of_jobs,   &memory_of_grants, &memory_of_votes,
-                                              &memory_of_stores, &memory_of_tables, &memory_of_askers,
-                                              &memory_of_lines,  &memory_of_faults};
+/* Deeds come before jobs, and jobs before grants, because each looks at what the next is about to change. */
+static const struct rule *const memories[] = {&memory_of_deeds,  &memory_of_jobs,   &memory_of_grants,
+                                              &memory_of_votes,  &memory_of_stores, &memory_of_tables,
+                                              &memory_of_askers, &memory_of_lines,  &memory_of_faults};
 enum { MEMORIES = sizeof memories / sizeof memories[0] };
 
 static uint32_t parts_of(const struct model_plan *p)

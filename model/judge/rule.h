@@ -52,7 +52,7 @@ extern const struct rule *const rule_table[INVARIANTS];
 
 /* The parts of the shared memory listen as rules do. */
 extern const struct rule memory_of_jobs, memory_of_grants, memory_of_votes, memory_of_stores, memory_of_tables,
-    memory_of_askers, memory_of_lines, memory_of_faults;
+    memory_of_deeds, memory_of_askers, memory_of_lines, memory_of_faults;
 
 /* --- what an event is about --------------------------------------------------------------------- */
 

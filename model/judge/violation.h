@@ -30,7 +30,9 @@ enum undecided_why {
     WHY_DOWN,         /* no-lost-job: its queue or table is down */
     WHY_KEPT,         /* no-lost-job: its lease runs, and somebody keeps it */
     WHY_FAULT,        /* no-lost-job: a fault goes on without an end */
-    WHY_TOO_MUCH      /* linearizable: it would take too long */
+    WHY_TOO_MUCH,     /* linearizable: it would take too long */
+    WHY_NOT_DUE,      /* no-lost-job: its time has not come */
+    WHY_NO_WORKER     /* a deadline: a job waits, and no worker is left */
 };
 
 /* The values that made a run fail with FAIL_TYPE or FAIL_NO_ROW. */

@@ -141,10 +141,10 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
     X(V_GUARDS, "guards", "a run reaches a safeguard, whether it is on or off", VERB_NOTE | VERB_ASIDE,                \
       F(GUARDS_GATE, ".gate") F(GUARDS_FAILS, ".fails") F(GUARDS_ON, ".on"))                                           \
     /* asides for the rules. This one follows a write: the version that the writer went by, and its grant */           \
-    /* .blind: it has no token, and its value does not build on the one that it replaces */                            \
+    /* .blind: it has no token, and replaces a value by another that does not build on it */                           \
     X(V_OVERWRITES, "overwrites", "what a writer had read, and the grant that it wrote under", VERB_NOTE | VERB_ASIDE, \
       F(OVERWRITES_START, ".start") F(OVERWRITES_READ, ".read") F(OVERWRITES_UNDER, ".under")                          \
-      F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind"))                                                     \
+      F(OVERWRITES_GRANT, ".grant") F(OVERWRITES_BLIND, ".blind") F(OVERWRITES_RELEASED, ".released"))                 \
     /* this one comes before what a statement does to a row; .for: enum speaks */                                      \
     X(V_SPEAKS, "speaks", "whose grant a statement speaks for", VERB_NOTE | VERB_ASIDE,                                \
       F(SPEAKS_START, ".start") F(SPEAKS_FOR, ".for"))                                                                 \
@@ -167,7 +167,13 @@ enum { BOTH = VERB_BEFORE | VERB_AFTER, LATER = VERB_AFTER };
       F(BLOCKS_OF, "of") F(BLOCKS_BEHIND, "behind"))                                                                   \
     X(V_STAGES, "stages", "a transaction changes a row; others do not see it yet", LATER, F(STAGES_OF, "of"))          \
     X(V_APPLIES, "applies", "a database commits a transaction", BOTH, F(APPLIES_CHANGES, "changes"))                   \
-    X(V_UNDOES, "undoes", "a database rolls a transaction back", LATER, F(UNDOES_WHY, "why"))
+    X(V_UNDOES, "undoes", "a database rolls a transaction back", LATER, F(UNDOES_WHY, "why"))                       \
+    /* more asides for the rules. This one comes before the write; .tally: see shared_count.h */                       \
+    X(V_SAVES, "saves", "a write saves a `my.` variable in which threads count", VERB_NOTE | VERB_ASIDE,               \
+      F(SAVES_START, ".start") F(SAVES_VARIABLE, ".variable") F(SAVES_TALLY, ".tally"))                                \
+    /* .effect: it is a side effect, and not a write */                                                                \
+    X(V_OWES, "owes", "a thread dies before a side effect or write for its job", VERB_NOTE | VERB_ASIDE,               \
+      F(OWES_EFFECT, ".effect"))
 // clang-format on
 
 MODEL_VERB_TABLE(VERB_FIELD_ENUM, VERB_FIELD_ID)
@@ -177,7 +183,8 @@ enum speaks {
     SPEAKS_FOR_OWN,    /* for a grant that its process was given, current or not */
     SPEAKS_FOR_HOLDER, /* for the current grant, whoever sent it */
     SPEAKS_AS_HEIR,    /* the same, from a later start of the holder, which goes on with the grant */
-    SPEAKS_IN_VAIN     /* such a later start asks for the row, and is refused */
+    SPEAKS_IN_VAIN,    /* such a later start asks for the row, and is refused */
+    SPEAKS_TOO_EARLY   /* it is refused, but would take this row at a later time */
 };
 
 enum model_verb {

@@ -11,6 +11,7 @@
 #include "model/judge/rule.h"
 #include "model/queries/expr.h"
 #include "model/queries/scan.h"
+#include "model/queries/workers_left.h"
 
 struct window {
     ns since;
@@ -21,9 +22,10 @@ struct window {
 _Static_assert(sizeof(struct window) == 16 && LINE_FACTS_MAX <= 16, "struct window has no padding, and a bit a fact");
 
 struct own_memory {
-    uint16_t exiting; /* the last event was `exits` */
-    uint16_t struck;  /* a fault began or ended in this event */
-    uint32_t frozen;  /* a fault with `for` lasts */
+    uint16_t exiting;  /* the last event was `exits` */
+    uint16_t struck;   /* a fault began or ended in this event */
+    uint32_t frozen;   /* a fault with `for` lasts */
+    uint64_t deserted; /* a bit a rule: its time ran out with no worker left, and no fault has struck since */
     struct window windows[];
 };
 
@@ -272,6 +274,7 @@ void own_rules_after_event(struct sim *s)
     ASSERT(!sim_in_handler(s));
     memory->frozen = anew && sim_fault_lasts(s);
     memory->struck = false;
+    memory->deserted = anew ? 0 : memory->deserted;
     uint64_t as_before = services_changed(m_of(s)) ? 0 : j->data_lines;
     for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++, as_before >>= 1) {
         if (is_broken(j, l) || (l->within == 0 && as_before & 1))
@@ -299,9 +302,14 @@ void own_rules_begin(struct sim *s)
     own_rules_expire(s);
 }
 
+static bool is_deserted(const struct judge *j, const struct own_line *l)
+{
+    return j->own_memory->deserted >> l->rule & 1;
+}
+
 static bool waits(struct judge *j, const struct own_line *l)
 {
-    return windows_of(j, l)->open && !is_broken(j, l) && (!sim_excused(j->s) || forbids(j, l));
+    return windows_of(j, l)->open && !is_broken(j, l) && (!(sim_excused(j->s) || is_deserted(j, l)) || forbids(j, l));
 }
 
 /* The line whose time runs out first, before *due, which becomes that time. NULL: there is none. */
@@ -328,6 +336,10 @@ void own_rules_expire(struct sim *s)
     for (ns due = sim_next_at(s); (l = first_due(j, &due)) != NULL; due = sim_next_at(s)) {
         struct window *w = windows_of(j, l);
         ASSERT(l->within > 0);
+        if (!forbids(j, l) && no_worker_is_left(m_of(s), j)) {
+            j->own_memory->deserted |= UINT64_C(1) << l->rule;
+            continue;
+        }
         w->open = false;
         if (!forbids(j, l)) {
             sim_pass_time(s, due);
@@ -350,6 +362,8 @@ bool own_rules_wait(struct sim *s)
 void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     (void)as; /* nodes that a rule names are never renamed */
+    if (j->own_memory->deserted != 0)
+        hash_word(h, j->own_memory->deserted);
     for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++) {
         if (is_broken(j, l))
             continue;
@@ -383,8 +397,9 @@ uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, u
     struct judge *j = judge_of(s);
     for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
         const struct own_line *l = &j->p->own_lines[i];
-        if ((l->when != OWN_EVERY || windows_of(j, l)->record == 0) && waits(j, l) && n++ < most)
-            out[n - 1] = (struct undecided){l->rule, l->about, WHY_HORIZON};
+        bool deserted = is_deserted(j, l) && windows_of(j, l)->open && !is_broken(j, l);
+        if ((deserted || ((l->when != OWN_EVERY || windows_of(j, l)->record == 0) && waits(j, l))) && n++ < most)
+            out[n - 1] = (struct undecided){l->rule, l->about, deserted ? WHY_NO_WORKER : WHY_HORIZON};
     }
     return n;
 }

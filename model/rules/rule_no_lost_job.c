@@ -8,20 +8,67 @@
  * worker that its queue never answers. It has asked a table when an update that would have been a grant of that row
  * found no row to change. At the end of a run a job that nobody asked for late enough is undecided.
  *
+ * That is said at the end of the run, with the time of the asking: a job that is taken, put back or finished after all
+ * is not lost. Nor is one that a statement will take when its time has come.
+ *
  * If a protocol sweeps less often than once a lease, the time is one lease and one sweep.
  *
  * Only the leases of the job's own queue or table count. Without a lease there is no time after which a job is due, so
  * it is judged at the end: it is lost if its worker is dead or its row deleted, and a worker has asked in vain since.
+ * One that waits there is lost if every statement that picks rows of its table has passed it over.
+ *
+ * A job that its worker has finished is lost if that worker died before the job's first side effect or write.
  */
 #include "model/judge/rule.h"
+
+#define PICKERS_MAX 64
 
 /* A search has stopped somebody for ever. No design gets its jobs done then. */
 static bool is_excused(const struct judge *j) { return j->m.state->lasting && j->p->flow != NULL && sim_excused(j->s); }
 
 static bool is_open(const struct judge *j, uint32_t resource)
 {
-    return !is_excused(j) && judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN &&
-           !judge_job(j, (uint16_t)resource)->lost;
+    return !is_excused(j) && judge_is_job(j, (uint16_t)resource) && judge_phase(j, (uint16_t)resource) == INV_OPEN;
+}
+
+/* Nobody has it, and no attempt has to be ended first. */
+static bool is_waiting(const struct judge *j, uint32_t resource)
+{
+    const struct inv_lock *l = &j->m.locks[resource];
+    return !judge_job(j, (uint16_t)resource)->erased && (!l->record || l->ended == INV_RELEASED);
+}
+
+/* Whether it goes by more than the row and the time: by a value of the client, or by other rows. */
+static bool is_fickle(const struct model_plan *p, const struct statement_plan *statement)
+{
+    for (uint32_t op = statement->where; op != NONE32 && p->exprs[op].code != EX_END; op++) {
+        uint16_t code = p->exprs[op].code;
+        if (code == EX_CAPTURE || code == EX_CELL || code == EX_CELL_AT || code == EX_SCAN)
+            return true;
+    }
+    return false;
+}
+
+/* The statements that may pick this row by themselves, a bit each: of one line, or (0) all. A bit stands for the first
+ * statement of a line. UINT64_MAX: a refusal tells too little about one of them, or they are too many. */
+static uint64_t pickers(const struct model_plan *p, uint32_t resource, uint32_t line)
+{
+    uint32_t row = resource - p->n_locks - p->n_jobs, lines[PICKERS_MAX], n = 0;
+    uint64_t bits = 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        if ((k->op != OP_UPDATE && !reads_for_update(k)) || k->table != p->rows[row].table || k->job_var != NONE16 ||
+            (k->row != NONE16 && k->row != row))
+            continue;
+        uint32_t i = 0;
+        while (i < n && lines[i] != k->line)
+            i++;
+        if (i == PICKERS_MAX - 1 || is_fickle(p, &p->statements[k->statement]))
+            return UINT64_MAX;
+        lines[i] = k->line;
+        n += i == n;
+        bits |= (uint64_t)(line == 0 || k->line == line) << i;
+    }
+    return bits;
 }
 
 /* The longest lease of the job's queue or table; 0: it has none. */
@@ -70,20 +117,20 @@ static ns lost_from(const struct judge *j, uint32_t resource)
     return time_later(j->s, l->free_at, quiet) + lease + time_later(j->s, sweep, lease);
 }
 
-/* The asking that was noted, at this time, has lost the job. */
+/* The asking that was noted, at this time, has lost the job, unless it moves again. */
 static void lose(struct judge *j, uint32_t resource, ns at)
 {
     struct inv_job *job = judge_job(j, (uint16_t)resource);
     job->lost = 1;
-    violated_at_end(j, INV_NO_LOST_JOB, at, job->asked_record, j->m.locks[resource].record, job->asker,
-                    resource_name(j->p, resource));
+    job->asked_at = at;
+    j->end_matters = true;
 }
 
 static void nobody_got(struct judge *j, const struct record *r, uint32_t number, uint32_t resource, name_id node)
 {
-    if (!is_open(j, resource))
-        return;
     struct inv_job *job = judge_job(j, (uint16_t)resource);
+    if (!is_open(j, resource) || job->lost)
+        return;
     bool leased = own_lease(j, resource) > 0;
     if (leased ? time_before(j->s, r->at, lost_from(j, resource)) : !is_abandoned(j, resource))
         return;
@@ -108,9 +155,9 @@ static void check_line(struct judge *j, const struct record *r, uint32_t number)
     j->m.state->lined_up_at = 0;
     for (uint32_t i = j->p->n_locks; i < j->p->n_locks + j->p->n_jobs; i++) {
         struct inv_job *job = judge_job(j, (uint16_t)i);
-        if (job->asked_record != 0 && is_open(j, i) && time_before(j->s, judge_offered_until(j, i), at))
+        if (job->asked_record != 0 && !job->lost && is_open(j, i) && time_before(j->s, judge_offered_until(j, i), at))
             lose(j, i, at);
-        job->asked_record = 0;
+        job->asked_record = job->lost ? job->asked_record : 0;
     }
 }
 
@@ -145,6 +192,38 @@ static void asked_table(struct judge *j, const struct record *r, uint32_t number
             nobody_got(j, r, number, row_resource(j->p, i), judge_process(j, r->object));
 }
 
+/* A statement has found no row, so it has passed over the jobs that wait in a table without leases. */
+static void passed_over(struct judge *j, const struct record *r, uint32_t number, const struct table_plan *t)
+{
+    uint16_t named = judge_resource(j, r);
+    for (uint32_t i = row_resource(j->p, t->first_row); i < row_resource(j->p, t->first_row + t->rows); i++) {
+        struct inv_job *job = judge_job(j, (uint16_t)i);
+        if ((named != NONE16 && named != i) || !is_open(j, i) || job->lost || !is_waiting(j, i) || own_lease(j, i) > 0)
+            continue;
+        uint64_t all = pickers(j->p, i, 0);
+        if (all == 0 || all == UINT64_MAX)
+            continue;
+        job->refused_by |= pickers(j->p, i, r->line);
+        if (job->refused_by != all || !record_has(r, REFUSES_CLAIM))
+            continue;
+        job->asked_record = number;
+        job->asker = judge_process(j, r->object);
+        lose(j, i, r->at);
+    }
+}
+
+/* With other values in its columns, a waiting job may suit a statement that has passed it over. */
+static void check_change(struct judge *j, const struct record *r, uint32_t number)
+{
+    uint16_t row = r->verb == V_CHANGES ? judge_named(j, r, CHANGES_OF) : judge_lock(j, r->object);
+    (void)number;
+    if (row == NONE16 || !is_queue_row(j->p, row) || !is_waiting(j, row))
+        return;
+    judge_job(j, row)->early = 0;
+    if (judge_job(j, row)->refused_by != 0)
+        judge_job_moves(judge_job(j, row));
+}
+
 static bool refuses_a_job(const struct judge *j, const struct record *r)
 {
     return r->field[REFUSES_VALUE] == j->p->error_name[ERR_REFUSED] && judge_resource(j, r) == NONE16;
@@ -156,18 +235,24 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     const struct judge_name *service = &j->names[r->actor];
     if (service->queue != NONE16 && (r->verb == V_QUEUES || refuses_a_job(j, r)))
         asked_queue(j, r, number, service->queue);
-    if (service->table == NONE16 || r->verb != V_REFUSES || !record_has(r, REFUSES_CLAIM))
+    if (service->table == NONE16 || r->verb != V_REFUSES)
         return;
-    judge_lease_seen(j, r, r->tag[REFUSES_CLAIM] == TAG_NS ? r->field[REFUSES_CLAIM] : 0);
-    asked_table(j, r, number, service->table);
+    if (record_has(r, REFUSES_CLAIM)) {
+        judge_lease_seen(j, r, r->tag[REFUSES_CLAIM] == TAG_NS ? r->field[REFUSES_CLAIM] : 0);
+        asked_table(j, r, number, service->table);
+    }
+    if (j->p->tables[service->table].kind == TABLE_QUEUE && r->field[REFUSES_VALUE] == j->p->error_name[ERR_REFUSED])
+        passed_over(j, r, number, &j->p->tables[service->table]);
 }
 
-/* A restarted worker asks for the row that still bears its name. */
-static void check_heir(struct judge *j, const struct record *r, uint32_t number)
+/* A restarted worker asks for the row that still bears its name, or a statement comes before a row is due. */
+static void check_speaker(struct judge *j, const struct record *r, uint32_t number)
 {
     (void)number;
     if (r->field[SPEAKS_FOR] == SPEAKS_IN_VAIN)
         nobody_got(j, r, j->m.state->latest, judge_lock(j, r->object), judge_process(j, r->actor));
+    else if (r->field[SPEAKS_FOR] == SPEAKS_TOO_EARLY && is_open(j, judge_lock(j, r->object)))
+        judge_job(j, judge_lock(j, r->object))->early = 1;
 }
 
 /* --- the end of a run --------------------------------------------------------------------------- */
@@ -201,8 +286,13 @@ static uint8_t why_undecided(const struct judge *j, uint32_t resource, bool come
 static void ends_open(struct judge *j, uint32_t resource, ns now, bool idle)
 {
     struct inv_job *job = judge_job(j, (uint16_t)resource);
+    if (job->early && !job->erased) {
+        job->undecided = 1 + WHY_NOT_DUE;
+        return;
+    }
     if (job->asked_record != 0) {
-        lose(j, resource, now);
+        violated_at_end(j, INV_NO_LOST_JOB, job->lost ? job->asked_at : now, job->asked_record,
+                        j->m.locks[resource].record, job->asker, resource_name(j->p, resource));
         return;
     }
     bool kept = !judge_free(&j->m.locks[resource]),
@@ -212,17 +302,44 @@ static void ends_open(struct judge *j, uint32_t resource, ns now, bool idle)
         job->undecided = 1 + why_undecided(j, resource, come, idle);
         return;
     }
-    job->lost = 1;
     violated_at_end(j, INV_NO_LOST_JOB, now, j->m.askers[client].record, j->m.locks[resource].record,
                     judge_client_node(j, client), resource_name(j->p, resource));
+}
+
+/* A side effect of the job makes up for a write that never came, but not the other way round. */
+static bool was_never_done(const struct inv_job *job)
+{
+    return job->done_record != 0 && job->owed != 0 && (job->deeds & (job->owed | DEED_EFFECT)) == 0;
+}
+
+/* The job that was asked for in vain first; NONE32: there is none. */
+static uint32_t first_lost(const struct judge *j)
+{
+    uint32_t first = NONE32, record = NONE32;
+    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++) {
+        const struct inv_job *job = judge_job(j, (uint16_t)i);
+        if (is_open(j, i) && job->lost && !job->early && job->asked_record < record) {
+            first = i;
+            record = job->asked_record;
+        }
+    }
+    return first;
 }
 
 /* idle: the time comes, since nothing else does. */
 static void at_end(struct judge *j, ns now, bool idle)
 {
-    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++)
+    uint32_t first = first_lost(j);
+    if (first != NONE32)
+        ends_open(j, first, now, idle);
+    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++) {
+        const struct inv_job *job = judge_job(j, (uint16_t)i);
         if (is_open(j, i))
             ends_open(j, i, now, idle);
+        else if (was_never_done(job) && !is_excused(j))
+            violated_at_end(j, INV_NO_LOST_JOB, now, job->done_record, 0, j->m.locks[i].holder.name,
+                            resource_name(j->p, i));
+    }
 }
 
 static uint32_t undecided(const struct judge *j, uint16_t resource)
@@ -230,13 +347,18 @@ static uint32_t undecided(const struct judge *j, uint16_t resource)
     return is_lock(j->p, resource) ? 0 : judge_job(j, resource)->undecided;
 }
 
+#define UNDONE " at {at}, but then died before the job's side effect or write"
+
 const struct rule rule_no_lost_job = {
     .needs = HAS_QUEUE | HAS_TABLE,
-    .hears = HEARS({V_QUEUES, check}, {V_REFUSES, check}, {V_SPEAKS, check_heir}),
+    .hears = HEARS({V_QUEUES, check}, {V_REFUSES, check}, {V_SPEAKS, check_speaker}, {V_CHANGES, check_change},
+                   {V_REVERTS, check_change}),
     .before_each = check_line,
     .at_end = at_end,
     .undecided = undecided,
     .result = "job {resource} was lost: it was not finished, and no worker got it",
     .says = SAYS(
+        {V_FINISHES, ANY_VERB, "{resource} is lost: {doer} finished it" UNDONE},
+        {V_RETURNS, ANY_VERB, "{resource} is lost: {doer} deleted it" UNDONE},
         {ANY_VERB, ANY_VERB, "{resource} is lost: [{asker} asked for a job and got none|{did}] at {at}" SAY_AFTER}),
 };

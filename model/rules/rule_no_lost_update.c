@@ -1,16 +1,70 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_no_lost_update.c - a write that uses what its thread read never overwrites a write by another thread after that
- * read.
+ * read. Threads that count in one `my.` variable and save it lose nothing, as long as their saves land in order.
  */
 #include "model/judge/rule.h"
+
+struct inv_save { /* the latest save of a count into a register or cell */
+    struct who process;
+    uint32_t version; /* that it makes; 0: there was none */
+    uint16_t variable, tally;
+    uint32_t contains; /* 1: it replaces an earlier save of the same count */
+};
+_Static_assert(sizeof(struct inv_save) == 16, "struct inv_save has no padding");
+
+static uint32_t n_saves(const struct model_plan *p) { return p->n_shared > 0 ? p->n_registers + p->n_cells : 0; }
+static size_t bytes(const struct model_plan *p) { return n_saves(p) * sizeof(struct inv_save); }
+static struct inv_save *saves(const struct judge *j) { return j->own[INV_NO_LOST_UPDATE]; }
+
+static void note_save(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    uint16_t reg = judge_register(j, r->object);
+    struct inv_save *was = &saves(j)[reg], is = {.version = j->m.registers[reg].version + 1};
+    is.process = (struct who){judge_process(j, r->actor), (uint16_t)r->field[SAVES_START]};
+    is.variable = (uint16_t)r->field[SAVES_VARIABLE];
+    is.tally = (uint16_t)r->field[SAVES_TALLY];
+    is.contains = was->version + 1 == is.version && same_who(was->process, is.process) &&
+                  was->variable == is.variable && was->tally <= is.tally;
+    *was = is;
+}
+
+/* After a restore, the numbers of versions are used again. */
+static void forget_save(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    if (n_saves(j->p) > 0 && record_has(r, REVERTS_VERSION))
+        saves(j)[judge_register(j, r->object)] = (struct inv_save){0};
+}
+
+/* Of the write that is being recorded. */
+static bool contains_last_write(const struct judge *j, const struct inv_register *reg)
+{
+    if (n_saves(j->p) == 0)
+        return false;
+    const struct inv_save *save = &saves(j)[reg - j->m.registers];
+    return save->contains && save->version == reg->version + 1;
+}
+
+static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    (void)now;
+    for (uint32_t i = 0; i < n_saves(j->p); i++) {
+        const struct inv_save *save = &saves(j)[i];
+        if (save->version != 0 && save->version == j->m.registers[i].version)
+            feed(h, FEED_RULE + INV_NO_LOST_UPDATE, i,
+                 both(as_who(as, save->process), (uint32_t)save->variable << 16 | save->tally));
+    }
+}
 
 /* Has another thread written since the version that this one read? */
 static void check(struct judge *j, const struct record *r, uint32_t write, name_id service,
                   const struct inv_register *reg, struct who who, int64_t read)
 {
     bool by_me = same_who(reg->who, who);
-    if ((by_me ? reg->other_version : reg->version) > read && !is_inner_line(j->p, r->line))
+    if ((by_me ? reg->other_version : reg->version) > read && !contains_last_write(j, reg) &&
+        !is_inner_line(j->p, r->line))
         violated(j, INV_NO_LOST_UPDATE, r, write, by_me ? reg->other_record : reg->record, judge_node(j, who), service);
 }
 
@@ -41,7 +95,9 @@ static void check_condition(struct judge *j, const struct record *r, uint32_t nu
 const struct rule rule_no_lost_update = {
     .needs = HAS_STORE | HAS_TABLE,
     .hears = HEARS({V_COMMITS, check_register}, {V_REMOVES, check_register}, {V_SETS, check_cell},
-                   {V_OVERWRITES, check_condition}),
+                   {V_OVERWRITES, check_condition}, {V_SAVES, note_save}, {V_REVERTS, forget_save}),
+    .bytes = bytes,
+    .digest = digest,
     .result = "{node} overwrote a change in {resource} that it had not seen",
     .says = SAYS({ANY_VERB, V_COMMITS, BASED "{b.writer} wrote at {b.at}"},
                  {ANY_VERB, V_REMOVES, BASED "{b.writer} deleted it at {b.at}"},

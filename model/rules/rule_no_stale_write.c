@@ -14,8 +14,9 @@ _Static_assert(sizeof(struct inv_mark) == 16, "struct inv_mark has no padding");
 struct inv_writer { /* one register or cell, and one resource: the latest grant that wrote there */
     uint32_t grant;
     uint32_t record;
+    uint32_t guarded; /* 1: some holder has written there before its release */
 };
-_Static_assert(sizeof(struct inv_writer) == 8, "struct inv_writer has no padding");
+_Static_assert(sizeof(struct inv_writer) == 12, "struct inv_writer has no padding");
 
 static uint32_t n_marks(const struct model_plan *p) { return p->n_stores * n_issuers(p); }
 /* The writers are many and seldom change, so their part of the state digest is kept up to date. */
@@ -32,8 +33,8 @@ static size_t bytes(const struct model_plan *p)
 static void set_writer(struct judge *j, struct inv_writer *w, struct inv_writer to)
 {
     uint32_t i = (uint32_t)(w - writers(j));
-    if (w->grant != to.grant)
-        *writers_hash(j) += hash_mix(both(i, to.grant)) - hash_mix(both(i, w->grant));
+    if (w->grant != to.grant || w->guarded != to.guarded)
+        *writers_hash(j) += hash_mix(both(2 * i + to.guarded, to.grant)) - hash_mix(both(2 * i + w->guarded, w->grant));
     *w = to;
 }
 
@@ -62,7 +63,8 @@ static void check_token(struct judge *j, const struct record *r, uint32_t number
         *mark = (struct inv_mark){token, number, 0};
 }
 
-/* A write without a token is stale where a later grant of the same lock or job has written. */
+/* A write without a token is stale where a later grant of the same lock or job has written. A place that is only
+ * ever written after a release is not one that the lock guards. */
 static void check_grant(struct judge *j, const struct record *r, uint32_t number)
 {
     (void)number;
@@ -71,9 +73,10 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
     uint16_t data = j->names[r->object].data, under = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
     ASSERT(data != NONE16);
     struct inv_writer *w = &writers(j)[data * n_resources(j->p) + under];
-    if (r->field[OVERWRITES_GRANT] >= w->grant)
-        set_writer(j, w, (struct inv_writer){(uint32_t)r->field[OVERWRITES_GRANT], j->m.state->latest});
-    else if (r->field[OVERWRITES_BLIND])
+    uint32_t grant = (uint32_t)r->field[OVERWRITES_GRANT], guarded = w->guarded || !r->field[OVERWRITES_RELEASED];
+    bool late = grant < w->grant;
+    set_writer(j, w, (struct inv_writer){late ? w->grant : grant, late ? w->record : j->m.state->latest, guarded});
+    if (late && guarded && r->field[OVERWRITES_BLIND])
         violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, judge_process(j, r->actor),
                  j->m.state->service);
 }
@@ -82,7 +85,7 @@ void inv_forget_writers(struct judge *j, name_id cell)
 {
     uint16_t data = j->names[cell].data;
     for (uint32_t i = 0; data != NONE16 && i < n_resources(j->p); i++)
-        set_writer(j, &writers(j)[data * n_resources(j->p) + i], (struct inv_writer){0, 0});
+        set_writer(j, &writers(j)[data * n_resources(j->p) + i], (struct inv_writer){0});
 }
 
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)

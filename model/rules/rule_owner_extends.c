@@ -10,7 +10,7 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
     struct who by = judge_doer(j, r);
     const struct inv_lock *l = judge_grant(j, r);
     bool nobody = judge_is_job(j, judge_resource(j, r)) && (!l->record || l->ended == INV_RELEASED);
-    if ((nobody || !same_who(by, record_grantee(r, T_START))) && !judge_for_holder(j, r))
+    if ((nobody || !same_who(by, record_grantee(r, T_START))) && !judge_for_holder(j, r) && !judge_by_forebear(j, r))
         violated(j, INV_OWNER_EXTENDS, r, number, judge_last_word(j, judge_resource(j, r)), by.name,
                  judge_lock_name(j, r));
 }

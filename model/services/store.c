@@ -20,6 +20,7 @@
 #include "model/world/gate_note.h"
 #include "model/world/holding.h"
 #include "model/world/service.h"
+#include "model/world/shared_count.h"
 
 struct store {
     struct m *m;
@@ -145,6 +146,9 @@ static void commit(struct store *w, uint16_t call)
     uint64_t *marks = marks_before(w, k->reg);
     if (!sim_before(w->m->s, w->thread, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client)))
         return;
+    struct value v = is_delete ? value_none() : (struct value){k->arg[ARG_VALUE], k->tag};
+    bool idle = k->about == NONE16 && holding_changes_nothing(w->m, k, (struct value){r->value, r->tag}, v);
+    shared_count_saved(w->m, k, w->m->p->registers[k->reg].name, 0);
     r->version++;
     r->exists = !is_delete;
     r->value = is_delete ? 0 : k->arg[ARG_VALUE];
@@ -153,7 +157,6 @@ static void commit(struct store *w, uint16_t call)
     if (is_delete && gate_lets(w->m, GATE_LASTING_FENCE, by_call(k), conjunct_bit(C_MARK_ALONE, any_seen(w, marks))))
         for (uint32_t i = 0; i < issuers(w); i++)
             marks[i] = 0;
-    struct value v = is_delete ? value_none() : (struct value){k->arg[ARG_VALUE], k->tag};
     struct value f[V_COMMITS_FIELDS] = {[COMMITS_TOKEN] = token_of(k),
                                         [COMMITS_KEY] = key_of(w, k->reg),
                                         [COMMITS_VALUE] = v,
@@ -165,7 +168,7 @@ static void commit(struct store *w, uint16_t call)
     record(w->m, w->process, w->plan->name, is_delete ? V_REMOVES : V_COMMITS, client_name(w->m, k->client), f,
            V_COMMITS_FIELDS, k->line);
     bool builds_on = k->flags & CALL_UNCHANGED && k->arg[ARG_BASED] == (int64_t)r->version - 1;
-    holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked, k->about == NONE16 && !builds_on);
+    holding_wrote(w->m, k, w->m->p->registers[k->reg].name, k->looked, k->about == NONE16 && !builds_on && !idle);
     k->reply[REPLY_VERSION] = r->version;
     call_answer(w->m, call, ANS_OK);
 }

@@ -9,7 +9,10 @@
  */
 #include "model/queries/expr.h"
 #include "model/tables/statement.h"
+#include "model/tables/transaction.h"
 #include "model/world/call.h"
+
+#define FAR_AHEAD (100 * NS_MAX)
 
 static const struct instr *step_of(const struct m *m, uint16_t call)
 {
@@ -134,7 +137,70 @@ bool row_grant_named(const struct m *m, uint16_t call, uint32_t row)
     return !same(m, client_identity(m, c->client), owner) && !signs_with(m, call, owner);
 }
 
+/* Whether a condition that leads to the step compares something with this value. */
+static bool is_tested_for(const struct m *m, const struct instr *k, struct value v)
+{
+    while (k->condition != 0) {
+        k -= k->condition;
+        for (const struct expr_op *op = &m->p->exprs[k->expr]; op->code != EX_END; op++)
+            if (op->code == EX_CONST && same(m, (struct value){op->imm, op->tag}, v))
+                return true;
+    }
+    return false;
+}
+
+/* Whether the step's transaction has locked the step's row with a read that asked for this state. */
+static bool is_locked_for(const struct m *m, const struct instr *k, uint16_t column, struct value state)
+{
+    for (const struct instr *read = k; read->flags & STEP_IN_TRANSACTION && read->op != OP_BEGIN; read--) {
+        bool same_row = k->job_var != NONE16 ? read->var == k->job_var
+                                             : k->row != NONE16 && read->row == k->row && read->handlers.n == 0;
+        const struct expr_op *x;
+        uint32_t cursor = 0;
+        while (reads_for_update(read) && same_row && (x = statement_compares(m->p, read, column, &cursor)) != NULL)
+            if (x->code == EX_CONST && same(m, (struct value){x->imm, x->tag}, state))
+                return true;
+    }
+    return false;
+}
+
 bool row_state_named(const struct m *m, uint16_t call, uint32_t row)
 {
-    return names(m, call, row, table_of(m, row)->state);
+    uint16_t column = table_of(m, row)->state;
+    struct value state = cell(m, row, column);
+    bool fresh = carried_looks(m, call)[column].version == m->cells[cell_at(m->p, row, column)].version + 1;
+    return names(m, call, row, column) || (fresh && is_tested_for(m, step_of(m, call), state)) ||
+           is_locked_for(m, step_of(m, call), column, state);
+}
+
+/* A time that the client sent along moves on like the server's. False: the statement has none. */
+static bool shift_captures(const struct m *m, uint16_t call, ns by)
+{
+    bool any = false;
+    for (uint32_t i = 0; i < m->p->statements[call_step(m, call)->statement].captures.n; i++) {
+        struct cell_value *c = &captured(m, call)[i];
+        any |= c->tag == TAG_NS;
+        c->v = c->tag == TAG_NS ? (ns)((uint64_t)c->v + (uint64_t)by) : c->v;
+    }
+    return any;
+}
+
+bool row_is_due_later(struct m *m, uint16_t call, uint32_t row)
+{
+    const struct call *c = &m->calls[call];
+    if (table_of(m, row)->kind != TABLE_QUEUE || !m->rows[row].exists || m->rows[row].held ||
+        (c->kind != REQ_UPDATE && c->kind != REQ_GET) || (c->reg != NONE16 && c->reg != row))
+        return false;
+    uint32_t where = m->p->statements[call_step(m, call)->statement].where;
+    struct expr_scope scope = {.first_cell = cell_at(m->p, row, 0), .call = call, .ahead = FAR_AHEAD};
+    struct value fits;
+    enum model_failure failure;
+    if (where == NONE32)
+        return false;
+    bool timed = shift_captures(m, call, FAR_AHEAD);
+    for (const struct expr_op *op = &m->p->exprs[where]; op->code != EX_END; op++)
+        timed |= op->code == EX_NOW;
+    bool later = timed && expr_on_server(m, &scope, where, &fits, &failure) && fits.tag == TAG_BOOL && fits.v != 0;
+    shift_captures(m, call, -FAR_AHEAD);
+    return later;
 }

@@ -7,6 +7,7 @@
 #include "model/tables/table_part.h"
 #include "model/world/call.h"
 #include "model/world/holding.h"
+#include "model/world/shared_count.h"
 
 /* --- what a row says --------------------------------------------------------------------------- */
 
@@ -293,6 +294,9 @@ void table_refuse(struct table *t, uint16_t call)
                                         [REFUSES_OF] = k->reg != NONE16 ? row_name(t, k->reg) : value_none()};
     record(t->m, t->process, t->plan->name, V_REFUSES, client_name(t->m, k->client), f, V_REFUSES_FIELDS, k->line);
     record_heirs(t, call);
+    for (uint32_t row = t->plan->first_row; row < t->plan->first_row + (uint32_t)t->plan->rows; row++)
+        if (row_is_due_later(t->m, call, row))
+            record_speaker(t, row, k, SPEAKS_TOO_EARLY);
     table_return_number(t, call);
     k->reply[REPLY_ERROR] = ERR_REFUSED;
     call_answer(t->m, call, ANS_REFUSED);
@@ -333,6 +337,9 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         uint32_t column = t->m->p->sets[statement->sets.first + i].column;
         uint32_t cell = first_cell(t, row) + column;
         struct cell_state *c = &t->m->cells[cell];
+        bool idle = k->kind == REQ_UPDATE && holding_changes_nothing(t->m, k, (struct value){c->v, c->tag},
+                                                                     column_after(after, (uint16_t)column));
+        shared_count_saved(t->m, k, t->m->p->cells[cell].name, column);
         c->v = after[column].v;
         c->tag = after[column].tag;
         c->version++;
@@ -347,7 +354,7 @@ static void set_cells(struct table *t, uint32_t row, uint16_t call)
         bool builds_on = from_itself || (statement->where != NONE32 && after[column].version == c->version);
         uint32_t looked = from_itself || after[column].version != 0 ? 0 : looked_at(t, call, column);
         if (!column_has_meaning(t->plan, column))
-            holding_wrote(t->m, k, t->m->p->cells[cell].name, looked, !builds_on);
+            holding_wrote(t->m, k, t->m->p->cells[cell].name, looked, !builds_on && !idle);
     }
 }
 

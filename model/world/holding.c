@@ -167,9 +167,16 @@ void holding_sign(struct m *m, struct call *k, uint16_t resource)
         if (g->grant == 0 || g->order < order || (resource != NONE16 && i != resource))
             continue;
         order = g->order;
-        k->under = i;
+        k->under = (uint8_t)i;
+        k->released = !g->held && !g->handed;
         k->grant = g->grant;
     }
+}
+
+/* A search leaves a time that nothing reads out of its digest, so no verdict may rest on two times being equal. */
+bool holding_changes_nothing(const struct m *m, const struct call *k, struct value was, struct value is)
+{
+    return k->grant != 0 && was.tag != TAG_NS && value_same(m->s, m->p, was, is);
 }
 
 void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t looked, bool blind)
@@ -182,6 +189,7 @@ void holding_wrote(struct m *m, const struct call *k, name_id source, uint32_t l
         [OVERWRITES_READ] = value_token((int64_t)looked - 1),
         [OVERWRITES_UNDER] = value_name(k->grant != 0 ? resource_name(m->p, k->under) : NONE16),
         [OVERWRITES_GRANT] = value_int(k->grant),
-        [OVERWRITES_BLIND] = {blind, TAG_BOOL}};
+        [OVERWRITES_BLIND] = {blind, TAG_BOOL},
+        [OVERWRITES_RELEASED] = {k->released, TAG_BOOL}};
     record(m, NONE16, client_name(m, k->client), V_OVERWRITES, source, f, V_OVERWRITES_FIELDS, k->line);
 }

@@ -48,9 +48,11 @@ struct call {
     uint32_t timer;   /* the client's: timeout or sending again; NONE32 */
     uint32_t line;
     /* Of a write, for the rules alone: no service looks at these. */
-    uint32_t looked; /* 1 + the version of the register that its conditions saw; 0: they saw none */
-    uint32_t grant;  /* which grant of `under` it speaks for, from 1; 0: none */
-    uint32_t under;  /* a resource */
+    uint32_t looked;  /* 1 + the version of the register that its conditions saw; 0: they saw none */
+    uint32_t grant;   /* which grant of `under` it speaks for, from 1; 0: none */
+    uint8_t under;    /* a resource */
+    uint8_t released; /* its thread had given that grant back */
+    uint16_t tally;   /* see shared_count.h */
     union {
         uint32_t issuer;     /* as the field `.issuer` has it; `about` is whose mark it meets */
         uint32_t wait_timer; /* of a statement with CALL_BLOCKED */
@@ -232,8 +234,8 @@ struct client_state {
     uint16_t voter; /* canvass: the next voter to ask */
     uint8_t stage;  /* enum stage */
     uint8_t in_handler;
-    uint8_t acting; /* an act was noted and not yet rested */
-    uint8_t spare;
+    uint8_t acting;        /* an act was noted and not yet rested */
+    uint8_t told;          /* 1 + the error of a loss that waits for the next step that can fail; 0: none */
     uint16_t acting_owner; /* client whose grants it acts under */
     uint16_t last_job;     /* 1 + the resource of the job or row that it was given last, 0: none */
     uint64_t acting_on;    /* bit a resource */
@@ -249,7 +251,7 @@ enum origin { ORIGIN_PLAIN, ORIGIN_ATTEMPT = 255 /* it differs between attempts:
 struct var_state {
     int64_t v;
     int64_t token;    /* `first.token`, or the mark a read saw; -1: none */
-    uint32_t version; /* `x.version`: of the register it was read from */
+    uint32_t version; /* `x.version`: of the register it was read from. Of a `my.` variable: see shared_count.h */
     uint8_t tag;
     uint8_t origin;    /* enum origin */
     uint16_t resource; /* 1 + the job or row that it stands for; 0: none */

@@ -162,7 +162,9 @@ const char *outcome_open_why(const struct undecided *u)
         [WHY_KEPT] = "its lease is still being renewed",
         [WHY_FAULT] = "a fault never ends",
         [WHY_HORIZON] = "the run ended too early to tell",
-        [WHY_TOO_MUCH] = "it would take too long to say"};
+        [WHY_TOO_MUCH] = "it would take too long to say",
+        [WHY_NOT_DUE] = "the job is not due yet",
+        [WHY_NO_WORKER] = "a job is waiting, but no worker is left to take it"};
     ASSERT(u->why < sizeof why / sizeof *why);
     return why[u->why];
 }

@@ -86,13 +86,77 @@ static void add_stop(struct stop *stop, const struct model_plan *p, const struct
         stop->node[stop->n++] = node;
 }
 
+/* The table's refusal that made a step fail. NULL: something else did. */
+static const struct record *refusal_of(const struct record *first, const struct record *failed)
+{
+    for (const struct record *r = failed; r-- > first;) {
+        if (r->verb == V_REFUSES && r->object == failed->actor)
+            return r;
+        if (r->actor == failed->actor && (r->verb == V_FAILED || r->verb == V_REQUIRES || r->verb == V_TAKES))
+            break;
+    }
+    return NULL;
+}
+
+/* A line of a protocol stands for several statements. */
+static bool made_refusal(const struct model_plan *p, const struct instr *k, const struct record *refusal)
+{
+    bool any_row = k->row == NONE16 && k->job_var == NONE16 && p->statements[k->statement].key == NONE32;
+    return refusal == NULL ||
+           (p->tables[k->table].name == refusal->actor && any_row == (refusal->tag[REFUSES_OF] == TAG_NONE));
+}
+
+/* Whether the WHERE has `COLUMN = VALUE` with a value of the client. */
+static bool asks_for_own(const struct model_plan *p, const struct instr *k)
+{
+    for (uint32_t column = 0; column < p->tables[k->table].columns; column++) {
+        const struct expr_op *x;
+        for (uint32_t cursor = 0; (x = statement_compares(p, k, column, &cursor)) != NULL;)
+            if (x->code == EX_CAPTURE)
+                return true;
+    }
+    return false;
+}
+
+/* Whether another thread had a row of that table locked when it refused. */
+static bool met_a_lock(const struct record *first, const struct record *refusal)
+{
+    for (const struct record *lock = refusal; lock-- > first;) {
+        if (lock->verb != V_LOCKS || lock->actor != refusal->actor || lock->object == refusal->object)
+            continue;
+        const struct record *r = lock;
+        while (r < refusal && (r->object != lock->object || (r->verb != V_APPLIES && r->verb != V_UNDOES)))
+            r++;
+        return r == refusal;
+    }
+    return false;
+}
+
+/* Whether a step only looked for something to do, and there was nothing: a claim, a sweep, or a read of any row. */
+static bool is_idle_poll(const struct model_plan *p, const struct record *first, const struct record *failed)
+{
+    const struct record *refusal = failed->object == p->error_name[ERR_REFUSED] ? refusal_of(first, failed) : NULL;
+    if (refusal == NULL || refusal->tag[REFUSES_OF] != TAG_NONE)
+        return false;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        if (k->line != failed->line || k->statement == NONE32 || !made_refusal(p, k, refusal))
+            continue;
+        if (k->mode == LOCKED_SKIP && met_a_lock(first, refusal))
+            return false;
+        if (k->op == OP_GET || statement_claims(p, k) || !asks_for_own(p, k))
+            return true;
+    }
+    return false;
+}
+
 /* Whether a step that failed was a write that its own condition held back. A claim that finds nothing is not, and
  * neither is a sweep: only a condition that uses a value of the client guards against being late. */
-static bool held_back(const struct model_plan *p, const struct record *r)
+static bool held_back(const struct model_plan *p, const struct record *first, const struct record *r)
 {
     for (uint32_t i = 0; i < p->n_code && r->object == p->error_name[ERR_REFUSED]; i++) {
         const struct instr *k = &p->code[i];
-        if (k->line != r->line || k->statement == NONE32 || statement_claims(p, k))
+        if (k->line != r->line || k->statement == NONE32 || statement_claims(p, k) ||
+            !made_refusal(p, k, refusal_of(first, r)))
             continue;
         for (uint32_t op = p->statements[k->statement].where; op != NONE32 && p->exprs[op].code != EX_END; op++)
             if (p->exprs[op].code == EX_CAPTURE)
@@ -145,7 +209,7 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
     const struct record *first = sim_trace(asked->sim, &n);
     for (const struct record *r = first; r < first + n; r++) {
         out->faults = out->faults || is_fault(first, r);
-        if (r->verb != V_GUARDS && r->verb != V_FAILED)
+        if (r->verb != V_GUARDS && (r->verb != V_FAILED || is_idle_poll(p, first, r)))
             continue;
         uint32_t gates = needed_at(s, p, r);
         bool bare = r->verb == V_GUARDS && (uint64_t)r->field[GUARDS_FAILS] == conjunct_bit(C_TOKEN_CARRIED, true);
@@ -155,7 +219,7 @@ static void read_stops(struct stops *out, const struct scenario *s, const struct
                          r->verb == V_FAILED ? why_failed(p, first, r)
                          : bare              ? "the store refused a write of {who} that had no token"
                                              : gate_did[g]);
-        if (r->verb == V_FAILED && held_back(p, r))
+        if (r->verb == V_FAILED && held_back(p, first, r))
             add_stop(&out->own, p, r, why_failed(p, first, r));
     }
 }
@@ -287,6 +351,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     if (unexplained && !out->stopped_early)
         reason_note_dead(out, r);
     reason_note_unjudged(out, r);
+    reason_note_harm(out, r);
     write_sentence(out, &stops, f, r);
 }
 

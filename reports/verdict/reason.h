@@ -37,7 +37,11 @@ void reason_json(struct text *t, const struct outcome_file *f, const struct run 
 void reason_read_trace(struct reason *out, const struct run *r);
 void reason_add_overlap(struct text *t, const struct run *r, const struct overlap *o);
 
+/* reason_harm.c: notes on harm that no rule counts, for a run that holds. */
+void reason_note_harm(struct reason *out, const struct run *r);
+
 /* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
+void reason_add_note(struct reason *out, struct text words); /* frees the words; without room it is left out */
 void reason_note_waiting(struct reason *out, const struct run *r);
 void reason_note_dead(struct reason *out, const struct run *r);
 void reason_note_unjudged(struct reason *out, const struct run *r);

@@ -9,8 +9,7 @@
 
 #define PROGRAMS_TOLD 3
 
-/* Frees the words. A note that has no room is left out. */
-static void add_note(struct reason *out, struct text words)
+void reason_add_note(struct reason *out, struct text words)
 {
     if (out->n_notes < NOTES_MAX)
         out->note[out->n_notes++] = words;
@@ -36,8 +35,8 @@ void reason_note_waiting(struct reason *out, const struct run *r)
                 k->line);
     }
     if (n > 0)
-        add_note(out, PHRASE("when the run ended at {:time}, {}[?, and {} more]", r->end_ns, who, n > PROGRAMS_TOLD,
-                             n - PROGRAMS_TOLD));
+        reason_add_note(out, PHRASE("when the run ended at {:time}, {}[?, and {} more]", r->end_ns, who,
+                                    n > PROGRAMS_TOLD, n - PROGRAMS_TOLD));
 }
 
 /* The failure that ended a program. NULL: it ended in another way, or not at all. */
@@ -64,8 +63,9 @@ void reason_note_dead(struct reason *out, const struct run *r)
         const struct record *e = fatal_error(r, i);
         if (e == NULL)
             continue;
-        add_note(out, PHRASE("{actor} ended at {at}, because line {} failed with `{object}` and nothing handled that",
-                             &r->c->sim, e, e->line));
+        reason_add_note(out,
+                        PHRASE("{actor} ended at {at}, because line {} failed with `{object}` and nothing handled that",
+                               &r->c->sim, e, e->line));
         n++;
     }
 }
@@ -88,13 +88,14 @@ void reason_note_unjudged(struct reason *out, const struct run *r)
         const struct own_line *l = &p->own_lines[i];
         with_lines |= UINT32_C(1) << l->rule;
         if (l->when == OWN_AFTER && !happened(r, &l->after))
-            add_note(out, PHRASE("line {} of the rule {} was never judged, because its `after` event did not happen",
-                                 l->line, rule_of(p, l->rule)->name));
+            reason_add_note(out,
+                            PHRASE("line {} of the rule {} was never judged, because its `after` event did not happen",
+                                   l->line, rule_of(p, l->rule)->name));
     }
     for (uint32_t rule = INVARIANTS; rule < n_rules(p); rule++)
         if (!(with_lines >> rule & 1))
-            add_note(out, PHRASE("the rule {} was never judged, because it has no line in this case",
-                                 rule_of(p, rule)->name));
+            reason_add_note(out, PHRASE("the rule {} was never judged, because it has no line in this case",
+                                        rule_of(p, rule)->name));
 }
 
 bool reason_checks_are_off(const struct model_plan *p)
@@ -121,9 +122,10 @@ void reason_note_check(struct reason *out, const struct run *asked)
     for (const struct record *e = first; e < first + n && !gate_on(&asked->model, GATE_LEASE_CHECK); e++) {
         if (e->verb != V_CHECKS || !lease_was_over(first, e))
             continue;
-        add_note(out, PHRASE("the `check` in line {} let {actor} pass at {at} without a valid lease, because `without "
-                             "lease-check` switches it off too; to check just once, read `boottime` and use `require`",
-                             &asked->c->sim, e, e->line));
+        reason_add_note(
+            out, PHRASE("the `check` in line {} let {actor} pass at {at} without a valid lease, because `without "
+                        "lease-check` switches it off too; to check just once, read `boottime` and use `require`",
+                        &asked->c->sim, e, e->line));
         return;
     }
 }

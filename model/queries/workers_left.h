@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * workers_left.h - whether a missed deadline only shows that the scenario has run out of workers.
+ */
+#ifndef FENCEPOST_MODEL_WORKERS_LEFT_H
+#define FENCEPOST_MODEL_WORKERS_LEFT_H
+
+#include "model/world/state.h"
+
+/* A job is free for the next worker, and nobody has asked for it in vain. But every program that asks for jobs or
+ * locks, or has side effects, has ended or crashed for good. */
+bool no_worker_is_left(const struct m *m, const struct judge *j);
+
+#endif
