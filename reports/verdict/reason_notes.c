@@ -116,6 +116,33 @@ static void read_of_node(const struct reading *k, const struct record *r, name_i
     }
 }
 
+/* Whether the first that the thread does after this pause or suspension is to fail, as it wakes. */
+static bool fails_on_waking(const struct reading *k, const struct record *freeze, name_id thread)
+{
+    const struct record *wake = NULL;
+    for (const struct record *r = freeze; r < k->records + k->n && (wake == NULL || r->at == wake->at); r++) {
+        if (wake == NULL && r->verb == V_RESUMES && r->actor == freeze->actor)
+            wake = r;
+        else if (r->actor == thread && (r->verb == V_FAILED || r->verb == V_RESTS))
+            return wake != NULL && r->verb == V_FAILED;
+    }
+    return false;
+}
+
+/* Such a thread has done its last work when it freezes. */
+static void read_freeze(const struct reading *k, const struct record *r)
+{
+    const struct sim_plan *plan = k->p->sim;
+    for (uint32_t i = 0; i < k->p->n_clients; i++) {
+        const struct thread_plan *thread = &plan->threads[k->p->clients[i].thread];
+        const struct process_plan *process = &plan->processes[thread->process];
+        bool hit = r->verb == V_SUSPENDS ? r->actor == plan->machines[process->machine].name
+                                         : r->actor == process->name || r->actor == thread->name;
+        if (hit && fails_on_waking(k, r, thread->name))
+            thread_ends(k, i, r->at);
+    }
+}
+
 static void read_record(struct reading *k, const struct record *r)
 {
     uint16_t client = k->names[r->actor].client;
@@ -128,6 +155,8 @@ static void read_record(struct reading *k, const struct record *r)
     case V_RESTS: step_ends(k, client, k->names[r->object].lock, r->at); break;
     case V_ACQUIRES: read_of_node(k, r, node_of(k->p, client)); break;
     case V_GRANTS: read_of_node(k, r, r->object); break; /* a row can be given to a node that did not ask */
+    case V_PAUSES:
+    case V_SUSPENDS: read_freeze(k, r); break;
     case V_CRASHES:
     case V_RESTARTS: read_of_node(k, r, r->actor); break;
     case V_FAILED: k->thread[client] = (struct thread_seen){.error = r->object, .failed = true}; break;
