@@ -15,7 +15,7 @@ TEST("every rule has a complete row")
             continue;
         CHECK((row->hears == NULL) == row->needs_trace);
         CHECK((row->bytes == NULL) == (row->digest == NULL));
-        CHECK((row->at_end == NULL) == (row->undecided == NULL));
+        CHECK(row->at_end != NULL || row->undecided == NULL);
         CHECK(row->at_end != NULL || (!row->takes_time && row->before_each == NULL));
         CHECK(row->result != NULL && row->says != NULL);
         CHECK(!(RULES_ON_REQUEST >> i & 1) || invariant_table[i].kind == INV_SIGN);

@@ -19,7 +19,7 @@ struct inv_act { /* one thread that acts */
     uint32_t overtaken; /* the first grant to another while it was frozen; 0: none */
     name_id by;         /* as the violation names what was granted */
     uint16_t woke;      /* 1: it has run again since that grant */
-    uint32_t spare;
+    uint32_t frozen;
 };
 _Static_assert(sizeof(struct inv_act) == 48, "struct inv_act has no padding");
 
@@ -28,9 +28,22 @@ static struct inv_act *acts(const struct judge *j) { return j->own[INV_SINGLE_AC
 
 static uint32_t act_rows(const struct judge *j) { return n_resources(j->p) * j->p->n_clients; }
 
-static bool runs(const struct judge *j, const struct inv_act *a)
+/* Whether a pause, a suspension or the end of one names the thread, its process or its machine. */
+static bool hits(const struct judge *j, const struct record *r, const struct inv_act *a)
 {
-    return sim_thread_runs(j->s, j->p->clients[j->names[a->thread].client].thread);
+    const struct sim_plan *sim = j->p->sim;
+    const struct thread_plan *thread = &sim->threads[j->p->clients[j->names[a->thread].client].thread];
+    if (r->verb != V_SUSPENDS && (r->actor == a->process || r->actor == thread->alone))
+        return true;
+    return r->verb != V_PAUSES && r->actor == sim->machines[sim->processes[thread->process].machine].name;
+}
+
+static void freezes(struct judge *j, const struct record *r, uint32_t number)
+{
+    (void)number;
+    for (struct inv_act *a = acts(j); a < acts(j) + act_rows(j); a++)
+        if (a->lock && hits(j, r, a))
+            a->frozen = 1;
 }
 
 static void went_on(struct judge *j, struct inv_act *a)
@@ -43,7 +56,10 @@ static void resumes(struct judge *j, const struct record *r, uint32_t number)
 {
     (void)number;
     for (struct inv_act *a = acts(j); a < acts(j) + act_rows(j); a++) {
-        if (!a->lock || !a->overtaken || a->woke || !runs(j, a))
+        if (!a->lock || !hits(j, r, a))
+            continue;
+        a->frozen = 0;
+        if (!a->overtaken || a->woke)
             continue;
         a->woke = 1;
         a->woke_at = r->at;
@@ -122,7 +138,7 @@ static void others_act(struct judge *j, const struct record *r, uint32_t number)
         bool own = a->process == r->object && a->token == record_token(r, ACTS_TOKEN);
         if (a->lock != lock + 1 || own)
             continue;
-        if (runs(j, a)) {
+        if (!a->frozen) {
             violated(j, INV_SINGLE_ACTOR, r, number, a->record, a->process, judge_resource_name(j, r));
         } else if (!a->overtaken) {
             a->overtaken = number;
@@ -141,16 +157,17 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
             feed(h, FEED_ACT, 0,
                  hash_mix((uint64_t)a->token) ^
                      ((uint64_t)as_name(as, a->thread) << 32 | (uint64_t)a->lock << 16 | as_name(as, a->process)));
-        if (a->lock && a->overtaken)
+        if (a->lock && (a->overtaken || a->frozen))
             feed(h, FEED_ACT, (uint32_t)as_name(as, a->thread) << 8 | a->lock,
-                 a->woke ? 1 + time_word_within(j->s, now - a->woke_at, 0, 1) : 0);
+                 both(a->frozen << 1 | (a->overtaken != 0), 0) +
+                     (a->woke ? 1 + time_word_within(j->s, now - a->woke_at, 0, 1) : 0));
     }
 }
 
 const struct rule rule_single_actor = {
     .hears = HEARS({V_ACTS, act_begins}, {V_RESTS, act_ends}, {V_GRANTS, others_act}, {V_CRASHES, crashes},
-                   {V_RESUMES, resumes}, {V_WORKS, does}, {V_WRITES, does}, {V_DELETES, does}, {V_EFFECTS, does},
-                   {V_REPEATS, does}),
+                   {V_PAUSES, freezes}, {V_SUSPENDS, freezes}, {V_RESUMES, resumes}, {V_WORKS, does}, {V_WRITES, does},
+                   {V_DELETES, does}, {V_EFFECTS, does}, {V_REPEATS, does}),
     .at_end = at_end,
     .bytes = bytes,
     .digest = digest,

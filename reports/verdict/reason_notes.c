@@ -137,7 +137,7 @@ static void read_freeze(const struct reading *k, const struct record *r)
         const struct thread_plan *thread = &plan->threads[k->p->clients[i].thread];
         const struct process_plan *process = &plan->processes[thread->process];
         bool hit = r->verb == V_SUSPENDS ? r->actor == plan->machines[process->machine].name
-                                         : r->actor == process->name || r->actor == thread->name;
+                                         : r->actor == process->name || r->actor == thread->alone;
         if (hit && fails_on_waking(k, r, thread->name))
             thread_ends(k, i, r->at);
     }
