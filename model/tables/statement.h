@@ -32,7 +32,7 @@ bool row_taken_by_namesake(const struct m *m, uint16_t call, uint32_t row);
 bool row_inherited(const struct m *m, uint16_t call, uint32_t row);
 /* Whether the WHERE names the current grant, by its token or by its owner. */
 bool row_grant_named(const struct m *m, uint16_t call, uint32_t row);
-/* Whether the WHERE asks for the state that the row is in, or the sender has looked for that state and is up to date. */
+/* Whether the WHERE asks for the state that the row is in, or the sender looked for that state and is up to date. */
 bool row_state_named(const struct m *m, uint16_t call, uint32_t row);
 /* Whether a refused statement would take this waiting job, once enough time has passed. */
 bool row_is_due_later(struct m *m, uint16_t call, uint32_t row);

@@ -47,7 +47,7 @@ static uint16_t count_in(const struct model_plan *p, const struct instr *k, uint
     return op->code == EX_SHARED && op[1].code == EX_END && is_counted_in(p, op->arg) ? op->arg : NONE16;
 }
 
-/* Statements may save different sets of counts. So that their tallies compare, each is over all counts of the process. */
+/* Statements may save different counts. So that their tallies compare, each is over all counts of the process. */
 void shared_count_sign(const struct m *m, struct call *c, const struct instr *k)
 {
     const struct model_plan *p = m->p;

@@ -2,10 +2,10 @@
  *
  * shared_count.h - threads that count in one `my.` variable and save it, as no-lost-update has to know them.
  *
- * After `let my.n = my.n + 1` the variable contains all that it held before, whichever thread put that there. So a later
- * save of it loses nothing of an earlier one. The variable's .version is the number of such steps. A write's *tally* is
- * 1 + that number at sending; 0: it saves no count. Once a `let` has replaced the count by something else, such as an
- * old copy, the variable is no count any more.
+ * After `let my.n = my.n + 1` the variable contains all that it held before, whichever thread put that there. So a
+ * later save of it loses nothing of an earlier one. The variable's .version is the number of such steps. A write's
+ * *tally* is 1 + that number at sending; 0: it saves no count. Once a `let` has replaced the count by something else,
+ * such as an old copy, the variable is no count any more.
  */
 #ifndef FENCEPOST_MODEL_SHARED_COUNT_H
 #define FENCEPOST_MODEL_SHARED_COUNT_H
