@@ -89,7 +89,7 @@ static struct fate fate_of(const struct trace *t, uint16_t job, ns end)
 static void note_jobs(struct reason *out, const struct trace *t, ns end)
 {
     bool told_given_up = false, told_stranded = false;
-    for (uint16_t job = (uint16_t)t->p->n_locks; job < n_resources(t->p); job++) {
+    for (uint16_t job = (uint16_t)t->p->n_locks; job < (uint16_t)n_resources(t->p); job++) {
         if (!is_job(t->p, job) && !is_queue_row(t->p, job))
             continue;
         struct fate f = fate_of(t, job, end);
