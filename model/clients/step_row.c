@@ -17,6 +17,7 @@
 #include "model/tables/transaction.h"
 #include "model/world/call.h"
 #include "model/world/holding.h"
+#include "model/world/shared_count.h"
 
 static uint16_t statement_verb(const struct instr *k)
 {
@@ -117,6 +118,7 @@ void act_statement(struct m *m, uint16_t client, const struct instr *k)
         return;
     c->arg[ARG_INSTR] = (int64_t)m->clients[client].pc;
     c->arg[ARG_SPEAKS] = -1;
+    shared_count_sign(m, c, k);
     if (step_joins_transaction(m->p, k))
         transaction_sends(m, client, call);
     if (k->op != OP_GET && m->p->tables[k->table].kind == TABLE_PLAIN) {
