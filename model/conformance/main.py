@@ -36,7 +36,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--seed", type=positive, required=True, help="of the first story; the others count on")
     parser.add_argument("--without", nargs="*", choices=KINDS, default=[], help="statements that the model lacks")
     parser.add_argument("--shrink", type=positive, help="shrink only so many differences, and keep the others whole")
-    parser.add_argument("--record", type=Path, help="write a choice of the stories to this file")
+    parser.add_argument("--record", type=Path, help="write a choice of the stories that agree to this file")
     return parser.parse_args()
 
 
@@ -63,13 +63,13 @@ def compare(server: Lockstep, model: Model, options: argparse.Namespace) -> bool
         for outcome, agrees in zip(outcomes, model.agrees(outcomes)):
             if agrees:
                 passed += 1
+                recorded += [outcome] if options.record else []
                 continue
             failed += 1
             small = shrink(outcome, difference) if failed <= (options.shrink or failed) else outcome
             file = options.out / f"story-{outcome.story.seed}.fence"
             file.write_text(scenario(small))
             print(f"differs: {file} ({len(small.turns)} steps)", flush=True)
-        recorded += outcomes if options.record else []
     if options.record:
         options.record.write_text(recording(recorded))
     reasons = "".join(f"\n  {count}: {reason}" for reason, count in sorted(left_out.items()))

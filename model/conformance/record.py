@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Chooses a few stories that together show each kind of statement. What the model makes of them plays no part."""
+"""Chooses a few stories that together show each kind of statement, for a test that needs no server."""
 from scenario import scenario
 from story import ENDS, Outcome
 
