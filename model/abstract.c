@@ -236,7 +236,7 @@ static inline uint64_t kind_of(const struct model_plan *p, uint32_t resource)
 static inline uint64_t thirds_left(const struct m *m, uint16_t client, uint32_t resource, const struct holding *g)
 {
     ns lease = is_row(m->p, resource) ? 0 : lease_of(m->p, resource);
-    ns left = g->deadline - client_clock(m, client, m->p->lease_clock);
+    ns left = g->deadline - client_clock(m, client, lease_clock(m->p, resource));
     ns third = lease / 3 + 1;
     return lease <= 0 || left <= 0 ? 0 : left > lease || left >= 2 * third ? 3 : left >= third ? 2 : 1;
 }

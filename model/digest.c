@@ -86,10 +86,10 @@ static inline uint64_t left(const struct m *m, uint16_t thread, int clock, ns de
 }
 
 /* How long ago a client's clock read this; what is older than every lease is alike, with the same exception. */
-static inline uint64_t age(const struct m *m, uint16_t client, ns then)
+static inline uint64_t age(const struct m *m, uint16_t client, uint32_t resource, ns then)
 {
-    ns ago = client_clock(m, client, m->p->lease_clock) - then;
-    return time_word_within(m->s, ago, INT64_MIN, set_back(m, m->p->lease_clock) ? INT64_MAX : m->longest);
+    ns ago = client_clock(m, client, lease_clock(m->p, resource)) - then;
+    return time_word_within(m->s, ago, INT64_MIN, set_back(m, lease_clock(m->p, resource)) ? INT64_MAX : m->longest);
 }
 
 static inline uint64_t both(uint32_t a, uint32_t b) { return (uint64_t)a << 32 | b; }
@@ -210,7 +210,7 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
                (uint64_t)as_client(m, c->client) << 48 | (uint64_t)c->service << 32 | (uint64_t)c->reg << 16 | c->about,
                (uint64_t)c->kind << 56 | (uint64_t)c->waiting << 48 | (uint64_t)c->serving << 40 |
                    (uint64_t)c->answer << 32 | (uint64_t)c->flags << 24 | (uint64_t)c->tag << 16 | c->start);
-    hash_word(&h, c->waiting || c->kind == REQ_BEAT ? age(m, c->client, c->first_sent) : 0);
+    hash_word(&h, c->waiting || c->kind == REQ_BEAT ? age(m, c->client, call_timed_by(m, c), c->first_sent) : 0);
     if (c->grant | c->looked | c->tally)
         hash_tagged(&h, both(c->tally, (uint32_t)c->released << 8 | c->under), both(c->grant, c->looked));
     hash_words(&h, argument(m, c, 0), argument(m, c, 1));
@@ -319,7 +319,8 @@ static void digest_voters(const struct m *m, uint32_t first, uint32_t n, int clo
         if (v->lease.holder != NONE16)
             hash_word(h, left(m, m->p->services[i].thread, clock, v->lease.until));
         if (v->lease.delayed)
-            hash_word(h, left(m, m->p->services[i].thread, m->p->lease_clock, v->lease.delay_until));
+            hash_word(
+                h, left(m, m->p->services[i].thread, lease_clock(m->p, m->p->services[i].lock), v->lease.delay_until));
     }
 }
 
@@ -343,7 +344,7 @@ static void digest_locks(struct m *m, struct hasher *h)
             hash_words(h, (uint64_t)l->lease.token, left(m, thread, (int)service_clock(m, i), l->lease.until));
         }
         if (l->lease.delayed)
-            hash_word(h, left(m, thread, p->lease_clock, l->lease.delay_until));
+            hash_word(h, left(m, thread, lease_clock(p, i), l->lease.delay_until));
         if (l->in_line) {
             struct line line = line_of_lock(m, (uint16_t)i);
             digest_line(m, &line, h);
@@ -479,15 +480,18 @@ static inline uint64_t holding_flags(const struct holding *g)
            (uint64_t)g->draining << 3 | (uint64_t)g->renewing << 2 | (uint64_t)g->canvassing << 1 | g->ever;
 }
 
-static void digest_renewal(const struct m *m, uint16_t client, const struct holding *g, struct hasher *h)
+static void digest_renewal(const struct m *m, uint16_t client, uint32_t resource, const struct holding *g,
+                           struct hasher *h)
 {
-    hash_words(h, age(m, client, g->sent), g->votes);
+    hash_words(h, age(m, client, resource, g->sent), g->votes);
     hash_words(h, g->refusals, g->voter);
 }
 
-static void digest_canvass(const struct m *m, uint16_t client, const struct holding *g, struct hasher *h)
+static void digest_canvass(const struct m *m, uint16_t client, uint32_t resource, const struct holding *g,
+                           struct hasher *h)
 {
-    hash_words(h, age(m, client, g->canvass_sent), left(m, client_thread(m, client), CLOCK_MONOTONIC, g->canvass_end));
+    hash_words(h, age(m, client, resource, g->canvass_sent),
+               left(m, client_thread(m, client), CLOCK_MONOTONIC, g->canvass_end));
     hash_words(h, g->canvass_votes, g->canvass_refusals);
 }
 
@@ -495,10 +499,10 @@ static void digest_canvass(const struct m *m, uint16_t client, const struct hold
  * counts. A keeper that begins just when the first would be due sends it at once. */
 static uint64_t beat_phase(const struct m *m, uint16_t client, uint32_t resource, const struct holding *g)
 {
-    ns rhythm = rhythm_of(m->p, resource), late = client_clock(m, client, m->p->lease_clock) - g->beat;
+    ns rhythm = rhythm_of(m->p, resource), late = client_clock(m, client, lease_clock(m->p, resource)) - g->beat;
     if (is_custom(m->p, resource))
         return time_word(m->s, late);
-    if (rhythm == 0 || set_back(m, m->p->lease_clock) || sim_lists_times(m->s))
+    if (rhythm == 0 || set_back(m, lease_clock(m->p, resource)) || sim_lists_times(m->s))
         return rhythm == 0 ? 0 : time_word(m->s, late);
     if (g->keeps)
         return late < 0 ? (uint64_t)late : (uint64_t)(late % rhythm);
@@ -510,7 +514,7 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
 {
     struct hasher h = {0, 0};
     uint16_t thread = client_thread(m, client);
-    int clock = m->p->lease_clock;
+    int clock = lease_clock(m->p, resource);
     bool lock = is_lock(m->p, resource);
     hash_word(&h, (uint64_t)g->token);
     hash_tagged(&h, g->handed, both(g->grant, g->given));
@@ -524,9 +528,9 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
     if ((g->held | g->keeps) && m->p->clients[client].keeper != NONE16 && !is_row(m->p, resource))
         hash_word(&h, beat_phase(m, client, resource, g));
     if (g->renewing)
-        digest_renewal(m, client, g, &h);
+        digest_renewal(m, client, resource, g, &h);
     if (g->canvassing)
-        digest_canvass(m, client, g, &h);
+        digest_canvass(m, client, resource, g, &h);
     return hash_mix(h.h);
 }
 

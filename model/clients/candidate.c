@@ -84,7 +84,7 @@ static bool canvass_ask(struct m *m, uint16_t client, const struct instr *k, str
         g->epoch = g->epoch_seen + 1;
         g->epoch_seen = g->epoch;
         g->canvass_votes = g->canvass_refusals = 0;
-        g->canvass_sent = client_clock(m, client, m->p->lease_clock);
+        g->canvass_sent = client_clock(m, client, lease_clock(m->p, k->lock));
         gate_clock_sends(m, client);
         g->canvass_end = client_clock(m, client, CLOCK_MONOTONIC) + m->p->locks[k->lock].ttl / 10;
         client_timer_set(m, client, T_CANVASS, CLOCK_MONOTONIC, g->canvass_end, TIMER_KEEPS);
@@ -210,7 +210,7 @@ static bool too_late(const struct m *m, uint16_t client, uint16_t lock, const st
     const struct lock_plan *plan = &m->p->locks[lock];
     uint16_t machine = thread_machine(m->s, client_thread(m, client));
     return clock_passed(m->s, machine, CLOCK_MONOTONIC, g->canvass_end) ||
-           clock_passed(m->s, machine, (enum clock_kind)m->p->lease_clock, g->canvass_sent + plan->ttl - plan->margin);
+           clock_passed(m->s, machine, lease_clock(m->p, lock), g->canvass_sent + plan->ttl - plan->margin);
 }
 
 /* A vote for a canvass that is over is given back; so is one that comes after the step was given up. A copy of one that

@@ -104,7 +104,7 @@ static const struct handler *find_handler(const struct m *m, struct ids rows, en
     return NULL;
 }
 
-static inline uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g);
+static inline uint64_t lease_fails(const struct m *m, uint16_t owner, uint16_t resource, const struct holding *g);
 
 /* The locks and jobs that the thread could act for, and whose lease is over: a bit each. */
 static uint64_t lost_leases(const struct m *m, uint16_t client)
@@ -349,18 +349,18 @@ static bool is_asked(const struct instr *k)
 static bool is_act(const struct instr *k) { return k->op != OP_CHECK && k->op != OP_COMPLETE; }
 
 /* What lease-check has against a step. Who holds nothing has no deadline. */
-static inline uint64_t lease_fails(const struct m *m, uint16_t owner, const struct holding *g)
+static inline uint64_t lease_fails(const struct m *m, uint16_t owner, uint16_t resource, const struct holding *g)
 {
     uint16_t machine = thread_machine(m->s, client_thread(m, owner));
-    bool late = g->held && clock_passed(m->s, machine, (enum clock_kind)m->p->lease_clock, g->deadline);
+    bool late = g->held && clock_passed(m->s, machine, lease_clock(m->p, resource), g->deadline);
     return conjunct_bit(C_HELD, !g->held) | conjunct_bit(C_NOT_LOST, g->held && g->lost) |
            conjunct_bit(C_IN_TIME, late);
 }
 
 /* What is left of the lease by its owner's clock: for the notes alone. */
-static ns lease_left(const struct m *m, uint16_t owner, const struct holding *g)
+static ns lease_left(const struct m *m, uint16_t owner, uint16_t resource)
 {
-    return g->deadline - client_clock(m, owner, m->p->lease_clock);
+    return holding_of(m, owner, resource)->deadline - client_clock(m, owner, lease_clock(m->p, resource));
 }
 
 /* lease-check, and drain-first's no to threads that come too late to a lock. A row's lease is its table's affair. */
@@ -373,7 +373,7 @@ static bool may_act(struct m *m, uint16_t client, uint16_t owner, uint64_t resou
         struct asked_by by = by_client(client, i);
         if (m->asides)
             gate_clock_asked(m, client, owner, i);
-        if (!gate_lets(m, GATE_LEASE_CHECK, by, lease_fails(m, owner, g)))
+        if (!gate_lets(m, GATE_LEASE_CHECK, by, lease_fails(m, owner, i, g)))
             return false;
         uint64_t drains = conjunct_bit(C_NOT_DRAINING, is_lock(m->p, i) && (g->draining || !g->held));
         if (!gate_lets(m, GATE_DRAIN_FIRST, by, drains))
@@ -389,7 +389,7 @@ static void note_work(struct m *m, uint16_t client, const struct instr *k, uint1
         if (k->op != OP_WORK || !(resources >> i & 1) || !holding_of(m, owner, i)->keeps)
             continue;
         gate_note(m, GATE_LEASE_COVERS_WORK, by_client(client, i),
-                  conjunct_bit(C_WORK_FITS, k->duration > lease_left(m, owner, holding_of(m, owner, i))));
+                  conjunct_bit(C_WORK_FITS, k->duration > lease_left(m, owner, i)));
     }
 }
 

@@ -17,7 +17,8 @@ void act_hold_while(struct m *m, uint16_t client, const struct instr *k)
     const struct session_handle *h = handle_of(m, client, k->count);
     ASSERT(m->sections[client].section == SECTION_ACQUIRE);
     if (h->number == 0 ||
-        (gate_acts(m, GATE_LEASE_CHECK) && !time_before(m->s, client_clock(m, client, m->p->lease_clock), h->deadline)))
+        (gate_acts(m, GATE_LEASE_CHECK) &&
+         !time_before(m->s, client_clock(m, client, lease_clock(m->p, m->p->opens[h->plan].lock)), h->deadline)))
         section_failed(m, client, ERR_REFUSED);
     else
         section_holds(m, client, k, 0, 0);

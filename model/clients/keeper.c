@@ -65,7 +65,7 @@ static void watchdog_at(struct m *m, uint16_t client, uint16_t resource, ns dead
 {
     struct holding *g = holding_of(m, client, resource);
     g->watchdog_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
-                                                        .clock = (uint8_t)m->p->lease_clock,
+                                                        .clock = (uint8_t)lease_clock(m->p, resource),
                                                         .kind = T_WATCHDOG,
                                                         .process_wide = 1,
                                                         .subject = resource,
@@ -92,7 +92,7 @@ static void beat_set(struct m *m, uint16_t client, uint16_t resource)
     struct holding *g = holding_of(m, client, resource);
     if (is_custom(m->p, resource) ? !m->p->locks[resource].renews : rhythm_of(m->p, resource) == 0)
         return;
-    g->beat_timer = keeper_timer_set(m, client, resource, T_BEAT, m->p->lease_clock, g->beat);
+    g->beat_timer = keeper_timer_set(m, client, resource, T_BEAT, lease_clock(m->p, resource), g->beat);
 }
 
 /* The next beat that lies ahead: beats missed in a pause are not made up for. */
@@ -100,7 +100,7 @@ static void next_beat(struct m *m, uint16_t client, uint16_t resource)
 {
     struct holding *g = holding_of(m, client, resource);
     ns rhythm = rhythm_of(m->p, resource);
-    ns late = client_clock(m, client, m->p->lease_clock) - g->beat;
+    ns late = client_clock(m, client, lease_clock(m->p, resource)) - g->beat;
     g->beat += rhythm;
     if (!time_before(m->s, late, rhythm))
         g->beat += time_units(m->s, late, rhythm) * rhythm;
@@ -117,7 +117,7 @@ void keeper_start(struct m *m, uint16_t client, uint16_t resource)
     bool custom = is_custom(m->p, resource);
     ns rhythm = custom ? hold_of(m, client, resource)->rhythm : rhythm_of(m->p, resource);
     g->beat += rhythm; /* client_acquired() left the moment of the grant there */
-    ns late = client_clock(m, client, m->p->lease_clock) - g->beat;
+    ns late = client_clock(m, client, lease_clock(m->p, resource)) - g->beat;
     if (rhythm > 0 && time_before(m->s, 0, late))
         g->beat += custom ? late : (time_units(m->s, late, rhythm) + 1) * rhythm;
     beat_set(m, client, resource);
@@ -260,7 +260,7 @@ static void renew_custom(struct m *m, uint16_t client, uint16_t lock)
     uint16_t keeper = keeper_of(m, client);
     struct value f = shown_token(m, lock, g->token);
     g->renewing = 1;
-    g->sent = client_clock(m, client, m->p->lease_clock);
+    g->sent = client_clock(m, client, lease_clock(m->p, lock));
     if (round_of(m, lock) > 0 && g->watchdog_timer == NONE32)
         watchdog_at(m, client, lock, g->sent + round_of(m, lock));
     record(m, client_process(m, client), client_name(m, keeper), V_RENEWS, m->p->locks[lock].name, &f, 1, 0);
@@ -285,7 +285,7 @@ static void beat(struct m *m, uint16_t client, uint16_t resource, ns due)
         return; /* the one before is still being sent again */
     g->renewing = 1;
     g->votes = g->refusals = 0;
-    g->sent = client_clock(m, client, m->p->lease_clock);
+    g->sent = client_clock(m, client, lease_clock(m->p, resource));
     gate_clock_sends(m, keeper_of(m, client));
     renew_send(m, client, resource);
 }
@@ -408,7 +408,7 @@ static void beat_after(struct m *m, uint16_t client, uint16_t lock, ns pause)
     struct holding *g = holding_of(m, client, lock);
     ASSERT(g->keeps && !g->renewing);
     timer_stop(m, &g->beat_timer);
-    g->beat = client_clock(m, client, m->p->lease_clock) + pause;
+    g->beat = client_clock(m, client, lease_clock(m->p, lock)) + pause;
     beat_set(m, client, lock);
 }
 

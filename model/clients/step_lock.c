@@ -32,7 +32,7 @@ void grant_arrived(struct m *m, uint16_t client, uint16_t resource, int64_t toke
     gate_clock_got(m, client, client, resource);
     keeper_end(m, client, resource);
     holding_acquired(m, client, resource, token, first_sent, rests_on);
-    holding_of(m, client, resource)->beat = client_clock(m, client, m->p->lease_clock);
+    holding_of(m, client, resource)->beat = client_clock(m, client, lease_clock(m->p, resource));
 }
 
 void client_acquired(struct m *m, uint16_t client, uint16_t lock, int64_t token, ns first_sent, uint64_t rests_on)

@@ -53,7 +53,7 @@ void act_open(struct m *m, uint16_t client, const struct instr *k)
     uint16_t call = client_call(m, client, server->service, REQ_OPEN);
     if (call == NONE16)
         return;
-    m->calls[call].arg[ARG_OPEN] = k->count;
+    call_for_open(m, &m->calls[call], k->count);
     client_send(m, client, V_OPENS, server->name, NULL, 0, REQUEST_TIMEOUT_NS);
 }
 
@@ -61,7 +61,7 @@ void act_open(struct m *m, uint16_t client, const struct instr *k)
 static ns trusted_until(const struct m *m, const struct call *k, const struct open_plan *plan)
 {
     bool from_answer = plan->traits & OPEN_FROM_ANSWER;
-    return (from_answer ? client_clock(m, k->client, m->p->lease_clock) : k->first_sent) + plan->trust;
+    return (from_answer ? client_clock(m, k->client, lease_clock(m->p, plan->lock)) : k->first_sent) + plan->trust;
 }
 
 void open_answered(struct m *m, uint16_t client, const struct message *msg)
@@ -124,7 +124,7 @@ static void beat_at(struct m *m, uint16_t client, struct session_handle *h, ns t
 {
     ASSERT(h->keeps && m->p->clients[client].keeper != NONE16);
     h->beat_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, m->p->clients[client].keeper),
-                                                    .clock = (uint8_t)m->p->lease_clock,
+                                                    .clock = (uint8_t)lease_clock(m->p, m->p->opens[h->plan].lock),
                                                     .kind = T_SESSION_BEAT,
                                                     .subject = h->plan,
                                                     .deadline = time});
@@ -135,12 +135,13 @@ static void watch(struct m *m, uint16_t client, struct session_handle *h)
     ASSERT(h->keeps);
     timer_stop(m, &h->watchdog_timer);
     if (gate_acts(m, GATE_STOP_ON_LOSS))
-        h->watchdog_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
-                                                            .clock = (uint8_t)m->p->lease_clock,
-                                                            .kind = T_SESSION_WATCHDOG,
-                                                            .process_wide = 1,
-                                                            .subject = h->plan,
-                                                            .deadline = h->deadline});
+        h->watchdog_timer = timer_set(m->s,
+                                      &(struct timer){.thread = client_thread(m, client),
+                                                      .clock = (uint8_t)lease_clock(m->p, m->p->opens[h->plan].lock),
+                                                      .kind = T_SESSION_WATCHDOG,
+                                                      .process_wide = 1,
+                                                      .subject = h->plan,
+                                                      .deadline = h->deadline});
 }
 
 void handle_keep(struct m *m, uint16_t client, struct session_handle *h)
@@ -244,10 +245,11 @@ void beat_answered(struct m *m, const struct message *msg)
 
 void handles_digest(const struct m *m, uint16_t client, struct hasher *h)
 {
-    ns now = client_clock(m, client, m->p->lease_clock);
     for (uint32_t i = 0; i < m->p->n_opens; i++) {
         const struct session_handle *handle = handle_of(m, client, (uint16_t)i);
-        ns over = m->p->lease_clock == CLOCK_WALL ? INT64_MIN : 0; /* a wall clock can go back */
+        enum clock_kind clock = lease_clock(m->p, m->p->opens[handle->plan].lock);
+        ns now = client_clock(m, client, clock);
+        ns over = clock == CLOCK_WALL ? INT64_MIN : 0; /* a wall clock can go back */
         hash_word(h, (uint64_t)handle->number << 32 | (uint64_t)handle->plan << 16 | handle->keeps);
         if (m->p->opens[i].traits & OPEN_COUNTED)
             hash_word(h, time_word(m->s, handle->again));

@@ -623,11 +623,31 @@ static inline bool expires_by_own_wall(const struct model_plan *p, uint32_t reso
 {
     return is_lock(p, resource) && lock_services[p->locks[resource].row].by_own_wall;
 }
+/* NONE16: it is no lock server and no voter. */
+static inline uint16_t lock_of_service(const struct model_plan *p, uint16_t service)
+{
+    uint32_t kind = service == NONE16 ? ACTOR_CLIENT : p->actor_of[p->services[service].thread].kind;
+    return kind == ACTOR_CENTRAL || kind == ACTOR_VOTER ? p->services[service].lock : NONE16;
+}
+static inline uint32_t lacks_of(const struct model_plan *p, uint32_t resource)
+{
+    return is_lock(p, resource) ? (uint32_t)p->locks[resource].lacks : 0;
+}
+/* Whether the gate is on for this lock, job or row. The model asks gate_acts_for() of state.h. */
+static inline bool gate_on_for(const struct model_plan *p, enum gate g, uint32_t resource)
+{
+    return !((p->off_for_all | (p->off_for_some & lacks_of(p, resource))) >> g & 1);
+}
+/* The clock on which a client measures this lease. NONE16: one that belongs to no lock. */
+static inline enum clock_kind lease_clock(const struct model_plan *p, uint32_t resource)
+{
+    return (enum clock_kind)(lacks_of(p, resource) >> GATE_SAFE_CLOCK & 1 ? p->lacking_clock : p->lease_clock);
+}
 /* The clock on which the service ends the lease of a lock, a job or a row. */
 static inline enum clock_kind judging_clock(const struct model_plan *p, uint32_t resource)
 {
     bool by_wall = is_row(p, resource) || expires_by_own_wall(p, resource) || p->off_for_all >> GATE_ONE_CLOCK & 1;
-    return by_wall ? CLOCK_WALL : (enum clock_kind)p->lease_clock;
+    return by_wall ? CLOCK_WALL : lease_clock(p, resource);
 }
 
 /* A row of a table that is `as queue`: a job. */
@@ -693,3 +713,4 @@ static inline bool is_spare_row(const struct model_plan *p, uint32_t row)
 uint32_t transaction_end(const struct model_plan *p, uint32_t pc); /* behind the block around this step */
 
 #endif
+uint16_t lacking_clock; /* the same, for a lock that lacks safe-clock: see lease_clock() */

@@ -197,7 +197,7 @@ static void central_crashed(struct m *m, uint16_t service, enum losing losing)
     central_open(&c, m, service);
     uint16_t holder = c.l->lease.holder;
     line_forget(&c.line);
-    if (!grants_survive(m, losing))
+    if (!grants_survive(m, service, losing))
         c.l->lease.delayed = 0;
     lock_lease_crashed(&c.g, losing, holder != NONE16);
     if (c.plan->tokenless) /* the count stands for the clients' random values, which no crash can repeat */

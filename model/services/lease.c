@@ -102,7 +102,7 @@ static const struct lock_plan *lock_of(const struct grantor *g)
     return &g->m->p->locks[g->resource];
 }
 
-static enum clock_kind delay_clock(const struct grantor *g) { return (enum clock_kind)g->m->p->lease_clock; }
+static enum clock_kind delay_clock(const struct grantor *g) { return lease_clock(g->m->p, g->resource); }
 
 /* The lapse timer keeps running: the rules still need it. */
 static void forget_holder(struct lease *l)
@@ -245,7 +245,7 @@ enum lease_result lock_lease_serve(const struct grantor *g, uint16_t call)
 void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promised)
 {
     struct lease *l = g->lease;
-    bool lost_disk = losing == LOSING_EVERYTHING, durable = grants_survive(g->m, losing);
+    bool lost_disk = losing == LOSING_EVERYTHING, durable = grants_survive(g->m, g->service, losing);
     gate_note(g->m, GATE_DURABLE_GRANT, by_service(g->service, l->holder),
               conjunct_bit(lost_disk ? C_WAITED_OUT : C_ON_DISK, promised));
     l->expiry_timer = NONE32;
@@ -253,8 +253,7 @@ void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promis
         forget_holder(l);
         l->token = 0;
     }
-    if (lost_disk &&
-        gate_acts(g->m, GATE_DURABLE_GRANT)) { /* it cannot know what it promised, so it waits a whole lease */
+    if (lost_disk && syncs_grants(g->m, g->service)) { /* it cannot know what it promised, so it waits a whole lease */
         l->delayed = 1;
         l->delay_until = FROM_THE_RESTART;
     }

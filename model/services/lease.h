@@ -11,6 +11,7 @@
 #ifndef FENCEPOST_MODEL_LEASE_H
 #define FENCEPOST_MODEL_LEASE_H
 
+#include "model/world/call.h"
 #include "model/world/gate_note.h"
 #include "model/world/service.h"
 
@@ -76,9 +77,9 @@ bool lock_lease_timer(const struct grantor *g, const struct timer *t);
 void lock_lease_crashed(const struct grantor *g, enum losing losing, bool promised);
 void lock_lease_restarted(struct m *m, uint16_t service);
 
-static inline bool grants_survive(const struct m *m, enum losing losing)
+static inline bool grants_survive(const struct m *m, uint16_t service, enum losing losing)
 {
-    return gate_acts(m, GATE_DURABLE_GRANT) && losing != LOSING_EVERYTHING;
+    return syncs_grants(m, service) && losing != LOSING_EVERYTHING;
 }
 static inline bool tokens_survive(const struct m *m, enum losing losing)
 {

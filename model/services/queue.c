@@ -614,7 +614,7 @@ static void job_crashed(struct queue *q, uint32_t i, enum losing losing)
     struct job_state *job = job_at(q, i);
     job->lease.expiry_timer = NONE32;
     note_crash(q, job, losing);
-    if (!grants_survive(q->m, losing)) {
+    if (!grants_survive(q->m, q->service, losing)) {
         if (job->phase != JOB_ABSENT)
             job->phase = losing == LOSING_EVERYTHING ? JOB_ABSENT : JOB_WAITING;
         job->lease.holder = job->finisher = NONE16;
@@ -632,7 +632,7 @@ static void queue_crashed(struct m *m, uint16_t service, enum losing losing)
     line_forget(&q.line);
     for (uint32_t i = 0; i < q.plan->jobs; i++)
         job_crashed(&q, i, losing);
-    call_forget_served(m, service, !grants_survive(m, losing));
+    call_forget_served(m, service, !grants_survive(m, service, losing));
 }
 
 static void queue_restarted(struct m *m, uint16_t service)

@@ -112,7 +112,7 @@ static void voter_crashed(struct m *m, uint16_t service, enum losing losing)
     lock_lease_crashed(&w, losing, holder != NONE16 && !lease_is_over(&w));
     if (losing != LOSING_EVERYTHING)
         gate_note(m, GATE_MONOTONIC_TOKEN, by_service(service, holder), conjunct_bit(C_COUNT_KEPT, v->promised > 0));
-    if (!grants_survive(m, losing))
+    if (!grants_survive(m, service, losing))
         v->voted = NONE16;
     if (!tokens_survive(m, losing))
         v->promised = 0;

@@ -271,7 +271,7 @@ uint16_t beat_new(struct m *m, uint16_t keeper, const struct session_handle *h)
     uint16_t call = call_new(m, keeper, m->p->servers[m->p->opens[h->plan].server].service, REQ_BEAT, 0);
     if (call != NONE16) {
         m->calls[call].arg[ARG_SESSION] = h->number;
-        m->calls[call].arg[ARG_OPEN] = h->plan;
+        call_for_open(m, &m->calls[call], h->plan);
     }
     return call;
 }

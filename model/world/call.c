@@ -76,7 +76,7 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
     c->line = line;
     c->waiting = 1;
     m->clients[client].may_await |= UINT64_C(1) << i % 64;
-    c->first_sent = client_clock(m, client, m->p->lease_clock);
+    c->first_sent = client_clock(m, client, lease_clock(m->p, lock_of_service(m->p, service)));
     if (kind == REQ_ASK || kind == REQ_CLAIM || (kind == REQ_HEARTBEAT && principal(m, client) == client))
         gate_clock_sends(m, client);
     return (uint16_t)i;
@@ -207,7 +207,7 @@ void call_serve_later(struct m *m, uint16_t call, bool sync)
 static bool needs_sync(const struct m *m, const struct call *c)
 {
     uint8_t sync = request_table[c->kind].sync;
-    return sync == SYNC_ALWAYS || (sync == SYNC_DURABLE && gate_acts(m, GATE_DURABLE_GRANT));
+    return sync == SYNC_ALWAYS || (sync == SYNC_DURABLE && syncs_grants(m, c->service));
 }
 
 static void ping_arrived(struct m *m, uint16_t call, uint16_t thread)

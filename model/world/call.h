@@ -40,4 +40,24 @@ static inline uint64_t digest_call_name(const struct m *m, uint16_t call)
     return call == NONE16 ? NONE16 : m->call_name[call];
 }
 
+/* The lock on whose lease_clock() the call's `first_sent` was read. NONE16: none. */
+static inline uint16_t call_timed_by(const struct m *m, const struct call *c)
+{
+    if (c->kind == REQ_OPEN || c->kind == REQ_BEAT)
+        return m->p->opens[c->arg[ARG_OPEN]].lock;
+    return lock_of_service(m->p, c->service);
+}
+
+/* Ties a new `open` or beat to its line of the plan. */
+static inline void call_for_open(struct m *m, struct call *c, uint16_t open)
+{
+    c->arg[ARG_OPEN] = open;
+    c->first_sent = client_clock(m, c->client, lease_clock(m->p, call_timed_by(m, c)));
+}
+
+static inline bool syncs_grants(const struct m *m, uint16_t service)
+{
+    return gate_acts_for(m, GATE_DURABLE_GRANT, lacks_of(m->p, lock_of_service(m->p, service)));
+}
+
 #endif

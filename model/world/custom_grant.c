@@ -27,7 +27,7 @@ static struct value token_of(const struct m *m, uint16_t client, uint16_t lock)
 void hold_trust(struct m *m, uint16_t client, uint16_t lock, ns length)
 {
     const struct lock_plan *plan = &m->p->locks[lock];
-    holding_of(m, client, lock)->deadline = client_clock(m, client, m->p->lease_clock) + length;
+    holding_of(m, client, lock)->deadline = client_clock(m, client, lease_clock(m->p, lock)) + length;
     if (m->p->clients[client].keeper == NONE16)
         return;
     ns whole = plan->holds_late && !time_before(m->s, 0, length) ? plan->ttl : length;
@@ -48,7 +48,7 @@ static void run_for(struct m *m, uint16_t client, uint16_t lock, ns length)
     hold_trust(m, client, lock, length);
     h->running = 1;
     h->timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
-                                               .clock = (uint8_t)m->p->lease_clock,
+                                               .clock = (uint8_t)lease_clock(m->p, lock),
                                                .flags = TIMER_OBSERVER,
                                                .kind = T_HOLD,
                                                .subject = lock,

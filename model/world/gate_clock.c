@@ -58,10 +58,12 @@ void gate_clock_gives(struct m *m, uint16_t service, uint32_t resource)
 }
 
 /* `left` by the clock that the lease is measured on, and what the others make of it. */
-static uint64_t other_words(const struct m *m, const struct clock_gap *then, struct clock_gap now, ns left)
+static uint64_t other_words(const struct m *m, uint32_t resource, const struct clock_gap *then, struct clock_gap now,
+                            ns left)
 {
     ns stood = now.monotonic - then->monotonic, stepped = now.wall - then->wall;
-    bool on = gate_acts(m, GATE_SAFE_CLOCK), by_wall = m->p->lease_clock == CLOCK_WALL;
+    bool on = gate_acts_for(m, GATE_SAFE_CLOCK, lacks_of(m->p, resource)),
+         by_wall = lease_clock(m->p, resource) == CLOCK_WALL;
     ns boottime = on ? left : left + (by_wall ? stepped : stood);
     bool over = boottime <= 0;
     bool monotonic_errs = (boottime - stood <= 0) != over, wall_errs = (boottime - stepped <= 0) != over;
@@ -74,9 +76,9 @@ void gate_clock_asked(struct m *m, uint16_t client, uint16_t owner, uint16_t res
     const struct holding *g = holding_of(m, owner, resource);
     if (!m->asides || !gate_acts(m, GATE_LEASE_CHECK) || !g->held || g->lost || g->deadline == NS_NEVER)
         return;
-    ns left = g->deadline - client_clock(m, owner, m->p->lease_clock);
+    ns left = g->deadline - client_clock(m, owner, lease_clock(m->p, resource));
     gate_note(m, GATE_SAFE_CLOCK, by_client(client, resource),
-              other_words(m, gap_got(m, owner, resource), gap_now(m, client_thread(m, owner)), left));
+              other_words(m, resource, gap_got(m, owner, resource), gap_now(m, client_thread(m, owner)), left));
 }
 
 void gate_clock_judged(struct m *m, uint16_t service, uint32_t resource, ns until)
@@ -87,5 +89,5 @@ void gate_clock_judged(struct m *m, uint16_t service, uint32_t resource, ns unti
     uint16_t thread = m->p->services[service].thread;
     ns left = until - thread_clock(m->s, thread, service_clock(m, resource));
     gate_note(m, GATE_SAFE_CLOCK, by_service(service, NONE16),
-              other_words(m, gap_given(m, service, resource), gap_now(m, thread), left));
+              other_words(m, resource, gap_given(m, service, resource), gap_now(m, thread), left));
 }

@@ -39,7 +39,7 @@ static inline void gate_note(struct m *m, enum gate gate, struct asked_by by, ui
 static inline bool gate_lets(struct m *m, enum gate gate, struct asked_by by, uint64_t fails)
 {
     gate_note(m, gate, by, fails);
-    return fails == 0 || !gate_acts(m, gate);
+    return fails == 0 || !gate_acts_for(m, gate, lacks_of(m->p, by.resource));
 }
 bool same_identity(const struct m *m, uint16_t client_a, uint16_t client_b); /* without fresh-identity */
 /* fresh-identity, where the caller goes by the name that a grant (of this client, in this start) was given to. */

@@ -16,8 +16,6 @@
 
 #include "model/world/custom_grant.h"
 
-static int lease_clock(const struct m *m) { return m->p->lease_clock; }
-
 static void note_belief(struct m *m, uint16_t client, uint16_t resource, struct holding *g, bool believes)
 {
     if (g->believed == believes)
@@ -34,7 +32,7 @@ bool holding_valid(const struct m *m, uint16_t client, uint16_t resource)
     if (!g->held || g->lost)
         return false;
     return !gate_acts(m, GATE_LEASE_CHECK) || !clock_passed(m->s, thread_machine(m->s, client_thread(m, client)),
-                                                            (enum clock_kind)lease_clock(m), g->deadline);
+                                                            lease_clock(m->p, resource), g->deadline);
 }
 
 static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct holding *g)
@@ -49,7 +47,7 @@ static void watch_belief(struct m *m, uint16_t client, uint16_t resource, struct
     note_belief(m, client, resource, g, true);
     if (gate_acts(m, GATE_LEASE_CHECK) && g->deadline != NS_NEVER)
         g->belief_timer = timer_set(m->s, &(struct timer){.thread = client_thread(m, client),
-                                                          .clock = (uint8_t)lease_clock(m),
+                                                          .clock = (uint8_t)lease_clock(m->p, resource),
                                                           .flags = TIMER_OBSERVER,
                                                           .kind = T_BELIEF,
                                                           .subject = resource,

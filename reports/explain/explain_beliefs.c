@@ -54,10 +54,15 @@ static ns whole_ms(ns at) { return at / NS_PER_MS * NS_PER_MS; }
 
 static struct text *sentence(struct believing *b) { return telling_sentence(b->k, TOLD_BELIEFS, NULL); }
 
+static enum clock_kind clock_of(const struct history *h, const struct span *bar)
+{
+    return lease_clock(h->plan, h->names[bar->of].resource);
+}
+
 /* What the node's lease clock read. A wall clock counts from midnight: 12:00:05.003. */
 static struct text reading(const struct history *h, const struct span *bar, ns at)
 {
-    enum clock_kind clock = (enum clock_kind)h->plan->lease_clock;
+    enum clock_kind clock = clock_of(h, bar);
     ns read = history_clock(h, h->lanes[bar->lane].machine, clock, at, h->n_records);
     if (clock != CLOCK_WALL || read < 0)
         return PHRASE("{:time}", whole_ms(read));
@@ -97,7 +102,7 @@ static void tell_belief(struct believing *b, const struct span *bar)
     SAY(t, "{:name} believed that it [?was the owner of|held] {:name}[ with token {}]", h->plan->sim,
         h->lanes[bar->lane].name, bar->kind == SPAN_HAS, bar->of, bar->token);
     SAY(t, " from {:time} to {:time} ({} to {} by its {} clock).", whole_ms(bar->from), whole_ms(bar->to),
-        reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[h->plan->lease_clock]);
+        reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[clock_of(h, bar)]);
     bool custom = is_custom(h->plan, h->names[bar->of].resource); /* then no service has a say */
     if (!first_wrong(b, bar, &wrong)) {
         text_add(t, custom ? "" : " The service agreed.");
@@ -149,7 +154,7 @@ static void tell_act(struct believing *b, const struct span *bar, const struct i
     struct text *t = sentence(b);
     SAY(t, "{:name} was still working as the holder of {:name}[ with token {}] at {:time} ({} by its {} clock).",
         h->plan->sim, h->lanes[bar->lane].name, bar->of, bar->token, whole_ms(bar->to), reading(h, bar, bar->to),
-        clock_name[h->plan->lease_clock]);
+        clock_name[clock_of(h, bar)]);
     SAY(t, " That was {:duration} after it lost its lease at {:time}.", whole_ms(bar->to - since), whole_ms(since));
 }
 

@@ -199,7 +199,7 @@ static void crashed(struct history *h, const struct record *r)
     const struct model_plan *p = h->plan;
     const struct lane *lane = &h->lanes[history_lane(h, r)];
     bool everything = field_name(r, CRASHES_LOSING) == p->sim->losing_name[LOSING_EVERYTHING];
-    if (!everything && gate_on(p, GATE_DURABLE_GRANT))
+    if (!everything && gate_on_for(p, GATE_DURABLE_GRANT, lane->kind == LANE_LOCK ? lane->index : NONE16))
         return;
     if (lane->kind == LANE_VOTER)
         end_vote(h, h->names[lane->name].latest);

@@ -106,7 +106,8 @@ static void revert_state(struct history *h, const struct record *r)
     if (!existed)
         return;
     uint8_t lane = (uint8_t)h->lanes[old->lane].kind;
-    if (lane != LANE_STORE && lane != LANE_TABLE && !gate_on(h->plan, GATE_DURABLE_GRANT)) { /* no grant was on disk */
+    if (lane != LANE_STORE && lane != LANE_TABLE &&
+        !gate_on_for(h->plan, GATE_DURABLE_GRANT, h->names[old->of].resource)) { /* no grant was on disk */
         if (lane == LANE_QUEUE)
             span_replace(h, r->object, span_begin(h, SPAN_WAITING, old->lane, NONE16, old->of));
         return;

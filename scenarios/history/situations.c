@@ -205,7 +205,7 @@ static void strike_clock(struct blow *s, enum situation_kind kind, const struct 
     for (uint16_t i = 0; i < n_resources(p); i++) {
         for (uint32_t client = 0; client < p->n_clients && !is_row(p, i); client++)
             if ((s->w->threads[client].held & resource_mask(i)) && h->lanes[client_lane(h, client)].machine == machine)
-                hit(s, r->verb != V_JUMPS || p->lease_clock == CLOCK_WALL ? ON_OWN : ON_ANOTHER);
+                hit(s, r->verb != V_JUMPS || lease_clock(p, i) == CLOCK_WALL ? ON_OWN : ON_ANOTHER);
         for (uint16_t lane = 0; lane < h->n_lanes; lane++)
             if (h->lanes[lane].machine == machine && lease_runs(state_at(h, lane, i)))
                 hit(s, r->verb != V_JUMPS || judging_clock(p, i) == CLOCK_WALL ? ON_GIVEN : ON_ANOTHER);

@@ -254,9 +254,8 @@ static void set_modes(struct compile *c)
     c->out->lacks = row->lacks;
     m->endless = all_repeat_for_ever(c);
     memcpy(m->stated, row->stated, sizeof m->stated);
-    m->lease_clock = CLOCK_BOOTTIME;
-    if (c->off.all >> GATE_SAFE_CLOCK & 1)
-        m->lease_clock = row->clock != NONE16 ? row->clock : CLOCK_MONOTONIC;
+    m->lease_clock = clock_of_leases(c, 0);
+    m->lacking_clock = clock_of_leases(c, UINT32_MAX);
     m->token_mode = TOKEN_COUNTER;
     if (row->token_mode != NONE16 && c->off.all >> GATE_MONOTONIC_TOKEN & 1)
         m->token_mode = row->token_mode;

@@ -434,4 +434,13 @@ struct expr take_constant(struct compile *c); /* arithmetic on literals and para
 bool fact_is_next(struct compile *c);
 uint16_t take_fact(struct compile *c);
 
+/* The clock on which a lock that lacks these gates measures its lease. */
+static inline enum clock_kind clock_of_leases(const struct compile *c, uint64_t lacks)
+{
+    uint16_t stated = c->s->cases.row[c->case_index].clock;
+    if (!((c->off.all | (c->off.any & lacks)) >> GATE_SAFE_CLOCK & 1))
+        return CLOCK_BOOTTIME;
+    return stated != NONE16 ? (enum clock_kind)stated : CLOCK_MONOTONIC;
+}
+
 #endif

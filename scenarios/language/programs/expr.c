@@ -458,22 +458,14 @@ static struct expr primary_last_token(struct compile *c)
     return push_arg(c, EX_LOCK_TOKEN, resource, row ? TYPE_ANY : TYPE_INT);
 }
 
-/* The clock on which the lock of this section measures its lease. */
-static enum clock_kind lease_clock_of(const struct compile *c)
-{
-    uint16_t stated = c->s->cases.row[c->case_index].clock;
-    uint64_t lacks = c->section == SECTION_NONE ? 0 : c->locks.row[c->section_lock].lacks;
-    if (!((c->off.all | (c->off.any & lacks)) >> GATE_SAFE_CLOCK & 1))
-        return CLOCK_BOOTTIME;
-    return stated != NONE16 ? (enum clock_kind)stated : CLOCK_MONOTONIC;
-}
-
 static struct expr primary_clock(struct compile *c)
 {
     enum clock_kind clock = token_is(c->t, "wall")        ? CLOCK_WALL
                             : token_is(c->t, "monotonic") ? CLOCK_MONOTONIC
-                            : token_is(c->t, "boottime")  ? CLOCK_BOOTTIME
-                                                          : lease_clock_of(c);
+                            : token_is(c->t, "boottime")
+                                ? CLOCK_BOOTTIME
+                                : clock_of_leases(c,
+                                                  c->section == SECTION_NONE ? 0 : c->locks.row[c->section_lock].lacks);
     if (token_is(c->t, "lease-clock") && c->section == SECTION_NONE)
         complain(c, c->t, "only the steps of a custom lock can read 'lease-clock'; use 'monotonic' or 'boottime'");
     if (!c->in_let)
