@@ -47,8 +47,8 @@ static inline uint16_t server_thread(const struct model_plan *p, uint16_t server
 }
 
 void connections_look(struct m *m); /* a fault began or ended, or a program ended */
-void connections_used(struct m *m,
-                      const struct call *k);           /* it has arrived at its table, or has stopped waiting there */
+/* This call has arrived at its table, or has stopped waiting there. */
+void connections_used(struct m *m, const struct call *k);
 void connections_break(struct m *m, uint16_t service); /* this table has crashed, and still knows who waits */
 void connections_crashed(struct m *m, uint16_t process);
 void connection_timer(struct m *m, const struct timer *t);
