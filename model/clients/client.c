@@ -112,7 +112,7 @@ static uint64_t lost_leases(const struct m *m, uint16_t client)
     uint64_t lost = 0;
     for (uint16_t i = 0; i < m->p->n_locks + m->p->n_jobs; i++) {
         uint16_t owner = holding_owner(m, client, i);
-        if (owner != NONE16 && lease_fails(m, owner, holding_of(m, owner, i)) != 0)
+        if (owner != NONE16 && lease_fails(m, owner, i, holding_of(m, owner, i)) != 0)
             lost |= UINT64_C(1) << i;
     }
     return lost;

@@ -466,12 +466,12 @@ struct model_plan {
     uint32_t language;       /* From 2 on no-lock-forever is a failure, and a main program polls until `until` */
     uint32_t unjudged;       /* bits of warnings that nobody asks for: no note is made for their sake */
     uint16_t lease_clock;    /* enum clock_kind: BOOTTIME; MONOTONIC without safe-clock; WALL `with clock wall` */
+    uint16_t lacking_clock;  /* the same, for a lock that lacks safe-clock: see lease_clock() */
     uint16_t token_mode;     /* enum token_mode */
     uint16_t count_mode;     /* enum count_mode */
     uint16_t endless;        /* 1: every main program repeats for ever, so the run lasts until its horizon */
     uint16_t has_custom;     /* 1: some lock is custom */
-    uint16_t spare;
-    ns stated[INVARIANTS]; /* `with RULE DURATION`; 0: the rule's default */
+    ns stated[INVARIANTS];   /* `with RULE DURATION`; 0: the rule's default */
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;
     uint32_t n_queues, n_jobs, n_tables, n_columns, n_rows, n_cells;
     uint32_t captures_max, columns_max; /* of one statement; of one table */
@@ -713,4 +713,3 @@ static inline bool is_spare_row(const struct model_plan *p, uint32_t row)
 uint32_t transaction_end(const struct model_plan *p, uint32_t pc); /* behind the block around this step */
 
 #endif
-uint16_t lacking_clock; /* the same, for a lock that lacks safe-clock: see lease_clock() */

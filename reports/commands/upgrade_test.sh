@@ -31,8 +31,8 @@ cat >wanted.fence <<'END'
 fencepost 2   # the version
 scenario "Two writers"
 
-case today  with safe-clock durable-grant              violates no-stale-write  # ours
-case fenced with store-token safe-clock durable-grant  holds
+case today  with durable-grant safe-clock              violates no-stale-write  # ours
+case fenced with store-token durable-grant safe-clock  holds
 case worst  without all with release-token             violates no-stale-write
 END
 sed -n '8,$p' old.fence | sed 's/^at end/[today fenced worst] &/' >>wanted.fence

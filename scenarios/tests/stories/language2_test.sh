@@ -11,23 +11,23 @@ done
 
 # plain lock|queue PROTOCOL FAULT [STEP]: two workers on a protocol with its defaults.
 plain() {
-    printf '%s\n' 'fencepost 2' "$1 x $2" 'store db = 0' 'node w1 w2' "at 1s: $3"
-    [ "$1" = queue ] || printf '%s\n' 'w1, w2:' '  acquire x' "  ${4:-}" '  read db as n' '  work 10s' '  write db n + 1' '  release x'
-    [ "$1" = lock ] || printf '%s\n' 'job j in x' 'w1, w2:' '  claim x as job' '  work 10s' '  effect "charge" key job' '  complete job'
+    printf '%s\n' 'fencepost 2' 'node w1 w2' "at 1s: $3" "$1 x $2"
+    [ "$1" = queue ] || printf '%s\n' 'store db = 0' 'w1, w2:' '  acquire x' "  ${4:-}" '  read db as n' '  work 10s' '  write db n + 1' '  release x'
+    [ "$1" = lock ] || printf '%s\n' '  job "j"' 'w1, w2:' '  claim x as job' '  work 10s' '  effect "charge" key job' '  complete job'
 }
 while IFS='|' read -r kind protocol fault step status harm; do
     plain "$kind" "$protocol" "$fault" "$step" >plain.fence
     check "a plain $protocol under '$fault'" "$status" run plain.fence
     says "$harm"
 done <<'END'
-lock|redis-nx|pause w1 for 1m||1|no-stale-write
-lock|redlock servers r1..r5|pause w1 for 1m||1|no-stale-write
-lock|shedlock|pause w1 for 11m||1|no-stale-write
+lock|redis-nx|pause w1 for 1m||1|no-lost-update
+lock|redlock servers r1..r5|pause w1 for 1m||1|no-lost-update
+lock|shedlock|pause w1 for 11m||1|no-lost-update
 lock|etcd|pause w1 for 2m|keep x|1|no-stale-write
 lock|zookeeper|pause w1 for 2m|keep x|1|no-stale-write
 lock|consul|pause w1 for 2m|keep x|1|no-stale-write
-lock|dynamodb|pause w1 for 2m|keep x|1|no-stale-write
-lock|client-go|pause w1 for 1m|keep x|1|no-stale-write
+lock|dynamodb|pause w1 for 2m|keep x|1|no-lost-update
+lock|client-go|pause w1 for 1m|keep x|1|no-lost-update
 lock|advisory|crash postgres for 1s||1|no-lost-update
 queue|skip-locked|pause w1 for 35s||1|effect-once
 queue|graphile|crash w1||0|waited
@@ -41,7 +41,7 @@ END
 
 plain lock redis-nx 'pause w1 for 1m' | sed 's/^fencepost 2/fencepost 1/' >old.fence
 check "language 1 says what happens without a safeguard that the system lacks" 0 run old.fence
-says 'it violates no-stale-write unless you supply lease-check'
+says 'it violates no-lost-update unless you supply lease-check'
 says 'The model of redis-nx is simplified: there is no replica.'
 
 plain lock redis-nx 'pause w1 for 1s' >calm.fence
@@ -59,8 +59,7 @@ complains "write 'with durable-grant' or 'without durable-grant'"
 
 printf '%s\n' 'fencepost 2' 'protocol p "mine"' '  lacks durable-grnat' '  to acquire: hold for 1s' 'lock l p' 'node w' 'w: acquire l' >lacks.fence
 check "a protocol that lacks an unknown safeguard" 2 run lacks.fence
-complains "lacks.fence:3:9"
-complains "durable-grant"
+complains "did you mean 'durable-grant'? (in lacks.fence:3)"
 
 : >empty.fence
 check "an empty file" 2 run empty.fence
