@@ -9,11 +9,11 @@ for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
 done
 
-# plain lock|queue PROTOCOL FAULT [STEP]: two workers on a protocol with its defaults.
+# plain lock|queue PROTOCOL FAULT [STEP or END]: two workers on a protocol with its defaults.
 plain() {
     printf '%s\n' 'fencepost 2' 'node w1 w2' "at 1s: $3" "$1 x $2"
     [ "$1" = queue ] || printf '%s\n' 'store db = 0' 'w1, w2:' '  acquire x' "  ${4:-}" '  read db as n' '  work 10s' '  write db n + 1' '  release x'
-    [ "$1" = lock ] || printf '%s\n' '  job "j"' 'w1, w2:' '  claim x as job' '  work 10s' '  effect "charge" key job' '  complete job'
+    [ "$1" = lock ] || printf '%s\n' '  job "j"' 'w1, w2:' '  claim x as job' '  work 10s' '  effect "charge" key job' '  complete job' "until ${4:-2h}"
 }
 while IFS='|' read -r kind protocol fault step status harm; do
     plain "$kind" "$protocol" "$fault" "$step" >plain.fence
@@ -30,7 +30,7 @@ lock|dynamodb|pause w1 for 2m|keep x|1|no-lost-update
 lock|client-go|pause w1 for 1m|keep x|1|no-lost-update
 lock|advisory|crash postgres for 1s||1|no-lost-update
 queue|skip-locked|pause w1 for 35s||1|effect-once
-queue|graphile|crash w1||0|waited
+queue|graphile|crash w1|5h|0|waited
 queue|solid-queue|crash w1||0|given up
 queue|sqs|pause w1 for 1m||1|effect-once
 queue|river|pause w1 for 1h25s||1|effect-once
