@@ -31,7 +31,7 @@ lock|client-go|pause w1 for 1m|keep x|1|no-lost-update
 lock|advisory|crash postgres for 1s||1|no-lost-update
 queue|skip-locked|pause w1 for 35s||1|effect-once
 queue|graphile|crash w1|5h|0|waited
-queue|solid-queue|crash w1||0|given up
+queue|solid-queue|crash w1||0|without having run
 queue|sqs|pause w1 for 1m||1|effect-once
 queue|river|pause w1 for 1h25s||1|effect-once
 queue|oban|crash w1||1|no-lost-job
