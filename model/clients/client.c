@@ -573,6 +573,8 @@ void client_start(struct m *m, uint16_t client)
     client_soon(m, client);
 }
 
+#define TCP_GIVES_UP_NS (918 * NS_PER_S) /* Linux repeats a lost packet for about 15 minutes (tcp_retries2) */
+
 /* Nobody answered in time. `acquire` and `claim` send the same request again; the others do not know what became of
  * it. */
 static void no_answer(struct m *m, uint16_t client, uint16_t call)
@@ -581,7 +583,12 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
     ASSERT(m->clients[client].call == call);
     m->calls[call].timer = NONE32;
     if (k->within == WITHIN_FOREVER) { /* its connection repeats what was lost, and the table answers as before */
-        if (!sim_flies(m->s, call))
+        bool lost = !sim_flies(m->s, call);
+        if (lost && !(m->calls[call].flags & CALL_BLOCKED) && m->calls[call].serving == 0)
+            client_limit(m, client, TCP_GIVES_UP_NS);
+        else
+            timer_stop(m, &m->clients[client].within_timer);
+        if (lost)
             call_send(m, call);
         client_call_timer(m, client, call, REQUEST_TIMEOUT_NS, TIMER_RETRY);
         return;

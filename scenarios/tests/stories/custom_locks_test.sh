@@ -4,7 +4,7 @@
 # custom_locks_test.sh: custom locks give their verdicts, a search breaks Redlock, and a wrong lock gets a clear error.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/custom_locks.stories"
+awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/custom_locks.stories"
 for file in story-*.fence; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
     silent

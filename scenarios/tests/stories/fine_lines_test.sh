@@ -4,7 +4,7 @@
 # fine_lines_test.sh: the rules tell harm from what only looks like it, and a run that holds names what no rule counts.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
+awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
     "$tree/scenarios/tests/stories/fine_lines.stories"
 for file in story-*.fence; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"

@@ -4,7 +4,7 @@
 # queries_test.sh: order, counts, keys, watches and `alive` give the right verdicts, and clear errors.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/queries.stories"
+awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/queries.stories"
 for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
 done

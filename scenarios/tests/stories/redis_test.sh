@@ -4,7 +4,7 @@
 # redis_test.sh: tables in memory, and the protocols on Redis, obey durable-grant.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/redis.stories"
+awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/redis.stories"
 for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
     silent

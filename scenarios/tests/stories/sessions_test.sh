@@ -4,7 +4,7 @@
 # sessions_test.sh: servers, sessions and the protocols on them give the right verdicts, and clear errors.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
+awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
     "$tree/scenarios/tests/stories/sessions.stories" "$tree/scenarios/tests/stories/connections.stories"
 for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"

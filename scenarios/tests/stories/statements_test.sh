@@ -4,7 +4,7 @@
 # statements_test.sh: statements behave as in PostgreSQL; the errors of `all` and `or update`; the warning about NULL.
 . sim/tests/outside.sh
 
-awk '/^fencepost 1/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/statements.stories"
+awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/statements.stories"
 for file in story-*; do
     check "$(sed -n 's/^scenario //p' "$file")" 0 run -q "$file"
 done

@@ -5,7 +5,7 @@
 . sim/tests/outside.sh
 
 mkdir plain renamed slower beside
-awk '/^fencepost 1/ { close(file); file = "plain/" ++n ".fence" } n { print >file }' \
+awk '/^fencepost [12]/ { close(file); file = "plain/" ++n ".fence" } n { print >file }' \
     "$tree/scenarios/tests/stories/verdicts.stories" "$tree/scenarios/tests/stories/transactions.stories"
 
 # Rewrites the words of a file: `names` gives nodes and tables other names, `times` makes every duration three times as long.
