@@ -296,9 +296,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     sp->c = *sp->whole;
     sp->c.model.sim = &sp->c.sim;
     sp->c.model.gates_asked = &sp->gates_asked;
-    sp->c.signs |= signs;
-    if (sp->c.model.language >= 2) /* a failure there, so it is always judged */
-        sp->c.signs |= UINT32_C(1) << INV_NO_LOCK_FOREVER;
+    sp->c.signs = signs_judged(&sp->c) | signs;
     sp->at_most = sp->c.at_most > 0 && sp->c.at_most < SCHEDULE_MAX ? sp->c.at_most : SCHEDULE_MAX;
     sp->said = sp->c.n_mays > 0;
     keep_always(&b);

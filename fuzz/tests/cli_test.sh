@@ -323,7 +323,7 @@ if [ -e kept-two/fenced.no-stale-write-2.fence ]; then good; else bad "no findin
 
 check "a case about a sign, as it was found" 1 fuzz "$tree/scenarios/faults/quiet-keeper.fence" --case watchdog -n 300 -o sign
 check "is shrunk as one about that sign" 0 shrink sign
-says 'case watchdog violates single-actor by w1'
+says 'case watchdog with store-token lease-check stop-on-loss violates single-actor by w1'
 reads_back
 
 check "words of cases that hold stay out of the scenario" 1 fuzz words.fence -n 200

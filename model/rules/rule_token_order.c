@@ -7,7 +7,6 @@
  */
 #include "model/judge/rule.h"
 
-/* The note and its grant come in one event, so no state has this set. */
 static uint8_t *overtaken(const struct judge *j) { return (uint8_t *)j->own[INV_TOKEN_ORDER]; }
 
 static size_t bytes(const struct model_plan *p) { return p->has_custom; }
@@ -30,9 +29,17 @@ static void check(struct judge *j, const struct record *r, uint32_t number)
         violated(j, INV_TOKEN_ORDER, r, number, l->max_record, r->object, judge_resource_name(j, r));
 }
 
+/* The note and its grant come in one event, so no state has anything to add. */
+static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    (void)now, (void)as, (void)h;
+    ASSERT(!j->p->has_custom || !*overtaken(j));
+}
+
 const struct rule rule_token_order = {
     .hears = HEARS({V_GRANTS, check}, {V_OVERTAKEN, note_overtaken}),
     .bytes = bytes,
+    .digest = digest,
     .result = "{node} got a token for {resource} that was no higher than an earlier one",
     .says = SAYS({ANY_VERB, ANY_VERB, "{did} at {at}[, after it granted {b.object}[ token {b.token}] at {b.at}]"}),
 };

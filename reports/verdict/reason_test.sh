@@ -62,7 +62,7 @@ says '"tick" happened 6 times'
 
 {
     cat "$tree/scenarios/start/sql-jobs.fence"
-    sed '/^fencepost 1/d; s/ until deadline / /' "$tree/scenarios/protocols/skip-locked.fence"
+    sed '/^fencepost 2/d; s/ until deadline / /' "$tree/scenarios/protocols/skip-locked.fence"
 } >timeless.fence
 check "a table that times rows out without an until column says why it fails" 1 run timeless.fence
 says 'the `as` line of jobs names no `until` column'
@@ -115,7 +115,7 @@ check "an export shows no token of a lock without tokens" 0 trace --format perfe
 says '"redis of worker-1"'
 check "explain names the cure that lasts" 0 explain --json redis-lock.fence
 says 'send a fencing token with each write'
-for clause in 'without store-token with store-token' 'with store-token' 'with token none' 'without all store-token'; do
+for clause in 'without store-token with store-token' 'with token none' 'without all store-token'; do
     sed "s/^case today/& $clause/" own.fence >clause.fence
     check "a case cannot say $clause" 2 run clause.fence
     complains 'clause.fence:3:'

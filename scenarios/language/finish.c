@@ -280,8 +280,18 @@ static void note_clocks(struct compile *c)
     c->out->sim.clocks_are_sent = (c->off.all >> GATE_ONE_CLOCK & 1) << CLOCK_WALL;
 }
 
+/* Without a `case` line, a file that does nothing would hold. */
+static void check_not_empty(struct compile *c)
+{
+    const struct line *line = &c->s->src.lines.row[c->s->cases.row[c->case_index].line];
+    if (line->implied && c->runners.n == 0 && c->diags->total == 0)
+        diag_add(c->diags, (struct place){.line = line->number, .column = 1},
+                 "this scenario has no program to run; `fencepost new` writes a file to start from");
+}
+
 void finish_plan(struct compile *c)
 {
+    check_not_empty(c);
     check_until(c);
     finish_rules(c);
     check_size(c);

@@ -132,6 +132,12 @@ struct compiled {
     uint32_t n_value_names;
 };
 
+/* The warnings that even a brief run must judge: those that the case names, and the one that language 2 makes a failure. */
+static inline uint32_t signs_judged(const struct compiled *c)
+{
+    return c->signs | (uint32_t)(c->model.language >= 2) << INV_NO_LOCK_FOREVER;
+}
+
 /* --- a scenario ------------------------------------------------------------------------------ */
 
 struct setting { /* --set NAME=VALUE */

@@ -54,12 +54,12 @@ struct run *run_new(const struct compiled *c, unsigned more)
 struct run *run_new_brief(const struct compiled *c)
 {
     return new_with(c, &fencepost_model, linear_bytes(&c->model, NULL, 0) > 0 ? SIM_KEEP_TRACE | SIM_NOTES : 0,
-                    RULES_ON_REQUEST & ~c->signs);
+                    RULES_ON_REQUEST & ~signs_judged(c));
 }
 
 struct run *run_new_bare(const struct compiled *c)
 {
-    return new_with(c, &fencepost_model, 0, (RULES_ON_REQUEST | RULES_OF_WAITING) & ~c->signs);
+    return new_with(c, &fencepost_model, 0, (RULES_ON_REQUEST | RULES_OF_WAITING) & ~signs_judged(c));
 }
 
 struct run *run_new_watched(const struct compiled *c, const struct sim_model *model)

@@ -517,7 +517,7 @@ complains 'million.fence:4:'
 : >nothing.fence
 check "an empty file" 2 run nothing.fence
 complains 'nothing.fence:'
-printf 'fencepost 2\nscenario "x"\n' >newer.fence
+printf 'fencepost 3\nscenario "x"\n' >newer.fence
 check "a newer version" 2 run newer.fence
 complains 'newer.fence:1:'
 sed 's/^store ledger/store ledger\nlimit events 5/' calm.fence >limit.fence

@@ -60,7 +60,6 @@ TEST("hints: the only case is found when it is mistyped or indented")
     CHECK_STR(problem("fencepost 1\n\ncaes a holds\n"), "3:1: unknown statement 'caes'; did you mean 'case'?");
     CHECK_HINT(problem("fencepost 1\nCASE a violates single-grant\n"), "2:1: unknown statement 'CASE'; did you");
     CHECK_HINT(problem("fencepost 1\nscenario \"x\"\n  case a holds\n"), "3:3: this 'case' is indented");
-    CHECK_HINT(problem("# mine\nfencepost 1\nat 1s: expect a holds l\n"), "2:1: a scenario needs at least one case");
 }
 
 TEST("hints: a number far past a limit names the real limit")

@@ -286,7 +286,7 @@
       "limits the time of a request; after a `timeout`, nobody knows if it was done", "write ledger/x 1 within 50ms")  \
     X("forever", WORDS_TABLES, 1, "STATEMENT ... within forever",                                                      \
       "waits for the answer as long as the server runs; a lost message is sent again, and the statement is done once", \
-      "read lease/a within forever")                                                                                   \
+      "w2.two:\n  read lease/a within forever")                                                                                   \
     X("my.NAME", WORDS_STEPS, 1, "let my.NAME = EXPR",                                                                 \
       "a variable that all threads of the process share; it is `none` at the start and after a crash",                 \
       "let my.count = 1")                                                                                              \

@@ -12,17 +12,18 @@
 TEST("a file without its version, or for a newer one, is refused with that reason")
 {
     static const struct slip slips[] = {
-        {"", "1:1: a scenario must begin with the language's version: expected 'fencepost 1'"},
+        {"", "1:1: a scenario must begin with 'fencepost 2'; `fencepost new` writes a file to start from"},
         {"# hello\nnode a\nfencepost 1\n",
-         "2:1: a scenario must begin with the language's version: expected 'fencepost 1'"},
-        {"case a holds\n", "1:1: a scenario must begin with the language's version: expected 'fencepost 1'"},
-        {"fencepost\n", "1:10: expected the version, as in 'fencepost 1'"},
-        {"fencepost one\n", "1:11: expected the version, as in 'fencepost 1'"},
-        {"fencepost 0\n", "1:11: expected the version, as in 'fencepost 1'"},
-        {"fencepost 2\nqueue q\n",
-         "1:11: this file is for version 2 of the language; this program knows versions up to 1"},
+         "2:1: a scenario must begin with 'fencepost 2'; `fencepost new` writes a file to start from"},
+        {"case a holds\n",
+         "1:1: a scenario must begin with 'fencepost 2'; `fencepost new` writes a file to start from"},
+        {"fencepost\n", "1:10: expected the version, as in 'fencepost 2'"},
+        {"fencepost one\n", "1:11: expected the version, as in 'fencepost 2'"},
+        {"fencepost 0\n", "1:11: expected the version, as in 'fencepost 2'"},
+        {"fencepost 3\nqueue q\n",
+         "1:11: this file is for version 3 of the language; this program knows versions up to 2"},
         {"fencepost 1 2\n", "1:13: expected the end of the line"},
-        {"fencepost 1\n", "1:1: a scenario needs at least one case, as in 'case plain holds'"},
+        {"fencepost 1\n", "1:1: this scenario has no program to run; `fencepost new` writes a file to start from"},
         {"fencepost 1\ncase a holds\nfencepost 1\n", "3:1: 'fencepost' is allowed only as the first statement"},
     };
     CHECK_SLIPS(slips, problem);
@@ -33,7 +34,6 @@ TEST("slips in cases are told where they stand")
     static const struct slip slips[] = {
         {"case", "1:5: expected the name of the case"},
         {"case plain holds", "1:6: case 'plain' already exists"},
-        {"case b", "1:7: expected 'holds' or 'violates'"},
         {"case b hold", "1:8: unknown word 'hold'; did you mean 'holds'?"},
         {"case b without holds", "1:16: expected the name of a safeguard after 'without'"},
         {"case b without store-tokn holds", "1:16: unknown safeguard 'store-tokn'; did you mean 'store-token'?"},
