@@ -66,12 +66,14 @@ bool keep_scenario(const struct scenario *s, const struct setting *settings, uin
     char *text = scenario_print(s, &n);
     if (text == NULL)
         return false;
-    uint64_t printed = keep_released_text(hash_bytes(text, n)), released = printed, meaning = scenario_meaning(s);
+    uint64_t meaning = scenario_meaning(s), own = hash_bytes(text, n);
+    uint64_t printed = keep_released_text(meaning, own), released = printed;
     free(text);
     if (meaning == 0 || !scenario_hash_released_protocols(s, &released))
         return false;
     out->meaning = hash_options(meaning, settings, n_settings, without, put_back, signs);
     out->text = hash_options(scenario_hash_protocols(s, printed), settings, n_settings, without, put_back, signs);
+    out->own_text = hash_options(scenario_hash_protocols(s, own), settings, n_settings, without, put_back, signs);
     out->uncorrected = hash_options(released, settings, n_settings, without, put_back, signs);
     return true;
 }
@@ -144,10 +146,10 @@ static enum keep_result check_version(struct keep *k, struct reading *r, const c
 
 static bool is_key(const struct keep_keys *keys, uint64_t hash)
 {
-    return hash == keys->meaning || hash == keys->text || hash == keys->uncorrected;
+    return hash == keys->meaning || hash == keys->text || hash == keys->own_text || hash == keys->uncorrected;
 }
 
-static void look_before_upgrade(struct keep *k, uint64_t hash)
+static void look_for_key(struct keep *k, uint64_t hash)
 {
     struct keep_keys keys;
     for (uint32_t guess = 0; guess < GUESSES_MAX && !is_key(&k->earlier, hash); guess++) {
@@ -156,6 +158,8 @@ static void look_before_upgrade(struct keep *k, uint64_t hash)
         if (is_key(&keys, hash))
             k->earlier = keys;
     }
+    if (hash == k->earlier.own_text)
+        k->earlier.text = hash;
 }
 
 static enum keep_result check_what(struct keep *k, struct reading *r)
@@ -165,7 +169,7 @@ static enum keep_result check_what(struct keep *k, struct reading *r)
     uint64_t hash = reading_hash(r);
     k->old_key = hash != what->scenario.meaning;
     if (k->old_key && !r->bad)
-        look_before_upgrade(k, hash);
+        look_for_key(k, hash);
     bool scenario = !k->old_key || is_key(&k->earlier, hash);
     k->corrected = k->old_key && scenario && hash != k->earlier.meaning && hash != k->earlier.text;
     reading_line_over(r);

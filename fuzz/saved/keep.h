@@ -44,6 +44,7 @@ const char *keep_result_text(enum keep_result result); /* "another seed", ...: a
 struct keep_keys {
     uint64_t meaning;     /* scenario_meaning(): a comment or a new title leaves it as it is */
     uint64_t text;        /* of the canonical form with its comments: what the released versions wrote */
+    uint64_t own_text;    /* the same, but never that of a library file with the same meaning */
     uint64_t uncorrected; /* the same, as it was before a protocol of the library was corrected */
 };
 
@@ -103,7 +104,7 @@ enum keep_result keep_has_finding(struct keep *k, const struct search *s, const 
 /* Adds `.old` to the name of that file, if it is there. */
 enum keep_result keep_set_aside(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i);
 
-/* The hash of a scenario's text, or that of its released text if only its words have changed since. */
-uint64_t keep_released_text(uint64_t hash);
+/* The hash of the released library file with this meaning. If there is none, `text`. */
+uint64_t keep_released_text(uint64_t meaning, uint64_t text);
 
 #endif

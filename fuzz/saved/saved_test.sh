@@ -9,7 +9,7 @@ all='3 findings in findings: no-stale-write by restore, always, no-stale-write b
 # Works on a copy of what this release saved.
 take() {
     released=$tree/fuzz/tests/released/$1 library=$tree/scenarios/tests/released/$1/scenarios.txt
-    rm -rf findings situation unfinished
+    rm -rf findings situation unfinished redis library
     cp -R "$tree/fuzz/tests/released/fbe1da6/writers.fence" "$released/." .
 }
 
@@ -93,10 +93,31 @@ complains 'its counts begin again'
 says 'after 1 schedule; 1 finding in redis: no-stale-write by w1'
 same redis/open.no-stale-write.fence "$released/redis/open.no-stale-write.fence"
 check "it goes on as today's" 1 fuzz redis.fence -j 1 -n 2 -k --state redis
-silent
+holds_not err 'begin again'
 check "and finds what the correction shows" 1 fuzz redis.fence -j 1 -n 300 -k --state redis
 says 'single-grant'
 
+take f8255ad
+check "a file with a corrected protocol is upgraded" 0 upgrade redis.fence
+check "and its folder keeps its finding" 1 fuzz redis.fence -j 1 -n 1 -k --state redis
+says '1 finding in redis: no-stale-write by w1'
+
+for release in fbe1da6 f8255ad; do
+    take $release
+    check "the file of a folder of $release is upgraded" 0 upgrade writers.fence
+    set -- -j 1 -n 1 --json --find single-holder --find token-order --without effect-key --state unfinished
+    sed 's/^case open /& with store-token /' writers.fence >edited.fence
+    check "an edit of it is refused" 2 fuzz edited.fence "$@"
+    complains 'another scenario'
+    for time in first second; do
+        check "its unfinished search keeps its count, the $time time" 0 fuzz writers.fence "$@"
+        says '"schedules":64,'
+    done
+    check "and its findings stay" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+    says "$all"
+done
+
+take f8255ad
 for file in redis.shard redis.input; do
     check "$file names the same fault" 0 shrink redis.fence $file --case open --as-is
     says 'violates no-stale-write by w1'
@@ -147,25 +168,23 @@ for file in shard input; do
     says 'pause restore for'
 done
 
-# A search of a released file goes on with today's file, whose words may be others: see fuzz/saved/reworded.c.
-sed -n 's|^==> \(scenarios/\)|\1|p' "$library" >files
+# Each released file's search goes on with the upgraded file. A few files are left as they are: see upgrade_test.sh.
 unpack
-protocols=$(awk '$1 == "protocol" { printf "%s%s", bar, $2; bar = "|" }' "$tree"/scenarios/protocols/*.fence)
-while read -r file; do
-    set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$tree/$file")"
+rm -f scenarios_protocols_*
+for file in scenarios_*.fence; do
+    set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$file")"
     rm -rf reworded
-    check "a search of the released $file" 0 "$@" "$(echo "$file" | tr / _)"
-    if grep -Eq "^(lock|queue) +[^ ]+ +($protocols)( |\$)" "$tree/$file"; then
-        cp -R reworded before
-        check "is refused for today's $file, which uses a protocol" 2 "$@" "$tree/$file"
-        complains reworded
-        for state in before/*.state; do same "$state" "reworded/${state#*/}"; done
-        rm -r before
-    else
-        check "goes on with today's $file" 0 "$@" "$tree/$file"
-    fi
-done <files
-{ cat "$tree/$(tail -n 1 files)" && echo 'sync 2ms'; } >changed.fence
+    check "a search of the released $file" 0 "$@" "$file"
+    "$fencepost" upgrade "$file" >out 2>err
+    check "goes on with the upgraded $file" 0 "$@" "$file"
+done
+{ cat "$file" && echo 'sync 2ms'; } >changed.fence
 check "but not with another scenario" 2 "$@" changed.fence
 complains reworded
+
+take f8255ad
+reword "$tree/scenarios/seeds/f4-token-twice.fence"
+check "a released search of a library file goes on with today's file, whatever its comments" 0 \
+    fuzz --state library -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case noted.fence)" --json noted.fence
+says '"schedules":64,'
 conclude

@@ -224,6 +224,7 @@ static bool keys_of(const struct scenario *s, const struct options *o, struct ke
     if (o->look.reaches)
         *keys = (struct keep_keys){saved_situations_key(keys->meaning, &o->look.reach),
                                    saved_situations_key(keys->text, &o->look.reach),
+                                   saved_situations_key(keys->own_text, &o->look.reach),
                                    saved_situations_key(keys->uncorrected, &o->look.reach)};
     return true;
 }

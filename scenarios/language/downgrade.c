@@ -2,12 +2,13 @@
  *
  * downgrade.c - guesses the file of language 1 that upgrade.c has rewritten, so that its saved search still opens.
  *
- * An upgrade forgets two things: the order of the words behind `without`, and whether an `at end:` line named all cases
+ * An upgrade forgets two things: where some words stood behind `without`, and whether an `at end:` line named all cases
  * already. Each guess is one choice of both. The caller knows the right one by its hash.
  */
 #include "scenarios/language/syntax/print.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 struct guess {
     const struct scenario *s, *written;
@@ -22,19 +23,26 @@ static uint32_t choose(struct guess *g, uint32_t n)
     return choice;
 }
 
-static void add_without(struct guess *g, uint32_t gates)
+/* The words behind `without` have kept their order. The dropped gates stood somewhere among them. */
+static void add_without(struct guess *g, const struct token *from, const struct token *to, uint32_t dropped)
 {
     const char *names[GATES_MAX];
     uint32_t n = 0;
-    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
-        if (gates >> gate & 1)
-            names[n++] = scenario_gate_name(g->s, gate);
-    out_text(&g->out, n > 0 ? " without" : "");
-    for (; n > 0; n--) {
-        uint32_t i = choose(g, n);
-        out_text(&g->out, " ");
+    while (from < to && !token_is(from, "without"))
+        from++;
+    for (const struct token *t = from + 1; t < to && !token_is(t, "with") && n < GATES_MAX; t++)
+        names[n++] = t->text;
+    for (uint32_t gate = 0; gate < GATES_MAX && n < GATES_MAX; gate++) {
+        if (!(dropped >> gate & 1))
+            continue;
+        uint32_t behind = choose(g, n + 1), at = n - behind;
+        memmove(&names[at + 1], &names[at], behind * sizeof *names);
+        names[at] = scenario_gate_name(g->s, gate);
+        n++;
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        out_text(&g->out, i == 0 ? " without " : " ");
         out_text(&g->out, names[i]);
-        names[i] = names[n - 1];
     }
 }
 
@@ -61,7 +69,8 @@ static const struct token *add_case(struct guess *g, uint32_t i, const struct to
     if (row->without_all)
         return first;
     out_tokens(&g->out, first, first + 2);
-    add_without(g, row->without | (gates_of_user(g->s) & ~row->with & ~(row->to_mend ? 0 : row->idle)));
+    add_without(g, first + 2, result,
+                gates_of_user(g->s) & ~row->without & ~row->with & ~(row->to_mend ? 0 : row->idle));
     add_with(g, first + 2, result);
     out_text(&g->out, result->kind == T_END ? "" : " ");
     return result;

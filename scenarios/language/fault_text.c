@@ -89,11 +89,11 @@ static const char *process_text(const struct sim_plan *plan, uint32_t process)
     return plan->names->text[plan->processes[process].name];
 }
 
-/* Whether the voter's name is `name`, a dot and a number: no other process has a dot in its name. */
+/* Whether the voter's name is `name`, a dot and a number. A protocol's tables have a dot and a word. */
 static bool is_voter_of(const char *voter, const char *name)
 {
     size_t n = strlen(name);
-    return strncmp(voter, name, n) == 0 && voter[n] == '.';
+    return strncmp(voter, name, n) == 0 && voter[n] == '.' && voter[n + 1] >= '0' && voter[n + 1] <= '9';
 }
 
 static bool names_quorum(const struct sim_plan *plan, const char *name)

@@ -389,3 +389,12 @@ TEST("what does not fit is cut off, and its length told, at, below and above the
         CHECK(text[size] == 'x');
     }
 }
+
+TEST("a table of a protocol is no voter of the table whose name it begins with")
+{
+    struct compiled *c = plan_with(
+        "queue q solid-queue\n  job \"j\"\nw2.two: claim q try as job\nat 1s: pause q for 1s");
+    char text[64] = "";
+    CHECK(c != NULL && fault_text(&c->sim, c->sim.faults, text, sizeof text) > 0);
+    CHECK_STR(text, "pause q for 1s");
+}

@@ -107,6 +107,7 @@ struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t
     struct compiled *out = compile_case(s, i, off, NULL, diags);
     if (out != NULL) {
         out->without = without;
+        out->model.removed |= without & off.any; /* it was said, even if it changes nothing */
         out->put_back = put_back;
         out->asked_for = s->cases.row[i].with | put_back;
     }
