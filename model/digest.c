@@ -288,6 +288,8 @@ uint64_t digest_subject(const struct m *m, const struct timer *t)
         return (uint64_t)t->subject << 1 | (t->deadline == g->beat);
     }
     case T_RESTART: return 0;
+    case T_WATCH_DEADLOCK:
+    case T_WATCH_LOCK_WAIT:
     case T_TURN: return as_client(m, (uint16_t)t->subject);
     case T_LAPSE:
         if (m->as == NULL || m->p->actor_of[t->thread].kind == ACTOR_TABLE)

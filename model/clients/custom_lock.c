@@ -11,6 +11,7 @@
 #include "model/clients/client_part.h"
 #include "model/queries/expr.h"
 #include "model/tables/session.h"
+#include "model/tables/table.h"
 #include "model/tables/transaction.h"
 #include "model/world/gate_note.h"
 #include "model/world/holding.h"
@@ -287,6 +288,8 @@ void section_failed(struct m *m, uint16_t client, enum error e)
     } else if (run->section == SECTION_ACQUIRE) {
         if (section_only_tries(m, client))
             run->error = (uint8_t)(1 + outer_error(e, ERR_REFUSED));
+        else if (e == ERR_CONFLICT && step_blocks(m->p, client_instr(m, client)))
+            run->error = 1 + ERR_CONFLICT;
         undo_attempt(m, client);
     } else {
         if (section_caller(m, client)->op == OP_RELEASE && run->error == 0)

@@ -42,10 +42,18 @@ class Step:
     order: str = ""  # "v", "v down" or "id down"
     mode: str = ""  # "repeatable", or "for update" and what follows it
 
+    def parts(self) -> list[Term]:
+        terms = [term for _, term in self.values + self.sets] + ([self.where] if self.where else [])
+        return [part for term in terms for part in term.walk()]
+
+    def searches(self) -> bool:
+        """Whether it looks through the whole table."""
+        forms = {self.verb, *(part.form for part in self.parts())}
+        return bool(self.rows or forms & {"count", "some", "no"})
+
     def keys(self) -> set[int]:
         """The rows that it names."""
-        terms = [term for _, term in self.values + self.sets] + ([self.where] if self.where else [])
-        cells = {part.number for term in terms for part in term.walk() if part.form == "cell"}
+        cells = {part.number for part in self.parts() if part.form == "cell"}
         return cells | ({self.key} if self.key and self.verb not in ADVISORY else set())
 
     def returns_row(self) -> bool:

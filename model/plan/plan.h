@@ -161,7 +161,8 @@ struct table_plan {
     /* which of its columns (from 0) means what; NONE16: none does. TABLE_PLAIN: all NONE16 */
     uint16_t owner, token, until, state;
     uint16_t server;
-    uint16_t in_memory; /* 1: only durable-grant saves its changes */
+    uint8_t in_memory; /* 1: only durable-grant saves its changes */
+    uint8_t own_next;  /* 1: its `next` is not the server's */
     uint32_t first_cell;
     uint32_t alive;      /* on the server: a grant lasts while this is true of its row; NONE32 */
     uint16_t spare_rows; /* the last so many rows take keys that have no row of their own: model/tables/table_key.c */
@@ -251,7 +252,8 @@ struct statement_plan {
     uint16_t by;         /* the column that orders the rows for `first`; NONE16 */
     uint16_t next;       /* the capture that the server fills with its next number; NONE16 */
     uint16_t down;       /* 1: the largest comes first */
-    uint16_t waits;      /* 1: `wait for` */
+    uint8_t waits;       /* 1: `wait for` */
+    uint8_t blocking;    /* 1: it waits as for a lock: model/tables/deadlock.c */
     uint8_t all;         /* 1: it changes every row that matches */
     uint8_t upsert;      /* 1: a half of `insert ... or update`. The update is the instruction before the insert */
     uint16_t outside;    /* 1: it stands in a `transaction` block, but goes to another server */

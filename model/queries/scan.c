@@ -89,7 +89,10 @@ FLAT const struct expr_op *scan_step(const struct m *m, struct scan *scan, const
     if (met.tag != TAG_BOOL)
         return NULL;
     stack[*n - 1].v += met.v;
-    if (met.v && m->matches != NULL && op - op->imm == &m->p->exprs[m->matches->scan] && m->matches->count++ == 0)
-        m->matches->first_row = scan->row[0];
+    if (met.v && m->matches != NULL && op - op->imm == &m->p->exprs[m->matches->scan]) {
+        m->matches->rows |= UINT64_C(1) << scan->row[0];
+        if (m->matches->count++ == 0)
+            m->matches->first_row = scan->row[0];
+    }
     return move_to(m, scan, table, scan->row[scan->depth - 1] + 1u) ? op - op->imm : op;
 }

@@ -5,8 +5,6 @@
 #include "model/tables/snapshot.h"
 #include "model/world/call.h"
 
-#define DEADLOCK_CHECK_NS NS_PER_S /* PostgreSQL's deadlock_timeout */
-
 static const struct transaction *locker_of(const struct m *m, uint32_t row)
 {
     ASSERT(row < m->p->n_rows);
@@ -121,11 +119,6 @@ void rows_unlock(struct m *m, struct transaction *x)
 
 /* --- the line ------------------------------------------------------------------------------------------ */
 
-static ns lock_wait(const struct m *m, const struct call *k)
-{
-    return m->p->servers[server_of(m->p, k->service)].lock_wait;
-}
-
 void row_line_join(struct table *t, uint16_t call, uint32_t row)
 {
     struct m *m = t->m;
@@ -182,19 +175,6 @@ void row_lines_crashed(struct m *m, uint16_t service)
     for (uint32_t i = 0; i < m->state->calls_used; i++)
         if (m->calls[i].flags & CALL_BLOCKED && m->calls[i].service == service)
             stop_waiting(m, (uint16_t)i);
-}
-
-static bool waits_for_itself(const struct m *m, uint16_t call)
-{
-    uint16_t waiter = call;
-    for (uint32_t n = 0; n < m->p->n_transactions && m->calls[waiter].flags & CALL_BLOCKED; n++) {
-        const struct transaction *locker = locker_of(m, (uint32_t)line_place(m, waiter)->v);
-        if (locker == NULL || locker->call == call)
-            return locker != NULL;
-        waiter = locker->call;
-        ASSERT(waiter != NONE16);
-    }
-    return false;
 }
 
 void row_line_timer(struct m *m, const struct timer *t)

@@ -155,6 +155,18 @@ void session_takes_row(struct m *m, uint16_t call, uint32_t row)
     m->row_sessions[row] = named_session(&t, call);
 }
 
+uint64_t sessions_rows(const struct m *m, const struct call *k)
+{
+    uint64_t rows = 0;
+    for (uint32_t row = 0; m->p->n_opens > 0 && row < m->p->n_rows; row++) {
+        const struct session *s = find(m, m->row_sessions[row]);
+        if (s != NULL && s->client == k->client && s->start == k->start && !s->fading && plan_of(m, s)->ttl == 0 &&
+            plan_of(m, s)->server == server_of(m->p, k->service))
+            rows |= UINT64_C(1) << row;
+    }
+    return rows;
+}
+
 /* The session was the lease of a row that is a lock or a job. */
 static void end_grant(const struct table *t, uint32_t row)
 {

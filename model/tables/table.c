@@ -179,6 +179,8 @@ static void table_timer(struct m *m, uint32_t slot, const struct timer *t)
 {
     switch (t->kind) {
     case T_WATCH: watch_timer(m, slot, t); break;
+    case T_WATCH_DEADLOCK:
+    case T_WATCH_LOCK_WAIT: watch_blocked_timer(m, slot, t); break;
     case T_IDLE: transaction_idle(m, t); break;
     case T_CONNECTION: connection_timer(m, t); break;
     case T_SESSION: session_expires(m, t); break;

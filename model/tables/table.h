@@ -27,6 +27,10 @@ static inline bool step_watches(const struct model_plan *p, const struct instr *
 {
     return k->op == OP_GET && p->statements[k->statement].waits;
 }
+static inline bool step_blocks(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_GET && p->statements[k->statement].blocking;
+}
 void watch_sent(struct m *m, uint16_t call);   /* its client will ask again, unless the table holds the call back */
 void watches_faulted(struct m *m);             /* a fault began or ended */
 void table_finish(struct m *m, uint16_t call); /* `finish`: does the call at once, and does not answer it */

@@ -102,9 +102,9 @@ uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t lin
 /* Each table keeps the last number that it was given, so that a crash or a restore can hit one table alone. */
 static int64_t last_number(const struct table *t)
 {
-    int64_t last = 0;
-    for (uint32_t i = 0; i < t->m->p->n_tables; i++)
-        if (t->m->p->tables[i].server == t->plan->server && t->m->numbers[i] > last)
+    int64_t last = t->m->numbers[t->table];
+    for (uint32_t i = 0; i < t->m->p->n_tables && !t->plan->own_next; i++)
+        if (t->m->p->tables[i].server == t->plan->server && !t->m->p->tables[i].own_next && t->m->numbers[i] > last)
             last = t->m->numbers[i];
     return last;
 }

@@ -108,6 +108,8 @@ void table_forget_number(const struct table *t, uint16_t call); /* it is used up
 ns time_until(struct m *m, struct expr_scope scope, uint32_t expr, bool wanted);
 bool watch_holds_back(struct table *t, uint16_t call); /* false: it is to be answered now */
 void watch_timer(struct m *m, uint32_t slot, const struct timer *timer);
+bool watch_blocks(const struct m *m, uint16_t call); /* it is `blocking`, and held back for a client that waits */
+void watch_blocked_timer(struct m *m, uint32_t slot, const struct timer *timer);
 void watches_crashed(struct m *m, uint16_t service);
 
 /* --- table_alive.c --- */

@@ -5,9 +5,11 @@
  *  1. While the table holds the request, no message travels. So a watch that waits in vain lets the run end.
  *  2. If the request or the answer is lost, or the table crashes, the client asks again every 5 s.
  *  3. The timer that wakes a watch is the table's. It is kept as the timer of the client's step, and ends with it.
+ *  4. A `blocking` watch looks for a deadlock, and obeys `lock-wait`. That timer is the table's too, kept as the call's.
  */
 #include "model/queries/expr.h"
 #include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
 #include "model/world/call.h"
 
 /* Where a program reads a clock no state comes twice, so the kernel cannot tell that retries are in vain. After so
@@ -88,6 +90,11 @@ static uint16_t watch_of(const struct m *m, uint32_t client)
     return call != NONE16 && m->calls[call].flags & CALL_WATCHES ? call : NONE16;
 }
 
+bool watch_blocks(const struct m *m, uint16_t call)
+{
+    return watch_of(m, m->calls[call].client) == call && step_blocks(m->p, call_step(m, call));
+}
+
 static void ask_again_later(struct m *m, uint16_t call)
 {
     struct call *k = &m->calls[call];
@@ -103,24 +110,61 @@ void watch_sent(struct m *m, uint16_t call)
     ask_again_later(m, call);
 }
 
+static void hold_back(struct m *m, uint16_t call)
+{
+    struct call *k = &m->calls[call];
+    if (k->flags & CALL_WATCHES)
+        return;
+    k->flags |= CALL_WATCHES;
+    k->arg[ARG_TRIES] = 0;
+    timer_stop(m, &k->timer);
+    if (!watch_blocks(m, call))
+        return;
+    if (lock_wait(m, k) > DEADLOCK_CHECK_NS)
+        k->timer = transaction_timer(m, k->service, T_WATCH_DEADLOCK, k->client, DEADLOCK_CHECK_NS);
+    else
+        k->timer = transaction_timer(m, k->service, T_WATCH_LOCK_WAIT, k->client, lock_wait(m, k));
+}
+
+/* The answer that follows may get lost. */
+static void stop_holding(struct m *m, uint16_t call)
+{
+    timer_stop(m, &m->clients[m->calls[call].client].timer);
+    timer_stop(m, &m->calls[call].timer);
+    ask_again_later(m, call);
+}
+
 bool watch_holds_back(struct table *t, uint16_t call)
 {
     struct call *k = &t->m->calls[call];
     if (time_to_answer(t, call) > 0) {
-        if (k->flags & CALL_TRY) {
+        if (k->flags & CALL_TRY)
             table_refuse(t, call);
-            return true;
-        }
-        k->flags |= CALL_WATCHES;
-        k->arg[ARG_TRIES] = 0;
-        timer_stop(t->m, &k->timer);
+        else
+            hold_back(t->m, call);
         return true;
     }
-    if (watch_of(t->m, k->client) == call) {
-        timer_stop(t->m, &t->m->clients[k->client].timer);
-        ask_again_later(t->m, call);
-    }
+    if (watch_of(t->m, k->client) == call)
+        stop_holding(t->m, call);
     return false;
+}
+
+void watch_blocked_timer(struct m *m, uint32_t slot, const struct timer *timer)
+{
+    uint16_t call = watch_of(m, (uint32_t)timer->subject);
+    if (call == NONE16 || m->calls[call].timer != slot) /* the client has crashed */
+        return;
+    struct call *k = &m->calls[call];
+    struct table t = table_of(m, k->service);
+    k->timer = NONE32;
+    if (k->serving || time_to_answer(&t, call) == 0)
+        return;
+    if (timer->kind == T_WATCH_LOCK_WAIT || waits_for_itself(m, call)) {
+        stop_holding(m, call);
+        transaction_conflict(m, call, timer->kind == T_WATCH_LOCK_WAIT ? UNDO_LOCK_WAIT : UNDO_DEADLOCK);
+    } else if (lock_wait(m, k) != NS_NEVER) {
+        k->timer = transaction_timer(m, k->service, T_WATCH_LOCK_WAIT, k->client, lock_wait(m, k) - DEADLOCK_CHECK_NS);
+    }
 }
 
 void watch_timer(struct m *m, uint32_t slot, const struct timer *timer)
@@ -139,7 +183,7 @@ void watches_crashed(struct m *m, uint16_t service)
         uint16_t call = watch_of(m, client);
         if (call == NONE16 || m->calls[call].service != service)
             continue;
-        m->clients[client].timer = NONE32;
+        m->clients[client].timer = m->calls[call].timer = NONE32;
         ask_again_later(m, call);
     }
 }

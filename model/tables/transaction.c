@@ -24,6 +24,15 @@ struct transaction *transaction_of_client(const struct m *m, uint16_t client)
     return NULL;
 }
 
+struct transaction *transaction_of_waiter(const struct m *m, uint16_t call)
+{
+    const struct call *k = &m->calls[call];
+    if (!step_watches(m->p, call_step(m, call)))
+        return transaction_of_call(m, call);
+    struct transaction *x = transaction_of_client(m, k->client);
+    return x != NULL && server_of(m->p, x->service) == server_of(m->p, k->service) ? x : NULL;
+}
+
 bool transaction_has_changed(const struct m *m, const struct transaction *x, uint32_t row)
 {
     for (uint32_t i = 0; i < x->changes; i++)
@@ -88,8 +97,10 @@ void transaction_refuse(struct m *m, uint16_t call, enum error e)
 {
     struct call *k = &m->calls[call];
     ASSERT(e == ERR_CONFLICT || e == ERR_UNREACHABLE);
-    row_line_leave(m, call);
-    snapshot_drop(m, call);
+    if (m->p->n_transactions > 0) {
+        row_line_leave(m, call);
+        snapshot_drop(m, call);
+    }
     struct value f[V_REFUSES_FIELDS] = {[REFUSES_VALUE] = value_name(m->p->error_name[e]),
                                         [REFUSES_OF] = value_name(k->reg != NONE16 ? m->p->rows[k->reg].name : NONE16)};
     record(m, service_process(m, k->service), service_name(m, k->service), V_REFUSES, client_name(m, k->client), f,
@@ -109,7 +120,7 @@ static void undo(struct m *m, struct transaction *x, enum undo why)
 
 void transaction_conflict(struct m *m, uint16_t call, enum undo why)
 {
-    struct transaction *x = transaction_of_call(m, call);
+    struct transaction *x = transaction_of_waiter(m, call);
     transaction_refuse(m, call, ERR_CONFLICT);
     if (x != NULL)
         undo(m, x, why);

@@ -17,6 +17,7 @@
 #include "model/tables/connection.h"
 
 #define CHANGES_MAX 64
+#define DEADLOCK_CHECK_NS NS_PER_S /* PostgreSQL's deadlock_timeout */
 
 enum transaction_phase { TRANSACTION_FREE, TRANSACTION_OPEN, TRANSACTION_COMMITTING, TRANSACTION_ALONE };
 
@@ -49,6 +50,11 @@ static inline bool is_repeatable(const struct m *m, const struct transaction *x)
     return x != NULL && x->phase != TRANSACTION_ALONE && call_step(m, x->begin)->mode == BEGIN_REPEATABLE;
 }
 
+static inline ns lock_wait(const struct m *m, const struct call *k)
+{
+    return m->p->servers[server_of(m->p, k->service)].lock_wait;
+}
+
 /* What a call carries last: its place in a line, then a snapshot. */
 static inline uint32_t transaction_carry(const struct model_plan *p)
 {
@@ -64,6 +70,7 @@ static inline struct cell_value *line_place(const struct m *m, uint32_t call)
 
 struct transaction *transaction_of_call(const struct m *m, uint16_t call);     /* NULL: it has none */
 struct transaction *transaction_of_client(const struct m *m, uint16_t client); /* whose block it is in, or NULL */
+struct transaction *transaction_of_waiter(const struct m *m, uint16_t call);   /* also around a `blocking` wait */
 bool transaction_arrived(struct m *m, uint16_t call); /* these two return false if the call is left to table.c */
 bool transaction_serve(struct table *t, uint16_t call);
 bool transaction_has_changed(const struct m *m, const struct transaction *x, uint32_t row);
@@ -81,6 +88,10 @@ uint32_t transaction_timer(struct m *m, uint16_t service, enum timer_kind kind, 
 
 bool row_in_transaction(const struct m *m, uint32_t row); /* one has it locked, or in its snapshot */
 bool statement_serve(struct table *t, uint16_t call);     /* false: no lock or transaction concerns it */
+
+/* --- deadlock.c --- */
+
+bool waits_for_itself(const struct m *m, uint16_t call); /* the call is blocked, or a `blocking` wait */
 
 /* --- row_lock.c --- */
 

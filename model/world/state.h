@@ -587,7 +587,9 @@ enum timer_kind {
     T_GIVE_UP,          /* client: `within` of a step on a custom lock is over; subject = lock */
     T_IDLE,             /* server: no statement came in time; subject = transaction */
     T_DEADLOCK,         /* table: a waiting statement looks for a deadlock; subject = call */
-    T_LOCK_WAIT         /* table: it has waited too long; subject = call */
+    T_LOCK_WAIT,        /* table: it has waited too long; subject = call */
+    T_WATCH_DEADLOCK,   /* table: these two do the same for a `blocking` wait; subject = client */
+    T_WATCH_LOCK_WAIT
 };
 
 static inline const struct instr *client_instr(const struct m *m, uint16_t client)

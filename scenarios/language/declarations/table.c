@@ -6,6 +6,7 @@
  *       as queue owner COL [token COL] [until COL] [running COL = VALUE ...] done COL = VALUE [or VALUE ...]
  *       row KEY COL VALUE ...
  *       in memory
+ *       own next
  *
  * A table has the columns that its lines and the statements of programs name, and the rows that its lines
  * list or some program inserts. So the programs are looked through before any of them is compiled: the
@@ -403,6 +404,15 @@ static void table_in_memory(struct compile *c, uint16_t table)
     c->tables.row[table].in_memory = 1;
 }
 
+static void table_own_next(struct compile *c, uint16_t table)
+{
+    c->t++;
+    if (!take_word(c, "next"))
+        complain_expected(c, "'next'");
+    statement_end(c);
+    c->tables.row[table].own_next = 1;
+}
+
 static void row_line(struct compile *c, void *above)
 {
     static const char *const words[] = {"as", "row", "at", "in"};
@@ -411,6 +421,8 @@ static void row_line(struct compile *c, void *above)
         table_row(c, l->number);
     else if (at_word(c, "in"))
         table_in_memory(c, l->number);
+    else if (at_word(c, "own"))
+        table_own_next(c, l->number);
     else if (c->t->kind != T_WORD)
         complain_expected(c, "'as' or 'row'");
     else if (!at_word(c, "as") && !at_word(c, "at"))

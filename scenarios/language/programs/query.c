@@ -252,6 +252,17 @@ static uint32_t take_watched(struct compile *c, const char *word)
     return e.first;
 }
 
+/* The condition, which began at `first`, must say which rows are in the way. */
+static void take_blocking(struct compile *c, const struct token *first)
+{
+    if (c->bad || c->arena->failed || !take_word(c, "blocking"))
+        return;
+    const struct expr_op *scan = &c->exprs.row[c->statement.value];
+    if (!token_is(first, "no") || scan->code != EX_SCAN || scan[scan->imm + 3].code != EX_END) /* SCAN_END, 0, EQ */
+        complain(c, c->t - 1, "'blocking' needs a condition of the form: no TABLE [where EXPR]");
+    c->statement.blocking = 1;
+}
+
 void step_wait_for(struct compile *c)
 {
     struct instr i = instr_none(OP_GET);
@@ -273,7 +284,9 @@ void step_wait_for(struct compile *c)
     c->statement.waits = 1;
     c->out->model.watched = 1;
     if (!takes_row) {
+        const struct token *first = c->t;
         c->statement.value = take_watched(c, "wait for");
+        take_blocking(c, first);
         statement_end(c);
     }
     take_rest(c, &i);

@@ -360,6 +360,11 @@
     X("next", WORDS_TABLES, 1, "insert TABLE/[next] ..., set COLUMN next",                                             \
       "is the server's next number, as from a sequence; all uses in one statement give the same number",               \
       "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[next] rank next")                                        \
+    X("own next", WORDS_TABLES, 1, "own next", "gives a table its own counter for `next`", \
+      "table tasks\n  own next\n  row 42 rank 1") \
+    X("blocking", WORDS_TABLES, 1, "wait for no TABLE [where EXPR] blocking", \
+      "waits as for a lock that the sessions of those rows hold; a deadlock or `lock-wait` ends it with `conflict`", \
+      "table tasks\n  row 42 rank 1\nw2.two:\n  wait for no tasks where rank < 1 blocking") \
     X("TABLE/[EXPR]", WORDS_TABLES, 1, "TABLE/[EXPR], TABLE/[EXPR].COLUMN",                                            \
       "names a row by a value; a statement can read the cells of any table on its server",                             \
       "table tasks\n  row 42 rank 1\nw2.two:\n  insert tasks/[me] rank tasks/42.rank + 1")                             \

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * deadlock.c - whether a waiting call waits for itself.
+ *
+ *  1. A blocked statement waits for the transaction that has locked its row.
+ *  2. A `wait for no ... blocking` waits for the sessions of all rows that match.
+ *  3. A thread has one connection to a server. So while it waits there, it ends neither its transaction nor a session.
+ *
+ * Source: the PostgreSQL manual, "Deadlocks" and "Advisory Locks".
+ */
+#include "model/queries/query.h"
+#include "model/tables/session.h"
+#include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
+
+/* A bit a row. */
+struct rows {
+    uint64_t locked; /* by a transaction */
+    uint64_t owned;  /* by a session */
+};
+
+static uint64_t matching_rows(const struct m *m, uint16_t call)
+{
+    struct matches matches = {.scan = m->p->statements[call_step(m, call)->statement].value};
+    struct m looking = *m;
+    struct value v;
+    enum model_failure failure;
+    ASSERT(m->p->exprs[matches.scan].code == EX_SCAN);
+    looking.matches = &matches;
+    return expr_on_server(&looking, &(struct expr_scope){.call = call}, matches.scan, &v, &failure) ? matches.rows : 0;
+}
+
+static void add_awaited(const struct m *m, uint16_t call, struct rows *rows)
+{
+    if (m->calls[call].flags & CALL_BLOCKED)
+        rows->locked |= row_bit((uint32_t)line_place(m, call)->v);
+    else
+        rows->owned |= matching_rows(m, call);
+}
+
+static bool holds_up(const struct m *m, uint16_t call, struct rows rows)
+{
+    if (!(m->calls[call].flags & CALL_BLOCKED) && !watch_blocks(m, call))
+        return false;
+    const struct transaction *x = transaction_of_waiter(m, call);
+    return (x != NULL && x->locks & rows.locked) || sessions_rows(m, &m->calls[call]) & rows.owned;
+}
+
+bool waits_for_itself(const struct m *m, uint16_t call)
+{
+    struct rows awaited = {0, 0}, before;
+    add_awaited(m, call, &awaited);
+    do { /* each round but the last adds a row */
+        before = awaited;
+        for (uint16_t other = 0; other < m->state->calls_used; other++)
+            if (holds_up(m, other, awaited))
+                add_awaited(m, other, &awaited);
+    } while (awaited.locked != before.locked || awaited.owned != before.owned);
+    return holds_up(m, call, awaited);
+}
