@@ -415,7 +415,7 @@ static void table_own_next(struct compile *c, uint16_t table)
 
 static void row_line(struct compile *c, void *above)
 {
-    static const char *const words[] = {"as", "row", "at", "in"};
+    static const char *const words[] = {"as", "row", "at", "in", "own"};
     const struct table_line *l = above;
     if (at_word(c, "row"))
         table_row(c, l->number);

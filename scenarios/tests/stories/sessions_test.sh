@@ -36,6 +36,9 @@ wrong "on another server" 'open db as s\n  insert far/a n 1 of s'
 wrong "just the name of a session" 'open db as s\n  insert t/a n 1 of s + 1'
 wrong "is a value, not a session" 'let s = 1\n  close s'
 wrong "no line above opens" 'repeat 2:\n    close s\n    open db as s'
+wrong "needs a condition of the form" 'wait for some t blocking'
+wrong "needs a condition of the form" 'wait for no t or no t blocking'
+wrong "expected 'next'" stop 'table u\n  own key'
 wrong "remove 'to renew:'" 'acquire m' 'lock m custom\n  to acquire:\n    open db as s\n    hold while s\n  to renew: hold for 5s'
 
 systems=$tree/scenarios/systems
