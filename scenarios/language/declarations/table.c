@@ -426,7 +426,7 @@ static void row_line(struct compile *c, void *above)
     else if (c->t->kind != T_WORD)
         complain_expected(c, "'as' or 'row'");
     else if (!at_word(c, "as") && !at_word(c, "at"))
-        complain_unknown(c, c->t, "word below a table", words, 4);
+        complain_unknown(c, c->t, "word below a table", words, 5);
 }
 
 static void table_options(struct compile *c, struct table_line *l)
