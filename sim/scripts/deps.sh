@@ -81,6 +81,26 @@ as_root() { if [ "$(id -u)" -eq 0 ]; then "$@"; else sudo "$@"; fi; }
 
 apt() { as_root env DEBIAN_FRONTEND=noninteractive apt-get "$@" >>"$BUILD/log/apt" 2>&1 </dev/null; }
 
+# Debian's postgresql makes and starts a server of its own, which no test uses. A setting prevents that for this one
+# installation. A machine that has PostgreSQL's settings already keeps them.
+without_cluster() { # COMMAND...
+    settings=/etc/postgresql-common
+    case " $missing " in *" postgresql "*) [ ! -e $settings/createcluster.conf ] ;; *) false ;; esac || { "$@"; return; }
+    as_root mkdir -p $settings/createcluster.d
+    echo 'create_main_cluster = false' | as_root tee $settings/createcluster.d/fencepost.conf >/dev/null
+    "$@"
+    status=$?
+    as_root rm -f $settings/createcluster.d/fencepost.conf
+    return $status
+}
+
+install_missing() {
+    apt install -y --no-install-recommends $missing || {
+        apt update
+        apt install -y --no-install-recommends $missing
+    }
+}
+
 # Readers for reports/export/readers_test.sh and reports/editors/colours_test.sh. npm itself is too large to install
 # for them.
 npm_readers() {
@@ -118,10 +138,7 @@ else
         look "$@"
     fi
     echo "deps: installing $missing"
-    apt install -y --no-install-recommends $missing || {
-        apt update
-        apt install -y --no-install-recommends $missing
-    } || tail -n 3 "$BUILD/log/apt"
+    without_cluster install_missing || tail -n 3 "$BUILD/log/apt"
     look "$@"
     [ -z "$missing" ] || echo "deps: still missing, so some tests will be skipped: $missing"
 fi
