@@ -52,9 +52,9 @@ bool waits_for_itself(const struct m *m, uint16_t call)
     add_awaited(m, call, &awaited);
     do { /* each round but the last adds a row */
         before = awaited;
-        for (uint16_t other = 0; other < m->state->calls_used; other++)
-            if (holds_up(m, other, awaited))
-                add_awaited(m, other, &awaited);
+        for (uint32_t i = 0; i < m->state->calls_used; i++)
+            if (holds_up(m, (uint16_t)i, awaited))
+                add_awaited(m, (uint16_t)i, &awaited);
     } while (awaited.locked != before.locked || awaited.owned != before.owned);
     return holds_up(m, call, awaited);
 }

@@ -5,7 +5,7 @@
  *  1. While the table holds the request, no message travels. So a watch that waits in vain lets the run end.
  *  2. If the request or the answer is lost, or the table crashes, the client asks again every 5 s.
  *  3. The timer that wakes a watch is the table's. It is kept as the timer of the client's step, and ends with it.
- *  4. A `blocking` watch looks for a deadlock, and obeys `lock-wait`. That timer is the table's too, kept as the call's.
+ *  4. A `blocking` watch looks for a deadlock, and obeys `lock-wait`. The call keeps that timer of the table.
  */
 #include "model/queries/expr.h"
 #include "model/tables/table_part.h"
