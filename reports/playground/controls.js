@@ -90,8 +90,9 @@ const controls = {
     made(item, "b", {}, name);
     made(item, "small", { id: "about-" + id, class: "soft" }, text);
     input.addEventListener("change", () => {
-      const changed = rewrite.safeguard(app.text, app.caseName, name, input.checked);
-      if (changed === app.text) app.say(`Write a line such as "case ${app.caseName} holds" first. The switch changes that line.`);
+      const safeguard = app.result.safeguards.find(each => each.name === name);
+      const changed = rewrite.safeguard(app.text, app.caseName, safeguard, input.checked);
+      if (changed === app.text) app.say(`Write a line such as "case ${app.caseName}" first. The switch changes that line.`);
       if (changed === app.text || !controls.edit(changed, "switch " + name)) input.checked = !input.checked;
     });
   },

@@ -16,7 +16,7 @@
  * @typedef {TextPlace & {name: string, kind: "duration" | "number" | "other", value: number, text: string}} Param
  * The place and the text are those of the value. A duration is in nanoseconds.
  */
-/** @typedef {{name: string, text: string, on: boolean}} Safeguard */
+/** @typedef {{name: string, text: string, on: boolean, byDefault: boolean}} Safeguard  byDefault: it is on if the case does not name it */
 /** @typedef {{verdict: "holds" | "violates" | "error", rule: string, sentence: string}} Verdict */
 /** @typedef {Verdict & {name: string, line: number, safeguards: Safeguard[]}} PlayedCase */
 /**

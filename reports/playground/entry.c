@@ -75,12 +75,14 @@ static void add_params(struct text *t, const struct scenario *s)
 
 static void add_safeguards(struct text *t, const struct scenario *s, const struct compiled *c)
 {
+    uint32_t unsaid = gates_off_by_default(s) | (scenario_language(s) >= 2 ? c->lacks : 0);
     json_open(t, "safeguards", '[');
     for (uint32_t gate = 0; gate < GATES + c->own_gates.n; gate++) {
         if (!gate_is_built(gate) || !gate_could_matter(&c->model, (enum gate)gate))
             continue;
         JSON_BEGIN(t, "name", scenario_gate_name(s, gate), "text", scenario_gate_text(s, gate));
-        text_key_bool(t, "on", gate_on(&c->model, (enum gate)gate));
+        text_key_bool(t, "on", !(c->model.off_for_some >> gate & 1));
+        text_key_bool(t, "byDefault", !(unsaid >> gate & 1));
         text_char(t, '}');
     }
     text_char(t, ']');

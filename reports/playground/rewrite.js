@@ -88,19 +88,21 @@ const rewrite = {
   },
 
   /**
-   * Turns a safeguard on or off in the line of one case. The prediction stays.
-   * @param {string} text @param {string} caseName @param {string} name @param {boolean} on @returns {string}
+   * Turns a safeguard on or off in the line of one case. The prediction stays. A text without cases gets that line at its end.
+   * @param {string} text @param {string} caseName @param {Safeguard} safeguard @param {boolean} on @returns {string}
    */
-  safeguard(text, caseName, name, on) {
-    return text.replace(/^(case +(\S+) +)((?:\S+ +)*?)(?=(?:holds|violates)(?![\w-]))/gm, (old, head, found, clauses) => {
+  safeguard(text, caseName, safeguard, on) {
+    const whole = /^case /m.test(text) ? text : `${text.trimEnd()}\n\ncase ${caseName}\n`;
+    return whole.replace(/^(case +([\w-]+))( *)(.*?)( *)(?=#|$|(?<= )(?:holds|violates)(?![\w-]))/gm, (old, head, found, before, clauses, after, at) => {
       if (found !== caseName) return old;
-      const changed = rewrite.clauses(clauses, name, on);
-      return head + (changed && changed + (clauses.slice(clauses.trimEnd().length) || " "));
+      const changed = rewrite.clauses(clauses, safeguard, on), follows = /\S/.test(whole[at + old.length] ?? "");
+      if (!changed) return head + (follows ? before : "");
+      return head + (before || " ") + changed + (follows ? after || " " : "");
     });
   },
 
-  /** @param {string} clauses  "without ... with ..." @param {string} name @param {boolean} on @returns {string} */
-  clauses(clauses, name, on) {
+  /** @param {string} clauses  "without ... with ..." @param {Safeguard} safeguard @param {boolean} on @returns {string} */
+  clauses(clauses, { name, byDefault }, on) {
     const lists = { without: [], with: [] }, words = clauses.split(" ").filter(Boolean);
     let list = lists.without;
     while (words.length) {
@@ -109,7 +111,7 @@ const rewrite = {
       else if (rewrite.optionNeeds.get(word) === name) words.shift();
       else if (word !== name) list.push(word);
     }
-    if (on === lists.without.includes("all")) lists[on ? "with" : "without"].push(name);
+    if (on !== (byDefault && !lists.without.includes("all"))) lists[on ? "with" : "without"].push(name);
     return Object.entries(lists).flatMap(([word, names]) => (names.length ? [word, ...names] : [])).join(" ");
   },
 };

@@ -54,11 +54,14 @@ const verdicts = {
   failedPredictions(result) {
     const lines = app.text.split("\n");
     return result.cases.flatMap(({ name, line, verdict, rule }, i) => {
-      const { run } = result.page.cases[i], said = / ((holds|violates)(?: .*)?)$/.exec(rewrite.code(lines[line - 1] || ""));
-      if (!said || run.as_expected || verdict === "error") return [];
-      if (said[2] === verdict && run.failed_expectations.length && said[1].includes(rule)) return [];
-      const message = `the prediction \u201c${said[1]}\u201d failed: case ${name} ${verdict} ${rule}`.trim();
-      return [{ line, column: said.index + 2, length: said[1].length, severity: "note", message, hint: "" }];
+      const { run } = result.page.cases[i], code = rewrite.code(lines[line - 1] || "");
+      if (!code.startsWith("case ") || run.as_expected || verdict === "error") return [];
+      /* A case that names no result predicts `holds`. The note is then at its name. */
+      const written = / ((holds|violates)(?: .*)?)$/.exec(code), [, said, word] = written || ["", "holds", "holds"];
+      if (word === verdict && run.failed_expectations.length && said.includes(rule)) return [];
+      const message = `the prediction \u201c${said}\u201d failed: case ${name} ${verdict} ${rule}`.trim();
+      const place = written ? { column: written.index + 2, length: said.length } : { column: code.indexOf(name, 4) + 1, length: name.length };
+      return [{ line, ...place, severity: "note", message, hint: "" }];
     });
   },
 

@@ -41,7 +41,7 @@ def test_following_the_invitation_breaks_the_lock_and_tells_why(tab):
     tab.js("[...document.querySelectorAll('button')].find(each => each.innerText.startsWith('Pause')).click()")
     tab.wait("byId('invitation').innerText.includes('ran out')")
     assert "pause worker-1" in tab.text(".code-added")
-    assert tab.text("#colours u") == "holds" and "failed: case plain violates" in tab.text("#problems")
+    assert tab.text("#colours u") == "plain" and "failed: case plain violates" in tab.text("#problems")
     tab.click("#verdicts .case-holds")
     tab.wait("byId('invitation').innerText.includes('fencing token')")
 

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The picture and its controls, used by mouse, finger and keyboard."""
+import re
+
 from editor_test import start_from
 from tab import leader_without_fault
 
@@ -115,12 +117,32 @@ def test_a_switch_changes_the_line_of_its_case(tab):
     tab.show(text)
     tab.js("byId('switch-store-token').click()")
     assert outcome(tab, text)[1] == "holds"
-    assert tab.js("app.text") == text.replace("without store-token lease-check", "without lease-check")
-    for old, on, new in [("", False, "without safe-clock "), ("without all ", True, "without all with safe-clock "),
-                         ("without all with safe-clock ", False, "without all "),
-                         ("without safe-clock with clock wall ", True, "")]:
-        rewritten = tab.js("rewrite.safeguard", f"case a {old}holds # holds", "a", "safe-clock", on)
-        assert rewritten == f"case a {new}holds # holds"
+    assert re.search(r"^case checked +with lease-check store-token +violates", tab.js("app.text"), re.M)
+    for old, by_default, on, new in [
+            (" holds # holds", True, False, " without safe-clock holds # holds"),
+            (" without all holds", True, True, " without all with safe-clock holds"),
+            (" without all with safe-clock  holds", False, False, " without all  holds"),
+            (" without safe-clock with clock wall holds", True, True, " holds"),
+            (" with clock wall violates x", False, True, " with safe-clock violates x"),
+            ("", False, True, " with safe-clock"), (" with safe-clock", False, False, ""),
+            ("  # it holds", False, True, "  with safe-clock # it holds"),
+            (" with safe-clock # it holds", False, False, " # it holds")]:
+        safeguard = {"name": "safe-clock", "byDefault": by_default}
+        assert tab.js("rewrite.safeguard", f"case a{old}\ncase ab\n", "a", safeguard, on) == f"case a{new}\ncase ab\n"
+
+
+def test_a_switch_writes_what_the_language_of_the_text_needs(tab):
+    body = "lock l redis-nx\nstore s\nnode w\nw:\n  acquire l\n  write s 1\n  release l\n"
+    for language, name, was_on, clause in [(2, "store-token", False, "with"), (2, "durable-grant", False, "with"),
+                                           (2, "release-token", True, "without"), (1, "store-token", True, "without"),
+                                           (1, "durable-grant", True, "without")]:
+        text, switch = f"fencepost {language}\n{body}", f"byId('switch-{name}')"
+        tab.show(text)
+        assert tab.js(switch + ".checked") == was_on, name
+        for checked, line in [(not was_on, f"case today {clause} {name}"), (was_on, "case today")]:
+            tab.js(switch + ".click()")
+            tab.wait("!app.playing")
+            assert (tab.js("app.text"), tab.js(switch + ".checked")) == (f"{text}\n{line}\n", checked)
 
 
 def test_an_old_picture_adds_no_fault(tab):
