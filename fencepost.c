@@ -82,7 +82,7 @@ static const struct command commands[] = {
      ON_TRACE, 1},
     {"fuzz", "FILE", "search for faults that break a case", "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
      "fencepost fuzz leader.fence --find split-brain > broken.fence",
-     "It tries many schedules (sequences of faults) on each case that says `holds`. If one breaks a rule, it prints "
+     "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
      "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
      command_fuzz, ON_FUZZ, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
@@ -132,7 +132,7 @@ static const struct command commands[] = {
      command_completion, ON_COMPLETION, 1},
     {"upgrade", "FILE...", "rewrite files of language 1 in language 2", "fencepost upgrade mine.fence", NULL,
      "Each case keeps its safeguards and its run, and the file keeps its comments and layout. A file whose result "
-     "would change is left as it is, and the exit status is 1.",
+     "would change is left as it is, and a message says why.",
      command_upgrade, ON_UPGRADE, 1},
     {"editors", "-o DIR", "write support for Vim and VS Code", "fencepost editors -o editors", NULL,
      "DIR/vim is a package for Vim and Neovim. It colours .fence files, and :make jumps to their errors. DIR/vscode is "
@@ -237,7 +237,7 @@ static const struct option_word options_table[] = {
     {"--enumerate", 0, NULL, "run every schedule, even from states already seen (slower; for comparison)",
      OPT_ENUMERATE, ON_EXHAUST},
     {"--case", 0, "NAME", "run only this case", OPT_CASE, ON_RUN | ON_REPORT},
-    {"--case", 0, "NAME", "search this case (default: every case that says `holds`)", OPT_CASE,
+    {"--case", 0, "NAME", "search this case (default: every case that should hold)", OPT_CASE,
      ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
     {"--case", 0, "NAME", "shrink this case (default: the only one that violates)", OPT_CASE, ON_SHRINK},
     {"--case", 0, "NAME", "choose the case, if the file has several", OPT_CASE, ON_TRACE},
@@ -357,6 +357,9 @@ static void help_status(struct text *t, unsigned bit)
         text_add(t, "  0  the runs are the same\n  1  the runs differ\n");
     else if (bit & (ON_RUN | ON_REPORT))
         text_add(t, "  0  everything was as expected\n  1  a result was not as expected\n");
+    else if (bit & ON_UPGRADE)
+        text_add(t,
+                 "  0  every file is in language 2\n  1  a file was left as it is, because its result would change\n");
     else
         text_add(t, "  0  success\n");
     text_add(t, "  2  the command line or a scenario is wrong\n  3  output could not be written, or memory ran out\n");
@@ -477,7 +480,7 @@ static int take_case(struct options *o, const struct command *c, const char *val
                        : c->bit == ON_TRACE   ? "trace takes one --case: it shows one run"
                        : c->bit == ON_EXPLAIN ? "explain takes one --case: it explains one run"
                        : c->bit != ON_DIFF
-                           ? "a search takes one --case; without it, it searches every case that says `holds`"
+                           ? "a search takes one --case; without it, it searches every case that should hold"
                            : "diff takes at most two --case: it compares two runs");
         return STATUS_WRONG;
     }

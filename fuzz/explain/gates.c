@@ -89,7 +89,8 @@ uint32_t gates_of(const struct compiled *c)
 {
     uint32_t bits = 0;
     for (uint32_t gate = 0; gate < GATES + c->own_gates.n; gate++)
-        if (gate_is_built(gate) && gate_on(&c->model, (enum gate)gate) && gate_could_matter(&c->model, (enum gate)gate))
+        if (gate_is_built(gate) && !(c->model.off_for_some >> gate & 1) &&
+            gate_could_matter(&c->model, (enum gate)gate))
             bits |= UINT32_C(1) << gate;
     return bits;
 }

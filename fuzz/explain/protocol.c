@@ -278,8 +278,7 @@ struct protocol_cell protocol_cell(const struct protocol *p, uint32_t row, uint3
 
 const char *protocol_never(enum conjunct c)
 {
-    return c == C_LEASE_LONG ? "with the gate a scenario with a shorter lease is an error: there is no run of it"
-                             : NULL;
+    return c == C_LEASE_LONG ? "with the safeguard a shorter lease is an error, so there is no run of it" : NULL;
 }
 
 bool protocol_alone(const struct protocol *p, enum conjunct c)

@@ -21,9 +21,10 @@ static int complain_unknown(const struct own_gates *own, const char *name, const
     else if (near != NULL)
         front_complain("unknown safeguard '%s'; did you mean '%s'?", name, near);
     else
-        front_complain("unknown safeguard '%s'; %s has no 'gate' line for it, and `fencepost list safeguards` shows "
-                       "the built-in ones",
-                       name, path);
+        front_complain(
+            "unknown safeguard '%s'; %s has no 'safeguard' line for it, and `fencepost list safeguards` shows "
+            "the built-in ones",
+            name, path);
     return STATUS_WRONG;
 }
 

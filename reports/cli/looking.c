@@ -402,8 +402,9 @@ int target_cases(const struct loaded *l, const struct options *o, bool *which, u
     }
     if (any)
         return STATUS_GOOD;
-    front_complain("%s: no case says `holds`, and only those are searched by default. Choose a case with --case NAME",
-                   l->file.path);
+    front_complain(
+        "%s: no case predicts `holds`, and only those are searched by default. Choose a case with --case NAME",
+        l->file.path);
     return STATUS_WRONG;
 }
 

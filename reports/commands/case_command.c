@@ -133,7 +133,7 @@ static int find_sides(struct sides *s, const struct options *o)
     if (o->n_operands == 2)
         return STATUS_GOOD;
     if (o->n_cases < 2 && o->without == 0) {
-        front_complain("diff of one file takes two cases: --case A --case B, or --case A --without GATE");
+        front_complain("diff of one file takes two cases: --case A --case B, or --case A --without SAFEGUARD");
         return STATUS_WRONG;
     }
     sides_of_one_file(s, o);

@@ -78,6 +78,7 @@ static bool gate_lines(struct text *t, const char *name)
             continue;
         line(t, "what", gate_table[i].with);
         line(t, "without", gate_table[i].without);
+        line(t, "default", GATES_OF_USER >> i & 1 ? "off" : "on, unless the lock or queue lacks it");
         return true;
     }
     return false;
@@ -88,7 +89,7 @@ static bool invariant_lines(struct text *t, const char *name)
     for (int i = 0; i < INVARIANTS; i++) {
         if (!same(invariant_table[i].name, name))
             continue;
-        line(t, "kind", invariant_kind_title(invariant_table[i].kind));
+        line(t, "kind", rule_kind_title((uint32_t)i));
         line(t, "holds when", invariant_table[i].holds_when);
         line(t, "but", invariant_table[i].not_promised);
         return true;

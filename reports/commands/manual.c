@@ -106,7 +106,7 @@ static void put_description(struct text *t, const struct tables *tables, const c
     roff_prose(t, tables->about);
     roff_prose(t, "A scenario gives the same run on every machine. Each case of a scenario is one run with a predicted "
                   "result: it holds, or it violates a rule. A safeguard is a protection, such as a check of fencing "
-                  "tokens. Every safeguard is on unless the case turns it off. To begin, run `fencepost new`.");
+                  "tokens. A case names those that your code has after `with`. To begin, run `fencepost new`.");
     text_add(t, ".Pp\n");
     roff_prose(t, "The manual begins at");
     SAY(t, ".Pa {}/manual/README.md ,\n", escaped(library));
@@ -122,7 +122,8 @@ static void put_gates(struct text *t)
 {
     text_add(t, ".Sh SAFEGUARDS AND RULES\n"
                 ".Ss Safeguards\n");
-    roff_prose(t, "Each safeguard is on unless a case or `--without` turns it off.");
+    roff_prose(t, "store-token, lease-check, stop-on-loss and effect-key are off until a case says `with`. The others "
+                  "are on, unless the lock or queue lacks them. A case, `--with` and `--without` can change each.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < GATES; i++) {
         if (!gate_table[i].built)
@@ -148,7 +149,7 @@ static void put_invariants(struct text *t)
             continue;
         text_add(t, ".It Cm ");
         roff_text(t, invariant_table[i].name);
-        SAY(t, " Pq {}\n", invariant_kind_title(invariant_table[i].kind));
+        SAY(t, " Pq {}\n", rule_kind_title((uint32_t)i));
         roff_sentence(t, invariant_table[i].holds_when);
     }
     text_add(t, ".El\n");

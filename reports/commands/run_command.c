@@ -216,7 +216,7 @@ static void title(struct text *t, const struct loaded *l)
     text_style(t, STYLE_BOLD);
     text_shown(t, l->file.path);
     text_style(t, STYLE_PLAIN);
-    SAY(t, ": {:shown}\n", scenario_title(l->scenario));
+    SAY(t, ":[ {:shown}]\n", scenario_title(l->scenario));
 }
 
 /* All wanted cases of a file, then what the file as a whole must show. */

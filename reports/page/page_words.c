@@ -37,6 +37,9 @@ static void options_of(const struct model_plan *p, void (*each)(struct text *t, 
 void page_removed(const struct compiled *c, bool with, void (*each)(struct text *t, const char *word), struct text *t)
 {
     if (with) {
+        for (uint32_t g = 0; g < GATES_MAX && c->model.language >= 2; g++)
+            if (c->asked_for >> g & 1)
+                each(t, gate_name(&c->own_gates, g));
         options_of(&c->model, each, t);
         return;
     }

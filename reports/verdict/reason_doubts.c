@@ -123,9 +123,10 @@ void reason_note_check(struct reason *out, const struct run *asked)
         if (e->verb != V_CHECKS || !lease_was_over(first, e))
             continue;
         reason_add_note(
-            out, PHRASE("the `check` in line {} let {actor} pass at {at} without a valid lease, because `without "
-                        "lease-check` switches it off too; to check just once, read `boottime` and use `require`",
-                        &asked->c->sim, e, e->line));
+            out, PHRASE("the `check` in line {} let {actor} pass at {at} without a valid lease, because [?`without "
+                        "lease-check` switches it off too|it does nothing until the case says `with lease-check`]; to "
+                        "check just once, read `boottime` and use `require`",
+                        &asked->c->sim, e, e->line, asked->model.language < 2));
         return;
     }
 }

@@ -224,7 +224,10 @@ static void note_nothing_written(const struct reading *k)
                  : "were all",
         k->p->sim, error);
     if (error == k->p->error_name[ERR_LEASE_LOST])
-        text_add(t, "; if your workers would carry on, run it `--without all`");
+        SAY(t,
+            "; if your workers would carry on, [?run it `--without all`|do not say `with lease-check` or `with "
+            "stop-on-loss`]",
+            k->p->language < 2);
 }
 
 /* An effect that effect-once compares with no other node's: it has no job, and no key that names a thing. */
@@ -264,8 +267,8 @@ static void note_effect(const struct reading *k, name_id effect)
         k->p->sim, first[0], first[1], n > 2);
     SAY(t,
         "and no rule judges it without a key that stays the same; to check that it happens once, "
-        "write `effect {:quoted} key \"once\"`[? in a case `without effect-key`]",
-        name, gate_on(k->p, GATE_EFFECT_KEY));
+        "write `effect {:quoted} key \"once\"`[? in a case [?`without effect-key`|that is not `with effect-key`]]",
+        name, gate_on_for(k->p, GATE_EFFECT_KEY, NONE16), k->p->language < 2);
 }
 
 static void note_effects(const struct reading *k)
@@ -321,7 +324,7 @@ static void note_no_lease(const struct reading *k)
 
 static void note_no_token(const struct reading *k)
 {
-    for (uint32_t i = 0; i < k->r->n_violations && gate_on(k->p, GATE_STORE_TOKEN); i++) {
+    for (uint32_t i = 0; i < k->r->n_violations && gate_on_for(k->p, GATE_STORE_TOKEN, NONE16); i++) {
         const struct record *write = &k->records[k->r->violation[i].record - 1];
         bool in_store = write->verb == V_COMMITS || write->verb == V_REMOVES;
         if (k->r->violation[i].invariant == INV_NO_STALE_WRITE && in_store &&

@@ -55,10 +55,13 @@ static const struct section {
      "An event is written `ACTOR VERB [OBJECT]`, as `fencepost trace` prints it. Use one to time a fault, as in\n"
      "`before w1 writes ledger: pause w1 for 12s`, or expect one, as in `at end: expect w1 failed stale-token`.",
      "| Verb | Meaning | A fault can come |\n|---|---|---|\n", WORDS_VERBS},
-    {"Safeguards", "Every safeguard is on unless a case turns it off, as in `case fenced without lease-check holds`.",
+    {"Safeguards",
+     "`store-token`, `lease-check`, `stop-on-loss` and `effect-key` are off until a case names them, as in\n"
+     "`case fenced with store-token`. The others are on, unless the case says `without` or\n"
+     "[the lock or queue lacks them](protocols.md#what-a-system-lacks).",
      "| Safeguard | With it | Without it |\n|---|---|---|\n", WORDS_GATES},
     {"Rules",
-     "A case predicts which rules break, as in `case today without all violates no-stale-write`.\n"
+     "A case predicts which rules break, as in `case today violates no-stale-write`.\n"
      "A *failure* is damage to data or jobs. A *protocol* rule is a promise of the lock or queue.\n"
      "A *warning* shows a risk, and counts only if the case names it.",
      "| Rule | Kind | It holds when | But |\n|---|---|---|---|\n", WORDS_INVARIANTS},
@@ -85,7 +88,7 @@ static void page_row(struct page *p, const struct section *s, const struct word 
         page_column(p, "", gate_table[nth].with);
         page_column(p, "", gate_table[nth].without);
     } else if (w->group == WORDS_INVARIANTS) {
-        page_column(p, "", invariant_kind_title(invariant_table[nth].kind));
+        page_column(p, "", rule_kind_title(nth));
         page_column(p, "", invariant_table[nth].holds_when);
         page_column(p, "", invariant_table[nth].not_promised);
     } else {

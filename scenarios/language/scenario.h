@@ -349,6 +349,8 @@ const struct word *words_all(uint32_t *n);
 const char *word_group_name(enum word_group g); /* "locks", "faults" ... */
 /* What prose calls the group: "safeguards" for gates, "rules" for invariants. `list` takes both names. */
 const char *word_group_title(enum word_group g);
+/* "failure", "protocol" or "warning": what a built-in rule is in the newest language. */
+const char *rule_kind_title(uint32_t rule);
 /* Every word has an example, for the tests and the fuzzer. People see it only if it adds to the syntax. */
 bool word_shows_example(const struct word *w);
 

@@ -59,7 +59,7 @@ for command in run fuzz explain; do
 done
 write_writers
 check "a file that lacks it" 2 run --without compare writers.fence
-complains "writers.fence has no 'gate' line for it"
+complains "writers.fence has no 'safeguard' line for it"
 
 check "explain a failure" 0 explain sales.fence
 says "compare would have stopped it: a write <compares> first."

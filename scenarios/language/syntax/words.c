@@ -10,12 +10,12 @@
 
 #define ROW(name, group, built, handler, syntax, sentence, example) {name, group, built, syntax, sentence, example},
 #define INNER(name, group, built, syntax, sentence, example) {name, group, built, syntax, sentence, example},
-#define GATE(id, name, built, with, without) \
-    {name,                                   \
-     WORDS_GATES,                            \
-     built,                                  \
-     "case NAME without " name " ...",       \
-     with "; without it: " without,          \
+#define GATE(id, name, built, with, without)  \
+    {name,                                    \
+     WORDS_GATES,                             \
+     built,                                   \
+     "case NAME with | without " name " ...", \
+     with "; without it: " without,           \
      "case other without " name " holds"},
 #define INVARIANT(id, row, name, kind, built, holds_when, not_promised) \
     {name,                                                              \
@@ -70,6 +70,12 @@ const char *word_group_name(enum word_group g)
 const char *word_group_title(enum word_group g)
 {
     return g == WORDS_GATES ? "safeguards" : g == WORDS_INVARIANTS ? "rules" : word_group_name(g);
+}
+
+const char *rule_kind_title(uint32_t rule)
+{
+    static const struct model_plan newest = {.language = 2};
+    return invariant_kind_title(rule_of(&newest, rule)->kind);
 }
 
 bool word_shows_example(const struct word *w)

@@ -23,10 +23,10 @@
     X("case", WORDS_DECLARATIONS, 1, top_case,                                                                         \
       "case NAME [with SAFEGUARD | OPTION VALUE ...] [without SAFEGUARD ... | all] [holds | violates RULE [by "        \
       "NODE] [at T1..T2] [and ...] [until mended]]",                                                                   \
-      "names one run and predicts its result; with `until mended` (for lessons), the case also passes once it "        \
-      "is fixed", "case fenced holds")                                                                                 \
+      "names one run and predicts its result, by default `holds`; with `until mended` (for lessons), the case also "   \
+      "passes once it is fixed", "case fenced with store-token")                                                       \
     X("safeguard", WORDS_DECLARATIONS, 1, top_header, "safeguard NAME \"TEXT\"",                                       \
-      "declares a safeguard of your own; lines marked `[NAME]` count only with it, `[-NAME]` only without it",         \
+      "declares a safeguard, off by default; lines marked `[NAME]` count only with it, `[-NAME]` only without it",     \
       "safeguard read-again \"the worker reads the price again before it prints\"")                                    \
     X("gate", WORDS_DECLARATIONS, 1, top_header, "gate NAME \"TEXT\"", "is another spelling of `safeguard`",           \
       "gate read-again \"the worker reads the price again before it prints\"")                                         \
@@ -269,6 +269,9 @@
 
 /* Words inside lines: X(name, group, built, syntax, sentence, example) */
 #define INNER_WORDS(X)                                                                                                 \
+    X("lacks", WORDS_DECLARATIONS, 1, "lacks SAFEGUARD...",                                                            \
+      "in a protocol, names the safeguards that the real system does not have by default",                             \
+      "protocol forgetful \"It has no disk\"\n  lacks durable-grant\n  to acquire: hold for 10s")                      \
     X("use", WORDS_DECLARATIONS, 1, "use \"FILE\"", "reads the protocols of a file in this file's folder",             \
       "use \"mine.fence\"")                                                                                            \
     X("for", WORDS_DECLARATIONS, 1, "for NAME in NAME...:",                                                            \
@@ -390,6 +393,8 @@
     X("replicas", WORDS_STORES, 0, "store NAME replicas N async | sync | quorum", "a replicated store", "")            \
     X("expect", WORDS_EXPECTATIONS, 1, "expect [not] ...", "states what must be true at that point",                   \
       "at end: expect ledger/x = 3")                                                                                   \
+    X("at-end", WORDS_EXPECTATIONS, 1, "case NAME violates at-end",                                                    \
+      "is the rule of the `at end:` lines that name no case; searches judge it too", "at end: expect ledger = 3")      \
     X("holds", WORDS_EXPECTATIONS, 1, "expect NODE holds LOCK | job \"NAME\" | TABLE/KEY",                             \
       "the node is the holder, according to the service", "at 13s: expect w2 holds leader")                            \
     X("believes", WORDS_EXPECTATIONS, 1, "expect NODE believes LOCK | job \"NAME\"",                                   \
