@@ -109,7 +109,8 @@ static const struct command commands[] = {
     {"gates", "FILE...", "turn off each safeguard and see what breaks",
      "fencepost gates scenarios/seeds/f1-paused-leader.fence", NULL,
      "It shows how soon a search finds each failure, and whether another safeguard prevents it too. Some failures "
-     "happen even with every safeguard on. They are listed above each table, and the table leaves them out. With "
+     "happen even with all safeguards of the case on. They are listed above each table, and the table leaves them out. "
+     "With "
      "--json it takes longer, because every seed runs to its end.",
      command_gates, ON_GATES, 1},
     {"coverage", "FILE...", "show which safeguards the scenarios test", "fencepost coverage -o coverage scenarios",

@@ -839,14 +839,14 @@ EOF
 sed '/effect/d; s/case safe/case quiet/' all/mails/mail.fence >all/mails/quiet.fence
 sed '/effect/d' all/mails/mail.fence >all/books/book.fence
 check "gates says what falls whatever they are, and decides the rest" 0 gates all/mails/mail.fence --seeds 1
-says '  This case is not safe: effect-once breaks even with every safeguard on.'
+says '  This case is not safe: effect-once breaks even with all its safeguards on.'
 says 'unclear    no other rule'
 if grep -q '^  [a-z-]\{1,\} *not needed' out; then bad 'a row says: not needed'; else good; fi
 says 'With every safeguard off,'
 says '  complete-token    needed     owner-completes'
 silent
 check "gates where all of it stands says nothing of that kind" 0 gates all/mails/quiet.fence --seeds 1
-if grep -q 'even with every safeguard on' out; then bad "something falls"; else good; fi
+if grep -q 'even with all its safeguards on' out; then bad "something falls"; else good; fi
 check "gates as JSON" 0 gates all/mails/mail.fence --seeds 1 --json
 json
 says '"whatever_the_gates":["effect-once"]'
@@ -854,7 +854,7 @@ says '"verdict":"not needed"'
 check "gates of several folders: totals of each that has more than one case, then of all" 0 gates all --seeds 1
 says 'all/mails: 2 cases'
 says 'all 3 cases'
-says '  Rules break even with every safeguard on, in 1 case: effect-once 1'
+says '  Rules break even with all safeguards of a case on, in 1 case: effect-once 1'
 if grep -q '^all/books: ' out; then bad "totals of one case"; else good; fi
 check "gates of one folder: its totals are those of all" 0 gates all/mails --seeds 1
 if grep -q '^all/mails: ' out; then bad "totals twice"; else good; fi
@@ -880,6 +880,6 @@ says '  The search was interrupted, so the table is not complete.'
 interrupted TERM 143 gates "$tree/scenarios/seeds/f1-paused-leader.fence" -k 4 --json
 says '"end":"interrupted"'
 check "what gates does not look for is said by its help" 0 gates --help
-says 'Some failures happen even with every safeguard on'
+says 'Some failures happen even with all safeguards'
 
 conclude

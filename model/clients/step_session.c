@@ -247,7 +247,7 @@ void handles_digest(const struct m *m, uint16_t client, struct hasher *h)
 {
     for (uint32_t i = 0; i < m->p->n_opens; i++) {
         const struct session_handle *handle = handle_of(m, client, (uint16_t)i);
-        enum clock_kind clock = lease_clock(m->p, m->p->opens[handle->plan].lock);
+        int clock = lease_clock(m->p, m->p->opens[handle->plan].lock);
         ns now = client_clock(m, client, clock);
         ns over = clock == CLOCK_WALL ? INT64_MIN : 0; /* a wall clock can go back */
         hash_word(h, (uint64_t)handle->number << 32 | (uint64_t)handle->plan << 16 | handle->keeps);

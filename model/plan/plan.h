@@ -641,9 +641,9 @@ static inline bool gate_on_for(const struct model_plan *p, enum gate g, uint32_t
     return !((p->off_for_all | (p->off_for_some & lacks_of(p, resource))) >> g & 1);
 }
 /* The enum clock_kind on which a client measures this lease. NONE16: one that belongs to no lock. */
-static inline int lease_clock(const struct model_plan *p, uint32_t resource)
+static inline uint16_t lease_clock(const struct model_plan *p, uint32_t resource)
 {
-    return (int)(lacks_of(p, resource) >> GATE_SAFE_CLOCK & 1 ? p->lacking_clock : p->lease_clock);
+    return lacks_of(p, resource) >> GATE_SAFE_CLOCK & 1 ? p->lacking_clock : p->lease_clock;
 }
 /* The clock on which the service ends the lease of a lock, a job or a row. */
 static inline enum clock_kind judging_clock(const struct model_plan *p, uint32_t resource)

@@ -141,7 +141,7 @@ static void add_table(struct text *t, const struct tabled *k)
     const struct gates *g = &k->g;
     SAY(t, "{:shown}  case {:shown}\n", k->path, k->case_name);
     for (uint32_t i = 0; i < g->n_fallen; i++)
-        SAY(t, "  This case is not safe: {} breaks even with every safeguard on.\n",
+        SAY(t, "  This case is not safe: {} breaks even with all its safeguards on.\n",
             standing_name(k->scenario, g->fallen[i]));
     text_add(t, g->n_fallen > 0 ? "  `fencepost fuzz` shows how. The table is about the other rules.\n" : "");
     text_add(t, "  safeguard         result     without it, breaks  schedules  faults   enough   covered by\n");
@@ -264,7 +264,7 @@ static void add_fallen(struct text *t, const struct totals *all)
                 : i < RULES    ? "rules of the files"
                                : "always",
                 all->fallen[i]);
-    SAY(t, "[  Rules break even with every safeguard on, in {#case|cases}: {}\n]", all->fell, list);
+    SAY(t, "[  Rules break even with all safeguards of a case on, in {#case|cases}: {}\n]", all->fell, list);
 }
 
 /* Frees the heading. */

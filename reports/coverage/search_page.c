@@ -185,7 +185,7 @@ static const char *says(const struct looked_at *l, bool unsafe)
     case LOOKED_FOUND: return "a schedule breaks it";
     case LOOKED_CALM: return "it breaks without a fault";
     case LOOKED_NOTHING:
-        return unsafe ? "it breaks even with every safeguard on" : "nothing breaks it, within the bound";
+        return unsafe ? "it breaks even with all its safeguards on" : "nothing breaks it, within the bound";
     case LOOKED_SAMPLES: return "no sample breaks it; not exhausted";
     case LOOKED_IMPOSSIBLE: return "a part of the case";
     case LOOKED_NOT: break;

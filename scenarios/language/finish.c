@@ -254,8 +254,8 @@ static void set_modes(struct compile *c)
     c->out->lacks = row->lacks;
     m->endless = all_repeat_for_ever(c);
     memcpy(m->stated, row->stated, sizeof m->stated);
-    m->lease_clock = clock_of_leases(c, 0);
-    m->lacking_clock = clock_of_leases(c, UINT32_MAX);
+    m->lease_clock = (uint16_t)clock_of_leases(c, 0);
+    m->lacking_clock = (uint16_t)clock_of_leases(c, UINT32_MAX);
     m->token_mode = TOKEN_COUNTER;
     if (row->token_mode != NONE16 && c->off.all >> GATE_MONOTONIC_TOKEN & 1)
         m->token_mode = row->token_mode;

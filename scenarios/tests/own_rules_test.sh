@@ -52,7 +52,7 @@ for command in fuzz gates; do
     complains "did you mean 'shipped'?"
 done
 check "gates names it" 0 gates shop.fence --schedules 50
-says "shipped breaks even with every safeguard on"
+says "shipped breaks even with all its safeguards on"
 for round in first second; do
     check "a saved search, $round time" 1 fuzz shop.fence --keep-going --schedules 200 --state saved
     says shipped

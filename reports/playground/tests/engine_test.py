@@ -36,7 +36,7 @@ def test_a_problem_has_its_place_in_characters(tab):
 
 
 def test_what_is_no_scenario_gives_a_problem(tab):
-    for text in ("", "\0", "fencepost 2\n", "x" * 2_000_000, PAUSED + 'use "other.fence"\n'):
+    for text in ("", "\0", "fencepost 3\n", "x" * 2_000_000, PAUSED + 'use "other.fence"\n'):
         result = tab.js("engine.play", text)
         assert result["page"] is None and result["problems"][0]["message"], text[:20]
 

@@ -117,7 +117,7 @@ def test_a_switch_changes_the_line_of_its_case(tab):
     tab.show(text)
     tab.js("byId('switch-store-token').click()")
     assert outcome(tab, text)[1] == "holds"
-    assert re.search(r"^case checked +with lease-check store-token +violates", tab.js("app.text"), re.M)
+    assert re.search(r"^case advisory +with store-token violates", tab.js("app.text"), re.M)
     for old, by_default, on, new in [
             (" holds # holds", True, False, " without safe-clock holds # holds"),
             (" without all holds", True, True, " without all with safe-clock holds"),
