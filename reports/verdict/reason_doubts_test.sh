@@ -71,4 +71,17 @@ story "also if a rule breaks" 0 "$late\n  check l\nrule r \"r\"\n  at end: expec
 says 'the `check` in line 10'
 story "a check that would have passed" 0 "$late\n  work 1s" 'without lease-check holds'
 says_not '`check`'
+
+# Advice fits the language of the file.
+newer() { printf 'fencepost 2\ncase c %s\n%b\n' "$2" "$3" >t.fence && check "$1" 0 run t.fence; }
+newer "a check that the case has not put on" '' "$late\n  check l"
+says 'until the case says `with lease-check`'
+newer "a worker that stops early" 'with lease-check' "$late\n  write db 1\nstore db"
+says 'do not say `with lease-check`'
+newer "a side effect without a key" '' 'node a b\na, b: effect "mail"'
+says 'write `effect "mail" key "once"`'
+says_not 'effect-key'
+newer "a stale write without a token" 'violates no-stale-write' \
+    'lock l redis ttl 1s\nstore db\nnode a b\na, b:\n  acquire l\n  if me = "a": work 5s\n  write db me'
+says_not 'store-token is on'
 conclude

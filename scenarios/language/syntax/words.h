@@ -381,7 +381,7 @@
       "in a custom lock, reads the clock that measures its lease; safe-clock chooses that clock",                      \
       "lock mine custom\n  to acquire:\n    let t = lease-clock\n    hold for 30s - (lease-clock - t)\n"               \
       "w2.two: acquire mine")                                                                                          \
-    X("keep within", WORDS_LOCKS, 1, "keep [within D [then release]]",                                                 \
+    X("keep within", WORDS_LOCKS, 1, "keep | keep within D [then release]",                                            \
       "below `to acquire:`, makes the lock renew itself; it gives up when one renewal and its retries take D",         \
       "lock mine custom\n  to acquire:\n    keep within 9s\n    hold for 30s\n  to renew: hold for 30s\n"              \
       "w2.two: acquire mine")                                                                                          \
