@@ -65,8 +65,8 @@ enum {
 /* The common commands come first: --help starts its second group at diff. */
 static const struct command commands[] = {
     {"new", "KIND", "print a starter scenario to adapt", "fencepost new redis-lock -o mine.fence", NULL,
-     "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes or queue. Edit the file to match your system, then run "
-     "it.",
+     "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, balance, outbox or active-passive. Edit the "
+     "file to match your system, then run it.",
      command_new, ON_NEW, 0},
     {"run", "FILE...", "run each case and check its predicted result", "fencepost run mine.fence",
      "prove --exec 'fencepost run --format tap' scenarios/seeds/*.fence",
