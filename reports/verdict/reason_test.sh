@@ -102,15 +102,13 @@ says 'violates no-stale-write'
 
 # --- first files ---
 
-for kind in redis-lock sql-lock sql-jobs etcd kubernetes queue; do
+for kind in redis-lock sql-lock etcd queue; do
     check "new $kind" 0 new $kind -o $kind.fence
-    same $kind.fence "$tree/scenarios/start/$kind.fence"
-    check "the cure of $kind survives one more pause or crash" 0 exhaust --faults 1 $kind.fence
 done
 check "the cure names its gate" 0 run redis-lock.fence
 says 'holds, because the store refused the late write of worker-1 (store-token)'
 check "so does a line that the file marks" 0 run sql-lock.fence
-says 'holds, because a condition refused a step of worker-1 in line 25 (store-token)'
+says 'holds, because a condition refused a step of worker-1 in line 24 (store-token)'
 check "an export shows no token of a lock without tokens" 0 trace --format perfetto redis-lock.fence:today
 says '"redis of worker-1"'
 check "explain names the cure that lasts" 0 explain --json redis-lock.fence
@@ -121,8 +119,9 @@ for clause in 'without store-token with store-token' 'with token none' 'without 
     complains 'clause.fence:3:'
 done
 check "a search says which cases it skipped" 0 fuzz -n 50 redis-lock.fence
-says 'It skipped the cases that already predict a failure: today.'
-check "store-token needs a token" 0 run --with store-token --case today redis-lock.fence
+says 'It skipped the cases that already predict a failure: today and restarted.'
+sed '/fencing counter/d' redis-lock.fence >tokenless.fence
+check "store-token needs a token" 0 run --with store-token --case today tokenless.fence
 says 'this write carries no fencing token'
 check "new writes over no file" 2 new etcd -o queue.fence
 complains 'queue.fence exists already'

@@ -1,0 +1,19 @@
+# SPDX-License-Identifier: MIT
+# shellcheck shell=sh
+# Sourced by the tests that search the library's cures. The limits count events and schedules, so no result depends on the machine.
+. sim/tests/outside.sh
+
+last_case() { awk '$1 == "case" { name = $2 } END { print name }' "$1"; }
+
+# proven FILE: the last case holds, and a complete search finds no single fault that breaks it.
+proven() {
+    check "the cure of ${1#"$tree"/} survives every fault" 0 exhaust --faults 1 --steps 15 --case "$(last_case "$1")" "$1"
+    says ': complete: '
+    silent
+}
+
+# sampled FILE CASE: a seeded search finds no schedule that breaks it.
+sampled() {
+    check "no sample breaks the case $2 of ${1#"$tree"/}" 0 fuzz -j 1 --seed 1 -n 1000 --case "$2" "$1"
+    says 'nothing found'
+}

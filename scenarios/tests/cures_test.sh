@@ -1,0 +1,32 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# cures_test.sh: no search breaks a case that systems/ or incidents/ offers as a cure. It is a slow test.
+# starters_test.sh searches the starters, and reports/site/grade_test.sh the keys of the lessons.
+. scenarios/tests/cures.sh
+
+for file in "$tree"/scenarios/systems/*.fence; do
+    proven "$file"
+done
+
+# The cases that hold, and to which a `may` line applies. A mark that names no case names a safeguard, so it may apply.
+cures() {
+    awk '$1 == "case" { is_case[$2] = 1; if ($0 !~ / violates /) held[++n] = $2 }
+        /^may / { all = 1 }
+        /^\[[^#]*\] +may / { sub(/\] +may .*/, ""); gsub(/[][]/, " "); for (i = 1; i <= NF; i++) marked[$i] = 1 }
+        END {
+            for (mark in marked) if (!(mark in is_case)) all = 1
+            for (i = 1; i <= n; i++) if (all || held[i] in marked) print held[i]
+        }' "$1"
+}
+
+searched=0
+for file in "$tree"/scenarios/incidents/*.fence; do
+    for cure in $(cures "$file"); do
+        sampled "$file" "$cure"
+        searched=$((searched + 1))
+    done
+done
+name="incidents offer cures"
+if [ $searched -gt 0 ]; then good; else bad "none has a may line"; fi
+conclude

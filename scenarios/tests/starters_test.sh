@@ -1,0 +1,23 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# starters_test.sh: each file of `fencepost new` begins with the system as it is, and ends with a cure that cures.
+. scenarios/tests/cures.sh
+
+"$fencepost" new --help | tr '\n' ' ' >help
+for file in "$tree"/scenarios/start/*.fence; do
+    kind=$(basename "$file" .fence)
+    check "new $kind" 0 new "$kind" -o "$kind.fence"
+    same "$kind.fence" "$file"
+    holds help " $kind"
+    check "$kind runs without a warning" 0 run -q "$kind.fence"
+    silent
+    grep -m 1 '^case ' "$file" >first
+    holds first 'case today violates '
+    proven "$file"
+done
+
+sed '/^ *\[fenced\] fence /d; /^at 1s: pause/d; /^case /{/fenced/!d;}; /at end: /d' balance.fence >half.fence
+check "the same search breaks half a cure" 1 exhaust --faults 1 --steps 15 half.fence
+says 'violates no-lost-update'
+conclude
