@@ -18,6 +18,6 @@ for file in "$tree"/scenarios/start/*.fence; do
 done
 
 sed '/^ *\[fenced\] fence /d; /^at 1s: pause/d; /^case /{/fenced/!d;}; /at end: /d' balance.fence >half.fence
-check "the same search breaks half a cure" 1 exhaust --faults 1 --steps 15 half.fence
+check "the same search breaks half a cure" 1 exhaust --faults 1 --steps 20 half.fence
 says 'violates no-lost-update'
 conclude
