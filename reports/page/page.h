@@ -69,6 +69,8 @@ void page_event(struct text *t, const struct run *run, const struct record *r);
  * each(), with `with` true for an option. */
 void page_expects(struct text *t, const struct compiled *c);
 void page_removed(const struct compiled *c, bool with, void (*each)(struct text *t, const char *word), struct text *t);
+/* The safeguards as the case line has them: "without safe-clock with lease-check clock wall". Empty: it names none. */
+struct text page_clause(const struct compiled *c);
 /* `line 33: at end: expect ledger = 1: found ledger was 2` */
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m);
 /* What a bar says: `w1 holds leader, token 1`. */

@@ -3,7 +3,7 @@
  * page_data.c - one case of a page as JSON: the description of its run, and what the viewer needs to draw it. Times
  * are in nanoseconds of true time. Indices point into the arrays of the same case; -1: none.
  *
- *     {"run":{see description.h},"without":[..],"with":[..],"expects":"violates ..","decided":"..",
+ *     {"run":{see description.h},"without":[..],"with":[..],"clause":"with ..","expects":"violates ..","decided":"..",
  *      "broken":[{"role","event","other"}],                                    one for each of the run's violations
  *      "window":[first,last,total],"omitted":[[from,to],..],"overview":[n,..], only where not every record is shown
  *      "machines":[{"name","mono":[[t,value,ppb],..],"boot":[..],"wall":[..]}],
@@ -63,7 +63,7 @@ static void verdict(const struct data *d, const struct outcome_file *f, const ch
     page_removed(d->r->c, true, element, d->t);
     close(d);
     page_expects(&expects, d->r->c);
-    JSON_FIELDS(d->t, "expects", expects, "decided", decided);
+    JSON_FIELDS(d->t, "clause", page_clause(d->r->c), "expects", expects, "decided", decided);
     open(d, "broken");
     for (uint32_t i = 0; i < d->r->n_violations; i++) {
         const struct violation *v = &d->r->violation[i];

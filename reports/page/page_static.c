@@ -11,22 +11,11 @@
 
 #include <string.h>
 
-static void item(struct text *t, const char *word) { SAY(t, "[?, ]{}", t->n > 0, word); }
-
-/* "without store-token, with clock wall"; nothing where all gates are on. */
-static struct text conditions(const struct compiled *c)
-{
-    struct text gates = {0}, options = {0};
-    page_removed(c, false, item, &gates);
-    page_removed(c, true, item, &options);
-    return PHRASE("[without {}][?, ][with {}]", gates, gates.n > 0 && options.n > 0, options);
-}
-
 void page_static_summary(struct text *t, const struct run *r, uint32_t number)
 {
     uint32_t head = outcome_headline(r);
     SAY(t, "<tr><th scope=\"row\"><a href=\"#case{}\">{:html}</a></th>", number, r->c->name);
-    SAY(t, "<td>{:html}</td><td>{}</td>", conditions(r->c), verdict_name[r->verdict]);
+    SAY(t, "<td>{:html}</td><td>{}</td>", page_clause(r->c), verdict_name[r->verdict]);
     SAY(t, "<td[? class=\"bad\"]>{}</td><td>", !r->as_expected, outcome_as_expected(r));
     if (head != NONE32)
         SAY(t, "{:html}", outcome_violation(r, head));
@@ -126,7 +115,7 @@ void page_static_section(struct text *t, const struct outcome_file *f, const str
     const struct run *r = line->h.run;
     SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[r->verdict],
         outcome_as_expected(r));
-    SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", conditions(r->c), sentences(f, r));
+    SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", page_clause(r->c), sentences(f, r));
     events(t, line, w, number);
     text_add(t, "</section>\n");
 }

@@ -48,6 +48,24 @@ void page_removed(const struct compiled *c, bool with, void (*each)(struct text 
             each(t, gate_name(&c->own_gates, g));
 }
 
+static void add_gates(struct text *t, const struct compiled *c, uint32_t gates)
+{
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if (gates >> g & 1)
+            SAY(t, " {}", gate_name(&c->own_gates, g));
+}
+
+static void add_option(struct text *t, const char *word) { SAY(t, " {}", word); }
+
+struct text page_clause(const struct compiled *c)
+{
+    struct text without = {0}, with = {0};
+    add_gates(&without, c, c->model.removed & (c->model.language == 1 ? UINT32_MAX : c->declined));
+    add_gates(&with, c, c->asked_for & ~c->model.removed);
+    options_of(&c->model, add_option, &with);
+    return PHRASE("[without{}][? ][with{}]", without, without.n > 0 && with.n > 0, with);
+}
+
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m)
 {
     uint32_t number = r->c->expectations[m->expectation].line;

@@ -99,7 +99,9 @@ void index_case(struct index *x, const struct run *r)
     text_add(&x->verdicts, r->as_expected ? "</li>" : " <b class=\"bad\">NOT as expected</b></li>");
     if (!r->as_expected)
         list_item(&x->words, "not as expected");
-    page_removed(r->c, false, list_item, &x->gates);
+    for (uint32_t g = 0; g < GATES_MAX; g++)
+        if ((r->c->asked_for | r->c->declined) >> g & 1)
+            list_item(&x->gates, gate_name(&r->c->own_gates, g));
     x->its_cases++;
     x->its_failures += r->verdict != VERDICT_HOLDS;
     x->its_unexpected += !r->as_expected;

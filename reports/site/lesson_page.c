@@ -86,23 +86,11 @@ static const char *bare_line(const struct lesson_page *x, uint32_t number, size_
 
 /* --- the file -------------------------------------------------------------------------------------------------- */
 
-static void add_gate(struct text *t, const char *word)
-{
-    text_add(t, t->n > 0 ? ", " : "");
-    text_add(t, word);
-}
-
-/* Which gates are off in the case that stays as it is, for its line is not shown. */
+/* The safeguards of the case that stays as it is, for its line is not shown. */
 static void put_gates(struct text *t, const struct lesson_page *x)
 {
-    struct text gates = {0};
-    page_removed(x->before->c, false, add_gate, &gates);
-    if (gates.n > 0) {
-        text_add(t, "<p class=\"source\">This system lacks these safety checks, as Fencepost names them: <code>");
-        html_bytes(t, gates.bytes, gates.n);
-        text_add(t, "</code>.</p>\n");
-    }
-    text_done(t, &gates);
+    SAY(t, "[<p class=\"source\">Safeguards, as Fencepost names them: this system runs <code>{:html}</code>.</p>\n]",
+        page_clause(x->before->c));
 }
 
 static void put_line(struct text *t, const char *line, size_t n, bool marked)

@@ -62,8 +62,7 @@ function fillVerdict(e, run, hide) {
 }
 
 function gatesText(run) {
-  const options = run.with.length ? ", with " + run.with.join(", ") : "";
-  return (run.without.length ? "without " + run.without.join(", ") : "as written") + options;
+  return run.clause || "as written";
 }
 
 /* --- what was said of the run ---------------------------------------------------- */

@@ -110,6 +110,7 @@ struct compiled *scenario_compile(const struct scenario *s, uint32_t i, uint32_t
         out->model.removed |= without & off.any; /* it was said, even if it changes nothing */
         out->put_back = put_back;
         out->asked_for = s->cases.row[i].with | put_back;
+        out->declined = s->cases.row[i].without | without;
     }
     explain_variant(s, i, off, diags);
     explain_origins(s, diags);

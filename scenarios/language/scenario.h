@@ -124,6 +124,7 @@ struct compiled {
     uint32_t without, put_back;    /* as scenario_compile() got them */
     uint32_t lacks;                /* the gates that its locks and queues lack, whatever the case says */
     uint32_t asked_for;            /* the gates that stand behind `with`, or are put back */
+    uint32_t declined;             /* those that stand behind `without`, or are taken away */
     uint32_t idle;                 /* the built-in gates that change none of its runs */
     uint32_t gates_read;           /* those that shaped the plan, whatever a run asks: a bit each */
     struct own_gates own_gates;
@@ -209,7 +210,7 @@ int32_t scenario_to_mend(const struct scenario *s); /* that case, or -1 */
  * there is none, the line of the case. 0: nothing is to be mended. */
 uint32_t scenario_change(const struct scenario *s);
 
-/* Whether a line, by its number, tells of the world: no case, no question, no expectation, and no header.
+/* Whether a line, by its number, tells of the world: no case, no question, no expectation, no `may`, no header.
  * A student sees these lines before the rest. Comments and empty lines do. */
 bool scenario_line_tells(const struct scenario *s, uint32_t number);
 
