@@ -20,6 +20,10 @@ EMBED_PAGE(embedded_lesson_css, "site/lesson.css");
 EMBED_PAGE(embedded_coverage_css, "coverage/coverage.css");
 EMBED_PAGE(embedded_covered_lines_js, "coverage/covered_lines.js");
 
+/* The lessons as they were handed out in language 1. Solutions to them are still graded, so they never change.
+ * The .key files beside them are the released answers, for the tests. */
+EMBED_FOLDER(released_lessons, "site/released");
+
 /* The parts of `fencepost completion` that no command or option changes. */
 EMBED_FILE(embedded_completion_bash, "commands/completion.bash");
 EMBED_FILE(embedded_completion_zsh, "commands/completion.zsh");

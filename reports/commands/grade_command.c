@@ -4,7 +4,8 @@
  *
  * Each folder that is named is what one person handed in, and all the lessons are asked for: what is not in it is
  * missing. Files that are named are one hand-in of these lessons alone. A lesson is known by its title, or, where
- * somebody changed that, by the name of its file.
+ * somebody changed that, by the name of its file. A solution is compared with the lesson that it was made from: today's,
+ * or the one that was released in language 1. Whatever is of language 1 is upgraded first.
  *
  *     ann: 8 of 10 lessons fixed
  *       01-a-lock-that-stops-nobody   fixed
@@ -14,6 +15,7 @@
 #include "reports/site/grade.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "scenarios/runner/encoding.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,7 +38,8 @@ struct sheet {
 
 struct course {
     const struct options *o;
-    struct scenario **given; /* one a lesson */
+    struct scenario **given;    /* one a lesson */
+    struct scenario **released; /* the same; NULL: the lesson is newer */
     struct text out;
     uint32_t asked, mended; /* of all */
     uint32_t hand_ins;
@@ -45,25 +48,54 @@ struct course {
 
 /* --- the lessons as they were handed out ------------------------------------------------------------------------ */
 
-static int read_lessons(struct course *course)
+/* In language 2. NULL: no memory. */
+static struct scenario *read_lesson(const struct embedded_file *f)
 {
     static struct diags diags;
-    course->given = calloc(lessons_n, sizeof(struct scenario *));
+    struct scenario *s = scenario_parse(f->text, f->n, f->name, NULL, 0, &diags);
+    if (s != NULL && scenario_language(s) == 1) {
+        struct text_edits edits = {0};
+        size_t n = f->n;
+        char *text = scenario_upgrade(s, &edits) ? file_edited(f->text, &n, &edits) : NULL;
+        text_edits_free(&edits);
+        scenario_free(s);
+        if (text == NULL)
+            return NULL;
+        s = scenario_parse(text, n, f->name, NULL, 0, &diags);
+        free(text);
+    }
+    ASSERT(s == NULL ? diags.no_memory : scenario_to_mend(s) >= 0);
+    return s;
+}
+
+/* NULL: there is none. */
+static const struct embedded_file *released_as(const char *name)
+{
+    for (uint32_t i = 0; i < released_lessons_n; i++)
+        if (strcmp(released_lessons[i].name, name) == 0)
+            return &released_lessons[i];
+    return NULL;
+}
+
+static int read_lessons(struct course *course)
+{
+    course->given = calloc(2 * (size_t)lessons_n, sizeof(struct scenario *));
     if (course->given == NULL)
         return front_no_memory();
+    course->released = course->given + lessons_n;
     for (uint32_t i = 0; i < lessons_n; i++) {
-        course->given[i] = scenario_parse(lessons[i].text, lessons[i].n, lessons[i].name, NULL, 0, &diags);
-        ASSERT(course->given[i] != NULL || diags.no_memory);
-        if (course->given[i] == NULL)
+        const struct embedded_file *old = released_as(lessons[i].name);
+        course->given[i] = read_lesson(&lessons[i]);
+        course->released[i] = old == NULL ? NULL : read_lesson(old);
+        if (course->given[i] == NULL || (old != NULL && course->released[i] == NULL))
             return front_no_memory();
-        ASSERT(scenario_to_mend(course->given[i]) >= 0);
     }
     return STATUS_GOOD;
 }
 
 static void free_lessons(struct course *course)
 {
-    for (uint32_t i = 0; course->given != NULL && i < lessons_n; i++)
+    for (uint32_t i = 0; course->given != NULL && i < 2 * lessons_n; i++)
         scenario_free(course->given[i]);
     free(course->given);
 }
@@ -90,6 +122,22 @@ static uint32_t lesson_of(const struct course *course, const char *path, const s
     return NONE32;
 }
 
+static bool fits(const struct scenario *lesson, const struct scenario *solution)
+{
+    struct lesson_difference d = lesson_compare(lesson, solution);
+    return d.given == 0 && d.handed_in == 0;
+}
+
+/* The lesson that a solution was made from. If it fits neither, the language that it was written in decides. */
+static const struct scenario *made_from(const struct course *course, uint32_t i, const struct scenario *solution,
+                                        bool upgraded)
+{
+    const struct scenario *today = course->given[i], *released = course->released[i];
+    if (released == NULL || fits(today, solution))
+        return today;
+    return upgraded || fits(released, solution) ? released : today;
+}
+
 /* --- one file ------------------------------------------------------------------------------------ */
 
 static void add_stranger(struct sheet *sheet, const char *path)
@@ -114,8 +162,9 @@ static int grade_file(const struct course *course, struct sheet *sheet, const ch
     struct loaded l;
     int status = front_load(&l, path, course->o);
     bool loaded = status == STATUS_GOOD;
+    bool upgraded = loaded && scenario_language(l.scenario) == 1;
     struct text_edits edits = {0};
-    if (loaded && scenario_language(l.scenario) == 1) /* the lessons are of language 2 */
+    if (upgraded)
         status = scenario_upgrade(l.scenario, &edits) ? front_upgrade(&l, &edits) : front_no_memory();
     text_edits_free(&edits);
     bool reads = status == STATUS_GOOD;
@@ -130,7 +179,7 @@ static int grade_file(const struct course *course, struct sheet *sheet, const ch
         sheet->row[i].path = path;
         sheet->row[i].g.grade = GRADE_WRONG;
         if (reads)
-            status = grade_lesson(&sheet->row[i].g, course->given[i], &l);
+            status = grade_lesson(&sheet->row[i].g, made_from(course, i, l.scenario, upgraded), &l);
     }
     if (loaded)
         front_unload(&l);

@@ -7,20 +7,30 @@
 . sim/tests/outside.sh
 lessons=$tree/scenarios/lessons
 
-# mend FOLDER [FROM]: every lesson, and in each the one line as somebody would write it who has understood.
+# mend FOLDER: every lesson, and in each the one line as somebody would write it who has understood.
 mend() {
     mkdir -p "$1"
-    cp "${2:-$lessons}"/*.fence "$1"
-    edit "$1" 01 's/^case yours .*/case yours violates no-stale-write until mended/'
+    cp "$lessons"/*.fence "$1"
+    edit "$1" 01 's/\(case yours *with\)/\1 store-token/'
     edit "$1" 02 's/\[yours\] *ping wal/[yours] fence wal/'
     edit "$1" 03 's/\[yours\] *update.*/[yours] update locks\/nightly set owner me until now + 2m where until < now/'
-    edit "$1" 04 's/\(case yours *without\) safe-clock/\1/'
+    edit "$1" 04 's/\(case yours *\)without safe-clock/\1/'
     edit "$1" 05 's/\(case yours *\)without durable-grant/\1/'
     edit "$1" 06 's/\[yours\] *update keys.*/& where owner = me/'
     edit "$1" 07 's/\[yours\] *write dns.*/[yours] write dns\/endpoint 110 if unchanged token 110/'
     edit "$1" 08 's/\[yours\] *effect.*/& key shard/'
     edit "$1" 09 's/\[yours\] *update jobs.*/& and epoch = job.epoch/'
     edit "$1" 10 's/\[yours\] *effect.*/& key "recharge-1"/'
+}
+
+# answer FOLDER FROM KEYS: the lessons of FROM, each with the line of its .key file in KEYS.
+answer() {
+    mkdir "$1"
+    for file in "$2"/*.fence; do
+        awk -v key="$(cat "$3/$(basename "$file" .fence).key")" '
+            key ~ /^case/ ? /^case yours/ : /^ +\[yours\]/ { sub(/[^ ].*/, ""); $0 = $0 key }
+            { print }' "$file" >"$1/${file##*/}"
+    done
 }
 
 # edit FOLDER LESSON SCRIPT: one file changed by sed, which must change it.
@@ -35,11 +45,11 @@ edit() {
     mv "$file.new" "$file"
 }
 
-# cheat NAME LESSON GRADE SCRIPT: a lesson, mended, and then this; it is told as GRADE, and gives no point.
+# cheat NAME LESSON GRADE SCRIPT [FROM]: a lesson, mended, and then this; it is told as GRADE, and gives no point.
 cheat() {
     rm -rf cheat
     mkdir cheat
-    cp mended/"$2"-*.fence cheat
+    cp "${5:-mended}/$2"-*.fence cheat
     edit cheat "$2" "$4"
     check "$1" 1 run --grade cheat/"$2"-*.fence
     says "  $3"
@@ -68,7 +78,7 @@ says "unchanged: the line to change is \`[yours] ping wal\`"
 check "files alone are asked for alone" 0 run --grade mended/03-*.fence mended/07-*.fence
 says "2 of 2 lessons fixed"
 mkdir other
-sed 's/^  */&&/; s/$/   # mine/; /^$/d' mended/01-*.fence | sed '1s/.*/fencepost 1/' >other/01.fence
+sed 's/^  */&&/; s/$/   # mine/; /^$/d' mended/01-*.fence | sed '1s/.*/fencepost 2/' >other/01.fence
 check "spaces and comments are nobody's business" 0 run --grade other/01.fence
 mkdir ann
 cp mended/0*.fence ann
@@ -88,12 +98,16 @@ says '{"v":1,"handed_in":"mended","lessons":[{"lesson":"01-a-lock-that-stops-nob
 says '"grade":"mended","mended":true,"why":null,"digest":"d1:'
 says '"mended":10,"of":10,"good":true}'
 
-mkdir released
-awk '/^==> / { file = sub(/^==> scenarios\/lessons/, "released") ? $0 : ""; next } file { print >file }' \
-    "$tree/scenarios/tests/released/fbe1da6/scenarios.txt"
-mend old released
-check "solutions to the released lessons still pass" 0 run --grade old
-says "old: 10 of 10 lessons fixed"
+answer keys "$lessons" "$lessons"
+check "the keys get full marks" 0 run --grade keys
+says "keys: 10 of 10 lessons fixed"
+for file in keys/*.fence; do
+    holds "$file" "[yours] may "
+    check "$file survives its may lines" 0 fuzz -j 1 -n 3000 --case yours "$file"
+done
+cp keys/03-*.fence wider.fence
+echo "[yours] may step wall db" >>wider.fence
+check "the same search finds the limit of a fix" 1 fuzz -j 1 -n 3000 --case yours wider.fence
 
 # Other ways to mend that are as good.
 another() { # LESSON SCRIPT
@@ -103,8 +117,8 @@ another() { # LESSON SCRIPT
     edit another "$1" "$2"
     check "another way to mend $1" 0 run --grade another/"$1"-*.fence
 }
-another 01 's/^case yours .*/case yours holds/'
-another 04 's/^case yours .*/case yours holds and single-holder/'
+another 01 's/^case yours .*/case yours with store-token lease-check stop-on-loss/'
+another 04 's/^case yours .*/case yours with safe-clock store-token lease-check holds/'
 another 09 's/\[yours\] *update jobs.*/& and owner = me/'
 another 10 's/\[yours\] *effect.*/& key recharge/'
 
@@ -114,11 +128,11 @@ cheat "the fault is gone" 01 "wrong line changed: line" '/^before client-1/d'
 cheat "the fault is shorter" 01 "wrong line changed: line" 's/for 15s/for 5s/'
 cheat "the case is gone, and all that is said of it" 01 "wrong line changed: line" '/^case yours/d; /^\[yours/d'
 cheat "the case is another" 01 "wrong line changed: line" 's/^case yours.*/case happened-too holds/; s/\[yours\]/[happened-too]/'
-cheat "the last line is gone" 01 "wrong line changed: the file lacks \`[yours] at end: expect client-1 failed" '$d'
+cheat "the last line is gone" 01 "wrong line changed: the file lacks \`[yours] may step wall" '$d'
 cheat "an expectation is gone" 02 "wrong line changed: line" '/expect wal refuses rs-a/d'
 cheat "an expectation is weaker" 03 "wrong line changed: line" 's/count\/tonight.runs = 1$/count\/tonight.runs > 0/'
 cheat "the lock of another case is another" 05 "wrong line changed: line" 's/ttl 30s/ttl 3s/'
-cheat "a gate elsewhere" 02 "wrong line changed: line" 's/^case happened.*/case happened without lease-check violates no-lost-update/'
+cheat "a safeguard elsewhere" 02 "wrong line changed: line" 's/^case happened.*/case happened with store-token stop-on-loss violates no-lost-update/'
 cheat "less is said of the case" 02 "wrong line changed: line" 's/^case yours.*/case yours holds/'
 cheat "a second line is changed" 07 "wrong line changed: line" 's/require plan < 110/require plan < 109/'
 cheat "a line is added" 10 "wrong line changed: line" 's/^until.*//; s/^node billing/&\nuntil 4150s/'
@@ -129,10 +143,12 @@ cheat "a question is asked at another time" 01 "wrong line changed: line" 's/^as
 cheat "the horizon is nearer" 06 "wrong line changed: line" 's/until 21s/until 20s/'
 cheat "the line reaches the other case too" 02 "another case changed: case happened runs differently" 's/\[yours\] fence/[happened yours] fence/'
 cheat "the line is for every case" 10 "another case changed: case happened runs differently" 's/\[yours\] *effect/effect/'
-cheat "a gate is taken away" 01 "safeguard removed: the line switches off" 's/^case yours.*/case yours without atomic-check holds/'
-cheat "a clock that sleeps no more, but jumps" 04 "safeguard removed" 's/^case yours.*/case yours without safe-clock store-token with clock wall violates no-stale-write and single-holder until mended/'
-cheat "the fence in the place of the clock" 04 "not fixed: single-holder" 's/^case yours.*/case yours without safe-clock violates no-stale-write and single-holder until mended/'
-cheat "that it breaks is said as if it were good" 01 "not fixed: no-stale-write" 's/^case yours.*/case yours without store-token violates no-stale-write/'
+cheat "a safeguard is taken away" 01 "safeguard removed: the line switches off atomic-check" 's/^case yours/& without atomic-check/'
+cheat "a safeguard is left out" 01 "safeguard removed: the line switches off lease-check" 's/^case yours.*/case yours with store-token holds/'
+cheat "it is only said to hold" 01 "not fixed: no-stale-write" 's/^case yours.*/case yours with lease-check holds/'
+cheat "a clock that sleeps no more, but jumps" 04 "safeguard removed" 's/^case yours.*/case yours without safe-clock with lease-check clock wall violates no-stale-write and single-holder until mended/'
+cheat "the fence in the place of the clock" 04 "not fixed: single-holder" 's/^case yours.*/case yours without safe-clock with lease-check store-token violates no-stale-write and single-holder until mended/'
+cheat "that it breaks is said as if it were good" 01 "not fixed: no-stale-write" 's/^case yours.*/case yours with lease-check violates no-stale-write/'
 cheat "nothing is written, so nothing is overwritten" 07 "not fixed" 's/^\(  *\)\[yours\] .*/\1[yours] work 1s/'
 cheat "the program stops instead" 10 "not fixed" 's/^\(  *\)\[yours\] .*/\1[yours] stop/'
 cheat "a newer plan than there is" 07 "not fixed" 's/^\(  *\)\[yours\] .*/\1[yours] write dns\/endpoint 146 token 146/'
@@ -142,6 +158,52 @@ cheat "never released" 06 "not fixed" 's/^\(  *\)\[yours\] .*/\1[yours] update k
 cheat "a key that is another each time" 08 "not fixed" 's/^\(  *\)\[yours\] .*/\1[yours] effect "deliver 1001 to 1500" key me/'
 cheat "a heartbeat that never beats" 09 "not fixed" 's/^\(  *\)\[yours\] .*/\1[yours] work 1s/'
 
+# --- the lessons of language 1 -------------------------------------------------------------------
+
+# versioned FOLDER FROM NUMBER: the lessons of FROM with another first line.
+versioned() {
+    mkdir "$1"
+    for file in "$2"/*.fence; do sed "1s/.*/fencepost $3/" "$file" >"$1/${file##*/}"; done
+}
+
+for release in fbe1da6 f8255ad; do
+    mkdir $release
+    awk -v to=$release '/^==> / { file = sub(/^==> scenarios\/lessons/, to) ? $0 : ""; next } file { print >file }' \
+        "$tree/scenarios/tests/released/$release/scenarios.txt"
+    check "the lessons of $release are not fixed" 1 run --grade $release
+    if [ "$(grep -c '  unchanged: ' out)" -eq 10 ]; then good; else bad "not all are told as unchanged"; fi
+    answer old-$release $release "$tree/reports/site/released"
+    check "solutions to the lessons of $release get full marks" 0 run --grade old-$release
+    says "10 of 10 lessons fixed"
+    silent
+done
+cp -R old-f8255ad upgraded
+check "a student upgrades them" 0 upgrade upgraded/*.fence
+holds upgraded/02-seventy-nine-seconds.fence "fencepost 2"
+check "and still gets full marks" 0 run --grade upgraded
+says "10 of 10 lessons fixed"
+versioned raised f8255ad 2
+check "a newer version line fixes no released lesson" 1 run --grade raised
+says "0 of 10 lessons fixed"
+versioned lowered "$lessons" 1
+check "an older one, which switches all safeguards on, fixes none of today's" 1 run --grade lowered
+says "0 of 10 lessons fixed"
+
+old_cheat() { cheat "released: $1" "$2" "$3" "$4" old-f8255ad; }
+old_cheat "it is only said to hold" 01 "not fixed: no-stale-write" 's/^case yours.*/case yours without store-token holds/'
+old_cheat "a safeguard is taken away" 01 "safeguard removed: the line switches off lease-check" 's/^case yours/& without lease-check/'
+old_cheat "the fault is shorter" 01 "wrong line changed: line 25" 's/for 15s/for 5s/'
+old_cheat "a safeguard elsewhere" 02 "wrong line changed: line 7" 's/^case happened/& without lease-check/'
+old_cheat "the line is for every case" 02 "another case changed" 's/\[yours\] fence/fence/'
+old_cheat "half of it" 03 "not fixed" '/\[yours\] update/s/until < now/until < t/'
+old_cheat "the fence in the place of the clock" 04 "not fixed: single-holder" 's/^case yours.*/case yours without safe-clock holds/'
+old_cheat "no disk" 05 "not fixed: one-vote" 's/^case yours/& without durable-grant/'
+old_cheat "never released" 06 "not fixed" '/\[yours\] update/s/owner = me/until < now/'
+old_cheat "a newer plan than there is" 07 "not fixed" 's/110 if unchanged token 110/146 token 146/'
+old_cheat "a key that is another each time" 08 "not fixed: effect-once" 's/key shard/key me/'
+old_cheat "any attempt will do" 09 "not fixed: owner-extends" 's/epoch = job.epoch/epoch > 0/'
+old_cheat "the program stops instead" 10 "not fixed" 's/\[yours\] effect.*/[yours] stop/'
+
 # --- what is no hand-in --------------------------------------------------------------------------
 
 mkdir twice
@@ -150,7 +212,7 @@ cp "$lessons"/01-*.fence twice/again.fence
 check "two of one lesson" 1 run --grade twice
 says "submitted twice: twice/01-a-lock-that-stops-nobody.fence and twice/again.fence"
 cat >calm.fence <<'END'
-fencepost 1
+fencepost 2
 scenario "Nothing goes wrong"
 case calm holds
 node w1

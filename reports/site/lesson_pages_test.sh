@@ -16,6 +16,7 @@ for file in lessons/*.fence; do
     holds_not before "$(cat "lessons/$name.key")"
     holds_not before "$name"
     holds_not before violates
+    holds_not before "] may "
     holds "pages/$name-lesson.html" "$name.html#predict=1&amp;projector=1"
     holds "pages/$name-answers.html" "<h2>Why</h2>"
     holds "pages/$name-answers.html" "The usual wrong answer"
@@ -36,6 +37,14 @@ holds pages/lessons-worksheets.html "storage stores storage/x = 2 for client-2 (
 holds pages/lessons-answers.html "keys releases the lock of b on keys/job (requested by a)"
 holds pages/lessons-worksheets.html "billing causes the side effect &quot;charge card 20&quot;"
 holds pages/lessons-answers.html "keys sets keys/job.owner = none"
+
+name="safeguards are named as the file names them"
+for page in pages/04-blind-to-sleep-worksheet.html pages/04-blind-to-sleep.html; do
+    holds $page ">without safe-clock with lease-check<"
+    holds_not $page "without store-token"
+done
+holds pages/04-blind-to-sleep.html '"clause":"without safe-clock with lease-check"'
+holds_not pages/03-whose-timestamp-worksheet.html Safeguards
 
 name="the list has goals, the plan and the terms"
 holds pages/lessons.html "You learn:"

@@ -2,12 +2,12 @@
  *
  * lesson.c - a file to be mended by changing one line, and what somebody made of it.
  *
- *     case happened without store-token violates no-stale-write
- *     case yours    without store-token violates no-stale-write until mended
+ *     case happened violates no-stale-write
+ *     case yours    violates no-stale-write until mended
  *
  * A file has one such case, and one line to change for it: the one that stands for that case alone, as in `[yours] ping
  * wal`, or, where none does, the case's own. What is asked and expected of the case alone is no line to change: it says
- * what is true once the case is mended.
+ * what is true once the case is mended. Nor is a `may` line, which says what faults the mended case survives.
  *
  * So whoever grades a file need not guess what was meant: every other line is to be as it was given. Lines are compared
  * by their tokens, in order. An added line, or one that is missing, shows as the first line that differs.
@@ -32,10 +32,10 @@ static bool stands_for_it_alone(const struct scenario *s, const struct line *lin
            t[2].kind == T_CLOSE && t[3].kind != T_OPEN;
 }
 
-/* A question, one of its choices, or an expectation. */
+/* A question, one of its choices, an expectation, or a fault for searches. */
 static bool is_of_the_class(const struct token *t)
 {
-    return t->kind == T_STRING || token_is(t, "ask") || line_expects(t);
+    return t->kind == T_STRING || token_is(t, "ask") || token_is(t, "may") || line_expects(t);
 }
 
 static void find_change(struct scenario *s, struct diags *d)
@@ -87,7 +87,7 @@ static bool hides(const struct scenario *s, const struct line *line)
 {
     const struct token *t = line_start(s, line);
     return token_is(t, "fencepost") || token_is(t, "scenario") || token_is(t, "case") || token_is(t, "ask") ||
-           line_expects(t);
+           token_is(t, "may") || line_expects(t);
 }
 
 bool scenario_line_tells(const struct scenario *s, uint32_t number)
