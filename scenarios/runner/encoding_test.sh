@@ -42,7 +42,7 @@ for form in plain bom cr crlf UTF-16LE UTF-16BE bare-UTF-16LE bare-UTF-16BE UTF-
     check "$form: an error shows its line" 2 run a.fence
     complains 'a.fence:15:3: error'
     complains '      wrok 1s'
-    { echo '# my answer' && sed '/^case yours/s/without store-token//' "$lesson"; } | save $form >a.fence
+    { echo '# my answer' && sed '/^case yours/s/with/with store-token/' "$lesson"; } | save $form >a.fence
     check "$form: --grade" 0 run --grade a.fence
 done
 
