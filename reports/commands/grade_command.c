@@ -4,8 +4,8 @@
  *
  * Each folder that is named is what one person handed in, and all the lessons are asked for: what is not in it is
  * missing. Files that are named are one hand-in of these lessons alone. A lesson is known by its title, or, where
- * somebody changed that, by the name of its file. A solution is compared with the lesson that it was made from: today's,
- * or the one that was released in language 1. Whatever is of language 1 is upgraded first.
+ * somebody changed that, by the name of its file. A solution is compared with the lesson that it was made from:
+ * today's, or the one that was released in language 1. Whatever is of language 1 is upgraded first.
  *
  *     ann: 8 of 10 lessons fixed
  *       01-a-lock-that-stops-nobody   fixed

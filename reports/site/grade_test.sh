@@ -112,7 +112,7 @@ check "the same search finds the limit of a fix" 1 fuzz -j 1 -n 3000 --case your
 sed '/^ask/,$d' keys/09-*.fence >late.fence
 echo "at 1s: pause w2 for 20m" >>late.fence
 check "the claim of lesson 9 leaves a finished job alone" 0 run --case yours late.fence
-says "  yours  holds"
+says " holds     fixed"
 
 # Other ways to mend that are as good.
 another() { # LESSON SCRIPT
