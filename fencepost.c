@@ -708,7 +708,7 @@ static int unknown_command(const char *word)
 static int put_version(void)
 {
     struct text t = front_report(1);
-    text_add(&t, "fencepost " VERSION ", language 1, digest d1\n");
+    text_add(&t, "fencepost " VERSION ", language 2, digest d1\n");
     int status = front_put(&t);
     text_free(&t);
     return status;

@@ -133,7 +133,7 @@ struct compiled {
     uint32_t n_value_names;
 };
 
-/* The warnings that even a brief run must judge: those that the case names, and the one that language 2 makes a failure. */
+/* What even a brief run must judge: the warnings that the case names, and the one that language 2 makes a failure. */
 static inline uint32_t signs_judged(const struct compiled *c)
 {
     return c->signs | (uint32_t)(c->model.language >= 2) << INV_NO_LOCK_FOREVER;
@@ -270,7 +270,7 @@ struct text_edits {
 bool scenario_upgrade(const struct scenario *s, struct text_edits *out);
 bool protocol_file_upgrade(const char *text, size_t n, struct text_edits *out); /* no edits: it is of language 2 */
 void text_edits_free(struct text_edits *e);
-/* What a file of language 2 may have been before its upgrade; malloc'd. Guesses count from 0. NULL: there are no more. */
+/* What the file may have been before its upgrade; malloc'd. Guesses count from 0. NULL: there are no more. */
 char *scenario_downgrade(const struct scenario *s, uint32_t guess, size_t *length);
 
 /* --- a finding as a file ----------------------------------------------------------------------- */

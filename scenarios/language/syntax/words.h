@@ -46,8 +46,9 @@
       "[at NODE] [token none]", "declares a lock service; with `token none` it gives no fencing token",             \
       "lock backup central ttl 10s")                                                                                   \
     X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
-      "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK] [KEY VALUE]... [= VALUE]",                                     \
-      "declares a key-value store; use NAME/KEY for a key, or NAME alone for a single value. Both may have a first value", "store archive at w2")   \
+      "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK] [KEY VALUE]... [= VALUE]",            \
+      "declares a key-value store; NAME/KEY is a key, and NAME alone a single value. Both may have a first value", \
+      "store archive at w2")                                                                                           \
     X("group", WORDS_DECLARATIONS, 1, top_group, "group NAME = NAME...",                                               \
       "gives one name to several nodes or services", "group east = w1 leader.1 leader.2")                              \
     X("may", WORDS_MAY, 1, top_may, "may FAULT ...", "lets a search try this fault; `run` ignores it",                 \
@@ -289,7 +290,7 @@
       "limits the time of a request; after a `timeout`, nobody knows if it was done", "write ledger/x 1 within 50ms")  \
     X("forever", WORDS_TABLES, 1, "STATEMENT ... within forever",                                                      \
       "waits for the answer as long as the server runs; a lost message is sent again, and the statement is done once", \
-      "w2.two:\n  read lease/a within forever")                                                                                   \
+      "w2.two:\n  read lease/a within forever")                                                                        \
     X("my.NAME", WORDS_STEPS, 1, "let my.NAME = EXPR",                                                                 \
       "a variable that all threads of the process share; it is `none` at the start and after a crash",                 \
       "let my.count = 1")                                                                                              \
