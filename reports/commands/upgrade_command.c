@@ -16,6 +16,7 @@
 
 struct result {
     uint64_t digest;
+    ns end;
     enum verdict verdict;
     bool as_expected;
     bool lock_stays; /* no-lock-forever broke */
@@ -27,7 +28,7 @@ static int play(const struct loaded *l, uint32_t i, struct result *out)
     struct compiled *c = front_compile(l, i, 0, 0, &status);
     struct run *r = c == NULL ? NULL : run_case(c, NULL);
     if (r != NULL)
-        *out = (struct result){r->digest, r->verdict, r->as_expected, false};
+        *out = (struct result){r->digest, r->end_ns, r->verdict, r->as_expected, false};
     for (uint32_t k = 0; r != NULL && k < r->n_violations; k++)
         out->lock_stays |= r->violation[k].invariant == INV_NO_LOCK_FOREVER;
     if (c != NULL && r == NULL)
@@ -40,19 +41,23 @@ static int play(const struct loaded *l, uint32_t i, struct result *out)
 static int compare(const struct loaded *l, uint32_t i, struct result was, struct result is)
 {
     const char *name = scenario_case_name(l->scenario, i);
-    if (was.digest != is.digest)
-        front_complain("%s is left as it is: case '%s' would run longer, because in language 2 a main program with "
-                       "`repeat every` runs until the file's `until`. Change `until` to the time at which the run ends "
-                       "now, and upgrade again",
-                       l->file.path, name);
-    else if (was.verdict != is.verdict || was.as_expected != is.as_expected)
+    if (was.digest != is.digest) {
+        struct text end = PHRASE("{:duration}", was.end);
+        front_complain(
+            "%s is left as it is: case '%s' would run longer, because in language 2 a main program with "
+            "`repeat every` runs until the file's `until`. The run ends at %s now. Change `until` to that time, "
+            "and upgrade again",
+            l->file.path, name, text_c(&end));
+        text_free(&end);
+    } else if (was.verdict != is.verdict || was.as_expected != is.as_expected) {
         front_complain(
             "%s is left as it is: case '%s' would have another result, because %s", l->file.path, name,
             is.lock_stays
                 ? "no-lock-forever is a failure in language 2. Add it to the case's `violates`, and upgrade again"
                 : "its run ends differently in language 2");
-    else
+    } else {
         return STATUS_GOOD;
+    }
     return STATUS_FAILED;
 }
 
@@ -66,8 +71,12 @@ static int check_cases(struct loaded *l, const struct text_edits *edits)
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < n && status == STATUS_GOOD; i++)
         status = play(l, i, &was[i]);
-    if (status == STATUS_GOOD)
+    if (status == STATUS_GOOD) {
         status = front_upgrade(l, edits);
+        if (status == STATUS_WRONG)
+            front_complain("%s is left as it is: language 2 does not accept it. Mend that error, and upgrade again",
+                           l->file.path);
+    }
     for (uint32_t i = 0; i < n && status == STATUS_GOOD; i++) {
         status = play(l, i, &is);
         if (status == STATUS_GOOD)
@@ -148,7 +157,7 @@ int command_upgrade(const struct options *o)
     struct text t = front_report(1);
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < o->n_operands; i++) {
-        struct files files = {0};
+        struct files files = {.with_protocols = true};
         if (strcmp(o->operand[i], "-") == 0) {
             front_complain("upgrade rewrites a file in place, so it cannot take standard input; name the file");
             status = STATUS_WRONG;

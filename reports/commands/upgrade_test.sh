@@ -88,6 +88,11 @@ complains "cannot write bad.fence"
 printf '%s\n' 'fencepost 1' 'case a holds' 'store s' 'node a b' 'b: wait 2s' 'a:' '  repeat every 1s:' '    read s' 'until 1m' >bad.fence
 untouched "a poller that would run longer" 1
 complains "case 'a' would run longer"
+complains "The run ends at 2s now"
+printf '%s\n' 'fencepost 1' 'case a holds' '  without release-token' 'node a' 'a: wait 1s' >bad.fence
+untouched "a line that language 1 ignores" 2
+complains "belong on the case's own line"
+complains "bad.fence is left as it is"
 printf '%s\n' 'fencepost 1' 'case a holds' 'table t' '  as lock owner o' '  row 1 o none' 'node a' 'a: update t/1 set o me' \
     'at 1s: crash a' >bad.fence
 untouched "a lock that stays for ever" 1
@@ -106,6 +111,17 @@ check "a file without a case line gets one" 0 upgrade implied.fence
 holds implied.fence 'case today with lease-check'
 digests implied.fence >after
 same before after
+
+printf '%s\n' 'fencepost 1 # one' 'scenario "T"' '  lesson "L" # two' '' 'lock l central ttl 10s' 'node a' 'a:' '  acquire l' \
+    '  work 20s' >titled.fence
+awk '{ sub(/^fencepost 1/, "fencepost 2"); print } /lesson/ { print "case today with lease-check" }' titled.fence >titled-wanted.fence
+check "the new case line stands behind the title, and comments stay" 0 upgrade titled.fence
+same titled.fence titled-wanted.fence
+
+mkdir folder
+printf '%s\n' 'fencepost 1' 'protocol p "P"' '  to acquire: hold for 10s' >folder/p.fence
+check "a folder's protocols are upgraded too" 0 upgrade folder
+holds folder/p.fence 'fencepost 2'
 
 for release in fbe1da6 f8255ad; do
     mkdir $release

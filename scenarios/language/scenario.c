@@ -309,6 +309,7 @@ static struct scenario *scenario_read(const char *text, size_t length, const str
     if (s->cases.n > 0 && !s->arena.failed)
         check_all(s, d);
     d->no_memory |= s->arena.failed;
+    tree_explain_stray_clauses(unexpanded(s), d);
     explain_origins(s, d);
     explain_origins(s, &s->warnings);
     diag_sort(d);

@@ -128,17 +128,37 @@ static void edit_case(struct upgrade *u, const struct case_line *l, struct colum
 
 /* --- the file ---------------------------------------------------------------------------------------- */
 
-/* A file without a `case` line needs one if its case needs a safeguard. It goes behind the version. */
-static void edit_version(struct upgrade *u, const struct line *line, const struct case_line *implied)
+static void edit_version(struct upgrade *u, const struct line *line)
 {
     const struct token *number = line_token(unexpanded(u->s), line, 1);
-    struct out o = {0};
-    out_text(&o, "2");
-    if (implied != NULL && implied->clause[0] != '\0') {
-        out_text(&o, "\ncase today ");
-        out_text(&o, implied->clause);
+    add_edit(u, number, number->column, number->length, "2");
+}
+
+/* The index of the last line of the title. That of the version, if there is no title, or no statement behind it. */
+static uint32_t end_of_heading(const struct scenario *s)
+{
+    uint32_t last = s->version;
+    bool in_title = false;
+    for (uint32_t i = s->version + 1; i < s->src.lines.n; i++) {
+        const struct line *line = &s->src.lines.row[i];
+        if (line->n == 0 || line->implied)
+            continue;
+        if (in_title && line->depth == 0)
+            return last;
+        in_title |= line->depth == 0 && token_is(line_token(s, line, 0), "scenario");
+        last = in_title ? i : last;
     }
-    add_edit(u, number, number->column, number->length, kept(u, &o));
+    return s->version;
+}
+
+/* A file without a `case` line needs one if its case needs a safeguard. */
+static void add_case_below(struct upgrade *u, const struct line *line, const struct case_line *implied)
+{
+    struct out o = {0};
+    out_text(&o, "case today ");
+    out_text(&o, implied->clause);
+    out_text(&o, "\n");
+    *LIST_ADD(u->arena, &u->edits) = (struct text_edit){line->number + 1, 1, 0, kept(u, &o)};
 }
 
 static void name_all_cases(struct upgrade *u, const struct line *line)
@@ -164,13 +184,16 @@ static void edit_lines(struct upgrade *u, const struct case_line *cases)
     const struct line *lines = written->src.lines.row;
     const struct columns columns = columns_of(cases, written->cases.n);
     bool implied = lines[written->cases.row[0].line].implied;
+    const uint32_t heading = end_of_heading(written);
     for (uint32_t i = 0, next_case = 0; i < written->src.lines.n; i++) {
         if (i == written->version)
-            edit_version(u, &lines[i], implied ? cases : NULL);
+            edit_version(u, &lines[i]);
         else if (!implied && next_case < written->cases.n && i == written->cases.row[next_case].line)
             edit_case(u, &cases[next_case++], columns);
         else if (lines[i].n > 0 && becomes_requirement(u->s, &lines[i]))
             name_all_cases(u, &lines[i]);
+        if (i == heading && implied && cases->clause[0] != '\0')
+            add_case_below(u, &lines[i], cases);
     }
 }
 

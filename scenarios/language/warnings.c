@@ -180,6 +180,68 @@ static void warn_of_idle_gates(struct compile *c)
     }
 }
 
+/* --- a first value that nobody uses ------------------------------------------------------------------------ */
+
+static bool is_used(const struct compile *c, uint32_t reg)
+{
+    for (const struct instr *step = c->code.row; step < c->code.row + c->code.n; step++)
+        if ((step->op == OP_READ || step->op == OP_WRITE || step->op == OP_DELETE) &&
+            (step->name_expr != NONE32 ? step->store == c->registers.row[reg].store : step->reg == reg))
+            return true;
+    return false;
+}
+
+/* The first such word on this line or below it. NULL: there is none. */
+static const struct token *word_within(const struct scenario *s, const struct line *head, const char *word)
+{
+    for (const struct line *line = head; line < s->src.lines.row + head->end; line++)
+        for (uint32_t k = 0; k < line->n; k++)
+            if (token_is(line_token(s, line, k), word))
+                return line_token(s, line, k);
+    return NULL;
+}
+
+/* The user's line that declares the store. NULL also if a step that this case leaves out may use the store. */
+static const struct line *line_of_store(const struct compile *c, const char *name)
+{
+    const struct line *found = NULL;
+    for (const struct line *line = c->s->src.lines.row; line < c->s->src.lines.row + c->s->src.lines.n; line++) {
+        if (line->n == 0)
+            continue;
+        const struct token *t = line_start(c->s, line);
+        if (line_kept(c->s, line, c->case_index, c->off))
+            found = token_is(t, "store") && token_is(t + 1, name) && t->origin == 0 ? line : found;
+        else if ((line->depth > 0 || line_is_program(c->s, line)) && word_within(c->s, line, name) != NULL)
+            return NULL;
+    }
+    return found;
+}
+
+static void warn_of_first_value(struct compile *c, uint32_t reg)
+{
+    const struct register_plan *r = &c->registers.row[reg];
+    if (r->first_tag == TAG_NONE || is_used(c, reg))
+        return;
+    const char *name = name_text(c, r->name), *store = name_text(c, c->stores.row[r->store].name);
+    const struct line *line = line_of_store(c, store);
+    const char **used = arena_alloc(c->arena, c->registers.n * sizeof *used);
+    if (line == NULL || used == NULL)
+        return;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < c->registers.n; i++)
+        if (c->registers.row[i].store == r->store && is_used(c, i))
+            used[n++] = name_text(c, c->registers.row[i].name);
+    const char *near = nearest_word(name, strlen(name), used, n);
+    const struct token *at = word_within(c->s, line, r->lone ? store : name + strlen(store) + 1);
+    if (n == 0)
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(at != NULL ? at : line_start(c->s, line)),
+                  "'%s' has a first value, but no step reads or writes it", name);
+    else
+        diag_warn(c->checks->warnings, DIAG_WARNING, token_place(at != NULL ? at : line_start(c->s, line)),
+                  "'%s' has a first value, but no step reads or writes it; did you mean '%s'?", name,
+                  near != NULL ? near : used[0]);
+}
+
 /* --- an `on` or `else` whose own step is left out -------------------------------------------------------- */
 
 /* The step above this line in the same block, whether or not the case keeps it. NULL: there is none. */
@@ -232,6 +294,8 @@ void find_warnings(struct compile *c)
     }
     warn_of_token_mode(c);
     warn_of_idle_gates(c);
+    for (uint32_t i = 0; i < c->registers.n; i++)
+        warn_of_first_value(c, i);
     for (uint32_t i = 0; i < c->code.n; i++)
         warn_of_null(c, &c->code.row[i]);
     for (uint32_t i = 0; i < c->tables.n; i++)

@@ -115,7 +115,7 @@ static enum file_problem take(struct files *f, struct files *todo, const char *f
             return push(todo, path);
         bool file = S_ISREG(st.st_mode) || (S_ISLNK(st.st_mode) && stat(real, &st) == 0 && S_ISREG(st.st_mode));
         if (file && is_scenario(name))
-            return push_unless_protocol(f, path);
+            return f->with_protocols ? push(f, path) : push_unless_protocol(f, path);
     }
     free(path);
     return FILE_OK;
@@ -154,7 +154,7 @@ static int by_bytes(const void *a, const void *b) { return strcmp(*(char *const 
 
 static enum file_problem add_folder(struct files *f, const char *path)
 {
-    struct files todo = {NULL, 0, 0, 0};
+    struct files todo = {0};
     size_t first = f->n, depth = depth_of(path);
     enum file_problem problem = push(&todo, join(path, NULL));
     for (size_t i = 0; problem == FILE_OK && i < todo.n; i++) {

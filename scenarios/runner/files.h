@@ -31,7 +31,8 @@ enum file_problem {
 struct files {
     char **path; /* NUL-terminated, owned */
     size_t n, capacity;
-    int error; /* errno of the last problem, 0: none */
+    int error;           /* errno of the last problem, 0: none */
+    bool with_protocols; /* a folder gives its protocol files too */
 };
 
 /* The folder of the installed library; "" if this program is not installed. */

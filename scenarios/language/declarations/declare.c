@@ -495,6 +495,12 @@ static void store_option(struct compile *c, struct store_plan *store, struct sto
         l->guard = take_name(c, "the name of a lock");
     } else if (first_value_is_next(c)) {
         take_first_value(c);
+    } else if (c->t->kind == T_WORD && c->t[1].kind != T_END &&
+               (c->t[1].kind == T_EQ || nearest_word(c->t->text, strlen(c->t->text), words, 4) == NULL)) {
+        complain(c, c->t,
+                 "expected at, marks, forgets, guarded, or a first value: a number, duration or \"text\", as in "
+                 "'store db %.40s 0' or 'store db = 0'",
+                 c->t->text);
     } else if (c->t->kind == T_WORD) {
         complain_unknown(c, c->t, "option of a store", words, 4);
     } else {

@@ -75,6 +75,17 @@ bool is_lacks_line(const struct token *t)
            (t[1].kind == T_END || (t[1].kind == T_WORD && t[2].kind != T_BAR && !is_capitals(&t[1])));
 }
 
+/* `lacks: safe-clock`, or `lack safe-clock`. */
+static bool is_mistyped_lacks(const struct token *t)
+{
+    static const struct own_gates none;
+    static const char *const word = "lacks";
+    if (t->kind != T_WORD || is_lacks_line(t) || nearest_word(t->text, strlen(t->text), &word, 1) == NULL)
+        return false;
+    const struct token *next = &t[1 + (t[1].kind == T_COLON)];
+    return next->kind == T_WORD && next[1].kind != T_BAR && gate_find(&none, next->text) >= 0;
+}
+
 static bool is_parameter_line(const struct token *t)
 {
     if (is_lacks_line(t) || t->kind != T_WORD || t[1].kind != T_WORD || find_colon(t)->kind == T_COLON ||
@@ -142,7 +153,9 @@ static void read_body(struct scenario *s, struct protocol *p, struct diags *d)
         if (lines[p->body].n == 0)
             continue;
         const struct token *t = &p->src->tokens.row[lines[p->body].first];
-        if (!is_parameter_line(t))
+        if (is_mistyped_lacks(t))
+            diag_add(d, token_place(t), "write 'lacks' and then the safeguards, as in 'lacks safe-clock'");
+        if (d->total > 0 || !is_parameter_line(t))
             break;
         read_parameter(s, p, t, d);
     }

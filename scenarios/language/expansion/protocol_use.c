@@ -156,12 +156,21 @@ static uint32_t lacked_gates(struct expander *x, struct scope in, const struct t
                  "expected safeguards, as in 'lacks safe-clock' or '[acks = late] lacks complete-token'");
     for (; t->kind != T_END; t++) {
         int32_t gate = t->kind == T_WORD ? gate_find(&none, t->text) : -1;
-        if (gate >= 0 && gate_is_built((uint32_t)gate))
-            gates |= UINT32_C(1) << gate;
-        else
+        const bool is_queue = in.instance->protocol->is_queue;
+        if (gate < 0 || !gate_is_built((uint32_t)gate))
             diag_unknown(x->diags, scope_place(x, in, t), "safeguard", t->text, words, n);
+        else if (GATES_OF_USER >> gate & 1)
+            diag_add(x->diags, scope_place(x, in, t),
+                     "only the user's code supplies '%s', and it is off until a case says 'with'; remove it here",
+                     t->text);
+        else if ((is_queue ? GATES_OF_LOCKS : GATES_OF_QUEUES) >> gate & 1)
+            diag_add(x->diags, scope_place(x, in, t),
+                     "'%s' is a safeguard of %ss, and this protocol is a %s; remove it", t->text,
+                     is_queue ? "lock" : "queue", is_queue ? "queue" : "lock");
+        else
+            gates |= UINT32_C(1) << gate;
     }
-    return gates & ~GATES_OF_USER;
+    return gates;
 }
 
 static void take_lacks(struct expander *x, struct instance *of)

@@ -3,6 +3,7 @@
  * tree.c - the header of a scenario, its cases, and which lines a case keeps.
  */
 #include "scenarios/language/syntax/tree.h"
+#include "scenarios/language/syntax/hints.h"
 
 #include <string.h>
 
@@ -134,6 +135,16 @@ static const struct option_row options[] = {
 };
 #define OPTIONS (sizeof options / sizeof *options)
 
+#define LIST_GATES "`fencepost list safeguards` shows all"
+
+static void safeguard_unknown(const struct token *t, const char *const *words, uint32_t n, struct diags *d)
+{
+    if (hint_for_word("safeguard", t->text) != NULL || nearest_word(t->text, strlen(t->text), words, n) != NULL)
+        diag_unknown(d, token_place(t), "safeguard", t->text, words, n);
+    else
+        diag_add(d, token_place(t), "unknown safeguard '%.60s'; " LIST_GATES, t->text);
+}
+
 static void option_unknown(const struct scenario *s, const struct token *option, const struct token *value,
                            struct diags *d)
 {
@@ -151,10 +162,16 @@ static void option_unknown(const struct scenario *s, const struct token *option,
         if (rule_table[i]->takes_time)
             words[n++] = invariant_table[i].name;
     n += gates_list(&s->own_gates, known ? 0 : gates_all(&s->own_gates), words + n);
-    if (!known)
-        diag_unknown(d, token_place(option), "option", option->text, words, n);
-    else
+    if (known)
         diag_unknown(d, token_place(value), "value", value->text, words, n);
+    else if (option->kind == T_COMMA || token_is(option, "and"))
+        diag_add(d, token_place(option), "put only spaces between safeguards, as in 'with store-token lease-check'");
+    else if (token_is(option, "all"))
+        diag_add(d, token_place(option), "there is no 'with all'; name each safeguard. " LIST_GATES);
+    else if (option->kind != T_WORD || is_case_word(option))
+        diag_add(d, token_place(option), "expected the name of a safeguard after 'with'; " LIST_GATES);
+    else
+        safeguard_unknown(option, words, n, d);
 }
 
 static bool option_chosen(const struct option_row *o, const struct case_row *row)
@@ -260,7 +277,7 @@ static void gate_unknown(const struct scenario *s, const struct token *t, struct
 {
     const char *words[GATES_MAX];
     uint32_t n = gates_list(&s->own_gates, gates_all(&s->own_gates), words);
-    diag_unknown(d, token_place(t), "safeguard", t->text, words, n);
+    safeguard_unknown(t, words, n, d);
 }
 
 /* -1 and a problem, if the token names no gate that is built. */
@@ -503,6 +520,24 @@ static void read_cases(struct scenario *s, struct diags *d)
         find_mistyped_cases(s, d);
 }
 
+/* Language 1 accepted such lines, and ignored them. */
+static void refuse_lines_below(struct scenario *s, const struct line *line, struct diags *d)
+{
+    const struct line *below = line + 1, *end = s->src.lines.row + line->end;
+    while (below < end && below->n == 0)
+        below++;
+    if (below >= end)
+        return;
+    const struct token *word = line_token(s, line, 0);
+    const struct place at = token_place(line_token(s, below, 0));
+    const char *advice = token_is(word, "case") ? "'with', 'without' and the prediction belong on the case's own line"
+                                                : "move this one to the left margin";
+    if (s->language >= 2)
+        diag_add(d, at, "'%s' takes no indented lines; %s", word->text, advice);
+    else
+        diag_warn(&s->warnings, DIAG_WARNING, at, "lines indented below '%s' are ignored; %s", word->text, advice);
+}
+
 /* What stands at the left margin and belongs to every case. */
 static void read_margin(struct scenario *s, struct line *line, uint32_t index, struct diags *d)
 {
@@ -516,6 +551,21 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
         tree_read_rule(s, line, d);
     else if (token_is(t, "fencepost") && index > s->version)
         diag_add(d, token_place(t), "'fencepost' is allowed only as the first statement");
+    else if ((token_is(t, "case") || token_is(t, "fencepost")) && !line->implied && !line_is_program(s, line))
+        refuse_lines_below(s, line, d);
+}
+
+void tree_explain_stray_clauses(const struct scenario *s, struct diags *d)
+{
+    for (struct diag *row = d->row; row < d->row + d->n; row++)
+        for (const struct token *t = s->src.tokens.row; t < s->src.tokens.row + s->src.tokens.n; t++) {
+            if (t->line != row->line || t->column != row->column || row->origin != 0 ||
+                !(token_is(t, "with") || token_is(t, "without")) || t[1].kind != T_WORD)
+                continue;
+            if (gate_find(&s->own_gates, t[1].text) >= 0 && strstr(row->text, "the name of") == NULL)
+                diag_reword(row, "'%s' belongs on the case's own line, before any prediction: case NAME %s %s holds",
+                            t->text, t->text, t[1].text);
+        }
 }
 
 void tree_read_header(struct scenario *s, struct diags *d)

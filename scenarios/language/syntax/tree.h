@@ -114,6 +114,8 @@ void imply_case(struct source *src, struct arena *a);
 /* own_gate.c */
 void tree_read_gates(struct scenario *s, struct diags *d);
 void tree_warn_of_idle_gates(struct scenario *s);
+/* Rewords each error that points at `with SAFEGUARD` or `without SAFEGUARD`. */
+void tree_explain_stray_clauses(const struct scenario *s, struct diags *d);
 /* rule_names.c: a line at the margin that begins with `rule`. */
 void tree_read_rule(struct scenario *s, struct line *line, struct diags *d);
 uint32_t find_rule(const struct scenario *s, const struct token *name); /* NONE32: there is none */

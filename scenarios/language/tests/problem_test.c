@@ -42,7 +42,7 @@ TEST("slips in cases are told where they stand")
          "1:13: 'with clock wall' needs safe-clock to be off; write 'without safe-clock' first"},
         {"case b without safe-clock with clock boottime holds",
          "1:38: unknown value 'boottime'; expected monotonic or wall"},
-        {"case b with clok wall holds", "1:13: unknown option 'clok'; did you mean 'clock'?"},
+        {"case b with clok wall holds", "1:13: unknown safeguard 'clok'; did you mean 'clock'?"},
         {"case b violates no-stale-wirte", "1:17: unknown rule 'no-stale-wirte'; did you mean 'no-stale-write'?"},
         {"case b violates no-stale-write and no-stale-write", "1:36: 'no-stale-write' appears twice; remove one"},
         {"case b violates no-stale-write at 5s..3s",
