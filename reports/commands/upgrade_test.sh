@@ -88,7 +88,7 @@ complains "cannot write bad.fence"
 printf '%s\n' 'fencepost 1' 'case a holds' 'store s' 'node a b' 'b: wait 2s' 'a:' '  repeat every 1s:' '    read s' 'until 1m' >bad.fence
 untouched "a poller that would run longer" 1
 complains "case 'a' would run longer"
-complains "The run ends at 2s now"
+complains "The run ends at 2.002s now"
 printf '%s\n' 'fencepost 1' 'case a holds' '  without release-token' 'node a' 'a: wait 1s' >bad.fence
 untouched "a line that language 1 ignores" 2
 complains "belong on the case's own line"

@@ -74,7 +74,9 @@ static void check_text(const char *path, struct compiled *c, const char *text, s
         test_failed(path, (int)d.row[0].line, "case %s: %s in\n%s", c->name, d.row[0].text, text);
     else {
         CHECK_EQ(scenario_cases(s), 1);
-        CHECK_EQ(b->model.removed & ~c->idle, c->model.removed & ~c->idle);
+        CHECK_EQ(b->model.off_for_some & ~c->idle, c->model.off_for_some & ~c->idle);
+        /* A gate is idle in the new file, if only the lines of other cases were marked with it. */
+        CHECK_EQ(b->model.removed & ~(c->idle | b->idle), c->model.removed & ~(c->idle | b->idle));
         CHECK_EQ(b->n_mays, c->n_mays);
         check_canonical(path, s, text);
         check_runs(path, c, b);

@@ -13,10 +13,6 @@
 #include "scenarios/language/syntax/tree.h"
 
 #define BIT(gate) (UINT32_C(1) << (gate))
-#define GATES_OF_LOCKS (BIT(GATE_STRICT_MAJORITY) | BIT(GATE_RELEASE_TOKEN) | BIT(GATE_DRAIN_FIRST))
-#define GATES_OF_QUEUES                                                                                        \
-    (BIT(GATE_ATOMIC_CLAIM) | BIT(GATE_HEARTBEAT_TOKEN) | BIT(GATE_COMPLETE_TOKEN) | BIT(GATE_VERDICT_TOKEN) | \
-     BIT(GATE_LEASE_COVERS_WORK))
 
 uint32_t gates_of_user(const struct scenario *s)
 {

@@ -145,4 +145,11 @@ static inline bool token_is(const struct token *t, const char *word)
 
 static inline bool is_gate_word(const struct token *t) { return token_is(t, "safeguard") || token_is(t, "gate"); }
 
+/* The gates that only a lock can have, and those that only a queue can have. */
+#define GATES_OF_LOCKS \
+    (UINT32_C(1) << GATE_STRICT_MAJORITY | UINT32_C(1) << GATE_RELEASE_TOKEN | UINT32_C(1) << GATE_DRAIN_FIRST)
+#define GATES_OF_QUEUES                                                                                            \
+    (UINT32_C(1) << GATE_ATOMIC_CLAIM | UINT32_C(1) << GATE_HEARTBEAT_TOKEN | UINT32_C(1) << GATE_COMPLETE_TOKEN | \
+     UINT32_C(1) << GATE_VERDICT_TOKEN | UINT32_C(1) << GATE_LEASE_COVERS_WORK)
+
 #endif

@@ -16,7 +16,8 @@ static const char *behind(const char *lines) { return problem_behind(WORLD, line
 TEST("lines below a case or the version are an error, and a warning in language 1")
 {
     static const struct slip slips[] = {
-        {WORLD "case c\n  without release-token\n", "6:3: 'case' takes no indented lines; " OWN_LINE},
+        {WORLD "case c\n  with store-token\n", "6:3: " STRAY},
+        {WORLD "case c\n  holds\n", "6:3: 'case' takes no indented lines; " OWN_LINE},
         {WORLD "case c\n  # only a comment\n", ""},
         {"fencepost 1\nnode a\na: wait 1s\ncase c\n  # why\n  nonsense\n",
          "6:3: warning: lines indented below 'case' are ignored; " OWN_LINE},
