@@ -122,6 +122,10 @@ mkdir folder
 printf '%s\n' 'fencepost 1' 'protocol p "P"' '  to acquire: hold for 10s' >folder/p.fence
 check "a folder's protocols are upgraded too" 0 upgrade folder
 holds folder/p.fence 'fencepost 2'
+printf '%s\n' 'fencepost 1' 'use "folder/p.fence"' '  until 1s' 'lock l p' 'node a' 'a: acquire l' >bad.fence
+untouched "a line below use" 2
+complains "lines indented below 'use' are ignored"
+complains "'use' takes no indented lines"
 
 for release in fbe1da6 f8255ad; do
     mkdir $release

@@ -247,6 +247,7 @@ struct scenario *scenario_expanded(struct scenario *written, struct diags *d)
         return NULL;
     }
     s->written = written;
+    s->warnings = written->warnings; /* some are about lines that the expansion drops */
     s->protocols = written->protocols;
     s->arena.failed |= written->arena.failed;
     expand(s, d);

@@ -551,7 +551,8 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
         tree_read_rule(s, line, d);
     else if (token_is(t, "fencepost") && index > s->version)
         diag_add(d, token_place(t), "'fencepost' is allowed only as the first statement");
-    else if ((token_is(t, "case") || token_is(t, "fencepost")) && !line->implied && !line_is_program(s, line))
+    else if ((token_is(t, "case") || token_is(t, "fencepost") || token_is(t, "use")) && !line->implied &&
+             !line_is_program(s, line))
         refuse_lines_below(s, line, d);
 }
 
