@@ -250,7 +250,7 @@ static const struct option_word options_table[] = {
      ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COVERAGE | ON_SITUATIONS | ON_GROWTH},
     {"--without", 0, "SAFEGUARD", "turn off a safeguard, or `all` (repeatable)", OPT_WITHOUT,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--with", 0, "SAFEGUARD", "turn a safeguard back on (repeatable)", OPT_WITH,
+    {"--with", 0, "SAFEGUARD", "turn a safeguard on (repeatable)", OPT_WITH,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
     {"--fault", 0, "LINE=FAULT", "replace the fault on that line of the file; `none` removes it (repeatable)",
      OPT_FAULT, ON_RUN | ON_TRACE | ON_EXPLAIN},

@@ -310,6 +310,8 @@ TEST("what no search gets through is begun again, until it comes to no fewer: th
     }
     struct diags d = {0};
     uint32_t faults = 0;
+    for (size_t i = 0; i + 16 < length; i++) /* without its `may` lines: these seeds are of the default menu */
+        length = memcmp(text + i, "[configured] may", 16) == 0 ? i : length;
     scenario = scenario_parse(text, length, "inc-54", NULL, 0, &d);
     ASSERT(scenario != NULL);
     begin_case((uint32_t)scenario_case_find(scenario, "configured"), UINT32_C(1) << GATE_ATOMIC_CHECK);
