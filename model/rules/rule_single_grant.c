@@ -15,6 +15,8 @@ const struct rule rule_single_grant = {
     .hears = HEARS({V_GRANTS, check}),
     .result = "{node} got {resource} while an earlier lease on it was still running",
     .says = SAYS({ANY_VERB, ANY_VERB,
-                  "{did} at {at}[, while the lease of {b.object} ([token {b.token}, ]since {b.at}) had neither ended "
+                  "{did} at {at}[, while {b.counting_client} still counted its lease ([token {b.token}, ]since {b.at}) "
+                  "as running, by its own clock|, while the lease of {b.object} ([token {b.token}, ]since {b.at}) had "
+                  "neither ended "
                   "nor been released]"}),
 };

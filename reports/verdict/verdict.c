@@ -81,6 +81,15 @@ static bool writes_the_same(const struct record *a, const struct record *b)
            a->tag[COMMITS_KEY] == b->tag[COMMITS_KEY] && a->field[COMMITS_KEY] == b->field[COMMITS_KEY];
 }
 
+/* The lease of a protocol lock is the client's own count. */
+static bool is_of_protocol(const struct facts *f)
+{
+    for (uint32_t i = 0; f->run != NULL && i < f->run->model.n_locks; i++)
+        if (f->run->model.locks[i].name == f->v->resource)
+            return is_custom(&f->run->model, i);
+    return false;
+}
+
 static void fill(struct text *t, const struct facts *f, const char *text, const struct record *r);
 
 static bool add_phrase(struct text *t, const struct facts *f, const char *word, const struct record *r)
@@ -113,6 +122,8 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "[?[{key}]]", f->plan, r, !effect_key_counts(r));
     else if (strcmp(word, "shortened") == 0)
         SAY(t, "[?shortened]", f->run != NULL && lease_shortened(f->run, r));
+    else if (strcmp(word, "counting_client") == 0)
+        SAY(t, "[?{object}]", f->plan, r, is_of_protocol(f));
     else if (strcmp(word, "writer_of_same") == 0)
         SAY(t, "[?{object}]", f->plan, r, writes_the_same(f->a, r));
     else
