@@ -575,6 +575,12 @@ void client_start(struct m *m, uint16_t client)
 
 #define TCP_GIVES_UP_NS (918 * NS_PER_S) /* Linux repeats a lost packet for about 15 minutes (tcp_retries2) */
 
+static void client_backs_off(struct m *m, uint16_t client)
+{
+    if (repeat_after(m, client) < REPEAT_MAX_NS)
+        m->clients[client].voter++;
+}
+
 /* Nobody answered in time. `acquire` and `claim` send the same request again; the others do not know what became of
  * it. */
 static void no_answer(struct m *m, uint16_t client, uint16_t call)
@@ -590,10 +596,14 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
             timer_stop(m, &m->clients[client].within_timer);
         if (lost)
             call_send(m, call);
-        client_call_timer(m, client, call, REQUEST_TIMEOUT_NS, TIMER_RETRY);
+        if (in_section(m, client))
+            client_backs_off(m, client);
+        client_call_timer(m, client, call, repeat_after(m, client), TIMER_RETRY);
         return;
     }
     if (step_watches(m->p, k) && !section_only_tries(m, client)) {
+        if (step_blocks(m->p, k))
+            client_backs_off(m, client);
         watch_send(m, client);
         return;
     }

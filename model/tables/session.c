@@ -4,7 +4,9 @@
  */
 #include "model/tables/session.h"
 
+#include "model/plan/within.h"
 #include "model/tables/table_part.h"
+#include "model/tables/transaction.h"
 #include "model/world/call.h"
 #include "model/world/custom_grant.h"
 #include "model/world/holding.h"
@@ -236,9 +238,30 @@ void session_hang_up(struct m *m, uint32_t number)
     connections_look(m);
 }
 
+static bool waits_forever(const struct m *m, uint16_t call)
+{
+    const struct call *k = &m->calls[call];
+    return m->clients[k->client].call == call && client_instr(m, k->client)->within == WITHIN_FOREVER;
+}
+
+/* A step of the lock that is sent again finds the connection closed, and does not get its old answer. */
+static void reset_statement(struct m *m, const struct session *s)
+{
+    uint16_t call = m->clients[s->client].call;
+    if (call == NONE16 || handle_of(m, s->client, s->plan)->number != s->number || !waits_forever(m, call))
+        return;
+    struct call *k = &m->calls[call];
+    if (call_is_at_service(k) || !attempt_is_connected(m, k) || server_of(m->p, k->service) != plan_of(m, s)->server)
+        return;
+    k->answer = ANS_REFUSED;
+    k->reply[REPLY_ERROR] = ERR_UNREACHABLE;
+}
+
 void session_disconnected(struct m *m, uint16_t slot, enum connection_end why)
 {
     ASSERT(plan_of(m, &m->sessions[slot])->ttl == 0);
+    if (why == END_KEEPALIVE)
+        reset_statement(m, &m->sessions[slot]);
     end(m, &m->sessions[slot],
         why == END_CLOSED      ? SESSION_DISCONNECTED
         : why == END_KEEPALIVE ? SESSION_KEEPALIVE
@@ -296,6 +319,16 @@ static void refuse(struct m *m, uint16_t call)
     record(m, service_process(m, k->service), service_name(m, k->service), V_REFUSES, client_name(m, k->client), f,
            V_REFUSES_FIELDS, k->line);
     call_answer(m, call, ANS_REFUSED);
+}
+
+/* An `open ... within forever` is a handshake, so it needs the way back too. */
+bool session_arrives(struct m *m, uint16_t call)
+{
+    const struct call *k = &m->calls[call];
+    if (k->kind == REQ_CLOSE && m->p->n_transactions > 0)
+        transaction_unblocks(m, call); /* its client may have given up a wait */
+    return k->kind != REQ_OPEN || !waits_forever(m, call) ||
+           sim_link_delay(m->s, m->p->services[k->service].thread, client_thread(m, k->client)) != NS_NEVER;
 }
 
 void session_serve(struct m *m, uint16_t call)

@@ -51,6 +51,7 @@ ns session_time_left(const struct m *m, uint32_t number); /* 0: it has ended; NS
 void sessions_look(struct m *m);                          /* beats may have stopped */
 void session_hang_up(struct m *m, uint32_t number);       /* the client closes the connection, if it has one */
 uint16_t beat_new(struct m *m, uint16_t keeper, const struct session_handle *h); /* as call_new() */
+bool session_arrives(struct m *m, uint16_t call); /* false: the connection does not come about */
 void session_serve(struct m *m, uint16_t call);
 void session_expires(struct m *m, const struct timer *t);
 void session_disconnected(struct m *m, uint16_t slot, enum connection_end why);

@@ -128,7 +128,8 @@ static void table_arrived(struct m *m, uint16_t call, bool sync)
     struct table t = table_of(m, k->service);
     connections_used(m, k);
     if (call_is_about(k, ABOUT_SESSION)) {
-        call_serve_later(m, call, sync);
+        if (session_arrives(m, call))
+            call_serve_later(m, call, sync);
         return;
     }
     if (m->p->n_transactions > 0 && transaction_arrived(m, call))

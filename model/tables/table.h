@@ -23,6 +23,16 @@ void note_based(struct m *m, uint16_t client, const struct instr *k, uint16_t ca
 uint16_t row_for_key(struct m *m, uint16_t table, struct value key, uint32_t line);
 
 /* table_watch.c */
+#define REPEAT_MAX_NS (120 * NS_PER_S) /* Linux's TCP_RTO_MAX */
+
+/* How long a thread waits before it sends its request again. Only a canvass has another use for `voter`, so here it
+ * counts how often that time has doubled. */
+static inline ns repeat_after(const struct m *m, uint16_t client)
+{
+    ns after = REQUEST_TIMEOUT_NS << m->clients[client].voter;
+    return after < REPEAT_MAX_NS ? after : REPEAT_MAX_NS;
+}
+
 static inline bool step_watches(const struct model_plan *p, const struct instr *k)
 {
     return k->op == OP_GET && p->statements[k->statement].waits;

@@ -6,6 +6,7 @@
  *  2. If the request or the answer is lost, or the table crashes, the client asks again every 5 s.
  *  3. The timer that wakes a watch is the table's. It is kept as the timer of the client's step, and ends with it.
  *  4. A `blocking` watch looks for a deadlock, and obeys `lock-wait`. The call keeps that timer of the table.
+ *     It stands for a statement on a connection, so the time between its repeats doubles.
  */
 #include "model/queries/expr.h"
 #include "model/tables/table_part.h"
@@ -100,7 +101,7 @@ static void ask_again_later(struct m *m, uint16_t call)
     struct call *k = &m->calls[call];
     ASSERT(k->waiting && k->timer == NONE32);
     k->flags &= (uint8_t)~CALL_WATCHES;
-    client_call_timer(m, k->client, call, REQUEST_TIMEOUT_NS, k->arg[ARG_TRIES] < TRIES_MAX ? TIMER_RETRY : 0);
+    client_call_timer(m, k->client, call, repeat_after(m, k->client), k->arg[ARG_TRIES] < TRIES_MAX ? TIMER_RETRY : 0);
 }
 
 void watch_sent(struct m *m, uint16_t call)
@@ -120,6 +121,8 @@ static void hold_back(struct m *m, uint16_t call)
     timer_stop(m, &k->timer);
     if (!watch_blocks(m, call))
         return;
+    m->clients[k->client].voter = 0;
+    transaction_blocks(m, call);
     if (lock_wait(m, k) > DEADLOCK_CHECK_NS)
         k->timer = transaction_timer(m, k->service, T_WATCH_DEADLOCK, k->client, DEADLOCK_CHECK_NS);
     else
@@ -132,6 +135,7 @@ static void stop_holding(struct m *m, uint16_t call)
     timer_stop(m, &m->clients[m->calls[call].client].timer);
     timer_stop(m, &m->calls[call].timer);
     ask_again_later(m, call);
+    transaction_unblocks(m, call);
 }
 
 bool watch_holds_back(struct table *t, uint16_t call)

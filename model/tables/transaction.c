@@ -133,6 +133,31 @@ void transaction_lost(struct m *m, uint16_t id, enum connection_end why)
     undo(m, x, why == END_KEEPALIVE ? UNDO_KEEPALIVE : x->left ? UNDO_ROLLBACK : UNDO_DISCONNECT);
 }
 
+/* The sender's open transaction on the server of this call; NULL: none. */
+static struct transaction *open_beside(const struct m *m, uint16_t call)
+{
+    const struct call *k = &m->calls[call];
+    struct transaction *x = k->waiting ? transaction_of_client(m, k->client) : NULL;
+    bool there = x != NULL && server_of(m->p, x->service) == server_of(m->p, k->service);
+    return there && x->phase == TRANSACTION_OPEN ? x : NULL;
+}
+
+void transaction_blocks(struct m *m, uint16_t call)
+{
+    struct transaction *x = open_beside(m, call);
+    if (x != NULL)
+        timer_stop(m, &x->idle_timer);
+}
+
+void transaction_unblocks(struct m *m, uint16_t call)
+{
+    struct transaction *x = open_beside(m, call);
+    if (x == NULL || x->idle_timer != NONE32)
+        return;
+    if (x->call == NONE16 || !(m->calls[x->call].serving || m->calls[x->call].flags & CALL_BLOCKED))
+        await_statement(m, x);
+}
+
 void transaction_idle(struct m *m, const struct timer *t)
 {
     struct transaction *x = &m->transactions[t->subject];
@@ -272,8 +297,10 @@ bool transaction_arrived(struct m *m, uint16_t call)
     struct transaction *x = transaction_of_call(m, call);
     bool commits = x != NULL && m->calls[call].kind == REQ_COMMIT;
     hear_rollback(m, call);
-    if (!step_joins_transaction(m->p, call_step(m, call)))
+    if (!step_joins_transaction(m->p, call_step(m, call))) {
+        transaction_unblocks(m, call);
         return false;
+    }
     if (x != NULL)
         timer_stop(m, &x->idle_timer);
     if (commits) { /* it no longer needs its client */

@@ -79,6 +79,8 @@ void transaction_end_alone(struct table *t, struct transaction *x); /* if it has
 void transaction_refuse(struct m *m, uint16_t call, enum error e);
 void transaction_conflict(struct m *m, uint16_t call, enum undo why); /* also undoes the call's transaction */
 void transaction_lost(struct m *m, uint16_t id, enum connection_end why);
+void transaction_blocks(struct m *m, uint16_t call);   /* a `blocking` watch waits, so its client is not idle */
+void transaction_unblocks(struct m *m, uint16_t call); /* the sender of this call waits so no longer */
 void transaction_idle(struct m *m, const struct timer *t);
 void transactions_crashed(struct m *m, uint16_t service);
 void transactions_digest(const struct m *m, struct hasher *h);

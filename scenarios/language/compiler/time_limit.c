@@ -135,8 +135,9 @@ static ns take_limit(struct compile *c, const struct token *step, uint32_t start
 {
     if (!at_word(c, "forever") || peek_literal(c) != NULL)
         return take_duration(c, 1);
-    if (c->code.n == start || c->code.row[c->code.n - 1].statement == NONE32 || token_is(step, "wait"))
-        complain(c, c->t, "only an update, insert, delete or read of a row can wait forever; give a duration");
+    bool connects = token_is(step, "open") && c->opens.n > 0 && c->opens.row[c->opens.n - 1].ttl == 0;
+    if (!connects && (c->code.n == start || c->code.row[c->code.n - 1].statement == NONE32 || token_is(step, "wait")))
+        complain(c, c->t, "only a statement on rows, or an 'open' without 'ttl', can wait forever; give a duration");
     c->t++;
     return WITHIN_FOREVER;
 }
