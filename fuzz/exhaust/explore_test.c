@@ -539,3 +539,19 @@ TEST("what ends at a capacity with fewer faults than what is found leaves it wit
     }
     CHECK(with_proof > 0 && without > 0);
 }
+
+TEST("a longer fault costs nothing more once the retries under it repeat themselves")
+{
+    static const char *const more[] = {"may crash postgres up to 10m\n", "may crash postgres up to 1h\n"};
+    uint64_t schedules[2];
+    for (uint32_t i = 0; i < 2; i++) {
+        begin("lock l advisory\nnode a\na:\n  acquire l\n  release l\n", more[i]);
+        struct explore_options o = {.faults = 1, .wanted = UINT64_C(1) << INV_SINGLE_GRANT, .memory = MEMORY};
+        struct explored x;
+        explore(space, &o, &x);
+        CHECK_EQ(x.end, EXPLORE_COMPLETE);
+        schedules[i] = x.schedules;
+        end();
+    }
+    CHECK_EQ(schedules[0], schedules[1]);
+}

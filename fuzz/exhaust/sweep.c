@@ -247,18 +247,11 @@ static bool looks_now(const struct sweeper *w, struct piece *p)
     return true;
 }
 
-/* False: the piece is done. */
-static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
+/* Takes off the values whose states are known. */
+static enum merged merge(struct sweeper *w, struct piece *p, uint32_t depth)
 {
     ns least = p->least, most = p->most;
     enum merged merged = piece_merge(w, p, &least, &most);
-    const struct sweep *s = w->room->sweep;
-    bool rests = merged != MERGED_ALL && s->merges && sim_next_event(w->run->sim).rests;
-    w->room->backlog.news += rests && depth > 0;
-    if (rests && depth == 0 && !p->single && !s->by_start && backlog_is_full(w)) {
-        tell(w, p, (struct stretch){.end = STRETCH_PILED});
-        return false;
-    }
     if (merged == MERGED_ALL)
         tell(w, p, (struct stretch){.end = STRETCH_KNOWN});
     if (merged == MERGED_PART) {
@@ -266,7 +259,30 @@ static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
         *p = part_of(p, least, most, p->step);
         ends_load(w, p);
     }
+    return merged;
+}
+
+/* False: the piece is done. */
+static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
+{
+    enum merged merged = merge(w, p, depth);
+    const struct sweep *s = w->room->sweep;
+    bool rests = merged != MERGED_ALL && s->merges && sim_next_event(w->run->sim).rests;
+    w->room->backlog.news += rests && depth > 0;
+    if (rests && depth == 0 && !p->single && !s->by_start && backlog_is_full(w)) {
+        tell(w, p, (struct stretch){.end = STRETCH_PILED});
+        return false;
+    }
     return merged != MERGED_ALL;
+}
+
+/* At the least value a fault ends right after each event, so the part in which it goes on lies on a line only after a
+ * split. A piece that lay on one before the split must not look again, because it would find itself. */
+static bool is_known_after_split(struct sweeper *w, struct piece *p, uint32_t depth)
+{
+    struct sim *s = w->run->sim;
+    return p->uneven && !p->single && w->room->sweep->merges && sim_fault_lasts(s) && sim_next_event(s).rests &&
+           merge(w, p, depth) == MERGED_ALL;
 }
 
 static void skip_idle_rounds(struct sweeper *w, struct piece *p, uint32_t depth)
@@ -303,8 +319,11 @@ static void follow(struct sweeper *w, struct piece p, uint32_t depth)
             ends_advance(w, &p, more);
         } else if (!step_together(w, &p, more, &repeats, depth)) {
             ends_load(w, &p);
+            if (w->stop == SWEEP_GOES_ON && is_known_after_split(w, &p, depth))
+                break;
             continue;
         }
+        p.uneven = false;
         bool moved = forks && more[0] && try_orders(w, &p, depth);
         p.events += more[0];
         p.splits = 0;

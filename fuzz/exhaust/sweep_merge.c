@@ -100,6 +100,7 @@ enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
     struct line l = {sim_search_digest(a->run->sim, NULL, &a->words), 0, false};
     bool even = sim_search_digest(b->run->sim, NULL, &b->words) == l.key &&
                 follow_words(&l, &a->words, &b->words, steps);
+    p->uneven = !even;
     ns first = time_of(a->run->sim), last = time_of(b->run->sim), at = 0;
     enum time_left time_left = w->room->sweep->merges             ? w->known->time_left
                                : w->sp->c.sim.horizon == NS_NEVER ? LEFT_ENDLESS

@@ -28,6 +28,7 @@ struct piece {
     uint64_t events;          /* since the base, skipped ones too */
     bool single;              /* one run stands for all of it */
     bool bent;                /* it is not exactly linear, so no world of it can be blended */
+    bool uneven;              /* it was looked up before this event, and lay on no line */
     uint32_t fresh;           /* so many more instants are looked up, whatever travels */
     uint64_t progress;        /* of its runs when it was looked up */
     uint32_t unseen;          /* events since it was looked up */
