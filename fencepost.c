@@ -55,11 +55,12 @@ enum {
     ON_NEW = 65536,
     ON_EDITORS = 131072,
     ON_UPGRADE = 262144,
+    ON_CHECK = FORMAT_OF_CHECK,
     ON_LOOKING = ON_FUZZ | ON_EXHAUST | ON_SHRINK | ON_GATES,
     ON_TELLING = ON_TRACE | ON_EXPLAIN,
     ON_COUNTING = ON_COVERAGE | ON_SITUATIONS | ON_GROWTH,
     ON_ALL = ON_RUN | ON_TRACE | ON_DIFF | ON_LIST | ON_REPORT | ON_BENCH | ON_COMPLETION | ON_MANUAL | ON_LOOKING |
-             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW | ON_EDITORS | ON_UPGRADE
+             ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW | ON_EDITORS | ON_UPGRADE | ON_CHECK
 };
 
 /* The common commands come first: --help starts its second group at diff. */
@@ -68,23 +69,23 @@ static const struct command commands[] = {
      "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, balance, outbox or active-passive. Edit the "
      "file to match your system, then run it.",
      command_new, ON_NEW, 0},
+    {"check", "FILE", "say which faults a design survives, and find a fix", "fencepost check mine.fence",
+     "fencepost check mine.fence --vary ttl=10s,30s,1m",
+     "For each case and each kind of fault, it tries one fault at every moment and of every length. It also measures "
+     "how long a takeover lasts, and looks for the smallest edit that removes the harm.",
+     command_check, ON_CHECK, 1},
+    {"explain", "FILE", "explain why a case fails or holds",
+     "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL,
+     "It tells what happened, which faults were needed, and which safeguards prevent it. FILE:CASE names a case.",
+     command_explain, ON_EXPLAIN, 1},
     {"run", "FILE...", "run each case and check its predicted result", "fencepost run mine.fence",
      "prove --exec 'fencepost run --format tap' scenarios/seeds/*.fence",
      "A `case` line predicts `holds` (no rule breaks) or `violates` (a rule breaks). The case is as expected if the "
      "run agrees. A folder means all .fence files below it.",
      command_run, ON_RUN, 1},
-    {"explain", "FILE", "explain why a case fails or holds",
-     "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL,
-     "It tells what happened, which faults were needed, and which safeguards prevent it. FILE:CASE names a case.",
-     command_explain, ON_EXPLAIN, 1},
     {"trace", "FILE", "print the events of one case", "fencepost trace paused.fence --case fenced",
      "fencepost trace paused.fence:fenced --format perfetto > fenced.json", "FILE:CASE names a case.", command_trace,
      ON_TRACE, 1},
-    {"fuzz", "FILE", "search for faults that break a case", "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
-     "fencepost fuzz leader.fence --find split-brain > broken.fence",
-     "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
-     "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
-     command_fuzz, ON_FUZZ, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
      "fencepost report -o pages scenarios/seeds", NULL,
      "It writes a page and an SVG picture per scenario. "
@@ -98,6 +99,11 @@ static const struct command commands[] = {
      "fencepost diff paused.fence --case checked --case fenced", NULL,
      "A and B are files, or FILE:CASE. To compare two cases of one file, give the file once and name both cases.",
      command_diff, ON_DIFF, 1},
+    {"fuzz", "FILE", "search for faults that break a case", "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
+     "fencepost fuzz leader.fence --find split-brain > broken.fence",
+     "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
+     "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
+     command_fuzz, ON_FUZZ, 1},
     {"exhaust", "FILE", "try every combination of a few faults", "fencepost exhaust leader.fence --faults 2", NULL,
      "A schedule is a sequence of faults. The result says whether the search was complete, and within which bounds.",
      command_exhaust, ON_EXHAUST, 1},
@@ -150,6 +156,11 @@ enum option_id {
     OPT_WITHOUT,
     OPT_WITH,
     OPT_FAULT,
+    OPT_ONLY,
+    OPT_VARY,
+    OPT_FIX,
+    OPT_STRICT,
+    OPT_WORK,
     OPT_DRY,
     OPT_WARNINGS,
     OPT_POINTS,
@@ -188,6 +199,15 @@ enum option_id {
 };
 
 static const struct option_word options_table[] = {
+    {"--vary", 0, "NAME=VALUES",
+     "make a column for each value of a `param` or of a service's option, as in ttl=10s,30s", OPT_VARY, ON_CHECK},
+    {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", OPT_FIX,
+     ON_CHECK},
+    {"--strict", 0, NULL, "fail for two holders too, even if no data suffers", OPT_STRICT, ON_CHECK},
+    {"--work", 0, "N", "give each cell N times the usual work, which takes about 3s (default 1)", OPT_WORK, ON_CHECK},
+    {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided", OPT_TIME,
+     ON_CHECK},
+    {"--case", 0, "NAME", "check only this case (default: all; with --vary, the first)", OPT_CASE, ON_CHECK},
     {"--output", 'o', "FILE", "write it to this file, which must not exist yet", OPT_OUTPUT, ON_NEW},
     {"--output", 'o', "DIR", "write the pages to this folder", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
     {"--output", 'o', "DIR", "write situations.html to this folder", OPT_OUTPUT, ON_SITUATIONS},
@@ -203,7 +223,7 @@ static const struct option_word options_table[] = {
      OPT_TIME, ON_FUZZ | ON_EXHAUST},
     {"--seed", 0, "N", "set the random seed (default 1)", OPT_SEED, ON_FUZZ | ON_GATES | ON_GROWTH},
     {"--jobs", 'j', "N", "use N processes (default one per core); the result stays the same", OPT_JOBS,
-     ON_FUZZ | ON_GATES | ON_GROWTH},
+     ON_FUZZ | ON_GATES | ON_GROWTH | ON_CHECK},
     {"--jobs", 'j', "N", "has no effect: this command uses one process", OPT_JOBS, ON_SHRINK | ON_EXHAUST},
     {"--strategy", 0, "STRATEGY",
      "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines",
@@ -247,11 +267,13 @@ static const struct option_word options_table[] = {
     {"--case", 0, "NAME", "choose the case; if given twice, the first is for A and the second for B", OPT_CASE,
      ON_DIFF},
     {"--set", 0, "NAME=VALUE", "change the value of a `param`", OPT_SET,
-     ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COVERAGE | ON_SITUATIONS | ON_GROWTH},
+     ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COUNTING | ON_CHECK},
     {"--without", 0, "SAFEGUARD", "turn off a safeguard, or `all` (repeatable)", OPT_WITHOUT,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
     {"--with", 0, "SAFEGUARD", "turn a safeguard on (repeatable)", OPT_WITH,
      ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
+    {"--only", 0, "FAULT", "play this fault line in place of the file's faults, or `none` (repeatable)", OPT_ONLY,
+     ON_RUN | ON_TELLING | ON_REPORT},
     {"--fault", 0, "LINE=FAULT", "replace the fault on that line of the file; `none` removes it (repeatable)",
      OPT_FAULT, ON_RUN | ON_TRACE | ON_EXPLAIN},
     {"--without", 0, "SAFEGUARD", "turn off a safeguard; with one file and one case, only in the second run",
@@ -262,11 +284,12 @@ static const struct option_word options_table[] = {
     {"--grade", 0, NULL, "grade students' solutions to the lessons; give a file, or a folder for each student",
      OPT_GRADE, ON_RUN},
     {"--notes", 0, NULL, "also show what nodes believe and when messages arrive", OPT_NOTES, ON_TRACE},
-    {"--format", 0, "FORMAT", "choose the output format", OPT_FORMAT, ON_RUN | ON_TRACE},
+    {"--format", 0, "FORMAT", "choose the output format", OPT_FORMAT, ON_RUN | ON_TRACE | ON_CHECK},
     {"--json", 0, NULL, "print one line of JSON per file (same as --format json)", OPT_JSON, ON_RUN},
     {"--json", 0, NULL, "print one line of JSON per event (same as --format json)", OPT_JSON, ON_TRACE},
     {"--json", 0, NULL, "print one line of JSON per case", OPT_JSON, ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
     {"--json", 0, NULL, "print the result and its scenario as one line of JSON", OPT_JSON, ON_SHRINK},
+    {"--json", 0, NULL, "print the answer as one line of JSON (same as --format json)", OPT_JSON, ON_CHECK},
     {"--json", 0, NULL, "print the explanation as one line of JSON", OPT_JSON, ON_EXPLAIN},
     {"--json", 0, NULL, "print the results and their targets as JSON", OPT_JSON, ON_BENCH},
     {"--workload", 0, "WHAT",
@@ -305,7 +328,7 @@ static void help_all(struct text *t)
     text_add(t, tables.about);
     text_add(t, "\n\nto begin\n"
                 "  $ fencepost new redis-lock -o mine.fence\n"
-                "  $ fencepost run mine.fence\n"
+                "  $ fencepost check mine.fence\n"
                 "  $ fencepost explain mine.fence\n"
                 "\ncommon commands\n");
     for (const struct command *c = commands; c < commands + COMMANDS; c++) {
@@ -358,13 +381,15 @@ static void help_status(struct text *t, unsigned bit)
         text_add(t, "  0  the runs are the same\n  1  the runs differ\n");
     else if (bit & (ON_RUN | ON_REPORT))
         text_add(t, "  0  everything was as expected\n  1  a result was not as expected\n");
+    else if (bit & ON_CHECK)
+        text_add(t, "  0  each design is safe, or breaks as one of its cases predicts\n  1  a design is not safe\n");
     else if (bit & ON_UPGRADE)
         text_add(t,
                  "  0  every file is in language 2\n  1  a file was left as it is, because its result would change\n");
     else
         text_add(t, "  0  success\n");
     text_add(t, "  2  the command line or a scenario is wrong\n  3  output could not be written, or memory ran out\n");
-    if (bit & ON_LOOKING)
+    if (bit & (ON_LOOKING | ON_CHECK))
         text_add(t, "  4  an exhaustive search ended before it was complete\n"
                     "If a signal interrupts it, it prints its results so far and ends by that signal.\n");
 }
@@ -462,6 +487,35 @@ static int take_fault(struct options *o, char *value)
     return STATUS_GOOD;
 }
 
+static int take_only(struct options *o, const char *value)
+{
+    static const char *const firsts[] = {"at ", "before ", "after ", "until ", "limit "};
+    bool good = strcmp(value, REVISION_NONE) == 0;
+    for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
+        good |= strncmp(value, firsts[i], strlen(firsts[i])) == 0 && strpbrk(value, "\r\n") == NULL;
+    if (!good)
+        front_complain("--only takes one fault with its time or event, as in --only 'at 5s: pause w1 for 2s', or none");
+    else if (o->n_only == ONLY_MAX)
+        front_complain("--only can be given at most %d times", ONLY_MAX);
+    else
+        o->only[o->n_only++] = value;
+    return o->n_only > 0 && o->only[o->n_only - 1] == value ? STATUS_GOOD : STATUS_WRONG;
+}
+
+/* value is NAME=VALUES, and is cut in two. */
+static int take_vary(struct options *o, char *value)
+{
+    char *equals = strchr(value, '=');
+    if (equals == NULL || equals == value || o->vary != NULL || strcspn(value, " \t\r\n#") < (size_t)(equals - value)) {
+        front_complain("--vary takes one name and its values, as in --vary ttl=10s,30s,1m");
+        return STATUS_WRONG;
+    }
+    *equals = '\0';
+    o->vary = value;
+    o->values = equals + 1;
+    return STATUS_GOOD;
+}
+
 static int take_words(struct options *o, const char *value)
 {
     if (o->n_words == WORDS_PAGES_MAX) {
@@ -478,6 +532,7 @@ static int take_case(struct options *o, const struct command *c, const char *val
     if (o->n_cases == most) {
         front_complain(c->bit == ON_RUN       ? "run takes one --case; without it, it runs every case"
                        : c->bit == ON_REPORT  ? "report takes one --case; without it, a page has every case"
+                       : c->bit == ON_CHECK   ? "check takes one --case; without it, it checks every case"
                        : c->bit == ON_TRACE   ? "trace takes one --case: it shows one run"
                        : c->bit == ON_EXPLAIN ? "explain takes one --case: it explains one run"
                        : c->bit != ON_DIFF
@@ -537,6 +592,11 @@ static int take_option(struct options *o, const struct command *c, const struct 
         front_complain("--with takes one safeguard at a time; only --without takes 'all'");
         return STATUS_WRONG;
     case OPT_FAULT: return take_fault(o, value);
+    case OPT_ONLY: return take_only(o, value);
+    case OPT_VARY: return take_vary(o, value);
+    case OPT_FIX: o->fix = value; break;
+    case OPT_STRICT: o->strict = true; break;
+    case OPT_WORK: return take_small("--work", value, 1, 100000, &o->work);
     case OPT_DRY: o->dry = true; break;
     case OPT_WARNINGS: o->warnings = true; break;
     case OPT_POINTS: o->points = true; break;
@@ -664,7 +724,7 @@ static bool is_help(const char *word)
 
 static int run_command(const struct command *c, const char *program, int argc, char **argv)
 {
-    struct options o = {.program = program, .tables = &tables, .rounds = 1, .look = looking_defaults()};
+    struct options o = {.program = program, .tables = &tables, .rounds = 1, .work = 1, .look = looking_defaults()};
     if (c->bit & (ON_FUZZ | ON_SHRINK | ON_GATES))
         o.look.steps = PROOF_STEPS;
     if (c->bit == ON_GROWTH)

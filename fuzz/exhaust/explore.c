@@ -100,6 +100,8 @@ static void note_finding(struct explorer *x)
     }
     if (x->o->go_on)
         x->w.wanted &= ~bit;
+    else if (bit & x->o->lesser)
+        x->w.wanted &= ~x->o->lesser;
     else if (x->o->harm_first && !(bit & harms_wanted()))
         x->w.wanted &= is_error(p->culprit) ? ~bit : harms_wanted();
     else
@@ -318,8 +320,6 @@ static enum explore_end end_of(const struct explorer *x)
     bool gave_up = out->end == EXPLORE_STEPS && (x->o->steps == 0 || x->w.steps < x->o->steps);
     if (x->w.stop == SWEEP_NO_MEMORY || out->end == EXPLORE_NO_MEMORY)
         return EXPLORE_NO_MEMORY;
-    if (out->found)
-        return EXPLORE_FOUND;
     if (x->w.stop == SWEEP_NO_ROOM)
         return EXPLORE_MEMORY;
     if (out->end != EXPLORE_COMPLETE && !gave_up)
@@ -333,7 +333,7 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
     ASSERT(o->faults <= EXPLORE_FAULTS_MAX && (o->plain || !o->traces));
     ASSERT(!(o->wanted & (RULES_ON_REQUEST | RULES_OF_WAITING) & ~(uint64_t)sp->c.signs)); /* see run_new_bare() */
     memset(out, 0, sizeof *out);
-    out->end = EXPLORE_NO_MEMORY;
+    out->end = out->rest = EXPLORE_NO_MEMORY;
     out->proved = NONE32;
     if (x == NULL)
         return;
@@ -354,7 +354,8 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
         out->end = EXPLORE_COMPLETE;
         try_bounds(x);
         take_glance(x);
-        out->end = end_of(x);
+        out->rest = end_of(x);
+        out->end = out->found && out->rest != EXPLORE_NO_MEMORY ? EXPLORE_FOUND : out->rest;
         out->work = sweeper_work(&x->w);
     }
     out->steps = x->w.steps;

@@ -44,6 +44,9 @@ struct explore_options {
     /* Bits of OFFERS_MAX offers, the only ones that are tried, and every node is itself: a look around, which proves
      * nothing. NULL: all of the menu. */
     const uint64_t *offers;
+    const uint64_t *only;     /* the same for a part of the menu that treats alike nodes alike. It proves that part */
+    ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
+    uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest */
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
     void *context;
@@ -62,7 +65,8 @@ enum explore_end {
 
 struct explored {
     enum explore_end end;
-    uint32_t bound;  /* the last one that was begun, or that of the finding */
+    enum explore_end rest; /* the same, apart from what was found */
+    uint32_t bound;        /* the last one that was begun, or that of the finding */
     uint32_t proved; /* no schedule with so many faults breaks it, for each was gone through to its end; NONE32: none */
     bool found;
     bool masked;              /* a rule broke at the instant at which its run failed, which is no finding */

@@ -150,7 +150,18 @@ static void sweep_step_at(struct explorer *x, const struct visit *v, struct step
 
 static bool is_offered(const struct explorer *x, uint32_t offer)
 {
-    return x->o->offers == NULL || x->o->offers[offer / 64] >> offer % 64 & 1;
+    return (x->o->offers == NULL || x->o->offers[offer / 64] >> offer % 64 & 1) &&
+           (x->o->only == NULL || x->o->only[offer / 64] >> offer % 64 & 1);
+}
+
+/* Narrows the sizes of a last fault to those that are asked for. False: none is left. */
+static bool clip_sizes(const struct explorer *x, const struct offer *o, ns *least, ns *most)
+{
+    if (x->o->most_size == 0 || x->pass.timing)
+        return true;
+    *least = x->o->least_size > *least ? x->o->least_size : *least;
+    *most = x->o->most_size < *most ? x->o->most_size : *most;
+    return o->swept && *least <= *most;
 }
 
 static bool is_last(const struct explorer *x, uint32_t offer)
@@ -170,7 +181,8 @@ static void try_last(struct explorer *x, const struct visit *v, const struct cho
         return;
     if (o->swept)
         (void)space_sizes(x->sp, p, offer, &least, &most);
-    sweep_step_at(x, v, (struct step){.address = p->address, .fault = x->sp->own + offer}, false, least, most);
+    if (clip_sizes(x, o, &least, &most))
+        sweep_step_at(x, v, (struct step){.address = p->address, .fault = x->sp->own + offer}, false, least, most);
 }
 
 /* Faults that begin behind the event: at any time up to the next one. A drift has a rate, and no time to sweep. */
@@ -182,11 +194,15 @@ static void try_dated(struct explorer *x, const struct visit *v, ns first, ns la
         if (!is_last(x, k) || !o->last || o->at_message || o->kind == FAULT_DRIFT || x->pass.timing ||
             (o->at_start && last > 0))
             continue;
+        ns least = 1, most = o->most;
+        if (!clip_sizes(x, o, &least, &most))
+            continue;
         if (o->swept)
-            sweep_step_at(x, v, step, false, 1, o->most);
+            sweep_step_at(x, v, step, false, least, most);
+        step.size = most < o->most ? most : 0;
         sweep_step_at(x, v, step, true, first, last);
-        step.size = SHORTEST_FAULT;
-        if (o->swept && o->most > SHORTEST_FAULT)
+        step.size = least > SHORTEST_FAULT ? least : SHORTEST_FAULT;
+        if (o->swept && most > step.size)
             sweep_step_at(x, v, step, true, first, last);
     }
 }

@@ -8,6 +8,7 @@
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
+#include "scenarios/language/design/design.h"
 #include "scenarios/runner/encoding.h"
 
 #include <errno.h>
@@ -184,6 +185,34 @@ static void keep_problem(struct text *why, const char *path, enum file_problem p
 }
 
 /* --fault: the faults that were read give way. */
+/* Makes l the file with the faults of --only in place of its own. */
+static int only_these_faults(struct loaded *l, const char *path, const struct options *o, struct diags *diags)
+{
+    const char *lines[ONLY_MAX];
+    uint32_t n = 0, n_lines = 0;
+    size_t length;
+    for (uint32_t i = 0; i < o->n_only; i++)
+        if (strcmp(o->only[i], REVISION_NONE) != 0)
+            lines[n++] = o->only[i];
+    bool one_case = o->n_cases == 1 && scenario_case_find(l->scenario, o->case_name[0]) >= 0;
+    char *text = design_with_faults(l->scenario, one_case ? o->case_name[0] : NULL, lines, n, &length);
+    if (text == NULL)
+        return front_no_memory();
+    scenario_free(l->scenario);
+    free(l->bytes);
+    l->bytes = text;
+    l->file.n = length;
+    l->scenario = scenario_parse_loosely(text, length, path, o->setting, o->n_settings, file_read_used, diags);
+    if (l->scenario != NULL)
+        return STATUS_GOOD;
+    for (size_t i = 0; i < length; i++)
+        n_lines += text[i] == '\n';
+    if (diags->n == 0 || diags->row[0].line + n <= n_lines || diags->row[0].line > n_lines)
+        return front_complain_diags(l, path, diags);
+    front_complain("--only '%s': %s", lines[diags->row[0].line + n - n_lines - 1], diags->row[0].text);
+    return STATUS_WRONG;
+}
+
 static int revise(struct loaded *l, const char *path, const struct options *o, struct diags *diags)
 {
     l->written = l->scenario;
@@ -231,8 +260,12 @@ int front_parse(struct loaded *l, const char *path, const struct options *o)
         front_unload(l);
         return status;
     }
-    int status = o->n_revisions > 0 ? revise(l, path, o, &diags) : STATUS_GOOD;
-    if (status == STATUS_GOOD)
+    int status = o->n_only > 0 ? put_warnings(l, path) : STATUS_GOOD;
+    if (status == STATUS_GOOD && o->n_only > 0)
+        status = only_these_faults(l, path, o, &diags);
+    if (status == STATUS_GOOD && o->n_revisions > 0)
+        status = revise(l, path, o, &diags);
+    if (status == STATUS_GOOD && o->n_only == 0)
         status = put_warnings(l, path);
     if (status != STATUS_GOOD) {
         front_unload(l);
@@ -308,6 +341,8 @@ void front_add_options(struct text *t, const struct options *o)
     else
         add_gates(t, o, "--without ", o->without);
     add_gates(t, o, "--with ", o->put_back);
+    for (uint32_t i = 0; i < o->n_only; i++)
+        SAY(t, "--only {:shell} ", o->only[i]);
     for (uint32_t i = 0; i < o->n_revisions; i++)
         SAY(t, "--fault {:shell} ", PHRASE("{}={}", o->revision[i].line, o->revision[i].fault));
 }
@@ -364,4 +399,20 @@ int front_upgrade(struct loaded *l, const struct text_edits *edits)
     l->file.n = n;
     l->file.scenario = l->scenario = scenario_parse_using(bytes, n, l->file.path, NULL, 0, file_read_used, &diags);
     return l->scenario != NULL ? STATUS_GOOD : front_complain_diags(l, l->file.path, &diags);
+}
+
+int front_write_new(const char *path, const char *text, size_t n)
+{
+    FILE *f = fopen(path, "wbx");
+    if (f == NULL && errno == EEXIST) {
+        front_complain("%s exists already; choose another name, or remove it first", path);
+        return STATUS_WRONG;
+    }
+    bool opened = f != NULL, good = opened && fwrite(text, 1, n, f) == n;
+    if (opened && fclose(f) == 0 && good)
+        return STATUS_GOOD;
+    front_complain("%s: %s", path, strerror(errno));
+    if (opened)
+        (void)remove(path);
+    return STATUS_BROKEN;
 }

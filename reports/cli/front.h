@@ -55,7 +55,8 @@ struct see_also {
 
 #define SETTINGS_MAX 64
 #define REVISIONS_MAX 256 /* of --fault */
-#define CASES_MAX 2       /* of --case: diff takes two */
+#define ONLY_MAX 64
+#define CASES_MAX 2 /* of --case: diff takes two */
 
 /* A value of --format for a command of this name; complains of an unknown one, with the nearest word. */
 int front_take_format(struct options *o, const char *command, unsigned of, const char *value);
@@ -75,6 +76,11 @@ struct options {
     uint32_t n_settings, n_revisions, n_cases, n_operands;
     struct setting setting[SETTINGS_MAX];
     struct revision revision[REVISIONS_MAX];
+    const char *only[ONLY_MAX]; /* of --only */
+    uint32_t n_only;
+    const char *vary, *values, *fix; /* check: of --vary NAME=VALUES, and of --fix; NULL: not given */
+    bool strict;
+    uint32_t work; /* check: how many times the usual */
     const char *case_name[CASES_MAX];
     const char **operand;
     const char *output;   /* of --output: the folder of a report, the file of a finding; NULL: not given */
@@ -92,6 +98,7 @@ struct options {
 
 /* The commands. They return an exit status. */
 int command_new(const struct options *o);
+int command_check(const struct options *o);
 int command_upgrade(const struct options *o);
 int command_run(const struct options *o);
 int command_grade(const struct options *o); /* run --grade */
@@ -120,6 +127,8 @@ int front_no_memory(void);               /* complains, and returns the status */
 struct text front_report(int fd);        /* an empty buffer, coloured if fd is a terminal that wants it */
 int front_put(struct text *t);           /* writes a report out and empties it */
 int front_put_complaint(struct text *t); /* the same to standard error */
+/* Never over another file, and whole or not at all. */
+int front_write_new(const char *path, const char *text, size_t n);
 /* Writes a page into a folder, whole or not at all. */
 int front_write(const char *folder, const char *name, struct text *t);
 
@@ -148,7 +157,7 @@ struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_t with
 /* Whether the command line changes what a case runs: then its expectations are not judged. */
 static inline bool front_changes(const struct options *o)
 {
-    return o->without != 0 || o->put_back != 0 || o->n_revisions > 0;
+    return o->without != 0 || o->put_back != 0 || o->n_revisions > 0 || o->n_only > 0;
 }
 
 /* front_gates.c. Adds a gate to *gates, which is o->without or o->put_back. */
@@ -161,7 +170,7 @@ uint32_t front_put_back(const struct options *o, const struct scenario *s);
 /* Makes o the command line that also switches these gates of s off and on. */
 void front_turn_gates(struct options *o, const struct scenario *s, uint32_t without, uint32_t put_back);
 
-/* The options of a run as words for a shell, each with a blank behind it: --set, --without, --with, --fault. */
+/* The options of a run as words for a shell, each with a blank behind it: --set, --without, --with, --only, --fault. */
 void front_add_options(struct text *t, const struct options *o);
 /* A whole command, for a shell: PROGRAM VERB OPTIONS --case NAME PATH. case_name NULL: without it. */
 void front_add_command(struct text *t, const char *program, const char *verb, const struct options *o,

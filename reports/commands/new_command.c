@@ -2,8 +2,6 @@
  *
  * new_command.c - `fencepost new KIND`: a first file to adapt. The files are those of scenarios/start.
  */
-#include <errno.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "reports/cli/front.h"
@@ -35,23 +33,6 @@ static int complain_kind(const struct options *o)
     return STATUS_WRONG;
 }
 
-/* Never over another file, and whole or not at all. */
-static int write_new(const char *path, const struct embedded_file *file)
-{
-    FILE *f = fopen(path, "wbx");
-    if (f == NULL && errno == EEXIST) {
-        front_complain("%s exists already; choose another name, or remove it first", path);
-        return STATUS_WRONG;
-    }
-    bool opened = f != NULL, good = opened && fwrite(file->text, 1, file->n, f) == file->n;
-    if (opened && fclose(f) == 0 && good)
-        return STATUS_GOOD;
-    front_complain("%s: %s", path, strerror(errno));
-    if (opened)
-        (void)remove(path);
-    return STATUS_BROKEN;
-}
-
 int command_new(const struct options *o)
 {
     const struct embedded_file *file = NULL;
@@ -61,7 +42,7 @@ int command_new(const struct options *o)
     if (file == NULL)
         return complain_kind(o);
     if (o->output != NULL)
-        return write_new(o->output, file);
+        return front_write_new(o->output, file->text, file->n);
     struct text t = {0};
     text_bytes(&t, file->text, file->n);
     int status = front_put(&t);

@@ -130,7 +130,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     struct outcome_file file = l->file;
     file.warnings = o->warnings;
     front_add_command(&search, "fencepost", "fuzz", o, c->name, l->file.path);
-    file.search = o->n_revisions == 0 ? text_c(&search) : NULL; /* a search takes no --fault */
+    file.search = o->n_revisions + o->n_only == 0 ? text_c(&search) : NULL; /* a search takes neither */
     if (o->points)
         trace_points(t, &l->file, r);
     if (is_points(o)) {
@@ -233,7 +233,7 @@ static int run_cases(const struct loaded *l, const struct options *o, struct tex
         status = front_worse(status, run_one(l, i, o, t, &tally, totals, aside));
     }
     bool whole = o->n_cases == 0 && !front_changes(o) && !o->points, good = status == STATUS_GOOD;
-    if (whole && status < STATUS_WRONG)
+    if ((whole || o->n_only > 0) && status < STATUS_WRONG)
         status = front_worse(status, idle_triggers(l, &tally, aside));
     if (whole && status < STATUS_WRONG)
         status = front_worse(status, check_decided(l, o, t, aside));

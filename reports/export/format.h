@@ -26,6 +26,7 @@ enum format {
     FORMAT_FENCE,
     FORMAT_TAP,
     FORMAT_JUNIT,
+    FORMAT_MARKDOWN,
 #define X(id, name, sentence) id,
     EXPORT_TABLE(X)
 #undef X
@@ -41,7 +42,11 @@ export_writer export_json;
 EXPORT_TABLE(X)
 #undef X
 
-enum { FORMAT_OF_RUN = 1, FORMAT_OF_TRACE = 2 }; /* fencepost.c uses the same bits for these commands */
+enum {
+    FORMAT_OF_RUN = 1,
+    FORMAT_OF_TRACE = 2,
+    FORMAT_OF_CHECK = 524288
+}; /* fencepost.c uses the same bits for these commands */
 
 struct format_word {
     const char *name;

@@ -115,18 +115,6 @@ static uint32_t title_of(const struct scenario *s)
     return NONE32;
 }
 
-/* Whether the line stands at the left margin once `for` is unrolled. */
-static bool is_top_level(const struct scenario *s, const struct line *line)
-{
-    for (uint32_t depth = line->depth; depth > 0; depth--) {
-        while (line->n == 0 || line->depth >= depth)
-            line--;
-        if (!token_is(line_start(s, line), "for"))
-            return false;
-    }
-    return true;
-}
-
 static bool begins_protocol(const struct scenario *s, const struct line *line)
 {
     return line->depth == 0 && is_protocol_line(source_start(&s->src, line));
@@ -147,7 +135,7 @@ static bool is_left_out(const struct writer *g, uint32_t index)
     uint32_t title = title_of(g->s);
     if (token_is(t, "for") && find_colon(t)->kind == T_COLON && find_colon(t)[1].kind != T_END)
         t = find_colon(t) + 1;
-    if (!is_top_level(g->s, line))
+    if (!line_is_top_level(g->s, line))
         return (token_is(t, "decided-by") || token_is(t, "reach")) && title != NONE32 && index > title &&
                index < g->s->src.lines.row[title].end;
     if (t[1].kind == T_COLON || t[1].kind == T_COMMA || t[1].kind == T_DOT || t[1].kind == T_DOTS)

@@ -333,6 +333,14 @@ struct scenario *scenario_parse(const char *text, size_t length, const char *fil
     return scenario_parse_using(text, length, file, settings, n_settings, NULL, diags);
 }
 
+struct scenario *scenario_parse_loosely(const char *text, size_t length, const char *file,
+                                        const struct setting *settings, uint32_t n_settings, file_reader reader,
+                                        struct diags *diags)
+{
+    const struct scenario how = {.file = file, .settings = settings, .n_settings = n_settings, .lists_unused = true};
+    return scenario_read(text, length, &how, reader, diags);
+}
+
 struct scenario *scenario_read_loosely(const char *text, size_t length, struct diags *diags)
 {
     const struct scenario how = {.file = "", .lists_unused = true};

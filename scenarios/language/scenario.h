@@ -161,6 +161,10 @@ typedef struct used_file (*file_reader)(const char *scenario_file, const char *n
 /* As scenario_parse(), where `use` is an error. */
 struct scenario *scenario_parse_using(const char *text, size_t length, const char *file, const struct setting *settings,
                                       uint32_t n_settings, file_reader reader, struct diags *diags);
+/* The same, but a name that nothing uses is no problem. */
+struct scenario *scenario_parse_loosely(const char *text, size_t length, const char *file,
+                                        const struct setting *settings, uint32_t n_settings, file_reader reader,
+                                        struct diags *diags);
 void scenario_free(struct scenario *s);
 /* Warnings and notes, in the order of the file. They change no run. */
 const struct diags *scenario_warnings(const struct scenario *s);

@@ -22,6 +22,7 @@ cat <<END
 
 Next:
   $fencepost new redis-lock -o mine.fence   # start a model of your own system
-  $fencepost run mine.fence                 # run it
+  $fencepost check mine.fence               # which faults break it, and the smallest fix
+  $fencepost explain mine.fence             # how it breaks
   make report                                    # see the library as timelines, in build/site/index.html
 END

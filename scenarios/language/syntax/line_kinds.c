@@ -76,3 +76,14 @@ bool word_reserved(const char *text)
             return true;
     return false;
 }
+
+bool line_is_top_level(const struct scenario *s, const struct line *line)
+{
+    for (uint32_t depth = line->depth; depth > 0; depth--) {
+        while (line->n == 0 || line->depth >= depth)
+            line--;
+        if (!token_is(line_start(s, line), "for"))
+            return false;
+    }
+    return true;
+}

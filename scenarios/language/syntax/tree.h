@@ -131,6 +131,8 @@ bool allows_unused_columns(const struct scenario *s);
 
 /* line_kinds.c */
 bool line_is_program(const struct scenario *s, const struct line *line);
+/* Whether it stands at the left margin once `for` is unrolled. */
+bool line_is_top_level(const struct scenario *s, const struct line *line);
 bool line_is_block(const struct scenario *s, const struct line *line);
 bool is_top_word(const char *text);
 bool is_header_word(const char *text);   /* of a line that tree.c reads, whatever follows */

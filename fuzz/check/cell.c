@@ -1,0 +1,326 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * cell.c - one cell of the table.
+ *
+ * A sweep stops at its first finding, and that need not be the shortest fault. So it is run again for the lengths below
+ * the finding's window, until it finds nothing there; and then for those above.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/exhaust/stretches.h"
+#include "fuzz/schedules/found.h"
+#include "fuzz/search/search.h"
+
+#define SAMPLES 1000
+#define SAMPLED_FAULTS 3
+#define STATE_BYTES (UINT64_C(256) << 20)
+#define GLANCE_SHARE 40 /* a look at the frozen menu gets this part of a cell's work */
+#define WINDOW_SHARE 8
+#define FEW_ROWS 6 /* if the `may` lines choose fewer, they share the work of so many */
+
+struct sweeping {
+    const struct design *d;
+    struct space *sp;
+    struct player *player;
+    struct check_cell *cell;
+    uint64_t offers[OFFERS_MAX / 64]; /* of the row */
+    uint64_t harms, lesser;
+    uint64_t work; /* that is left */
+    struct explored x;
+};
+
+static enum row row_of(const struct space *sp, uint32_t offer)
+{
+    const struct offer *o = &sp->offers[offer];
+    bool worker = o->victim != NONE16 && is_worker(&sp->c.model, o->victim);
+    switch (o->kind) {
+    case FAULT_PAUSE:
+    case FAULT_SUSPEND:
+    case FAULT_SLOW: return worker ? ROW_WORKER_PAUSES : ROW_SERVER_HANGS;
+    case FAULT_CRASH:
+        if (worker)
+            return ROW_WORKER_CRASHES;
+        return sp->faults[sp->own + offer].losing == LOSING_EVERYTHING ? ROW_DISK_LOST : ROW_SERVER_RESTARTS;
+    case FAULT_PARTITION:
+    case FAULT_CUT: return ROW_CUT;
+    case FAULT_DELAY:
+    case FAULT_REORDER: return ROW_LATE;
+    case FAULT_DROP: return ROW_LOST;
+    case FAULT_DUPLICATE: return ROW_TWICE;
+    case FAULT_WALL_JUMP:
+    case FAULT_DRIFT:
+    case FAULT_SLEW: return worker ? ROW_WORKER_CLOCK : ROW_SERVER_CLOCK;
+    default: ASSERT(fault_table[o->kind].timing); return ROW_NONE;
+    }
+}
+
+/* --- a finding as lines ------------------------------------------------------------------------------------ */
+
+void cell_add_line(struct check_cell *cell, const char *line)
+{
+    if (cell->n_lines < CELL_LINES)
+        (void)snprintf(cell->line[cell->n_lines++], CELL_LINE_BYTES, "%s", line);
+}
+
+static void give_up(struct check_cell *cell, enum open_because why)
+{
+    cell->kind = CELL_UNDECIDED;
+    cell->why = why;
+}
+
+static void take_finding(struct sweeping *w, const struct schedule *schedule, struct culprit culprit)
+{
+    struct check_cell *cell = w->cell;
+    struct found_lines lines;
+    struct finding bounds = {0};
+    char text[CELL_LINE_BYTES], time[48];
+    w->player->wanted = 0;
+    cell->kind = culprit_bit(culprit) & w->harms ? CELL_HARM : CELL_TWO_HOLDERS;
+    cell->faults = schedule_faults(w->sp, schedule);
+    cell->n_lines = 0;
+    (void)snprintf(cell->rule, sizeof cell->rule, "%s", culprit_name(w->sp, culprit));
+    if (!found_lines(w->player, schedule, &lines))
+        give_up(cell, OPEN_BY_MEMORY);
+    for (uint32_t i = 0; i < lines.n; i++)
+        cell_add_line(cell, lines.line[i]);
+    found_free(&lines);
+    found_bounds(w->player, &bounds);
+    if (bounds.until > 0 && w->sp->c.sim.horizon == NS_NEVER) {
+        (void)date_text(bounds.until, time, sizeof time);
+        (void)snprintf(text, sizeof text, "until %s", time + strlen("at "));
+        cell_add_line(cell, text);
+    }
+    for (uint32_t i = 0; bounds.records > 0 && i < 2; i++) {
+        (void)snprintf(text, sizeof text, "limit %s %u", i == 0 ? "events" : "records", (unsigned)bounds.records);
+        cell_add_line(cell, text);
+    }
+}
+
+/* --- one fault ---------------------------------------------------------------------------------------------- */
+
+static void sweep_row(struct sweeping *w, struct explore_options o)
+{
+    o.faults = w->cell == &w->d->cell[ROW_NONE] ? 0 : 1;
+    o.memory = STATE_BYTES;
+    o.only = w->offers;
+    o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
+    explore(w->sp, &o, &w->x);
+    w->work -= w->x.work < w->work ? w->x.work : w->work;
+}
+
+static bool found_harm(const struct sweeping *w) { return w->x.found && culprit_bit(w->x.culprit) & w->harms; }
+
+/* The frozen menu is quick, and finds a plain failure before a sweep comes to it. */
+static bool glance(struct sweeping *w)
+{
+    uint64_t frozen[OFFERS_MAX / 64] = {0};
+    for (uint32_t k = 0; k < w->sp->n_frozen; k++)
+        frozen[k / 64] |= UINT64_C(1) << k % 64;
+    sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = frozen, .work = w->d->o->work / GLANCE_SHARE});
+    return w->x.found;
+}
+
+/* The window of the finding's fault, which gets a round length from it. most 0: it has no length. */
+static struct lengths window_of(struct sweeping *w)
+{
+    struct schedule *s = &w->x.schedule;
+    struct size_window found = {1, 0, false};
+    uint32_t i = 0;
+    while (i < s->n && step_is_timing(w->sp, s->row[i]))
+        i++;
+    w->player->wanted = culprit_bit(w->x.culprit);
+    if (i == s->n || offer_of(w->sp, s->row[i].fault)->most == 0 || step_size(w->sp, s->row[i]) == NS_NEVER ||
+        !schedule_window(w->player, s, i, false, w->x.culprit, w->d->o->work / WINDOW_SHARE, &found) ||
+        found.least > found.most)
+        return (struct lengths){0};
+    s->row[i].size = window_middle(found, step_size(w->sp, s->row[i]));
+    return (struct lengths){found.least, found.most, found.exact};
+}
+
+/* Sweeps these lengths for harm. Returns its window; most 0: none was found, and *proved says whether there is none. */
+static struct lengths harm_within(struct sweeping *w, ns least, ns most, bool *proved)
+{
+    *proved = least > most;
+    if (least > most || w->work == 0)
+        return (struct lengths){0};
+    sweep_row(w, (struct explore_options){.wanted = w->harms, .least_size = least, .most_size = most});
+    *proved = w->x.end == EXPLORE_COMPLETE;
+    return w->x.found ? window_of(w) : (struct lengths){0};
+}
+
+static void find_lengths(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    struct lengths next = {0};
+    w->work = w->work < w->d->o->work ? w->work : w->d->o->work;
+    for (;;) {
+        ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
+        next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
+        if (next.most == 0 || next.least > below)
+            break;
+        if (cell->window.most == 0) { /* else the first stays: searches come to the most ordinary fault first */
+            take_finding(w, &w->x.schedule, w->x.culprit);
+            cell->window = next;
+        }
+        cell->all.least = next.least;
+        cell->all.most = next.most > cell->all.most ? next.most : cell->all.most;
+    }
+    while (cell->all.most > 0) {
+        next = harm_within(w, cell->all.most + 1, cell->bound, &cell->most_proved);
+        if (next.most <= cell->all.most)
+            break;
+        cell->all.most = next.most;
+    }
+}
+
+static enum open_because why_of(enum explore_end end)
+{
+    return end == EXPLORE_LIMITS      ? OPEN_BY_LIMIT
+           : end == EXPLORE_UNDECIDED ? OPEN_BY_CURVE
+           : end == EXPLORE_STEPS     ? OPEN_BY_WORK
+           : end == EXPLORE_STOPPED   ? OPEN_BY_STOP
+                                      : OPEN_BY_MEMORY;
+}
+
+static void sweep_cell(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    if (!glance(w))
+        sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser, .lesser = w->lesser});
+    cell->kind = CELL_SAFE;
+    if (!found_harm(w) && w->x.rest != EXPLORE_COMPLETE) {
+        give_up(cell, why_of(w->x.rest));
+    } else if (w->x.found) {
+        bool harm = found_harm(w), is_fault = schedule_faults(w->sp, &w->x.schedule) > 0;
+        cell->window = window_of(w);
+        take_finding(w, &w->x.schedule, w->x.culprit);
+        cell->all = harm ? cell->window : cell->all;
+        if (harm && is_fault && !w->d->quick && cell->bound > 0)
+            find_lengths(w);
+    }
+}
+
+static void one_fault(struct sweeping *w, enum row row)
+{
+    const struct space *sp = w->sp;
+    uint32_t rows = 0, n_rows = 0;
+    bool any = row == ROW_NONE, of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK;
+    for (uint32_t k = 0; k < sp->n_offers; k++) {
+        enum row its = row_of(sp, k);
+        w->offers[k / 64] |= (uint64_t)(its == row || its == ROW_NONE) << k % 64;
+        any |= its == row;
+        n_rows += its != ROW_NONE && !(rows >> its & 1);
+        rows |= UINT32_C(1) << its;
+        if (its == row && row != ROW_NONE && sp->offers[k].swept && sp->offers[k].last &&
+            sp->offers[k].most > w->cell->bound)
+            w->cell->bound = sp->offers[k].most;
+    }
+    w->work *= n_rows == 0 || n_rows > FEW_ROWS ? 1 : FEW_ROWS / n_rows;
+    w->cell->said = sp->said;
+    if (any)
+        sweep_cell(w);
+    else if (sp->said && row != ROW_DISK_LOST && (!of_servers || sp->c.model.n_services > 0))
+        w->cell->kind = CELL_NOT_TRIED;
+}
+
+/* --- several faults ------------------------------------------------------------------------------------------ */
+
+static void sample(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    cell->kind = w->sp->n_offers == 0 ? CELL_ABSENT : CELL_NOT_TRIED;
+    if (w->sp->at_most < 2 || w->sp->n_offers == 0)
+        return;
+    w->sp->at_most = w->sp->at_most < SAMPLED_FAULTS ? w->sp->at_most : SAMPLED_FAULTS;
+    const struct search_options o = {
+        .seed = 1, .schedules = SAMPLES, .arms = 1U << ARM_SWARM, .workers = 1, .wanted = w->harms};
+    struct search *s = search_new(w->sp, &o);
+    enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
+    while (end == ROUND_MORE && s->steps < w->work / 2)
+        end = search_round(s);
+    if (end == ROUND_FOUND)
+        take_finding(w, &s->finding.schedule, s->finding.culprit);
+    else if (end == ROUND_MORE || end == ROUND_BUDGET || end == ROUND_DONE)
+        *cell = (struct check_cell){.kind = CELL_SAFE, .samples = s->played - s->errors};
+    else
+        give_up(cell, end == ROUND_INTERRUPTED ? OPEN_BY_STOP : OPEN_BY_MEMORY);
+    search_free(s);
+}
+
+/* The worst of the runs that the file has for this design. */
+static void own_faults(struct design *d)
+{
+    struct check_cell *cell = &d->cell[ROW_OWN_FAULTS], worst = {.kind = CELL_ABSENT};
+    for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
+        struct replayed x;
+        if (!(d->cases >> i & 1))
+            continue;
+        *cell = (struct check_cell){.kind = CELL_SAFE, .own_case = i};
+        design_replay(d, cell, &x);
+        uint32_t broken = x.harm != NONE32 ? x.harm : x.lesser;
+        if (x.harm != NONE32 || x.always_false || x.fails)
+            cell->kind = CELL_HARM;
+        else if (x.r == NULL || x.r->verdict == VERDICT_ERROR)
+            give_up(cell, x.r == NULL ? OPEN_BY_MEMORY : OPEN_BY_LIMIT);
+        else if (broken != NONE32)
+            cell->kind = CELL_TWO_HOLDERS;
+        bool by_rule = x.harm != NONE32 || cell->kind == CELL_TWO_HOLDERS;
+        (void)snprintf(cell->rule, sizeof cell->rule, "%s",
+                       by_rule          ? rule_of(&x.c->model, x.r->violation[broken].invariant)->name
+                       : x.fails        ? "error"
+                       : x.always_false ? "always"
+                                        : "");
+        cell->faults = x.c == NULL ? 1 : x.c->sim.n_faults;
+        worst = cell->faults > 0 && cell->kind > worst.kind ? *cell : worst;
+        replayed_free(&x);
+    }
+    *cell = worst;
+}
+
+static void work_out(struct sweeping *w, enum row row)
+{
+    w->harms = design_harms(w->d, w->sp->whole) & ~(UINT64_C(1) << INV_LINEARIZABLE);
+    w->lesser = w->d->quick ? 0 : design_lesser(w->d, w->sp->whole);
+    w->player = player_new(w->sp, w->harms);
+    if (w->player == NULL)
+        give_up(w->cell, OPEN_BY_MEMORY);
+    else if (row_is_takeover(row))
+        takeover_work_out(w->sp, row, w->cell);
+    else if (row == ROW_SEVERAL)
+        sample(w);
+    else
+        one_fault(w, row);
+    player_free(w->player);
+}
+
+void cell_work_out(struct design *d, enum row row)
+{
+    static struct diags diags;
+    struct sweeping *w = calloc(1, sizeof *w);
+    struct check_cell *cell = &d->cell[row];
+    struct space *sp = NULL;
+    bool has_data = design_has_data(d->bare);
+    bool holders = !row_is_takeover(row) && (!has_data || (!d->quick && row != ROW_SEVERAL));
+    *cell = (struct check_cell){.kind = CELL_ABSENT};
+    enum space_problem problem = w == NULL || row == ROW_OWN_FAULTS
+                                     ? SPACE_NO_MEMORY
+                                     : space_new(d->bare, d->case_index, 0, 0, holders ? two_holders(has_data) : 0,
+                                                 &diags, &sp);
+    if (row == ROW_OWN_FAULTS) {
+        own_faults(d);
+    } else if (problem == SPACE_OK) {
+        *w = (struct sweeping){.d = d, .sp = sp, .cell = cell, .work = d->o->work};
+        work_out(w, row);
+        space_free(sp);
+    } else {
+        give_up(cell, problem == SPACE_TOO_MUCH  ? OPEN_BY_SIZE
+                      : problem == SPACE_ENDLESS ? OPEN_BY_ENDLESS
+                      : problem == SPACE_NOTHING ? OPEN_BY_NOTHING
+                                                 : OPEN_BY_MEMORY);
+    }
+    free(w);
+}

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * check.h - the table of `fencepost check`: kinds of fault by designs, and the smallest fix.
+ *
+ * A *design* is a case without the file's own faults. A cell is an exhaustive search for one fault of the row's kinds.
+ * Each cell has a fixed amount of work and a process of its own, so the table is the same on any machine.
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_H
+#define FENCEPOST_FUZZ_CHECK_H
+
+#include "fuzz/schedules/space.h"
+#include "scenarios/language/design/design.h"
+
+enum row {
+    ROW_NONE,
+    ROW_WORKER_PAUSES,
+    ROW_WORKER_CRASHES,
+    ROW_LATE,
+    ROW_LOST,
+    ROW_TWICE,
+    ROW_CUT,
+    ROW_SERVER_HANGS,
+    ROW_SERVER_RESTARTS,
+    ROW_DISK_LOST,
+    ROW_WORKER_CLOCK,
+    ROW_SERVER_CLOCK,
+    ROW_OWN_FAULTS,
+    ROW_SEVERAL, /* samples with two and three faults */
+    ROW_AFTER_CRASH,
+    ROW_AFTER_CUT,
+    ROW_AFTER_HANG,
+    ROWS
+};
+static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; }
+
+/* From the best to the worst. */
+enum finding_kind {
+    CELL_ABSENT,    /* it cannot happen in this design */
+    CELL_SKIPPED,   /* fewer faults do harm already */
+    CELL_NOT_TRIED, /* no `may` line asks for it */
+    CELL_TAKEOVER,  /* see `takeover` */
+    CELL_SAFE,
+    CELL_TWO_HOLDERS, /* or a service broke its promise; no data suffered */
+    CELL_UNDECIDED,
+    CELL_HARM
+};
+
+enum open_because {
+    OPEN_BY_STOP,
+    OPEN_BY_WORK,
+    OPEN_BY_LIMIT,
+    OPEN_BY_CURVE,
+    OPEN_BY_SIZE,
+    OPEN_BY_ENDLESS,
+    OPEN_BY_NOTHING,
+    OPEN_BY_MEMORY,
+    OPEN_BY_DEATH
+};
+
+#define CELL_LINES 8
+#define CELL_LINE_BYTES 200
+
+struct lengths {
+    ns least, most; /* most 0: the fault has no length */
+    bool exact;     /* of a window: the lengths beside it do not break the rule */
+};
+
+/* It has no pointers, so that a process can tell it to another. */
+struct check_cell {
+    enum finding_kind kind;
+    enum open_because why;
+    char rule[72];     /* that broke */
+    uint32_t faults;   /* that it took */
+    uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
+    uint32_t n_lines;  /* for --only: the faults, and what else their run needs */
+    char line[CELL_LINES][CELL_LINE_BYTES];
+    struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
+    struct lengths all;    /* the shortest and the longest that were found to do harm, at any moment */
+    bool least_proved;     /* no shorter fault of the row does harm */
+    bool most_proved;      /* no longer one does, up to `bound` */
+    ns bound;              /* the longest fault of the row */
+    bool said;             /* `may` lines choose the faults */
+    uint64_t samples;      /* that gave a verdict */
+    ns takeover;           /* NS_NEVER: never */
+    bool takeover_open;    /* it is longer: the run ended first */
+};
+
+struct check_options {
+    const char *file; /* for messages, and to find its protocols */
+    const struct setting *settings;
+    uint32_t n_settings;
+    uint32_t workers;
+    uint64_t work;                  /* of a cell: see sweeper_work() */
+    bool (*goes_on)(void *context); /* asked ten times a second; false: what is not known stays undecided */
+    void *context;
+};
+
+struct design {
+    const struct check_options *o;
+    const struct scenario *written; /* borrowed: with the file's faults */
+    struct scenario *bare;          /* without them */
+    uint32_t case_index;
+    uint64_t cases; /* a bit for each case that has this design */
+    bool quick;     /* only harm counts, and not its lengths */
+    uint32_t known; /* a bit for each row */
+    struct check_cell cell[ROWS];
+};
+
+/* False: see the problems. To be closed in any case. */
+bool design_open(struct design *d, const struct check_options *o, const struct scenario *written, uint32_t case_index,
+                 struct diags *diags);
+void design_close(struct design *d);
+/* Two designs with the same hash are the same. 0: no memory. */
+uint64_t design_hash(const struct design *d);
+/* Whether it has a lock, a job, or anything to harm. */
+bool design_has_subject(const struct design *d);
+/* The worst of its cells. */
+enum finding_kind design_worst(const struct design *d);
+
+/* A design with the faults of a cell, after its run. */
+struct replayed {
+    struct scenario *scenario;
+    struct compiled *c;
+    struct run *r;   /* NULL: these faults do not fit the design */
+    uint32_t harm;   /* index of the first violation that is harm; NONE32: there is none */
+    uint32_t lesser; /* the same for two holders */
+    bool always_false, fails;
+};
+void design_replay(const struct design *d, const struct check_cell *cell, struct replayed *out);
+void replayed_free(struct replayed *r);
+
+/* Fills the cells of these designs, row after row. */
+void check_table(struct design *designs, uint32_t n);
+
+struct found_fix {
+    struct fix fix;
+    struct fix_told told;
+    char *text; /* the file with the fix as a new case; NULL: no edit helps */
+    size_t length;
+    struct scenario *scenario;
+    struct design design; /* its table */
+};
+/* The smallest set of edits that leaves no harm in the table; else the one that leaves least. d has its table. */
+void check_fix(const struct design *d, struct found_fix *out);
+void found_fix_free(struct found_fix *f);
+
+#endif

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design.c - a design, what counts as harm in it, and one run of it with a cell's faults.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/schedules/player.h"
+#include "scenarios/runner/encoding.h"
+
+static struct scenario *with_faults(const struct design *d, const char *const *lines, uint32_t n, struct diags *diags)
+{
+    size_t length;
+    char *text = design_with_faults(d->written, scenario_case_name(d->written, d->case_index), lines, n, &length);
+    *diags = (struct diags){.no_memory = text == NULL};
+    struct scenario *s = text == NULL ? NULL
+                                      : scenario_parse_loosely(text, length, d->o->file, d->o->settings,
+                                                               d->o->n_settings, file_read_used, diags);
+    free(text);
+    return s;
+}
+
+bool design_open(struct design *d, const struct check_options *o, const struct scenario *written, uint32_t case_index,
+                 struct diags *diags)
+{
+    *d = (struct design){.o = o, .written = written, .case_index = case_index, .cases = UINT64_C(1) << case_index};
+    for (uint32_t row = 0; row < ROWS; row++)
+        d->cell[row].kind = CELL_UNDECIDED;
+    d->bare = with_faults(d, NULL, 0, diags);
+    return d->bare != NULL;
+}
+
+void design_close(struct design *d)
+{
+    scenario_free(d->bare);
+    d->bare = NULL;
+}
+
+/* The case alone, without its name and its comments. */
+uint64_t design_hash(const struct design *d)
+{
+    size_t n;
+    char *text = scenario_print_found(d->bare, d->case_index, &(struct finding){.claim = "holds"}, &n);
+    struct diags diags;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    uint64_t h = c == NULL ? 0 : c->signs;
+    for (const char *line = text; line != NULL && *line != '\0'; line += strcspn(line, "\n") + 1) {
+        char first = line[strspn(line, " ")];
+        bool is_case = strncmp(line, "case ", 5) == 0;
+        line += is_case ? 5 + strcspn(line + 5, " \n") : 0;
+        size_t length = strcspn(line, is_case ? "#\n" : "\n");
+        while (length > 0 && line[length - 1] == ' ')
+            length--;
+        h = first == '#' || first == '\n' ? h : hash_step(h, hash_bytes(line, length));
+    }
+    h = text == NULL ? d->case_index + UINT64_C(1) : h; /* no file says it: it gets a column of its own */
+    compiled_free(c);
+    free(text);
+    return h;
+}
+
+bool design_has_subject(const struct design *d)
+{
+    struct diags diags;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    bool has = c == NULL || n_resources(&c->model) > 0 || design_has_data(d->bare);
+    compiled_free(c);
+    return has;
+}
+
+enum finding_kind design_worst(const struct design *d)
+{
+    enum finding_kind worst = CELL_SAFE;
+    for (uint32_t row = 0; !row_is_takeover(row); row++)
+        worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
+    return worst;
+}
+
+uint64_t design_harms(const struct design *d, const struct compiled *c)
+{
+    uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | (c->violates ? 0 : c->signs);
+    bool has_data = design_has_data(d->bare);
+    for (uint32_t i = 0; i < n_rules(&c->model); i++) {
+        uint32_t kind = rule_of(&c->model, i)->kind;
+        bits |= (uint64_t)(kind == INV_HARM || (!has_data && kind == INV_PROTOCOL)) << i;
+    }
+    /* The store lets a late write pass if its token was given out twice, and no-stale-write goes by the same tokens. */
+    bits |= (uint64_t) !((c->model.off_for_some | c->idle) >> GATE_STORE_TOKEN & 1) << INV_TOKEN_ORDER;
+    return has_data ? bits : bits | two_holders(false);
+}
+
+uint64_t design_lesser(const struct design *d, const struct compiled *c)
+{
+    uint64_t bits = two_holders(true);
+    for (uint32_t i = 0; i < n_rules(&c->model); i++)
+        bits |= (uint64_t)(rule_of(&c->model, i)->kind == INV_PROTOCOL) << i;
+    return bits & ~design_harms(d, c);
+}
+
+bool is_worker(const struct model_plan *p, uint32_t process)
+{
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (p->sim->threads[p->clients[i].thread].process == process)
+            return true;
+    return false;
+}
+
+static void judge(const struct design *d, const struct check_cell *cell, struct replayed *out)
+{
+    const struct run *r = out->r;
+    uint64_t harms = design_harms(d, out->c), lesser = design_lesser(d, out->c);
+    for (uint32_t i = r->n_violations; i-- > 0;) {
+        uint32_t rule = r->violation[i].invariant;
+        bool named = out->harm != NONE32 &&
+                     strcmp(rule_of(&r->model, r->violation[out->harm].invariant)->name, cell->rule) == 0;
+        out->harm = harms >> rule & 1 && !named ? i : out->harm;
+        out->lesser = lesser >> rule & 1 ? i : out->lesser;
+    }
+    for (uint32_t i = 0; i < r->n_misses; i++)
+        out->always_false |= out->c->expectations[r->misses[i].expectation].when == EXPECT_ALWAYS;
+    out->fails = r->end == END_FAILED;
+}
+
+void design_replay(const struct design *d, const struct check_cell *cell, struct replayed *out)
+{
+    static struct diags diags;
+    const char *lines[CELL_LINES];
+    *out = (struct replayed){.harm = NONE32, .lesser = NONE32};
+    for (uint32_t i = 0; i < cell->n_lines; i++)
+        lines[i] = cell->line[i];
+    bool own = cell == &d->cell[ROW_OWN_FAULTS];
+    out->scenario = own ? NULL : with_faults(d, lines, cell->n_lines, &diags);
+    if (own || out->scenario != NULL)
+        out->c = scenario_compile(own ? d->written : out->scenario, own ? cell->own_case : d->case_index, 0, 0, &diags);
+    if (out->c != NULL)
+        out->r = run_case(out->c, &(struct run_options){.plain = false});
+    if (out->r != NULL)
+        judge(d, cell, out);
+}
+
+void replayed_free(struct replayed *r)
+{
+    run_free(r->r);
+    compiled_free(r->c);
+    scenario_free(r->scenario);
+}

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * fix.c - the smallest set of edits that leaves no harm in the table.
+ *
+ * A table costs seconds, and one run a few milliseconds. So each set of edits first gets the faults that have done harm
+ * so far. Only the set that survives most of them, and of those the smallest, gets a table. What that table finds joins
+ * the faults for the next set.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "scenarios/runner/encoding.h"
+
+#define TABLES_MAX 4
+#define PARTS_MAX (EDITS + GATES_MAX)
+#define SETS_MAX 256
+#define HARMS_MAX (ROWS * (TABLES_MAX + 1))
+#define SLOW_TAKEOVER (3600 * NS_PER_S)
+
+struct search_for_fix {
+    const struct design *d;
+    struct compiled *c;
+    uint32_t n_parts, n_sets, n_harms;
+    struct fix part[PARTS_MAX]; /* single edits that apply */
+    struct set {
+        struct fix fix;
+        uint32_t size;
+        uint32_t played, left; /* how many of the harmful faults it has had, and how many of them still do harm */
+        bool done;             /* it had its table, or does not read */
+    } set[SETS_MAX];
+    struct check_cell harm[HARMS_MAX];
+};
+
+void found_fix_free(struct found_fix *f)
+{
+    design_close(&f->design);
+    scenario_free(f->scenario);
+    free(f->text);
+    f->scenario = NULL;
+    f->text = NULL;
+}
+
+/* False: an edit has no place in this file, or the result does not read. To be freed in any case. */
+static bool apply(const struct search_for_fix *x, struct fix fix, const char *claim, struct found_fix *out)
+{
+    static struct diags diags;
+    const struct check_options *o = x->d->o;
+    *out = (struct found_fix){.fix = fix};
+    out->text = design_with_fix(x->d->written, x->d->case_index, x->c, fix, claim, &out->told, &out->length);
+    if (out->text == NULL || out->told.applied != fix.edits)
+        return false;
+    out->scenario = scenario_parse_using(out->text, out->length, o->file, o->settings, o->n_settings, file_read_used,
+                                         &diags);
+    return out->scenario != NULL &&
+           design_open(&out->design, o, out->scenario, (uint32_t)scenario_case_find(out->scenario, out->told.case_name),
+                       &diags);
+}
+
+static uint32_t harms_of(const struct design *d, enum row end)
+{
+    uint32_t n = 0;
+    for (uint32_t row = 0; row < end; row++)
+        n += d->cell[row].kind == CELL_HARM || (d->cell[row].kind == CELL_SKIPPED && row != ROW_SEVERAL);
+    return n;
+}
+
+static void learn(struct search_for_fix *x, const struct design *d)
+{
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (d->cell[row].kind == CELL_HARM && row != ROW_OWN_FAULTS && x->n_harms < HARMS_MAX)
+            x->harm[x->n_harms++] = d->cell[row];
+}
+
+/* Plays the harmful faults until more than `most` do harm. */
+static void score(struct search_for_fix *x, struct set *set, uint32_t most, struct found_fix *scratch)
+{
+    if (set->done || set->left > most || set->played == x->n_harms)
+        return;
+    set->done = !apply(x, set->fix, "holds", scratch);
+    for (; !set->done && set->left <= most && set->played < x->n_harms; set->played++) {
+        struct replayed run;
+        design_replay(&scratch->design, &x->harm[set->played], &run);
+        set->left += run.harm != NONE32 || run.always_false || run.fails;
+        replayed_free(&run);
+    }
+    found_fix_free(scratch);
+}
+
+static void add_set(struct search_for_fix *x, struct fix a, struct fix b, uint32_t size)
+{
+    struct fix fix = {a.edits | b.edits, a.gates | b.gates};
+    bool known = fix.edits >> EDIT_TOKEN & fix.edits >> EDIT_FENCE & 1;
+    for (uint32_t i = 0; i < x->n_sets; i++)
+        known |= x->set[i].fix.edits == fix.edits && x->set[i].fix.gates == fix.gates;
+    if (!known && x->n_sets < SETS_MAX)
+        x->set[x->n_sets++] = (struct set){.fix = fix, .size = size};
+}
+
+static void add_part(struct search_for_fix *x, struct fix part, struct found_fix *scratch)
+{
+    if (apply(x, part, "holds", scratch))
+        x->part[x->n_parts++] = part;
+    found_fix_free(scratch);
+}
+
+/* The file's own safeguards come first: they are what its author had in mind. */
+static void find_parts(struct search_for_fix *x, struct found_fix *scratch)
+{
+    uint32_t lacking = x->c->model.off_for_some & ~x->c->idle & gates_all(&x->c->own_gates);
+    for (uint32_t gate = GATES; gate < GATES_MAX; gate++)
+        if (lacking >> gate & 1)
+            add_part(x, (struct fix){0, UINT32_C(1) << gate}, scratch);
+    for (uint32_t edit = 0; edit < EDITS; edit++)
+        add_part(x, (struct fix){UINT32_C(1) << edit, 0}, scratch);
+    for (uint32_t gate = 0; gate < GATES; gate++)
+        if (lacking >> gate & 1)
+            add_part(x, (struct fix){0, UINT32_C(1) << gate}, scratch);
+    for (uint32_t i = 0; i < x->n_parts; i++)
+        add_set(x, x->part[i], x->part[i], 1);
+}
+
+static void extend(struct search_for_fix *x, struct set set)
+{
+    for (uint32_t i = 0; i < x->n_parts; i++)
+        add_set(x, set.fix, x->part[i], set.size + 1);
+}
+
+static bool is_better(const struct set *a, const struct set *b)
+{
+    return b == NULL || (a->left != b->left ? a->left < b->left : a->size < b->size);
+}
+
+/* The set that should have the next table. A set that helps but is not enough is tried with each further edit. */
+static struct set *choose(struct search_for_fix *x, struct found_fix *scratch)
+{
+    const struct check_options *o = x->d->o;
+    struct set *best = NULL;
+    for (struct set *set = x->set; set < x->set + x->n_sets && o->goes_on(o->context); set++) {
+        if (best != NULL && best->left == 0 && set->size >= best->size)
+            continue;
+        score(x, set, best == NULL || set->size == 1 ? x->n_harms : best->left, scratch);
+        if (set->done || set->played < x->n_harms || (set->left == x->n_harms && x->n_harms > 0))
+            continue;
+        if (set->left > 0 && set->size < 3 && (set->size == 1 || is_better(set, best)))
+            extend(x, *set);
+        best = is_better(set, best) ? set : best;
+    }
+    return best;
+}
+
+/* The samples count only between fixes that no single fault harms. */
+static uint32_t rank(const struct design *d)
+{
+    enum finding_kind worst = design_worst(d);
+    return 4 * harms_of(d, ROW_SEVERAL) + (worst == CELL_HARM ? 2 : worst == CELL_UNDECIDED);
+}
+
+/* Gives the fix its table, and keeps it if it is at least this good. */
+static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_rank, struct found_fix *scratch,
+                    struct found_fix *out)
+{
+    bool better = apply(x, fix, "holds", scratch);
+    if (better) {
+        scratch->design.quick = true;
+        check_table(&scratch->design, 1);
+        learn(x, &scratch->design);
+        better = rank(&scratch->design) <= worst_rank && scratch->design.known == (UINT32_C(1) << ROWS) - 1;
+    }
+    if (better) {
+        found_fix_free(out);
+        *out = *scratch;
+    } else {
+        found_fix_free(scratch);
+    }
+    return better;
+}
+
+/* A takeover of hours breaks no rule unless the file has one, but nobody wants it. */
+static void shorten_takeover(struct search_for_fix *x, struct found_fix *scratch, struct found_fix *out)
+{
+    const struct design *now = out->text != NULL ? &out->design : x->d;
+    struct fix fix = {out->fix.edits | UINT32_C(1) << EDIT_KEEPALIVE, out->fix.gates};
+    if (now->cell[ROW_AFTER_CUT].takeover >= SLOW_TAKEOVER && fix.edits != out->fix.edits)
+        (void)confirm(x, fix, rank(now), scratch, out);
+}
+
+/* The new case must predict what the file's own faults do to it. */
+static void predict(const struct search_for_fix *x, struct found_fix *out)
+{
+    static struct diags diags;
+    struct compiled *c = scenario_compile(out->scenario, out->design.case_index, 0, 0, &diags);
+    struct run *r = c == NULL ? NULL : run_for_verdict(c);
+    char claim[512] = "violates";
+    size_t n = strlen(claim), bare = n;
+    for (uint32_t i = 0; r != NULL && i < r->n_violations && i < VIOLATIONS_MAX && n < sizeof claim; i++)
+        if (run_counts(r, i))
+            n += (size_t)snprintf(claim + n, sizeof claim - n, "%s %s", n > bare ? " and" : "",
+                                  rule_of(&c->model, r->violation[i].invariant)->name);
+    if (n > bare) {
+        free(out->text);
+        out->text = design_with_fix(x->d->written, x->d->case_index, x->c, out->fix, claim, &out->told, &out->length);
+    }
+    run_free(r);
+    compiled_free(c);
+}
+
+static void search(struct search_for_fix *x, struct found_fix *scratch, struct found_fix *out)
+{
+    uint32_t to_beat = rank(x->d);
+    learn(x, x->d);
+    find_parts(x, scratch);
+    for (uint32_t tables = 0; tables < TABLES_MAX && to_beat > 2; tables++) {
+        struct set *set = choose(x, scratch);
+        if (set == NULL || (set->left > 0 && out->text != NULL))
+            break;
+        set->done = true;
+        if (confirm(x, set->fix, to_beat - 1, scratch, out))
+            to_beat = rank(&out->design);
+        extend(x, *set);
+    }
+    shorten_takeover(x, scratch, out);
+    if (out->text != NULL)
+        predict(x, out);
+}
+
+void check_fix(const struct design *d, struct found_fix *out)
+{
+    static struct diags diags;
+    struct search_for_fix *x = calloc(1, sizeof *x);
+    struct found_fix *scratch = malloc(sizeof *scratch);
+    struct compiled *c = scenario_compile(d->written, d->case_index, 0, 0, &diags);
+    *out = (struct found_fix){0};
+    if (x != NULL && scratch != NULL && c != NULL) {
+        x->d = d;
+        x->c = c;
+        search(x, scratch, out);
+    }
+    compiled_free(c);
+    free(scratch);
+    free(x);
+}

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * table.c - works out the cells side by side, each in a process of its own. So a cell can be ended at any moment.
+ */
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/schedules/worker.h"
+
+#define WORKERS_MAX 64
+#define BIT(row) (UINT32_C(1) << (row))
+#define SINGLE_ROWS (BIT(ROW_OWN_FAULTS) - 1)
+
+struct pool {
+    uint32_t n;
+    struct job {
+        struct design *d;
+        enum row row;
+        struct worker worker;
+        struct bytes told;
+    } job[WORKERS_MAX];
+};
+
+static bool has_harm(const struct design *d, uint32_t rows)
+{
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (rows >> row & 1 && d->cell[row].kind == CELL_HARM)
+            return true;
+    return false;
+}
+
+/* The rows with fewer faults. If one of them has harm, this one has nothing to add. */
+static uint32_t rests_on(enum row row)
+{
+    return row == ROW_SEVERAL ? SINGLE_ROWS : row != ROW_NONE && SINGLE_ROWS >> row & 1 ? BIT(ROW_NONE) : 0;
+}
+
+static bool is_running(const struct pool *pool, const struct design *d, enum row row)
+{
+    for (const struct job *j = pool->job; j < pool->job + pool->n; j++)
+        if (j->d == d && j->row == row)
+            return true;
+    return false;
+}
+
+static void start(struct pool *pool, struct design *d, enum row row)
+{
+    struct worker w;
+    if (has_harm(d, rests_on(row))) {
+        d->cell[row].kind = CELL_SKIPPED;
+    } else if (!worker_fork(&w)) {
+        cell_work_out(d, row);
+    } else if (w.pid == 0) {
+        cell_work_out(d, row);
+        _exit(!worker_tell(&w, &d->cell[row], sizeof d->cell[row]));
+    } else {
+        pool->job[pool->n++] = (struct job){d, row, w, {0}};
+        return;
+    }
+    d->known |= BIT(row);
+}
+
+/* Returns whether it did anything. */
+static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
+{
+    for (uint32_t row = 0; row < ROWS; row++)
+        for (struct design *d = designs; d < designs + n; d++)
+            if (!(d->known & BIT(row)) && !(rests_on(row) & ~d->known) && !is_running(pool, d, row)) {
+                start(pool, d, row);
+                return true;
+            }
+    return false;
+}
+
+static void finish(struct pool *pool, uint32_t i, bool told_all)
+{
+    struct job *j = &pool->job[i];
+    if (!told_all)
+        (void)kill(j->worker.pid, SIGKILL);
+    (void)worker_end(&j->worker);
+    if (told_all && j->told.n == sizeof j->d->cell[j->row])
+        memcpy(&j->d->cell[j->row], j->told.row, j->told.n);
+    else if (told_all)
+        j->d->cell[j->row].why = OPEN_BY_DEATH;
+    j->d->known |= told_all ? BIT(j->row) : 0;
+    free(j->told.row);
+    *j = pool->job[--pool->n];
+}
+
+static void hear(struct pool *pool)
+{
+    struct pollfd from[WORKERS_MAX];
+    for (uint32_t i = 0; i < pool->n; i++)
+        from[i] = (struct pollfd){.fd = pool->job[i].worker.fd, .events = POLLIN};
+    if (poll(from, pool->n, 100) <= 0)
+        return;
+    for (uint32_t i = pool->n; i-- > 0;)
+        if (from[i].revents != 0 && !worker_hear(&pool->job[i].worker, &pool->job[i].told))
+            finish(pool, i, true);
+}
+
+void check_table(struct design *designs, uint32_t n)
+{
+    const struct check_options *o = designs->o;
+    struct pool pool = {0};
+    ASSERT(n > 0 && o->workers > 0 && o->workers <= WORKERS_MAX);
+    while (o->goes_on(o->context)) {
+        if (pool.n < o->workers && start_next(&pool, designs, n))
+            continue;
+        if (pool.n == 0)
+            return;
+        hear(&pool);
+    }
+    while (pool.n > 0)
+        finish(&pool, 0, false);
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * takeover.c - how long it takes until another worker has a lock or a job whose holder is gone for good.
+ *
+ * The holder is struck right after each event of the calm run, up to MOMENTS_MAX of them for each thing that it holds.
+ * A run in which nobody wants the thing afterwards says nothing.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/schedules/player.h"
+#include "model/queries/query.h"
+
+#define MOMENTS_MAX 48
+#define TRIALS_MAX 400
+
+struct moment {
+    ns at;
+    uint16_t resource, holder;
+};
+
+struct timing {
+    struct space *sp;
+    struct run *r;
+    struct step step;
+    uint32_t n;
+    struct moment moment[TRIALS_MAX];
+};
+
+/* A single vote is no lock. */
+static bool has(const struct timing *t, uint16_t resource, uint16_t process)
+{
+    const struct model_plan *p = &t->sp->c.model;
+    bool voted = is_lock(p, resource) && p->locks[resource].kind == LOCK_QUORUM;
+    return query_holds(t->r->sim, resource, process) && (!voted || query_believes(t->r->sim, resource, process));
+}
+
+static void add_moment(struct timing *t, struct moment new)
+{
+    uint32_t earlier = 0;
+    for (const struct moment *m = t->moment; m < t->moment + t->n; m++)
+        earlier += m->resource != new.resource || m->holder != new.holder ? 0 : m->at == new.at ? MOMENTS_MAX : 1;
+    if (earlier < MOMENTS_MAX && t->n < TRIALS_MAX)
+        t->moment[t->n++] = new;
+}
+
+static void find_moments(struct timing *t)
+{
+    const struct model_plan *p = &t->sp->c.model;
+    t->r->idling = IDLE_SKIPPED;
+    run_begin(t->r, &(struct run_options){0});
+    while (t->n < TRIALS_MAX && run_step(t->r))
+        for (uint16_t process = 0; process < p->sim->n_processes; process++)
+            for (uint16_t i = 0; i < n_resources(p); i++)
+                if (has(t, i, process) && is_worker(p, process))
+                    add_moment(t, (struct moment){sim_now(t->r->sim) + 1, i, process});
+}
+
+/* NONE32: there is no room for it. */
+static uint32_t endless_fault(struct space *sp, enum row row, uint16_t holder)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    uint16_t *others = malloc(plan->n_processes * sizeof *others);
+    uint32_t n = 0;
+    for (uint16_t i = 0; others != NULL && i < plan->n_processes; i++)
+        if (plan->processes[i].machine != plan->processes[holder].machine)
+            others[n++] = i;
+    struct fault_plan f = {.kind = row == ROW_AFTER_CRASH ? FAULT_CRASH
+                                   : row == ROW_AFTER_CUT ? FAULT_CUT
+                                                          : FAULT_PAUSE,
+                           .both_ways = row == ROW_AFTER_CUT,
+                           .thread = NONE16,
+                           .a = space_ids(sp, &holder, 1),
+                           .at = -1,
+                           .duration = NS_NEVER,
+                           .text = NONE16};
+    if (row == ROW_AFTER_CUT && n > 0)
+        f.b = space_ids(sp, others, n);
+    free(others);
+    return f.a.n == 0 || (row == ROW_AFTER_CUT && f.b.n == 0) ? NONE32 : space_own_new(sp, 0, &f);
+}
+
+static void strike(void *context, struct sim *s) { step_strike_later(((const struct timing *)context)->step, s); }
+
+static bool another_has(const struct timing *t, const struct moment *m)
+{
+    for (uint16_t process = 0; process < t->sp->c.sim.n_processes; process++)
+        if (process != m->holder && has(t, m->resource, process))
+            return true;
+    return false;
+}
+
+static bool another_waits(const struct timing *t, const struct moment *m)
+{
+    const struct model_plan *p = &t->sp->c.model;
+    for (uint16_t i = 0; i < p->n_clients; i++) {
+        const struct instr *k = query_waits_at(t->r->sim, i);
+        if (k != NULL && p->sim->threads[p->clients[i].thread].process != m->holder &&
+            (!is_lock(p, m->resource) || (k->op == OP_ACQUIRE && k->lock == m->resource)))
+            return true;
+    }
+    return false;
+}
+
+/* 0: this run says nothing. *open: it ended before the takeover. */
+static ns play(struct timing *t, const struct moment *m, bool *open)
+{
+    struct run *r = t->r;
+    r->idling = IDLE_SKIPPED;
+    run_begin(r, &(struct run_options){.context = t, .begun = strike});
+    *open = false;
+    for (bool more = true; more;) {
+        more = run_step(r);
+        if (sim_now(r->sim) >= m->at && another_has(t, m))
+            return sim_now(r->sim) - m->at;
+    }
+    /* A custom lock's grant ends with its holder, though its row may stay. Workers wait also when a job is done. */
+    bool waits = another_waits(t, m), held = query_holds(r->sim, m->resource, m->holder);
+    if (!(waits && is_lock(&t->sp->c.model, m->resource)) && !(held && (waits || r->end != END_IDLE)))
+        return 0;
+    ns horizon = t->sp->c.sim.horizon;
+    if (r->end == END_IDLE || (r->end == END_HORIZON && horizon == NS_NEVER))
+        return NS_NEVER;
+    *open = true;
+    return (r->end == END_HORIZON ? horizon : sim_now(r->sim)) - m->at;
+}
+
+static void take_worst(struct timing *t, const struct moment *m, struct check_cell *cell)
+{
+    char line[CELL_LINE_BYTES];
+    bool open;
+    ns took = play(t, m, &open);
+    if (took <= cell->takeover)
+        return;
+    *cell = (struct check_cell){.kind = CELL_TAKEOVER, .faults = 1, .takeover = took, .takeover_open = open};
+    size_t n = date_text(m->at, line, sizeof line);
+    n += (size_t)snprintf(line + n, sizeof line - n, ": ");
+    size_t rest = fault_text(&t->sp->c.sim, &t->sp->faults[t->step.fault], line + n, sizeof line - n);
+    if (rest > 0 && rest < sizeof line - n)
+        cell_add_line(cell, line);
+}
+
+void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
+{
+    struct timing *t = calloc(1, sizeof *t);
+    struct run *r = space_run(sp, run_new_bare(&sp->c));
+    uint32_t ids = sp->ids_used;
+    if (t != NULL && r != NULL) {
+        *t = (struct timing){.sp = sp, .r = r};
+        find_moments(t);
+    } else {
+        *out = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_MEMORY};
+    }
+    for (uint32_t i = 0; t != NULL && i < t->n && out->takeover != NS_NEVER; i++) {
+        const struct moment *m = &t->moment[i];
+        sp->ids_used = ids;
+        t->step = (struct step){(uint64_t)m->at, endless_fault(sp, row, m->holder), STEP_DATED, 0};
+        if (t->step.fault != NONE32)
+            take_worst(t, m, out);
+    }
+    run_free(r);
+    free(t);
+}

@@ -1,0 +1,162 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# check_test.sh: `fencepost check` gives the answer, the lengths, the takeover and a fix that works.
+. sim/tests/outside.sh
+
+cat >balance.fence <<'END'
+fencepost 2
+case today with store-token
+lock l central ttl 30s
+store db = 0
+node a b
+a, b:
+  acquire l
+  read db as n
+  work 2s
+  write db n + 10
+  release l
+at 1s: crash b
+[today] at end: expect db = 10
+may pause a b up to 1m
+may crash a b
+END
+# row TITLE: its cells, with single blanks.
+row() { sed -n "s/^  $1  *//p" out | tr -s ' '; }
+row_is() { if [ "$(row "$1")" = "$2" ]; then good; else bad "the row '$1' is not '$2'"; fi; }
+begins() { if head -n 1 out | grep -qF -- "$1"; then good; else bad "does not begin with: $1"; fi; }
+
+check "a token does not cure a read before a write" 1 check balance.fence --fix fixed.fence
+begins 'NOT SAFE: one pause of a worker can lose an update.'
+row_is 'a worker pauses' '1m LOST 28s to 30s'
+row_is 'a worker crashes' '1m30s safe'
+row_is 'a link is cut' 'not tried'
+row_is "the file's own faults" 'safe'
+row_is 'takeover after a crash' '30s'
+says 'write db n + 10 if unchanged    (line 10)'
+says 'no single fault that the `may` lines allow does harm'
+sed -n 's/^See it: fencepost explain//p' out >command
+eval "check 'the command that it prints shows the failure' 1 run $(cat command)"
+says 'no-lost-update'
+check "the file with the fix runs" 0 run fixed.fence
+holds fixed.fence '[fixed] if unchanged'
+check "its new case is safe" 0 check fixed.fence --case fixed
+begins 'SAFE: no single fault that the `may` lines allow does harm, though there can be two holders.'
+check "but not for --strict" 1 check fixed.fence --case fixed --strict
+begins 'NOT SAFE: one pause of a worker can make two holders.'
+cp fixed.fence before.fence
+check "--fix writes over no file" 2 check balance.fence --fix fixed.fence
+same fixed.fence before.fence
+
+check "one process" 1 check balance.fence -j 1 --json
+mv out one.json
+check "gives the same as three" 1 check balance.fence -j 3 --json
+same out one.json
+says '"lengths":{"least_ns":28000000000,'
+check "JUnit has a test for each cell" 1 check balance.fence --format junit
+says 'name="today: a worker pauses"'
+says 'failures="1"'
+check "Markdown has the table" 1 check balance.fence --format markdown
+says '| a worker pauses | 1m | LOST 28s to 30s |'
+
+sed 's/^case today .*/& violates no-lost-update\
+case again with store-token/' balance.fence >known.fence
+check "a design that breaks as a case predicts is no failure, and equal designs share a column" 0 check known.fence
+row_is 'one fault' 'up to today +1'
+
+check "an option of a service is varied" 1 check balance.fence --vary ttl=10s,2m
+row_is 'a worker pauses' '1m LOST 8s to 10s safe'
+row_is 'takeover after a crash' '10s 2m'
+sed 's/^lock l central ttl 30s/param lease = 30s\
+lock l central ttl lease/' balance.fence >param.fence
+check "a param is varied, and no value is safe" 1 check param.fence --vary lease=10s,20s
+begins 'NOT SAFE with any of these values of lease'
+says '--set lease=10s'
+check "an unknown name" 2 check balance.fence --vary tll=10s
+complains "did you mean 'ttl'?"
+for wrong in ttl ttl= =5s 'ttl=5s,,6s' 'ttl=5s margin 1s' ttl=soon; do
+    check "--vary $wrong" 2 check balance.fence --vary "$wrong"
+done
+
+cat >outbox.fence <<'END'
+fencepost 2
+lock relay advisory
+table outbox at postgres
+  row order-42 sent 0
+node r1 r2
+r1, r2:
+  acquire relay
+  read first outbox where sent = 0 as message
+  on refused: stop
+  effect "publish" key message
+  update message set sent 1
+may crash r1 r2 up to 1m
+END
+check "an outbox under an advisory lock needs two fixes" 1 check outbox.fence
+row_is 'a worker crashes' '1m TWICE'
+row_is 'takeover after a cut' '2h11m'
+row_is 'takeover after a hang' 'never'
+says 'with effect-key'
+says 'server postgres keepalive 30s'
+
+cat >fischer.fence <<'END'
+fencepost 2
+table x
+  row 1 owner none
+lock mutex custom retry 1s
+  to acquire:
+    read x/1 as seen
+    require seen.owner = none
+    update x/1 set owner me
+    wait 2s
+    read x/1 as again
+    require again.owner = me
+    hold for 1h
+  to release:
+    update x/1 set owner none where owner = me
+node a b
+a, b:
+  acquire mutex
+  work 10s
+  release mutex
+may delay a -> x up to 4s
+may delay b -> x up to 4s
+END
+check "Fischer's lock fails from an exact delay on, and two holders are its harm" 1 check fischer.fence
+row_is 'a message is late' '4s TWO HOLDERS from 2.002s'
+row_is 'takeover after a crash' 'never'
+says 'No fix'
+
+sed 's/work 2s/work 40s/; /^\[today\]/d' balance.fence | sed 's/ with store-token//' >slow.fence
+check "a design that fails with no fault" 1 check slow.fence
+begins 'NOT SAFE: a run with no fault at all can'
+says '--only none'
+printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  release l' >one.fence
+check "one node" 0 check one.fence
+begins 'SAFE: no single fault does harm.'
+printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' >idle.fence
+check "a file with nothing to check" 2 check idle.fence
+complains 'there is nothing to check'
+{ cat one.fence && awk 'BEGIN { for (i = 1; i < 65; i++) print "case c" i "\n[c" i "] a.more: wait " i "s" }'; } >many.fence
+check "64 designs" 2 check many.fence
+complains '--case NAME'
+sed 's/^node a$/node w1..w200/; s/^a:/w1..w200:/' one.fence >crowd.fence
+check "200 workers" 4 check crowd.fence --time 2s
+begins UNDECIDED
+check "what is not known in time is undecided" 4 check fixed.fence --case fixed --time 1ms
+begins 'UNDECIDED: no harm was found, but --time ran out.'
+says_not ' safe'
+
+check "--only takes the place of the file's faults and expectations" 0 run balance.fence --only 'at 1s: pause a for 1s' --json
+says_not 'crash'
+check "it can be repeated" 0 trace balance.fence --only 'at 1s: pause a for 1s' --only 'at 5s: crash a'
+says 'a pauses'
+says 'a crashes'
+says_not 'b crashes'
+check "and reaches a page" 0 report -o pages balance.fence --only 'at 1s: pause a for 1s'
+holds pages/balance.html 'pause a for 1s'
+check "a wrong name in it" 2 run balance.fence --only 'at 1s: pause c for 1s'
+complains "--only 'at 1s: pause c for 1s': unknown"
+check "a line that is no fault" 2 run balance.fence --only 'node c'
+check "an event that never comes" 2 run balance.fence --only 'after a writes db #5: crash a'
+conclude

@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked.c - see checked.h.
+ */
+#include "reports/check/checked.h"
+
+#include <string.h>
+
+#include "reports/text/template.h"
+
+const struct row_words row_words[ROWS] = {
+    [ROW_NONE] = {"none", "none", "a run with no fault at all"},
+    [ROW_WORKER_PAUSES] = {"worker-pauses", "a worker pauses", "one pause of a worker"},
+    [ROW_WORKER_CRASHES] = {"worker-crashes", "a worker crashes", "one crash of a worker"},
+    [ROW_LATE] = {"message-late", "a message is late", "one late message"},
+    [ROW_LOST] = {"message-lost", "a message is lost", "one lost message"},
+    [ROW_TWICE] = {"message-twice", "a message comes twice", "one message that comes twice"},
+    [ROW_CUT] = {"link-cut", "a link is cut", "one cut link"},
+    [ROW_SERVER_HANGS] = {"server-hangs", "a server hangs or is slow", "one server that hangs or is slow"},
+    [ROW_SERVER_RESTARTS] = {"server-restarts", "a server restarts", "one crash of a server"},
+    [ROW_DISK_LOST] = {"disk-lost", "a server loses its disk", "one lost disk"},
+    [ROW_WORKER_CLOCK] = {"worker-clock", "a worker's clock is wrong", "one wrong clock of a worker"},
+    [ROW_SERVER_CLOCK] = {"server-clock", "a server's clock is wrong", "one wrong clock of a server"},
+    [ROW_OWN_FAULTS] = {"own-faults", "the file's own faults", "the file's own faults"},
+    [ROW_SEVERAL] = {"several", "2 or 3 faults, sampled", "faults that come together"},
+    [ROW_AFTER_CRASH] = {"takeover-crash", "takeover after a crash", NULL},
+    [ROW_AFTER_CUT] = {"takeover-cut", "takeover after a cut", NULL},
+    [ROW_AFTER_HANG] = {"takeover-hang", "takeover after a hang", NULL},
+};
+
+/* The last row is for a rule of the file. */
+static const struct harm_words {
+    const char *rule, *word, *does;
+} harm_words[] = {
+    {"no-stale-write", "STALE", "let an old holder overwrite newer data"},
+    {"no-lost-update", "LOST", "lose an update"},
+    {"no-lost-ack", "LOST", "lose a write that was acknowledged"},
+    {"no-lost-job", "LOST", "lose a job"},
+    {"owner-completes", "STALE", "let an old attempt finish a job"},
+    {"final-stays-final", "STALE", "change a job that was finished"},
+    {"effect-once", "TWICE", "repeat a side effect"},
+    {"no-lock-forever", "STUCK", "leave a lock taken for ever"},
+    {"token-order", "OLD TOKEN", "give out an old token again, so that the store cannot tell who is late"},
+    {"single-grant", "TWO HOLDERS", "give the lock to two at once"},
+    {"single-holder", "TWO HOLDERS", "make two believe that they hold the lock"},
+    {"single-actor", "TWO HOLDERS", "let two work under the lock at once"},
+    {"always", "BROKEN", "make an `always` line false"},
+    {"error", "ERROR", "stop a program with an error"},
+    {NULL, "BROKEN", NULL},
+};
+
+static const struct harm_words *words_of(const struct check_cell *cell)
+{
+    const struct harm_words *w = harm_words;
+    while (w->rule != NULL && strcmp(w->rule, cell->rule) != 0)
+        w++;
+    return w;
+}
+
+static struct text harm_phrase(const struct check_cell *cell)
+{
+    return PHRASE("[{}|break the rule {:shown}]", words_of(cell)->does, cell->rule);
+}
+
+bool checked_has_row(const struct checked *k, enum row row)
+{
+    for (uint32_t i = 0; i < k->n; i++)
+        if (k->design[i].cell[row].kind > CELL_SKIPPED)
+            return true;
+    return false;
+}
+
+/* To about three digits: 2ms, 28.1s, 4m5s, 2h11m. */
+struct text length_text(ns length)
+{
+    ns tenths = (length + 50 * NS_PER_MS) / (100 * NS_PER_MS);
+    ns unit = length >= 3600 * NS_PER_S ? 60 * NS_PER_S
+              : length >= 60 * NS_PER_S ? NS_PER_S
+              : length >= NS_PER_MS     ? NS_PER_MS
+                                        : 1;
+    if (length >= 10 * NS_PER_S && length < 60 * NS_PER_S && tenths % 10 != 0)
+        return PHRASE("{}.{}s", tenths / 10, tenths % 10);
+    unit = length >= 10 * NS_PER_S && unit < NS_PER_S ? NS_PER_S : unit;
+    return PHRASE("{:duration}", (length + unit / 2) / unit * unit);
+}
+
+bool cell_is_partial(const struct check_cell *cell)
+{
+    return cell->kind == CELL_HARM && cell->all.most > 0 && !(cell->least_proved && cell->most_proved);
+}
+
+static struct text harm_text(const struct check_cell *cell)
+{
+    struct text t = PHRASE("{}", words_of(cell)->word);
+    bool from = cell->all.least > NS_PER_MS, to = cell->all.most > 0 && cell->all.most < cell->bound;
+    if (to && from)
+        SAY(&t, " {} to {}", length_text(cell->all.least), length_text(cell->all.most));
+    else if (to && cell->most_proved)
+        SAY(&t, " up to {}", length_text(cell->all.most));
+    else if (from)
+        SAY(&t, " from {}", length_text(cell->all.least));
+    SAY(&t, "[?*]", cell_is_partial(cell));
+    return t;
+}
+
+struct text cell_text(const struct design *d, enum row row)
+{
+    const struct check_cell *cell = &d->cell[row];
+    switch (cell->kind) {
+    case CELL_ABSENT:
+    case CELL_SKIPPED: return PHRASE("-");
+    case CELL_NOT_TRIED: return PHRASE("not tried");
+    case CELL_TAKEOVER:
+        return cell->takeover == NS_NEVER ? PHRASE("never")
+                                          : PHRASE("[?over ]{}", cell->takeover_open, length_text(cell->takeover));
+    case CELL_SAFE: return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->samples) : PHRASE("safe");
+    case CELL_TWO_HOLDERS: return PHRASE("two holders");
+    case CELL_UNDECIDED: return PHRASE("undecided");
+    case CELL_HARM: break;
+    }
+    return harm_text(cell);
+}
+
+const char *cell_why(const struct checked *k, const struct check_cell *cell)
+{
+    static const char *const why[] = {
+        [OPEN_BY_WORK] = "there are too many runs to try; raise --work, or bound the faults with `may ... up to`",
+        [OPEN_BY_LIMIT] = "some runs stopped at a limit; `fencepost exhaust --faults 1` names it",
+        [OPEN_BY_CURVE] = "a program multiplies or divides by a measured time, or the runs differ in too many ways",
+        [OPEN_BY_SIZE] = "there are too many possible faults; use fewer nodes, or name some in `may` lines",
+        [OPEN_BY_ENDLESS] = "the run without faults does not end; add a line such as `until 5m`",
+        [OPEN_BY_NOTHING] = "no fault has a place to strike; check the `may` lines",
+        [OPEN_BY_MEMORY] = "memory ran out",
+        [OPEN_BY_DEATH] = "the process that searched it died",
+    };
+    return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
+}
+
+enum row design_worst_row(const struct design *d)
+{
+    enum row row = ROW_NONE;
+    while (row < ROW_SEVERAL && d->cell[row].kind != design_worst(d))
+        row++;
+    return row;
+}
+
+struct text cell_story(const struct checked *k, const struct design *d, enum row row)
+{
+    struct replayed x;
+    struct text t = {0};
+    design_replay(d, &d->cell[row], &x);
+    uint32_t broken = d->cell[row].kind == CELL_HARM ? x.harm : x.lesser;
+    if (broken != NONE32)
+        t = outcome_violation(x.r, broken);
+    else if (x.fails)
+        outcome_error(&t, &k->l->file, x.r);
+    for (uint32_t i = 0; x.always_false && t.n == 0 && i < x.r->n_misses; i++) {
+        const struct expectation *e = &x.c->expectations[x.r->misses[i].expectation];
+        if (e->when != EXPECT_ALWAYS)
+            continue;
+        SAY(&t, "line {} is false: ", e->line);
+        outcome_found(&t, x.r, &x.r->misses[i]);
+    }
+    replayed_free(&x);
+    return t;
+}
+
+struct text cell_command(const struct checked *k, const struct design *d, enum row row)
+{
+    const struct check_cell *cell = &d->cell[row];
+    struct text t = {0};
+    if (d->written != k->l->scenario && !design_has_param(k->l->scenario, k->o->vary))
+        return t; /* no command line gives a service another option */
+    SAY(&t, "fencepost explain {:shell} --case {}", k->l->file.path,
+        scenario_case_name(d->written, row == ROW_OWN_FAULTS ? cell->own_case : d->case_index));
+    for (uint32_t i = 0; i < d->o->n_settings; i++)
+        SAY(&t, " --set {:shell}", PHRASE("{}={}", d->o->settings[i].name, d->o->settings[i].value));
+    for (uint32_t i = 0; i < cell->n_lines; i++)
+        SAY(&t, " --only {:shell}", (const char *)cell->line[i]);
+    SAY(&t, "[? --only none]", cell->n_lines == 0 && row != ROW_OWN_FAULTS);
+    return t;
+}
+
+static uint32_t count_worst(const struct checked *k, enum finding_kind kind)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < k->n; i++)
+        n += design_worst(&k->design[i]) == kind;
+    return n;
+}
+
+static bool leaves_out(const struct design *d) { return d->cell[ROW_NONE].said; }
+
+struct text checked_headline(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    enum row row = design_worst_row(d);
+    const struct check_cell *cell = &d->cell[row];
+    struct text where = PHRASE("[?in {:shown}, ]", k->n > 1, &k->name[k->shown]), t = {0};
+    bool partly = false;
+    for (uint32_t i = 0; i < k->n; i++)
+        partly |= leaves_out(&k->design[i]);
+    if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
+        SAY(&t, "NOT SAFE with any of these values of {:shown}: {} can {}.", k->o->vary, row_words[row].cause,
+            harm_phrase(cell));
+    else if (cell->kind == CELL_HARM)
+        SAY(&t, "NOT SAFE: {}{} can {}.", &where, row_words[row].cause, harm_phrase(cell));
+    else if (cell->kind == CELL_UNDECIDED)
+        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, cell_why(k, cell));
+    else if (cell->kind == CELL_TWO_HOLDERS && k->o->strict)
+        SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, row_words[row].cause);
+    else
+        SAY(&t, "SAFE: no single fault[? that the `may` lines allow] does harm[?, though there can be two holders].",
+            partly, cell->kind == CELL_TWO_HOLDERS);
+    text_free(&where);
+    return t;
+}
+
+static struct text rows_of(const struct design *d, enum finding_kind kind)
+{
+    struct text t = {0};
+    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
+        if (d->cell[row].kind == kind)
+            SAY(&t, "[?; ]{}", t.n > 0, row == ROW_NONE ? "no fault at all" : row_words[row].title);
+    return t;
+}
+
+struct text fix_outcome(const struct checked *k)
+{
+    const struct design *d = &k->fix.design, *was = &k->design[k->shown];
+    const struct check_cell *several = &d->cell[ROW_SEVERAL];
+    struct text harm = rows_of(d, CELL_HARM), open = rows_of(d, CELL_UNDECIDED), t = {0};
+    if (harm.n > 0)
+        SAY(&t, "No edit removes all harm. This one leaves least: {}.", &harm);
+    else
+        SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.", leaves_out(d),
+            open.n > 0);
+    SAY(&t, "[ Undecided: {}.]", &open);
+    if (several->kind == CELL_SAFE)
+        SAY(&t, " {:grouped} samples with 2 or 3 faults did none.", several->samples);
+    else if (several->kind == CELL_HARM)
+        SAY(&t, " But {#fault|faults} together can still {}.", several->faults, harm_phrase(several));
+    if (d->cell[ROW_AFTER_CUT].kind == CELL_TAKEOVER &&
+        d->cell[ROW_AFTER_CUT].takeover < was->cell[ROW_AFTER_CUT].takeover / 2)
+        SAY(&t, " A takeover after a cut takes {}.", cell_text(d, ROW_AFTER_CUT));
+    text_free(&harm);
+    text_free(&open);
+    return t;
+}
+
+int design_status(const struct checked *k, uint32_t i)
+{
+    enum finding_kind worst = design_worst(&k->design[i]);
+    bool two_holders = false;
+    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
+        two_holders |= k->design[i].cell[row].kind == CELL_TWO_HOLDERS;
+    if (worst == CELL_HARM || (two_holders && k->o->strict))
+        return k->predicts_failure[i] ? STATUS_GOOD : STATUS_FAILED;
+    return worst == CELL_UNDECIDED ? STATUS_UNDONE : STATUS_GOOD;
+}
+
+/* A design that is known to be unsafe counts for more than one that is undecided. */
+int checked_status(const struct checked *k)
+{
+    int status = STATUS_GOOD;
+    for (uint32_t i = 0; i < k->n && status != STATUS_FAILED; i++)
+        status = design_status(k, i) != STATUS_GOOD ? design_status(k, i) : status;
+    return status;
+}

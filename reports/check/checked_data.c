@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_data.c - the answer of `fencepost check` for programs: as JSON, or as JUnit XML.
+ */
+#include "reports/check/checked.h"
+
+#include "reports/export/export_run.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+
+static const char *const result_name[] = {
+    [CELL_ABSENT] = "absent",       [CELL_SKIPPED] = "skipped", [CELL_NOT_TRIED] = "not-tried",
+    [CELL_TAKEOVER] = "measured",   [CELL_SAFE] = "safe",       [CELL_TWO_HOLDERS] = "two-holders",
+    [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
+
+static void json_lengths(struct text *t, const char *key, struct lengths lengths)
+{
+    if (lengths.most == 0)
+        return;
+    json_open(t, key, '{');
+    JSON_FIELDS(t, "least_ns", lengths.least, "most_ns", lengths.most);
+    text_char(t, '}');
+}
+
+static void json_cell(struct text *t, const struct checked *k, const struct design *d, enum row row)
+{
+    const struct check_cell *cell = &d->cell[row];
+    JSON_BEGIN(t, "row", row_words[row].id, "result", result_name[cell->kind], "text", cell_text(d, row));
+    if (cell->kind == CELL_UNDECIDED)
+        JSON_FIELDS(t, "why", cell_why(k, cell));
+    if (cell->kind == CELL_HARM || cell->kind == CELL_TWO_HOLDERS)
+        JSON_FIELDS(t, "rule", (const char *)cell->rule);
+    if (cell->kind >= CELL_TWO_HOLDERS && row == ROW_OWN_FAULTS)
+        JSON_FIELDS(t, "case", scenario_case_name(d->written, cell->own_case));
+    json_open(t, "faults", '[');
+    for (uint32_t i = 0; i < cell->n_lines; i++)
+        JSON_ITEMS(t, (const char *)cell->line[i]);
+    text_char(t, ']');
+    json_lengths(t, "window", cell->window);
+    json_lengths(t, "lengths", cell->all);
+    if (cell->window.most > 0)
+        text_key_bool(t, "window_exact", cell->window.exact);
+    if (cell->all.most > 0) {
+        text_key_bool(t, "least_proved", cell->least_proved);
+        text_key_bool(t, "most_proved", cell->most_proved);
+    }
+    if (cell->bound > 0)
+        JSON_FIELDS(t, "bound_ns", cell->bound);
+    if (row == ROW_SEVERAL)
+        JSON_FIELDS(t, "samples", cell->samples);
+    if (cell->kind == CELL_TAKEOVER) {
+        json_number_or_null(t, "takeover_ns", cell->takeover != NS_NEVER, cell->takeover);
+        text_key_bool(t, "longer", cell->takeover_open);
+    }
+    text_char(t, '}');
+}
+
+static void json_cells(struct text *t, const struct checked *k, const struct design *d)
+{
+    JSON_FIELDS(t, "result", result_name[design_worst(d)]);
+    json_open(t, "cells", '[');
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (d->cell[row].kind != CELL_ABSENT)
+            json_cell(t, k, d, row);
+    text_char(t, ']');
+}
+
+static void json_fix(struct text *t, const struct checked *k)
+{
+    const struct fix_told *told = &k->fix.told;
+    json_open(t, "fix", '{');
+    JSON_FIELDS(t, "design", &k->name[k->shown], "text", fix_outcome(k));
+    json_open(t, "changes", '[');
+    for (const struct fix_change *c = told->change; c < told->change + told->n; c++) {
+        JSON_BEGIN(t, "line", c->line, "text", (const char *)c->text);
+        text_char(t, '}');
+    }
+    text_char(t, ']');
+    json_open(t, "with", '[');
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
+        if (told->gates >> gate & 1)
+            JSON_ITEMS(t, scenario_gate_name(k->l->scenario, gate));
+    text_char(t, ']');
+    json_cells(t, k, &k->fix.design);
+    text_char(t, '}');
+}
+
+void checked_json(struct text *t, const struct checked *k)
+{
+    text_char(t, '{');
+    JSON_FIELDS(t, "file", k->l->file.path, "answer", checked_headline(k), "status", checked_status(k));
+    json_open(t, "designs", '[');
+    for (uint32_t i = 0; i < k->n; i++) {
+        const struct design *d = &k->design[i];
+        JSON_BEGIN(t, "name", &k->name[i], "case", scenario_case_name(d->written, d->case_index));
+        text_key_bool(t, "predicts_failure", k->predicts_failure[i]);
+        json_cells(t, k, d);
+        text_char(t, '}');
+    }
+    text_char(t, ']');
+    if (k->fix.text != NULL)
+        json_fix(t, k);
+    else
+        JSON_FIELDS(t, "fix", (const char *)NULL);
+    text_add(t, "}\n");
+}
+
+/* A test for each cell. A design that breaks as its case predicts has none that fails. */
+static void add_point(struct test_points *points, const struct checked *k, uint32_t i, enum row row)
+{
+    const struct design *d = &k->design[i];
+    const struct check_cell *cell = &d->cell[row];
+    bool broken = cell->kind == CELL_HARM || (cell->kind == CELL_TWO_HOLDERS && k->o->strict);
+    int status = design_status(k, i) == STATUS_GOOD ? STATUS_GOOD
+                 : broken                           ? STATUS_FAILED
+                 : cell->kind == CELL_UNDECIDED     ? STATUS_WRONG
+                                                    : STATUS_GOOD;
+    struct text test = PHRASE("{}: {}", &k->name[i], row_words[row].title);
+    struct text message = status == STATUS_FAILED ? cell_story(k, d, row)
+                                                  : PHRASE("[?{}]", status == STATUS_WRONG, cell_why(k, cell));
+    struct text again = status == STATUS_FAILED ? cell_command(k, d, row) : (struct text){0};
+    struct text detail = PHRASE("{}\n[{}\n]", cell_text(d, row), &message);
+    test_points_add(points, &(struct test_point){k->l->file.path, text_c(&test), status, text_c(&message),
+                                                 text_c(&detail), again.n > 0 ? text_c(&again) : NULL});
+    text_done(&points->body, &test);
+    text_done(&points->body, &message);
+    text_done(&points->body, &detail);
+    text_done(&points->body, &again);
+}
+
+void checked_junit(struct text *t, const struct checked *k)
+{
+    struct test_points points = {.format = FORMAT_JUNIT};
+    for (uint32_t i = 0; i < k->n; i++)
+        for (uint32_t row = 0; !row_is_takeover(row); row++)
+            if (k->design[i].cell[row].kind >= CELL_SAFE)
+                add_point(&points, k, i, row);
+    test_points_end_file(&points, k->l->file.path);
+    test_points_put(t, &points);
+    test_points_free(&points);
+}

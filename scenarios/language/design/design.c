@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design.c - see design.h. It edits the user's own text, so comments, layout and line numbers stay.
+ */
+#include "scenarios/language/design/design_part.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "scenarios/language/expansion/expand.h"
+
+void rewrite_at(struct rewrite *w, uint32_t line, uint32_t column, uint32_t length, const char *format, ...)
+{
+    va_list args, again;
+    va_start(args, format);
+    va_copy(again, args);
+    size_t size = (size_t)vsnprintf(NULL, 0, format, args) + 1;
+    char *text = arena_alloc(&w->arena, size);
+    if (text != NULL)
+        (void)vsnprintf(text, size, format, again);
+    va_end(again);
+    va_end(args);
+    *LIST_ADD(&w->arena, &w->edits) = (struct text_edit){line, column, length, text};
+}
+
+static bool comes_before(const struct text_edit *a, const struct text_edit *b)
+{
+    return a->line != b->line ? a->line < b->line : a->column < b->column;
+}
+
+/* They come almost in order. */
+static void sort_edits(struct text_edit *row, uint32_t n)
+{
+    for (uint32_t i = 1; i < n; i++) {
+        struct text_edit moved = row[i];
+        uint32_t k = i;
+        for (; k > 0 && comes_before(&moved, &row[k - 1]); k--)
+            row[k] = row[k - 1];
+        row[k] = moved;
+    }
+}
+
+char *rewrite_end(struct rewrite *w, size_t *length)
+{
+    struct out o = {.failed = w->arena.failed};
+    uint32_t next = 0, n_edits = o.failed ? 0 : w->edits.n;
+    sort_edits(w->edits.row, n_edits);
+    for (uint32_t number = 1; number <= w->s->src.starts.n; number++) {
+        size_t n, done = 0;
+        const char *line = scenario_line(w->s, number, &n);
+        for (; next < n_edits && w->edits.row[next].line == number; next++) {
+            const struct text_edit *e = &w->edits.row[next];
+            size_t at = e->column - 1 < n ? e->column - 1 : n;
+            out_bytes(&o, line + done, at > done ? at - done : 0);
+            out_text(&o, e->text);
+            done = at + e->length > done ? at + e->length : done;
+        }
+        out_bytes(&o, line + done, n - done);
+        out_text(&o, n > 0 || number < w->s->src.starts.n ? "\n" : "");
+    }
+    for (; next < n_edits; next++)
+        out_text(&o, w->edits.row[next].text);
+    arena_free(&w->arena);
+    *length = o.n;
+    if (!o.failed)
+        return o.text;
+    free(o.text);
+    return NULL;
+}
+
+uint32_t next_user_line(const struct scenario *s, uint32_t i)
+{
+    const struct line *line = &s->src.lines.row[i];
+    return line->n > 0 && line->depth == 0 && is_protocol_line(source_start(&s->src, line)) ? line->end : i + 1;
+}
+
+/* --- other faults ---------------------------------------------------------------------------------------- */
+
+static bool is_statement(const struct scenario *s, const struct line *line)
+{
+    return line->n > 0 && !line->implied && line_is_top_level(s, line) && !line_is_program(s, line);
+}
+
+static const struct token *behind_for(const struct token *t)
+{
+    return token_is(t, "for") && find_colon(t)->kind == T_COLON ? find_colon(t) + 1 : t;
+}
+
+bool line_describes_run(const struct scenario *s, const struct line *line)
+{
+    if (!is_statement(unexpanded(s), line))
+        return false;
+    const struct token *t = behind_for(line_start(unexpanded(s), line));
+    const struct line *expanded = source_line(&s->src, line->number);
+    bool requires = s->language >= 2 && expanded != NULL && line_requires(s, expanded);
+    return token_is(t, "ask") || (line_expects(t) && !token_is(t, "always") && !requires);
+}
+
+static bool strikes(const struct scenario *s, const struct line *line)
+{
+    const struct token *t = is_statement(s, line) ? behind_for(line_start(s, line)) : NULL;
+    return t != NULL && (token_is(t, "at") || token_is(t, "before") || token_is(t, "after")) && !line_expects(t);
+}
+
+char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
+                         size_t *length)
+{
+    struct rewrite w = {.s = unexpanded(s)};
+    const struct line *row = w.s->src.lines.row;
+    for (uint32_t i = 0; i < w.s->src.lines.n; i = next_user_line(w.s, i)) {
+        if (!strikes(w.s, &row[i]) && !line_describes_run(s, &row[i]))
+            continue;
+        for (uint32_t k = i; k == i || k < row[i].end; k++)
+            if (row[k].n > 0)
+                rewrite_at(&w, row[k].number, line_token(w.s, &row[k], 0)->column, 0, "# ");
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (case_name != NULL)
+            rewrite_at(&w, NONE32, 1, 0, "[%s] ", case_name);
+        rewrite_at(&w, NONE32, 1, 0, "%s\n", lines[i]);
+    }
+    return rewrite_end(&w, length);
+}
+
+/* --- what there is to harm --------------------------------------------------------------------------------- */
+
+bool design_has_data(const struct scenario *s)
+{
+    static const char *const words[] = {"write", "update", "insert", "delete", "effect", "complete"};
+    const struct scenario *written = unexpanded(s);
+    bool in_program = false;
+    for (uint32_t i = 0; i < written->src.lines.n; i = next_user_line(written, i)) {
+        const struct line *line = &written->src.lines.row[i];
+        if (line->n == 0)
+            continue;
+        const struct token *t = line_start(written, line);
+        if (line->depth == 0)
+            in_program = !token_is(t, "lock");
+        if (line->depth == 0 && token_is(t, "always"))
+            return true;
+        for (; in_program && t->kind != T_END; t++)
+            for (size_t k = 0; k < sizeof words / sizeof *words; k++)
+                if (token_is(t, words[k]) && (t == line_start(written, line) || t[-1].kind == T_COLON))
+                    return true;
+    }
+    return s->n_rules > 0;
+}
+
+/* --- another value ------------------------------------------------------------------------------------------ */
+
+bool design_has_param(const struct scenario *s, const char *name)
+{
+    s = unexpanded(s);
+    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++)
+        if (line->n > 0 && line->depth == 0 && token_is(line_start(s, line), "param") &&
+            token_is(line_start(s, line) + 1, name))
+            return true;
+    return false;
+}
+
+static bool replace_option(struct rewrite *w, const struct line *line, const char *option, const char *value)
+{
+    const struct token *t = line_start(w->s, line);
+    for (uint32_t skipped = 0; line->depth == 0 && skipped < 2 && t->kind != T_END; skipped++)
+        t++;
+    while (t->kind != T_END && !(token_is(t, option) && t[1].kind != T_END))
+        t++;
+    if (t->kind != T_END)
+        rewrite_at(w, t[1].line, t[1].column, t[1].length, "%s", value);
+    return t->kind != T_END;
+}
+
+char *design_with_option(const struct scenario *s, const char *option, const char *value, size_t *length)
+{
+    struct rewrite w = {.s = unexpanded(s)};
+    const struct token *first_end = NULL;
+    bool in_service = false, stated = false;
+    for (uint32_t i = 0; i < w.s->src.lines.n; i = next_user_line(w.s, i)) {
+        const struct line *line = &w.s->src.lines.row[i];
+        if (line->n == 0)
+            continue;
+        const struct token *t = line_start(w.s, line);
+        bool grants = line->depth == 0 && (token_is(t, "lock") || token_is(t, "queue"));
+        if (line->depth == 0)
+            in_service = (grants || token_is(t, "server")) && !line_is_program(w.s, line);
+        if (in_service && grants && first_end == NULL)
+            first_end = line_token(w.s, line, line->n - 1);
+        if (in_service && line->depth <= 1 && !token_is(t, "to"))
+            stated |= replace_option(&w, line, option, value);
+    }
+    if (!stated && first_end != NULL)
+        rewrite_at(&w, first_end->line, first_end->column + first_end->length, 0, " %s %s", option, value);
+    return rewrite_end(&w, length);
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design.h - a file as a design: without its faults, with other faults, with another value, or with a fix.
+ *
+ * Each function returns a new text of the whole file, malloc'd. NULL: no memory.
+ */
+#ifndef FENCEPOST_LANGUAGE_DESIGN_H
+#define FENCEPOST_LANGUAGE_DESIGN_H
+
+#include "scenarios/language/scenario.h"
+
+/* The file's faults become comments, and so do the expectations that describe their runs. Lines keep their numbers.
+ * `lines` are added at the end, for this case alone; case_name NULL: for all. Read it with scenario_parse_loosely(). */
+char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
+                         size_t *length);
+
+/* Whether the user's own lines write, cause a side effect, or state a rule. */
+bool design_has_data(const struct scenario *s);
+
+/* The file with this value for an option of its locks, queues and servers. If no line states the option, the first lock
+ * or queue gets it. */
+char *design_with_option(const struct scenario *s, const char *option, const char *value, size_t *length);
+bool design_has_param(const struct scenario *s, const char *name);
+
+/* --- fixes (design_fix.c) ---------------------------------------------------------------------------------- */
+
+enum edit { EDIT_UNCHANGED, EDIT_TOKEN, EDIT_FENCE, EDIT_KEY, EDIT_KEEP, EDIT_KEEPALIVE, EDITS };
+
+struct fix {
+    uint32_t edits; /* a bit for each enum edit */
+    uint32_t gates; /* that it switches on */
+};
+
+#define CHANGES_MAX 12
+struct fix_told {
+    char case_name[32]; /* the new case */
+    uint32_t applied;   /* the edits that found a place */
+    uint32_t gates;     /* all that the new case switches on */
+    uint32_t n;
+    struct fix_change {
+        uint32_t line; /* of the old file */
+        char text[160];
+    } change[CHANGES_MAX];
+};
+
+/* The file with one more case: case i with the fix. c is case i, and claim what the new case predicts. */
+char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix, const char *claim,
+                      struct fix_told *told, size_t *length);
+
+#endif

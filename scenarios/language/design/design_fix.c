@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design_fix.c - writes a fix into a file, as a new case with lines of its own. The edits are the rows of edit_table.
+ *
+ * An edit only guesses where it belongs. Whether the result reads, and whether it helps, is for the caller to find out.
+ */
+#include "scenarios/language/design/design_part.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define BIT(n) (UINT32_C(1) << (n))
+#define SHORT_KEEPALIVE "30s"
+
+struct fixing {
+    struct rewrite w;
+    const struct scenario *expanded;
+    const struct compiled *c;
+    uint32_t base; /* the case */
+    struct gates_off off;
+    struct fix_told *told;
+    enum edit edit; /* under way */
+    uint32_t top;   /* the line at the margin, above the one under way */
+};
+
+static const struct line *line_at(const struct fixing *f, uint32_t i) { return &f->w.s->src.lines.row[i]; }
+static const struct token *start_at(const struct fixing *f, uint32_t i) { return line_start(f->w.s, line_at(f, i)); }
+
+static bool is_kept(const struct fixing *f, uint32_t i)
+{
+    return line_at(f, i)->n > 0 && line_kept(f->w.s, line_at(f, i), f->base, f->off);
+}
+
+static bool is_step(const struct fixing *f, uint32_t i, const char *word)
+{
+    return is_kept(f, i) && line_at(f, i)->depth > 0 && token_is(start_at(f, i), word) &&
+           line_is_program(f->w.s, line_at(f, f->top));
+}
+
+/* In line i or below it. NULL: it is not there. */
+static const struct token *find_word(const struct fixing *f, uint32_t i, const char *word)
+{
+    for (uint32_t k = i; k == i || k < line_at(f, i)->end; k++)
+        for (const struct token *t = is_kept(f, k) ? start_at(f, k) : NULL; t != NULL && t->kind != T_END; t++)
+            if (token_is(t, word))
+                return t;
+    return NULL;
+}
+
+/* The last such step of the program before line i. NONE32: there is none. */
+static uint32_t step_before(const struct fixing *f, uint32_t i, const char *word)
+{
+    while (i-- > f->top)
+        if (is_step(f, i, word))
+            return i;
+    return NONE32;
+}
+
+/* The name behind `as`. NULL: there is none. */
+static const char *named_by(const struct fixing *f, uint32_t i)
+{
+    const struct token *as = i == NONE32 ? NULL : find_word(f, i, "as");
+    return as != NULL && as[1].kind == T_WORD ? as[1].text : NULL;
+}
+
+static const char *text_of(struct fixing *f, const struct token *from, const struct token *to)
+{
+    return tokens_text(&f->w.arena, from, to);
+}
+
+static const char *whole_line(struct fixing *f, uint32_t i)
+{
+    return text_of(f, start_at(f, i), line_token(f->w.s, line_at(f, i), line_at(f, i)->n));
+}
+
+static void tell(struct fixing *f, uint32_t i, const char *first, const char *second, const char *third)
+{
+    f->told->applied |= BIT(f->edit);
+    if (f->told->n == CHANGES_MAX)
+        return;
+    struct fix_change *change = &f->told->change[f->told->n++];
+    change->line = line_at(f, i)->number;
+    (void)snprintf(change->text, sizeof change->text, "%s %s%s", first, second, third);
+}
+
+/* A new line behind line i and all that is below it. */
+static void add_behind(struct fixing *f, uint32_t i, uint32_t indent, const char *first, const char *second)
+{
+    uint32_t last = line_at(f, i)->end > i ? line_at(f, i)->end - 1 : i;
+    while (line_at(f, last)->n == 0)
+        last--;
+    rewrite_at(&f->w, line_at(f, last)->number, END_OF_LINE, 0, "\n%*s[%s] %s %s", (int)indent, "", f->told->case_name,
+               first, second);
+}
+
+/* A line that continues line i. */
+static void add_below(struct fixing *f, uint32_t i, const char *first, const char *second)
+{
+    uint32_t indent = line_at(f, i)->indent + 2;
+    for (uint32_t k = i + 1; k < line_at(f, i)->end; k++)
+        if (line_at(f, k)->n > 0 && line_at(f, k)->depth == line_at(f, i)->depth + 1)
+            indent = line_at(f, k)->indent;
+    add_behind(f, i, indent, first, second);
+    char more[96];
+    (void)snprintf(more, sizeof more, "%s %s", first, second);
+    tell(f, i, whole_line(f, i), more, "");
+}
+
+/* --- the edits. Each is shown every line ------------------------------------------------------------------------ */
+
+/* `update t/1 set n row.n + 1` gets `where n = row.n`. */
+static void compare_column(struct fixing *f, uint32_t i)
+{
+    const char *row = named_by(f, step_before(f, i, "read"));
+    const struct token *set = find_word(f, i, "set");
+    for (const struct token *t = set; row != NULL && t != NULL && t->kind != T_END; t++) {
+        if (!token_is(t, row) || t[1].kind != T_DOT || t[2].kind != T_WORD)
+            continue;
+        char condition[96];
+        (void)snprintf(condition, sizeof condition, "%s = %s.%s", t[2].text, row, t[2].text);
+        add_below(f, i, "where", condition);
+        return;
+    }
+}
+
+static void edit_unchanged(struct fixing *f, uint32_t i)
+{
+    if (is_step(f, i, "update") && find_word(f, i, "where") == NULL)
+        compare_column(f, i);
+    if (!is_step(f, i, "write") || find_word(f, i, "unchanged") != NULL)
+        return;
+    const struct token *place = start_at(f, i) + 1, *end = place + 1;
+    end += end->kind == T_SLASH && end[1].kind != T_END ? 2 : 0;
+    for (uint32_t read = step_before(f, i, "read"); read != NONE32; read = step_before(f, read, "read")) {
+        const struct token *a = place, *b = start_at(f, read) + 1;
+        while (a < end && b->kind != T_END && strcmp(a->text, b->text) == 0)
+            a++, b++;
+        if (a == end) {
+            add_below(f, i, "if", "unchanged");
+            return;
+        }
+    }
+}
+
+/* Of the locks without a token, only Redis can be given one. */
+static void edit_token(struct fixing *f, uint32_t i)
+{
+    if (is_kept(f, i) && line_at(f, i)->depth == 0 && token_is(start_at(f, i), "lock") &&
+        find_word(f, i, "redis-nx") != NULL && find_word(f, i, "fencing") == NULL)
+        add_below(f, i, "fencing", "counter");
+}
+
+static void edit_fence(struct fixing *f, uint32_t i)
+{
+    edit_token(f, i);
+    uint32_t acquire = is_step(f, i, "read") ? step_before(f, i, "acquire") : NONE32;
+    uint32_t read = step_before(f, i, "read");
+    if (acquire == NONE32 || (read != NONE32 && read > acquire) || find_word(f, f->top, "fence") != NULL)
+        return;
+    const char *store = start_at(f, i)[1].text;
+    rewrite_at(&f->w, line_at(f, i)->number, 1, 0, "%*s[%s] fence %s\n", (int)line_at(f, i)->indent, "",
+               f->told->case_name, store);
+    tell(f, i, "fence", store, ", before the read");
+}
+
+static void edit_key(struct fixing *f, uint32_t i)
+{
+    const char *job = is_step(f, i, "effect") ? named_by(f, step_before(f, i, "claim")) : NULL;
+    if (job != NULL && find_word(f, i, "key") == NULL)
+        add_below(f, i, "key", job);
+}
+
+static void edit_keep(struct fixing *f, uint32_t i)
+{
+    const char *what = is_step(f, i, "acquire") ? start_at(f, i)[1].text
+                       : is_step(f, i, "claim") ? named_by(f, i)
+                                                : NULL;
+    if (what == NULL || find_word(f, f->top, "keep") != NULL)
+        return;
+    uint32_t last = i;
+    for (uint32_t k = i + 1; k < line_at(f, f->top)->end; k++) {
+        if (line_at(f, k)->n == 0 || line_at(f, k)->depth > line_at(f, i)->depth)
+            continue;
+        if (line_at(f, k)->depth < line_at(f, i)->depth || !token_is(start_at(f, k), "on"))
+            break;
+        last = k;
+    }
+    add_behind(f, last, line_at(f, i)->indent, "keep", what);
+    tell(f, i, "keep", what, ", right after this step");
+}
+
+static void edit_keepalive(struct fixing *f, uint32_t i)
+{
+    const struct model_plan *p = &f->c->model;
+    if (p->n_servers == 0 || p->n_connections + p->n_opens == 0 || !is_kept(f, i) || line_at(f, i)->depth > 0)
+        return;
+    if (token_is(start_at(f, i), "server") && !line_is_program(f->w.s, line_at(f, i))) {
+        if (find_word(f, i, "keepalive") == NULL)
+            add_below(f, i, "keepalive", SHORT_KEEPALIVE);
+    } else if (token_is(start_at(f, i), "node") && !p->servers[0].declared && !(f->told->applied & BIT(f->edit))) {
+        char line[160];
+        (void)snprintf(line, sizeof line, "%s keepalive " SHORT_KEEPALIVE, p->sim->names->text[p->servers[0].name]);
+        add_behind(f, i, 0, "server", line);
+        tell(f, i, "server", line, "");
+    }
+}
+
+static const struct {
+    void (*apply)(struct fixing *f, uint32_t i);
+    uint32_t gates; /* that it needs */
+} edit_table[EDITS] = {
+    [EDIT_UNCHANGED] = {edit_unchanged, 0},
+    [EDIT_TOKEN] = {edit_token, BIT(GATE_STORE_TOKEN)},
+    [EDIT_FENCE] = {edit_fence, BIT(GATE_STORE_TOKEN)},
+    [EDIT_KEY] = {edit_key, BIT(GATE_EFFECT_KEY)},
+    [EDIT_KEEP] = {edit_keep, 0},
+    [EDIT_KEEPALIVE] = {edit_keepalive, 0},
+};
+
+/* --- the new case ------------------------------------------------------------------------------------------------ */
+
+/* It gets the lines of the old case, but not what is expected of that one's run. */
+static void share_line(struct fixing *f, uint32_t i)
+{
+    const struct line *line = line_at(f, i);
+    const struct token *first = line_token(f->w.s, line, 0);
+    bool describes = line_describes_run(f->expanded, line), names_cases = false;
+    for (const struct token *t = first; t < start_at(f, i); t++) {
+        names_cases |= t->kind == T_WORD && t->value > 0;
+        if (t->kind == T_WORD && t->value == (int64_t)f->base + 1 && !describes)
+            rewrite_at(&f->w, t->line, t->column + t->length, 0, " %s", f->told->case_name);
+    }
+    for (uint32_t k = 0; describes && !names_cases && k < f->w.s->cases.n; k++)
+        rewrite_at(&f->w, first->line, first->column, 0, "%s%s%s", k == 0 ? "[" : " ", f->w.s->cases.row[k].name,
+                   k + 1 == f->w.s->cases.n ? "] " : "");
+}
+
+static void add_case(struct fixing *f, const char *claim)
+{
+    const struct scenario *s = f->w.s;
+    const struct case_row *row = &s->cases.row[f->base];
+    const struct line *last = line_at(f, s->cases.row[s->cases.n - 1].line);
+    const char *clause = "", *before = " with ";
+    struct out o = {0};
+    out_text(&o, last->implied ? "\ncase today\ncase " : "\ncase ");
+    out_text(&o, f->told->case_name);
+    for (const struct token *t = start_at(f, row->line) + 2; t < &s->src.tokens.row[row->result]; t++) {
+        int32_t gate = t->kind == T_WORD ? gate_find(&s->own_gates, t->text) : -1;
+        if (token_is(t, "with") || token_is(t, "without")) {
+            clause = token_is(t, "with") ? " with" : " without";
+        } else if (gate < 0 || !(f->told->gates >> gate & 1)) {
+            out_text(&o, clause);
+            out_text(&o, " ");
+            out_token(&o, t);
+            before = clause[0] == '\0' ? before : strcmp(clause, " with") == 0 ? " " : " with ";
+            clause = "";
+        }
+    }
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++) {
+        if (!(f->told->gates >> gate & 1))
+            continue;
+        out_text(&o, before);
+        out_text(&o, scenario_gate_name(s, gate));
+        before = " ";
+    }
+    while (last->implied || last->n == 0)
+        last--;
+    f->w.arena.failed |= o.failed;
+    rewrite_at(&f->w, last->number, END_OF_LINE, 0, "%s %s", o.failed ? "" : o.text, claim);
+    free(o.text);
+}
+
+char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix, const char *claim,
+                      struct fix_told *told, size_t *length)
+{
+    struct fixing f = {.w = {.s = unexpanded(s)}, .expanded = s, .c = c, .base = i, .told = told};
+    *told = (struct fix_told){.case_name = "fixed", .gates = fix.gates};
+    for (uint32_t n = 2; scenario_case_find(s, told->case_name) >= 0 || gate_find(&s->own_gates, told->case_name) >= 0;
+         n++)
+        (void)snprintf(told->case_name, sizeof told->case_name, "fixed-%u", (unsigned)n);
+    for (uint32_t e = 0; e < EDITS; e++)
+        told->gates |= fix.edits >> e & 1 ? edit_table[e].gates : 0;
+    told->gates &= s->cases.row[i].off.any;
+    f.off = gates_turned(s->cases.row[i].off, 0, told->gates);
+    for (uint32_t k = 0; k < f.w.s->src.lines.n; k = next_user_line(f.w.s, k)) {
+        if (line_at(&f, k)->n == 0 || line_at(&f, k)->implied)
+            continue;
+        f.top = line_at(&f, k)->depth == 0 ? k : f.top;
+        share_line(&f, k);
+        for (f.edit = 0; f.edit < EDITS; f.edit++)
+            if (fix.edits >> f.edit & 1 && is_kept(&f, f.top))
+                edit_table[f.edit].apply(&f, k);
+    }
+    add_case(&f, claim);
+    return rewrite_end(&f.w, length);
+}
