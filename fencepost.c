@@ -166,6 +166,7 @@ enum option_id {
     OPT_POINTS,
     OPT_GRADE,
     OPT_NOTES,
+    OPT_COMMANDS,
     OPT_FORMAT,
     OPT_JSON,
     OPT_QUIET,
@@ -285,6 +286,7 @@ static const struct option_word options_table[] = {
      OPT_GRADE, ON_RUN},
     {"--notes", 0, NULL, "also show what nodes believe and when messages arrive", OPT_NOTES, ON_TRACE},
     {"--format", 0, "FORMAT", "choose the output format", OPT_FORMAT, ON_RUN | ON_TRACE | ON_CHECK},
+    {"--commands", 0, NULL, "also list the commands that repeat each result", OPT_COMMANDS, ON_EXPLAIN},
     {"--json", 0, NULL, "print one line of JSON per file (same as --format json)", OPT_JSON, ON_RUN},
     {"--json", 0, NULL, "print one line of JSON per event (same as --format json)", OPT_JSON, ON_TRACE},
     {"--json", 0, NULL, "print one line of JSON per case", OPT_JSON, ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
@@ -601,6 +603,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_WARNINGS: o->warnings = true; break;
     case OPT_POINTS: o->points = true; break;
     case OPT_GRADE: o->grade = true; break;
+    case OPT_COMMANDS: o->commands = true; break;
     case OPT_NOTES: o->notes = true; break;
     case OPT_FORMAT: return take_format(o, c, value);
     case OPT_JSON: return take_format(o, c, NULL);

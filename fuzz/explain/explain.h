@@ -69,11 +69,31 @@ enum link_why {
     LINK_ABSENCE   /* a needed fault from which nothing leads here: it worked by what did not happen */
 };
 
+/* What a step shows that no cause leads to: see explain_steps.c. The later ones say more. */
+enum link_shows {
+    SHOWS_NOTHING,
+    SHOWS_STEP,
+    SHOWS_READ,   /* the answer that a thread went by */
+    SHOWS_CHANGE, /* it made untrue what `reader` had read */
+    SHOWS_LAST_STEP,
+    SHOWS_FATAL_ERROR
+};
+struct shown {
+    uint16_t shows; /* enum link_shows */
+    name_id reader;
+};
+
 struct chain_link {
     uint32_t record; /* 1 + index into the trace */
     uint16_t why;    /* enum link_why */
-    bool told;       /* it says something new; the others only carry from one to the next */
+    struct shown shown;
+    bool told; /* it says something new; the others only carry from one to the next */
 };
+
+static inline bool explain_moves_clock(uint16_t verb)
+{
+    return verb == V_JUMPS || verb == V_DRIFTS || verb == V_SLEWS || verb == V_SUSPENDS;
+}
 
 /* --- faults ------------------------------------------------------------------------------------- */
 
@@ -178,6 +198,16 @@ void explain_free(struct explanation *x);
 /* The earlier record that a violation goes back to, as 1 + its index; 0: none. For a lost job whose row was deleted,
  * it is that delete. */
 uint32_t explain_conflict(const struct run *run, const struct violation *v);
+/* The same for a value that a line of the file read, among the first n records. An `always` line breaks at once, so
+ * there the last change of any row counts, and not only of the row that matched. */
+uint32_t explain_source(const struct run *run, const struct found *found, bool always, uint32_t n);
+/* A column of the row that a table answered with. False: the reader does not use it, or the trace cannot say what it
+ * saw, as in a transaction that has changed the row. */
+struct seen_column {
+    name_id cell;
+    struct value value;
+};
+bool explain_seen(const struct run *run, const struct record *answer, uint32_t column, struct seen_column *out);
 /* 1 + the next `locks` event after this one whose transaction was still open at the violation; 0: there is none. */
 uint32_t explain_open_lock(const struct run *run, const struct violation *v, uint32_t after);
 

@@ -8,10 +8,11 @@
  * on its votes, a read on the write that it saw, a vote of one who forgot on its crash.
  *
  * A fault can work by what does not happen: a renewal that is never sent leads nowhere. Such a fault, if a re-run
- * without it holds, is put into the chain by that alone, and marked.
+ * without it holds, is put into the chain by that alone, and marked. explain_steps.c adds the other steps that decided.
  */
 #include <string.h>
 
+#include "fuzz/explain/doers.h"
 #include "fuzz/explain/explain_part.h"
 #include "model/plan/inner.h"
 
@@ -19,16 +20,6 @@
 #define CHAIN_LEAST 4 /* lines, if there are so many */
 #define CHAIN_TOLD 12 /* no more, if what is left then is worth telling */
 #define CHAIN_MOST 18 /* and at most */
-
-struct chain {
-    const struct explanation *x;
-    const struct sim_plan *plan;
-    const struct record *records;
-    uint32_t n;
-    uint8_t *why;   /* by record: 1 + enum link_why, 0: not in it */
-    uint32_t *open; /* records whose own causes are still to be followed */
-    uint32_t n_open;
-};
 
 /* record: 1 + index, 0: none. What is in already keeps its reason. */
 static void chain_add(struct chain *k, uint32_t record, enum link_why why)
@@ -140,18 +131,13 @@ static name_id machine_name(const struct chain *k, name_id process)
     return NONE16;
 }
 
-static bool moves_clock(uint16_t verb)
-{
-    return verb == V_JUMPS || verb == V_DRIFTS || verb == V_SLEWS || verb == V_SUSPENDS;
-}
-
 /* A deadline came when it did because of what befell the clock that it was read on, since it was set. */
 static void follow_clock(struct chain *k, uint32_t i)
 {
     const struct record *r = &k->records[i];
     name_id machine = machine_name(k, r->actor);
     for (uint32_t j = r->cause > 0 ? r->cause - 1 : 0; j < i && machine != NONE16; j++)
-        if (moves_clock(k->records[j].verb) && k->records[j].actor == machine)
+        if (explain_moves_clock(k->records[j].verb) && k->records[j].actor == machine)
             chain_add(k, j + 1, LINK_STATE);
 }
 
@@ -185,16 +171,31 @@ static uint32_t last_of(const struct chain *k, uint32_t n)
     return n;
 }
 
-/* The last write of a register that an expectation found otherwise. */
-static uint32_t last_write(const struct chain *k, const struct miss *m)
+uint32_t explain_source(const struct run *run, const struct found *found, bool always, uint32_t n)
 {
-    const struct model_plan *p = &k->x->c->model;
-    for (uint32_t f = 0; f < m->n_found; f++) {
-        uint32_t write = last_change(p, &m->found[f], k->records, m->records < k->n ? m->records : k->n);
-        if (write != 0 && p->exprs[m->found[f].op].code == EX_REGISTER)
-            return write;
+    uint32_t kept;
+    const struct record *records = sim_trace(run->sim, &kept);
+    struct found any = *found;
+    any.row = always ? NONE16 : any.row;
+    return last_change(&run->c->model, &any, records, n < kept ? n : kept);
+}
+
+/* The events that gave a line the values that broke it. The latest gets the reason `last`. False: there are none. */
+static bool add_sources(struct chain *k, const struct found *found, uint32_t n_found, bool always, uint32_t n,
+                        enum link_why last)
+{
+    const struct run *run = k->x->run;
+    uint32_t latest = 0;
+    for (uint32_t i = 0; i < n_found; i++) {
+        uint32_t source = explain_source(run, &found[i], always, n);
+        latest = source > latest ? source : latest;
     }
-    return 0;
+    chain_add(k, latest, last);
+    for (uint32_t i = 0; i < n_found; i++) {
+        chain_add(k, explain_source(run, &found[i], always, n), LINK_CONFLICT);
+        chain_add(k, explain_source(run, &found[i], false, n), LINK_CONFLICT);
+    }
+    return latest != 0;
 }
 
 /* Of a case that held: what was refused when it would have broken without the gate that it rests on; 0: nothing was. */
@@ -251,8 +252,7 @@ uint32_t explain_open_lock(const struct run *run, const struct violation *v, uin
 static void add_evidence(struct chain *k, const struct violation *v)
 {
     const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
-    for (uint32_t i = 0; i < e->n_found; i++)
-        chain_add(k, last_change(&k->x->c->model, &e->found[i], k->records, v->record), LINK_CONFLICT);
+    (void)add_sources(k, e->found, e->n_found, breaks_at_once(e->breach.line), v->record, LINK_CONFLICT);
     for (uint32_t i = explain_open_lock(k->x->run, v, 0); i != 0; i = explain_open_lock(k->x->run, v, i))
         chain_add(k, i, LINK_STATE);
 }
@@ -269,8 +269,11 @@ static void begin(struct chain *k)
             add_evidence(k, &x->run->violation[x->index]);
     } else if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION) {
         const struct miss *m = &x->run->misses[x->index];
-        uint32_t at = m->near != 0 ? m->near : last_write(k, m);
-        chain_add(k, at != 0 || x->what == EXPLAINED_EXPECTATION ? at : last_of(k, m->records), LINK_BROKE);
+        bool always = x->what == EXPLAINED_ALWAYS;
+        if (m->near != 0)
+            chain_add(k, m->near, LINK_BROKE);
+        else if (!add_sources(k, m->found, m->n_found, always, m->records, LINK_BROKE) && always)
+            chain_add(k, last_of(k, m->records), LINK_BROKE);
     }
 }
 
@@ -286,6 +289,14 @@ static void add_absent(struct chain *k)
 
 /* --- what is told ---------------------------------------------------------------------------------------- */
 
+uint32_t chain_blamed_set(const struct chain *k, uint32_t i)
+{
+    for (i++; i < k->n && (k->records[i].verb == V_SETS || k->plan->verbs[k->records[i].verb].flags & VERB_NOTE); i++)
+        if (k->records[i].verb == V_SETS && (k->why[i] == 1 + LINK_BROKE || k->why[i] == 1 + LINK_CONFLICT))
+            return i + 1;
+    return 0;
+}
+
 /* How much a link says: 0 the most. What only carries the story from one to the next says least. */
 static uint32_t rank_of(const struct chain *k, uint32_t i)
 {
@@ -293,7 +304,11 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
     enum link_why why = (enum link_why)(k->why[i] - 1);
     if (why == LINK_BROKE || why == LINK_CONFLICT || why == LINK_ABSENCE || r->verb < V_RECEIVES)
         return 0;
+    if (k->shown[i].shows != SHOWS_NOTHING)
+        return 0;
     if (k->plan->verbs[r->verb].flags & VERB_NOTE || is_inner_event(&k->x->c->model, r))
+        return RANK_NEVER;
+    if (r->verb == V_SETS || (r->verb == V_CHANGES && chain_blamed_set(k, i) != 0)) /* one line for a statement */
         return RANK_NEVER;
     switch (r->verb) {
     case V_ASKS:
@@ -336,7 +351,7 @@ static uint32_t rank_of(const struct chain *k, uint32_t i)
 static bool comes_again(const struct chain *k, uint32_t i)
 {
     const struct record *r = &k->records[i];
-    if (k->why[i] != 1 + LINK_CAUSE || r->verb < V_RECEIVES)
+    if (k->why[i] != 1 + LINK_CAUSE || r->verb < V_RECEIVES || k->shown[i].shows != SHOWS_NOTHING)
         return false;
     for (uint32_t j = i + 1; j < k->n; j++) {
         const struct record *q = &k->records[j];
@@ -368,8 +383,10 @@ static void keep_links(struct explanation *x, const struct chain *k)
             continue;
         struct chain_link *link = &x->link[x->n_links++];
         uint32_t own = rank_of(k, i);
-        *link = (struct chain_link){
-            .record = i + 1, .why = (uint16_t)(k->why[i] - 1), .told = own <= rank && !comes_again(k, i)};
+        *link = (struct chain_link){.record = i + 1,
+                                    .why = (uint16_t)(k->why[i] - 1),
+                                    .shown = k->shown[i],
+                                    .told = own <= rank && !comes_again(k, i)};
         if (link->told && own > 0 && skip > 0) {
             link->told = false;
             skip--;
@@ -384,11 +401,13 @@ void explain_chain(struct explaining *e)
     k.records = sim_trace(x->run->sim, &k.n);
     k.why = arena_alloc(&x->arena, k.n + 1);
     k.open = arena_alloc(&x->arena, (k.n + 1) * sizeof *k.open);
-    if (k.why == NULL || k.open == NULL)
+    k.shown = arena_alloc(&x->arena, (k.n + 1) * sizeof *k.shown);
+    if (k.why == NULL || k.open == NULL || k.shown == NULL)
         return;
     begin(&k);
     follow_all(&k);
     add_absent(&k);
+    explain_steps(&k);
     x->link = arena_alloc(&x->arena, (k.n + 1) * sizeof *x->link);
     if (x->link != NULL)
         keep_links(x, &k);

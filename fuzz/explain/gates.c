@@ -28,69 +28,11 @@ struct looker {
 
 /* --- which could matter -------------------------------------------------------------------------------- */
 
-static bool does_op(const struct model_plan *p, enum op op)
-{
-    for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == op)
-            return true;
-    return false;
-}
-
-static bool has_key(const struct model_plan *p)
-{
-    for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].op == OP_EFFECT && p->code[i].expr != NONE32)
-            return true;
-    return false;
-}
-
-static bool has_quorum(const struct model_plan *p)
-{
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        if (p->locks[i].kind == LOCK_QUORUM)
-            return true;
-    return false;
-}
-
-static bool keeps(const struct model_plan *p)
-{
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        if (p->locks[i].keeps_itself)
-            return true;
-    return does_op(p, OP_KEEP);
-}
-
-/* What a case has none of cannot be what a gate guards. The gates of a table's own statements are asked by taking them
- * away, as any other. */
-bool gate_could_matter(const struct model_plan *p, enum gate gate)
-{
-    bool writes = does_op(p, OP_WRITE) || does_op(p, OP_DELETE) || does_op(p, OP_FENCE);
-    bool jobs = p->n_queues > 0 || p->n_tables > 0, grants = p->n_locks > 0 || jobs;
-    switch (gate) {
-    case GATE_STORE_TOKEN: return writes;
-    case GATE_ATOMIC_CHECK: return writes || p->n_tables > 0;
-    case GATE_LASTING_FENCE: return writes || jobs;
-    case GATE_STRICT_MAJORITY: return has_quorum(p);
-    case GATE_RELEASE_TOKEN: return does_op(p, OP_RELEASE) || keeps(p) || p->n_tables > 0;
-    case GATE_DRAIN_FIRST: return does_op(p, OP_RELEASE);
-    case GATE_STOP_ON_LOSS: return does_op(p, OP_KEEP) || does_op(p, OP_KEEP_SESSION);
-    case GATE_ATOMIC_CLAIM:
-    case GATE_HEARTBEAT_TOKEN:
-    case GATE_COMPLETE_TOKEN:
-    case GATE_LEASE_COVERS_WORK: return jobs;
-    case GATE_VERDICT_TOKEN: return does_op(p, OP_REAP) || p->n_tables > 0;
-    case GATE_EFFECT_KEY: return has_key(p);
-    case GATE_FENCE_FIRST: return false;
-    default: return grants || gate >= GATES;
-    }
-}
-
 uint32_t gates_of(const struct compiled *c)
 {
     uint32_t bits = 0;
     for (uint32_t gate = 0; gate < GATES + c->own_gates.n; gate++)
-        if (gate_is_built(gate) && !(c->model.off_for_some >> gate & 1) &&
-            gate_could_matter(&c->model, (enum gate)gate))
+        if (gate_is_built(gate) && !((c->model.off_for_some | c->idle) >> gate & 1))
             bits |= UINT32_C(1) << gate;
     return bits;
 }
@@ -334,6 +276,8 @@ static void list_gates(struct gates *g, const struct compiled *c)
 {
     uint32_t of = gates_of(c);
     g->own = c->own_gates;
+    for (uint32_t gate = 0; gate < GATES; gate++)
+        g->idle |= (uint32_t)gate_is_built(gate) << gate & c->idle & ~c->model.off_for_some;
     for (uint32_t gate = 0; gate < GATES_MAX; gate++)
         if (of >> gate & 1)
             g->row[g->n++].gate = gate;

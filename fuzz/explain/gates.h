@@ -69,6 +69,7 @@ struct gate_row {
 struct gates {
     uint32_t n;
     struct gate_row row[GATES_MAX];
+    uint32_t idle; /* bits of gates that are on, but guard nothing here: they have no row */
     struct own_gates own;
     struct looked_at none; /* all of them away */
     uint32_t n_fallen;     /* what breaks with every gate in place, and is not looked for: see standing.h */
@@ -82,8 +83,6 @@ struct gates {
 
 /* The gates, as bits, that a case has and that could matter in it. */
 uint32_t gates_of(const struct compiled *c);
-/* Whether the case has anything that this gate guards, be the gate on or off. */
-bool gate_could_matter(const struct model_plan *p, enum gate gate);
 
 /* False: no memory. gates_free() in any case. */
 bool gates_look(const struct scenario *s, uint32_t case_index, const struct gates_options *o, struct gates *out);

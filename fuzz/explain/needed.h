@@ -3,6 +3,7 @@
  * needed.h - which gates were needed: in one run, and in a sample of the schedules of a search.
  *
  * A gate is needed where it refuses or stops something. A line that the file marks with a gate counts as that gate.
+ * A refused poll does not count.
  */
 #ifndef FENCEPOST_FUZZ_NEEDED_H
 #define FENCEPOST_FUZZ_NEEDED_H
@@ -11,6 +12,20 @@
 
 /* The gates that refused or stopped something in this record of a run with asides, a bit each. */
 uint32_t needed_at(const struct scenario *s, const struct model_plan *p, const struct record *r);
+
+/* What the records so far say of a thread. All zero at the start of a run. */
+struct poller {
+    name_id table; /* that refused its latest request, if `refused` */
+    name_id locks; /* the table in which its transaction has locked a row, if `locking` */
+    bool acquiring, locking, refused;
+    bool of_row, met_a_lock; /* the refusal named a row; another thread had a row of that table locked */
+};
+
+/* Whether this refusal protects nobody: a thread waits for a lock, looks for work in vain, or comes to the end of a
+ * loop. Give it every record of the run in order, and a poller for each client. */
+bool needed_is_poll(struct poller *threads, const struct model_plan *p, const struct record *r);
+/* A line of a protocol stands for several statements. Whether this one fits the table's refusal, which may be NULL. */
+bool needed_made_refusal(const struct model_plan *p, const struct instr *k, const struct record *refusal);
 
 struct needed {
     uint32_t schedules;     /* that were played */

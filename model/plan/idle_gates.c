@@ -7,7 +7,7 @@
 /* What the plan has that a gate could guard. */
 struct parts {
     bool lock_service, quorum, tokens, in_memory, job_table, keeper;
-    bool writes, deletes, checks, keys;
+    bool writes, deletes, checks, keys, reaps;
 };
 
 static struct parts parts_of(const struct model_plan *p)
@@ -31,6 +31,7 @@ static struct parts parts_of(const struct model_plan *p)
         has.tokens |= writes && k->token_expr != NONE32;
         has.deletes |= k->op == OP_DELETE;
         has.checks |= k->op == OP_CHECK || k->for_var != NONE16;
+        has.reaps |= k->op == OP_REAP;
         has.keys |= k->op == OP_EFFECT && k->expr != NONE32;
     }
     return has;
@@ -64,6 +65,7 @@ const char *gate_idle_because(const struct model_plan *p, enum gate g)
     case GATE_SAFE_CLOCK: return unless(p->n_locks + p->n_queues + p->n_opens > 0, "no client times a lease");
     case GATE_STOP_ON_LOSS: return unless(has.keeper || p->n_opens > 0, "no worker hears of a failed renewal");
     case GATE_ATOMIC_CLAIM: return unless(p->n_queues > 0 || has.job_table, "there is no queue");
+    case GATE_VERDICT_TOKEN: return p->n_queues == 0 ? no_service : unless(has.reaps, "no program has a `reap`");
     case GATE_EFFECT_KEY: return unless(has.keys, "no side effect has a `key`");
     case GATE_FENCE_FIRST: return "there are no replicas";
     default: return unless(p->n_queues > 0, no_service);

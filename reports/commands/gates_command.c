@@ -174,6 +174,18 @@ static void json_looked(struct text *t, const char *key, const struct looked_at 
     text_char(t, '}');
 }
 
+static void json_row(struct text *t, const struct gates *g, const struct gate_row *r)
+{
+    JSON_BEGIN(t, "gate", gate_name(&g->own, r->gate), "verdict", need_word(r));
+    json_looked(t, "without", &r->alone);
+    json_looked(t, "only", &r->only);
+    json_open(t, "covered_by", '[');
+    for (uint32_t c = 0; c < GATES_MAX; c++)
+        if (r->covered >> c & 1)
+            JSON_ITEMS(t, gate_name(&g->own, c));
+    text_add(t, "]}");
+}
+
 static void json_table(struct text *t, const struct tabled *k)
 {
     const struct gates *g = &k->g;
@@ -186,15 +198,13 @@ static void json_table(struct text *t, const struct tabled *k)
     text_char(t, ']');
     json_looked(t, "with_none", &g->none);
     json_open(t, "gates", '[');
-    for (uint32_t i = 0; i < g->n; i++) {
-        JSON_BEGIN(t, "gate", gate_name(&k->g.own, g->row[i].gate), "verdict", need_word(&g->row[i]));
-        json_looked(t, "without", &g->row[i].alone);
-        json_looked(t, "only", &g->row[i].only);
-        json_open(t, "covered_by", '[');
-        for (uint32_t c = 0; c < GATES_MAX; c++)
-            if (g->row[i].covered >> c & 1)
-                JSON_ITEMS(t, gate_name(&k->g.own, c));
-        text_add(t, "]}");
+    for (uint32_t gate = 0, i = 0; gate < GATES_MAX; gate++) {
+        /* A gate that guards nothing needs no search: nothing breaks without it, and alone it is as good as none. */
+        const struct gate_row idle = {.gate = gate, .alone.what = LOOKED_NOTHING, .only = g->none};
+        if (i < g->n && g->row[i].gate == gate)
+            json_row(t, g, &g->row[i++]);
+        else if (g->idle >> gate & 1)
+            json_row(t, g, &idle);
     }
     text_add(t, "]}\n");
 }

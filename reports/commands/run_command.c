@@ -145,7 +145,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     text_done(t, &again);
     t->failed = t->failed || !tally_add(tally, r);
     status = front_status_of(r);
-    aside->holds |= r->verdict == VERDICT_HOLDS;
+    aside->holds |= outcome_verdict(r) == VERDICT_HOLDS;
     totals->cases++;
     totals->unexpected += status == STATUS_FAILED;
     totals->broken += status == STATUS_WRONG;

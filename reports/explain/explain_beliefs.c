@@ -22,6 +22,7 @@ struct believing {
     struct timeline line;
     uint8_t *in_chain; /* by lane */
     ns until;          /* what is explained happened then: what was believed later led to nothing */
+    bool clocks;       /* some clock is wrong, so what clocks read is told */
 };
 
 static void mark_lanes(struct believing *b)
@@ -33,6 +34,18 @@ static void mark_lanes(struct believing *b)
         if (lane != NONE16)
             b->in_chain[lane] = 1;
     }
+}
+
+static bool some_clock_is_wrong(const struct history *h)
+{
+    const struct sim_plan *plan = h->plan->sim;
+    for (uint32_t i = 0; i < plan->n_machines; i++)
+        if (plan->machines[i].wall_offset != 0 || plan->machines[i].ppb != 0)
+            return true;
+    for (uint32_t i = 0; i < h->n_records; i++)
+        if (explain_moves_clock(h->records[i].verb))
+            return true;
+    return false;
 }
 
 /* --- how wrong a belief was ------------------------------------------------------------------------- */
@@ -101,7 +114,7 @@ static void tell_belief(struct believing *b, const struct span *bar)
     struct text *t = sentence(b);
     SAY(t, "{:name} believed that it [?was the owner of|held] {:name}[ with token {}]", h->plan->sim,
         h->lanes[bar->lane].name, bar->kind == SPAN_HAS, bar->of, bar->token);
-    SAY(t, " from {:time} to {:time} ({} to {} by its {} clock).", whole_ms(bar->from), whole_ms(bar->to),
+    SAY(t, " from {:time} to {:time}[? ({} to {} by its {} clock)].", whole_ms(bar->from), whole_ms(bar->to), b->clocks,
         reading(h, bar, bar->from), reading(h, bar, bar->to), clock_name[clock_of(h, bar)]);
     bool custom = is_custom(h->plan, h->names[bar->of].resource); /* then no service has a say */
     if (!first_wrong(b, bar, &wrong)) {
@@ -152,9 +165,9 @@ static void tell_act(struct believing *b, const struct span *bar, const struct i
     const struct history *h = &b->line.h;
     ns since = wrong_since(b, bar, wrong->from);
     struct text *t = sentence(b);
-    SAY(t, "{:name} was still working as the holder of {:name}[ with token {}] at {:time} ({} by its {} clock).",
-        h->plan->sim, h->lanes[bar->lane].name, bar->of, bar->token, whole_ms(bar->to), reading(h, bar, bar->to),
-        clock_name[clock_of(h, bar)]);
+    SAY(t, "{:name} was still working as the holder of {:name}[ with token {}] at {:time}[? ({} by its {} clock)].",
+        h->plan->sim, h->lanes[bar->lane].name, bar->of, bar->token, whole_ms(bar->to), b->clocks,
+        reading(h, bar, bar->to), clock_name[clock_of(h, bar)]);
     SAY(t, " That was {:duration} after it lost its lease at {:time}.", whole_ms(bar->to - since), whole_ms(since));
 }
 
@@ -274,6 +287,7 @@ void tell_beliefs(struct telling *k)
     k->failed |= b.line.failed || b.in_chain == NULL || told == NULL;
     if (!k->failed) {
         mark_lanes(&b);
+        b.clocks = some_clock_is_wrong(&b.line.h);
         b.until = broke_at(k->x, b.line.h.records);
         tell_all(&b, told);
     }

@@ -3,7 +3,6 @@
  * explain_gates.c - which gates would have stopped it and which would not; of a case that holds, which gate it rests
  * on. A gate that changes nothing is named as such, unless nothing in the file could use it.
  */
-#include "fuzz/explain/gates.h"
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
@@ -79,7 +78,7 @@ static bool is_listed(const struct explanation *x, const struct gate_fact *g)
         return true;
     if (g->gate == GATE_STORE_TOKEN || g->gate == GATE_LASTING_FENCE || g->gate == GATE_MONOTONIC_TOKEN)
         return writes_with_token(x);
-    return p->n_locks + p->n_queues > 0 && gate_could_matter(p, (enum gate)g->gate);
+    return p->n_locks + p->n_queues > 0 && !(x->c->idle >> g->gate & 1);
 }
 
 /* Why the gate that is made for this rule is no cure here; "" if there is nothing to add. */

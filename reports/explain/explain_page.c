@@ -15,11 +15,11 @@ static void add_commands(struct text *t, const struct telling *k)
 {
     if (k->n_commands == 0)
         return;
-    text_add(t, "<h3>" COMMANDS_HEADING "</h3>\n<ol>\n");
+    text_add(t, "<details><summary>" COMMANDS_HEADING "</summary>\n<ol>\n");
     for (uint32_t i = 0; i < k->n; i++)
         if (k->row[i].number != 0)
             SAY(t, "<li><code>{:html}</code></li>\n", &k->row[i].command);
-    text_add(t, "</ol>\n");
+    text_add(t, "</ol>\n</details>\n");
 }
 
 static void add_event(struct text *t, const struct telling *k, const struct told *row)

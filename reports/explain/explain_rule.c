@@ -4,12 +4,16 @@
  */
 #include <string.h>
 
+#include "fuzz/explain/doers.h"
 #include "reports/explain/explain_part.h"
 #include "reports/page/page.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
+#include "scenarios/history/history.h"
+
+#define COLUMNS_TOLD 3 /* of one statement */
 
 static const struct record *record_of(const struct telling *k, uint32_t record)
 {
@@ -47,7 +51,7 @@ static void tell_evidence(struct telling *k, const struct violation *v)
     const struct evidence *e = &k->x->run->evidence[v->invariant - INVARIANTS];
     SAY(add(k), "Line {} expects `{}`.", e->breach.line->line, e->breach.line->text);
     for (const struct found *f = e->found; f < e->found + e->n_found; f++)
-        tell_source(k, f, record_of(k, last_change(&k->x->c->model, f, record_of(k, 1), v->record)));
+        tell_source(k, f, record_of(k, explain_source(k->x->run, f, breaks_at_once(e->breach.line), v->record)));
     for (uint32_t i = explain_open_lock(k->x->run, v, 0); i != 0; i = explain_open_lock(k->x->run, v, i))
         SAY(add(k), "{object} had locked {of} at {at}, and its transaction was still open.", &k->x->c->sim,
             record_of(k, i));
@@ -138,10 +142,9 @@ static void tell_holds(struct telling *k, struct reason *reason)
         page_expects(t, c);
         text_add(t, "`, but that did not happen. ");
     }
-    text_add(t, "The run broke no rule that counts in this case");
+    text_add(t, "The run broke no rule that counts in this case.");
     for (uint32_t i = 0; i < reason->n_notes; i++)
-        SAY(t, ". Note: {}", &reason->note[i]);
-    text_char(t, '.');
+        SAY(add(k), "Note: {}.", &reason->note[i]);
 }
 
 void tell_rule(struct telling *k, struct reason *reason)
@@ -237,10 +240,64 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
         text_add(t, keeps ? "no renewal came" : "nobody renewed it");
 }
 
-static bool moves_clock(uint16_t verb)
+static struct text column_words(const struct telling *k, name_id cell, struct value value)
 {
-    return verb == V_JUMPS || verb == V_DRIFTS || verb == V_SLEWS || verb == V_SUSPENDS;
+    return PHRASE("{} {}", &k->x->c->sim, strrchr(line_name(&k->x->c->sim, cell), '.') + 1, value);
 }
+
+/* The trace does not say what was in the row. */
+static struct text row_seen(const struct telling *k, const struct record *answer)
+{
+    struct text t = {0};
+    struct seen_column seen;
+    for (uint32_t column = 0, n = 0; column < k->x->c->model.columns_max && n < COLUMNS_TOLD; column++)
+        if (explain_seen(k->x->run, answer, column, &seen))
+            SAY(&t, "[?, ]{}", n++ > 0, column_words(k, seen.cell, seen.value));
+    return t;
+}
+
+static struct text columns_set(const struct telling *k, uint32_t statement)
+{
+    struct text t = {0};
+    const struct record *r;
+    for (uint32_t n = 0; (r = record_of(k, statement + 1 + n)) != NULL && r->verb == V_SETS && n <= COLUMNS_TOLD; n++)
+        SAY(&t, "[?, ][?{}|...]", n > 0, n < COLUMNS_TOLD, column_words(k, r->object, field_value(r, SETS_VALUE)));
+    return t;
+}
+
+/* What the line of a table's statement leaves out. */
+static struct text statement_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    if (r->verb == V_CHANGES || r->verb == V_ADDS)
+        return PHRASE("[it sets {}]", columns_set(k, link->record));
+    return PHRASE("[?[by {by}]]", &k->x->c->sim, r, r->verb == V_SETS);
+}
+
+static struct text shown_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct sim_plan *plan = &k->x->c->sim;
+    const struct record *r = record_of(k, link->record);
+    switch (link->shown.shows) {
+    case SHOWS_READ:
+        if (r->verb == V_REFUSES)
+            return PHRASE("{object} finds no such row", plan, r);
+        if (r->tag[ANSWERS_VERSION] != TAG_NONE &&
+            (r->tag[ANSWERS_KEY] != TAG_NONE || r->tag[ANSWERS_MARK] == TAG_NONE))
+            return PHRASE("{object} sees [{value}|no value]", plan, r);
+        return PHRASE("{object} [sees {}|sees {value}|sees token {mark}|reads this]", plan, r, row_seen(k, r));
+    case SHOWS_CHANGE: return PHRASE("{:name} read too early to see this", plan, link->shown.reader);
+    case SHOWS_LAST_STEP:
+        if (r->verb == V_ASKS || r->verb == V_CLAIMS)
+            return PHRASE("{actor} is still waiting in line {}", plan, r, r->line);
+        return PHRASE("the last step of {actor}[?, in line {}]", plan, r, r->line > 0, r->line);
+    case SHOWS_FATAL_ERROR: return PHRASE("nothing handles this error of line {}, so {actor} ends", plan, r, r->line);
+    default: return PHRASE("");
+    }
+}
+
+/* Frees the words. */
+static void add_clause(struct text *t, struct text words) { SAY(t, "[?; ]{}", t->n > 0 && words.n > 0, words); }
 
 static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
 {
@@ -248,7 +305,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
     if (r->verb == V_BREAKS)
         SAY(t, "the rule in line {}", r->line);
     else if (link->why == LINK_CONFLICT && k->x->invariant >= INVARIANTS)
-        text_add(t, "the rule looks at this");
+        SAY(t, "the [?rule|expectation] looks at this", k->x->what == EXPLAINED_RULE);
     else if (link->why == LINK_BROKE)
         text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "the file did not expect this"
                     : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
@@ -261,7 +318,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
     else if (r->verb == V_EXPIRES)
         add_waiting(k, t, link->record);
     else if (link->why == LINK_ABSENCE)
-        text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
+        text_add(t, explain_moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
     if (r->verb < V_RECEIVES && r->line > 0)
         SAY(t, "[?; ]line {}", t->n > 0, r->line);
 }
@@ -275,6 +332,10 @@ void tell_chain(struct telling *k)
             continue;
         struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
         row->record = link->record;
-        add_mark(k, &row->words, link);
+        struct text mark = {0};
+        add_mark(k, &mark, link);
+        add_clause(&row->words, statement_words(k, link));
+        add_clause(&row->words, mark);
+        add_clause(&row->words, shown_words(k, link));
     }
 }

@@ -22,7 +22,7 @@ static void tell(const char *text, const char *case_name, void (*look)(struct te
 {
     static struct diags diags;
     static const struct change none;
-    static const struct options o = {.program = "fencepost"};
+    static const struct options o = {.program = "fencepost", .commands = true};
     struct scenario *s = scenario_parse(text, strlen(text), "why.fence", NULL, 0, &diags);
     const struct outcome_file file = {"why.fence", text, strlen(text), s, 0, false, true, NULL};
     int32_t i = s == NULL || case_name == NULL ? 0 : scenario_case_find(s, case_name);
@@ -63,7 +63,7 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     has(&t, "But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
     has(&t, " 1.003s  w1 pauses for 12s   <- line 25\n");
     has(&t, "10.002s  leader expires w1 token 1   <- nobody renewed it\n");
-    has(&t, "(239.757s to 249.654s by its");
+    has(&t, "w1 believed that it held leader with token 1 from 0.003s to 9.900s.");
     has(&t, "was needed in this run. Without it, nothing");
     has(&t, "fencepost run --fault 25=none --case checked why.fence\n");
     has(&t, "    10s: nothing breaks. [2]\n");
@@ -88,7 +88,7 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     has(&t, "The case holds, because the store refused the late write of w1\n(store-token)");
     has(&t, "It needs store-token. Without it, w1 breaks no-stale-write at 13.005s.");
     has(&t, "This run uses atomic-check, but does not need it. Without it, nothing breaks.");
-    has(&t, "changes nothing: lasting-fence");
+    has(&t, "changes nothing: monotonic-token");
     has(&t, "This run never used these safeguards");
     has(&t, "ledger refuses w1 stale-token token 1   <- stopped here\n");
     text_free(&t);

@@ -33,7 +33,7 @@ paste() {
 }
 
 f1=$library/seeds/f1-paused-leader.fence
-check "the paused leader" 0 explain --case checked "$f1"
+check "the paused leader" 0 explain --commands --case checked "$f1"
 silent
 says 'But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.'
 says 'was needed in this run'
@@ -41,33 +41,35 @@ says 'is 2s shorter, nothing breaks.'
 says 'store-token would have stopped it'
 paste "the paused leader" 5
 check "without --case the first that violates" 0 explain "$f1"
+says_not "$fencepost run"
+says_not '[1]'
 says 'case advisory says'
-check "a case that holds" 0 explain --case fenced "$f1"
+check "a case that holds" 0 explain --commands --case fenced "$f1"
 says 'It needs store-token'
 paste "a case that holds" 3
 cp "$f1" "it's odd.fence"
-check "an odd name" 0 explain --case checked "it's odd.fence"
+check "an odd name" 0 explain --commands --case checked "it's odd.fence"
 paste "an odd name" 5
 cp "$f1" ./-dash.fence
-check "a name that begins with a dash" 0 explain --case checked -- -dash.fence
+check "a name that begins with a dash" 0 explain --commands --case checked -- -dash.fence
 paste "a name that begins with a dash" 5
 for file in "$library"/seeds/f[2-7]*.fence "$library"/seeds/j[2-4]*.fence; do
-    check "$(basename "$file")" 0 explain "$file"
+    check "$(basename "$file")" 0 explain --commands "$file"
     paste "$(basename "$file")" 0
 done
 
-check "of another fault" 0 explain --case checked --fault '25=before w1 writes ledger: pause w1 for 30s' "$f1"
+check "of another fault" 0 explain --commands --case checked --fault '25=before w1 writes ledger: pause w1 for 30s' "$f1"
 says 'pause w1 for 30s) was needed'
 paste "of another fault" 5
-check "with a gate put back it holds" 0 explain --case checked --with store-token "$f1"
+check "with a gate put back it holds" 0 explain --commands --case checked --with store-token "$f1"
 says 'The case says `violates no-stale-write`, but that did not happen.'
 says 'because the store'
-check "without a gate it breaks" 0 explain --case fenced --without store-token "$f1"
+check "without a gate it breaks" 0 explain --commands --case fenced --without store-token "$f1"
 says 'store-token would have stopped it'
 paste "without a gate" 3
 
 sed 's/^lock .*/param ttl = 10s\nlock leader central ttl ttl/; s/^\[.*//; s/^at 13s.*//' "$f1" >param.fence
-check "of another value" 0 explain --case checked --set ttl=8s param.fence
+check "of another value" 0 explain --commands --case checked --set ttl=8s param.fence
 says ' --set ttl=8s '
 paste "of another value" 5
 
@@ -82,7 +84,7 @@ if command -v python3 >/dev/null; then
 fi
 
 "$fencepost" fuzz "$f1" --case checked --rediscover kinds >found.fence 2>/dev/null
-check "what a search found" 0 explain found.fence
+check "what a search found" 0 explain --commands found.fence
 says 'was needed in this run'
 says 'store-token would have stopped it'
 paste "what a search found" 5

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * explain_text.c - an explanation to be read on a screen: parts with headings, sentences in lines of a hundred columns,
- * and at the end the commands that repeat them.
+ * and, with --commands, the commands that repeat them.
  */
 #include "reports/explain/explain.h"
 
@@ -63,9 +63,9 @@ static void add_event(struct text *t, const struct telling *k, const struct told
     text_char(t, '\n');
 }
 
-static void add_sentence(struct text *t, const struct told *row)
+static void add_sentence(struct text *t, const struct told *row, bool numbered)
 {
-    struct text words = PHRASE("{}[? \\[{}\\]]", &row->words, row->number > 0, row->number);
+    struct text words = PHRASE("{}[? \\[{}\\]]", &row->words, numbered && row->number > 0, row->number);
     add_wrapped(t, &words, row->kind == TOLD_TRY ? 4 : 2);
     text_done(t, &words);
 }
@@ -96,9 +96,11 @@ static void add_head(struct text *t, const struct telling *k)
     text_style(t, STYLE_BOLD);
     text_shown(t, k->file->path);
     text_style(t, STYLE_PLAIN);
-    SAY(t, ": {:shown}\ncase {:shown} says `", scenario_title(k->x->scenario), r->c->name);
-    page_expects(t, r->c);
-    SAY(t, "`: {}\n", outcome_as_expected(r));
+    struct text says = {0};
+    if (r->c->violates || outcome_false_always(r) == NULL)
+        page_expects(&says, r->c);
+    SAY(t, ": {:shown}\ncase {:shown}[ says `{}`]: {}\n", scenario_title(k->x->scenario), r->c->name, says,
+        outcome_as_expected(r));
 }
 
 void explain_text(struct text *t, const struct telling *k)
@@ -116,8 +118,9 @@ void explain_text(struct text *t, const struct telling *k)
         if (row->kind == TOLD_EVENT)
             add_event(t, k, row, width);
         else
-            add_sentence(t, row);
+            add_sentence(t, row, k->o->commands);
     }
-    add_commands(t, k);
+    if (k->o->commands)
+        add_commands(t, k);
     t->failed = t->failed || k->failed;
 }

@@ -42,7 +42,7 @@ static bool is_broken(const struct run *r, uint32_t record)
 /* The verdict, with the names of what was broken by it, and what stays undecided. */
 static void foot(struct text *t, const struct outcome_file *f, const struct run *r)
 {
-    SAY(t, "\nverdict {}", verdict_name[r->verdict]);
+    SAY(t, "\nverdict {}[ {}]", verdict_name[outcome_verdict(r)], outcome_always(r));
     for (uint32_t i = 0, n = 0; r->verdict == VERDICT_VIOLATES && i < r->n_violations; i++)
         if (r->role[i] != ROLE_WARNING)
             SAY(t, "[? and] {}", n++ > 0, rule_of(&r->c->model, r->violation[i].invariant)->name);

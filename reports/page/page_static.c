@@ -15,10 +15,11 @@ void page_static_summary(struct text *t, const struct run *r, uint32_t number)
 {
     uint32_t head = outcome_headline(r);
     SAY(t, "<tr><th scope=\"row\"><a href=\"#case{}\">{:html}</a></th>", number, r->c->name);
-    SAY(t, "<td>{:html}</td><td>{}</td>", page_clause(r->c), verdict_name[r->verdict]);
+    SAY(t, "<td>{:html}</td><td>{}</td>", page_clause(r->c), verdict_name[outcome_verdict(r)]);
     SAY(t, "<td[? class=\"bad\"]>{}</td><td>", !r->as_expected, outcome_as_expected(r));
     if (head != NONE32)
         SAY(t, "{:html}", outcome_violation(r, head));
+    SAY(t, "{:html}", outcome_always(r));
     text_add(t, "</td></tr>\n");
 }
 
@@ -113,7 +114,7 @@ void page_static_section(struct text *t, const struct outcome_file *f, const str
                          const struct window *w, uint32_t number)
 {
     const struct run *r = line->h.run;
-    SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[r->verdict],
+    SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[outcome_verdict(r)],
         outcome_as_expected(r));
     SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", page_clause(r->c), sentences(f, r));
     events(t, line, w, number);

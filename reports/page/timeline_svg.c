@@ -393,7 +393,7 @@ void timeline_caption(struct text *t, const struct run *r)
         text_add(&words, "Case ");
         text_add(&words, r->c->name);
         text_add(&words, ": ");
-        text_add(&words, verdict_name[r->verdict]);
+        text_add(&words, verdict_name[outcome_verdict(r)]);
     }
     html_text(t, text_c(&words));
     text_char(t, '.');

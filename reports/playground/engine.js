@@ -91,11 +91,11 @@ const engine = {
 
   /**
    * @param {string} text @param {string} caseName @param {AbortSignal} [signal]
-   * @returns {Promise<{story: string, text: string}>} the first paragraph of `explain`, and all but its shell commands
+   * @returns {Promise<{story: string, text: string}>} the first paragraph of `explain`, and all of it
    */
   async explain(text, caseName, signal) {
     const printed = await engine.threads.aside.run(["explain", "--case", caseName, "-"], text, { signal });
-    const told = printed.split("\nCommands that repeat")[0].replace(/\s+\[\d+\]/g, "").replace(/^-: /m, "");
+    const told = printed.replace(/^-: /m, "");
     return { story: told.split("\n\n")[0].replace(/\s+/g, " "), text: told };
   },
 

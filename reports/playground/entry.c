@@ -10,7 +10,6 @@
  *
  * They keep no state, so one instance can serve many requests. Any other command goes to the program's main().
  */
-#include "fuzz/explain/gates.h"
 #include "reports/cli/front.h"
 #include "reports/page/page.h"
 #include "reports/text/json.h"
@@ -78,7 +77,7 @@ static void add_safeguards(struct text *t, const struct scenario *s, const struc
     uint32_t unsaid = gates_off_by_default(s) | (scenario_language(s) >= 2 ? c->lacks : 0);
     json_open(t, "safeguards", '[');
     for (uint32_t gate = 0; gate < GATES + c->own_gates.n; gate++) {
-        if (!gate_is_built(gate) || !gate_could_matter(&c->model, (enum gate)gate))
+        if (!gate_is_built(gate) || c->idle >> gate & 1)
             continue;
         JSON_BEGIN(t, "name", scenario_gate_name(s, gate), "text", scenario_gate_text(s, gate));
         text_key_bool(t, "on", !(c->model.off_for_some >> gate & 1));
@@ -91,11 +90,11 @@ static void add_safeguards(struct text *t, const struct scenario *s, const struc
 static void add_verdict(struct text *t, const struct outcome_file *f, const struct run *r)
 {
     uint32_t head = r->verdict == VERDICT_VIOLATES ? outcome_headline(r) : NONE32;
-    struct text sentence = {0};
+    struct text sentence = outcome_always(r);
     if (head != NONE32)
         verdict_sentence(&sentence, r, &r->violation[head]);
     outcome_error(&sentence, f, r);
-    JSON_FIELDS(t, "verdict", verdict_name[r->verdict], "sentence", sentence);
+    JSON_FIELDS(t, "verdict", verdict_name[outcome_verdict(r)], "sentence", sentence);
     JSON_FIELDS(t, "rule", head == NONE32 ? "" : scenario_rule_name(f->scenario, r->violation[head].invariant));
 }
 

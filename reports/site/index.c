@@ -93,8 +93,8 @@ static void broken(struct index *x, const struct run *r)
 
 void index_case(struct index *x, const struct run *r)
 {
-    SAY(&x->verdicts, "<li>{:html}: {}", r->c->name, verdict_name[r->verdict]);
-    list_item(&x->words, verdict_name[r->verdict]);
+    SAY(&x->verdicts, "<li>{:html}: {}", r->c->name, verdict_name[outcome_verdict(r)]);
+    list_item(&x->words, verdict_name[outcome_verdict(r)]);
     broken(x, r);
     text_add(&x->verdicts, r->as_expected ? "</li>" : " <b class=\"bad\">NOT as expected</b></li>");
     if (!r->as_expected)
@@ -103,7 +103,7 @@ void index_case(struct index *x, const struct run *r)
         if ((r->c->asked_for | r->c->declined) >> g & 1)
             list_item(&x->gates, gate_name(&r->c->own_gates, g));
     x->its_cases++;
-    x->its_failures += r->verdict != VERDICT_HOLDS;
+    x->its_failures += outcome_verdict(r) != VERDICT_HOLDS;
     x->its_unexpected += !r->as_expected;
 }
 

@@ -104,6 +104,33 @@ static void miss_text(struct text *t, const struct outcome_file *f, const struct
 
 /* --- verdicts -------------------------------------------------------------------------------------- */
 
+const struct miss *outcome_false_always(const struct run *r)
+{
+    const struct miss *first = NULL;
+    for (uint32_t i = 0; i < r->n_misses; i++) {
+        const struct miss *m = &r->misses[i];
+        if (r->c->expectations[m->expectation].when == EXPECT_ALWAYS && (first == NULL || m->at < first->at))
+            first = m;
+    }
+    return first;
+}
+
+enum verdict outcome_verdict(const struct run *r)
+{
+    return r->verdict == VERDICT_HOLDS && outcome_false_always(r) != NULL ? VERDICT_VIOLATES : r->verdict;
+}
+
+struct text outcome_always(const struct run *r)
+{
+    struct text t = {0};
+    if (outcome_verdict(r) == r->verdict)
+        return t;
+    const struct miss *m = outcome_false_always(r);
+    SAY(&t, "the `always` of line {}: ", r->c->expectations[m->expectation].line);
+    outcome_found(&t, r, m);
+    return t;
+}
+
 uint32_t outcome_headline(const struct run *r)
 {
     static const enum role order[] = {ROLE_EXPECTED, ROLE_UNEXPECTED};
@@ -219,7 +246,7 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
     bool bad = !r->as_expected;
     text_add(t, "  ");
     text_pad(t, r->c->name, f->name_width);
-    SAY(t, "  {:<8}  ", verdict_name[r->verdict]);
+    SAY(t, "  {:<8}  ", verdict_name[outcome_verdict(r)]);
     text_style(t, bad ? STYLE_BAD : STYLE_GOOD);
     text_add(t, outcome_as_expected(r));
     text_style(t, STYLE_PLAIN);
@@ -230,6 +257,8 @@ static void case_line(struct text *t, const struct outcome_file *f, const struct
         SAY(t, "  {}", outcome_violation(r, head));
         if (bad && misses > 0 && r->role[head] == ROLE_EXPECTED)
             SAY(t, "; the case predicts that, but {#expectation|expectations} failed", misses);
+    } else if (outcome_verdict(r) != r->verdict) {
+        SAY(t, "  {}", outcome_always(r));
     } else if (bad && misses > 0) {
         SAY(t, "  {#expectation|expectations} failed", misses);
     } else if (r->n_unanswered > 0) {

@@ -42,6 +42,12 @@ struct text outcome_violation(const struct run *r, uint32_t i);
 struct text outcome_prediction(const struct compiled *c, const struct expected_violation *e);
 /* If the command line changed the case, only a failed `always` counts. */
 bool outcome_miss_counts(const struct run *r, const struct miss *m);
+/* The first `always` line outside a rule that was false; NULL: none was. */
+const struct miss *outcome_false_always(const struct run *r);
+/* The verdict that people read. A false `always` line violates, although JSON and the `case` line go by rules alone. */
+enum verdict outcome_verdict(const struct run *r);
+/* "the `always` of line 16: stock/lamp.left was -1 at 4.002s"; empty unless that alone makes the verdict. */
+struct text outcome_always(const struct run *r);
 /* "as expected", "NOT as expected"; of a case that says `until mended` "to fix", "fixed". */
 const char *outcome_as_expected(const struct run *r);
 /* What the run found instead of an expectation, as one sentence: `ledger was "from w2"`. */

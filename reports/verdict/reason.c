@@ -3,10 +3,11 @@
  * reason.c - see reason.h: the gates that a verdict rests on, and its sentence.
  *
  * A gate counts if it refused or stopped something, and the run is another without it. A gate whose absence breaks a
- * rule is named first.
+ * rule is named first, and of those one that keeps data from harm.
  */
 #include "reports/verdict/reason.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "fuzz/explain/needed.h"
@@ -17,6 +18,7 @@
 #include "reports/text/template.h"
 
 #define NAMES_MAX 3 /* in one clause */
+#define RACE_GATES (UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)
 
 /* What a gate did. {who} stands for the nodes that it concerned. */
 static const char *const gate_did[GATES] = {
@@ -53,6 +55,7 @@ struct stops {
     struct stop gate[GATES_MAX];
     struct stop own;   /* by a condition of the file that no gate marks */
     uint32_t decisive; /* gates without which a rule breaks */
+    uint32_t harmful;  /* of these, the ones without which data suffers, or a rule of the file breaks */
     bool faults;
 };
 
@@ -98,57 +101,6 @@ static const struct record *refusal_of(const struct record *first, const struct 
     return NULL;
 }
 
-/* A line of a protocol stands for several statements. */
-static bool made_refusal(const struct model_plan *p, const struct instr *k, const struct record *refusal)
-{
-    bool any_row = k->row == NONE16 && k->job_var == NONE16 && p->statements[k->statement].key == NONE32;
-    return refusal == NULL ||
-           (p->tables[k->table].name == refusal->actor && any_row == (refusal->tag[REFUSES_OF] == TAG_NONE));
-}
-
-/* Whether the WHERE has `COLUMN = VALUE` with a value of the client. */
-static bool asks_for_own(const struct model_plan *p, const struct instr *k)
-{
-    for (uint32_t column = 0; column < p->tables[k->table].columns; column++) {
-        const struct expr_op *x;
-        for (uint32_t cursor = 0; (x = statement_compares(p, k, column, &cursor)) != NULL;)
-            if (x->code == EX_CAPTURE)
-                return true;
-    }
-    return false;
-}
-
-/* Whether another thread had a row of that table locked when it refused. */
-static bool met_a_lock(const struct record *first, const struct record *refusal)
-{
-    for (const struct record *lock = refusal; lock-- > first;) {
-        if (lock->verb != V_LOCKS || lock->actor != refusal->actor || lock->object == refusal->object)
-            continue;
-        const struct record *r = lock;
-        while (r < refusal && (r->object != lock->object || (r->verb != V_APPLIES && r->verb != V_UNDOES)))
-            r++;
-        return r == refusal;
-    }
-    return false;
-}
-
-/* Whether a step only looked for something to do, and there was nothing: a claim, a sweep, or a read of any row. */
-static bool is_idle_poll(const struct model_plan *p, const struct record *first, const struct record *failed)
-{
-    const struct record *refusal = failed->object == p->error_name[ERR_REFUSED] ? refusal_of(first, failed) : NULL;
-    if (refusal == NULL || refusal->tag[REFUSES_OF] != TAG_NONE)
-        return false;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
-        if (k->line != failed->line || k->statement == NONE32 || !made_refusal(p, k, refusal))
-            continue;
-        if (k->mode == LOCKED_SKIP && met_a_lock(first, refusal))
-            return false;
-        if (k->op == OP_GET || statement_claims(p, k) || !asks_for_own(p, k))
-            return true;
-    }
-    return false;
-}
-
 /* Whether a step that failed was a write that its own condition held back. A claim that finds nothing is not, and
  * neither is a sweep: only a condition that uses a value of the client guards against being late. */
 static bool held_back(const struct model_plan *p, const struct record *first, const struct record *r)
@@ -156,7 +108,7 @@ static bool held_back(const struct model_plan *p, const struct record *first, co
     for (uint32_t i = 0; i < p->n_code && r->object == p->error_name[ERR_REFUSED]; i++) {
         const struct instr *k = &p->code[i];
         if (k->line != r->line || k->statement == NONE32 || statement_claims(p, k) ||
-            !made_refusal(p, k, refusal_of(first, r)))
+            !needed_made_refusal(p, k, refusal_of(first, r)))
             continue;
         for (uint32_t op = p->statements[k->statement].where; op != NONE32 && p->exprs[op].code != EX_END; op++)
             if (p->exprs[op].code == EX_CAPTURE)
@@ -202,14 +154,14 @@ static bool is_fault(const struct record *first, const struct record *r)
     return r->verb < V_RECEIVES && r->verb != V_RESTARTS && !(r > first && r[-1].verb == V_EXITS);
 }
 
-static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked)
+static void read_stops(struct stops *out, const struct scenario *s, const struct run *asked, struct poller *threads)
 {
     const struct model_plan *p = &asked->c->model;
     uint32_t n;
     const struct record *first = sim_trace(asked->sim, &n);
     for (const struct record *r = first; r < first + n; r++) {
         out->faults = out->faults || is_fault(first, r);
-        if (r->verb != V_GUARDS && (r->verb != V_FAILED || is_idle_poll(p, first, r)))
+        if (needed_is_poll(threads, p, r) || (r->verb != V_GUARDS && r->verb != V_FAILED))
             continue;
         uint32_t gates = needed_at(s, p, r);
         bool bare = r->verb == V_GUARDS && (uint64_t)r->field[GUARDS_FAILS] == conjunct_bit(C_TOKEN_CARRIED, true);
@@ -238,6 +190,9 @@ static void try_without(struct reason *out, struct stops *stops, const struct sc
     out->failed = out->failed || diags.no_memory || (c != NULL && again == NULL);
     if (again != NULL && again->verdict == VERDICT_VIOLATES)
         stops->decisive |= bit;
+    for (uint32_t i = 0; again != NULL && stops->decisive & bit && i < again->n_violations; i++)
+        if (rule_of(&c->model, again->violation[i].invariant)->kind == INV_HARM)
+            stops->harmful |= bit;
     if (stops->decisive & bit || (stops->gate[gate].did != NULL && (again == NULL || again->digest != r->digest)))
         out->gates |= bit;
     run_free(again);
@@ -251,11 +206,13 @@ static void find_stops(struct reason *out, struct stops *stops, const struct sce
     (void)sim_trace(r->sim, &n);
     roomy.sim.limits.records = (uint32_t)(r->events > UINT32_MAX / 16 ? n : n + 4 * r->events + SHORT_TRACE);
     struct run *asked = run_for_trace(&roomy, SIM_ASIDES, r->events);
-    out->failed = out->failed || asked == NULL;
-    if (asked != NULL) {
-        read_stops(stops, s, asked);
+    struct poller *threads = calloc(r->model.n_clients + 1, sizeof *threads);
+    out->failed = out->failed || asked == NULL || threads == NULL;
+    if (asked != NULL && threads != NULL) {
+        read_stops(stops, s, asked, threads);
         reason_note_check(out, asked);
     }
+    free(threads);
     run_free(asked);
 }
 
@@ -299,7 +256,9 @@ struct text reason_gate_names(const struct scenario *s, uint32_t gates)
 static void add_gates(struct text *t, const struct scenario *s, const struct sim_plan *plan, const struct stops *stops,
                       uint32_t gates)
 {
-    uint32_t lead = leading_gate(stops->decisive != 0 ? stops->decisive : gates);
+    uint32_t lead = leading_gate(stops->harmful & ~RACE_GATES ? stops->harmful
+                                 : stops->decisive            ? stops->decisive
+                                                              : gates);
     text_add(t, ", because ");
     if (lead >= GATES && stops->decisive != 0)
         text_shown(t, scenario_gate_text(s, lead));
@@ -313,7 +272,7 @@ static void write_sentence(struct reason *out, const struct stops *stops, const 
 {
     struct text *t = &out->sentence;
     text_add(t, "holds");
-    bool races_only = (out->gates & ~(UINT32_C(1) << GATE_ATOMIC_CHECK | UINT32_C(1) << GATE_ATOMIC_CLAIM)) == 0;
+    bool races_only = (out->gates & ~RACE_GATES) == 0;
     if (out->gates != 0 && !(races_only && stops->own.did != NULL)) {
         add_gates(t, f->scenario, &r->c->sim, stops, out->gates);
     } else if (stops->own.did != NULL) {
@@ -340,17 +299,19 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
     if (r->verdict == VERDICT_ERROR)
         return;
     reason_read_trace(out, r);
-    if (r->verdict == VERDICT_HOLDS || reason_checks_are_off(&r->model))
+    bool holds = outcome_verdict(r) == VERDICT_HOLDS;
+    if (holds || reason_checks_are_off(&r->model))
         find_stops(out, &stops, f->scenario, r);
-    if (r->verdict != VERDICT_HOLDS)
+    if (!holds) {
+        reason_note_dead(out, r, false);
         return;
+    }
     try_gates(out, &stops, f->scenario, r);
     /* Where a safeguard acted, it is no news that somebody was stopped, or still waits at `until`. */
     bool unexplained = out->gates == 0 && stops.own.did == NULL;
     if (unexplained || r->end == END_IDLE)
         reason_note_waiting(out, r);
-    if (unexplained && !out->stopped_early)
-        reason_note_dead(out, r);
+    reason_note_dead(out, r, unexplained && !out->stopped_early);
     reason_note_unjudged(out, r);
     reason_note_lacking(out, f->scenario, r);
     reason_note_harm(out, r);

@@ -43,7 +43,8 @@ void reason_note_harm(struct reason *out, const struct run *r);
 /* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
 void reason_add_note(struct reason *out, struct text words); /* frees the words; without room it is left out */
 void reason_note_waiting(struct reason *out, const struct run *r);
-void reason_note_dead(struct reason *out, const struct run *r);
+/* Programs that an error ended: all, or those that could have done what a rule or an expectation missed. */
+void reason_note_dead(struct reason *out, const struct run *r, bool all);
 void reason_note_unjudged(struct reason *out, const struct run *r);
 bool reason_checks_are_off(const struct model_plan *p);              /* it has a `check`, but no lease-check */
 void reason_note_check(struct reason *out, const struct run *asked); /* a run with asides */

@@ -3,6 +3,7 @@
  * reason_doubts.c - notes on what a run left undone: programs that still wait or have died, rules that were never
  * judged, and a `check` that was switched off.
  */
+#include "fuzz/explain/doers.h"
 #include "model/world/gate.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -17,11 +18,6 @@ void reason_add_note(struct reason *out, struct text words)
         text_done(&out->sentence, &words);
 }
 
-static name_id thread_name(const struct model_plan *p, uint32_t client)
-{
-    return p->sim->threads[p->clients[client].thread].name;
-}
-
 /* A worker is meant to wait at an empty queue, and no-lost-job judges a job that it should have got. */
 void reason_note_waiting(struct reason *out, const struct run *r)
 {
@@ -31,37 +27,35 @@ void reason_note_waiting(struct reason *out, const struct run *r)
     for (uint32_t i = 0; i < p->n_clients; i++) {
         const struct instr *k = query_waits_at(r->sim, (uint16_t)i);
         if (k != NULL && k->op != OP_CLAIM && n++ < PROGRAMS_TOLD)
-            SAY(&who, "[?, ]{:name}[? was still waiting] in line {}", p->sim, n > 1, thread_name(p, i), n == 1,
-                k->line);
+            SAY(&who, "[?, ]{:name}[? was still waiting] in line {}", p->sim, n > 1, doer_name(p, i), n == 1, k->line);
     }
     if (n > 0)
         reason_add_note(out, PHRASE("when the run ended at {:time}, {}[?, and {} more]", r->end_ns, who,
                                     n > PROGRAMS_TOLD, n - PROGRAMS_TOLD));
 }
 
-/* The failure that ended a program. NULL: it ended in another way, or not at all. */
-static const struct record *fatal_error(const struct run *r, uint32_t client)
+/* Whether the end of this program can have led to the first thing that broke. Anybody can hold up a deadline. */
+static bool came_before(const struct run *r, uint32_t client, const struct record *error)
 {
-    const struct instr *k = query_died_at(r->sim, (uint16_t)client);
-    uint32_t n;
-    const struct record *records = sim_trace(r->sim, &n);
-    bool ended = false;
-    while (k != NULL && n > 0) {
-        const struct record *e = &records[--n];
-        if (e->actor != thread_name(&r->model, client))
-            continue;
-        if (e->verb == V_FAILED)
-            return ended && e->line == k->line ? e : NULL;
-        ended = ended || e->verb == V_ENDS;
+    uint32_t n, head = outcome_headline(r);
+    const struct record *first = sim_trace(r->sim, &n);
+    if (head != NONE32) {
+        const struct violation *v = &r->violation[head];
+        bool waited = v->invariant >= INVARIANTS && r->evidence[v->invariant - INVARIANTS].breach.since >= 0;
+        return error < first + v->record && (waited || doer_of_rule(r, v, client));
     }
-    return NULL;
+    for (uint32_t i = 0; i < r->n_misses; i++)
+        if (outcome_miss_counts(r, &r->misses[i]) && error->at <= r->misses[i].at &&
+            doer_of_miss(r, &r->misses[i], client))
+            return true;
+    return false;
 }
 
-void reason_note_dead(struct reason *out, const struct run *r)
+void reason_note_dead(struct reason *out, const struct run *r, bool all)
 {
     for (uint32_t i = 0, n = 0; i < r->model.n_clients && n < PROGRAMS_TOLD; i++) {
-        const struct record *e = fatal_error(r, i);
-        if (e == NULL)
+        const struct record *e = doer_fatal_error(r, i);
+        if (e == NULL || !(all || came_before(r, i, e)))
             continue;
         reason_add_note(out,
                         PHRASE("{actor} ended at {at}, because line {} failed with `{object}` and nothing handled that",

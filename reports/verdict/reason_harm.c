@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
- * reason_harm.c - notes on harm that breaks no rule: a job that was given up, a job that waited long for a dead worker,
- * and a side effect that only its key kept from happening twice. Each is told of the first job or effect that it hit.
+ * reason_harm.c - notes on harm that breaks no rule: a job that was given up, a long wait for a job or a lock whose
+ * holder was gone, and a side effect that only its key kept from happening twice. Only the first of each is told.
  */
+#include "fuzz/explain/doers.h"
 #include "model/judge/invariant.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 
-#define LONG_WAIT (3600 * NS_PER_S)
+#define MINUTE (60 * NS_PER_S)
+#define LONG_WAIT (60 * MINUTE)     /* of a job */
+#define LONG_LOCK_WAIT (5 * MINUTE) /* of a thread */
 
 struct trace {
     const struct model_plan *p;
@@ -21,6 +24,8 @@ struct fate {
     const struct record *given_up;
     const struct record *stranded; /* a crash after which it waited long */
     ns waited;
+    const struct record *sign, *silent; /* the latest grant or renewal; one that the next attempt followed much later */
+    ns silence;
     bool had_effect;
 };
 
@@ -74,6 +79,13 @@ static struct fate fate_of(const struct trace *t, uint16_t job, ns end)
         uint32_t of = judge_of_field[r->verb];
         if (of == 0 || !names_job(t->p, r, of - 1, job) || r->verb == V_REFUSES)
             continue;
+        if (r->verb == V_GRANTS && f.sign != NULL && f.silent == NULL && r->at - f.sign->at >= LONG_WAIT) {
+            f.silent = f.sign;
+            f.silence = r->at - f.sign->at;
+        }
+        bool ends_attempt = r->verb == V_FINISHES || (r->verb == V_RETURNS && r->tag[RETURNS_BY] == TAG_NONE &&
+                                                      r->field[RETURNS_WHY] != t->p->why_expired);
+        f.sign = r->verb == V_GRANTS || r->verb == V_EXTENDS ? r : ends_attempt ? NULL : f.sign;
         if (r->verb == V_GRANTS || r->verb == V_FINISHES || r->verb == V_DEAD_LETTERS || r->verb == V_REWRITES) {
             f.given_up = is_given_up(t, r, job, &f) ? r : NULL;
             wait_ends(&f, r->at);
@@ -104,10 +116,75 @@ static void note_jobs(struct reason *out, const struct trace *t, ns end)
             told_stranded = true;
             reason_add_note(out, PHRASE("{:name} waited for {:duration} after its worker {actor} crashed at {at}; "
                                         "no built-in rule limits that time",
-                                        t->p->sim, f.stranded, resource_name(t->p, job),
-                                        f.waited / (60 * NS_PER_S) * 60 * NS_PER_S));
+                                        t->p->sim, f.stranded, resource_name(t->p, job), f.waited / MINUTE * MINUTE));
+        } else if (f.silent != NULL && !told_stranded) {
+            told_stranded = true;
+            reason_add_note(out,
+                            PHRASE("{:name} waited for {:duration} after the last sign of its worker {object} at {at}; "
+                                   "no built-in rule limits that time",
+                                   t->p->sim, f.silent, resource_name(t->p, job), f.silence / MINUTE * MINUTE));
         }
     }
+}
+
+/* The lock or row for which this record makes the thread wait; NONE16: it does not. */
+static name_id waits_for(const struct trace *t, const struct record *r, name_id thread)
+{
+    if (r->verb == V_BLOCKS && r->object == thread)
+        return r->tag[BLOCKS_OF] == TAG_NAME ? (name_id)r->field[BLOCKS_OF] : r->actor;
+    bool asks = r->verb == V_ASKS && r->actor == thread;
+    bool refused = r->verb == V_REFUSES && r->object == thread && r->tag[REFUSES_OF] == TAG_NAME;
+    for (uint32_t i = 0; (asks || refused) && i < n_resources(t->p); i++)
+        if (!is_job(t->p, (uint16_t)i) && !is_queue_row(t->p, (uint16_t)i) &&
+            resource_name(t->p, i) == (asks ? r->object : r->field[REFUSES_OF]))
+            return resource_name(t->p, i);
+    return NONE16;
+}
+
+static bool ends_wait(const struct trace *t, const struct record *r, const struct record *since, name_id thread,
+                      name_id lock)
+{
+    if (since->verb == V_BLOCKS)
+        return r->actor == thread && r->verb == V_HEARS && r->field[HEARS_VALUE] != t->p->what[WHAT_QUEUED];
+    if (r->verb == V_GRANTS)
+        return r->object == thread && r->tag[GRANTS_OF] == TAG_NAME && r->field[GRANTS_OF] == lock;
+    return r->verb == V_ACQUIRES && r->actor == thread && r->object == lock;
+}
+
+/* A holder that releases the lock or commits was there until then, and whoever waited for it lost no time. */
+static bool hands_over(const struct record *r, const struct record *since, name_id lock)
+{
+    if (since->verb == V_BLOCKS)
+        return r->verb == V_APPLIES && r->object == since->field[BLOCKS_BEHIND];
+    return r->verb == V_FREES && (r->tag[FREES_OF] == TAG_NAME ? r->field[FREES_OF] : r->actor) == lock;
+}
+
+/* False: the thread had no such wait. */
+static bool note_wait(struct reason *out, const struct trace *t, name_id thread)
+{
+    const struct record *since = NULL;
+    name_id lock = NONE16;
+    ns handed = 0;
+    for (const struct record *r = t->first; r < t->end; r++) {
+        if (since == NULL) {
+            lock = waits_for(t, r, thread);
+            since = lock != NONE16 ? r : NULL;
+            handed = r->at;
+        } else if (hands_over(r, since, lock)) {
+            handed = r->at;
+        } else if (r->actor == thread && (r->verb == V_CRASHES || r->verb == V_PAUSES || r->verb == V_WORKS)) {
+            since = NULL;
+        } else if (ends_wait(t, r, since, thread, lock)) {
+            if (r->at - handed >= LONG_LOCK_WAIT) {
+                reason_add_note(out, PHRASE("{:name} waited {:duration} for {:name}, from {at} to {b.at}; "
+                                            "no built-in rule limits that time",
+                                            t->p->sim, since, r, thread, (r->at - since->at) / MINUTE * MINUTE, lock));
+                return true;
+            }
+            since = NULL;
+        }
+    }
+    return false;
 }
 
 static void note_repeat(struct reason *out, const struct trace *t)
@@ -127,5 +204,8 @@ void reason_note_harm(struct reason *out, const struct run *r)
     struct trace t = {.p = &r->c->model, .first = sim_trace(r->sim, &n)};
     t.end = t.first + n;
     note_jobs(out, &t, r->end_ns);
+    for (uint32_t i = 0; i < t.p->n_clients && r->end_ns >= LONG_LOCK_WAIT; i++)
+        if (note_wait(out, &t, doer_name(t.p, i)))
+            break;
     note_repeat(out, &t);
 }

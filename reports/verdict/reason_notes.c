@@ -362,7 +362,7 @@ static void read_all(struct reading *k)
         read_record(k, &k->records[i]);
     for (uint32_t i = 0; i < k->p->n_clients; i++)
         thread_ends(k, i, k->r->end_ns);
-    bool holds = k->r->verdict == VERDICT_HOLDS; /* then the first overlap is part of the sentence */
+    bool holds = outcome_verdict(k->r) == VERDICT_HOLDS; /* then the first overlap is part of the sentence */
     for (uint32_t i = holds; i < k->out->n_overlaps && i < OVERLAPS_TOLD; i++)
         reason_add_overlap(new_note(k), k->r, &k->out->overlap[i]);
     note_nothing_written(k);

@@ -61,12 +61,12 @@ write_writers
 check "a file that lacks it" 2 run --without compare writers.fence
 complains "writers.fence has no 'safeguard' line for it"
 
-check "explain a failure" 0 explain sales.fence
+check "explain a failure" 0 explain --commands sales.fence
 says "compare would have stopped it: a write <compares> first."
 says "run --with compare --case bare"
-check "explain a pair" 0 explain sales.fence:fixed
+check "explain a pair" 0 explain --commands sales.fence:fixed
 says "run --without start-a-little-later --without compare --case fixed"
-check "explain with an option" 0 explain --without compare sales.fence:fixed
+check "explain with an option" 0 explain --commands --without compare sales.fence:fixed
 says "It needs start-a-little-later."
 says "run --without start-a-little-later --without compare --case fixed"
 check "diff" 1 diff --case racing --without compare sales.fence

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * doers.c - see doers.h. "Could have" is read from the program's text: it has such a step, whether or not it got there.
+ */
+#include "fuzz/explain/doers.h"
+
+uint16_t doer_named(const struct model_plan *p, name_id thread)
+{
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (doer_name(p, i) == thread)
+            return (uint16_t)i;
+    return NONE16;
+}
+
+/* --- one step ------------------------------------------------------------------------------------------ */
+
+static bool changes_table(const struct instr *k, uint32_t table)
+{
+    return (k->op == OP_UPDATE || k->op == OP_INSERT || k->op == OP_ERASE) && k->table == table;
+}
+
+static bool changes_cell(const struct model_plan *p, const struct instr *k, uint32_t cell)
+{
+    uint32_t row = p->n_rows - 1;
+    while (cell_at(p, row, 0) > cell)
+        row--;
+    return changes_table(k, p->rows[row].table) && (k->row == NONE16 || k->row == row);
+}
+
+static bool changes_register(const struct model_plan *p, const struct instr *k, uint32_t reg)
+{
+    if (k->op != OP_WRITE && k->op != OP_DELETE)
+        return false;
+    return k->name_expr == NONE32 ? k->reg == reg : k->store == p->registers[reg].store;
+}
+
+static bool asks_service(const struct model_plan *p, const struct instr *k, name_id service)
+{
+    if (k->op == OP_WRITE || k->op == OP_DELETE)
+        return p->stores[k->name_expr == NONE32 ? p->registers[k->reg].store : k->store].name == service;
+    if (k->op == OP_ACQUIRE)
+        return resource_name(p, k->lock) == service;
+    if (k->op == OP_CLAIM)
+        return p->queues[k->queue].name == service;
+    return k->statement != NONE32 && k->op != OP_GET && p->tables[k->table].name == service;
+}
+
+static bool makes_event(const struct model_plan *p, uint32_t client, const struct instr *k, const struct pattern *event)
+{
+    uint16_t named = doer_named(p, event->actor);
+    named = named != NONE16 ? named : doer_named(p, event->object);
+    if (named != NONE16)
+        return named == client;
+    if (event->verb != V_EFFECTS)
+        return event->actor == NONE16 || asks_service(p, k, event->actor);
+    return k->op == OP_EFFECT &&
+           (event->n_fields == 0 || event->which[0] != EFFECTS_VALUE || event->value[0] == k->text);
+}
+
+static bool makes_fact(const struct model_plan *p, uint32_t client, const struct instr *k, const struct found *found)
+{
+    const struct fact *f = &p->facts[p->exprs[found->op].arg];
+    if (f->kind == FACT_EFFECTS)
+        return k->op == OP_EFFECT && k->text == f->pattern.value[0];
+    return f->kind == FACT_EVENT && found->value.v == 0 && makes_event(p, client, k, &f->pattern);
+}
+
+static bool changes_found(const struct model_plan *p, uint32_t client, const struct instr *k, const struct found *found)
+{
+    const struct expr_op *op = &p->exprs[found->op];
+    switch (op->code) {
+    case EX_REGISTER: return changes_register(p, k, op->arg);
+    case EX_CELL: return changes_cell(p, k, op->arg);
+    case EX_SCAN: return changes_table(k, op->arg);
+    case EX_JOB: return k->op == OP_CLAIM;
+    case EX_HOLDS:
+    case EX_BELIEVES: return p->sim->processes[op->imm].name == doer_name(p, client);
+    case EX_FACT: return makes_fact(p, client, k, found);
+    default: return false;
+    }
+}
+
+/* --- a program ----------------------------------------------------------------------------------------- */
+
+static uint32_t code_end(const struct model_plan *p, uint32_t client)
+{
+    return p->clients[client].keeps_for == NONE16 ? program_end(p, client) : 0;
+}
+
+static bool changes_any(const struct model_plan *p, uint32_t client, const struct found *found, uint32_t n)
+{
+    for (uint32_t pc = p->clients[client].code, end = code_end(p, client); pc < end; pc++)
+        for (uint32_t i = 0; i < n; i++)
+            if (changes_found(p, client, &p->code[pc], &found[i]))
+                return true;
+    return false;
+}
+
+/* Who had the lock or job last, and so could have given it back. NONE16: nobody had it. */
+static name_id last_holder(const struct run *r, const struct violation *v)
+{
+    uint32_t n;
+    const struct record *first = sim_trace(r->sim, &n);
+    for (const struct record *e = first + v->record; e-- > first;)
+        if (e->verb == V_GRANTS && (e->tag[GRANTS_OF] == TAG_NONE ? e->actor : e->field[GRANTS_OF]) == v->resource)
+            return e->object;
+    return NONE16;
+}
+
+bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t client)
+{
+    const struct model_plan *p = &r->c->model;
+    if (v->invariant == INV_NO_LOST_JOB || v->invariant == INV_NO_LOCK_FOREVER || v->invariant == INV_PROGRESS)
+        return last_holder(r, v) == doer_name(p, client);
+    if (v->invariant < INVARIANTS)
+        return false;
+    const struct evidence *e = &r->evidence[v->invariant - INVARIANTS];
+    return !breaks_at_once(e->breach.line) && changes_any(p, client, e->found, e->n_found);
+}
+
+bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client)
+{
+    const struct model_plan *p = &r->c->model;
+    const struct expectation *e = &r->c->expectations[m->expectation];
+    if (m->why == MISS_FALSE)
+        return e->when != EXPECT_ALWAYS && changes_any(p, client, m->found, m->n_found);
+    for (uint32_t pc = p->clients[client].code, end = code_end(p, client); pc < end; pc++) {
+        const struct instr *k = &p->code[pc];
+        if (m->why == MISS_NO_EVENT && makes_event(p, client, k, &e->pattern))
+            return true;
+        if (m->why == MISS_EFFECT && k->op == OP_EFFECT && k->text == e->text)
+            return true;
+    }
+    return false;
+}
+
+const struct record *doer_fatal_error(const struct run *r, uint32_t client)
+{
+    const struct instr *k = query_died_at(r->sim, (uint16_t)client);
+    uint32_t n;
+    const struct record *records = sim_trace(r->sim, &n);
+    bool ended = false;
+    while (k != NULL && n > 0) {
+        const struct record *e = &records[--n];
+        if (e->actor != doer_name(&r->model, client))
+            continue;
+        if (e->verb == V_FAILED)
+            return ended && e->line == k->line ? e : NULL;
+        ended = ended || e->verb == V_ENDS;
+    }
+    return NULL;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * doers.h - when something did not happen: which threads could have done it, and what ended a thread.
+ */
+#ifndef FENCEPOST_FUZZ_DOERS_H
+#define FENCEPOST_FUZZ_DOERS_H
+
+#include "model/plan/own_line.h"
+#include "scenarios/runner/run.h"
+
+static inline name_id doer_name(const struct model_plan *p, uint32_t client)
+{
+    return p->sim->threads[p->clients[client].thread].name;
+}
+/* The client whose thread has this name; NONE16: there is none. */
+uint16_t doer_named(const struct model_plan *p, name_id thread);
+
+/* Whether the line breaks in the very event that makes it false. */
+static inline bool breaks_at_once(const struct own_line *l) { return l->when == OWN_ALWAYS && l->within == 0; }
+
+/* Whether the rule waited for something that this client has a step for. False if it broke by what did happen. */
+bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t client);
+/* The same for an expectation that failed. */
+bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client);
+
+/* The failure that nothing handled, and that ended a program. NULL: it ended in another way, or not at all. */
+const struct record *doer_fatal_error(const struct run *r, uint32_t client);
+
+#endif

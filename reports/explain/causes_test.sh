@@ -1,0 +1,44 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# causes_test.sh: explanations name the step that decided. In causes.txt, "# run, explain: TEXT" means that these commands
+# print TEXT, and "# never: TEXT" that neither `run` nor `explain` does. Line breaks and runs of blanks count as one blank.
+. sim/tests/outside.sh
+
+awk '/^==> / { close(file); file = $2 ".fence"; next } file { print >file }' "$tree/reports/explain/causes.txt"
+
+# The scenario comes on standard input, so that its name is in no answer.
+ask() { "$fencepost" "$1" - <"$file" 2>err | tr -s ' \n' '  ' >out; }
+
+for file in *.fence; do
+    sed -n 's/^# //p' "$file" >wanted
+    while IFS= read -r line; do
+        commands=${line%%: *} judge=says
+        [ "$commands" != never ] || commands="run explain" judge=says_not
+        for command in $commands; do
+            name="${command%,} $file"
+            ask "${command%,}"
+            $judge "${line#*: }"
+        done
+    done <wanted
+done
+
+check "the page of a false always" 1 report -o . an-unmet-always-is-not-holds.fence
+holds an-unmet-always-is-not-holds.html "<h2>today: violates, NOT as expected</h2>"
+holds an-unmet-always-is-not-holds.html '"verdict":"violates"'
+holds_not an-unmet-always-is-not-holds.html "holds, because"
+check "JSON goes by the rules alone" 1 run --json an-unmet-always-is-not-holds.fence
+says '"verdict":"holds","as_expected":false'
+
+sed 's/solid-queue/graphile/' an-idle-poll-is-not-the-reason.fence >sweeper.fence
+check "a search does not count the idle rounds of a sweeper" 0 fuzz -j 1 -n 50 --json sweeper.fence
+says '"needed":{"samples":50'
+says_not '"verdict-token":'
+
+check "gates leaves out what guards nothing" 0 gates -j 1 -n 10 --faults 0 the-end-of-a-loop-is-not-the-reason.fence
+says atomic-check
+says_not heartbeat-token
+check "but JSON has its row" 0 gates -j 1 -n 10 --faults 0 --json the-end-of-a-loop-is-not-the-reason.fence
+says '{"gate":"heartbeat-token","verdict":"not needed"'
+
+conclude
