@@ -256,7 +256,7 @@ static void own_faults(struct design *d)
 {
     struct check_cell *cell = &d->cell[ROW_OWN_FAULTS], worst = {.kind = CELL_ABSENT};
     for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
-        struct replayed x;
+        struct cell_run x;
         if (!(d->cases >> i & 1))
             continue;
         *cell = (struct check_cell){.kind = CELL_SAFE, .own_case = i};
@@ -276,7 +276,7 @@ static void own_faults(struct design *d)
                                         : "");
         cell->faults = x.c == NULL ? 1 : x.c->sim.n_faults;
         worst = cell->faults > 0 && cell->kind > worst.kind ? *cell : worst;
-        replayed_free(&x);
+        cell_run_free(&x);
     }
     *cell = worst;
 }

@@ -118,7 +118,7 @@ bool design_has_subject(const struct design *d);
 enum finding_kind design_worst(const struct design *d);
 
 /* A design with the faults of a cell, after its run. */
-struct replayed {
+struct cell_run {
     struct scenario *scenario;
     struct compiled *c;
     struct run *r;   /* NULL: these faults do not fit the design */
@@ -126,8 +126,8 @@ struct replayed {
     uint32_t lesser; /* the same for two holders */
     bool always_false, fails;
 };
-void design_replay(const struct design *d, const struct check_cell *cell, struct replayed *out);
-void replayed_free(struct replayed *r);
+void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out);
+void cell_run_free(struct cell_run *r);
 
 /* Fills the cells of these designs, row after row. */
 void check_table(struct design *designs, uint32_t n);

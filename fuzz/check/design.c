@@ -106,7 +106,7 @@ bool is_worker(const struct model_plan *p, uint32_t process)
     return false;
 }
 
-static void judge(const struct design *d, const struct check_cell *cell, struct replayed *out)
+static void judge(const struct design *d, const struct check_cell *cell, struct cell_run *out)
 {
     const struct run *r = out->r;
     uint64_t harms = design_harms(d, out->c), lesser = design_lesser(d, out->c);
@@ -122,11 +122,11 @@ static void judge(const struct design *d, const struct check_cell *cell, struct 
     out->fails = r->end == END_FAILED;
 }
 
-void design_replay(const struct design *d, const struct check_cell *cell, struct replayed *out)
+void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out)
 {
     static struct diags diags;
     const char *lines[CELL_LINES];
-    *out = (struct replayed){.harm = NONE32, .lesser = NONE32};
+    *out = (struct cell_run){.harm = NONE32, .lesser = NONE32};
     for (uint32_t i = 0; i < cell->n_lines; i++)
         lines[i] = cell->line[i];
     bool own = cell == &d->cell[ROW_OWN_FAULTS];
@@ -139,7 +139,7 @@ void design_replay(const struct design *d, const struct check_cell *cell, struct
         judge(d, cell, out);
 }
 
-void replayed_free(struct replayed *r)
+void cell_run_free(struct cell_run *r)
 {
     run_free(r->r);
     compiled_free(r->c);

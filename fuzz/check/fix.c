@@ -51,8 +51,8 @@ static bool apply(const struct search_for_fix *x, struct fix fix, const char *cl
     out->text = design_with_fix(x->d->written, x->d->case_index, x->c, fix, claim, &out->told, &out->length);
     if (out->text == NULL || out->told.applied != fix.edits)
         return false;
-    out->scenario = scenario_parse_using(out->text, out->length, o->file, o->settings, o->n_settings, file_read_used,
-                                         &diags);
+    out->scenario = scenario_parse_loosely(out->text, out->length, o->file, o->settings, o->n_settings, file_read_used,
+                                           &diags);
     return out->scenario != NULL &&
            design_open(&out->design, o, out->scenario, (uint32_t)scenario_case_find(out->scenario, out->told.case_name),
                        &diags);
@@ -80,12 +80,19 @@ static void score(struct search_for_fix *x, struct set *set, uint32_t most, stru
         return;
     set->done = !apply(x, set->fix, "holds", scratch);
     for (; !set->done && set->left <= most && set->played < x->n_harms; set->played++) {
-        struct replayed run;
+        struct cell_run run;
         design_replay(&scratch->design, &x->harm[set->played], &run);
         set->left += run.harm != NONE32 || run.always_false || run.fails;
-        replayed_free(&run);
+        cell_run_free(&run);
     }
     found_fix_free(scratch);
+}
+
+/* A worker's own check cannot stop a write that is on its way. It may pass the table only because the worker then never
+ * writes, so it comes after all pairs of other edits. */
+static uint32_t size_of(struct fix part)
+{
+    return part.gates & (UINT32_C(1) << GATE_LEASE_CHECK | UINT32_C(1) << GATE_STOP_ON_LOSS) ? 3 : 1;
 }
 
 static void add_set(struct search_for_fix *x, struct fix a, struct fix b, uint32_t size)
@@ -118,13 +125,13 @@ static void find_parts(struct search_for_fix *x, struct found_fix *scratch)
         if (lacking >> gate & 1)
             add_part(x, (struct fix){0, UINT32_C(1) << gate}, scratch);
     for (uint32_t i = 0; i < x->n_parts; i++)
-        add_set(x, x->part[i], x->part[i], 1);
+        add_set(x, x->part[i], x->part[i], size_of(x->part[i]));
 }
 
 static void extend(struct search_for_fix *x, struct set set)
 {
     for (uint32_t i = 0; i < x->n_parts; i++)
-        add_set(x, set.fix, x->part[i], set.size + 1);
+        add_set(x, set.fix, x->part[i], set.size + size_of(x->part[i]));
 }
 
 static bool is_better(const struct set *a, const struct set *b)

@@ -38,6 +38,10 @@ says 'no single fault that the `may` lines allow does harm'
 sed -n 's/^See it: fencepost explain//p' out >command
 eval "check 'the command that it prints shows the failure' 1 run $(cat command)"
 says 'no-lost-update'
+eval "check 'explain gives the same fix, and no other advice' 0 explain $(cat command)"
+says 'write db n + 10 if unchanged    (line 10)'
+says_not 'would have stopped'
+says_not 'avoids it'
 check "the file with the fix runs" 0 run fixed.fence
 holds fixed.fence '[fixed] if unchanged'
 check "its new case is safe" 0 check fixed.fence --case fixed
@@ -47,6 +51,11 @@ begins 'NOT SAFE: one pause of a worker can make two holders.'
 cp fixed.fence before.fence
 check "--fix writes over no file" 2 check balance.fence --fix fixed.fence
 same fixed.fence before.fence
+
+check "a worker's own check is not offered where a token cures" 0 check "$tree/scenarios/start/redis-lock.fence" --case today
+says 'with store-token'
+says 'with durable-grant'
+says_not 'lease-check'
 
 check "one process" 1 check balance.fence -j 1 --json
 mv out one.json

@@ -146,7 +146,7 @@ enum row design_worst_row(const struct design *d)
 
 struct text cell_story(const struct checked *k, const struct design *d, enum row row)
 {
-    struct replayed x;
+    struct cell_run x;
     struct text t = {0};
     design_replay(d, &d->cell[row], &x);
     uint32_t broken = d->cell[row].kind == CELL_HARM ? x.harm : x.lesser;
@@ -161,7 +161,7 @@ struct text cell_story(const struct checked *k, const struct design *d, enum row
         SAY(&t, "line {} is false: ", e->line);
         outcome_found(&t, x.r, &x.r->misses[i]);
     }
-    replayed_free(&x);
+    cell_run_free(&x);
     return t;
 }
 

@@ -6,9 +6,11 @@
 #define FENCEPOST_REPORTS_CHECKED_H
 
 #include "fuzz/check/check.h"
+#include "fuzz/exhaust/explore.h"
 #include "reports/cli/front.h"
 
 #define DESIGNS_MAX 12
+#define CELL_WORK (EXPLORE_WORK / 8)
 
 struct checked {
     const struct options *o;
@@ -45,7 +47,11 @@ struct text fix_outcome(const struct checked *k); /* what is left with the fix *
 int design_status(const struct checked *k, uint32_t i);
 int checked_status(const struct checked *k);
 
-/* One file each. */
+/* advice.c: the fix of one case, for `explain`. */
+void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index);
+
+/* checked_text.c and checked_data.c */
+void checked_fix_text(struct text *t, const struct checked *k);
 void checked_table_text(struct text *t, const struct checked *k, bool known_only);
 void checked_text(struct text *t, const struct checked *k); /* also as Markdown */
 void checked_json(struct text *t, const struct checked *k);

@@ -120,7 +120,7 @@ static void add_story(struct text *t, const struct checked *k, const struct desi
     text_char(t, '\n');
 }
 
-static void add_fix(struct text *t, const struct checked *k)
+void checked_fix_text(struct text *t, const struct checked *k)
 {
     const struct fix_told *told = &k->fix.told;
     const struct scenario *s = k->design[k->shown].written;
@@ -180,7 +180,7 @@ void checked_text(struct text *t, const struct checked *k)
         add_story(t, k, d, row);
     checked_table_text(t, k, false);
     if (k->sought_fix && (k->fix.text != NULL || design_worst(d) == CELL_HARM))
-        add_fix(t, k);
+        checked_fix_text(t, k);
     add_legend(t, k);
     scenario_simplified(k->l->scenario, add_simplified, &simplified);
     simplified.n -= simplified.n > 0;

@@ -14,8 +14,6 @@
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
 
-#define CELL_WORK (EXPLORE_WORK / 8)
-
 struct checking {
     struct checked k;
     struct check_options how[DESIGNS_MAX]; /* only --vary needs more than one */

@@ -4,6 +4,7 @@
  *
  * Without --case it is the first that breaks; of a file in which none does, the only one.
  */
+#include "reports/check/checked.h"
 #include "reports/explain/explain.h"
 
 #include <inttypes.h>
@@ -30,17 +31,30 @@ static int find_case(const struct loaded *l, const struct options *o, uint32_t *
     return STATUS_GOOD;
 }
 
-static int put(const struct explanation *x, const struct loaded *l, const struct options *o)
+static bool did_harm(const struct run *r)
+{
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (rule_of(&r->model, r->violation[i].invariant)->kind == INV_HARM)
+            return true;
+    return outcome_false_always(r) != NULL;
+}
+
+static int put(const struct explanation *x, const struct loaded *l, const struct options *o, uint32_t i)
 {
     struct text t = front_report(1);
     struct telling k;
     telling_make(&k, x, &l->file, o, o->format == FORMAT_JSON ? "fencepost" : o->program);
+    k.gives_fix = o->format != FORMAT_JSON && !o->commands && o->without == 0 && o->put_back == 0 && did_harm(x->run);
     if (o->format == FORMAT_JSON)
         explain_json(&t, &k);
     else
         explain_text(&t, &k);
-    telling_free(&k);
     int status = front_put(&t);
+    if (status == STATUS_GOOD && k.gives_fix) {
+        checked_advice(&t, l, o, i);
+        status = front_put(&t);
+    }
+    telling_free(&k);
     text_free(&t);
     return status;
 }
@@ -58,7 +72,7 @@ static int explain_loaded(const struct loaded *l, const struct options *o)
     struct explanation *x = explain_new(l->written != NULL ? l->written : l->scenario, i, &change, &diags);
     if (x == NULL)
         return front_complain_diags(l, l->file.path, &diags);
-    status = put(x, l, o);
+    status = put(x, l, o, i);
     if (x->run->verdict == VERDICT_ERROR)
         status = front_worse(status, front_status_of(x->run));
     explain_free(x);

@@ -57,7 +57,8 @@ struct telling {
     uint32_t n, cap, n_commands;
     struct told *row, spare; /* for LIST_ADD */
     struct arena arena;
-    bool failed; /* out of memory: it is not whole */
+    bool gives_fix; /* the text leaves out what would have changed this one run, because a fix follows it */
+    bool failed;    /* out of memory: it is not whole */
 };
 
 /* All that there is to say. telling_free() in any case. */

@@ -8,7 +8,7 @@ scenario() { { printf 'fencepost 1\nscenario "story"\n' && cat; } >story.fence; 
 
 # story NAME CASE: explains the case, and joins the wrapped lines.
 story() {
-    check "$1" 0 explain --case "$2" story.fence
+    check "$1" 0 explain --commands --case "$2" story.fence
     tr '\n' ' ' <out | tr -s ' ' >joined
     mv joined out
 }
@@ -111,7 +111,7 @@ check "of many missing gates only the cures are listed" 0 explain --without all 
 says 'store-token would have stopped this, but then a breaks owner-extends'
 says_not 'would not have stopped it'
 sed 's/ttl 9s/& token none/' story.fence >none.fence
-check "store-token is no cure under a lock without tokens" 0 explain none.fence
+check "store-token is no cure under a lock without tokens" 0 explain --commands none.fence
 says 'lease-check would have stopped it'
 says_not 'store-token would'
 

@@ -112,6 +112,8 @@ void explain_text(struct text *t, const struct telling *k)
     add_head(t, k);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
+        if (k->gives_fix && (row->part == TOLD_NEAREST || row->part == TOLD_GATES))
+            continue;
         if (row->part != part)
             add_heading(t, telling_heading(k, (enum told_part)row->part));
         part = row->part;
