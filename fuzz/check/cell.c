@@ -124,15 +124,28 @@ static bool glance(struct sweeping *w)
     return w->x.found;
 }
 
+/* A sweep tries both orders after a pause, so its finding may have one that it does not need. */
+static void drop_needless_timing(struct sweeping *w)
+{
+    for (uint32_t i = w->x.schedule.n; i-- > 0;) {
+        struct schedule fewer = w->x.schedule;
+        schedule_remove(&fewer, i);
+        if (step_is_timing(w->sp, w->x.schedule.row[i]) && player_play(w->player, &fewer) && w->player->found)
+            w->x.schedule = fewer;
+    }
+}
+
 /* The window of the finding's fault, which gets a round length from it. most 0: it has no length. */
 static struct lengths window_of(struct sweeping *w)
 {
     struct schedule *s = &w->x.schedule;
     struct size_window found = {1, 0, false};
     uint32_t i = 0;
+    w->player->wanted = culprit_bit(w->x.culprit);
+    drop_needless_timing(w);
+    w->x.culprit = player_play(w->player, s) && w->player->found ? w->player->culprit : w->x.culprit;
     while (i < s->n && step_is_timing(w->sp, s->row[i]))
         i++;
-    w->player->wanted = culprit_bit(w->x.culprit);
     if (i == s->n || offer_of(w->sp, s->row[i].fault)->most == 0 || step_size(w->sp, s->row[i]) == NS_NEVER ||
         !schedule_window(w->player, s, i, false, w->x.culprit, w->d->o->work / WINDOW_SHARE, &found) ||
         found.least > found.most)

@@ -81,7 +81,7 @@ struct check_cell {
     ns bound;              /* the longest fault of the row */
     bool said;             /* `may` lines choose the faults */
     uint64_t samples;      /* that gave a verdict */
-    ns takeover;           /* NS_NEVER: never */
+    ns takeover;           /* NS_NEVER: never. 0: no other worker was asking by then */
     bool takeover_open;    /* it is longer: the run ended first */
 };
 

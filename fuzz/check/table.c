@@ -64,15 +64,19 @@ static void start(struct pool *pool, struct design *d, enum row row)
     d->known |= BIT(row);
 }
 
-/* Returns whether it did anything. */
+/* Returns whether it did anything. Rows that are quick, and often absent, come first. */
 static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
 {
-    for (uint32_t row = 0; row < ROWS; row++)
+    static const enum row first[] = {ROW_NONE, ROW_OWN_FAULTS, ROW_DISK_LOST};
+    const uint32_t n_first = sizeof first / sizeof *first;
+    for (uint32_t i = 0; i < n_first + ROWS; i++) {
+        enum row row = i < n_first ? first[i] : (enum row)(i - n_first);
         for (struct design *d = designs; d < designs + n; d++)
             if (!(d->known & BIT(row)) && !(rests_on(row) & ~d->known) && !is_running(pool, d, row)) {
                 start(pool, d, row);
                 return true;
             }
+    }
     return false;
 }
 

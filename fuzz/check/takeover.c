@@ -24,6 +24,7 @@ struct timing {
     struct space *sp;
     struct run *r;
     struct step step;
+    bool gave_up; /* in some run, the other workers waited and then stopped */
     uint32_t n;
     struct moment moment[TRIALS_MAX];
 };
@@ -109,14 +110,17 @@ static ns play(struct timing *t, const struct moment *m, bool *open)
     struct run *r = t->r;
     r->idling = IDLE_SKIPPED;
     run_begin(r, &(struct run_options){.context = t, .begun = strike});
+    bool waited = false;
     *open = false;
     for (bool more = true; more;) {
         more = run_step(r);
         if (sim_now(r->sim) >= m->at && another_has(t, m))
             return sim_now(r->sim) - m->at;
+        waited = waited || (sim_now(r->sim) >= m->at && another_waits(t, m));
     }
     /* A custom lock's grant ends with its holder, though its row may stay. Workers wait also when a job is done. */
     bool waits = another_waits(t, m), held = query_holds(r->sim, m->resource, m->holder);
+    t->gave_up |= waited && !waits && held && r->end == END_IDLE;
     if (!(waits && is_lock(&t->sp->c.model, m->resource)) && !(held && (waits || r->end != END_IDLE)))
         return 0;
     ns horizon = t->sp->c.sim.horizon;
@@ -141,6 +145,14 @@ static void take_worst(struct timing *t, const struct moment *m, struct check_ce
         cell_add_line(cell, line);
 }
 
+static bool has_two_workers(const struct model_plan *p)
+{
+    uint32_t n = 0;
+    for (uint32_t process = 0; process < p->sim->n_processes; process++)
+        n += is_worker(p, process);
+    return n > 1;
+}
+
 void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
 {
     struct timing *t = calloc(1, sizeof *t);
@@ -159,6 +171,9 @@ void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
         if (t->step.fault != NONE32)
             take_worst(t, m, out);
     }
+    bool none = t != NULL && t->n > 0 && out->kind == CELL_ABSENT && has_two_workers(&sp->c.model);
+    if (none || (t != NULL && t->gave_up && out->takeover != NS_NEVER))
+        *out = (struct check_cell){.kind = CELL_TAKEOVER};
     run_free(r);
     free(t);
 }

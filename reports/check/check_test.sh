@@ -143,6 +143,10 @@ says '--only none'
 printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  release l' >one.fence
 check "one node" 0 check one.fence
 begins 'SAFE: no single fault does harm.'
+sed 's/acquire l$/acquire l within 5s/; s/^may crash.*/at most 1 faults/' balance.fence >impatient.fence
+check "a design that is safe only because nobody takes over says so" 0 check impatient.fence
+begins 'But nobody takes over from a holder that is gone.'
+row_is 'takeover after a cut' 'nobody asks'
 printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' >idle.fence
 check "a file with nothing to check" 2 check idle.fence
 complains 'there is nothing to check'

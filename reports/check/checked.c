@@ -111,6 +111,8 @@ struct text cell_text(const struct design *d, enum row row)
     case CELL_SKIPPED: return PHRASE("-");
     case CELL_NOT_TRIED: return PHRASE("not tried");
     case CELL_TAKEOVER:
+        if (cell->takeover == 0)
+            return PHRASE("nobody asks");
         return cell->takeover == NS_NEVER ? PHRASE("never")
                                           : PHRASE("[?over ]{}", cell->takeover_open, length_text(cell->takeover));
     case CELL_SAFE: return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->samples) : PHRASE("safe");
@@ -191,6 +193,36 @@ static uint32_t count_worst(const struct checked *k, enum finding_kind kind)
 
 static bool leaves_out(const struct design *d) { return d->cell[ROW_NONE].said; }
 
+bool checked_lacks_takeover(const struct checked *k)
+{
+    for (const struct design *d = k->design; d < k->design + k->n; d++)
+        if (d->cell[ROW_AFTER_CUT].kind == CELL_TAKEOVER && d->cell[ROW_AFTER_CUT].takeover == 0)
+            return true;
+    return false;
+}
+
+static bool is_first_of_its_rule(const struct checked *k, uint32_t n)
+{
+    const struct check_cell *cell = &k->design[n / ROWS].cell[n % ROWS];
+    for (uint32_t i = 0; i < n; i++) {
+        const struct check_cell *earlier = &k->design[i / ROWS].cell[i % ROWS];
+        if (earlier->kind == CELL_HARM && strcmp(earlier->rule, cell->rule) == 0)
+            return false;
+    }
+    return cell->kind == CELL_HARM;
+}
+
+struct text checked_harms(const struct checked *k)
+{
+    struct text t = {0};
+    for (uint32_t i = 0; i < k->n * ROWS; i++) {
+        const struct check_cell *cell = &k->design[i / ROWS].cell[i % ROWS];
+        if (is_first_of_its_rule(k, i))
+            SAY(&t, "[? ]{}: it can {}.", t.n > 0, words_of(cell)->word, harm_phrase(cell));
+    }
+    return t;
+}
+
 struct text checked_headline(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
@@ -201,7 +233,7 @@ struct text checked_headline(const struct checked *k)
     for (uint32_t i = 0; i < k->n; i++)
         partly |= leaves_out(&k->design[i]);
     if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
-        SAY(&t, "NOT SAFE with any of these values of {:shown}: {} can {}.", k->o->vary, row_words[row].cause,
+        SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, row_words[row].cause,
             harm_phrase(cell));
     else if (cell->kind == CELL_HARM)
         SAY(&t, "NOT SAFE: {}{} can {}.", &where, row_words[row].cause, harm_phrase(cell));
@@ -212,6 +244,8 @@ struct text checked_headline(const struct checked *k)
     else
         SAY(&t, "SAFE: no single fault[? that the `may` lines allow] does harm[?, though there can be two holders].",
             partly, cell->kind == CELL_TWO_HOLDERS);
+    SAY(&t, "[? But nobody takes over from a holder that is gone.]",
+        cell->kind < CELL_UNDECIDED && checked_lacks_takeover(k));
     text_free(&where);
     return t;
 }
@@ -231,7 +265,8 @@ struct text fix_outcome(const struct checked *k)
     const struct check_cell *several = &d->cell[ROW_SEVERAL];
     struct text harm = rows_of(d, CELL_HARM), open = rows_of(d, CELL_UNDECIDED), t = {0};
     if (harm.n > 0)
-        SAY(&t, "No edit removes all harm. This one leaves least: {}.", &harm);
+        SAY(&t, "It is the best of the known edits, but not enough. These can still {}, or do other harm: {}.",
+            harm_phrase(&d->cell[design_worst_row(d)]), &harm);
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.", leaves_out(d),
             open.n > 0);
@@ -240,8 +275,7 @@ struct text fix_outcome(const struct checked *k)
         SAY(&t, " {:grouped} samples with 2 or 3 faults did none.", several->samples);
     else if (several->kind == CELL_HARM)
         SAY(&t, " But {#fault|faults} together can still {}.", several->faults, harm_phrase(several));
-    if (d->cell[ROW_AFTER_CUT].kind == CELL_TAKEOVER &&
-        d->cell[ROW_AFTER_CUT].takeover < was->cell[ROW_AFTER_CUT].takeover / 2)
+    if (d->cell[ROW_AFTER_CUT].takeover > 0 && d->cell[ROW_AFTER_CUT].takeover < was->cell[ROW_AFTER_CUT].takeover / 2)
         SAY(&t, " A takeover after a cut takes {}.", cell_text(d, ROW_AFTER_CUT));
     text_free(&harm);
     text_free(&open);

@@ -42,6 +42,9 @@ enum row design_worst_row(const struct design *d);
 /* What the cell's faults lead to, from a run of them. */
 struct text cell_story(const struct checked *k, const struct design *d, enum row row);
 struct text cell_command(const struct checked *k, const struct design *d, enum row row); /* that shows it */
+struct text checked_harms(const struct checked *k); /* what the words of its cells mean */
+/* Whether in some design no other worker asks long enough to take over. */
+bool checked_lacks_takeover(const struct checked *k);
 struct text checked_headline(const struct checked *k);
 struct text fix_outcome(const struct checked *k); /* what is left with the fix */
 int design_status(const struct checked *k, uint32_t i);

@@ -49,7 +49,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     if (row == ROW_SEVERAL)
         JSON_FIELDS(t, "samples", cell->samples);
     if (cell->kind == CELL_TAKEOVER) {
-        json_number_or_null(t, "takeover_ns", cell->takeover != NS_NEVER, cell->takeover);
+        json_number_or_null(t, "takeover_ns", cell->takeover != NS_NEVER && cell->takeover > 0, cell->takeover);
         text_key_bool(t, "longer", cell->takeover_open);
     }
     text_char(t, '}');

@@ -140,15 +140,19 @@ void checked_fix_text(struct text *t, const struct checked *k)
     add_line(t, k, "  ", fix_outcome(k));
     if (k->fix.fix.edits >> EDIT_UNCHANGED & 1)
         add_line(t, k, "  ",
-                 PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it."));
-    add_line(t, k, "  ", PHRASE("[The case {} of {:shown} has it.]", (const char *)told->case_name, k->wrote_fix));
+                 PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it, but not a "
+                        "side effect."));
+    add_line(t, k, "  ",
+             PHRASE("[The case {} of {:shown} has it.|`check --fix FILE` writes the scenario with it.]",
+                    (const char *)told->case_name, k->wrote_fix));
     text_char(t, '\n');
 }
 
 static void add_legend(struct text *t, const struct checked *k)
 {
     uint32_t whys = 0;
-    bool unproved = false, said = false;
+    bool unproved = false, said = false, two = false;
+    add_line(t, k, "", checked_harms(k));
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         for (const struct check_cell *cell = d->cell; cell < d->cell + ROWS; cell++) {
             if (cell->kind == CELL_UNDECIDED && !(whys >> cell->why & 1))
@@ -156,7 +160,17 @@ static void add_legend(struct text *t, const struct checked *k)
             whys |= (uint32_t)(cell->kind == CELL_UNDECIDED) << cell->why;
             unproved |= cell_is_partial(cell);
             said |= cell->said;
+            two |= cell->kind == CELL_TWO_HOLDERS;
         }
+    add_line(
+        t, k, "",
+        PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
+               two));
+    add_line(t, k, "",
+             PHRASE("[?nobody asks: the other workers have stopped before the lease ends, so \"safe\" says nothing "
+                    "about a takeover. If yours keep asking, raise their `within`, or let them loop.]",
+                    checked_lacks_takeover(k)));
+    add_line(t, k, "", PHRASE("[?Without --vary, check also looks for a fix.]", k->o->vary != NULL));
     add_line(t, k, "", PHRASE("[?* Other lengths may do harm too. Raise --work to find out.]", unproved));
     add_line(t, k, "", PHRASE("[?The `may` lines choose the faults and their lengths.]", said));
 }

@@ -244,7 +244,7 @@ static int check_command_line(const struct options *o)
 {
     struct stat st;
     if (o->n_operands != 1)
-        front_complain("check takes one file, but got %" PRIu32, o->n_operands);
+        front_complain("check takes one file, but also got '%s'", o->operand[1]);
     else if (o->fix != NULL && o->vary != NULL)
         front_complain("--vary looks for no fix; leave out --fix or --vary");
     else if (o->fix != NULL && lstat(o->fix, &st) == 0)

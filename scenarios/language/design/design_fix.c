@@ -160,7 +160,7 @@ static void edit_fence(struct fixing *f, uint32_t i)
     const char *store = start_at(f, i)[1].text;
     rewrite_at(&f->w, line_at(f, i)->number, 1, 0, "%*s[%s] fence %s\n", (int)line_at(f, i)->indent, "",
                f->told->case_name, store);
-    tell(f, i, "fence", store, ", before the read");
+    tell(f, i, "fence", store, ", before the read: show the store your token");
 }
 
 static void edit_key(struct fixing *f, uint32_t i)
