@@ -24,7 +24,7 @@ bool design_has_param(const struct scenario *s, const char *name);
 
 /* --- fixes (design_fix.c) ---------------------------------------------------------------------------------- */
 
-enum edit { EDIT_UNCHANGED, EDIT_TOKEN, EDIT_FENCE, EDIT_KEY, EDIT_KEEP, EDIT_KEEPALIVE, EDITS };
+enum edit { EDIT_UNCHANGED, EDIT_TOKEN, EDIT_FENCE, EDIT_KEY, EDIT_FIFO, EDIT_KEEP, EDIT_KEEPALIVE, EDITS };
 
 struct fix {
     uint32_t edits; /* a bit for each enum edit */

@@ -170,6 +170,14 @@ static void edit_key(struct fixing *f, uint32_t i)
         add_below(f, i, "key", job);
 }
 
+/* Only such a queue of SQS refuses the result of an old attempt. */
+static void edit_fifo(struct fixing *f, uint32_t i)
+{
+    if (is_kept(f, i) && line_at(f, i)->depth == 0 && token_is(start_at(f, i), "queue") &&
+        find_word(f, i, "sqs") != NULL && find_word(f, i, "type") == NULL)
+        add_below(f, i, "type", "fifo");
+}
+
 static void edit_keep(struct fixing *f, uint32_t i)
 {
     const char *what = is_step(f, i, "acquire") ? start_at(f, i)[1].text
@@ -213,6 +221,7 @@ static const struct {
     [EDIT_TOKEN] = {edit_token, BIT(GATE_STORE_TOKEN)},
     [EDIT_FENCE] = {edit_fence, BIT(GATE_STORE_TOKEN)},
     [EDIT_KEY] = {edit_key, BIT(GATE_EFFECT_KEY)},
+    [EDIT_FIFO] = {edit_fifo, 0},
     [EDIT_KEEP] = {edit_keep, 0},
     [EDIT_KEEPALIVE] = {edit_keepalive, 0},
 };
