@@ -69,7 +69,7 @@ static const struct command commands[] = {
      "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, balance, outbox or active-passive. Edit the "
      "file to match your system, then run it.",
      command_new, ON_NEW, 0},
-    {"check", "FILE", "say which faults a design survives, and find a fix", "fencepost check mine.fence",
+    {"check", "FILE", "show which faults break it, and the fix", "fencepost check mine.fence",
      "fencepost check mine.fence --vary ttl=10s,30s,1m",
      "For each case and each kind of fault, it tries one fault at every moment and of every length. It also measures "
      "how long a takeover lasts, and looks for the smallest edit that removes the harm.",

@@ -8,7 +8,7 @@
 #ifndef FENCEPOST_FUZZ_CHECK_H
 #define FENCEPOST_FUZZ_CHECK_H
 
-#include "fuzz/schedules/space.h"
+#include "fuzz/schedules/found.h"
 #include "scenarios/language/design/design.h"
 
 enum row {
@@ -58,7 +58,7 @@ enum open_because {
 };
 
 #define CELL_LINES 8
-#define CELL_LINE_BYTES 200
+#define CELL_LINE_BYTES FOUND_LINE_MAX
 
 struct lengths {
     ns least, most; /* most 0: the fault has no length */

@@ -36,7 +36,9 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     t->failed |= k == NULL;
     if (k == NULL)
         return;
-    *k = (struct checked){.o = o, .l = l, .n = 1};
+    k->o = o;
+    k->l = l;
+    k->n = 1;
     if (design_open(k->design, &how, l->written != NULL ? l->written : l->scenario, case_index, &diags)) {
         k->design->quick = true;
         check_table(k->design, 1);

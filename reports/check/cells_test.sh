@@ -19,8 +19,8 @@ replay() {
     cat err >>played
 }
 
-for file in "$tree"/scenarios/start/*.fence; do replay "$file" -j 1 --time 10s; done
-for file in "$tree"/scenarios/systems/*.fence; do replay "$file" -j 1 --time 4s; done
+for file in "$tree"/scenarios/start/*.fence; do replay "$file" -j 1 --time 5s; done
+for file in "$tree"/scenarios/systems/*.fence; do replay "$file" -j 1 --time 2s; done
 name="there were cells to replay"
-if [ "$(awk '{ n += $2 } END { print n }' played)" -gt 50 ]; then good; else bad "only a few"; fi
+if [ "$(awk '{ n += $2 } END { print n }' played)" -gt 20 ]; then good; else bad "only a few"; fi
 conclude

@@ -467,7 +467,7 @@ TEST("`with progress D` says within which time progress must show")
         {"case c with progress", "1:21: expected a duration longer than 0s, as in with progress 1m"},
         {"case c with progress 5s progress 6s holds", "1:25: 'progress' appears twice; remove one"},
         {"case c with progres 5s holds", "1:13: unknown safeguard 'progres'; did you mean 'progress'?"},
-        {"case c without atomic-claim verdict-token violates single-claim and no-lost-job", ""},
+        {"case c without atomic-claim violates single-claim and no-lost-job", ""},
         {"case c holds and progress and no-zombie-write", ""},
     };
     CHECK_SLIPS(slips, line_said);

@@ -39,7 +39,7 @@ struct fix_told {
     uint32_t n;
     struct fix_change {
         uint32_t line; /* of the old file */
-        char text[160];
+        char text[256];
     } change[CHANGES_MAX];
 };
 

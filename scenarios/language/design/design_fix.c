@@ -80,7 +80,7 @@ static void tell(struct fixing *f, uint32_t i, const char *first, const char *se
         return;
     struct fix_change *change = &f->told->change[f->told->n++];
     change->line = line_at(f, i)->number;
-    (void)snprintf(change->text, sizeof change->text, "%s %s%s", first, second, third);
+    (void)snprintf(change->text, sizeof change->text, "%.100s %.100s%.50s", first, second, third);
 }
 
 /* A new line behind line i and all that is below it. */
@@ -101,8 +101,8 @@ static void add_below(struct fixing *f, uint32_t i, const char *first, const cha
         if (line_at(f, k)->n > 0 && line_at(f, k)->depth == line_at(f, i)->depth + 1)
             indent = line_at(f, k)->indent;
     add_behind(f, i, indent, first, second);
-    char more[96];
-    (void)snprintf(more, sizeof more, "%s %s", first, second);
+    char more[128];
+    (void)snprintf(more, sizeof more, "%.20s %.100s", first, second);
     tell(f, i, whole_line(f, i), more, "");
 }
 

@@ -74,8 +74,10 @@ const char *word_group_title(enum word_group g)
 
 const char *rule_kind_title(uint32_t rule)
 {
-    static const struct model_plan newest = {.language = 2};
-    return invariant_kind_title(rule_of(&newest, rule)->kind);
+#define X(id, row, name, kind, ...) kind,
+    static const uint32_t kinds[] = {INVARIANT_TABLE(X)};
+#undef X
+    return invariant_kind_title(rule == INV_NO_LOCK_FOREVER ? INV_HARM : kinds[rule]);
 }
 
 bool word_shows_example(const struct word *w)
