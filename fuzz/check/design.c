@@ -133,8 +133,9 @@ void design_replay(const struct design *d, const struct check_cell *cell, struct
     out->scenario = own ? NULL : with_faults(d, lines, cell->n_lines, &diags);
     if (own || out->scenario != NULL)
         out->c = scenario_compile(own ? d->written : out->scenario, own ? cell->own_case : d->case_index, 0, 0, &diags);
-    if (out->c != NULL)
-        out->r = run_case(out->c, &(struct run_options){.plain = false});
+    if (out->c == NULL)
+        return;
+    out->r = run_case(out->c, &(struct run_options){.plain = false});
     if (out->r != NULL)
         judge(d, cell, out);
 }

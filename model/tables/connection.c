@@ -227,9 +227,9 @@ static bool breaks_with(const struct m *m, uint16_t call, uint16_t service)
 
 void connections_break(struct m *m, uint16_t service)
 {
-    for (uint16_t call = 0; call < m->state->calls_used; call++)
-        if (breaks_with(m, call, service))
-            call_bounce(m, call);
+    for (uint32_t call = 0; call < m->state->calls_used; call++)
+        if (breaks_with(m, (uint16_t)call, service))
+            call_bounce(m, (uint16_t)call);
     sessions_break(m, service);
 }
 

@@ -34,18 +34,18 @@ row_is 'a link is cut' 'not tried'
 row_is "the file's own faults" 'safe'
 row_is 'takeover after a crash' '30s'
 says 'write db n + 10 if unchanged    (line 10)'
-says 'no single fault that the `may` lines allow does harm'
-sed -n 's/^See it: fencepost explain//p' out >command
-eval "check 'the command that it prints shows the failure' 1 run $(cat command)"
+says "no single fault that the \`may\` lines allow does harm"
+sed -n 's/^See it: fencepost explain//p' out >see_it
+eval "check 'the command that it prints shows the failure' 1 run $(cat see_it)"
 says 'no-lost-update'
-eval "check 'explain gives the same fix, and no other advice' 0 explain $(cat command)"
+eval "check 'explain gives the same fix, and no other advice' 0 explain $(cat see_it)"
 says 'write db n + 10 if unchanged    (line 10)'
 says_not 'would have stopped'
 says_not 'avoids it'
 check "the file with the fix runs" 0 run fixed.fence
 holds fixed.fence '[fixed] if unchanged'
 check "its new case is safe" 0 check fixed.fence --case fixed
-begins 'SAFE: no single fault that the `may` lines allow does harm, though there can be two holders.'
+begins "SAFE: no single fault that the \`may\` lines allow does harm, though there can be two holders."
 check "but not for --strict" 1 check fixed.fence --case fixed --strict
 begins 'NOT SAFE: one pause of a worker can make two holders.'
 cp fixed.fence before.fence
