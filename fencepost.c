@@ -69,10 +69,11 @@ static const struct command commands[] = {
      "KIND is redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, balance, outbox or active-passive. Edit the "
      "file to match your system, then run it.",
      command_new, ON_NEW, 0},
-    {"check", "FILE", "show which faults break it, and the fix", "fencepost check mine.fence",
+    {"check", "FILE...", "show which faults break it, and the fix", "fencepost check mine.fence",
      "fencepost check mine.fence --vary ttl=10s,30s,1m",
      "For each case and each kind of fault, it tries one fault at every moment and of every length. It also measures "
-     "how long a takeover lasts, and looks for the smallest edit that removes the harm.",
+     "how long a takeover lasts, and looks for the smallest edit that removes the harm. Several files or a folder get "
+     "one table, with a row for each file.",
      command_check, ON_CHECK, 1},
     {"explain", "FILE", "explain why a case fails or holds",
      "fencepost explain scenarios/seeds/f1-paused-leader.fence:checked", NULL,
@@ -211,6 +212,8 @@ static const struct option_word options_table[] = {
     {"--case", 0, "NAME", "check only this case (default: all; with --vary, the first)", OPT_CASE, ON_CHECK},
     {"--output", 'o', "FILE", "write it to this file, which must not exist yet", OPT_OUTPUT, ON_NEW},
     {"--output", 'o', "DIR", "write the pages to this folder", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
+    {"--output", 'o', "DIR", "also write the table as a page, with its runs and a tracefile for lcov", OPT_OUTPUT,
+     ON_CHECK},
     {"--output", 'o', "DIR", "write situations.html to this folder", OPT_OUTPUT, ON_SITUATIONS},
     {"--output", 'o', "DIR", "write search.html, with charts of the results, to this folder", OPT_OUTPUT, ON_GROWTH},
     {"--output", 'o', "DIR", "write vim/ and vscode/ to this folder", OPT_OUTPUT, ON_EDITORS},

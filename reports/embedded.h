@@ -15,8 +15,10 @@ EMBED_PAGE(embedded_viewer_js, "viewer/viewer_time.js", "viewer/viewer_scale.js"
            "viewer/viewer.js");
 EMBED_PAGE(embedded_viewer_css, "viewer/viewer.css");
 EMBED_PAGE(embedded_page_css, "page/page.css");
+EMBED_PAGE(embedded_check_css, "check/check.css");
 EMBED_PAGE(embedded_index_js, "site/index.js");
 EMBED_PAGE(embedded_lesson_css, "site/lesson.css");
+EMBED_PAGE(embedded_survey_css, "survey/survey.css");
 EMBED_PAGE(embedded_coverage_css, "coverage/coverage.css");
 EMBED_PAGE(embedded_covered_lines_js, "coverage/covered_lines.js");
 

@@ -22,18 +22,7 @@
 #define WINDOW_SHARE 8
 #define FEW_ROWS 6 /* if the `may` lines choose fewer, they share the work of so many */
 
-struct sweeping {
-    const struct design *d;
-    struct space *sp;
-    struct player *player;
-    struct check_cell *cell;
-    uint64_t offers[OFFERS_MAX / 64]; /* of the row */
-    uint64_t harms, lesser;
-    uint64_t work; /* that is left */
-    struct explored x;
-};
-
-static enum row row_of(const struct space *sp, uint32_t offer)
+enum row row_of(const struct space *sp, uint32_t offer)
 {
     const struct offer *o = &sp->offers[offer];
     bool worker = o->victim != NONE16 && is_worker(&sp->c.model, o->victim);
@@ -72,17 +61,15 @@ static void give_up(struct check_cell *cell, enum open_because why)
     cell->why = why;
 }
 
-static void take_finding(struct sweeping *w, const struct schedule *schedule, struct culprit culprit)
+void take_lines(struct sweeping *w, const struct schedule *schedule)
 {
     struct check_cell *cell = w->cell;
     struct found_lines lines;
     struct finding bounds = {0};
     char text[CELL_LINE_BYTES], time[48];
     w->player->wanted = 0;
-    cell->kind = culprit_bit(culprit) & w->harms ? CELL_HARM : CELL_TWO_HOLDERS;
     cell->faults = schedule_faults(w->sp, schedule);
     cell->n_lines = 0;
-    (void)snprintf(cell->rule, sizeof cell->rule, "%s", culprit_name(w->sp, culprit));
     if (!found_lines(w->player, schedule, &lines))
         give_up(cell, OPEN_BY_MEMORY);
     for (uint32_t i = 0; i < lines.n; i++)
@@ -100,13 +87,21 @@ static void take_finding(struct sweeping *w, const struct schedule *schedule, st
     }
 }
 
+static void take_finding(struct sweeping *w, const struct schedule *schedule, struct culprit culprit)
+{
+    w->cell->kind = culprit_bit(culprit) & w->harms ? CELL_HARM : CELL_TWO_HOLDERS;
+    (void)snprintf(w->cell->rule, sizeof w->cell->rule, "%s", culprit_name(w->sp, culprit));
+    take_lines(w, schedule);
+}
+
 /* --- one fault ---------------------------------------------------------------------------------------------- */
 
-static void sweep_row(struct sweeping *w, struct explore_options o)
+void sweep_row(struct sweeping *w, struct explore_options o)
 {
     o.faults = w->cell == &w->d->cell[ROW_NONE] ? 0 : 1;
     o.memory = STATE_BYTES;
     o.only = w->offers;
+    o.no_twins = o.line > 0; /* alike programs may stand on different lines */
     o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
     explore(w->sp, &o, &w->x);
     w->work -= w->x.work < w->work ? w->x.work : w->work;
@@ -114,13 +109,13 @@ static void sweep_row(struct sweeping *w, struct explore_options o)
 
 static bool found_harm(const struct sweeping *w) { return w->x.found && culprit_bit(w->x.culprit) & w->harms; }
 
-/* The frozen menu is quick, and finds a plain failure before a sweep comes to it. */
-static bool glance(struct sweeping *w)
+bool glance(struct sweeping *w, uint32_t line)
 {
     uint64_t frozen[OFFERS_MAX / 64] = {0};
     for (uint32_t k = 0; k < w->sp->n_frozen; k++)
         frozen[k / 64] |= UINT64_C(1) << k % 64;
-    sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = frozen, .work = w->d->o->work / GLANCE_SHARE});
+    sweep_row(w, (struct explore_options){
+                     .wanted = w->harms, .offers = frozen, .work = w->d->o->work / GLANCE_SHARE, .line = line});
     return w->x.found;
 }
 
@@ -169,7 +164,7 @@ static void find_lengths(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
     struct lengths next = {0};
-    w->work = w->work < w->d->o->work ? w->work : w->d->o->work;
+    w->work = w->work < w->share ? w->work : w->share;
     for (;;) {
         ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
         next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
@@ -202,7 +197,7 @@ static enum open_because why_of(enum explore_end end)
 static void sweep_cell(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
-    if (!glance(w))
+    if (!glance(w, 0))
         sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser, .lesser = w->lesser});
     cell->kind = CELL_SAFE;
     if (!found_harm(w) && w->x.rest != EXPLORE_COMPLETE) {
@@ -298,7 +293,9 @@ static void work_out(struct sweeping *w, enum row row)
 {
     w->harms = design_harms(w->d, w->sp->whole) & ~(UINT64_C(1) << INV_LINEARIZABLE);
     w->lesser = w->d->quick ? 0 : design_lesser(w->d, w->sp->whole);
-    w->player = player_new(w->sp, w->harms);
+    struct model_plan *plan = &w->sp->c.model;
+    plan->ran = calloc(plan->n_code + 1, 1);
+    w->player = plan->ran == NULL ? NULL : player_new(w->sp, w->harms);
     if (w->player == NULL)
         give_up(w->cell, OPEN_BY_MEMORY);
     else if (row_is_takeover(row))
@@ -307,7 +304,11 @@ static void work_out(struct sweeping *w, enum row row)
         sample(w);
     else
         one_fault(w, row);
+    if (w->player != NULL && w->d->o->lines && !w->d->quick)
+        lines_work_out(w, row);
     player_free(w->player);
+    free(plan->ran);
+    plan->ran = NULL;
 }
 
 void cell_work_out(struct design *d, enum row row)
@@ -326,7 +327,8 @@ void cell_work_out(struct design *d, enum row row)
     if (row == ROW_OWN_FAULTS) {
         own_faults(d);
     } else if (problem == SPACE_OK) {
-        *w = (struct sweeping){.d = d, .sp = sp, .cell = cell, .work = d->o->work};
+        uint64_t share = d->o->work / d->share;
+        *w = (struct sweeping){.d = d, .sp = sp, .cell = cell, .share = share, .work = share};
         work_out(w, row);
         space_free(sp);
     } else {

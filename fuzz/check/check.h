@@ -65,6 +65,12 @@ struct lengths {
     bool exact;     /* of a window: the lengths beside it do not break the rule */
 };
 
+#define LINES_MAX 1024 /* of a file; nothing is known of later lines */
+struct line_set {
+    uint64_t bits[LINES_MAX / 64];
+};
+static inline bool line_set_has(const struct line_set *s, uint32_t line) { return s->bits[line / 64] >> line % 64 & 1; }
+
 /* It has no pointers, so that a process can tell it to another. */
 struct check_cell {
     enum finding_kind kind;
@@ -72,17 +78,19 @@ struct check_cell {
     char rule[72];     /* that broke */
     uint32_t faults;   /* that it took */
     uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
-    uint32_t n_lines;  /* for --only: the faults, and what else their run needs */
+    uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     char line[CELL_LINES][CELL_LINE_BYTES];
-    struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
-    struct lengths all;    /* the shortest and the longest that were found to do harm, at any moment */
-    bool least_proved;     /* no shorter fault of the row does harm */
-    bool most_proved;      /* no longer one does, up to `bound` */
-    ns bound;              /* the longest fault of the row */
-    bool said;             /* `may` lines choose the faults */
-    uint64_t samples;      /* that gave a verdict */
-    ns takeover;           /* NS_NEVER: never. 0: no other worker was asking by then */
-    bool takeover_open;    /* it is longer: the run ended first */
+    struct lengths window;         /* every length in it breaks the rule, at the moment of these lines */
+    struct lengths all;            /* the shortest and the longest that were found to do harm, at any moment */
+    bool least_proved;             /* no shorter fault of the row does harm */
+    bool most_proved;              /* no longer one does, up to `bound` */
+    ns bound;                      /* the longest fault of the row */
+    bool said;                     /* `may` lines choose the faults */
+    uint64_t samples;              /* that gave a verdict */
+    ns takeover;                   /* NS_NEVER: never. 0: no other worker was asking by then */
+    bool takeover_open;            /* it is longer: the run ended first */
+    struct line_set ran;           /* in some schedule */
+    struct line_set harmful, open; /* a fault at this line does harm; it is not known whether one does */
 };
 
 struct check_options {
@@ -93,6 +101,7 @@ struct check_options {
     uint64_t work;                  /* of a cell: see sweeper_work() */
     bool (*goes_on)(void *context); /* asked ten times a second; false: what is not known stays undecided */
     void *context;
+    bool lines; /* it also finds the lines at which a fault does harm, and an example for each safe cell */
 };
 
 struct design {
@@ -102,6 +111,7 @@ struct design {
     uint32_t case_index;
     uint64_t cases; /* a bit for each case that has this design */
     bool quick;     /* only harm counts, and not its lengths */
+    uint32_t share; /* its cells get only this part of the work, unless they find no harm with that */
     uint32_t known; /* a bit for each row */
     struct check_cell cell[ROWS];
 };
@@ -116,9 +126,22 @@ uint64_t design_hash(const struct design *d);
 bool design_has_subject(const struct design *d);
 /* The worst of its cells. */
 enum finding_kind design_worst(const struct design *d);
+enum finding_kind design_worst_single(const struct design *d); /* of those with one fault at most */
+
+/* What the table knows of each line of the programs. Each field has a bit for each row. */
+struct line_facts {
+    bool is_step;
+    uint32_t ran;   /* some schedule of that row ran it */
+    uint32_t tried; /* a fault of that row can strike a worker here */
+    uint32_t harmful, open;
+};
+/* Fills LINES_MAX rows. It needs a table with `lines`. False: no memory. */
+bool design_lines(const struct design *d, struct line_facts *out);
 
 /* A design with the faults of a cell, after its run. */
 struct cell_run {
+    char *text; /* of the scenario; both are NULL for the file's own faults */
+    size_t length;
     struct scenario *scenario;
     struct compiled *c;
     struct run *r;   /* NULL: these faults do not fit the design */

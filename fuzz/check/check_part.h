@@ -6,6 +6,7 @@
 #define FENCEPOST_FUZZ_CHECK_PART_H
 
 #include "fuzz/check/check.h"
+#include "fuzz/exhaust/explore.h"
 
 /* The warnings that mean two holders. A mere belief counts only where there is nothing else to judge: a program that
  * has ended with an error believes for ever. */
@@ -20,10 +21,31 @@ uint64_t design_lesser(const struct design *d, const struct compiled *c);
 
 bool is_worker(const struct model_plan *p, uint32_t process);
 
+struct sweeping {
+    const struct design *d;
+    struct space *sp;
+    struct player *player;
+    struct check_cell *cell;
+    uint64_t offers[OFFERS_MAX / 64]; /* of the row */
+    uint64_t harms, lesser;
+    uint64_t share, work; /* of work: for a cell of this design, and what is left */
+    struct explored x;
+};
+
 /* cell.c */
+enum row row_of(const struct space *sp, uint32_t offer);
+/* One search of the row's faults. It fills w->x, and takes its work from w->work. */
+void sweep_row(struct sweeping *w, struct explore_options o);
+/* The same with the frozen menu, which is quick, and finds a plain failure before a sweep comes to it. */
+bool glance(struct sweeping *w, uint32_t line);
+/* Gives the cell the fault lines of this schedule. */
+void take_lines(struct sweeping *w, const struct schedule *schedule);
 void cell_work_out(struct design *d, enum row row);
 void cell_add_line(struct check_cell *cell, const char *line);
+/* lines.c */
+void lines_work_out(struct sweeping *w, enum row row);
 /* takeover.c */
+bool worker_has(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t process);
 void takeover_work_out(struct space *sp, enum row row, struct check_cell *out);
 
 #endif

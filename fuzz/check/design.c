@@ -9,16 +9,15 @@
 #include "fuzz/schedules/player.h"
 #include "scenarios/runner/encoding.h"
 
-static struct scenario *with_faults(const struct design *d, const char *const *lines, uint32_t n, struct diags *diags)
+static struct cell_run with_faults(const struct design *d, const char *const *lines, uint32_t n, struct diags *diags)
 {
-    size_t length;
-    char *text = design_with_faults(d->written, scenario_case_name(d->written, d->case_index), lines, n, &length);
-    *diags = (struct diags){.no_memory = text == NULL};
-    struct scenario *s = text == NULL ? NULL
-                                      : scenario_parse_loosely(text, length, d->o->file, d->o->settings,
-                                                               d->o->n_settings, file_read_used, diags);
-    free(text);
-    return s;
+    struct cell_run x = {0};
+    x.text = design_with_faults(d->written, scenario_case_name(d->written, d->case_index), lines, n, &x.length);
+    *diags = (struct diags){.no_memory = x.text == NULL};
+    if (x.text != NULL)
+        x.scenario = scenario_parse_loosely(x.text, x.length, d->o->file, d->o->settings, d->o->n_settings,
+                                            file_read_used, diags);
+    return x;
 }
 
 bool design_open(struct design *d, const struct check_options *o, const struct scenario *written, uint32_t case_index,
@@ -27,7 +26,10 @@ bool design_open(struct design *d, const struct check_options *o, const struct s
     *d = (struct design){.o = o, .written = written, .case_index = case_index, .cases = UINT64_C(1) << case_index};
     for (uint32_t row = 0; row < ROWS; row++)
         d->cell[row].kind = CELL_UNDECIDED;
-    d->bare = with_faults(d, NULL, 0, diags);
+    struct cell_run bare = with_faults(d, NULL, 0, diags);
+    free(bare.text);
+    d->bare = bare.scenario;
+    d->share = 1;
     return d->bare != NULL;
 }
 
@@ -69,13 +71,16 @@ bool design_has_subject(const struct design *d)
     return has;
 }
 
-enum finding_kind design_worst(const struct design *d)
+static enum finding_kind worst_before(const struct design *d, enum row end)
 {
     enum finding_kind worst = CELL_SAFE;
-    for (uint32_t row = 0; !row_is_takeover(row); row++)
+    for (uint32_t row = 0; row < end; row++)
         worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
     return worst;
 }
+
+enum finding_kind design_worst(const struct design *d) { return worst_before(d, ROW_AFTER_CRASH); }
+enum finding_kind design_worst_single(const struct design *d) { return worst_before(d, ROW_OWN_FAULTS); }
 
 uint64_t design_harms(const struct design *d, const struct compiled *c)
 {
@@ -126,11 +131,11 @@ void design_replay(const struct design *d, const struct check_cell *cell, struct
 {
     static struct diags diags;
     const char *lines[CELL_LINES];
-    *out = (struct cell_run){.harm = NONE32, .lesser = NONE32};
     for (uint32_t i = 0; i < cell->n_lines; i++)
         lines[i] = cell->line[i];
     bool own = cell == &d->cell[ROW_OWN_FAULTS];
-    out->scenario = own ? NULL : with_faults(d, lines, cell->n_lines, &diags);
+    *out = own ? (struct cell_run){0} : with_faults(d, lines, cell->n_lines, &diags);
+    out->harm = out->lesser = NONE32;
     if (own || out->scenario != NULL)
         out->c = scenario_compile(own ? d->written : out->scenario, own ? cell->own_case : d->case_index, 0, 0, &diags);
     if (out->c == NULL)
@@ -145,4 +150,5 @@ void cell_run_free(struct cell_run *r)
     run_free(r->r);
     compiled_free(r->c);
     scenario_free(r->scenario);
+    free(r->text);
 }

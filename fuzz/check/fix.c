@@ -14,6 +14,7 @@
 #include "scenarios/runner/encoding.h"
 
 #define TABLES_MAX 4
+#define FIX_SHARE 8 /* see struct design */
 #define PARTS_MAX (EDITS + GATES_MAX)
 #define SETS_MAX 256
 #define HARMS_MAX (ROWS * (TABLES_MAX + 1))
@@ -171,6 +172,7 @@ static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_ran
     bool better = apply(x, fix, "holds", scratch);
     if (better) {
         scratch->design.quick = true;
+        scratch->design.share = FIX_SHARE;
         check_table(&scratch->design, 1);
         learn(x, &scratch->design);
         better = rank(&scratch->design) <= worst_rank && scratch->design.known == (UINT32_C(1) << ROWS) - 1;

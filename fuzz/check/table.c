@@ -64,11 +64,26 @@ static void start(struct pool *pool, struct design *d, enum row row)
     d->known |= BIT(row);
 }
 
+/* A design in which a share of the work found no harm may be safe. That is worth all of the work. */
+static void give_all_work(struct design *d)
+{
+    if (d->share == 1 || (SINGLE_ROWS & ~d->known) || has_harm(d, SINGLE_ROWS))
+        return;
+    d->share = 1;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].why == OPEN_BY_WORK) {
+            d->cell[row].why = OPEN_BY_STOP;
+            d->known &= ~BIT(row);
+        }
+}
+
 /* Returns whether it did anything. Rows that are quick, and often absent, come first. */
 static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
 {
     static const enum row first[] = {ROW_NONE, ROW_OWN_FAULTS, ROW_DISK_LOST};
     const uint32_t n_first = sizeof first / sizeof *first;
+    for (struct design *d = designs; d < designs + n; d++)
+        give_all_work(d);
     for (uint32_t i = 0; i < n_first + ROWS; i++) {
         enum row row = i < n_first ? first[i] : (enum row)(i - n_first);
         for (struct design *d = designs; d < designs + n; d++)

@@ -30,11 +30,10 @@ struct timing {
 };
 
 /* A single vote is no lock. */
-static bool has(const struct timing *t, uint16_t resource, uint16_t process)
+bool worker_has(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t process)
 {
-    const struct model_plan *p = &t->sp->c.model;
     bool voted = is_lock(p, resource) && p->locks[resource].kind == LOCK_QUORUM;
-    return query_holds(t->r->sim, resource, process) && (!voted || query_believes(t->r->sim, resource, process));
+    return query_holds(s, resource, process) && (!voted || query_believes(s, resource, process));
 }
 
 static void add_moment(struct timing *t, struct moment new)
@@ -54,7 +53,7 @@ static void find_moments(struct timing *t)
     while (t->n < TRIALS_MAX && run_step(t->r))
         for (uint16_t process = 0; process < p->sim->n_processes; process++)
             for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
-                if (has(t, i, process) && is_worker(p, process))
+                if (worker_has(t->r->sim, p, i, process) && is_worker(p, process))
                     add_moment(t, (struct moment){sim_now(t->r->sim) + 1, i, process});
 }
 
@@ -87,7 +86,7 @@ static void strike(void *context, struct sim *s) { step_strike_later(((const str
 static bool another_has(const struct timing *t, const struct moment *m)
 {
     for (uint32_t process = 0; process < t->sp->c.sim.n_processes; process++)
-        if (process != m->holder && has(t, m->resource, (uint16_t)process))
+        if (process != m->holder && worker_has(t->r->sim, &t->sp->c.model, m->resource, (uint16_t)process))
             return true;
     return false;
 }

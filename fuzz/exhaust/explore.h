@@ -46,6 +46,7 @@ struct explore_options {
     const uint64_t *offers;
     const uint64_t *only;     /* the same for a part of the menu that treats alike nodes alike. It proves that part */
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
+    uint32_t line;            /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
     uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest */
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);

@@ -26,6 +26,7 @@ struct points {
     ns now, next; /* its time, and the last time at which a fault can come before the next event */
     struct choice_point row[EVENT_POINTS_MAX];
     struct orders orders[EVENT_POINTS_MAX];
+    uint64_t at_line[EVENT_POINTS_MAX], at_line_after; /* see query_at_line(): at each point, and after the event */
 };
 
 struct explorer {

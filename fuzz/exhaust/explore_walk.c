@@ -15,6 +15,7 @@
 #include "fuzz/exhaust/explore_part.h"
 #include "fuzz/exhaust/stretches.h"
 #include "fuzz/schedules/sample.h"
+#include "model/queries/query.h"
 
 #define BLOCK_BYTES (UINT64_C(32) << 20)
 
@@ -37,14 +38,21 @@ static void try_behind(struct explorer *x, const struct visit *v, const struct p
 
 /* --- one event ------------------------------------------------------------------------------------------ */
 
+static uint64_t at_line(const struct explorer *x)
+{
+    return x->o->line == 0 ? 0 : query_at_line(x->w.run->sim, x->o->line);
+}
+
 static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
 {
     struct explorer *x = context;
     uint32_t n = 0;
-    if (x->points->n == EVENT_POINTS_MAX)
+    if (x->points->n == EVENT_POINTS_MAX) {
         explorer_stop(x, EXPLORE_MEMORY);
-    else
+    } else {
+        x->points->at_line[x->points->n] = at_line(x);
         x->points->row[x->points->n++] = *p;
+    }
     for (const struct step *step = x->schedule.row; step < x->schedule.row + x->schedule.n && n < STRIKES_MAX; step++)
         if (step->address == p->address && !step_is_dated(step))
             strikes[n++] = step_strike(*step);
@@ -85,6 +93,7 @@ static bool play_event(struct explorer *x, struct points *points)
     bool more = run_step(r);
     if (++x->w.steps >= x->w.next_tick)
         x->w.tick(x);
+    points->at_line_after = at_line(x);
     points->now = sim_now(r->sim);
     points->next = sim_next_at(r->sim) < sim_horizon(r->sim) ? sim_next_at(r->sim) : sim_horizon(r->sim);
     points->next = more && points->next != NS_NEVER ? points->next : points->now;
@@ -172,12 +181,45 @@ static bool is_last(const struct explorer *x, uint32_t offer)
     return (o->last || x->o->offers != NULL) && x->pass.ranks >> space_rank(x->sp, x->sp->own + offer) & 1;
 }
 
+static uint64_t process_bit(uint32_t process) { return process < 64 ? UINT64_C(1) << process : 0; }
+
+/* Whom a partition cuts off: the workers on its smaller side, or else those on the other. */
+static uint64_t cut_off(const struct space *sp, const struct fault_plan *f)
+{
+    const struct sim_plan *plan = &sp->c.sim;
+    uint64_t side[2] = {0, 0};
+    uint32_t machines[2] = {0, 0};
+    for (uint32_t i = 0; i < f->a.n; i++)
+        machines[plan->ids[f->a.first + i] != 1]++;
+    for (const struct client_plan *c = sp->c.model.clients; c < sp->c.model.clients + sp->c.model.n_clients; c++) {
+        uint32_t process = plan->threads[c->thread].process;
+        side[plan->ids[f->a.first + plan->processes[process].machine] != 1] |= process_bit(process);
+    }
+    bool smaller = machines[1] < machines[0];
+    return side[smaller] != 0 ? side[smaller] : side[!smaller];
+}
+
+/* p NULL: the fault begins between two events. What strikes after a record strikes when its event is over. */
+static bool is_at_line(const struct explorer *x, const struct visit *v, const struct choice_point *p, uint32_t offer)
+{
+    const struct offer *o = &x->sp->offers[offer];
+    if (x->o->line == 0 || x->pass.timing)
+        return true;
+    if (v->points == NULL)
+        return false;
+    uint64_t struck = p != NULL && o->at_message   ? process_bit(p->from) | process_bit(p->to)
+                      : o->kind == FAULT_PARTITION ? cut_off(x->sp, &x->sp->faults[x->sp->own + offer])
+                                                   : process_bit(o->victim) | process_bit(o->peer);
+    bool after = p == NULL || p->kind == CHOICE_AFTER;
+    return (struck & (after ? v->points->at_line_after : v->points->at_line[p - v->points->row])) != 0;
+}
+
 static void try_last(struct explorer *x, const struct visit *v, const struct choice_point *p, uint32_t offer)
 {
     const struct offer *o = &x->sp->offers[offer];
     bool near = o->at_message || sample_concerns(x->sp, &x->sp->families[o->family], p);
     ns least = 0, most = 0;
-    if (!(x->pass.starts >> (near ? START_NEAR : START_FAR) & 1) || o->at_start)
+    if (!(x->pass.starts >> (near ? START_NEAR : START_FAR) & 1) || o->at_start || !is_at_line(x, v, p, offer))
         return;
     if (o->swept)
         (void)space_sizes(x->sp, p, offer, &least, &most);
@@ -192,7 +234,7 @@ static void try_dated(struct explorer *x, const struct visit *v, ns first, ns la
         const struct offer *o = &x->sp->offers[k];
         struct step step = {.address = (uint64_t)last, .fault = x->sp->own + k, .at = STEP_DATED};
         if (!is_last(x, k) || !o->last || o->at_message || o->kind == FAULT_DRIFT || x->pass.timing ||
-            (o->at_start && last > 0))
+            (o->at_start && last > 0) || !is_at_line(x, v, NULL, k))
             continue;
         ns least = 1, most = o->most;
         if (!clip_sizes(x, o, &least, &most))

@@ -543,6 +543,8 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     if (generation != c->generation)
         return;
     m->stepped = k;
+    if (RARELY(m->p->ran != NULL))
+        m->p->ran[c->pc] = 1;
     if (RARELY(c->told != 0) && !is_silent(k))
         client_interrupt(m, client, (enum error)(c->told - 1));
     else if (RARELY(m->asides) && c->stage == STAGE_FRESH)
@@ -794,6 +796,20 @@ void client_crashed(struct m *m, uint16_t client)
             m->calls[i].waiting = 0;
             m->calls[i].timer = NONE32;
         }
+}
+
+uint64_t query_at_line(struct sim *s, uint32_t line)
+{
+    const struct m *m = m_of(s);
+    uint64_t processes = 0;
+    for (uint16_t client = 0; client < m->p->n_clients; client++) {
+        uint32_t process = m->p->sim->threads[client_thread(m, client)].process;
+        if (process >= 64 || principal(m, client) != client || m->clients[client].stage == STAGE_ENDED)
+            continue;
+        const struct instr *k = in_section(m, client) ? section_caller(m, client) : client_instr(m, client);
+        processes |= (uint64_t)(k->line == line) << process;
+    }
+    return processes;
 }
 
 const struct instr *query_waits_at(struct sim *s, uint16_t client)

@@ -462,6 +462,7 @@ struct handler {
 struct model_plan {
     const struct sim_plan *sim;
     const struct flow *flow; /* only the plan of a search has it */
+    uint8_t *ran;            /* NULL, or a byte for each instruction, which any run sets when it gets there */
     uint32_t removed;        /* bit GATE_x: the case runs without it, as reports say */
     uint32_t off_for_all;    /* what a run goes by: off for every service, */
     uint32_t off_for_some;   /* and off for those that lack it */

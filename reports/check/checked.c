@@ -9,44 +9,54 @@
 #include "reports/text/template.h"
 
 const struct row_words row_words[ROWS] = {
-    [ROW_NONE] = {"none", "none", "a run with no fault at all"},
-    [ROW_WORKER_PAUSES] = {"worker-pauses", "a worker pauses", "one pause of a worker"},
-    [ROW_WORKER_CRASHES] = {"worker-crashes", "a worker crashes", "one crash of a worker"},
-    [ROW_LATE] = {"message-late", "a message is late", "one late message"},
-    [ROW_LOST] = {"message-lost", "a message is lost", "one lost message"},
-    [ROW_TWICE] = {"message-twice", "a message comes twice", "one message that comes twice"},
-    [ROW_CUT] = {"link-cut", "a link is cut", "one cut link"},
-    [ROW_SERVER_HANGS] = {"server-hangs", "a server hangs or is slow", "one server that hangs or is slow"},
-    [ROW_SERVER_RESTARTS] = {"server-restarts", "a server restarts", "one crash of a server"},
-    [ROW_DISK_LOST] = {"disk-lost", "a server loses its disk", "one lost disk"},
-    [ROW_WORKER_CLOCK] = {"worker-clock", "a worker's clock is wrong", "one wrong clock of a worker"},
-    [ROW_SERVER_CLOCK] = {"server-clock", "a server's clock is wrong", "one wrong clock of a server"},
-    [ROW_OWN_FAULTS] = {"own-faults", "the file's own faults", "the file's own faults"},
-    [ROW_SEVERAL] = {"several", "2 or 3 faults, sampled", "faults that come together"},
-    [ROW_AFTER_CRASH] = {"takeover-crash", "takeover after a crash", NULL},
-    [ROW_AFTER_CUT] = {"takeover-cut", "takeover after a cut", NULL},
-    [ROW_AFTER_HANG] = {"takeover-hang", "takeover after a hang", NULL},
+    [ROW_NONE] = {"none", "none", "a run with no fault at all", {"no", "fault"}, NULL},
+    [ROW_WORKER_PAUSES] =
+        {"worker-pauses", "a worker pauses", "one pause of a worker", {"worker", "pauses"}, "a pause"},
+    [ROW_WORKER_CRASHES] =
+        {"worker-crashes", "a worker crashes", "one crash of a worker", {"worker", "crashes"}, "a crash"},
+    [ROW_LATE] = {"message-late", "a message is late", "one late message", {"late", "message"}, "a late message"},
+    [ROW_LOST] = {"message-lost", "a message is lost", "one lost message", {"lost", "message"}, "a lost message"},
+    [ROW_TWICE] = {"message-twice",
+                   "a message comes twice",
+                   "one message that comes twice",
+                   {"message", "twice"},
+                   "a repeated message"},
+    [ROW_CUT] = {"link-cut", "a link is cut", "one cut link", {"link", "cut"}, "a cut link"},
+    [ROW_SERVER_HANGS] =
+        {"server-hangs", "a server hangs or is slow", "one server that hangs or is slow", {"server", "hangs"}, NULL},
+    [ROW_SERVER_RESTARTS] =
+        {"server-restarts", "a server restarts", "one crash of a server", {"server", "restarts"}, NULL},
+    [ROW_DISK_LOST] = {"disk-lost", "a server loses its disk", "one lost disk", {"disk", "lost"}, NULL},
+    [ROW_WORKER_CLOCK] =
+        {"worker-clock", "a worker's clock is wrong", "one wrong clock of a worker", {"worker's", "clock"}, NULL},
+    [ROW_SERVER_CLOCK] =
+        {"server-clock", "a server's clock is wrong", "one wrong clock of a server", {"server's", "clock"}, NULL},
+    [ROW_OWN_FAULTS] = {"own-faults", "the file's own faults", "the file's own faults", {"own", "faults"}, NULL},
+    [ROW_SEVERAL] = {"several", "2 or 3 faults, sampled", "faults that come together", {"2 or 3", "faults"}, NULL},
+    [ROW_AFTER_CRASH] = {"takeover-crash", "takeover after a crash", NULL, {"longest", "takeover"}, NULL},
+    [ROW_AFTER_CUT] = {"takeover-cut", "takeover after a cut", NULL, {NULL}, NULL},
+    [ROW_AFTER_HANG] = {"takeover-hang", "takeover after a hang", NULL, {NULL}, NULL},
 };
 
 /* The last row is for a rule of the file. */
 static const struct harm_words {
-    const char *rule, *word, *does;
+    const char *rule, *word, *harm, *does;
 } harm_words[] = {
-    {"no-stale-write", "STALE", "let an old holder overwrite newer data"},
-    {"no-lost-update", "LOST", "lose an update"},
-    {"no-lost-ack", "LOST", "lose a write that was acknowledged"},
-    {"no-lost-job", "LOST", "lose a job"},
-    {"owner-completes", "STALE", "let an old attempt finish a job"},
-    {"final-stays-final", "STALE", "change a job that was finished"},
-    {"effect-once", "TWICE", "repeat a side effect"},
-    {"no-lock-forever", "STUCK", "leave a lock taken for ever"},
-    {"token-order", "OLD TOKEN", "give out an old token again, so that the store cannot tell who is late"},
-    {"single-grant", "TWO HOLDERS", "give the lock to two at once"},
-    {"single-holder", "TWO HOLDERS", "make two believe that they hold the lock"},
-    {"single-actor", "TWO HOLDERS", "let two work under the lock at once"},
-    {"always", "BROKEN", "make an `always` line false"},
-    {"error", "ERROR", "stop a program with an error"},
-    {NULL, "BROKEN", NULL},
+    {"no-stale-write", "STALE", "stale write", "let an old holder overwrite newer data"},
+    {"no-lost-update", "LOST", "lost update", "lose an update"},
+    {"no-lost-ack", "LOST", "lost write", "lose a write that was acknowledged"},
+    {"no-lost-job", "LOST", "lost job", "lose a job"},
+    {"owner-completes", "STALE", "old attempt finishes", "let an old attempt finish a job"},
+    {"final-stays-final", "STALE", "finished job changes", "change a job that was finished"},
+    {"effect-once", "TWICE", "repeated effect", "repeat a side effect"},
+    {"no-lock-forever", "STUCK", "stuck lock", "leave a lock taken for ever"},
+    {"token-order", "OLD TOKEN", "old token", "give out an old token again, so that the store cannot tell who is late"},
+    {"single-grant", "TWO HOLDERS", "two holders", "give the lock to two at once"},
+    {"single-holder", "TWO HOLDERS", "two holders", "make two believe that they hold the lock"},
+    {"single-actor", "TWO HOLDERS", "two holders", "let two work under the lock at once"},
+    {"always", "BROKEN", "false `always` line", "make an `always` line false"},
+    {"error", "ERROR", "error", "stop a program with an error"},
+    {NULL, "BROKEN", NULL, NULL},
 };
 
 static const struct harm_words *words_of(const struct check_cell *cell)
@@ -89,9 +99,9 @@ bool cell_is_partial(const struct check_cell *cell)
     return cell->kind == CELL_HARM && cell->all.most > 0 && !(cell->least_proved && cell->most_proved);
 }
 
-static struct text harm_text(const struct check_cell *cell)
+/* Adds the lengths to t. */
+static struct text harm_text(struct text t, const struct check_cell *cell)
 {
-    struct text t = PHRASE("{}", words_of(cell)->word);
     bool from = cell->all.least > NS_PER_MS, to = cell->all.most > 0 && cell->all.most < cell->bound;
     if (to && from)
         SAY(&t, " {} to {}", length_text(cell->all.least), length_text(cell->all.most));
@@ -120,7 +130,21 @@ struct text cell_text(const struct design *d, enum row row)
     case CELL_UNDECIDED: return PHRASE("undecided");
     case CELL_HARM: break;
     }
-    return harm_text(cell);
+    return harm_text(PHRASE("{}", words_of(cell)->word), cell);
+}
+
+struct text cell_words(const struct design *d, enum row row)
+{
+    const struct check_cell *cell = &d->cell[row];
+    switch (cell->kind) {
+    case CELL_ABSENT: return PHRASE("cannot happen");
+    case CELL_SKIPPED: return PHRASE("[?one is enough|needs no fault to break]", row == ROW_SEVERAL);
+    case CELL_SAFE: return row == ROW_SEVERAL ? cell_text(d, row) : PHRASE("survives");
+    case CELL_TWO_HOLDERS: return PHRASE("two holders, data safe");
+    case CELL_HARM:
+        return harm_text(PHRASE("[{}|breaks {:shown}]", words_of(cell)->harm, (const char *)cell->rule), cell);
+    default: return cell_text(d, row);
+    }
 }
 
 const char *cell_why(const struct checked *k, const struct check_cell *cell)
@@ -250,13 +274,42 @@ struct text checked_headline(const struct checked *k)
     return t;
 }
 
-static struct text rows_of(const struct design *d, enum finding_kind kind)
+struct text rows_text(uint32_t rows)
 {
     struct text t = {0};
-    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
-        if (d->cell[row].kind == kind)
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (rows >> row & 1)
             SAY(&t, "[?; ]{}", t.n > 0, row == ROW_NONE ? "no fault at all" : row_words[row].title);
     return t;
+}
+
+static struct text rows_of(const struct design *d, enum finding_kind kind)
+{
+    uint32_t rows = 0;
+    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
+        rows |= (uint32_t)(d->cell[row].kind == kind) << row;
+    return rows_text(rows);
+}
+
+struct text checked_choice(const struct checked *k)
+{
+    struct text names = {0};
+    uint32_t n = 0, open = 0;
+    bool partly = false;
+    for (uint32_t i = 0; k->n > 1 && i < k->n; i++) {
+        enum finding_kind worst = design_worst_single(&k->design[i]);
+        open += worst == CELL_UNDECIDED;
+        if (worst >= CELL_UNDECIDED)
+            continue;
+        SAY(&names, "[?, ]{:shown}", n++ > 0, &k->name[i]);
+        partly |= leaves_out(&k->design[i]);
+    }
+    if (n == 0 || n == k->n) {
+        text_free(&names);
+        return PHRASE("[?No design [?is known to survive|survives] every single fault.]", n == 0 && k->n > 1, open > 0);
+    }
+    return PHRASE("Only {} [?[?is|are] known to survive|[?survives|survive]] every single fault[? that was tried].",
+                  names, open > 0, n == 1, n == 1, partly);
 }
 
 struct text fix_outcome(const struct checked *k)

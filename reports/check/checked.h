@@ -8,6 +8,7 @@
 #include "fuzz/check/check.h"
 #include "fuzz/exhaust/explore.h"
 #include "reports/cli/front.h"
+#include "reports/export/export_run.h"
 
 #define DESIGNS_MAX 12
 #define CELL_WORK (EXPLORE_WORK / 8)
@@ -24,18 +25,41 @@ struct checked {
     struct found_fix fix;  /* of that one */
     const char *wrote_fix; /* the file of --fix; NULL: none was written */
     const char *stopped;   /* why it ended early; NULL: it did not */
+    bool has_lock;
+    /* The caller may set these before checked_work_out(). */
+    void (*progress)(struct checked *k);   /* called between cells, and ten times a second; NULL: nobody is told */
+    void *context;                         /* for it */
+    ns begun;                              /* --time counts from here */
+    uint32_t haste;                        /* an unsafe design gets this part of its usual work */
+    struct check_options how[DESIGNS_MAX]; /* only --vary needs more than the first */
+    struct setting setting[DESIGNS_MAX][SETTINGS_MAX + 1];
+    struct scenario *varied[DESIGNS_MAX];
+    char *values; /* of --vary, cut apart */
 };
+
+/* checked_table.c. NULL: no memory. */
+struct checked *checked_new(const struct loaded *l, const struct options *o);
+/* The columns: those of --vary or --case, or else these cases, a bit each. Returns a status. */
+int checked_choose(struct checked *k, uint64_t cases);
+#define ALL_CASES UINT64_MAX
+/* One more column. s must outlive k. */
+int checked_add(struct checked *k, const struct scenario *s, uint32_t case_index, const char *name);
+void checked_work_out(struct checked *k, bool with_fix);
+void checked_free(struct checked *k);
 
 extern const struct row_words {
     const char *id, *title; /* "worker-pauses", "a worker pauses" */
     const char *cause;      /* "one pause of a worker" */
+    const char *head[2];    /* over a narrow column: "worker", "pauses" */
+    const char *noun;       /* of a fault that strikes at a line: "a pause" */
 } row_words[ROWS];
 
 /* checked.c: the words. The caller frees each text. */
 bool checked_has_row(const struct checked *k, enum row row);
 struct text length_text(ns length);
-struct text cell_text(const struct design *d, enum row row); /* "LOST from 28.1s" */
-bool cell_is_partial(const struct check_cell *cell);         /* other lengths than those of its text may do harm too */
+struct text cell_text(const struct design *d, enum row row);  /* "LOST from 28.1s" */
+struct text cell_words(const struct design *d, enum row row); /* the same for a page: "lost update from 28.1s" */
+bool cell_is_partial(const struct check_cell *cell);          /* other lengths than those of its text may do harm too */
 const char *cell_why(const struct checked *k, const struct check_cell *cell); /* it is undecided */
 /* The row that shows best what is wrong with a design: harm before all else, and then the most ordinary fault. */
 enum row design_worst_row(const struct design *d);
@@ -46,18 +70,45 @@ struct text checked_harms(const struct checked *k); /* what the words of its cel
 /* Whether in some design no other worker asks long enough to take over. */
 bool checked_lacks_takeover(const struct checked *k);
 struct text checked_headline(const struct checked *k);
-struct text fix_outcome(const struct checked *k); /* what is left with the fix */
+struct text fix_outcome(const struct checked *k);    /* what is left with the fix */
+struct text checked_choice(const struct checked *k); /* which designs survive; empty if there is only one */
+struct text rows_text(uint32_t rows);                /* their titles */
 int design_status(const struct checked *k, uint32_t i);
 int checked_status(const struct checked *k);
 
 /* advice.c: the fix of one case, for `explain`. */
 void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index);
 
+/* checked_html.c: the table for pages. Its styles are in check.css. */
+enum table_form {
+    TABLE_WHOLE,
+    TABLE_SINGLE, /* only the rows of single faults */
+    TABLE_BLANK   /* the same, with boxes to tick */
+};
+struct table_links {
+    const char *folder;         /* of the runs, as a link */
+    uint32_t rows[DESIGNS_MAX]; /* a bit for each cell that has a run there */
+};
+struct text cell_run_name(uint32_t design, enum row row);
+/* A cell that is not known yet says so, unless k has stopped. links may be NULL. */
+void checked_table_html(struct text *t, const struct checked *k, enum table_form form, const struct table_links *links);
+void checked_legend_html(struct text *t, const struct checked *k);
+void checked_items_html(struct text *t, const struct checked *k, struct text lines); /* a line_fn */
+extern const struct cell_look {
+    const char *class, *sign;
+} cell_looks[];
+enum finding_kind cell_shown_as(const struct design *d, enum row row);
+
 /* checked_text.c and checked_data.c */
+typedef void (*line_fn)(struct text *t, const struct checked *k, struct text words); /* it frees them; may be empty */
+void checked_notes(struct text *t, const struct checked *k, line_fn each); /* what the table does not say by itself */
+void checked_fix_lines(struct text *t, const struct checked *k, line_fn each);
+void markdown_words(struct text *t, struct text words); /* a user's text stays text. It frees `words` */
 void checked_fix_text(struct text *t, const struct checked *k);
 void checked_table_text(struct text *t, const struct checked *k, bool known_only);
 void checked_text(struct text *t, const struct checked *k); /* also as Markdown */
 void checked_json(struct text *t, const struct checked *k);
+void checked_points(struct test_points *points, const struct checked *k);
 void checked_junit(struct text *t, const struct checked *k);
 
 #endif

@@ -4,7 +4,6 @@
  */
 #include "reports/check/checked.h"
 
-#include "reports/export/export_run.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
@@ -33,7 +32,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     if (cell->kind >= CELL_TWO_HOLDERS && row == ROW_OWN_FAULTS)
         JSON_FIELDS(t, "case", scenario_case_name(d->written, cell->own_case));
     json_open(t, "faults", '[');
-    for (uint32_t i = 0; i < cell->n_lines; i++)
+    for (uint32_t i = 0; i < cell->n_lines && cell->kind != CELL_SAFE; i++)
         JSON_ITEMS(t, (const char *)cell->line[i]);
     text_char(t, ']');
     json_lengths(t, "window", cell->window);
@@ -128,14 +127,19 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
     text_done(&points->body, &again);
 }
 
-void checked_junit(struct text *t, const struct checked *k)
+void checked_points(struct test_points *points, const struct checked *k)
 {
-    struct test_points points = {.format = FORMAT_JUNIT};
     for (uint32_t i = 0; i < k->n; i++)
         for (uint32_t row = 0; !row_is_takeover(row); row++)
             if (k->design[i].cell[row].kind >= CELL_SAFE)
-                add_point(&points, k, i, row);
-    test_points_end_file(&points, k->l->file.path);
+                add_point(points, k, i, row);
+    test_points_end_file(points, k->l->file.path);
+}
+
+void checked_junit(struct text *t, const struct checked *k)
+{
+    struct test_points points = {.format = FORMAT_JUNIT};
+    checked_points(&points, k);
     test_points_put(t, &points);
     test_points_free(&points);
 }

@@ -14,15 +14,23 @@
 
 static bool is_markdown(const struct checked *k) { return k->o->format == FORMAT_MARKDOWN; }
 
-/* A user's text stays text in Markdown too. It frees `words`. */
-static void add_words(struct text *t, const struct checked *k, struct text words)
+void markdown_words(struct text *t, struct text words)
 {
     for (const char *c = text_c(&words); *c != '\0'; c++) {
-        if (is_markdown(k) && strchr("\\`*_[]<>|#&~!", *c) != NULL)
+        if (strchr("\\`*_[]<>|#&~!", *c) != NULL)
             text_char(t, '\\');
         text_char(t, *c);
     }
     text_done(t, &words);
+}
+
+/* It frees `words`. */
+static void add_words(struct text *t, const struct checked *k, struct text words)
+{
+    if (is_markdown(k))
+        markdown_words(t, words);
+    else
+        SAY(t, "{}", words);
 }
 
 /* A line of prose; in Markdown an item of a list. An empty one is left out. */
@@ -120,59 +128,38 @@ static void add_story(struct text *t, const struct checked *k, const struct desi
     text_char(t, '\n');
 }
 
-void checked_fix_text(struct text *t, const struct checked *k)
+void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
 {
     const struct fix_told *told = &k->fix.told;
     const struct scenario *s = k->design[k->shown].written;
+    for (const struct fix_change *c = told->change; c < told->change + told->n; c++)
+        each(t, k, PHRASE("{:shown}    (line {})", (const char *)c->text, c->line));
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
+        if (told->gates >> gate & 1)
+            each(t, k, PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
+    each(t, k, fix_outcome(k));
+    if (k->fix.fix.edits >> EDIT_UNCHANGED & 1)
+        each(t, k,
+             PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it, but not a "
+                    "side effect."));
+    each(t, k,
+         PHRASE("[The case {} of {:shown} has it.|`check --fix FILE` writes the scenario with it.]",
+                (const char *)told->case_name, k->wrote_fix));
+}
+
+static void add_indented(struct text *t, const struct checked *k, struct text words) { add_line(t, k, "  ", words); }
+
+void checked_fix_text(struct text *t, const struct checked *k)
+{
     if (k->fix.text == NULL) {
         add_line(t, k, "",
                  k->stopped != NULL ? PHRASE("No fix was found before {}.", k->stopped)
                                     : PHRASE("No fix: no known edit removes any of the harm."));
-        text_char(t, '\n');
-        return;
+    } else {
+        add_words(t, k, PHRASE("Fix[? for {:shown}]:\n", k->n > 1, &k->name[k->shown]));
+        checked_fix_lines(t, k, add_indented);
     }
-    add_words(t, k, PHRASE("Fix[? for {:shown}]:\n", k->n > 1, &k->name[k->shown]));
-    for (const struct fix_change *c = told->change; c < told->change + told->n; c++)
-        add_line(t, k, "  ", PHRASE("{:shown}    (line {})", (const char *)c->text, c->line));
-    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
-        if (told->gates >> gate & 1)
-            add_line(t, k, "  ", PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
-    add_line(t, k, "  ", fix_outcome(k));
-    if (k->fix.fix.edits >> EDIT_UNCHANGED & 1)
-        add_line(t, k, "  ",
-                 PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it, but not a "
-                        "side effect."));
-    add_line(t, k, "  ",
-             PHRASE("[The case {} of {:shown} has it.|`check --fix FILE` writes the scenario with it.]",
-                    (const char *)told->case_name, k->wrote_fix));
     text_char(t, '\n');
-}
-
-static void add_legend(struct text *t, const struct checked *k)
-{
-    uint32_t whys = 0;
-    bool unproved = false, said = false, two = false;
-    add_line(t, k, "", checked_harms(k));
-    for (const struct design *d = k->design; d < k->design + k->n; d++)
-        for (const struct check_cell *cell = d->cell; cell < d->cell + ROWS; cell++) {
-            if (cell->kind == CELL_UNDECIDED && !(whys >> cell->why & 1))
-                add_line(t, k, "", PHRASE("Undecided: {}.", cell_why(k, cell)));
-            whys |= (uint32_t)(cell->kind == CELL_UNDECIDED) << cell->why;
-            unproved |= cell_is_partial(cell);
-            said |= cell->said;
-            two |= cell->kind == CELL_TWO_HOLDERS;
-        }
-    add_line(
-        t, k, "",
-        PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
-               two));
-    add_line(t, k, "",
-             PHRASE("[?nobody asks: the other workers have stopped before the lease ends, so \"safe\" says nothing "
-                    "about a takeover. If yours keep asking, raise their `within`, or let them loop.]",
-                    checked_lacks_takeover(k)));
-    add_line(t, k, "", PHRASE("[?Without --vary, check also looks for a fix.]", k->o->vary != NULL));
-    add_line(t, k, "", PHRASE("[?* Other lengths may do harm too. Raise --work to find out.]", unproved));
-    add_line(t, k, "", PHRASE("[?The `may` lines choose the faults and their lengths.]", said));
 }
 
 static void add_simplified(void *context, const char *protocol, const char *text)
@@ -180,12 +167,42 @@ static void add_simplified(void *context, const char *protocol, const char *text
     SAY(context, "The model of {:shown} is simplified: {:shown}\n", protocol, text);
 }
 
+void checked_notes(struct text *t, const struct checked *k, line_fn each)
+{
+    uint32_t whys = 0;
+    bool unproved = false, said = false, two = false;
+    struct text simplified = {0};
+    for (const struct design *d = k->design; d < k->design + k->n; d++)
+        for (const struct check_cell *cell = d->cell; cell < d->cell + ROWS; cell++) {
+            if (cell->kind == CELL_UNDECIDED && !(whys >> cell->why & 1))
+                each(t, k, PHRASE("Undecided: {}.", cell_why(k, cell)));
+            whys |= (uint32_t)(cell->kind == CELL_UNDECIDED) << cell->why;
+            unproved |= cell_is_partial(cell);
+            said |= cell->said;
+            two |= cell->kind == CELL_TWO_HOLDERS;
+        }
+    each(t, k,
+         PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
+                two));
+    each(t, k,
+         PHRASE("[?nobody asks: the other workers have stopped before the lease ends, so \"safe\" says nothing "
+                "about a takeover. If yours keep asking, raise their `within`, or let them loop.]",
+                checked_lacks_takeover(k)));
+    each(t, k, PHRASE("[?Without --vary, check also looks for a fix.]", k->o->vary != NULL));
+    each(t, k, PHRASE("[?* Other lengths may do harm too. Raise --work to find out.]", unproved));
+    each(t, k, PHRASE("[?The `may` lines choose the faults and their lengths.]", said));
+    scenario_simplified(k->l->scenario, add_simplified, &simplified);
+    simplified.n -= simplified.n > 0;
+    each(t, k, simplified);
+}
+
+static void add_note(struct text *t, const struct checked *k, struct text note) { add_line(t, k, "", note); }
+
 void checked_text(struct text *t, const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
     enum row row = design_worst_row(d);
     bool broken = d->cell[row].kind == CELL_HARM || (d->cell[row].kind == CELL_TWO_HOLDERS && k->o->strict);
-    struct text simplified = {0};
     text_style(t, STYLE_BOLD);
     add_words(t, k, checked_headline(k));
     text_style(t, STYLE_PLAIN);
@@ -195,10 +212,8 @@ void checked_text(struct text *t, const struct checked *k)
     checked_table_text(t, k, false);
     if (k->sought_fix && (k->fix.text != NULL || design_worst(d) == CELL_HARM))
         checked_fix_text(t, k);
-    add_legend(t, k);
-    scenario_simplified(k->l->scenario, add_simplified, &simplified);
-    simplified.n -= simplified.n > 0;
-    add_line(t, k, "", simplified);
+    add_note(t, k, checked_harms(k));
+    checked_notes(t, k, add_note);
     if (broken)
         add_line(t, k, "", PHRASE("[See it: {}]", cell_command(k, d, row)));
 }

@@ -6,9 +6,6 @@
  * is written all the same. Each file is written whole or not at all; the first that cannot be written ends it.
  */
 #include "reports/cli/front.h"
-#include "reports/explain/explain.h"
-#include "reports/export/export.h"
-#include "reports/page/page.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/site/index.h"
 #include "reports/site/lesson_report.h"
@@ -18,7 +15,6 @@
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -99,23 +95,6 @@ static int judge_case(struct report *p, const struct loaded *l, const struct run
     return status;
 }
 
-static bool breaks_always(const struct run *r)
-{
-    for (uint32_t i = 0; i < r->n_misses; i++)
-        if (r->c->expectations[r->misses[i].expectation].when == EXPECT_ALWAYS)
-            return true;
-    return false;
-}
-
-/* What is known of each wanted case when it has been played. */
-struct judged {
-    uint32_t n;
-    uint32_t *records; /* how many it has */
-    bool *broke;       /* whether a rule broke that counts */
-    uint32_t pictured; /* index in the scenario of the first case that fails, else of the first */
-    bool fails;
-};
-
 /* Plays every wanted case once. False: there is to be no page. */
 static bool judge(struct report *p, const struct loaded *l, struct judged *judged, int *status)
 {
@@ -131,12 +110,7 @@ static bool judge(struct report *p, const struct loaded *l, struct judged *judge
         good = r != NULL;
         if (good) {
             *status = front_worse(*status, judge_case(p, l, r, &tally));
-            judged->broke[judged->n] = r->verdict == VERDICT_VIOLATES || breaks_always(r);
-            if (judged->n == 0 || (judged->broke[judged->n] && !judged->fails)) {
-                judged->pictured = i;
-                judged->fails = judged->broke[judged->n];
-            }
-            (void)sim_trace(r->sim, &judged->records[judged->n++]);
+            judged_add(judged, r, i);
         }
         run_free(r);
         compiled_free(c);
@@ -148,94 +122,20 @@ static bool judge(struct report *p, const struct loaded *l, struct judged *judge
     return good && idle == STATUS_GOOD && *status < STATUS_BROKEN;
 }
 
-static int write_page(struct report *p, const struct loaded *l, struct page *page, const char *name)
+static int write_page(struct report *p, const struct loaded *l, const char *name, const struct decision *decision,
+                      const struct judged *judged)
 {
     struct text up = {0}, t = {0};
     report_link(&up, name, "index.html");
-    page->index = text_c(&up);
-    page_end(page, &t);
+    int status = report_page(&t, l, p->o, judged, decision, text_c(&up));
     text_done(&t, &up);
-    int status = front_write(p->o->output, name, &t);
+    if (status == STATUS_GOOD)
+        status = front_write(p->o->output, name, &t);
     text_free(&t);
     if (status != STATUS_GOOD)
         return status;
     index_add(&p->index, l->scenario, name);
     return p->index.failed ? front_no_memory() : STATUS_GOOD;
-}
-
-/* Plays every wanted case again, and puts it on the page. To play twice is cheaper than to keep. */
-static int draw(const struct report *p, const struct loaded *l, struct page *page)
-{
-    int status = STATUS_GOOD;
-    for (uint32_t i = 0; i < scenario_cases(l->scenario) && status == STATUS_GOOD; i++) {
-        struct compiled *c = NULL;
-        if (!is_wanted(p, scenario_case_name(l->scenario, i)))
-            continue;
-        struct run *r = report_play(l, i, &c, &status);
-        if (r != NULL)
-            page_case(page, r, i);
-        run_free(r);
-        compiled_free(c);
-    }
-    return page->failed ? front_no_memory() : status;
-}
-
-/* Why a case broke. */
-static int explain(const struct report *p, const struct loaded *l, uint32_t i, uint32_t number, struct text *why)
-{
-    static struct diags diags;
-    static const struct change none;
-    struct outcome_file file = l->file;
-    memset(&diags, 0, sizeof diags);
-    struct explanation *x = explain_new(l->scenario, i, &none, &diags);
-    if (x == NULL)
-        return front_complain_diags(l, l->file.path, &diags);
-    struct telling k;
-    file.path = export_path(file.path);
-    telling_make(&k, x, &file, p->o, "fencepost");
-    explain_page(why, &k, number);
-    int status = k.failed || why->failed ? front_no_memory() : STATUS_GOOD;
-    telling_free(&k);
-    explain_free(x);
-    return status;
-}
-
-/* Of every wanted case that broke. */
-static int explain_all(const struct report *p, const struct loaded *l, const struct judged *judged, struct text *why)
-{
-    uint32_t number = 0;
-    int status = STATUS_GOOD;
-    for (uint32_t i = 0; i < scenario_cases(l->scenario) && status == STATUS_GOOD; i++) {
-        if (!is_wanted(p, scenario_case_name(l->scenario, i)))
-            continue;
-        if (judged->broke[number])
-            status = explain(p, l, i, number, why);
-        number++;
-    }
-    return status;
-}
-
-/* Draws, with fewer events each time, until the page is small enough, and writes it. */
-static int draw_to_size(struct report *p, const struct loaded *l, const char *name, const struct decision *decision,
-                        const struct text *why, const struct judged *judged)
-{
-    uint32_t events = PAGE_EVENTS;
-    for (;;) {
-        struct page page;
-        uint32_t most = page_share(judged->records, judged->n, events);
-        page_begin(&page, &l->file, most);
-        page.decision = decision;
-        page.why = why;
-        int status = draw(p, l, &page);
-        size_t bytes = page_bytes(&page);
-        bool good = bytes <= PAGE_BYTES || most == WINDOW_LEAST;
-        if (status == STATUS_GOOD && good)
-            status = write_page(p, l, &page, name);
-        page_free(&page);
-        if (status != STATUS_GOOD || good)
-            return status;
-        events = (uint32_t)((uint64_t)events * PAGE_BYTES / bytes * 31 / 32);
-    }
 }
 
 /* x.svg, beside the page x.html. */
@@ -260,33 +160,19 @@ static int write_picture(struct report *p, const struct loaded *l, const char *p
     return status;
 }
 
-static int report_judged(struct report *p, const struct loaded *l, const char *name, struct judged *judged)
+static int report_scenario(struct report *p, const struct loaded *l, const char *name)
 {
     struct decision decision = {.how = DECIDED_UNSAID};
-    struct text why = {0};
+    struct judged judged = {0};
     int status = STATUS_GOOD;
-    bool good = judge(p, l, judged, &status);
+    bool good = judge(p, l, &judged, &status);
     if (good && p->o->n_cases == 0)
         status = front_worse(status, decide(l, &decision));
     good = good && decision.how != DECIDED_PROBLEM;
     if (good && status < STATUS_BROKEN)
-        status = front_worse(status, explain_all(p, l, judged, &why));
+        status = front_worse(status, write_page(p, l, name, &decision, &judged));
     if (good && status < STATUS_BROKEN)
-        status = front_worse(status, draw_to_size(p, l, name, &decision, &why, judged));
-    if (good && status < STATUS_BROKEN)
-        status = front_worse(status, write_picture(p, l, name, judged->pictured));
-    text_free(&why);
-    return status;
-}
-
-static int report_scenario(struct report *p, const struct loaded *l, const char *name)
-{
-    uint32_t n = scenario_cases(l->scenario) + 1;
-    struct judged judged = {.records = calloc(n, sizeof *judged.records), .broke = calloc(n, sizeof *judged.broke)};
-    bool memory = judged.records != NULL && judged.broke != NULL;
-    int status = memory ? report_judged(p, l, name, &judged) : front_no_memory();
-    free(judged.records);
-    free(judged.broke);
+        status = front_worse(status, write_picture(p, l, name, judged.pictured));
     return status;
 }
 

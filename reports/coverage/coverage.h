@@ -12,6 +12,7 @@
 #include "reports/cli/front.h"
 #include "reports/coverage/matrix.h"
 #include "reports/coverage/tracefile.h"
+#include "reports/survey/survey.h"
 #include "reports/text/folder.h"
 
 /* A case that was played. */
@@ -61,8 +62,6 @@ int covered_play(struct covered *c, const struct options *o);
 bool covered_add_file(struct covered *c, const char *root, const struct outcome_file *file);
 bool covered_add_run(struct covered *c, const struct run *r);
 void covered_free(struct covered *c);
-/* What a scenario is called as a test in a tracefile: letters, digits and '_'. */
-void covered_test(struct text *t, const char *path);
 
 /* coverage_own.c: the gates that the files declare. */
 void coverage_own_count(struct covered_file *f, const struct run *r);

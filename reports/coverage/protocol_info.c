@@ -55,15 +55,6 @@ void protocol_spec(struct text *t, const struct covered *c)
 
 /* --- the tracefile ------------------------------------------------------------------------------------------- */
 
-/* A test's name: letters, digits and '_'. */
-void covered_test(struct text *t, const char *path)
-{
-    for (const char *s = path; *s != '\0'; s++) {
-        bool good = (*s >= 'a' && *s <= 'z') || (*s >= 'A' && *s <= 'Z') || (*s >= '0' && *s <= '9');
-        text_char(t, good ? *s : '_');
-    }
-}
-
 /* How often the cases of one scenario came to each cell. NULL: no memory. */
 static uint64_t *counts_of(const struct covered *c, uint32_t file)
 {

@@ -4,6 +4,12 @@
  */
 #include "reports/site/report.h"
 
+#include "reports/explain/explain.h"
+#include "reports/export/export.h"
+#include "reports/page/page.h"
+
+#include <string.h>
+
 void report_link(struct text *t, const char *from, const char *to)
 {
     for (; *from != '\0'; from++)
@@ -19,4 +25,89 @@ struct run *report_play(const struct loaded *l, uint32_t i, struct compiled **c,
     if (*c != NULL && r == NULL)
         *status = front_worse(*status, front_no_memory());
     return r;
+}
+
+static bool breaks_always(const struct run *r)
+{
+    for (uint32_t i = 0; i < r->n_misses; i++)
+        if (r->c->expectations[r->misses[i].expectation].when == EXPECT_ALWAYS)
+            return true;
+    return false;
+}
+
+void judged_add(struct judged *judged, const struct run *r, uint32_t case_index)
+{
+    bool broke = r->verdict == VERDICT_VIOLATES || breaks_always(r);
+    ASSERT(judged->n < JUDGED_MAX);
+    if (judged->n == 0 || (broke && !judged->fails)) {
+        judged->pictured = case_index;
+        judged->fails = broke;
+    }
+    judged->case_index[judged->n] = case_index;
+    judged->broke[judged->n] = broke;
+    (void)sim_trace(r->sim, &judged->records[judged->n++]);
+}
+
+/* Plays every case again, and puts it on the page. To play twice is cheaper than to keep. */
+static int draw(const struct loaded *l, const struct judged *judged, struct page *page)
+{
+    int status = STATUS_GOOD;
+    for (uint32_t i = 0; i < judged->n && status == STATUS_GOOD; i++) {
+        struct compiled *c = NULL;
+        struct run *r = report_play(l, judged->case_index[i], &c, &status);
+        if (r != NULL)
+            page_case(page, r, judged->case_index[i]);
+        run_free(r);
+        compiled_free(c);
+    }
+    return page->failed ? front_no_memory() : status;
+}
+
+/* Why a case broke. */
+static int explain(const struct loaded *l, const struct options *o, uint32_t i, uint32_t number, struct text *why)
+{
+    static struct diags diags;
+    static const struct change none;
+    struct outcome_file file = l->file;
+    memset(&diags, 0, sizeof diags);
+    struct explanation *x = explain_new(l->scenario, i, &none, &diags);
+    if (x == NULL)
+        return front_complain_diags(l, l->file.path, &diags);
+    struct telling k;
+    file.path = export_path(file.path);
+    telling_make(&k, x, &file, o, "fencepost");
+    explain_page(why, &k, number);
+    int status = k.failed || why->failed ? front_no_memory() : STATUS_GOOD;
+    telling_free(&k);
+    explain_free(x);
+    return status;
+}
+
+/* Draws, with fewer events each time, until the page is small enough. */
+int report_page(struct text *out, const struct loaded *l, const struct options *o, const struct judged *judged,
+                const struct decision *decision, const char *back)
+{
+    struct text why = {0};
+    int status = STATUS_GOOD;
+    for (uint32_t i = 0; i < judged->n && status == STATUS_GOOD; i++)
+        status = judged->broke[i] ? explain(l, o, judged->case_index[i], i, &why) : status;
+    for (uint32_t events = PAGE_EVENTS; status == STATUS_GOOD;) {
+        struct page page;
+        uint32_t most = page_share(judged->records, judged->n, events);
+        page_begin(&page, &l->file, most);
+        page.decision = decision;
+        page.why = &why;
+        page.index = back;
+        status = draw(l, judged, &page);
+        size_t bytes = page_bytes(&page);
+        bool good = bytes <= PAGE_BYTES || most == WINDOW_LEAST;
+        if (status == STATUS_GOOD && good)
+            page_end(&page, out);
+        page_free(&page);
+        if (good)
+            break;
+        events = (uint32_t)((uint64_t)events * PAGE_BYTES / bytes * 31 / 32);
+    }
+    text_free(&why);
+    return status;
 }

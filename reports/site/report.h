@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * report.h - what the parts of `fencepost report` share: how a case is played, and how a page links to another.
+ * report.h - what the parts of `fencepost report` share: how a case is played and drawn, and how pages link.
  */
 #ifndef FENCEPOST_REPORTS_REPORT_H
 #define FENCEPOST_REPORTS_REPORT_H
@@ -11,5 +11,21 @@
 void report_link(struct text *t, const char *from, const char *to);
 /* Plays a case as it stands. NULL: *status says why. r and *c are to be freed. */
 struct run *report_play(const struct loaded *l, uint32_t case_index, struct compiled **c, int *status);
+
+#define JUDGED_MAX 64 /* as many as a file has cases */
+
+/* The cases of a page, as they were played. */
+struct judged {
+    uint32_t n;
+    uint32_t case_index[JUDGED_MAX];
+    uint32_t records[JUDGED_MAX]; /* how many it has */
+    bool broke[JUDGED_MAX];       /* whether a rule broke that counts */
+    uint32_t pictured;            /* index in the scenario of the first case that fails, else of the first */
+    bool fails;
+};
+void judged_add(struct judged *judged, const struct run *r, uint32_t case_index);
+/* The page of these cases. decision may be NULL. back: a link to the page that leads here. Returns a status. */
+int report_page(struct text *out, const struct loaded *l, const struct options *o, const struct judged *judged,
+                const struct decision *decision, const char *back);
 
 #endif

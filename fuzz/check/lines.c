@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * lines.c - what a cell knows of the file's lines: which ones ran, and at which ones its fault does harm.
+ *
+ * A cell's finding names one line, but the lines beside it may be as bad. So each line gets a search of its own.
+ */
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/schedules/sample.h"
+
+#define PROCESSES_SEEN 64 /* see query_at_line() */
+
+/* A fault of a server or of a clock belongs to no line. */
+static bool is_of_a_line(enum row row) { return row >= ROW_WORKER_PAUSES && row <= ROW_CUT; }
+
+static void line_set_put(struct line_set *s, uint32_t line, bool in)
+{
+    uint64_t bit = UINT64_C(1) << line % 64;
+    if (line > 0 && line < LINES_MAX)
+        s->bits[line / 64] = in ? s->bits[line / 64] | bit : s->bits[line / 64] & ~bit;
+}
+
+static void note_ran(const struct model_plan *p, struct line_set *ran)
+{
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->ran[i] && p->code[i].op != OP_END)
+            line_set_put(ran, p->code[i].line, true);
+}
+
+/* The quick look at each line comes first, so that a line which is slow to sweep cannot take the others' work. */
+static void find_harmful(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    uint32_t left = 0;
+    w->work = w->share;
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
+        bool harmful = line_set_has(&cell->open, line) && w->work > 0 && glance(w, line);
+        line_set_put(&cell->harmful, line, harmful);
+        if (harmful)
+            line_set_put(&cell->open, line, false);
+        left += line_set_has(&cell->open, line);
+    }
+    for (uint32_t line = LINES_MAX - 1; line > 0 && left > 0 && w->work > left; line--) {
+        if (!line_set_has(&cell->open, line))
+            continue;
+        sweep_row(w, (struct explore_options){.wanted = w->harms, .line = line, .work = w->work / (left + 1) * 2});
+        line_set_put(&cell->harmful, line, w->x.found);
+        line_set_put(&cell->open, line, !w->x.found && w->x.end != EXPLORE_COMPLETE);
+        left--;
+    }
+}
+
+/* --- an example of a fault that does no harm ------------------------------------------------------------------- */
+
+struct example {
+    const struct sweeping *w;
+    enum row row;
+    bool anywhere, struck;
+};
+
+static bool somebody_holds(const struct sweeping *w, const struct choice_point *at)
+{
+    const struct model_plan *p = &w->sp->c.model;
+    for (uint32_t process = 0; process < p->sim->n_processes; process++) {
+        bool concerned = p->sim->processes[process].name == at->actor || process == at->from;
+        for (uint32_t i = 0; concerned && i < n_resources(p); i++)
+            if (worker_has(w->player->run->sim, p, (uint16_t)i, (uint16_t)process))
+                return true;
+    }
+    return false;
+}
+
+/* The longest fault of the row, as soon as a holder does something. It strikes that holder if it can. */
+static struct strike draw_example(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
+{
+    struct example *x = context;
+    const struct space *sp = x->w->sp;
+    struct strike chosen = NO_STRIKE;
+    (void)s;
+    (void)at;
+    if (x->struck || p->kind == CHOICE_RANGE || !(x->anywhere || somebody_holds(x->w, p)))
+        return NO_STRIKE;
+    for (uint32_t k = 0; k < sp->first_order; k++) {
+        const struct offer *o = &sp->offers[k];
+        if (row_of(sp, k) != x->row || !o->last || !space_offers(sp, p, k))
+            continue;
+        struct strike strike = {sp->own + k, o->swept ? o->most : 0};
+        bool near = o->at_message || sample_concerns(sp, &sp->families[o->family], p);
+        chosen = near || chosen.fault == NONE32 ? strike : chosen;
+        if (near)
+            break;
+    }
+    x->struck = chosen.fault != NONE32;
+    return chosen;
+}
+
+static void find_example(struct sweeping *w, enum row row)
+{
+    struct example x = {w, row, false, false};
+    struct player *p = w->player;
+    p->wanted = w->harms | w->lesser;
+    p->draw = draw_example;
+    p->draw_context = &x;
+    bool played = player_play(p, NULL);
+    x.anywhere = true;
+    if (played && !x.struck)
+        played = player_play(p, NULL);
+    p->draw = NULL;
+    struct schedule made = p->made;
+    if (played && x.struck && !p->found)
+        take_lines(w, &made);
+}
+
+void lines_work_out(struct sweeping *w, enum row row)
+{
+    const struct model_plan *p = &w->sp->c.model;
+    struct check_cell *cell = w->cell;
+    note_ran(p, &cell->ran);
+    if (cell->kind == CELL_HARM)
+        cell->open = cell->ran;
+    if (cell->kind == CELL_HARM && is_of_a_line(row) && p->sim->n_processes <= PROCESSES_SEEN)
+        find_harmful(w);
+    if (cell->kind == CELL_SAFE && row != ROW_NONE && row < ROW_OWN_FAULTS)
+        find_example(w, row);
+    note_ran(p, &cell->ran);
+}
+
+bool design_lines(const struct design *d, struct line_facts *out)
+{
+    static struct diags diags;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    memset(out, 0, LINES_MAX * sizeof *out);
+    for (uint32_t i = 0; c != NULL && i < c->model.n_code; i++) {
+        uint32_t line = c->model.code[i].line;
+        if (c->model.code[i].op == OP_END || line == 0 || line >= LINES_MAX)
+            continue;
+        out[line].is_step = true;
+        for (uint32_t row = 0; row < ROWS; row++) {
+            const struct check_cell *cell = &d->cell[row];
+            bool tried = is_of_a_line(row) && (cell->kind >= CELL_SAFE || cell->kind == CELL_SKIPPED);
+            bool open = cell->kind == CELL_UNDECIDED || cell->kind == CELL_SKIPPED || line_set_has(&cell->open, line);
+            out[line].ran |= (uint32_t)line_set_has(&cell->ran, line) << row;
+            out[line].tried |= (uint32_t)tried << row;
+            out[line].harmful |= (uint32_t)line_set_has(&cell->harmful, line) << row;
+            out[line].open |= (uint32_t)(tried && open) << row;
+        }
+    }
+    compiled_free(c);
+    return c != NULL;
+}

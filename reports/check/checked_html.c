@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_html.c - the table of `fencepost check` as HTML, for its page, the lessons and the playground.
+ *
+ * A cell has a sign, words, and a strip that stands for the lengths of its fault, from none to the longest of the row.
+ */
+#include "reports/check/checked.h"
+
+#include <string.h>
+
+#include "reports/text/template.h"
+
+#define STRIP_PARTS 1000
+#define STRIP_LEAST 20 /* a narrow window must still be seen */
+
+const struct cell_look cell_looks[] = {
+    [CELL_ABSENT] = {"none", "&ndash;"}, [CELL_SKIPPED] = {"none", "&ndash;"}, [CELL_NOT_TRIED] = {"none", "&ndash;"},
+    [CELL_TAKEOVER] = {"takeover", ""},  [CELL_SAFE] = {"safe", "&#10003;"},   [CELL_TWO_HOLDERS] = {"two", "!"},
+    [CELL_UNDECIDED] = {"open", "?"},    [CELL_HARM] = {"harm", "&#10007;"}};
+
+/* A design that breaks with no fault survives none. */
+enum finding_kind cell_shown_as(const struct design *d, enum row row)
+{
+    return d->cell[row].kind == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->cell[row].kind;
+}
+
+struct text cell_run_name(uint32_t design, enum row row) { return PHRASE("{}-{}.html", design + 1, row_words[row].id); }
+
+static ns row_bound(const struct checked *k, enum row row)
+{
+    ns most = 0;
+    for (uint32_t i = 0; i < k->n; i++)
+        most = k->design[i].cell[row].bound > most ? k->design[i].cell[row].bound : most;
+    return most;
+}
+
+static void add_part(struct text *t, const char *class, ns from, ns to, ns whole)
+{
+    ns unit = whole / STRIP_PARTS + 1, left = from / unit, width = to / unit - left;
+    if (to <= from && strcmp(class, "harm") != 0)
+        return;
+    width = to >= whole ? STRIP_PARTS - left : width;
+    width = width < STRIP_LEAST ? STRIP_LEAST : width;
+    left = left + width > STRIP_PARTS ? STRIP_PARTS - width : left;
+    SAY(t, "<i class=\"{}\" style=\"left:{}.{}%;width:{}.{}%\"></i>", class, left / 10, left % 10, width / 10,
+        width % 10);
+}
+
+/* Only lengths that were searched to the end are drawn as safe. */
+static void add_strip(struct text *t, const struct check_cell *cell, enum finding_kind kind, ns whole)
+{
+    bool window = kind == CELL_HARM && cell->all.most > 0 && whole > 0;
+    SAY(t, "<span class=\"strip {}\">", cell_looks[window ? CELL_SAFE : kind].class);
+    if (window) {
+        add_part(t, "open", 0, cell->least_proved ? 0 : cell->all.least, whole);
+        add_part(t, "open", cell->all.most, cell->most_proved ? 0 : cell->bound, whole);
+    }
+    if (cell->bound > 0)
+        add_part(t, "none", cell->bound, whole, whole);
+    if (window)
+        add_part(t, "harm", cell->all.least, cell->all.most, whole);
+    text_add(t, "</span>");
+}
+
+static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum row row, const struct table_links *links)
+{
+    const struct design *d = &k->design[i];
+    const struct check_cell *cell = &d->cell[row];
+    enum finding_kind kind = cell_shown_as(d, row);
+    bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
+    bool shorter = (kind == CELL_SAFE || kind == CELL_TWO_HOLDERS) && cell->bound > 0 &&
+                   cell->bound < row_bound(k, row);
+    if (awaited) {
+        text_add(t, "<td class=\"none\"><span class=\"strip none\"></span>not known yet</td>");
+        return;
+    }
+    SAY(t, "<td class=\"{}\" data-cell=\"{} {}\">", cell_looks[kind].class, i, row_words[row].id);
+    if (linked)
+        SAY(t, "<a href=\"{:link}/{}\">", links->folder, cell_run_name(i, row));
+    if (row < ROW_OWN_FAULTS)
+        add_strip(t, cell, kind, row_bound(k, row));
+    SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[? up to {}][?</a>]</td>", cell_looks[kind].sign,
+        cell_words(d, row), shorter, length_text(cell->bound), linked);
+}
+
+static void add_blank(struct text *t, const struct design *d, enum row row)
+{
+    if (cell_shown_as(d, row) >= CELL_SAFE)
+        text_add(t, "<td class=\"blank\">&#9744; breaks &emsp;&#9744; survives</td>");
+    else
+        SAY(t, "<td class=\"none\">{}</td>", cell_words(d, row));
+}
+
+static bool was_tried(const struct checked *k, enum row row)
+{
+    for (uint32_t i = 0; i < k->n; i++)
+        if (k->design[i].cell[row].kind > CELL_NOT_TRIED)
+            return true;
+    return false;
+}
+
+static bool takeovers_are_alike(const struct checked *k)
+{
+    bool alike = true;
+    for (uint32_t n = 0; n < 2 * k->n; n++) {
+        struct text a = cell_text(&k->design[n / 2], ROW_AFTER_CRASH);
+        struct text b = cell_text(&k->design[n / 2], ROW_AFTER_CUT + n % 2);
+        alike = alike && strcmp(text_c(&a), text_c(&b)) == 0;
+        text_free(&a);
+        text_free(&b);
+    }
+    return alike;
+}
+
+void checked_table_html(struct text *t, const struct checked *k, enum table_form form, const struct table_links *links)
+{
+    bool one_takeover = takeovers_are_alike(k);
+    enum row end = form != TABLE_WHOLE ? ROW_OWN_FAULTS : one_takeover ? ROW_AFTER_CUT : ROWS;
+    SAY(t,
+        "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"[?The table to fill in|Faults and "
+        "designs]\"><table>\n<thead><tr><th scope=\"col\">One fault, at any moment</th>",
+        form == TABLE_BLANK);
+    for (uint32_t i = 0; i < k->n; i++)
+        SAY(t, "<th scope=\"col\">{:html}</th>", &k->name[i]);
+    text_add(t, "</tr></thead>\n<tbody>\n");
+    for (uint32_t row = 0; row < end; row++) {
+        if (!was_tried(k, row))
+            continue;
+        SAY(t, "<tr><th scope=\"row\">{:html}[?, cut or hang][? <small>up to {}</small>]</th>",
+            row == ROW_NONE ? "no fault" : row_words[row].title, row == ROW_AFTER_CRASH && one_takeover,
+            row_bound(k, row) > 0, length_text(row_bound(k, row)));
+        for (uint32_t i = 0; i < k->n; i++)
+            if (form == TABLE_BLANK)
+                add_blank(t, &k->design[i], row);
+            else
+                add_cell(t, k, i, row, links);
+        text_add(t, "</tr>\n");
+    }
+    text_add(t, "</tbody></table></div>\n");
+}
+
+void checked_items_html(struct text *t, const struct checked *k, struct text lines)
+{
+    (void)k;
+    for (const char *line = text_c(&lines); *line != '\0'; line += strspn(line, "\n")) {
+        struct text one = {0};
+        text_bytes(&one, line, strcspn(line, "\n"));
+        SAY(t, "<li>{:html}</li>\n", one);
+        line += strcspn(line, "\n");
+    }
+    text_done(t, &lines);
+}
+
+void checked_legend_html(struct text *t, const struct checked *k)
+{
+    uint32_t untried = 0;
+    for (uint32_t n = 0; n < k->n * ROW_OWN_FAULTS; n++) {
+        enum row row = n % ROW_OWN_FAULTS;
+        untried |= (uint32_t)(k->design[n / ROW_OWN_FAULTS].cell[row].kind == CELL_NOT_TRIED && !was_tried(k, row))
+                   << row;
+    }
+    text_add(t,
+             "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Its dark part reaches from the shortest "
+             "to the longest that does harm. Hatched lengths are undecided, or were not tried.</li>\n");
+    SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
+    checked_notes(t, k, checked_items_html);
+    text_add(t, "</ul>\n");
+}

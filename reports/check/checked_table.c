@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_table.c - chooses the columns of the table, and has it worked out.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/check/checked.h"
+#include "reports/cli/looking.h"
+#include "reports/export/export.h"
+#include "reports/text/template.h"
+#include "scenarios/runner/encoding.h"
+
+#define FEW_DESIGNS 2 /* so many get all of the work; more have to share it */
+
+static bool goes_on(void *context)
+{
+    struct checked *k = context;
+    ns limit = k->o->look.time;
+    if (looking_stopped())
+        k->stopped = "it was interrupted";
+    else if (limit > 0 && looking_now() - k->begun >= limit)
+        k->stopped = "--time ran out";
+    else if (k->progress != NULL)
+        k->progress(k);
+    return k->stopped == NULL;
+}
+
+struct checked *checked_new(const struct loaded *l, const struct options *o)
+{
+    struct checked *k = calloc(1, sizeof *k);
+    if (k == NULL)
+        return NULL;
+    k->o = o;
+    k->l = l;
+    k->begun = looking_now();
+    k->haste = 1;
+    k->how[0] = (struct check_options){l->file.path, o->setting, o->n_settings, o->look.jobs, o->work * CELL_WORK,
+                                       goes_on,      k,          false};
+    return k;
+}
+
+void checked_free(struct checked *k)
+{
+    if (k == NULL)
+        return;
+    found_fix_free(&k->fix);
+    for (uint32_t i = 0; i < DESIGNS_MAX; i++) {
+        design_close(&k->design[i]);
+        text_free(&k->name[i]);
+        scenario_free(k->varied[i]);
+    }
+    free(k->values);
+    free(k);
+}
+
+/* It frees `words`. */
+static int complain(const struct checked *k, struct text words)
+{
+    front_complain("%s: %s", k->l->file.path, text_c(&words));
+    if (k->l->why != NULL)
+        SAY(k->l->why, "{:shown}: {}\n", export_path(k->l->file.path), &words);
+    text_free(&words);
+    return STATUS_WRONG;
+}
+
+static int open_design(struct checked *k, const struct check_options *how, const struct scenario *s, uint32_t i)
+{
+    static struct diags diags;
+    struct design *d = &k->design[k->n++];
+    struct compiled *compiled = design_open(d, how, s, i, &diags) ? scenario_compile(s, i, 0, 0, &diags) : NULL;
+    if (compiled == NULL)
+        return front_complain_diags(k->l, k->l->file.path, &diags);
+    k->predicts_failure[k->n - 1] = compiled->violates && k->o->vary == NULL;
+    k->has_lock |= compiled->model.n_locks > 0;
+    compiled_free(compiled);
+    return STATUS_GOOD;
+}
+
+int checked_add(struct checked *k, const struct scenario *s, uint32_t case_index, const char *name)
+{
+    k->name[k->n] = PHRASE("{}", name);
+    return open_design(k, k->how, s, case_index);
+}
+
+/* The last design joins an earlier one that is the same. */
+static void join_design(struct checked *k, uint64_t *hashes)
+{
+    uint32_t last = k->n - 1, same = 0;
+    hashes[last] = design_hash(&k->design[last]);
+    while (hashes[same] != hashes[last])
+        same++;
+    if (same == last)
+        return;
+    k->design[same].cases |= k->design[last].cases;
+    k->predicts_failure[same] |= k->predicts_failure[last];
+    design_close(&k->design[--k->n]);
+}
+
+static int designs_of_cases(struct checked *k, uint64_t cases)
+{
+    const struct scenario *s = k->l->scenario;
+    uint64_t hashes[DESIGNS_MAX];
+    for (uint32_t i = 0; i < scenario_cases(s); i++) {
+        int status = cases >> i & 1 ? open_design(k, k->how, s, i) : -1;
+        if (status > STATUS_GOOD)
+            return status;
+        if (status == STATUS_GOOD)
+            join_design(k, hashes);
+        if (k->n == DESIGNS_MAX)
+            return complain(k, PHRASE("its cases have more than {} designs, which is too many for one table; choose "
+                                      "one with --case NAME",
+                                      DESIGNS_MAX - 1));
+    }
+    for (uint32_t i = 0; i < k->n; i++) {
+        uint32_t others = 0;
+        for (uint64_t rest = k->design[i].cases; (rest &= rest - 1) != 0;)
+            others++;
+        k->name[i] = PHRASE("{}[? +{}]", scenario_case_name(s, k->design[i].case_index), others > 0, others);
+    }
+    return STATUS_GOOD;
+}
+
+static int design_of_value(struct checked *k, uint32_t case_index, const char *value)
+{
+    static struct diags diags;
+    const struct loaded *l = k->l;
+    struct check_options *how = &k->how[k->n];
+    bool is_param = design_has_param(l->scenario, k->o->vary);
+    size_t n = l->file.n;
+    char *text = is_param ? NULL : design_with_option(l->scenario, k->o->vary, value, &n);
+    *how = k->how[0];
+    how->settings = k->setting[k->n];
+    how->n_settings = 0;
+    for (uint32_t i = 0; i < k->o->n_settings; i++)
+        if (strcmp(k->o->setting[i].name, k->o->vary) != 0)
+            k->setting[k->n][how->n_settings++] = k->o->setting[i];
+    if (is_param)
+        k->setting[k->n][how->n_settings++] = (struct setting){k->o->vary, value};
+    else if (text == NULL)
+        return front_no_memory();
+    struct scenario *s = scenario_parse_using(is_param ? l->bytes : text, n, l->file.path, how->settings,
+                                              how->n_settings, file_read_used, &diags);
+    bool same = s != NULL && !is_param && scenario_meaning(s) == scenario_meaning(l->scenario) &&
+                strstr(text, k->o->vary) == NULL;
+    free(text);
+    k->varied[k->n] = s;
+    if (s == NULL && diags.no_memory)
+        return front_no_memory();
+    if (s == NULL || same) {
+        front_complain("--vary %s=%s: %s", k->o->vary, value,
+                       same ? "the file has no param, lock or queue with that name" : diags.row[0].text);
+        return STATUS_WRONG;
+    }
+    k->name[k->n] = PHRASE("{} {}", k->o->vary, value);
+    return open_design(k, how, s, case_index);
+}
+
+static int designs_of_values(struct checked *k, uint32_t case_index)
+{
+    int status = STATUS_GOOD;
+    k->values = text_copied(k->o->values, strlen(k->o->values));
+    if (k->values == NULL)
+        return front_no_memory();
+    for (char *value = k->values, *next; value != NULL && status == STATUS_GOOD; value = next) {
+        next = strchr(value, ',');
+        if (next != NULL)
+            *next++ = '\0';
+        if (k->n == DESIGNS_MAX - 1 || value[0] == '\0' || strpbrk(value, " \t\r\n#") != NULL) {
+            front_complain("--vary takes 1 to %d values of one word each, as in --vary ttl=10s,30s,1m",
+                           DESIGNS_MAX - 1);
+            return STATUS_WRONG;
+        }
+        status = design_of_value(k, case_index, value);
+    }
+    return status;
+}
+
+int checked_choose(struct checked *k, uint64_t cases)
+{
+    const struct options *o = k->o;
+    const struct scenario *s = k->l->scenario;
+    int32_t chosen = o->n_cases > 0 ? scenario_case_find(s, o->case_name[0]) : -1;
+    if (o->n_cases > 0 && chosen < 0 && k->l->why != NULL)
+        return complain(k, PHRASE("it has no case '{:shown}'", o->case_name[0]));
+    if (o->n_cases > 0 && chosen < 0)
+        return front_unknown_case(s, k->l->file.path, o->case_name[0]);
+    int status = o->vary != NULL ? designs_of_values(k, chosen < 0 ? 0 : (uint32_t)chosen)
+                                 : designs_of_cases(k, chosen < 0 ? cases : UINT64_C(1) << chosen);
+    for (uint32_t i = 0; status == STATUS_GOOD && i < k->n; i++)
+        if (design_has_subject(&k->design[i]))
+            return STATUS_GOOD;
+    if (status != STATUS_GOOD)
+        return status;
+    return complain(k, PHRASE("there is nothing to check: it has no lock, job, write, side effect or rule. `fencepost "
+                              "new` writes a file to start from"));
+}
+
+/* A failure that nobody predicted comes first. */
+static uint32_t worst_design(const struct checked *k)
+{
+    uint32_t worst = 0, most = 0;
+    for (uint32_t i = 0; i < k->n; i++) {
+        uint32_t weight = (design_status(k, i) == STATUS_FAILED ? CELL_HARM + 1 : 0) + design_worst(&k->design[i]);
+        worst = weight > most ? i : worst;
+        most = weight > most ? weight : most;
+    }
+    return worst;
+}
+
+void checked_work_out(struct checked *k, bool with_fix)
+{
+    for (uint32_t i = 0; i < k->n; i++)
+        k->design[i].share = k->haste * ((k->n + FEW_DESIGNS - 1) / FEW_DESIGNS);
+    check_table(k->design, k->n);
+    k->shown = worst_design(k);
+    k->sought_fix = with_fix;
+    if (with_fix)
+        check_fix(&k->design[k->shown], &k->fix);
+}

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * survey.c - checks many files, one after the other, and keeps a row or two of each.
+ */
+#include "reports/survey/survey.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/cli/looking.h"
+#include "reports/site/report.h"
+#include "reports/text/json.h"
+#include "reports/text/template.h"
+#include "scenarios/language/syntax/arena.h"
+
+#define HASTE 4 /* see struct checked */
+
+int survey_add(struct survey *s, const char *operand)
+{
+    struct files files = {0};
+    enum file_problem problem = files_add(&files, operand);
+    int status = problem == FILE_OK ? STATUS_GOOD : front_complain_file(operand, problem, files.error);
+    for (size_t i = 0; problem == FILE_OK && i < files.n && status == STATUS_GOOD; i++) {
+        const char *page = folder_name(&s->names, operand, files.path[i]);
+        if (page == NULL || !LIST_ROOM(s->file, s->n, s->capacity)) {
+            status = front_no_memory();
+        } else {
+            s->file[s->n++] = (struct survey_file){.path = files.path[i], .page = page, .group = ""};
+            files.path[i] = NULL;
+        }
+    }
+    files_free(&files);
+    return status;
+}
+
+void survey_free(struct survey *s)
+{
+    for (struct survey_file *f = s->file; f < s->file + s->n; f++) {
+        free(f->path);
+        text_free(&f->label);
+        text_free(&f->title);
+        text_free(&f->why);
+        for (struct survey_design *d = f->design; d < f->design + f->n; d++) {
+            text_free(&d->name);
+            text_free(&d->takeover);
+        }
+    }
+    free(s->file);
+    test_points_free(&s->points);
+    folder_names_free(&s->names);
+    text_free(&s->info);
+}
+
+/* --- the names of the rows ------------------------------------------------------------------------------------ */
+
+static const char *file_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash == NULL ? path : slash + 1;
+}
+
+static size_t common_folder(const struct survey *s)
+{
+    size_t n = (size_t)(file_name(s->file->path) - s->file->path);
+    for (uint32_t i = 1; i < s->n; i++)
+        while (n > 0 && (s->file->path[n - 1] != '/' || strncmp(s->file->path, s->file[i].path, n) != 0))
+            n--;
+    return n;
+}
+
+static int by_file_name(const void *left, const void *right)
+{
+    const struct survey_file *a = left, *b = right;
+    int order = strcmp(file_name(a->path), file_name(b->path));
+    return order != 0 ? order : strcmp(a->path, b->path);
+}
+
+static int by_group(const void *left, const void *right)
+{
+    const struct survey_file *a = left, *b = right;
+    int order = strcmp(a->group, b->group);
+    return order != 0 ? order : strcmp(a->path, b->path);
+}
+
+/* ada/lock.fence and bob/lock.fence are the rows ada and bob. If several file names recur, each gets a table. */
+static void name_rows(struct survey *s)
+{
+    size_t skip = common_folder(s);
+    uint32_t groups = 0;
+    qsort(s->file, s->n, sizeof *s->file, by_file_name);
+    for (struct survey_file *f = s->file; f < s->file + s->n; f++) {
+        const char *name = file_name(f->path), *rest = f->path + skip, *dot = strrchr(name, '.');
+        bool follows = f > s->file && strcmp(name, file_name(f[-1].path)) == 0;
+        bool recurs = follows || (f + 1 < s->file + s->n && strcmp(name, file_name(f[1].path)) == 0);
+        groups += recurs && !follows;
+        f->group = recurs ? name : "";
+        const char *end = recurs && name > rest ? name - 1 : dot != NULL && dot > name ? dot : name + strlen(name);
+        text_bytes(&f->label, rest, (size_t)(end - rest));
+    }
+    for (uint32_t i = 0; groups < 2 && i < s->n; i++)
+        s->file[i].group = "";
+    qsort(s->file, s->n, sizeof *s->file, by_group);
+}
+
+/* --- one file ------------------------------------------------------------------------------------------------- */
+
+/* How bad a design is: by its worst cell, and then by the kinds of fault that break it. */
+static uint32_t badness(const struct design *d)
+{
+    uint32_t n = design_worst_single(d) * ROWS;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        n += cell_shown_as(d, row) == CELL_HARM;
+    return n;
+}
+
+static void keep_design(struct survey_file *f, const struct checked *k, uint32_t i, uint32_t linked)
+{
+    const struct design *d = &k->design[i];
+    struct survey_design *kept = &f->design[f->n++];
+    *kept = (struct survey_design){.index = i, .linked = linked, .takeover_row = ROW_AFTER_CRASH};
+    kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
+    for (uint32_t row = 0; row < ROWS; row++) {
+        kept->kind[row] = d->cell[row].kind;
+        if (d->cell[row].takeover > d->cell[kept->takeover_row].takeover)
+            kept->takeover_row = row;
+    }
+    kept->takeover = cell_text(d, kept->takeover_row);
+}
+
+/* Of two alike, the first is the worst and the last is the best, as in a file that ends with its cure. */
+static void keep_rows(struct survey_file *f, const struct checked *k, const uint32_t *linked)
+{
+    uint32_t worst = 0, best = 0;
+    for (uint32_t i = 1; i < k->n; i++) {
+        bool worse = design_worst(&k->design[i]) > design_worst(&k->design[worst]);
+        worst = worse ? i : worst;
+        best = badness(&k->design[i]) <= badness(&k->design[best]) ? i : best;
+    }
+    f->title = PHRASE("{}", scenario_title(k->l->scenario));
+    keep_design(f, k, worst, linked[worst]);
+    if (badness(&k->design[best]) < badness(&k->design[worst]))
+        keep_design(f, k, best, linked[best]);
+}
+
+static void show_progress(struct checked *k)
+{
+    const struct survey *s = k->context;
+    looking_progress("checking file %" PRIu32 " of %" PRIu32, s->done + 1, s->n);
+}
+
+static uint64_t cases_of(const struct survey *s, const struct scenario *file)
+{
+    if (scenario_to_mend(file) >= 0)
+        return UINT64_C(1) << scenario_to_mend(file);
+    return s->ends_only ? 1 | UINT64_C(1) << (scenario_cases(file) - 1) : ALL_CASES;
+}
+
+static int write_page(struct survey *s, const struct survey_file *f, const struct checked *k, uint32_t *linked)
+{
+    struct text name = PHRASE("designs/{}", f->page), back = {0};
+    report_link(&back, text_c(&name), "index.html");
+    int status = name.failed || back.failed ? front_no_memory()
+                                            : design_page_write(k, text_c(&name), text_c(&back), linked);
+    design_lines_info(&s->info, k);
+    text_free(&name);
+    text_free(&back);
+    return status;
+}
+
+static int check_loaded(struct survey *s, struct survey_file *f, const struct loaded *l, struct text *json)
+{
+    uint32_t linked[DESIGNS_MAX] = {0};
+    struct checked *k = checked_new(l, s->o);
+    if (k == NULL)
+        return front_no_memory();
+    k->begun = s->begun;
+    k->haste = HASTE;
+    k->progress = show_progress;
+    k->context = s;
+    k->how->lines = s->o->output != NULL;
+    int status = checked_choose(k, cases_of(s, l->scenario));
+    if (status == STATUS_GOOD) {
+        checked_work_out(k, false);
+        looking_progress_end();
+        status = s->o->output != NULL ? write_page(s, f, k, linked) : STATUS_GOOD;
+        keep_rows(f, k, linked);
+        s->has_lock |= k->has_lock;
+        s->stopped = k->stopped;
+        if (s->o->format == FORMAT_JSON)
+            checked_json(json, k);
+        if (s->o->format == FORMAT_JUNIT)
+            checked_points(&s->points, k);
+        status = status != STATUS_GOOD ? status : checked_status(k);
+    }
+    checked_free(k);
+    return status;
+}
+
+static void note_error(struct survey *s, struct survey_file *f, struct text *json)
+{
+    const char *why = text_c(&f->why);
+    if (s->o->format == FORMAT_JSON) {
+        JSON_OBJECT(json, "file", f->path, "status", STATUS_WRONG, "error", why);
+        text_char(json, '\n');
+    } else if (s->o->format == FORMAT_JUNIT) {
+        test_points_add(&s->points,
+                        &(struct test_point){f->path, "the file", STATUS_WRONG, "it has errors", why, NULL});
+        test_points_end_file(&s->points, f->path);
+    }
+}
+
+/* An error counts most, and a design that is known to be unsafe more than one that is undecided. */
+static int worse(int a, int b)
+{
+    return a == STATUS_UNDONE && b != STATUS_GOOD ? b : b == STATUS_UNDONE && a != STATUS_GOOD ? a : front_worse(a, b);
+}
+
+int survey_work_out(struct survey *s)
+{
+    int status = STATUS_GOOD;
+    s->begun = looking_now();
+    s->points.format = FORMAT_JUNIT;
+    if (s->n > 0)
+        name_rows(s);
+    for (; s->done < s->n && status != STATUS_BROKEN; s->done++) {
+        struct survey_file *f = &s->file[s->done];
+        struct text json = {0};
+        struct loaded l;
+        int its = front_load_kept(&l, f->path, s->o, &f->why);
+        if (its == STATUS_GOOD) {
+            its = check_loaded(s, f, &l, &json);
+            front_unload(&l);
+        }
+        if (f->n == 0)
+            note_error(s, f, &json);
+        status = worse(worse(status, its), front_put(&json));
+        text_free(&json);
+    }
+    if (status != STATUS_BROKEN && s->o->output != NULL)
+        status = worse(status, front_write(s->o->output, TRACEFILE_NAME, &s->info));
+    return status;
+}

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * survey.h - the table of `check` for teaching: the page of one file, and one table for many files.
+ *
+ *     DIR/index.html           the file's page, or the table of all files
+ *     DIR/lines.info           what is known of their lines, as an lcov tracefile
+ *     DIR/designs/NAME.html    of many files: the page of each
+ *     PAGE.runs/               beside each such page: the runs of its cells
+ */
+#ifndef FENCEPOST_REPORTS_SURVEY_H
+#define FENCEPOST_REPORTS_SURVEY_H
+
+#include "reports/check/checked.h"
+#include "reports/text/folder.h"
+
+#define TRACEFILE_NAME "lines.info"
+
+/* design_page.c. Writes the page `name` and its runs below k->o->output, and says which cells have one. k needs
+ * `lines`. back: a link to the table of all files; NULL: there is none. Returns a status. */
+int design_page_write(const struct checked *k, const char *name, const char *back, uint32_t *linked);
+void survey_begin_page(struct text *t, const char *title);
+void survey_end_page(struct text *t);
+
+/* design_lines.c */
+void design_lines_html(struct text *t, const struct checked *k, uint32_t design);
+void design_lines_info(struct text *t, const struct checked *k); /* a record for each design */
+/* What something is called as a test in a tracefile: letters, digits and '_'. */
+void covered_test(struct text *t, const char *path);
+
+/* --- many files ---------------------------------------------------------------------------------------------- */
+
+struct survey_design {
+    struct text name, takeover;
+    uint32_t index; /* in its file's table */
+    uint32_t linked;
+    enum row takeover_row; /* the longest */
+    enum finding_kind kind[ROWS];
+};
+
+struct survey_file {
+    char *path;
+    const char *page;  /* below designs/ */
+    const char *group; /* the file name that it shares with others, as students' files do; "": none */
+    struct text label, title;
+    struct text why; /* it has no table */
+    uint32_t n;      /* its worst design, and its best if that is better */
+    struct survey_design design[2];
+};
+
+struct survey {
+    const struct options *o;
+    bool ends_only;            /* of each file it checks only the first case and the last */
+    struct test_points points; /* for JUnit */
+    struct survey_file *file;
+    uint32_t n, capacity, done;
+    bool has_lock;
+    ns begun;
+    const char *stopped;
+    struct folder_names names;
+    struct text info;
+};
+
+/* survey.c. These return a status. */
+int survey_add(struct survey *s, const char *operand); /* a file, or a folder of them */
+/* Checks all files. With --output it writes their pages and the tracefile. JSON goes out file by file. */
+int survey_work_out(struct survey *s);
+void survey_free(struct survey *s);
+
+/* survey_table.c */
+void survey_text(struct text *t, const struct survey *s); /* also as Markdown */
+void survey_html(struct text *t, const struct survey *s); /* all of its page, but for survey_end_page() */
+
+#endif

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * survey_table.c - the table of many files: a row for each, and a column for each kind of single fault.
+ */
+#include <string.h>
+
+#include "reports/survey/survey.h"
+#include "reports/text/template.h"
+
+#define COLUMN_WIDTH 10
+#define LABEL_WIDTH_MAX 40
+
+/* The files of one table. */
+struct group {
+    const struct survey_file *first, *end;
+    uint32_t columns; /* a bit for each row of `check` that some file has */
+    size_t label_width;
+};
+
+static const char *const cell_word[] = {
+    [CELL_ABSENT] = "-",  [CELL_SKIPPED] = "-",       [CELL_NOT_TRIED] = "not tried", [CELL_TAKEOVER] = "",
+    [CELL_SAFE] = "safe", [CELL_TWO_HOLDERS] = "two", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "BREAKS"};
+
+static enum finding_kind shown_as(const struct survey_design *d, enum row row)
+{
+    return d->kind[row] == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->kind[row];
+}
+
+static struct text label_of(const struct survey_file *f, const struct survey_design *d)
+{
+    return PHRASE("[?  |{:shown}][?[?, ]{:shown}]", d > f->design, &f->label, d->name.n > 0, d == f->design, &d->name);
+}
+
+/* The columns of no fault, of a file's own faults and of samples are there only if they show harm. */
+static struct group group_at(const struct survey *s, const struct survey_file *first)
+{
+    struct group g = {first, first, 0, 0};
+    for (; g.end < s->file + s->n && strcmp(g.end->group, first->group) == 0; g.end++) {
+        g.label_width = g.end->label.n > g.label_width ? g.end->label.n : g.label_width;
+        for (const struct survey_design *d = g.end->design; d < g.end->design + g.end->n; d++) {
+            struct text label = label_of(g.end, d);
+            g.label_width = label.n > g.label_width ? label.n : g.label_width;
+            text_free(&label);
+            for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
+                bool single = row > ROW_NONE && row < ROW_OWN_FAULTS;
+                bool adds = d->kind[row] == CELL_HARM &&
+                            (row != ROW_OWN_FAULTS || d->kind[ROW_SEVERAL] != CELL_SKIPPED);
+                g.columns |= (uint32_t)(single ? d->kind[row] >= CELL_SAFE : adds) << row;
+            }
+        }
+    }
+    g.label_width = g.label_width < LABEL_WIDTH_MAX ? g.label_width : LABEL_WIDTH_MAX;
+    return g;
+}
+
+/* A file's last row counts, because that is its best design. */
+static struct text summary_of(const struct group *g)
+{
+    uint32_t missed[ROW_OWN_FAULTS] = {0}, files = 0, safe = 0, open = 0, rows = 0, most = 0;
+    bool several = false, partly = false;
+    for (const struct survey_file *f = g->first; f < g->end; f++) {
+        enum finding_kind worst = CELL_SAFE;
+        for (uint32_t row = 0; f->n > 0 && row < ROW_OWN_FAULTS; row++) {
+            enum finding_kind kind = f->design[f->n - 1].kind[row];
+            missed[row] += kind == CELL_HARM;
+            most = missed[row] > most ? missed[row] : most;
+            worst = kind > worst ? kind : worst;
+            partly |= kind == CELL_NOT_TRIED;
+        }
+        files += f->n > 0;
+        safe += f->n > 0 && worst < CELL_UNDECIDED;
+        open += worst == CELL_UNDECIDED;
+        several |= f->n > 0 && f->design->name.n > 0;
+    }
+    for (uint32_t row = 0; most > 0 && row < ROW_OWN_FAULTS; row++)
+        rows |= (uint32_t)(missed[row] == most) << row;
+    uint32_t wrong = (uint32_t)(g->end - g->first) - files;
+    struct text t = PHRASE(
+        "[?{} of {#file|files} [?has|have] a design that survives every single fault[? that was tried].]", files > 0,
+        safe, files, safe == 1, partly);
+    SAY(&t, "[? Missed most often, by {}[? in their best design]: {}.]", most > 0, most, several, rows_text(rows));
+    SAY(&t, "[? {#file is|files are} undecided.]", open > 0, open);
+    SAY(&t, "[?[? ]{#file|files} could not be checked.]", wrong > 0, files > 0, wrong);
+    return t;
+}
+
+static struct text first_line(const struct text *why)
+{
+    struct text t = {0};
+    const char *end = why->n == 0 ? NULL : memchr(why->bytes, '\n', why->n);
+    text_bytes(&t, why->n == 0 ? "" : why->bytes, end == NULL ? why->n : (size_t)(end - why->bytes));
+    return t;
+}
+
+/* --- as text, or Markdown --------------------------------------------------------------------------------------- */
+
+static bool is_markdown(const struct survey *s) { return s->o->format == FORMAT_MARKDOWN; }
+
+/* It frees `words`. width 0: it ends the line. */
+static void add_field(struct text *t, const struct survey *s, struct text words, size_t width)
+{
+    size_t n = words.n;
+    if (is_markdown(s)) {
+        text_add(t, "| ");
+        markdown_words(t, words);
+        text_add(t, width == 0 ? " |\n" : " ");
+        return;
+    }
+    SAY(t, "{}[?\n]", words, width == 0);
+    text_repeat(t, ' ', width == 0 ? 0 : n < width ? width - n : 1);
+}
+
+static void add_heads(struct text *t, const struct survey *s, const struct group *g)
+{
+    uint32_t columns = g->columns | UINT32_C(1) << ROW_AFTER_CRASH;
+    for (uint32_t line = 0; line < 2; line++) {
+        add_field(t, s, PHRASE("[?---]", is_markdown(s) && line == 1), g->label_width + 2);
+        for (uint32_t row = 0; row < ROWS; row++) {
+            const char *const *head = row_words[row].head;
+            if (columns >> row & 1)
+                add_field(t, s,
+                          !is_markdown(s) ? PHRASE("{}", head[line])
+                                          : PHRASE("[?---|{} {}]", line == 1, head[0], head[1]),
+                          row == ROW_AFTER_CRASH ? 0 : COLUMN_WIDTH);
+        }
+    }
+}
+
+static void add_file(struct text *t, const struct survey *s, const struct group *g, const struct survey_file *f)
+{
+    if (f->n == 0) {
+        add_field(t, s, PHRASE("{:shown}", &f->label), g->label_width + 2);
+        add_field(t, s, PHRASE("not checked[: {}]", first_line(&f->why)), 0);
+    }
+    for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
+        add_field(t, s, label_of(f, d), g->label_width + 2);
+        for (uint32_t row = 0; row < ROWS; row++)
+            if (g->columns >> row & 1)
+                add_field(t, s, PHRASE("{}", cell_word[shown_as(d, row)]), COLUMN_WIDTH);
+        add_field(t, s, PHRASE("{}", &d->takeover), 0);
+    }
+}
+
+#define LEGEND                                                                                                  \
+    "two: two can hold the lock at once, but no data suffers. not tried: the file's `may` lines leave it out. " \
+    "undecided: the search did not end"
+
+void survey_text(struct text *t, const struct survey *s)
+{
+    for (struct group g = {.end = s->file}; g.end < s->file + s->n;) {
+        g = group_at(s, g.end);
+        struct text top = PHRASE("[{:shown}: ]{}", g.first->group, summary_of(&g));
+        text_style(t, STYLE_BOLD);
+        if (is_markdown(s))
+            markdown_words(t, top);
+        else
+            SAY(t, "{}", top);
+        text_style(t, STYLE_PLAIN);
+        text_add(t, "\n\n");
+        add_heads(t, s, &g);
+        for (const struct survey_file *f = g.first; f < g.end; f++)
+            add_file(t, s, &g, f);
+        text_char(t, '\n');
+    }
+    SAY(t, "{}[, because {}].\n`fencepost check FILE` searches one file longer, and finds its fix.\n", LEGEND,
+        s->stopped);
+}
+
+/* --- as a page -------------------------------------------------------------------------------------------------- */
+
+static void add_cell_html(struct text *t, const struct survey_file *f, const struct survey_design *d, enum row row)
+{
+    enum finding_kind kind = shown_as(d, row);
+    enum row played = d->kind[row] == CELL_SKIPPED && kind == CELL_HARM ? ROW_NONE : row;
+    struct text runs = PHRASE("designs/{}", f->page);
+    bool linked = d->linked >> played & 1;
+    runs.n -= runs.failed ? 0 : strlen("html");
+    SAY(t, "<td class=\"{}\">[?<a href=\"{:link}runs/{}\">]", cell_looks[kind].class, linked, runs,
+        cell_run_name(d->index, played));
+    if (row_is_takeover(row))
+        SAY(t, "{}", &d->takeover);
+    else if (kind <= CELL_SKIPPED)
+        text_add(t, cell_looks[kind].sign);
+    else
+        SAY(t, "[?<b aria-hidden=\"true\">{}</b>&nbsp;]{}", kind >= CELL_SAFE, cell_looks[kind].sign,
+            kind == CELL_HARM ? "breaks" : cell_word[kind]);
+    SAY(t, "[?</a>]</td>", linked);
+}
+
+static void add_file_html(struct text *t, const struct group *g, const struct survey_file *f, uint32_t width)
+{
+    if (f->n == 0)
+        SAY(t, "<tr><th scope=\"row\">{:html}</th><td class=\"open\" colspan=\"{}\">not checked[: {:html}]</td></tr>\n",
+            &f->label, width, first_line(&f->why));
+    for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
+        SAY(t,
+            "<tr[? class=\"better\"]><th scope=\"row\"><a href=\"designs/{:link}\" title=\"{:html}\">{:html}</a>[ "
+            "<small>{:html}</small>]</th>",
+            d > f->design, f->page, &f->title, &f->label, &d->name);
+        for (uint32_t row = 0; row < ROWS; row++)
+            if (g->columns >> row & 1)
+                add_cell_html(t, f, d, row);
+        add_cell_html(t, f, d, d->takeover_row);
+        text_add(t, "</tr>\n");
+    }
+}
+
+void survey_html(struct text *t, const struct survey *s)
+{
+    const char *title = s->has_lock ? "Which faults does each lock survive?" : "Which faults does each design survive?";
+    survey_begin_page(t, title);
+    SAY(t, "<p class=\"place\">Fencepost</p>\n<h1>{}</h1>\n", title);
+    for (struct group g = {.end = s->file}; g.end < s->file + s->n;) {
+        uint32_t width = 0;
+        g = group_at(s, g.end);
+        SAY(t, "[<h2>{:html}</h2>\n]<p class=\"answer\">{:html}</p>\n", g.first->group, summary_of(&g));
+        text_add(t,
+                 "<div class=\"faults many\" tabindex=\"0\" role=\"group\" aria-label=\"Designs and faults\"><table>\n"
+                 "<thead><tr><th scope=\"col\">One fault, at any moment</th>");
+        for (uint32_t row = 0; row <= ROW_AFTER_CRASH; row++)
+            if (g.columns >> row & 1 || row == ROW_AFTER_CRASH) {
+                SAY(t, "<th scope=\"col\">{:html}<br>{:html}</th>", row_words[row].head[0], row_words[row].head[1]);
+                width++;
+            }
+        text_add(t, "</tr></thead>\n<tbody>\n");
+        for (const struct survey_file *f = g.first; f < g.end; f++)
+            add_file_html(t, &g, f, width);
+        text_add(t, "</tbody></table></div>\n");
+    }
+    SAY(t,
+        "<ul class=\"notes\">\n<li>A cell opens its run. A name opens the file's page, with the lengths and the lines "
+        "that "
+        "break it.</li>\n<li>A file with several designs has a row for its worst, and one for its best.</li>\n"
+        "<li>{:html}[, because {}].</li>\n</ul>\n",
+        LEGEND, s->stopped);
+}
