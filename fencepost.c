@@ -120,10 +120,11 @@ static const struct command commands[] = {
      "With "
      "--json it takes longer, because every seed runs to its end.",
      command_gates, ON_GATES, 1},
-    {"coverage", "FILE...", "show which safeguards the scenarios test", "fencepost coverage -o coverage scenarios",
-     "fencepost coverage --json scenarios > coverage.json",
-     "It shows under which faults each safeguard was tested, and what is still untested.", command_coverage,
-     ON_COVERAGE, 1},
+    {"coverage", "FILE...", "show which faults each design survives",
+     "fencepost coverage -o coverage scenarios/lessons", "fencepost coverage --json scenarios > coverage.json",
+     "It shows the table of `check` for the first and the last case of each file. It can also count under which faults "
+     "each safeguard was tested, and what is still untested.",
+     command_coverage, ON_COVERAGE, 1},
     {"situations", "FILE...", "show in which situations the faults hit", "fencepost situations scenarios",
      "fencepost situations -o pages scenarios",
      "A situation is a kind of fault and what was going on when it hit, such as crash:renewing. The output also lists "
@@ -193,6 +194,8 @@ enum option_id {
     OPT_TO_INPUT,
     OPT_WORKLOAD,
     OPT_ROUNDS,
+    OPT_COUNTS,
+    OPT_DESIGNS,
     OPT_PAGES,
     OPT_CODE,
     OPT_SEE,
@@ -227,7 +230,7 @@ static const struct option_word options_table[] = {
      OPT_TIME, ON_FUZZ | ON_EXHAUST},
     {"--seed", 0, "N", "set the random seed (default 1)", OPT_SEED, ON_FUZZ | ON_GATES | ON_GROWTH},
     {"--jobs", 'j', "N", "use N processes (default one per core); the result stays the same", OPT_JOBS,
-     ON_FUZZ | ON_GATES | ON_GROWTH | ON_CHECK},
+     ON_FUZZ | ON_GATES | ON_GROWTH | ON_CHECK | ON_COVERAGE},
     {"--jobs", 'j', "N", "has no effect: this command uses one process", OPT_JOBS, ON_SHRINK | ON_EXHAUST},
     {"--strategy", 0, "STRATEGY",
      "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines",
@@ -304,7 +307,11 @@ static const struct option_word options_table[] = {
      "trace)",
      OPT_WORKLOAD, ON_BENCH},
     {"--rounds", 0, "N", "repeat the workload N times (default 1)", OPT_ROUNDS, ON_BENCH},
-    {"--json", 0, NULL, "print the data as one line of JSON", OPT_JSON, ON_COVERAGE},
+    {"--counts", 0, NULL, "in place of the table, count which conditions of the safeguards the files test", OPT_COUNTS,
+     ON_COVERAGE},
+    {"--designs", 0, "PATH", "take the table's rows from this file or folder, and only the counts from FILE...",
+     OPT_DESIGNS, ON_COVERAGE},
+    {"--json", 0, NULL, "print the counts as one line of JSON", OPT_JSON, ON_COVERAGE},
     {"--pages", 0, "LINK", "link to the pages that `report` wrote; LINK is relative to DIR", OPT_PAGES,
      ON_COVERAGE | ON_GROWTH},
     {"--code", 0, "FILE", "show which scenarios run each line of C, from an lcov tracefile with one test per scenario",
@@ -603,6 +610,8 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_VARY: return take_vary(o, value);
     case OPT_FIX: o->fix = value; break;
     case OPT_STRICT: o->strict = true; break;
+    case OPT_COUNTS: o->counts = true; break;
+    case OPT_DESIGNS: o->designs = value; break;
     case OPT_WORK: return take_small("--work", value, 1, 100000, &o->work);
     case OPT_DRY: o->dry = true; break;
     case OPT_WARNINGS: o->warnings = true; break;

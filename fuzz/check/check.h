@@ -120,6 +120,7 @@ struct design {
 bool design_open(struct design *d, const struct check_options *o, const struct scenario *written, uint32_t case_index,
                  struct diags *diags);
 void design_close(struct design *d);
+void design_leave_out(struct design *d, enum row first); /* this row and those below it */
 /* Two designs with the same hash are the same. 0: no memory. */
 uint64_t design_hash(const struct design *d);
 /* Whether it has a lock, a job, or anything to harm. */

@@ -39,6 +39,14 @@ void design_close(struct design *d)
     d->bare = NULL;
 }
 
+void design_leave_out(struct design *d, enum row first)
+{
+    for (uint32_t row = first; row < ROWS; row++) {
+        d->cell[row].kind = CELL_ABSENT;
+        d->known |= UINT32_C(1) << row;
+    }
+}
+
 /* The case alone, without its name and its comments. */
 uint64_t design_hash(const struct design *d)
 {

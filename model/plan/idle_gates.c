@@ -13,12 +13,14 @@ struct parts {
 static struct parts parts_of(const struct model_plan *p)
 {
     struct parts has = {.tokens = p->n_queues > 0};
-    for (const struct lock_plan *l = p->locks; l < p->locks + p->n_locks; l++) {
+    for (uint32_t i = 0; i < p->n_locks; i++) {
+        const struct lock_plan *l = &p->locks[i];
         has.lock_service |= l->kind != LOCK_CUSTOM;
         has.quorum |= l->kind == LOCK_QUORUM;
         has.tokens |= !l->tokenless;
     }
-    for (const struct table_plan *t = p->tables; t < p->tables + p->n_tables; t++) {
+    for (uint32_t i = 0; i < p->n_tables; i++) {
+        const struct table_plan *t = &p->tables[i];
         has.in_memory |= t->in_memory;
         has.job_table |= t->kind == TABLE_QUEUE;
         has.tokens |= t->token != NONE16;

@@ -294,22 +294,24 @@ static struct text rows_of(const struct design *d, enum finding_kind kind)
 struct text checked_choice(const struct checked *k)
 {
     struct text names = {0};
-    uint32_t n = 0, open = 0;
+    uint32_t n = 0, open = 0, named = 0;
     bool partly = false;
-    for (uint32_t i = 0; k->n > 1 && i < k->n; i++) {
-        enum finding_kind worst = design_worst_single(&k->design[i]);
-        open += worst == CELL_UNDECIDED;
-        if (worst >= CELL_UNDECIDED)
-            continue;
-        SAY(&names, "[?, ]{:shown}", n++ > 0, &k->name[i]);
-        partly |= leaves_out(&k->design[i]);
+    for (uint32_t i = 0; i < k->n; i++) {
+        n += design_worst_single(&k->design[i]) < CELL_UNDECIDED;
+        open += design_worst_single(&k->design[i]) == CELL_UNDECIDED;
     }
-    if (n == 0 || n == k->n) {
-        text_free(&names);
+    if (n == 0 || n == k->n)
         return PHRASE("[?No design [?is known to survive|survives] every single fault.]", n == 0 && k->n > 1, open > 0);
-    }
-    return PHRASE("Only {} [?[?is|are] known to survive|[?survives|survive]] every single fault[? that was tried].",
-                  names, open > 0, n == 1, n == 1, partly);
+    for (uint32_t i = 0; i < k->n; i++)
+        if (design_worst_single(&k->design[i]) < CELL_UNDECIDED) {
+            SAY(&names, "[?[? and |, ]]{:shown}", named > 0, named + 1 == n, &k->name[i]);
+            partly |= leaves_out(&k->design[i]);
+            named++;
+        }
+    return PHRASE(
+        "Only the [?design|designs] {} [?[?is|are] known to survive|[?survives|survive]] every single fault[? "
+        "that was tried].",
+        n == 1, names, open > 0, n == 1, n == 1, partly);
 }
 
 struct text fix_outcome(const struct checked *k)

@@ -80,11 +80,7 @@ int checked_status(const struct checked *k);
 void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index);
 
 /* checked_html.c: the table for pages. Its styles are in check.css. */
-enum table_form {
-    TABLE_WHOLE,
-    TABLE_SINGLE, /* only the rows of single faults */
-    TABLE_BLANK   /* the same, with boxes to tick */
-};
+enum table_form { TABLE_WHOLE, TABLE_BLANK /* with boxes to tick */ };
 struct table_links {
     const char *folder;         /* of the runs, as a link */
     uint32_t rows[DESIGNS_MAX]; /* a bit for each cell that has a run there */

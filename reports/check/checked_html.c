@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "reports/text/html.h"
 #include "reports/text/template.h"
 
 #define STRIP_PARTS 1000
@@ -86,7 +87,8 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
 static void add_blank(struct text *t, const struct design *d, enum row row)
 {
     if (cell_shown_as(d, row) >= CELL_SAFE)
-        text_add(t, "<td class=\"blank\">&#9744; breaks &emsp;&#9744; survives</td>");
+        text_add(t, "<td class=\"blank\"><span>&#9744; breaks</span> <span>&#9744; two holders</span> <span>&#9744; "
+                    "survives</span></td>");
     else
         SAY(t, "<td class=\"none\">{}</td>", cell_words(d, row));
 }
@@ -115,7 +117,7 @@ static bool takeovers_are_alike(const struct checked *k)
 void checked_table_html(struct text *t, const struct checked *k, enum table_form form, const struct table_links *links)
 {
     bool one_takeover = takeovers_are_alike(k);
-    enum row end = form != TABLE_WHOLE ? ROW_OWN_FAULTS : one_takeover ? ROW_AFTER_CUT : ROWS;
+    enum row end = one_takeover ? ROW_AFTER_CUT : ROWS;
     SAY(t,
         "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"[?The table to fill in|Faults and "
         "designs]\"><table>\n<thead><tr><th scope=\"col\">One fault, at any moment</th>",
@@ -139,14 +141,20 @@ void checked_table_html(struct text *t, const struct checked *k, enum table_form
     text_add(t, "</tbody></table></div>\n");
 }
 
+/* Each line is an item, and what stands between backticks is code. */
 void checked_items_html(struct text *t, const struct checked *k, struct text lines)
 {
     (void)k;
-    for (const char *line = text_c(&lines); *line != '\0'; line += strspn(line, "\n")) {
-        struct text one = {0};
-        text_bytes(&one, line, strcspn(line, "\n"));
-        SAY(t, "<li>{:html}</li>\n", one);
-        line += strcspn(line, "\n");
+    for (const char *at = text_c(&lines); *at != '\0'; at += strspn(at, "\n")) {
+        text_add(t, "<li>");
+        for (bool code = false; *at != '\0' && *at != '\n'; code = !code) {
+            size_t n = strcspn(at, "`\n");
+            text_add(t, code ? "<code>" : "");
+            html_bytes(t, at, n);
+            text_add(t, code ? "</code>" : "");
+            at += n + (at[n] == '`');
+        }
+        text_add(t, "</li>\n");
     }
     text_done(t, &lines);
 }

@@ -89,6 +89,8 @@ struct options {
     /* Links to the folder with the pages of a report (coverage, growth), a tracefile, links to other pages; NULL, 0:
      * none */
     const char *pages, *code;
+    const char *designs;                /* coverage: the files for its table; NULL: the operands */
+    bool counts;                        /* coverage: no table */
     struct see_also link[SEE_ALSO_MAX]; /* report, too */
     uint32_t n_links;
     const char *words[WORDS_PAGES_MAX]; /* report: files that become pages */

@@ -5,12 +5,16 @@
  * A case that is not as expected counts as any other: what it came to, it came to. A file that is wrong ends it, before
  * anything is written: half a set would be told as a whole one.
  */
+#include "reports/cli/looking.h"
 #include "reports/coverage/coverage.h"
 #include "reports/coverage/covered_lines.h"
 #include "reports/text/folder.h"
+#include "reports/text/template.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#define SURVEY_FILES_MAX 50 /* each takes seconds, and the counts take milliseconds */
 
 /* --- the kinds -------------------------------------------------------------------------------------------- */
 
@@ -67,7 +71,7 @@ static int write_kind(const struct covered *c, const struct coverage_kind *kind)
     return status;
 }
 
-static int write_all(const struct covered *c)
+static int write_all(const struct covered *c, const struct survey *s)
 {
     int status = STATUS_GOOD;
     for (size_t i = 0; i < KINDS && status == STATUS_GOOD; i++)
@@ -77,7 +81,7 @@ static int write_all(const struct covered *c)
     if (status != STATUS_GOOD)
         return status;
     struct text t = {0};
-    coverage_index(&t, c, coverage_kinds, KINDS);
+    coverage_index(&t, c, s, coverage_kinds, KINDS);
     status = front_write(c->folder, "index.html", &t);
     text_free(&t);
     return status;
@@ -90,19 +94,44 @@ static void put_summaries(struct text *t, const struct covered *c)
     text_char(t, '\n');
 }
 
-static int put_summary(const struct covered *c, const struct options *o)
+static int put_summary(const struct covered *c, const struct survey *s, const struct options *o)
 {
     struct text t = front_report(1);
-    if (o->format == FORMAT_JSON)
+    if (o->format == FORMAT_JSON) {
         protocol_json(&t, c);
-    else
+    } else if (s->n > 0) {
+        survey_text(&t, s);
+        text_add(&t, "`--counts` shows which conditions of the safeguards these files test.\n");
+    } else {
+        SAY(&t, "[?The table of faults is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
+            !o->counts, SURVEY_FILES_MAX);
         put_summaries(&t, c);
+    }
     int status = front_put(&t);
     text_free(&t);
     return status;
 }
 
 /* --- all of it -------------------------------------------------------------------------------------------- */
+
+/* The table of faults. Whether a design is safe is no matter of the exit status, and neither is a file that has no
+ * table. s stays empty if none is wanted. */
+static int survey_designs(struct survey *s, const struct options *o)
+{
+    int status = STATUS_GOOD;
+    if (o->counts || (o->format == FORMAT_JSON && o->output == NULL))
+        return status;
+    for (uint32_t i = 0; i < (o->designs != NULL ? 1 : o->n_operands) && status == STATUS_GOOD; i++)
+        if (o->designs != NULL || strcmp(o->operand[i], "-") != 0) /* the counts have read that to its end */
+            status = survey_add(s, o->designs != NULL ? o->designs : o->operand[i]);
+    if (status != STATUS_GOOD || s->n == 0 || (o->designs == NULL && s->n > SURVEY_FILES_MAX)) {
+        survey_free(s);
+        *s = (struct survey){0};
+        return status;
+    }
+    interrupt_listen();
+    return survey_work_out(s) == STATUS_BROKEN ? STATUS_BROKEN : STATUS_GOOD;
+}
 
 int command_coverage(const struct options *o)
 {
@@ -117,16 +146,23 @@ int command_coverage(const struct options *o)
             "FILE...");
         return STATUS_WRONG;
     }
+    struct options quiet = *o; /* the counts have their own JSON */
+    quiet.format = FORMAT_TEXT;
+    struct survey s = {.o = &quiet, .ends_only = true};
     memcpy(c.link, o->link, sizeof c.link);
     int status = o->code != NULL ? covered_lines_load(&c.code, o->code) : STATUS_GOOD;
     if (status == STATUS_GOOD)
         status = covered_play(&c, o);
     if (status == STATUS_GOOD && !add_lines(&c))
         status = front_no_memory();
-    if (status == STATUS_GOOD && c.folder != NULL)
-        status = write_all(&c);
     if (status == STATUS_GOOD)
-        status = put_summary(&c, o);
+        status = survey_designs(&s, o);
+    if (status == STATUS_GOOD && c.folder != NULL)
+        status = write_all(&c, &s);
+    if (status == STATUS_GOOD)
+        status = put_summary(&c, &s, o);
     covered_free(&c);
+    survey_free(&s);
+    looking_die();
     return status;
 }

@@ -49,33 +49,48 @@ static void put_row(struct text *t, const struct covered *c, uint32_t i)
     text_add(t, "</tr>\n");
 }
 
-/* Not both: several of the conjuncts of a gate at once are no more than the sum of them. */
-static bool is_shown(const struct covered *c, uint32_t i)
+/* Of the rows with no case, those of several conjuncts at once are left out: they are no more than the sum of them. */
+static bool is_shown(const struct covered *c, uint32_t i, bool with_cases)
 {
     struct protocol_row row = protocol_row(i);
     bool many = row.said == SAID_NO_MANY || row.said == SAID_NOTHING_MANY;
-    return !many || protocol_cell(&c->protocol, i, COLUMN_ANY).runs > 0;
+    return protocol_cell(&c->protocol, i, COLUMN_ANY).runs > 0 ? with_cases : !with_cases && !many;
+}
+
+/* The rows that some case came to, or the others. */
+static void put_rows(struct text *t, const struct covered *c, bool with_cases)
+{
+    const char *columns[1 + ACTIVE_KINDS] = {"cases"};
+    uint32_t gate = GATES;
+    for (uint32_t i = 0; i < ACTIVE_KINDS; i++)
+        columns[1 + i] = active_name[i];
+    matrix_begin(t, "Safeguard", columns, 1 + ACTIVE_KINDS);
+    for (uint32_t i = 0; i < protocol_rows(); i++) {
+        if (!is_shown(c, i, with_cases))
+            continue;
+        const char *name = gate_table[protocol_row(i).gate].name;
+        if (protocol_row(i).gate != gate)
+            SAY(t, "[?</tbody>\n<tbody>\n]<tr><th class=\"gate\" colspan=\"{}\"><a href=\"#{}\">{}</a></th></tr>\n",
+                gate != GATES, 2 + ACTIVE_KINDS, name, name);
+        gate = protocol_row(i).gate;
+        put_row(t, c, i);
+    }
+    matrix_end(t);
 }
 
 static void put_matrix(struct text *t, const struct covered *c)
 {
-    const char *columns[1 + ACTIVE_KINDS] = {"cases"};
-    for (uint32_t i = 0; i < ACTIVE_KINDS; i++)
-        columns[1 + i] = active_name[i];
+    uint32_t empty = 0;
+    for (uint32_t i = 0; i < protocol_rows(); i++)
+        empty += is_shown(c, i, false);
     text_add(t, "<h2>What the safeguards decided, and under which faults</h2>\n");
     matrix_legend(t);
     text_add(t, "<p>A fault counts as active while it lasts, and then for the length of the longest lease. A changed "
                 "clock stays active. A check during two faults counts for both.</p>\n");
-    matrix_begin(t, "Safeguard", columns, 1 + ACTIVE_KINDS);
-    for (uint32_t i = 0; i < protocol_rows(); i++) {
-        enum gate gate = (enum gate)protocol_row(i).gate;
-        if (i == protocol_first_row(gate))
-            SAY(t, "[?</tbody>\n<tbody>\n]<tr><th class=\"gate\" colspan=\"{}\"><a href=\"#{}\">{}</a></th></tr>\n",
-                i > 0, 2 + ACTIVE_KINDS, gate_table[gate].name, gate_table[gate].name);
-        if (is_shown(c, i))
-            put_row(t, c, i);
-    }
-    matrix_end(t);
+    put_rows(t, c, true);
+    SAY(t, "<details><summary>{#row|rows} with no case</summary>\n", empty);
+    put_rows(t, c, false);
+    text_add(t, "</details>\n");
 }
 
 /* --- gates ---------------------------------------------------------------------------------------------------- */
@@ -119,8 +134,8 @@ static void put_unseen(struct text *t, const struct covered *c, uint32_t gate)
 
 static void put_gate(struct text *t, const struct covered *c, uint32_t gate)
 {
-    SAY(t, "<h3 id=\"{}\">{}</h3>\n<p>{:html}. Without it: {:html}", gate_table[gate].name, gate_table[gate].name,
-        gate_table[gate].with, gate_table[gate].without);
+    SAY(t, "<details><summary>{}</summary>\n<p id=\"{}\">{:html}. Without it: {:html}", gate_table[gate].name,
+        gate_table[gate].name, gate_table[gate].with, gate_table[gate].without);
     text_add(t, ".</p>\n<table>\n<thead><tr><th scope=\"col\">Accepts when</th><th scope=\"col\">Refuses by this "
                 "alone</th><th scope=\"col\">Switched off, but would have refused</th></tr></thead>\n<tbody>\n");
     for (uint32_t k = 0; k < CONJUNCTS; k++)
@@ -130,6 +145,7 @@ static void put_gate(struct text *t, const struct covered *c, uint32_t gate)
     SAY(t, "[{}|in no case].</p>\n",
         matrix_example(c, cell_of(c, protocol_row_of((enum gate)gate, true, 0), COLUMN_ANY)));
     put_unseen(t, c, gate);
+    text_add(t, "</details>\n");
 }
 
 /* --- lines ---------------------------------------------------------------------------------------------------- */
@@ -162,7 +178,7 @@ static void put_lines(struct text *t, const struct covered *c)
     }
     SAY(t, "<h2 id=\"lines\">Lines of the scenarios that never ran</h2>\n<p>{} of {#line|lines}", idle, all);
     text_add(t, " that are steps, faults, expectations or questions.</p>\n");
-    SAY(t, "{}", list);
+    SAY(t, "[<details><summary>The lines, by file</summary>\n{}</details>\n]", list);
 }
 
 /* --- the page ------------------------------------------------------------------------------------------------- */

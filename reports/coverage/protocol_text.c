@@ -32,35 +32,42 @@ uint32_t protocol_alone_count(const struct protocol *p, uint32_t *out_of)
 
 /* --- text ------------------------------------------------------------------------------------------------- */
 
-static void add_row(struct text *t, const struct covered *c, uint32_t i)
+/* Rows with no case are only counted. */
+static void add_gate(struct text *t, const struct covered *c, uint32_t gate, struct text *unasked)
 {
-    struct protocol_row row = protocol_row(i);
-    struct protocol_cell any = protocol_cell(&c->protocol, i, COLUMN_ANY);
-    bool never = row.said == SAID_NO && protocol_never((enum conjunct)row.conjunct) != NULL;
-    bool many = row.said == SAID_NO_MANY || row.said == SAID_NOTHING_MANY;
-    if (any.runs == 0 && many)
-        return;
-    SAY(t, "{:>8}{:>14}  ", any.runs, protocol_cell(&c->protocol, i, ACTIVE_NONE).runs);
-    text_style(t, any.runs == 0 && !never ? STYLE_BAD : STYLE_PLAIN);
-    protocol_said(t, &row);
-    text_style(t, STYLE_PLAIN);
-    text_add(t, never ? " (cannot be)\n" : "\n");
+    struct text rows = {0};
+    uint32_t empty = 0;
+    for (uint32_t i = protocol_first_row(gate); i < protocol_rows() && protocol_row(i).gate == gate; i++) {
+        struct protocol_row row = protocol_row(i);
+        uint32_t runs = protocol_cell(&c->protocol, i, COLUMN_ANY).runs;
+        bool never = row.said == SAID_NO && protocol_never((enum conjunct)row.conjunct) != NULL;
+        empty += runs == 0 && !never && row.said != SAID_NO_MANY && row.said != SAID_NOTHING_MANY;
+        if (runs == 0)
+            continue;
+        SAY(&rows, "{:>8}{:>14}  ", runs, protocol_cell(&c->protocol, i, ACTIVE_NONE).runs);
+        protocol_said(&rows, &row);
+        text_char(&rows, '\n');
+    }
+    if (rows.n == 0) {
+        SAY(unasked, "[?, ]{}", unasked->n > 0, gate_table[gate].name);
+    } else {
+        text_style(t, STYLE_BOLD);
+        text_add(t, gate_table[gate].name);
+        text_style(t, STYLE_PLAIN);
+        SAY(t, "[? ({#more row|more rows} with no case)]\n{}", empty > 0, empty, &rows);
+    }
+    text_done(t, &rows);
 }
 
 void protocol_summary(struct text *t, const struct covered *c)
 {
-    uint32_t out_of, alone = protocol_alone_count(&c->protocol, &out_of), gate = GATES;
+    uint32_t out_of, alone = protocol_alone_count(&c->protocol, &out_of);
+    struct text unasked = {0};
     text_add(t, "   cases  without fault  what the safeguards decided\n");
-    for (uint32_t i = 0; i < protocol_rows(); i++) {
-        if (protocol_row(i).gate != gate) {
-            gate = protocol_row(i).gate;
-            text_style(t, STYLE_BOLD);
-            text_add(t, gate_table[gate].name);
-            text_style(t, STYLE_PLAIN);
-            text_char(t, '\n');
-        }
-        add_row(t, c, i);
-    }
+    for (uint32_t gate = 0; gate < GATES; gate++)
+        if (gate_table[gate].built)
+            add_gate(t, c, gate, &unasked);
+    SAY(t, "[No case came to these safeguards: {}.\n]", unasked);
     coverage_own_text(t, c);
     SAY(t, "{} of {#condition|conditions} of safeguards tested one by one, in {#case|cases}\n", alone, out_of,
         c->n_runs);

@@ -30,7 +30,17 @@ static void put_cell(struct text *t, const struct covered *c, uint32_t cell)
         matrix_count(t, c, c->situation[cell]);
 }
 
-static void put_matrix(struct text *t, const struct covered *c, enum situation_side side)
+static bool has_cases(const struct covered *c, uint32_t phase, enum situation_side side)
+{
+    for (uint32_t kind = 0; kind < SITUATION_KINDS; kind++)
+        if (kind_strikes(kind, side) &&
+            c->situation[situation_cell((enum situation_kind)kind, (enum situation_phase)phase)].cases > 0)
+            return true;
+    return false;
+}
+
+/* The rows that some case came to, or the others. */
+static void put_matrix(struct text *t, const struct covered *c, enum situation_side side, bool with_cases)
 {
     const char *columns[SITUATION_KINDS];
     uint32_t n = 0;
@@ -39,7 +49,7 @@ static void put_matrix(struct text *t, const struct covered *c, enum situation_s
             columns[n++] = situation_kind_table[kind].words;
     matrix_begin(t, "when it happened", columns, n);
     for (uint32_t phase = 0; phase < SITUATION_PHASES; phase++) {
-        if (situation_phase_table[phase].side != (uint64_t)side)
+        if (situation_phase_table[phase].side != (uint64_t)side || has_cases(c, phase, side) != with_cases)
             continue;
         SAY(t, "<tr><th scope=\"row\">{:html}</th>", situation_phase_table[phase].words);
         for (uint32_t kind = 0; kind < SITUATION_KINDS; kind++)
@@ -61,7 +71,16 @@ static void put_side(struct text *t, const struct covered *c, enum situation_sid
     struct situation_count n = situation_table_count(c, side);
     SAY(t, "<section id=\"{}\">\n<h2>Faults that hit {}: {} of {}</h2>\n<p>{}</p>\n", situation_side_name[side],
         situation_side_name[side], n.reached, n.reachable, said[side]);
-    put_matrix(t, c, side);
+    uint32_t empty = 0;
+    for (uint32_t phase = 0; phase < SITUATION_PHASES; phase++)
+        empty += situation_phase_table[phase].side == (uint64_t)side && !has_cases(c, phase, side);
+    if (n.reached > 0)
+        put_matrix(t, c, side, true);
+    if (empty > 0) {
+        SAY(t, "<details><summary>{#row|rows} with no case</summary>\n", empty);
+        put_matrix(t, c, side, false);
+        text_add(t, "</details>\n");
+    }
     text_add(t, "</section>\n");
 }
 
@@ -75,13 +94,14 @@ static void put_missing(struct text *t, const struct covered *c)
         text_add(t, "<p>The scenarios reach every possible situation.</p>\n</section>\n");
         return;
     }
-    text_add(t, "<p>A search finds one: <code>fencepost fuzz --reach SITUATION FILE</code>.</p>\n<ul>\n");
+    text_add(t, "<p>A search finds one: <code>fencepost fuzz --reach SITUATION FILE</code>.</p>\n<details><summary>The "
+                "list</summary>\n<ul>\n");
     for (uint32_t cell = 0; cell < SITUATION_CELLS; cell++) {
         if (!situation_is(cell) || situation_never(cell) != NULL || c->situation[cell].cases > 0)
             continue;
         SAY(t, "<li>{:html}: <code>{:html}</code></li>\n", situation_words(cell), situation_name(cell));
     }
-    text_add(t, "</ul>\n</section>\n");
+    text_add(t, "</ul>\n</details>\n</section>\n");
 }
 
 /* One reason stands for many cells: each is said once, with what it is about. */
@@ -104,19 +124,22 @@ static bool said_before(uint32_t cell)
 
 static void put_never(struct text *t)
 {
-    text_add(t, "<section id=\"cannot\">\n<h2>What cannot be reached, and why</h2>\n<ul>\n");
+    text_add(t, "<section id=\"cannot\">\n<h2>What cannot be reached, and why</h2>\n<details><summary>The "
+                "list</summary>\n<ul>\n");
     for (uint32_t cell = 0; cell < SITUATION_CELLS; cell++)
         if (situation_is(cell) && situation_never(cell) != NULL && !said_before(cell))
             put_reason(t, cell);
-    text_add(t, "</ul>\n</section>\n");
+    text_add(t, "</ul>\n</details>\n</section>\n");
 }
 
 static void put_firsts(struct text *t, const struct covered *c)
 {
-    text_add(t,
-             "<section id=\"first\">\n<h2>The first scenario that reaches each</h2>\n<div class=\"wide\"><table><thead>"
-             "<tr><th scope=\"col\">Situation</th><th scope=\"col\">Cases</th><th scope=\"col\">First</th></tr></thead>"
-             "<tbody>\n");
+    text_add(
+        t,
+        "<section id=\"first\">\n<h2>The first scenario that reaches each</h2>\n<details><summary>The list</summary>\n"
+        "<div class=\"wide\"><table><thead>"
+        "<tr><th scope=\"col\">Situation</th><th scope=\"col\">Cases</th><th scope=\"col\">First</th></tr></thead>"
+        "<tbody>\n");
     for (uint32_t side = 0; side < SIDES; side++)
         for (uint32_t cell = 0; cell < SITUATION_CELLS; cell++) {
             if (!is_of(cell, (enum situation_side)side) || c->situation[cell].cases == 0)
@@ -124,7 +147,7 @@ static void put_firsts(struct text *t, const struct covered *c)
             SAY(t, "<tr><td>{:html}</td><td>{}</td><td>{}</td></tr>\n", situation_words(cell), c->situation[cell].cases,
                 matrix_example(c, c->situation[cell]));
         }
-    text_add(t, "</tbody></table></div>\n</section>\n");
+    text_add(t, "</tbody></table></div>\n</details>\n</section>\n");
 }
 
 /* --- the page ------------------------------------------------------------------------------------------------- */

@@ -1,19 +1,22 @@
 #!/bin/sh
 # make coverage: pages of what the scenarios have shown, all below build/coverage; begin with index.html. Of the code (by
 # gcov, a test a scenario; also as lcov shows it), of the gates and whatever else `fencepost coverage` knows, of searches.
+# It opens with the table of faults for DESIGNS: the real systems, or the few files of SCENARIOS.
 # SCENARIOS: files or folders, the library. OUT: the folder. Two runs write the same bytes: .ci/coverage_twice.sh.
 . sim/scripts/steps.sh
 . fuzz/scripts/searched.sh
 
 SCENARIOS=${SCENARIOS:-scenarios}
+[ "$SCENARIOS" != scenarios ] || DESIGNS=${DESIGNS:-scenarios/systems}
 out=${OUT:-$BUILD/coverage}
 cover=$BUILD/cover
 work=$out.work
 
 $MAKE -s -j"$JOBS" SAY=@ "$BUILD/fencepost" || exit 1
-rm -rf "$out/pages" "$out/code" "$out/lcov" "$out/gates" "$work"
+rm -rf "$out/pages" "$out/code" "$out/lcov" "$out/gates" "$out/designs" "$work"
 mkdir -p "$out" "$work/notes" "$cover"
 work=$(cd "$work" && pwd -P) cover=$(cd "$cover" && pwd -P)
+echo "1 of 4: the runs and the searches"
 "$BUILD/fencepost" report -o "$out/pages" $SCENARIOS || exit 1
 "$BUILD/fencepost" growth -n 3000 -o "$out" --pages pages $SEARCHED >/dev/null || exit 1
 set -- --pages pages --see 'search.html=What searches cover'
@@ -59,6 +62,7 @@ else
     echo "skipped: pages as lcov shows them: no lcov here (make deps)"
 fi
 
+echo "2 of 4: the lines of C that each scenario runs"
 if have gcov && have gcc && can gcc --coverage; then
     code_info || exit 1
     set -- "$@" --code "$work/code.info"
@@ -70,7 +74,10 @@ else
     echo "skipped: code by scenario: no gcc that counts here"
 fi
 [ -n "$lcov_there" ] && set -- "$@" --see 'gates/index.html=Gates and lines of scenarios, as lcov shows them'
-"$BUILD/fencepost" coverage -o "$out" "$@" $SCENARIOS >"$out/summary.txt" || exit 1
+echo "3 of 4: which faults each design survives"
+"$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS || exit 1
+echo "4 of 4: the counts"
+"$BUILD/fencepost" coverage --counts $SCENARIOS >"$out/summary.txt" || exit 1
 [ -z "$lcov_there" ] || genhtml_ -t 'Gates, by scenario' -o "$out/gates" "$out/protocol.info"
 tail -n 1 "$out/summary.txt"
 echo "$out/index.html"

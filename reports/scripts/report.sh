@@ -1,15 +1,31 @@
 #!/bin/sh
 # make report: writes the site to build/site. Its pages link only to each other, so they work from a folder or from any
-# address. SCENARIOS: files or folders. OUT: another folder to write to.
+# address. SCENARIOS: files or folders. DESIGNS: those for the table of faults. OUT: another folder to write to.
+# PLAYGROUND=no leaves the playground out.
 # shellcheck disable=SC2086 # SCENARIOS is a list of paths
 set -eu
-BUILD=${BUILD:-build} SCENARIOS=${SCENARIOS:-scenarios}
+. sim/scripts/steps.sh
+SCENARIOS=${SCENARIOS:-scenarios}
+[ "$SCENARIOS" != scenarios ] || DESIGNS=${DESIGNS:-scenarios/systems}
 out=${OUT:-$BUILD/site}
 rm -rf "$out"
-"$BUILD/fencepost" report -o "$out" --see 'coverage/index.html=For teachers: an example of each safeguard' $SCENARIOS
-"$BUILD/fencepost" coverage -o "$out/coverage.all" --pages .. $SCENARIOS >/dev/null
-# The other coverage pages are for contributors: see `make coverage`.
-mkdir -p "$out/coverage"
-mv "$out/coverage.all/examples.html" "$out/coverage/index.html"
-rm -r "$out/coverage.all"
+mkdir -p "$out"
+
+echo '1 of 3: the playground' >&2
+set -- --see 'coverage/index.html=Which faults does each lock survive?'
+if [ "${PLAYGROUND:-}" = no ] || ! can_wasm; then
+    [ "${PLAYGROUND:-}" = no ] || echo "The site has no playground: 'make deps' installs the tools that build it." >&2
+else
+    sh reports/scripts/playground.sh >/dev/null
+    cp "$BUILD/playground.html" "$out"
+    set -- "$@" --see 'playground.html=Break a lock in the playground'
+fi
+
+echo '2 of 3: the runs and the lessons' >&2
+"$BUILD/fencepost" report -o "$out" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
+
+echo '3 of 3: which faults each design survives; this takes about a minute' >&2
+"$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null
+# The tracefiles name paths of this machine, and a site may be published.
+rm -f "$out"/coverage/*.info
 echo "$out/index.html"

@@ -170,7 +170,7 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
 
 void index_also(struct index *x, const char *link, const char *words)
 {
-    SAY(&x->also, "<li><a href=\"{:link}\">{:html}</a></li>\n", link, words);
+    SAY(&x->also, "<a href=\"{:link}\"><b>{:html}</b></a>\n", link, words);
     x->failed = x->failed || x->also.failed;
 }
 

@@ -22,7 +22,7 @@ struct index {
     struct index_row *row;
     uint32_t n, capacity;
     uint32_t cases, unexpected; /* of those added */
-    struct text also;           /* items of a list: links to other pages; see index_also() */
+    struct text also;           /* links to other pages; see index_also() */
     uint32_t lessons, incidents, story_rank;
     struct text story;
     bool failed;

@@ -104,7 +104,7 @@ void index_front(struct text *t, const struct index *x)
     text_bytes(t, x->story.n > 0 ? x->story.bytes : "", x->story.n);
     put_ways(t, x);
     if (x->also.n > 0)
-        SAY(t, "<ul class=\"also\">\n{}</ul>\n", &x->also);
+        SAY(t, "<nav class=\"ways also\" aria-label=\"More pages\">\n{}</nav>\n", &x->also);
     text_add(t, "</header>\n<main>\n");
     if (x->incidents == 0)
         return;

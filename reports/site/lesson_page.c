@@ -189,6 +189,27 @@ static void put_questions(struct text *t, const struct lesson_page *x)
     text_add(t, "</ol>\n");
 }
 
+/* --- the table of faults ------------------------------------------------------------------------- */
+
+static void put_blank_table(struct text *t, const struct lesson_page *x)
+{
+    if (x->table == NULL)
+        return;
+    text_add(t, "<h2>Which faults does it survive?</h2>\n<p>Think of one such fault alone, at the worst moment. \"Two "
+                "holders\" means that the lock fails, but no data suffers.</p>\n");
+    checked_table_html(t, x->table, TABLE_BLANK, NULL);
+}
+
+static void put_table(struct text *t, const struct lesson_page *x, const char *before, const char *after)
+{
+    if (x->table == NULL)
+        return;
+    text_add(t, before);
+    checked_table_html(t, x->table, TABLE_WHOLE, NULL);
+    checked_legend_html(t, x->table);
+    text_add(t, after);
+}
+
 /* --- the page to read ---------------------------------------------------------------------------- */
 
 static void put_heading(struct text *t, const struct lesson_page *x, const char *heading)
@@ -261,6 +282,8 @@ void lesson_page_read(struct text *t, const struct lesson_page *x)
     text_add(t, "<details><summary>I have answered. Show the rest of the lesson.</summary>\n");
     put_run(t, x);
     put_change(t, x);
+    put_blank_table(t, x);
+    put_table(t, x, "<details><summary>Reveal the table</summary>\n", "</details>\n");
     put_reach(t, x);
     put_summary(t, x);
     put_source(t, x);
@@ -298,7 +321,7 @@ void lesson_page_worksheet(struct text *t, const struct lesson_page *x)
              framed ? "What should the framed line do instead? Answer in words or in code."
                     : "Which safety check is needed? Who makes it, and how?",
              2);
-    put_room(t, "Which answers change with your fix?", 1);
+    put_blank_table(t, x);
     text_add(t, "</article>\n");
 }
 
@@ -355,6 +378,7 @@ void lesson_page_answers(struct text *t, const struct lesson_page *x)
         text_add(t, "</pre>\n<p>The framed line replaces the one above it. The grader also accepts other lines that "
                     "work.</p>\n");
     }
+    put_table(t, x, "<h2>Which faults does it survive?</h2>\n", "");
     put_section(t, x, "<h2>For the teacher</h2>\n", "For the teacher", "");
     put_summary(t, x);
     text_add(t, "<h2>Rules that were broken</h2>\n");

@@ -9,6 +9,7 @@
 #ifndef FENCEPOST_REPORTS_LESSON_PAGE_H
 #define FENCEPOST_REPORTS_LESSON_PAGE_H
 
+#include "reports/check/checked.h"
 #include "reports/verdict/outcome.h"
 
 struct lesson_page {
@@ -21,6 +22,7 @@ struct lesson_page {
     size_t n_words;
     const char *title;           /* that of the words, because the scenario's own may tell the outcome */
     const char *run, *worksheet; /* names of the pages, in the folder of this one */
+    const struct checked *table; /* of the case to mend, before the fix and with it; NULL: it has none */
 };
 
 #define LESSON_PROJECTOR "#predict=1&amp;projector=1" /* after the name of a run's page */

@@ -4,6 +4,7 @@
  */
 #include "reports/site/lesson_report.h"
 
+#include "reports/cli/looking.h"
 #include "reports/embedded.h"
 #include "reports/export/export.h"
 #include "reports/site/lesson_page.h"
@@ -211,7 +212,7 @@ static void put_entry(struct lesson_row *row, const struct lesson_page *page, co
 
 /* All of its pages, from runs that were played. */
 static int draw(struct lesson_row *row, const struct loaded *l, const struct run *before, const struct mended *m,
-                const char *run)
+                const struct checked *table, const char *run)
 {
     char *words;
     size_t n;
@@ -227,13 +228,37 @@ static int draw(struct lesson_row *row, const struct loaded *l, const struct run
                                .n_words = words == NULL ? 0 : n,
                                .title = text_c(&row->title),
                                .run = in_folder(run),
-                               .worksheet = in_folder(row->name[LESSON_WORKSHEET])};
+                               .worksheet = in_folder(row->name[LESSON_WORKSHEET]),
+                               .table = table};
     lesson_page_read(&row->article[LESSON_READ], &page);
     lesson_page_worksheet(&row->article[LESSON_WORKSHEET], &page);
     lesson_page_answers(&row->article[LESSON_ANSWERS], &page);
     put_entry(row, &page, run);
     free(words);
     return row->title.failed ? front_no_memory() : status;
+}
+
+static void show_progress(struct checked *k) { looking_progress("checking %s", in_folder(k->l->file.path)); }
+
+/* The table of `check` for the case to mend. NULL: there is nothing to check, or *status says why. */
+static struct checked *table_of(const struct loaded *l, const struct options *o, const struct mended *m, int *status)
+{
+    uint32_t to_mend = (uint32_t)scenario_to_mend(l->scenario);
+    struct checked *k = checked_new(l, o);
+    int opened = k == NULL ? front_no_memory() : checked_add(k, l->scenario, to_mend, "As it is");
+    if (opened == STATUS_GOOD && m->run != NULL)
+        opened = checked_add(k, m->l.scenario, to_mend, "With the fix");
+    *status = front_worse(*status, opened);
+    if (opened != STATUS_GOOD || !design_has_subject(k->design)) {
+        checked_free(k);
+        return NULL;
+    }
+    for (uint32_t i = 0; i < k->n; i++)
+        design_leave_out(&k->design[i], ROW_SEVERAL);
+    k->progress = show_progress;
+    checked_work_out(k, false);
+    looking_progress_end();
+    return k;
 }
 
 int lesson_report_add(struct lesson_report *x, const struct loaded *l, const char *root, const char *path,
@@ -254,7 +279,9 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
     struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &c, &status) : NULL;
     if (before != NULL) {
         x->n++;
-        status = front_worse(status, draw(row, l, before, &m, run));
+        struct checked *table = table_of(l, x->o, &m, &status);
+        status = front_worse(status, draw(row, l, before, &m, table, run));
+        checked_free(table);
         status = front_worse(status, read_course(x, path));
     }
     run_free(before);
@@ -289,6 +316,7 @@ static void begin_page(struct text *t, const struct lesson_report *x, const char
 {
     html_head(t, title);
     text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
+    text_bytes(t, (const char *)embedded_check_css, embedded_check_css_n);
     text_bytes(t, (const char *)embedded_lesson_css, embedded_lesson_css_n);
     text_add(t, "</style>\n</head>\n<body class=\"lesson\">\n<nav>");
     link_from(t, name, "index.html", "Fencepost");

@@ -4,6 +4,7 @@
  */
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "reports/survey/survey.h"
 #include "reports/text/html.h"
@@ -38,6 +39,21 @@ static struct text nouns_of(uint32_t rows)
     return t;
 }
 
+/* How much of a line is left without its comment. `#2` counts a step, and is none. */
+static size_t without_comment(const char *line, size_t n)
+{
+    bool quoted = false;
+    size_t end = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (line[i] == '#' && !quoted && !(i + 1 < n && line[i + 1] >= '0' && line[i + 1] <= '9'))
+            break;
+        quoted ^= line[i] == '"';
+        i += quoted && line[i] == '\\' && i + 1 < n;
+        end = line[i] == ' ' || line[i] == '\t' ? end : i + 1;
+    }
+    return end;
+}
+
 static void add_line(struct text *t, const struct design *d, uint32_t number, const char *line, size_t n,
                      const struct line_facts *f)
 {
@@ -48,7 +64,7 @@ static void add_line(struct text *t, const struct design *d, uint32_t number, co
                              : f->tried == 0 || f->open != 0 ? CELL_NOT_TRIED
                                                              : CELL_SAFE;
     SAY(t, "<tr class=\"{}\"><td>{}</td><td><code>", f->is_step ? cell_looks[kind].class : "head", number);
-    html_bytes(t, line, n);
+    html_bytes(t, line, without_comment(line, n));
     text_add(t, "</code></td><td>");
     if (kind == CELL_HARM)
         SAY(t, "{} {} here does harm", cell_looks[kind].sign, nouns_of(f->harmful));
@@ -139,7 +155,9 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
 
 void design_lines_info(struct text *t, const struct checked *k)
 {
-    char place[PLACE_BYTES];
+    char place[PLACE_BYTES], here[PLACE_BYTES];
+    const char *path = file_on_disk(k->l->file.path, place);
+    const char *folder = path[0] == '/' ? NULL : getcwd(here, sizeof here); /* so genhtml finds it from anywhere */
     for (uint32_t i = 0; i < k->n && strcmp(k->l->file.path, "-") != 0 && strchr(k->l->file.path, '\n') == NULL; i++) {
         struct line_facts *facts = has_run(&k->design[i]) ? facts_of(t, &k->design[i]) : NULL;
         struct text name = PHRASE("{}", &k->name[i]);
@@ -147,7 +165,7 @@ void design_lines_info(struct text *t, const struct checked *k)
         if (facts != NULL) {
             text_add(t, "TN:");
             covered_test(t, text_c(&name));
-            SAY(t, "\nSF:{}\n", file_on_disk(k->l->file.path, place));
+            SAY(t, "\nSF:[{}/]{}\n", folder, path);
             add_branches(t, i, facts);
             for (uint32_t line = 1; line < LINES_MAX; line++) {
                 SAY(t, "[?DA:{},{}\n]", facts[line].is_step, line, count_rows(facts[line].ran));

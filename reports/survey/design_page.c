@@ -45,22 +45,27 @@ static bool all_struck(const struct run *r)
     return all;
 }
 
-/* Whose faults a cell shows. A design that survives gets the very fault that breaks another, if that can strike it. */
+/* Whether these faults strike the design, and lead to what its own cell says. */
+static bool shows_the_same(const struct design *d, const struct check_cell *own, const struct check_cell *other)
+{
+    struct cell_run x;
+    design_replay(d, other, &x);
+    bool harmless = x.r != NULL && x.r->verdict != VERDICT_ERROR && x.harm == NONE32 && !x.always_false && !x.fails;
+    bool same = harmless && (x.lesser != NONE32) == (own->kind == CELL_TWO_HOLDERS) && all_struck(x.r);
+    cell_run_free(&x);
+    return same;
+}
+
+/* Whose faults a cell shows. A design that survives gets the very fault that breaks another, if it can. */
 static const struct check_cell *cell_to_play(const struct checked *k, const struct design *d, enum row row)
 {
-    for (const struct design *other = k->design; d->cell[row].kind == CELL_SAFE && other < k->design + k->n; other++) {
-        struct cell_run x;
-        if (other->cell[row].kind != CELL_HARM || row >= ROW_OWN_FAULTS ||
-            other->cell[row].all.least > d->cell[row].bound)
-            continue;
-        design_replay(d, &other->cell[row], &x);
-        bool survives = x.r != NULL && x.r->verdict != VERDICT_ERROR && x.harm == NONE32 && x.lesser == NONE32 &&
-                        !x.always_false && !x.fails && all_struck(x.r);
-        cell_run_free(&x);
-        if (survives)
-            return &other->cell[row];
-    }
     const struct check_cell *cell = &d->cell[row];
+    bool survives = row < ROW_OWN_FAULTS && (cell->kind == CELL_SAFE || cell->kind == CELL_TWO_HOLDERS);
+    for (uint32_t i = 0; survives && i < k->n; i++) {
+        const struct check_cell *other = &k->design[i].cell[row];
+        if (other->kind == CELL_HARM && other->window.least <= cell->bound && shows_the_same(d, cell, other))
+            return other;
+    }
     bool has_run = cell->n_lines > 0 || row == ROW_NONE || row == ROW_OWN_FAULTS;
     return has_run && cell->kind >= CELL_TAKEOVER && cell->kind != CELL_UNDECIDED ? cell : NULL;
 }
@@ -147,7 +152,7 @@ static void put_page(struct text *t, struct design_page *p, const char *back)
     text_add(t, "<p class=\"place hint\">Click a cell to see its run.</p>\n");
     checked_legend_html(t, k);
     if (k->fix.text != NULL) {
-        SAY(t, "<h2 id=\"fix\">The smallest fix[? for {:html}]</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
+        SAY(t, "<h2 id=\"fix\">The smallest fix[? for the design {:html}]</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
         checked_fix_lines(t, k, checked_items_html);
         text_add(t, "</ul>\n");
     }

@@ -36,7 +36,8 @@ int survey_add(struct survey *s, const char *operand)
 
 void survey_free(struct survey *s)
 {
-    for (struct survey_file *f = s->file; f < s->file + s->n; f++) {
+    for (uint32_t i = 0; i < s->n; i++) {
+        struct survey_file *f = &s->file[i];
         free(f->path);
         text_free(&f->label);
         text_free(&f->title);
@@ -108,8 +109,8 @@ static void name_rows(struct survey *s)
 /* How bad a design is: by its worst cell, and then by the kinds of fault that break it. */
 static uint32_t badness(const struct design *d)
 {
-    uint32_t n = design_worst_single(d) * ROWS;
-    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+    uint32_t n = design_worst(d) * ROWS;
+    for (uint32_t row = 0; row <= ROW_OWN_FAULTS; row++)
         n += cell_shown_as(d, row) == CELL_HARM;
     return n;
 }

@@ -56,16 +56,15 @@ static struct group group_at(const struct survey *s, const struct survey_file *f
 /* A file's last row counts, because that is its best design. */
 static struct text summary_of(const struct group *g)
 {
-    uint32_t missed[ROW_OWN_FAULTS] = {0}, files = 0, safe = 0, open = 0, rows = 0, most = 0;
-    bool several = false, partly = false;
+    uint32_t missed[ROWS] = {0}, files = 0, safe = 0, open = 0, rows = 0, most = 0;
+    bool several = false;
     for (const struct survey_file *f = g->first; f < g->end; f++) {
         enum finding_kind worst = CELL_SAFE;
-        for (uint32_t row = 0; f->n > 0 && row < ROW_OWN_FAULTS; row++) {
+        for (uint32_t row = 0; f->n > 0 && row <= ROW_SEVERAL; row++) {
             enum finding_kind kind = f->design[f->n - 1].kind[row];
             missed[row] += kind == CELL_HARM;
-            most = missed[row] > most ? missed[row] : most;
+            most = row < ROW_OWN_FAULTS && missed[row] > most ? missed[row] : most;
             worst = kind > worst ? kind : worst;
-            partly |= kind == CELL_NOT_TRIED;
         }
         files += f->n > 0;
         safe += f->n > 0 && worst < CELL_UNDECIDED;
@@ -76,9 +75,10 @@ static struct text summary_of(const struct group *g)
         rows |= (uint32_t)(missed[row] == most) << row;
     uint32_t wrong = (uint32_t)(g->end - g->first) - files;
     struct text t = PHRASE(
-        "[?{} of {#file|files} [?has|have] a design that survives every single fault[? that was tried].]", files > 0,
-        safe, files, safe == 1, partly);
-    SAY(&t, "[? Missed most often, by {}[? in their best design]: {}.]", most > 0, most, several, rows_text(rows));
+        "[?{} of {#file|files} [?[?has|have] a design that survives|[?survives|survive]] every fault that was tried.]",
+        files > 0, safe, files, several, safe == 1, safe == 1);
+    SAY(&t, "[? The fault that most of them miss[?, even in their best design]: {} ({#file|files}).]", most > 0,
+        several, rows_text(rows), most);
     SAY(&t, "[? {#file is|files are} undecided.]", open > 0, open);
     SAY(&t, "[?[? ]{#file|files} could not be checked.]", wrong > 0, files > 0, wrong);
     return t;

@@ -559,7 +559,8 @@ static void read_margin(struct scenario *s, struct line *line, uint32_t index, s
 void tree_explain_stray_clauses(const struct scenario *s, struct diags *d)
 {
     for (struct diag *row = d->row; row < d->row + d->n; row++)
-        for (const struct token *t = s->src.tokens.row; t < s->src.tokens.row + s->src.tokens.n; t++) {
+        for (uint32_t i = 0; i < s->src.tokens.n; i++) {
+            const struct token *t = &s->src.tokens.row[i];
             if (t->line != row->line || t->column != row->column || row->origin != 0 ||
                 !(token_is(t, "with") || token_is(t, "without")) || t[1].kind != T_WORD)
                 continue;
