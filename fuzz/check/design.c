@@ -94,9 +94,10 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
 {
     uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | (c->violates ? 0 : c->signs);
     bool has_data = design_has_data(d->bare);
+    bool all_rules = !has_data || scenario_to_mend(d->written) >= 0; /* a lesson may be about a service's promise */
     for (uint32_t i = 0; i < n_rules(&c->model); i++) {
         uint32_t kind = rule_of(&c->model, i)->kind;
-        bits |= (uint64_t)(kind == INV_HARM || (!has_data && kind == INV_PROTOCOL)) << i;
+        bits |= (uint64_t)(kind == INV_HARM || (all_rules && kind == INV_PROTOCOL)) << i;
     }
     /* The store lets a late write pass if its token was given out twice, and no-stale-write goes by the same tokens. */
     bits |= (uint64_t) !((c->model.off_for_some | c->idle) >> GATE_STORE_TOKEN & 1) << INV_TOKEN_ORDER;

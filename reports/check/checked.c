@@ -54,6 +54,7 @@ static const struct harm_words {
     {"single-grant", "TWO HOLDERS", "two holders", "give the lock to two at once"},
     {"single-holder", "TWO HOLDERS", "two holders", "make two believe that they hold the lock"},
     {"single-actor", "TWO HOLDERS", "two holders", "let two work under the lock at once"},
+    {"owner-releases", "BROKEN", "wrong release", "let an old holder release another's lock"},
     {"always", "BROKEN", "false `always` line", "make an `always` line false"},
     {"error", "ERROR", "error", "stop a program with an error"},
     {NULL, "BROKEN", NULL, NULL},

@@ -80,14 +80,14 @@ int checked_status(const struct checked *k);
 void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index);
 
 /* checked_html.c: the table for pages. Its styles are in check.css. */
-enum table_form { TABLE_WHOLE, TABLE_BLANK /* with boxes to tick */ };
 struct table_links {
     const char *folder;         /* of the runs, as a link */
     uint32_t rows[DESIGNS_MAX]; /* a bit for each cell that has a run there */
 };
 struct text cell_run_name(uint32_t design, enum row row);
 /* A cell that is not known yet says so, unless k has stopped. links may be NULL. */
-void checked_table_html(struct text *t, const struct checked *k, enum table_form form, const struct table_links *links);
+void checked_table_html(struct text *t, const struct checked *k, const struct table_links *links);
+void checked_blank_html(struct text *t, const struct checked *k); /* to fill in */
 void checked_legend_html(struct text *t, const struct checked *k);
 void checked_items_html(struct text *t, const struct checked *k, struct text lines); /* a line_fn */
 extern const struct cell_look {

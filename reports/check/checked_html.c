@@ -84,15 +84,6 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
         cell_words(d, row), shorter, length_text(cell->bound), linked);
 }
 
-static void add_blank(struct text *t, const struct design *d, enum row row)
-{
-    if (cell_shown_as(d, row) >= CELL_SAFE)
-        text_add(t, "<td class=\"blank\"><span>&#9744; breaks</span> <span>&#9744; two holders</span> <span>&#9744; "
-                    "survives</span></td>");
-    else
-        SAY(t, "<td class=\"none\">{}</td>", cell_words(d, row));
-}
-
 static bool was_tried(const struct checked *k, enum row row)
 {
     for (uint32_t i = 0; i < k->n; i++)
@@ -114,14 +105,32 @@ static bool takeovers_are_alike(const struct checked *k)
     return alike;
 }
 
-void checked_table_html(struct text *t, const struct checked *k, enum table_form form, const struct table_links *links)
+/* Its faults are the columns, so that it is low enough for a worksheet. */
+void checked_blank_html(struct text *t, const struct checked *k)
+{
+    text_add(t,
+             "<div class=\"faults blank\" tabindex=\"0\" role=\"group\" aria-label=\"The table to fill in\"><table>\n"
+             "<thead><tr><th scope=\"col\">Design</th>");
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (was_tried(k, row))
+            SAY(t, "<th scope=\"col\">{:html}<br>{:html}</th>", row_words[row].head[0], row_words[row].head[1]);
+    text_add(t, "</tr></thead>\n<tbody>\n");
+    for (uint32_t i = 0; i < k->n; i++) {
+        SAY(t, "<tr><th scope=\"row\">{:html}</th>", &k->name[i]);
+        for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+            if (was_tried(k, row))
+                SAY(t, "<td>[?&ndash;]</td>", cell_shown_as(&k->design[i], row) < CELL_SAFE);
+        text_add(t, "</tr>\n");
+    }
+    text_add(t, "</tbody></table></div>\n");
+}
+
+void checked_table_html(struct text *t, const struct checked *k, const struct table_links *links)
 {
     bool one_takeover = takeovers_are_alike(k);
     enum row end = one_takeover ? ROW_AFTER_CUT : ROWS;
-    SAY(t,
-        "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"[?The table to fill in|Faults and "
-        "designs]\"><table>\n<thead><tr><th scope=\"col\">One fault, at any moment</th>",
-        form == TABLE_BLANK);
+    text_add(t, "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"Faults and designs\"><table>\n"
+                "<thead><tr><th scope=\"col\">One fault, at any moment</th>");
     for (uint32_t i = 0; i < k->n; i++)
         SAY(t, "<th scope=\"col\">{:html}</th>", &k->name[i]);
     text_add(t, "</tr></thead>\n<tbody>\n");
@@ -132,10 +141,7 @@ void checked_table_html(struct text *t, const struct checked *k, enum table_form
             row == ROW_NONE ? "no fault" : row_words[row].title, row == ROW_AFTER_CRASH && one_takeover,
             row_bound(k, row) > 0, length_text(row_bound(k, row)));
         for (uint32_t i = 0; i < k->n; i++)
-            if (form == TABLE_BLANK)
-                add_blank(t, &k->design[i], row);
-            else
-                add_cell(t, k, i, row, links);
+            add_cell(t, k, i, row, links);
         text_add(t, "</tr>\n");
     }
     text_add(t, "</tbody></table></div>\n");

@@ -11,21 +11,28 @@ out=${OUT:-$BUILD/site}
 rm -rf "$out"
 mkdir -p "$out"
 
-echo '1 of 3: the playground' >&2
+# The searches leave a core idle now and then, so the playground is built beside them.
 set -- --see 'coverage/index.html=Which faults does each lock survive?'
-if [ "${PLAYGROUND:-}" = no ] || ! can_wasm; then
-    [ "${PLAYGROUND:-}" = no ] || echo "The site has no playground: 'make deps' installs the tools that build it." >&2
-else
-    sh reports/scripts/playground.sh >/dev/null
-    cp "$BUILD/playground.html" "$out"
+building=
+if [ "${PLAYGROUND:-}" != no ] && can_wasm; then
+    JOBS=1 sh reports/scripts/playground.sh >/dev/null &
+    building=$!
     set -- "$@" --see 'playground.html=Break a lock in the playground'
+elif [ "${PLAYGROUND:-}" != no ]; then
+    echo "The site gets no playground: 'make deps' installs the tools that build it." >&2
 fi
 
-echo '2 of 3: the runs and the lessons' >&2
+echo '1 of 3: the runs and the lessons' >&2
 "$BUILD/fencepost" report -o "$out" "$@" --see 'coverage/examples.html=An example of each safeguard' $SCENARIOS
 
-echo '3 of 3: which faults each design survives; this takes about a minute' >&2
+echo '2 of 3: which faults each design survives; the real systems take about a minute' >&2
 "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null
 # The tracefiles name paths of this machine, and a site may be published.
 rm -f "$out"/coverage/*.info
+
+echo '3 of 3: the playground' >&2
+if [ -n "$building" ]; then
+    wait "$building"
+    cp "$BUILD/playground.html" "$out"
+fi
 echo "$out/index.html"

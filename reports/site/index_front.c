@@ -70,7 +70,7 @@ void index_story(struct index *x, const struct scenario *s, const struct run *r,
 static void put_ways(struct text *t, const struct index *x)
 {
     text_add(t, "<nav class=\"ways\">\n<div><b>Try your own lock</b><code>fencepost new redis-lock &gt; my.fence</code>"
-                "<code>fencepost run my.fence</code></div>\n");
+                "<code>fencepost check my.fence</code></div>\n");
     if (x->lessons > 0)
         SAY(t,
             "<a href=\"{}\"><b>Start with lesson 1</b>{#lesson|lessons} with worksheets and answers. Predict the "

@@ -195,9 +195,10 @@ static void put_blank_table(struct text *t, const struct lesson_page *x)
 {
     if (x->table == NULL)
         return;
-    text_add(t, "<h2>Which faults does it survive?</h2>\n<p>Think of one such fault alone, at the worst moment. \"Two "
-                "holders\" means that the lock fails, but no data suffers.</p>\n");
-    checked_table_html(t, x->table, TABLE_BLANK, NULL);
+    text_add(t,
+             "<h2>Which faults does it survive?</h2>\n<p>For each fault alone, at the worst moment: &#10007; breaks, "
+             "! two holders but no harm, or &#10003; survives.</p>\n");
+    checked_blank_html(t, x->table);
 }
 
 static void put_table(struct text *t, const struct lesson_page *x, const char *before, const char *after)
@@ -205,7 +206,7 @@ static void put_table(struct text *t, const struct lesson_page *x, const char *b
     if (x->table == NULL)
         return;
     text_add(t, before);
-    checked_table_html(t, x->table, TABLE_WHOLE, NULL);
+    checked_table_html(t, x->table, NULL);
     checked_legend_html(t, x->table);
     text_add(t, after);
 }

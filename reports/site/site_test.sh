@@ -39,9 +39,11 @@ broken_links() {
             }')
 }
 
-OUT="$work/one" BUILD=$BUILD sh reports/scripts/report.sh >/dev/null || bad 'make report'
+# All real systems would take a minute each time.
+export DESIGNS=scenarios/systems/shedlock.fence PLAYGROUND=no
+OUT="$work/one" BUILD=$BUILD sh reports/scripts/report.sh >/dev/null 2>&1 || bad 'make report'
 mv "$work/one" "$work/two"
-OUT="$work/one" BUILD=$BUILD sh reports/scripts/report.sh >/dev/null || bad 'make report, again'
+OUT="$work/one" BUILD=$BUILD sh reports/scripts/report.sh >/dev/null 2>&1 || bad 'make report, again'
 if diff -r "$work/one" "$work/two" >"$work/diff"; then good; else
     bad 'two sites differ'
     head -n 5 "$work/diff"
@@ -51,14 +53,14 @@ if [ ! -s "$work/broken" ]; then good; else
     bad 'links that lead nowhere'
     head -n 10 "$work/broken"
 fi
-for page in index.html lessons.html coverage/index.html; do
+for page in index.html lessons.html coverage/index.html coverage/examples.html coverage/designs/shedlock.html; do
     if [ -s "$work/one/$page" ]; then good; else bad "there is no $page"; fi
     case $page in
     index.html) ;;
     *) if grep -rlF --include='*.html' "${page##*/}" "$work/one" | grep -qv "/$page\$"; then good; else bad "nothing leads to $page"; fi ;;
     esac
 done
-if [ "$(ls "$work/one/coverage")" = index.html ]; then good; else bad 'coverage is more than one page'; fi
+if grep -rlF "$root" "$work/one"; then bad 'the site names a path of this machine'; else good; fi
 # The check itself: a link that leads nowhere is seen.
 mkdir -p "$work/bad/a"
 echo '<a href="../no.html">' >"$work/bad/a/b.html"

@@ -148,7 +148,7 @@ static void put_page(struct text *t, struct design_page *p, const char *back)
         back, export_path(k->l->file.path), title);
     SAY(t, "<p class=\"answer\"><b>{:html}</b>[ {:html}][? <a href=\"#fix\">There is a fix.</a>]</p>\n",
         checked_headline(k), checked_choice(k), k->fix.text != NULL);
-    checked_table_html(t, k, TABLE_WHOLE, &p->links);
+    checked_table_html(t, k, &p->links);
     text_add(t, "<p class=\"place hint\">Click a cell to see its run.</p>\n");
     checked_legend_html(t, k);
     if (k->fix.text != NULL) {

@@ -121,6 +121,7 @@ static void keep_design(struct survey_file *f, const struct checked *k, uint32_t
     struct survey_design *kept = &f->design[f->n++];
     *kept = (struct survey_design){.index = i, .linked = linked, .takeover_row = ROW_AFTER_CRASH};
     kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
+    kept->bounded = d->cell[ROW_NONE].said;
     for (uint32_t row = 0; row < ROWS; row++) {
         kept->kind[row] = d->cell[row].kind;
         if (d->cell[row].takeover > d->cell[kept->takeover_row].takeover)

@@ -33,6 +33,7 @@ struct survey_design {
     struct text name, takeover;
     uint32_t index; /* in its file's table */
     uint32_t linked;
+    bool bounded;          /* by `may` lines */
     enum row takeover_row; /* the longest */
     enum finding_kind kind[ROWS];
 };

@@ -28,7 +28,8 @@ static enum finding_kind shown_as(const struct survey_design *d, enum row row)
 
 static struct text label_of(const struct survey_file *f, const struct survey_design *d)
 {
-    return PHRASE("[?  |{:shown}][?[?, ]{:shown}]", d > f->design, &f->label, d->name.n > 0, d == f->design, &d->name);
+    return PHRASE("[?  |{:shown}][?[?, ]{:shown}][?*]", d > f->design, &f->label, d->name.n > 0, d == f->design,
+                  &d->name, d->bounded);
 }
 
 /* The columns of no fault, of a file's own faults and of samples are there only if they show harm. */
@@ -53,32 +54,41 @@ static struct group group_at(const struct survey *s, const struct survey_file *f
     return g;
 }
 
-/* A file's last row counts, because that is its best design. */
+/* The single faults that break the most files, in their first row or in their last. Empty: fewer than `least`. */
+static struct text most_missed(const struct group *g, bool best, uint32_t least)
+{
+    uint32_t most = least, rows = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        uint32_t n = 0;
+        for (const struct survey_file *f = g->first; f < g->end; f++)
+            n += f->n > 0 && f->design[best ? f->n - 1 : 0].kind[row] == CELL_HARM;
+        rows = n > most ? UINT32_C(1) << row : rows | (uint32_t)(n == most) << row;
+        most = n > most ? n : most;
+    }
+    return PHRASE("[{} ({#file|files})]", rows_text(rows), most);
+}
+
 static struct text summary_of(const struct group *g)
 {
-    uint32_t missed[ROWS] = {0}, files = 0, safe = 0, open = 0, rows = 0, most = 0;
+    uint32_t files = 0, safe = 0, open = 0;
     bool several = false;
     for (const struct survey_file *f = g->first; f < g->end; f++) {
         enum finding_kind worst = CELL_SAFE;
-        for (uint32_t row = 0; f->n > 0 && row <= ROW_SEVERAL; row++) {
-            enum finding_kind kind = f->design[f->n - 1].kind[row];
-            missed[row] += kind == CELL_HARM;
-            most = row < ROW_OWN_FAULTS && missed[row] > most ? missed[row] : most;
-            worst = kind > worst ? kind : worst;
-        }
+        for (uint32_t row = 0; f->n > 0 && row <= ROW_SEVERAL; row++)
+            worst = f->design[f->n - 1].kind[row] > worst ? f->design[f->n - 1].kind[row] : worst;
         files += f->n > 0;
         safe += f->n > 0 && worst < CELL_UNDECIDED;
         open += worst == CELL_UNDECIDED;
-        several |= f->n > 0 && f->design->name.n > 0;
+        several |= f->n > 1;
     }
-    for (uint32_t row = 0; most > 0 && row < ROW_OWN_FAULTS; row++)
-        rows |= (uint32_t)(missed[row] == most) << row;
     uint32_t wrong = (uint32_t)(g->end - g->first) - files;
     struct text t = PHRASE(
-        "[?{} of {#file|files} [?[?has|have] a design that survives|[?survives|survive]] every fault that was tried.]",
+        "[?{} of {#file|files} [?[?has|have] a design that survives|[?survives|survive]] every fault "
+        "that was tried.]",
         files > 0, safe, files, several, safe == 1, safe == 1);
-    SAY(&t, "[? The fault that most of them miss[?, even in their best design]: {} ({#file|files}).]", most > 0,
-        several, rows_text(rows), most);
+    SAY(&t, "[ The fault that most of them miss: {}.]", most_missed(g, false, 1));
+    if (several)
+        SAY(&t, "[ In their best designs: {}.]", most_missed(g, true, 2));
     SAY(&t, "[? {#file is|files are} undecided.]", open > 0, open);
     SAY(&t, "[?[? ]{#file|files} could not be checked.]", wrong > 0, files > 0, wrong);
     return t;
@@ -141,9 +151,24 @@ static void add_file(struct text *t, const struct survey *s, const struct group 
     }
 }
 
-#define LEGEND                                                                                                  \
-    "two: two can hold the lock at once, but no data suffers. not tried: the file's `may` lines leave it out. " \
-    "undecided: the search did not end"
+/* A line for each word that the table uses. */
+static struct text legend_of(const struct survey *s)
+{
+    uint32_t kinds = 0;
+    bool bounded = false;
+    for (const struct survey_file *f = s->file; f < s->file + s->n; f++)
+        for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
+            for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+                kinds |= UINT32_C(1) << d->kind[row];
+            bounded |= d->bounded;
+        }
+    struct text t = PHRASE("[?two: two can hold the lock at once, but no data suffers.\n]",
+                           kinds >> CELL_TWO_HOLDERS & 1);
+    SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Longer ones may break it.\n]", bounded);
+    SAY(&t, "[?undecided: the search did not end[, because {}]. `fencepost check FILE` searches longer.\n]",
+        kinds >> CELL_UNDECIDED & 1, s->stopped);
+    return t;
+}
 
 void survey_text(struct text *t, const struct survey *s)
 {
@@ -162,8 +187,10 @@ void survey_text(struct text *t, const struct survey *s)
             add_file(t, s, &g, f);
         text_char(t, '\n');
     }
-    SAY(t, "{}[, because {}].\n`fencepost check FILE` searches one file longer, and finds its fix.\n", LEGEND,
-        s->stopped);
+    if (is_markdown(s))
+        markdown_words(t, legend_of(s));
+    else
+        SAY(t, "{}", legend_of(s));
 }
 
 /* --- as a page -------------------------------------------------------------------------------------------------- */
@@ -193,10 +220,9 @@ static void add_file_html(struct text *t, const struct group *g, const struct su
         SAY(t, "<tr><th scope=\"row\">{:html}</th><td class=\"open\" colspan=\"{}\">not checked[: {:html}]</td></tr>\n",
             &f->label, width, first_line(&f->why));
     for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
-        SAY(t,
-            "<tr[? class=\"better\"]><th scope=\"row\"><a href=\"designs/{:link}\" title=\"{:html}\">{:html}</a>[ "
-            "<small>{:html}</small>]</th>",
-            d > f->design, f->page, &f->title, &f->label, &d->name);
+        SAY(t, "<tr[? class=\"better\"]><th scope=\"row\"><a href=\"designs/{:link}\" title=\"{:html}\">{:html}</a>",
+            d > f->design, f->page, &f->title, &f->label);
+        SAY(t, "<small>[ {:html}][?*]</small></th>", &d->name, d->bounded);
         for (uint32_t row = 0; row < ROWS; row++)
             if (g->columns >> row & 1)
                 add_cell_html(t, f, d, row);
@@ -227,10 +253,10 @@ void survey_html(struct text *t, const struct survey *s)
             add_file_html(t, &g, f, width);
         text_add(t, "</tbody></table></div>\n");
     }
-    SAY(t,
-        "<ul class=\"notes\">\n<li>A cell opens its run. A name opens the file's page, with the lengths and the lines "
-        "that "
-        "break it.</li>\n<li>A file with several designs has a row for its worst, and one for its best.</li>\n"
-        "<li>{:html}[, because {}].</li>\n</ul>\n",
-        LEGEND, s->stopped);
+    text_add(t,
+             "<ul class=\"notes\">\n<li>A cell opens its run. A name opens the file's page, with the lengths and the "
+             "lines that break it.</li>\n<li>A file with several designs has a row for its worst, and one for its "
+             "best.</li>\n");
+    checked_items_html(t, NULL, legend_of(s));
+    text_add(t, "</ul>\n");
 }

@@ -58,6 +58,7 @@ wants_ci() {
     have qemu-s390x || want qemu-user
     have python3 || want python3
     have chromium || have chromium-browser || have google-chrome || want chromium
+    have npm || want npm
     have valgrind || want valgrind
     have clang-format || want clang-format
     have dpkg-shlibdeps || want dpkg-dev
@@ -101,14 +102,15 @@ install_missing() {
     }
 }
 
-# Readers for reports/export/readers_test.sh and reports/editors/colours_test.sh. npm itself is too large to install
-# for them.
+# For reports/export/readers_test.sh, reports/editors/colours_test.sh and reports/survey/browser_test.py. npm itself is
+# large, so only `ci` installs it.
 npm_readers() {
-    packages='@mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 vscode-oniguruma@2.0.1' absent=
+    packages='@mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 vscode-oniguruma@2.0.1 axe-core@4.10.3'
+    absent=
     for package in $packages; do [ -d "$BUILD/readers/node_modules/${package%@*}" ] || absent=yes; done
     [ -n "$absent" ] || return 0
-    have npm || { echo "deps: there is no npm here, so the Mermaid, EDN and TextMate readers are skipped"; return; }
-    echo "deps: installing the Mermaid, EDN and TextMate readers into $BUILD/readers"
+    have npm || { echo "deps: there is no npm here, so the tests with its packages are skipped"; return; }
+    echo "deps: installing axe-core and the Mermaid, EDN and TextMate readers into $BUILD/readers"
     npm install --prefix "$BUILD/readers" --ignore-scripts --no-audit --no-fund $packages \
         >"$BUILD/log/npm" 2>&1 </dev/null || tail -n 3 "$BUILD/log/npm"
 }
@@ -123,7 +125,6 @@ conda_actionlint() {
 }
 
 mkdir -p "$BUILD/log"
-[ "$1" = peers ] || npm_readers
 case " $* " in *" ci "*) conda_actionlint ;; esac
 look "$@"
 if [ -z "$missing" ]; then
@@ -142,3 +143,5 @@ else
     look "$@"
     [ -z "$missing" ] || echo "deps: still missing, so some tests will be skipped: $missing"
 fi
+
+[ "$1" = peers ] || npm_readers

@@ -1,0 +1,141 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# survey_test.sh: `check -o` shows the table, its runs and its lines. Many files get a row each, whatever they hold.
+. sim/tests/outside.sh
+
+cat >deposit.fence <<'END'
+fencepost 2
+scenario "<script>x</script> & co"
+safeguard compare "the write fails if the value has changed"
+case today violates no-lost-update
+case compared with compare
+lock l central ttl 30s
+store db = 0
+node a b
+a, b:
+  acquire l
+  read db as n  # a comment
+  work 2s
+  write db n + 10
+    [compare] if unchanged
+  on conflict: wait 1s
+  wait 1s
+  release l
+[today] at 1s: pause a for 40s
+may pause a b up to 1m
+may crash a b up to 1m
+END
+# line_is DESIGN NUMBER CLASS: how the page marks that line.
+line_is() {
+    got=$(sed -n "/<h2>Design $1</,/<\/section>/s/^<tr class=\"\([a-z]*\)\"><td>$2<.*/\1/p" one/index.html)
+    if [ "$got" = "$3" ]; then good; else bad "line $2 of $1 is '$got', not '$3'"; fi
+}
+row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no row '$1'"; fi; }
+
+check "one file gets a page" 0 check deposit.fence -o one
+says 'Its page: one/index.html'
+holds one/index.html 'Only the design compared survives every single fault that was tried.'
+holds one/index.html 'lost update from 28s'
+holds one/index.html '&lt;script&gt;x&lt;/script&gt; &amp; co'
+holds_not one/index.html '<script'
+name='a pause does harm from the read to the write, and not behind it'
+line_is today 11 harm
+line_is today 12 harm
+line_is today 13 harm
+line_is today 16 safe
+line_is today 17 safe
+line_is compared 12 safe
+holds one/index.html 'a pause here does harm'
+holds_not one/index.html 'a crash here'
+holds_not one/index.html 'a comment'
+name='a handler runs only in the design that can have a conflict'
+line_is today 15 none
+line_is compared 15 safe
+name='each cell that was tried has its run'
+for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash 2-worker-pauses 2-worker-crashes; do
+    holds one/index.html "href=\"index.runs/$run.html\""
+    is_there "one/index.runs/$run.html"
+done
+holds one/index.runs/1-worker-pauses.html 'no-lost-update: '
+holds one/index.runs/2-worker-pauses.html 'pause a for'
+holds one/index.runs/2-worker-crashes.html 'crash a for'
+name='the tracefile says the same'
+sed '/^end_of_record/q' one/lines.info >today.info
+for fact in "SF:$(pwd -P)/deposit.fence" BRDA:12,0,0,0 BRDA:12,0,1,1 BRDA:16,0,0,1 DA:15,0 LF:7 LH:6; do
+    if grep -qxF "$fact" today.info; then good; else bad "lacks $fact"; fi
+done
+name='genhtml reads it without a warning'
+if command -v genhtml >/dev/null; then
+    if (cd one && genhtml -q --branch-coverage -o ../lcov lines.info) >out 2>err; then silent; else bad 'it fails'; fi
+else
+    skip 'there is no genhtml'
+fi
+check "the pages are the same with one process" 0 check deposit.fence -o again -j 1
+same one again
+check "-o takes a folder" 2 check deposit.fence -o deposit.fence
+complains 'takes a folder'
+mkdir -p blocked/index.html
+check "a page that cannot be written" 3 check deposit.fence -o blocked
+says_not 'Its page'
+nothing_half
+
+mkdir -p class/ada class/bob class/cy 'class/<i>dee' class/eve class/fay
+grep -v '^case compared' deposit.fence >class/ada/lock.fence
+sed 's/$/\r/' class/ada/lock.fence >class/bob/lock.fence
+grep -v 'today' deposit.fence >class/cy/lock.fence
+sed 's/acquire l/aquire l/' deposit.fence >'class/<i>dee/lock.fence'
+: >class/eve/lock.fence
+printf 'fencepost 2\ncase idle\nnode a\na:\n  wait 1s\n' >class/fay/lock.fence
+check "a class gets one table, and a broken file is a row" 2 check class -o all
+says '1 of 3 files survives every fault that was tried. The fault that most of them miss: a worker pauses (2 files).'
+says '3 files could not be checked.'
+row_is 'ada* BREAKS safe 30s'
+row_is 'bob* BREAKS safe 30s'
+row_is 'cy* two safe 30s'
+says 'there is nothing to check'
+complains "did you mean 'acquire'"
+holds all/index.html '&lt;i&gt;dee'
+holds_not all/index.html '<i>dee'
+holds all/index.html 'href="designs/ada/lock.runs/1-worker-pauses.html"'
+is_there all/designs/ada/lock.runs/1-worker-pauses.html
+holds all/designs/ada/lock.html 'href="../../index.html"'
+holds all/lines.info 'class/cy/lock.fence'
+check "JSON has a line for each file" 2 check class --json
+if [ "$(grep -c '^{"file":' out)" = 6 ] && [ "$(grep -c '"error":' out)" = 3 ]; then good; else bad 'has other lines'; fi
+check "JUnit is one document" 2 check class --format junit
+if [ "$(grep -c '<testsuites' out)" = 1 ] && [ "$(grep -c '<testsuite ' out)" = 6 ]; then good; else bad 'has other suites'; fi
+check "names stay text in Markdown" 2 check class --format markdown
+says '| \<i\>dee |'
+check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
+row_is 'deposit, today* BREAKS safe 30s'
+row_is ' compared* two safe 30s'
+sed 's/^case today violates no-lost-update/case today/' deposit.fence >unsafe.fence
+check "one unsafe file fails them all" 1 check class/cy unsafe.fence
+check "a file that lacks the case is a row" 2 check class/ada class/cy --case compared
+says "it has no case 'compared'"
+check "what --time cuts off is undecided" 4 check class/ada class/cy --time 1ns
+says '0 of 2 files survive'
+says '2 files are undecided.'
+says 'because --time ran out'
+check "--fix is for one file" 2 check class --fix x.fence
+is_not_there x.fence
+
+mkdir -p two/ada two/bob
+for student in ada bob; do cp "$tree"/scenarios/lessons/0[46]-*.fence two/$student; done
+sed "s/^case yours .*/$(cat "$tree"/scenarios/lessons/06-*.key)/" two/ada/06-*.fence >fixed
+cp fixed two/bob/06-*.fence
+check "each lesson of a class gets a table, of the case to mend" 0 check two
+says '04-blind-to-sleep.fence: 0 of 2 files survive'
+says '06-release-is-a-write.fence: 1 of 2 files survives'
+
+check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
+row_is 'unsafe, today* BREAKS safe 30s'
+says_not 'what the safeguards decided'
+holds cov/index.html '<h1>Which faults does each lock survive?</h1>'
+holds cov/index.html 'href="protocol.html"'
+check "its counts are one option away, without their empty rows" 0 coverage deposit.fence --counts
+says 'what the safeguards decided'
+says 'No case came to these safeguards: '
+if grep -qE '^ +0 ' out; then bad 'has an empty row'; else good; fi
+conclude
