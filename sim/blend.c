@@ -102,8 +102,8 @@ size_t sample_moves(const uint64_t *a, const uint64_t *b, size_t words, int64_t 
 
 void sample_move(uint64_t *sample, const struct move *moves, size_t n_moves, int64_t k)
 {
-    for (const struct move *m = moves; m < moves + n_moves; m++)
-        sample[m->word] = m->first + m->slope * (uint64_t)k;
+    for (size_t i = 0; i < n_moves; i++)
+        sample[moves[i].word] = moves[i].first + moves[i].slope * (uint64_t)k;
 }
 
 bool sim_drifts(const struct sim *s)

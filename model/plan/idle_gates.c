@@ -27,7 +27,8 @@ static struct parts parts_of(const struct model_plan *p)
     }
     for (uint32_t i = 0; i < p->n_clients; i++)
         has.keeper |= p->clients[i].keeper != NONE16;
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+    for (uint32_t i = 0; i < p->n_code; i++) {
+        const struct instr *k = &p->code[i];
         bool writes = k->op == OP_WRITE || k->op == OP_DELETE || k->op == OP_FENCE;
         has.writes |= writes;
         has.tokens |= writes && k->token_expr != NONE32;

@@ -9,14 +9,14 @@ seeds=$tree/scenarios/seeds converter=$tree/reports/scripts/gcov_info.awk
 mkdir lib
 cp "$seeds"/*.fence lib
 
-check "the table alone writes nothing" 0 coverage lib
+check "the counts alone write nothing" 0 coverage --counts lib
 silent
 says 'refuses: the token is below the highest token seen'
 says 'conditions of safeguards tested one by one, in '
-says 'refuses: the lease of the job is shorter than 3 s (cannot be)'
+says_not 'refuses: the lease of the job is shorter than 3 s'
 is_not_there protocol.html
 
-check "pages" 0 coverage -o pages --pages ../runs lib
+check "pages" 0 coverage --counts -o pages --pages ../runs lib
 silent
 nothing_half
 for file in index.html protocol.html protocol.spec protocol.info; do
@@ -26,7 +26,7 @@ holds pages/index.html '<a href="protocol.html">Safeguards in detail</a>'
 holds pages/index.html '<a href="../runs/index.html">The scenarios</a>'
 sed -n '/<h3>strict-majority</,/<.section>/p' pages/examples.html >examples
 holds examples '<a href="../runs/f2-even-split.html">'
-holds pages/protocol.html '<h3 id="store-token">'
+holds pages/protocol.html '<p id="store-token">'
 holds pages/protocol.html 'href="../runs/f1-paused-leader.html#case=fenced&amp;t=13.005"'
 holds pages/protocol.html '<h2 id="lines">Lines of the scenarios that never ran</h2>'
 holds_not pages/protocol.html '<script'
@@ -41,10 +41,10 @@ if [ "$(wc -l <pages/protocol.spec)" -eq "$last" ]; then good; else bad "its las
 
 name="the same bytes twice, in another folder and another locale"
 (mkdir elsewhere && cd elsewhere && cp -r ../lib lib &&
-    env -i LC_ALL=C.UTF-8 TZ=Asia/Kathmandu "$fencepost" coverage -o pages --pages ../runs lib >/dev/null) 2>err
+    env -i LC_ALL=C.UTF-8 TZ=Asia/Kathmandu "$fencepost" coverage --counts -o pages --pages ../runs lib >/dev/null) 2>err
 same pages elsewhere/pages
 
-check "pages without those of the runs" 0 coverage -o bare lib
+check "pages without those of the runs" 0 coverage --counts -o bare lib
 holds_not bare/protocol.html 'f1-paused-leader.html'
 holds bare/protocol.html 'lib/f1-paused-leader.fence, case fenced, 13.005s'
 
@@ -73,7 +73,7 @@ printf 'int a;\nint b; /* <b> */\nint c;\n' >sim/x.c
     printf 'TN:lib_f1_paused_leader_fence\nSF:sim/x.c\nDA:1,4\nDA:2,0\nDA:3,1\nend_of_record\n'
     printf 'TN:lib_f2_even_split_fence\nSF:sim/x.c\nDA:1,1\nDA:2,0\nDA:3,0\nend_of_record\n'
 } >code.info
-check "which scenarios run a line" 0 coverage -o lines --pages runs --code code.info --see 'lcov/index.html=By lcov' lib
+check "which scenarios run a line" 0 coverage --counts -o lines --pages runs --code code.info --see 'lcov/index.html=By lcov' lib
 silent
 holds lines/index.html '<a href="covered-lines.html">Which scenarios run this line</a>'
 holds lines/index.html '<a href="lcov/index.html">By lcov</a>'
@@ -86,7 +86,7 @@ holds lines/code/sim-x.c.html '"sets":[[0,1],[0]]'
 
 printf 'int z;\n' >sim-x.c
 printf 'TN:t\nSF:sim/x.c\nDA:1,1\nend_of_record\nSF:sim-x.c\nDA:1,1\nend_of_record\n' >twins.info
-check "two sources whose names differ in a slash" 0 coverage -o twins --code twins.info lib
+check "two sources whose names differ in a slash" 0 coverage --counts -o twins --code twins.info lib
 silent
 holds twins/covered-lines.html '<a href="code/sim-x.c.html">sim/x.c</a>'
 holds twins/covered-lines.html '<a href="code/sim-x.c-2.html">sim-x.c</a>'
@@ -142,13 +142,20 @@ done
 check "an unknown option" 2 coverage --page runs lib
 complains "did you mean '--pages'?"
 : >file
-check "a folder that is a file" 3 coverage -o file lib
+check "a folder that is a file" 3 coverage --counts -o file lib
 complains 'cannot write file/'
 if [ -c /dev/full ]; then
     name="a full disk"
-    "$fencepost" coverage lib >/dev/full 2>err
+    "$fencepost" coverage --counts lib >/dev/full 2>err
     if [ $? -eq 3 ]; then good; else bad "another status"; fi
 fi
+mkdir lots
+for n in $(seq 51); do cp lib/f1-paused-leader.fence "lots/$n.fence"; done
+check "many files get no table" 0 coverage lots
+says 'The table of faults is for up to 50 files.'
+says 'conditions of safeguards tested one by one, in '
+check "unless its files are named" 0 coverage lots --designs lots/1.fence
+says '0 of 1 file survives'
 check "help" 0 coverage --help
 says 'fencepost coverage FILE...'
 says 'fencepost coverage -o coverage scenarios'

@@ -49,7 +49,7 @@ check "-o ''" 2 situations -o '' lib
 check "help" 0 situations --help
 holds out 'fencepost situations -o pages scenarios'
 
-check "coverage has the same situations, though it is told of every gate as well" 0 coverage -o covered --pages pages lib
+check "coverage has the same situations, though it is told of every gate as well" 0 coverage --counts -o covered --pages pages lib
 holds out '2 of '
 holds covered/situations.html '<a href="pages/sub/crashed.html#case=one&amp;t=1.000"'
 "$fencepost" situations --json lib >whole.json

@@ -27,7 +27,7 @@ echo '1 of 3: the runs and the lessons' >&2
 
 echo '2 of 3: which faults each design survives; the real systems take about a minute' >&2
 "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null
-# The tracefiles name paths of this machine, and a site may be published.
+# The tracefiles are for the files on this machine, and a site may be published.
 rm -f "$out"/coverage/*.info
 
 echo '3 of 3: the playground' >&2

@@ -4,7 +4,6 @@
  */
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "reports/survey/survey.h"
 #include "reports/text/html.h"
@@ -155,9 +154,7 @@ static void add_branches(struct text *t, uint32_t design, const struct line_fact
 
 void design_lines_info(struct text *t, const struct checked *k)
 {
-    char place[PLACE_BYTES], here[PLACE_BYTES];
-    const char *path = file_on_disk(k->l->file.path, place);
-    const char *folder = path[0] == '/' ? NULL : getcwd(here, sizeof here); /* so genhtml finds it from anywhere */
+    char place[PLACE_BYTES];
     for (uint32_t i = 0; i < k->n && strcmp(k->l->file.path, "-") != 0 && strchr(k->l->file.path, '\n') == NULL; i++) {
         struct line_facts *facts = has_run(&k->design[i]) ? facts_of(t, &k->design[i]) : NULL;
         struct text name = PHRASE("{}", &k->name[i]);
@@ -165,7 +162,7 @@ void design_lines_info(struct text *t, const struct checked *k)
         if (facts != NULL) {
             text_add(t, "TN:");
             covered_test(t, text_c(&name));
-            SAY(t, "\nSF:[{}/]{}\n", folder, path);
+            SAY(t, "\nSF:{}\n", file_on_disk(k->l->file.path, place));
             add_branches(t, i, facts);
             for (uint32_t line = 1; line < LINES_MAX; line++) {
                 SAY(t, "[?DA:{},{}\n]", facts[line].is_step, line, count_rows(facts[line].ran));

@@ -81,11 +81,12 @@ static struct text summary_of(const struct group *g)
         open += worst == CELL_UNDECIDED;
         several |= f->n > 1;
     }
+    bool one = safe == 1 || files == 1;
     uint32_t wrong = (uint32_t)(g->end - g->first) - files;
     struct text t = PHRASE(
         "[?{} of {#file|files} [?[?has|have] a design that survives|[?survives|survive]] every fault "
         "that was tried.]",
-        files > 0, safe, files, several, safe == 1, safe == 1);
+        files > 0, safe, files, several, one, one);
     SAY(&t, "[ The fault that most of them miss: {}.]", most_missed(g, false, 1));
     if (several)
         SAY(&t, "[ In their best designs: {}.]", most_missed(g, true, 2));

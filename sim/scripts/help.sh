@@ -11,13 +11,13 @@ make dist             a source archive: $BUILD/fencepost-VERSION.tar.gz
 make deb              a Debian package: $BUILD/fencepost_VERSION_ARCH.deb
 make golden, bless    compare with the golden digests and traces; rewrite them
 make reference        write scenarios/manual/reference.md, from the table of words
-make report           lessons, the library and examples for teachers, as pages: build/site/index.html
+make report           lessons, the library, the table of faults and the playground: build/site/index.html
 make pages            the library alone, as pages; pages-test opens each in a headless chromium
 make playground       all of Fencepost in one page: $BUILD/playground.html; playground-test tests it in chromium
 make tidy             directions of includes, banned calls, padding, layout
 make portable         one digest with every compiler and machine at hand
 make conformance      random stories on a real PostgreSQL and on the model: STORIES=3000, SEED=1
-make coverage         what the scenarios have shown: $BUILD/coverage/index.html; coverage-tests: the tests, against a bound
+make coverage         the table of faults, and counts: $BUILD/coverage/index.html; coverage-tests: the tests, against a bound
 make fuzz             a libFuzzer target: SCENARIO=FILE, RUNS=N, SEED=N, TARGET=language; fuzz/scripts/fuzz.sh says more
 make fuzz-coverage    lines of the parser that its corpus reaches; fuzz-language: as CI fuzzes
 make fuzz-selftest    seeded bugs against the goals; fuzz-results: how soon each strategy finds them

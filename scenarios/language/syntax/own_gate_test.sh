@@ -76,11 +76,11 @@ says '"removed":["compare"]'
 check "a page" 0 report -o pages sales.fence
 holds pages/sales.html "<b>compare</b>: a write &lt;compares&gt; first.</p>"
 holds pages/index.html 'decided="compare"'
-check "coverage" 0 coverage sales.fence
+check "coverage" 0 coverage --counts sales.fence
 says "compare of sales.fence: on in 2 cases (0 failing), off in 1 case (1 failing)"
 check "coverage as JSON" 0 coverage --json sales.fence
 says '{"gate":"compare","file":"sales.fence","on":2,"on_failing":0,"off":1,"off_failing":1}'
-check "coverage as pages" 0 coverage -o covered sales.fence
+check "coverage as pages" 0 coverage --counts -o covered sales.fence
 holds covered/protocol.html "<b>compare</b> of sales.fence"
 check "gates adds up by name" 0 gates --case fixed -n 50 --seeds 1 -j 1 sales.fence swapped.fence
 says "compare           needed     no-lost-update"
