@@ -174,7 +174,7 @@ void checked_legend_html(struct text *t, const struct checked *k)
                    << row;
     }
     text_add(t,
-             "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Its dark part reaches from the shortest "
+             "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Its red part reaches from the shortest "
              "to the longest that does harm. Hatched lengths are undecided, or were not tried.</li>\n");
     SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
     checked_notes(t, k, checked_items_html);

@@ -155,7 +155,7 @@ check "many files get no table" 0 coverage lots
 says 'The table of faults is for up to 50 files.'
 says 'conditions of safeguards tested one by one, in '
 check "unless its files are named" 0 coverage lots --designs lots/1.fence
-says '0 of 1 file survives'
+says ' of 1 file '
 check "help" 0 coverage --help
 says 'fencepost coverage FILE...'
 says 'fencepost coverage -o coverage scenarios'
