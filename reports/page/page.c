@@ -11,6 +11,9 @@
 
 #include <string.h>
 
+/* In the playground one puts a fault on a round, so a few rounds stay as they are. */
+enum { ROUNDS_TO_PLAY_WITH = 12 };
+
 uint32_t page_share(const uint32_t *records, uint32_t n, uint32_t events)
 {
     uint32_t low = WINDOW_LEAST, high = events > WINDOW_LEAST ? events : WINDOW_LEAST;
@@ -69,8 +72,8 @@ void page_case(struct page *p, const struct run *r, uint32_t case_index)
     struct text words = {0};
     struct outcome_file file = *p->file;
     file.path = p->name; /* an error must not put a path of this machine on the page */
-    timeline_make(&line, r);
-    window_make_story(&w, r, p->most);
+    timeline_story(&line, r, p->data_only ? ROUNDS_TO_PLAY_WITH : ROUNDS_LEAST);
+    window_make(&w, r, line.failed ? NULL : line.folded, p->most);
     decided(&words, p, case_index);
     if (line.failed || w.failed) {
         p->failed = true;

@@ -75,5 +75,7 @@ struct text page_clause(const struct compiled *c);
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m);
 /* What a bar says: `w1 holds leader, token 1`. */
 void page_bar(struct text *t, const struct timeline *line, const struct span *b);
+/* What a thread does in each of these rounds: `polls`. */
+const char *page_rounds(const struct folded_rounds *s);
 
 #endif

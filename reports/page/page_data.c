@@ -15,7 +15,7 @@
  *
  * A piece of a clock reads value + clock_advance(now - since, ppb) from t on; since stands behind ppb where it is not
  * t. `hidden`, `lapsed` and `truth` stand where they say something. An event's last item is its caption, or empty if
- * the words of the trace serve as one.
+ * the words of the trace serve as one. A bar of the kind "rounds" stands for "count" rounds whose events are folded.
  */
 #include "reports/page/page.h"
 #include "reports/text/json.h"
@@ -145,11 +145,15 @@ static void about_machine(const struct data *d, struct text *t, const struct lan
 
 static void about(const struct data *d, struct text *t, const struct lane *lane)
 {
+    const char *protocol = timeline_protocol(d->line, (uint32_t)(lane - d->line->h.lanes));
     switch ((enum lane_kind)lane->kind) {
     case LANE_LOCK: {
         const struct lock_plan *lock = &d->model->locks[lane->index];
-        SAY(t, "{}[? of {#voter|voters}], lease {:duration}", lock_services[lock->row].word, lock->kind == LOCK_QUORUM,
-            lock->voters, lock->ttl);
+        const char *kind = lock->kind != LOCK_CUSTOM ? lock_services[lock->row].word
+                           : protocol != NULL        ? protocol
+                                                     : "lock";
+        SAY(t, "{}[? of {#voter|voters}][?, lease {:duration}]", kind, lock->kind == LOCK_QUORUM, lock->voters,
+            lock->ttl > 0, lock->ttl);
         break;
     }
     case LANE_VOTER: SAY(t, "voter of {:name}", d->sim, d->model->locks[lane->index].name); break;
@@ -161,7 +165,7 @@ static void about(const struct data *d, struct text *t, const struct lane *lane)
     case LANE_STORE: text_add(t, d->model->stores[lane->index].marks_per_key ? "highest token per key" : ""); break;
     case LANE_TABLE: {
         static const char *const as[] = {"", "as lock", "as queue"};
-        text_add(t, as[d->model->tables[lane->index].kind]);
+        text_add(t, protocol != NULL ? protocol : as[d->model->tables[lane->index].kind]);
         break;
     }
     case LANE_CLIENT:
@@ -178,7 +182,7 @@ static void lane(const struct data *d, const struct lane *one)
     about(d, &words, one);
     JSON_BEGIN(d->t, "name", named(d, one->name), "kind", lane_kind_name[one->kind], "about", words);
     JSON_FIELDS(d->t, "machine", index_or_none(one->machine));
-    if (timeline_hides_lane(d->line, (uint32_t)(one - d->line->h.lanes)))
+    if (d->line->role[one - d->line->h.lanes] == SHOWN_NOT)
         JSON_FIELDS(d->t, "hidden", 1);
     text_char(d->t, '}');
 }
@@ -219,7 +223,7 @@ static void message(const struct data *d, const struct flight *f)
     int32_t a = window_index(d->w, f->a), b = window_index(d->w, f->b);
     if (a < 0 && b < 0 && !window_is_whole(d->w))
         return;
-    JSON_BEGIN(d->t, "what", named(d, f->what), "from", f->from, "to", f->to, "sent", f->sent, "at", f->at);
+    JSON_BEGIN(d->t, "what", timeline_word(d->line, f), "from", f->from, "to", f->to, "sent", f->sent, "at", f->at);
     JSON_FIELDS(d->t, "fate", fate_name[f->fate], "a", a, "b", b);
     text_char(d->t, '}');
 }
@@ -262,6 +266,18 @@ static void bar(const struct data *d, const struct span *b)
     text_char(d->t, '}');
 }
 
+/* The bar stands for the rounds that are folded. */
+static void rounds(const struct data *d, const struct folded_rounds *s)
+{
+    const struct record *records = d->line->h.records;
+    if (!window_is_whole(d->w) && (s->to < records[d->w->first].at || s->again > records[d->w->last].at))
+        return;
+    JSON_BEGIN(d->t, "lane", s->lane, "kind", "rounds", "of", "", "who", s->lane, "token", "");
+    JSON_FIELDS(d->t, "from", s->again, "to", s->to, "a", -1, "b", -1, "count", s->count - 1);
+    JSON_FIELDS(d->t, "text", PHRASE("{:name} {}", d->sim, s->thread, page_rounds(s)));
+    text_char(d->t, '}');
+}
+
 static void mark(const struct data *d, const struct mark *m)
 {
     static const char *const kind[] = {"jump", "drift", "slew"};
@@ -298,6 +314,8 @@ static void what_happened(const struct data *d)
     open(d, "bars");
     for (uint32_t i = 0; i < d->line->n_bars; i++)
         bar(d, &d->line->bars[i]);
+    for (uint32_t i = 0; i < d->line->n_rounds; i++)
+        rounds(d, &d->line->rounds[i]);
     close(d);
     open(d, "marks");
     for (uint32_t i = 0; i < d->line->n_marks; i++)

@@ -4,6 +4,7 @@
  * are the viewer's; those that broke something stand here too.
  */
 #include "reports/page/page.h"
+#include "reports/page/timeline_svg.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
@@ -103,6 +104,8 @@ static void events(struct text *t, const struct timeline *line, const struct win
             "<p>The run has {#event|events}. This page shows {}: numbers {} to {}, and those that led to the "
             "failure.</p>\n",
             w->total, w->n, w->first + 1, w->last + 1);
+    if (line->n_rounds > 0)
+        text_add(t, "<p>Rounds that only repeat are left out. <code>fencepost trace</code> prints them all.</p>\n");
     text_add(t, "<table class=\"events\"><thead><tr><th scope=\"col\">Time<th scope=\"col\">Who<th scope=\"col\">What"
                 "</thead><tbody>\n");
     for (uint32_t i = 0; i < w->n; i++)
@@ -116,6 +119,10 @@ void page_static_section(struct text *t, const struct outcome_file *f, const str
     const struct run *r = line->h.run;
     SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[outcome_verdict(r)],
         outcome_as_expected(r));
+    text_add(t, "<figure class=\"overview\">\n");
+    timeline_svg(t, r, SVG_WIDE);
+    timeline_svg(t, r, SVG_NARROW);
+    text_add(t, "</figure>\n");
     SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", page_clause(r->c), sentences(f, r));
     events(t, line, w, number);
     text_add(t, "</section>\n");

@@ -273,7 +273,7 @@ TEST("of a long run a window round its violation is shown, with what led to it, 
 {
     struct played_case p = played(long_run, NULL, 0);
     struct window w;
-    window_make(&w, p.run, 400);
+    window_make(&w, p.run, NULL, 400);
     CHECK(!w.failed && !window_is_whole(&w));
     CHECK_EQ(w.n, 400);
     CHECK_EQ(p.run->n_violations > 0, true);
@@ -304,7 +304,7 @@ TEST("of a long run in which nothing broke the window stands round the first ref
     const struct record *records = sim_trace(p.run->sim, &n);
     while (first < n && records[first].verb != V_REFUSES && records[first].verb != V_FAILED)
         first++;
-    window_make(&w, p.run, 100);
+    window_make(&w, p.run, NULL, 100);
     CHECK(first < n && !window_is_whole(&w));
     CHECK(window_index(&w, first + 1) >= 0);
     CHECK(w.first <= first && first <= w.last);
@@ -319,14 +319,14 @@ TEST("a run that fits is shown whole, and one in which nothing broke from its be
     uint32_t n;
     (void)sim_trace(p.run->sim, &n);
     CHECK(n < WINDOW_LEAST);
-    window_make(&w, p.run, WINDOW_LEAST);
+    window_make(&w, p.run, NULL, WINDOW_LEAST);
     CHECK(window_is_whole(&w));
     CHECK_EQ(w.n, n);
     window_free(&w);
     played_free(&p);
     p = played("fencepost 1\nscenario \"x\"\ncase a holds\nstore s\nnode w1\nw1:\n  repeat 100:\n    write s 1\n", NULL,
                0);
-    window_make(&w, p.run, 100);
+    window_make(&w, p.run, NULL, 100);
     CHECK_EQ(w.first, 0);
     CHECK_EQ(w.n, 100);
     CHECK_EQ(w.last, 99);

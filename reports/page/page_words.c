@@ -124,3 +124,10 @@ void page_bar(struct text *t, const struct timeline *line, const struct span *b)
         NAMED("of", PHRASE("[{:name}]", plan, b->of)), NAMED("token", b->token), NAMED("value", b->value),
         NAMED("lapsed", b->lapsed ? "its lease is over" : ""));
 }
+
+const char *page_rounds(const struct folded_rounds *s)
+{
+    static const char *const words[] = {
+        [ROUNDS_POLL] = "polls", [ROUNDS_RENEW] = "renews", [ROUNDS_LOST] = "tries in vain"};
+    return words[s->kind];
+}

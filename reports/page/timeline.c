@@ -112,28 +112,72 @@ void timeline_make(struct timeline *t, const struct run *r)
     t->failed = t->h.arena.failed;
 }
 
-bool timeline_hides_lane(const struct timeline *t, uint32_t lane)
+bool record_is_fault(const struct record *r)
+{
+    static const uint16_t verbs[] = {V_PAUSES,   V_SUSPENDS, V_CRASHES, V_PARTITIONS, V_CUTS,  V_DELAYS,  V_DUPLICATES,
+                                     V_REORDERS, V_SLOWS,    V_JUMPS,   V_DRIFTS,     V_SLEWS, V_RESTORES};
+    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+        if (r->verb == verbs[i])
+            return true;
+    return false;
+}
+
+static bool goes_wrong_at(const struct timeline *t, uint32_t lane)
 {
     const struct history *h = &t->h;
-    if (!h->plan->has_custom || h->lanes[lane].kind != LANE_TABLE)
-        return false;
-    for (uint32_t i = 0; i < h->n_records; i++)
-        if (history_lane(h, &h->records[i]) == lane && !line_is_detail(h->plan, &h->records[i]))
-            return false;
     for (uint32_t i = 0; i < h->run->n_violations; i++) {
         uint32_t number = h->run->violation[i].record;
         if (h->run->role[i] != ROLE_WARNING && number > 0 && history_lane(h, &h->records[number - 1]) == lane)
-            return false;
+            return true;
     }
-    for (uint32_t i = 0; i < t->n_marks; i++)
-        if (t->marks[i].lane == lane)
+    for (uint32_t i = 0; i < h->n_records; i++)
+        if (history_lane(h, &h->records[i]) == lane && record_is_fault(&h->records[i]))
+            return true;
+    for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++)
+        if ((f->fate != FATE_ARRIVES || f->fault != 0) && (f->from == lane || f->to == lane))
+            return true;
+    return false;
+}
+
+static bool is_inner_table(const struct timeline *t, uint32_t lane)
+{
+    const struct history *h = &t->h;
+    if (h->lanes[lane].kind != LANE_TABLE)
+        return false;
+    if (timeline_is_protocols(t, lane))
+        return h->plan->tables[h->lanes[lane].index].kind == TABLE_PLAIN;
+    for (uint32_t i = 0; h->plan->has_custom && i < h->n_records; i++)
+        if (history_lane(h, &h->records[i]) == lane && !line_is_detail(h->plan, &h->records[i]))
             return false;
-    for (uint32_t i = 0; i < t->n_flights; i++) {
-        const struct flight *f = &t->flights[i];
-        if (f->fate != FATE_ARRIVES && (f->from == lane || f->to == lane))
-            return false;
+    return h->plan->has_custom;
+}
+
+/* The servers of one lock are shown together, so that one can count a majority. */
+static bool has_peer(const struct timeline *t, uint32_t lane)
+{
+    for (uint32_t i = 0; i < t->h.n_lanes; i++)
+        if (i != lane && t->role[i] == SHOWN_AS_SERVER && timeline_protocol(t, i) == timeline_protocol(t, lane))
+            return true;
+    return false;
+}
+
+void timeline_story(struct timeline *t, const struct run *r, uint32_t least)
+{
+    timeline_make(t, r);
+    if (t->failed)
+        return;
+    t->role = arena_alloc(&t->h.arena, t->h.n_lanes + 1);
+    t->folded = arena_alloc(&t->h.arena, t->h.n_records + 1);
+    if (!t->h.arena.failed)
+        timeline_holders(t);
+    if (!t->h.arena.failed) {
+        qsort(t->bars, t->n_bars, sizeof *t->bars, bar_order);
+        for (uint32_t i = 0; i < t->h.n_lanes; i++)
+            if (is_inner_table(t, i) && !goes_wrong_at(t, i) && !(t->role[i] == SHOWN_AS_SERVER && has_peer(t, i)))
+                t->role[i] = SHOWN_NOT;
+        timeline_rounds(t, least);
     }
-    return true;
+    t->failed = t->h.arena.failed;
 }
 
 void timeline_free(struct timeline *t) { history_free(&t->h); }

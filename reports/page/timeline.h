@@ -5,6 +5,7 @@
 #ifndef FENCEPOST_REPORTS_TIMELINE_H
 #define FENCEPOST_REPORTS_TIMELINE_H
 
+#include "reports/text/text.h"
 #include "scenarios/history/history.h"
 
 enum fate { FATE_ARRIVES, FATE_LOST, FATE_HELD };
@@ -15,6 +16,7 @@ extern const char *const bar_kind_name[SPANS_DRAWN];
 struct flight {
     ns sent, at;   /* at: when its receiver took it, or where it was lost; held: since when it waits at a closed link */
     uint32_t a, b; /* what sent it; what it led to first, or what tells of its loss */
+    uint32_t fault;    /* what delayed, held, duplicated or reordered it; 0: nothing did */
     uint16_t from, to; /* lanes */
     name_id what;
     uint16_t fate; /* enum fate */
@@ -39,6 +41,24 @@ struct pieces {
     uint32_t n;
 };
 
+enum rounds_kind { ROUNDS_POLL, ROUNDS_RENEW, ROUNDS_LOST };
+
+/* A thread does the same again and again, and nothing comes of it. All rounds but the first are folded. */
+struct folded_rounds {
+    ns from, again, to; /* when the first round begins, the first folded one, and the last */
+    uint32_t count;     /* the first included */
+    name_id thread;
+    uint16_t lane;
+    uint8_t kind;     /* enum rounds_kind */
+    bool of_protocol; /* the thread is a protocol's own */
+};
+
+enum lane_role {
+    SHOWN_AS_IT_IS,
+    SHOWN_AS_SERVER, /* a protocol's table, as one bar that names the holder */
+    SHOWN_NOT        /* a table that only a protocol uses, and where nothing goes wrong */
+};
+
 struct timeline {
     struct history h;
     uint32_t n_bars, n_flights, n_marks;
@@ -47,15 +67,42 @@ struct timeline {
     struct flight *flights; /* in the order of the records that end them */
     struct mark *marks;
     struct pieces *clocks; /* [machine * CLOCKS + enum clock_kind] */
-    bool failed;           /* out of memory: it is not whole */
+    /* From timeline_story() on: */
+    uint8_t *role;   /* [lane]: enum lane_role */
+    uint8_t *folded; /* [record] */
+    struct folded_rounds *rounds;
+    uint32_t n_rounds;
+    bool failed; /* out of memory: it is not whole */
 };
 
 /* The timeline of a run that was played. The run outlives it. Ask t->failed; free it in any case. */
 void timeline_make(struct timeline *t, const struct run *r);
 void timeline_free(struct timeline *t);
-/* Pictures leave out a table that only a protocol uses, unless something goes wrong there. */
-bool timeline_hides_lane(const struct timeline *t, uint32_t lane);
-/* The part of timeline_make() that finds the flights. */
+/* The same as a story: protocols speak their own words, and `least` or more rounds in a row are folded. */
+void timeline_story(struct timeline *t, const struct run *r, uint32_t least);
+enum { ROUNDS_LEAST = 3 };
+
+static inline bool bar_is_fault(const struct span *b) { return b->kind >= SPAN_PAUSED && b->kind <= SPAN_CUT; }
+static inline bool timeline_folds(const struct timeline *t, uint32_t number)
+{
+    return number > 0 && t->folded[number - 1];
+}
+/* A fault begins. A message that is lost is only the result of one. */
+bool record_is_fault(const struct record *r);
+
+/* timeline_protocol.c */
+/* Whether only the steps of a protocol use the table of this lane. */
+bool timeline_is_protocols(const struct timeline *t, uint32_t lane);
+/* The name of the protocol that makes the lock or table of this lane; NULL: none does. */
+const char *timeline_protocol(const struct timeline *t, uint32_t lane);
+/* What the real system calls a message; else what the trace calls it. */
+struct text timeline_word(const struct timeline *t, const struct flight *f);
+
+/* --- the parts of timeline_make() and timeline_story() ------------------------------------------------- */
+
 void timeline_messages(struct timeline *t);
+/* Puts bars of holders in the place of the values in protocols' tables, out of order. */
+void timeline_holders(struct timeline *t);
+void timeline_rounds(struct timeline *t, uint32_t least);
 
 #endif

@@ -83,7 +83,7 @@ static void add_bounced(struct messages *k, const struct record *r, uint32_t num
 static bool is_routine(const struct messages *k, const struct flight *f)
 {
     const struct model_plan *p = k->h->plan;
-    if (f->a == 0 || f->at - f->sent > delay_between(k, f->from, f->to))
+    if (f->a == 0 || f->fault != 0 || f->at - f->sent > delay_between(k, f->from, f->to))
         return false;
     const struct record *sent = history_record(k->h, f->a);
     return is_inner_line(p, sent->line) || (is_inner_event(p, sent) && line_is_detail(p, history_record(k->h, f->b)));
@@ -100,6 +100,7 @@ static void received(struct messages *k, const struct record *r, uint32_t number
     if (f.from == NONE16 || f.to == NONE16)
         return;
     f.a = sender(k, r->cause);
+    f.fault = r->cause > 0 && is_of_network(k, history_record(k->h, r->cause)) ? r->cause : 0;
     f.sent = f.a > 0 ? history_record(k->h, f.a)->at : r->at - delay_between(k, f.from, f.to);
     f.sent = f.sent < 0 ? 0 : f.sent;
     const struct model_plan *p = &k->h->run->c->model;

@@ -1,89 +1,41 @@
 /* SPDX-License-Identifier: MIT
  *
- * timeline_svg.c - see timeline_svg.h. All positions are integers, so every machine writes the same bytes.
+ * timeline_svg.c - see timeline_svg.h. The shapes come first. Then the words look for room, the most needed first.
  */
 #include "reports/page/timeline_svg.h"
 
 #include "reports/page/page.h"
+#include "reports/page/picture_part.h"
 #include "reports/text/html.h"
-#include "reports/verdict/lease_words.h"
+#include "reports/text/line.h"
+#include "reports/text/template.h"
 #include "reports/verdict/verdict.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-enum { EVENTS = 96, ROWS = 12, HUES = 4 };
-/* Pixels. We cannot measure the reader's font, so LETTER is a generous average. */
-enum { LETTER = 7, BAR = 20, ROW = 24, MARGIN = 12, AXIS = 34, LANE_GAP = 22 };
+enum { HUES = 4, LOST_NAMED = 2 };
 
+/* viewer.css gives the same classes the colours of the page's theme. */
 static const char styles[] =
     "<style>\n"
-    ".timeline{font:13px Arial,Helvetica,sans-serif;color:#1d2329}\n"
-    ".timeline text{fill:currentColor}.timeline .name{font-weight:700}.timeline .ground{fill:#fff}\n"
+    ".timeline{font:13px Arial,Helvetica,sans-serif;color:#1d2329;--ground:#fff}\n"
+    ".timeline text{fill:currentColor;font-size:13px}.timeline .name{font-weight:700}.timeline "
+    ".ground{fill:var(--ground,#fff)}\n"
+    ".timeline .halo{paint-order:stroke;stroke:var(--ground,#fff);stroke-width:4px;stroke-linejoin:round}\n"
     ".timeline path,.timeline circle{fill:none;stroke:currentColor;stroke-width:2}\n"
-    ".timeline .rule{stroke-width:1;opacity:.25}\n"
+    ".timeline .rule{stroke-width:1;opacity:.25}.timeline .rounds{stroke-width:5;stroke-dasharray:0 "
+    "9;stroke-linecap:round}\n"
     ".timeline .bar{fill:currentColor;fill-opacity:.18;stroke:currentColor;stroke-width:1.3}\n"
     ".timeline .dashed{fill:none;stroke-dasharray:4 3}\n"
     ".timeline .soft{color:#56616c}.timeline .alarm{color:#b3134f;font-weight:700}\n"
-    ".timeline .h0{color:#1f6fb2}.timeline .h1{color:#b06a00}.timeline .h2{color:#0b7d74}.timeline .h3{color:#5a55c8}\n"
+    ".timeline .fault{color:#6d3d9c;font-weight:700}\n"
+    ".timeline .h0{color:#1f6fb2}.timeline .h1{color:#b06a00}.timeline .h2{color:#0b7d74}.timeline .h3{color:#6a7300}\n"
     "@media screen and (prefers-color-scheme:dark){\n"
-    ".timeline{color:#e7eaed}.timeline .ground{fill:#1b2025}\n"
-    ".timeline .soft{color:#a9b3bd}.timeline .alarm{color:#ff7fa9}\n"
-    ".timeline .h0{color:#6cb4f0}.timeline .h1{color:#f0b04e}.timeline .h2{color:#4fc7bb}.timeline .h3{color:#a5a1f5}\n"
+    ".timeline{color:#e7eaed;--ground:#1b2025}\n"
+    ".timeline .soft{color:#a9b3bd}.timeline .alarm{color:#ff7fa9}.timeline .fault{color:#d0b0f0}\n"
+    ".timeline .h0{color:#6cb4f0}.timeline .h1{color:#f0b04e}.timeline .h2{color:#4fc7bb}.timeline .h3{color:#bdc84a}\n"
     "}\n</style>\n";
-
-struct box {
-    int left, top, right, bottom;
-};
-
-struct picture {
-    struct text *t;
-    struct timeline line;
-    const struct violation *failure; /* NULL: none */
-    ns instant[EVENTS];
-    int x[EVENTS];
-    uint32_t n_instants, n_taken;
-    struct box taken[3 * EVENTS]; /* by arrows and free labels */
-    int *lane_y;                  /* the network's is last; 0: not drawn */
-    int *bar_y;                   /* 0: not drawn */
-    int left, right, height;
-    bool partial;
-};
-
-/* Adds markup with the next number in the place of each '%'. */
-static void put(const struct picture *p, const char *markup, const int *numbers)
-{
-    for (; *markup != '\0'; markup++) {
-        if (*markup == '%')
-            text_i64(p->t, *numbers++);
-        else
-            text_char(p->t, *markup);
-    }
-}
-
-static void begin(const struct picture *p, const char *tag, const char *kind, const char *colour)
-{
-    text_add(p->t, tag);
-    text_add(p->t, " class=\"");
-    text_add(p->t, kind);
-    text_add(p->t, colour);
-    text_char(p->t, '"');
-}
-
-static int width_of(const char *words) { return LETTER * (int)strlen(words); }
-static int least(int a, int b) { return a < b ? a : b; }
-static int most(int a, int b) { return a > b ? a : b; }
-
-static const char *lane_name(const struct picture *p, uint32_t lane)
-{
-    return lane < p->line.h.n_lanes ? line_name(&p->line.h.run->c->sim, p->line.h.lanes[lane].name) : "network";
-}
-
-static bool is_storage(const struct picture *p, uint32_t lane)
-{
-    return lane < p->line.h.n_lanes &&
-           (p->line.h.lanes[lane].kind == LANE_STORE || p->line.h.lanes[lane].kind == LANE_TABLE);
-}
 
 static const char *hue(const struct picture *p, uint16_t lane)
 {
@@ -96,291 +48,418 @@ static const char *hue(const struct picture *p, uint16_t lane)
     return hues[before % HUES];
 }
 
-/* --- layout ------------------------------------------------------------------------------------------------ */
-
-/* A message takes a millisecond and a lease half a minute. Both must be visible. */
-static int weight(ns gap)
+static void shape(const struct picture *p, const char *tag, const char *kind, const char *colour)
 {
-    int bits = 0;
-    for (ns ms = gap / (NS_PER_S / 1000); ms > 0; ms /= 2)
-        bits++;
-    return 60 + bits * bits * bits;
+    SAY(p->t, "<{} class=\"[{} ]{}\"", tag, kind, colour);
 }
 
-static void lay_time(struct picture *p, const struct window *w)
+/* These two free their words. */
+static bool along(struct picture *p, struct box where, const char *kind, struct text words)
 {
-    uint32_t n = 1;
-    p->instant[0] = w->first == 0 ? 0 : p->line.h.records[w->first].at;
-    for (uint32_t i = w->first; i <= w->last && i < w->total && n < EVENTS; i++) {
-        ns at = p->line.h.records[i].at;
-        if (at <= p->instant[n - 1])
-            continue;
-        p->x[n] = p->x[n - 1] + weight(at - p->instant[n - 1]);
-        p->instant[n++] = at;
+    bool done = picture_label(p, where, kind, text_c(&words));
+    text_done(p->t, &words);
+    return done;
+}
+
+static bool beside(struct picture *p, struct box thing, const char *kind, struct text words, bool must)
+{
+    bool done = picture_beside(p, thing, kind, text_c(&words), must);
+    text_done(p->t, &words);
+    return done;
+}
+
+/* --- the ground -------------------------------------------------------------------------------------------- */
+
+/* To a tenth of a second, and to a second after ten minutes. A short run keeps its milliseconds. */
+static struct text time_words(const struct picture *p, ns at)
+{
+    ns unit = at >= 600 * NS_PER_S ? NS_PER_S : p->instant[p->n_instants - 1].at > 2 * NS_PER_S ? NS_PER_S / 10 : 1;
+    struct text t = PHRASE("{:duration}", (at + unit / 2) / unit * unit);
+    if (t.n > 5 && t.bytes[t.n - 5] == '.' && memcmp(t.bytes + t.n - 3, "00s", 3) == 0) {
+        t.n -= 3;
+        text_char(&t, 's');
     }
-    int total = most(1, p->x[n - 1]), room = (p->right - p->left) * 4 / 5;
-    for (uint32_t i = 0; i < n; i++)
-        p->x[i] = p->left + (int)((int64_t)p->x[i] * room / total);
-    p->n_instants = n;
+    return t;
 }
 
-static int x_of(const struct picture *p, ns at)
-{
-    if (at <= p->instant[0])
-        return p->left;
-    for (uint32_t i = 1; i < p->n_instants; i++) {
-        ns gap = p->instant[i] - p->instant[i - 1];
-        if (at <= p->instant[i])
-            return p->x[i] - (int)((p->instant[i] - at) / (gap / (p->x[i] - p->x[i - 1] + 1) + 1));
-    }
-    return p->right;
-}
-
-static bool in_view(const struct picture *p, ns from, ns to)
-{
-    return to >= p->instant[0] && from <= p->instant[p->n_instants - 1];
-}
-
-/* A bar that nothing ended goes on to the edge. */
-static int end_of(const struct picture *p, const struct span *b, ns to)
-{
-    return b->last == 0 && to == p->line.h.run->end_ns ? p->right : x_of(p, to);
-}
-
-/* Puts each bar of a lane into the first free row below `top`. Returns the number of rows. */
-static int lay_bars(struct picture *p, uint16_t lane, int top)
-{
-    int end[ROWS] = {0}, rows = 0;
-    for (uint32_t i = 0; i < 2 * p->line.n_bars; i++) {
-        uint32_t k = i % p->line.n_bars;
-        const struct span *b = &p->line.bars[k];
-        bool detail = b->kind == SPAN_MARK || b->kind == SPAN_ACTS || b->kind == SPAN_WAITS;
-        bool second_pass = i != k; /* work and faults go below the leases */
-        if (b->lane != lane || detail || (b->kind >= SPAN_WORKS) != second_pass || !in_view(p, b->from, b->to))
-            continue;
-        int row = 0;
-        while (row < ROWS && end[row] > x_of(p, b->from))
-            row++;
-        p->partial = p->partial || row == ROWS;
-        if (row == ROWS)
-            continue;
-        end[row] = end_of(p, b, b->to);
-        p->bar_y[k] = top + row * ROW;
-        rows = most(rows, row + 1);
-    }
-    return rows;
-}
-
-static void lay_lanes(struct picture *p)
-{
-    int y = AXIS;
-    for (uint32_t i = 0; i <= p->line.h.n_lanes; i++) {
-        bool network = i == p->line.h.n_lanes, below = is_storage(p, i);
-        if (!network && timeline_hides_lane(&p->line, i))
-            continue;
-        int rows = lay_bars(p, network ? NONE16 : (uint16_t)i, below ? y + ROW : y);
-        if (network && rows == 0)
-            break;
-        p->lane_y[i] = below ? y + ROW / 2 : y + most(1, rows) * ROW;
-        y += most(1, rows + below) * ROW + LANE_GAP;
-    }
-    p->height = y + MARGIN;
-}
-
-/* --- labels ------------------------------------------------------------------------------------------------ */
-
-static void take(struct picture *p, struct box b)
-{
-    if (p->n_taken < sizeof p->taken / sizeof *p->taken)
-        p->taken[p->n_taken++] = b;
-}
-
-static bool is_free(const struct picture *p, struct box b)
-{
-    for (const struct box *o = p->taken; o < p->taken + p->n_taken; o++)
-        if (b.left < o->right && o->left < b.right && b.top < o->bottom && o->top < b.bottom)
-            return false;
-    return true;
-}
-
-static void put_text(const struct picture *p, int x, int y, const char *kind, const char *words)
-{
-    begin(p, "<text", kind, "");
-    put(p, " x=\"%\" y=\"%\">", (int[]){x, y});
-    html_text(p->t, words);
-    text_add(p->t, "</text>\n");
-}
-
-/* Writes at the first free place between from and to. False: there is none. */
-static bool label(struct picture *p, int from, int to, int y, const char *kind, const char *words)
-{
-    int width = width_of(words);
-    for (int x = from; width > 0 && x + width <= to; x += 2) {
-        struct box b = {x - 3, y - 11, x + width, y + 3};
-        if (!is_free(p, b))
-            continue;
-        take(p, b);
-        put_text(p, x, y, kind, words);
-        return true;
-    }
-    return false;
-}
-
-/* --- drawing ----------------------------------------------------------------------------------------------- */
-
+/* The times of faults and failures come first. Instants that are only a moment apart share one time. */
 static void put_axis(struct picture *p)
 {
-    const ns tenth = NS_PER_S / 10;
-    bool round = p->instant[p->n_instants - 1] - p->instant[0] > 5 * NS_PER_S;
-    for (uint32_t i = 0; i < p->n_instants; i++) {
-        struct text when = {0};
-        if (round && i > 0 && p->instant[i] - p->instant[i - 1] < tenth)
-            continue;
-        text_duration(&when, round ? (p->instant[i] + tenth / 2) / tenth * tenth : p->instant[i]);
-        int width = width_of(text_c(&when)), x = p->x[i] - width / 2;
-        if (label(p, x, x + width, AXIS - 14, "soft", text_c(&when)))
-            put(p, "<path class=\"rule\" d=\"M% %v6\"/>\n", (int[]){p->x[i], AXIS - 9});
-        text_done(p->t, &when);
-    }
+    bool round = p->instant[p->n_instants - 1].at > 2 * NS_PER_S;
+    for (int pass = 0; pass < 2; pass++)
+        for (const struct instant *one = p->instant; one <= p->instant + p->n_instants; one++) {
+            ns step = one == p->instant ? NS_NEVER : one->at - one[-1].at;
+            if (one->key != (pass == 0) || step == 0 || (round && !one->key && step < NS_PER_S / 5))
+                continue;
+            struct text when = time_words(p, one->at);
+            int width = picture_width(text_c(&when), ""), x = least(one->x - width / 2, p->right + MARGIN / 2 - width);
+            if (along(p, (struct box){x, 0, x + width, AXIS - 13, BY_WORDS}, "soft", when)) {
+                picture_put(p->t, "<path class=\"rule\" d=\"M% %v6\"/>\n", (int[]){one->x, AXIS - 9});
+                picture_take(p, (struct box){x - 9, 0, x + width + 9, AXIS - 10, BY_WORDS});
+            }
+        }
 }
 
-static void put_lanes(const struct picture *p)
+static void put_lanes(struct picture *p)
 {
     for (uint32_t i = 0; i <= p->line.h.n_lanes; i++) {
         if (p->lane_y[i] == 0)
             continue;
-        put_text(p, MARGIN, p->lane_y[i] + 2, "name", lane_name(p, i));
-        put(p, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[i], p->right});
+        picture_text(p, MARGIN, p->lane_y[i] + 4, "name", picture_lane_name(p, i));
+        if (i < p->line.h.n_lanes && p->line.role[i] != SHOWN_AS_SERVER && p->line.h.lanes[i].kind != LANE_VOTER)
+            picture_put(p->t, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[i], p->right});
     }
 }
 
-static bool brings_failure(const struct picture *p, const struct flight *f)
+static void put_stripes(struct picture *p)
 {
-    uint32_t record = p->failure == NULL ? 0 : p->failure->record;
-    return record != 0 && f->b != 0 && (f->b == record || f->b == p->line.h.records[record - 1].cause);
+    for (const struct instant *one = p->instant + 1; one <= p->instant + p->n_instants; one++) {
+        int x = (one[-1].x + one->x - STRIPE) / 2, height = p->height - AXIS - MARGIN - 14;
+        if (!one->after_stripe)
+            continue;
+        picture_put(p->t, "<rect class=\"ground\" x=\"%\" y=\"%\" width=\"%\" height=\"%\"/>\n",
+                    (int[]){x, AXIS - 2, STRIPE, height});
+        picture_put(p->t, "<path class=\"rule dashed\" d=\"M% %v%m% 0v-%\"/>\n",
+                    (int[]){x, AXIS - 2, height, STRIPE, height});
+        picture_take(p, (struct box){x, AXIS, x + STRIPE, p->height, BY_ARROW});
+    }
+}
+
+/* --- bars -------------------------------------------------------------------------------------------------- */
+
+/* One stretch of a bar. `wrong`: the service disagrees with the client. */
+typedef void (*part_fn)(struct picture *p, const struct span *b, struct box at, bool wrong);
+
+static void part(struct picture *p, const struct span *b, struct interval s, bool wrong, part_fn each)
+{
+    int x0 = picture_x(p, s.from), x1 = picture_end(p, b, s.to), y = p->bar_y[b - p->line.bars];
+    x1 = bar_is_fault(b) ? most(x1, x0 + 4) : x1;
+    if (x1 > x0 && !(wrong && s.from == s.to))
+        each(p, b, (struct box){x0, y, x1, y + BAR, BY_BAR}, wrong);
+}
+
+static void each_part(struct picture *p, part_fn each)
+{
+    for (const struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++) {
+        ns from = b->from;
+        if (p->bar_y[b - p->line.bars] == 0)
+            continue;
+        for (const struct interval *s = b->truth.row; s < b->truth.row + b->truth.n; from = s++->to) {
+            part(p, b, (struct interval){from, s->from}, true, each);
+            part(p, b, *s, false, each);
+        }
+        if (from < b->to || b->truth.n == 0)
+            part(p, b, (struct interval){from, b->to}, b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS, each);
+    }
+}
+
+static void put_part(struct picture *p, const struct span *b, struct box at, bool wrong)
+{
+    const char *colour = bar_is_fault(b) ? "fault" : b->kind >= SPAN_WORKS ? "soft" : hue(p, b->who);
+    shape(p, "rect", wrong || b->lapsed ? "bar dashed" : "bar", colour);
+    picture_put(p->t, " x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"4\"/>\n",
+                (int[]){at.left, at.top, at.right - at.left, BAR});
+    picture_take(p, at);
+}
+
+enum { WORDINGS = 3 };
+
+/* What a fault's bar says, in fewer words each time. */
+static struct text fault_words(const struct picture *p, const struct span *b, int brevity)
+{
+    const struct sim_plan *sim = p->line.h.plan->sim;
+    const struct record *r = history_record(&p->line.h, b->first);
+    bool forgets = b->kind == SPAN_DOWN && field_name(r, CRASHES_LOSING) == sim->losing_name[LOSING_EVERYTHING];
+    bool ends = b->to < p->line.h.run->end_ns && b->to > b->from && brevity == 0;
+    const char *kind = b->kind == SPAN_DOWN ? "crashed" : bar_kind_name[b->kind];
+    if (b->kind == SPAN_SLOW)
+        return PHRASE("[?answers {} late|slow]", sim, brevity < 2, b->value);
+    if (b->lane == NONE16)
+        return PHRASE("{}[? {:name}][? for {:duration}]", sim, kind, brevity < 2, b->of, ends, b->to - b->from);
+    return PHRASE("[?{:name} ]{}[? for {:duration}][?, data lost]", sim, b->of != NONE16 && brevity < 2, b->of, kind,
+                  ends, b->to - b->from, forgets && brevity < 2);
+}
+
+/* A lane has its name at the left already. */
+static struct text without_subject(const struct picture *p, const struct span *b)
+{
+    struct text all = {0};
+    const char *lane = picture_lane_name(p, b->lane);
+    size_t n = strlen(lane);
+    page_bar(&all, &p->line, b);
+    const char *words = text_c(&all);
+    struct text rest = PHRASE("{}", strncmp(words, lane, n) == 0 && words[n] == ' ' ? words + n + 1 : words);
+    text_done(&rest, &all);
+    return rest;
+}
+
+static struct text bar_words(const struct picture *p, const struct span *b, bool wrong, int brevity)
+{
+    static const char *const mistaken[WORDINGS] = {"still thinks so, wrongly", "has lost it", "lost"};
+    static const char *const brief[SPANS_DRAWN][WORDINGS - 1] = {[SPAN_HOLDS] = {"{who} holds it", "{who}"},
+                                                                 [SPAN_VOTES] = {"for {who}", "{who}"},
+                                                                 [SPAN_ATTEMPT] = {"{who} runs it", "{who}"},
+                                                                 [SPAN_WAITING] = {"can be claimed", "ready"},
+                                                                 [SPAN_DONE] = {"done[, by {who}]", "done"},
+                                                                 [SPAN_DEAD] = {"given up", "dead"},
+                                                                 [SPAN_VALUE] = {"{value}", "{value}"},
+                                                                 [SPAN_BELIEVES] = {"thinks it holds it", "holds"},
+                                                                 [SPAN_HAS] = {"has it", "has"},
+                                                                 [SPAN_WORKS] = {"works {value}", "works"}};
+    const char *who = b->who == NONE16 ? "" : picture_lane_name(p, b->who);
+    if (wrong || (b->lapsed && brevity > 0))
+        return PHRASE("{}", wrong ? mistaken[brevity] : brevity == 1 ? "lease is over" : "over");
+    if (p->line.role[b->lane] == SHOWN_AS_SERVER)
+        return PHRASE("[?held by ]{}", brevity == 0, who);
+    if (brevity > 0)
+        return PHRASE(brief[b->kind][brevity - 1], p->line.h.plan->sim, NAMED("who", who), NAMED("value", b->value));
+    const char *name = b->kind == SPAN_VALUE && b->of != NONE16 ? line_name(p->line.h.plan->sim, b->of) : "";
+    const char *key = strchr(name, '/');
+    return PHRASE("[{} = ]{}", key == NULL ? name : key + 1, without_subject(p, b));
+}
+
+static struct box inside(struct box bar, unsigned by)
+{
+    return (struct box){bar.left + 5, bar.top, bar.right - 1, bar.top + 14, by};
+}
+
+/* The words of a fault are never left out. */
+static void name_fault(struct picture *p, const struct span *b, struct box at, bool wrong)
+{
+    if (!bar_is_fault(b) || wrong)
+        return;
+    for (int i = 0; i < 2 * (WORDINGS - 1); i++)
+        if (along(p, inside(at, i % 2 ? BY_WORDS : BY_WORDS | BY_ARROW), "fault", fault_words(p, b, i / 2)))
+            return;
+    if (b->lane != NONE16 && along(p, inside(at, BY_WORDS), "fault", fault_words(p, b, WORDINGS - 1)))
+        return;
+    if (!beside(p, at, "fault halo", fault_words(p, b, 0), false))
+        (void)beside(p, at, "fault halo", fault_words(p, b, b->lane == NONE16 ? 1 : WORDINGS - 1), true);
+}
+
+static void name_part(struct picture *p, const struct span *b, struct box at, bool wrong)
+{
+    for (int i = 0; i < WORDINGS + 1 && !bar_is_fault(b); i++)
+        if (along(p, inside(at, i < WORDINGS ? BY_WORDS | BY_ARROW : BY_WORDS), "",
+                  bar_words(p, b, wrong, least(i, WORDINGS - 1))))
+            return;
+}
+
+/* --- arrows and rounds ------------------------------------------------------------------------------------- */
+
+static bool has_arrow(const struct picture *p, const struct flight *f)
+{
+    return picture_has_arrow(p, f) && picture_shows(p, f->at, f->at);
+}
+
+/* From (left, top) to (right, bottom). */
+static struct box arrow_of(const struct picture *p, const struct flight *f)
+{
+    struct box a = {picture_x(p, f->sent), p->lane_y[f->from], picture_x(p, f->at), p->lane_y[f->to], BY_ARROW};
+    int gap = picture_brings_failure(p, f) ? 10 : f->fate != FATE_ARRIVES && picture_is_storage(p, f->to) ? 9 : 1;
+    a.bottom += a.bottom > a.top ? -gap : gap;
+    return a;
+}
+
+/* The point so many eighths along an arrow. */
+static struct box point_on(struct box a, int eighths)
+{
+    int x = a.left + (a.right - a.left) * eighths / 8, y = a.top + (a.bottom - a.top) * eighths / 8;
+    return (struct box){x - 3, y, x + 3, y, BY_ARROW};
 }
 
 static void put_arrow(struct picture *p, const struct flight *f)
 {
-    bool lost = f->fate != FATE_ARRIVES, alarm = brings_failure(p, f);
-    if (f->from == f->to || f->from == NONE16 || f->to == NONE16 || !in_view(p, f->at, f->at))
-        return;
-    if ((!lost && !alarm && !is_storage(p, f->to)) || p->lane_y[f->from] == 0 || p->lane_y[f->to] == 0)
-        return;
-    int x0 = x_of(p, f->sent), x1 = x_of(p, f->at), y0 = p->lane_y[f->from], y1 = p->lane_y[f->to];
-    int way = y1 > y0 ? 1 : -1;
-    y1 -= way * (lost || alarm ? 10 : 1);
-    begin(p, "<path", "", alarm ? "alarm" : hue(p, f->from));
-    put(p, " d=\"M% %L% %", (int[]){x0, y0, x1, y1});
+    struct box a = arrow_of(p, f);
+    bool lost = f->fate != FATE_ARRIVES;
+    int dx = a.right - a.left, dy = a.bottom - a.top;
+    int length = most(1, most(abs(dx), abs(dy)) + least(abs(dx), abs(dy)) / 3);
+    int back_x = 8 * dx / length, back_y = 8 * dy / length;
+    shape(p, "path", "", picture_brings_failure(p, f) ? "alarm" : lost || f->fault != 0 ? "fault" : hue(p, f->from));
+    picture_put(p->t, " d=\"M% %L% %", (int[]){a.left, a.top, a.right, a.bottom});
     if (lost)
         text_add(p->t, "m-4 -4l8 8m0 -8l-8 8\"/>\n");
     else
-        put(p, "m-4 %l4 %l4 %\"/>\n", (int[]){-8 * way, 8 * way, -8 * way});
-    take(p, (struct box){x0 - 2, least(y0, y1), x1 + 4, most(y0, y1)});
-}
-
-static void put_failure(struct picture *p)
-{
-    if (p->failure == NULL || p->failure->record == 0)
-        return;
-    const struct record *r = &p->line.h.records[p->failure->record - 1];
-    uint16_t lane = history_lane(&p->line.h, r);
-    if (lane == NONE16 || !in_view(p, r->at, r->at))
-        return;
-    struct text words = {0};
-    text_add(&words, "violates ");
-    text_add(&words, rule_of(p->line.h.plan, p->failure->invariant)->name);
-    int x = x_of(p, r->at), y = p->lane_y[lane], width = width_of(text_c(&words));
-    put(p, "<circle class=\"alarm\" cx=\"%\" cy=\"%\" r=\"8\"/>\n", (int[]){x, y});
-    put(p, "<path class=\"alarm\" d=\"M% %l6 6m0 -6l-6 6\"/>\n", (int[]){x - 3, y - 3});
-    take(p, (struct box){x - 9, y - 9, x + 9, y + 9});
-    y += is_storage(p, lane) ? -8 : 16;
-    if (!label(p, x + 12, least(x + 32 + width, p->right + MARGIN), y, "alarm", text_c(&words)) &&
-        !label(p, most(p->left, x - 20 - width), x, y, "alarm", text_c(&words)))
-        (void)label(p, x + 12, p->right + MARGIN, y, "alarm", "failure");
-    text_done(p->t, &words);
-}
-
-static void put_mark(struct picture *p, const struct mark *m)
-{
-    const struct record *r = &p->line.h.records[m->record - 1];
-    struct text words = {0};
-    if (m->lane == NONE16 || !in_view(p, r->at, r->at))
-        return;
-    lease_words(&words, p->line.h.run, r);
-    put(p, "<path d=\"M% %v16\"/>\n", (int[]){x_of(p, r->at), p->lane_y[m->lane]});
-    (void)label(p, x_of(p, r->at) + 5, p->right, p->lane_y[m->lane] + 15, "", text_c(&words));
-    text_done(p->t, &words);
-}
-
-/* A lane has its name at the left already. */
-static const char *without_subject(const char *words, const char *lane)
-{
-    size_t n = strlen(lane);
-    return strncmp(words, lane, n) == 0 && words[n] == ' ' ? words + n + 1 : words;
-}
-
-/* One stretch of a bar, with the longest label that fits. `wrong`: the service disagrees with the client. */
-static void put_part(struct picture *p, const struct span *b, struct interval s, bool wrong)
-{
-    int x0 = x_of(p, s.from), x1 = end_of(p, b, s.to), y = p->bar_y[b - p->line.bars];
-    struct text words = {0}, plain = {0};
-    if (x1 <= x0 || (wrong && s.from == s.to))
-        return;
-    begin(p, "<rect", wrong || b->lapsed ? "bar dashed " : "bar ", b->kind >= SPAN_WORKS ? "soft" : hue(p, b->who));
-    put(p, " x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"4\"/>\n", (int[]){x0, y, x1 - x0, BAR});
-    if (b->kind == SPAN_VALUE && b->of != NONE16) {
-        const char *name = line_name(&p->line.h.run->c->sim, b->of), *key = strchr(name, '/');
-        text_add(&words, key == NULL ? name : key + 1);
-        text_add(&words, " = ");
+        picture_put(p->t, "m% %L% %l% %\"/>\n",
+                    (int[]){-back_x - back_y / 2, -back_y + back_x / 2, a.right, a.bottom, -back_x + back_y / 2,
+                            -back_y - back_x / 2});
+    for (int i = 0, step = dx > 12 ? 1 : 8; i < 8; i += step) {
+        struct box from = point_on(a, i), to = point_on(a, i + step);
+        picture_take(p, (struct box){from.left, least(from.top, to.top), to.right, most(from.top, to.top), BY_ARROW});
     }
-    page_bar(&plain, &p->line, b);
-    text_add(&words, without_subject(text_c(&plain), lane_name(p, b->lane)));
-    const char *brief = b->kind <= SPAN_ATTEMPT && b->who != NONE16 ? lane_name(p, b->who) : bar_kind_name[b->kind];
-    if (b->kind == SPAN_VALUE || b->kind == SPAN_BELIEVES)
-        brief = b->kind == SPAN_VALUE ? text_c(&plain) : "holds it";
-    if (!label(p, x0 + 6, x1, y + 14, "", wrong ? "still thinks so, wrongly" : text_c(&words)))
-        (void)label(p, x0 + 6, x1, y + 14, "", wrong ? "has lost it" : brief);
-    text_done(p->t, &words);
-    text_done(p->t, &plain);
 }
 
-static void put_bar(struct picture *p, const struct span *b)
+/* A statement that gets a job from the user's own table is a claim, whatever it is in SQL. */
+static struct text arrow_word(const struct picture *p, const struct flight *f)
 {
-    ns from = b->from;
-    for (uint32_t i = 0; i < b->truth.n; i++) {
-        struct interval s = b->truth.row[i];
-        put_part(p, b, (struct interval){from, s.from}, true);
-        put_part(p, b, s, false);
-        from = s.to;
+    const struct history *h = &p->line.h;
+    const struct record *r = history_record(h, f->b);
+    bool to_jobs = h->lanes[f->to].kind == LANE_TABLE && h->plan->tables[h->lanes[f->to].index].kind == TABLE_QUEUE;
+    r += r->verb == V_LOCKS && f->b < h->n_records;
+    if (to_jobs && r->verb == V_GRANTS && timeline_protocol(&p->line, f->to) == NULL)
+        return PHRASE("claim");
+    return timeline_word(&p->line, f);
+}
+
+/* Near its head if there is room, else further back. */
+static void name_arrow(struct picture *p, const struct flight *f, bool must)
+{
+    struct box a = arrow_of(p, f);
+    bool lost = f->fate != FATE_ARRIVES, done = false;
+    const char *kind = lost ? "fault halo" : "halo";
+    struct text words = PHRASE("{}[? {}]", arrow_word(p, f), lost, fate_name[f->fate]);
+    int width = picture_width(text_c(&words), kind), steps = most(1, abs(a.bottom - a.top) / 4);
+    for (int i = 2 * steps; i > 1 && !done; i--) {
+        int x = a.left + (a.right - a.left) * (i / 2) / steps, y = a.top + (a.bottom - a.top) * (i / 2) / steps - 4;
+        x += i % 2 ? -8 - width : 8;
+        done = x >= p->left && x + width <= p->right && y > least(a.top, a.bottom) + 6 &&
+               picture_label(p, (struct box){x, y, x + width, y, BY_ANY}, kind, text_c(&words));
     }
-    put_part(p, b, (struct interval){from, b->to}, b->kind == SPAN_BELIEVES || b->kind == SPAN_HAS);
+    if (!done && must)
+        (void)picture_beside(p, point_on(a, 8), kind, text_c(&words), true);
+    text_done(p->t, &words);
+}
+
+/* Of the lost messages the first is always named, because it may be the only sign of the fault. */
+static void name_arrows(struct picture *p, bool lost)
+{
+    uint32_t named = 0;
+    for (const struct flight *f = p->line.flights; f < p->line.flights + p->line.n_flights; f++)
+        if ((f->fate != FATE_ARRIVES) == lost && (!lost || named < LOST_NAMED) && has_arrow(p, f))
+            name_arrow(p, f, named++ == 0 && lost);
+}
+
+static void put_rounds(struct picture *p, bool words)
+{
+    for (const struct folded_rounds *s = p->line.rounds; s < p->line.rounds + p->line.n_rounds; s++) {
+        int y = p->lane_y[s->lane], x0 = picture_x(p, s->from), x1 = picture_x(p, s->to);
+        struct box below = {x0 + 4, y, most(x1, x0 + 130), y + 15, BY_ANY};
+        if (!picture_has_rounds(s) || !picture_shows(p, s->from, s->to))
+            continue;
+        below.right = least(below.right, p->right + MARGIN / 2);
+        if (!words) {
+            shape(p, "path", "rounds", hue(p, s->lane));
+            picture_put(p->t, " d=\"M% %H%\"/>\n", (int[]){x0, y, most(x1, x0 + 1)});
+        } else if (!along(p, below, "soft halo", PHRASE("{} {:grouped} times", page_rounds(s), s->count))) {
+            (void)along(p, below, "soft halo", PHRASE("{}", page_rounds(s)));
+        }
+    }
+}
+
+/* --- pins -------------------------------------------------------------------------------------------------- */
+
+static struct text message_word(const struct picture *p, const struct record *fault)
+{
+    for (const struct flight *f = p->line.flights; f < p->line.flights + p->line.n_flights; f++)
+        if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT))
+            return timeline_word(&p->line, f);
+    return PHRASE("{what}", p->line.h.plan->sim, fault);
+}
+
+static struct text pin_words(const struct picture *p, const struct pin *pin)
+{
+    const struct run *run = p->line.h.run;
+    const struct sim_plan *sim = &run->c->sim;
+    const struct record *r = pin->record;
+    if (pin->violation != NULL)
+        return PHRASE("violates {}", rule_of(p->line.h.plan, pin->violation->invariant)->name);
+    if (r == NULL)
+        return PHRASE("violates line {}", run->c->expectations[outcome_false_always(run)->expectation].line);
+    switch (r->verb) {
+    case V_DELAYS: return PHRASE("{} delayed[ by {by}]", sim, r, message_word(p, r));
+    case V_DUPLICATES: return PHRASE("{} duplicated", message_word(p, r));
+    case V_REORDERS: return PHRASE("{} overtaken", message_word(p, r));
+    case V_JUMPS: return PHRASE("clock jumps {by}", sim, r);
+    case V_DRIFTS: return PHRASE("clock drifts[ {ppm}ppm]", sim, r);
+    case V_SLEWS: return PHRASE("clock slews {by}", sim, r);
+    case V_RESTORES: return PHRASE("restored from a backup");
+    case V_UNDOES: return PHRASE("rolls back: {why}", sim, r);
+    case V_REFUSES:
+        return PHRASE("refused[?: {value}]", sim, r,
+                      field_name(r, REFUSES_VALUE) != run->c->model.error_name[ERR_REFUSED]);
+    case V_REPEATS: return PHRASE("repeat ignored");
+    default: return PHRASE("{value}", sim, r);
+    }
+}
+
+static struct box pin_box(const struct picture *p, const struct pin *pin)
+{
+    int x = picture_x(p, pin->at), y = p->lane_y[pin->lane], r = pin->kind == PIN_FAILURE ? 9 : 5;
+    return (struct box){x - r, y - r, x + r, y + r, BY_WORDS};
+}
+
+static bool has_pin(const struct picture *p, const struct pin *pin)
+{
+    return p->lane_y[pin->lane] != 0 && picture_shows(p, pin->at, pin->at);
+}
+
+static void put_pin(struct picture *p, const struct pin *pin)
+{
+    int x = picture_x(p, pin->at), y = p->lane_y[pin->lane];
+    if (pin->kind == PIN_FAILURE) {
+        picture_put(p->t, "<circle class=\"alarm\" cx=\"%\" cy=\"%\" r=\"8\"/>\n", (int[]){x, y});
+        picture_put(p->t, "<path class=\"alarm\" d=\"M% %l6 6m0 -6l-6 6\"/>\n", (int[]){x - 3, y - 3});
+    } else if (pin->kind == PIN_FAULT) {
+        picture_put(p->t, "<path class=\"fault\" d=\"M% %l-6 8h7l-6 8\"/>\n", (int[]){x + 3, y - 8});
+    } else {
+        picture_put(p->t, "<circle cx=\"%\" cy=\"%\" r=\"3\"/>\n", (int[]){x, y});
+    }
+    picture_take(p, pin_box(p, pin));
+}
+
+static void name_pins(struct picture *p, enum pin_kind kind)
+{
+    static const char *const kinds[] = {"alarm halo", "fault halo", "halo"};
+    uint32_t named = 0;
+    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
+        if (pin->kind == kind && has_pin(p, pin))
+            (void)beside(p, pin_box(p, pin), kinds[kind], pin_words(p, pin), kind != PIN_NOTE && named++ < 3);
+}
+
+/* --- the picture ------------------------------------------------------------------------------------------- */
+
+static void put_shapes(struct picture *p)
+{
+    put_lanes(p);
+    put_axis(p);
+    each_part(p, put_part);
+    put_rounds(p, false);
+    put_stripes(p);
+    for (const struct flight *f = p->line.flights; f < p->line.flights + p->line.n_flights; f++)
+        if (has_arrow(p, f))
+            put_arrow(p, f);
+    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
+        if (has_pin(p, pin))
+            put_pin(p, pin);
+}
+
+static void put_words(struct picture *p)
+{
+    picture_text(p, MARGIN, p->height - 8, "soft",
+                 p->partial ? "This is a part of the run. Time is not to scale." : "Time is not to scale.");
+    name_pins(p, PIN_FAILURE);
+    name_pins(p, PIN_FAULT);
+    each_part(p, name_fault);
+    name_arrows(p, true);
+    each_part(p, name_part);
+    name_pins(p, PIN_NOTE);
+    name_arrows(p, false);
+    put_rounds(p, true);
 }
 
 static void put_picture(struct picture *p)
 {
     int width = p->right + MARGIN;
-    put(p,
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"timeline\" role=\"img\" width=\"%\" height=\"%\" "
-        "viewBox=\"0 0 % %\">\n<title>",
-        (int[]){width, p->height, width, p->height});
+    picture_put(p->t,
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"timeline\" role=\"img\" width=\"%\" height=\"%\" "
+                "viewBox=\"0 0 % %\">\n<title>",
+                (int[]){width, p->height, width, p->height});
     timeline_caption(p->t, p->line.h.run);
-    text_add(p->t, "</title>\n");
-    text_add(p->t, styles);
-    put(p, "<rect class=\"ground\" width=\"%\" height=\"%\" rx=\"10\"/>\n", (int[]){width, p->height});
-    put_lanes(p);
-    for (uint32_t i = 0; i < p->line.n_flights; i++)
-        put_arrow(p, &p->line.flights[i]);
-    put_axis(p);
-    put_failure(p);
-    for (uint32_t i = 0; i < p->line.n_marks; i++)
-        put_mark(p, &p->line.marks[i]);
-    for (uint32_t i = 0; i < p->line.n_bars; i++)
-        if (p->bar_y[i] != 0)
-            put_bar(p, &p->line.bars[i]);
-    put_text(p, MARGIN, p->height - MARGIN, "soft",
-             p->partial ? "This is a part of the run. Time is not to scale." : "Time is not to scale.");
-    text_add(p->t, "</svg>\n");
+    SAY(p->t, "</title>\n{}", styles);
+    picture_put(p->t, "<rect class=\"ground\" width=\"%\" height=\"%\" rx=\"10\"/>\n", (int[]){width, p->height});
+    put_shapes(p);
+    put_words(p);
+    SAY(p->t, "{}</svg>\n", &p->words);
 }
 
 void timeline_caption(struct text *t, const struct run *r)
@@ -402,26 +481,20 @@ void timeline_caption(struct text *t, const struct run *r)
 
 void timeline_svg(struct text *t, const struct run *r, int width)
 {
-    uint32_t failure = outcome_headline(r);
-    struct picture p = {.t = t, .failure = failure == NONE32 ? NULL : &r->violation[failure]};
-    struct window w;
-    timeline_make(&p.line, r);
-    window_make(&w, r, EVENTS - 1);
-    int *y = calloc((size_t)p.line.h.n_lanes + 1 + p.line.n_bars, sizeof *y);
-    if (p.line.failed || w.failed || y == NULL) {
+    struct picture *p = calloc(1, sizeof *p);
+    if (p == NULL) {
         t->failed = true;
-    } else {
-        p.lane_y = y;
-        p.bar_y = y + p.line.h.n_lanes + 1;
-        p.partial = !window_is_whole(&w);
-        for (uint32_t i = 0; i <= p.line.h.n_lanes; i++)
-            p.left = most(p.left, 2 * MARGIN + width_of(lane_name(&p, i)) * 8 / 7);
-        p.right = most(width - MARGIN, 2 * p.left);
-        lay_time(&p, &w);
-        lay_lanes(&p);
-        put_picture(&p);
+        return;
     }
-    free(y);
-    window_free(&w);
-    timeline_free(&p.line);
+    p->t = t;
+    timeline_story(&p->line, r, ROUNDS_LEAST);
+    if (!p->line.failed)
+        picture_lay(p, width);
+    if (p->line.failed || p->line.h.arena.failed)
+        t->failed = true;
+    else
+        put_picture(p);
+    text_done(t, &p->words);
+    timeline_free(&p->line);
+    free(p);
 }

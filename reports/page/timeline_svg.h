@@ -3,8 +3,8 @@
  * timeline_svg.h - a run as one SVG picture, for a README, a slide or the front page.
  *
  * The picture has no script and brings its own background, light or dark. It shows less than the viewer: the bars, the
- * requests to stores and tables, lost messages, clock changes and the failure. A long run is cut to the part around
- * its failure.
+ * requests to stores and queues, side effects, refusals, the faults and the failures. Rounds that only repeat are a
+ * dotted line. A run that is still too long is cut to the parts around its faults and failures.
  */
 #ifndef FENCEPOST_REPORTS_TIMELINE_SVG_H
 #define FENCEPOST_REPORTS_TIMELINE_SVG_H

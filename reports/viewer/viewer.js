@@ -15,9 +15,7 @@ function caseButton(group, run, k) {
   return b;
 }
 
-function buildCases(bar) {
-  const group = made(bar, "div", { class: "seg", role: "group", "aria-label": "Which case to show" });
-  page.caseButtons = data.cases.map((run, k) => caseButton(group, run, k));
+function buildCompare(bar) {
   if (data.cases.length < 2) return;
   const wrap = made(bar, "label", { class: "pick wide-only" }, "compare with ");
   page.otherPick = made(wrap, "select", {});
@@ -37,13 +35,31 @@ function toggle(bar, text, key, at) {
   page.toggles.push([b, key]);
 }
 
-function buildBar(root) {
-  const bar = made(root, "div", { class: "tools" });
-  page.toggles = [];
-  buildCases(bar);
+function buildChoices(root) {
+  const bar = made(root, "div", { class: "tools" }), group = made(bar, "div", { class: "seg", role: "group", "aria-label": "Which case to show" });
+  page.caseButtons = data.cases.map((run, k) => caseButton(group, run, k));
   if (data.cases.some(c => c.asks.length))
     page.predict = button(bar, { class: "predict" }, "Predict first", () => (look.hide ? whole() : current().asks.length && askAt(0)));
   button(bar, { class: "wide-only" }, "Projector", () => setProjector(true));
+}
+
+/* The page without scripts has a picture of each case. */
+function buildOverview(root) {
+  page.overview = made(root, "section", { class: "overviews spoils", "aria-label": "The run at a glance" });
+  page.overview.append(...document.querySelectorAll("#static .overview"));
+}
+
+/* The picture shrinks to what is left of the first screen, but stays readable. */
+function showOverview() {
+  [...page.overview.children].forEach((figure, k) => (figure.hidden = k !== look.case));
+  const room = innerHeight - page.overview.getBoundingClientRect().top - scrollY - 6;
+  page.overview.style.setProperty("--room", Math.max(380, room) + "px");
+}
+
+function buildBar(root) {
+  const bar = made(root, "div", { class: "tools" });
+  page.toggles = [];
+  buildCompare(bar);
   page.causeButton = button(bar, { "aria-pressed": "false" }, "What led to this", toggleCause);
   toggle(bar, "Notes", "notes", { title: "Also show what nodes think, and when messages arrive" });
   toggle(bar, "Clocks", "clocks", { class: "wide-only" });
@@ -78,7 +94,11 @@ function buildPage() {
   const root = document.getElementById("app");
   page.root = made(root, "div", { class: "wrap" });
   page.verdict = fillHead(made(page.root, "header", {}), data);
+  buildChoices(page.root);
+  buildOverview(page.root);
   page.said = made(page.root, "section", { class: "said spoils", "aria-label": "What the run showed" });
+  page.facts = fillLede(made(page.root, "div", { class: "told spoils" }), data);
+  made(page.root, "h2", { class: "sub steps" }, "Step by step");
   buildBar(page.root);
   page.about = made(page.root, "p", { class: "about-case" });
   page.quiz = made(page.root, "section", { class: "quiz", "aria-label": "Predict, then look", hidden: "" });
@@ -101,6 +121,7 @@ function rebuild() {
   document.body.classList.toggle("with-notes", look.notes);
   if (page.tableOf !== run) page.rows = fillTable(page.table, page.tableOf = run);
   fillVerdict(page.verdict, run, look.hide);
+  page.facts.textContent = factsText(run);
   fillSaid(page.said, run, data.decidedBy, goEvent);
   fillAbout(run);
   for (const why of document.querySelectorAll("#why > section")) why.hidden = Number(why.dataset.case) !== look.case;
@@ -108,6 +129,7 @@ function rebuild() {
   fillQuiz(page.quiz, run, look, { answer, next: () => askAt(look.ask + 1), leave: whole });
   redraw();
   showChoices(run);
+  showOverview();
   showFailingLane();
 }
 
@@ -128,6 +150,8 @@ function fillAbout(run) {
   page.about.appendChild(document.createTextNode(" runs " + gatesText(run) + "."));
   if (run.window) made(page.about, "span", {}, " The run is long. This page shows events " + run.window[0] + " to " + run.window[1] + " of " + run.window[2] +
     ", and those that led to them.");
+  if (!look.hide && run.bars.some(b => b.kind === "rounds"))
+    made(page.about, "span", {}, " Rounds that only repeat are folded. The command \u201cfencepost trace\u201d prints them all.");
 }
 
 function showChoices(run) {
@@ -159,7 +183,8 @@ function onPaper(width) {
   setTheme(look.theme);
   redraw();
   if (!width) return;
-  const head = page.figure.getBoundingClientRect().top + scrollY - document.querySelector(".tools").offsetHeight;
+  const bars = [...document.querySelectorAll(".tools")].reduce((sum, bar) => sum + bar.offsetHeight, 0);
+  const head = page.figure.getBoundingClientRect().top + scrollY - bars;
   /* On paper each choice has its own line, and there is room to write. */
   const quiz = look.hide ? 34 * current().asks[look.ask].choices.length : 0;
   const tall = page.plot.offsetHeight + 80, part = (710 - head - quiz) / tall, whole = 700 / tall;
@@ -180,6 +205,7 @@ function start() {
   addEventListener("resize", () => {
     clearTimeout(wait);
     wait = setTimeout(() => paper || redraw(), 60);
+    showOverview();
   });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => setTheme(look.theme));
   addEventListener("keydown", onProjectorKey);

@@ -172,7 +172,9 @@ function numberIn(parts, key, below) {
 
 function readLink() {
   const parts = new URLSearchParams(location.hash.slice(1));
-  look.case = Math.max(0, caseNamed(parts.get("case")));
+  /* For a class the first case comes first: the choice of another would tell that it fails. */
+  const first = parts.has("predict") || parts.has("projector") ? 0 : Math.max(0, data.cases.findIndex(isBad));
+  look.case = caseNamed(parts.get("case")) < 0 ? first : caseNamed(parts.get("case"));
   look.other = caseNamed(parts.get("with"));
   if (look.other === look.case) look.other = -1;
   look.notes = parts.has("notes");

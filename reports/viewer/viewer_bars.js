@@ -12,18 +12,27 @@ function drawLifeline(p, lane) {
 
 const LINE_BARS = {
   paused: [9, "paused"], suspended: [9, "suspended"], down: [9, "crashed"], slow: [6, "slow"],
-  works: [3, "works"], waits: [0, "waits"], mark: [6, "fence"],
+  works: [3, "works"], waits: [0, "waits"], mark: [6, "fence"], rounds: [0, "rounds"],
 };
 
 function drawOnLine(p, lane, bar) {
   const [half, name] = LINE_BARS[bar.kind], a0 = p.inView(bar.from), a1 = endOf(p, bar.to, bar.b);
   const hue = hueOf(p, bar.lane), g = drawn(p.svg, "g", { class: name + " " + hue });
   if (bar.kind === "waits") return stroke(p, g, a0, lane.line, a1, lane.line, { class: "waiting-line" });
+  if (bar.kind === "rounds") return drawRounds(p, g, lane, bar, a0, a1);
   if (bar.kind === "mark") return stroke(p, g, a0, lane.line - 9, a0, lane.line + 9, { class: "fence-mark" });
   const hatched = bar.kind === "paused" || bar.kind === "suspended";
   box(p, g, a0, Math.max(a1, a0 + 2), lane.line - half, lane.line + half,
     { rx: 4, class: "body", fill: hatched ? "url(#" + p.own + bar.kind + ")" : undefined });
   if (half > 5) nameOnLine(p, lane, bar, a0, a1);
+}
+
+/* Rounds that are folded. Before a question's answer they have no count. */
+function drawRounds(p, g, lane, bar, a0, a1) {
+  const more = bar.count ? ` ${bar.count} more times` : " again", brief = bar.text.slice(bar.text.indexOf(" ") + 1);
+  stroke(p, g, a0, lane.line, a1, lane.line, { class: "rounds-line" });
+  [bar.text + more, brief + more, brief].some(text =>
+    labelAlong(p, a0 + 2, Math.max(a1, a0 + 60), lane.line + (p.down ? 13 : 12), text, p.down ? 10.5 : 12, { class: "stopped halo" }));
 }
 
 function nameOnLine(p, lane, bar, a0, a1) {
@@ -43,6 +52,7 @@ function drawBarText(p, row, bar, a0, a1, at) {
   const size = p.down ? 10.5 : 12;
   const own = p.run.lanes[bar.lane].name + " ", brief = bar.text.startsWith(own) ? bar.text.slice(own.length) : bar.text;
   const texts = [bar.text, brief, brief.replace(/, token .*/, ""), bar.token ? "token " + bar.token : bar.kind];
+  if (bar.kind === "holds" || bar.kind === "attempt") texts.splice(3, 0, p.run.lanes[bar.who]?.name);
   if (bar.kind === "value") texts.unshift(...valueTexts(p, bar));
   texts.some(text => labelAlong(p, a0 + 6, a1 - 4, row.at + row.size / 2, text, size, at));
 }

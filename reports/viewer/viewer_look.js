@@ -85,7 +85,7 @@ function factorOf(view, room) {
 /* A run up to the question. A bar that ends later ends here, so that neither its label nor the legend tells more. */
 function seenOf(run) {
   if (!look.hide) return run;
-  const t = limit(), cut = b => (b.to <= t ? b : Object.assign({}, b, { to: t, b: -1,
+  const t = limit(), cut = b => (b.to <= t ? b : Object.assign({}, b, { to: t, b: -1, count: 0,
     truth: b.truth && b.truth.filter(s => s[0] <= t).map(s => [s[0], Math.min(t, s[1])]) }));
   const underWay = m => (m.at <= t ? m : Object.assign({}, m, { at: t, b: -1, fate: "under way" }));
   return Object.assign({}, run, { end: t, said: [], overview: undefined, events: run.events.filter(e => e[0] <= t),

@@ -21,18 +21,22 @@ function named(parent, text, at) {
 const NEUTRAL_TITLE = "What happens next?";
 
 function fillHead(e, data) {
-  const left = made(e, "div", {});
-  const kicker = made(left, "div", { class: "kicker" }, "Fencepost");
-  named(made(kicker, "span", { class: "spoils" }, " \u00b7 "), data.file, { class: "mono" });
+  const kicker = made(e, "div", { class: "kicker" }, "Fencepost");
+  named(made(kicker, "span", { class: "spoils wide-only" }, " \u00b7 "), data.file, { class: "mono" });
   if (data.index) made(made(kicker, "span", {}, " \u00b7 "), "a", { href: data.index }, "all scenarios");
-  const title = made(left, "h1", { dir: "auto" });
+  const title = made(e, "h1", { dir: "auto" });
   made(title, "span", { class: "spoils" }, data.title);
   made(title, "span", { class: "predicting-only" }, NEUTRAL_TITLE);
-  if (data.lesson) made(left, "p", { class: "lede spoils", dir: "auto" }, data.lesson);
-  const from = made(left, "p", { class: "source-line spoils" });
-  named(from, data.source);
-  if (data.decidedBy) made(from, "span", { class: "spoils" }, (data.source ? " \u00b7 " : "") + "prevented by " + data.decidedBy);
   return made(e, "div", { class: "verdict" });
+}
+
+/** What the file says of itself. Gives the place for the facts of a run. @param {HTMLElement} e @returns {HTMLElement} */
+function fillLede(e, data) {
+  if (data.lesson) made(e, "p", { class: "lede", dir: "auto" }, data.lesson);
+  const from = made(e, "p", { class: "source-line" });
+  named(from, data.source);
+  if (data.decidedBy) made(from, "span", {}, (data.source ? " \u00b7 " : "") + "prevented by " + data.decidedBy);
+  return made(e, "p", { class: "facts mono" });
 }
 
 /* What was broken, by the case's own measure: a warning does not make a verdict. */
@@ -56,9 +60,12 @@ function fillVerdict(e, run, hide) {
   if (hide) return;
   made(e, "span", { class: "badge " + (isBad(run) ? "bad" : "ok") }, verdictText(run));
   if (!run.asExpected) made(e, "span", { class: "badge unexpected" }, "not as expected");
-  const count = run.window ? run.events.length + " of " + run.window[2] + " trace lines" : run.events.length + " events";
-  const facts = [count, "ends at " + seconds(run.end), run.digest];
-  made(e, "div", { class: "facts mono" }, facts.join(" \u00b7 "));
+}
+
+/** @param {any} run @returns {string} */
+function factsText(run) {
+  const count = run.window ? run.events.length + " of " + run.window[2] + " trace lines" : run.events.length + " events shown";
+  return [count, "ends at " + seconds(run.end), run.digest].join(" \u00b7 ");
 }
 
 function gatesText(run) {
@@ -179,7 +186,7 @@ function isUntrue(bar, t) {
   return bar.truth !== undefined && !bar.truth.some(([from, to]) => from <= t && (t < to || to === bar.to));
 }
 
-const UNSAID = new Set(["paused", "suspended", "down", "slow", "works", "mark"]);
+const UNSAID = new Set(["paused", "suspended", "down", "slow", "works", "mark", "rounds"]);
 
 /* What is not as it should be about a bar at t, in words. */
 function doubtOf(bar, bars, t) {
@@ -233,7 +240,7 @@ function fillRow(body, run, i, broken) {
 function fillTable(e, run) {
   removeAll(e);
   const table = made(e, "table", {}), broken = brokenEvents(run);
-  made(table, "caption", {}, "Every event of case " + run.name + ", in order");
+  made(table, "caption", {}, "Every event of case " + run.name + ", in order" + (run.bars.some(b => b.kind === "rounds") ? ", but for folded rounds" : ""));
   const tr = made(made(table, "thead", {}), "tr", {});
   for (const [name, cls] of [["#", "num"], ["time", "num"], ["who", ""], ["what happened", ""], ["cause", "num"], ["line", "num"]])
     made(tr, "th", { scope: "col", class: cls }, name);
@@ -320,6 +327,7 @@ const LEGEND = [
   ["false", "thinks it holds it, but does not", r => r.bars.some(b => b.lapsed || (b.truth && falseParts(b).length)),
     ["rect", { class: "bar h0 false", x: 1, y: 2, width: 28, height: 10, rx: 3, style: "fill:url(#legend-false0)" }]],
   ["waits", "waits", r => r.bars.some(b => b.kind === "waits"), ["path", { class: "waiting-line h0", d: "M1 7h28" }]],
+  ["rounds", "the same again, folded", r => r.bars.some(b => b.kind === "rounds"), ["path", { class: "rounds-line h0", d: "M4 7h26" }]],
   ["works", "works", r => r.bars.some(b => b.kind === "works"), ["rect", { class: "body h0", x: 1, y: 4, width: 28, height: 6, rx: 3 }]],
   ["hand", "acts, though its lease check would fail", r => r.bars.some(b => b.kind === "acts" && !isOwn(r, b)),
     ["rect", { class: "bar h0 hand", x: 1, y: 2, width: 28, height: 10, rx: 3, style: "fill:url(#legend-hand0)" }]],

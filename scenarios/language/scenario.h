@@ -98,7 +98,8 @@ struct value_name {
 struct compiled {
     struct sim_plan sim;
     struct model_plan model;
-    const char *name; /* of the case */
+    const struct scenario *scenario; /* which it borrows from */
+    const char *name;                /* of the case */
     uint32_t line;
     bool violates; /* the case says so; else `holds` */
     bool to_mend;  /* ... `until mended`: it may hold as well */
@@ -201,6 +202,17 @@ bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h);
 /* Calls back for each protocol in use whose header has a comment `# Simplified: TEXT`. The text lasts for the call. */
 typedef void (*simplified_fn)(void *context, const char *protocol, const char *text);
 void scenario_simplified(const struct scenario *s, simplified_fn each, void *context);
+
+/* Where in a protocol an expanded word stands. */
+struct protocol_place {
+    const struct protocol *protocol; /* NULL: the user wrote the word */
+    const char *name;                /* of the protocol */
+    const char *part;                /* "claim" below `to claim:`, "beat" below `worker.beat:` */
+};
+struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t origin);
+enum { PROTOCOL_ENTRY_BYTES = 1024 };
+/* The TEXT of the comment `# ENTRY: TEXT` above a protocol. False: there is none. */
+bool protocol_entry(const struct protocol *p, const char *entry, char text[PROTOCOL_ENTRY_BYTES]);
 
 bool text_is_protocol(const char *text, size_t n); /* it has protocols and is no scenario */
 enum protocol_text { PROTOCOL_SUMMARY, PROTOCOL_CHECKED_SUMMARY, PROTOCOL_CANONICAL };

@@ -327,23 +327,52 @@ uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h)
     return h;
 }
 
-/* The header is the comments above the protocol's line. A further line of one entry is indented. */
-static void tell_simplified(const struct protocol *p, simplified_fn each, void *context)
+static const char *part_at(const struct protocol *p, uint32_t number)
 {
-    static const char begins[] = "# Simplified: ", goes_on[] = "#   ";
     const struct line *lines = p->src->lines.row;
-    char text[1024] = "";
+    const char *part = "";
+    for (uint32_t i = p->body; i < p->end && lines[i].number <= number; i = lines[i].end) {
+        const struct token *t = source_start(p->src, &lines[i]);
+        if (lines[i].n > 0)
+            part = t[token_is(t, "to") ? 1 : t[1].kind == T_DOT ? 2 : 0].text;
+    }
+    return part;
+}
+
+struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t origin)
+{
+    const char *place = scenario_origin(s, origin), *colon = place == NULL ? NULL : strrchr(place, ':');
+    for (const struct protocol *p = s->protocols; p != NULL && colon != NULL; p = p->next) {
+        const struct source *src = p->src;
+        const char *file = place + strlen("in ");
+        uint32_t number = (uint32_t)strtoul(colon + 1, NULL, 10);
+        if (file + strlen(p->file) == colon && strncmp(file, p->file, strlen(p->file)) == 0 &&
+            src->lines.row[p->line].number <= number &&
+            (p->end == src->lines.n || number < src->lines.row[p->end].number))
+            return (struct protocol_place){p, p->name, part_at(p, number)};
+    }
+    return (struct protocol_place){0};
+}
+
+/* The header is the comments above the protocol's line. A further line of one entry is indented. */
+bool protocol_entry(const struct protocol *p, const char *entry, char text[PROTOCOL_ENTRY_BYTES])
+{
+    static const char goes_on[] = "#   ";
+    const struct line *lines = p->src->lines.row;
+    char begins[32];
+    size_t n = (size_t)snprintf(begins, sizeof begins, "# %s: ", entry);
     uint32_t i = p->line;
     while (i > 0 && (lines[i - 1].n == 0 || lines[i - 1].first == 0))
         i--;
-    while (i < p->line && (lines[i].n > 0 || strncmp(lines[i].comment, begins, sizeof begins - 1) != 0))
+    while (i < p->line && (lines[i].n > 0 || strncmp(lines[i].comment, begins, n) != 0))
         i++;
     if (i == p->line)
-        return;
-    (void)snprintf(text, sizeof text, "%s", lines[i].comment + sizeof begins - 1);
+        return false;
+    (void)snprintf(text, PROTOCOL_ENTRY_BYTES, "%s", lines[i].comment + n);
     for (i++; i < p->line && lines[i].n == 0 && strncmp(lines[i].comment, goes_on, sizeof goes_on - 1) == 0; i++)
-        (void)snprintf(text + strlen(text), sizeof text - strlen(text), " %s", lines[i].comment + sizeof goes_on - 1);
-    each(context, p->name, text);
+        (void)snprintf(text + strlen(text), PROTOCOL_ENTRY_BYTES - strlen(text), " %s",
+                       lines[i].comment + sizeof goes_on - 1);
+    return true;
 }
 
 static bool is_used(const struct scenario *written, const struct protocol *p)
@@ -358,7 +387,8 @@ static bool is_used(const struct scenario *written, const struct protocol *p)
 
 void scenario_simplified(const struct scenario *s, simplified_fn each, void *context)
 {
+    char text[PROTOCOL_ENTRY_BYTES];
     for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
-        if (is_used(unexpanded(s), p))
-            tell_simplified(p, each, context);
+        if (is_used(unexpanded(s), p) && protocol_entry(p, "Simplified", text))
+            each(context, p->name, text);
 }

@@ -1,0 +1,397 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * picture_layout.c - what a picture draws of a timeline, and where.
+ *
+ * Only the instants of what is drawn take room on the axis, so hours of polls cost no more than one. If these are still
+ * too many, the picture keeps those around the faults and the failures, and a stripe stands for each stretch between.
+ */
+#include "reports/page/picture_part.h"
+
+#include "reports/text/line.h"
+#include "reports/verdict/outcome.h"
+
+#include <stdlib.h>
+
+enum { ROWS = 12, VALUE_ROWS = 4, LANE_GAP = 20, KEYS = 12 };
+/* The least room for the step to the next instant, in pixels. */
+enum { SHORT_STEP = 3, LONG_STEP = 22 };
+#define SHORT_NS (NS_PER_S / 10)
+
+static bool is_kind(const struct picture *p, uint32_t lane, enum lane_kind kind)
+{
+    return lane < p->line.h.n_lanes && p->line.h.lanes[lane].kind == kind;
+}
+
+static bool is_hidden(const struct picture *p, uint32_t lane)
+{
+    return lane < p->line.h.n_lanes && p->line.role[lane] == SHOWN_NOT;
+}
+
+/* One of the servers of a lock. These stand close together. */
+static bool is_server(const struct picture *p, uint32_t lane)
+{
+    return is_kind(p, lane, LANE_VOTER) || (is_kind(p, lane, LANE_TABLE) && p->line.role[lane] == SHOWN_AS_SERVER);
+}
+
+bool picture_is_storage(const struct picture *p, uint32_t lane)
+{
+    return is_kind(p, lane, LANE_STORE) || (is_kind(p, lane, LANE_TABLE) && !is_server(p, lane));
+}
+
+/* People know a protocol's table by the name of its server. */
+const char *picture_lane_name(const struct picture *p, uint32_t lane)
+{
+    const struct history *h = &p->line.h;
+    if (lane >= h->n_lanes)
+        return "network";
+    bool alone = is_kind(p, lane, LANE_TABLE) && h->plan->tables[h->lanes[lane].index].kind == TABLE_PLAIN &&
+                 timeline_is_protocols(&p->line, lane);
+    for (uint32_t i = 0; alone && i < h->n_lanes; i++)
+        alone = i == lane || is_hidden(p, i) || h->lanes[i].machine != h->lanes[lane].machine;
+    return line_name(h->plan->sim, alone ? h->plan->sim->machines[h->lanes[lane].machine].name : h->lanes[lane].name);
+}
+
+/* --- what is drawn ----------------------------------------------------------------------------------------- */
+
+static bool has_bar(const struct picture *p, const struct span *b)
+{
+    if (b->kind == SPAN_MARK || b->kind == SPAN_ACTS || b->kind == SPAN_WAITS || is_hidden(p, b->lane))
+        return false;
+    return b->kind != SPAN_VALUE || b->first != 0 || b->last != 0;
+}
+
+bool picture_brings_failure(const struct picture *p, const struct flight *f)
+{
+    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n && pin->kind == PIN_FAILURE; pin++) {
+        uint32_t record = pin->violation == NULL ? 0 : pin->violation->record;
+        if (record != 0 && f->to == pin->lane && (f->b == record || f->b == p->line.h.records[record - 1].cause))
+            return true;
+    }
+    return false;
+}
+
+bool picture_has_arrow(const struct picture *p, const struct flight *f)
+{
+    const struct history *h = &p->line.h;
+    if (f->from == f->to || is_hidden(p, f->from) || is_hidden(p, f->to))
+        return false;
+    if (f->fate != FATE_ARRIVES || f->fault != 0 || picture_brings_failure(p, f))
+        return true;
+    bool of_lock = is_kind(p, f->to, LANE_TABLE) && h->plan->tables[h->lanes[f->to].index].kind == TABLE_PLAIN &&
+                   timeline_is_protocols(&p->line, f->to);
+    bool opens = h->plan->n_transactions > 0 && f->what == h->plan->what[WHAT_BEGIN];
+    return (picture_is_storage(p, f->to) || is_kind(p, f->to, LANE_QUEUE)) && !of_lock && !opens;
+}
+
+/* What a protocol's own threads poll for is not the story. */
+bool picture_has_rounds(const struct folded_rounds *s) { return !s->of_protocol || s->kind != ROUNDS_POLL; }
+
+static bool is_noted(const struct picture *p, const struct record *r, uint16_t lane)
+{
+    const struct model_plan *plan = p->line.h.plan;
+    if (r->verb == V_UNDOES)
+        return field_name(r, UNDOES_WHY) != plan->why_undone[UNDO_ROLLBACK];
+    if (r->verb == V_REFUSES)
+        return (picture_is_storage(p, lane) || is_kind(p, lane, LANE_QUEUE)) && !line_is_detail(plan, r) &&
+               (field_name(r, REFUSES_VALUE) != plan->error_name[ERR_REFUSED] || r->tag[REFUSES_OF] != TAG_NONE);
+    return r->verb == V_EFFECTS || r->verb == V_REPEATS;
+}
+
+static void pin_failure(struct picture *p, const struct violation *v, ns at)
+{
+    struct history *h = &p->line.h;
+    uint16_t lane = v == NULL || v->record == 0 ? NONE16 : history_lane(h, history_record(h, v->record));
+    for (uint16_t i = (uint16_t)h->n_lanes; lane == NONE16 && i-- > 0;)
+        lane = is_hidden(p, i) ? NONE16 : i;
+    for (uint32_t i = 0; i < p->pins.n; i++)
+        if (p->pins.row[i].at == at && p->pins.row[i].lane == lane)
+            return;
+    if (lane != NONE16)
+        *LIST_ADD(&h->arena, &p->pins) = (struct pin){at, NULL, v, lane, PIN_FAILURE};
+}
+
+static void find_failures(struct picture *p)
+{
+    const struct run *r = p->line.h.run;
+    uint32_t first = outcome_headline(r);
+    if (first != NONE32)
+        pin_failure(p, &r->violation[first], r->violation[first].at);
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (r->role[i] != ROLE_WARNING)
+            pin_failure(p, &r->violation[i], r->violation[i].at);
+    if (outcome_verdict(r) != r->verdict)
+        pin_failure(p, NULL, outcome_false_always(r)->at);
+}
+
+static void find_pins(struct picture *p)
+{
+    struct history *h = &p->line.h;
+    find_failures(p);
+    for (const struct record *r = h->records; r < h->records + h->n_records; r++) {
+        bool on_message = r->verb == V_DELAYS || r->verb == V_DUPLICATES || r->verb == V_REORDERS;
+        bool fault = on_message || r->verb == V_JUMPS || r->verb == V_DRIFTS || r->verb == V_SLEWS ||
+                     r->verb == V_RESTORES;
+        uint16_t lane = on_message ? history_name(h, r->object)->lane : history_lane(h, r);
+        if (lane != NONE16 &&
+            (fault || (!is_hidden(p, lane) && !p->line.folded[r - h->records] && is_noted(p, r, lane))))
+            *LIST_ADD(&h->arena, &p->pins) = (struct pin){r->at, r, NULL, lane, fault ? PIN_FAULT : PIN_NOTE};
+    }
+}
+
+/* --- time -------------------------------------------------------------------------------------------------- */
+
+struct moment {
+    ns at;
+    bool key, kept;
+};
+
+struct moments {
+    struct picture *p;
+    LIST(struct moment) all;
+    uint32_t keys;
+};
+
+/* The first few keys count. */
+static void add_moment(struct moments *m, ns at, bool key)
+{
+    key = key && m->keys < KEYS;
+    m->keys += key;
+    *LIST_ADD(&m->p->line.h.arena, &m->all) = (struct moment){at, key, false};
+}
+
+static int moment_order(const void *left, const void *right)
+{
+    const struct moment *a = left, *b = right;
+    return a->at != b->at ? (a->at < b->at ? -1 : 1) : b->key - a->key;
+}
+
+static bool is_open(const struct picture *p, const struct span *b, ns to)
+{
+    return b->last == 0 && to == p->line.h.run->end_ns;
+}
+
+static void add_bar_moments(struct moments *m, const struct span *b)
+{
+    add_moment(m, b->from, bar_is_fault(b));
+    if (!is_open(m->p, b, b->to))
+        add_moment(m, b->to, bar_is_fault(b));
+    for (uint32_t i = 0; i < b->truth.n; i++)
+        if (b->truth.row[i].to < b->to)
+            add_moment(m, b->truth.row[i].to, false);
+}
+
+static void find_moments(struct moments *m)
+{
+    const struct picture *p = m->p;
+    const struct timeline *t = &p->line;
+    bool lost = false;
+    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++) {
+        add_moment(m, pin->at, pin->kind != PIN_NOTE);
+        if (pin->violation != NULL && pin->violation->other != 0)
+            add_moment(m, history_record(&t->h, pin->violation->other)->at, pin == p->pins.row);
+    }
+    for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
+        if (has_bar(p, b))
+            add_bar_moments(m, b);
+    for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++) {
+        if (!picture_has_arrow(p, f))
+            continue;
+        add_moment(m, f->sent, false);
+        add_moment(m, f->at, f->fault != 0 || (f->fate != FATE_ARRIVES && !lost));
+        lost = lost || f->fate != FATE_ARRIVES;
+    }
+    add_moment(m, 0, false);
+    if (t->h.arena.failed)
+        return;
+    qsort(m->all.row, m->all.n, sizeof *m->all.row, moment_order);
+    uint32_t n = 1;
+    for (uint32_t i = 1; i < m->all.n; i++)
+        if (m->all.row[i].at != m->all.row[n - 1].at)
+            m->all.row[n++] = m->all.row[i];
+    m->all.n = n;
+}
+
+/* Keeps the moment beside a kept one, if there is room. */
+static bool keep(struct moments *m, uint32_t kept, uint32_t i, int *room)
+{
+    if (i >= m->all.n || m->all.row[i].kept || !m->all.row[kept].kept)
+        return false;
+    int step = llabs(m->all.row[i].at - m->all.row[kept].at) < SHORT_NS ? SHORT_STEP : LONG_STEP;
+    if (step > *room)
+        return false;
+    *room -= step;
+    return m->all.row[i].kept = true;
+}
+
+/* What is kept grows from the keys and from the beginning, to both sides. */
+static void choose_moments(struct moments *m, int room)
+{
+    uint32_t seeds[KEYS + 1], n = 0;
+    int all = 0;
+    for (uint32_t i = 1; i < m->all.n && all <= room; i++)
+        all += m->all.row[i].at - m->all.row[i - 1].at < SHORT_NS ? SHORT_STEP : LONG_STEP;
+    for (uint32_t i = 0; i < m->all.n; i++) {
+        m->all.row[i].kept = all <= room || i == 0 || m->all.row[i].key;
+        if (i == 0 || m->all.row[i].key)
+            seeds[n++] = i;
+    }
+    room -= (int)n * LONG_STEP;
+    for (uint32_t far = 1; far < INSTANTS; far++)
+        for (uint32_t k = n; k-- > 0;) {
+            if (far <= seeds[k])
+                (void)keep(m, seeds[k] - far + 1, seeds[k] - far, &room);
+            (void)keep(m, seeds[k] + far - 1, seeds[k] + far, &room);
+        }
+}
+
+/* A message takes a millisecond and a lease half a minute. Both must be visible. */
+static int weight(ns gap)
+{
+    int bits = 0;
+    for (ns ms = gap / (NS_PER_S / 1000); ms > 0 && bits < 17; ms /= 2)
+        bits++;
+    return 60 + bits * bits * bits;
+}
+
+static void lay_time(struct picture *p)
+{
+    struct moments m = {.p = p};
+    int room = (p->right - p->left) * 6 / 7, total = 0;
+    find_moments(&m);
+    if (p->line.h.arena.failed)
+        return;
+    choose_moments(&m, least(room, (INSTANTS - KEYS - 1) * SHORT_STEP));
+    for (uint32_t i = 0; i < m.all.n; i++) {
+        const struct moment *one = &m.all.row[i];
+        bool stripe = i > 0 && !one[-1].kept;
+        if (!one->kept)
+            continue;
+        if (i > 0)
+            total += stripe ? 0 : weight(one->at - one[-1].at);
+        room -= stripe ? STRIPE + 8 : 0;
+        p->instant[p->n_instants++] = (struct instant){one->at, total, one->key, stripe};
+    }
+    int x = p->left;
+    for (struct instant *one = p->instant; one < p->instant + p->n_instants; one++) {
+        x += one->after_stripe ? STRIPE + 8 : 0;
+        one->x = x + (int)((int64_t)one->x * most(room, 0) / most(1, total));
+        p->partial = p->partial || one->after_stripe;
+    }
+    p->instant[p->n_instants] = (struct instant){p->line.h.run->end_ns, p->right, false, !m.all.row[m.all.n - 1].kept};
+    p->partial = p->partial || p->instant[p->n_instants].after_stripe;
+}
+
+int picture_x(const struct picture *p, ns at)
+{
+    for (const struct instant *to = p->instant; to <= p->instant + p->n_instants; to++) {
+        if (at == to->at || (at < to->at && to == p->instant))
+            return to->x;
+        if (at < to->at && to->after_stripe)
+            return (to[-1].x + to->x) / 2;
+        if (at < to->at)
+            return to->x - (int)((to->at - at) / ((to->at - to[-1].at) / (to->x - to[-1].x + 1) + 1));
+    }
+    return p->right;
+}
+
+/* A bar that nothing ended goes on to the edge. */
+int picture_end(const struct picture *p, const struct span *b, ns to)
+{
+    return is_open(p, b, to) ? p->right : picture_x(p, to);
+}
+
+bool picture_shows(const struct picture *p, ns from, ns to)
+{
+    for (const struct instant *one = p->instant + 1; one <= p->instant + p->n_instants; one++)
+        if (one->after_stripe && from > one[-1].at && (to < one->at || one == p->instant + p->n_instants))
+            return false;
+    return true;
+}
+
+/* --- lanes ------------------------------------------------------------------------------------------------- */
+
+struct rows {
+    int n, end[ROWS];
+    name_id of[ROWS];
+};
+
+/* The first free row. A value stays in its own. ROWS: there is none. */
+static int row_for(const struct rows *rows, const struct span *b, int x)
+{
+    int row = 0;
+    for (int i = 0; i < rows->n && b->kind == SPAN_VALUE; i++)
+        if (rows->of[i] == b->of && rows->end[i] <= x)
+            return i;
+    if (b->kind == SPAN_VALUE && rows->n < VALUE_ROWS)
+        return rows->n;
+    while (row < rows->n && rows->end[row] > x)
+        row++;
+    return row;
+}
+
+/* Puts each bar of a lane into a row below `top`. Returns the number of rows. */
+static int lay_bars(struct picture *p, uint16_t lane, int top)
+{
+    struct rows rows = {0};
+    for (uint32_t i = 0; i < 2 * p->line.n_bars; i++) {
+        uint32_t k = i % p->line.n_bars;
+        const struct span *b = &p->line.bars[k];
+        bool later = b->kind >= SPAN_WORKS && !is_server(p, lane); /* work and faults go below the leases */
+        if (b->lane != lane || later != (i != k) || !has_bar(p, b) || !picture_shows(p, b->from, b->to))
+            continue;
+        int x = picture_x(p, b->from), end = picture_end(p, b, b->to), row = row_for(&rows, b, x);
+        if (end - x < 8 && (b->kind == SPAN_WAITING || b->first == 0))
+            continue;
+        p->partial = p->partial || row == ROWS;
+        if (row == ROWS)
+            continue;
+        rows.end[row] = end;
+        rows.of[row] = b->of;
+        rows.n = most(rows.n, row + 1);
+        p->bar_y[k] = top + row * ROW;
+    }
+    return rows.n;
+}
+
+/* Returns where the next lane begins. */
+static int lay_lane(struct picture *p, uint32_t lane, int y)
+{
+    bool network = lane == p->line.h.n_lanes, below = picture_is_storage(p, lane);
+    int rows = lay_bars(p, network ? NONE16 : (uint16_t)lane, below ? y + 22 : y);
+    if (network && rows == 0)
+        return y;
+    if (network || is_server(p, lane)) {
+        p->lane_y[lane] = y + BAR / 2;
+        return y + most(1, rows) * ROW + (is_server(p, lane) && is_server(p, lane + 1) ? 0 : LANE_GAP / 2);
+    }
+    p->lane_y[lane] = below ? y + 11 : y + most(10, rows * ROW);
+    return below ? y + 22 + rows * ROW + LANE_GAP / 2 : p->lane_y[lane] + LANE_GAP;
+}
+
+static void lay_lanes(struct picture *p)
+{
+    const struct history *h = &p->line.h;
+    int y = AXIS;
+    for (int pass = 0; pass < 2; pass++) /* a lock's servers stand below the lock */
+        for (uint32_t i = 0; i <= h->n_lanes; i++) {
+            bool above = i < h->n_lanes && (h->lanes[i].kind < LANE_CLIENT || is_server(p, i));
+            if (!is_hidden(p, i) && above == (pass == 0))
+                y = lay_lane(p, i, y);
+        }
+    p->height = y + MARGIN + 6;
+}
+
+void picture_lay(struct picture *p, int width)
+{
+    struct history *h = &p->line.h;
+    p->lane_y = arena_alloc(&h->arena, (h->n_lanes + 1) * sizeof *p->lane_y);
+    p->bar_y = arena_alloc(&h->arena, (p->line.n_bars + 1) * sizeof *p->bar_y);
+    for (uint32_t i = 0; i <= h->n_lanes; i++)
+        if (!is_hidden(p, i))
+            p->left = most(p->left, MARGIN + 10 + picture_width(picture_lane_name(p, i), "name"));
+    p->right = most(width - MARGIN, 2 * p->left);
+    find_pins(p);
+    lay_time(p);
+    if (!h->arena.failed)
+        lay_lanes(p);
+}

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * picture_part.h - the parts of timeline_svg(): what is drawn and where, and room for words.
+ *
+ * All positions are integers, so every machine writes the same bytes.
+ */
+#ifndef FENCEPOST_REPORTS_PICTURE_PART_H
+#define FENCEPOST_REPORTS_PICTURE_PART_H
+
+#include "reports/page/timeline.h"
+
+/* Pixels. */
+enum { BAR = 20, ROW = 23, MARGIN = 12, AXIS = 30, STRIPE = 12 };
+enum { INSTANTS = 320, BOXES = 2048 };
+
+/* Something that happens at one instant and gets a few words. */
+enum pin_kind { PIN_FAILURE, PIN_FAULT, PIN_NOTE };
+struct pin {
+    ns at;
+    const struct record *record;       /* NULL for a failure */
+    const struct violation *violation; /* of a failure; NULL: an `always` is false */
+    uint16_t lane;
+    uint8_t kind;
+};
+
+struct instant {
+    ns at;
+    int x;
+    bool key;          /* of a fault or a failure */
+    bool after_stripe; /* instants before it are left out */
+};
+
+/* What a box is taken by, a bit each. Words never cover words, and the others only if they must. */
+enum taker { BY_WORDS = 1, BY_BAR = 2, BY_ARROW = 4, BY_ANY = 7 };
+struct box {
+    int left, top, right, bottom;
+    unsigned by;
+};
+
+struct picture {
+    struct text *t;
+    struct text words; /* they come last, on top of everything */
+    struct timeline line;
+    LIST(struct pin) pins;                /* failures first */
+    struct instant instant[INSTANTS + 1]; /* the last is the right edge */
+    uint32_t n_instants, n_taken;
+    struct box taken[BOXES];
+    int *lane_y; /* the network's is last; 0: not drawn */
+    int *bar_y;  /* 0: not drawn */
+    int left, right, height;
+    bool partial;
+};
+
+static inline int least(int a, int b) { return a < b ? a : b; }
+static inline int most(int a, int b) { return a > b ? a : b; }
+
+/* picture_layout.c */
+void picture_lay(struct picture *p, int width); /* ask the arena whether it failed */
+const char *picture_lane_name(const struct picture *p, uint32_t lane);
+bool picture_is_storage(const struct picture *p, uint32_t lane);
+bool picture_has_arrow(const struct picture *p, const struct flight *f);
+bool picture_has_rounds(const struct folded_rounds *s);
+bool picture_brings_failure(const struct picture *p, const struct flight *f);
+bool picture_shows(const struct picture *p, ns from, ns to);
+int picture_x(const struct picture *p, ns at);
+int picture_end(const struct picture *p, const struct span *b, ns to);
+
+/* picture_words.c */
+/* Adds markup with the next number in the place of each '%'. */
+void picture_put(struct text *t, const char *markup, const int *numbers);
+int picture_width(const char *words, const char *kind);
+void picture_take(struct picture *p, struct box b);
+void picture_text(struct picture *p, int x, int y, const char *kind, const char *words);
+/* Writes on the baseline along.bottom, at the first place that none of along.by has taken. False: there is none. */
+bool picture_label(struct picture *p, struct box along, const char *kind, const char *words);
+/* Writes beside a thing, as near as there is room. With `must`, even if there is none. */
+bool picture_beside(struct picture *p, struct box thing, const char *kind, const char *words, bool must);
+
+#endif

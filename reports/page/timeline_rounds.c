@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * timeline_rounds.c - finds the polls and renewals that only repeat, and folds them.
+ *
+ * A burst is what a thread does from one waking to the next, with all that its messages lead to. It is idle if it
+ * begins and ends no bar, changes no data, meets no fault and breaks no rule. Idle bursts with the same events are
+ * rounds of one another. A round may have several bursts, as when it waits for one server after the other.
+ *
+ *  1. The first round stays, so each kind of event that happened is still shown.
+ *  2. A series ends at each fault and each end of one, when its node acquires something, and at a burst that is not
+ *     idle or is new. So its count is about one state of affairs.
+ */
+#include "reports/page/timeline.h"
+
+enum { SHAPES = 16 }; /* of bursts in one round */
+
+struct burst {
+    ns at;
+    uint64_t shape;
+    uint32_t era;  /* how many faults, and grants to its node, came before it */
+    uint32_t next; /* 1 + the next of its thread; 0: none */
+    name_id thread;
+    bool busy, renews, loses, folded;
+};
+
+struct thread {
+    uint32_t first, last; /* 1 + its bursts */
+    ns at;                /* of its latest record */
+};
+
+struct folding {
+    struct timeline *t;
+    uint32_t least;
+    uint8_t *matters;   /* [record + 1] */
+    uint32_t *burst_of; /* [record + 1]: 1 + its burst; 0: none */
+    uint32_t *grants;   /* [lane] so far */
+    uint32_t faults;
+    struct thread *threads; /* [client] */
+    LIST(struct burst) bursts;
+    LIST(struct folded_rounds) rounds;
+};
+
+/* A thread begins these anew in each round. */
+static bool is_passing(const struct span *b) { return b->kind == SPAN_WAITS || b->kind == SPAN_ACTS; }
+
+static bool changes_conditions(const struct record *r)
+{
+    return record_is_fault(r) || r->verb == V_RESUMES || r->verb == V_RESTARTS || r->verb == V_HEALS ||
+           r->verb == V_RECOVERS;
+}
+
+static bool is_deed(const struct record *r)
+{
+    return r->verb == V_EFFECTS || r->verb == V_REPEATS || r->verb == V_COMMITS || r->verb == V_REMOVES ||
+           r->verb == V_ENDS || r->verb == V_STOPS;
+}
+
+static void find_what_matters(struct folding *k)
+{
+    const struct timeline *t = k->t;
+    for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
+        if (!is_passing(b) && (b->lane == NONE16 || t->role[b->lane] != SHOWN_NOT))
+            k->matters[b->first] = k->matters[b->last] = 1;
+    for (uint32_t i = 0; i < t->h.run->n_violations; i++)
+        k->matters[t->h.run->violation[i].record] = k->matters[t->h.run->violation[i].other] = 1;
+}
+
+/* --- bursts ------------------------------------------------------------------------------------------------ */
+
+static uint32_t new_burst(struct folding *k, name_id name, ns at)
+{
+    const struct name_ref *who = &k->t->h.names[name];
+    struct thread *thread = &k->threads[who->client];
+    *LIST_ADD(&k->t->h.arena,
+              &k->bursts) = (struct burst){.at = at, .era = k->faults + k->grants[who->lane], .thread = name};
+    if (k->t->h.arena.failed)
+        return 0;
+    *(thread->last == 0 ? &thread->first : &k->bursts.row[thread->last - 1].next) = k->bursts.n;
+    return thread->last = k->bursts.n;
+}
+
+static uint32_t burst_for(struct folding *k, const struct record *r)
+{
+    uint16_t client = k->t->h.names[r->actor].client;
+    if (client == NONE16) {
+        uint32_t of_cause = k->burst_of[r->cause];
+        const struct burst *b = of_cause == 0 ? NULL : &k->bursts.row[of_cause - 1];
+        bool sent_again = b != NULL && r->verb == V_LOSES && b->loses; /* by TCP */
+        return sent_again ? new_burst(k, b->thread, r->at) : of_cause;
+    }
+    struct thread *thread = &k->threads[client];
+    bool wakes = thread->last == 0 || (r->at > thread->at && r->verb != V_RECEIVES);
+    thread->at = r->at;
+    return wakes ? new_burst(k, r->actor, r->at) : thread->last;
+}
+
+static void add_to_burst(struct burst *b, const struct record *r, bool matters)
+{
+    name_id what = r->verb == V_RECEIVES ? field_name(r, RECEIVES_WHAT) : r->object;
+    b->shape = hash_step(b->shape, (uint64_t)r->actor << 32 | (uint64_t)r->verb << 16 | what);
+    b->busy = b->busy || matters || is_deed(r) || changes_conditions(r);
+    b->loses = b->loses || r->verb == V_LOSES || r->verb == V_HOLDS;
+    b->renews = b->renews || r->verb == V_EXTENDS || r->verb == V_PROLONGS || r->verb == V_RENEWED;
+}
+
+static void find_bursts(struct folding *k)
+{
+    const struct history *h = &k->t->h;
+    for (uint32_t number = 1; number <= h->n_records && !h->arena.failed; number++) {
+        const struct record *r = history_record(h, number);
+        k->faults += changes_conditions(r);
+        if (r->verb == V_ACQUIRES && history_lane(h, r) != NONE16)
+            k->grants[history_lane(h, r)]++;
+        k->burst_of[number] = burst_for(k, r);
+        if (k->burst_of[number] != 0)
+            add_to_burst(&k->bursts.row[k->burst_of[number] - 1], r, k->matters[number]);
+    }
+}
+
+/* --- series ------------------------------------------------------------------------------------------------ */
+
+struct series {
+    uint32_t n, most; /* shapes; bursts of one shape */
+    uint64_t shape[SHAPES];
+    uint32_t count[SHAPES];
+};
+
+static uint32_t shape_in(const struct series *s, const struct burst *b)
+{
+    uint32_t i = 0;
+    while (i < s->n && s->shape[i] != b->shape)
+        i++;
+    return i;
+}
+
+/* Counts the series that begins at this burst. Returns the burst behind it. */
+static uint32_t measure(const struct folding *k, uint32_t first, struct series *s)
+{
+    uint32_t at = first;
+    for (; at != 0; at = k->bursts.row[at - 1].next) {
+        const struct burst *b = &k->bursts.row[at - 1];
+        uint32_t i = shape_in(s, b);
+        if (b->busy || b->era != k->bursts.row[first - 1].era || (i == s->n && (s->most > 1 || i == SHAPES)))
+            break;
+        s->n += i == s->n;
+        s->shape[i] = b->shape;
+        s->most = ++s->count[i] > s->most ? s->count[i] : s->most;
+    }
+    return at == first ? k->bursts.row[at - 1].next : at;
+}
+
+static bool is_protocols_thread(const struct model_plan *p, uint32_t client)
+{
+    return p->clients[client].keeps_for == NONE16 && p->code[p->clients[client].code].origin != 0 &&
+           p->code[p->clients[client].code].step_end == 0;
+}
+
+static void fold(struct folding *k, uint32_t first, uint32_t end, const struct series *s)
+{
+    const struct name_ref *who = &k->t->h.names[k->bursts.row[first - 1].thread];
+    struct folded_rounds made = {-1, -1, .count = s->most, .thread = k->bursts.row[first - 1].thread,
+                                 .lane = who->lane};
+    bool seen[SHAPES] = {0}, renews = false, loses = false;
+    for (uint32_t at = first; at != end; at = k->bursts.row[at - 1].next) {
+        struct burst *b = &k->bursts.row[at - 1];
+        uint32_t i = shape_in(s, b);
+        if (s->count[i] == 1)
+            continue;
+        b->folded = seen[i];
+        seen[i] = true;
+        made.from = made.from < 0 ? b->at : made.from;
+        made.again = made.again < 0 && b->folded ? b->at : made.again;
+        made.to = b->at;
+        renews = renews || b->renews;
+        loses = loses || b->loses;
+    }
+    made.kind = renews ? ROUNDS_RENEW : loses ? ROUNDS_LOST : ROUNDS_POLL;
+    made.of_protocol = is_protocols_thread(k->t->h.plan, who->client);
+    *LIST_ADD(&k->t->h.arena, &k->rounds) = made;
+}
+
+static void fold_thread(struct folding *k, uint32_t at)
+{
+    while (at != 0) {
+        struct series s = {0};
+        uint32_t end = measure(k, at, &s);
+        if (s.most >= k->least)
+            fold(k, at, end, &s);
+        at = end;
+    }
+}
+
+static void drop_what_is_folded(struct timeline *t)
+{
+    uint32_t bars = 0, flights = 0;
+    for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
+        if (!is_passing(b) || !timeline_folds(t, b->first) || !timeline_folds(t, b->last))
+            t->bars[bars++] = *b;
+    for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++)
+        if (!timeline_folds(t, f->b))
+            t->flights[flights++] = *f;
+    t->n_bars = bars;
+    t->n_flights = flights;
+}
+
+void timeline_rounds(struct timeline *t, uint32_t least)
+{
+    struct arena *arena = &t->h.arena;
+    struct folding k = {.t = t, .least = least};
+    ASSERT(least >= 2);
+    k.matters = arena_alloc(arena, t->h.n_records + 1);
+    k.burst_of = arena_alloc(arena, (t->h.n_records + 1) * sizeof *k.burst_of);
+    k.grants = arena_alloc(arena, (t->h.n_lanes + 1) * sizeof *k.grants);
+    k.threads = arena_alloc(arena, (t->h.plan->n_clients + 1) * sizeof *k.threads);
+    if (arena->failed)
+        return;
+    find_what_matters(&k);
+    find_bursts(&k);
+    if (arena->failed)
+        return;
+    for (uint32_t i = 0; i < t->h.plan->n_clients; i++)
+        fold_thread(&k, k.threads[i].first);
+    for (uint32_t i = 0; i < t->h.n_records; i++)
+        t->folded[i] = k.burst_of[i + 1] != 0 && k.bursts.row[k.burst_of[i + 1] - 1].folded;
+    t->rounds = k.rounds.row;
+    t->n_rounds = k.rounds.n;
+    drop_what_is_folded(t);
+}
