@@ -6,6 +6,7 @@
 #include "reports/export/export.h"
 
 #include "reports/embedded.h"
+#include "reports/page/timeline_svg.h"
 #include "reports/text/html.h"
 #include "reports/text/json.h"
 
@@ -13,6 +14,7 @@
 
 /* In the playground one puts a fault on a round, so a few rounds stay as they are. */
 enum { ROUNDS_TO_PLAY_WITH = 12 };
+enum { OVERVIEWS = 10 }; /* cases */
 
 uint32_t page_share(const uint32_t *records, uint32_t n, uint32_t events)
 {
@@ -65,6 +67,18 @@ static void decided(struct text *t, const struct page *p, uint32_t case_index)
         SAY(t, "switching it off breaks case {}", scenario_case_name(p->file->scenario, case_index));
 }
 
+/* A page of very many cases has room only for the picture of the one that it opens on. */
+static void add_overview(struct page *p, const struct run *r)
+{
+    bool fails = outcome_verdict(r) != VERDICT_HOLDS, opens = p->added == 0 || (fails && !p->fails);
+    p->fails = p->fails || fails;
+    if (!opens && scenario_cases(p->file->scenario) > OVERVIEWS)
+        return;
+    SAY(&p->sections, "<figure class=\"overview\" data-case=\"{}\">\n", p->added);
+    timeline_svg_pair(&p->sections, r, p->added == 0);
+    SAY(&p->sections, "<figcaption>Case {:html}</figcaption>\n</figure>\n", r->c->name);
+}
+
 void page_case(struct page *p, const struct run *r, uint32_t case_index)
 {
     struct timeline line;
@@ -82,6 +96,7 @@ void page_case(struct page *p, const struct run *r, uint32_t case_index)
         if (!p->data_only) {
             page_static_summary(&p->summary, r, p->added);
             page_static_section(&p->sections, &file, &line, &w, p->added);
+            add_overview(p, r);
         }
     }
     p->added++;

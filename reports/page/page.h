@@ -6,7 +6,7 @@
  *     <body>   <div id="app">      empty: the viewer's
  *              <div id="static">   title, verdicts and their sentences, every event in a table: to be read without
  *                                  scripts, and hidden by the viewer when it has drawn. Rows: id="r0-12" is case 0,
- *                                  event 12
+ *                                  event 12. The viewer takes the pictures of the cases from here
  *              <div id="why">      why each case broke that did: below the viewer's too, but while a class predicts
  *              <script type="application/json" id="run">   the data, as page_data.c says
  *              <script>            the viewer; it says data-drawn="MILLISECONDS" at <html> when it is done
@@ -35,6 +35,7 @@ struct page {
     const struct decision *decision; /* NULL: not asked */
     const struct text *why;          /* borrowed: the explanations of its cases, as explain.h's; NULL: none */
     struct text summary, sections, data;
+    bool fails;     /* a case so far */
     bool data_only; /* no summary and no sections are written */
     bool failed;    /* out of memory */
 };
@@ -75,6 +76,8 @@ struct text page_clause(const struct compiled *c);
 void page_miss(struct text *t, const struct outcome_file *f, const struct run *r, const struct miss *m);
 /* What a bar says: `w1 holds leader, token 1`. */
 void page_bar(struct text *t, const struct timeline *line, const struct span *b);
+/* What the table calls the end of a job: `deleted`. Else `done`. */
+const char *page_end_word(const struct timeline *line, const struct span *b);
 /* What a thread does in each of these rounds: `polls`. */
 const char *page_rounds(const struct folded_rounds *s);
 

@@ -4,7 +4,6 @@
  * are the viewer's; those that broke something stand here too.
  */
 #include "reports/page/page.h"
-#include "reports/page/timeline_svg.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
@@ -119,10 +118,6 @@ void page_static_section(struct text *t, const struct outcome_file *f, const str
     const struct run *r = line->h.run;
     SAY(t, "<section id=\"case{}\">\n<h2>{:html}: {}, {}</h2>\n", number, r->c->name, verdict_name[outcome_verdict(r)],
         outcome_as_expected(r));
-    text_add(t, "<figure class=\"overview\">\n");
-    timeline_svg(t, r, SVG_WIDE);
-    timeline_svg(t, r, SVG_NARROW);
-    text_add(t, "</figure>\n");
     SAY(t, "[<p>{:html}</p>\n][<ul>\n{}</ul>\n]", page_clause(r->c), sentences(f, r));
     events(t, line, w, number);
     text_add(t, "</section>\n");

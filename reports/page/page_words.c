@@ -90,9 +90,9 @@ static const char *bar_words(enum span_kind kind)
     switch (kind) {
     case SPAN_HOLDS: return "{who:name} holds {of}[, token {token}]";
     case SPAN_VOTES: return "{lane} votes for {who:name}[, epoch {token}]";
-    case SPAN_ATTEMPT: return "{who:name} runs {of}[, token {token}][; {lapsed}]";
+    case SPAN_ATTEMPT: return "{who:name} {runs} {of}[, token {token}][; {lapsed}]";
     case SPAN_WAITING: return "{of} can be claimed";
-    case SPAN_DONE: return "{of} is done[, by {who:name}]";
+    case SPAN_DONE: return "{of} is {end}[, by {who:name}]";
     case SPAN_DEAD: return "{of} is given up";
     case SPAN_VALUE: return "{value}";
     case SPAN_MARK: return "the highest token seen[ from {of}] rises to {token}";
@@ -115,14 +115,36 @@ static const char *bar_words(enum span_kind kind)
     return "";
 }
 
+static const struct table_plan *table_of(const struct history *h, const struct span *b)
+{
+    return b->lane != NONE16 && h->lanes[b->lane].kind == LANE_TABLE ? &h->plan->tables[h->lanes[b->lane].index] : NULL;
+}
+
+/* The columns that a statement sets follow its own record. */
+const char *page_end_word(const struct timeline *line, const struct span *b)
+{
+    const struct history *h = &line->h;
+    const struct table_plan *table = b->kind == SPAN_DONE && b->first > 0 ? table_of(h, b) : NULL;
+    for (uint32_t i = b->first; table != NULL && i < h->n_records && h->records[i].at == b->from; i++) {
+        const struct record *r = &h->records[i];
+        const struct name_ref *cell = history_name(h, r->object);
+        if (r->verb == V_SETS && h->plan->rows[cell->row].name == b->of && cell->column == table->state &&
+            field_name(r, SETS_VALUE) != NONE16)
+            return line_name(h->plan->sim, field_name(r, SETS_VALUE));
+    }
+    return "done";
+}
+
 void page_bar(struct text *t, const struct timeline *line, const struct span *b)
 {
     const struct sim_plan *plan = &line->h.run->c->sim;
     name_id who = b->who == NONE16 ? NONE16 : line->h.lanes[b->who].name;
     name_id lane = b->lane == NONE16 ? NONE16 : line->h.lanes[b->lane].name;
+    const struct table_plan *table = table_of(&line->h, b);
     SAY(t, bar_words((enum span_kind)b->kind), plan, NAMED("who", who), NAMED("lane", PHRASE("[{:name}]", plan, lane)),
         NAMED("of", PHRASE("[{:name}]", plan, b->of)), NAMED("token", b->token), NAMED("value", b->value),
-        NAMED("lapsed", b->lapsed ? "its lease is over" : ""));
+        NAMED("lapsed", b->lapsed ? "its lease is over" : ""), NAMED("end", page_end_word(line, b)),
+        NAMED("runs", table != NULL && table->kind == TABLE_LOCK ? "holds" : "runs"));
 }
 
 const char *page_rounds(const struct folded_rounds *s)

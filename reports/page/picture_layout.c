@@ -12,10 +12,9 @@
 
 #include <stdlib.h>
 
-enum { ROWS = 12, VALUE_ROWS = 4, LANE_GAP = 20, KEYS = 12 };
+enum { ROWS = 12, VALUE_ROWS = 4, LANE_GAP = 20, KEYS = 12, FAILURE_WORDS = 190 };
 /* The least room for the step to the next instant, in pixels. */
 enum { SHORT_STEP = 3, LONG_STEP = 22 };
-#define SHORT_NS (NS_PER_S / 10)
 
 static bool is_kind(const struct picture *p, uint32_t lane, enum lane_kind kind)
 {
@@ -70,6 +69,21 @@ bool picture_brings_failure(const struct picture *p, const struct flight *f)
     return false;
 }
 
+static bool finds_nothing(const struct model_plan *plan, const struct record *r)
+{
+    return r->verb == V_REFUSES && field_name(r, REFUSES_VALUE) == plan->error_name[ERR_REFUSED] &&
+           r->tag[REFUSES_OF] == TAG_NONE;
+}
+
+static bool is_poll(const struct picture *p, const struct flight *f)
+{
+    for (const struct folded_rounds *s = p->line.rounds; s < p->line.rounds + p->line.n_rounds; s++)
+        if (s->kind == ROUNDS_POLL && s->lane == f->from && s->from <= f->sent && f->sent < s->again && f->a != 0 &&
+            history_record(&p->line.h, f->a)->actor == s->thread)
+            return true;
+    return finds_nothing(p->line.h.plan, history_record(&p->line.h, f->b));
+}
+
 bool picture_has_arrow(const struct picture *p, const struct flight *f)
 {
     const struct history *h = &p->line.h;
@@ -80,11 +94,25 @@ bool picture_has_arrow(const struct picture *p, const struct flight *f)
     bool of_lock = is_kind(p, f->to, LANE_TABLE) && h->plan->tables[h->lanes[f->to].index].kind == TABLE_PLAIN &&
                    timeline_is_protocols(&p->line, f->to);
     bool opens = h->plan->n_transactions > 0 && f->what == h->plan->what[WHAT_BEGIN];
-    return (picture_is_storage(p, f->to) || is_kind(p, f->to, LANE_QUEUE)) && !of_lock && !opens;
+    return (picture_is_storage(p, f->to) || is_kind(p, f->to, LANE_QUEUE)) && !of_lock && !opens && !is_poll(p, f);
 }
 
-/* What a protocol's own threads poll for is not the story. */
-bool picture_has_rounds(const struct folded_rounds *s) { return !s->of_protocol || s->kind != ROUNDS_POLL; }
+/* A slow service has a request at once, and acts on it late. */
+ns picture_lands(const struct picture *p, const struct flight *f)
+{
+    for (const struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++)
+        if (b->kind == SPAN_SLOW && b->lane == f->to && b->from <= f->at && f->at <= b->to)
+            return history_record(&p->line.h, f->b)->at;
+    return f->at;
+}
+
+/* What a protocol's own threads poll for is not the story, nor are polls after the last job. */
+bool picture_has_rounds(const struct picture *p, const struct folded_rounds *s)
+{
+    bool idle = s->of_protocol || (p->n_instants > 1 && s->from > p->instant[p->n_instants - 1].at - SHORT_NS &&
+                                   s->to > p->instant[p->n_instants - 1].at && !p->waits_at_end);
+    return picture_shows(p, s->from, s->to) && (s->kind != ROUNDS_POLL || !idle);
+}
 
 static bool is_noted(const struct picture *p, const struct record *r, uint16_t lane)
 {
@@ -93,7 +121,7 @@ static bool is_noted(const struct picture *p, const struct record *r, uint16_t l
         return field_name(r, UNDOES_WHY) != plan->why_undone[UNDO_ROLLBACK];
     if (r->verb == V_REFUSES)
         return (picture_is_storage(p, lane) || is_kind(p, lane, LANE_QUEUE)) && !line_is_detail(plan, r) &&
-               (field_name(r, REFUSES_VALUE) != plan->error_name[ERR_REFUSED] || r->tag[REFUSES_OF] != TAG_NONE);
+               !finds_nothing(plan, r);
     return r->verb == V_EFFECTS || r->verb == V_REPEATS;
 }
 
@@ -143,6 +171,7 @@ static void find_pins(struct picture *p)
 struct moment {
     ns at;
     bool key, kept;
+    bool wordy; /* words need room behind it */
 };
 
 struct moments {
@@ -152,22 +181,49 @@ struct moments {
 };
 
 /* The first few keys count. */
-static void add_moment(struct moments *m, ns at, bool key)
+static struct moment *add_moment(struct moments *m, ns at, bool key)
 {
     key = key && m->keys < KEYS;
     m->keys += key;
-    *LIST_ADD(&m->p->line.h.arena, &m->all) = (struct moment){at, key, false};
+    struct moment *added = LIST_ADD(&m->p->line.h.arena, &m->all);
+    *added = (struct moment){.at = at, .key = key};
+    return added;
 }
 
 static int moment_order(const void *left, const void *right)
 {
     const struct moment *a = left, *b = right;
-    return a->at != b->at ? (a->at < b->at ? -1 : 1) : b->key - a->key;
+    return a->at != b->at ? (a->at < b->at ? -1 : 1) : 2 * (b->key - a->key) + b->wordy - a->wordy;
 }
 
 static bool is_open(const struct picture *p, const struct span *b, ns to)
 {
     return b->last == 0 && to == p->line.h.run->end_ns;
+}
+
+/* When the last program of a node ended; NS_NEVER: one still runs. */
+static ns end_of_programs(const struct history *h, uint16_t lane)
+{
+    ns end = 0;
+    for (const struct span *s = h->spans; s != NULL; s = s->next)
+        if (s->kind == SPAN_RUNS && s->lane == lane && !timeline_is_protocols_thread(h->plan, s->key))
+            end = s->last == 0 ? NS_NEVER : s->to > end ? s->to : end;
+    return end;
+}
+
+/* A program that has ended is no longer mistaken, unless a rule holds just that against it. */
+static void end_mistakes(struct picture *p)
+{
+    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
+        if (pin->violation != NULL && pin->violation->invariant == INV_SINGLE_HOLDER)
+            return;
+    for (struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++) {
+        if ((b->kind != SPAN_BELIEVES && b->kind != SPAN_HAS) || b->truth.n == 0 || !is_open(p, b, b->to))
+            continue;
+        ns end = end_of_programs(&p->line.h, b->lane), right = b->truth.row[b->truth.n - 1].to;
+        if (end < b->to)
+            b->to = end > right ? end : right;
+    }
 }
 
 static void add_bar_moments(struct moments *m, const struct span *b)
@@ -186,7 +242,7 @@ static void find_moments(struct moments *m)
     const struct timeline *t = &p->line;
     bool lost = false;
     for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++) {
-        add_moment(m, pin->at, pin->kind != PIN_NOTE);
+        add_moment(m, pin->at, pin->kind != PIN_NOTE)->wordy = pin->kind == PIN_FAULT && is_server(p, pin->lane);
         if (pin->violation != NULL && pin->violation->other != 0)
             add_moment(m, history_record(&t->h, pin->violation->other)->at, pin == p->pins.row);
     }
@@ -197,7 +253,7 @@ static void find_moments(struct moments *m)
         if (!picture_has_arrow(p, f))
             continue;
         add_moment(m, f->sent, false);
-        add_moment(m, f->at, f->fault != 0 || (f->fate != FATE_ARRIVES && !lost));
+        add_moment(m, picture_lands(p, f), f->fault != 0 || (f->fate != FATE_ARRIVES && !lost));
         lost = lost || f->fate != FATE_ARRIVES;
     }
     add_moment(m, 0, false);
@@ -235,7 +291,7 @@ static void choose_moments(struct moments *m, int room)
         if (i == 0 || m->all.row[i].key)
             seeds[n++] = i;
     }
-    room -= (int)n * LONG_STEP;
+    room = room * 3 / 4 - (int)n * LONG_STEP; /* a part need not be as crowded as a whole may be */
     for (uint32_t far = 1; far < INSTANTS; far++)
         for (uint32_t k = n; k-- > 0;) {
             if (far <= seeds[k])
@@ -256,7 +312,9 @@ static int weight(ns gap)
 static void lay_time(struct picture *p)
 {
     struct moments m = {.p = p};
-    int room = (p->right - p->left) * 6 / 7, total = 0;
+    int span = p->right - p->left, total = 0;
+    bool fails = p->pins.n > 0 && p->pins.row[0].kind == PIN_FAILURE;
+    int room = span - (fails && span > 3 * FAILURE_WORDS ? FAILURE_WORDS : span / 8);
     find_moments(&m);
     if (p->line.h.arena.failed)
         return;
@@ -267,7 +325,7 @@ static void lay_time(struct picture *p)
         if (!one->kept)
             continue;
         if (i > 0)
-            total += stripe ? 0 : weight(one->at - one[-1].at);
+            total += stripe ? 0 : weight(one->at - one[-1].at) * (one[-1].wordy ? 2 : 1);
         room -= stripe ? STRIPE + 8 : 0;
         p->instant[p->n_instants++] = (struct instant){one->at, total, one->key, stripe};
     }
@@ -340,7 +398,7 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
         if (b->lane != lane || later != (i != k) || !has_bar(p, b) || !picture_shows(p, b->from, b->to))
             continue;
         int x = picture_x(p, b->from), end = picture_end(p, b, b->to), row = row_for(&rows, b, x);
-        if (end - x < 8 && (b->kind == SPAN_WAITING || b->first == 0))
+        if (b->to - b->from < SHORT_NS && !is_open(p, b, b->to) && (b->kind == SPAN_WAITING || b->first == 0))
             continue;
         p->partial = p->partial || row == ROWS;
         if (row == ROWS)
@@ -357,15 +415,24 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
 static int lay_lane(struct picture *p, uint32_t lane, int y)
 {
     bool network = lane == p->line.h.n_lanes, below = picture_is_storage(p, lane);
-    int rows = lay_bars(p, network ? NONE16 : (uint16_t)lane, below ? y + 22 : y);
+    int rows = lay_bars(p, network ? NONE16 : (uint16_t)lane, below ? y + 32 : y);
     if (network && rows == 0)
         return y;
     if (network || is_server(p, lane)) {
         p->lane_y[lane] = y + BAR / 2;
         return y + most(1, rows) * ROW + (is_server(p, lane) && is_server(p, lane + 1) ? 0 : LANE_GAP / 2);
     }
-    p->lane_y[lane] = below ? y + 11 : y + most(10, rows * ROW);
-    return below ? y + 22 + rows * ROW + LANE_GAP / 2 : p->lane_y[lane] + LANE_GAP;
+    p->lane_y[lane] = below ? y + 21 : y + most(10, rows * ROW);
+    return below ? y + 32 + rows * ROW + LANE_GAP / 2 : p->lane_y[lane] + LANE_GAP;
+}
+
+/* Whether a lock or job is still out when the run ends. */
+static bool waits_at_end(const struct picture *p)
+{
+    for (const struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++)
+        if (b->kind <= SPAN_WAITING && is_open(p, b, b->to))
+            return true;
+    return false;
 }
 
 static void lay_lanes(struct picture *p)
@@ -386,11 +453,14 @@ void picture_lay(struct picture *p, int width)
     struct history *h = &p->line.h;
     p->lane_y = arena_alloc(&h->arena, (h->n_lanes + 1) * sizeof *p->lane_y);
     p->bar_y = arena_alloc(&h->arena, (p->line.n_bars + 1) * sizeof *p->bar_y);
-    for (uint32_t i = 0; i <= h->n_lanes; i++)
+    bool network = p->line.n_bars > 0 && p->line.bars[p->line.n_bars - 1].lane == NONE16;
+    for (uint32_t i = 0; i < h->n_lanes + network; i++)
         if (!is_hidden(p, i))
             p->left = most(p->left, MARGIN + 10 + picture_width(picture_lane_name(p, i), "name"));
     p->right = most(width - MARGIN, 2 * p->left);
+    p->waits_at_end = waits_at_end(p);
     find_pins(p);
+    end_mistakes(p);
     lay_time(p);
     if (!h->arena.failed)
         lay_lanes(p);

@@ -48,7 +48,7 @@ struct picture {
     int *lane_y; /* the network's is last; 0: not drawn */
     int *bar_y;  /* 0: not drawn */
     int left, right, height;
-    bool partial;
+    bool partial, waits_at_end;
 };
 
 static inline int least(int a, int b) { return a < b ? a : b; }
@@ -59,8 +59,9 @@ void picture_lay(struct picture *p, int width); /* ask the arena whether it fail
 const char *picture_lane_name(const struct picture *p, uint32_t lane);
 bool picture_is_storage(const struct picture *p, uint32_t lane);
 bool picture_has_arrow(const struct picture *p, const struct flight *f);
-bool picture_has_rounds(const struct folded_rounds *s);
+bool picture_has_rounds(const struct picture *p, const struct folded_rounds *s);
 bool picture_brings_failure(const struct picture *p, const struct flight *f);
+ns picture_lands(const struct picture *p, const struct flight *f);
 bool picture_shows(const struct picture *p, ns from, ns to);
 int picture_x(const struct picture *p, ns at);
 int picture_end(const struct picture *p, const struct span *b, ns to);

@@ -76,10 +76,11 @@ bool picture_beside(struct picture *p, struct box thing, const char *kind, const
     int width = picture_width(words, kind), edge = p->right + MARGIN / 2, middle = (thing.top + thing.bottom) / 2;
     int centred = most(p->left, least(edge - width, (thing.left + thing.right - width) / 2));
     const int xs[] = {thing.right + 4, thing.left - 4 - width, centred, thing.right + 16, thing.left - 16 - width};
-    const int ys[] = {middle + 4, middle + 15, middle - 6, thing.bottom + 13, thing.top - 5};
+    const int ys[] = {middle - 6, middle + 15, middle + 4, thing.bottom + 13, thing.top - 5};
     for (size_t k = 0; k < (must ? 3 : 2); k++)
         for (size_t i = 0; i < sizeof xs / sizeof *xs * (sizeof ys / sizeof *ys); i++) {
             int x = xs[i / (sizeof ys / sizeof *ys)], y = ys[i % (sizeof ys / sizeof *ys)];
+            y = thing.by == BY_BAR && y == middle - 6 ? middle + 4 : y; /* in line with a bar */
             if (x >= p->left - 4 && x + width <= edge && y > AXIS + 6 &&
                 picture_label(p, (struct box){x, y, x + width, y, by[k]}, kind, words))
                 return true;

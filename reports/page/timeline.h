@@ -8,6 +8,8 @@
 #include "reports/text/text.h"
 #include "scenarios/history/history.h"
 
+#define SHORT_NS (NS_PER_S / 10) /* what lasts less is a moment, to the eye */
+
 enum fate { FATE_ARRIVES, FATE_LOST, FATE_HELD };
 extern const char *const fate_name[3];
 extern const char *const lane_kind_name[LANE_KINDS];
@@ -93,6 +95,8 @@ bool record_is_fault(const struct record *r);
 /* timeline_protocol.c */
 /* Whether only the steps of a protocol use the table of this lane. */
 bool timeline_is_protocols(const struct timeline *t, uint32_t lane);
+/* Whether a protocol has started this thread, to send heartbeats or to sweep. */
+bool timeline_is_protocols_thread(const struct model_plan *p, uint32_t client);
 /* The name of the protocol that makes the lock or table of this lane; NULL: none does. */
 const char *timeline_protocol(const struct timeline *t, uint32_t lane);
 /* What the real system calls a message; else what the trace calls it. */

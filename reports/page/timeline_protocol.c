@@ -50,6 +50,12 @@ bool timeline_is_protocols(const struct timeline *t, uint32_t lane)
     return t->h.lanes[lane].kind == LANE_TABLE && step_at(t, lane) != NULL;
 }
 
+bool timeline_is_protocols_thread(const struct model_plan *p, uint32_t client)
+{
+    return p->clients[client].keeps_for == NONE16 && p->code[p->clients[client].code].origin != 0 &&
+           p->code[p->clients[client].code].step_end == 0;
+}
+
 /* --- requests ---------------------------------------------------------------------------------------------- */
 
 static bool may_send(const struct model_plan *p, const struct instr *k, const struct record *r)
@@ -120,7 +126,7 @@ struct text timeline_word(const struct timeline *t, const struct flight *f)
     char items[PROTOCOL_ENTRY_BYTES];
     if (h->lanes[f->from].kind != LANE_CLIENT) {
         bool yes = f->what == h->plan->what[WHAT_CHANGED] || f->what == h->plan->what[WHAT_ROW];
-        return PHRASE("{}", yes && timeline_is_protocols(t, f->from) ? "ok" : what);
+        return PHRASE("{}", yes && timeline_is_protocols(t, f->from) ? "answer" : what);
     }
     const struct instr *k = sent == NULL ? NULL : step_behind(h, sent);
     struct protocol_place at = place_of(t, k);

@@ -40,8 +40,13 @@ struct folding {
     LIST(struct folded_rounds) rounds;
 };
 
-/* A thread begins these anew in each round. */
-static bool is_passing(const struct span *b) { return b->kind == SPAN_WAITS || b->kind == SPAN_ACTS; }
+/* A thread begins these anew in each round. An attempt that gets no majority gives its servers back at once. */
+static bool is_passing(const struct timeline *t, const struct span *b)
+{
+    bool given_back = b->kind == SPAN_HOLDS && t->role[b->lane] == SHOWN_AS_SERVER && b->last != 0 &&
+                      b->to - b->from < SHORT_NS;
+    return given_back || b->kind == SPAN_WAITS || b->kind == SPAN_ACTS;
+}
 
 static bool changes_conditions(const struct record *r)
 {
@@ -59,7 +64,7 @@ static void find_what_matters(struct folding *k)
 {
     const struct timeline *t = k->t;
     for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
-        if (!is_passing(b) && (b->lane == NONE16 || t->role[b->lane] != SHOWN_NOT))
+        if (!is_passing(t, b) && (b->lane == NONE16 || t->role[b->lane] != SHOWN_NOT))
             k->matters[b->first] = k->matters[b->last] = 1;
     for (uint32_t i = 0; i < t->h.run->n_violations; i++)
         k->matters[t->h.run->violation[i].record] = k->matters[t->h.run->violation[i].other] = 1;
@@ -149,12 +154,6 @@ static uint32_t measure(const struct folding *k, uint32_t first, struct series *
     return at == first ? k->bursts.row[at - 1].next : at;
 }
 
-static bool is_protocols_thread(const struct model_plan *p, uint32_t client)
-{
-    return p->clients[client].keeps_for == NONE16 && p->code[p->clients[client].code].origin != 0 &&
-           p->code[p->clients[client].code].step_end == 0;
-}
-
 static void fold(struct folding *k, uint32_t first, uint32_t end, const struct series *s)
 {
     const struct name_ref *who = &k->t->h.names[k->bursts.row[first - 1].thread];
@@ -175,7 +174,7 @@ static void fold(struct folding *k, uint32_t first, uint32_t end, const struct s
         loses = loses || b->loses;
     }
     made.kind = renews ? ROUNDS_RENEW : loses ? ROUNDS_LOST : ROUNDS_POLL;
-    made.of_protocol = is_protocols_thread(k->t->h.plan, who->client);
+    made.of_protocol = timeline_is_protocols_thread(k->t->h.plan, who->client);
     *LIST_ADD(&k->t->h.arena, &k->rounds) = made;
 }
 
@@ -194,7 +193,7 @@ static void drop_what_is_folded(struct timeline *t)
 {
     uint32_t bars = 0, flights = 0;
     for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
-        if (!is_passing(b) || !timeline_folds(t, b->first) || !timeline_folds(t, b->last))
+        if (!is_passing(t, b) || !timeline_folds(t, b->first) || !timeline_folds(t, b->last))
             t->bars[bars++] = *b;
     for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++)
         if (!timeline_folds(t, f->b))

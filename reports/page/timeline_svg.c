@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { HUES = 4, LOST_NAMED = 2 };
+enum { HUES = 4, LOST_NAMED = 2, PINS_NAMED = 3 };
 
 /* viewer.css gives the same classes the colours of the page's theme. */
 static const char styles[] =
@@ -133,8 +133,8 @@ typedef void (*part_fn)(struct picture *p, const struct span *b, struct box at, 
 static void part(struct picture *p, const struct span *b, struct interval s, bool wrong, part_fn each)
 {
     int x0 = picture_x(p, s.from), x1 = picture_end(p, b, s.to), y = p->bar_y[b - p->line.bars];
-    x1 = bar_is_fault(b) ? most(x1, x0 + 4) : x1;
-    if (x1 > x0 && !(wrong && s.from == s.to))
+    x1 = bar_is_fault(b) || (b->kind <= SPAN_ATTEMPT && !b->lapsed) ? most(x1, x0 + 5) : x1;
+    if (x1 > x0 && !(wrong && (s.from == s.to || x1 - x0 < 5)))
         each(p, b, (struct box){x0, y, x1, y + BAR, BY_BAR}, wrong);
 }
 
@@ -198,9 +198,9 @@ static struct text bar_words(const struct picture *p, const struct span *b, bool
     static const char *const mistaken[WORDINGS] = {"still thinks so, wrongly", "has lost it", "lost"};
     static const char *const brief[SPANS_DRAWN][WORDINGS - 1] = {[SPAN_HOLDS] = {"{who} holds it", "{who}"},
                                                                  [SPAN_VOTES] = {"for {who}", "{who}"},
-                                                                 [SPAN_ATTEMPT] = {"{who} runs it", "{who}"},
+                                                                 [SPAN_ATTEMPT] = {"{who} has it", "{who}"},
                                                                  [SPAN_WAITING] = {"can be claimed", "ready"},
-                                                                 [SPAN_DONE] = {"done[, by {who}]", "done"},
+                                                                 [SPAN_DONE] = {"{end}[, by {who}]", "{end}"},
                                                                  [SPAN_DEAD] = {"given up", "dead"},
                                                                  [SPAN_VALUE] = {"{value}", "{value}"},
                                                                  [SPAN_BELIEVES] = {"thinks it holds it", "holds"},
@@ -212,7 +212,8 @@ static struct text bar_words(const struct picture *p, const struct span *b, bool
     if (p->line.role[b->lane] == SHOWN_AS_SERVER)
         return PHRASE("[?held by ]{}", brevity == 0, who);
     if (brevity > 0)
-        return PHRASE(brief[b->kind][brevity - 1], p->line.h.plan->sim, NAMED("who", who), NAMED("value", b->value));
+        return PHRASE(brief[b->kind][brevity - 1], p->line.h.plan->sim, NAMED("who", who), NAMED("value", b->value),
+                      NAMED("end", page_end_word(&p->line, b)));
     const char *name = b->kind == SPAN_VALUE && b->of != NONE16 ? line_name(p->line.h.plan->sim, b->of) : "";
     const char *key = strchr(name, '/');
     return PHRASE("[{} = ]{}", key == NULL ? name : key + 1, without_subject(p, b));
@@ -243,19 +244,23 @@ static void name_part(struct picture *p, const struct span *b, struct box at, bo
         if (along(p, inside(at, i < WORDINGS ? BY_WORDS | BY_ARROW : BY_WORDS), "",
                   bar_words(p, b, wrong, least(i, WORDINGS - 1))))
             return;
+    if (b->kind == SPAN_HOLDS) /* who has the lock is worth a place outside */
+        (void)along(p, (struct box){at.right + 5, at.top, least(p->right, at.right + 120), at.top + 14, BY_ANY}, "",
+                    bar_words(p, b, false, WORDINGS - 1));
 }
 
 /* --- arrows and rounds ------------------------------------------------------------------------------------- */
 
 static bool has_arrow(const struct picture *p, const struct flight *f)
 {
-    return picture_has_arrow(p, f) && picture_shows(p, f->at, f->at);
+    return picture_has_arrow(p, f) && picture_shows(p, picture_lands(p, f), picture_lands(p, f));
 }
 
 /* From (left, top) to (right, bottom). */
 static struct box arrow_of(const struct picture *p, const struct flight *f)
 {
-    struct box a = {picture_x(p, f->sent), p->lane_y[f->from], picture_x(p, f->at), p->lane_y[f->to], BY_ARROW};
+    struct box a = {picture_x(p, f->sent), p->lane_y[f->from], picture_x(p, picture_lands(p, f)), p->lane_y[f->to],
+                    BY_ARROW};
     int gap = picture_brings_failure(p, f) ? 10 : f->fate != FATE_ARRIVES && picture_is_storage(p, f->to) ? 9 : 1;
     a.bottom += a.bottom > a.top ? -gap : gap;
     return a;
@@ -283,6 +288,7 @@ static void put_arrow(struct picture *p, const struct flight *f)
         picture_put(p->t, "m% %L% %l% %\"/>\n",
                     (int[]){-back_x - back_y / 2, -back_y + back_x / 2, a.right, a.bottom, -back_x + back_y / 2,
                             -back_y - back_x / 2});
+    picture_take(p, (struct box){a.right - 5, a.bottom - 5, a.right + 5, a.bottom + 5, BY_WORDS});
     for (int i = 0, step = dx > 12 ? 1 : 8; i < 8; i += step) {
         struct box from = point_on(a, i), to = point_on(a, i + step);
         picture_take(p, (struct box){from.left, least(from.top, to.top), to.right, most(from.top, to.top), BY_ARROW});
@@ -306,8 +312,9 @@ static void name_arrow(struct picture *p, const struct flight *f, bool must)
 {
     struct box a = arrow_of(p, f);
     bool lost = f->fate != FATE_ARRIVES, done = false;
+    bool held = f->fault != 0 && history_record(&p->line.h, f->fault)->verb == V_HOLDS;
     const char *kind = lost ? "fault halo" : "halo";
-    struct text words = PHRASE("{}[? {}]", arrow_word(p, f), lost, fate_name[f->fate]);
+    struct text words = PHRASE("{}[? ({})]", arrow_word(p, f), lost || held, fate_name[held ? FATE_HELD : f->fate]);
     int width = picture_width(text_c(&words), kind), steps = most(1, abs(a.bottom - a.top) / 4);
     for (int i = 2 * steps; i > 1 && !done; i--) {
         int x = a.left + (a.right - a.left) * (i / 2) / steps, y = a.top + (a.bottom - a.top) * (i / 2) / steps - 4;
@@ -334,14 +341,16 @@ static void put_rounds(struct picture *p, bool words)
     for (const struct folded_rounds *s = p->line.rounds; s < p->line.rounds + p->line.n_rounds; s++) {
         int y = p->lane_y[s->lane], x0 = picture_x(p, s->from), x1 = picture_x(p, s->to);
         struct box below = {x0 + 4, y, most(x1, x0 + 130), y + 15, BY_ANY};
-        if (!picture_has_rounds(s) || !picture_shows(p, s->from, s->to))
+        if (!picture_has_rounds(p, s))
             continue;
         below.right = least(below.right, p->right + MARGIN / 2);
         if (!words) {
             shape(p, "path", "rounds", hue(p, s->lane));
             picture_put(p->t, " d=\"M% %H%\"/>\n", (int[]){x0, y, most(x1, x0 + 1)});
         } else if (!along(p, below, "soft halo", PHRASE("{} {:grouped} times", page_rounds(s), s->count))) {
-            (void)along(p, below, "soft halo", PHRASE("{}", page_rounds(s)));
+            struct box dots = {x0, y - 3, x1, y + 3, BY_WORDS};
+            if (!along(p, below, "soft halo", PHRASE("{}", page_rounds(s))))
+                (void)beside(p, dots, "soft halo", PHRASE("{}", page_rounds(s)), false);
         }
     }
 }
@@ -356,24 +365,24 @@ static struct text message_word(const struct picture *p, const struct record *fa
     return PHRASE("{what}", p->line.h.plan->sim, fault);
 }
 
-static struct text pin_words(const struct picture *p, const struct pin *pin)
+static struct text pin_words(const struct picture *p, const struct pin *pin, bool full)
 {
     const struct run *run = p->line.h.run;
     const struct sim_plan *sim = &run->c->sim;
     const struct record *r = pin->record;
     if (pin->violation != NULL)
-        return PHRASE("violates {}", rule_of(p->line.h.plan, pin->violation->invariant)->name);
+        return PHRASE("[?violates ]{}", full, rule_of(p->line.h.plan, pin->violation->invariant)->name);
     if (r == NULL)
         return PHRASE("violates line {}", run->c->expectations[outcome_false_always(run)->expectation].line);
     switch (r->verb) {
-    case V_DELAYS: return PHRASE("{} delayed[ by {by}]", sim, r, message_word(p, r));
+    case V_DELAYS: return PHRASE("[?{} ]delayed[ {by}]", sim, r, full, message_word(p, r));
     case V_DUPLICATES: return PHRASE("{} duplicated", message_word(p, r));
     case V_REORDERS: return PHRASE("{} overtaken", message_word(p, r));
-    case V_JUMPS: return PHRASE("clock jumps {by}", sim, r);
+    case V_JUMPS: return PHRASE("clock [?jumps ][?+]{by}", sim, r, full, r->field[JUMPS_BY] > 0);
     case V_DRIFTS: return PHRASE("clock drifts[ {ppm}ppm]", sim, r);
-    case V_SLEWS: return PHRASE("clock slews {by}", sim, r);
+    case V_SLEWS: return PHRASE("clock slews [?+]{by}", sim, r, r->field[SLEWS_BY] > 0);
     case V_RESTORES: return PHRASE("restored from a backup");
-    case V_UNDOES: return PHRASE("rolls back: {why}", sim, r);
+    case V_UNDOES: return PHRASE("rolls back[?: {why}]", sim, r, full);
     case V_REFUSES:
         return PHRASE("refused[?: {value}]", sim, r,
                       field_name(r, REFUSES_VALUE) != run->c->model.error_name[ERR_REFUSED]);
@@ -393,6 +402,14 @@ static bool has_pin(const struct picture *p, const struct pin *pin)
     return p->lane_y[pin->lane] != 0 && picture_shows(p, pin->at, pin->at);
 }
 
+static bool fails_at(const struct picture *p, const struct pin *note)
+{
+    for (const struct pin *pin = p->pins.row; pin->kind == PIN_FAILURE; pin++)
+        if (pin->at == note->at && pin->lane == note->lane)
+            return true;
+    return false;
+}
+
 static void put_pin(struct picture *p, const struct pin *pin)
 {
     int x = picture_x(p, pin->at), y = p->lane_y[pin->lane];
@@ -401,7 +418,7 @@ static void put_pin(struct picture *p, const struct pin *pin)
         picture_put(p->t, "<path class=\"alarm\" d=\"M% %l6 6m0 -6l-6 6\"/>\n", (int[]){x - 3, y - 3});
     } else if (pin->kind == PIN_FAULT) {
         picture_put(p->t, "<path class=\"fault\" d=\"M% %l-6 8h7l-6 8\"/>\n", (int[]){x + 3, y - 8});
-    } else {
+    } else if (!fails_at(p, pin)) {
         picture_put(p->t, "<circle cx=\"%\" cy=\"%\" r=\"3\"/>\n", (int[]){x, y});
     }
     picture_take(p, pin_box(p, pin));
@@ -411,9 +428,15 @@ static void name_pins(struct picture *p, enum pin_kind kind)
 {
     static const char *const kinds[] = {"alarm halo", "fault halo", "halo"};
     uint32_t named = 0;
-    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
-        if (pin->kind == kind && has_pin(p, pin))
-            (void)beside(p, pin_box(p, pin), kinds[kind], pin_words(p, pin), kind != PIN_NOTE && named++ < 3);
+    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++) {
+        if (pin->kind != kind || !has_pin(p, pin))
+            continue;
+        bool must = kind != PIN_NOTE && named++ < PINS_NAMED;
+        bool done = beside(p, pin_box(p, pin), kinds[kind], pin_words(p, pin, true), false) ||
+                    beside(p, pin_box(p, pin), kinds[kind], pin_words(p, pin, false), must);
+        if (done && kind == PIN_NOTE) /* without its words it would say nothing */
+            put_pin(p, pin);
+    }
 }
 
 /* --- the picture ------------------------------------------------------------------------------------------- */
@@ -429,7 +452,7 @@ static void put_shapes(struct picture *p)
         if (has_arrow(p, f))
             put_arrow(p, f);
     for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
-        if (has_pin(p, pin))
+        if (pin->kind != PIN_NOTE && has_pin(p, pin))
             put_pin(p, pin);
 }
 
@@ -442,12 +465,12 @@ static void put_words(struct picture *p)
     each_part(p, name_fault);
     name_arrows(p, true);
     each_part(p, name_part);
-    name_pins(p, PIN_NOTE);
     name_arrows(p, false);
+    name_pins(p, PIN_NOTE);
     put_rounds(p, true);
 }
 
-static void put_picture(struct picture *p)
+static void put_picture(struct picture *p, bool with_styles)
 {
     int width = p->right + MARGIN;
     picture_put(p->t,
@@ -455,7 +478,7 @@ static void put_picture(struct picture *p)
                 "viewBox=\"0 0 % %\">\n<title>",
                 (int[]){width, p->height, width, p->height});
     timeline_caption(p->t, p->line.h.run);
-    SAY(p->t, "</title>\n{}", styles);
+    SAY(p->t, "</title>\n{}", with_styles ? styles : "");
     picture_put(p->t, "<rect class=\"ground\" width=\"%\" height=\"%\" rx=\"10\"/>\n", (int[]){width, p->height});
     put_shapes(p);
     put_words(p);
@@ -479,7 +502,7 @@ void timeline_caption(struct text *t, const struct run *r)
     text_done(t, &words);
 }
 
-void timeline_svg(struct text *t, const struct run *r, int width)
+static void draw(struct text *t, const struct run *r, int width, bool with_styles)
 {
     struct picture *p = calloc(1, sizeof *p);
     if (p == NULL) {
@@ -493,8 +516,16 @@ void timeline_svg(struct text *t, const struct run *r, int width)
     if (p->line.failed || p->line.h.arena.failed)
         t->failed = true;
     else
-        put_picture(p);
+        put_picture(p, with_styles);
     text_done(t, &p->words);
     timeline_free(&p->line);
     free(p);
+}
+
+void timeline_svg(struct text *t, const struct run *r, int width) { draw(t, r, width, true); }
+
+void timeline_svg_pair(struct text *t, const struct run *r, bool with_styles)
+{
+    draw(t, r, SVG_WIDE, with_styles);
+    draw(t, r, SVG_NARROW, false);
 }

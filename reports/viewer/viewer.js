@@ -51,7 +51,7 @@ function buildOverview(root) {
 
 /* The picture shrinks to what is left of the first screen, but stays readable. */
 function showOverview() {
-  [...page.overview.children].forEach((figure, k) => (figure.hidden = k !== look.case));
+  [...page.overview.children].forEach(figure => (figure.hidden = Number(figure.dataset.case) !== look.case));
   const room = innerHeight - page.overview.getBoundingClientRect().top - scrollY - 6;
   page.overview.style.setProperty("--room", Math.max(380, room) + "px");
 }

@@ -87,6 +87,16 @@ static void forgot(struct history *h, const struct record *r)
         forget_marks(h, r, lost->reg);
 }
 
+/* No record tells of the rows that a table loses with everything else. */
+static void crashed(struct history *h, const struct record *r)
+{
+    if (field_name(r, CRASHES_LOSING) != h->plan->sim->losing_name[LOSING_EVERYTHING])
+        return;
+    FOR_OPEN (s, h, SPAN_VALUE)
+        if (s->lane == history_lane(h, r) && h->names[s->of].row != NONE16)
+            span_end(h, s);
+}
+
 static void erased(struct history *h, uint16_t resource)
 {
     FOR_OPEN (s, h, SPAN_VALUE)
@@ -147,6 +157,7 @@ void history_stores(struct history *h, const struct record *r)
     case V_COMMITS: committed(h, r); break;
     case V_REMOVES: removed(h, r); break;
     case V_RAISES: raise_mark(h, r, store_of(h, r)->first_register, RAISES_SOURCE, RAISES_ISSUER); break;
+    case V_CRASHES: crashed(h, r); break;
     case V_FORGETS: forgot(h, r); break;
     case V_REVERTS: reverted(h, r); break;
     case V_SETS: set_cell(h, r->object, field_name(r, SETS_BY), field_value(r, SETS_VALUE)); break;
