@@ -7,12 +7,13 @@
  */
 #include "reports/page/picture_part.h"
 
+#include "reports/page/timeline_svg.h"
 #include "reports/text/line.h"
 #include "reports/verdict/outcome.h"
 
 #include <stdlib.h>
 
-enum { ROWS = 12, VALUE_ROWS = 4, LANE_GAP = 20, KEYS = 12, FAILURE_WORDS = 190 };
+enum { ROWS = 12, VALUE_ROWS = 4, LANE_GAP = 20, NARROW_GAP = 34, KEYS = 12, FAILURE_WORDS = 190 };
 /* The least room for the step to the next instant, in pixels. */
 enum { SHORT_STEP = 3, LONG_STEP = 22 };
 
@@ -27,14 +28,14 @@ static bool is_hidden(const struct picture *p, uint32_t lane)
 }
 
 /* One of the servers of a lock. These stand close together. */
-static bool is_server(const struct picture *p, uint32_t lane)
+bool picture_is_server(const struct picture *p, uint32_t lane)
 {
     return is_kind(p, lane, LANE_VOTER) || (is_kind(p, lane, LANE_TABLE) && p->line.role[lane] == SHOWN_AS_SERVER);
 }
 
 bool picture_is_storage(const struct picture *p, uint32_t lane)
 {
-    return is_kind(p, lane, LANE_STORE) || (is_kind(p, lane, LANE_TABLE) && !is_server(p, lane));
+    return is_kind(p, lane, LANE_STORE) || (is_kind(p, lane, LANE_TABLE) && !picture_is_server(p, lane));
 }
 
 /* People know a protocol's table by the name of its server. */
@@ -228,7 +229,7 @@ static void end_mistakes(struct picture *p)
 
 static void add_bar_moments(struct moments *m, const struct span *b)
 {
-    add_moment(m, b->from, bar_is_fault(b));
+    add_moment(m, b->from, bar_is_fault(b))->wordy = bar_is_fault(b) && picture_is_server(m->p, b->lane);
     if (!is_open(m->p, b, b->to))
         add_moment(m, b->to, bar_is_fault(b));
     for (uint32_t i = 0; i < b->truth.n; i++)
@@ -242,7 +243,8 @@ static void find_moments(struct moments *m)
     const struct timeline *t = &p->line;
     bool lost = false;
     for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++) {
-        add_moment(m, pin->at, pin->kind != PIN_NOTE)->wordy = pin->kind == PIN_FAULT && is_server(p, pin->lane);
+        add_moment(m, pin->at, pin->kind != PIN_NOTE)->wordy = pin->kind == PIN_FAULT &&
+                                                               picture_is_server(p, pin->lane);
         if (pin->violation != NULL && pin->violation->other != 0)
             add_moment(m, history_record(&t->h, pin->violation->other)->at, pin == p->pins.row);
     }
@@ -394,7 +396,7 @@ static int lay_bars(struct picture *p, uint16_t lane, int top)
     for (uint32_t i = 0; i < 2 * p->line.n_bars; i++) {
         uint32_t k = i % p->line.n_bars;
         const struct span *b = &p->line.bars[k];
-        bool later = b->kind >= SPAN_WORKS && !is_server(p, lane); /* work and faults go below the leases */
+        bool later = b->kind >= SPAN_WORKS && !picture_is_server(p, lane); /* work and faults go below the leases */
         if (b->lane != lane || later != (i != k) || !has_bar(p, b) || !picture_shows(p, b->from, b->to))
             continue;
         int x = picture_x(p, b->from), end = picture_end(p, b, b->to), row = row_for(&rows, b, x);
@@ -418,12 +420,14 @@ static int lay_lane(struct picture *p, uint32_t lane, int y)
     int rows = lay_bars(p, network ? NONE16 : (uint16_t)lane, below ? y + 32 : y);
     if (network && rows == 0)
         return y;
-    if (network || is_server(p, lane)) {
+    if (network || picture_is_server(p, lane)) {
         p->lane_y[lane] = y + BAR / 2;
-        return y + most(1, rows) * ROW + (is_server(p, lane) && is_server(p, lane + 1) ? 0 : LANE_GAP / 2);
+        return y + most(1, rows) * ROW +
+               (picture_is_server(p, lane) && picture_is_server(p, lane + 1) ? 0 : LANE_GAP / 2);
     }
     p->lane_y[lane] = below ? y + 21 : y + most(10, rows * ROW);
-    return below ? y + 32 + rows * ROW + LANE_GAP / 2 : p->lane_y[lane] + LANE_GAP;
+    return below ? y + 32 + rows * ROW + LANE_GAP / 2
+                 : p->lane_y[lane] + (p->right < SVG_NARROW ? NARROW_GAP : LANE_GAP);
 }
 
 /* Whether a lock or job is still out when the run ends. */
@@ -441,7 +445,7 @@ static void lay_lanes(struct picture *p)
     int y = AXIS;
     for (int pass = 0; pass < 2; pass++) /* a lock's servers stand below the lock */
         for (uint32_t i = 0; i <= h->n_lanes; i++) {
-            bool above = i < h->n_lanes && (h->lanes[i].kind < LANE_CLIENT || is_server(p, i));
+            bool above = i < h->n_lanes && (h->lanes[i].kind < LANE_CLIENT || picture_is_server(p, i));
             if (!is_hidden(p, i) && above == (pass == 0))
                 y = lay_lane(p, i, y);
         }

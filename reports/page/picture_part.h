@@ -57,6 +57,7 @@ static inline int most(int a, int b) { return a > b ? a : b; }
 /* picture_layout.c */
 void picture_lay(struct picture *p, int width); /* ask the arena whether it failed */
 const char *picture_lane_name(const struct picture *p, uint32_t lane);
+bool picture_is_server(const struct picture *p, uint32_t lane);
 bool picture_is_storage(const struct picture *p, uint32_t lane);
 bool picture_has_arrow(const struct picture *p, const struct flight *f);
 bool picture_has_rounds(const struct picture *p, const struct folded_rounds *s);

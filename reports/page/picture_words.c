@@ -85,7 +85,14 @@ bool picture_beside(struct picture *p, struct box thing, const char *kind, const
                 picture_label(p, (struct box){x, y, x + width, y, by[k]}, kind, words))
                 return true;
         }
+    centred = least(centred, most(0, edge - width));
+    for (int far = 1; must && far < p->height; far += 2) { /* above and below, by turns */
+        int y = middle + (far & 2 ? -far : far);
+        if (y > AXIS + 6 && y < p->height - 3 &&
+            picture_label(p, (struct box){centred, y, centred + width, y, BY_WORDS}, kind, words))
+            return true;
+    }
     if (must)
-        picture_text(p, least(centred, most(0, edge - width)), thing.bottom + 27, kind, words);
+        picture_text(p, centred, middle, kind, words);
     return must;
 }

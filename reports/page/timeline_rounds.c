@@ -104,7 +104,8 @@ static void add_to_burst(struct burst *b, const struct record *r, bool matters)
     name_id what = r->verb == V_RECEIVES ? field_name(r, RECEIVES_WHAT) : r->object;
     b->shape = hash_step(b->shape, (uint64_t)r->actor << 32 | (uint64_t)r->verb << 16 | what);
     b->busy = b->busy || matters || is_deed(r) || changes_conditions(r);
-    b->loses = b->loses || r->verb == V_LOSES || r->verb == V_HOLDS;
+    b->loses = b->loses || r->verb == V_LOSES || r->verb == V_HOLDS ||
+               (r->verb == V_RECEIVES && r->tag[RECEIVES_BOUNCED] != TAG_NONE);
     b->renews = b->renews || r->verb == V_EXTENDS || r->verb == V_PROLONGS || r->verb == V_RENEWED;
 }
 

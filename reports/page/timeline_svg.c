@@ -106,7 +106,7 @@ static void put_lanes(struct picture *p)
         if (p->lane_y[i] == 0)
             continue;
         picture_text(p, MARGIN, p->lane_y[i] + 4, "name", picture_lane_name(p, i));
-        if (i < p->line.h.n_lanes && p->line.role[i] != SHOWN_AS_SERVER && p->line.h.lanes[i].kind != LANE_VOTER)
+        if (i < p->line.h.n_lanes && !picture_is_server(p, i))
             picture_put(p->t, "<path class=\"rule\" d=\"M% %H%\"/>\n", (int[]){p->left, p->lane_y[i], p->right});
     }
 }
@@ -171,7 +171,7 @@ static struct text fault_words(const struct picture *p, const struct span *b, in
     const struct record *r = history_record(&p->line.h, b->first);
     bool forgets = b->kind == SPAN_DOWN && field_name(r, CRASHES_LOSING) == sim->losing_name[LOSING_EVERYTHING];
     bool ends = b->to < p->line.h.run->end_ns && b->to > b->from && brevity == 0;
-    const char *kind = b->kind == SPAN_DOWN ? "crashed" : bar_kind_name[b->kind];
+    const char *kind = b->kind == SPAN_DOWN && brevity < 2 ? "crashed" : bar_kind_name[b->kind];
     if (b->kind == SPAN_SLOW)
         return PHRASE("[?answers {} late|slow]", sim, brevity < 2, b->value);
     if (b->lane == NONE16)
@@ -224,6 +224,12 @@ static struct box inside(struct box bar, unsigned by)
     return (struct box){bar.left + 5, bar.top, bar.right - 1, bar.top + 14, by};
 }
 
+static bool behind(struct picture *p, struct box bar, const char *kind, struct text words)
+{
+    int end = bar.right + 8 + picture_width(text_c(&words), kind);
+    return along(p, (struct box){bar.right + 5, bar.top, least(p->right, end), bar.top + 14, BY_ANY}, kind, words);
+}
+
 /* The words of a fault are never left out. */
 static void name_fault(struct picture *p, const struct span *b, struct box at, bool wrong)
 {
@@ -232,10 +238,12 @@ static void name_fault(struct picture *p, const struct span *b, struct box at, b
     for (int i = 0; i < 2 * (WORDINGS - 1); i++)
         if (along(p, inside(at, i % 2 ? BY_WORDS : BY_WORDS | BY_ARROW), "fault", fault_words(p, b, i / 2)))
             return;
-    if (b->lane != NONE16 && along(p, inside(at, BY_WORDS), "fault", fault_words(p, b, WORDINGS - 1)))
+    if (behind(p, at, "fault", fault_words(p, b, 0)))
         return;
-    if (!beside(p, at, "fault halo", fault_words(p, b, 0), false))
-        (void)beside(p, at, "fault halo", fault_words(p, b, b->lane == NONE16 ? 1 : WORDINGS - 1), true);
+    if (b->lane == NONE16 && beside(p, at, "fault halo", fault_words(p, b, 1), false))
+        return; /* who is cut off from whom matters more than the place */
+    if (!along(p, inside(at, BY_WORDS), "fault", fault_words(p, b, WORDINGS - 1)))
+        (void)beside(p, at, "fault halo", fault_words(p, b, WORDINGS - 1), true);
 }
 
 static void name_part(struct picture *p, const struct span *b, struct box at, bool wrong)
@@ -245,8 +253,7 @@ static void name_part(struct picture *p, const struct span *b, struct box at, bo
                   bar_words(p, b, wrong, least(i, WORDINGS - 1))))
             return;
     if (b->kind == SPAN_HOLDS) /* who has the lock is worth a place outside */
-        (void)along(p, (struct box){at.right + 5, at.top, least(p->right, at.right + 120), at.top + 14, BY_ANY}, "",
-                    bar_words(p, b, false, WORDINGS - 1));
+        (void)behind(p, at, "", bar_words(p, b, false, WORDINGS - 1));
 }
 
 /* --- arrows and rounds ------------------------------------------------------------------------------------- */
@@ -432,8 +439,10 @@ static void name_pins(struct picture *p, enum pin_kind kind)
         if (pin->kind != kind || !has_pin(p, pin))
             continue;
         bool must = kind != PIN_NOTE && named++ < PINS_NAMED;
-        bool done = beside(p, pin_box(p, pin), kinds[kind], pin_words(p, pin, true), false) ||
-                    beside(p, pin_box(p, pin), kinds[kind], pin_words(p, pin, false), must);
+        struct box at = pin_box(p, pin);
+        at.by = picture_is_server(p, pin->lane) ? BY_BAR : at.by; /* the next row is another server's */
+        bool done = beside(p, at, kinds[kind], pin_words(p, pin, true), false) ||
+                    beside(p, at, kinds[kind], pin_words(p, pin, false), must);
         if (done && kind == PIN_NOTE) /* without its words it would say nothing */
             put_pin(p, pin);
     }

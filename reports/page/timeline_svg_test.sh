@@ -11,9 +11,10 @@ holds today/redis-lock.svg '>violates no-stale-write<'
 holds today/redis-lock.svg '>still thinks so, wrongly<'
 holds_not today/redis-lock.svg '<script'
 holds_not today/redis-lock.svg '>redis.keys<'
+holds_not today/redis-lock.svg '>redis-server<'
 for fault in restarted jumped unanswered; do
     check "a protocol's table is drawn if a fault hits it" 0 report -o $fault --case $fault "$tree/scenarios/systems/redis-nx.fence"
-    holds $fault/redis-nx.svg '>leader.keys<'
+    holds $fault/redis-nx.svg '>redis-server<'
 done
 
 check "--case chooses the run" 0 report -o fenced --case fenced "$story"
@@ -37,5 +38,90 @@ check "the picture shows the first case that fails, and the part around its fail
 holds long/long.svg '<circle class="alarm"'
 holds long/long.svg 'This is a part of the run.'
 holds long/long.svg '&lt;&amp;&gt;'
+holds long/long.svg '>violates no-stale-write<'
+
+systems=$tree/scenarios/systems
+# times_in FILE TEXT N: so many lines have the text.
+times_in() { if [ "$(grep -cF -- "$2" "$1")" -eq "$3" ]; then good; else bad "$1 does not hold $3 times: $2"; fi; }
+# bars_of FILE LANE COLOURS: the lane's row has bars of these colours, from left to right. "-" is a gap.
+bars_of() {
+    y=$(sed -n "s/.* y=\"\([0-9]*\)\">$2<.*/\1/p" "$1")
+    found=$(awk -F'"' -v y=$((y - 14)) '/^<rect class="bar / && $6 == y {
+        printf "%s%s", (end && $4 > end + 20 ? "-" : " "), substr($2, 5); end = $4 + $8 }' "$1")
+    if [ "$found" = " $3" ]; then good; else bad "$2 has the bars$found"; fi
+}
+
+check "hours of polls are folded, and leave room for the claim, the cut and the takeover" 0 \
+    report -o dead --case night "$tree/scenarios/faults/dead-connection.fence"
+times_in dead/dead-connection.svg '>claim<' 2
+for words in 'cut w1 - db' 'update (lost)' 'violates done-in-time' '2h11m15s' 'Time is not to scale.'; do
+    holds dead/dead-connection.svg ">$words<"
+done
+polls=$("$fencepost" trace --case night "$tree/scenarios/faults/dead-connection.fence" |
+    awk '/ cuts / { on = 1 } /grants w2/ { on = 0 } on && /jobs refuses w2/ { n++ } END { print n }')
+holds dead/dead-connection.svg ">polls $polls times<"
+holds dead/dead-connection.html "\"count\":$((polls - 1)),\"text\":\"w2 polls\""
+holds_not dead/dead-connection.html '"window":['
+
+check "renewals are folded, and the first shows the system's word" 0 report -o beats --case extended "$systems/sqs.fence"
+holds beats/sqs.svg '>renews 4 times<'
+times_in beats/sqs.svg '>change visibility<' 1
+check "a fault in one round is not folded away" 0 \
+    report -o beat --case extended --only 'at 15s: drop w1 -> orders' "$systems/sqs.fence"
+holds beat/sqs.svg '>change visibility (lost)<'
+
+for case in jumped restarted; do
+    check "Redlock shows two majorities, and r3 loses the key of w1 at its fault" 0 \
+        report -o $case --case $case "$systems/redlock.fence"
+    for server in r1 r2; do bars_of $case/redlock.svg $server h0; done
+    for server in r4 r5; do bars_of $case/redlock.svg $server h1; done
+    times_in $case/redlock.svg '>held by w1<' 3
+    times_in $case/redlock.svg '>held by w2<' 3
+    holds $case/redlock.svg '>SET NX (lost)<'
+    holds_not $case/redlock.svg 4437694103
+    holds_not $case/redlock.html '"text":"4437694103"'
+    holds $case/redlock.html '"about":"redlock, lease 30s"'
+done
+bars_of jumped/redlock.svg r3 'h0-h1'
+bars_of restarted/redlock.svg r3 'h0 fault-h1'
+holds jumped/redlock.html '"from":8000000,"to":3000000000,"text":"w1 holds r3/lock"'
+
+check "SQS receives and deletes" 0 report -o sqs --case slow "$systems/sqs.fence"
+times_in sqs/sqs.svg '>receive<' 2
+times_in sqs/sqs.svg '>delete<' 2
+holds sqs/sqs.svg 'is deleted, by w1<'
+holds sqs/sqs.html '"what":"receive"'
+holds_not sqs/sqs.html '"what":"update"'
+
+"$fencepost" list sqs | sed 's/claim "receive"/claim update "<take>"/; s/complete "delete"/complete read "never"/' >mine.fence
+sed 's/^queue orders/use "mine.fence"\
+&/' "$systems/sqs.fence" >own.fence
+check "the words come from the protocol's file, and stay text" 0 report -o own --case slow own.fence
+times_in own/own.svg '>&lt;take&gt;<' 2
+times_in own/own.svg '>update<' 2
+
+name="the requests of each protocol name its own actions, threads and statements"
+for file in "$tree"/scenarios/protocols/*.fence; do
+    holds "$file" '# Requests: '
+    sed -n '/^# Requests: /,/^\(# Holder\|fencepost\)/p' "$file" | grep '^# Requests\|^#   ' |
+        sed 's/^# Requests://; s/"[^"]*"//g; s/[#,.]//g' | tr -s ' ' '\n' | grep . >words
+    while read -r word; do
+        [ "$word" = beat ] && word='beat\|open'
+        if grep -v '^#' "$file" | grep -qw "$word"; then good; else bad "$file has no $word"; fi
+    done <words
+done
+
+survives() { # FAULT WORDS
+    check "a run that survives shows its fault: $1" 0 report -o one --case cured --only "$1" "$systems/etcd.fence"
+    holds one/etcd.svg ">$2<"
+    holds_not one/etcd.svg 'class="alarm'
+    holds_not one/etcd.html '"about":"custom'
+}
+survives 'before w1 writes db/count: pause w1 for 70s' 'paused for 1m10s'
+survives 'at 3s: crash w1' 'crashed'
+survives 'at 3s: wall etcd jumps +1h' 'clock jumps +1h'
+survives 'at 10s: delay w1 -> etcd by 2s' 'keep-alive delayed 2s'
+survives 'before w1 writes db/count: duplicate w1 -> db after 2s' 'write duplicated'
+survives 'at 3s: cut w1 - etcd for 2s' 'cut w1 - etcd for 2s'
 
 conclude

@@ -7,8 +7,11 @@
   3. A page has at most 400 KB.
   4. No arrow crosses a label. At 1280 x 720 the question is on the screen, and the title and the verdict are not.
      At 400 px the failure is within the screen's width.
+  5. A run page opens on its first case that fails, but for a class on its first. At both widths the first screen has
+     the overview, which names a fault and a failure if the run has them. No words cover others or leave the picture.
 
-Ends with "N pages, N wrong". Where there is no chromium it says that it is skipped. Not for CI: `make pages-test`.
+Ends with "N pages, N wrong". Where there is no chromium it says that it is skipped.
+`make pages-test` gives it the whole library, and overview_test.sh a few pages.
 The browser is spoken to through a pipe (--remote-debugging-pipe): messages of JSON that end in NUL, and no port.
 """
 import json
@@ -39,6 +42,45 @@ COUNT = """(async () => {
   return {drawn: document.documentElement.dataset.drawn, scripts: document.scripts.length, counts};
 })()"""
 
+# What is wrong with the first screen of a run page.
+OVERVIEW = """(() => {
+  const wrong = [];
+  if (!document.getElementById("run")) return wrong;
+  const rect = e => e.getBoundingClientRect();
+  const visible = () => [...document.querySelectorAll(".timeline")].filter(e => rect(e).width);
+  const go = link => {
+    history.replaceState(null, "", link);
+    readLink();
+    scrollTo(0, 0);
+  };
+  for (const link of ["#predict=1", "#projector=1"]) {
+    go(link);
+    if (look.case !== 0) wrong.push(link + " does not open on the first case");
+    if ((look.hide || look.projector) && visible().length) wrong.push(link + " shows the overview");
+  }
+  go("#");
+  if (look.case !== Math.max(0, data.cases.findIndex(isBad))) wrong.push("it opens on case " + current().name);
+  if (visible().length !== 1) return [...wrong, visible().length + " overviews are shown"];
+  const [svg] = visible(), frame = rect(svg), words = [...svg.querySelectorAll("text")];
+  if (Number(svg.parentNode.dataset.case) !== look.case) wrong.push("the overview is of another case");
+  if (frame.bottom > innerHeight || frame.right > innerWidth) wrong.push("the overview is cut off");
+  const faulted = current().marks.length || current().bars.some(b => b.lane < 0 || STATES.has(b.kind)) ||
+    current().events.some(e => ["loses", "delays", "duplicates", "reorders", "restores"].includes(e[2]));
+  if (faulted && !svg.querySelector("text.fault")) wrong.push("the overview names no fault");
+  if (current().verdict === "violates" && !svg.querySelector("text.alarm")) wrong.push("the overview names no failure");
+  words.forEach((text, i) => {
+    const a = rect(text), air = a.height / 5;
+    if (a.left < frame.left || a.right > frame.right || a.bottom > frame.bottom + air)
+      wrong.push("outside: " + text.textContent);
+    for (const other of words.slice(i + 1)) {
+      const b = rect(other);
+      if (a.left < b.right && b.left < a.right && a.top + air < b.bottom && b.top + air < a.bottom)
+        wrong.push(text.textContent + " covers " + other.textContent);
+    }
+  });
+  return wrong;
+})()"""
+
 # What is wrong with the layout of a run page, in its first case that fails. It uses the viewer's own names.
 LAYOUT = """(() => {
   const wrong = [];
@@ -60,6 +102,7 @@ LAYOUT = """(() => {
   if (p.down || !current().asks.length) return wrong;
   askAt(0);
   if (rect(page.quiz).bottom > Math.min(innerHeight, rect(page.figure).top)) wrong.push("the question is not on top");
+  if (rect(page.overview).height) wrong.push("while predicting it shows the overview");
   for (const told of [data.title, "violates"])
     if ((document.title + document.body.innerText).includes(told)) wrong.push("while predicting it shows: " + told);
   setProjector(true);
@@ -175,8 +218,9 @@ def check(browser: Browser, path: str) -> tuple[list[str], int]:
             wrong.append(f"case {name}: {rows} rows for {events_of} events")
     for width in (400, 1280):
         browser.call("Emulation.setDeviceMetricsOverride", width=width, height=720, deviceScaleFactor=1, mobile=False)
-        result = browser.call("Runtime.evaluate", expression=LAYOUT, returnByValue=True)["result"]
-        wrong += [f"at {width} px: {w}" for w in result.get("value", [result.get("description")])]
+        for script in (OVERVIEW, LAYOUT):
+            result = browser.call("Runtime.evaluate", expression=script, returnByValue=True)["result"]
+            wrong += [f"at {width} px: {w}" for w in result.get("value", [result.get("description")])]
     if os.path.getsize(path) > MOST_BYTES:
         wrong.append(f"{os.path.getsize(path)} bytes")
     return wrong, int(found.get("drawn") or 0)

@@ -82,7 +82,7 @@ function buildBelow(root) {
   const file = made(two, "section", { class: "file", "aria-label": "The scenario file" });
   made(file, "h2", {}, "The scenario file");
   page.lines = made(file, "ol", { class: "lines", tabindex: "0" });
-  const keys = made(root, "p", { class: "keys" }, "Click the picture, then press: ");
+  const keys = made(root, "p", { class: "keys" }, "Click the timeline, then press: ");
   for (const [key, text] of KEY_NAMES) {
     made(keys, "kbd", {}, key);
     keys.appendChild(document.createTextNode(" " + text + " \u00a0 "));
