@@ -119,8 +119,8 @@ TEST("hostile titles, names and values change nothing but their own text")
     CHECK_EQ(count(html, "<script"), 2);
     CHECK_EQ(count(html, "</script>"), 2);
     CHECK_EQ(count(html, "<img"), 0);
-    CHECK_EQ(count(html, "</title>"), 1);
-    CHECK_EQ(count(html, "</style>"), 1);
+    CHECK_EQ(count(html, "</title>"), 3); /* the page's, and those of its two pictures */
+    CHECK_EQ(count(html, "</style>"), 2);
     CHECK_EQ(count(html, "<b>"), 0);
     char *data = data_of(&page);
     CHECK_EQ(count(data, "<") + count(data, ">") + count(data, "&") + count(data, "\n"), 0);

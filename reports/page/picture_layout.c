@@ -62,7 +62,8 @@ static bool has_bar(const struct picture *p, const struct span *b)
 
 bool picture_brings_failure(const struct picture *p, const struct flight *f)
 {
-    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n && pin->kind == PIN_FAILURE; pin++) {
+    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n && pin->kind == PIN_FAILURE;
+         pin++) {
         uint32_t record = pin->violation == NULL ? 0 : pin->violation->record;
         if (record != 0 && f->to == pin->lane && (f->b == record || f->b == p->line.h.records[record - 1].cause))
             return true;
@@ -78,11 +79,7 @@ static bool finds_nothing(const struct model_plan *plan, const struct record *r)
 
 static bool is_poll(const struct picture *p, const struct flight *f)
 {
-    for (const struct folded_rounds *s = p->line.rounds; s < p->line.rounds + p->line.n_rounds; s++)
-        if (s->kind == ROUNDS_POLL && s->lane == f->from && s->from <= f->sent && f->sent < s->again && f->a != 0 &&
-            history_record(&p->line.h, f->a)->actor == s->thread)
-            return true;
-    return finds_nothing(p->line.h.plan, history_record(&p->line.h, f->b));
+    return p->line.polls[f->b - 1] || finds_nothing(p->line.h.plan, history_record(&p->line.h, f->b));
 }
 
 bool picture_has_arrow(const struct picture *p, const struct flight *f)
@@ -101,9 +98,10 @@ bool picture_has_arrow(const struct picture *p, const struct flight *f)
 /* A slow service has a request at once, and acts on it late. */
 ns picture_lands(const struct picture *p, const struct flight *f)
 {
-    for (const struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++)
+    ns acts = history_record(&p->line.h, f->b)->at;
+    for (const struct span *b = p->line.bars; acts - f->at >= SHORT_NS && b < p->line.bars + p->line.n_bars; b++)
         if (b->kind == SPAN_SLOW && b->lane == f->to && b->from <= f->at && f->at <= b->to)
-            return history_record(&p->line.h, f->b)->at;
+            return acts;
     return f->at;
 }
 
@@ -215,7 +213,7 @@ static ns end_of_programs(const struct history *h, uint16_t lane)
 /* A program that has ended is no longer mistaken, unless a rule holds just that against it. */
 static void end_mistakes(struct picture *p)
 {
-    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
+    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++)
         if (pin->violation != NULL && pin->violation->invariant == INV_SINGLE_HOLDER)
             return;
     for (struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++) {
@@ -242,7 +240,7 @@ static void find_moments(struct moments *m)
     const struct picture *p = m->p;
     const struct timeline *t = &p->line;
     bool lost = false;
-    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++) {
+    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++) {
         add_moment(m, pin->at, pin->kind != PIN_NOTE)->wordy = pin->kind == PIN_FAULT &&
                                                                picture_is_server(p, pin->lane);
         if (pin->violation != NULL && pin->violation->other != 0)
@@ -251,7 +249,7 @@ static void find_moments(struct moments *m)
     for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
         if (has_bar(p, b))
             add_bar_moments(m, b);
-    for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++) {
+    for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++) {
         if (!picture_has_arrow(p, f))
             continue;
         add_moment(m, f->sent, false);

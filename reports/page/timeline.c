@@ -133,7 +133,7 @@ static bool goes_wrong_at(const struct timeline *t, uint32_t lane)
     for (uint32_t i = 0; i < h->n_records; i++)
         if (history_lane(h, &h->records[i]) == lane && record_is_fault(&h->records[i]))
             return true;
-    for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++)
+    for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
         if ((f->fate != FATE_ARRIVES || f->fault != 0) && (f->from == lane || f->to == lane))
             return true;
     return false;
@@ -168,6 +168,7 @@ void timeline_story(struct timeline *t, const struct run *r, uint32_t least)
         return;
     t->role = arena_alloc(&t->h.arena, t->h.n_lanes + 1);
     t->folded = arena_alloc(&t->h.arena, t->h.n_records + 1);
+    t->polls = arena_alloc(&t->h.arena, t->h.n_records + 1);
     if (!t->h.arena.failed)
         timeline_holders(t);
     if (!t->h.arena.failed) {

@@ -72,6 +72,7 @@ struct timeline {
     /* From timeline_story() on: */
     uint8_t *role;   /* [lane]: enum lane_role */
     uint8_t *folded; /* [record] */
+    uint8_t *polls;  /* [record]: it belongs to a round of polls, folded or the first */
     struct folded_rounds *rounds;
     uint32_t n_rounds;
     bool failed; /* out of memory: it is not whole */

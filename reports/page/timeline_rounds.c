@@ -20,7 +20,7 @@ struct burst {
     uint32_t era;  /* how many faults, and grants to its node, came before it */
     uint32_t next; /* 1 + the next of its thread; 0: none */
     name_id thread;
-    bool busy, renews, loses, folded;
+    bool busy, renews, loses, folded, polls;
 };
 
 struct thread {
@@ -167,6 +167,7 @@ static void fold(struct folding *k, uint32_t first, uint32_t end, const struct s
         if (s->count[i] == 1)
             continue;
         b->folded = seen[i];
+        b->polls = !b->renews && !b->loses;
         seen[i] = true;
         made.from = made.from < 0 ? b->at : made.from;
         made.again = made.again < 0 && b->folded ? b->at : made.again;
@@ -196,7 +197,7 @@ static void drop_what_is_folded(struct timeline *t)
     for (const struct span *b = t->bars; b < t->bars + t->n_bars; b++)
         if (!is_passing(t, b) || !timeline_folds(t, b->first) || !timeline_folds(t, b->last))
             t->bars[bars++] = *b;
-    for (const struct flight *f = t->flights; f < t->flights + t->n_flights; f++)
+    for (const struct flight *f = t->flights; f != NULL && f < t->flights + t->n_flights; f++)
         if (!timeline_folds(t, f->b))
             t->flights[flights++] = *f;
     t->n_bars = bars;
@@ -220,8 +221,11 @@ void timeline_rounds(struct timeline *t, uint32_t least)
         return;
     for (uint32_t i = 0; i < t->h.plan->n_clients; i++)
         fold_thread(&k, k.threads[i].first);
-    for (uint32_t i = 0; i < t->h.n_records; i++)
-        t->folded[i] = k.burst_of[i + 1] != 0 && k.bursts.row[k.burst_of[i + 1] - 1].folded;
+    for (uint32_t i = 0; i < t->h.n_records; i++) {
+        const struct burst *b = k.burst_of[i + 1] == 0 ? NULL : &k.bursts.row[k.burst_of[i + 1] - 1];
+        t->folded[i] = b != NULL && b->folded;
+        t->polls[i] = b != NULL && b->polls;
+    }
     t->rounds = k.rounds.row;
     t->n_rounds = k.rounds.n;
     drop_what_is_folded(t);

@@ -144,7 +144,7 @@ static void each_part(struct picture *p, part_fn each)
         ns from = b->from;
         if (p->bar_y[b - p->line.bars] == 0)
             continue;
-        for (const struct interval *s = b->truth.row; s < b->truth.row + b->truth.n; from = s++->to) {
+        for (const struct interval *s = b->truth.row; s != NULL && s < b->truth.row + b->truth.n; from = s++->to) {
             part(p, b, (struct interval){from, s->from}, true, each);
             part(p, b, *s, false, each);
         }
@@ -338,14 +338,14 @@ static void name_arrow(struct picture *p, const struct flight *f, bool must)
 static void name_arrows(struct picture *p, bool lost)
 {
     uint32_t named = 0;
-    for (const struct flight *f = p->line.flights; f < p->line.flights + p->line.n_flights; f++)
+    for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if ((f->fate != FATE_ARRIVES) == lost && (!lost || named < LOST_NAMED) && has_arrow(p, f))
             name_arrow(p, f, named++ == 0 && lost);
 }
 
 static void put_rounds(struct picture *p, bool words)
 {
-    for (const struct folded_rounds *s = p->line.rounds; s < p->line.rounds + p->line.n_rounds; s++) {
+    for (const struct folded_rounds *s = p->line.rounds; s != NULL && s < p->line.rounds + p->line.n_rounds; s++) {
         int y = p->lane_y[s->lane], x0 = picture_x(p, s->from), x1 = picture_x(p, s->to);
         struct box below = {x0 + 4, y, most(x1, x0 + 130), y + 15, BY_ANY};
         if (!picture_has_rounds(p, s))
@@ -366,7 +366,7 @@ static void put_rounds(struct picture *p, bool words)
 
 static struct text message_word(const struct picture *p, const struct record *fault)
 {
-    for (const struct flight *f = p->line.flights; f < p->line.flights + p->line.n_flights; f++)
+    for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if (f->a == fault->cause && f->what == field_name(fault, FIELD_WHAT))
             return timeline_word(&p->line, f);
     return PHRASE("{what}", p->line.h.plan->sim, fault);
@@ -435,7 +435,7 @@ static void name_pins(struct picture *p, enum pin_kind kind)
 {
     static const char *const kinds[] = {"alarm halo", "fault halo", "halo"};
     uint32_t named = 0;
-    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++) {
+    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++) {
         if (pin->kind != kind || !has_pin(p, pin))
             continue;
         bool must = kind != PIN_NOTE && named++ < PINS_NAMED;
@@ -457,10 +457,10 @@ static void put_shapes(struct picture *p)
     each_part(p, put_part);
     put_rounds(p, false);
     put_stripes(p);
-    for (const struct flight *f = p->line.flights; f < p->line.flights + p->line.n_flights; f++)
+    for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if (has_arrow(p, f))
             put_arrow(p, f);
-    for (const struct pin *pin = p->pins.row; pin < p->pins.row + p->pins.n; pin++)
+    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++)
         if (pin->kind != PIN_NOTE && has_pin(p, pin))
             put_pin(p, pin);
 }
