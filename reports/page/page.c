@@ -114,7 +114,7 @@ static void put_head(struct text *t, const struct page *p)
     html_head(t, scenario_title(p->file->scenario));
     embed(t, embedded_page_css, embedded_page_css_n);
     embed(t, embedded_viewer_css, embedded_viewer_css_n);
-    text_add(t, "</style>\n</head>\n<body>\n<div id=\"app\"></div>\n<div id=\"static\">\n");
+    text_add(t, "</style>\n</head>\n<body>\n<main>\n<div id=\"app\"></div>\n<div id=\"static\">\n");
 }
 
 static const char *or_nothing(const char *s) { return s == NULL ? "" : s; }
@@ -195,7 +195,7 @@ void page_end(struct page *p, struct text *out)
     put_static(out, p);
     if (p->why != NULL)
         SAY(out, "[<div id=\"why\" class=\"spoils\">\n{}</div>\n]", p->why);
-    text_add(out, "<script type=\"application/json\" id=\"run\">");
+    text_add(out, "</main>\n<script type=\"application/json\" id=\"run\">");
     data(&json, p);
     html_json(out, &json);
     text_add(out, "</script>\n<script>\n");

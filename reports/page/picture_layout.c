@@ -55,8 +55,10 @@ const char *picture_lane_name(const struct picture *p, uint32_t lane)
 
 static bool has_bar(const struct picture *p, const struct span *b)
 {
-    if (b->kind == SPAN_MARK || b->kind == SPAN_ACTS || b->kind == SPAN_WAITS || is_hidden(p, b->lane))
+    if (b->kind == SPAN_MARK || b->kind == SPAN_ACTS || is_hidden(p, b->lane))
         return false;
+    if (b->kind == SPAN_WAITS)
+        return b->to - b->from >= NS_PER_S;
     return b->kind != SPAN_VALUE || b->first != 0 || b->last != 0;
 }
 

@@ -27,7 +27,7 @@ static const char styles[] =
     ".timeline .rule{stroke-width:1;opacity:.25}.timeline .rounds{stroke-width:5;stroke-dasharray:0 "
     "9;stroke-linecap:round}\n"
     ".timeline .bar{fill:currentColor;fill-opacity:.18;stroke:currentColor;stroke-width:1.3}\n"
-    ".timeline .dashed{fill:none;stroke-dasharray:4 3}\n"
+    ".timeline .dashed{fill:none;stroke-dasharray:4 3}.timeline .faint{fill:none;stroke-opacity:.4}\n"
     ".timeline .soft{color:#56616c}.timeline .alarm{color:#b3134f;font-weight:700}\n"
     ".timeline .fault{color:#6d3d9c;font-weight:700}\n"
     ".timeline .h0{color:#1f6fb2}.timeline .h1{color:#b06a00}.timeline .h2{color:#0b7d74}.timeline .h3{color:#6a7300}\n"
@@ -156,7 +156,7 @@ static void each_part(struct picture *p, part_fn each)
 static void put_part(struct picture *p, const struct span *b, struct box at, bool wrong)
 {
     const char *colour = bar_is_fault(b) ? "fault" : b->kind >= SPAN_WORKS ? "soft" : hue(p, b->who);
-    shape(p, "rect", wrong || b->lapsed ? "bar dashed" : "bar", colour);
+    shape(p, "rect", wrong || b->lapsed ? "bar dashed" : b->kind == SPAN_WAITS ? "bar faint" : "bar", colour);
     picture_put(p->t, " x=\"%\" y=\"%\" width=\"%\" height=\"%\" rx=\"4\"/>\n",
                 (int[]){at.left, at.top, at.right - at.left, BAR});
     picture_take(p, at);
@@ -209,6 +209,8 @@ static struct text bar_words(const struct picture *p, const struct span *b, bool
     const char *who = b->who == NONE16 ? "" : picture_lane_name(p, b->who);
     if (wrong || (b->lapsed && brevity > 0))
         return PHRASE("{}", wrong ? mistaken[brevity] : brevity == 1 ? "lease is over" : "over");
+    if (b->kind == SPAN_WAITS)
+        return PHRASE("waits[? {}]", brevity == 0 && b->last != 0, time_words(p, b->to - b->from));
     if (p->line.role[b->lane] == SHOWN_AS_SERVER)
         return PHRASE("[?held by ]{}", brevity == 0, who);
     if (brevity > 0)

@@ -111,6 +111,10 @@ for file in "$tree"/scenarios/protocols/*.fence; do
     done <words
 done
 
+check "a takeover of two hours says how long it took" 1 \
+    report -o long --case calm --only 'at 3s: cut w1 - postgres' "$systems/advisory.fence"
+for words in 'cut w1 - postgres' 'waits 2h11m14s' 'Time is not to scale.'; do holds long/advisory.svg ">$words<"; done
+
 survives() { # FAULT WORDS
     check "a run that survives shows its fault: $1" 0 report -o one --case cured --only "$1" "$systems/etcd.fence"
     holds one/etcd.svg ">$2<"

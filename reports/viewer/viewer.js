@@ -103,6 +103,7 @@ function buildPage() {
   page.about = made(page.root, "p", { class: "about-case" });
   page.quiz = made(page.root, "section", { class: "quiz", "aria-label": "Predict, then look", hidden: "" });
   buildFigure(page.root, KEYS);
+  fill(page.scroll, null, { tabindex: "0", role: "group", "aria-label": "The timeline" });
   page.link = made(page.scrub, "a", { class: "link", href: "#" }, "Link");
   page.link.setAttribute("aria-label", "Link to this moment");
   button(page.scrub, { class: "projector-only" }, "Leave (Esc)", () => setProjector(false));

@@ -56,7 +56,7 @@ const STEP_KEYS = {
 /** @param {KeyboardEvent & {target: any}} ev */
 function onKey(ev) {
   if (ev.ctrlKey || ev.metaKey || ev.altKey) return;
-  const tag = ev.target.tagName, act = page.keys[ev.key.length === 1 ? ev.key.toLowerCase() : ev.key];
+  const tag = ev.target === page.scroll ? "FIGURE" : ev.target.tagName, act = page.keys[ev.key.length === 1 ? ev.key.toLowerCase() : ev.key];
   if (!act || tag === "SELECT" || ((ev.key === " " || ev.key === "Enter") && tag !== "FIGURE")) return;
   if (tag === "INPUT" && ev.key.length > 1 && ev.key !== "ArrowLeft" && ev.key !== "ArrowRight") return;
   ev.preventDefault();

@@ -81,7 +81,7 @@ function saidLine(list, s, go) {
   made(li, "strong", {}, (SIGN[s.role] || "\u2717") + " " + s.invariant);
   made(li, "span", { class: "kind" }, s.role === "unexpected" ? "not expected" : "");
   named(li, s.text);
-  if (s.event >= 0) button(li, { class: "link", "aria-label": "Go to " + seconds(s.at) }, "show", () => go(s.event));
+  if (s.event >= 0) button(li, { class: "link", "aria-label": "show " + seconds(s.at) }, "show", () => go(s.event));
 }
 
 function fillSaid(e, run, gate, go) {
