@@ -79,7 +79,7 @@ static const struct instr *step_behind(const struct history *h, const struct rec
     return NULL;
 }
 
-/* The three actions of a lock share one line, so the trace has to tell. An attempt that fails gives back what it got. */
+/* The actions of a lock share one line, so the trace has to tell. An attempt that fails gives back what it got. */
 static const char *lock_action(const struct history *h, const struct record *sent)
 {
     bool failed = false;

@@ -217,7 +217,7 @@ void timeline_rounds(struct timeline *t, uint32_t least)
         return;
     find_what_matters(&k);
     find_bursts(&k);
-    if (arena->failed)
+    if (arena->failed || k.bursts.row == NULL)
         return;
     for (uint32_t i = 0; i < t->h.plan->n_clients; i++)
         fold_thread(&k, k.threads[i].first);

@@ -345,7 +345,9 @@ struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t or
     for (const struct protocol *p = s->protocols; p != NULL && colon != NULL; p = p->next) {
         const struct source *src = p->src;
         const char *file = place + strlen("in ");
-        uint32_t number = (uint32_t)strtoul(colon + 1, NULL, 10);
+        uint32_t number = 0;
+        for (const char *digit = colon + 1; *digit >= '0' && *digit <= '9'; digit++)
+            number = number * 10 + (uint32_t)(*digit - '0');
         if (file + strlen(p->file) == colon && strncmp(file, p->file, strlen(p->file)) == 0 &&
             src->lines.row[p->line].number <= number &&
             (p->end == src->lines.n || number < src->lines.row[p->end].number))
