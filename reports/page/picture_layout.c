@@ -316,7 +316,7 @@ static void lay_time(struct picture *p)
     struct moments m = {.p = p};
     int span = p->right - p->left, total = 0;
     bool fails = p->pins.n > 0 && p->pins.row[0].kind == PIN_FAILURE;
-    int room = span - (fails && span > 3 * FAILURE_WORDS ? FAILURE_WORDS : span / 8);
+    int room = span - (!fails ? span / 8 : span > 3 * FAILURE_WORDS ? FAILURE_WORDS : span / 6);
     find_moments(&m);
     if (p->line.h.arena.failed)
         return;

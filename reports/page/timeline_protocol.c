@@ -130,7 +130,7 @@ struct text timeline_word(const struct timeline *t, const struct flight *f)
     }
     const struct instr *k = sent == NULL ? NULL : step_behind(h, sent);
     struct protocol_place at = place_of(t, k);
-    if (at.protocol == NULL || !protocol_entry(at.protocol, "Requests", items))
+    if (k == NULL || at.protocol == NULL || !protocol_entry(at.protocol, "Requests", items))
         return PHRASE("{}", what);
     const char *action = sent->verb == V_BEATS ? "" : k->flags & STEP_IN_SECTION ? lock_action(h, sent) : at.part;
     if (!add_request(&word, items, action, what))

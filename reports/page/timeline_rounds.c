@@ -118,7 +118,7 @@ static void find_bursts(struct folding *k)
         if (r->verb == V_ACQUIRES && history_lane(h, r) != NONE16)
             k->grants[history_lane(h, r)]++;
         k->burst_of[number] = burst_for(k, r);
-        if (k->burst_of[number] != 0)
+        if (k->burst_of[number] != 0 && k->bursts.row != NULL)
             add_to_burst(&k->bursts.row[k->burst_of[number] - 1], r, k->matters[number]);
     }
 }
