@@ -29,7 +29,7 @@ packed() { # ID FILE
 styles() {
     echo "<meta http-equiv=\"Content-Security-Policy\" content=\"$policy\">"
     echo '<link rel="icon" href="data:,"><style>'
-    cat reports/page/page.css reports/viewer/viewer.css "$here"/*.css
+    cat reports/page/page.css reports/viewer/viewer.css reports/check/check.css "$here"/*.css
     echo '</style>'
 }
 

@@ -55,9 +55,24 @@ const controls = {
     setTimeout(controls.sample, 200, controls.sampling.signal);
   },
 
-  /** @param {AbortSignal} signal @returns {Promise<void>} */
+  /** The table comes before the searches of the strips. @param {AbortSignal} signal @returns {Promise<void>} */
   async sample(signal) {
-    for (const slider of controls.sliders.values()) await slider.strip.sample(signal);
+    const strips = [...controls.sliders.values()].map(slider => slider.strip);
+    for (const strip of strips) await strip.play(signal);
+    await faultTable.done;
+    if (lesson.isAsking()) return;
+    for (const strip of strips) await strip.search(signal);
+  },
+
+  /** A strip is not true for a new text, unless only its own slider has moved. @returns {void} */
+  dropStrips() {
+    controls.sampling.abort();
+    for (const slider of controls.sliders.values()) if (!slider.writing) slider.strip.cover();
+  },
+
+  /** @returns {void} */
+  start() {
+    app.onText(controls.dropStrips);
   },
 
   /** @returns {void} */

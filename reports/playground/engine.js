@@ -34,6 +34,19 @@
  * @typedef {{end: string, schedules: number, without_end?: number, calm?: string, finding?: Finding}} Searched
  * This is what `fuzz --json` prints.
  */
+/** @typedef {{cell: string, caseName: string, own: boolean, faults: string[]}} CellRun  own: the run has the file's own faults */
+/** @typedef {{html: string, runs: CellRun[], percent: number}} CheckedTable  as far as it is known */
+/**
+ * @typedef {CheckedTable & {result: "safe" | "harm" | "undecided", headline: string, choice: string, legend: string, problem?: string}} CheckAnswer
+ * With a problem it has nothing else. For one case it has no table and no legend.
+ */
+/** @typedef {{key: string, cells: string[]}} KeptCells  what the last check has worked out; only entry_check.c reads it */
+
+/** @param {string} complaint  of the command line @returns {string} as one sentence, without the file's name and the advice */
+function shortComplaint(complaint) {
+  const words = complaint.replace(/^scenario\.fence:(\d+:\d+:)? /, "").split(/; |\. `|\n/)[0];
+  return words[0].toUpperCase() + words.slice(1) + ".";
+}
 
 /** @param {TextPlace} place  in bytes; column 0 means the whole line @param {string[]} lines @returns {TextPlace} */
 function placeInCharacters({ line, column, length }, lines) {
@@ -56,8 +69,8 @@ function paramWithText(param, lines) {
 }
 
 const engine = {
-  /** Typing never waits for an explanation or a search. */
-  threads: { play: new EngineThread(10), aside: new EngineThread(10), search: new EngineThread(60) },
+  /** Typing never waits for an explanation, a search or a check. */
+  threads: { play: new EngineThread(10), aside: new EngineThread(10), search: new EngineThread(60), check: new EngineThread(600) },
 
   /**
    * @param {string} text
@@ -119,6 +132,37 @@ const engine = {
       },
     }).then(JSON.parse, error => (control.signal.aborted ? { end: "interrupted", schedules } : Promise.reject(error)));
     return { done, stop: () => control.abort() };
+  },
+
+  /**
+   * @param {string} text
+   * @param {string} caseName  only this case, and only whether there is harm; "" for the whole table
+   * @param {KeptCells} kept  saves work if only faults or comments have changed. It is brought up to date
+   * @param {AbortSignal} [signal]
+   * @param {(table: CheckedTable) => void} [onCell]
+   * @returns {Promise<CheckAnswer>}
+   */
+  async check(text, caseName, kept, signal, onCell) {
+    const words = [...(caseName ? ["harm", caseName] : ["table"]), ...kept.cells];
+    const answer = JSON.parse(await engine.threads.check.run(words, text, {
+      signal,
+      /** @param {string} line */
+      onProgress(line) {
+        if (!line || signal?.aborted) return;
+        const told = JSON.parse(line);
+        Object.assign(kept, { key: told.key, cells: [...new Set([...(told.key === kept.key ? kept.cells : []), ...told.kept])] });
+        onCell?.(told);
+      },
+    }));
+    return answer.problem ? { ...answer, problem: shortComplaint(answer.problem) } : answer;
+  },
+
+  /**
+   * @param {string} text @param {string} caseName @param {string[]} faults  take the place of the text's own
+   * @returns {Promise<{forAll: string, forCase: string}>} the text with them in all cases, and in this case alone
+   */
+  async withFaults(text, caseName, faults) {
+    return JSON.parse(await engine.threads.play.run(["faults", caseName, ...faults], text));
   },
 
   /** @returns {Promise<LanguageWord[]>} */

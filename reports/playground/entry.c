@@ -2,15 +2,19 @@
  *
  * entry.c - what the page calls in the WebAssembly build. wasi.js is the other side.
  *
- * A request is a command line and a scenario. The page has three commands of its own, which print JSON:
+ * A request is a command line and a scenario. The page has some commands of its own, which print JSON:
  *
  *     play [NAME VALUE]...            all cases, with these values for params
  *     verdicts CASE NAME VALUE...     one case, for each value of one param
+ *     table CELL...                   the table of `check`; entry_check.c says what a CELL is
+ *     harm CASE CELL...               whether `check` finds harm in one case
+ *     faults CASE LINE...             the text with other faults
  *     words                           the table of words
  *
  * They keep no state, so one instance can serve many requests. Any other command goes to the program's main().
  */
-#include "reports/cli/front.h"
+#include "reports/playground/entry.h"
+
 #include "reports/page/page.h"
 #include "reports/text/json.h"
 #include "reports/verdict/verdict.h"
@@ -25,7 +29,7 @@
 int fencepost_main(int argc, char **argv);
 int playground_answer(char *request, size_t size, uint32_t argc);
 
-static struct used_file refuse_file(const char *scenario_file, const char *name)
+struct used_file refuse_file(const char *scenario_file, const char *name)
 {
     (void)scenario_file;
     (void)name;
@@ -199,6 +203,12 @@ int playground_answer(char *request, size_t size, uint32_t argc)
         for (uint32_t i = 4; i < argc; i++)
             try_value(&t, file, argv[2], (struct setting){argv[3], argv[i]});
         text_char(&t, ']');
+    } else if (strcmp(argv[1], "table") == 0) {
+        answer_check(&t, file, NULL, argv + 2, argc - 2);
+    } else if (strcmp(argv[1], "harm") == 0 && argc > 2) {
+        answer_check(&t, file, argv[2], argv + 3, argc - 3);
+    } else if (strcmp(argv[1], "faults") == 0 && argc > 2) {
+        answer_faults(&t, file, argv[2], argv + 3, argc - 3);
     } else if (strcmp(argv[1], "words") == 0) {
         list_words(&t);
     } else {

@@ -26,6 +26,8 @@ class AmountSlider {
     this.written = NaN;
     /** True during one drag or one visit by keyboard, which is one undo step. */
     this.moving = false;
+    /** True while this slider changes the text. */
+    this.writing = false;
     this.element = made(null, "div", { class: "slider" });
     const head = made(this.element, "p", {}), name = made(head, "label", { for: id });
     made(name, "b", {}, amount.param ? `What if ${amount.param} changes? ` : `How ${size[kind] || "long a " + kind} does it survive? `);
@@ -61,7 +63,9 @@ class AmountSlider {
   /** @returns {void} */
   move() {
     const value = this.values[this.input.value], label = "move " + (this.amount.param || "a slider");
+    this.writing = true;
     if (controls.edit(rewrite.set(app.text, this.amount, value), label, this.moving)) this.written = value;
+    this.writing = false;
     this.moving = true;
     this.input.focus({ preventScroll: true }); /* a finger does not give the focus */
     this.showValue();

@@ -4,7 +4,7 @@
  */
 
 /** The other commands expect a new process: for example, they read standard input only once. */
-const STATELESS_COMMANDS = ["play", "verdicts", "words"];
+const STATELESS_COMMANDS = ["play", "verdicts", "table", "harm", "faults", "words"];
 
 /** @type {WasiProgram | null} */
 let idleProgram = null;
