@@ -159,7 +159,7 @@ const engine = {
 
   /**
    * @param {string} text @param {string} caseName @param {string[]} faults  take the place of the text's own
-   * @returns {Promise<{forAll: string, forCase: string}>} the text with them in all cases, and in this case alone
+   * @returns {Promise<string[]>} the text with them: in all cases, in this case, and without the other cases
    */
   async withFaults(text, caseName, faults) {
     return JSON.parse(await engine.threads.play.run(["faults", caseName, ...faults], text));

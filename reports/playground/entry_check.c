@@ -54,13 +54,29 @@ static struct scenario *parse(struct text *t, const struct outcome_file *f)
     return s;
 }
 
+/* It leaves out every name that nothing uses. Empty: no file can say it. */
+static struct text case_alone(const struct outcome_file *f, struct text *whole, const char *case_name)
+{
+    struct diags diags = {0};
+    const char *source = text_c(whole);
+    struct scenario *s = scenario_parse_loosely(source, strlen(source), f->path, NULL, 0, refuse_file, &diags);
+    int32_t i = s == NULL ? -1 : scenario_case_find(s, case_name);
+    size_t n;
+    char *text = i < 0 ? NULL : scenario_print_found(s, (uint32_t)i, &(struct finding){.claim = "holds"}, &n);
+    struct text t = PHRASE("[{}]", text);
+    free(text);
+    scenario_free(s);
+    return t;
+}
+
 void answer_faults(struct text *t, struct outcome_file f, const char *case_name, char **lines, uint32_t n_lines)
 {
     struct scenario *s = parse(t, &f);
+    if (s == NULL)
+        return;
     f.scenario = s;
-    if (s != NULL)
-        JSON_OBJECT(t, "forAll", with_faults(&f, NULL, lines, n_lines), "forCase",
-                    with_faults(&f, case_name, lines, n_lines));
+    struct text for_case = with_faults(&f, case_name, lines, n_lines), alone = case_alone(&f, &for_case, case_name);
+    JSON_ARRAY(t, with_faults(&f, NULL, lines, n_lines), for_case, alone);
     scenario_free(s);
 }
 

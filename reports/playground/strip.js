@@ -30,7 +30,7 @@ function verdictRanges(verdicts, values) {
 function rangeSentence({ kind, reason, from, to, count }) {
   const where = `${count > 1 ? `from ${from} to` : "at"} ${to}`;
   if (kind === "violates") return `This run violates ${reason} ${where}.`;
-  if (kind === "error") return `It cannot run ${where}.`;
+  if (kind === "error") return `It cannot run ${where}. ${reason}`.trim();
   if (kind === "unknown") return `It is not known yet whether it is safe ${where}.`;
   const [, verdict, why] = /^([A-Z ]+): (.*)/s.exec(reason);
   return kind === "safe" ? `It is safe ${where}: ${why}` : `This run holds ${where}, but it is ${verdict.toLowerCase()}: ${why}`;
@@ -77,10 +77,11 @@ class VerdictStrip {
   async play(signal) {
     const { text, caseName, param, values } = this.question;
     while (this.played < values.length && !signal.aborted) {
-      const runs = await engine.verdicts(text, caseName, param, values.slice(this.played, this.played + 10)).catch(() => null);
-      if (signal.aborted || !runs) return; /* the search has these runs too */
-      for (const { verdict, rule } of runs)
-        this.verdicts[this.played++] = { kind: verdict === "holds" ? "unknown" : verdict, reason: rule };
+      const found = await engine.verdicts(text, caseName, param, values.slice(this.played, this.played + 10)).then(
+        runs => runs.map(({ verdict, rule }) => ({ kind: verdict === "holds" ? "unknown" : verdict, reason: verdict === "violates" ? rule : "" })),
+        error => values.slice(this.played).map(() => ({ kind: "error", reason: error.message })));
+      if (signal.aborted) return;
+      for (const verdict of found) this.verdicts[this.played++] = /** @type {ValueVerdict} */ (verdict);
       this.draw(this.verdicts);
     }
   }

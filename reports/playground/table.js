@@ -65,12 +65,6 @@ const faultTable = {
     });
   },
 
-  /** @param {string} why */
-  giveUp(why) {
-    faultTable.tell("none", "There is no table.", why);
-    faultTable.redraw(removeAll);
-  },
-
   /** @param {AbortSignal} signal @returns {Promise<void>} */
   async fill(signal) {
     const { text } = faultTable;
@@ -81,8 +75,8 @@ const faultTable = {
         faultTable.tell("waiting", `Checking\u2026 ${checked.percent}%`);
       });
       if (signal.aborted) return;
-      if (answer.problem) return faultTable.giveUp(answer.problem);
-      faultTable.draw(answer);
+      faultTable.draw(answer.problem ? { html: "", runs: [], percent: 0 } : answer);
+      if (answer.problem) return faultTable.tell("none", "There is no table.", answer.problem);
       byId("check-legend").innerHTML = answer.legend;
       faultTable.tell("full", answer.headline, answer.choice);
     } catch (error) {
@@ -92,8 +86,8 @@ const faultTable = {
 
   /** @returns {void} */
   update() {
-    if (app.old) return faultTable.giveUp("The text does not run.");
     if (faultTable.text === app.text || lesson.isAsking()) return;
+    if (app.old) return faultTable.tell("none", "Nothing is checked.", "The text does not run.");
     faultTable.text = app.text;
     faultTable.work = new AbortController();
     faultTable.done = faultTable.fill(faultTable.work.signal);
@@ -104,12 +98,11 @@ const faultTable = {
    * @param {string} text @param {CellRun} run @returns {Promise<string>}
    */
   async textWith(text, { caseName, faults }) {
-    const { forAll, forCase } = await engine.withFaults(text, caseName, faults);
-    const played = await engine.play(forAll);
-    if (played.page && played.cases.every(each => each.verdict !== "error" || each.name === caseName)) return forAll;
-    const error = (await engine.play(forCase)).problems.find(each => each.severity === "error");
-    if (error) throw new Error(`with its faults, line ${error.line} has an error: ${error.message}.`);
-    return forCase;
+    for (const changed of await engine.withFaults(text, caseName, faults)) {
+      const { page, cases } = await engine.play(changed);
+      if (page && cases.every(each => each.verdict !== "error" || each.name === caseName)) return changed;
+    }
+    throw new Error("the text has an error with its faults. Save it, and use `fencepost check`.");
   },
 
   /** @param {CellRun} run @returns {Promise<void>} */
@@ -131,8 +124,15 @@ const faultTable = {
     }
   },
 
+  /** The timeline gets the table's room. @returns {void} */
+  toggle() {
+    byId("check").hidden = !byId("check").hidden;
+    byId("toggle-table").textContent = byId("check").hidden ? "Show the table" : "Hide the table";
+  },
+
   /** @returns {void} */
   start() {
+    byId("toggle-table").onclick = faultTable.toggle;
     app.onText(faultTable.forget);
     app.onResult(faultTable.update);
   },

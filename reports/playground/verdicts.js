@@ -108,7 +108,7 @@ const verdicts = {
         "\u201cStart from\u201d has real systems and lessons.";
     if (/^(at|before|after) /m.test(app.text))
       return "It still holds. Pause worker-1 before it writes, and let it wake only after worker-2 has written.";
-    return "This lock holds, so try to break it: click the thick blue line where worker-1 works, and pause it.";
+    return "This run holds, so try to break it: click the thick blue line where worker-1 works, and pause it.";
   },
 
   /** An explanation takes many runs, so only one is made at a time, and only if it is in view. @returns {Promise<void>} */

@@ -3,7 +3,7 @@
 import re
 
 from editor_test import start_from
-from tab import leader_without_fault
+from tab import full_strip, leader_without_fault
 
 CALM = leader_without_fault()
 PAUSE = "before w1 writes ledger: pause w1 for "
@@ -103,9 +103,9 @@ def test_a_strip_shows_where_the_verdict_changes_and_its_slider_gets_there(tab):
     for line in (PAUSE, PAUSE + "gc\nparam gc = "):
         text = CALM + line + "12s\n"
         tab.show(text)
-        tab.wait("document.querySelector('.ranges span')")
-        said = tab.text(".slider")
-        assert "It holds from 1s to 10s. It violates no-stale-write from 11s to 1m." in said, said
+        said = full_strip(tab)
+        assert "This run holds from 1s to 10s, but it is not safe" in said, said
+        assert "This run violates no-stale-write from 11s to 1m." in said, said
         tab.js("document.querySelector('.slider input').focus()")
         press(tab, "Home", "ArrowRight")
         assert outcome(tab, text) == (line.splitlines()[-1] + "2s", "holds")

@@ -4,6 +4,7 @@
 
 A play is the whole of engine.play(): all cases of a file, their pictures' data, and the way to the worker and back.
 The search is the first of a fresh page, from the click until the explanation is shown.
+The table is that of the first screen, from the start of loading until its last cell.
 """
 import statistics
 import sys
@@ -11,7 +12,7 @@ import sys
 sys.dont_write_bytecode = True
 from tab import CHROMIUM, ROOT, leader_without_fault, opened  # noqa: E402
 
-PLAY_TARGET_MS, SEARCH_TARGET_MS = 5, 2000
+PLAY_TARGET_MS, SEARCH_TARGET_MS, TABLE_TARGET_MS = 5, 2000, 3000
 
 
 def milliseconds(tab, call, text=""):
@@ -24,6 +25,9 @@ def main(page):
         return "there is no chromium here (make deps-ci)"
     paths = sorted({line.split()[1] for line in (ROOT / "scenarios/golden.digests").read_text("utf-8").splitlines()})
     with opened(page) as tab:
+        table = tab.js("faultTable.done.then(() => performance.now())")
+        assert tab.text("#check-headline").startswith("NOT SAFE"), tab.text("#check")
+        print(f"table: {table:.0f} ms (target: {TABLE_TARGET_MS} ms)")
         tab.show(leader_without_fault(), "checked")
         search = milliseconds(tab, "findBreak()")
         assert tab.text("#search-faults"), tab.text("#search")
@@ -33,7 +37,7 @@ def main(page):
             median, slowest = statistics.median(times.values()), max(times, key=times.get)
             print(f"{name} of {len(paths)} files: median {median:.1f} ms (target: {PLAY_TARGET_MS} ms); "
                   f"slowest {times[slowest]:.0f} ms, {slowest}")
-    return 0 if median < PLAY_TARGET_MS and search < SEARCH_TARGET_MS else 1
+    return 0 if median < PLAY_TARGET_MS and search < SEARCH_TARGET_MS and table < TABLE_TARGET_MS else 1
 
 
 if __name__ == "__main__":

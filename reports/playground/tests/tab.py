@@ -98,3 +98,9 @@ def opened(path, program=None):
 def leader_without_fault():
     text = (ROOT / "scenarios/seeds/f1-paused-leader.fence").read_text("utf-8")
     return text.replace("before w1 writes ledger: pause w1 for 12s\n", "")
+
+
+def full_strip(tab):
+    """The words of the first slider, once all its values are known."""
+    tab.wait("document.querySelector('.ranges span') && !document.querySelector('.ranges .unknown')")
+    return tab.text(".slider")
