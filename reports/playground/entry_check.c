@@ -196,7 +196,7 @@ static void add_table(struct text *t, const struct checked *k)
             add_run(t, k, n / ROWS, n % ROWS);
     }
     text_char(t, ']');
-    checked_table_html(&html, k, TABLE_WHOLE, NULL);
+    checked_table_html(&html, k, NULL);
     JSON_FIELDS(t, "html", html, "percent", 100 * known / (k->n * ROWS));
 }
 
