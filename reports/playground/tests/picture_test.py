@@ -132,11 +132,12 @@ def test_a_switch_changes_the_line_of_its_case(tab):
 
 
 def test_a_switch_writes_what_the_language_of_the_text_needs(tab):
-    body = "lock l redis-nx\nstore s\nnode w\nw:\n  acquire l\n  write s 1\n  release l\n"
+    body = "\nstore s\nnode w\nw:\n  acquire l\n  write s 1\n  release l\n"
     for language, name, was_on, clause in [(2, "store-token", False, "with"), (2, "durable-grant", False, "with"),
                                            (2, "release-token", True, "without"), (1, "store-token", True, "without"),
                                            (1, "durable-grant", True, "without")]:
-        text, switch = f"fencepost {language}\n{body}", f"byId('switch-{name}')"
+        lock = "central ttl 10s" if name == "store-token" else "redis-nx"  # which gives no tokens
+        text, switch = f"fencepost {language}\nlock l {lock}{body}", f"byId('switch-{name}')"
         tab.show(text)
         assert tab.js(switch + ".checked") == was_on, name
         for checked, line in [(not was_on, f"case today {clause} {name}"), (was_on, "case today")]:
