@@ -20,7 +20,7 @@ const picture = {
     buildFigure(root, { ...STEP_KEYS, Enter: faultMenu.openAtPlayhead, Escape: picture.showWhole });
     page.figure.setAttribute("aria-label", "The timeline. Arrow keys step through the events. Enter adds a fault there.");
     /* The picture shares the screen with the text and the controls, so it is tighter than in a report. */
-    Object.assign(page, { wideFrom: 500, fitFrom: 0.2, downFactor: 0.75 });
+    Object.assign(page, { wideFrom: 500, downFactor: 0.75 });
     Object.assign(page, { onClick: faultMenu.openAtClick, onDrawn: faultEnds.draw, onMoment: picture.onMoment });
     page.wholeButton = button(page.scrub, {}, "Whole run", picture.showWhole);
     const tools = made(null, "div", { class: "picture-tools" });
@@ -56,6 +56,8 @@ const picture = {
 
   /** @returns {void} */
   draw() {
+    /* Beside the table of faults the picture is narrow. It is squeezed more there, so that it still shows the whole run. */
+    page.fitFrom = page.figure.clientWidth >= page.wideFrom && page.figure.clientWidth < 750 ? 0.22 : 0.36;
     if (page.figure.clientWidth && !faultEnds.dragging) redraw();
   },
 

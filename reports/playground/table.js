@@ -31,11 +31,12 @@ const faultTable = {
 
   /** Keeps the focus and the scroll position. @param {(table: HTMLElement) => void} change */
   redraw(change) {
-    const table = byId("check-table"), active = document.activeElement, left = table.firstElementChild?.scrollLeft;
+    const table = byId("check-table"), active = document.activeElement;
+    const { scrollLeft, scrollTop } = table.firstElementChild ?? table;
     if (active !== byId("check")) faultTable.focused = table.contains(active) ? active.closest("td")?.dataset.cell ?? "" : "";
     const hadFocus = active === byId("check") || table.contains(active);
     change(table);
-    table.firstElementChild?.scrollTo(left ?? 0, 0);
+    table.firstElementChild?.scrollTo(scrollLeft, scrollTop);
     const next = /** @type {HTMLElement} */ (table.querySelector(`[data-cell="${faultTable.focused}"] button`));
     if (hadFocus) (next ?? byId("check")).focus({ preventScroll: true });
   },
