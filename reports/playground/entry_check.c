@@ -120,13 +120,22 @@ static struct text packed_cell(const struct checked *k, uint32_t i, enum row row
     return t;
 }
 
-static void unpack_cell(struct check_cell *cell, char *numbers)
+/* Reads a blank and the digits behind it. */
+static uint32_t take_number(const char **at)
+{
+    uint32_t n = 0;
+    for (*at += **at == ' '; **at >= '0' && **at <= '9'; ++*at)
+        n = n * 10 + (uint32_t)(**at - '0');
+    return n;
+}
+
+static void unpack_cell(struct check_cell *cell, const char *numbers)
 {
     memset(cell, 0, sizeof *cell);
     while (*numbers == ' ') {
-        size_t at = strtoul(numbers + 1, &numbers, 10);
+        uint32_t at = take_number(&numbers);
         ASSERT(at < sizeof *cell);
-        ((unsigned char *)cell)[at] = (unsigned char)strtoul(numbers, &numbers, 10);
+        ((unsigned char *)cell)[at] = (unsigned char)take_number(&numbers);
     }
 }
 

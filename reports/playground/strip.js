@@ -46,8 +46,8 @@ class VerdictStrip {
     this.verdicts = [];
     /** @type {KeptCells} */
     this.kept = { key: "", cells: [] };
-    /** The text with the value of this index. @type {(index: number) => string} */
-    this.textAt = () => "";
+    /** The text with the value of this index. */
+    this.textAt = /** @type {(index: number) => string} */ (() => "");
     this.present = 0;
     this.played = 0;
     this.searchedMs = 0;

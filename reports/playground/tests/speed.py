@@ -10,7 +10,7 @@ import statistics
 import sys
 
 sys.dont_write_bytecode = True
-from tab import CHROMIUM, ROOT, leader_without_fault, opened  # noqa: E402
+from tab import CHROMIUM, ROOT, full_strip, leader_without_fault, opened  # noqa: E402
 
 PLAY_TARGET_MS, SEARCH_TARGET_MS, TABLE_TARGET_MS = 5, 2000, 3000
 
@@ -32,6 +32,7 @@ def main(page):
         search = milliseconds(tab, "findBreak()")
         assert tab.text("#search-faults"), tab.text("#search")
         print(f"search: {search:.0f} ms (target: {SEARCH_TARGET_MS} ms)")
+        full_strip(tab)  # after that, no search runs in the background
         for name in ("first play", "second play"):
             times = {path: milliseconds(tab, "engine.play(text)", (ROOT / path).read_text("utf-8")) for path in paths}
             median, slowest = statistics.median(times.values()), max(times, key=times.get)
