@@ -30,6 +30,7 @@ struct page {
     const struct outcome_file *file;
     const char *name;                /* the file, as it is called on the page */
     const char *index;               /* link to the list of scenarios, "": none */
+    const char *index_words;         /* if that link leads elsewhere; NULL: it does not */
     uint32_t added;                  /* cases, so far */
     uint32_t most;                   /* events of one case */
     const struct decision *decision; /* NULL: not asked */

@@ -125,7 +125,7 @@ void covered_test(struct text *t, const char *path)
 {
     for (const char *s = path; *s != '\0'; s++) {
         bool good = (*s >= 'a' && *s <= 'z') || (*s >= 'A' && *s <= 'Z') || (*s >= '0' && *s <= '9');
-        text_char(t, good ? *s : '_');
+        text_bytes(t, good ? s : "_", 1);
     }
 }
 

@@ -23,7 +23,8 @@ const NEUTRAL_TITLE = "What happens next?";
 function fillHead(e, data) {
   const kicker = made(e, "div", { class: "kicker" }, "Fencepost");
   named(made(kicker, "span", { class: "spoils wide-only" }, " \u00b7 "), data.file, { class: "mono" });
-  if (data.index) made(made(kicker, "span", {}, " \u00b7 "), "a", { href: data.index }, "all scenarios");
+  const words = data.indexWords || "all scenarios";
+  if (data.index) made(made(kicker, "span", {}, " \u00b7 "), "a", { href: data.index }, words);
   const title = made(e, "h1", { dir: "auto" });
   made(title, "span", { class: "spoils" }, data.title);
   made(title, "span", { class: "predicting-only" }, NEUTRAL_TITLE);
