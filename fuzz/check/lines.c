@@ -21,11 +21,25 @@ static void line_set_put(struct line_set *s, uint32_t line, bool in)
         s->bits[line / 64] = in ? s->bits[line / 64] | bit : s->bits[line / 64] & ~bit;
 }
 
+/* A protocol's own code has the line that declares its lock or queue, and that line is no step. */
+static struct line_set steps_of(const struct model_plan *p)
+{
+    struct line_set steps = {0};
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->code[i].op != OP_END)
+            line_set_put(&steps, p->code[i].line, true);
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->code[i].origin != 0 && p->code[i].step_end == 0)
+            line_set_put(&steps, p->code[i].line, false);
+    return steps;
+}
+
 static void note_ran(const struct model_plan *p, struct line_set *ran)
 {
+    const struct line_set steps = steps_of(p);
     for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->ran[i] && p->code[i].op != OP_END)
-            line_set_put(ran, p->code[i].line, true);
+        if (p->ran[i] && p->code[i].op != OP_END && p->code[i].line < LINES_MAX)
+            line_set_put(ran, p->code[i].line, line_set_has(&steps, p->code[i].line));
 }
 
 /* The quick look at each line comes first, so that a line which is slow to sweep cannot take the others' work. */
@@ -131,9 +145,9 @@ bool design_lines(const struct design *d, struct line_facts *out)
     static struct diags diags;
     struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
     memset(out, 0, LINES_MAX * sizeof *out);
-    for (uint32_t i = 0; c != NULL && i < c->model.n_code; i++) {
-        uint32_t line = c->model.code[i].line;
-        if (c->model.code[i].op == OP_END || line == 0 || line >= LINES_MAX)
+    const struct line_set steps = c == NULL ? (struct line_set){0} : steps_of(&c->model);
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
+        if (!line_set_has(&steps, line))
             continue;
         out[line].is_step = true;
         for (uint32_t row = 0; row < ROWS; row++) {

@@ -804,10 +804,10 @@ uint64_t query_at_line(struct sim *s, uint32_t line)
     uint64_t processes = 0;
     for (uint16_t client = 0; client < m->p->n_clients; client++) {
         uint32_t process = m->p->sim->threads[client_thread(m, client)].process;
-        if (process >= 64 || principal(m, client) != client || m->clients[client].stage == STAGE_ENDED)
-            continue;
-        const struct instr *k = in_section(m, client) ? section_caller(m, client) : client_instr(m, client);
-        processes |= (uint64_t)(k->line == line) << process;
+        bool program = principal(m, client) == client && m->clients[client].stage != STAGE_ENDED;
+        bool there = (program || in_section(m, client)) && client_instr(m, client)->line == line;
+        there |= program && in_section(m, client) && section_caller(m, client)->line == line;
+        processes |= process < 64 ? (uint64_t)there << process : 0;
     }
     return processes;
 }

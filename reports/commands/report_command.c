@@ -127,7 +127,7 @@ static int write_page(struct report *p, const struct loaded *l, const char *name
 {
     struct text up = {0}, t = {0};
     report_link(&up, name, "index.html");
-    int status = report_page(&t, l, p->o, judged, decision, (struct see_also){text_c(&up), NULL});
+    int status = report_page(&t, l, p->o, judged, decision, text_c(&up), false);
     text_done(&t, &up);
     if (status == STATUS_GOOD)
         status = front_write(p->o->output, name, &t);

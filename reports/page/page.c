@@ -123,8 +123,8 @@ static void put_title(struct text *t, const struct page *p)
 {
     const struct scenario *s = p->file->scenario;
     int32_t gate = scenario_decided_by(s);
-    SAY(t, "<header>\n<p>[<a href=\"{:link}\">[{}|All scenarios]</a>: ]{:html}</p>\n", p->index, p->index_words,
-        p->name);
+    SAY(t, "<header>\n<p>[<a href=\"{:link}\">[?The table of faults|All scenarios]</a>: ]{:html}</p>\n", p->index,
+        p->of_table, p->name);
     SAY(t, "<h1>{:html}</h1>\n", scenario_title(s));
     SAY(t, "[<p class=\"lesson\">{:html}</p>\n][<p>Source: {:html}</p>\n]", scenario_lesson(s), scenario_source(s));
     if (gate >= 0)
@@ -180,8 +180,8 @@ static void data(struct text *t, const struct page *p)
     int32_t gate = scenario_decided_by(s);
     html_visible(&name, p->name, strlen(p->name));
     JSON_BEGIN(t, "v", 2, "file", name, "index", p->index, "title", scenario_title(s));
-    if (p->index_words != NULL)
-        JSON_FIELDS(t, "indexWords", p->index_words);
+    if (p->of_table)
+        text_key_bool(t, "ofTable", true);
     JSON_FIELDS(t, "source", or_nothing(scenario_source(s)), "lesson", or_nothing(scenario_lesson(s)));
     JSON_FIELDS(t, "decidedBy", gate < 0 ? "" : scenario_gate_name(s, (uint32_t)gate));
     put_lines(t, p);

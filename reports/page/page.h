@@ -28,11 +28,11 @@
 /* A page being built. Each case is added when it has been played, and may be freed then. */
 struct page {
     const struct outcome_file *file;
-    const char *name;                /* the file, as it is called on the page */
-    const char *index;               /* link to the list of scenarios, "": none */
-    const char *index_words;         /* if that link leads elsewhere; NULL: it does not */
-    uint32_t added;                  /* cases, so far */
-    uint32_t most;                   /* events of one case */
+    const char *name;  /* the file, as it is called on the page */
+    const char *index; /* link to the list of scenarios, "": none */
+    bool of_table;     /* a cell's run: the link leads to its table, and what the case predicts does not apply */
+    uint32_t added;    /* cases, so far */
+    uint32_t most;     /* events of one case */
     const struct decision *decision; /* NULL: not asked */
     const struct text *why;          /* borrowed: the explanations of its cases, as explain.h's; NULL: none */
     struct text summary, sections, data;

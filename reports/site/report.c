@@ -85,7 +85,7 @@ static int explain(const struct loaded *l, const struct options *o, uint32_t i, 
 
 /* Draws, with fewer events each time, until the page is small enough. */
 int report_page(struct text *out, const struct loaded *l, const struct options *o, const struct judged *judged,
-                const struct decision *decision, struct see_also back)
+                const struct decision *decision, const char *back, bool of_table)
 {
     struct text why = {0};
     int status = STATUS_GOOD;
@@ -97,8 +97,8 @@ int report_page(struct text *out, const struct loaded *l, const struct options *
         page_begin(&page, &l->file, most);
         page.decision = decision;
         page.why = &why;
-        page.index = back.link;
-        page.index_words = back.words;
+        page.index = back;
+        page.of_table = of_table;
         status = draw(l, judged, &page);
         size_t bytes = page_bytes(&page);
         bool good = bytes <= PAGE_BYTES || most == WINDOW_LEAST;

@@ -66,7 +66,8 @@ static void add_line(struct text *t, const struct design *d, uint32_t number, co
     html_bytes(t, line, without_comment(line, n));
     text_add(t, "</code></td><td>");
     if (kind == CELL_HARM)
-        SAY(t, "{} {} here does harm", cell_looks[kind].sign, nouns_of(f->harmful));
+        SAY(t, "{} {} here does harm[; undecided for {}]", cell_looks[kind].sign, nouns_of(f->harmful),
+            nouns_of(f->open));
     else if (kind == CELL_UNDECIDED)
         SAY(t, "{} undecided for {}", cell_looks[kind].sign, nouns_of(f->open));
     else if (kind == CELL_SAFE)

@@ -121,7 +121,7 @@ static int write_run(struct design_page *p, uint32_t i, enum row row, const stru
     l.file.n = x.text != NULL ? x.length : l.file.n;
     if (x.r != NULL) {
         judged_add(&judged, x.r, row == ROW_OWN_FAULTS ? cell->own_case : d->case_index);
-        status = report_page(&t, &l, &o, &judged, NULL, (struct see_also){text_c(&p->back), "the table of faults"});
+        status = report_page(&t, &l, &o, &judged, NULL, text_c(&p->back), true);
     }
     t.failed |= name.failed;
     if (x.r != NULL && status == STATUS_GOOD) {

@@ -80,6 +80,30 @@ check "a page that cannot be written" 3 check deposit.fence -o blocked
 says_not 'Its page'
 nothing_half
 
+cat >own.fence <<'END'
+fencepost 2
+table t
+  row r owner none until 0s
+lock l custom
+  to acquire:
+    update t/r set owner me until now + 10s where owner = none or until < now
+    hold for 10s
+  to release:
+    update t/r set owner none where owner = me
+store db = 0
+node a b
+a, b:
+  acquire l
+  read db as n
+  write db n + 10
+  release l
+may pause a b up to 20s
+END
+check "the steps of a file's own lock are marked too" 1 check own.fence -o one
+line_is today 6 harm
+line_is today 9 safe
+line_is today 13 harm
+
 mkdir -p class/ada class/bob class/cy 'class/<i>dee' class/eve class/fay
 grep -v '^case compared' deposit.fence >class/ada/lock.fence
 sed 's/$/\r/' class/ada/lock.fence >class/bob/lock.fence

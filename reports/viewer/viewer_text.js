@@ -23,7 +23,7 @@ const NEUTRAL_TITLE = "What happens next?";
 function fillHead(e, data) {
   const kicker = made(e, "div", { class: "kicker" }, "Fencepost");
   named(made(kicker, "span", { class: "spoils wide-only" }, " \u00b7 "), data.file, { class: "mono" });
-  const words = data.indexWords || "all scenarios";
+  const words = data.ofTable ? "the table of faults" : "all scenarios";
   if (data.index) made(made(kicker, "span", {}, " \u00b7 "), "a", { href: data.index }, words);
   const title = made(e, "h1", { dir: "auto" });
   made(title, "span", { class: "spoils" }, data.title);
@@ -60,7 +60,7 @@ function fillVerdict(e, run, hide) {
   removeAll(e);
   if (hide) return;
   made(e, "span", { class: "badge " + (isBad(run) ? "bad" : "ok") }, verdictText(run));
-  if (!run.asExpected) made(e, "span", { class: "badge unexpected" }, "not as expected");
+  if (!run.asExpected && !data.ofTable) made(e, "span", { class: "badge unexpected" }, "not as expected");
 }
 
 /** @param {any} run @returns {string} */
@@ -80,7 +80,7 @@ const SIGN = { warning: "!", then: "\u2717 and then" };
 function saidLine(list, s, go) {
   const li = made(list, "li", { class: s.role === "warning" ? "warning" : "broken" });
   made(li, "strong", {}, (SIGN[s.role] || "\u2717") + " " + s.invariant);
-  made(li, "span", { class: "kind" }, s.role === "unexpected" ? "not expected" : "");
+  made(li, "span", { class: "kind" }, s.role === "unexpected" && !data.ofTable ? "not expected" : "");
   named(li, s.text);
   if (s.event >= 0) button(li, { class: "link", "aria-label": "show " + seconds(s.at) }, "show", () => go(s.event));
 }
