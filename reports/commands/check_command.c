@@ -68,6 +68,8 @@ static int answer(struct checked *k)
 {
     const struct options *o = k->o;
     struct showing showing = {0};
+    for (uint32_t i = 0; i < k->n; i++)
+        k->how[i].lines = o->output != NULL;
     k->progress = show_rows;
     k->context = &showing;
     checked_work_out(k, o->vary == NULL);
@@ -98,11 +100,9 @@ static int check_one(const struct options *o)
     if (status != STATUS_GOOD)
         return status;
     struct checked *k = checked_new(&l, o);
-    if (k != NULL)
-        k->how->lines = o->output != NULL;
     interrupt_listen();
     status = k == NULL ? front_no_memory() : checked_choose(k, ALL_CASES);
-    if (status == STATUS_GOOD)
+    if (k != NULL && status == STATUS_GOOD)
         status = answer(k);
     checked_free(k);
     front_unload(&l);
