@@ -164,7 +164,8 @@ static void find_lengths(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
     struct lengths next = {0};
-    w->work = w->work < w->share ? w->work : w->share;
+    uint64_t most = w->d->share > 2 ? w->share / 2 : w->share; /* the verdicts of a large table come first */
+    w->work = w->work < most ? w->work : most;
     for (;;) {
         ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
         next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);

@@ -67,7 +67,8 @@ static void start(struct pool *pool, struct design *d, enum row row)
 /* A design in which a share of the work found no harm may be safe. That is worth all of the work. */
 static void give_all_work(struct design *d)
 {
-    if (d->share == 1 || (SINGLE_ROWS & ~d->known) || has_harm(d, SINGLE_ROWS))
+    const uint32_t rows = SINGLE_ROWS | BIT(ROW_OWN_FAULTS);
+    if (d->share == 1 || (rows & ~d->known) || has_harm(d, rows))
         return;
     d->share = 1;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)

@@ -11,8 +11,6 @@
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
 
-#define FEW_DESIGNS 2 /* so many get all of the work; more have to share it */
-
 static bool goes_on(void *context)
 {
     struct checked *k = context;
@@ -210,8 +208,9 @@ static uint32_t worst_design(const struct checked *k)
 
 void checked_work_out(struct checked *k, bool with_fix)
 {
+    uint32_t share = k->n <= 2 ? 1 : k->n <= 4 ? 2 : k->n - 1; /* so a large table takes about as long as a small one */
     for (uint32_t i = 0; i < k->n; i++)
-        k->design[i].share = k->haste * ((k->n + FEW_DESIGNS - 1) / FEW_DESIGNS);
+        k->design[i].share = k->haste * share;
     check_table(k->design, k->n);
     k->shown = worst_design(k);
     k->sought_fix = with_fix;
