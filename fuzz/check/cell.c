@@ -164,8 +164,7 @@ static void find_lengths(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
     struct lengths next = {0};
-    uint64_t most = w->d->share > 2 ? w->share / 2 : w->share; /* the verdicts of a large table come first */
-    w->work = w->work < most ? w->work : most;
+    w->work = w->work < w->details ? w->work : w->details;
     for (;;) {
         ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
         next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
@@ -329,7 +328,8 @@ void cell_work_out(struct design *d, enum row row)
         own_faults(d);
     } else if (problem == SPACE_OK) {
         uint64_t share = d->o->work / d->share;
-        *w = (struct sweeping){.d = d, .sp = sp, .cell = cell, .share = share, .work = share};
+        *w = (struct sweeping){.d = d, .sp = sp, .cell = cell, .work = d->hopeful ? d->o->work : share};
+        w->details = d->share > 2 ? share / 2 : share; /* the verdicts of a large table come first */
         work_out(w, row);
         space_free(sp);
     } else {

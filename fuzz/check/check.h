@@ -111,7 +111,8 @@ struct design {
     uint32_t case_index;
     uint64_t cases; /* a bit for each case that has this design */
     bool quick;     /* only harm counts, and not its lengths */
-    uint32_t share; /* its cells get only this part of the work, unless they find no harm with that */
+    uint32_t share; /* its cells get only this part of the work, */
+    bool hopeful;   /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
     uint32_t known; /* a bit for each row */
     struct check_cell cell[ROWS];
 };

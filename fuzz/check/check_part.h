@@ -28,7 +28,8 @@ struct sweeping {
     struct check_cell *cell;
     uint64_t offers[OFFERS_MAX / 64]; /* of the row */
     uint64_t harms, lesser;
-    uint64_t share, work; /* of work: for a cell of this design, and what is left */
+    uint64_t work;    /* that is left */
+    uint64_t details; /* work for the lengths, and as much for the lines */
     struct explored x;
 };
 

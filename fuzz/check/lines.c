@@ -47,7 +47,7 @@ static void find_harmful(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
     uint32_t left = 0;
-    w->work = w->share;
+    w->work = w->details;
     for (uint32_t line = 1; line < LINES_MAX; line++) {
         bool harmful = line_set_has(&cell->open, line) && w->work > 0 && glance(w, line);
         line_set_put(&cell->harmful, line, harmful);

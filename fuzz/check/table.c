@@ -64,13 +64,13 @@ static void start(struct pool *pool, struct design *d, enum row row)
     d->known |= BIT(row);
 }
 
-/* A design in which a share of the work found no harm may be safe. That is worth all of the work. */
+/* If a share of the work found no harm, the cells that it left open are searched again. */
 static void give_all_work(struct design *d)
 {
     const uint32_t rows = SINGLE_ROWS | BIT(ROW_OWN_FAULTS);
-    if (d->share == 1 || (rows & ~d->known) || has_harm(d, rows))
+    if (d->share == 1 || d->hopeful || (rows & ~d->known) || has_harm(d, rows))
         return;
-    d->share = 1;
+    d->hopeful = true;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].why == OPEN_BY_WORK) {
             d->cell[row].why = OPEN_BY_STOP;
