@@ -130,8 +130,7 @@ static void drop_needless_timing(struct sweeping *w)
     }
 }
 
-/* The window of the finding's fault, which gets a round length from it. most 0: it has no length. */
-static struct lengths window_of(struct sweeping *w)
+struct lengths window_of(struct sweeping *w)
 {
     struct schedule *s = &w->x.schedule;
     struct size_window found = {1, 0, false};

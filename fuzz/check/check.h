@@ -89,6 +89,7 @@ struct check_cell {
     uint64_t samples;              /* that gave a verdict */
     ns takeover;                   /* NS_NEVER: never. 0: no other worker was asking by then */
     bool takeover_open;            /* it is longer: the run ended first */
+    char latest[CELL_LINE_BYTES];  /* a fault that breaks the same rule at the last such line; "": none is known */
     struct line_set ran;           /* in some schedule */
     struct line_set harmful, open; /* a fault at this line does harm; it is not known whether one does */
 };

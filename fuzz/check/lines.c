@@ -42,17 +42,33 @@ static void note_ran(const struct model_plan *p, struct line_set *ran)
             line_set_put(ran, p->code[i].line, line_set_has(&steps, p->code[i].line));
 }
 
+/* A fault right before the harmful step tells the plainest story. w->x has the finding. */
+static void keep_latest(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell, late = {0};
+    w->cell = &late;
+    (void)window_of(w);
+    take_lines(w, &w->x.schedule);
+    w->cell = cell;
+    if (late.n_lines == 1 && strcmp(culprit_name(w->sp, w->x.culprit), cell->rule) == 0)
+        memcpy(cell->latest, late.line[0], sizeof cell->latest);
+}
+
 /* The quick look at each line comes first, so that a line which is slow to sweep cannot take the others' work. */
 static void find_harmful(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
-    uint32_t left = 0;
+    struct explored latest = {.found = false};
+    uint32_t left = 0, latest_line = 0;
     w->work = w->details;
     for (uint32_t line = 1; line < LINES_MAX; line++) {
         bool harmful = line_set_has(&cell->open, line) && w->work > 0 && glance(w, line);
         line_set_put(&cell->harmful, line, harmful);
-        if (harmful)
+        if (harmful) {
             line_set_put(&cell->open, line, false);
+            latest = w->x;
+            latest_line = line;
+        }
         left += line_set_has(&cell->open, line);
     }
     for (uint32_t line = LINES_MAX - 1; line > 0 && left > 0 && w->work > left; line--) {
@@ -62,7 +78,14 @@ static void find_harmful(struct sweeping *w)
         line_set_put(&cell->harmful, line, w->x.found);
         line_set_put(&cell->open, line, !w->x.found && w->x.end != EXPLORE_COMPLETE);
         left--;
+        if (w->x.found && line > latest_line) {
+            latest = w->x;
+            latest_line = line;
+        }
     }
+    w->x = latest;
+    if (latest.found)
+        keep_latest(w);
 }
 
 /* --- an example of a fault that does no harm ------------------------------------------------------------------- */

@@ -139,8 +139,8 @@ struct text cell_words(const struct design *d, enum row row)
     const struct check_cell *cell = &d->cell[row];
     switch (cell->kind) {
     case CELL_ABSENT: return PHRASE("cannot happen");
-    case CELL_SKIPPED: return PHRASE("[?one is enough|needs no fault to break]", row == ROW_SEVERAL);
-    case CELL_SAFE: return row == ROW_SEVERAL ? cell_text(d, row) : PHRASE("survives");
+    case CELL_SKIPPED: return PHRASE("[?one fault is enough|needs no fault to break]", row == ROW_SEVERAL);
+    case CELL_SAFE: return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("survives");
     case CELL_TWO_HOLDERS: return PHRASE("two holders, data safe");
     case CELL_HARM:
         return harm_text(PHRASE("[{}|breaks {:shown}]", words_of(cell)->harm, (const char *)cell->rule), cell);
@@ -253,7 +253,7 @@ struct text checked_headline(const struct checked *k)
     const struct design *d = &k->design[k->shown];
     enum row row = design_worst_row(d);
     const struct check_cell *cell = &d->cell[row];
-    struct text where = PHRASE("[?in {:shown}, ]", k->n > 1, &k->name[k->shown]), t = {0};
+    struct text where = PHRASE("[?in the design '{:shown}', ]", k->n > 1, &k->name[k->shown]), t = {0};
     bool partly = false;
     for (uint32_t i = 0; i < k->n; i++)
         partly |= leaves_out(&k->design[i]);
@@ -296,7 +296,7 @@ struct text checked_choice(const struct checked *k)
 {
     struct text names = {0};
     uint32_t n = 0, open = 0, named = 0;
-    bool partly = false;
+    bool partly = false, two = false;
     for (uint32_t i = 0; i < k->n; i++) {
         n += design_worst_single(&k->design[i]) < CELL_UNDECIDED;
         open += design_worst_single(&k->design[i]) == CELL_UNDECIDED;
@@ -305,14 +305,15 @@ struct text checked_choice(const struct checked *k)
         return PHRASE("[?No design [?is known to survive|survives] every single fault.]", n == 0 && k->n > 1, open > 0);
     for (uint32_t i = 0; i < k->n; i++)
         if (design_worst_single(&k->design[i]) < CELL_UNDECIDED) {
-            SAY(&names, "[?[? and |, ]]{:shown}", named > 0, named + 1 == n, &k->name[i]);
+            SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, &k->name[i]);
             partly |= leaves_out(&k->design[i]);
+            two |= design_worst_single(&k->design[i]) == CELL_TWO_HOLDERS;
             named++;
         }
     return PHRASE(
-        "Only the [?design|designs] {} [?[?is|are] known to survive|[?survives|survive]] every single fault[? "
-        "that was tried].",
-        n == 1, names, open > 0, n == 1, n == 1, partly);
+        "Only {} [?[?is|are] known to survive|[?survives|survive]] every single fault[? that was tried][?: two can "
+        "hold the lock, but no data suffers].",
+        names, open > 0, n == 1, n == 1, partly, two);
 }
 
 struct text fix_outcome(const struct checked *k)

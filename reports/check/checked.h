@@ -20,7 +20,8 @@ struct checked {
     struct design design[DESIGNS_MAX];
     struct text name[DESIGNS_MAX]; /* of each column */
     bool predicts_failure[DESIGNS_MAX];
-    uint32_t shown; /* the design that the first line and the fix are about */
+    uint32_t with[DESIGNS_MAX]; /* the safeguards that its case asks for */
+    uint32_t shown;             /* the design that the first line and the fix are about */
     bool sought_fix;
     struct found_fix fix;  /* of that one */
     const char *wrote_fix; /* the file of --fix; NULL: none was written */

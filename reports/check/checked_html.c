@@ -47,19 +47,20 @@ static void add_part(struct text *t, const char *class, ns from, ns to, ns whole
         width % 10);
 }
 
-/* Only lengths that were searched to the end are drawn as safe. */
+/* Only lengths that were searched to the end are drawn as harmless. */
 static void add_strip(struct text *t, const struct check_cell *cell, enum finding_kind kind, ns whole)
 {
-    bool window = kind == CELL_HARM && cell->all.most > 0 && whole > 0;
+    struct lengths lengths = kind == CELL_HARM ? cell->all : cell->window;
+    bool window = (kind == CELL_HARM || kind == CELL_TWO_HOLDERS) && lengths.most > 0 && whole > 0;
     SAY(t, "<span class=\"strip {}\">", cell_looks[window ? CELL_SAFE : kind].class);
-    if (window) {
-        add_part(t, "open", 0, cell->least_proved ? 0 : cell->all.least, whole);
-        add_part(t, "open", cell->all.most, cell->most_proved ? 0 : cell->bound, whole);
+    if (window && kind == CELL_HARM) {
+        add_part(t, "open", 0, cell->least_proved ? 0 : lengths.least, whole);
+        add_part(t, "open", lengths.most, cell->most_proved ? 0 : cell->bound, whole);
     }
     if (cell->bound > 0)
         add_part(t, "none", cell->bound, whole, whole);
     if (window)
-        add_part(t, "harm", cell->all.least, cell->all.most, whole);
+        add_part(t, cell_looks[kind].class, lengths.least, lengths.most, whole);
     text_add(t, "</span>");
 }
 
@@ -173,9 +174,8 @@ void checked_legend_html(struct text *t, const struct checked *k)
         untried |= (uint32_t)(k->design[n / ROW_OWN_FAULTS].cell[row].kind == CELL_NOT_TRIED && !was_tried(k, row))
                    << row;
     }
-    text_add(t,
-             "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Its red part reaches from the shortest "
-             "to the longest that does harm. Hatched lengths are undecided, or were not tried.</li>\n");
+    text_add(t, "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
+                "longest that does harm. Amber is where two holders were seen. Hatched is not known.</li>\n");
     SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
     checked_notes(t, k, checked_items_html);
     text_add(t, "</ul>\n");

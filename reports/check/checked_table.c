@@ -71,6 +71,7 @@ static int open_design(struct checked *k, const struct check_options *how, const
         return front_complain_diags(k->l, k->l->file.path, &diags);
     k->predicts_failure[k->n - 1] = compiled->violates && k->o->vary == NULL;
     d->hopeful = !compiled->violates && compiled->n_mays > 0; /* as a cure is written */
+    k->with[k->n - 1] = compiled->asked_for;
     k->has_lock |= compiled->model.n_locks > 0;
     compiled_free(compiled);
     return STATUS_GOOD;

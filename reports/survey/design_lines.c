@@ -85,7 +85,7 @@ static void add_others(struct text *t, const struct design *d, uint32_t shown)
         rows |= (uint32_t)(d->cell[row].kind == CELL_HARM) << row;
     SAY(t, "[?<p>It breaks with no fault at all, so no line is to blame for one.</p>\n]",
         d->cell[ROW_NONE].kind == CELL_HARM);
-    SAY(t, "[<p>These do harm too, but are marked at no line: {:html}.</p>\n]", rows_text(rows & ~shown));
+    SAY(t, "[<p>These do harm too, at no particular line: {:html}.</p>\n]", rows_text(rows & ~shown));
 }
 
 /* It shows the design's steps, each program with its first line. Lines of other cases are left out. */
@@ -97,7 +97,8 @@ void design_lines_html(struct text *t, const struct checked *k, uint32_t design)
     const char *head = NULL;
     uint32_t shown = 0, head_number = 0;
     size_t n = 0, head_n = 0;
-    text_add(t, "<div class=\"steps\">\n<h3>Where one fault breaks it</h3>\n<table><tbody>\n");
+    SAY(t, "<div class=\"steps\">\n<h3>[?Where one fault breaks it|Its lines]</h3>\n<table><tbody>\n",
+        design_worst_single(d) == CELL_HARM);
     for (uint32_t number = 1; facts != NULL && number < LINES_MAX; number++) {
         const char *line = problem_source_line(file->source, file->n, number, &n);
         if (line == NULL)

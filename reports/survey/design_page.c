@@ -12,8 +12,10 @@
 #include "reports/survey/survey.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
+#include "reports/verdict/reason.h"
 
 #define PICTURE_WIDTH 600
+#define NO_RUN (-1) /* in place of a status */
 
 struct design_page {
     const struct checked *k;
@@ -45,52 +47,73 @@ static bool all_struck(const struct run *r)
     return all;
 }
 
-/* Whether these faults strike the design, and lead to what its own cell says. */
-static bool shows_the_same(const struct design *d, const struct check_cell *own, const struct check_cell *other)
+/* The cell with the fault that is best to show. */
+static struct check_cell shown_fault(const struct check_cell *cell)
 {
-    struct cell_run x;
-    design_replay(d, other, &x);
-    bool harmless = x.r != NULL && x.r->verdict != VERDICT_ERROR && x.harm == NONE32 && !x.always_false && !x.fails;
-    bool same = harmless && (x.lesser != NONE32) == (own->kind == CELL_TWO_HOLDERS) && all_struck(x.r);
-    cell_run_free(&x);
-    return same;
+    struct check_cell shown = *cell;
+    if (cell->latest[0] != '\0') {
+        shown.n_lines = 1;
+        memcpy(shown.line[0], cell->latest, sizeof cell->latest);
+    }
+    return shown;
 }
 
-/* Whose faults a cell shows. A design that survives gets the very fault that breaks another, if it can. */
-static const struct check_cell *cell_to_play(const struct checked *k, const struct design *d, enum row row)
+/* What these faults do to a design that its table calls harmless. CELL_ABSENT: they do not fit it. */
+static enum finding_kind outcome_of(const struct design *d, const struct check_cell *faults)
+{
+    struct cell_run x;
+    design_replay(d, faults, &x);
+    bool harmless = x.r != NULL && x.r->verdict != VERDICT_ERROR && x.harm == NONE32 && !x.always_false && !x.fails;
+    enum finding_kind kind = !harmless || !all_struck(x.r) ? CELL_ABSENT
+                             : x.lesser != NONE32          ? CELL_TWO_HOLDERS
+                                                           : CELL_SAFE;
+    cell_run_free(&x);
+    return kind;
+}
+
+/* A design that survives gets the very fault that breaks another, if it can. NULL: it cannot. */
+static const struct design *borrow(const struct checked *k, const struct design *d, enum row row, bool same_outcome,
+                                   struct check_cell *faults)
 {
     const struct check_cell *cell = &d->cell[row];
     bool survives = row < ROW_OWN_FAULTS && (cell->kind == CELL_SAFE || cell->kind == CELL_TWO_HOLDERS);
-    for (uint32_t i = 0; survives && i < k->n; i++) {
-        const struct check_cell *other = &k->design[i].cell[row];
-        if (other->kind == CELL_HARM && other->window.least <= cell->bound && shows_the_same(d, cell, other))
+    for (const struct design *other = k->design; survives && other < k->design + k->n; other++) {
+        if (other->cell[row].kind != CELL_HARM || other->cell[row].all.least > cell->bound)
+            continue;
+        *faults = shown_fault(&other->cell[row]);
+        enum finding_kind kind = outcome_of(d, faults);
+        if (same_outcome ? kind == cell->kind : kind != CELL_ABSENT)
             return other;
     }
-    bool has_run = cell->n_lines > 0 || row == ROW_NONE || row == ROW_OWN_FAULTS;
-    return has_run && cell->kind >= CELL_TAKEOVER && cell->kind != CELL_UNDECIDED ? cell : NULL;
+    return NULL;
 }
 
-/* The run that is drawn on the page: the worst, or else the first fault that breaks another design. */
+/* The run that is drawn on the page: the worst, or else that of the fault that breaks another design. */
 static enum row pictured_row(const struct checked *k, const struct design *d)
 {
-    enum finding_kind worst = design_worst(d);
-    return design_worst_row(worst == CELL_HARM || worst == CELL_TWO_HOLDERS ? d : &k->design[k->shown]);
+    enum row others = design_worst_row(&k->design[k->shown]);
+    return design_worst(d) != CELL_HARM && d->cell[others].kind >= CELL_SAFE ? others : design_worst_row(d);
 }
 
-static void draw(struct design_page *p, uint32_t i, enum row row, const struct check_cell *cell, const struct run *r)
+/* It frees `heading`. */
+static void draw(struct text *t, struct text heading, const struct check_cell *faults, const struct cell_run *x,
+                 const struct outcome_file *file, const char *link)
 {
-    const struct design *d = &p->k->design[i];
-    struct text *t = &p->picture[i];
-    SAY(t, "<figure>\n<h3>{:html}: {:html}</h3>\n", row == ROW_NONE ? "no fault" : row_words[row].title,
-        cell_words(d, row));
-    for (uint32_t line = 0; line < cell->n_lines; line++)
-        SAY(t, "<p><code>{:html}</code></p>\n", (const char *)cell->line[line]);
-    timeline_svg(t, r, PICTURE_WIDTH);
-    timeline_svg(t, r, SVG_NARROW);
+    SAY(t, "<figure>\n<h3>{:html}</h3>\n", heading);
+    for (uint32_t line = 0; line < faults->n_lines; line++)
+        SAY(t, "<p><code>{:html}</code></p>\n", (const char *)faults->line[line]);
+    timeline_svg(t, x->r, PICTURE_WIDTH);
+    timeline_svg(t, x->r, SVG_NARROW);
     text_add(t, "<figcaption>");
-    timeline_caption(t, r);
-    SAY(t, " <a href=\"{:link}/{}\">Step through it</a></figcaption>\n</figure>\n", p->links.folder,
-        cell_run_name(i, row));
+    if (x->r->verdict == VERDICT_HOLDS && !x->always_false) {
+        struct reason reason;
+        reason_make(&reason, file, x->r);
+        SAY(t, "No rule is broken.[ The design {:html}.]", &reason.sentence);
+        reason_done(t, &reason);
+    } else {
+        timeline_caption(t, x->r);
+    }
+    SAY(t, " <a href=\"{:link}\">Step through it</a></figcaption>\n</figure>\n", link);
 }
 
 /* The command line that plays the cell, for the commands that its page shows. */
@@ -106,37 +129,72 @@ static struct options options_of(const struct checked *k, const struct design *d
     return o;
 }
 
-static int write_run(struct design_page *p, uint32_t i, enum row row, const struct check_cell *cell)
+/* Writes the run of these faults. With a heading, it becomes the design's picture too. It frees both texts. */
+static int write_run(struct design_page *p, uint32_t i, const struct check_cell *faults, struct text name,
+                     struct text heading)
 {
     const struct design *d = &p->k->design[i];
-    const struct options o = options_of(p->k, d, cell);
+    const struct options o = options_of(p->k, d, faults);
     struct loaded l = *p->k->l;
     struct judged judged = {0};
     struct cell_run x;
-    struct text t = {0}, name = PHRASE("{}/{}", &p->folder, cell_run_name(i, row));
-    int status = STATUS_GOOD;
-    design_replay(d, cell, &x);
+    struct text t = {0}, path = PHRASE("{}/{}", &p->folder, &name), link = PHRASE("{}/{}", p->links.folder, name);
+    design_replay(d, faults, &x);
     l.file.scenario = l.scenario = x.scenario != NULL ? x.scenario : (struct scenario *)d->written;
     l.file.source = l.bytes = x.text != NULL ? x.text : l.bytes;
     l.file.n = x.text != NULL ? x.length : l.file.n;
-    if (x.r != NULL) {
-        judged_add(&judged, x.r, row == ROW_OWN_FAULTS ? cell->own_case : d->case_index);
+    int status = x.r == NULL ? NO_RUN : path.failed || link.failed ? front_no_memory() : STATUS_GOOD;
+    if (status == STATUS_GOOD) {
+        judged_add(&judged, x.r, faults == &d->cell[ROW_OWN_FAULTS] ? faults->own_case : d->case_index);
         status = report_page(&t, &l, &o, &judged, NULL, text_c(&p->back), true);
     }
-    t.failed |= name.failed;
-    if (x.r != NULL && status == STATUS_GOOD) {
-        status = front_write(o.output, text_c(&name), &t);
-        p->links.rows[i] |= UINT32_C(1) << row;
-        if (row == pictured_row(p->k, d))
-            draw(p, i, row, cell, x.r);
-    }
+    if (status == STATUS_GOOD)
+        status = front_write(o.output, text_c(&path), &t);
+    if (status == STATUS_GOOD && heading.n > 0)
+        draw(&p->picture[i], PHRASE("{}", &heading), faults, &x, &l.file, text_c(&link));
     text_free(&t);
-    text_free(&name);
+    text_free(&path);
+    text_free(&link);
+    text_free(&heading);
     cell_run_free(&x);
     return status;
 }
 
+static int write_cell(struct design_page *p, uint32_t i, enum row row)
+{
+    const struct checked *k = p->k;
+    const struct design *d = &k->design[i], *other = NULL;
+    const struct check_cell *cell = &d->cell[row];
+    const char *title = row == ROW_NONE ? "no fault" : row_words[row].title;
+    bool pictured = row == pictured_row(k, d);
+    struct check_cell faults;
+    int status = STATUS_GOOD;
+    if (pictured)
+        other = borrow(k, d, row, false, &faults);
+    if (other != NULL)
+        status = write_run(p, i, &faults, PHRASE("{}-compared.html", i + 1),
+                           PHRASE("{}: the fault that breaks '{}'", title, &k->name[other - k->design]));
+    if (borrow(k, d, row, true, &faults) == NULL)
+        faults = shown_fault(cell);
+    bool has_run = faults.n_lines > 0 || row == ROW_NONE || row == ROW_OWN_FAULTS;
+    if (status > STATUS_GOOD || !has_run || cell->kind < CELL_TAKEOVER || cell->kind == CELL_UNDECIDED)
+        return front_worse(status, STATUS_GOOD);
+    status = write_run(p, i, row == ROW_OWN_FAULTS ? cell : &faults, cell_run_name(i, row),
+                       PHRASE("[?{}: {}]", pictured && other == NULL, title, cell_words(d, row)));
+    p->links.rows[i] |= (uint32_t)(status == STATUS_GOOD) << row;
+    return front_worse(status, STATUS_GOOD);
+}
+
 /* --- the page ------------------------------------------------------------------------------------------------ */
+
+static void put_safeguards(struct text *t, const struct checked *k, uint32_t i)
+{
+    const struct scenario *s = k->design[i].written;
+    for (uint32_t gate = 0; gate < GATES_MAX; gate++)
+        if (k->with[i] >> gate & 1)
+            SAY(t, "<p>With <code>{:html}</code>: {:html}.</p>\n", scenario_gate_name(s, gate),
+                scenario_gate_text(s, gate));
+}
 
 static void put_page(struct text *t, struct design_page *p, const char *back)
 {
@@ -146,18 +204,22 @@ static void put_page(struct text *t, struct design_page *p, const char *back)
     SAY(t,
         "<p class=\"place\">[<a href=\"{:link}\">All designs</a>|Fencepost] &middot; {:html}</p>\n<h1>{:html}</h1>\n",
         back, export_path(k->l->file.path), title);
-    SAY(t, "<p class=\"answer\"><b>{:html}</b>[ {:html}][? <a href=\"#fix\">There is a fix.</a>]</p>\n",
-        checked_headline(k), checked_choice(k), k->fix.text != NULL);
+    SAY(t, "<p class=\"answer\"><b>{:html}</b>[ {:html}]", checked_headline(k), checked_choice(k));
+    SAY(t, "[? <a href=\"#design-{}\">The lines.</a>][? <a href=\"#fix\">The fix.</a>]</p>\n",
+        design_worst_single(&k->design[k->shown]) == CELL_HARM, k->shown + 1, k->fix.text != NULL);
     checked_table_html(t, k, &p->links);
-    text_add(t, "<p class=\"place hint\">Click a cell to see its run.</p>\n");
+    text_add(t, "<p class=\"place hint\">Click a cell to see its run. Its times are lengths of the fault: \"from 1m\" "
+                "means one minute or longer.</p>\n");
     checked_legend_html(t, k);
     if (k->fix.text != NULL) {
-        SAY(t, "<h2 id=\"fix\">The smallest fix[? for the design {:html}]</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
+        SAY(t, "<h2 id=\"fix\">The smallest fix[? for '{:html}']</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
         checked_fix_lines(t, k, checked_items_html);
         text_add(t, "</ul>\n");
     }
     for (uint32_t i = 0; i < k->n; i++) {
-        SAY(t, "<section>\n<h2>Design {:html}</h2>\n<div class=\"cards\">\n", &k->name[i]);
+        SAY(t, "<section id=\"design-{}\">\n<h2>Design {:html}</h2>\n", i + 1, &k->name[i]);
+        put_safeguards(t, k, i);
+        text_add(t, "<div class=\"cards\">\n");
         design_lines_html(t, k, i);
         SAY(t, "{}</div>\n</section>\n", &p->picture[i]);
     }
@@ -175,10 +237,8 @@ int design_page_write(const struct checked *k, const char *name, const char *bac
     p.back = PHRASE("../{}", name + depth);
     p.links.folder = text_c(&p.folder) + (p.folder.failed ? 0 : depth);
     int status = p.folder.failed || p.back.failed ? front_no_memory() : STATUS_GOOD;
-    for (uint32_t n = 0; n < k->n * ROWS && status == STATUS_GOOD; n++) {
-        const struct check_cell *cell = cell_to_play(k, &k->design[n / ROWS], n % ROWS);
-        status = cell == NULL ? status : write_run(&p, n / ROWS, n % ROWS, cell);
-    }
+    for (uint32_t n = 0; n < k->n * ROWS && status == STATUS_GOOD; n++)
+        status = write_cell(&p, n / ROWS, n % ROWS);
     put_page(&t, &p, back);
     if (status == STATUS_GOOD)
         status = front_write(k->o->output, name, &t);

@@ -35,7 +35,7 @@ row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no ro
 
 check "one file gets a page" 0 check deposit.fence -o one
 says 'Its page: one/index.html'
-holds one/index.html 'Only the design compared survives every single fault that was tried.'
+holds one/index.html 'Only &#39;compared&#39; survives every single fault that was tried: two can hold'
 holds one/index.html 'stale write from 28s'
 holds one/index.html '&lt;script&gt;x&lt;/script&gt; &amp; co'
 holds_not one/index.html '<script'
@@ -58,7 +58,10 @@ for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash
     is_there "one/index.runs/$run.html"
 done
 holds one/index.runs/1-worker-pauses.html 'no-stale-write: '
-holds one/index.runs/2-worker-pauses.html 'pause a for'
+name='the safe design is drawn with the fault that breaks the other'
+if [ "$(grep '^<p><code>.*pause a for' one/index.html | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
+holds one/index.html "the fault that breaks &#39;today&#39;"
+holds one/index.html 'With <code>compare</code>: the write fails if the value has changed.'
 holds one/index.runs/2-worker-crashes.html 'crash a for'
 name='the tracefile says the same'
 sed '/^end_of_record/q' one/lines.info >today.info
