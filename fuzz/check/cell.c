@@ -211,15 +211,30 @@ static void sweep_cell(struct sweeping *w)
     }
 }
 
+/* The kinds of fault that a row must try, before its title is true of it. */
+static uint32_t kinds_of(enum row row)
+{
+    switch (row) {
+    case ROW_WORKER_PAUSES: return 1U << FAULT_PAUSE | 1U << FAULT_SUSPEND;
+    case ROW_LATE: return 1U << FAULT_DELAY;
+    case ROW_CUT: return 1U << FAULT_PARTITION | 1U << FAULT_CUT;
+    case ROW_SERVER_HANGS: return 1U << FAULT_PAUSE | 1U << FAULT_SLOW;
+    case ROW_WORKER_CLOCK:
+    case ROW_SERVER_CLOCK: return 1U << FAULT_WALL_JUMP | 1U << FAULT_DRIFT;
+    default: return 0;
+    }
+}
+
 static void one_fault(struct sweeping *w, enum row row)
 {
     const struct space *sp = w->sp;
-    uint32_t rows = 0, n_rows = 0;
+    uint32_t rows = 0, n_rows = 0, kinds = 0;
     bool any = row == ROW_NONE, of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK;
     for (uint32_t k = 0; k < sp->n_offers; k++) {
         enum row its = row_of(sp, k);
         w->offers[k / 64] |= (uint64_t)(its == row || its == ROW_NONE) << k % 64;
         any |= its == row;
+        kinds |= (uint32_t)(its == row) << sp->offers[k].kind;
         n_rows += its != ROW_NONE && !(rows >> its & 1);
         rows |= UINT32_C(1) << its;
         if (its == row && row != ROW_NONE && sp->offers[k].swept && sp->offers[k].last &&
@@ -228,6 +243,7 @@ static void one_fault(struct sweeping *w, enum row row)
     }
     w->work *= n_rows == 0 || n_rows > FEW_ROWS ? 1 : FEW_ROWS / n_rows;
     w->cell->said = sp->said;
+    w->cell->only_kinds = sp->said && (kinds_of(row) & ~kinds) != 0 ? kinds : 0;
     if (any)
         sweep_cell(w);
     else if (sp->said && row != ROW_DISK_LOST && (!of_servers || sp->c.model.n_services > 0))
@@ -258,34 +274,50 @@ static void sample(struct sweeping *w)
     search_free(s);
 }
 
+/* Gives the cell the result of its one run. */
+static void judge_run(const struct design *d, struct check_cell *cell)
+{
+    struct cell_run x;
+    design_replay(d, cell, &x);
+    uint32_t broken = x.harm != NONE32 ? x.harm : x.lesser;
+    cell->kind = CELL_SAFE;
+    if (x.harm != NONE32 || x.always_false || x.fails)
+        cell->kind = CELL_HARM;
+    else if (x.r == NULL || x.r->verdict == VERDICT_ERROR)
+        give_up(cell, x.r == NULL ? OPEN_BY_MEMORY : OPEN_BY_LIMIT);
+    else if (broken != NONE32)
+        cell->kind = CELL_TWO_HOLDERS;
+    bool by_rule = x.harm != NONE32 || cell->kind == CELL_TWO_HOLDERS;
+    (void)snprintf(cell->rule, sizeof cell->rule, "%s",
+                   by_rule          ? rule_of(&x.c->model, x.r->violation[broken].invariant)->name
+                   : x.fails        ? "error"
+                   : x.always_false ? "always"
+                                    : "");
+    cell->faults = x.c == NULL ? 1 : x.c->sim.n_faults;
+    cell_run_free(&x);
+}
+
 /* The worst of the runs that the file has for this design. */
 static void own_faults(struct design *d)
 {
     struct check_cell *cell = &d->cell[ROW_OWN_FAULTS], worst = {.kind = CELL_ABSENT};
     for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
-        struct cell_run x;
         if (!(d->cases >> i & 1))
             continue;
-        *cell = (struct check_cell){.kind = CELL_SAFE, .own_case = i};
-        design_replay(d, cell, &x);
-        uint32_t broken = x.harm != NONE32 ? x.harm : x.lesser;
-        if (x.harm != NONE32 || x.always_false || x.fails)
-            cell->kind = CELL_HARM;
-        else if (x.r == NULL || x.r->verdict == VERDICT_ERROR)
-            give_up(cell, x.r == NULL ? OPEN_BY_MEMORY : OPEN_BY_LIMIT);
-        else if (broken != NONE32)
-            cell->kind = CELL_TWO_HOLDERS;
-        bool by_rule = x.harm != NONE32 || cell->kind == CELL_TWO_HOLDERS;
-        (void)snprintf(cell->rule, sizeof cell->rule, "%s",
-                       by_rule          ? rule_of(&x.c->model, x.r->violation[broken].invariant)->name
-                       : x.fails        ? "error"
-                       : x.always_false ? "always"
-                                        : "");
-        cell->faults = x.c == NULL ? 1 : x.c->sim.n_faults;
+        *cell = (struct check_cell){.own_case = i};
+        judge_run(d, cell);
         worst = cell->faults > 0 && cell->kind > worst.kind ? *cell : worst;
-        cell_run_free(&x);
     }
     *cell = worst;
+}
+
+/* A design that is too large to search can still break in its plain run. */
+static void try_plain_run(const struct design *d, struct check_cell *cell)
+{
+    struct check_cell plain = {0};
+    judge_run(d, &plain);
+    if (plain.kind == CELL_HARM)
+        *cell = plain;
 }
 
 static void work_out(struct sweeping *w, enum row row)
@@ -337,5 +369,7 @@ void cell_work_out(struct design *d, enum row row)
                       : problem == SPACE_NOTHING ? OPEN_BY_NOTHING
                                                  : OPEN_BY_MEMORY);
     }
+    if (row == ROW_NONE && cell->kind == CELL_UNDECIDED)
+        try_plain_run(d, cell);
     free(w);
 }

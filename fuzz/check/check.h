@@ -80,15 +80,16 @@ struct check_cell {
     uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     char line[CELL_LINES][CELL_LINE_BYTES];
-    struct lengths window;         /* every length in it breaks the rule, at the moment of these lines */
-    struct lengths all;            /* the shortest and the longest that were found to do harm, at any moment */
-    bool least_proved;             /* no shorter fault of the row does harm */
-    bool most_proved;              /* no longer one does, up to `bound` */
-    ns bound;                      /* the longest fault of the row */
-    bool said;                     /* `may` lines choose the faults */
-    uint64_t samples;              /* that gave a verdict */
-    ns takeover;                   /* NS_NEVER: never. 0: no other worker was asking by then */
-    bool takeover_open;            /* it is longer: the run ended first */
+    struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
+    struct lengths all;    /* the shortest and the longest that were found to do harm, at any moment */
+    bool least_proved;     /* no shorter fault of the row does harm */
+    bool most_proved;      /* no longer one does, up to `bound` */
+    ns bound;              /* the longest fault of the row */
+    bool said;             /* `may` lines choose the faults */
+    uint32_t only_kinds;   /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
+    uint64_t samples;      /* that gave a verdict */
+    ns takeover;           /* NS_NEVER: never. 0: no other worker was asking by then */
+    bool takeover_open;    /* it is longer: the run ended first */
     char latest[CELL_LINE_BYTES];  /* a fault that breaks the same rule at the last such line; "": none is known */
     struct line_set ran;           /* in some schedule */
     struct line_set harmful, open; /* a fault at this line does harm; it is not known whether one does */
@@ -112,6 +113,7 @@ struct design {
     uint32_t case_index;
     uint64_t cases; /* a bit for each case that has this design */
     bool quick;     /* only harm counts, and not its lengths */
+    bool unwatched; /* it has no lock, job or rule of its own, so finding no harm says little */
     uint32_t share; /* its cells get only this part of the work, */
     bool hopeful;   /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
     uint32_t known; /* a bit for each row */
@@ -125,6 +127,8 @@ void design_close(struct design *d);
 void design_leave_out(struct design *d, enum row first); /* this row and those below it */
 /* Two designs with the same hash are the same. 0: no memory. */
 uint64_t design_hash(const struct design *d);
+/* The case that students fix, also once it is fixed. -1: the file is no lesson. */
+int32_t lesson_case(const struct scenario *s);
 /* Whether it has a lock, a job, or anything to harm. */
 bool design_has_subject(const struct design *d);
 /* The worst of its cells. */

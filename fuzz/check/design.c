@@ -70,6 +70,12 @@ uint64_t design_hash(const struct design *d)
     return h;
 }
 
+int32_t lesson_case(const struct scenario *s)
+{
+    bool named_so = scenario_case_find(s, "happened") >= 0;
+    return scenario_to_mend(s) < 0 && named_so ? scenario_case_find(s, "yours") : scenario_to_mend(s);
+}
+
 bool design_has_subject(const struct design *d)
 {
     struct diags diags;
@@ -81,7 +87,7 @@ bool design_has_subject(const struct design *d)
 
 static enum finding_kind worst_before(const struct design *d, enum row end)
 {
-    enum finding_kind worst = CELL_SAFE;
+    enum finding_kind worst = d->unwatched ? CELL_UNDECIDED : CELL_SAFE;
     for (uint32_t row = 0; row < end; row++)
         worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
     return worst;
@@ -94,7 +100,7 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
 {
     uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | (c->violates ? 0 : c->signs);
     bool has_data = design_has_data(d->bare);
-    bool all_rules = !has_data || scenario_to_mend(d->written) >= 0; /* a lesson may be about a service's promise */
+    bool all_rules = !has_data || lesson_case(d->written) >= 0; /* a lesson may be about a service's promise */
     for (uint32_t i = 0; i < n_rules(&c->model); i++) {
         uint32_t kind = rule_of(&c->model, i)->kind;
         bits |= (uint64_t)(kind == INV_HARM || (all_rules && kind == INV_PROTOCOL)) << i;

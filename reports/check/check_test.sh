@@ -74,7 +74,7 @@ check "a design that breaks as a case predicts is no failure, and equal designs 
 row_is 'one fault' 'up to today +1'
 
 check "an option of a service is varied" 1 check balance.fence --vary ttl=10s,2m
-row_is 'a worker pauses' '1m LOST 8s to 10s safe'
+row_is 'a worker pauses' '1m LOST 8s to 10s safe (pause only)'
 row_is 'takeover after a crash' '10s 2m'
 sed 's/^lock l central ttl 30s/param lease = 30s\
 lock l central ttl lease/' balance.fence >param.fence

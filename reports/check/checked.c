@@ -114,6 +114,21 @@ static struct text harm_text(struct text t, const struct check_cell *cell)
     return t;
 }
 
+bool cell_is_narrow(const struct check_cell *cell)
+{
+    return cell->only_kinds != 0 && (cell->kind == CELL_SAFE || cell->kind == CELL_TWO_HOLDERS);
+}
+
+/* " (pause only)", or nothing. */
+static struct text only_text(const struct check_cell *cell)
+{
+    struct text t = {0};
+    for (uint32_t kind = 0; kind < FAULTS && cell_is_narrow(cell); kind++)
+        if (cell->only_kinds >> kind & 1)
+            SAY(&t, "[?, ]{}", t.n > 0, fault_table[kind].may);
+    return PHRASE("[ ({} only)]", t);
+}
+
 struct text cell_text(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
@@ -126,8 +141,9 @@ struct text cell_text(const struct design *d, enum row row)
             return PHRASE("nobody asks");
         return cell->takeover == NS_NEVER ? PHRASE("never")
                                           : PHRASE("[?over ]{}", cell->takeover_open, length_text(cell->takeover));
-    case CELL_SAFE: return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->samples) : PHRASE("safe");
-    case CELL_TWO_HOLDERS: return PHRASE("two holders");
+    case CELL_SAFE:
+        return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->samples) : PHRASE("safe{}", only_text(cell));
+    case CELL_TWO_HOLDERS: return PHRASE("two holders{}", only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
     case CELL_HARM: break;
     }
@@ -140,8 +156,9 @@ struct text cell_words(const struct design *d, enum row row)
     switch (cell->kind) {
     case CELL_ABSENT: return PHRASE("cannot happen");
     case CELL_SKIPPED: return PHRASE("[?one fault is enough|needs no fault to break]", row == ROW_SEVERAL);
-    case CELL_SAFE: return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("survives");
-    case CELL_TWO_HOLDERS: return PHRASE("two holders, data safe");
+    case CELL_SAFE:
+        return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("survives{}", only_text(cell));
+    case CELL_TWO_HOLDERS: return PHRASE("two holders, data safe{}", only_text(cell));
     case CELL_HARM:
         return harm_text(PHRASE("[{}|breaks {:shown}]", words_of(cell)->harm, (const char *)cell->rule), cell);
     default: return cell_text(d, row);
@@ -264,6 +281,11 @@ struct text checked_headline(const struct checked *k)
         SAY(&t, "NOT SAFE: {}{} can {}.", &where, row_words[row].cause, harm_phrase(cell));
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, cell_why(k, cell));
+    else if (d->unwatched)
+        SAY(&t,
+            "UNDECIDED: {}no update is lost and no side effect is repeated, but nothing else was judged: it has no "
+            "lock, job or rule of its own. If a table is your lock or queue, declare it with `as lock` or `as queue`.",
+            &where);
     else if (cell->kind == CELL_TWO_HOLDERS && k->o->strict)
         SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, row_words[row].cause);
     else

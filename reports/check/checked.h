@@ -60,7 +60,8 @@ bool checked_has_row(const struct checked *k, enum row row);
 struct text length_text(ns length);
 struct text cell_text(const struct design *d, enum row row);  /* "LOST from 28.1s" */
 struct text cell_words(const struct design *d, enum row row); /* the same for a page: "lost update from 28.1s" */
-bool cell_is_partial(const struct check_cell *cell);          /* other lengths than those of its text may do harm too */
+bool cell_is_narrow(const struct check_cell *cell);  /* it found no harm, but tried only some kinds of its row */
+bool cell_is_partial(const struct check_cell *cell); /* other lengths than those of its text may do harm too */
 const char *cell_why(const struct checked *k, const struct check_cell *cell); /* it is undecided */
 /* The row that shows best what is wrong with a design: harm before all else, and then the most ordinary fault. */
 enum row design_worst_row(const struct design *d);

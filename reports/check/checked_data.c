@@ -43,6 +43,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         text_key_bool(t, "least_proved", cell->least_proved);
         text_key_bool(t, "most_proved", cell->most_proved);
     }
+    if (cell_is_narrow(cell))
+        text_key_bool(t, "some_kinds_only", true);
     if (cell->bound > 0)
         JSON_FIELDS(t, "bound_ns", cell->bound);
     if (row == ROW_SEVERAL)

@@ -177,6 +177,9 @@ void checked_legend_html(struct text *t, const struct checked *k)
     text_add(t, "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
                 "longest that does harm. Amber is where two holders were seen. Hatched is not known.</li>\n");
     SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
+    const struct diags *warnings = scenario_warnings(k->l->scenario);
+    for (uint32_t i = 0; i < warnings->n; i++)
+        SAY(t, "<li>Line {}: {:html}</li>\n", warnings->row[i].line, (const char *)warnings->row[i].text);
     checked_notes(t, k, checked_items_html);
     text_add(t, "</ul>\n");
 }

@@ -3,6 +3,8 @@
  * check_command.c - `fencepost check`: is the design safe, against which faults, and what is the smallest fix?
  */
 #include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -52,7 +54,7 @@ static int write_pages(const struct checked *k)
     struct text info = {0};
     int status = design_page_write(k, "index.html", NULL, NULL);
     design_lines_info(&info, k);
-    if (status == STATUS_GOOD)
+    if (status == STATUS_GOOD && (info.n > 0 || info.failed))
         status = front_write(k->o->output, TRACEFILE_NAME, &info);
     text_free(&info);
     return status;
@@ -146,6 +148,20 @@ static bool is_many(const struct options *o)
     return o->n_operands > 1 || (stat(file_on_disk(o->operand[0], place), &st) == 0 && S_ISDIR(st.st_mode));
 }
 
+static bool has_other_index(const char *folder)
+{
+    struct text path = PHRASE("{}/index.html", folder);
+    char *bytes = NULL;
+    size_t n = 0;
+    int error;
+    bool other = file_read(text_c(&path), &bytes, &n, &error) == FILE_OK;
+    for (size_t i = 0; other && i + strlen(SURVEY_BODY) <= n; i++)
+        other = memcmp(bytes + i, SURVEY_BODY, strlen(SURVEY_BODY)) != 0;
+    free(bytes);
+    text_free(&path);
+    return other;
+}
+
 static int check_command_line(const struct options *o)
 {
     struct stat st;
@@ -153,6 +169,8 @@ static int check_command_line(const struct options *o)
         front_complain("%s is for one file, not for several or a folder", o->fix != NULL ? "--fix" : "--vary");
     else if (o->output != NULL && (o->output[0] == '\0' || (stat(o->output, &st) == 0 && !S_ISDIR(st.st_mode))))
         front_complain("-o takes a folder to write to, but '%s' is none", o->output);
+    else if (o->output != NULL && has_other_index(o->output))
+        front_complain("%s/index.html is no page of check, and would be lost; choose another folder", o->output);
     else if (o->fix != NULL && o->vary != NULL)
         front_complain("--vary looks for no fix; leave out --fix or --vary");
     else if (o->fix != NULL && lstat(o->fix, &st) == 0)

@@ -48,7 +48,7 @@ holds_not pages/03-whose-timestamp-worksheet.html Safeguards
 
 name="the list has goals, the plan and the terms"
 holds pages/lessons.html "You learn:"
-holds pages/lessons.html "<td>Sum up</td>"
+holds pages/lessons.html "<td>Sum up, "
 holds pages/lessons-terms.html "Fencing token:"
 
 rm lessons/README.md lessons/0[3-9]*
@@ -58,4 +58,14 @@ check "no link leads to missing terms or to a lesson with errors" 2 report -o fe
 holds fewer/lessons.html 01-a-lock
 holds_not fewer/lessons.html 02-seventy
 holds_not fewer/lessons.html lessons-terms
+name="a lesson's table is empty on the worksheet, and filled behind a click and in the answers"
+lesson=pages/02-seventy-nine-seconds
+holds $lesson-worksheet.html 'The table to fill in'
+holds_not $lesson-worksheet.html 'data-cell='
+holds $lesson-lesson.html '<summary>Reveal the table</summary>'
+holds $lesson-answers.html '<td class="harm" data-cell="0 worker-pauses">'
+holds $lesson-answers.html '<td class="two" data-cell="1 worker-pauses">'
+holds_not pages/lessons-answers.html '<td class="open"'
+holds pages/lessons.html 'the playground needs no installing'
+
 conclude

@@ -30,7 +30,7 @@ void survey_begin_page(struct text *t, const char *title)
     text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
     text_bytes(t, (const char *)embedded_check_css, embedded_check_css_n);
     text_bytes(t, (const char *)embedded_survey_css, embedded_survey_css_n);
-    text_add(t, "</style>\n</head>\n<body class=\"survey\">\n<main>\n");
+    text_add(t, "</style>\n</head>\n" SURVEY_BODY "\n<main>\n");
 }
 
 void survey_end_page(struct text *t) { text_add(t, "</main>\n</body>\n</html>\n"); }

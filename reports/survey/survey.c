@@ -16,20 +16,28 @@
 
 #define HASTE 4 /* see struct checked */
 
+/* NULL: no memory. */
+static struct survey_file *add_file(struct survey *s, const char *root, const char *path)
+{
+    const char *page = folder_name(&s->names, root, path);
+    char *copy = page == NULL || !LIST_ROOM(s->file, s->n, s->capacity) ? NULL : text_copied(path, strlen(path));
+    if (copy == NULL)
+        return NULL;
+    s->file[s->n] = (struct survey_file){.path = copy, .page = page, .group = ""};
+    return &s->file[s->n++];
+}
+
+/* A student who handed in nothing has a row too. */
 int survey_add(struct survey *s, const char *operand)
 {
     struct files files = {0};
     enum file_problem problem = files_add(&files, operand);
     int status = problem == FILE_OK ? STATUS_GOOD : front_complain_file(operand, problem, files.error);
-    for (size_t i = 0; problem == FILE_OK && i < files.n && status == STATUS_GOOD; i++) {
-        const char *page = folder_name(&s->names, operand, files.path[i]);
-        if (page == NULL || !LIST_ROOM(s->file, s->n, s->capacity)) {
-            status = front_no_memory();
-        } else {
-            s->file[s->n++] = (struct survey_file){.path = files.path[i], .page = page, .group = ""};
-            files.path[i] = NULL;
-        }
-    }
+    struct survey_file *missing = status == STATUS_WRONG ? add_file(s, operand, operand) : NULL;
+    if (missing != NULL)
+        missing->why = PHRASE("{}\n", file_problem_text(problem, files.error));
+    for (size_t i = 0; i < files.n && status == STATUS_GOOD; i++)
+        status = add_file(s, operand, files.path[i]) == NULL ? front_no_memory() : STATUS_GOOD;
     files_free(&files);
     return status;
 }
@@ -96,7 +104,9 @@ static void name_rows(struct survey *s)
         bool recurs = follows || (f + 1 < s->file + s->n && strcmp(name, file_name(f[1].path)) == 0);
         groups += recurs && !follows;
         f->group = recurs ? name : "";
-        const char *end = recurs && name > rest ? name - 1 : dot != NULL && dot > name ? dot : name + strlen(name);
+        const char *end = recurs && name > rest + 1 && strncmp(rest, "./", (size_t)(name - rest)) != 0 ? name - 1
+                          : dot != NULL && dot > name                                                  ? dot
+                                                      : name + strlen(name);
         text_bytes(&f->label, rest, (size_t)(end - rest));
     }
     for (uint32_t i = 0; groups < 2 && i < s->n; i++)
@@ -121,9 +131,13 @@ static void keep_design(struct survey_file *f, const struct checked *k, uint32_t
     struct survey_design *kept = &f->design[f->n++];
     *kept = (struct survey_design){.index = i, .linked = linked, .takeover_row = ROW_AFTER_CRASH};
     kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
+    kept->worst = design_worst(d);
     kept->bounded = d->cell[ROW_NONE].said;
     for (uint32_t row = 0; row < ROWS; row++) {
         kept->kind[row] = d->cell[row].kind;
+        kept->narrow |= (uint32_t)cell_is_narrow(&d->cell[row]) << row;
+        if (d->unwatched && d->cell[row].kind == CELL_SAFE)
+            kept->kind[row] = CELL_UNDECIDED;
         if (d->cell[row].takeover > d->cell[kept->takeover_row].takeover)
             kept->takeover_row = row;
     }
@@ -153,8 +167,8 @@ static void show_progress(struct checked *k)
 
 static uint64_t cases_of(const struct survey *s, const struct scenario *file)
 {
-    if (scenario_to_mend(file) >= 0)
-        return UINT64_C(1) << scenario_to_mend(file);
+    if (lesson_case(file) >= 0)
+        return UINT64_C(1) << lesson_case(file);
     return s->ends_only ? 1 | UINT64_C(1) << (scenario_cases(file) - 1) : ALL_CASES;
 }
 
@@ -229,7 +243,7 @@ int survey_work_out(struct survey *s)
         struct survey_file *f = &s->file[s->done];
         struct text json = {0};
         struct loaded l;
-        int its = front_load_kept(&l, f->path, s->o, &f->why);
+        int its = f->why.n > 0 ? STATUS_WRONG : front_load_kept(&l, f->path, s->o, &f->why);
         if (its == STATUS_GOOD) {
             its = check_loaded(s, f, &l, &json);
             front_unload(&l);
@@ -239,7 +253,7 @@ int survey_work_out(struct survey *s)
         status = worse(worse(status, its), front_put(&json));
         text_free(&json);
     }
-    if (status != STATUS_BROKEN && s->o->output != NULL)
+    if (status != STATUS_BROKEN && (s->info.n > 0 || s->info.failed))
         status = worse(status, front_write(s->o->output, TRACEFILE_NAME, &s->info));
     return status;
 }

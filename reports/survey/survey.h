@@ -14,6 +14,7 @@
 #include "reports/text/folder.h"
 
 #define TRACEFILE_NAME "lines.info"
+#define SURVEY_BODY "<body class=\"survey\">" /* by this, a page is known to be one of these */
 
 /* design_page.c. Writes the page `name` and its runs below k->o->output, and says which cells have one. k needs
  * `lines`. back: a link to the table of all files; NULL: there is none. Returns a status. */
@@ -31,8 +32,9 @@ void covered_test(struct text *t, const char *path);
 
 struct survey_design {
     struct text name, takeover;
-    uint32_t index; /* in its file's table */
-    uint32_t linked;
+    uint32_t index;          /* in its file's table */
+    uint32_t linked, narrow; /* a bit for each cell that has a run; for each that tried only some kinds */
+    enum finding_kind worst;
     bool bounded;          /* by `may` lines */
     enum row takeover_row; /* the longest */
     enum finding_kind kind[ROWS];

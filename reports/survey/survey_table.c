@@ -26,6 +26,20 @@ static enum finding_kind shown_as(const struct survey_design *d, enum row row)
     return d->kind[row] == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->kind[row];
 }
 
+static struct text word_of(const struct survey_design *d, enum row row)
+{
+    return PHRASE("{}[?**]", cell_word[shown_as(d, row)], d->narrow >> row & 1);
+}
+
+/* In characters, so that a name with an accent keeps its row in line. */
+static size_t width_of(const struct text *t)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < t->n; i++)
+        n += (t->bytes[i] & 0xc0) != 0x80;
+    return n;
+}
+
 static struct text label_of(const struct survey_file *f, const struct survey_design *d)
 {
     return PHRASE("[?  |{:shown}][?[?, ]{:shown}][?*]", d > f->design, &f->label, d->name.n > 0, d == f->design,
@@ -60,25 +74,35 @@ static struct text most_missed(const struct group *g, bool best, uint32_t least)
     uint32_t most = least, rows = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
         uint32_t n = 0;
-        for (const struct survey_file *f = g->first; f < g->end; f++)
-            n += f->n > 0 && f->design[best ? f->n - 1 : 0].kind[row] == CELL_HARM;
+        for (const struct survey_file *f = g->first; f < g->end && g->columns >> row & 1; f++)
+            n += f->n > 0 && shown_as(&f->design[best ? f->n - 1 : 0], row) == CELL_HARM;
         rows = n > most ? UINT32_C(1) << row : rows | (uint32_t)(n == most) << row;
         most = n > most ? n : most;
     }
-    return PHRASE("[{} ({#file|files})]", rows_text(rows), most);
+    return PHRASE("[{} ({#file|files})]", rows_text(rows & 1 ? 1 : rows), most);
 }
 
+static bool leaves_out_a_column(const struct group *g, const struct survey_design *d)
+{
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        if (g->columns >> row & 1 && d->kind[row] == CELL_NOT_TRIED)
+            return true;
+    return false;
+}
+
+/* A file's last row counts, because that is its best design. */
 static struct text summary_of(const struct group *g)
 {
-    uint32_t files = 0, safe = 0, open = 0;
+    uint32_t files = 0, safe = 0, open = 0, fewer = 0;
     bool several = false;
     for (const struct survey_file *f = g->first; f < g->end; f++) {
-        enum finding_kind worst = CELL_SAFE;
-        for (uint32_t row = 0; f->n > 0 && row <= ROW_SEVERAL; row++)
-            worst = f->design[f->n - 1].kind[row] > worst ? f->design[f->n - 1].kind[row] : worst;
-        files += f->n > 0;
-        safe += f->n > 0 && worst < CELL_UNDECIDED;
-        open += worst == CELL_UNDECIDED;
+        if (f->n == 0)
+            continue;
+        const struct survey_design *d = &f->design[f->n - 1];
+        files++;
+        safe += d->worst < CELL_UNDECIDED && !leaves_out_a_column(g, d);
+        fewer += d->worst < CELL_UNDECIDED && leaves_out_a_column(g, d);
+        open += d->worst == CELL_UNDECIDED;
         several |= f->n > 1;
     }
     bool one = safe == 1 || files == 1;
@@ -87,6 +111,7 @@ static struct text summary_of(const struct group *g)
         "[?{} of {#file|files} [?[?has|have] a design that survives|[?survives|survive]] every fault "
         "that was tried.]",
         files > 0, safe, files, several, one, one);
+    SAY(&t, "[? {#more shows|more show} no harm, but left out some faults.]", fewer > 0, fewer);
     SAY(&t, "[ The fault that most of them miss: {}.]", most_missed(g, false, 1));
     if (several)
         SAY(&t, "[ In their best designs: {}.]", most_missed(g, true, 2));
@@ -110,7 +135,7 @@ static bool is_markdown(const struct survey *s) { return s->o->format == FORMAT_
 /* It frees `words`. width 0: it ends the line. */
 static void add_field(struct text *t, const struct survey *s, struct text words, size_t width)
 {
-    size_t n = words.n;
+    size_t n = width_of(&words);
     if (is_markdown(s)) {
         text_add(t, "| ");
         markdown_words(t, words);
@@ -147,7 +172,7 @@ static void add_file(struct text *t, const struct survey *s, const struct group 
         add_field(t, s, label_of(f, d), g->label_width + 2);
         for (uint32_t row = 0; row < ROWS; row++)
             if (g->columns >> row & 1)
-                add_field(t, s, PHRASE("{}", cell_word[shown_as(d, row)]), COLUMN_WIDTH);
+                add_field(t, s, word_of(d, row), COLUMN_WIDTH);
         add_field(t, s, PHRASE("{}", &d->takeover), 0);
     }
 }
@@ -156,17 +181,21 @@ static void add_file(struct text *t, const struct survey *s, const struct group 
 static struct text legend_of(const struct survey *s)
 {
     uint32_t kinds = 0;
-    bool bounded = false;
+    bool bounded = false, narrow = false;
     for (const struct survey_file *f = s->file; f < s->file + s->n; f++)
         for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
             for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
                 kinds |= UINT32_C(1) << d->kind[row];
             bounded |= d->bounded;
+            narrow |= d->narrow != 0;
         }
     struct text t = PHRASE("[?two: two can hold the lock at once, but no data suffers.\n]",
                            kinds >> CELL_TWO_HOLDERS & 1);
-    SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Longer ones may break it.\n]", bounded);
-    SAY(&t, "[?undecided: the search did not end[, because {}]. `fencepost check FILE` searches longer.\n]",
+    SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Others may break it.\n]", bounded);
+    SAY(&t, "[?** They choose only a part of this column, such as pauses but no slow server.\n]", narrow);
+    SAY(&t,
+        "[?undecided: the search did not end[, because {}], or no rule watches the file. `fencepost check FILE` says "
+        "more.\n]",
         kinds >> CELL_UNDECIDED & 1, s->stopped);
     return t;
 }
@@ -211,7 +240,7 @@ static void add_cell_html(struct text *t, const struct survey_file *f, const str
         text_add(t, cell_looks[kind].sign);
     else
         SAY(t, "[?<b aria-hidden=\"true\">{}</b>&nbsp;]{}", kind >= CELL_SAFE, cell_looks[kind].sign,
-            kind == CELL_HARM ? "breaks" : cell_word[kind]);
+            kind == CELL_HARM ? PHRASE("breaks") : word_of(d, row));
     SAY(t, "[?</a>]</td>", linked);
 }
 

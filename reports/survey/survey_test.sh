@@ -119,7 +119,7 @@ says '1 of 3 files survives every fault that was tried. The fault that most of t
 says '3 files could not be checked.'
 row_is 'ada* BREAKS safe 30s'
 row_is 'bob* BREAKS safe 30s'
-row_is 'cy* two safe 30s'
+row_is 'cy* two** safe 30s'
 says 'there is nothing to check'
 complains "did you mean 'acquire'"
 holds all/index.html '&lt;i&gt;dee'
@@ -136,7 +136,7 @@ check "names stay text in Markdown" 2 check class --format markdown
 says '| \<i\>dee |'
 check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
 row_is 'deposit, today* BREAKS safe 30s'
-row_is ' compared* two safe 30s'
+row_is ' compared* two** safe 30s'
 sed 's/^case today violates no-lost-update/case today/' deposit.fence >unsafe.fence
 check "one unsafe file fails them all" 1 check class/cy unsafe.fence
 check "a file that lacks the case is a row" 2 check class/ada class/cy --case compared
@@ -147,12 +147,37 @@ says 'because --time ran out'
 check "--fix is for one file" 2 check class --fix x.fence
 is_not_there x.fence
 
+check "a student who handed in nothing has a row" 2 check class/ada class/nobody
+says 'not checked: no such file'
+mkdir fewer
+cp class/cy/lock.fence fewer/all.fence
+grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fence
+check "a file that leaves out faults is no survivor" 0 check fewer
+says '1 of 2 files survives every fault that was tried. 1 more shows no harm, but left out some faults.'
+check "a row that is tried in part says so" 0 check fewer/all.fence
+says 'two holders (pause only)'
+printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db me\n' >fewer/blind.fence
+check "without a lock, job or rule, nothing is called safe" 4 check fewer/blind.fence
+says 'nothing else was judged'
+check "nor among many" 4 check fewer
+says '1 file is undecided.'
+printf 'fencepost 2\nstore db = 0\nnode w1..w40\nw1..w40:\n  read db as n\n  write db n + 1\n' >crowd.fence
+check "a design that is too large to search is judged without faults" 1 check crowd.fence
+says 'NOT SAFE: a run with no fault at all can lose an update.'
+mkdir mine
+echo 'my page' >mine/index.html
+check "another page is not written over" 2 check deposit.fence -o mine
+holds mine/index.html 'my page'
+
 mkdir -p two/ada two/bob
 for student in ada bob; do cp "$tree"/scenarios/lessons/0[46]-*.fence two/$student; done
 sed "s|\[yours\] *update .*|$(cat "$tree"/scenarios/lessons/06-*.key)|" two/ada/06-*.fence >fixed
 cp fixed two/bob/06-*.fence
+sed "s/^case yours .*/$(cat "$tree"/scenarios/lessons/04-*.key)/" two/ada/04-*.fence >fixed
+cp fixed two/bob/04-*.fence
 check "each lesson of a class gets a table, of the case to mend" 0 check two
-says '04-blind-to-sleep.fence: 0 of 2 files survive'
+says '04-blind-to-sleep.fence: 1 of 2 files survives'
+says_not happened
 says '06-release-is-a-write.fence: 1 of 2 files survives'
 
 check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
