@@ -124,9 +124,17 @@ if needs dpkg-deb dpkg-shlibdeps; then
 else
     set --
 fi
+# The table of all real systems would take a minute.
+set -- "$@" DESIGNS=scenarios/systems/shedlock.fence
 for target in all check report dist install installcheck; do
     does "make $target in the archive" make_in "$source" "$@" prefix="$work/from-archive" $target
 done
+name="the site leads to the playground"
+site=$(find "$source/build" -type d -name site ! -path '*/reports/*')
+if can_wasm; then
+    holds "$site/index.html" 'href="playground.html"'
+    is_there "$site/playground.html"
+fi
 
 hide dpkg-shlibdeps
 refuses "make deb without its tools" make_in "$source" deb
