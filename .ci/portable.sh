@@ -40,7 +40,8 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     gcc | musl-gcc | clang) warnings=${WERROR:-} ;;
     *) warnings= ;;
     esac
-    case $4 in -O3) cold= ;; *) cold=-O0 ;; esac
+    # Only gcc has warnings that need optimisation.
+    case "$2 $4" in "gcc -O3") cold= ;; *) cold=-O0 ;; esac
     $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" COLD_CFLAGS=$cold LDFLAGS= WERROR="$warnings" \
         "$5/fencepost" || return 1
     mkdir -p "$1"

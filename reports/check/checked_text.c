@@ -138,7 +138,7 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
         if (told->gates >> gate & 1)
             each(t, k, PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
     each(t, k, fix_outcome(k));
-    if (k->fix.fix.edits >> EDIT_UNCHANGED & 1)
+    if (k->fix.fix.edits >> EDIT_UNCHANGED & 1 && !k->design[k->shown].unwatched)
         each(t, k,
              PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it, but not a "
                     "side effect."));

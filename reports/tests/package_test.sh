@@ -124,9 +124,9 @@ if needs dpkg-deb dpkg-shlibdeps; then
 else
     set --
 fi
-# The table of all real systems would take a minute.
-set -- "$@" DESIGNS=scenarios/systems/shedlock.fence
-for target in all check report dist install installcheck; do
+# The site of the whole library would take over a minute.
+does "make report in the archive" make_in "$source" "$@" report SCENARIOS=scenarios/systems/shedlock.fence
+for target in all check dist install installcheck; do
     does "make $target in the archive" make_in "$source" "$@" prefix="$work/from-archive" $target
 done
 name="the site leads to the playground"
