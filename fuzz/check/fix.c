@@ -175,7 +175,8 @@ static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_ran
         scratch->design.share = FIX_SHARE;
         check_table(&scratch->design, 1);
         learn(x, &scratch->design);
-        better = rank(&scratch->design) <= worst_rank && scratch->design.known == (UINT32_C(1) << ROWS) - 1;
+        better = rank(&scratch->design) <= worst_rank && scratch->design.known == (UINT32_C(1) << ROWS) - 1 &&
+                 scratch->design.cell[ROW_NONE].kind != CELL_UNDECIDED;
     }
     if (better) {
         found_fix_free(out);

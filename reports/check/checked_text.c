@@ -154,7 +154,7 @@ void checked_fix_text(struct text *t, const struct checked *k)
     if (k->fix.text == NULL) {
         add_line(t, k, "",
                  k->stopped != NULL ? PHRASE("No fix was found before {}.", k->stopped)
-                                    : PHRASE("No fix: no known edit removes any of the harm."));
+                                    : PHRASE("No fix: no known edit was seen to remove any of the harm."));
     } else {
         add_words(t, k, PHRASE("Fix[? for {:shown}]:\n", k->n > 1, &k->name[k->shown]));
         checked_fix_lines(t, k, add_indented);

@@ -164,7 +164,7 @@ says '1 file is undecided.'
 printf 'fencepost 2\nstore db = 0\nnode w1..w200\nw1..w200:\n  read db as n\n  write db n + 1\n' >crowd.fence
 check "a design that is too large to search is judged without faults" 1 check crowd.fence
 says 'NOT SAFE: a run with no fault at all can lose an update.'
-says_not 'hold the lock'
+says 'No fix'
 mkdir mine
 echo 'my page' >mine/index.html
 check "another page is not written over" 2 check deposit.fence -o mine
