@@ -33,7 +33,10 @@ code_info() {
     build_counted "$BUILD/cover/fencepost" || return 1
     # gcov wants the compiler's notes beside the counters.
     (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
+    counted=0
     for file in $files; do
+        counted=$((counted + 1))
+        [ $((counted % 10)) -ne 0 ] || echo "  $counted of $(echo "$files" | wc -l) files" >&2
         find "$work/notes" -name '*.gcda' -exec rm {} +
         GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$(echo "$cover" | tr -dc / | wc -c) "$cover/fencepost" run "$file" >/dev/null
         [ $? -le 1 ] || return 1
