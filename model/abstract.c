@@ -30,22 +30,6 @@
 #include "model/world/custom_grant.h"
 #include "model/world/state.h"
 
-/* What the last look found. The arrays follow it. */
-struct abstract_memory {
-    uint64_t state, standing, links, clients_sum, replicas;
-    ns at;
-    uint64_t *kin;      /* by client: a hash of the shape of its program */
-    uint64_t *clients;  /* by client: its part of the sum */
-    uint64_t *holders;  /* a bit for each client that holds a grant: its part depends on time and on services */
-    uint64_t *services; /* a word for each lock, queue, table and store */
-    struct noted_calls {
-        uint64_t given_up, stale; /* see enum adrift */
-        uint64_t served;
-    } * noted;                                 /* a bit for each of 64 calls */
-    _Alignas(8) int64_t latest[RESOURCES_MAX]; /* tokens */
-};
-_Static_assert(sizeof(struct abstract_memory) % 8 == 0, "the arrays behind it are aligned");
-
 /* --- packing ------------------------------------------------------------------------------------ */
 
 /* For hashes that are added up: each bit of the word matters to each of the result. */
@@ -147,32 +131,10 @@ static uint64_t kin_of(const struct model_plan *p, uint32_t client)
     return h;
 }
 
-static uint32_t n_service_words(const struct model_plan *p)
-{
-    return p->n_locks + p->n_queues + p->n_tables + p->n_stores;
-}
-
-static uint32_t words_for(uint32_t bits) { return (bits + 63) / 64; }
-
-static uint64_t first_bits(uint32_t n) { return n < 64 ? (UINT64_C(1) << n) - 1 : UINT64_MAX; }
-
-size_t abstract_bytes(const struct model_plan *p)
-{
-    return sizeof(struct abstract_memory) + sizeof(struct noted_calls) * words_for(p->calls) +
-           sizeof(uint64_t) * (2 * p->n_clients + words_for(p->n_clients) + n_service_words(p));
-}
-
 void abstract_prepare(struct m *m)
 {
-    const struct model_plan *p = m->p;
-    struct abstract_memory *a = m->abstract;
-    a->kin = (uint64_t *)(a + 1);
-    a->clients = a->kin + p->n_clients;
-    a->holders = a->clients + p->n_clients;
-    a->services = a->holders + words_for(p->n_clients);
-    a->noted = (struct noted_calls *)(a->services + n_service_words(p));
-    for (uint32_t i = 0; i < p->n_clients; i++)
-        a->kin[i] = p->clients[i].keeps_for == NONE16 ? kin_of(p, i) : 0;
+    for (uint32_t i = 0; i < m->p->n_clients; i++)
+        m->kin[i] = m->p->clients[i].keeps_for == NONE16 ? kin_of(m->p, i) : 0;
 }
 
 /* How far a step is: before its check, checked and about to act, acting. Of those that check nothing only the last. */
@@ -251,7 +213,7 @@ static inline uint64_t look_at_holding(const struct look *l, uint16_t client, ui
 {
     uint64_t word = kind_of(l->m->p, resource) << 32 | 1;
     if (g->held)
-        word |= relation(g->token, l->m->abstract->latest[resource]) << 1 | (uint64_t)g->believed << 3 |
+        word |= relation(g->token, latest_token(l->m, resource)) << 1 | (uint64_t)g->believed << 3 |
                 (uint64_t)borne_out(l->m, client, resource, g) << 4;
     if (g->held && g->believed)
         word |= thirds_left(l->m, client, resource, g) << 5;
@@ -274,7 +236,7 @@ static inline uint64_t look_at_call(const struct m *m, const struct client_state
     return 1 + (uint64_t)(call->serving != 0) + 2 * (uint64_t)(call->answer != ANS_NONE);
 }
 
-static ALWAYS_INLINE void look_at_client(const struct look *l, uint16_t client)
+static inline uint64_t look_at_client(const struct look *l, uint16_t client)
 {
     struct m *m = l->m;
     const struct client_state *c = &m->clients[client];
@@ -283,7 +245,7 @@ static ALWAYS_INLINE void look_at_client(const struct look *l, uint16_t client)
     uint32_t condition = l->medium ? sim_condition(m->s, plan->thread) : 0;
     bool down = l->medium ? condition & CONDITION_DOWN
                           : c->stage == STAGE_ENDED && !sim_process_up(m->s, client_process(m, client));
-    uint64_t grants = 0, held = 0, word = phase_of(k, c, down);
+    uint64_t grants = 0, word = phase_of(k, c, down);
     if (l->medium)
         word |= (uint64_t)condition << 48 | look_at_call(m, c) << 16 | (uint64_t)c->in_handler << 20 |
                 (uint64_t)(sim_start_count(m->s, client_process(m, client)) > 1) << 21 |
@@ -292,40 +254,10 @@ static ALWAYS_INLINE void look_at_client(const struct look *l, uint16_t client)
         word |= (uint64_t)c->acting << 22 | (uint64_t)(c->last_job != 0) << 23;
     for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
         const struct holding *g = holding_of(m, client, lowest_bit(left));
-        held |= g->held | g->renewing;
         if (g->held | g->renewing | g->canvassing)
             grants += look_at_holding(l, client, lowest_bit(left), g);
     }
-    struct abstract_memory *a = m->abstract;
-    uint64_t part = mixed(mixed(a->kin[client], word), grants);
-    a->clients_sum += part - a->clients[client];
-    a->clients[client] = part;
-    a->holders[client / 64] = (a->holders[client / 64] & ~(UINT64_C(1) << client % 64)) | held << client % 64;
-}
-
-static inline void look_at_clients(const struct look *l)
-{
-    for (uint16_t i = 0; i < l->m->p->n_clients; i++)
-        if (l->m->p->clients[i].keeps_for == NONE16)
-            look_at_client(l, i);
-}
-
-/* It may end a grant of another program of its process. */
-static inline bool has_neighbours(const struct m *m, uint16_t client)
-{
-    return m->p->sim->processes[client_process(m, client)].threads > 1 + (m->p->clients[client].keeper != NONE16);
-}
-
-static inline void look_at_changed_clients(const struct look *l)
-{
-    const struct m *m = l->m;
-    uint16_t client = m->acted == NULL || m->acted->client == NONE16 ? NONE16 : principal(m, m->acted->client);
-    if (services_changed(m) || m->abstract->at != sim_now(m->s) || (client != NONE16 && has_neighbours(m, client)))
-        for (uint32_t word = 0; 64 * word < m->p->n_clients; word++)
-            for (uint64_t left = m->abstract->holders[word]; left != 0; left &= left - 1)
-                look_at_client(l, (uint16_t)(64 * word + lowest_bit(left)));
-    if (client != NONE16)
-        look_at_client(l, client);
+    return mixed(m->kin[client] + word, grants);
 }
 
 /* --- locks, jobs, rows ------------------------------------------------------------------------------ */
@@ -393,21 +325,22 @@ static uint64_t look_at_jobs(const struct look *l, uint32_t queue)
     return sum;
 }
 
+/* A row that is gone counts only while its lease runs. Else each use of a spare row would make a new state. */
 static uint64_t look_at_rows(const struct look *l, uint32_t table)
 {
     const struct m *m = l->m;
     const struct table_plan *plan = &m->p->tables[table];
-    uint64_t sum = condition_of(l, plan->service) << 8;
+    uint64_t sum = condition_of(l, plan->service) << 8, most = l->fine ? 15 : l->medium ? 2 : 1;
     for (uint32_t i = 0; i < plan->rows; i++) {
         const struct row_state *row = &m->rows[plan->first_row + i];
+        if (!row->exists && !row->held && !l->medium)
+            continue;
         uint64_t word = row->exists | (uint64_t)row->held << 1 | (uint64_t)row->granted << 2 |
-                        (uint64_t)(row->held && row->lapse_timer == NONE32) << 3 |
-                        (uint64_t)m->inv.jobs[m->p->n_jobs + plan->first_row + i].phase << 4;
+                        (uint64_t)(row->held && row->lapse_timer == NONE32) << 3;
+        if (plan->kind == TABLE_QUEUE)
+            word |= (uint64_t)m->inv.jobs[m->p->n_jobs + plan->first_row + i].phase << 4;
         for (uint32_t k = 0; k < plan->columns; k++)
-            word += at_most(m->cells[plan->first_cell + i * plan->columns + k].version, l->fine     ? 15
-                                                                                        : l->medium ? 2
-                                                                                                    : 1)
-                    << 8;
+            word += at_most(m->cells[plan->first_cell + i * plan->columns + k].version, most) << 8;
         sum += mixed(2, word);
     }
     return sum;
@@ -421,7 +354,7 @@ static inline uint64_t look_at_store(const struct look *l, uint32_t store)
     const struct store_plan *plan = &m->p->stores[store];
     uint32_t issuers = n_issuers(m->p);
     uint64_t word = condition_of(l, plan->service), sum = 0;
-    for (uint32_t i = 0; i + 1 < issuers; i++) {
+    for (uint32_t i = 0; i < m->grantable; i++) {
         uint64_t mark = m->marks[store * issuers + i];
         if (mark)
             sum += mixed(3, kind_of(m->p, i) << 8 | relation((int64_t)mark - 1, latest_token(m, i)));
@@ -448,55 +381,21 @@ static inline bool acts(const struct call *c)
     return !(tokenless >> c->kind & 1) && c->service != NONE16;
 }
 
-/* Of an act: whether its token is below the latest of its resource, and whether whoever sent it has given it up, or
- * went down. */
-enum adrift { STALE = 1, GIVEN_UP = 2 };
-
-static inline uint64_t adrift(const struct call *c, int64_t latest)
+/* Of the acts that are on their way: whether one has a token below the latest of its resource, and whether its sender
+ * has given one up, or went down. Two bits higher, the same of those at a service. */
+static uint64_t acts_adrift(const struct m *m)
 {
-    return (c->arg[ARG_TOKEN] < latest ? STALE : 0) | (c->waiting ? 0 : GIVEN_UP);
-}
-
-/* Looks at one call. One that its service does not keep is noted, and not looked at again until it stirs. */
-static inline uint64_t act_adrift(const struct m *m, uint32_t word, uint32_t bit, uint64_t flights)
-{
-    struct abstract_memory *a = m->abstract;
-    const struct call *c = &m->calls[64 * word + bit];
-    bool judged = c->answer == ANS_NONE && c->about < m->resources && c->about < RESOURCES_MAX && acts(c);
-    uint64_t how = judged ? adrift(c, a->latest[c->about]) : 0;
-    if (call_is_kept(c) || (c->waiting && m->p->watched))
-        return c->serving ? how << 2 : flights >> bit & 1 ? how : 0;
-    m->stirred[word] &= ~(UINT64_C(1) << bit);
-    a->noted[word].given_up |= how / GIVEN_UP << bit;
-    a->noted[word].stale |= (how & STALE) << bit;
-    a->noted[word].served |= (uint64_t)(c->serving != 0) << bit;
-    return 0;
-}
-
-static inline uint64_t noted_adrift(const struct noted_calls *noted, uint64_t calls)
-{
-    return (noted->stale & calls ? STALE : 0) | (noted->given_up & calls ? GIVEN_UP : 0);
-}
-
-/* What the acts that are on their way are; and, two bits higher, those at a service. */
-static inline uint64_t acts_adrift(const struct m *m, bool anew)
-{
-    struct abstract_memory *a = m->abstract;
     const uint64_t *flights = sim_flights(m->s);
-    uint64_t how = 0;
-    for (uint32_t word = 0, n = m->state->calls_used; 64 * word < n; word++) {
-        uint64_t used = first_bits(n - 64 * word);
-        uint64_t left = m->stirred[word] = anew ? used : m->stirred[word] & used;
-        struct noted_calls *noted = &a->noted[word];
-        noted->given_up &= ~left;
-        noted->stale &= ~left;
-        noted->served &= used & ~left;
-        for (; left != 0; left &= left - 1)
-            how |= act_adrift(m, word, lowest_bit(left), flights[word]);
-        if (noted->given_up | noted->stale)
-            how |= noted_adrift(noted, flights[word] & ~noted->served) | noted_adrift(noted, noted->served) << 2;
+    uint64_t all = 0;
+    for (uint32_t i = 0; i < m->state->calls_used; i++) {
+        const struct call *c = &m->calls[i];
+        if (c->answer != ANS_NONE || !(c->serving || flights[i / 64] >> i % 64 & 1) || c->about >= m->grantable ||
+            !acts(c))
+            continue;
+        uint64_t how = (uint64_t)(c->arg[ARG_TOKEN] < latest_token(m, c->about)) | (uint64_t)!c->waiting << 1;
+        all |= c->serving ? how << 2 : how;
     }
-    return how;
+    return all;
 }
 
 /* Which kinds of calls are under way, and how far. */
@@ -518,88 +417,35 @@ static uint64_t look_at_calls(const struct look *l)
 
 /* --- all of it ------------------------------------------------------------------------------------------ */
 
-/* True: one of these resources has another latest token. */
-static bool look_at_tokens(const struct m *m, uint64_t resources)
-{
-    bool changed = false;
-    for (; resources != 0; resources &= resources - 1) {
-        int64_t token = latest_token(m, lowest_bit(resources));
-        changed |= m->abstract->latest[lowest_bit(resources)] != token;
-        m->abstract->latest[lowest_bit(resources)] = token;
-    }
-    return changed;
-}
-
-/* kinds: bits of enum actor_kind. */
-static void look_at_services(const struct look *l, uint32_t kinds)
-{
-    const struct model_plan *p = l->m->p;
-    uint64_t *locks = l->m->abstract->services, *queues = locks + p->n_locks, *tables = queues + p->n_queues;
-    for (uint32_t i = 0; kinds & (1u << ACTOR_CENTRAL | 1u << ACTOR_VOTER) && i < p->n_locks; i++)
-        locks[i] = look_at_lock(l, i);
-    for (uint32_t i = 0; kinds >> ACTOR_QUEUE & 1 && i < p->n_queues; i++)
-        queues[i] = look_at_jobs(l, i);
-    for (uint32_t i = 0; kinds >> ACTOR_TABLE & 1 && i < p->n_tables; i++)
-        tables[i] = look_at_rows(l, i);
-    for (uint32_t i = 0; kinds >> ACTOR_STORE & 1 && i < p->n_stores; i++)
-        tables[p->n_tables + i] = look_at_store(l, i);
-}
-
-static uint64_t look_at_world(struct sim *s, enum abstract_level level, bool anew)
+static uint64_t look_at_world(struct sim *s, enum abstract_level level)
 {
     struct m *m = m_of(s);
-    struct abstract_memory *a = m->abstract;
+    const struct model_plan *p = m->p;
     const struct look l = {m, level >= ABSTRACT_MEDIUM, level >= ABSTRACT_FINE};
-    if (anew) {
-        a->replicas = m->p->n_replicas > 0 ? replicas_outline(m) : 0;
-        a->standing = at_most(sim_standing(s), l.medium ? 15 : 2);
-        a->links = at_most(sim_closures(s), l.fine ? 15 : 1u + l.medium) |
-                   at_most(l.medium ? sim_held(s) : 0, l.fine ? 15 : 1) << 4;
-    }
-    bool granted = anew;
-    if (anew || services_changed(m)) {
-        granted |= look_at_tokens(m, anew ? first_bits(m->resources) : m->state->in_play);
-        look_at_services(&l, granted || m->acted == NULL || m->acted->kind == ACTOR_CLIENT ? UINT32_MAX
-                                                                                           : 1u << m->acted->kind);
-    }
-    if (anew)
-        look_at_clients(&l);
-    else
-        look_at_changed_clients(&l);
-    uint64_t h = hash_step(level, a->clients_sum);
-    for (uint32_t i = 0, n = n_service_words(m->p); i < n; i++)
-        h = hash_step(h, a->services[i]);
-    h = hash_step(hash_step(h, a->standing + a->replicas), a->links | acts_adrift(m, granted) << 8);
-    if (l.medium)
-        h = hash_step(h, look_at_calls(&l));
-    m->stepped = NULL;
-    m->acted = NULL;
-    a->at = sim_now(s);
-    a->state = mixed(h, 0);
-    return a->state;
+    uint64_t h = level;
+    for (uint16_t i = 0; i < p->n_clients; i++)
+        h += p->clients[i].keeps_for == NONE16 ? look_at_client(&l, i) : 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        h = hash_step(h, look_at_lock(&l, i));
+    for (uint32_t i = 0; i < p->n_queues; i++)
+        h = hash_step(h, look_at_jobs(&l, i));
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        h = hash_step(h, look_at_rows(&l, i));
+    for (uint32_t i = 0; i < p->n_stores; i++)
+        h = hash_step(h, look_at_store(&l, i));
+    if (p->n_replicas > 0)
+        h = hash_step(h, replicas_outline(m));
+    uint64_t faults = at_most(sim_standing(s), l.medium ? 15 : 2) |
+                      at_most(sim_closures(s), l.fine ? 15 : 1U + l.medium) << 4 |
+                      at_most(l.medium ? sim_held(s) : 0, l.fine ? 15 : 1) << 8;
+    h = hash_step(h, faults | acts_adrift(m) << 12);
+    return mixed(h, l.medium ? look_at_calls(&l) : 0);
 }
 
-uint64_t abstract_state(struct sim *s, enum abstract_level level) { return look_at_world(s, level, true); }
+/* Searches ask for the coarse state all the time, so it gets its own copy of the code. */
+APART FLAT static uint64_t coarse_state(struct sim *s) { return look_at_world(s, ABSTRACT_COARSE); }
 
-/* Searches ask for the coarse state after every event, so it gets its own copy of the code. */
-APART FLAT static uint64_t look_again(struct sim *s)
+uint64_t abstract_state(struct sim *s, enum abstract_level level)
 {
-    return look_at_world(s, ABSTRACT_COARSE, m_of(s)->upset_in == sim_steps(s));
-}
-
-static bool only_computes(const struct instr *k)
-{
-    return k->op == OP_LET || k->op == OP_UNLESS || k->op == OP_LOOP_INIT || k->op == OP_LOOP_NEXT ||
-           (k->op == OP_JUMP && !(k->flags & STEP_IN_TRANSACTION));
-}
-
-uint64_t abstract_next(struct sim *s)
-{
-    struct m *m = m_of(s);
-    if (m->stepped == NULL || !only_computes(m->stepped) ||
-        phase_of_op[client_instr(m, m->acted->client)->op] != PHASE_BETWEEN || services_changed(m) ||
-        m->abstract->at != sim_now(s))
-        return look_again(s);
-    m->stepped = NULL;
-    return m->abstract->state;
+    return level == ABSTRACT_COARSE ? coarse_state(s) : look_at_world(s, level);
 }

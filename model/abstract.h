@@ -14,13 +14,7 @@ enum abstract_level { ABSTRACT_COARSE, ABSTRACT_MEDIUM, ABSTRACT_FINE };
 /* The abstract state of a world between two events, hashed. Changes nothing in the world. */
 uint64_t abstract_state(struct sim *s, enum abstract_level level);
 
-/* The coarse state, for a caller who asked for it after the event before, too. It skips what is unchanged. */
-uint64_t abstract_next(struct sim *s);
-
-/* For prepare(): the memory beside the world. */
 struct m;
-struct model_plan;
-size_t abstract_bytes(const struct model_plan *p);
 void abstract_prepare(struct m *m);
 
 #endif

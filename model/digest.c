@@ -215,16 +215,13 @@ static uint64_t digest_call(const struct m *m, uint32_t i)
     if (c->grant | c->looked | c->tally | c->named)
         hash_tagged(&h, both(c->tally, (uint32_t)c->named << 16 | (uint32_t)c->released << 8 | c->under),
                     both(c->grant, c->looked));
-    hash_words(&h, argument(m, c, 0), argument(m, c, 1));
-    hash_words(&h, argument(m, c, 2), argument(m, c, 3));
-    if (c->answer != ANS_NONE) {
-        hash_words(&h, reply(m, c, 0), reply(m, c, 1));
-        hash_words(&h, reply(m, c, 2), reply(m, c, 3));
-    }
-    for (uint32_t k = 0; k < m->carry && carries(c); k++) {
-        const struct cell_value *carried = &captured(m, i)[k];
-        hash_words(&h, as_carried(m, c, carried, k), both(carried->version, carried->tag));
-    }
+    hash_four(&h, argument(m, c, 0), argument(m, c, 1), argument(m, c, 2), argument(m, c, 3));
+    if (c->answer != ANS_NONE)
+        hash_four(&h, reply(m, c, 0), reply(m, c, 1), reply(m, c, 2), reply(m, c, 3));
+    const struct cell_value *carried = captured(m, i);
+    for (uint32_t k = 0, n = carries(c) ? m->carry : 0; k < n; k++, carried++)
+        if (carried->v | carried->version | carried->tag)
+            hash_words(&h, as_carried(m, c, carried, k), both(carried->version, k << 8 | carried->tag));
     return hash_mix(h.h);
 }
 
@@ -370,7 +367,7 @@ static void digest_stores(struct m *m, struct hasher *h)
 {
     const struct model_plan *p = m->p;
     uint32_t issuers = n_issuers(p);
-    feed_sparse(h, FEED_GRANTS, 0, m->grants, m->resources);
+    feed_sparse(h, FEED_GRANTS, 0, m->grants, m->grantable);
     for (uint32_t i = 0; i < p->n_registers; i++) {
         const struct register_state *r = &m->registers[i];
         if (r->version == 0)
@@ -610,9 +607,10 @@ static inline void digest_values(const struct m *m, uint16_t client, uint32_t fi
             feed_sparse(h, FEED_BASED, i * sources, based_of(m, first + i), sources);
         if (v->v == 0 && v->token == 0 && v->version == 0 && v->tag == TAG_NONE && v->resource == 0)
             continue;
-        feed(h, FEED_VAR, 4 * i, var_value(m, client, first + i));
-        feed(h, FEED_VAR, 4 * i + 1, (uint64_t)v->token);
-        feed(h, FEED_VAR, 4 * i + 2, both(v->version, (uint32_t)v->resource << 16 | (uint32_t)v->origin << 8 | v->tag));
+        struct hasher var = {0, 0};
+        hash_four(&var, var_value(m, client, first + i), (uint64_t)v->token,
+                  both(v->version, (uint32_t)v->resource << 16 | (uint32_t)v->origin << 8 | v->tag), both(FEED_VAR, i));
+        h->h += var.h;
     }
 }
 

@@ -112,6 +112,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.gates_asked = p->gates_asked;
     ASSERT(resources <= RESOURCES_MAX || p->n_transactions + p->n_replicas == 0);
     m.resources = resources;
+    m.grantable = n_grantable(p);
     m.n_holdings = holdings_layout(p, m.holding_at);
     m.carry = carry;
     m.asides = s != NULL && sim_makes(s, V_GUARDS);
@@ -154,10 +155,10 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.var_based = take(&room, based_layout(p, NULL), sizeof *m.var_based);
     m.grants = take(&room, resources, sizeof *m.grants);
     m.inv.state = m.state ? &m.state->inv : NULL;
-    m.inv.locks = take(&room, resources, sizeof *m.inv.locks);
+    m.inv.locks = take(&room, m.grantable, sizeof *m.inv.locks);
     m.inv.voters = take(&room, p->n_services, sizeof *m.inv.voters);
     m.inv.registers = take(&room, n_sources(p), sizeof *m.inv.registers);
-    m.inv.jobs = take(&room, p->n_jobs + p->n_rows, sizeof *m.inv.jobs);
+    m.inv.jobs = take(&room, m.grantable - p->n_locks, sizeof *m.inv.jobs);
     m.inv.askers = take(&room, p->n_clients, sizeof *m.inv.askers);
     m.inv.n_data = judge_data_count(p);
     m.inv.crashed = take(&room, p->n_clients, sizeof *m.inv.crashed);

@@ -23,7 +23,7 @@ const struct service *const service_table[ACTOR_KINDS] = {
 static void on_start(struct sim *s, uint16_t thread)
 {
     struct m *m = m_of(s);
-    const struct actor *a = m->acted = &m->p->actor_of[thread];
+    const struct actor *a = &m->p->actor_of[thread];
     if (a->kind != ACTOR_CLIENT)
         return;
     client_start(m, a->client);
@@ -45,7 +45,7 @@ APART static void deliver_watched(struct m *m, const struct message *msg)
 static void on_deliver(struct sim *s, const struct message *msg)
 {
     struct m *m = m_of(s);
-    const struct actor *a = m->acted = &m->p->actor_of[msg->to];
+    const struct actor *a = &m->p->actor_of[msg->to];
     if (is_on_replica(m, a)) {
         replica_deliver(m, a, msg);
         return;
@@ -100,9 +100,8 @@ APART static void any_timer(struct m *m, uint32_t slot, const struct timer *t)
 static void on_timer(struct sim *s, uint32_t slot, const struct timer *t)
 {
     struct m *m = m_of(s);
-    m->acted = &m->p->actor_of[t->thread];
     if (t->kind == T_STEP) {
-        client_step(m, m->acted->client, t->subject);
+        client_step(m, m->p->actor_of[t->thread].client, t->subject);
     } else if (t->kind == T_SERVE && (m->p->watched | m->p->n_replicas) == 0) {
         services_change(m);
         call_serve(m, (uint16_t)t->subject);
@@ -115,7 +114,7 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 {
     struct m *m = m_of(s);
     const struct process_plan *p = &m->p->sim->processes[process];
-    anything_changes(m);
+    services_change(m);
     if (m->p->n_replicas > 0 && replicas_crashed(m, process, losing)) {
         connections_look(m);
         return;
@@ -134,7 +133,7 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
 
 static void on_faulted(struct sim *s)
 {
-    anything_changes(m_of(s));
+    services_change(m_of(s));
     m_of(s)->state->counted++;
     connections_look(m_of(s));
     sessions_look(m_of(s));
@@ -149,7 +148,7 @@ static void on_restarted(struct sim *s, uint16_t process)
     struct m *m = m_of(s);
     const struct actor *a = &m->p->actor_of[m->p->sim->processes[process].first_thread];
     const struct service *service = service_table[a->kind];
-    anything_changes(m);
+    services_change(m);
     if (service != NULL && service->restarted != NULL)
         service->restarted(m, a->service);
 }
@@ -189,10 +188,18 @@ static size_t n_returns(const struct model_plan *p)
 static size_t scratch_bytes(const void *model_plan)
 {
     const struct model_plan *p = model_plan;
-    size_t words = (p->calls + 63) / 64 + p->calls; /* stirred, call_name */
-    return sizeof(struct scratch) + replicas_scratch_bytes(p) + abstract_bytes(p) + words * sizeof(uint64_t) +
+    size_t words = p->n_clients + p->calls; /* kin, call_name */
+    return sizeof(struct scratch) + replicas_scratch_bytes(p) + words * sizeof(uint64_t) +
            (n_returns(p) + p->n_vars) * sizeof(uint32_t) + n_gaps(p) * sizeof(struct clock_gap) +
            p->calls * sizeof(struct early) + p->sim->names->n * sizeof(struct judge_name) + p->n_vars;
+}
+
+/* The calls, and what goes with them. But between those two lies the log of replicas, which begins as zeros. */
+static uint32_t unused_bytes(const void *model_plan)
+{
+    const struct model_plan *p = model_plan;
+    uint32_t bytes, used = m_layout(NULL, p, NULL, &bytes).calls_at;
+    return p->n_replicas > 0 ? 0 : bytes - used;
 }
 
 static void prepare(struct sim *s)
@@ -201,10 +208,8 @@ static void prepare(struct sim *s)
     struct m *m = &scratch->m;
     m_prepare(s);
     m->met = &scratch->met;
-    m->abstract = (struct abstract_memory *)((uint64_t *)(scratch + 1) +
-                                             replicas_scratch_bytes(m->p) / sizeof(uint64_t));
-    m->stirred = (uint64_t *)m->abstract + abstract_bytes(m->p) / sizeof(uint64_t);
-    m->call_name = m->stirred + (m->p->calls + 63) / 64;
+    m->kin = (uint64_t *)(scratch + 1) + replicas_scratch_bytes(m->p) / sizeof(uint64_t);
+    m->call_name = m->kin + m->p->n_clients;
     m->gaps = (struct clock_gap *)(m->call_name + m->p->calls);
     m->early = (struct early *)(m->gaps + n_gaps(m->p));
     m->returns = (uint32_t *)(m->early + m->p->calls);
@@ -228,7 +233,14 @@ static void on_digest(struct sim *s, struct hasher *h)
     model_digest(m, h);
 }
 
-static uint64_t outline(struct sim *s) { return invariants_digest_waits(&scratch_of(s)->judge); }
+static uint64_t outline(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    uint64_t sum = invariants_digest_waits(&scratch_of(s)->judge);
+    for (uint32_t i = 0; i < m->p->n_cells; i++)
+        sum += m->cells[i].version;
+    return sum;
+}
 
 static uint64_t call_name(struct sim *s, uint16_t call)
 {
@@ -252,6 +264,7 @@ const struct sim_model fencepost_model = {
     .recorded = on_record,
     .hears = hears,
     .scratch_bytes = scratch_bytes,
+    .unused_bytes = unused_bytes,
     .prepare = prepare,
     .digest = on_digest,
     .outline = outline,

@@ -149,6 +149,9 @@ static inline uint64_t split_mix(uint64_t h)
     return h ^ h >> 31;
 }
 
+/* For words that are added up. A shift first: a product's low bits know nothing of high ones. */
+static inline uint64_t hash_spread(uint64_t word, uint64_t factor) { return (word ^ word >> 32) * factor; }
+
 /* One step of the word hash behind the trace and state digests. */
 static inline uint64_t hash_step(uint64_t h, uint64_t word)
 {

@@ -136,12 +136,15 @@ void sim_gauge_queue(struct sim *s)
 {
     struct gauge *g = s->head.gauge;
     struct key next = next_key(s);
-    const struct key *keys = event_keys_by_age(s);
     ASSERT(g != NULL);
+    if (next.at == s->world->now)
+        return;
+    const struct key *keys = event_keys_by_age(s);
+    gauge_difference(g, next.at, s->world->now, 1);
     for (uint32_t i = 0; i < s->world->queue_n; i++)
-        gauge_difference(g, keys[i].at, next.at, keys[i].order < next.order);
+        gauge_difference(g, keys[i].at, next.at, keys[i].at != next.at);
     for (uint32_t i = 0; i < s->world->lane_n; i++)
-        gauge_difference(g, s->lane[i].key.at, next.at, s->lane[i].key.order < next.order);
+        gauge_difference(g, s->lane[i].key.at, next.at, s->lane[i].key.at != next.at);
     gauge_difference(g, s->world->horizon, next.at, 0);
 }
 
@@ -210,6 +213,8 @@ void sim_leap(struct sim *s, const struct rounds *r, uint64_t n, uint64_t *room)
     memcpy(room, &w, sizeof w);
     sim_restore_sample(s, room);
 }
+
+uint32_t sim_queued(const struct sim *s) { return s->world->queue_n; }
 
 uint64_t sim_skipped(const struct sim *s) { return s->world->skipped; }
 

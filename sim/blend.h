@@ -50,7 +50,8 @@ struct next_event {
 };
 struct next_event sim_next_event(const struct sim *s);
 
-/* Notes in the gauge by how much the next event comes before each other event, and before the horizon. */
+/* If the next event begins an instant, this notes in the gauge how far that is from now, from each other event, and
+ * from the horizon. While instants stay apart, the order within each stays the same. */
 void sim_gauge_queue(struct sim *s);
 
 /* While it is on, points are counted as before, but nobody chooses there. */
@@ -73,6 +74,7 @@ uint64_t sim_rounds_before(const struct sim *s, const struct rounds *r, uint64_t
  * sample. */
 void sim_leap(struct sim *s, const struct rounds *r, uint64_t n, uint64_t *room);
 
+uint32_t sim_queued(const struct sim *s);
 uint64_t sim_skipped(const struct sim *s); /* events */
 
 /* Whether only retries keep the run alive, and the kernel would end it once its state repeats. */

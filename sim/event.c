@@ -224,6 +224,15 @@ void event_requeue(struct sim *s)
 const struct key *event_keys_by_age(struct sim *s)
 {
     uint32_t n = s->world->queue_n;
+    if (n <= QUEUE_SHORT) {
+        for (uint32_t i = 0; i < n; i++) { /* what is due late tends to be old */
+            struct key k = s->queue.keys[n - 1 - i], *at = &s->sorted[i];
+            for (; at > s->sorted && k.order < at[-1].order; at--)
+                at[0] = at[-1];
+            *at = k;
+        }
+        return s->sorted;
+    }
     for (uint32_t i = 0; i < n; i++) /* the sort goes by the first word */
         s->sorted[i] = (struct key){(ns)(s->queue.keys[i].order >> SLOT_BITS), i};
     queue_sort(s->sorted, n);

@@ -307,6 +307,14 @@ enum sim_status sim_step(struct sim *s, ns until)
 
 ns sim_next_at(const struct sim *s) { return lane_is_next(s) ? s->lane->key.at : s->queue.keys[0].at; }
 
+const struct message *sim_next_message(const struct sim *s)
+{
+    if (lane_is_next(s))
+        return &s->lane->message;
+    const struct event *e = s->world->queue_n == 0 ? NULL : &s->events[key_slot(s->queue.keys[0])];
+    return e != NULL && e->type == EVENT_MESSAGE ? &s->messages[e->subject] : NULL;
+}
+
 void sim_pass_time(struct sim *s, ns to)
 {
     ASSERT(!s->in_handler);

@@ -480,6 +480,13 @@ static inline void hash_words(struct hasher *h, uint64_t a, uint64_t b)
     hash_word(h, b);
 }
 
+/* Four words for the price of two. Each is spread by a factor of its own, as in the digest of a trace. */
+static inline void hash_four(struct hasher *h, uint64_t a, uint64_t b, uint64_t c, uint64_t d)
+{
+    hash_word(h, a + hash_spread(b, UINT64_C(0x9FB21C651E98DF25)) + hash_spread(c, UINT64_C(0xC2B2AE3D27D4EB4F)) +
+                     hash_spread(d, UINT64_C(0xA0761D6478BD642F)));
+}
+
 /* Tags below 2^40 are the model's. */
 static inline void hash_tagged(struct hasher *h, uint64_t tag, uint64_t word)
 {
@@ -517,6 +524,8 @@ struct sim_model {
     bool (*hears)(struct sim *s, uint16_t verb);
     /* Memory beside the world for what follows from the plan alone. NULL: none. */
     size_t (*scratch_bytes)(const void *model_plan);
+    /* So many bytes at the end of its state are written before they are read, and need no clearing. NULL: none. */
+    uint32_t (*unused_bytes)(const void *model_plan);
     /* Once, when the world is at time 0 for the first time; what it sets there, a reset sets again. May be NULL. */
     void (*prepare)(struct sim *s);
     /* The model's state, no bookkeeping. */
@@ -584,7 +593,8 @@ void sim_sieve(struct sim *s, struct sieve *sieve);
 /* Processes the next event. SIM_IDLE and SIM_HORIZON process nothing; SIM_IDLE can be overridden:
  * with until >= 0 the run goes on through idle events due at or before `until`. */
 enum sim_status sim_step(struct sim *s, ns until);
-ns sim_next_at(const struct sim *s);      /* NS_NEVER: none */
+ns sim_next_at(const struct sim *s);                         /* NS_NEVER: none */
+const struct message *sim_next_message(const struct sim *s); /* NULL: the next event is none */
 void sim_pass_time(struct sim *s, ns to); /* between two events: no event may be due before that time */
 
 /* A fault strikes at this time, as if the file had it on a line behind its own. At most DATED_MAX of them in a run. */

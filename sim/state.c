@@ -41,11 +41,10 @@ static inline uint64_t time_until(const struct sim *s, ns at) { return time_word
 static void hash_machines(const struct sim *s, struct hasher *h)
 {
     uint32_t read = s->plan->clocks_are_read | (s->head.searching ? s->plan->clocks_are_sent : 0);
-    for (uint32_t i = 0; i < s->plan->n_machines; i++) {
-        const struct machine *m = &s->machines[i];
-        if ((m->drift_ppb | m->slew_ppb | m->suspended) == 0 && read == 0)
+    for (const struct machine *m = s->machines, *end = m + s->plan->n_machines; m < end; m++) {
+        if ((m->drift_ppb | m->slew_ppb | m->suspended | read) == 0)
             continue;
-        uint32_t as = AS(s, machine, i);
+        uint32_t as = AS(s, machine, (uint32_t)(m - s->machines));
         if (m->drift_ppb | m->slew_ppb | m->suspended) {
             feed(h, FEED_MACHINE, 8 * as, (uint64_t)m->drift_ppb);
             feed(h, FEED_MACHINE, 8 * as + 1, (uint64_t)m->slew_ppb);
@@ -63,6 +62,8 @@ static void hash_machines(const struct sim *s, struct hasher *h)
 
 static void hash_processes(const struct sim *s, struct hasher *h)
 {
+    if (memcmp(s->processes, world_at_start(s, s->processes), (size_t)((char *)s->conns - (char *)s->processes)) == 0)
+        return; /* the threads lie between */
     for (uint32_t i = 0; i < s->plan->n_processes; i++) {
         const struct process *p = &s->processes[i];
         if (p->slow == 0 && p->starts == 1 && p->paused == 0 && p->up == 1 && p->order == RESUME_MERGED)
@@ -115,13 +116,13 @@ static uint64_t digest_message(struct sim *s, const struct message *m)
 {
     uint64_t call = m->call != NONE16 && s->model->call_name != NULL ? s->model->call_name(s, m->call) : m->call;
     uint16_t conn = m->conn == NONE16 ? NONE16 : AS(s, conn, m->conn);
+    uint64_t way = (uint64_t)AS(s, thread, m->from) << 48 | (uint64_t)AS(s, thread, m->to) << 32 |
+                   (uint64_t)conn << 16 | m->what;
+    uint64_t sort = (uint64_t)m->tags << 48 | (uint64_t)m->kind << 32 | (uint64_t)m->flags << 16 | m->wants_answer,
+             any = 0;
     struct hasher h = {0, 0};
-    hash_words(&h,
-               (uint64_t)AS(s, thread, m->from) << 48 | (uint64_t)AS(s, thread, m->to) << 32 | (uint64_t)conn << 16 |
-                   m->what,
-               (uint64_t)m->tags << 48 | (uint64_t)m->kind << 32 | (uint64_t)m->flags << 16 | m->wants_answer);
-    hash_word(&h, call);
-    uint64_t any = 0;
+    hash_four(&h, call, way, sort, 0);
+    UNROLLED
     for (int i = 0; i < MESSAGE_ARGS; i++)
         any |= (uint64_t)m->arg[i];
     bool renamed = s->head.searching && s->model->argument != NULL;
@@ -133,8 +134,6 @@ static uint64_t digest_message(struct sim *s, const struct message *m)
 /* What is left of a timer's deadline on its clock. One that is over stays so, unless that clock is set back. */
 static inline uint64_t time_left(const struct sim *s, const struct event *e, ns at)
 {
-    if (e->clock == CLOCK_TRUE)
-        return 0;
     if (e->clock == CLOCK_RUN) /* while it runs, its due time says it */
         return at == NS_NEVER ? time_word(s, e->deadline) : 0;
     const struct machine *m = &s->machines[machine_of(s, process_of(s, e->target))];
@@ -151,16 +150,16 @@ static inline uint64_t subject_of(struct sim *s, const struct event *e)
     return s->model->subject(s, &e->timer);
 }
 
-static uint16_t target_of(const struct sim *s, const struct event *e)
+static uint16_t renamed_target(const struct sim *s, uint8_t type, uint16_t target, int64_t subject)
 {
-    if (s->as == NULL || e->target == NONE16)
-        return e->target;
-    if (e->type != EVENT_END)
-        return s->as->thread[e->target];
-    const struct fault_plan *f = &s->plan->faults[e->subject];
+    if (target == NONE16)
+        return target;
+    if (type != EVENT_END)
+        return s->as->thread[target];
+    const struct fault_plan *f = &s->plan->faults[subject];
     if (f->thread != NONE16)
-        return s->as->thread[e->target];
-    return fault_hits(f, HITS_MACHINES) ? s->as->machine[e->target] : s->as->process[e->target];
+        return s->as->thread[target];
+    return fault_hits(f, HITS_MACHINES) ? s->as->machine[target] : s->as->process[target];
 }
 
 /* at: when it is due; a held one was before now. */
@@ -170,7 +169,7 @@ static ALWAYS_INLINE void hash_event(struct sim *s, const struct event *e, const
     uint64_t subject = (uint64_t)e->subject, detail = 0;
     if (e->type == EVENT_TIMER) {
         subject = subject_of(s, e);
-        detail = time_left(s, e, at);
+        detail = e->clock == CLOCK_TRUE ? 0 : time_left(s, e, at);
     } else if (e->type == EVENT_MESSAGE) {
         subject = digest_message(s, &messages[e->subject]);
         detail = e->marks & MARK_REORDERED ? fault_kin(s, (uint32_t)e->deadline) : 0;
@@ -179,12 +178,12 @@ static ALWAYS_INLINE void hash_event(struct sim *s, const struct event *e, const
     }
     if (e->type >= EVENT_FAULT)
         detail = time_word(s, e->deadline);
-    hash_words(h, subject, detail);
     uint64_t due = at == NS_NEVER ? (UINT64_C(1) << 56) - 1 : time_until(s, at);
+    uint64_t target = s->as == NULL ? e->target : renamed_target(s, e->type, e->target, e->subject);
     /* Neighbours in the event stay neighbours, so that they can be read in one go. */
     uint16_t sort = (uint16_t)(e->type | e->flags << 8), marks = (uint16_t)(e->marks | e->asked << 8);
-    hash_words(h, (uint64_t)target_of(s, e) << 48 | (uint64_t)e->kind << 32 | (uint64_t)sort << 16 | marks,
-               due | class << 56 | (uint64_t)e->clock << 59);
+    hash_four(h, subject, detail, target << 48 | (uint64_t)e->kind << 32 | (uint64_t)sort << 16 | marks,
+              due | class << 56 | (uint64_t)e->clock << 59);
 }
 
 static const struct key *sorted_keys(struct sim *s, uint32_t n)
@@ -210,8 +209,7 @@ static void hash_events(struct sim *s, struct hasher *h)
     for (; n > 0; n--) {
         if (sim_lists_times(s) ? keys == end || (l->key.at != LANE_END && l->key.order < keys->order)
                                : laned_before(l, keys)) {
-            struct event e = {.subject = 0};
-            message_event(&e, &l->message);
+            const struct event e = {.target = l->message.to, .type = EVENT_MESSAGE};
             hash_event(s, &e, &l->message, l->key.at, CLASS_MESSAGE, h);
             l++;
         } else {
@@ -281,6 +279,9 @@ static uint64_t outline(struct sim *s)
     uint64_t sum = (uint64_t)w->held_n << 40;
     for (uint32_t i = 0; i < w->queue_n; i++)
         sum += hash_mix(s->queue.keys[i].at == NS_NEVER ? 0 : 1 + time_until(s, s->queue.keys[i].at));
+    for (uint32_t kind = 0; s->plan->clocks_are_read >> kind; kind++)
+        for (uint32_t i = 0; s->plan->clocks_are_read >> kind & 1 && i < s->plan->n_machines; i++)
+            sum += (uint64_t)machine_read(&s->machines[i], (enum clock_kind)kind, w->now);
     return s->model->outline == NULL ? sum : sum + s->model->outline(s);
 }
 

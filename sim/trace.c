@@ -22,9 +22,6 @@
 #include "sim/choice.h"
 #include "sim/fault.h"
 
-/* The place-th word of a record. A shift first: a product's low bits know nothing of high ones. */
-static inline uint64_t spread(uint64_t word, uint64_t factor) { return (word ^ word >> 32) * factor; }
-
 static uint32_t uses_of(const struct sim *s, uint16_t verb)
 {
     uint8_t flags = s->plan->verbs[verb].flags;
@@ -57,11 +54,11 @@ void trace_prepare(struct sim *s)
     };
     for (int field = 0; field < RECORD_FIELDS; field++)
         for (int tag = 0; tag < TAGS; tag++)
-            s->tag_word[field][tag] = spread(hash_text(tag_name[tag]), factor[field]);
+            s->tag_word[field][tag] = hash_spread(hash_text(tag_name[tag]), factor[field]);
     for (uint32_t v = 0; v < s->plan->n_verbs; v++) {
         uint64_t hash = hash_text(s->plan->verbs[v].name);
         s->verbs[v].hash = hash;
-        s->verbs[v].word = spread(hash, UINT64_C(0xBF58476D1CE4E5B9));
+        s->verbs[v].word = hash_spread(hash, UINT64_C(0xBF58476D1CE4E5B9));
         set_uses(s, v, uses_of(s, (uint16_t)v));
         s->verbs[v].most = s->plan->verbs[v].fields;
         uint32_t covered = s->plan->verbs[v].fields - (s->plan->verbs[v].flags & VERB_EXTRA ? 1u : 0u);
@@ -70,8 +67,8 @@ void trace_prepare(struct sim *s)
             s->verbs[v].tail[i] = UINT8_MAX;
     }
     for (uint32_t name = 0; name < s->plan->names->n; name++) {
-        s->actor_word[name + 1] = spread(s->name_hash[name], UINT64_C(0x85EBCA77C2B2AE63));
-        s->object_word[name + 1] = spread(s->name_hash[name], UINT64_C(0xFF51AFD7ED558CCD));
+        s->actor_word[name + 1] = hash_spread(s->name_hash[name], UINT64_C(0x85EBCA77C2B2AE63));
+        s->object_word[name + 1] = hash_spread(s->name_hash[name], UINT64_C(0xFF51AFD7ED558CCD));
     }
 }
 
@@ -95,7 +92,7 @@ static ALWAYS_INLINE uint64_t field_word(const struct sim *s, const struct recor
     uint64_t value = (uint64_t)r->field[i];
     if (RARELY(tag == TAG_TEXT || tag == TAG_NAME))
         value = name_hash(s, (name_id)value);
-    return s->tag_word[i][tag] + spread(value, factor[i]);
+    return s->tag_word[i][tag] + hash_spread(value, factor[i]);
 }
 
 static inline bool has_tail(const struct verb_row *v, const struct record *r)
@@ -110,8 +107,8 @@ static ALWAYS_INLINE uint64_t fold(const struct sim *s, const struct verb_row *v
                                    const struct record *r, bool tail)
 {
     uint64_t sum = v->word + s->actor_word[(name_id)(r->actor + 1)] + s->object_word[(name_id)(r->object + 1)] +
-                   spread((uint64_t)r->at, UINT64_C(0xC4CEB9FE1A85EC53)) +
-                   spread(r->start, UINT64_C(0x2545F4914F6CDD1D));
+                   hash_spread((uint64_t)r->at, UINT64_C(0xC4CEB9FE1A85EC53)) +
+                   hash_spread(r->start, UINT64_C(0x2545F4914F6CDD1D));
     UNROLLED
     for (uint32_t i = 0; i < RECORD_FIELDS; i++) {
         if (i == v->fixed)

@@ -50,6 +50,8 @@ static void *take(struct room *room, uint64_t n, size_t size)
 /* The next part begins where a line of the cache does. */
 static void align(struct room *room) { room->size += (0 - room->size) % LINE; }
 
+static char *first_line(char *block) { return block + (0 - (size_t)block) % LINE; }
+
 static void lay_out_fixed(struct sim *s, struct room *room)
 {
     const struct sim_plan *plan = s->plan;
@@ -70,11 +72,6 @@ static void lay_out(struct sim *s, struct room *room)
     const struct sim_plan *plan = s->plan;
     lay_out_fixed(s, room);
     align(room);
-    s->queue.room = take(room, QUEUE_ROOM(plan->limits.events), sizeof(struct key));
-    align(room);
-    s->events = take(room, plan->limits.events, sizeof(struct event));
-    align(room);
-    s->messages = take(room, plan->limits.messages, sizeof(struct message));
     s->lane_room = take(room, 3 * (uint64_t)s->lane_size + 2, sizeof(struct laned));
     s->armed = take(room, s->armed_max, sizeof(struct armed));
     s->closures = take(room, plan->n_faults, sizeof(struct closure));
@@ -99,6 +96,11 @@ static void lay_out_uncleared(struct sim *s, struct room *room)
     const struct sim_plan *plan = s->plan;
     uint64_t initial = (uint64_t)(plan->n_faults + plan->n_backups + plan->n_threads) *
                        (sizeof(struct key) + sizeof(struct event));
+    s->queue.room = take(room, QUEUE_ROOM(plan->limits.events), sizeof(struct key));
+    align(room);
+    s->events = take(room, plan->limits.events, sizeof(struct event));
+    align(room);
+    s->messages = take(room, plan->limits.messages, sizeof(struct message));
     s->held = take(room, plan->limits.events, sizeof(struct key));
     s->more_flights = take(room, plan->n_calls, sizeof(uint32_t));
     s->counts = take(room, s->labels_max, sizeof(uint32_t));
@@ -189,20 +191,26 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     lay_out_uncleared(&first, &uncleared);
     if (room.size + uncleared.size > SIZE_MAX / 2)
         return NULL;
-    char *block = calloc(1, (size_t)(room.size + LINE));
-    first.uncleared = block == NULL ? NULL : malloc((size_t)uncleared.size);
+    char *block = malloc((size_t)(room.size + LINE));
+    first.uncleared = block == NULL ? NULL : malloc((size_t)(uncleared.size + LINE));
     if (first.uncleared == NULL) {
         free(block);
         return NULL;
     }
-    room = (struct room){block + (0 - (size_t)block) % LINE, SIM_AT + offsetof(struct sim, world)};
+    char *base = first_line(block);
+    size_t model_end = SIM_AT + offsetof(struct sim, world) + first.fixed;
+    uint32_t unused = model->unused_bytes == NULL ? 0 : model->unused_bytes(model_plan);
+    ASSERT(unused <= plan->model_bytes);
+    memset(base, 0, model_end - unused);
+    memset(base + model_end, 0, (size_t)room.size - model_end);
+    room = (struct room){base, SIM_AT + offsetof(struct sim, world)};
     struct sim *s = (struct sim *)(void *)(room.base + SIM_AT);
     *s = first;
     s->block = block;
     s->head.now = &s->world->now;
     s->head.steps = &s->world->steps;
     lay_out(s, &room);
-    lay_out_uncleared(s, &(struct room){s->uncleared, 0});
+    lay_out_uncleared(s, &(struct room){first_line(s->uncleared), 0});
     queue_load(&s->queue, s->queue.room, 0);
     s->lane_edge = s->lane_room + 2 * (size_t)s->lane_size;
     lane_load(s, s->lane_room);

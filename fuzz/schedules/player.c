@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define NO_SLOT ABSTRACT_SLOTS
 #define POINTS_MAX (UINT32_C(1) << 20) /* that are kept of one run */
 
 /* --- schedules ------------------------------------------------------------------------------------ */
@@ -128,7 +129,7 @@ static bool put_made(struct player *p, const struct choice_point *point, struct 
 
 /* What the schedule does at this point, into `made` too. What that has no room for, because so much was drawn before,
  * does not strike: it alone plays the run. */
-COLD static uint32_t strike(struct player *p, const struct choice_point *point, struct strike *strikes)
+APART static uint32_t strike(struct player *p, const struct choice_point *point, struct strike *strikes)
 {
     uint32_t n = 0;
     for (const struct step *step = p->schedule->row; step < p->schedule->row + p->schedule->n && n < STRIKES_MAX;
@@ -190,27 +191,27 @@ static uint32_t choose(void *context, const struct choice_point *point, struct s
     return n;
 }
 
+/* A state that ends within a request and its answer matters only if a fault makes it last. So states are looked at
+ * only before a wait. NO_SLOT: not now. */
+static uint32_t slot_now(const struct player *p, struct sim *s)
+{
+    bool rests = sim_next_at(s) - sim_now(s) > p->exchange;
+    return rests ? (uint32_t)abstract_state(s, p->level) & (ABSTRACT_SLOTS - 1) : NO_SLOT;
+}
+
 /* Until its first fault, every run passes the states of the calm run. */
 static uint32_t slot_after(struct player *p, struct sim *s, uint64_t events)
 {
-    bool calm = p->made.n == 0 && events < CALM_EVENTS && sim_skipped(s) == 0;
-    if (calm && p->calm_slot[events] != 0) {
-        p->follows = false;
-        return p->calm_slot[events] - 1u;
-    }
-    uint32_t slot = (uint32_t)(p->follows && p->run->rehearsed == p->looked ? abstract_next(s)
-                                                                            : abstract_state(s, p->level)) &
-                    (ABSTRACT_SLOTS - 1);
-    p->follows = p->level == ABSTRACT_COARSE;
-    p->looked = p->run->rehearsed;
-    if (calm)
-        p->calm_slot[events] = (uint16_t)(slot + 1);
-    return slot;
+    if (p->made.n > 0 || events >= CALM_EVENTS || sim_skipped(s) > 0)
+        return slot_now(p, s);
+    if (p->calm_slot[events] == 0)
+        p->calm_slot[events] = (uint16_t)(slot_now(p, s) + 1);
+    return p->calm_slot[events] - 1U;
 }
 
 static void note_slot(struct player *p, uint32_t slot, uint64_t events)
 {
-    if (p->slot_seen[slot])
+    if (slot == NO_SLOT || p->slot_seen[slot])
         return;
     p->slot_seen[slot] = 1;
     p->slot_event[p->n_slots] = (uint32_t)events;
@@ -326,6 +327,7 @@ static struct player *new_player(struct space *sp, uint64_t wanted, const struct
         return NULL;
     p->sp = sp;
     p->wanted = wanted;
+    p->exchange = plan_exchange(&sp->c.sim);
     p->run = space_run(sp, reach == NULL ? run_new_brief(&sp->c) : run_new(&sp->c, 0));
     if (p->run != NULL) /* situations are read from the whole trace */
         p->run->idling = reach == NULL ? IDLE_SKIPPED : IDLE_ENDS;
@@ -368,7 +370,7 @@ static void begin(struct player *p, const struct schedule *schedule)
         p->slot_seen[p->slots[i]] = 0;
     p->n_slots = p->n_points = p->n_passed = p->struck = 0;
     p->made.n = 0;
-    p->found = p->failed = p->follows = false;
+    p->found = p->failed = false;
     p->schedule = schedule;
     p->sieve = (struct sieve){.from = asked_from(p), .seed = p->draws.seed, .rate = p->draws.rate, .log = p->draws.log};
     sim_sieve(p->run->sim, &p->sieve);

@@ -170,12 +170,11 @@ struct player {
     uint32_t from_event;
     uint16_t calm_slot[CALM_EVENTS]; /* by event of the calm run: 1 + its slot; 0: not known yet */
     uint32_t calm_slots;             /* the first so many events have theirs */
+    ns exchange;                     /* see plan_exchange() */
     struct calm *calm;               /* NULL: not made yet */
 
     /* within one run */
-    bool follows;    /* the coarse state was worked out after the last event */
-    uint64_t looked; /* the run's `rehearsed` then: while that stays the same, nothing else has moved the world */
-    bool reaching;   /* it looks for situations */
+    bool reaching; /* it looks for situations */
     const struct schedule *schedule;
     struct sieve sieve;
     uint64_t awaited[SCHEDULE_MAX]; /* the addresses of steps that have not struck */

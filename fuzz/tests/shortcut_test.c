@@ -73,11 +73,8 @@ static const char *play_both_ways(struct player *p, struct sample sample, struct
     if (!sample_play(p, &sample))
         return "no memory";
     run_begin(p->run, &(struct run_options){.choose = ask, .context = &a});
-    (void)abstract_state(s, ABSTRACT_COARSE);
     for (uint64_t before = stored_data(m_of(s)); run_step(p->run); tally->events++) {
-        uint64_t quick = abstract_next(s), data = stored_data(m_of(s));
-        if (quick != abstract_state(s, ABSTRACT_COARSE))
-            return "abstract_next() missed a change";
+        uint64_t data = stored_data(m_of(s));
         if (data != before && !services_changed(m_of(s)))
             return "data changed without services_change()";
         if (!knows_awaited_calls(m_of(s)))

@@ -87,7 +87,7 @@ void client_end(struct m *m, uint16_t client)
     leave_step(m, client);
     m->clients[client].stage = STAGE_ENDED;
     m->clients[client].generation++;
-    for (uint16_t i = 0; i < m->resources; i++) {
+    for (uint16_t i = 0; i < m->grantable; i++) {
         keeper_end(m, client, i);
         holding_of(m, client, i)->canvassing = 0;
     }
@@ -338,7 +338,7 @@ static uint16_t acts_for(const struct m *m, uint16_t client, const struct instr 
         *resources = acts_by_token(m, client, k) | client_rows_held(m, client);
         return client;
     }
-    for (uint16_t i = 0; i < m->resources; i++)
+    for (uint16_t i = 0; i < m->grantable; i++)
         if (holding_of(m, client, i)->held)
             *resources |= UINT64_C(1) << i;
     return client;
@@ -558,7 +558,6 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     const struct instr *k = client_instr(m, client);
     if (generation != c->generation)
         return;
-    m->stepped = k;
     if (RARELY(m->p->ran != NULL))
         m->p->ran[c->pc] = 1;
     if (RARELY(c->told != 0) && !is_silent(k))
@@ -795,7 +794,7 @@ void client_crashed(struct m *m, uint16_t client)
         note_deed_owed(m, client);
     if (m->p->has_custom)
         custom_crashed(m, client);
-    for (uint16_t i = 0; i < m->resources; i++) {
+    for (uint16_t i = 0; i < m->grantable; i++) {
         struct holding *g = holding_of(m, client, i);
         if (m->p->clients[client].keeps_for == NONE16)
             holding_end(m, client, i);

@@ -259,16 +259,13 @@ static void overtake_others(struct m *m, uint16_t client, uint16_t lock)
         if (run->section != SECTION_ACQUIRE || run->lock != lock)
             continue;
         bool overtaken = i != client && is_answered(m, i);
-        if (overtaken && !plan->tokenless) {
+        if (overtaken && !plan->tokenless)
             run->overtaken = 1;
-            anything_changes(m);
-        }
         if (holding_of(m, i, lock)->given != 0 ||
             !((overtaken && plan->holds_late) || time_before(m->s, 0, slept_in_lease(m, i))))
             continue;
         m->grants[lock] = grants;
         holding_given(m, i, lock);
-        anything_changes(m);
     }
 }
 

@@ -104,8 +104,6 @@ bool hold_counts_down(struct m *m, uint16_t client, const struct instr *k, uint1
     struct session_handle *h = counting(m, owner, k->lock);
     if (h == NULL || !time_before(m->s, 0, h->again))
         return false;
-    if (owner != client)
-        anything_changes(m);
     h->again--;
     holding_of(m, owner, k->lock)->draining = 0;
     client_next(m, client);

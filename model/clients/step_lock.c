@@ -108,7 +108,6 @@ void client_drain_check(struct m *m, uint16_t process)
         uint16_t owner = holding_owner(m, i, k->lock);
         if (!holding_of(m, owner, k->lock)->draining || others_act(m, i, owner, k->lock))
             continue;
-        anything_changes(m);
         m->clients[i].stage = STAGE_ACT;
         client_soon(m, i);
     }

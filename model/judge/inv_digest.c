@@ -75,7 +75,7 @@ static void digest_voter(const struct judge *j, const struct inv_voter *v, ns tt
 static void digest_locks(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
     const struct model_plan *p = j->p;
-    for (uint32_t i = 0; i < n_resources(p); i++)
+    for (uint32_t i = 0, n = n_grantable(p); i < n; i++)
         digest_lock(j, i, now, as, h);
     for (uint32_t i = 0; i < p->n_services; i++) {
         const struct inv_voter *v = &j->m.voters[i];
@@ -181,8 +181,11 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
     hash_word(h, both(state->closed, state->lasting));
     for (uint32_t i = 0; i < j->p->n_clients; i++)
         digest_asker(j, i, as == NULL ? i : ((const uint16_t *)as->model)[i], span, h);
-    for (uint32_t i = 0; i < j->p->n_jobs + j->p->n_rows; i++)
+    for (uint32_t i = 0, n = n_grantable(j->p) - j->p->n_locks; i < n; i++)
         digest_job(j, i, span, h);
+    /* A row that is never granted counts as free since the start. That says where a run of vain retries ends. */
+    if (n_grantable(j->p) < n_resources(j->p) && !is_for_search(j))
+        hash_word(h, lasted(span, 0));
 }
 
 uint64_t invariants_digest_waits(const struct judge *j)

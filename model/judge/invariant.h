@@ -146,10 +146,10 @@ _Static_assert(sizeof(struct inv_replica) == 24, "struct inv_replica has no padd
 /* Pointers into the world, beside the models' own. */
 struct invariant_memory {
     struct invariant_state *state;
-    struct inv_lock *locks;         /* [n_resources] */
+    struct inv_lock *locks;         /* [n_grantable] */
     struct inv_voter *voters;       /* [service] */
     struct inv_register *registers; /* registers, then cells */
-    struct inv_job *jobs;           /* [n_jobs + n_rows] */
+    struct inv_job *jobs;           /* the same, without the locks */
     struct inv_asker *askers;       /* [n_clients] */
     uint16_t *crashed;              /* [n_clients]: the latest start of its process that has crashed */
     struct inv_replica *replicas;

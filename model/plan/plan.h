@@ -657,6 +657,14 @@ static inline bool step_gives_row(const struct model_plan *p, const struct instr
 }
 
 static inline uint32_t n_resources(const struct model_plan *p) { return p->n_locks + p->n_jobs + p->n_rows; }
+/* The resources up to the last that can be granted. Only rows of plain tables follow. */
+static inline uint32_t n_grantable(const struct model_plan *p)
+{
+    uint32_t i = p->n_tables;
+    while (i > 0 && p->tables[i - 1].kind == TABLE_PLAIN)
+        i--;
+    return p->n_locks + p->n_jobs + (i == 0 ? 0 : (uint32_t)p->tables[i - 1].first_row + p->tables[i - 1].rows);
+}
 /* Whose tokens a store keeps a mark for: each resource, and last `token EXPR` that speaks for none. */
 static inline uint32_t n_issuers(const struct model_plan *p) { return n_resources(p) + 1; }
 static inline uint32_t cell_at(const struct model_plan *p, uint32_t row, uint32_t column)

@@ -27,7 +27,7 @@ uint32_t invariants_undecided(const struct judge *j, struct undecided *out, uint
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < j->n_ending; i++) {
-        for (uint32_t resource = 0; resource < n_resources(j->p) && rule_table[j->ending[i]]->undecided != NULL;
+        for (uint32_t resource = 0; resource < n_grantable(j->p) && rule_table[j->ending[i]]->undecided != NULL;
              resource++) {
             uint32_t why = rule_table[j->ending[i]]->undecided(j, (uint16_t)resource);
             if (why != 0 && n++ < most)

@@ -212,14 +212,14 @@ uint32_t query_effects(struct sim *s, name_id name)
     return n;
 }
 
-void query_restored(struct sim *s) { m_of(s)->changed_in = m_of(s)->upset_in = 0; }
+void query_restored(struct sim *s) { m_of(s)->changed_in = 0; }
 
 uint64_t query_progress(struct sim *s)
 {
     const struct m *m = m_of(s);
     const struct model_plan *p = m->p;
     uint64_t sum = m->inv.state->n_violations + m->state->next_order + (p->flow->opaque ? 0 : m->state->uniques);
-    for (uint32_t i = 0; i < m->resources; i++)
+    for (uint32_t i = 0; i < m->grantable; i++)
         sum += m->grants[i];
     for (uint32_t i = 0; i < p->effects && m->effects[i].name; i++)
         sum += m->effects[i].count;

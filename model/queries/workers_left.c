@@ -36,7 +36,7 @@ static bool starts_again(const struct m *m, uint16_t process)
 
 static bool a_job_is_free(const struct judge *j)
 {
-    for (uint16_t i = (uint16_t)j->p->n_locks; i < (uint16_t)n_resources(j->p); i++)
+    for (uint16_t i = (uint16_t)j->p->n_locks; i < (uint16_t)n_grantable(j->p); i++)
         if (judge_is_job(j, i) && judge_phase(j, i) == INV_OPEN && judge_free(&j->m.locks[i]) &&
             !judge_job(j, i)->erased && judge_job(j, i)->asked_record == 0)
             return true;

@@ -126,7 +126,7 @@ void replicas_prepare(struct m *m, void *scratch)
 
 void replicas_look(struct m *m)
 {
-    anything_changes(m);
+    services_change(m);
     for (uint32_t i = 0; i < m->p->n_replicas; i++) {
         if (!sim_process_up(m->s, process_of_replica(m->p, i)))
             continue;

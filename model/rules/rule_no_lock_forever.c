@@ -25,11 +25,11 @@ struct watch { /* one lock or row */
 };
 _Static_assert(sizeof(struct watch) == 24, "struct watch has no padding");
 
-static size_t bytes(const struct model_plan *p) { return n_resources(p) * sizeof(struct watch); }
+static size_t bytes(const struct model_plan *p) { return n_grantable(p) * sizeof(struct watch); }
 
 static struct watch *watch_of(const struct judge *j, uint32_t lock)
 {
-    ASSERT(lock < n_resources(j->p));
+    ASSERT(lock < n_grantable(j->p));
     return (struct watch *)j->own[INV_NO_LOCK_FOREVER] + lock;
 }
 
@@ -106,7 +106,7 @@ static void crashes(struct judge *j, const struct record *r, uint32_t number)
 {
     bool loses_disk = record_has(r, CRASHES_LOSING) &&
                       r->field[CRASHES_LOSING] == j->p->sim->losing_name[LOSING_EVERYTHING];
-    for (uint32_t i = 0; i < n_resources(j->p); i++) {
+    for (uint32_t i = 0; i < n_grantable(j->p); i++) {
         struct watch *w = watch_of(j, i);
         if (loses_disk && is_row(j->p, i) && table_of_row(j->p, i)->name == r->actor)
             row_is_lost(j, i, r->at);
@@ -170,7 +170,7 @@ static void refuses(struct judge *j, const struct record *r, uint32_t number)
 
 static void at_end(struct judge *j, ns now, bool idle)
 {
-    for (uint32_t i = 0; i < n_resources(j->p); i++) {
+    for (uint32_t i = 0; i < n_grantable(j->p); i++) {
         struct watch *w = watch_of(j, i);
         if (w->state != ORPHANED || !(w->refused || is_blocked(j, i)))
             continue;
@@ -190,7 +190,7 @@ static uint32_t undecided(const struct judge *j, uint16_t lock)
 
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
 {
-    for (uint32_t i = 0; i < n_resources(j->p); i++) {
+    for (uint32_t i = 0; i < n_grantable(j->p); i++) {
         const struct watch *w = watch_of(j, i);
         uint64_t age = w->state != ORPHANED ? 0 : time_word_within(j->s, now - w->since, 0, allowed(j, i) + 1);
         uint32_t restored = w->restored != 0 && as != NULL ? as->name[w->restored - 1] + 1U : w->restored;

@@ -316,7 +316,7 @@ static bool was_never_done(const struct inv_job *job)
 static uint32_t first_lost(const struct judge *j)
 {
     uint32_t first = NONE32, record = NONE32;
-    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++) {
+    for (uint32_t i = j->p->n_locks; i < n_grantable(j->p); i++) {
         const struct inv_job *job = judge_job(j, (uint16_t)i);
         if (is_open(j, i) && job->lost && !job->early && job->asked_record < record) {
             first = i;
@@ -332,7 +332,7 @@ static void at_end(struct judge *j, ns now, bool idle)
     uint32_t first = first_lost(j);
     if (first != NONE32)
         ends_open(j, first, now, idle);
-    for (uint32_t i = j->p->n_locks; i < n_resources(j->p); i++) {
+    for (uint32_t i = j->p->n_locks; i < n_grantable(j->p); i++) {
         const struct inv_job *job = judge_job(j, (uint16_t)i);
         if (is_open(j, i))
             ends_open(j, i, now, idle);

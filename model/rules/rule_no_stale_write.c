@@ -27,7 +27,7 @@ static struct inv_writer *writers(const struct judge *j) { return (struct inv_wr
 static size_t bytes(const struct model_plan *p)
 {
     return sizeof(uint64_t) + n_marks(p) * sizeof(struct inv_mark) +
-           sizeof(struct inv_writer) * judge_data_count(p) * n_resources(p);
+           sizeof(struct inv_writer) * judge_data_count(p) * n_grantable(p);
 }
 
 static void set_writer(struct judge *j, struct inv_writer *w, struct inv_writer to)
@@ -72,7 +72,7 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
         return;
     uint16_t data = j->names[r->object].data, under = judge_lock(j, (name_id)r->field[OVERWRITES_UNDER]);
     ASSERT(data != NONE16);
-    struct inv_writer *w = &writers(j)[data * n_resources(j->p) + under];
+    struct inv_writer *w = &writers(j)[data * n_grantable(j->p) + under];
     uint32_t grant = (uint32_t)r->field[OVERWRITES_GRANT], guarded = w->guarded || !r->field[OVERWRITES_RELEASED];
     bool late = grant < w->grant;
     set_writer(j, w, (struct inv_writer){late ? w->grant : grant, late ? w->record : j->m.state->latest, guarded});
@@ -84,8 +84,8 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
 void inv_forget_writers(struct judge *j, name_id cell)
 {
     uint16_t data = j->names[cell].data;
-    for (uint32_t i = 0; data != NONE16 && i < n_resources(j->p); i++)
-        set_writer(j, &writers(j)[data * n_resources(j->p) + i], (struct inv_writer){0});
+    for (uint32_t i = 0; data != NONE16 && i < n_grantable(j->p); i++)
+        set_writer(j, &writers(j)[data * n_grantable(j->p) + i], (struct inv_writer){0});
 }
 
 static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)

@@ -16,10 +16,10 @@ struct inv_act { /* one thread that acts */
 };
 _Static_assert(sizeof(struct inv_act) == 24, "struct inv_act has no padding");
 
-static size_t bytes(const struct model_plan *p) { return sizeof(struct inv_act) * n_resources(p) * p->n_clients; }
+static size_t bytes(const struct model_plan *p) { return sizeof(struct inv_act) * n_grantable(p) * p->n_clients; }
 static struct inv_act *acts(const struct judge *j) { return j->own[INV_SINGLE_ACTOR]; }
 
-static uint32_t act_rows(const struct judge *j) { return n_resources(j->p) * j->p->n_clients; }
+static uint32_t act_rows(const struct judge *j) { return n_grantable(j->p) * j->p->n_clients; }
 
 static void act_ends(struct judge *j, const struct record *r, uint32_t number)
 {
@@ -71,7 +71,7 @@ static void digest(const struct judge *j, ns now, const struct renaming *as, str
 {
     const struct model_plan *p = j->p;
     (void)now;
-    for (uint32_t i = 0; i < n_resources(p) * p->n_clients; i++) {
+    for (uint32_t i = 0; i < n_grantable(p) * p->n_clients; i++) {
         const struct inv_act *a = &acts(j)[i];
         if (a->lock)
             feed(h, FEED_ACT, 0,

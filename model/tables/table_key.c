@@ -40,7 +40,7 @@ static bool is_in_use(const struct m *m, uint32_t row)
 {
     const struct row_state *r = &m->rows[row];
     bool used = r->exists || r->lapse_timer != NONE32 || r->lost_timer != NONE32 ||
-                m->inv.jobs[m->p->n_jobs + row].phase == INV_OPEN;
+                (is_queue_row(m->p, row_resource(m->p, row)) && m->inv.jobs[m->p->n_jobs + row].phase == INV_OPEN);
     for (uint32_t i = 0; i < m->p->sim->n_backups; i++)
         used = used || (m->backup_states[i].services > 0 && backup_open(m_of(m->s), i).rows[row].exists);
     for (uint32_t i = 0; i < m->p->n_clients && !used; i++)
@@ -61,7 +61,8 @@ static void forget_row(struct m *m, uint32_t row)
         struct row_state *copy = &replica_view(m, i)->rows[row];
         copy->tokens_below = copy->granted = 0;
     }
-    memset(&m->inv.locks[resource], 0, sizeof *m->inv.locks);
+    if (resource < m->grantable)
+        memset(&m->inv.locks[resource], 0, sizeof *m->inv.locks);
     for (uint32_t i = 0; i < m->p->n_clients; i++)
         holding_of(m, (uint16_t)i, resource)->ever = 0;
     for (uint32_t column = 0; column < m->p->tables[m->p->rows[row].table].columns; column++) {

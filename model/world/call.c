@@ -27,9 +27,6 @@ static enum message_word answer_what(const struct call *c)
     return c->answer == ANS_QUEUED ? WHAT_QUEUED : c->answer == ANS_REFUSED ? WHAT_REFUSAL : request_table[c->kind].yes;
 }
 
-/* abstract_next() takes it that a call changes only while its service keeps it, by a fault, or where this is called. */
-static void call_stir(struct m *m, uint32_t call) { m->stirred[call / 64] |= UINT64_C(1) << call % 64; }
-
 /* In three pieces, for a compiler that clears the whole in one does it by an instruction that is slow to begin. */
 static inline void clear_call(struct call *c)
 {
@@ -58,7 +55,6 @@ uint16_t call_new(struct m *m, uint16_t client, uint16_t service, enum request k
         return NONE16;
     }
     struct call *c = &m->calls[i];
-    call_stir(m, i);
     if (i == m->state->calls_used) {
         m->state->calls_used++;
         sim_model_use(m->s, m->calls_at + (i + 1) * (uint32_t)sizeof *c,
@@ -128,7 +124,6 @@ void call_answer_again(struct m *m, uint16_t call)
 void call_answer(struct m *m, uint16_t call, enum answer a)
 {
     struct call *c = &m->calls[call];
-    call_stir(m, call);
     if (RARELY(m->turn != NULL) && m->turn->call == call && a != ANS_QUEUED) {
         m->turn->answer = (uint8_t)a;
         return;
@@ -155,7 +150,6 @@ void call_abandon(struct m *m, uint16_t call)
         timer_cancel(m->s, c->timer);
     c->timer = NONE32;
     c->waiting = 0;
-    call_stir(m, call);
 }
 
 void call_abandon_all(struct m *m, uint16_t client, uint16_t resource)
@@ -184,7 +178,6 @@ static inline void serve_now(struct m *m, uint16_t call)
 
 void call_serve(struct m *m, uint16_t call)
 {
-    call_stir(m, call);
     serve_now(m, call);
     if (!sim_interrupted(m->s)) {
         ASSERT(m->calls[call].serving > 0);
@@ -227,7 +220,6 @@ static void ping_arrived(struct m *m, uint16_t call, uint16_t thread)
 void call_deliver(struct m *m, const struct message *msg)
 {
     struct call *c = &m->calls[msg->call];
-    call_stir(m, msg->call);
     if (c->kind == REQ_PING) {
         ping_arrived(m, msg->call, msg->to);
         return;

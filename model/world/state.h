@@ -363,9 +363,9 @@ struct m {
     uint32_t *gates_asked; /* see gate_acts() */
     struct model_state *state;
     struct call *calls;
-    uint64_t *stirred;   /* beside the world: a bit a call, see call_stir() */
     uint32_t calls_at;   /* where the calls begin in the model's bytes */
     uint32_t resources;  /* n_resources() of the plan */
+    uint32_t grantable;  /* and n_grantable() */
     uint32_t n_holdings; /* of one client. All rows that cannot be granted share one, which stays empty */
     uint8_t holding_at[RESOURCES_MAX + 1]; /* the last stands for all further rows */
     uint32_t carry;                        /* values that go with a call */
@@ -403,21 +403,19 @@ struct m {
     struct var_state *vars;
     struct section_run *sections; /* these two: see custom_lock.h */
     struct hold *holds;
-    struct holding *holdings;  /* [client][n_holdings] */
-    uint32_t *read_version;    /* [client][register]: version + 1 at its last read; 0: never read */
-    uint32_t *var_based;       /* see based_of() */
-    uint32_t *based_at;        /* beside the world, by variable: where its part of var_based begins; 0: it has none */
-    uint32_t *grants;          /* [resource]: how many there were. For the rules: no crash takes it */
-    const struct renaming *as; /* of the digest under way; NULL: none */
-    struct uniques_met *met;   /* beside the world: see digest.c */
-    struct abstract_memory *abstract; /* beside the world */
-    uint32_t *returns;                /* beside the world: see return_of() */
-    const struct instr *stepped;      /* for abstract_next(): the step that a client took last, */
-    const struct actor *acted;        /* and whose event came last */
-    uint64_t changed_in, upset_in;    /* the latest event with services_change(), and with anything_changes() */
-    uint64_t *call_name;              /* beside the world, by call: see digest.c */
-    uint8_t *is_round;                /* beside the world, by variable: it is a hidden one of `repeat every` */
-    struct clock_gap *gaps;           /* beside the world, see gate_clock.c */
+    struct holding *holdings;   /* [client][n_holdings] */
+    uint32_t *read_version;     /* [client][register]: version + 1 at its last read; 0: never read */
+    uint32_t *var_based;        /* see based_of() */
+    uint32_t *based_at;         /* beside the world, by variable: where its part of var_based begins; 0: it has none */
+    uint32_t *grants;           /* [resource]: how many there were. For the rules: no crash takes it */
+    const struct renaming *as;  /* of the digest under way; NULL: none */
+    struct uniques_met *met;    /* beside the world: see digest.c */
+    uint64_t *kin;              /* beside the world, by client: see abstract.c */
+    uint32_t *returns;          /* beside the world: see return_of() */
+    uint64_t changed_in;        /* the latest event with services_change() */
+    uint64_t *call_name;        /* beside the world, by call: see digest.c */
+    uint8_t *is_round;          /* beside the world, by variable: it is a hidden one of `repeat every` */
+    struct clock_gap *gaps;     /* beside the world, see gate_clock.c */
     struct early *early;        /* beside the world, by call: what a check at arrival would have found, or did find */
     ns longest;                 /* of the plan's leases of locks and jobs */
     ns last_until;              /* the latest true time that a program waits for */
@@ -456,11 +454,9 @@ uint32_t based_layout(const struct model_plan *p,
                       uint32_t *based_at); /* returns how many numbers; based_at may be NULL */
 struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_t *bytes);
 
-/* What is worked out from the services is kept from one event to the next. Every event of a service calls this, and so
- * must a client's step that changes a lock, a job, a row or a store. */
+/* A rule that reads only stored data is judged only after this. Every event of a service calls it, and so must a fault,
+ * and a client's step that changes a lock, a job, a row or a store. */
 static inline void services_change(struct m *m) { m->changed_in = sim_steps(m->s); }
-/* For a fault, and for a thread that moves another one on. */
-static inline void anything_changes(struct m *m) { m->upset_in = m->changed_in = sim_steps(m->s); }
 static inline bool services_changed(const struct m *m) { return m->changed_in == sim_steps(m->s); }
 
 /* Whether a gate is on. The run notes that it asked: a search that never asked for a gate is the same with and without

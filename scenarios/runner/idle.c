@@ -130,10 +130,16 @@ static uint64_t rounds_alike(struct margin first, struct margin second)
     return 1 + (uint64_t)(step > 0 ? (-1 - first.value) / step : first.value / -step);
 }
 
+/* A slow server or a late link holds many requests. They take turns in their slots, so no short round repeats. */
+static bool is_piled_up(const struct run *r)
+{
+    return sim_queued(r->sim) > 32 + 2 * (r->c->sim.n_threads + n_grantable(&r->model));
+}
+
 /* Leaves the run where it was, and what it found in its room. False: these events are no round. */
 static bool rehearse(struct run *r, uint64_t events, struct awaited awaited)
 {
-    if (!make_room(r))
+    if (is_piled_up(r) || !make_room(r))
         return false;
     struct idle_room *room = r->room;
     uint64_t *sample = room->samples, progress = query_progress(r->sim);

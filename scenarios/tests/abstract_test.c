@@ -258,6 +258,6 @@ TEST("asking for the abstract state changes nothing, and finer levels tell no le
         CHECK(sim_state_digest(t.s) == before);
     }
     CHECK(n[0] > 20 && n[0] <= n[1] && n[1] <= n[2]);
-    CHECK(golden == UINT64_C(0xfbaf38a5cfb34626)); /* the same with every compiler and word size */
+    CHECK_EQ(golden, UINT64_C(0xed3d7bb088a4225a)); /* the same with every compiler and word size */
     told_free(&t);
 }
