@@ -273,6 +273,7 @@ TEST("taking one deviation of a swarm away leaves every other draw: the same add
             struct schedule all = p->made;
             for (uint32_t i = 0; i < all.n && i < 3 && all.n < SCHEDULE_MAX; i++) {
                 struct but_one b = {sample_begin(s.space, SAMPLE_SWARM, seed, points), all.row[i].address};
+                b.sample.left = SCHEDULE_MAX; /* or new points could use up its faults */
                 CHECK(play_drawn(p, draw_but_one, &b, NULL));
                 for (uint32_t k = 0; k < all.n; k++)
                     CHECK(k == i || !passes(p, all.row[k].address) ||

@@ -108,11 +108,14 @@ uint64_t sample_rate(uint64_t halves, uint64_t points)
     return rate < ONE / 2 ? rate : ONE / 2;
 }
 
-/* Faults that a run expects: 1, 1.5, 2, 3, 4, 6, 8, 12, spread over the points of the calm run. */
-static uint64_t swarm_rate(uint64_t h, uint32_t points)
+/* A run expects 1, 1.5, 2, 3, 4, 6, 8 or 12 faults, spread over the points of the calm run. But each fault brings
+ * retries, and those are points for more faults. So a run gets at most twice as many, and two more. */
+static void swarm_faults(struct sample *s, uint64_t h, uint32_t points)
 {
-    static const uint8_t halves[] = {2, 3, 4, 6, 8, 12, 16, 24};
-    return sample_rate(halves[sample_below(h, 8)], points);
+    static const uint8_t expected[] = {2, 3, 4, 6, 8, 12, 16, 24};
+    uint32_t halves = expected[sample_below(h, 8)];
+    s->rate = sample_rate(halves, points);
+    s->left = s->left < halves + 2 ? s->left : halves + 2;
 }
 
 static uint32_t swarm_kinds(const struct space *sp, uint64_t h)
@@ -128,7 +131,7 @@ struct sample sample_begin(const struct space *sp, enum sampler how, uint64_t se
     switch (how) {
     case SAMPLE_SWARM:
         s.kinds = swarm_kinds(sp, h);
-        s.rate = swarm_rate(sample_hash(h, 5), points);
+        swarm_faults(&s, sample_hash(h, 5), points);
         break;
     case SAMPLE_UNIFORM: break;
     case SAMPLE_PCT:

@@ -96,8 +96,10 @@ bool singles_load(struct singles *s, struct player *p, uint64_t first, uint32_t 
     ASSERT(n <= SINGLES_PAGE);
     if (first >= s->n || (first >= s->page_start && (first + n <= s->page_end || s->page_end == s->n)))
         return true;
+    uint64_t size = 8 * first + 256 + n; /* most searches find something among the first */
+    size = size < SINGLES_PAGE ? size : SINGLES_PAGE;
     s->page_start = first;
-    s->page_end = s->n - first < SINGLES_PAGE ? s->n : first + SINGLES_PAGE;
+    s->page_end = s->n - first < size ? s->n : first + size;
     struct pass pass = {.singles = s, .missing = s->page_end - first};
     memcpy(pass.next, s->rank_start, sizeof pass.next);
     if (!play_pass(&pass, p)) {

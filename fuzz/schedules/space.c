@@ -250,7 +250,7 @@ static void freeze(struct build *b)
     struct space *sp = b->sp;
     ns longest = b->stop[b->n_stops - 1];
     ns time = 2 * sp->calm_end + 4 * (longest < NS_MAX / 16 ? longest : NS_MAX / 16);
-    uint64_t steps = 64 * sp->calm_steps + 4096;
+    uint64_t steps = 16 * sp->calm_steps + 4096;
     ns wait = 0; /* the file's rules need this much more time, and the events in it */
     for (uint32_t i = 0; i < sp->c.model.n_own_lines; i++)
         wait = sp->c.model.own_lines[i].within > wait ? sp->c.model.own_lines[i].within : wait;

@@ -231,8 +231,8 @@ static void plan_task(struct search *s, struct task *t, enum arm arm)
     }
     if (arm == ARM_BRANCH) {
         t->slot = pick_cell(s, sample_hash(t->seed, 1), 4, true);
-        s->cells[t->slot].branched++;
-        make_copy(s, t->slot);
+        if (s->cells[t->slot].branched++ > 0) /* most states get one branch, and a copy pays only from the second */
+            make_copy(s, t->slot);
     }
 }
 
@@ -330,6 +330,7 @@ static struct window open_window(struct search *s, const struct task *t, uint64_
     uint64_t points = s->calm_points * span / (s->sp->calm_steps + 1) + 1;
     struct window w = {sample_begin(s->sp, SAMPLE_SWARM, t->seed, s->calm_points), s->player, false, 0, from + span};
     w.sample.kinds = s->sp->kinds;
+    w.sample.left = s->sp->at_most;
     w.sample.rate = sample_rate(2 * BRANCH_FAULTS, points);
     return w;
 }

@@ -233,7 +233,7 @@ TEST("a single has the same number on every page")
 TEST("with little memory a search keeps fewer copies, and plays the same schedules")
 {
     struct searched s = searched(two_texts(searched_writers, pauses), NULL);
-    struct search *large = search_of(&s, 1, 300, PORTFOLIO), *small = search_of(&s, 1, 300, PORTFOLIO);
+    struct search *large = search_of(&s, 1, 1500, 1U << ARM_BRANCH), *small = search_of(&s, 1, 1500, 1U << ARM_BRANCH);
     CHECK_EQ(play(large), ROUND_BUDGET);
     small->o.memory = large->copies / 2;
     CHECK_EQ(play(small), ROUND_BUDGET);
@@ -333,7 +333,7 @@ TEST("guided and branch reach states that as many singles or samples do not")
 TEST("each state that was reached has one owner, which reaches it at its event; copies are counted")
 {
     struct searched s = searched(searched_jobs, NULL);
-    struct search *x = search_of(&s, 4, 1500, PORTFOLIO);
+    struct search *x = search_of(&s, 4, 3000, 1U << ARM_BRANCH);
     (void)play(x);
     uint32_t owned = 0;
     size_t copies = 0;

@@ -13,6 +13,7 @@
 #define TARGETS_MAX 1024
 #define SWEEP_FIRST 2048 /* schedules */
 #define SWEEP_GROWTH 16
+#define SWEEP_SHARE 4 /* an event of a sweep takes about twice as long as one of a sample */
 
 /* --- what was found ------------------------------------------------------------------------------------------- */
 
@@ -155,8 +156,8 @@ static bool has_time(void *context, uint32_t bound, uint32_t thousandths, uint64
     return k->o->look.time == 0 || looking_now() - k->begun < k->o->look.time;
 }
 
-/* A sample hardly ever hits a narrow window, so single faults are swept too. That gets as many events as the samples
- * have had: when those have grown sixteenfold, and at the end. */
+/* A sample hardly ever hits a narrow window, so single faults are swept too. That gets a part of the events that the
+ * samples have had: when those have grown sixteenfold, and at the end. */
 static void sweep_singles(struct looked *k, uint64_t played_before)
 {
     struct search *s = k->search;
@@ -169,7 +170,7 @@ static void sweep_singles(struct looked *k, uint64_t played_before)
     struct explore_options o = {.faults = 1,
                                 .wanted = s->o.wanted,
                                 .memory = k->o->look.memory,
-                                .work = s->steps + 1,
+                                .work = s->steps / SWEEP_SHARE + 1,
                                 .tick = has_time,
                                 .context = k};
     struct explored x;
