@@ -12,6 +12,7 @@
 #include "fuzz/check/check_part.h"
 #include "fuzz/exhaust/explore.h"
 #include "fuzz/exhaust/stretches.h"
+#include "fuzz/explain/trial.h"
 #include "fuzz/schedules/found.h"
 #include "fuzz/search/search.h"
 
@@ -19,6 +20,7 @@
 #define SAMPLED_FAULTS 3
 #define STATE_BYTES (UINT64_C(256) << 20)
 #define GLANCE_SHARE 40 /* a look at the frozen menu gets this part of a cell's work */
+#define FIRST_GLANCE_SHARE 1000
 #define PRIMARY_GLANCE_SHARE 10
 #define WINDOW_SHARE 8
 #define FEW_ROWS 6 /* if the `may` lines choose fewer, they share the work of so many */
@@ -121,6 +123,7 @@ void sweep_row(struct sweeping *w, struct explore_options o)
     o.faults = w->cell == &w->d->cell[ROW_NONE] ? 0 : 1;
     o.memory = STATE_BYTES;
     o.only = w->offers;
+    o.earlier = o.offers == NULL ? &w->earlier : NULL;
     o.no_twins = o.line > 0; /* alike programs may stand on different lines */
     o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
     explore(w->sp, &o, &w->x);
@@ -131,15 +134,20 @@ static bool found_harm(const struct sweeping *w) { return w->x.found && culprit_
 
 static bool is_of_primary(const struct sweeping *w) { return row_needs_replicas((enum row)(w->cell - w->d->cell)); }
 
-bool glance(struct sweeping *w, uint32_t line)
+static bool glance_with(struct sweeping *w, uint32_t line, uint64_t work)
 {
     uint64_t frozen[OFFERS_MAX / 64] = {0};
     for (uint32_t k = 0; k < w->sp->n_frozen; k++)
         frozen[k / 64] |= UINT64_C(1) << k % 64;
-    uint64_t work = w->d->o->work / (is_of_primary(w) ? PRIMARY_GLANCE_SHARE : GLANCE_SHARE);
-    w->work += is_of_primary(w) ? work : 0;
     sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = frozen, .work = work, .line = line});
     return w->x.found;
+}
+
+bool glance(struct sweeping *w, uint32_t line)
+{
+    uint64_t work = w->d->o->work / (is_of_primary(w) ? PRIMARY_GLANCE_SHARE : GLANCE_SHARE);
+    w->work += is_of_primary(w) ? work : 0;
+    return glance_with(w, line, work);
 }
 
 /* A sweep tries both orders after a pause, so its finding may have one that it does not need. */
@@ -221,11 +229,28 @@ static enum open_because why_of(enum explore_end end)
                                       : OPEN_BY_MEMORY;
 }
 
+/* A glance's finding has round numbers, and comes where a sweep may not get to. But it is wasted on a cell that is
+ * safe, so most of it waits for the sweep. With replicas, sweeps seldom end. */
+static void search_cell(struct sweeping *w)
+{
+    bool sweeps_end = w->sp->c.model.n_replicas == 0;
+    if (sweeps_end ? glance_with(w, 0, w->d->o->work / FIRST_GLANCE_SHARE + 1) : glance(w, 0))
+        return;
+    bool glanced = !sweeps_end || w->x.end == EXPLORE_COMPLETE;
+    uint64_t work = w->work;
+    sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser, .lesser = w->lesser});
+    if (glanced || w->x.rest == EXPLORE_COMPLETE)
+        return;
+    const struct explored swept = w->x;
+    w->work = work;
+    if (!glance(w, 0))
+        w->x = swept;
+}
+
 static void sweep_cell(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
-    if (!glance(w, 0))
-        sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser, .lesser = w->lesser});
+    search_cell(w);
     cell->kind = CELL_SAFE;
     if (!found_harm(w) && w->x.rest != EXPLORE_COMPLETE) {
         give_up(cell, why_of(w->x.rest));
@@ -371,6 +396,7 @@ static void work_out(struct sweeping *w, enum row row)
         failover_doubt(w->sp, row, w->cell);
     if (w->player != NULL && w->d->o->lines && !w->d->quick)
         lines_work_out(w, row);
+    explorer_free(w->earlier);
     player_free(w->player);
     free(plan->ran);
     plan->ran = NULL;
@@ -396,6 +422,7 @@ void cell_work_out(struct design *d, enum row row)
         *w = (struct sweeping){.d = d, .sp = sp, .cell = cell, .work = d->hopeful ? d->o->work : share};
         w->details = d->share > 2 ? share / 2 : share; /* the verdicts of a large table come first */
         work_out(w, row);
+        cell->asked = trial_asked(d->bare, sp);
         space_free(sp);
     } else {
         give_up(cell, problem == SPACE_TOO_MUCH  ? OPEN_BY_SIZE

@@ -105,6 +105,7 @@ struct check_cell {
     bool takeover_open;    /* it is longer: the run ended first */
     uint32_t lost, acknowledged;   /* ROW_WRITES_LOST: the writes of the run that loses most */
     char latest[CELL_LINE_BYTES];  /* a fault that breaks the same rule at the last such line; "": none is known */
+    uint32_t asked;                /* the gates that its search depended on */
     struct line_set ran;           /* in some schedule */
     struct line_set harmful, open; /* a fault at this line does harm; it is not known whether one does */
 };
@@ -125,14 +126,23 @@ struct design {
     const struct scenario *written; /* borrowed: with the file's faults */
     struct scenario *bare;          /* without them */
     uint32_t case_index;
-    uint64_t cases; /* a bit for each case that has this design */
-    bool quick;     /* only harm counts, and not its lengths */
-    bool scored;    /* its runs are only counted, and never shown */
-    bool unwatched; /* it has no lock, job or rule of its own, so finding no harm says little */
-    uint32_t share; /* its cells get only this part of the work, */
-    bool hopeful;   /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
-    bool frugal;    /* it never gets more than its share */
-    uint32_t known; /* a bit for each row */
+    uint64_t cases;  /* a bit for each case that has this design */
+    bool quick;      /* only harm counts, and not its lengths */
+    bool scored;     /* its runs are only counted, and never shown */
+    bool unwatched;  /* it has no lock, job or rule of its own, so finding no harm says little */
+    uint32_t share;  /* its cells get only this part of the work, */
+    bool hopeful;    /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
+    bool frugal;     /* it never gets more than its share */
+    uint32_t known;  /* a bit for each row */
+    uint32_t redone; /* the same for rows that got all of the work at a second try */
+    /* Designs whose tables are complete, or NULL. A cell may be taken from them: see table.c. */
+    const struct design *others;
+    uint32_t n_others;
+    struct design_kin {
+        uint64_t hash; /* of all but its gates; 0: not known */
+        uint32_t removed, off_for_all, off_for_some;
+        uint64_t harms, lesser;
+    } kin;
     struct check_cell cell[ROWS];
 };
 
@@ -186,8 +196,9 @@ struct found_fix {
     struct scenario *scenario;
     struct design design; /* its table */
 };
-/* The smallest set of edits that leaves no harm in the table; else the one that leaves least. d has its table. */
-void check_fix(const struct design *d, struct found_fix *out);
+/* The smallest set of edits that leaves no harm in the table; else the one that leaves least.
+ * It is for one of n designs, which have their tables. */
+void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out);
 void found_fix_free(struct found_fix *f);
 
 #endif

@@ -19,9 +19,12 @@ static inline uint32_t two_holders(bool has_data)
 uint64_t design_harms(const struct design *d, const struct compiled *c);
 uint64_t design_lesser(const struct design *d, const struct compiled *c);
 
+struct design_kin design_kin(const struct design *d);
+
 struct sweeping {
     const struct design *d;
     struct space *sp;
+    struct explorer *earlier; /* see explore_options */
     struct player *player;
     struct check_cell *cell;
     uint64_t offers[OFFERS_MAX / 64]; /* of the row */

@@ -2,6 +2,7 @@
  *
  * design.c - a design, what counts as harm in it, and one run of it with a cell's faults.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -51,8 +52,21 @@ void design_leave_out(struct design *d, enum row first)
     }
 }
 
+/* Of the words of a `case` line. */
+static uint64_t hash_but_gates(const struct design *d, uint64_t h, const char *line, size_t length)
+{
+    for (size_t at = 0, n; at < length; at += n + 1) {
+        char word[GATE_NAME_MAX + 2];
+        n = strcspn(line + at, " #\n");
+        (void)snprintf(word, sizeof word, "%.*s", (int)n, line + at);
+        if (strcmp(word, "with") != 0 && strcmp(word, "without") != 0 && gate_find(scenario_gates(d->bare), word) < 0)
+            h = hash_step(h, hash_bytes(line + at, n));
+    }
+    return h;
+}
+
 /* The case alone, without its name and its comments. */
-uint64_t design_hash(const struct design *d)
+static uint64_t hash_case(const struct design *d, bool with_gates)
 {
     size_t n;
     char *text = scenario_print_found(d->bare, d->case_index, &(struct finding){.claim = "holds"}, &n);
@@ -66,12 +80,28 @@ uint64_t design_hash(const struct design *d)
         size_t length = strcspn(line, is_case ? "#\n" : "\n");
         while (length > 0 && line[length - 1] == ' ')
             length--;
-        h = first == '#' || first == '\n' ? h : hash_step(h, hash_bytes(line, length));
+        h = first == '#' || first == '\n' ? h
+            : is_case && !with_gates      ? hash_but_gates(d, h, line, length)
+                                          : hash_step(h, hash_bytes(line, length));
     }
     h = text == NULL ? d->case_index + UINT64_C(1) : h; /* no file says it: it gets a column of its own */
     compiled_free(c);
     free(text);
     return h;
+}
+
+uint64_t design_hash(const struct design *d) { return hash_case(d, true); }
+
+struct design_kin design_kin(const struct design *d)
+{
+    struct diags diags;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    struct design_kin kin = {0};
+    if (c != NULL)
+        kin = (struct design_kin){hash_case(d, false),   c->model.removed,   c->model.off_for_all,
+                                  c->model.off_for_some, design_harms(d, c), design_lesser(d, c)};
+    compiled_free(c);
+    return kin;
 }
 
 int32_t lesson_case(const struct scenario *s)

@@ -21,7 +21,8 @@
 #define SLOW_TAKEOVER (3600 * NS_PER_S)
 
 struct search_for_fix {
-    const struct design *d;
+    const struct design *d, *designs;
+    uint32_t n_designs;
     struct compiled *c;
     uint32_t n_parts, n_sets, n_harms;
     struct fix part[PARTS_MAX]; /* single edits that apply */
@@ -185,6 +186,8 @@ static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_ran
         scratch->design.quick = true;
         scratch->design.share = x->d->share > FIX_SHARE ? x->d->share : FIX_SHARE;
         scratch->design.frugal = has_server_protocol(&x->c->model);
+        scratch->design.others = x->designs;
+        scratch->design.n_others = x->n_designs;
         check_table(&scratch->design, 1);
         learn(x, &scratch->design);
         better = rank(&scratch->design) <= worst_rank && scratch->design.known == (UINT32_C(1) << ROWS) - 1 &&
@@ -247,8 +250,9 @@ static void search(struct search_for_fix *x, struct found_fix *scratch, struct f
         predict(x, out);
 }
 
-void check_fix(const struct design *d, struct found_fix *out)
+void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out)
 {
+    const struct design *d = &designs[which];
     static struct diags diags;
     struct search_for_fix *x = calloc(1, sizeof *x);
     struct found_fix *scratch = malloc(sizeof *scratch);
@@ -256,6 +260,8 @@ void check_fix(const struct design *d, struct found_fix *out)
     *out = (struct found_fix){0};
     if (x != NULL && scratch != NULL && c != NULL) {
         x->d = d;
+        x->designs = designs;
+        x->n_designs = n;
         x->c = c;
         search(x, scratch, out);
     }

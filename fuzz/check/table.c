@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * table.c - works out the cells side by side, each in a process of its own. So a cell can be ended at any moment.
+ *
+ * Most designs of a file differ only in their gates. A search that never asked for those gates goes the same way in
+ * both designs, so its cell is taken over.
  */
 #include <poll.h>
 #include <signal.h>
@@ -50,6 +53,54 @@ static bool is_running(const struct pool *pool, const struct design *d, enum row
     return false;
 }
 
+static bool are_kin(const struct design *a, const struct design *b)
+{
+    return a != b && a->kin.hash != 0 && a->kin.hash == b->kin.hash;
+}
+
+/* Whether the search of d's cell would come to what the other design has. */
+static bool answers(const struct design *other, const struct design *d, enum row row)
+{
+    const struct design_kin *a = &other->kin, *b = &d->kin;
+    const struct check_cell *cell = &other->cell[row];
+    uint32_t gates = (a->removed ^ b->removed) | (a->off_for_all ^ b->off_for_all) |
+                     (a->off_for_some ^ b->off_for_some);
+    if (!are_kin(other, d) || !(SINGLE_ROWS & other->known & BIT(row)) || gates & cell->asked)
+        return false;
+    if (cell->kind == CELL_SAFE)
+        return (a->harms | a->lesser) == (b->harms | b->lesser);
+    return cell->kind == CELL_TWO_HOLDERS && a->harms == b->harms && a->lesser == b->lesser;
+}
+
+/* Which cell ends first differs from run to run. So within a table, a cell is taken only if d's own search would get
+ * just as much work. */
+static bool take_over(const struct design *designs, uint32_t n, struct design *d, enum row row)
+{
+    for (const struct design *other = designs; other < designs + n; other++)
+        if (answers(other, d, row) && other->share == d->share && !((other->redone ^ d->redone) & BIT(row)) &&
+            other->o->work == d->o->work && other->o->lines == d->o->lines) {
+            d->cell[row] = other->cell[row];
+            return true;
+        }
+    for (uint32_t i = 0; i < d->n_others; i++)
+        if (answers(&d->others[i], d, row)) {
+            const struct check_cell *cell = &d->others[i].cell[row];
+            ASSERT(d->quick);
+            d->cell[row] = (struct check_cell){
+                .kind = CELL_SAFE, .bound = cell->bound, .said = cell->said, .only_kinds = cell->only_kinds};
+            return true;
+        }
+    return false;
+}
+
+static bool kin_is_running(const struct pool *pool, const struct design *d, enum row row)
+{
+    for (const struct job *j = pool->job; j < pool->job + pool->n; j++)
+        if (are_kin(j->d, d) && j->row == row)
+            return true;
+    return false;
+}
+
 static void start(struct pool *pool, struct design *d, enum row row)
 {
     struct worker w;
@@ -78,23 +129,30 @@ static void give_all_work(struct design *d)
         if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].why == OPEN_BY_WORK) {
             d->cell[row].why = OPEN_BY_STOP;
             d->known &= ~BIT(row);
+            d->redone |= BIT(row);
         }
 }
 
-/* Returns whether it did anything. Rows that are quick, and often absent, come first. */
+/* Returns whether it did anything. Rows that are quick, and often absent, come first.
+ * A cell that may soon be taken over comes last. */
 static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
 {
     static const enum row first[] = {ROW_NONE, ROW_OWN_FAULTS, ROW_DISK_LOST};
     const uint32_t n_first = sizeof first / sizeof *first;
     for (struct design *d = designs; d < designs + n; d++)
         give_all_work(d);
-    for (uint32_t i = 0; i < n_first + ROWS; i++) {
-        enum row row = i < n_first ? first[i] : (enum row)(i - n_first);
-        for (struct design *d = designs; d < designs + n; d++)
-            if (!(d->known & BIT(row)) && !(waits_for(row) & ~d->known) && !is_running(pool, d, row)) {
+    for (uint32_t i = 0; i < n_first + 2 * ROWS; i++) {
+        enum row row = i < n_first ? first[i] : (enum row)((i - n_first) % ROWS);
+        for (struct design *d = designs; d < designs + n; d++) {
+            if (d->known & BIT(row) || waits_for(row) & ~d->known || is_running(pool, d, row) ||
+                (i < n_first + ROWS && kin_is_running(pool, d, row)))
+                continue;
+            if (!has_harm(d, rests_on(row)) && take_over(designs, n, d, row))
+                d->known |= BIT(row);
+            else
                 start(pool, d, row);
-                return true;
-            }
+            return true;
+        }
     }
     return false;
 }
@@ -131,6 +189,8 @@ void check_table(struct design *designs, uint32_t n)
     const struct check_options *o = designs->o;
     struct pool pool = {0};
     ASSERT(n > 0 && o->workers > 0 && o->workers <= WORKERS_MAX);
+    for (struct design *d = designs; d < designs + n; d++)
+        d->kin = design_kin(d);
     while (o->goes_on(o->context)) {
         if (pool.n < o->workers && start_next(&pool, designs, n))
             continue;

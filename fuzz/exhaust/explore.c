@@ -194,9 +194,10 @@ static void note_twins(struct explored *out, const struct alike *t)
 /* False: no memory. */
 static bool find_twins(struct explorer *x)
 {
+    x->w.twins = NULL;
     if (x->o->plain || x->o->no_twins || x->o->offers != NULL)
         return true;
-    x->w.twins = alike_new(x->sp, x->w.run->sim);
+    x->w.twins = x->twins = x->twins != NULL ? x->twins : alike_new(x->sp, x->w.run->sim);
     if (x->w.twins != NULL)
         note_twins(x->out, x->w.twins);
     return x->w.twins != NULL;
@@ -222,6 +223,17 @@ static void pass_over_bases(struct explorer *x, struct pass pass)
     }
 }
 
+/* Between two events only the ends of the sizes are tried, so other ends are new there. */
+static void try_pass(struct explorer *x, uint32_t i)
+{
+    struct sizes asked = {x->o->least_size, x->o->most_size > 0 ? x->o->most_size : NS_NEVER}, *done = &x->harmless[i];
+    if (done->least <= asked.least && asked.most <= done->most)
+        return;
+    pass_over_bases(x, (struct pass){1U << i / STARTS, 1U << i % STARTS, false, false});
+    if (!explorer_is_over(x) && x->o->line == 0 && i % STARTS != START_DATED)
+        *done = asked;
+}
+
 static void try_bound(struct explorer *x)
 {
     const struct pass all = {(1U << RANKS) - 1, (1U << STARTS) - 1, x->bound == 0, false};
@@ -237,7 +249,10 @@ static void try_bound(struct explorer *x)
     if (x->bound != 1)
         pass_over_bases(x, all);
     for (uint32_t i = 0; x->bound == 1 && i < ranks * STARTS; i++)
-        pass_over_bases(x, (struct pass){ranks == 1 ? all.ranks : 1U << i / STARTS, 1U << i % STARTS, false, false});
+        if (ranks == 1)
+            pass_over_bases(x, (struct pass){all.ranks, 1U << i, false, false});
+        else
+            try_pass(x, i);
 }
 
 static enum time_left time_left_of(const struct explorer *x)
@@ -259,6 +274,7 @@ static void glance(struct explorer *x)
         offers[k / 64] |= UINT64_C(1) << k % 64;
     o.offers = offers;
     o.glances = false;
+    o.earlier = NULL;
     o.faults = x->glanced = x->bound;
     o.wanted = x->w.wanted;
     o.memory = x->known_bytes - known_bytes(&x->known);
@@ -300,6 +316,7 @@ static void try_bounds(struct explorer *x)
         out->proved = out->found && out->broke == broke ? out->proved : proved;
         if (x->known.time_left != time_left_of(x) && !explorer_is_over(x)) {
             known_end(&x->known);
+            memset(x->harmless, 0, sizeof x->harmless);
             if (!known_begin(&x->known, LEFT_EXACT, x->known_bytes))
                 explorer_stop(x, EXPLORE_NO_MEMORY);
             x->bound = 0;
@@ -330,46 +347,85 @@ static enum explore_end end_of(const struct explorer *x)
     return out->undecided > 0 ? EXPLORE_UNDECIDED : out->broken_off > 0 ? EXPLORE_LIMITS : out->end;
 }
 
-void explore(struct space *sp, const struct explore_options *o, struct explored *out)
+void explorer_free(struct explorer *x)
 {
-    struct explorer *x = calloc(1, sizeof *x);
-    ASSERT(o->faults <= EXPLORE_FAULTS_MAX && (o->plain || !o->traces));
-    ASSERT(!(o->wanted & (RULES_ON_REQUEST | RULES_OF_WAITING) & ~(uint64_t)sp->c.signs)); /* see run_new_bare() */
-    memset(out, 0, sizeof *out);
-    out->end = out->rest = EXPLORE_NO_MEMORY;
-    out->proved = NONE32;
     if (x == NULL)
         return;
-    *x = (struct explorer){.sp = sp,
-                           .o = o,
-                           .out = out,
-                           .known_bytes = o->memory - o->memory / COPIES_SHARE,
-                           .steps_most = o->steps > 0 ? o->steps : UINT64_MAX,
-                           .work_most = o->work > 0 ? o->work : UINT64_MAX,
-                           .next_report = REPORT_STEPS};
-    if (sweeper_begin(&x->w, sp) && known_begin(&x->known, time_left_of(x), x->known_bytes) && find_twins(x)) {
-        x->w.known = &x->known;
-        x->w.wanted = o->wanted;
-        x->w.plain = o->plain;
-        x->w.tell = tell;
-        x->w.tick = tick;
-        x->w.context = x;
-        out->end = EXPLORE_COMPLETE;
-        try_bounds(x);
-        take_glance(x);
-        out->rest = end_of(x);
-        out->end = out->found && out->rest != EXPLORE_NO_MEMORY ? EXPLORE_FOUND : out->rest;
-        out->work = sweeper_work(&x->w);
-    }
-    out->steps = x->w.steps;
-    out->states = known_count(&x->known);
-    out->bytes = known_bytes(&x->known);
     known_end(&x->known);
-    alike_free(x->w.twins);
+    alike_free(x->twins);
     sweeper_end(&x->w);
     player_free(x->player);
     for (uint32_t i = 0; i < x->n_copies; i++)
         free(x->copy[i].run);
     free(x->copy);
     free(x);
+}
+
+/* NULL: no memory. */
+static struct explorer *explorer_new(struct space *sp, uint64_t memory)
+{
+    struct explorer *x = calloc(1, sizeof *x);
+    if (x == NULL)
+        return NULL;
+    x->sp = sp;
+    x->known_bytes = memory - memory / COPIES_SHARE;
+    if (!sweeper_begin(&x->w, sp) || !known_begin(&x->known, time_left_of(x), x->known_bytes)) {
+        explorer_free(x);
+        return NULL;
+    }
+    x->w.known = &x->known;
+    x->w.tell = tell;
+    x->w.tick = tick;
+    x->w.context = x;
+    return x;
+}
+
+static void search(struct explorer *x, const struct explore_options *o, struct explored *out)
+{
+    x->o = o;
+    x->out = out;
+    x->steps_most = o->steps > 0 ? o->steps : UINT64_MAX;
+    x->work_most = o->work > 0 ? o->work : UINT64_MAX;
+    x->next_report = REPORT_STEPS;
+    x->searches++;
+    x->w.wanted = o->wanted;
+    x->w.plain = o->plain;
+    x->w.stop = SWEEP_GOES_ON;
+    sweeper_count_anew(&x->w);
+    if (!find_twins(x))
+        return;
+    out->end = EXPLORE_COMPLETE;
+    try_bounds(x);
+    take_glance(x);
+    out->rest = end_of(x);
+    out->end = out->found && out->rest != EXPLORE_NO_MEMORY ? EXPLORE_FOUND : out->rest;
+    out->work = sweeper_work(&x->w);
+    out->steps = x->w.steps;
+    out->states = known_count(&x->known);
+    out->bytes = known_bytes(&x->known);
+}
+
+/* Leaves only states from which nothing breaks. False: that cannot be done. */
+static bool keep_harmless(struct explorer *x)
+{
+    const struct explored *out = x->out;
+    if (x->watched || out->undecided > 0 || out->broken_off > 0 || out->masked)
+        return false;
+    return out->rest == EXPLORE_COMPLETE || (out->rest == EXPLORE_FOUND && known_forget(&x->known));
+}
+
+void explore(struct space *sp, const struct explore_options *o, struct explored *out)
+{
+    ASSERT(o->faults <= EXPLORE_FAULTS_MAX && (o->plain || !o->traces));
+    ASSERT(!(o->wanted & (RULES_ON_REQUEST | RULES_OF_WAITING) & ~(uint64_t)sp->c.signs)); /* see run_new_bare() */
+    ASSERT(o->earlier == NULL || (o->faults <= 1 && o->offers == NULL && !o->glances && !o->go_on && !o->harm_first));
+    struct explorer *x = o->earlier != NULL && *o->earlier != NULL ? *o->earlier : explorer_new(sp, o->memory);
+    *out = (struct explored){.end = EXPLORE_NO_MEMORY, .rest = EXPLORE_NO_MEMORY, .proved = NONE32};
+    if (x != NULL)
+        search(x, o, out);
+    bool keeps = x != NULL && o->earlier != NULL && keep_harmless(x);
+    if (o->earlier != NULL)
+        *o->earlier = keeps ? x : NULL;
+    if (!keeps)
+        explorer_free(x);
 }

@@ -28,6 +28,8 @@
 #define EXPLORE_TWINS_MAX 64
 #define EXPLORE_WORK UINT64_C(90000000) /* about 20 seconds */
 
+struct explorer;
+
 struct explore_options {
     uint32_t faults;     /* K */
     uint64_t wanted;     /* see player.h */
@@ -48,6 +50,10 @@ struct explore_options {
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
     uint32_t line;            /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
     uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest */
+    /* Searches for one fault can build on each other: each leaves out what earlier ones have shown to be harmless.
+     * They have the same space, `only` and `memory`. None wants a rule that an earlier one did not want to its end.
+     * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
+    struct explorer **earlier;
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
     void *context;
@@ -96,5 +102,6 @@ struct explored {
 };
 
 void explore(struct space *sp, const struct explore_options *o, struct explored *out);
+void explorer_free(struct explorer *x);
 
 #endif

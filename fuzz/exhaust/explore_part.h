@@ -55,6 +55,13 @@ struct explorer {
         size_t size;
     } * copy;
     uint32_t n_copies, copies_max;
+    /* For explore_options.earlier. */
+    struct alike *twins;
+    uint32_t searches; /* so far */
+    bool watched;      /* a walk has learnt from runs in which rounds faults matter. A known state would hide that */
+    struct sizes {
+        ns least, most;
+    } harmless[RANKS * STARTS]; /* by pass: it went through all points with these sizes, and found nothing */
 };
 
 static inline bool explorer_is_over(const struct explorer *x) { return x->w.stop != SWEEP_GOES_ON; }

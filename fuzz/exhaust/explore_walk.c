@@ -118,7 +118,8 @@ static bool is_known(struct explorer *x, uint32_t left, uint32_t depth)
                                                       : sim_search_digest(s, NULL, NULL);
     sim_expect_wall_steps(s, x->sp->steps_wall);
     bool whole = x->bound > 1 && x->o->offers == NULL;
-    digest = whole ? digest : hash_step(digest, (uint64_t)x->bound << 32 | (x->passes_done + 1));
+    digest = whole ? digest
+                   : hash_step(digest, (uint64_t)x->searches << 40 | (uint64_t)x->bound << 32 | (x->passes_done + 1));
     enum seen seen = known_state(&x->known, digest, left, sim_next_at(s) == NS_NEVER ? sim_now(s) : sim_next_at(s));
     if (seen == SEEN_NO_ROOM)
         explorer_stop(x, EXPLORE_MEMORY);
@@ -142,9 +143,12 @@ static struct sweep sweep_of(struct explorer *x, const struct visit *v, ns least
 
 static void play_sweep(struct explorer *x, const struct sweep *s)
 {
+    if (explorer_is_over(x))
+        return;
     x->sweep = s;
-    if (!explorer_is_over(x))
-        sweep(&x->w, s);
+    if (x->o->earlier != NULL)
+        known_mark(&x->known);
+    sweep(&x->w, s);
     x->sweep = NULL;
 }
 
@@ -435,6 +439,7 @@ static void walk_later(struct explorer *x, uint32_t left, uint32_t depth, struct
     struct later *outer = x->w.later, *later = later_new(r->sim, r->idler.loops);
     if (later == NULL)
         explorer_stop(x, EXPLORE_NO_MEMORY);
+    x->watched = true;
     sim_end_at(r->sim, x->sp->c.sim.horizon);
     r->idler.loops = (struct idle_loops){0};
     for (bool more = later != NULL; more && !explorer_is_over(x) && !later_is_over(later, r->sim);) {

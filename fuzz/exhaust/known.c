@@ -6,9 +6,11 @@
 
 #include <stdlib.h>
 
+#include "scenarios/language/syntax/arena.h"
 #include "sim/sim.h"
 
 #define SPANS_FIRST 1024U
+#define CHANGES_MAX (1U << 16)
 #define CHAIN_MAX 48 /* spans that are looked at for one key. Missing one costs only time */
 
 struct span {
@@ -17,6 +19,13 @@ struct span {
     ns at;
     uint32_t next; /* 1 + the next span with the same head */
     uint32_t left;
+};
+
+/* A new state, or a span that grew. */
+struct known_change {
+    uint64_t key;
+    uint32_t span; /* NONE32: a state */
+    struct places was;
 };
 
 static uint64_t bytes_of_spans(uint64_t n) { return n * (sizeof(struct span) + sizeof(uint32_t)); }
@@ -36,6 +45,7 @@ void known_end(struct known *k)
     visited_end(&k->states);
     free(k->spans);
     free(k->heads);
+    free(k->changes);
     *k = (struct known){0};
 }
 
@@ -68,6 +78,36 @@ static bool grow(struct known *k)
     return true;
 }
 
+static void note_change(struct known *k, struct known_change change)
+{
+    k->marked = k->marked && k->n_changes < CHANGES_MAX && LIST_ROOM(k->changes, k->n_changes, k->max_changes);
+    if (k->marked)
+        k->changes[k->n_changes++] = change;
+}
+
+void known_mark(struct known *k)
+{
+    k->marked = true;
+    k->marked_spans = k->n_spans;
+    k->n_changes = 0;
+}
+
+bool known_forget(struct known *k)
+{
+    while (k->marked && k->n_changes > 0) {
+        const struct known_change *change = &k->changes[--k->n_changes];
+        if (change->span == NONE32)
+            visited_forget(&k->states, change->key);
+        else
+            k->spans[change->span].places = change->was;
+    }
+    while (k->marked && k->n_spans > k->marked_spans) { /* each chain begins with its latest */
+        const struct span *span = &k->spans[--k->n_spans];
+        *head_of(k, span->key) = span->next;
+    }
+    return k->marked;
+}
+
 static enum seen add_span(struct known *k, struct span *new)
 {
     struct places *p = &new->places;
@@ -89,6 +129,7 @@ static enum seen add_span(struct known *k, struct span *new)
         }
     }
     if (beside != NULL && beside->places.first <= p->last + 1 && beside->places.last >= p->first - 1) {
+        note_change(k, (struct known_change){0, (uint32_t)(beside - k->spans), beside->places});
         beside->places.first = p->first < beside->places.first ? p->first : beside->places.first;
         beside->places.last = p->last > beside->places.last ? p->last : beside->places.last;
         return SEEN_NEW;
@@ -110,7 +151,12 @@ enum seen known_state(struct known *k, uint64_t digest, uint32_t left, ns at)
 {
     struct span span = span_of(k, digest, at);
     span.left = left;
-    return k->time_left == LEFT_ENOUGH ? add_span(k, &span) : visited_add(&k->states, span.key, left);
+    if (k->time_left == LEFT_ENOUGH)
+        return add_span(k, &span);
+    enum seen seen = visited_add(&k->states, span.key, left);
+    if (seen == SEEN_NEW)
+        note_change(k, (struct known_change){.key = span.key, .span = NONE32});
+    return seen;
 }
 
 enum seen known_line(struct known *k, uint64_t key, ns at, struct places *places)

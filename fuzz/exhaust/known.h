@@ -26,6 +26,9 @@ struct known {
     struct span *spans;
     uint32_t *heads; /* by the low bits of a key: 1 + its first span */
     uint32_t n_spans, max_spans;
+    bool marked; /* what was added since the mark: */
+    uint32_t marked_spans, n_changes, max_changes;
+    struct known_change *changes;
 };
 
 /* False: no memory. To be ended in any case. */
@@ -41,6 +44,11 @@ struct places {
 /* The same for some places of a line, with no fault left. at: the time of place 0. SEEN_NEW: the places at both ends
  * that were known are taken off. */
 enum seen known_line(struct known *k, uint64_t key, ns at, struct places *places);
+
+/* A state is known as soon as it is met, before all that follows it is. So a search that is broken off, and goes on
+ * later, must forget what it has added since it last had no loose ends. */
+void known_mark(struct known *k);
+bool known_forget(struct known *k); /* back to the mark. False: there is none, or memory was too short for it */
 
 uint64_t known_count(const struct known *k);
 uint64_t known_bytes(const struct known *k);

@@ -73,6 +73,7 @@ struct sweeper {
 /* False: no memory. To be ended in any case. */
 bool sweeper_begin(struct sweeper *w, const struct space *sp);
 void sweeper_end(struct sweeper *w);
+void sweeper_count_anew(struct sweeper *w);                  /* its events and its work */
 void sweeper_limit_steps(struct sweeper *w, uint64_t steps); /* of each run */
 uint64_t
 sweeper_work(const struct sweeper *w); /* events, and as many as digests, copies and rehearsals took the time of */

@@ -45,6 +45,11 @@ void sweeper_end(struct sweeper *w)
     w->room = NULL;
 }
 
+void sweeper_count_anew(struct sweeper *w)
+{
+    w->steps = w->chores = w->room->end[0].run->rehearsed = w->room->end[1].run->rehearsed = 0;
+}
+
 void sweeper_limit_steps(struct sweeper *w, uint64_t steps)
 {
     sim_limit_steps(w->room->end[0].run->sim, steps);

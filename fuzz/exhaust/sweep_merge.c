@@ -34,18 +34,26 @@ static bool follow_time(struct line *l, ns first, ns last, int64_t steps, ns *re
 
 static bool follow_words(struct line *l, const struct time_words *a, const struct time_words *b, int64_t steps)
 {
+    struct hasher h = {0, 0};
     if (a->n != b->n || a->n > a->max)
         return false;
     for (const struct time_word *x = a->row, *y = b->row; x < a->row + a->n; x++, y++) {
-        ns first = x->value, last = y->value, rest = 0;
+        if (x->value == y->value && x->value > x->least && x->value < x->most) { /* most times stand still */
+            hash_word(&h, (uint64_t)x->value);
+            continue;
+        }
+        ns first = x->value, last = y->value;
         if (x->least == y->least && first <= x->least && last <= x->least)
             first = last = x->least;
         else if (x->most == y->most && first >= x->most && last >= x->most)
             first = last = x->most;
-        if (!follow_time(l, first, last, steps, &rest))
+        ns rest = first;
+        if (first != last && !follow_time(l, first, last, steps, &rest))
             return false;
-        l->key = hash_mix(l->key + (uint64_t)rest);
+        hash_word(&h, (uint64_t)rest);
+        l->key += first != last ? h.at : 0;
     }
+    l->key = hash_mix(l->key + h.h);
     return true;
 }
 

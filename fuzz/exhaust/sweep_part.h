@@ -82,7 +82,10 @@ struct sweep_room {
     struct time_word times[2][SWEEP_TIMES];
 };
 
-static inline int64_t piece_steps(const struct piece *p) { return (p->most - p->least) / p->step; }
+static inline int64_t piece_steps(const struct piece *p)
+{
+    return p->step == 1 ? p->most - p->least : (p->most - p->least) / p->step;
+}
 static inline uint32_t piece_ends(const struct piece *p) { return p->single ? 1 : 2; }
 
 /* Most of a large world is never looked at, unless it has replicas and those who watch them. */

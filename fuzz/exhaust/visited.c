@@ -89,17 +89,21 @@ static uint64_t row_of(uint64_t digest)
     return digest == 0 ? 16 : digest;
 }
 
+void visited_expect(const struct visited *v, uint64_t digest)
+{
+    PREFETCH(&v->row[row_of(digest) >> 4 & (v->size - 1)]);
+}
+
 enum seen visited_add(struct visited *v, uint64_t digest, uint32_t left)
 {
     ASSERT(left <= VISITED_LEFT_MAX);
     digest = row_of(digest);
     uint64_t *row = find(v, digest);
     if (*row == 0) {
-        if (v->n >= v->size / 8 * 7) {
-            if (!grow(v))
-                return SEEN_NO_ROOM;
+        if (v->n >= v->size / 8 * 5 && grow(v))
             row = find(v, digest);
-        }
+        else if (v->n >= v->size / 8 * 7)
+            return SEEN_NO_ROOM;
         v->n++;
     } else if ((*row & 15) > left) {
         return SEEN_BEFORE;
@@ -107,3 +111,6 @@ enum seen visited_add(struct visited *v, uint64_t digest, uint32_t left)
     *row = digest | (left + 1);
     return SEEN_NEW;
 }
+
+/* The row stays, with a count that is too low for any visit. */
+void visited_forget(struct visited *v, uint64_t digest) { *find(v, row_of(digest)) &= ~UINT64_C(15); }

@@ -67,20 +67,21 @@ TEST("the digest 0 is a state as others are, and so are digests that differ in o
     visited_end(&v);
 }
 
-TEST("it grows when it is seven eighths full, and forgets nothing")
+TEST("it grows when it is five eighths full, and forgets nothing")
 {
+    const uint64_t full = FIRST / 8 / 8 * 5;
     CHECK(visited_begin(&v, ROOMY));
-    CHECK_EQ(fill(0, FIRST_FULL), FIRST_FULL);
+    CHECK_EQ(fill(0, full), full);
     CHECK_EQ(visited_bytes(&v), FIRST);
-    CHECK_EQ(fill(FIRST_FULL, 1), 1);
+    CHECK_EQ(fill(full, 1), 1);
     CHECK_EQ(visited_bytes(&v), 2 * FIRST);
-    CHECK_EQ(fill(FIRST_FULL + 1, 40000), 40000);
-    CHECK_EQ(v.n, FIRST_FULL + 40001);
-    CHECK(v.n <= v.size / 8 * 7);
+    CHECK_EQ(fill(full + 1, 40000), 40000);
+    CHECK_EQ(v.n, full + 40001);
+    CHECK(v.n <= v.size / 8 * 5);
     uint64_t again = 0;
     for (uint64_t i = 0; i < v.n; i++)
         again += visited_add(&v, digest(i), 0) == SEEN_BEFORE;
-    CHECK_EQ(again, FIRST_FULL + 40001);
+    CHECK_EQ(again, full + 40001);
     visited_end(&v);
 }
 

@@ -24,4 +24,6 @@ step "a state leaves out its times" is_noticed sim/gauge.c \
     's/= (struct time_word){value, least, most}/= (struct time_word){0, 0, 0}/' "$grid"
 step "a length counts as known beside a known one" is_noticed fuzz/exhaust/known.c \
     's/if (p->first > p->last)/if (true)/' "$merges"
+step "a search keeps the states on the way to its finding" is_noticed fuzz/exhaust/known.c \
+    's/while (k->marked && /while (false \&\& /' 'a search that builds'
 finish

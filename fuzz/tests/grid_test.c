@@ -338,6 +338,34 @@ static void check_skipping(struct trial *t)
     }
 }
 
+/* --- searches that build on each other --------------------------------------------------------------------------- */
+
+/* As `check` does: all lengths, then those up to what was found, and then those from there on. */
+static void check_building(struct trial *t)
+{
+    struct explorer *earlier = NULL;
+    struct explore_options o = {.faults = 1, .wanted = t->wanted, .memory = 1 << 26, .work = SEARCH_WORK / 5};
+    struct explored alone, built;
+    for (uint32_t i = 0; i < 4; i++) {
+        bool builds = earlier != NULL;
+        o.earlier = NULL;
+        explore(t->sp, &o, &alone);
+        o.earlier = &earlier;
+        explore(t->sp, &o, &built);
+        if (!alone.found || alone.bound == 0)
+            break;
+        t->tally->searches += builds;
+        if (!built.found && built.end == EXPLORE_COMPLETE)
+            fail(t, &alone.schedule, "a search that builds on another misses this");
+        ns size = step_size(t->sp, alone.schedule.row[alone.schedule.n - 1]);
+        if (size <= 1 || size > NS_MAX)
+            break;
+        o.least_size = i == 2 ? size : 1;
+        o.most_size = i == 2 ? NS_MAX : size;
+    }
+    explorer_free(earlier);
+}
+
 /* --- seeds ---------------------------------------------------------------------------------------------------- */
 
 static void check_case(struct trial t, const struct scenario *s, uint32_t index, void (*check)(struct trial *t))
@@ -398,6 +426,12 @@ TEST("a run with skipped rounds breaks what the plain run breaks")
 {
     struct tally tally = check_seeds(TEST_FEWER(240), check_skipping);
     CHECK(TEST_SLOW || tally.skipping > 50);
+}
+
+TEST("a search that builds on earlier ones finds what it finds alone")
+{
+    struct tally tally = check_seeds(TEST_FEWER(48), check_building);
+    CHECK(TEST_SLOW || tally.searches > 10);
 }
 
 struct tour {

@@ -57,6 +57,16 @@ says 'with store-token'
 says 'with durable-grant'
 says_not 'lease-check'
 
+# A late write needs a long pause, so only that row asks for store-token. The other rows are searched once.
+sed -e 's/^case today .*/case today violates no-stale-write\ncase fenced with store-token/' -e '/^  read /d' \
+    -e 's/write db n + 10/write db me/' -e '/^at 1s/d' -e '/expect/d' balance.fence >two.fence
+check "a cell is taken from another design only if no gate tells them apart" 0 check two.fence -j 1
+row_is 'a worker pauses' '1m STALE from 30s two holders (pause only)'
+row_is 'a worker crashes' '1m30s safe safe'
+sed '2{h;d;};3G' two.fence >swapped.fence
+check "also where the safe design comes first" 0 check swapped.fence -j 1
+row_is 'a worker pauses' '1m two holders (pause only) STALE from 30s'
+
 check "one process" 1 check balance.fence -j 1 --json
 mv out one.json
 check "gives the same as three" 1 check balance.fence -j 3 --json

@@ -231,5 +231,5 @@ void checked_work_out(struct checked *k, bool with_fix)
     k->shown = worst_design(k);
     k->sought_fix = with_fix;
     if (with_fix)
-        check_fix(&k->design[k->shown], &k->fix);
+        check_fix(k->design, k->n, k->shown, &k->fix);
 }
