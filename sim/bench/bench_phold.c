@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#include "sim/bench/bench_floor.h"
-
 enum { V_HOPS = SIM_VERBS };
 enum { NAME_NET, NAME_HOP, NAME_NODES };
 
@@ -17,11 +15,11 @@ struct phold_state {
 };
 _Static_assert(sizeof(struct phold_state) == 16, "the model's state has no padding");
 
+/* The floor and the peers draw the same numbers, also inline. */
+static uint64_t draw(struct phold_state *state) { return split_mix(state->random += UINT64_C(0x9E3779B97F4A7C15)); }
+
 /* A number below n, and the draw that goes with it: two draws an event, as the floor makes. */
-static uint64_t draw_below(struct phold_state *state, uint64_t n)
-{
-    return ((floor_draw(&state->random) >> 32) * n) >> 32;
-}
+static uint64_t draw_below(struct phold_state *state, uint64_t n) { return ((draw(state) >> 32) * n) >> 32; }
 
 static void hop(struct sim *s, uint16_t thread, uint64_t what)
 {
@@ -52,7 +50,7 @@ static void phold_start(struct sim *s, uint16_t thread)
 static void phold_deliver(struct sim *s, const struct message *m)
 {
     struct phold_state *state = sim_model_state(s);
-    uint64_t what = floor_draw(&state->random);
+    uint64_t what = draw(state);
     state->hops++;
     hop(s, m->to, what);
     set_timer(s, m->to);
@@ -62,7 +60,7 @@ static void phold_timer(struct sim *s, uint32_t slot, const struct timer *t)
 {
     const struct phold *p = sim_model_plan(s);
     struct phold_state *state = sim_model_state(s);
-    uint64_t what = floor_draw(&state->random);
+    uint64_t what = draw(state);
     uint64_t peer = draw_below(state, p->nodes);
     struct message m = {0};
     (void)slot;

@@ -2,7 +2,7 @@
  *
  * lock.c - lock.pml on the kernel's messages and timers. Prints the numbers of states and transitions.
  *
- * It uses the snapshots, state digest and visited set of `exhaust`, but its own breadth-first loop. `exhaust` stores
+ * It uses the snapshots, state digest and visited set of `exhaust`, but its own depth-first loop. `exhaust` stores
  * only some of the states that it passes, so its count could not be compared with Spin's.
  */
 #include <inttypes.h>
@@ -21,7 +21,6 @@ struct lock {
 };
 
 static ns wait_rounds; /* the search chooses this for the next event */
-static bool waited;    /* the event has used it */
 
 static void set_timer(struct sim *s, uint16_t client, uint16_t kind, ns ticks)
 {
@@ -64,8 +63,7 @@ static uint8_t answer(struct lock *lock, const struct message *m, ns now)
 
 static void on_message(struct sim *s, const struct message *m)
 {
-    waited = m->to != SERVER;
-    if (waited)
+    if (m->to != SERVER)
         set_timer(s, m->to, m->kind == GRANTED ? WORKED : RESTED, wait_rounds * ROUND);
     else
         post(s, SERVER, m->from, answer(sim_model_state(s), m, sim_now(s)));
@@ -83,6 +81,10 @@ static struct sim *start_world(void)
 {
     static struct phold p;
     phold_plan(&p, CLIENTS + 1, 1);
+    p.plan.n_machines = p.plan.n_processes = 1; /* as in lock.pml, nobody has a clock of its own, or crashes */
+    p.processes[0].threads = CLIENTS + 1;
+    for (int i = 0; i <= CLIENTS; i++)
+        p.threads[i].process = 0;
     p.plan.n_faults = p.plan.n_triggers = 0;
     p.plan.link_default.delay_min = p.plan.link_default.delay_max = ROUND;
     p.plan.model_bytes = sizeof(struct lock);
@@ -100,50 +102,85 @@ static struct sim *start_world(void)
 
 /* --- the search -------------------------------------------------------------------------- */
 
-enum { SNAPSHOT_BYTES = 2048, LEVEL_STATES = 1 << 17 };
+enum { SNAPSHOT_BYTES = 2048, DEPTH = 1 << 16 };
 
-struct level {
+/* The states on the way here that still have waits to try. Their snapshots lie side by side. */
+static struct {
     uint32_t n;
-    _Alignas(64) char snapshot[LEVEL_STATES][SNAPSHOT_BYTES];
+    struct {
+        size_t at, end;
+        ns tried;
+    } row[DEPTH];
+    char bytes[DEPTH * SNAPSHOT_BYTES];
+} forks;
+
+/* An answer is next, and its client chooses how long to wait. */
+static bool chooses(const struct sim *s)
+{
+    const struct message *m = sim_next_message(s);
+    return m != NULL && m->to != SERVER;
+}
+
+static void keep_fork(const struct sim *s)
+{
+    size_t at = forks.n == 0 ? 0 : forks.row[forks.n - 1].end;
+    ASSERT(forks.n < DEPTH);
+    forks.row[forks.n].at = at;
+    forks.row[forks.n].end = at + sim_snapshot(s, forks.bytes + at, SNAPSHOT_BYTES);
+    forks.row[forks.n++].tried = wait_rounds = 1;
+}
+
+/* False: all is tried. */
+static bool go_back(struct sim *s)
+{
+    if (forks.n == 0)
+        return false;
+    sim_restore(s, forks.bytes + forks.row[forks.n - 1].at);
+    wait_rounds = ++forks.row[forks.n - 1].tried;
+    forks.n -= wait_rounds == LONGEST_WAIT;
+    return true;
+}
+
+struct walk {
+    struct sim *s;
+    uint64_t digest; /* of where it is */
+    bool is_there;   /* and has not looked that up yet */
 };
 
-static void visit(struct sim *s, struct visited *visited, struct level *next)
+/* Takes one transition. False: there is none for it now. */
+static bool walk_on(struct walk *w, struct visited *visited)
 {
-    enum seen seen = visited_add(visited, sim_state_digest(s), 0);
-    ASSERT(seen != SEEN_NO_ROOM && next->n < LEVEL_STATES);
-    if (seen == SEEN_NEW)
-        sim_snapshot(s, next->snapshot[next->n++], SNAPSHOT_BYTES);
+    enum seen seen = w->is_there ? visited_add(visited, w->digest, 0) : SEEN_BEFORE;
+    ASSERT(seen != SEEN_NO_ROOM);
+    w->is_there = seen == SEEN_NEW || go_back(w->s);
+    if (!w->is_there)
+        return false;
+    if (seen == SEEN_NEW && chooses(w->s))
+        keep_fork(w->s);
+    enum sim_status status = sim_step(w->s, -1);
+    ASSERT(status == SIM_RAN);
+    w->digest = sim_state_digest(w->s);
+    visited_expect(visited, w->digest);
+    return true;
 }
 
-/* Returns the number of transitions. */
-static uint64_t expand(struct sim *s, const void *snapshot, struct visited *visited, struct level *next)
-{
-    wait_rounds = 0;
-    waited = false;
-    do {
-        wait_rounds++;
-        sim_restore(s, snapshot);
-        enum sim_status status = sim_step(s, -1);
-        ASSERT(status == SIM_RAN);
-        visit(s, visited, next);
-    } while (waited && wait_rounds < LONGEST_WAIT);
-    return (uint64_t)wait_rounds;
-}
-
+/* Two walks take turns, so that one works while the other waits for memory. */
 int main(void)
 {
-    static struct level levels[2];
     struct visited visited;
     if (!visited_begin(&visited, UINT64_C(1) << 30))
         return EXIT_FAILURE;
-    struct sim *s = start_world();
+    struct walk a = {.s = start_world(), .is_there = true}, b = {.s = start_world()};
     uint64_t transitions = 1; /* Spin counts one into the first state */
-    visit(s, &visited, &levels[0]);
-    for (int at = 0; levels[at].n > 0; at = 1 - at)
-        while (levels[at].n > 0)
-            transitions += expand(s, levels[at].snapshot[--levels[at].n], &visited, &levels[1 - at]);
+
+    for (a.digest = sim_state_digest(a.s); a.is_there || b.is_there;) {
+        transitions += walk_on(&a, &visited);
+        transitions += walk_on(&b, &visited);
+    }
+
     printf("%" PRIu64 " states, stored\n%" PRIu64 " transitions\n", visited.n, transitions);
     visited_end(&visited);
-    sim_free(s);
+    sim_free(a.s);
+    sim_free(b.s);
     return 0;
 }
