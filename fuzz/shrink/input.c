@@ -34,7 +34,7 @@ static bool is_on_menu(const struct space *sp, const uint8_t *record)
 
 bool input_read(const struct space *sp, const uint8_t *data, size_t n, struct schedule *out)
 {
-    const uint8_t *end = data + (n - n % INPUT_RECORD);
+    const uint8_t *end = n == 0 ? data : data + (n - n % INPUT_RECORD); /* an empty input may be NULL */
     uint32_t deviations = 0;
     out->n = 0;
     for (const uint8_t *record = data; record < end && deviations <= SCHEDULE_MAX; record += INPUT_RECORD) {
