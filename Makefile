@@ -8,16 +8,22 @@ CC := $(or $(shell for c in cc gcc clang; do command -v $$c && break; done),cc)
 endif
 CC ?= cc
 
-# The COLD files compute no runs, so we optimise them less. If you set CFLAGS, they apply to all files alike.
+# The COLD files compute no runs, and the WARM ones only prepare and read them, so we optimise them less.
+# If you set CFLAGS, they apply to all files alike.
 ifeq ($(origin CFLAGS),undefined)
-CFLAGS = -O2 -g1
-COLD_CFLAGS ?= -O1
+CFLAGS = -O2 -g1 -pipe
+COLD_CFLAGS ?= -O1 -g0
+WARM_CFLAGS = -O1
 endif
 COLD := fencepost.c $(filter-out reports/bench/% reports/playground/% %/bench_clock.c,$(wildcard reports/*/*.c)) \
     $(wildcard $(patsubst %,fuzz/%.c,explain/explain* saved/keep saved/lines saved/reworded saved/saved saved/shard* \
         shrink/convert schedules/found schedules/strip)) \
     $(patsubst %,scenarios/language/%.c,compiler/elsewhere fault_text found reference revise syntax/hints syntax/notes \
         syntax/print)
+WARM := $(filter-out $(COLD),$(wildcard scenarios/language/*.c scenarios/language/*/*.c scenarios/history/*.c \
+    fuzz/check/*.c fuzz/explain/*.c fuzz/saved/*.c fuzz/shrink/*.c model/plan/*.c) model/layout.c model/judge/situation.c \
+    $(patsubst %,fuzz/schedules/%.c,flow live magnitude menu menu_links) \
+    $(patsubst %,scenarios/runner/%.c,breach encoding files replay))
 
 WARNINGS = -Wall -Wextra -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla \
     -Wundef -Wformat=2 $(WERROR)
@@ -88,6 +94,7 @@ $(EMBEDDED:.o=.c): $(BUILD)/%.c: %.h scenarios/scripts/embed.sh $(BUILD)/flags
 	$(call SAY,EMBED)sh scenarios/scripts/embed.sh $< $@
 
 $(filter-out $(TESTS),$(COLD:%.c=$(BUILD)/%.o)): ALL_CFLAGS += $(COLD_CFLAGS)
+$(filter-out $(TESTS),$(WARM:%.c=$(BUILD)/%.o)): ALL_CFLAGS += $(WARM_CFLAGS)
 $(BUILD)/%_test.o: ALL_CFLAGS += -O0
 $(BUILD)/%_fuzz.o: ALL_CFLAGS += $(FUZZ_CFLAGS)
 $(BUILD)/reports/playground/memset.o: ALL_CFLAGS += -mbulk-memory
@@ -95,7 +102,7 @@ $(BUILD)/sim/tests/test.o: ALL_CFLAGS += $(TEST_CFLAGS)
 $(BUILD)/fencepost_inside.o: ALL_CFLAGS += $(COLD_CFLAGS) -Dmain=fencepost_main -Wno-missing-prototypes
 
 # New flags rebuild everything. With :=, the extra flags of single objects stay out of this file.
-FLAGS := $(CC) $(ALL_CFLAGS) $(COLD_CFLAGS) $(TEST_CFLAGS) $(FUZZ_CFLAGS) $(LDFLAGS)
+FLAGS := $(CC) $(ALL_CFLAGS) $(COLD_CFLAGS) $(WARM_CFLAGS) $(TEST_CFLAGS) $(FUZZ_CFLAGS) $(LDFLAGS)
 $(BUILD)/flags: force
 	@mkdir -p $(sort $(dir $(OBJECTS) $(EMBEDDED))) $(BUILD)/reports/playground
 	@echo '$(FLAGS)' | cmp -s - $@ || echo '$(FLAGS)' >$@

@@ -1,6 +1,7 @@
 #!/bin/sh
 # make portable: the digest of every case, from every compiler and machine at hand, against the golden ones; and the bytes
 # of some pages, exports and findings against those of the first.
+# ONLY is a regular expression for the names of the builds to try.
 # Warnings fail a build by gcc or clang where CI is set, and no other: the rest is the plain build's business.
 . sim/scripts/steps.sh
 
@@ -58,7 +59,7 @@ variant() { # directory, compiler, emulator, flags, directory of the build
 n=0
 mkdir -p "$BUILD/portable"
 rm -f "$BUILD/portable/outputs.sums"
-variants >"$BUILD/variants"
+variants | grep -E "${ONLY:-.}" >"$BUILD/variants"
 while IFS='|' read -r name compiler emulator flags built; do
     n=$((n + 1))
     step "$name" variant "$BUILD/portable/$n" "$compiler" "$emulator" "$flags" "$BUILD/${built:-portable/$n}"

@@ -2,6 +2,9 @@ name: CI
 on:
   push:
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
 permissions:
   contents: read
 concurrency:
@@ -12,7 +15,7 @@ jobs:
     runs-on: ubuntu-latest
     # Warnings are errors here, and other versions of the compilers and linters warn of other things.
     container: debian:12
-    timeout-minutes: 60
+    timeout-minutes: 110
     steps:
       - name: Install git and a compiler
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gcc libc6-dev make
@@ -24,6 +27,10 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Build and check everything
         run: .ci/run
+        timeout-minutes: 50
+      - name: Check the other compilers, the packages and the long fuzz runs
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: .ci/run nightly
         timeout-minutes: 50
       - name: Keep the logs
         if: failure()

@@ -16,7 +16,7 @@ SANITIZE='-g1 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-f
 # the program is loaded.
 FUZZED='-fsanitize=fuzzer-no-link -fno-sanitize-coverage=trace-cmp,indirect-calls'
 # Both `make fuzz` and `make portable` use this build.
-FUZZED_SANITIZED="-O1 $FUZZED $SANITIZE"
+FUZZED_SANITIZED="${FUZZ_OPTIMISE:--O1} $FUZZED $SANITIZE"
 # A run reserves its trace whole: the shadow of 97 MB is then kept, not given back and faulted in again for each run.
 export ASAN_OPTIONS=clear_shadow_mmap_threshold=1000000000:${ASAN_OPTIONS:-}
 export UBSAN_OPTIONS=print_stacktrace=1:${UBSAN_OPTIONS:-}
