@@ -55,8 +55,10 @@ optimises() {
     got=$(sed -n '/ -c /s/.* \(-O.\) .*/\1/p' out)
     if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
 }
-for file in sim/sim sim/bench/bench_floor reports/bench/bench scenarios/language/syntax/lexer fuzz/search/search; do optimises $file -O2; done
+for file in sim/sim sim/bench/bench_floor reports/bench/bench model/digest fuzz/search/search; do optimises $file -O2; done
 optimises reports/page/page -O1
+optimises scenarios/language/syntax/lexer -O1
+optimises scenarios/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os
 optimises sim/sim -Os CFLAGS=-Os
 
