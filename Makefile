@@ -154,7 +154,7 @@ bench-peers: $(BUILD)/hold_peer $(BUILD)/lock_peer
 coverage: coverage-tests
 
 replay:
-	@[ -x $(BUILD)/fencepost ] || echo 'Building $(BUILD)/fencepost. This takes about half a minute on two cores.'
+	@[ -x $(BUILD)/fencepost ] || echo 'Building $(BUILD)/fencepost. This takes about a minute on two cores.'
 	@$(MAKE) -s --no-print-directory SAY=@ $(BUILD)/fencepost
 	@$(SCRIPT) scenarios/scripts/replay.sh $(BUILD)/fencepost $(SCENARIOS)
 
