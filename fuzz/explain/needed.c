@@ -188,8 +188,10 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     watched.threads = calloc(n_threads, sizeof *watched.threads);
     p->run = space_run(sp, run_new_watched(&sp->c, &model));
     p->sampling = true;
-    if (p->run != NULL)
+    if (p->run != NULL) {
         p->run->idling = IDLE_SKIPPED;
+        p->run->patient = true;
+    }
     bool good = watched.threads != NULL && p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;
     while (good && out->schedules < most && out->schedules < SAMPLES_MAX &&

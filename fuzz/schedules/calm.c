@@ -20,9 +20,10 @@ static uint32_t note_point(void *context, const struct choice_point *point, stru
 
 struct calm *calm_new(struct run *r, uint64_t events)
 {
-    struct calm *c = calloc(1, sizeof *c);
+    struct calm *c = malloc(sizeof *c);
     if (c == NULL)
         return NULL;
+    c->n_points = c->n_copies = 0;
     uint32_t end = events < CALM_EVENTS ? (uint32_t)events : CALM_EVENTS, apart = EVENTS_APART + end / CALM_COPIES;
     size_t bytes = 0, size = 0;
     run_begin(r, &(struct run_options){.choose = note_point, .context = c});

@@ -135,6 +135,8 @@ struct search *search_new(struct space *sp, const struct search_options *o)
                                    : player_new(sp, o->wanted);
     s->cells = calloc(ABSTRACT_SLOTS, sizeof *s->cells);
     s->reached = calloc(ABSTRACT_SLOTS, sizeof *s->reached);
+    if (s->player != NULL)
+        s->player->run->patient = true;
     if (s->player != NULL && s->cells != NULL && s->reached != NULL && play_calm(s))
         return s;
     search_free(s);

@@ -10,7 +10,7 @@
 
 enum {
     FIRST_LOOK = 96,    /* most runs are over by then */
-    QUIET_EVENTS = 32,  /* without progress, before it watches for a round */
+    QUIET_EVENTS = 32,  /* see struct idler */
     WATCH_EVENTS = 256, /* of the first watch; later ones are longer */
     MISSES_MAX = 4,
     LEAP_LEAST = 3,  /* rounds */
@@ -45,11 +45,12 @@ void idle_room_free(struct idle_room *room)
     free(room);
 }
 
-void idle_begin(struct idler *i) { *i = (struct idler){.from = FIRST_LOOK}; }
+void idle_begin(struct idler *i) { *i = (struct idler){.from = FIRST_LOOK, .quiet = QUIET_EVENTS}; }
+void idle_begin_patiently(struct idler *i) { *i = (struct idler){.from = 5 * FIRST_LOOK, .quiet = 3 * QUIET_EVENTS}; }
 
 void idle_look_later(struct idler *i, const struct sim *s)
 {
-    i->from = sim_steps(s) + QUIET_EVENTS > i->from ? sim_steps(s) + QUIET_EVENTS : i->from;
+    i->from = sim_steps(s) + i->quiet > i->from ? sim_steps(s) + i->quiet : i->from;
     i->since = 0;
 }
 
@@ -380,7 +381,7 @@ bool idle_look(struct idler *i, struct run *const *runs, uint32_t n, enum idling
         uint64_t progress = query_progress(s) + 1, before = i->progress;
         i->progress = progress;
         if (progress != before || sim_drifts(s))
-            return rest(i, runs, n, awaited, QUIET_EVENTS);
+            return rest(i, runs, n, awaited, i->quiet);
         i->since = steps;
         i->rehearsed = 0;
         i->mark = i->rests = i->span = 0;

@@ -36,6 +36,7 @@ struct idle_loops {
 /* It belongs to the state of a run. */
 struct idler {
     uint64_t from;           /* it looks again after so many events */
+    uint64_t quiet;          /* events without progress, before it watches for a round */
     uint64_t progress;       /* query_progress() when it last looked */
     uint64_t since;          /* events when it began to watch for a round; 0: it does not watch */
     uint64_t mark, marked;   /* a moment that may come again, and the events by then */
@@ -59,6 +60,8 @@ struct idle_room;
 void idle_room_free(struct idle_room *room);
 
 void idle_begin(struct idler *i);
+/* For samples. Most of their waits are short, and a leap over a few rounds costs more than playing them. */
+void idle_begin_patiently(struct idler *i);
 void idle_look_later(struct idler *i, const struct sim *s);
 void idle_after_fault(struct idler *i, const struct sim *s); /* what it has seen so far says nothing */
 

@@ -425,7 +425,7 @@ void run_begin(struct run *r, const struct run_options *options)
     sim_choose(r->sim, options == NULL ? NULL : options->choose, options == NULL ? NULL : options->context);
     sim_reset(r->sim);
     jury_reset(r->jury, r->c);
-    idle_begin(&r->idler);
+    (r->patient ? idle_begin_patiently : idle_begin)(&r->idler);
     if (options != NULL && options->begun != NULL)
         options->begun(options->context, r->sim);
     if (r->model.n_own_lines > 0)

@@ -73,9 +73,10 @@ struct run {
     unsigned options; /* of the sim: SIM_x */
     struct jury *jury;
     bool plain;
-    /* for a search, which sets the first two: see idle.h */
+    /* for a search, which sets the first three: see idle.h */
     enum idling idling;
     struct awaited awaited;
+    bool patient; /* see idle_begin_patiently() */
     struct idler idler;
     struct idle_room *room;
     uint64_t rehearsed; /* events, in all runs so far */
