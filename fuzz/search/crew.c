@@ -70,7 +70,7 @@ static struct total play_share(struct search *s, const struct task *tasks, uint3
         if (s->o.played != NULL)
             s->o.played(s->o.context, s->player);
         tell(out, s, i);
-        if (s->o.hasty && s->player->found)
+        if ((s->o.hasty || n < CREW_LEAST) && s->player->found)
             break;
     }
     total.steps = s->player->steps_played - before;
