@@ -190,7 +190,7 @@ bool needed_count(const struct scenario *s, struct space *sp, uint64_t seed, uin
     p->sampling = true;
     if (p->run != NULL) {
         p->run->idling = IDLE_SKIPPED;
-        p->run->patient = true;
+        p->run->sample_steps = sp->sample_steps;
     }
     bool good = watched.threads != NULL && p->run != NULL && player_play(p, NULL);
     uint32_t points = p->n_passed;

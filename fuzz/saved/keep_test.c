@@ -230,6 +230,7 @@ TEST("a search that has no room for a copy of any run finds and counts what othe
 {
     struct world_of w = world_of("checked", text);
     struct findings wanted, f = {0};
+    w.what.arms = 1U << ARM_BRANCH;
     struct search *whole = undisturbed(&w, &wanted), *s = new_search(&w, 1);
     CHECK(whole->copies > 0);
     s->copies = SIZE_MAX / 2;

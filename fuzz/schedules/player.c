@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define LONG_DRIFT_ONE_IN 16
 #define NO_SLOT ABSTRACT_SLOTS
 #define POINTS_MAX (UINT32_C(1) << 20) /* that are kept of one run */
 
@@ -141,12 +142,30 @@ APART static uint32_t strike(struct player *p, const struct choice_point *point,
     return n;
 }
 
+static bool is_drift(const struct space *sp, struct strike strike)
+{
+    return sp->faults[strike.fault].kind == FAULT_DRIFT;
+}
+
+/* No idle round is skipped while a clock drifts. A sample that has a long fault too is mostly cut before that fault is
+ * over, so few samples get both. */
+static bool is_left_out(const struct player *p, const struct choice_point *point, struct strike drawn)
+{
+    bool drifts = is_drift(p->sp, drawn), both = false;
+    if (!p->sampling || (!drifts && !space_is_long(p->sp, drawn)))
+        return false;
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++)
+        both |= drifts ? space_is_long(p->sp, step_strike(*step)) : is_drift(p->sp, step_strike(*step));
+    return both && hash_step(schedule_hash(&p->made), point->address) % LONG_DRIFT_ONE_IN != 0;
+}
+
 /* In the order of the menu, as whoever plays `made` has them. Returns how many strike then. */
 COLD static uint32_t put_drawn(struct player *p, const struct choice_point *point, struct strike *strikes, uint32_t n,
                                struct strike drawn)
 {
     uint32_t i = n;
-    if (schedule_delays_again(p->sp, &p->made, point->address, drawn.fault) || !put_made(p, point, drawn))
+    if (is_left_out(p, point, drawn) || schedule_delays_again(p->sp, &p->made, point->address, drawn.fault) ||
+        !put_made(p, point, drawn))
         return n;
     for (; i > 0 && strikes[i - 1].fault > drawn.fault; i--)
         strikes[i] = strikes[i - 1];
@@ -214,7 +233,7 @@ static void note_slot(struct player *p, uint32_t slot, uint64_t events)
     if (slot == NO_SLOT || p->slot_seen[slot])
         return;
     p->slot_seen[slot] = 1;
-    p->slot_event[p->n_slots] = (uint32_t)events;
+    p->slot_time[p->n_slots] = (struct slot_time){(uint32_t)events, p->sieve.passed, p->made.n};
     p->slots[p->n_slots++] = (uint16_t)slot;
 }
 
@@ -335,10 +354,10 @@ static struct player *new_player(struct space *sp, uint64_t wanted, const struct
         p->reach = *reach;
         p->reaching = true;
     }
-    p->slots = calloc(ABSTRACT_SLOTS, sizeof *p->slots);
-    p->slot_event = calloc(ABSTRACT_SLOTS, sizeof *p->slot_event);
+    p->slots = malloc(ABSTRACT_SLOTS * sizeof *p->slots);
+    p->slot_time = malloc(ABSTRACT_SLOTS * sizeof *p->slot_time);
     p->slot_seen = calloc(ABSTRACT_SLOTS, 1);
-    if (p->run != NULL && p->slots != NULL && p->slot_event != NULL && p->slot_seen != NULL)
+    if (p->run != NULL && p->slots != NULL && p->slot_time != NULL && p->slot_seen != NULL)
         return p;
     player_free(p);
     return NULL;
@@ -359,7 +378,7 @@ void player_free(struct player *p)
     free(p->points);
     calm_free(p->calm);
     free(p->slots);
-    free(p->slot_event);
+    free(p->slot_time);
     free(p->slot_seen);
     free(p);
 }

@@ -122,6 +122,11 @@ struct passed {
     ns at;
 };
 
+/* How far a run was when it first came to an abstract state. */
+struct slot_time {
+    uint32_t event, passed, made; /* so many events, points and deviations */
+};
+
 /* Where a draw function may draw anything, as in struct sieve. A run that says so skips its calm beginning. */
 struct draws {
     const uint32_t *from; /* the function may raise it; NULL: at every point */
@@ -161,7 +166,7 @@ struct player {
     uint32_t n_points, points_max;
     uint16_t *slots; /* with note_states: abstract states in the order of their first time, and when */
     uint32_t n_slots;
-    uint32_t *slot_event; /* how many events had run at that time */
+    struct slot_time *slot_time;
     uint8_t *slot_seen;
     uint64_t steps_played; /* events of all runs so far, each from where it went on from a copy, or as if it did */
 

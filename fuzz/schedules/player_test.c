@@ -161,7 +161,7 @@ static void check_branch(struct player *p, const struct schedule *schedule, uint
     struct came_of on = came_of(p);
     uint32_t struck = p->struck, slots = p->n_slots, sum = 0;
     for (uint32_t i = 0; i < slots; i++)
-        sum += p->slots[i] * (i + 1) + p->slot_event[i];
+        sum += p->slots[i] * (i + 1) + p->slot_time[i].event;
     struct schedule drawn = p->made;
     p->draw_context = &two;
     before = p->steps_played;
@@ -172,7 +172,7 @@ static void check_branch(struct player *p, const struct schedule *schedule, uint
     CHECK_EQ(p->steps_played - before, steps);
     CHECK_EQ(p->n_slots, slots);
     for (uint32_t i = 0; i < p->n_slots; i++)
-        sum -= p->slots[i] * (i + 1) + p->slot_event[i];
+        sum -= p->slots[i] * (i + 1) + p->slot_time[i].event;
     CHECK_EQ(sum, 0);
     p->note_states = false;
     p->from_event = 0;
@@ -488,7 +488,7 @@ TEST("the states of a schedule do not depend on what was played before")
         CHECK(player_play(fresh, &used->made));
         CHECK(fresh->n_slots > 0 && used->n_slots == fresh->n_slots);
         for (uint32_t i = 0; i < fresh->n_slots; i++)
-            CHECK(used->slots[i] == fresh->slots[i] && used->slot_event[i] == fresh->slot_event[i]);
+            CHECK(used->slots[i] == fresh->slots[i] && used->slot_time[i].event == fresh->slot_time[i].event);
         player_free(fresh);
     }
     player_free(used);

@@ -4,6 +4,7 @@
  */
 #include "fuzz/schedules/sample.h"
 
+#define LONG_ONE_IN 4 /* of the long faults that are drawn, one in so many is taken */
 #define ONE (UINT64_C(1) << 32)
 
 /* Draws are hashes of hashes: one that mixes less makes some of them never meet. */
@@ -31,14 +32,32 @@ bool sample_fits(const struct space *sp, const struct family *f, const struct ch
             space_offers(sp, p, f->first));
 }
 
-/* kind: one bit. */
-static uint32_t count_fitting(const struct space *sp, const struct choice_point *p, uint32_t kind, bool near)
+/* The families of a span that may strike at a point. */
+struct fitting {
+    struct ids span;
+    uint32_t kind; /* one bit */
+    bool near;     /* only those that concern the point */
+};
+
+static bool is_fitting(const struct space *sp, const struct choice_point *p, struct fitting fit, uint32_t family)
 {
-    struct ids span = sp->of_kind[lowest_bit(kind)];
+    const struct family *f = &sp->families[family];
+    return sample_fits(sp, f, p, fit.kind) && (!fit.near || sample_concerns(sp, f, p));
+}
+
+static uint32_t count_fitting(const struct space *sp, const struct choice_point *p, struct fitting fit)
+{
     uint32_t n = 0;
-    for (uint32_t f = span.first; f < span.first + span.n; f++)
-        n += sample_fits(sp, &sp->families[f], p, kind) && (!near || sample_concerns(sp, &sp->families[f], p));
+    for (uint32_t f = fit.span.first; f < fit.span.first + fit.span.n; f++)
+        n += is_fitting(sp, p, fit, f);
     return n;
+}
+
+static bool kind_fits(const struct space *sp, const struct choice_point *p, uint32_t kind)
+{
+    const struct ids *spans = sp->of_kind[lowest_bit(kind)];
+    return count_fitting(sp, p, (struct fitting){spans[0], kind, false}) > 0 ||
+           count_fitting(sp, p, (struct fitting){spans[1], kind, false}) > 0;
 }
 
 /* The pick-th kind on the menu of this point; kinds that it does not have are passed over. */
@@ -52,7 +71,7 @@ static uint32_t pick_kind(const struct space *sp, const struct choice_point *p, 
              n = 0;
     for (uint32_t left = there; left != 0; left &= left - 1) {
         uint32_t kind = left & (0 - left);
-        if (p->kind != CHOICE_MESSAGE || count_fitting(sp, p, kind, false) > 0)
+        if (p->kind != CHOICE_MESSAGE || kind_fits(sp, p, kind))
             n++;
         else
             there &= ~kind;
@@ -77,27 +96,32 @@ struct strike sample_size(const struct space *sp, const struct choice_point *p, 
     return (struct strike){fault, round <= most ? round : size};
 }
 
+static struct strike draw_of_kind(const struct space *sp, const struct choice_point *p, uint32_t kind, uint64_t h)
+{
+    uint32_t part = h >> 1 & 1;
+    for (uint32_t i = 0; i < 4; i++) { /* if none fits: any victim, and then the other part */
+        const struct fitting fit = {sp->of_kind[lowest_bit(kind)][part ^ i / 2], kind, h & 1 && i % 2 == 0};
+        uint32_t n = count_fitting(sp, p, fit), pick = sample_below(h, n), f = fit.span.first;
+        if (n == 0)
+            continue;
+        while (!is_fitting(sp, p, fit, f) || pick-- > 0)
+            f++;
+        const struct family *family = &sp->families[f];
+        return sample_size(sp, p, sp->own + family->first + sample_below(sample_hash(h, 2), family->n), h);
+    }
+    return NO_STRIKE;
+}
+
 FLAT struct strike sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
 {
     uint32_t kind = pick_kind(sp, p, kinds, h);
-    if (kind == 0)
-        return NO_STRIKE;
-    h = sample_hash(h, 1);
-    bool near = h & 1;
-    uint32_t n = count_fitting(sp, p, kind, near);
-    if (n == 0) {
-        near = false;
-        n = count_fitting(sp, p, kind, near);
+    struct strike drawn = NO_STRIKE;
+    for (bool again = kind != 0; again;) {
+        h = sample_hash(h, 1);
+        drawn = draw_of_kind(sp, p, kind, h);
+        again = drawn.fault != NONE32 && space_is_long(sp, drawn) && (h >> 8) % LONG_ONE_IN != 0;
     }
-    uint32_t pick = sample_below(h, n);
-    for (uint32_t f = sp->of_kind[lowest_bit(kind)].first; f < sp->n_families; f++) {
-        const struct family *family = &sp->families[f];
-        if (!sample_fits(sp, family, p, kind) || (near && !sample_concerns(sp, family, p)) || pick-- > 0)
-            continue;
-        return sample_size(sp, p, sp->own + family->first + sample_below(sample_hash(h, 2), family->n), h);
-    }
-    ASSERT(n == 0);
-    return NO_STRIKE;
+    return drawn;
 }
 
 /* --- samplers ----------------------------------------------------------------------------------------- */

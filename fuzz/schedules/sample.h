@@ -39,7 +39,7 @@ struct strike sample_draw(void *context, const struct sim *sim, const struct cho
 bool sample_play(struct player *p, struct sample *s);
 
 /* One fault that may strike at this point, drawn from h: of these kinds; half of the time one that concerns who acts
- * there. NO_STRIKE: none may. */
+ * there; and seldom a long one. NO_STRIKE: none may. */
 struct strike sample_fault(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h);
 /* The fault, with any of its sizes if it is a swept one. p NULL: at a time. */
 struct strike sample_size(const struct space *sp, const struct choice_point *p, uint32_t fault, uint64_t h);

@@ -374,8 +374,8 @@ TEST("the first samples of this seed are what they were")
         uint64_t hash;
     } golden[] = {
         {1, UINT64_C(0x3f4d2a0fd4670ebe)}, {64, UINT64_C(0x01c2d9b1129c0bf6)}, {1, UINT64_C(0xaf71cc4b9fa51ddf)},
-        {3, UINT64_C(0x49f656c00f522529)}, {64, UINT64_C(0x5e9a9d1c9de6e562)}, {0, 0},
-        {4, UINT64_C(0x6c4282846616af6c)}, {64, UINT64_C(0x83b2c5e83ca434b8)}, {2, UINT64_C(0xc7264b9834f6caca)}};
+        {3, UINT64_C(0x895a638b9efa46a0)}, {64, UINT64_C(0x5e9a9d1c9de6e562)}, {0, 0},
+        {5, UINT64_C(0xd928b509e47e5745)}, {64, UINT64_C(0x83b2c5e83ca434b8)}, {2, UINT64_C(0x9957f9a01e4f7611)}};
     struct searched s = with_points(
         two_texts(searched_writers, "may pause w1 w2 up to 12s\nmay drop w1 -> ledger\nmay crash leader\n"));
     uint32_t points = s.player->n_points;

@@ -199,7 +199,7 @@ static void index_families(struct space *sp)
     sp->families = rows;
     sp->n_families = n;
     for (uint32_t f = 0; f < n; f++) {
-        struct ids *span = &sp->of_kind[rows[f].kind];
+        struct ids *span = &sp->of_kind[rows[f].kind][rows[f].first >= sp->n_frozen];
         span->first = span->n == 0 ? f : span->first;
         span->n = f + 1 - span->first;
     }
@@ -258,6 +258,8 @@ static void freeze(struct build *b)
     time += wait;
     sp->n_frozen = b->offers.n;
     sp->key = key_of(b, time < sp->c.sim.horizon ? round_up(time) : sp->c.sim.horizon);
+    ns each = sp->calm_end / (ns)(sp->calm_steps + 1) + 1;
+    sp->long_fault = each < NS_MAX / (ns)steps ? each * (ns)(steps / 4) : NS_MAX;
     sp->sample_steps = steps < sp->c.sim.limits.steps ? steps : sp->c.sim.limits.steps;
 }
 
@@ -444,6 +446,13 @@ enum rank space_rank(const struct space *sp, uint32_t fault)
     if (fault_hits(f, HITS_MACHINES))
         return RANK_CLOCK;
     return f->kind == FAULT_PAUSE || f->kind == FAULT_CRASH || fault_table[f->kind].timing ? RANK_STOP : RANK_OTHER;
+}
+
+bool space_is_long(const struct space *sp, struct strike strike)
+{
+    const struct fault_plan f = fault_sized(&sp->faults[strike.fault], strike.size);
+    ns length = f.kind == FAULT_DRIFT ? 0 : fault_length(&f);
+    return (length != NS_NEVER && length > sp->long_fault) || (f.duration != NS_NEVER && f.duration > sp->long_fault);
 }
 
 /* A wall clock can go back only if the file sets it, or while the search may still do so. */

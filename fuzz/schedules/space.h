@@ -73,9 +73,9 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
-    LIST(ns) lengths;           /* of the offers of LASTING_KINDS, each once */
-    uint32_t kinds;             /* bits of enum fault_kind on the menu */
-    struct ids of_kind[FAULTS]; /* a span of families, outside which none is of this kind */
+    LIST(ns) lengths;              /* of the offers of LASTING_KINDS, each once */
+    uint32_t kinds;                /* bits of enum fault_kind on the menu */
+    struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
     uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;            /* there are `may` lines */
@@ -90,6 +90,7 @@ struct space {
     int64_t rates;   /* what the rates of the file's own clocks have in common: see common_rate() */
     bool steps_wall; /* the file itself sets a wall clock */
     uint64_t calm_steps;
+    ns long_fault;         /* at the pace of the calm run, a longer fault takes over a quarter of sample_steps */
     uint64_t sample_steps; /* a sampled run is cut after so many events, for there are many more to play */
     uint64_t key; /* hash of the frozen menu and of the case: two spaces with one key have the same schedules */
     struct arena arena;
@@ -123,6 +124,8 @@ struct orders {
     uint32_t n, fault[2];
 };
 struct orders space_orders(const struct space *sp, const struct sim *s, const struct choice_point *resumes);
+/* See long_fault. One that never ends is not long: its run ends when nothing more comes of it. */
+bool space_is_long(const struct space *sp, struct strike strike);
 enum rank space_rank(const struct space *sp, uint32_t fault);
 /* Makes a new run of sp->c one of a search, and returns it. It may be NULL. */
 struct run *space_run(const struct space *sp, struct run *r);

@@ -18,7 +18,7 @@
 #define CREW_LEAST 256 /* schedules of a round that are worth starting processes for */
 #define CREW_MOST 256
 
-/* --- what is told of one schedule: a head, its steps, its slots and events --------------------------------- */
+/* --- what is told of one schedule: a head, its steps, its slots and times ---------------------------------- */
 
 struct head {
     uint32_t task, found, invariant, node;
@@ -45,7 +45,7 @@ static void tell(struct bytes *b, const struct search *s, uint32_t task)
                      .whole = p->whole};
     bytes_add(b, &h, sizeof h);
     bytes_add(b, p->made.row, p->made.n * sizeof p->made.row[0]);
-    bytes_add(b, p->slot_event, n_slots * sizeof *p->slot_event);
+    bytes_add(b, p->slot_time, n_slots * sizeof *p->slot_time);
     bytes_add(b, p->slots, n_slots * sizeof *p->slots);
 }
 
@@ -93,13 +93,13 @@ static int by_task(const void *x, const void *y)
 
 static size_t size_of(const struct head *h)
 {
-    return sizeof *h + h->n_steps * sizeof(struct step) + h->n_slots * (sizeof(uint32_t) + sizeof(uint16_t));
+    return sizeof *h + h->n_steps * sizeof(struct step) + h->n_slots * (sizeof(struct slot_time) + sizeof(uint16_t));
 }
 
 /* The bytes lie as they came: they are copied to where they are aligned. */
 static bool take_one(const unsigned char *at, bool (*take)(void *, const struct outcome *), void *context)
 {
-    static uint32_t events[ABSTRACT_SLOTS];
+    static struct slot_time times[ABSTRACT_SLOTS];
     static uint16_t slots[ABSTRACT_SLOTS];
     struct schedule schedule;
     struct head h;
@@ -109,8 +109,8 @@ static bool take_one(const unsigned char *at, bool (*take)(void *, const struct 
     schedule.n = h.n_steps;
     memcpy(schedule.row, at, h.n_steps * sizeof schedule.row[0]);
     at += h.n_steps * sizeof schedule.row[0];
-    memcpy(events, at, h.n_slots * sizeof events[0]);
-    at += h.n_slots * sizeof events[0];
+    memcpy(times, at, h.n_slots * sizeof times[0]);
+    at += h.n_slots * sizeof times[0];
     memcpy(slots, at, h.n_slots * sizeof slots[0]);
     struct outcome o = {.task = h.task,
                         .whole = h.whole != 0,
@@ -121,7 +121,7 @@ static bool take_one(const unsigned char *at, bool (*take)(void *, const struct 
                         .n_passed = h.n_passed,
                         .n_slots = h.n_slots,
                         .slots = slots,
-                        .events = events};
+                        .times = times};
     return take(context, &o);
 }
 

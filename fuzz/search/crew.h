@@ -30,7 +30,7 @@ struct outcome {
     uint32_t n_passed;
     uint32_t n_slots;
     const uint16_t *slots;
-    const uint32_t *events;
+    const struct slot_time *times;
 };
 
 enum crew_end { CREW_GOOD, CREW_NO_MEMORY, CREW_BROKEN, CREW_INTERRUPTED };

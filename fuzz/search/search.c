@@ -6,7 +6,7 @@
  *  2. play_task() plays one, here or in a forked process (crew.c); it reads the search and changes nothing in it.
  *  3. take_outcome() takes in, in the order of the tasks.
  *
- * Abstract states: each has one owner, the schedule that reached it with the fewest deviations. Guided picks among five
+ * Each abstract state has one owner: the fewest deviations that have led to it. Guided picks among five
  * states that were reached the one that was least picked and least passed by schedules that brought something new, and
  * branch the least branched of four; so what is rare is looked at more often than what is common (C. Lemieux and K.
  * Sen, FairFuzz, ASE 2018, go by the rare branches of a program).
@@ -29,20 +29,30 @@ const char *const arm_name[ARMS] = {"single", "swarm", "guided", "branch", "unif
 #define ROUND_EVENTS (UINT64_C(1) << 22) /* events of one round, about: a third of a second */
 #define BRANCH_EVENTS 40
 #define BRANCH_FAULTS 8
+#define SHORT_POINTS 256
 #define EARLY 600 /* schedules */
 #define COPIES_BYTES_MAX ((size_t)64 << 20)
 
 /* --- abstract states -------------------------------------------------------------------------------------- */
 
-static bool improves(const struct search *s, const struct schedule *schedule, uint32_t slot)
+static bool improves(const struct search *s, uint32_t deviations, uint32_t slot)
 {
     uint32_t owner = s->cells[slot].entry;
-    return owner == 0 || s->entries[owner - 1].schedule.n > schedule->n;
+    return owner == 0 || s->entries[owner - 1].schedule.n > deviations;
+}
+
+/* What struck within the first so many points. */
+static void cut_prefix(const struct schedule *whole, uint32_t passed, struct schedule *prefix)
+{
+    prefix->n = 0;
+    for (uint32_t i = 0; i < whole->n; i++)
+        if (whole->row[i].at < passed || step_is_dated(&whole->row[i]))
+            prefix->row[prefix->n++] = whole->row[i];
 }
 
 /* In the first place that is free: behind all others only if each of them owns a state. So there are never more than
  * there are states, whatever is found. */
-static uint32_t new_entry(struct search *s, const struct schedule *schedule, uint32_t n_passed)
+static uint32_t new_entry(struct search *s, const struct outcome *o, uint32_t passed)
 {
     uint32_t i = s->no_free_below;
     while (i < s->n_entries && s->entries[i].owns > 0)
@@ -51,7 +61,9 @@ static uint32_t new_entry(struct search *s, const struct schedule *schedule, uin
     ASSERT(i <= ABSTRACT_SLOTS);
     if (!LIST_ROOM(s->entries, i, s->entries_max))
         return 0;
-    s->entries[i] = (struct entry){.schedule = *schedule, .n_passed = n_passed};
+    cut_prefix(o->schedule, passed, &s->entries[i].schedule);
+    s->entries[i].n_passed = o->n_passed;
+    s->entries[i].owns = 0;
     s->n_entries += i == s->n_entries;
     return i + 1;
 }
@@ -86,19 +98,18 @@ static void own_slot(struct search *s, uint32_t entry, uint32_t slot, uint32_t e
     c->event = event;
 }
 
-static bool take_entry(struct search *s, const struct schedule *schedule, uint32_t n_passed, const uint16_t *slots,
-                       const uint32_t *events, uint32_t n_slots)
+static bool take_entries(struct search *s, const struct outcome *o)
 {
     uint32_t entry = 0;
-    for (uint32_t i = 0; i < n_slots; i++) {
-        if (!improves(s, schedule, slots[i]))
+    for (uint32_t i = 0; i < o->n_slots; i++) {
+        struct slot_time time = o->times[i];
+        if (!improves(s, time.made, o->slots[i]))
             continue;
-        if (entry == 0) {
-            entry = new_entry(s, schedule, n_passed);
-            if (entry == 0)
-                return false;
-        }
-        own_slot(s, entry, slots[i], events[i]);
+        if (entry == 0 || s->entries[entry - 1].schedule.n != time.made)
+            entry = new_entry(s, o, time.passed);
+        if (entry == 0)
+            return false;
+        own_slot(s, entry, o->slots[i], time.event);
     }
     return true;
 }
@@ -119,7 +130,9 @@ static bool play_calm(struct search *s)
     p->note_states = true;
     bool played = player_play(p, NULL);
     s->calm_points = p->n_passed;
-    return played && take_entry(s, &p->made, p->n_passed, p->slots, p->slot_event, p->n_slots);
+    const struct outcome calm = {
+        .schedule = &p->made, .n_passed = p->n_passed, .n_slots = p->n_slots, .slots = p->slots, .times = p->slot_time};
+    return played && take_entries(s, &calm);
 }
 
 struct search *search_new(struct space *sp, const struct search_options *o)
@@ -136,7 +149,7 @@ struct search *search_new(struct space *sp, const struct search_options *o)
     s->cells = calloc(ABSTRACT_SLOTS, sizeof *s->cells);
     s->reached = calloc(ABSTRACT_SLOTS, sizeof *s->reached);
     if (s->player != NULL)
-        s->player->run->patient = true;
+        s->player->run->sample_steps = sp->sample_steps;
     if (s->player != NULL && s->cells != NULL && s->reached != NULL && play_calm(s))
         return s;
     search_free(s);
@@ -182,13 +195,21 @@ void search_want(struct search *s, uint64_t wanted) { s->o.wanted = s->player->w
 
 /* --- planning a round ---------------------------------------------------------------------------------------- */
 
+/* What comes of a very long run is long too, so it counts as several. All others cost the same, because the deep bugs
+ * hide in the longer ones. */
+static uint64_t price_of(const struct search *s, const struct cell *c)
+{
+    return 1 + s->entries[c->entry - 1].n_passed / (2 * (uint64_t)s->calm_points + SHORT_POINTS);
+}
+
 static uint32_t pick_cell(const struct search *s, uint64_t h, uint32_t tries, bool branch)
 {
-    uint32_t best = NONE32, least = 0;
+    uint32_t best = NONE32;
+    uint64_t least = 0;
     for (uint32_t i = 0; i < tries; i++) {
         uint32_t slot = s->reached[sample_below(sample_hash(h, i), s->n_reached)];
         const struct cell *c = &s->cells[slot];
-        uint32_t used = branch ? c->branched : c->used + c->passed;
+        uint64_t used = (1 + (uint64_t)(branch ? c->branched : c->used + c->passed)) * price_of(s, c);
         if (best == NONE32 || used < least) {
             best = slot;
             least = used;
@@ -317,14 +338,6 @@ static struct strike window_draw(void *context, const struct sim *s, const struc
     return sim_steps(s) <= w->until ? sample_draw(&w->sample, s, p, at) : NO_STRIKE;
 }
 
-static void cut_prefix(const struct schedule *whole, uint32_t passed, struct schedule *prefix)
-{
-    prefix->n = 0;
-    for (uint32_t i = 0; i < whole->n; i++)
-        if (whole->row[i].at < passed || step_is_dated(&whole->row[i]))
-            (void)schedule_put(prefix, whole->row[i]);
-}
-
 /* Faults in its next events: eight are expected. With one or two it took four times as many schedules. */
 static struct window open_window(struct search *s, const struct task *t, uint64_t from)
 {
@@ -419,7 +432,7 @@ bool search_is_news(const struct search *s)
     if (p->found)
         return true;
     for (uint32_t i = 0; i < p->n_slots; i++)
-        if (improves(s, &p->made, p->slots[i]))
+        if (improves(s, p->slot_time[i].made, p->slots[i]))
             return true;
     return false;
 }
@@ -452,7 +465,7 @@ static bool take_outcome(void *context, const struct outcome *o)
     t->no_memory |= !o->whole && arm == ARM_SWARM && s->o.note_all && !note_endless(s, t->tasks[o->task].number);
     for (uint32_t i = 0; i < o->n_slots; i++)
         s->cells[o->slots[i]].passed++;
-    t->no_memory |= !take_entry(s, o->schedule, o->n_passed, o->slots, o->events, o->n_slots);
+    t->no_memory |= !take_entries(s, o);
     if (!o->found || culprit_among(s->known, s->n_known, o->culprit)) /* known since this round was begun */
         return true;
     s->found = true;

@@ -48,10 +48,10 @@ struct discovery {
     uint64_t number; /* of its arm: of a swarm sample, its own among all that this seed has */
 };
 
-/* A schedule that reached an abstract state first, or with the fewest deviations. */
+/* The deviations that reached an abstract state first, or were the fewest to do so. What struck later is left out. */
 struct entry {
     struct schedule schedule;
-    uint32_t n_passed; /* points of its run */
+    uint32_t n_passed; /* points of the whole run */
     uint32_t owns;     /* slots; 0: its place is free */
 };
 

@@ -352,8 +352,67 @@ TEST("each state that was reached has one owner, which reaches it at its event; 
         CHECK(p->slot_seen[x->reached[i]]);
         for (uint32_t k = 0; k < p->n_slots; k++) /* a branch looks at states from where it began */
             if (p->slots[k] == x->reached[i])
-                CHECK(p->slot_event[k] <= c->event);
+                CHECK(p->slot_time[k].event <= c->event);
     }
+    search_free(x);
+    searched_free(&s);
+}
+
+TEST("the owner of a state has no fault that struck after the state was reached")
+{
+    struct searched s = searched(searched_jobs, NULL);
+    struct search *x = search_of(&s, 4, 1000, 1U << ARM_SWARM | 1U << ARM_GUIDED);
+    uint32_t faults = 0;
+    (void)play(x);
+    s.player->note_points = true;
+    for (uint32_t i = 0; i < x->n_reached; i += 1 + x->n_reached / 200) {
+        const struct cell *c = &x->cells[x->reached[i]];
+        const struct schedule *owner = &x->entries[c->entry - 1].schedule;
+        CHECK(player_play(s.player, owner));
+        for (const struct step *step = owner->row; step < owner->row + owner->n; step++, faults++) {
+            const struct passed *point = player_point(s.player, step->address);
+            CHECK(step_is_dated(step) || (point != NULL && point->event < c->event));
+        }
+    }
+    CHECK(faults > 100);
+    search_free(x);
+    searched_free(&s);
+}
+
+TEST("a sample in which a server is gone for good comes to an end, and is not cut")
+{
+    struct searched s = searched("fencepost 2\ncase c holds\nlock l central ttl 10s\nnode a b\n"
+                                 "a, b:\n  acquire l\n  keep l\n  work 4s\n  release l\n"
+                                 "may pause l\nmay partition\nmay slow\n",
+                                 NULL);
+    struct search *x = search_of(&s, 1, 2000, PORTFOLIO);
+    search_want(x, 0);
+    CHECK_EQ(play(x), ROUND_BUDGET);
+    CHECK_EQ(x->errors, 0);
+    search_free(x);
+    searched_free(&s);
+}
+
+static void count_long(void *context, const struct player *p)
+{
+    uint32_t *count = context; /* of runs, by whether they have a long fault (1) and a drift (2) */
+    uint32_t has = 0;
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++)
+        has |= space_is_long(p->sp, step_strike(*step)) ? 1 : step_fault(p->sp, *step).kind == FAULT_DRIFT ? 2 : 0;
+    count[has]++;
+}
+
+TEST("samples have long faults and clocks that drift, but seldom both")
+{
+    struct searched s = searched(two_texts(searched_writers, "may pause w1 w2 up to 24h\nmay drift up to 500ppm\n"),
+                                 NULL);
+    uint32_t count[4] = {0};
+    const struct search_options o = {
+        .seed = 1, .schedules = 2000, .arms = 1U << ARM_SWARM, .workers = 1, .played = count_long, .context = count};
+    struct search *x = search_new(s.space, &o);
+    CHECK(x != NULL && play(x) == ROUND_BUDGET);
+    CHECK(count[1] > 100 && count[2] > 100);
+    CHECK(count[3] > 0 && count[3] < count[1] / 4);
     search_free(x);
     searched_free(&s);
 }

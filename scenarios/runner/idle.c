@@ -9,8 +9,9 @@
 #include "scenarios/runner/run.h"
 
 enum {
-    FIRST_LOOK = 96,    /* most runs are over by then */
-    QUIET_EVENTS = 32,  /* see struct idler */
+    FIRST_LOOK = 96, /* most runs are over by then */
+    SAMPLE_FIRST_LOOK = 480,
+    QUIET_EVENTS = 32,
     WATCH_EVENTS = 256, /* of the first watch; later ones are longer */
     MISSES_MAX = 4,
     LEAP_LEAST = 3,  /* rounds */
@@ -20,7 +21,7 @@ enum {
     ALONE_ROUNDS = 3,
     SAVED_LEAST = 256, /* events that the rest of a run must have, before its loops are rehearsed alone */
     WALKED_LEAST = 2048,
-    OUTAGE_EVENTS = 20000 /* after so many, a run counts as ended while a server is gone for good */
+    OUTAGE_EVENTS = 20000
 };
 #define SKIPPED_MAX (UINT64_C(1) << 31) /* events: no counter of 32 bits may overflow */
 
@@ -45,12 +46,29 @@ void idle_room_free(struct idle_room *room)
     free(room);
 }
 
-void idle_begin(struct idler *i) { *i = (struct idler){.from = FIRST_LOOK, .quiet = QUIET_EVENTS}; }
-void idle_begin_patiently(struct idler *i) { *i = (struct idler){.from = 5 * FIRST_LOOK, .quiet = 3 * QUIET_EVENTS}; }
+void idle_begin(struct idler *i) { *i = (struct idler){.from = FIRST_LOOK}; }
+
+void idle_begin_sample(struct idler *i, uint64_t steps)
+{
+    *i = (struct idler){.from = SAMPLE_FIRST_LOOK, .sample_steps = steps};
+}
+
+/* Events without progress, before it watches for a round. */
+static uint64_t quiet_events(const struct idler *i) { return i->sample_steps > 0 ? 3 * QUIET_EVENTS : QUIET_EVENTS; }
+/* After so many, a run counts as ended while a server is gone for good. */
+static uint64_t outage_events(const struct idler *i)
+{
+    return i->sample_steps > 0 ? i->sample_steps / 4 : OUTAGE_EVENTS;
+}
+/* That it may rehearse in vain in one watch. */
+static uint64_t vain_events(const struct idler *i, uint64_t watch)
+{
+    return i->sample_steps > 0 ? watch / 8 : 2 * watch;
+}
 
 void idle_look_later(struct idler *i, const struct sim *s)
 {
-    i->from = sim_steps(s) + i->quiet > i->from ? sim_steps(s) + i->quiet : i->from;
+    i->from = sim_steps(s) + quiet_events(i) > i->from ? sim_steps(s) + quiet_events(i) : i->from;
     i->since = 0;
 }
 
@@ -348,7 +366,7 @@ static bool has_gone_quiet(struct idler *i, struct run *const *runs, uint32_t n,
     uint64_t activity = query_activity(s) + 1;
     if (sim_horizon(s) != NS_NEVER)
         return false;
-    if (sim_excused(s) && sim_steps(s) > OUTAGE_EVENTS && !sim_faults_outstanding(s))
+    if (sim_excused(s) && sim_steps(s) > outage_events(i) && !sim_faults_outstanding(s))
         return true;
     bool ripe = (first < last ? first : last) - i->quiet_from > runs[0]->model.flow->ripe;
     if (activity == i->activity && !ripe)
@@ -360,12 +378,18 @@ static bool has_gone_quiet(struct idler *i, struct run *const *runs, uint32_t n,
     return i->halves >= (awaited.n > 0 ? 4 : 2);
 }
 
-/* Ends a watch, and looks again after so many events. */
-static bool rest(struct idler *i, struct run *const *runs, uint32_t n, struct awaited awaited, uint64_t events)
+bool idle_end_if_quiet(struct idler *i, struct run *const *runs, uint32_t n, struct awaited awaited)
 {
     bool quiet = has_gone_quiet(i, runs, n, awaited);
     for (uint32_t k = 0; quiet && k < n; k++)
         end_after(runs[k], 0);
+    return quiet;
+}
+
+/* Ends a watch, and looks again after so many events. */
+static bool rest(struct idler *i, struct run *const *runs, uint32_t n, struct awaited awaited, uint64_t events)
+{
+    bool quiet = idle_end_if_quiet(i, runs, n, awaited);
     i->from = sim_steps(runs[0]->sim) + events;
     i->since = 0;
     return quiet;
@@ -381,12 +405,12 @@ bool idle_look(struct idler *i, struct run *const *runs, uint32_t n, enum idling
         uint64_t progress = query_progress(s) + 1, before = i->progress;
         i->progress = progress;
         if (progress != before || sim_drifts(s))
-            return rest(i, runs, n, awaited, i->quiet);
+            return rest(i, runs, n, awaited, quiet_events(i));
         i->since = steps;
         i->rehearsed = 0;
         i->mark = i->rests = i->span = 0;
     }
-    if (steps - i->since > watch || i->rehearsed > 2 * watch) {
+    if (steps - i->since > watch || i->rehearsed > vain_events(i, watch)) {
         i->misses += i->misses < MISSES_MAX;
         return rest(i, runs, n, awaited, watch);
     }

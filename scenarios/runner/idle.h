@@ -36,7 +36,7 @@ struct idle_loops {
 /* It belongs to the state of a run. */
 struct idler {
     uint64_t from;           /* it looks again after so many events */
-    uint64_t quiet;          /* events without progress, before it watches for a round */
+    uint64_t sample_steps;   /* see idle_begin_sample(); 0: it is no sample */
     uint64_t progress;       /* query_progress() when it last looked */
     uint64_t since;          /* events when it began to watch for a round; 0: it does not watch */
     uint64_t mark, marked;   /* a moment that may come again, and the events by then */
@@ -60,13 +60,18 @@ struct idle_room;
 void idle_room_free(struct idle_room *room);
 
 void idle_begin(struct idler *i);
-/* For samples. Most of their waits are short, and a leap over a few rounds costs more than playing them. */
-void idle_begin_patiently(struct idler *i);
+/* For a sample, which is cut after so many events. Most of its waits are short, and a leap over a few rounds costs more
+ * than playing them. So it looks later, and gives up sooner. */
+void idle_begin_sample(struct idler *i, uint64_t steps);
 void idle_look_later(struct idler *i, const struct sim *s);
 void idle_after_fault(struct idler *i, const struct sim *s); /* what it has seen so far says nothing */
 
 /* Call it between two events, once sim_steps() has reached i->from. Two runs that go side by side skip as many rounds.
  * Returns whether it leapt, or gave the runs an end. */
 bool idle_look(struct idler *i, struct run *const *runs, uint32_t n, enum idling how, struct awaited awaited);
+/* The end of 3 alone, which is cheap. idle_look() asks for it ever more seldom, so a sample also asks every so
+ * many events. Else a sample in which a server is gone for good would retry for hours. */
+#define IDLE_QUIET_EVERY 32
+bool idle_end_if_quiet(struct idler *i, struct run *const *runs, uint32_t n, struct awaited awaited);
 
 #endif

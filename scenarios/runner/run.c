@@ -167,6 +167,8 @@ static inline void pass_idle_rounds(struct run *r)
 {
     if (RARELY(sim_steps(r->sim) >= r->idler.from) && r->idling != IDLE_PLAYED)
         (void)idle_look(&r->idler, &r, 1, r->idling, r->awaited);
+    if (RARELY(sim_steps(r->sim) % IDLE_QUIET_EVERY == 0) && r->sample_steps > 0)
+        (void)idle_end_if_quiet(&r->idler, &r, 1, r->awaited);
 }
 
 /* All events of a run in which nothing is expected: there is nothing to judge between two of them. */
@@ -425,7 +427,10 @@ void run_begin(struct run *r, const struct run_options *options)
     sim_choose(r->sim, options == NULL ? NULL : options->choose, options == NULL ? NULL : options->context);
     sim_reset(r->sim);
     jury_reset(r->jury, r->c);
-    (r->patient ? idle_begin_patiently : idle_begin)(&r->idler);
+    if (r->sample_steps > 0)
+        idle_begin_sample(&r->idler, r->sample_steps);
+    else
+        idle_begin(&r->idler);
     if (options != NULL && options->begun != NULL)
         options->begun(options->context, r->sim);
     if (r->model.n_own_lines > 0)

@@ -76,7 +76,7 @@ struct run {
     /* for a search, which sets the first three: see idle.h */
     enum idling idling;
     struct awaited awaited;
-    bool patient; /* see idle_begin_patiently() */
+    uint64_t sample_steps; /* see idle_begin_sample(); 0: it plays no samples */
     struct idler idler;
     struct idle_room *room;
     uint64_t rehearsed; /* events, in all runs so far */
