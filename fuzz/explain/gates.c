@@ -136,7 +136,7 @@ static void find_median(struct looker *k, const struct trial_result *first, stru
     for (uint32_t from = 1; from < seeds; from += t.seeds) {
         t.seed = k->o->seed + from;
         t.seeds = (uint16_t)(one_race || seeds - from < SEEDS_IN_GROUP ? seeds - from : SEEDS_IN_GROUP);
-        t.enough = k->o->median_only ? (uint16_t)(seeds / 2 + 1) : t.seeds;
+        t.enough = k->o->table_only ? (uint16_t)(seeds / 2 + 1) : t.seeds;
         const struct trial_result *r = result_of(k, t);
         for (uint32_t i = 0; r != NULL && i < t.seeds; i++) {
             bool found = r->found_after[i] > 0;
@@ -240,7 +240,7 @@ static void work_out_findings(struct looker *k, const struct trial_result *const
         struct gate_row *row = &k->out->row[order[i]];
         k->at = gate_name(&k->out->own, row->gate);
         put_shrunk(k, UINT32_C(1) << row->gate, found[order[i]], &row->alone);
-        find_median(k, found[order[i]], row, k->o->median_only && n >= k->o->workers);
+        find_median(k, found[order[i]], row, k->o->table_only && n >= k->o->workers);
     }
 }
 

@@ -145,7 +145,8 @@ static bool exhaust(const struct trial_case *c, const struct trial *t, struct sp
 
 static bool shrink_found(const struct trial_case *c, const struct trial *t, struct space *sp, struct trial_result *out)
 {
-    const struct shrink_options so = {.replays = SHRINK_REPLAYS, .steps = c->o->steps, .memory = c->o->memory};
+    const struct shrink_options so = {
+        .replays = SHRINK_REPLAYS, .steps = c->o->steps, .memory = c->o->memory, .counted = c->o->table_only};
     const struct found_file file = {.without = t->without};
     struct player *p = player_new(sp, player_verdict(sp) & ~t->gone);
     struct shrunk z;

@@ -385,7 +385,7 @@ bool shrink(struct player *p, const struct schedule *schedule, struct culprit cu
         if (!o->rough)
             shrink_prove(z);
     }
-    if (!o->as_is && !o->rough)
+    if (!o->as_is && !o->rough && !o->counted)
         shrink_note_windows(z);
     out->schedule = z->best;
     out->faults = shrink_faults(z);

@@ -48,10 +48,11 @@ struct shrink_options {
     uint64_t memory;  /* bytes, of the certificate */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps); /* see explore.h */
     void *context;
-    bool held;   /* to its culprit: nothing smaller by which somebody else breaks it is taken */
-    bool chosen; /* a person chose its sizes: one that is round does not grow */
-    bool as_is;  /* leaves it as it is, and proves nothing */
-    bool rough;  /* only the passes that make it smaller: no faults are made up, and nothing is proved */
+    bool held;    /* to its culprit: nothing smaller by which somebody else breaks it is taken */
+    bool chosen;  /* a person chose its sizes: one that is round does not grow */
+    bool as_is;   /* leaves it as it is, and proves nothing */
+    bool counted; /* only the number of faults is of use: sizes are rounded only if that may lead to fewer */
+    bool rough;   /* only the passes that make it smaller: no faults are made up, and nothing is proved */
 };
 
 struct shrunk {

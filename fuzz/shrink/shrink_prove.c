@@ -225,6 +225,7 @@ void shrink_prove(struct shrinker *z)
 {
     do {
         certify(z);
-        shrink_round_all(z);
+        if (!z->o->counted || (z->settled.n > 0 && z->out->certificate > CERTIFIED_TRIVIALLY))
+            shrink_round_all(z);
     } while (z->settled.n > 0 && z->out->certificate > CERTIFIED_TRIVIALLY && !z->stopped && shrink_again(z));
 }

@@ -369,7 +369,7 @@ static int table_cases(const struct loaded *l, const bool *which, const struct o
                                      .workers = o->look.jobs,
                                      .signs = target_signs(o),
                                      .pairs = true,
-                                     .median_only = o->format != FORMAT_JSON,
+                                     .table_only = o->format != FORMAT_JSON,
                                      .tick = tick,
                                      .context = k};
     struct gates_queue *q = gates_queue_new(l->scenario, which, TARGETS_MAX, &go);
