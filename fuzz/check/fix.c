@@ -177,6 +177,15 @@ static bool has_server_protocol(const struct model_plan *p)
     return has;
 }
 
+/* Then a fix is likely to be decided too, and a first try with a share of the work would be wasted. */
+static bool has_decided_cure(const struct search_for_fix *x)
+{
+    for (uint32_t i = 0; i < x->n_designs; i++)
+        if (design_worst_single(&x->designs[i]) < CELL_UNDECIDED)
+            return true;
+    return false;
+}
+
 /* Gives the fix its table, and keeps it if it is at least this good. */
 static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_rank, struct found_fix *scratch,
                     struct found_fix *out)
@@ -186,6 +195,7 @@ static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_ran
         scratch->design.quick = true;
         scratch->design.share = x->d->share > FIX_SHARE ? x->d->share : FIX_SHARE;
         scratch->design.frugal = has_server_protocol(&x->c->model);
+        scratch->design.hopeful = !scratch->design.frugal && has_decided_cure(x);
         scratch->design.others = x->designs;
         scratch->design.n_others = x->n_designs;
         check_table(&scratch->design, 1);

@@ -69,7 +69,8 @@ static bool answers(const struct design *other, const struct design *d, enum row
         return false;
     if (cell->kind == CELL_SAFE)
         return (a->harms | a->lesser) == (b->harms | b->lesser);
-    return cell->kind == CELL_TWO_HOLDERS && a->harms == b->harms && a->lesser == b->lesser;
+    return (cell->kind == CELL_TWO_HOLDERS || cell->kind == CELL_HARM) && a->harms == b->harms &&
+           a->lesser == b->lesser;
 }
 
 /* Which cell ends first differs from run to run. So within a table, a cell is taken only if d's own search would get
@@ -83,7 +84,7 @@ static bool take_over(const struct design *designs, uint32_t n, struct design *d
             return true;
         }
     for (uint32_t i = 0; i < d->n_others; i++)
-        if (answers(&d->others[i], d, row)) {
+        if (d->others[i].cell[row].kind != CELL_HARM && answers(&d->others[i], d, row)) {
             const struct check_cell *cell = &d->others[i].cell[row];
             ASSERT(d->quick);
             d->cell[row] = (struct check_cell){
