@@ -157,6 +157,7 @@ sed 's/acquire l$/acquire l within 5s/; s/^may crash.*/at most 1 faults/' balanc
 check "a design that is safe only because nobody takes over says so" 0 check impatient.fence
 begins 'But nobody takes over from a holder that is gone.'
 row_is 'takeover after a cut' 'nobody asks'
+row_is '2 or 3 faults, sampled' 'not tried'
 printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' >idle.fence
 check "a file with nothing to check" 2 check idle.fence
 complains 'there is nothing to check'

@@ -101,7 +101,9 @@ bool line_describes_run(const struct scenario *s, const struct line *line)
 static bool strikes(const struct scenario *s, const struct line *line)
 {
     const struct token *t = is_statement(s, line) ? behind_for(line_start(s, line)) : NULL;
-    return t != NULL && (token_is(t, "at") || token_is(t, "before") || token_is(t, "after")) && !line_expects(t);
+    if (t == NULL || line_expects(t))
+        return false;
+    return (token_is(t, "at") && !token_is(t + 1, "most")) || token_is(t, "before") || token_is(t, "after");
 }
 
 char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
