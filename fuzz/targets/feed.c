@@ -222,7 +222,8 @@ static void cross(const struct space *sp, const struct schedule *a, const struct
         if (h & 1 || sample_hash(h, i) & 1)
             (void)schedule_put(&m->base, a->row[i]);
     for (uint32_t i = 0; i < b->n && m->base.n < sp->at_most; i++)
-        if (sample_hash(h, SCHEDULE_MAX + i) & 1)
+        if (sample_hash(h, SCHEDULE_MAX + i) & 1 &&
+            !schedule_delays_again(sp, &m->base, b->row[i].address, b->row[i].fault))
             (void)schedule_put(&m->base, b->row[i]);
 }
 
