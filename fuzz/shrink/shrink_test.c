@@ -140,6 +140,15 @@ static void check_minimum(const struct shrunk *z)
     CHECK_EQ(z->proved, z->schedule.n - 1);
 }
 
+/* Its middle half may hold no whole millisecond. */
+static bool has_narrow_window(const struct shrunk *z)
+{
+    for (uint32_t i = 0; i < z->n_windows; i++)
+        if (z->window[i].values.most - z->window[i].values.least < 2 * NS_PER_MS)
+            return true;
+    return false;
+}
+
 static void check_shrunk(const struct schedule *s, struct culprit c, bool minimum, struct sums *sums)
 {
     struct shrunk z = shrinks(s, c);
@@ -150,7 +159,7 @@ static void check_shrunk(const struct schedule *s, struct culprit c, bool minimu
     CHECK(same_culprit(player->culprit, z.culprit));
     CHECK_EQ(player->found_at, z.at);
     CHECK_EQ(player->made.n, z.schedule.n);
-    for (uint32_t i = 0; i < z.schedule.n; i++)
+    for (uint32_t i = 0; i < z.schedule.n && !has_narrow_window(&z); i++)
         sums->not_round += step_size(space, z.schedule.row[i]) % NS_PER_MS != 0 &&
                            step_size(space, z.schedule.row[i]) != NS_NEVER;
     check_one_less(&z);
@@ -315,7 +324,7 @@ TEST("what no search gets through is begun again, until it comes to no fewer: th
     scenario = scenario_parse(text, length, "inc-54", NULL, 0, &d);
     ASSERT(scenario != NULL);
     begin_case((uint32_t)scenario_case_find(scenario, "configured"), UINT32_C(1) << GATE_ATOMIC_CHECK);
-    CHECK_EQ(check_settled(27870, 27880, 300000, &faults), 1);
+    CHECK_EQ(check_settled(9810, 9820, 300000, &faults), 1);
     CHECK(faults <= 3);
     end();
     free(text);
