@@ -112,9 +112,9 @@ void mutate_times(const struct space *sp, const struct schedule *parent, uint32_
         h = sample_hash(h, 20 + i);
         uint32_t pick = sample_below(sample_hash(h, 1), 100);
         uint64_t draw = sample_hash(h, 2);
-        if (pick < 15 && m->kinds & LASTING_KINDS)
+        if (pick < 20 && m->kinds & LASTING_KINDS)
             add_meeting(m, passed, draw);
-        else if (pick < 30 && m->base.n > 0)
+        else if (pick < 35 && m->base.n > 0)
             add_twin(m, draw);
         else if (pick < 65 || m->base.n == 0)
             add_any(m, passed, draw);
@@ -164,30 +164,59 @@ static bool find_meetings(const struct space *sp, const struct sim *s, bool *mee
     return any;
 }
 
-/* One that meets something, of a family that concerns whoever acts here. Half of the time none, so that what could meet
- * later has its turn. */
-static struct strike draw_meeting(const struct mutation *m, const struct sim *s, const struct choice_point *p,
-                                  uint64_t h)
+static bool may_meet(const struct space *sp, const struct family *f, const struct choice_point *p)
+{
+    return sample_fits(sp, f, p, sp->kinds & LASTING_KINDS) && (f->at_message || sample_concerns(sp, f, p));
+}
+
+static struct strike meeting_of_menu(const struct space *sp, const struct sim *s, const struct choice_point *p,
+                                     uint64_t h)
 {
     uint32_t drawn = NONE32, n = 0;
     bool meets[LENGTHS_MAX];
-    if (!(h & 1) || !find_meetings(m->sp, s, meets))
+    if (!find_meetings(sp, s, meets))
         return NO_STRIKE;
-    for (uint32_t f = 0; f < m->sp->n_families; f++) {
-        const struct family *family = &m->sp->families[f];
-        if (!sample_fits(m->sp, family, p, m->sp->kinds & LASTING_KINDS) ||
-            !(family->at_message || sample_concerns(m->sp, family, p)))
-            continue;
-        for (uint32_t i = 0; i < family->n; i++) {
-            uint32_t fault = m->sp->own + family->first + i;
-            if (!meets[offer_of(m->sp, fault)->length])
+    for (const struct family *f = sp->families; f < sp->families + sp->n_families; f++) {
+        for (uint32_t i = 0, offers = may_meet(sp, f, p) ? f->n : 0; i < offers; i++) {
+            if (!meets[sp->offers[f->first + i].length])
                 continue;
             n++;
-            if (sample_below(sample_hash(h, n), n) == 0)
-                drawn = fault;
+            drawn = sample_below(sample_hash(h, n), n) == 0 ? sp->own + f->first + i : drawn;
         }
     }
     return (struct strike){drawn, 0};
+}
+
+/* Its length is made to fit: it ends with the first or the last of the others, or up to two message delays off. */
+static struct strike meeting_to_measure(const struct space *sp, const struct sim *s, const struct choice_point *p,
+                                        uint64_t h)
+{
+    static const int8_t delays_off[] = {0, 0, 0, 0, -1, 1, -2, 2};
+    const ns now = sim_now(s), off = delays_off[h >> 2 & 7] * sp->c.sim.link_default.delay_min;
+    const struct due_times due = sim_due_times(s, now + 2 * plan_exchange(&sp->c.sim), NS_MAX);
+    struct strike drawn = NO_STRIKE;
+    uint32_t n = 0;
+    if (due.last < 0)
+        return drawn;
+    ns size = (h & 2 ? due.first : due.last) - now + off;
+    for (const struct family *f = sp->families; f < sp->families + sp->n_families; f++) {
+        if (!sp->offers[f->first].swept || size > sp->offers[f->first].most || !may_meet(sp, f, p))
+            continue;
+        n++;
+        drawn = sample_below(sample_hash(h, n), n) == 0 ? (struct strike){sp->own + f->first, size} : drawn;
+    }
+    return drawn;
+}
+
+/* One that meets something, of a family that concerns whoever acts here. Half of the time none, so that what could meet
+ * later has its turn. */
+static struct strike draw_meeting(const struct mutation *m, uint32_t add, const struct sim *s,
+                                  const struct choice_point *p)
+{
+    uint64_t h = sample_hash(m->seed + add, p->address);
+    if (!(h & 1))
+        return NO_STRIKE;
+    return sample_hash(m->seed, add) & 1 ? meeting_to_measure(m->sp, s, p, h) : meeting_of_menu(m->sp, s, p, h);
 }
 
 static struct strike draw_any(const struct mutation *m, const struct mutate_add *add, const struct choice_point *p)
@@ -209,7 +238,7 @@ struct strike mutate_draw(void *context, const struct sim *s, const struct choic
         if (add->from > 0 && (p->kind == CHOICE_MESSAGE || sim_now(s) < add->from))
             continue;
         if (add->meets)
-            strike = draw_meeting(m, s, p, sample_hash(m->seed + i, p->address));
+            strike = draw_meeting(m, i, s, p);
         else if (strike.fault == NONE32)
             strike = draw_any(m, add, p);
         else if (strike.fault >= m->sp->room || !space_allows(m->sp, p, strike))

@@ -316,10 +316,9 @@ TEST("where messages alone may be struck nothing is added by the clock, and noth
 }
 
 /* When it is over, or the message arrives. */
-static ns over_at(const struct searched *s, const struct passed *at, uint32_t fault)
+static ns over_at(const struct searched *s, const struct passed *at)
 {
-    const struct fault_plan *f = &s->space->faults[fault];
-    return at->at + (f->kind == FAULT_DELAY ? f->amount : f->duration);
+    return at->at + step_size(s->space, s->player->made.row[0]);
 }
 
 TEST("what is to meet something is over within an exchange of when another fault is: 20 s, here")
@@ -327,7 +326,7 @@ TEST("what is to meet something is over within an exchange of when another fault
     struct searched s = searched(
         two_texts(searched_writers, "at 1s: pause w1 for 19s\nmay pause w1 w2 up to 12s\nmay delay up to 12s\n"), NULL);
     const ns near = plan_exchange(&s.space->c.sim), met = 20 * NS_PER_S;
-    uint32_t pauses = 0, delays = 0;
+    uint32_t pauses = 0, delays = 0, made_to_fit = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct mutate_add add = {.at = 0, .strike = NO_STRIKE, .meets = true};
         uint32_t fault;
@@ -336,9 +335,10 @@ TEST("what is to meet something is over within an exchange of when another fault
             continue;
         pauses += s.space->faults[fault].kind == FAULT_PAUSE;
         delays += s.space->faults[fault].kind == FAULT_DELAY;
-        CHECK(over_at(&s, at, fault) >= met - near && over_at(&s, at, fault) <= met + near);
+        made_to_fit += offer_of(s.space, fault)->swept && over_at(&s, at) == met;
+        CHECK(over_at(&s, at) >= met - near && over_at(&s, at) <= met + near);
     }
-    CHECK(pauses + delays > 10);
+    CHECK(pauses + delays > 10 && made_to_fit > 0 && made_to_fit < pauses + delays);
     searched_free(&s);
 }
 
@@ -426,7 +426,7 @@ TEST("the mutations of these seeds are what they were")
             h = sample_hash(h, m.add[i].at + (uint64_t)(m.add[i].strike.fault == NONE32) * 1000 +
                                    m.add[i].meets * 2000ul + (uint64_t)m.add[i].from * 10000);
     }
-    if (h != UINT64_C(0x7b97de0a3361afcb))
+    if (h != UINT64_C(0x2a31c2fc8f04d27c))
         test_failed(__FILE__, __LINE__, "UINT64_C(0x%016" PRIx64 ")", h);
     searched_free(&s);
 }

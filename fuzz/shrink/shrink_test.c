@@ -324,7 +324,7 @@ TEST("what no search gets through is begun again, until it comes to no fewer: th
     scenario = scenario_parse(text, length, "inc-54", NULL, 0, &d);
     ASSERT(scenario != NULL);
     begin_case((uint32_t)scenario_case_find(scenario, "configured"), UINT32_C(1) << GATE_ATOMIC_CHECK);
-    CHECK_EQ(check_settled(9810, 9820, 300000, &faults), 1);
+    CHECK_EQ(check_settled(82860, 82861, 300000, &faults), 1);
     CHECK(faults <= 3);
     end();
     free(text);
