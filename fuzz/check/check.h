@@ -126,15 +126,15 @@ struct design {
     const struct scenario *written; /* borrowed: with the file's faults */
     struct scenario *bare;          /* without them */
     uint32_t case_index;
-    uint64_t cases;  /* a bit for each case that has this design */
-    bool quick;      /* only harm counts, and not its lengths */
-    bool scored;     /* its runs are only counted, and never shown */
-    bool unwatched;  /* it has no lock, job or rule of its own, so finding no harm says little */
-    uint32_t share;  /* its cells get only this part of the work, */
-    bool hopeful;    /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
-    bool frugal;     /* it never gets more than its share */
-    uint32_t known;  /* a bit for each row */
-    uint32_t redone; /* the same for rows that got all of the work at a second try */
+    uint64_t cases;   /* a bit for each case that has this design */
+    bool quick;       /* only harm counts, and not its lengths */
+    bool scored;      /* its runs are only counted, and never shown */
+    bool unwatched;   /* it has no lock, job or rule of its own, so finding no harm says little */
+    uint32_t share;   /* its cells get only this part of the work, */
+    bool hopeful;     /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
+    bool frugal;      /* it never gets more than its share */
+    uint32_t known;   /* a bit for each row */
+    uint32_t had_all; /* the same for rows that got all of the work */
     /* Designs whose tables are complete, or NULL. A cell may be taken from them: see table.c. */
     const struct design *others;
     uint32_t n_others;

@@ -74,12 +74,19 @@ static bool answers(const struct design *other, const struct design *d, enum row
 }
 
 /* Which cell ends first differs from run to run. So within a table, a cell is taken only if d's own search would get
- * just as much work. */
+ * as much work. More changes nothing where a sweep came to its end. */
+static bool gets_its_work(const struct design *other, const struct design *d, enum row row)
+{
+    bool had_all = other->had_all & BIT(row);
+    if (other->share != d->share || other->o->work != d->o->work || other->o->lines != d->o->lines)
+        return false;
+    return had_all == d->hopeful || (d->hopeful && other->cell[row].kind != CELL_HARM);
+}
+
 static bool take_over(const struct design *designs, uint32_t n, struct design *d, enum row row)
 {
     for (const struct design *other = designs; other < designs + n; other++)
-        if (answers(other, d, row) && other->share == d->share && !((other->redone ^ d->redone) & BIT(row)) &&
-            other->o->work == d->o->work && other->o->lines == d->o->lines) {
+        if (answers(other, d, row) && gets_its_work(other, d, row)) {
             d->cell[row] = other->cell[row];
             return true;
         }
@@ -130,7 +137,6 @@ static void give_all_work(struct design *d)
         if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].why == OPEN_BY_WORK) {
             d->cell[row].why = OPEN_BY_STOP;
             d->known &= ~BIT(row);
-            d->redone |= BIT(row);
         }
 }
 
@@ -148,6 +154,7 @@ static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
             if (d->known & BIT(row) || waits_for(row) & ~d->known || is_running(pool, d, row) ||
                 (i < n_first + ROWS && kin_is_running(pool, d, row)))
                 continue;
+            d->had_all |= d->hopeful ? BIT(row) : 0;
             if (!has_harm(d, rests_on(row)) && take_over(designs, n, d, row))
                 d->known |= BIT(row);
             else
