@@ -33,7 +33,8 @@ struct alike {
 struct menu {
     const struct space *sp;
     struct sim *s;
-    uint64_t *plain, *swapped; /* hashes of the offers */
+    uint64_t *plain, *swapped;          /* hashes of the offers */
+    uint32_t *at_message, n_at_message; /* the offers that strike messages */
 };
 
 /* --- faults ----------------------------------------------------------------------------------------------- */
@@ -93,19 +94,24 @@ static uint64_t struck_by(const struct menu *m, uint16_t from, uint16_t to, cons
     const struct space *sp = m->sp;
     const struct choice_point p = {.kind = CHOICE_MESSAGE, .from = from, .to = to};
     uint64_t sum = 0;
-    for (uint32_t i = 0; i < sp->n_offers; i++)
-        if (space_offers(sp, &p, i))
-            sum += hash_mix(hash_fault(m, sp->own + i, as));
+    for (const uint32_t *i = m->at_message; i < m->at_message + m->n_at_message; i++)
+        if (space_offers(sp, &p, *i))
+            sum += hash_mix(hash_fault(m, sp->own + *i, as));
     return sum;
 }
 
 static bool same_messages(const struct menu *m, const struct renaming *swap)
 {
     uint16_t n = (uint16_t)m->sp->c.sim.n_processes;
+    bool offers_stay = true; /* then a link between two others has nothing to show */
+    for (const uint32_t *i = m->at_message; i < m->at_message + m->n_at_message; i++)
+        offers_stay = offers_stay && hash_fault(m, m->sp->own + *i, swap) == hash_fault(m, m->sp->own + *i, NULL);
     for (uint16_t from = 0; from < n; from++)
-        for (uint16_t to = 0; to < n; to++)
-            if (struck_by(m, from, to, swap) != struck_by(m, swap->process[from], swap->process[to], NULL))
+        for (uint16_t to = 0; to < n; to++) {
+            bool stays = offers_stay && swap->process[from] == from && swap->process[to] == to;
+            if (!stays && struck_by(m, from, to, swap) != struck_by(m, swap->process[from], swap->process[to], NULL))
                 return false;
+        }
     return true;
 }
 
@@ -271,21 +277,29 @@ static bool make_maps(struct alike *x)
 
 struct alike *alike_new(const struct space *sp, struct sim *s)
 {
-    struct menu menu = {sp, s, malloc((sp->n_offers + 1) * sizeof *menu.plain),
-                        malloc((sp->n_offers + 1) * sizeof *menu.swapped)};
+    struct menu menu = {sp,
+                        s,
+                        malloc((sp->n_offers + 1) * sizeof *menu.plain),
+                        malloc((sp->n_offers + 1) * sizeof *menu.swapped),
+                        malloc((sp->n_offers + 1) * sizeof *menu.at_message),
+                        0};
     struct alike *x = calloc(1, sizeof *x);
     if (x != NULL)
         x->p = &sp->c.model;
-    if (x == NULL || menu.plain == NULL || menu.swapped == NULL || !make_maps(x)) {
+    if (x == NULL || menu.plain == NULL || menu.swapped == NULL || menu.at_message == NULL || !make_maps(x)) {
         alike_free(x);
         x = NULL;
     }
+    for (uint32_t i = 0; x != NULL && i < sp->n_offers; i++)
+        if (sp->offers[i].at_message)
+            menu.at_message[menu.n_at_message++] = i;
     if (x != NULL)
         find_groups(x, &menu);
     for (uint32_t g = 0; x != NULL && g < x->n_groups; g++)
         count_as_first(x, x->groups[g]);
     free(menu.plain);
     free(menu.swapped);
+    free(menu.at_message);
     return x;
 }
 
