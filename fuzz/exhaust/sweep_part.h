@@ -7,6 +7,7 @@
 #define FENCEPOST_FUZZ_SWEEP_PART_H
 
 #include "fuzz/exhaust/sweep.h"
+#include "sim/queue.h"
 
 enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
 
@@ -88,10 +89,13 @@ static inline int64_t piece_steps(const struct piece *p)
 }
 static inline uint32_t piece_ends(const struct piece *p) { return p->single ? 1 : 2; }
 
-/* Most of a large world is never looked at, unless it has replicas and those who watch them. */
+/* Most of a large world is never looked at, unless it has replicas and those who watch them. A long queue
+ * is sorted and hashed each time. */
 static inline void count_chores(struct sweeper *w, uint32_t n)
 {
     size_t size = sim_snapshot_size(w->run->sim), large = 16384;
+    uint32_t queued = sim_queued(w->run->sim);
+    w->chores += n * (uint64_t)(queued > QUEUE_SHORT ? queued - QUEUE_SHORT : 0);
     w->chores += n * (2 + size / 4096 + (w->sp->c.model.n_replicas > 0 && size > large ? (size - large) / 384 : 0));
 }
 
