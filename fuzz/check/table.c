@@ -42,8 +42,11 @@ static uint32_t rests_on(enum row row)
     return row == ROW_SEVERAL ? SINGLE_ROWS : row != ROW_NONE && SINGLE_ROWS >> row & 1 ? BIT(ROW_NONE) : 0;
 }
 
-/* The writes that those rows lose count too. */
-static uint32_t waits_for(enum row row) { return row == ROW_WRITES_LOST ? SINGLE_ROWS : rests_on(row); }
+/* The writes that those rows lose count too. And a takeover, which can take long, does not start ahead of them. */
+static uint32_t waits_for(enum row row)
+{
+    return row == ROW_WRITES_LOST ? SINGLE_ROWS : row_is_takeover(row) ? BIT(ROW_NONE) : rests_on(row);
+}
 
 static bool is_running(const struct pool *pool, const struct design *d, enum row row)
 {
