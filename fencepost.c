@@ -241,7 +241,7 @@ static const struct option_word options_table[] = {
     {"--shard", 0, "I/N", "run part I of a search split into N parts; join the results with --merge", OPT_SHARD,
      ON_FUZZ},
     {"--merge", 0, NULL, "join the result files of --shard, in any order", OPT_MERGE, ON_FUZZ},
-    {"--find", 0, "RULE", "look only for this rule (repeatable); split-brain names four rules at once", OPT_FIND,
+    {"--find", 0, "RULE", "look only for this rule (repeatable); split-brain names five rules at once", OPT_FIND,
      ON_FUZZ | ON_EXHAUST | ON_SHRINK},
     {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", OPT_FIND, ON_GATES},
     {"--reach", 0, "SITUATION",

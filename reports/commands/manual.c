@@ -142,7 +142,7 @@ static void put_invariants(struct text *t)
     text_add(t, ".Ss Rules\n");
     roff_prose(t, "Every run is checked against these rules. A failure or a broken protocol rule decides the verdict. "
                   "A warning shows a risk, and counts only if the case or `--find` names it. `--find split-brain` "
-                  "means single-grant, one-leader-per-term, single-holder and single-actor together.");
+                  "means single-grant, one-leader-per-term, single-primary, single-holder and single-actor together.");
     text_add(t, ".Bl -tag -width Ds\n");
     for (int i = 0; i < INVARIANTS; i++) {
         if (!invariant_table[i].built)
