@@ -40,7 +40,7 @@ fi
 name="a mutation looks at the queue once for each length, not for each fault"
 grows 32 20 'w.t&: write s me' sim_due_times fuzz -n 12 -j 1 --strategy guided
 name="to see whether two nodes are alike, a search looks only at the links of these two"
-grows 24 10 'node n&;n&: write s me' alike_new exhaust --faults 0
+grows 40 10 'node n&;n&: write s me;may pause n&' alike_new exhaust --faults 0
 name="a pause does not look at every fault that is still to come"
 grows 6 500 'at &s: pause w for 1ms' timer_rekey run -q
 name="a menu does not compare its faults pair by pair"
