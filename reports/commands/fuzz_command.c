@@ -13,6 +13,7 @@
 #define TARGETS_MAX 1024
 #define SWEEP_FIRST 2048 /* schedules */
 #define SWEEP_GROWTH 16
+#define SWEEP_NEAR 4  /* if the budget ends within so many times the schedules, the last sweep does for this one */
 #define SWEEP_SHARE 4 /* an event of a sweep takes about twice as long as one of a sample */
 
 /* --- what was found ------------------------------------------------------------------------------------------- */
@@ -164,7 +165,8 @@ static void sweep_singles(struct looked *k, uint64_t played_before)
     uint64_t due = SWEEP_FIRST;
     while (due <= played_before && due < UINT64_MAX / SWEEP_GROWTH)
         due *= SWEEP_GROWTH;
-    bool is_due = k->end == ROUND_MORE && (s->played >= due || s->played == s->o.schedules);
+    bool ends_soon = k->o->look.time == 0 && s->o.schedules / SWEEP_NEAR < due;
+    bool is_due = k->end == ROUND_MORE && ((s->played >= due && !ends_soon) || s->played == s->o.schedules);
     if (!is_due || k->swept_all || s->o.arms != PORTFOLIO || s->o.reach != NULL)
         return;
     struct explore_options o = {.faults = 1,

@@ -118,6 +118,13 @@ void fuzz_add_object(struct text *t, const struct looked *k)
         looking_json_limits(t, &k->target);
 }
 
+/* They cost more than the search's own, so they stay a small part of it. */
+static uint64_t needed_samples(uint64_t played)
+{
+    const uint64_t least = 500, share = played / 16;
+    return played < least ? played : share < least ? least : share;
+}
+
 int fuzz_put_nothing(const struct looked *k)
 {
     struct text t = front_report(1);
@@ -127,7 +134,7 @@ int fuzz_put_nothing(const struct looked *k)
     else
         add_nothing(&t, k);
     if (!k->search->found && k->n_found == 0 && k->search->calm_points > 0)
-        looking_add_needed(&t, &k->target, k->o, NONE32, k->search->played);
+        looking_add_needed(&t, &k->target, k->o, NONE32, needed_samples(k->search->played));
     text_add(&t, json ? "}\n" : "");
     int status = looking_tell(k->o, &t);
     text_free(&t);
