@@ -150,14 +150,16 @@ static bool shrink_found(const struct trial_case *c, const struct trial *t, stru
     const struct found_file file = {.without = t->without};
     struct player *p = player_new(sp, player_verdict(sp) & ~t->gone);
     struct shrunk z;
-    bool replays = false;
-    if (p != NULL && shrink(p, &t->from->schedule, t->from->culprit, &so, &z)) {
+    bool replays = false, good = p != NULL && shrink(p, &t->from->schedule, t->from->culprit, &so, &z);
+    if (good) {
         note_found(out, &z.schedule, z.culprit);
         out->minimal = z.certificate <= CERTIFIED_TRIVIALLY;
+    }
+    if (good && !c->o->table_only) {
         out->text = found_text(c->s, c->index, p, &z.schedule, z.culprit, &file, &out->length, &replays);
+        good = out->text != NULL;
     }
     player_free(p);
-    bool good = out->text != NULL;
     if (!good || !replays) {
         free(out->text);
         out->text = NULL;
