@@ -8,22 +8,23 @@ CC := $(or $(shell for c in cc gcc clang; do command -v $$c && break; done),cc)
 endif
 CC ?= cc
 
-# The COLD files compute no runs, and the WARM ones only prepare and read them, so we optimise them less.
+# Searches spend their time in the kernel and the model. To keep the first build short, the rest is optimised less:
+# the WARM files go through long texts and traces, and the COLD ones do little but call others.
 # If you set CFLAGS, they apply to all files alike.
 ifeq ($(origin CFLAGS),undefined)
-CFLAGS = -O2 -g1 -pipe
-COLD_CFLAGS ?= -O1 -g0
+CFLAGS = -O2 -pipe
+COLD_CFLAGS ?= -O0
 WARM_CFLAGS = -O1
 endif
-COLD := fencepost.c $(filter-out reports/bench/% reports/playground/% %/bench_clock.c,$(wildcard reports/*/*.c)) \
-    $(wildcard $(patsubst %,fuzz/%.c,explain/explain* saved/keep saved/lines saved/reworded saved/saved saved/shard* \
-        shrink/convert schedules/found schedules/strip)) \
-    $(patsubst %,scenarios/language/%.c,compiler/elsewhere fault_text found reference revise syntax/hints syntax/notes \
-        syntax/print)
-WARM := $(filter-out $(COLD),$(wildcard scenarios/language/*.c scenarios/language/*/*.c scenarios/history/*.c \
-    fuzz/check/*.c fuzz/explain/*.c fuzz/saved/*.c fuzz/shrink/*.c model/plan/*.c) model/layout.c model/judge/situation.c \
-    $(patsubst %,fuzz/schedules/%.c,flow live magnitude menu menu_links) \
-    $(patsubst %,scenarios/runner/%.c,breach encoding files replay))
+COLD := fencepost.c $(filter-out reports/bench/% reports/playground/% reports/text/% %/bench_clock.c %/explain/needed.c, \
+    $(wildcard $(patsubst %,%.c,reports/*/* $(addprefix fuzz/,check/* explain/* saved/* shrink/*) \
+        $(addprefix fuzz/schedules/,found magnitude menu menu_links strip) \
+        $(addprefix scenarios/runner/,breach files replay) \
+        $(addprefix scenarios/language/,compiler/elsewhere declarations/* design/* downgrade fault_text found lesson \
+            reference revise syntax/hints syntax/notes syntax/print upgrade))))
+WARM := $(filter-out $(COLD),$(wildcard $(patsubst %,%.c,reports/text/* scenarios/language/* scenarios/language/*/* \
+    scenarios/history/* scenarios/runner/encoding fuzz/explain/needed fuzz/schedules/flow fuzz/schedules/live \
+    model/plan/* model/layout model/judge/situation)))
 
 WARNINGS = -Wall -Wextra -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla \
     -Wundef -Wformat=2 $(WERROR)

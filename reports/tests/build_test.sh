@@ -56,7 +56,7 @@ optimises() {
     if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
 }
 for file in sim/sim sim/bench/bench_floor reports/bench/bench model/digest fuzz/search/search; do optimises $file -O2; done
-optimises reports/page/page -O1
+optimises reports/page/page -O0
 optimises scenarios/language/syntax/lexer -O1
 optimises scenarios/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os
