@@ -12,7 +12,9 @@ CC ?= cc
 # the WARM files go through long texts and traces, and the COLD ones do little but call others.
 # If you set CFLAGS, they apply to all files alike.
 ifeq ($(origin CFLAGS),undefined)
-CFLAGS = -O2 -pipe
+# These passes of gcc take long, and gain next to nothing here. Other compilers do not know them.
+SKIPPED_PASSES = -fno-tree-vectorize -fno-schedule-insns2 -fno-gcse -fno-expensive-optimizations
+CFLAGS := -O2 -pipe $(shell $(CC) -Werror $(SKIPPED_PASSES) -E -x c /dev/null >/dev/null 2>&1 && echo $(SKIPPED_PASSES))
 COLD_CFLAGS ?= -O0
 WARM_CFLAGS = -O1
 endif
