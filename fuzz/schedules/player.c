@@ -8,6 +8,7 @@
 #include <string.h>
 
 #define LONG_DRIFT_ONE_IN 16
+#define STALE_LOOKS 6
 #define NO_SLOT ABSTRACT_SLOTS
 #define POINTS_MAX (UINT32_C(1) << 20) /* that are kept of one run */
 
@@ -210,12 +211,27 @@ static uint32_t choose(void *context, const struct choice_point *point, struct s
     return n;
 }
 
+/* Polls and renewals bring the same few states again and again. So once the looks show nothing new, ever more of them are
+ * left out, until something gets done, or a fault begins or ends. */
+static bool is_stale(struct player *p, struct sim *s)
+{
+    if (p->made.n == 0 || ++p->stale < STALE_LOOKS)
+        return false;
+    uint64_t sign = hash_step(hash_step(query_progress(s), p->made.n),
+                              (uint64_t)sim_standing(s) << 32 | sim_closures(s));
+    if (p->stale > STALE_LOOKS && sign != p->stale_sign)
+        p->stale = 0;
+    p->stale_sign = sign;
+    return p->stale % (p->stale < 4 * STALE_LOOKS ? 3 : 11) != 0; /* primes, so as not to keep step with a loop */
+}
+
 /* A state that ends within a request and its answer matters only if a fault makes it last. So states are looked at
  * only before a wait. NO_SLOT: not now. */
-static uint32_t slot_now(const struct player *p, struct sim *s)
+static uint32_t slot_now(struct player *p, struct sim *s)
 {
-    bool rests = sim_next_at(s) - sim_now(s) > p->exchange;
-    return rests ? (uint32_t)abstract_state(s, p->level) & (ABSTRACT_SLOTS - 1) : NO_SLOT;
+    if (sim_next_at(s) - sim_now(s) <= p->exchange || is_stale(p, s))
+        return NO_SLOT;
+    return (uint32_t)abstract_state(s, p->level) & (ABSTRACT_SLOTS - 1);
 }
 
 /* Until its first fault, every run passes the states of the calm run. */
@@ -233,6 +249,7 @@ static void note_slot(struct player *p, uint32_t slot, uint64_t events)
     if (slot == NO_SLOT || p->slot_seen[slot])
         return;
     p->slot_seen[slot] = 1;
+    p->stale = 0;
     p->slot_time[p->n_slots] = (struct slot_time){(uint32_t)events, p->sieve.passed, p->made.n};
     p->slots[p->n_slots++] = (uint16_t)slot;
 }
@@ -387,7 +404,7 @@ static void begin(struct player *p, const struct schedule *schedule)
 {
     for (uint32_t i = 0; i < p->n_slots; i++)
         p->slot_seen[p->slots[i]] = 0;
-    p->n_slots = p->n_points = p->n_passed = p->struck = 0;
+    p->n_slots = p->n_points = p->n_passed = p->struck = p->stale = 0;
     p->made.n = 0;
     p->found = p->failed = false;
     p->schedule = schedule;

@@ -182,6 +182,8 @@ struct player {
     bool reaching; /* it looks for situations */
     const struct schedule *schedule;
     struct sieve sieve;
+    uint32_t stale; /* waits since the last new state: see is_stale() */
+    uint64_t stale_sign;
     uint64_t awaited[SCHEDULE_MAX]; /* the addresses of steps that have not struck */
     bool failed;                    /* no memory */
 };

@@ -6,6 +6,7 @@
 
 #include "sim/tests/test.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "fuzz/schedules/mutate.h"
@@ -493,4 +494,26 @@ TEST("the states of a schedule do not depend on what was played before")
     }
     player_free(used);
     searched_free(&x);
+}
+
+TEST("amid polls, a short state is seen if something got done in it")
+{
+    for (int seconds = 100; seconds < 104; seconds++) {
+        char text[400];
+        (void)snprintf(text, sizeof text,
+                       "fencepost 1\nscenario \"Polls\"\ncase a holds\nlock l central ttl 10s\nstore s\nnode a b\n"
+                       "a:\n  repeat 200:\n    read s\n    wait 1s\n"
+                       "b:\n  wait %d500ms\n  acquire l\n  work 100ms\n  release l\nmay step wall a\n",
+                       seconds);
+        struct searched x = searched(text, NULL);
+        struct schedule harmless = {.n = 0};
+        x.player->note_states = true;
+        CHECK(player_play(x.player, NULL));
+        uint32_t calm = x.player->n_slots;
+        CHECK(schedule_add(&harmless, NS_PER_S, x.space->own, STEP_DATED));
+        CHECK(player_play(x.player, &harmless));
+        CHECK_EQ(x.player->made.n, 1);
+        CHECK_EQ(x.player->n_slots, calm);
+        searched_free(&x);
+    }
 }
