@@ -139,6 +139,7 @@ void process_restart(struct sim *s, uint16_t process)
     p->up = 1;
     p->off = 0;
     p->starts++;
+    s->world->restarts++;
     p->start = p->starts < NONE16 ? (uint16_t)p->starts : NONE16;
     process_refresh(s);
 }
@@ -151,6 +152,8 @@ void process_release(struct sim *s, uint16_t process)
 }
 
 uint16_t sim_start_count(const struct sim *s, uint16_t process) { return s->processes[process].start; }
+
+uint32_t sim_restarts(const struct sim *s) { return s->world->restarts; }
 
 bool sim_process_up(const struct sim *s, uint16_t process) { return s->processes[process].up; }
 

@@ -679,6 +679,7 @@ void sim_model_use_middle(struct sim *s, uint32_t at, uint32_t bytes);
 /* model->scratch_bytes(); zero at first, in no snapshot. */
 static inline void *sim_model_scratch(struct sim *s) { return sim_head(s)->model_scratch; }
 uint16_t sim_start_count(const struct sim *s, uint16_t process); /* which start it is in, from 1 */
+uint32_t sim_restarts(const struct sim *s);                      /* of all processes so far */
 bool sim_process_up(const struct sim *s, uint16_t process);
 bool sim_thread_runs(const struct sim *s, uint16_t thread); /* up and not stopped */
 ns sim_slowness(const struct sim *s, uint16_t process);     /* how much later a slow service answers; 0: not slow */

@@ -178,10 +178,11 @@ struct world {
     uint32_t model_middle_at, model_middle; /* and so many from there on */
     uint32_t dated_n;                       /* dated faults and backups that are still queued */
     uint32_t lane_n, lane_most;             /* messages in the lane, and how many there are slots for */
-    uint16_t dated_added;                   /* by sim_strike_at() */
+    uint32_t restarts, spare;
+    uint16_t dated_added; /* by sim_strike_at() */
     uint16_t excused;
 };
-_Static_assert(sizeof(struct world) == 10 * 8 + 32 * 4, "struct world has no padding");
+_Static_assert(sizeof(struct world) == 10 * 8 + 34 * 4, "struct world has no padding");
 
 enum full { FULL_EVENTS, FULL_MESSAGES, FULL_RECORDS, FULL_LABELS, FULL_ARMED, FULL_STRUCK };
 

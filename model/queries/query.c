@@ -231,9 +231,7 @@ uint64_t query_progress(struct sim *s)
         sum += m->inv.voters[i].votes;
     for (uint32_t i = 0; i < p->n_replica_sets; i++)
         sum += m->replicas.sets[i].branches;
-    for (uint16_t i = 0; i < p->sim->n_processes; i++)
-        sum += sim_start_count(s, i);
-    return sum;
+    return sum + sim_restarts(s);
 }
 
 uint64_t query_activity(struct sim *s)
