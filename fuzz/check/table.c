@@ -112,11 +112,20 @@ static bool kin_is_running(const struct pool *pool, const struct design *d, enum
     return false;
 }
 
+/* All searches of a design have one menu, and making it can take long. */
+static bool is_too_large(const struct design *d, enum row row)
+{
+    return waits_for(row) & BIT(ROW_NONE) && d->cell[ROW_NONE].kind == CELL_UNDECIDED &&
+           d->cell[ROW_NONE].why == OPEN_BY_SIZE;
+}
+
 static void start(struct pool *pool, struct design *d, enum row row)
 {
     struct worker w;
     if (has_harm(d, rests_on(row))) {
         d->cell[row].kind = CELL_SKIPPED;
+    } else if (is_too_large(d, row)) {
+        d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_SIZE};
     } else if (!worker_fork(&w)) {
         cell_work_out(d, row);
     } else if (w.pid == 0) {
