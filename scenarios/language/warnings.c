@@ -142,6 +142,35 @@ static void warn_of_idle_target(struct compile *c, uint8_t kind, struct ids stru
     }
 }
 
+static bool are_nodes(const struct compile *c, struct ids processes)
+{
+    for (uint32_t i = processes.first; i < processes.first + processes.n; i++) {
+        uint16_t kind = c->actors.row[c->processes.row[c->ids.row[i]].first_thread].kind;
+        if (kind != ACTOR_CLIENT && kind != ACTOR_IDLE)
+            return false;
+    }
+    return processes.n > 0;
+}
+
+/* A search would call such a fault harmless. Only a ping goes from node to node. */
+static void warn_of_silent_link(struct compile *c, const struct fault_plan *f)
+{
+    uint16_t hits = fault_table[f->kind].hits;
+    if ((hits != HITS_LINKS && hits != HITS_MESSAGE) || !are_nodes(c, f->a) || !are_nodes(c, f->b))
+        return;
+    for (uint32_t i = 0; i < c->code.n; i++)
+        if (c->code.row[i].op == OP_PING)
+            return;
+    diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, source_line(&c->s->src, f->line))),
+              "no message goes this way, so this fault does nothing; name a node and a service that it uses");
+}
+
+static void warn_of_idle_fault(struct compile *c, const struct fault_plan *f)
+{
+    warn_of_idle_target(c, f->kind, f->a, f->line);
+    warn_of_silent_link(c, f);
+}
+
 /* --- a kind of token where there are no tokens ---------------------------------------------------------- */
 
 static void warn_of_token_mode(struct compile *c)
@@ -301,7 +330,7 @@ void find_warnings(struct compile *c)
     for (uint32_t i = 0; i < c->tables.n; i++)
         note_unwatched_table(c, i);
     for (uint32_t i = 0; i < c->faults.n; i++)
-        warn_of_idle_target(c, c->faults.row[i].kind, c->faults.row[i].a, c->faults.row[i].line);
+        warn_of_idle_fault(c, &c->faults.row[i]);
     for (uint32_t i = 0; i < c->mays.n; i++)
-        warn_of_idle_target(c, c->mays.row[i].kind, c->mays.row[i].a, c->mays.row[i].line);
+        warn_of_idle_fault(c, &c->mays.row[i]);
 }

@@ -72,6 +72,14 @@ runs "a node's name still means its program" 0 'store s at a' 'a: work 5s' 'at 1
 silent
 runs "a node without a program" 0 'store s at a' 'at 1s: crash a' 'at 2s: expect not s crashes'
 complains "does not stop 's'"
+for fault in 'may drop a -> a' 'may delay a - b' 'may cut b -> a' 'at 1s: cut a - b for 1s'; do
+    runs "$fault, where no message goes" 0 'node b' 'store s' 'a, b: write s me' "$fault"
+    complains "a.fence:8:1: warning: no message goes this way"
+    runs "$fault, where a ping goes" 0 'node b' 'a: ping b' "$fault"
+    silent
+done
+runs "a link to a service" 0 'store s' 'a: write s me' 'may drop a -> s'
+silent
 
 for mode in random per-owner; do
     dice="case dice without monotonic-token with token $mode holds"
