@@ -68,6 +68,12 @@ $(BUILD)/fencepost: $(BUILD)/fencepost.o $(LIBRARY)
 	$(LINK)
 $(BUILD)/tests: $(TESTS) $(BUILD)/fencepost_inside.o $(LIBRARY)
 	$(LINK) $(TEST_LDFLAGS)
+# For make coverage-tests: sim/ and model/ from this build, and the rest from the build in $(REST).
+MIXED = $(foreach o,$(LIBRARY),$(if $(filter $(BUILD)/sim/% $(BUILD)/model/%,$o),$o,$(o:$(BUILD)/%=$(REST)/%)))
+$(BUILD)/mixed_fencepost: $(BUILD)/fencepost.o $(MIXED)
+	$(LINK)
+$(BUILD)/mixed_tests: $(filter-out $(BUILD)/reports/%,$(TESTS)) $(BUILD)/fencepost_inside.o $(MIXED)
+	$(LINK) $(TEST_LDFLAGS)
 # A fuzz target gets its main() from driver.c, from libFuzzer, or from a cluster that links the archive.
 $(BUILD)/%_driver: $(BUILD)/fuzz/targets/%_fuzz.o $(BUILD)/fuzz/targets/driver.o $(ENGINE)
 	$(LINK)
@@ -143,9 +149,9 @@ uninstall installcheck:
 # A script also finds the variables of make's command line in its environment.
 SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAKEFLAGS= sh
 WITH_PROGRAM = check test report pages golden bless bench bench-instructions coverage-attack fuzz-results fuzz-gates \
-    playground-test conformance
+    playground-test conformance coverage-tests
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
-    coverage coverage-tests coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
+    coverage coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
     shortcuts dist deb
 $(SCRIPTED):
 	@$(SCRIPT) $(or $(wildcard $(addsuffix /$(subst -,_,$@).sh,*/scripts sim/bench)),.ci/$(subst -,_,$@).sh)

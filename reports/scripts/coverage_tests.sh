@@ -13,21 +13,21 @@ BRANCHES_MIN=${BRANCHES_MIN:-90}
 
 dir=$BUILD/cover
 info=$BUILD/coverage.info
-build_counted "$dir/fencepost" "$dir/tests" || exit 1
+build_counted REST="$BUILD" "$dir/mixed_fencepost" "$dir/mixed_tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
 # A test that fails is make test's to report; what it reached counts.
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(found|fault_text|tests/problem)_test')
-"$dir/tests" sim/ model/ $language fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player fuzz/tests/small \
+"$dir/mixed_tests" sim/ model/ $language fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player fuzz/tests/small \
     >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
 for name in stories/verdicts stories/queries stories/sessions stories/custom_locks stories/transactions restore \
     stuck_locks stories/replicas stories/replicated stories/fine_lines stories/queues stories/redis stories/servers \
     stories/statements stories/language2 own_rules job_protocols; do
-    FENCEPOST=$dir/fencepost sh "scenarios/tests/${name}_test.sh" | grep '^FAIL'
+    FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" | grep '^FAIL'
 done
-FENCEPOST=$dir/fencepost sh model/conformance/recorded_test.sh | grep '^FAIL'
-"$dir/fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
+FENCEPOST=$dir/mixed_fencepost sh model/conformance/recorded_test.sh | grep '^FAIL'
+"$dir/mixed_fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
 # lcov 2 gave the same settings new names, and is stricter about what it does not know.
 case $(lcov --version) in
