@@ -141,10 +141,10 @@ static void check_minimum(const struct shrunk *z)
 }
 
 /* Its middle half may hold no whole millisecond. */
-static bool has_narrow_window(const struct shrunk *z)
+static bool has_narrow_window(const struct shrunk *z, struct step step)
 {
-    for (uint32_t i = 0; i < z->n_windows; i++)
-        if (z->window[i].values.most - z->window[i].values.least < 2 * NS_PER_MS)
+    for (const struct step_window *w = z->window; w < z->window + z->n_windows; w++)
+        if (w->step.address == step.address && w->step.fault == step.fault && w->values.most - w->values.least < 2 * NS_PER_MS)
             return true;
     return false;
 }
@@ -159,8 +159,8 @@ static void check_shrunk(const struct schedule *s, struct culprit c, bool minimu
     CHECK(same_culprit(player->culprit, z.culprit));
     CHECK_EQ(player->found_at, z.at);
     CHECK_EQ(player->made.n, z.schedule.n);
-    for (uint32_t i = 0; i < z.schedule.n && !has_narrow_window(&z); i++)
-        sums->not_round += step_size(space, z.schedule.row[i]) % NS_PER_MS != 0 &&
+    for (uint32_t i = 0; i < z.schedule.n; i++)
+        sums->not_round += !has_narrow_window(&z, z.schedule.row[i]) && step_size(space, z.schedule.row[i]) % NS_PER_MS != 0 &&
                            step_size(space, z.schedule.row[i]) != NS_NEVER;
     check_one_less(&z);
     sums->found++;

@@ -38,7 +38,8 @@ else
 fi
 
 name="a mutation looks at the queue once for each length, not for each fault"
-grows 32 20 'w.t&: write s me' sim_due_times fuzz -n 12 -j 1 --strategy guided
+# Four times the points and four times the queue give 16. A look for each fault would give 64.
+grows 20 20 'w.t&: write s me' sim_due_times fuzz -n 40 -j 1 --strategy guided
 name="to see whether two nodes are alike, a search looks only at the links of these two"
 grows 40 10 'node n&;n&: write s me;may pause n&' alike_new exhaust --faults 0
 name="a pause does not look at every fault that is still to come"

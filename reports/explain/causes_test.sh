@@ -30,10 +30,10 @@ holds_not an-unmet-always-is-not-holds.html "holds, because"
 check "JSON goes by the rules alone" 1 run --json an-unmet-always-is-not-holds.fence
 says '"verdict":"holds","as_expected":false'
 
-sed 's/solid-queue/graphile/' an-idle-poll-is-not-the-reason.fence >sweeper.fence
+{ sed 's/solid-queue/graphile/' an-idle-poll-is-not-the-reason.fence && echo 'may pause up to 1s'; } >sweeper.fence
 check "a search does not count the idle rounds of a sweeper" 0 fuzz -j 1 -n 50 --json sweeper.fence
 says '"needed":{"samples":50'
-if grep -q '"verdict-token":[1-9][0-9]' out; then bad "the safeguard was needed in ten samples or more"; else good; fi
+says_not '"verdict-token":'
 
 check "gates leaves out what guards nothing" 0 gates -j 1 -n 10 --faults 0 the-end-of-a-loop-is-not-the-reason.fence
 says atomic-check
