@@ -32,6 +32,16 @@ static uint32_t oddness(const struct space *sp, const struct schedule *s, struct
     return (culprit_bit(c) & harms_wanted() ? 0 : RANKS) + rank;
 }
 
+/* Harm needs data, a job, a side effect, or a rule of the file. A lock alone has none of them. */
+static bool can_harm(const struct compiled *c)
+{
+    const struct model_plan *p = &c->model;
+    for (uint32_t i = 0; i < p->n_code; i++)
+        if (p->code[i].op == OP_EFFECT)
+            return true;
+    return p->n_stores + p->n_tables + p->n_queues + p->n_own_rules + c->n_expectations > 0;
+}
+
 /* With the offers of these ranks alone. False: no memory. */
 static bool look_for(const struct player *p, const struct shrink_options *o, uint32_t odd, uint32_t faults,
                      struct explored *out)
@@ -92,9 +102,10 @@ bool ordinary_first(struct player *p, const struct shrink_options *o, uint32_t f
     uint32_t own = good ? oddness(p->sp, &z->schedule, z->culprit) : 0;
     uint32_t needs = good ? z->faults : 0;
     struct explored better = {.found = false};
-    for (uint32_t odd = 0; good && odd <= own && !better.found; odd++) {
+    bool harms = can_harm(&p->sp->c);
+    for (uint32_t odd = harms ? 0 : RANKS; good && odd <= own && !better.found; odd++) {
         uint32_t bound = odd < RANKS && own >= RANKS && faults > needs ? faults : needs;
-        if (odd == RANKS)
+        if (odd == RANKS && harms)
             good = sample_harm(p, faults > needs ? faults : needs, &rough, z, &better);
         if (better.found ||
             (odd == own && bound-- <= 1)) /* else look for fewer of its kind: shrinking would take fewer of any kind */
