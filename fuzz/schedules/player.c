@@ -211,8 +211,8 @@ static uint32_t choose(void *context, const struct choice_point *point, struct s
     return n;
 }
 
-/* Polls and renewals bring the same few states again and again. So once the looks show nothing new, ever more of them are
- * left out, until something gets done, or a fault begins or ends. */
+/* Polls and renewals bring the same few states again and again. So once the looks show nothing new, ever more of them
+ * are left out, until something gets done, or a fault begins or ends. */
 static bool is_stale(struct player *p, struct sim *s)
 {
     if (p->made.n == 0 || ++p->stale < STALE_LOOKS)

@@ -144,7 +144,8 @@ static void check_minimum(const struct shrunk *z)
 static bool has_narrow_window(const struct shrunk *z, struct step step)
 {
     for (const struct step_window *w = z->window; w < z->window + z->n_windows; w++)
-        if (w->step.address == step.address && w->step.fault == step.fault && w->values.most - w->values.least < 2 * NS_PER_MS)
+        if (w->step.address == step.address && w->step.fault == step.fault &&
+            w->values.most - w->values.least < 2 * NS_PER_MS)
             return true;
     return false;
 }
@@ -160,7 +161,8 @@ static void check_shrunk(const struct schedule *s, struct culprit c, bool minimu
     CHECK_EQ(player->found_at, z.at);
     CHECK_EQ(player->made.n, z.schedule.n);
     for (uint32_t i = 0; i < z.schedule.n; i++)
-        sums->not_round += !has_narrow_window(&z, z.schedule.row[i]) && step_size(space, z.schedule.row[i]) % NS_PER_MS != 0 &&
+        sums->not_round += !has_narrow_window(&z, z.schedule.row[i]) &&
+                           step_size(space, z.schedule.row[i]) % NS_PER_MS != 0 &&
                            step_size(space, z.schedule.row[i]) != NS_NEVER;
     check_one_less(&z);
     sums->found++;
