@@ -845,18 +845,18 @@ if grep -q '^  [a-z-]\{1,\} *not needed' out; then bad 'a row says: not needed';
 says 'With every safeguard off,'
 says '  complete-token    needed     owner-completes'
 silent
-check "gates where all of it stands says nothing of that kind" 0 gates all/mails/quiet.fence --seeds 1
+check "gates where all of it stands says nothing of that kind" 0 gates all/mails/quiet.fence --seeds 1 --faults 0
 if grep -q 'even with all its safeguards on' out; then bad "something falls"; else good; fi
 check "gates as JSON" 0 gates all/mails/mail.fence --seeds 1 --json
 json
 says '"whatever_the_gates":["effect-once"]'
 says '"verdict":"not needed"'
-check "gates of several folders: totals of each that has more than one case, then of all" 0 gates all --seeds 1
+check "gates of several folders: totals of each that has more than one case, then of all" 0 gates all --seeds 1 --faults 0
 says 'all/mails: 2 cases'
 says 'all 3 cases'
 says '  Rules break even with all safeguards of a case on, in 1 case: effect-once 1'
 if grep -q '^all/books: ' out; then bad "totals of one case"; else good; fi
-check "gates of one folder: its totals are those of all" 0 gates all/mails --seeds 1
+check "gates of one folder: its totals are those of all" 0 gates all/mails --seeds 1 --faults 0
 if grep -q '^all/mails: ' out; then bad "totals twice"; else good; fi
 says 'all 2 cases'
 awk '{ print } /^case/ { print "case again holds" }' all/mails/mail.fence >twice.fence
