@@ -65,7 +65,7 @@ fi
 
 tests() { find fuzz reports scenarios model sim -name "$1" ! -path '*/scripts/*' | LC_ALL=C sort; }
 rooms() { tests '*_test.c' | sed "s|/[^/]*\$||; s|^|$1:|" | LC_ALL=C sort -u; }
-is_slow='/(oss_fuzz|rediscover|package|cures|cells)_test.sh$'
+is_slow='/(oss_fuzz|rediscover|package|cures|cells|site)_test.sh$'
 
 list_plain() {
     tests '*_test.sh' | grep -Ev "$is_slow" | grep ^fuzz
