@@ -158,11 +158,12 @@ static void warn_of_silent_link(struct compile *c, const struct fault_plan *f)
     uint16_t hits = fault_table[f->kind].hits;
     if ((hits != HITS_LINKS && hits != HITS_MESSAGE) || !are_nodes(c, f->a) || !are_nodes(c, f->b))
         return;
-    for (uint32_t i = 0; i < c->code.n; i++)
-        if (c->code.row[i].op == OP_PING)
+    for (uint32_t i = 0; i < c->s->src.tokens.n; i++) /* of any case, for cases share their faults */
+        if (token_is(&c->s->src.tokens.row[i], "ping"))
             return;
     diag_warn(c->checks->warnings, DIAG_WARNING, token_place(line_start(c->s, source_line(&c->s->src, f->line))),
-              "no message goes this way, so this fault does nothing; name a node and a service that it uses");
+              "no message goes this way, so this fault does nothing; name a node and a service that it uses, "
+              "not the node on which that service runs");
 }
 
 static void warn_of_idle_fault(struct compile *c, const struct fault_plan *f)

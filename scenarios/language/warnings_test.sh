@@ -75,7 +75,7 @@ complains "does not stop 's'"
 for fault in 'may drop a -> a' 'may delay a - b' 'may cut b -> a' 'at 1s: cut a - b for 1s'; do
     runs "$fault, where no message goes" 0 'node b' 'store s' 'a, b: write s me' "$fault"
     complains "a.fence:8:1: warning: no message goes this way"
-    runs "$fault, where a ping goes" 0 'node b' 'a: ping b' "$fault"
+    runs "$fault, where a ping goes" 0 'node b' 'a:' '  wait 1s' '  [two] ping b' "$fault"
     silent
 done
 runs "a link to a service" 0 'store s' 'a: write s me' 'may drop a -> s'
