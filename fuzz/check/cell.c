@@ -254,6 +254,8 @@ static void sweep_cell(struct sweeping *w)
     cell->kind = CELL_SAFE;
     if (!found_harm(w) && w->x.rest != EXPLORE_COMPLETE) {
         give_up(cell, why_of(w->x.rest));
+    } else if (!w->x.found && w->sp->said && cell != &w->d->cell[ROW_NONE] && w->x.per_bound[1] == 0) {
+        give_up(cell, OPEN_BY_NOTHING);
     } else if (w->x.found) {
         bool harm = found_harm(w), is_fault = schedule_faults(w->sp, &w->x.schedule) > 0;
         cell->window = window_of(w);

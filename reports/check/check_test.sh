@@ -26,6 +26,11 @@ row() { sed -n "s/^  $1  *//p" out | tr -s ' '; }
 row_is() { if [ "$(row "$1")" = "$2" ]; then good; else bad "the row '$1' is not '$2'"; fi; }
 begins() { if head -n 1 out | grep -qF -- "$1"; then good; else bad "does not begin with: $1"; fi; }
 
+{ sed '/^may /d' balance.fence && echo 'may delay l -> db up to 1m'; } >silent.fence
+check "a fault that can strike nowhere is not called safe" 4 check silent.fence
+begins 'UNDECIDED: no harm was found, but no fault has a place to strike'
+row_is 'a message is late' '1m undecided'
+
 check "a token does not cure a read before a write" 1 check balance.fence --fix fixed.fence
 begins 'NOT SAFE: one pause of a worker can lose an update.'
 row_is 'a worker pauses' '1m LOST 28s to 30s'
