@@ -25,7 +25,7 @@ COLD := fencepost.c $(filter-out reports/bench/% reports/playground/% reports/te
         $(addprefix scenarios/language/,compiler/elsewhere declarations/* design/* downgrade fault_text found lesson \
             reference revise syntax/hints syntax/notes syntax/print upgrade))))
 WARM := $(filter-out $(COLD),$(wildcard $(patsubst %,%.c,reports/text/* scenarios/language/* scenarios/language/*/* \
-    scenarios/history/* scenarios/runner/encoding fuzz/explain/needed fuzz/schedules/flow fuzz/schedules/live \
+    scenarios/history/* scenarios/runner/encoding fuzz/explain/needed scenarios/runner/flow scenarios/runner/live \
     model/plan/* model/layout model/judge/situation)))
 
 WARNINGS = -Wall -Wextra -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla \

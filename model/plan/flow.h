@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * flow.h - what a search knows about the values of a plan, before any run. fuzz/schedules/flow.c works it out.
+ * flow.h - what a search knows about the values of a plan, before any run. scenarios/runner/flow.c works it out.
  *
  * With it, a search's digest leaves out what no future can depend on. So one round of a poll looks like the next.
  */

@@ -2,8 +2,8 @@
  *
  * flow.h - where the values of a case can go: see model/plan/flow.h.
  */
-#ifndef FENCEPOST_FUZZ_FLOW_H
-#define FENCEPOST_FUZZ_FLOW_H
+#ifndef FENCEPOST_SCENARIOS_FLOW_H
+#define FENCEPOST_SCENARIOS_FLOW_H
 
 #include "scenarios/language/scenario.h"
 #include "scenarios/language/syntax/arena.h"

@@ -7,7 +7,7 @@
  *     they will go back to.
  *  3. A section may begin at any time, also on another thread. What is live at its beginning is live everywhere.
  */
-#include "fuzz/schedules/flow.h"
+#include "scenarios/runner/flow.h"
 
 struct liveness {
     const struct model_plan *p;

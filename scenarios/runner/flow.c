@@ -6,7 +6,7 @@
  * of steps is not looked at. Whatever is not plainly harmless makes the flow `absolute`, or not `opaque`: a search then
  * merges fewer states, and is still right.
  */
-#include "fuzz/schedules/flow.h"
+#include "scenarios/runner/flow.h"
 
 #include "model/queries/scan.h"
 
