@@ -19,6 +19,7 @@
 #include "model/digest.h"
 
 #include "model/clients/client.h"
+#include "model/clients/start_notes.h"
 #include "model/replicas/replica.h"
 #include "model/services/line.h"
 #include "model/tables/connection.h"
@@ -680,6 +681,8 @@ static uint64_t digest_client(const struct m *m, uint16_t client)
         hash_word(&own, digest_shared(m, client));
     if (m->p->n_opens > 0)
         handles_digest(m, client, &own);
+    if (m->p->roles != NULL && sim_head(m->s)->searching)
+        notes_digest(m, client, &own);
     return hash_mix(own.h);
 }
 

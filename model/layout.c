@@ -147,6 +147,7 @@ struct m m_layout(struct sim *s, const struct model_plan *p, void *base, uint32_
     m.view_rows = take(&room, views * p->n_rows, sizeof *m.view_rows);
     m.view_cells = take(&room, views * p->n_cells, sizeof *m.view_cells);
     m.clients = take(&room, p->n_clients, sizeof *m.clients);
+    m.notes = take(&room, p->n_clients, sizeof *m.notes);
     m.vars = take(&room, p->n_vars, sizeof *m.vars);
     m.sections = take(&room, p->has_custom * p->n_clients, sizeof *m.sections);
     m.holds = take(&room, p->has_custom * p->n_clients * p->n_locks, sizeof *m.holds);

@@ -4,6 +4,7 @@
  */
 #include "model/abstract.h"
 #include "model/clients/client.h"
+#include "model/clients/start_notes.h"
 #include "model/digest.h"
 #include "model/replicas/replica.h"
 #include "model/services/services.h"
@@ -115,6 +116,8 @@ static void on_crashed(struct sim *s, uint16_t process, enum losing losing)
     struct m *m = m_of(s);
     const struct process_plan *p = &m->p->sim->processes[process];
     services_change(m);
+    if (m->p->roles != NULL)
+        notes_process_crashed(m, process);
     if (m->p->n_replicas > 0 && replicas_crashed(m, process, losing)) {
         connections_look(m);
         return;

@@ -161,7 +161,7 @@ static void crash(struct sim *s, uint32_t fault, uint16_t process) { go_down(s, 
 
 void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line)
 {
-    ASSERT(s->in_handler && s->processes[process].up);
+    ASSERT(s->processes[process].up);
     go_down(s, &(struct fault_plan){.losing = LOSING_VOLATILE, .duration = duration, .line = line}, NONE32, process);
 }
 
@@ -186,7 +186,7 @@ void sim_restart(struct sim *s, uint16_t process, uint32_t line)
     sim_record(s, process, s->plan->processes[process].name, V_RESTARTS, NONE16, NULL, 0, line);
     if (s->model->restarted != NULL)
         s->model->restarted(s, process);
-    process_start_threads(s, process);
+    sim_start(s, process);
 }
 
 static void end_crash(struct sim *s, uint32_t fault, uint16_t process)

@@ -122,14 +122,25 @@ static bool is_timer_of(const struct sim *s, const struct event *e, uint32_t thr
 
 void timers_drop(struct sim *s, uint16_t thread) { event_filter(s, is_timer_of, thread); }
 
-void process_start_threads(struct sim *s, uint16_t process)
+void process_start_threads(struct sim *s, uint16_t process, ns at)
 {
     const struct process_plan *plan = &s->plan->processes[process];
     for (uint16_t i = 0; i < plan->threads; i++) {
         uint16_t thread = (uint16_t)(plan->first_thread + i);
         if (s->plan->threads[thread].starts)
-            event_add(s, EVENT_START, thread, 0, s->world->now);
+            event_add(s, EVENT_START, thread, 0, at);
     }
+}
+
+void sim_start(struct sim *s, uint16_t process) { process_start_threads(s, process, s->world->now); }
+
+void sim_hold_thread(struct sim *s, uint16_t thread, bool held)
+{
+    ASSERT(!s->in_handler);
+    if (held)
+        (void)thread_pause(s, thread);
+    else if (s->threads[thread].paused > 0 && thread_unpause(s, thread))
+        process_release(s, process_of(s, thread));
 }
 
 void process_restart(struct sim *s, uint16_t process)

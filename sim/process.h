@@ -21,7 +21,7 @@ bool process_crash(struct sim *s, uint16_t process);
 void process_restart(struct sim *s, uint16_t process);
 
 /* A thread's first step is queued, if it has one. */
-void process_start_threads(struct sim *s, uint16_t process);
+void process_start_threads(struct sim *s, uint16_t process, ns at);
 /* It runs on: its resume order is chosen and what is held for it will be released. */
 void process_release(struct sim *s, uint16_t process);
 

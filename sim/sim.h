@@ -315,6 +315,7 @@ struct sim_plan {
     uint32_t n_machines, n_processes, n_threads, n_links, n_faults, n_triggers;
     const struct machine_plan *machines;
     const struct process_plan *processes;
+    const ns *begins; /* by process: when its threads first start; NS_NEVER: by sim_start(). NULL: all at 0s */
     const struct thread_plan *threads;
     const struct link_plan *links; /* exceptions to link_default; (from,to) unique */
     struct link_plan link_default;
@@ -643,8 +644,11 @@ void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line);
 void sim_switch_off(struct sim *s, uint16_t process, ns duration, uint32_t line);
 bool sim_is_off(const struct sim *s, uint16_t process);
 void sim_restart(struct sim *s, uint16_t process, uint32_t line);
-bool sim_faults_outstanding(const struct sim *s); /* a dated fault or the end of one is still to come */
-bool sim_fault_lasts(const struct sim *s);        /* a fault with a duration has begun and not ended */
+/* For a caller who runs programs one after another. Between two events it may also call the functions above. */
+void sim_start(struct sim *s, uint16_t process);
+void sim_hold_thread(struct sim *s, uint16_t thread, bool held); /* as a pause does, but it is no fault */
+bool sim_faults_outstanding(const struct sim *s);                /* a dated fault or the end of one is still to come */
+bool sim_fault_lasts(const struct sim *s);                       /* a fault with a duration has begun and not ended */
 bool sim_in_handler(const struct sim *s);
 
 /* --- for models: to be called inside a handler -------------------------------------------------- */

@@ -174,7 +174,8 @@ static void begin_events(struct sim *s)
     for (uint32_t rank = 0; rank < DATED_QUEUED; rank++)
         fault_queue_dated(s, rank);
     for (uint32_t i = 0; i < s->plan->n_processes; i++)
-        process_start_threads(s, (uint16_t)i);
+        if (s->plan->begins == NULL || s->plan->begins[i] != NS_NEVER)
+            process_start_threads(s, (uint16_t)i, s->plan->begins == NULL ? 0 : s->plan->begins[i]);
     process_refresh(s);
 }
 

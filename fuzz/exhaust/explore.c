@@ -12,11 +12,13 @@
 
 #include "fuzz/exhaust/explore_part.h"
 #include "fuzz/schedules/interrupt.h"
+#include "model/queries/query.h"
 
 #define TICK_STEPS 4096 /* the most events between two looks for a signal */
 #define REPORT_STEPS (UINT64_C(1) << 18)
 #define HOPE_WORK (EXPLORE_WORK / 10)
 #define GLANCE_BYTES (1 << 18)
+#define BIT_OF_WHOLE_WORK (UINT64_C(1) << INV_WHOLE_WORK)
 #define LONG_CUTS 4 /* runs that may reach the file's event limit; later ones get as many events as a sample */
 
 void explorer_stop(struct explorer *x, enum explore_end end)
@@ -101,7 +103,7 @@ static void note_finding(struct explorer *x)
     if (x->o->go_on)
         x->w.wanted &= ~bit;
     else if (bit & x->o->lesser)
-        x->w.wanted &= ~x->o->lesser;
+        x->w.wanted &= bit == BIT_OF_WHOLE_WORK ? ~x->o->lesser : ~x->o->lesser | BIT_OF_WHOLE_WORK;
     else if (x->o->harm_first && !(bit & harms_wanted()))
         x->w.wanted &= is_error(p->culprit) ? ~bit : harms_wanted();
     else
@@ -146,6 +148,17 @@ static const char *limit_of(const struct run *r)
     return strcmp(full, "events") == 0 ? "pending" : full;
 }
 
+/* No design gets a job done while its server is gone or nobody asks. But a run may also just have ended too soon. */
+static bool ended_too_soon(struct sim *s)
+{
+    struct undecided all[UNDECIDED_MAX];
+    uint32_t n = query_undecided(s, all, UNDECIDED_MAX);
+    for (uint32_t i = 0; i < n && i < UNDECIDED_MAX; i++)
+        if (all[i].why == WHY_HORIZON || all[i].why == WHY_NOT_DUE)
+            return !sim_excused(s) && !sim_faults_outstanding(s);
+    return false;
+}
+
 static void tell(void *context, const struct stretch *s)
 {
     struct explorer *x = context;
@@ -171,6 +184,8 @@ static void tell(void *context, const struct stretch *s)
     out->per_bound[schedule_faults(x->sp, &x->schedule)]++;
     out->whole += sim_steps(r->sim);
     out->capped += s->end == STRETCH_ENDED && r->end == END_HORIZON && sim_now(r->sim) == x->sp->c.sim.horizon;
+    out->not_compared += s->end == STRETCH_ENDED && r->result.kind == RESULT_NOT_COMPARED;
+    out->too_short += s->end == STRETCH_ENDED && r->judge != NULL && ended_too_soon(r->sim);
     out->piled += s->end == STRETCH_PILED;
     out->excused += sim_excused(r->sim);
     out->latest = sim_now(r->sim) > out->latest ? sim_now(r->sim) : out->latest;

@@ -49,7 +49,7 @@ struct explore_options {
     const uint64_t *only;     /* the same for a part of the menu that treats alike nodes alike. It proves that part */
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
     uint32_t line;            /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
-    uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest */
+    uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest, and for whole-work */
     /* Searches for one fault can build on each other: each leaves out what earlier ones have shown to be harmless.
      * They have the same space, `only` and `memory`. None wants a rule that an earlier one did not want to its end.
      * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
@@ -92,6 +92,8 @@ struct explored {
     uint32_t undecided_line; /* of the first that has one: see struct stretch */
     uint64_t capped;         /* schedules that ran until the file's `until` */
     uint64_t excused;        /* schedules in which no deadline counted, because something was gone for good */
+    uint64_t not_compared;   /* schedules whose result was not compared: see RESULT_NOT_COMPARED */
+    uint64_t too_short;      /* schedules that ended before a rule could be decided; counted with a judge of results */
     uint64_t piled;          /* sweeps that stopped because more retries in a backlog changed nothing */
     bool idled;              /* some run never ended, and further faults were tried in its first rounds only */
     ns latest;               /* the end of the longest run */

@@ -103,7 +103,8 @@ static bool play_event(struct explorer *x, struct points *points)
     }
     x->out->idled |= !more && r->end == END_HORIZON && x->sp->c.sim.horizon != sim_horizon(r->sim);
     x->out->broken_off += !more && r->end == END_STEPS;
-    return more;
+    points->next = points->next < x->sp->last_start ? points->next : x->sp->last_start;
+    return more && (x->sp->last_start == NS_NEVER || sim_next_at(r->sim) <= x->sp->last_start);
 }
 
 /* Whether a walk was in this state with as many faults left. The calm run is walked once in each pass, so it looks only

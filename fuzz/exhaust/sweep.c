@@ -216,7 +216,9 @@ static bool try_orders(struct sweeper *w, const struct piece *before, uint32_t d
 static bool judge(struct sweeper *w, const struct piece *p, bool more)
 {
     struct culprit c;
-    while (w->stop == SWEEP_GOES_ON && run_culprit(w->run, w->wanted, &c)) {
+    if (!more && !run_judge_result(w->run))
+        w->stop = SWEEP_NO_MEMORY;
+    while (w->stop == SWEEP_GOES_ON && run_culprit(w->sp, w->run, !more, w->wanted, &c)) {
         tell(w, p, (struct stretch){.end = STRETCH_BROKE, .culprit = c});
         if (w->wanted & culprit_bit(c))
             return false;

@@ -171,6 +171,7 @@ const char *culprit_name(const struct space *sp, struct culprit c)
 {
     return is_reached(c)         ? situation_name(c.invariant - REACHED)
            : c.invariant < RULES ? rule_of(&sp->c.model, c.invariant)->name
+           : is_excused_rule(c)  ? rule_of(&sp->c.model, c.invariant - EXCUSED)->name
            : is_error(c)         ? "error"
                                  : "always";
 }

@@ -203,7 +203,7 @@ static uint32_t choose(void *context, const struct choice_point *point, struct s
         note_point(p, point);
     if (sieve_names(&p->sieve, point->address) && (before_it || p->from_event == 0))
         n = strike(p, point, strikes);
-    if (p->draw != NULL && !before_it && n < STRIKES_MAX)
+    if (p->draw != NULL && !before_it && n < STRIKES_MAX && sim_now(p->run->sim) <= p->sp->last_start)
         drawn = p->draw(p->draw_context, p->run->sim, point, p->n_passed);
     if (drawn.fault != NONE32)
         n = put_drawn(p, point, strikes, n, drawn);
@@ -279,7 +279,7 @@ uint64_t harms_wanted(void)
 {
     uint64_t bits = ALWAYS_WANTED;
     for (uint32_t i = 0; i < RULES; i++)
-        bits |= (uint64_t)(i >= INVARIANTS || invariant_table[i].kind == INV_HARM) << i;
+        bits |= (uint64_t)(i >= INVARIANTS || i == INV_RIGHT_RESULT || invariant_table[i].kind == INV_HARM) << i;
     return bits;
 }
 
@@ -291,13 +291,19 @@ static bool run_error(const struct run *r, struct culprit *out)
     return code != 0 && !failure_is_limit((enum model_failure)code);
 }
 
-bool run_culprit(const struct run *r, uint64_t wanted, struct culprit *out)
+static struct culprit culprit_of(const struct space *sp, const struct run *r, const struct violation *v)
+{
+    bool excused = (sp->excusable & r->result.excused) >> v->invariant & 1;
+    return (struct culprit){v->invariant + (excused ? EXCUSED : 0), v->node};
+}
+
+bool run_culprit(const struct space *sp, const struct run *r, bool over, uint64_t wanted, struct culprit *out)
 {
     const struct violation *v;
     uint32_t n = run_broken(r, &v), first;
     for (uint32_t i = 0; i < n; i++) {
-        *out = (struct culprit){v[i].invariant, v[i].node};
-        if (wanted & culprit_bit(*out))
+        *out = culprit_of(sp, r, &v[i]);
+        if (wanted & culprit_bit(*out) && (over || !(sp->excusable >> v[i].invariant & 1)))
             return true;
     }
     if (wanted & ALWAYS_WANTED && r->c->n_expectations > 0 && run_missed(r, &first) > 0) {
@@ -323,9 +329,9 @@ static bool judge_broken(struct player *p)
     const struct run *r = p->run;
     ASSERT(!(p->wanted & RULES_ON_REQUEST & ~(uint64_t)p->sp->c.signs)); /* or nobody would tell: run_new_brief() */
     for (uint32_t i = 0; i < r->n_violations; i++) {
-        p->culprit = (struct culprit){r->violation[i].invariant, r->violation[i].node};
+        p->culprit = culprit_of(p->sp, r, &r->violation[i]);
         p->found_at = r->violation[i].at;
-        if (p->wanted >> r->violation[i].invariant & 1 && is_news(p, p->culprit))
+        if (p->wanted & culprit_bit(p->culprit) && is_news(p, p->culprit))
             return true;
     }
     for (uint32_t i = 0; p->wanted & ALWAYS_WANTED && i < r->n_misses; i++) {

@@ -78,8 +78,8 @@ uint64_t schedule_hash(const struct schedule *s);
 /* An invariant and whose message, grant ... broke it; or an `always` line; or a situation, which is found where it is
  * reached. */
 struct culprit {
-    /* enum invariant; RULES + i: expectation i of the space's case; FAILS + i: an error on line i; REACHED + i: cell
-     * i */
+    /* enum invariant; RULES + i: expectation i of the space's case; EXCUSED + i: rule i, which harmed no data;
+     * FAILS + i: an error on line i; REACHED + i: cell i */
     uint32_t invariant;
     name_id node;
 };
@@ -89,24 +89,30 @@ static inline bool same_culprit(struct culprit a, struct culprit b)
 }
 bool culprit_among(const struct culprit *list, uint32_t n, struct culprit c);
 
+#define EXCUSED (UINT32_C(1) << 19)
 #define FAILS (UINT32_C(1) << 20)
 #define REACHED (UINT32_C(1) << 24)
+static inline bool is_excused_rule(struct culprit c) { return c.invariant >= EXCUSED && c.invariant < FAILS; }
 static inline bool is_error(struct culprit c) { return c.invariant >= FAILS && c.invariant < REACHED; }
 static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED; }
 
 /* Which violations a search looks for: bits INV_x, ALWAYS_WANTED for `always` lines, and ERRORS_WANTED for errors of
- * the scenario's programs and rules. */
+ * the scenario's programs and rules. EXCUSED_WANTED is for the `excusable` rules of a space, where they are excused. */
 #define ALWAYS_WANTED (UINT64_C(1) << 63)
 #define ERRORS_WANTED (UINT64_C(1) << 62)
+#define EXCUSED_WANTED (UINT64_C(1) << 61)
 
 static inline uint64_t culprit_bit(struct culprit c)
 {
-    return c.invariant < RULES ? UINT64_C(1) << c.invariant : is_error(c) ? ERRORS_WANTED : ALWAYS_WANTED;
+    return c.invariant < RULES  ? UINT64_C(1) << c.invariant
+           : is_error(c)        ? ERRORS_WANTED
+           : is_excused_rule(c) ? EXCUSED_WANTED
+                                : ALWAYS_WANTED;
 }
 uint64_t harms_wanted(void); /* all that is worse than a broken promise of a service */
 
-/* The first of these that a run has broken so far. False: none. */
-bool run_culprit(const struct run *r, uint64_t wanted, struct culprit *out);
+/* The first of these that a run has broken so far. An excusable rule counts only once the run is over. False: none. */
+bool run_culprit(const struct space *sp, const struct run *r, bool over, uint64_t wanted, struct culprit *out);
 
 /* --- playing ---------------------------------------------------------------------------------------- */
 

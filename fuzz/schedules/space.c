@@ -307,7 +307,9 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     sp->c = *sp->whole;
     sp->c.model.sim = &sp->c.sim;
     sp->c.model.gates_asked = &sp->gates_asked;
-    sp->c.signs = signs_judged(&sp->c) | signs;
+    sp->c.signs = signs_judged(&sp->c) & ~RULES_OF_RESULTS; /* the run without faults needs no judge of its own */
+    sp->c.signs |= signs & ~RULES_OF_RESULTS;
+    sp->last_start = NS_NEVER;
     sp->at_most = sp->c.at_most > 0 && sp->c.at_most < SCHEDULE_MAX ? sp->c.at_most : SCHEDULE_MAX;
     sp->said = sp->c.n_mays > 0;
     keep_always(&b);
@@ -331,6 +333,9 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     index_families(sp);
     index_lengths(sp);
     index_names(sp);
+    sp->c.signs |= (sp->whole->signs | signs) & RULES_OF_RESULTS & ~sp->c.model.hidden_rules;
+    if (sp->c.signs & RULES_OF_RESULTS && !b.arena->failed)
+        b.arena->failed = (sp->c.judge = result_judge_new(&sp->c)) == NULL;
     return b.arena->failed             ? SPACE_NO_MEMORY
            : sp->n_families == 0       ? SPACE_NOTHING
            : sp->n_offers > OFFERS_MAX ? SPACE_TOO_MUCH
@@ -359,6 +364,7 @@ void space_free(struct space *sp)
 {
     if (sp == NULL)
         return;
+    result_judge_free(sp->c.judge);
     if (sp->whole != NULL)
         compiled_free(sp->whole);
     arena_free(&sp->arena);

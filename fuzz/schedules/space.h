@@ -79,6 +79,8 @@ struct space {
     uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;            /* there are `may` lines */
+    uint32_t excusable;   /* rules that count only if the result does not excuse them; the caller may set it */
+    ns last_start;        /* no fault begins later; the caller may set it */
     ns calm_end;          /* when the calm run ends */
     bool unbounded;       /* some fault has no `up to`, */
     ns longest;           /* and its sizes go up to this */
@@ -107,7 +109,7 @@ enum space_problem {
 };
 
 /* without, put_back: bits GATE_x, as scenario_compile() takes them. signs: bits INV_x that count as if the case named
- * them. On SPACE_OK *out is to be freed. */
+ * them; with one of RULES_OF_RESULTS, the space has a judge of results. On SPACE_OK *out is to be freed. */
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
                              uint32_t signs, struct diags *diags, struct space **out);
 void space_free(struct space *sp);

@@ -12,6 +12,7 @@
  */
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/clients/start_notes.h"
 #include "model/plan/within.h"
 #include "model/queries/query.h"
 #include "model/replicas/replica.h"
@@ -78,12 +79,16 @@ void client_go_to(struct m *m, uint16_t client, uint32_t pc)
 
 FLAT void client_next(struct m *m, uint16_t client)
 {
+    if (RARELY(m->p->roles != NULL))
+        notes_step_done(m, client);
     leave_step(m, client);
     client_go_to(m, client, m->clients[client].pc + 1);
 }
 
 void client_end(struct m *m, uint16_t client)
 {
+    if (m->p->roles != NULL)
+        notes_program_ends(m, client);
     leave_step(m, client);
     m->clients[client].stage = STAGE_ENDED;
     m->clients[client].generation++;
@@ -172,6 +177,8 @@ static void fail(struct m *m, uint16_t client, enum error e, uint32_t goes_on_at
     }
     c->told = 0;
     custom_left(m, client);
+    if (m->p->roles != NULL)
+        notes_step_failed(m, client, e, own);
     client_record(m, client, V_FAILED, m->p->error_name[e], NULL, 0);
     if ((own || wide) && (e == ERR_LEASE_LOST || e == ERR_ZOMBIE))
         c->lost = lost_leases(m, client);
@@ -560,6 +567,8 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
         return;
     if (RARELY(m->p->ran != NULL))
         m->p->ran[c->pc] = 1;
+    if (RARELY(m->p->roles != NULL) && m->p->roles[c->pc] & STEP_ENDS_ROUND)
+        notes_round_ends(m, client);
     if (RARELY(c->told != 0) && !is_silent(k))
         client_interrupt(m, client, (enum error)(c->told - 1));
     else if (RARELY(m->asides) && c->stage == STAGE_FRESH)

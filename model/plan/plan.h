@@ -23,6 +23,7 @@
 #include "model/plan/flow.h"
 #include "model/plan/replica_plan.h"
 #include "model/plan/request.h"
+#include "model/plan/step_role.h"
 #include "model/plan/words.h"
 #include "sim/gauge.h"
 
@@ -481,6 +482,7 @@ struct model_plan {
     const struct sim_plan *sim;
     const struct flow *flow; /* only the plan of a search has it */
     uint8_t *ran;            /* NULL, or a byte for each instruction, which any run sets when it gets there */
+    const uint8_t *roles;    /* enum step_role, by instruction; NULL: nobody judges the results of its runs */
     uint32_t removed;        /* bit GATE_x: the case runs without it, as reports say */
     uint32_t off_for_all;    /* what a run goes by: off for every service, */
     uint32_t off_for_some;   /* and off for those that lack it */

@@ -409,7 +409,13 @@ static inline const char *invariant_kind_title(uint32_t kind)
     X(INV_PROGRESS, rule_progress, "progress", INV_SIGN, 1,                                                            \
       "once faults end, a free lock is acquired and a waiting job claimed within a stated time",                       \
       "it is not checked while a fault lasts")                                                                         \
-    X(INV_NO_LOCK_FOREVER, rule_no_lock_forever, "no-lock-forever", INV_SIGN, 1, FOREVER_HOLDS, FOREVER_BUT)
+    X(INV_NO_LOCK_FOREVER, rule_no_lock_forever, "no-lock-forever", INV_SIGN, 1, FOREVER_HOLDS, FOREVER_BUT)           \
+    X(INV_RIGHT_RESULT, rule_right_result, "right-result", INV_SIGN, 1,                                                \
+      "the run ends with data and side effects that the workers also give without faults, one after another",          \
+      "`run` counts it only if the case names it; `check`, `fuzz` and `exhaust` always do")                            \
+    X(INV_WHOLE_WORK, rule_whole_work, "whole-work", INV_SIGN, 1,                                                      \
+      "no worker leaves its work half done, unless a restart or another worker finishes it",                           \
+      "work may stay half done while its worker is down, or while a fault lasts")
 #define FOREVER_HOLDS "a lock whose holder has crashed is free again within a stated time (by default two leases)"
 #define FOREVER_BUT "a holder that is alive may keep its lock for ever"
 
@@ -423,6 +429,13 @@ enum invariant {
 /* A file's own rules follow the built-in ones: see own_rule.h. */
 #define OWN_RULES_MAX 8
 #define RULES (INVARIANTS + OWN_RULES_MAX)
+
+/* These are judged by the result of a run (scenarios/result/), and not by its events. */
+#define RULES_OF_RESULTS (UINT32_C(1) << INV_RIGHT_RESULT | UINT32_C(1) << INV_WHOLE_WORK)
+/* A run can break these and still end with the only result that is possible without faults. */
+#define RULES_EXCUSABLE                                                                                           \
+    (UINT32_C(1) << INV_NO_STALE_WRITE | UINT32_C(1) << INV_NO_LOST_UPDATE | UINT32_C(1) << INV_OWNER_COMPLETES | \
+     UINT32_C(1) << INV_FINAL_STAYS_FINAL | UINT32_C(1) << INV_TOKEN_ORDER)
 
 /* Warnings that break when something has taken too long. */
 #define RULES_OF_WAITING (UINT32_C(1) << INV_PROGRESS | UINT32_C(1) << INV_NO_LOCK_FOREVER)

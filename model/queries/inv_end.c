@@ -49,6 +49,13 @@ void query_end(struct sim *s, bool idle)
     own_rules_end(s);
 }
 
+void query_add_violation(struct sim *s, enum invariant rule, name_id resource)
+{
+    violated_at_end(&scratch_of(s)->judge, rule, sim_now(s), sim_listed(s), 0, NONE16, resource);
+}
+
+uint64_t query_overwritten(struct sim *s) { return *judge_overwritten(&scratch_of(s)->judge); }
+
 bool query_awaits(struct sim *s)
 {
     const struct judge *j = &scratch_of(s)->judge;

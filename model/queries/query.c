@@ -5,14 +5,14 @@
 #include "model/queries/query.h"
 
 #include "model/queries/expr.h"
+#include "model/queries/scan.h"
 #include "model/world/custom_grant.h"
 #include "model/world/holding.h"
 #include "model/world/replica_state.h"
 
 struct value query_register(struct sim *s, uint16_t reg)
 {
-    struct m m = m_open(s);
-    const struct register_state *r = &m.registers[reg];
+    const struct register_state *r = &m_of(s)->registers[reg];
     return r->exists ? (struct value){r->value, r->tag} : value_none();
 }
 
@@ -58,8 +58,8 @@ struct value query_token(struct sim *s, uint16_t resource)
 
 struct value query_cell(struct sim *s, uint32_t cell)
 {
-    struct m m = m_open(s);
-    return (struct value){m.cells[cell].v, m.cells[cell].tag};
+    const struct m *m = m_of(s);
+    return (struct value){m->cells[cell].v, m->cells[cell].tag};
 }
 
 struct matches query_matches(struct sim *s, uint32_t first_op, uint32_t scan)
@@ -211,6 +211,37 @@ uint32_t query_effects(struct sim *s, name_id name)
             n += m.effects[i].count;
     return n;
 }
+
+struct effect_count query_effect(struct sim *s, uint32_t i)
+{
+    const struct m *m = m_of(s);
+    if (i >= m->p->effects || m->effects[i].name == 0)
+        return (struct effect_count){.count = 0};
+    const struct effect_state *e = &m->effects[i];
+    return (struct effect_count){{e->key, e->tag}, e->count, (name_id)(e->name - 1)};
+}
+
+struct value query_row_key(struct sim *s, uint32_t row)
+{
+    const struct m *m = m_of(s);
+    return m->rows[row].exists ? normal_key(m, row_key(m, row)) : value_none();
+}
+
+bool query_is_open(struct sim *s, uint16_t resource)
+{
+    const struct m *m = m_of(s);
+    if (is_job(m->p, resource)) {
+        uint8_t phase = m->jobs[resource - m->p->n_locks].phase;
+        return phase == JOB_WAITING || phase == JOB_RUNNING;
+    }
+    ASSERT(is_queue_row(m->p, resource));
+    uint32_t row = (uint32_t)resource - row_resource(m->p, 0);
+    const struct table_plan *t = &m->p->tables[m->p->rows[row].table];
+    return m->rows[row].exists &&
+           (t->state == NONE16 || !judge_is_done(m->p, t, query_cell(s, cell_at(m->p, row, t->state))));
+}
+
+uint64_t query_grants(struct sim *s, uint16_t resource) { return m_of(s)->grants[resource]; }
 
 void query_restored(struct sim *s) { m_of(s)->changed_in = 0; }
 

@@ -40,6 +40,35 @@ uint64_t query_at_line(struct sim *s, uint32_t line);
 /* The step at which an error or a crash ended a program. NULL: none did. */
 const struct instr *query_died_at(struct sim *s, uint16_t client);
 
+/* The step at which a program is; inside a custom lock, the step that has led there. NONE32: it does not run. */
+uint32_t query_step(struct sim *s, uint16_t client);
+/* Whether the program was given this lock, job or row, and has not given it back. Its lease may be over. */
+bool query_has(struct sim *s, uint16_t client, uint16_t resource);
+
+/* The starts of a worker, in a plan with roles: see model/clients/start_notes.h. */
+struct worker_starts {
+    uint8_t n_earlier; /* that have written and crashed; above EARLIER_STARTS_MAX: more than are known */
+    uint8_t earlier[EARLIER_STARTS_MAX];
+    uint8_t flags; /* enum start_flag. This and the rest are about the start that runs now */
+    bool goes_on;  /* it can still come to a change */
+    bool gave_up;  /* a thread of it has failed, and has no change left to make */
+    bool part_way; /* it would count as stopped if it never ran again */
+    bool sending;  /* it waits for the answer to a change */
+};
+struct worker_starts query_starts(struct sim *s, uint16_t process);
+
+struct value query_row_key(struct sim *s, uint32_t row); /* TAG_NONE: the row is not there */
+/* How often side effects with one name and key have happened. Without a key, the job takes its place. */
+struct effect_count {
+    struct value key;
+    uint32_t count; /* 0: there are fewer than i + 1 different ones */
+    name_id name;
+};
+struct effect_count query_effect(struct sim *s, uint32_t i);
+bool query_is_open(struct sim *s, uint16_t resource); /* a job, or a row of a queue, that is there and not finished */
+uint64_t query_grants(struct sim *s, uint16_t resource); /* how many it has had */
+uint64_t query_overwritten(struct sim *s);               /* see judge_overwritten() */
+
 /* The rows that meet the `where` of one outermost EX_SCAN in the expression that begins at first_op. */
 struct matches {
     uint32_t scan, count;
@@ -72,6 +101,9 @@ uint32_t query_broken_with(struct sim *s, uint32_t invariant);
 /* The run is over: judges what can only be judged at its end (no-lost-job, progress), once. idle: nothing more would
  * ever come; else it ended at its horizon, and what would have had to come later stays undecided. */
 void query_end(struct sim *s, bool idle);
+
+/* Adds a violation that was judged from outside, after query_end(). A rule that the file has replaced gets none. */
+void query_add_violation(struct sim *s, enum invariant rule, name_id resource);
 
 /* Fills at most `most` rows, returns how many there are. */
 uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most);

@@ -73,8 +73,10 @@ static void check(struct judge *j, const struct record *r, uint32_t write, name_
 {
     bool by_me = same_who(reg->who, who);
     if ((by_me ? reg->other_version : reg->version) > read && !contains_last_write(j, reg) &&
-        !is_inner_line(j->p, r->line) && !is_server_protocols(j->p, r->line))
+        !is_inner_line(j->p, r->line) && !is_server_protocols(j->p, r->line)) {
+        note_overwritten(j, reg);
         violated(j, INV_NO_LOST_UPDATE, r, write, by_me ? reg->other_record : reg->record, judge_node(j, who), service);
+    }
 }
 
 static void check_register(struct judge *j, const struct record *r, uint32_t number)

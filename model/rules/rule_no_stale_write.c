@@ -57,10 +57,12 @@ static void check_token(struct judge *j, const struct record *r, uint32_t number
 {
     struct inv_mark *mark = mark_of(j, r);
     uint64_t token = (uint64_t)r->field[COMMITS_TOKEN] + 1;
-    if (mark && mark->token > token)
+    if (mark && mark->token > token) {
+        note_overwritten(j, judge_written(j, r));
         violated(j, INV_NO_STALE_WRITE, r, number, mark->record, judge_process(j, r->object), r->actor);
-    else if (mark && mark->token < token)
+    } else if (mark && mark->token < token) {
         *mark = (struct inv_mark){token, number, 0};
+    }
 }
 
 /* A write without a token is stale where a later grant of the same lock or job has written. A place that is only
@@ -76,9 +78,10 @@ static void check_grant(struct judge *j, const struct record *r, uint32_t number
     uint32_t grant = (uint32_t)r->field[OVERWRITES_GRANT], guarded = w->guarded || !r->field[OVERWRITES_RELEASED];
     bool late = grant < w->grant;
     set_writer(j, w, (struct inv_writer){late ? w->grant : grant, late ? w->record : j->m.state->latest, guarded});
-    if (late && guarded && r->field[OVERWRITES_BLIND])
-        violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, judge_process(j, r->actor),
-                 j->m.state->service);
+    if (!late || !guarded || !r->field[OVERWRITES_BLIND])
+        return;
+    note_overwritten(j, &j->m.registers[judge_register(j, r->object)]);
+    violated(j, INV_NO_STALE_WRITE, r, j->m.state->latest, w->record, judge_process(j, r->actor), j->m.state->service);
 }
 
 void inv_forget_writers(struct judge *j, name_id cell)

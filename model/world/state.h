@@ -262,6 +262,17 @@ struct client_state {
 };
 _Static_assert(sizeof(struct client_state) == 64, "struct client_state has no padding");
 
+/* How far the starts of a program have come: see start_notes.h. */
+struct start_notes {
+    uint32_t changed_at; /* 1 + the latest change of the round under way, from the program's first step; 0: none */
+    uint32_t failed_at;  /* the same for a step that has failed, and after which no change has come */
+    uint8_t new_round;   /* a round has ended since that failure */
+    uint8_t flags;       /* enum start_flag */
+    uint8_t n_earlier;   /* these two: of the first thread of a process, for all its threads */
+    uint8_t earlier[EARLIER_STARTS_MAX];
+};
+_Static_assert(sizeof(struct start_notes) == 16, "struct start_notes has no padding");
+
 /* Where a value came from: 1 + the resource whose token it is, or one of these. */
 enum origin { ORIGIN_PLAIN, ORIGIN_ATTEMPT = 255 /* it differs between attempts: `me`, a clock, a sum with a token */ };
 
@@ -400,6 +411,7 @@ struct m {
     uint32_t *last_session;
     struct session_handle *handles; /* [client][open] */
     struct client_state *clients;
+    struct start_notes *notes; /* [client] */
     struct var_state *vars;
     struct section_run *sections; /* these two: see custom_lock.h */
     struct hold *holds;

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-struct result {
+struct ending {
     uint64_t digest;
     ns end;
     enum verdict verdict;
@@ -22,13 +22,13 @@ struct result {
     bool lock_stays; /* no-lock-forever broke */
 };
 
-static int play(const struct loaded *l, uint32_t i, struct result *out)
+static int play(const struct loaded *l, uint32_t i, struct ending *out)
 {
     int status = STATUS_GOOD;
     struct compiled *c = front_compile(l, i, 0, 0, &status);
     struct run *r = c == NULL ? NULL : run_case(c, NULL);
     if (r != NULL)
-        *out = (struct result){r->digest, r->end_ns, r->verdict, r->as_expected, false};
+        *out = (struct ending){r->digest, r->end_ns, r->verdict, r->as_expected, false};
     for (uint32_t k = 0; r != NULL && k < r->n_violations; k++)
         out->lock_stays |= r->violation[k].invariant == INV_NO_LOCK_FOREVER;
     if (c != NULL && r == NULL)
@@ -38,7 +38,7 @@ static int play(const struct loaded *l, uint32_t i, struct result *out)
     return status;
 }
 
-static int compare(const struct loaded *l, uint32_t i, struct result was, struct result is)
+static int compare(const struct loaded *l, uint32_t i, struct ending was, struct ending is)
 {
     const char *name = scenario_case_name(l->scenario, i);
     if (was.digest != is.digest) {
@@ -65,7 +65,7 @@ static int compare(const struct loaded *l, uint32_t i, struct result was, struct
 static int check_cases(struct loaded *l, const struct text_edits *edits)
 {
     uint32_t n = scenario_cases(l->scenario);
-    struct result *was = calloc(n, sizeof *was), is = {0};
+    struct ending *was = calloc(n, sizeof *was), is = {0};
     if (was == NULL)
         return front_no_memory();
     int status = STATUS_GOOD;

@@ -10,6 +10,7 @@
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
 #include "reports/verdict/outcome.h"
+#include "reports/verdict/result_words.h"
 
 #include <string.h>
 
@@ -163,6 +164,10 @@ void verdict_sentence(struct text *t, const struct run *r, const struct violatio
 {
     uint32_t n;
     const struct record *records = sim_trace(r->sim, &n);
+    if (RULES_OF_RESULTS >> v->invariant & 1) {
+        SAY(t, "{}", result_sentence(r));
+        return;
+    }
     ASSERT(v->record > 0 && v->record <= n);
     ASSERT(v->other < v->record);
     if (v->invariant >= INVARIANTS) {

@@ -170,6 +170,7 @@ static void set_sim(struct compile *c)
     s->machines = c->machines.row;
     s->n_processes = c->processes.n;
     s->processes = c->processes.row;
+    s->begins = c->begins;
     s->n_threads = c->threads.n;
     s->threads = c->threads.row;
     s->n_links = c->links.n;
@@ -350,6 +351,8 @@ void finish_plan(struct compile *c)
     c->out->trigger_line = c->trigger_lines.row;
     c->out->n_inert = c->inert.n;
     c->out->inert = c->inert.row;
+    c->out->n_ignored = c->ignored.n;
+    c->out->ignored = c->ignored.row;
     c->out->n_mays = c->mays.n;
     c->out->mays = c->mays.row;
     c->out->at_most = c->has_at_most ? c->at_most : NONE32;

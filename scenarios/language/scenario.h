@@ -119,6 +119,10 @@ struct compiled {
     /* names in the order of their first use in the file: old saved searches number nodes by it (fuzz/saved/saved.c) */
     uint32_t n_used_names;
     const char *const *used_names;
+    uint32_t n_ignored;
+    const char *const *ignored; /* the places of its `ignore` lines: `stats/a.tries`, `effect "mail"` */
+    ns lasts_until;             /* `until TIME exactly`; else 0 */
+    struct result_judge *judge; /* NULL; or whoever has copied the case gave all its runs this one: see result.h */
     uint32_t n_mays;
     const struct fault_plan *mays; /* in file order */
     uint32_t at_most;              /* `at most N faults`; NONE32: not said */

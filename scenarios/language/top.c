@@ -35,6 +35,23 @@ static void top_until(struct compile *c)
     if (c->until != 0)
         complain(c, at, "'until' appears twice in this case; remove one");
     c->until = take_duration(c, 1);
+    c->out->lasts_until = take_word(c, "exactly") ? c->until : 0;
+}
+
+static void top_start(struct compile *c)
+{
+    const struct token *name = ++c->t;
+    uint32_t symbol = take_path(c, SYM_NODE, "node");
+    need_word(c, "at");
+    ns at = take_duration(c, 0);
+    c->begins = c->begins != NULL ? c->begins : arena_alloc(c->arena, (c->processes.n + 1) * sizeof *c->begins);
+    if (c->bad || c->begins == NULL)
+        return;
+    uint16_t process = symbol_at(c, symbol)->program;
+    if (process == NONE16 || c->actors.row[c->processes.row[process].first_thread].kind != ACTOR_CLIENT)
+        complain(c, name, "'%.60s' has no program to start", name->text);
+    else
+        c->begins[process] = at;
 }
 
 static void top_sync(struct compile *c)

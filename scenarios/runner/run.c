@@ -11,6 +11,8 @@
 
 const char *const verdict_name[3] = {"holds", "violates", "error"};
 
+enum { JUDGES_RESULT = 1 << 16 }; /* beside the options of the sim */
+
 static struct sim *under_way;
 
 struct sim *run_under_way(void) { return under_way; }
@@ -34,11 +36,15 @@ static struct run *new_with(const struct compiled *c, const struct sim_model *mo
     r->c = c;
     r->model = c->model;
     r->model.unjudged = unjudged;
-    r->options = options;
+    r->options = options & ~(unsigned)JUDGES_RESULT;
+    r->lasts_until = c->lasts_until;
+    bool judges = options & JUDGES_RESULT || c->signs & RULES_OF_RESULTS;
+    r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
+    r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
     r->jury = malloc(jury_size(c));
     r->choice = calloc(c->n_choices + 1, 1);
-    r->sim = sim_new(&c->sim, model, &r->model, options);
-    if (r->jury == NULL || r->choice == NULL || r->sim == NULL) {
+    r->sim = sim_new(&c->sim, model, &r->model, r->options);
+    if (r->jury == NULL || r->choice == NULL || r->sim == NULL || (judges && r->judge == NULL)) {
         run_free(r);
         return NULL;
     }
@@ -73,6 +79,8 @@ void run_free(struct run *r)
         return;
     if (r->sim != NULL)
         sim_free(r->sim);
+    if (r->judge != r->c->judge)
+        result_judge_free(r->judge);
     idle_room_free(r->room);
     free(r->jury);
     free(r->choice);
@@ -102,6 +110,13 @@ static void judge(struct run *r, ns next)
 {
     ns horizon = sim_horizon(r->sim);
     jury_instant(r->jury, r->c, r->sim, next > horizon ? horizon + 1 : next);
+}
+
+/* How far the run goes on with nothing to keep it; -1: not at all. */
+static ns kept_until(const struct run *r)
+{
+    ns until = jury_until(r->jury);
+    return RARELY(r->lasts_until > 0) && r->lasts_until > until ? r->lasts_until : until;
 }
 
 /* What is judged after an event, or when there was none. Returns false when the run is over, with *end. until: how far
@@ -141,7 +156,7 @@ static bool judge_step(struct run *r, enum sim_status status, ns until, enum run
 /* While a rule of the file waits, the run goes on: up to the horizon, even if nothing more happens. */
 APART static bool step_with_rules(struct run *r, enum run_end *end)
 {
-    ns until = jury_until(r->jury);
+    ns until = kept_until(r);
     enum sim_status status = sim_step(r->sim, own_rules_wait(r->sim) ? NS_NEVER : until);
     if (status == SIM_RAN)
         own_rules_after_event(r->sim);
@@ -159,7 +174,7 @@ static bool step(struct run *r, enum run_end *end)
 {
     if (r->model.n_own_lines > 0)
         return step_with_rules(r, end);
-    ns until = jury_until(r->jury);
+    ns until = kept_until(r);
     return judge_step(r, sim_step(r->sim, until), until, end);
 }
 
@@ -174,7 +189,7 @@ static inline void pass_idle_rounds(struct run *r)
 /* All events of a run in which nothing is expected: there is nothing to judge between two of them. */
 static void run_through(struct run *r, const struct run_options *watcher)
 {
-    ns until = jury_until(r->jury);
+    ns until = kept_until(r);
     enum sim_status status;
     ASSERT(r->c->n_expectations == 0);
     while ((status = sim_step(r->sim, until)) == SIM_RAN) {
@@ -374,6 +389,19 @@ static bool judge_trace(struct run *r)
     return true;
 }
 
+bool run_judge_result(struct run *r)
+{
+    r->result = (struct result_verdict){.kind = RESULT_UNJUDGED};
+    if (r->judge == NULL || !is_whole(r) || sim_fail_code(r->sim) != 0)
+        return true;
+    if (!result_judge(r->judge, r->sim, &r->result))
+        return false;
+    uint32_t rule = result_rule(r->result.kind);
+    if (rule != NONE32 && r->c->signs >> rule & 1)
+        query_add_violation(r->sim, (enum invariant)rule, r->result.about);
+    return true;
+}
+
 /* What broke, and what stays undecided. Of a run that did not end by itself nothing is judged at its end. */
 static bool collect(struct run *r)
 {
@@ -382,6 +410,8 @@ static bool collect(struct run *r)
         query_end(r->sim, r->end == END_IDLE);
     if (sim_fail_code(r->sim) != 0) /* a rule's `at end` line can still fail */
         r->end = END_FAILED;
+    if (!run_judge_result(r))
+        return false;
     uint32_t n = query_violations(r->sim, &v);
     r->n_violations = r->n_undecided = 0;
     for (uint32_t i = 0; i < n; i++)
@@ -563,6 +593,11 @@ struct run *run_case(const struct compiled *c, const struct run_options *options
         return r;
     run_free(r);
     return NULL;
+}
+
+struct run *run_with_result(const struct compiled *c)
+{
+    return run_case(c, &(struct run_options){.plain = false, .more = JUDGES_RESULT});
 }
 
 /* A `within` line keeps a run going until the trace shows its event. */

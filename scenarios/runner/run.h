@@ -28,6 +28,7 @@
 #define FENCEPOST_SCENARIOS_RUN_H
 
 #include "scenarios/language/scenario.h"
+#include "scenarios/result/result.h"
 #include "scenarios/runner/breach.h"
 #include "scenarios/runner/expect.h"
 #include "scenarios/runner/idle.h"
@@ -72,6 +73,8 @@ struct run {
     struct sim *sim;
     unsigned options; /* of the sim: SIM_x */
     struct jury *jury;
+    struct result_judge *judge; /* NULL: its result is not judged. It is its own, unless the case has one */
+    ns lasts_until;             /* it goes on until then, also if nothing keeps it going; 0: it does not */
     bool plain;
     /* for a search, which sets the first three: see idle.h */
     enum idling idling;
@@ -96,6 +99,7 @@ struct run {
     enum role role[RULES];              /* of each violation */
     uint32_t broken_by[VIOLATIONS_MAX]; /* expected violation i: 1 + the violation that it names, 0: it did not break */
     struct evidence evidence[OWN_RULES_MAX]; /* for each rule of the file that broke */
+    struct result_verdict result;
     uint32_t n_undecided;
     struct undecided undecided[UNDECIDED_MAX]; /* only of a run that came to its own end */
     uint32_t n_misses;
@@ -132,12 +136,18 @@ struct run *run_for_verdict(const struct compiled *c);
 /* The same for a caller who reads only the trace, and knows from an earlier run how many events there are. */
 struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t events);
 
+/* The same run once more, with its result judged, and with a trace. Its verdict counts the result only if the case names
+ * it. NULL: out of memory. */
+struct run *run_with_result(const struct compiled *c);
+
 /* The same in pieces, for searches that follow many runs at once: begin; events one by one, until run_step() is false;
  * what is judged at the end. Between two events run_broken() says how many invariants are broken so far. */
 void run_begin(struct run *r, const struct run_options *options);
 bool run_step(struct run *r);
 bool run_event(struct run *r);  /* the same, but it skips no idle rounds */
 bool run_finish(struct run *r); /* false: no memory */
+/* A part of run_finish(): judges the result of a run that has ended, after query_end(). False: no memory. */
+bool run_judge_result(struct run *r);
 uint32_t run_broken(const struct run *r, const struct violation **violations);
 /* How many expectations were missed by now; *first, of several the first in the file. */
 uint32_t run_missed(const struct run *r, uint32_t *first);

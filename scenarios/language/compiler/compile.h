@@ -288,6 +288,8 @@ struct compile {
     struct link_plan link_default;
     bool has_net, has_sync;
     ns sync_ns, until;
+    ns *begins; /* see struct sim_plan */
+    LIST(const char *) ignored;
     uint64_t limit[LIMITS]; /* enum limit_kind; 0: not said */
 
     LIST(struct variable) vars; /* of the program being compiled */

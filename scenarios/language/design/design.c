@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/syntax/server_words.h"
@@ -106,12 +107,35 @@ static bool strikes(const struct scenario *s, const struct line *line)
     return (token_is(t, "at") && !token_is(t + 1, "most")) || token_is(t, "before") || token_is(t, "after");
 }
 
+static bool sets_the_end(const char *const *lines, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++)
+        if (strncmp(lines[i] + strspn(lines[i], " "), "until ", strlen("until ")) == 0)
+            return true;
+    return false;
+}
+
+/* The other cases keep the line, because they may need an end. */
+static void replace_the_end(struct rewrite *w, const struct line *line, const char *case_name)
+{
+    const struct token *first = line_token(w->s, line, 0);
+    const char *before = "[";
+    for (uint32_t i = 0; case_name != NULL && i < scenario_cases(w->s); i++)
+        if (strcmp(scenario_case_name(w->s, i), case_name) != 0) {
+            rewrite_at(w, line->number, first->column, 0, "%s%s", before, scenario_case_name(w->s, i));
+            before = " ";
+        }
+    rewrite_at(w, line->number, first->column, 0, "%s", before[0] == '[' ? "# " : "] ");
+}
+
 char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
                          size_t *length)
 {
     struct rewrite w = {.s = unexpanded(s)};
     const struct line *row = w.s->src.lines.row;
     for (uint32_t i = 0; i < w.s->src.lines.n; i = next_user_line(w.s, i)) {
+        if (is_statement(w.s, &row[i]) && token_is(line_start(w.s, &row[i]), "until") && sets_the_end(lines, n))
+            replace_the_end(&w, &row[i], case_name);
         if (!strikes(w.s, &row[i]) && !line_describes_run(s, &row[i]))
             continue;
         for (uint32_t k = i; k == i || k < row[i].end; k++)

@@ -58,6 +58,9 @@ bool visit_replicas(struct compile *c, uint32_t symbol, uint32_t first, bool wit
 bool each_replica_machine(struct compile *c, uint32_t symbol, machine_visit visit, void *context);
 void check_replica_verb(struct compile *c, const struct token *at, uint32_t symbol, uint32_t verb);
 
+/* ignore.c */
+void compile_ignore(struct compile *c);
+
 /* may.c */
 void compile_may(struct compile *c);
 void compile_at_most(struct compile *c); /* `most N faults`, behind `at` */

@@ -29,7 +29,8 @@ bool line_is_block(const struct scenario *s, const struct line *line)
 /* These words came after version 0.1, so a file may have a node or a group of that name. */
 static bool is_new_word_as_name(const struct scenario *s, const struct token *word)
 {
-    if (!token_is(word, "server") && !token_is(word, "rule") && !is_gate_word(word))
+    if (!token_is(word, "server") && !token_is(word, "rule") && !token_is(word, "start") && !token_is(word, "ignore") &&
+        !is_gate_word(word))
         return false;
     bool declares = false;
     for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++) {

@@ -32,8 +32,14 @@
       "gate read-again \"the worker reads the price again before it prints\"")                                         \
     X("param", WORDS_DECLARATIONS, 1, top_param, "param NAME = VALUE",                                                 \
       "names a number, duration or text that `--set NAME=VALUE` can change", "param ttl = 10s")                        \
-    X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME",                                                         \
-      "ends the run at this time, if it has not ended before", "until 5m")                                             \
+    X("until", WORDS_DECLARATIONS, 1, top_until, "until TIME [exactly]",                                               \
+      "ends the run at this time, if it has not ended before; with `exactly`, second threads run until then too",      \
+      "until 5m")                                                                                                      \
+    X("start", WORDS_DECLARATIONS, 1, top_start, "start NODE at TIME",                                                 \
+      "lets the programs of a node begin later than at 0s; this is no fault", "start w2 at 5s")                        \
+    X("ignore", WORDS_EXPECTATIONS, 1, compile_ignore,                                                                 \
+      "ignore STORE[/KEY] | TABLE[/KEY][.COLUMN] | QUEUE | effect \"NAME\"",                                           \
+      "leaves a place out when results are compared, such as a counter of attempts or a log", "ignore ledger")         \
     X("limit", WORDS_DECLARATIONS, 1, top_limit, "limit NAME COUNT", "changes a limit on the size of a run",           \
       "limit messages 500")                                                                                            \
     X("net", WORDS_DECLARATIONS, 1, top_net, "net [A -> B | A - B] delay D[..D] [datagram | stream]",                  \

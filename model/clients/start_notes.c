@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * start_notes.c - see start_notes.h.
+ */
+#include "model/clients/start_notes.h"
+
+#include "model/clients/custom_lock.h"
+#include "model/queries/query.h"
+
+uint32_t query_step(struct sim *s, uint16_t client)
+{
+    const struct m *m = m_of(s);
+    if (principal(m, client) != client || m->clients[client].stage == STAGE_ENDED)
+        return NONE32;
+    return in_section(m, client) ? (uint32_t)(section_caller(m, client) - m->p->code) : m->clients[client].pc;
+}
+
+static uint8_t role_now(const struct m *m, uint16_t client)
+{
+    uint32_t pc = query_step(m->s, client);
+    return pc == NONE32 ? 0 : m->p->roles[pc];
+}
+
+/* As the notes name a step. Alike programs then have the same notes, though each may have code of its own. */
+static uint32_t noted(const struct m *m, uint16_t client, uint32_t pc) { return 1 + pc - m->p->clients[client].code; }
+
+void notes_round_ends(struct m *m, uint16_t client)
+{
+    struct start_notes *n = &m->notes[client];
+    const struct instr *k = client_instr(m, client);
+    if (k->op == OP_EXIT || n->changed_at >= noted(m, client, k->jump))
+        n->changed_at = 0;
+    n->new_round = n->failed_at != 0;
+}
+
+static bool acts_under_old_grant(const struct m *m, uint16_t client)
+{
+    const struct client_state *c = &m->clients[client];
+    for (uint64_t left = c->acting ? c->acting_on : 0; left != 0; left &= left - 1)
+        if (holding_of(m, c->acting_owner, lowest_bit(left))->grant < m->grants[lowest_bit(left)])
+            return true;
+    return false;
+}
+
+void notes_step_done(struct m *m, uint16_t client)
+{
+    struct start_notes *n = &m->notes[client];
+    const struct client_state *c = &m->clients[client];
+    uint8_t role = m->p->roles[c->pc];
+    bool again = n->failed_at == noted(m, client, c->pc);
+    if (role & STEP_CHANGES) {
+        n->flags |= START_WROTE | (!again && n->new_round ? START_STOPPED : 0);
+        n->changed_at = noted(m, client, c->pc);
+    }
+    if (role & STEP_CHANGES || again)
+        n->failed_at = n->new_round = 0;
+    if (role & STEP_KEYLESS_EFFECT && (c->last_job == 0 || is_lock(m->p, c->last_job - 1U)) &&
+        acts_under_old_grant(m, client))
+        n->flags |= START_LATE_EFFECT;
+}
+
+/* A request that was sent may take effect, though no answer comes. */
+static void note_unanswered(struct m *m, uint16_t client)
+{
+    struct start_notes *n = &m->notes[client];
+    if (role_now(m, client) & STEP_CHANGES && m->clients[client].stage != STAGE_FRESH &&
+        m->clients[client].call != NONE16) {
+        n->flags |= START_WROTE;
+        n->changed_at = noted(m, client, m->clients[client].pc);
+    }
+}
+
+void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own)
+{
+    struct start_notes *n = &m->notes[client];
+    const struct instr *k = client_instr(m, client);
+    uint8_t role = role_now(m, client);
+    if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST)
+        note_unanswered(m, client);
+    if (own != NULL && own->code < k->step_end) /* a protocol handles it, and the program's own step goes on */
+        return;
+    if (role & STEP_CHANGE_AHEAD)
+        n->flags |= START_FAILED | (e == ERR_LEASE_LOST ? START_LOST_LEASE : 0);
+    if (role & STEP_CHANGE_IN_ROUND && n->changed_at != 0 && n->failed_at == 0)
+        n->failed_at = noted(m, client, m->clients[client].pc);
+}
+
+void notes_program_ends(struct m *m, uint16_t client)
+{
+    struct start_notes *n = &m->notes[client];
+    n->flags |= n->failed_at != 0 ? START_STOPPED : 0;
+    n->changed_at = n->failed_at = n->new_round = 0;
+}
+
+static bool is_part_way(const struct m *m, uint16_t client)
+{
+    const struct start_notes *n = &m->notes[client];
+    return n->failed_at != 0 || (n->changed_at != 0 && role_now(m, client) & STEP_CHANGE_IN_ROUND);
+}
+
+/* The clients of a process are consecutive. Returns the first; NONE16: it has none. */
+static uint16_t clients_of(const struct m *m, uint16_t process, uint16_t *end)
+{
+    uint16_t first = m->p->actor_of[m->p->sim->processes[process].first_thread].client;
+    for (*end = first; *end < m->p->n_clients && client_process(m, *end) == process;)
+        ++*end;
+    return first;
+}
+
+static bool exits_as_usual(const struct m *m, uint16_t first, uint16_t end)
+{
+    for (uint16_t client = first; client < end; client++)
+        if (role_now(m, client) & STEP_ENDS_ROUND && client_instr(m, client)->op == OP_EXIT)
+            return true;
+    return false;
+}
+
+/* A start that has written nothing is forgotten, so that more states of a search are equal. */
+void notes_process_crashed(struct m *m, uint16_t process)
+{
+    uint16_t end, first = clients_of(m, process, &end);
+    uint8_t flags = 0;
+    if (first == NONE16 || exits_as_usual(m, first, end))
+        return;
+    for (uint16_t client = first; client < end; client++) {
+        struct start_notes *n = &m->notes[client];
+        note_unanswered(m, client);
+        flags |= (uint8_t)(n->flags | (is_part_way(m, client) ? START_STOPPED : 0));
+        n->changed_at = n->failed_at = n->new_round = n->flags = 0;
+    }
+    struct start_notes *n = &m->notes[first];
+    if (flags & START_WROTE && n->n_earlier < EARLIER_STARTS_MAX)
+        n->earlier[n->n_earlier] = flags & (START_WROTE | START_STOPPED | START_LATE_EFFECT);
+    if (flags & START_WROTE && n->n_earlier <= EARLIER_STARTS_MAX)
+        n->n_earlier++;
+}
+
+void notes_digest(const struct m *m, uint16_t client, struct hasher *h)
+{
+    const struct start_notes *n = &m->notes[client];
+    uint64_t rest = (uint64_t)n->n_earlier << 16 | (uint64_t)n->flags << 8 | n->new_round;
+    for (uint32_t i = 0; i < n->n_earlier && i < EARLIER_STARTS_MAX; i++)
+        rest = rest << 8 | n->earlier[i];
+    hash_words(h, (uint64_t)n->changed_at << 32 | n->failed_at, rest);
+}
+
+struct worker_starts query_starts(struct sim *s, uint16_t process)
+{
+    const struct m *m = m_of(s);
+    uint16_t end, first = clients_of(m, process, &end);
+    ASSERT(first != NONE16 && m->p->roles != NULL);
+    struct worker_starts w = {.n_earlier = m->notes[first].n_earlier};
+    memcpy(w.earlier, m->notes[first].earlier, sizeof w.earlier);
+    for (uint16_t client = first; client < end; client++) {
+        const struct start_notes *n = &m->notes[client];
+        bool goes_on = (role_now(m, client) & STEP_CHANGE_AHEAD) != 0;
+        w.flags |= (uint8_t)(n->flags | (!goes_on && n->failed_at != 0 ? START_STOPPED : 0));
+        w.goes_on |= goes_on;
+        w.gave_up |= !goes_on && n->flags & START_FAILED;
+        w.part_way |= is_part_way(m, client);
+        w.sending |= role_now(m, client) & STEP_CHANGES && m->clients[client].call != NONE16;
+    }
+    return w;
+}
+
+bool query_has(struct sim *s, uint16_t client, uint16_t resource)
+{
+    const struct m *m = m_of(s);
+    return resource < m->grantable && holding_of(m, client, resource)->held;
+}

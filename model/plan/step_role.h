@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * step_role.h - what a step means for the result of a run. scenarios/result/ works it out.
+ *
+ * A *change* is a write of the user's data, a side effect, or taking or ending a job. A *round* is one pass through a
+ * loop of the user's. With these roles a run notes how far each start of a program came: see start_notes.h.
+ */
+#ifndef FENCEPOST_MODEL_STEP_ROLE_H
+#define FENCEPOST_MODEL_STEP_ROLE_H
+
+enum step_role {
+    STEP_CHANGES = 1,
+    STEP_CHANGE_IN_ROUND = 2, /* it is a change, or one can follow before a loop begins its next round */
+    STEP_CHANGE_AHEAD = 4,    /* it is a change, or one can follow at all */
+    STEP_ENDS_ROUND = 8,      /* it leads back to `jump`; or it is an `exit` that is a usual part of the program */
+    STEP_KEYLESS_EFFECT = 16,
+    STEP_POLLS = 32 /* it waits between two rounds of a loop */
+};
+
+/* What a start of a worker has come to. */
+enum start_flag {
+    START_WROTE = 1,       /* it has made a change, or has sent one and got no answer */
+    START_FAILED = 2,      /* a step failed before a change could follow */
+    START_STOPPED = 4,     /* it left a round in which it had made a change, and had another one to make */
+    START_LOST_LEASE = 8,  /* one such failure was `lease-lost` */
+    START_LATE_EFFECT = 16 /* it had a side effect with neither key nor job, under a lock that had gone to another */
+};
+#define EARLIER_STARTS_MAX 5 /* of one process */
+
+#endif

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * rule_right_result.c - the rows of right-result and whole-work. They hear nothing: scenarios/result/ judges them after
+ * the run. That judge needs to know where a stale write or a lost update happened, which is kept here.
+ */
+#include "model/judge/rule.h"
+
+static size_t bytes(const struct model_plan *p)
+{
+    (void)p;
+    return sizeof(uint64_t);
+}
+
+uint64_t *judge_overwritten(const struct judge *j) { return j->own[INV_RIGHT_RESULT]; }
+
+static void digest(const struct judge *j, ns now, const struct renaming *as, struct hasher *h)
+{
+    (void)now;
+    (void)as;
+    if (sim_head(j->s)->searching && *judge_overwritten(j) != 0)
+        feed(h, FEED_RULE + INV_RIGHT_RESULT, 0, *judge_overwritten(j));
+}
+
+const struct rule rule_right_result = {
+    .bytes = bytes,
+    .digest = digest,
+    .result = "the run ended with a wrong result",
+    .says = SAYS({ANY_VERB, ANY_VERB, "the run ended with a wrong result"}),
+};
+
+const struct rule rule_whole_work = {
+    .result = "the run ended with work that is half done",
+    .says = SAYS({ANY_VERB, ANY_VERB, "the run ended with work that is half done"}),
+};

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * result_words.c - see result_words.h.
+ */
+#include "reports/verdict/result_words.h"
+
+#include "reports/text/template.h"
+
+static struct value text_value(name_id name) { return (struct value){name, TAG_TEXT}; }
+static struct value key_of(struct result_place place) { return (struct value){place.key, place.tag}; }
+
+/* As it stands behind a slash: without quotes. */
+static struct text bare_key(const struct model_plan *p, struct result_place place)
+{
+    struct value key = {place.key, place.tag == TAG_TEXT ? TAG_NAME : place.tag};
+    return PHRASE("{}", p->sim, key);
+}
+
+static name_id column_name(const struct model_plan *p, struct result_place place)
+{
+    return p->columns[p->tables[place.index].first_column + place.column].name;
+}
+
+struct text result_place_text(const struct model_plan *p, struct result_place place)
+{
+    const struct sim_plan *plan = p->sim;
+    switch ((enum place_kind)place.kind) {
+    case PLACE_EFFECT: return PHRASE("the side effect {}[ for {}]", plan, text_value(place.index), key_of(place));
+    case PLACE_KEY: return PHRASE("{:name}", plan, p->registers[place.index].name);
+    case PLACE_ROWS: return PHRASE("{:name}", plan, p->tables[place.index].name);
+    case PLACE_ROW: return PHRASE("the row {:name}/{}", plan, p->tables[place.index].name, bare_key(p, place));
+    case PLACE_CELL:
+        return PHRASE("{:name}/{}.{:name}", plan, p->tables[place.index].name, bare_key(p, place),
+                      column_name(p, place));
+    case PLACE_COUNT:
+        return PHRASE("{:name} where {:name} = {}", plan, p->tables[place.index].name, column_name(p, place),
+                      key_of(place));
+    case PLACE_JOB: break;
+    }
+    name_id queue = place.column ? p->tables[place.index].name : p->queues[place.index].name;
+    return place.tag == TAG_NONE ? PHRASE("{:name}", plan, queue) : PHRASE("the job {}", plan, key_of(place));
+}
+
+struct text result_value_text(const struct model_plan *p, struct result_place place, struct value v)
+{
+    switch ((enum place_kind)place.kind) {
+    case PLACE_EFFECT: return PHRASE("{#time|times}", v.v);
+    case PLACE_ROWS:
+    case PLACE_COUNT: return PHRASE("{#row|rows}", v.v);
+    case PLACE_ROW: return PHRASE("[?there|missing]", v.v != 0);
+    case PLACE_JOB:
+        return place.tag == TAG_NONE ? PHRASE("{#open job|open jobs}", v.v) : PHRASE("[?open|not open]", v.v != 0);
+    default: return PHRASE("{}", p->sim, v);
+    }
+}
+
+static struct text difference(const struct model_plan *p, const struct result_pair *d)
+{
+    struct text place = result_place_text(p, d->place), got = result_value_text(p, d->place, d->a);
+    if (d->place.kind == PLACE_KEY || d->place.kind == PLACE_CELL)
+        return PHRASE("{} ends as {}, not {}", place, got, result_value_text(p, d->place, d->b));
+    if (d->place.kind == PLACE_ROW || (d->place.kind == PLACE_JOB && d->place.tag != TAG_NONE))
+        return PHRASE("{} is {} at the end, and should not be", place, got);
+    return PHRASE("{} [?happened|ends with] {}, not {}", place, d->place.kind == PLACE_EFFECT, got, d->b.v);
+}
+
+/* A value that is possible by itself says nothing without one that it does not go with. */
+static struct text other_value(const struct model_plan *p, const struct result_verdict *v)
+{
+    const struct result_pair pair = v->beside;
+    if (!result_pair_differs(&pair))
+        return (struct text){0};
+    bool is_value = pair.place.kind == PLACE_KEY || pair.place.kind == PLACE_CELL || pair.place.kind == PLACE_ROW ||
+                    (pair.place.kind == PLACE_JOB && pair.place.tag != TAG_NONE);
+    return PHRASE("{} [?is|[?happened|has]] {}", result_place_text(p, pair.place), is_value,
+                  pair.place.kind == PLACE_EFFECT, result_value_text(p, pair.place, pair.a));
+}
+
+struct text result_sentence(const struct run *r)
+{
+    const struct result_verdict *v = &r->result;
+    const struct model_plan *p = &r->c->model;
+    switch (v->kind) {
+    case RESULT_HALF_DONE:
+    case RESULT_WRONG: return PHRASE("{}[, although {}]", difference(p, &v->differs), other_value(p, v));
+    case RESULT_LATE_EFFECT:
+        return PHRASE("a worker did {} after its lock had gone to another, and that side effect has no key", p->sim,
+                      text_value(v->about));
+    case RESULT_STUCK:
+        if (v->nearest != NULL)
+            return PHRASE("{}: {:name} still asks for work, and never gets it", p->sim, difference(p, &v->differs),
+                          v->asker);
+        return PHRASE("the faults are over and {:name} still asks, but nobody gets {:name} again", p->sim, v->asker,
+                      v->about);
+    default: return (struct text){0};
+    }
+}
+
+struct text result_ignore_advice(const struct run *r)
+{
+    const struct result_verdict *v = &r->result;
+    struct subject subject;
+    bool differs = (v->kind == RESULT_WRONG || v->kind == RESULT_HALF_DONE) && v->only_difference;
+    for (uint32_t i = 0; i < r->n_violations; i++)
+        if (rule_of(&r->c->model, r->violation[i].invariant)->kind == INV_HARM)
+            return (struct text){0};
+    if ((!differs || v->differs.place.kind == PLACE_JOB) && v->kind != RESULT_LATE_EFFECT)
+        return (struct text){0};
+    result_subject(r->judge, result_subject_of(r->judge, v->differs.place), &subject);
+    return PHRASE(
+        "If that does not matter to you, as for [?a notice|a counter or a log], add the line `ignore {:shown}`.",
+        v->differs.place.kind == PLACE_EFFECT, (const char *)subject.text);
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * result_words.h - the verdict on a run's result, in words. The caller frees each text.
+ */
+#ifndef FENCEPOST_REPORTS_RESULT_WORDS_H
+#define FENCEPOST_REPORTS_RESULT_WORDS_H
+
+#include "reports/text/text.h"
+#include "scenarios/runner/run.h"
+
+/* `db/balance`, `orders/7.state`, `the side effect "charge card"`. */
+struct text result_place_text(const struct model_plan *p, struct result_place place);
+/* `110`, `none`, `2 times`, `1 row`, `open`. */
+struct text result_value_text(const struct model_plan *p, struct result_place place, struct value v);
+
+/* What is wrong or half done: `db/balance ends as 110, not 120`. Empty for any other verdict. */
+struct text result_sentence(const struct run *r);
+/* Offers the line `ignore PLACE`, if that would make this run right. Else it is empty. */
+struct text result_ignore_advice(const struct run *r);
+
+#endif

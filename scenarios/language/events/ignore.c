@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * ignore.c - `ignore PLACE`. The line keeps the place as text, and scenarios/result/ leaves it out of results.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "scenarios/language/events/events.h"
+#include "scenarios/language/syntax/print.h"
+
+#define PLACE_BYTES (3 * NAME_BYTES_MAX + 16)
+
+struct places {
+    LIST(const char *) name;
+};
+
+static void add_name(struct compile *c, struct places *all, name_id name)
+{
+    *LIST_ADD(c->arena, &all->name) = name_text(c, name);
+}
+
+static void list_places(struct compile *c, struct places *all)
+{
+    char text[PLACE_BYTES];
+    for (uint32_t i = 0; i < c->stores.n; i++)
+        add_name(c, all, c->stores.row[i].name);
+    for (uint32_t i = 0; i < c->registers.n; i++)
+        add_name(c, all, c->registers.row[i].name);
+    for (uint32_t i = 0; i < c->queues.n; i++)
+        add_name(c, all, c->queues.row[i].name);
+    for (uint32_t i = 0; i < c->tables.n; i++)
+        add_name(c, all, c->tables.row[i].name);
+    for (const struct column_plan *k = c->column_plans.row; k < c->column_plans.row + c->column_plans.n; k++) {
+        int n = snprintf(text, sizeof text, "%s.%s", name_text(c, c->tables.row[k->table].name), name_text(c, k->name));
+        *LIST_ADD(c->arena, &all->name) = arena_text(c->arena, text, (size_t)n);
+    }
+    for (uint32_t i = 0; i < c->rows.n; i++)
+        add_name(c, all, c->rows.row[i].name);
+    for (uint32_t i = 0; i < c->cells.n; i++)
+        add_name(c, all, c->cells.row[i].name);
+}
+
+/* A file that a search has shrunk may have lost the place. There the line counts as unused, and is left out too. */
+static void complain_of_place(struct compile *c, const struct token *at, const char *text, const struct places *all)
+{
+    char key[PLACE_BYTES + 8];
+    const struct token *last = c->t - 1;
+    struct place whole = {at->line, at->column, last->column + last->length - at->column, at->origin};
+    if (c->s->lists_unused) {
+        (void)snprintf(key, sizeof key, "ignore:%s", text);
+        name_declared(c, at, key, "place");
+        return;
+    }
+    diag_unknown(c->diags, last->line == at->line ? whole : token_place(at), "place", text, all->name.row, all->name.n);
+    c->bad = true;
+}
+
+static const char *take_place(struct compile *c)
+{
+    const struct token *at = c->t;
+    struct places all = {0};
+    if (at->kind != T_WORD) {
+        complain_expected(c, "a store, key, table, row, column or effect, as in ignore stats/tries");
+        return NULL;
+    }
+    for (c->t++; (c->t->kind == T_SLASH || c->t->kind == T_DOT) && c->t[1].kind != T_END; c->t += 2)
+        if (c->t[1].kind == T_OPEN) {
+            complain(c, &c->t[1], "name the whole store or table here, or a column, as in ignore stats.tries");
+            return NULL;
+        }
+    if (c->t->kind == T_WORD || c->t->kind == T_COMMA)
+        complain(c, c->t, "'ignore' takes one place; write a line for each");
+    const char *text = tokens_text(c->arena, at, c->t);
+    list_places(c, &all);
+    for (uint32_t i = 0; i < all.name.n; i++)
+        if (strcmp(all.name.row[i], text) == 0)
+            return text;
+    if (!c->bad && !thing_elsewhere(c, text) && !symbol_elsewhere(c, text, SYM_STORE | SYM_TABLE | SYM_QUEUE))
+        complain_of_place(c, at, text, &all);
+    return NULL;
+}
+
+static const char *take_ignored_effect(struct compile *c)
+{
+    const struct token *at = ++c->t;
+    const char *name = take_text(c);
+    if (c->bad)
+        return NULL;
+    check_effect(c, at, name, DIAG_WARNING);
+    size_t size = strlen(name) + sizeof "effect \"\"";
+    char *text = arena_alloc(c->arena, size);
+    if (text != NULL)
+        (void)snprintf(text, size, "effect \"%s\"", name);
+    return text;
+}
+
+void compile_ignore(struct compile *c)
+{
+    c->t++;
+    const char *place = at_word(c, "effect") ? take_ignored_effect(c) : take_place(c);
+    if (place != NULL && !c->bad)
+        *LIST_ADD(c->arena, &c->ignored) = place;
+}

@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * judge.c - makes a judge for a case: who the workers are, and what it can compare.
+ */
+#include <stdlib.h>
+
+#include "model/tables/statement.h"
+#include "scenarios/result/result_part.h"
+#include "scenarios/runner/flow.h"
+
+static void note_worker_steps(struct result_judge *j, uint32_t client, uint16_t process)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
+        uint64_t asks = step_asks_for(p, &p->code[pc]);
+        uint32_t known = 0;
+        j->is_worker[process] |= is_worker(p, process) && (asks != 0 || j->subjects.roles[pc] & STEP_CHANGES);
+        while (known < j->asks.n && j->asks.row[known] != asks)
+            known++;
+        if (asks != 0 && known == j->asks.n)
+            *LIST_ADD(&j->arena, &j->asks) = asks;
+    }
+}
+
+static bool is_pinged(const struct model_plan *p, uint16_t process)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_PING && (k->process == process || k->name_expr != NONE32))
+            return true;
+    return false;
+}
+
+static void find_workers(struct result_judge *j)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (p->clients[i].keeps_for == NONE16)
+            note_worker_steps(j, i, p->sim->threads[p->clients[i].thread].process);
+    for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++) {
+        if (j->is_worker[process] && j->scope.workers < RESULT_WORKERS_MAX) {
+            j->worker[j->scope.workers] = process;
+            j->pinged |= (uint8_t)(is_pinged(p, process) << j->scope.workers);
+        }
+        j->scope.workers += j->is_worker[process];
+    }
+}
+
+/* Two programs that do the same thing must count together, or neither would seem to do it twice. */
+static uint64_t hash_of_targets(const struct subjects *x, uint32_t pc)
+{
+    const struct instr *k = &x->p->code[pc];
+    uint64_t h = hash_step(k->op, k->row);
+    uint32_t cursor = 0, value, subject;
+    while ((subject = step_target(x, k, &cursor, &value)) != NONE32)
+        h = hash_step(h, subject);
+    for (; k->flags & STEP_IN_TRANSACTION && x->p->code[pc].op == OP_COMMIT && k->op != OP_BEGIN; k--)
+        for (cursor = 0; (subject = step_target(x, k, &cursor, &value)) != NONE32;)
+            h = hash_step(h, subject);
+    return h;
+}
+
+static void find_step_kinds(struct result_judge *j)
+{
+    uint64_t kinds[STEP_KINDS];
+    uint32_t n = 0;
+    for (uint32_t pc = 0; pc < j->c->model.n_code; pc++) {
+        if (!(j->subjects.roles[pc] & STEP_CHANGES))
+            continue;
+        uint64_t h = hash_of_targets(&j->subjects, pc);
+        uint32_t kind = 0;
+        while (kind < n && kinds[kind] != h)
+            kind++;
+        if (kind == n && n < STEP_KINDS)
+            kinds[n++] = h;
+        j->step_kind[pc] = (uint8_t)(kind < STEP_KINDS ? kind : h % STEP_KINDS);
+    }
+}
+
+/* `on refused: insert ...` is a usual way to write a missing row. So a handler counts as one of failures only if the
+ * workers never come there without faults, in any order. */
+static void find_failure_handlers(struct result_judge *j)
+{
+    struct subjects *x = &j->subjects;
+    struct start_set all = {.n = (uint8_t)j->scope.workers};
+    uint8_t *ran = arena_alloc(&j->arena, x->p->n_code + 1);
+    bool any = false;
+    for (uint32_t pc = 0; pc < x->p->n_code; pc++)
+        any |= x->after_failure[pc] && x->roles[pc] & STEP_CHANGE_AHEAD;
+    if (!any || ran == NULL || j->scope.workers > RESULT_WORKERS_MAX)
+        return;
+    for (uint8_t i = 0; i < all.n; i++)
+        all.start[i] = (struct start){.worker = i};
+    j->plain.r->model.ran = ran;
+    (void)references_of(j, &all, SERIAL_WHOLE);
+    j->plain.r->model.ran = NULL;
+    j->references = NULL; /* they have places that are left out from here on */
+    leave_out_after_failure(&j->arena, x, ran);
+}
+
+/* --- when a broken rule can be excused ------------------------------------------------------------------------- */
+
+static bool is_constant(const struct model_plan *p, uint32_t expr)
+{
+    return p->exprs[expr].code == EX_CONST && p->exprs[expr + 1].code == EX_END;
+}
+
+/* A result says only whether a job is open. That is all there is to say if every attempt ends it in the same way. */
+static bool jobs_end_alike(const struct model_plan *p, uint32_t table)
+{
+    const struct table_plan *t = &p->tables[table];
+    const struct expr_op *done = NULL;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        for (uint32_t i = 0; k->op == OP_UPDATE && k->table == table && k->origin == 0 && i < t->columns; i++) {
+            uint32_t expr = statement_sets(p, k, i);
+            if (expr == NONE32 || statement_claims(p, k) || (column_has_meaning(t, i) && i != t->state))
+                continue;
+            const struct expr_op *op = &p->exprs[expr];
+            if (!is_constant(p, expr))
+                return false;
+            if (i != t->state || !judge_is_done(p, t, (struct value){op->imm, op->tag}))
+                continue;
+            if (done != NULL && done->imm != op->imm)
+                return false;
+            done = op;
+        }
+    }
+    return true;
+}
+
+static void find_left_out_data(struct result_judge *j)
+{
+    const struct subjects *x = &j->subjects;
+    const struct model_plan *p = x->p;
+    for (uint32_t i = 0; i < p->n_registers; i++)
+        j->left_out_data |= (uint64_t)(x->left_out[i] > LEFT_UNWRITTEN) << i % 64;
+    for (uint32_t row = 0; row < p->n_rows; row++) {
+        const struct table_plan *t = &p->tables[p->rows[row].table];
+        for (uint32_t i = 0, cell = cell_at(p, row, 0); i < t->columns; i++, cell++) {
+            bool left_out = x->left_out[x->columns + t->first_column + i] > LEFT_UNWRITTEN || x->ignored_row[row] ||
+                            x->ignored_cell[cell] || (t->kind != TABLE_PLAIN && !column_has_meaning(t, i));
+            j->left_out_data |= (uint64_t)left_out << (p->n_registers + cell) % 64;
+        }
+    }
+}
+
+static uint32_t excusable_rules(const struct result_judge *j)
+{
+    const struct subjects *x = &j->subjects;
+    uint32_t rules = j->scope.compares && !j->scope.has_endless ? RULES_EXCUSABLE : 0;
+    for (uint32_t i = 0; i < x->tables; i++)
+        if (x->left_out[i] == LEFT_VARIES || x->left_out[i] == LEFT_IGNORED)
+            rules &= ~(UINT32_C(1) << INV_TOKEN_ORDER);
+    for (uint32_t i = 0; i < x->p->n_tables; i++)
+        if (x->p->tables[i].kind == TABLE_QUEUE && !jobs_end_alike(x->p, i))
+            rules &= ~(UINT32_C(1) << INV_OWNER_COMPLETES | UINT32_C(1) << INV_FINAL_STAYS_FINAL);
+    return rules;
+}
+
+/* --- life ---------------------------------------------------------------------------------------------------- */
+
+/* `repeat every` keeps a run going only in a main program, and only if the file has `until`. */
+static bool loops_change(const struct result_judge *j)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t i = 0; i < p->n_clients && !p->endless; i++) {
+        const struct client_plan *c = &p->clients[i];
+        bool is_main = c->thread == p->sim->processes[p->sim->threads[c->thread].process].first_thread;
+        if (c->keeps_for != NONE16 || (is_main && p->language >= 2 && p->sim->horizon != NS_NEVER))
+            continue;
+        for (uint32_t pc = c->code, end = program_end(p, i); pc < end; pc++)
+            if (p->code[pc].op == OP_EVERY_NEXT && p->code[pc].origin == 0 && p->code[pc].mode == EVERY_PLAIN &&
+                j->subjects.roles[p->code[pc].jump] & STEP_CHANGE_IN_ROUND)
+                return true;
+    }
+    return false;
+}
+
+static void find_scope(struct result_judge *j)
+{
+    struct result_scope *scope = &j->scope;
+    for (uint32_t i = 0; i < j->subjects.n; i++) {
+        scope->has_places |= j->subjects.left_out[i] == LEFT_IN;
+        scope->has_endless |= j->subjects.left_out[i] == LEFT_UNSETTLED;
+    }
+    scope->compares = scope->has_places && scope->settles && scope->workers <= RESULT_WORKERS_MAX;
+    scope->excusable = excusable_rules(j);
+    find_left_out_data(j);
+}
+
+static void prepare(struct result_judge *j)
+{
+    const struct compiled *c = j->c;
+    struct arena *arena = &j->arena;
+    j->flow = c->model.flow != NULL ? c->model.flow : flow_new(arena, c);
+    j->is_worker = arena_alloc(arena, c->sim.n_processes + 1);
+    j->step_kind = arena_alloc(arena, c->model.n_code + 1);
+    subjects_find(arena, c, &j->subjects);
+    j->got.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
+    for (uint32_t i = 0; i < 2; i++)
+        j->scratch[i].entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
+    if (arena->failed)
+        return;
+    j->scope.settle = j->flow->ripe;
+    for (const struct fault_plan *f = c->sim.faults; f < c->sim.faults + c->sim.n_faults; f++)
+        if (f->kind == FAULT_WALL_JUMP && fault_size(f) > j->longest_jump)
+            j->longest_jump = fault_size(f);
+    find_workers(j);
+    j->scope.loops_change = loops_change(j);
+    if (!observer_begin(&j->plain, j, true))
+        return;
+    probe_endless(j);
+    find_roles(&j->subjects);
+    find_failure_handlers(j);
+    find_roles(&j->subjects);
+    find_step_kinds(j);
+    probe_calm(j);
+    find_scope(j);
+}
+
+struct result_judge *result_judge_new(const struct compiled *c)
+{
+    struct result_judge *j = calloc(1, sizeof *j);
+    if (j == NULL)
+        return NULL;
+    j->c = c;
+    prepare(j);
+    if (!j->arena.failed)
+        return j;
+    result_judge_free(j);
+    return NULL;
+}
+
+void result_judge_free(struct result_judge *j)
+{
+    if (j == NULL)
+        return;
+    run_free(j->plain.r);
+    run_free(j->later.r);
+    free(j->snapshot);
+    arena_free(&j->arena);
+    free(j);
+}
+
+const uint8_t *result_roles(const struct result_judge *j) { return j->subjects.roles; }
+const struct result_scope *result_scope(const struct result_judge *j) { return &j->scope; }
+const struct result *result_without_faults(const struct result_judge *j) { return &j->calm; }
+bool result_is_worker(const struct result_judge *j, uint32_t process) { return j->is_worker[process]; }
+uint32_t result_subjects(const struct result_judge *j) { return j->subjects.n; }
+
+uint32_t result_subject_of(const struct result_judge *j, struct result_place place)
+{
+    return subject_of_place(&j->subjects, place);
+}
+
+void result_subject(const struct result_judge *j, uint32_t i, struct subject *out)
+{
+    const struct subjects *x = &j->subjects;
+    out->left_out = (enum left_out)x->left_out[i];
+    out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
+    out->repeats = (x->traits[i] & (TRAIT_REPEATS | TRAIT_KEYS_VARY)) == TRAIT_REPEATS;
+    subject_text(x, i, out->text);
+}

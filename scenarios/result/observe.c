@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * observe.c - a run that the judge plays event by event, to see when a program makes a change or ends a round.
+ */
+#include "scenarios/result/result_part.h"
+
+static void take_away_faults(struct compiled *c, const struct result_judge *j, ns *begins)
+{
+    for (uint32_t i = 0; i < c->sim.n_processes; i++)
+        begins[i] = j->is_worker[i] ? NS_NEVER : c->sim.begins != NULL ? c->sim.begins[i] : 0;
+    c->sim.begins = begins;
+    c->sim.n_faults = c->sim.n_triggers = c->sim.n_backups = 0;
+    c->model.n_own_lines = 0;
+    c->sim.model_bytes = model_bytes(&c->model);
+}
+
+bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
+{
+    ns *begins = arena_alloc(&j->arena, (j->c->sim.n_processes + 1) * sizeof *begins);
+    o->step = arena_alloc(&j->arena, (j->c->model.n_clients + 1) * sizeof *o->step);
+    if (j->arena.failed)
+        return false;
+    o->c = *j->c;
+    o->flow = *j->flow;
+    o->flow.apart = false; /* else an idle run would end at once, and its leases would not run out */
+    o->c.model.sim = &o->c.sim;
+    o->c.model.flow = &o->flow;
+    o->c.model.roles = o->roles = j->subjects.roles;
+    o->c.model.ran = NULL;
+    o->c.judge = NULL;
+    o->c.signs = plain ? 0 : o->c.signs & ~RULES_OF_RESULTS;
+    o->c.n_expectations = o->c.n_asks = o->c.n_choices = 0;
+    o->c.sim.horizon = NS_MAX;
+    o->c.sim.limits.steps = UINT64_MAX;
+    if (plain)
+        take_away_faults(&o->c, j, begins);
+    o->r = run_new_bare(&o->c);
+    if (o->r != NULL)
+        observer_reset(o);
+    j->arena.failed |= o->r == NULL;
+    return o->r != NULL;
+}
+
+void observer_reset(struct observer *o)
+{
+    o->r->idling = IDLE_SKIPPED;
+    run_begin(o->r, &(struct run_options){0});
+    observer_moved(o);
+}
+
+void observer_moved(struct observer *o)
+{
+    o->broken = false;
+    query_restored(o->r->sim);
+    idle_begin(&o->r->idler);
+    idle_look_later(&o->r->idler, o->r->sim);
+    for (uint16_t i = 0; i < (uint16_t)o->c.model.n_clients; i++)
+        o->step[i] = query_step(o->r->sim, i);
+}
+
+ns observer_later(const struct observer *o, ns by)
+{
+    return by < NS_MAX - 1 - sim_now(o->r->sim) ? sim_now(o->r->sim) + by : NS_MAX - 1;
+}
+
+static void look(struct observer *o)
+{
+    for (uint16_t i = 0; i < (uint16_t)o->c.model.n_clients; i++) {
+        uint32_t before = o->step[i];
+        o->step[i] = query_step(o->r->sim, i);
+        if (before == NONE32 || o->step[i] == before || !(o->roles[before] & (STEP_CHANGES | STEP_ENDS_ROUND)))
+            continue;
+        o->client = i;
+        o->pc = before;
+        o->succeeded = o->step[i] == (o->roles[before] & STEP_CHANGES ? before + 1 : o->c.model.code[before].jump);
+    }
+}
+
+bool observer_step(struct observer *o, ns until)
+{
+    struct run *r = o->r;
+    o->client = NONE16;
+    if (until < sim_now(r->sim))
+        return false;
+    r->lasts_until = until;
+    sim_end_at(r->sim, until);
+    if (sim_steps(r->sim) >= r->idler.from)
+        (void)idle_look(&r->idler, &r, 1, IDLE_SKIPPED, r->awaited);
+    o->events++;
+    if (run_event(r)) {
+        look(o);
+        return true;
+    }
+    o->broken = r->end != END_IDLE && r->end != END_HORIZON;
+    if (!o->broken && sim_now(r->sim) < until && until <= sim_next_at(r->sim))
+        sim_pass_time(r->sim, until);
+    return false;
+}

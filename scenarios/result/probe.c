@@ -1,0 +1,326 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * probe.c - what the judge learns by letting programs run on: which places never stop changing, how the run without
+ * faults ends, and whether a run that has ended would still change or is stuck.
+ */
+#include "scenarios/result/result_part.h"
+
+#define PROBE_EVENTS 60000
+
+static void start_workers(struct result_judge *j, uint32_t only)
+{
+    const struct sim_plan *plan = &j->c->sim;
+    struct observer *o = &j->plain;
+    observer_reset(o);
+    for (uint16_t i = 0; i < (uint16_t)plan->n_processes; i++)
+        if (j->is_worker[i] && (only == NONE32 || only == i))
+            sim_start(o->r->sim, i);
+}
+
+/* --- places that never stop changing --------------------------------------------------------------------------- */
+
+struct history {
+    ns changed, grew;    /* when it last did */
+    int64_t least, most; /* of its numbers so far */
+    bool has_numbers;
+};
+
+static void note_change(const struct subjects *x, const struct result_pair *pair, ns now, struct history *all)
+{
+    struct history *h = &all[subject_of_place(x, pair->place)];
+    uint16_t kind = pair->place.kind;
+    bool counts = kind == PLACE_KEY || kind == PLACE_CELL || (kind == PLACE_EFFECT && pair->place.tag == TAG_NONE);
+    h->changed = now;
+    if (!counts || pair->b.tag != TAG_INT || (h->has_numbers && h->least <= pair->b.v && pair->b.v <= h->most))
+        return;
+    h->least = h->has_numbers && h->least < pair->b.v ? h->least : pair->b.v;
+    h->most = h->has_numbers && h->most > pair->b.v ? h->most : pair->b.v;
+    h->has_numbers = true;
+    h->grew = now;
+}
+
+static void watch_changes(struct result_judge *j, ns until, struct history *all)
+{
+    struct observer *o = &j->plain;
+    struct result *before = &j->scratch[0], *now = &j->scratch[1];
+    result_read(&j->subjects, o->r->sim, before);
+    for (uint64_t end = o->events + PROBE_EVENTS; o->events < end && observer_step(o, until);) {
+        if (o->client == NONE16 || !(o->roles[o->pc] & STEP_CHANGES))
+            continue;
+        result_read(&j->subjects, o->r->sim, now);
+        if (now->hash == before->hash)
+            continue;
+        struct result_pair pair;
+        for (uint32_t i = 0, k = 0; result_next_pair(before, now, &i, &k, &pair);)
+            if (result_pair_differs(&pair))
+                note_change(&j->subjects, &pair, sim_now(o->r->sim), all);
+        idle_look_later(&o->r->idler, o->r->sim);
+        struct result *older = before;
+        before = now;
+        now = older;
+    }
+}
+
+/* Only a loop without a count can be endless, or a program that starts itself again. */
+static bool may_be_endless(const struct subjects *x, uint32_t subject)
+{
+    const struct model_plan *p = x->p;
+    for (uint32_t end = 0; end < p->n_code; end++) {
+        const struct instr *k = &p->code[end];
+        if (!(x->roles[end] & STEP_ENDS_ROUND) || (k->op == OP_JUMP && k->mode != JUMP_AGAIN))
+            continue;
+        for (uint32_t pc = k->op == OP_EXIT ? 0 : k->jump; pc < end; pc++) {
+            uint32_t cursor = 0, value, target;
+            while (x->of_user[pc] && (target = step_target(x, &p->code[pc], &cursor, &value)) != NONE32)
+                if (target == subject || subject == NONE32)
+                    return true;
+        }
+    }
+    return false;
+}
+
+static void mark_endless(struct subjects *x, uint32_t subject, bool grows)
+{
+    const struct table_plan *t = subject >= x->tables && subject < x->queues ? &x->p->tables[subject - x->tables]
+                                                                             : NULL;
+    x->left_out[subject] = LEFT_UNSETTLED;
+    x->traits[subject] |= grows ? TRAIT_GROWS : 0;
+    for (uint32_t i = 0; t != NULL && i < t->columns; i++)
+        if (x->left_out[x->columns + t->first_column + i] == LEFT_IN)
+            x->left_out[x->columns + t->first_column + i] = LEFT_UNSETTLED;
+}
+
+/* A standby changes nothing while its leader runs, so each worker also runs alone. */
+void probe_endless(struct result_judge *j)
+{
+    struct subjects *x = &j->subjects;
+    struct history *all = arena_alloc(&j->arena, (x->n + 1) * sizeof *all);
+    if (all == NULL || !may_be_endless(x, NONE32))
+        return;
+    for (uint32_t i = 0; i <= j->scope.workers && i <= RESULT_WORKERS_MAX; i++) {
+        memset(all, 0, x->n * sizeof *all);
+        start_workers(j, i == 0 ? NONE32 : j->worker[i - 1]);
+        watch_changes(j, observer_later(&j->plain, j->scope.settle < NS_MAX / 6 ? 6 * j->scope.settle : NS_MAX), all);
+        ns half = sim_now(j->plain.r->sim) / 2;
+        for (uint32_t subject = 0; subject < x->n; subject++)
+            if (all[subject].changed > half && (subject >= x->columns || may_be_endless(x, subject)))
+                mark_endless(x, subject, all[subject].grew > half);
+    }
+}
+
+/* --- the run without faults ------------------------------------------------------------------------------------ */
+
+/* Plays until the result has not changed for the time in which a run settles. False: that does not come. */
+static bool settle(struct result_judge *j, struct result *r)
+{
+    struct observer *o = &j->plain;
+    result_read(&j->subjects, o->r->sim, r);
+    for (uint64_t end = o->events + 10 * (uint64_t)QUIET_EVENTS; o->events < end;) {
+        uint64_t before = r->hash, quiet = o->events + QUIET_EVENTS;
+        for (ns until = observer_later(o, j->scope.settle); o->events < quiet && observer_step(o, until);)
+            continue;
+        result_read(&j->subjects, o->r->sim, r);
+        if (o->broken || r->hash == before)
+            return !o->broken;
+    }
+    return false;
+}
+
+void probe_calm(struct result_judge *j)
+{
+    start_workers(j, NONE32);
+    j->scope.settles = settle(j, &j->scratch[1]) || sim_fail_code(j->plain.r->sim) != 0;
+    j->calm = result_kept(&j->arena, &j->scratch[1]);
+    j->calm_is_stuck = !j->plain.broken && may_be_stuck(j, j->plain.r->sim) &&
+                       probe_future(j, &j->plain, NULL).what != NONE16;
+}
+
+void result_try_restarts(struct result_judge *j)
+{
+    struct subjects *x = &j->subjects;
+    struct sim *s = j->plain.r->sim;
+    struct result *again = &j->scratch[1];
+    start_workers(j, NONE32);
+    if (!j->scope.compares || !settle(j, again))
+        return;
+    for (uint32_t i = 0; i < j->scope.workers; i++) {
+        sim_switch_off(s, j->worker[i], NS_NEVER, 0);
+        sim_restart(s, j->worker[i], 0);
+    }
+    observer_moved(&j->plain);
+    (void)settle(j, again);
+    for (const struct result_entry *e = again->entry; e < again->entry + again->n; e++)
+        if (e->place.kind == PLACE_EFFECT && e->place.tag == TAG_NONE &&
+            e->value.v > result_value(&j->calm, e->place).v)
+            x->traits[subject_of_place(x, e->place)] |= TRAIT_REPEATS;
+}
+
+/* --- what would come of a run ---------------------------------------------------------------------------------- */
+
+static bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process)
+{
+    return replica_on_machine(p, p->sim->processes[process].machine) != NONE16;
+}
+
+/* A worker that is down for good is no fault that lasts: the others have to do without it. */
+bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint16_t thread = 0; thread < (uint16_t)p->sim->n_threads; thread++) {
+        uint32_t condition = sim_condition(s, thread), process = p->sim->threads[thread].process;
+        bool missed = !j->is_worker[process] && !(but_lost_replicas && is_replica_or_its_programs(p, process));
+        if (condition & (CONDITION_PAUSED | CONDITION_SUSPENDED | CONDITION_SLOW | (missed ? CONDITION_DOWN : 0)))
+            return true;
+    }
+    return sim_closures(s) > 0;
+}
+
+static bool promotes(const struct model_plan *p)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_PROMOTE)
+            return true;
+    return false;
+}
+
+/* After the loss of a replica, a new primary may be unable to confirm writes. That is the price of waiting for
+ * standbys, and `check` shows it as an outage. */
+static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t set)
+{
+    const struct model_plan *p = &j->c->model;
+    uint32_t up = 0, primaries = 0, first = p->replica_sets[set].first, n = p->replica_sets[set].n;
+    for (uint32_t i = first; i < first + n; i++) {
+        const struct expr_op role = {.code = EX_REPLICA, .arg = (uint16_t)i, .imm = REPLICA_ROLE};
+        bool runs = sim_process_up(s, process_of_replica(p, i));
+        up += runs;
+        primaries += runs && query_datum(s, &role).v == p->role_name[1];
+    }
+    if (up == n)
+        return query_writer(s, set) == NONE16;
+    return primaries == 0 && 2 * up >= n && promotes(p);
+}
+
+/* The locks that a program which still runs has got, a bit each. */
+static uint64_t locks_in_use(const struct result_judge *j, struct sim *s, uint64_t among)
+{
+    uint64_t used = 0;
+    for (uint16_t client = 0; client < (uint16_t)j->c->model.n_clients; client++)
+        for (uint64_t left = query_step(s, client) == NONE32 ? 0 : among; left != 0; left &= left - 1)
+            used |= (uint64_t)query_has(s, client, lowest_bit(left)) << lowest_bit(left);
+    return used;
+}
+
+static uint64_t all_asked(const struct result_judge *j)
+{
+    uint64_t all = 0;
+    for (uint32_t i = 0; i < j->asks.n; i++)
+        all |= j->asks.row[i];
+    return all;
+}
+
+static bool all_asks_are_met(const struct result_judge *j, uint64_t served)
+{
+    for (uint32_t i = 0; i < j->asks.n; i++)
+        if ((j->asks.row[i] & served) == 0)
+            return false;
+    return true;
+}
+
+static bool some_primary_is_missing(const struct result_judge *j, struct sim *s)
+{
+    for (uint32_t set = 0; set < j->c->model.n_replica_sets; set++)
+        if (lacks_primary(j, s, set))
+            return true;
+    return false;
+}
+
+static bool a_worker_runs(const struct result_judge *j, struct sim *s)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++) {
+        uint32_t pc = query_step(s, client);
+        if (pc != NONE32 && j->subjects.of_user[p->clients[client].code])
+            return true;
+    }
+    return false;
+}
+
+bool may_be_stuck(const struct result_judge *j, struct sim *s)
+{
+    if (!a_worker_runs(j, s) || faults_last(j, s, true))
+        return false;
+    return some_primary_is_missing(j, s) ||
+           (!all_asks_are_met(j, locks_in_use(j, s, all_asked(j))) && !faults_last(j, s, false));
+}
+
+/* The server that a step of the user's writes to, if it has replicas; else NONE16. */
+static uint16_t set_written_by(const struct model_plan *p, const struct instr *k)
+{
+    if (k->op == OP_WRITE || k->op == OP_DELETE)
+        return set_of_service(p, p->stores[k->name_expr == NONE32 ? p->registers[k->reg].store : k->store].service);
+    return k->op >= OP_UPDATE && k->op <= OP_ERASE ? set_of_service(p, p->tables[k->table].service) : NONE16;
+}
+
+/* Who is at a step that asks for something. served: the locks that somebody has, or has had meanwhile. */
+static void note_askers(const struct result_judge *j, const struct observer *o, uint64_t served, struct future *f)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t client = 0; client < p->n_clients; client++) {
+        if (o->step[client] == NONE32 || !j->subjects.of_user[o->step[client]])
+            continue;
+        const struct instr *k = &p->code[o->step[client]];
+        name_id node = p->sim->processes[p->sim->threads[p->clients[client].thread].process].name;
+        uint64_t locks = step_asks_for(p, k);
+        uint16_t set = set_written_by(p, k);
+        if (step_claims_job(p, k))
+            f->job_asker = node;
+        if (f->what != NONE16)
+            continue;
+        if (locks != 0 && (locks & served) == 0 && !faults_last(j, o->r->sim, false))
+            f->what = resource_name(p, lowest_bit(locks));
+        else if (set != NONE16 && lacks_primary(j, o->r->sim, set))
+            f->what = p->replica_sets[set].name;
+        f->asker = node;
+    }
+}
+
+/* A wall clock that has jumped makes a lease in a table last that much longer. */
+static ns time_to_recover(const struct result_judge *j, struct sim *s)
+{
+    for (uint16_t thread = 0; thread < (uint16_t)j->c->sim.n_threads; thread++)
+        if (sim_condition(s, thread) & CONDITION_STEPPED)
+            return j->scope.settle + j->longest_jump;
+    return j->scope.settle;
+}
+
+static bool result_has_changed(struct result_judge *j, const struct observer *o, const struct result *now)
+{
+    if (now != NULL)
+        result_read(&j->subjects, o->r->sim, &j->scratch[0]);
+    return now != NULL && j->scratch[0].hash != now->hash;
+}
+
+/* The run has time to recover, and then as long again to show who still asks. now NULL: its result does not matter. */
+struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now)
+{
+    struct sim *s = o->r->sim;
+    const struct future unknown = {true, NONE16, NONE16, NONE16};
+    struct future f = {false, NONE16, NONE16, NONE16};
+    uint64_t asked = all_asked(j), served = locks_in_use(j, s, asked), end = o->events + 4 * (uint64_t)QUIET_EVENTS;
+    for (uint32_t half = 0; half < 2; half++) {
+        ns until = observer_later(o, half == 0 ? time_to_recover(j, s) : j->scope.settle);
+        do {
+            if (o->events > end || (o->client != NONE16 && result_has_changed(j, o, now)))
+                return unknown;
+            served |= locks_in_use(j, s, asked & ~served);
+            if (now == NULL && all_asks_are_met(j, served) && !some_primary_is_missing(j, s))
+                return unknown;
+            if (half == 1)
+                note_askers(j, o, served, &f);
+        } while (observer_step(o, until));
+        if (o->broken || result_has_changed(j, o, now))
+            return unknown;
+    }
+    f.what = may_be_stuck(j, s) ? f.what : NONE16;
+    return f;
+}

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * result.h - judges a run by its result: final-state serializability, with failure transparency.
+ *
+ * The *result* of a run is its final data, its open jobs, and how often each side effect happened. It is right if the
+ * workers also give it without faults, one after another in some order. A start that crashed or failed may count or not.
+ *
+ * Example: a job adds 10 to a balance, and then completes. Worker a crashes between the two steps, and b repeats the
+ * job. Every order of a and b gives 10, so 20 is wrong. A transfer that crashes between its two writes does nothing
+ * twice. Each of its values is where some start could have stopped, so it is only half done.
+ *
+ * The verdict depends only on the state in which the run ends, so a search may still merge equal states.
+ */
+#ifndef FENCEPOST_SCENARIOS_RESULT_H
+#define FENCEPOST_SCENARIOS_RESULT_H
+
+#include "scenarios/language/scenario.h"
+
+#define RESULT_WORKERS_MAX 5 /* the number of orders grows as the factorial */
+
+/* In the order in which a finding prefers to name them. */
+enum place_kind {
+    PLACE_EFFECT, /* how often the effect with the name `index` happened with this key, or with any if there is none */
+    PLACE_ROWS,   /* the number of rows of table `index` */
+    PLACE_KEY,    /* register `index` */
+    PLACE_ROW,    /* 1 if table `index` has a row with this key */
+    PLACE_CELL,   /* a column of that row */
+    PLACE_COUNT,  /* in a table whose keys differ from run to run: how many rows have the value `key` in this column */
+    PLACE_JOB /* 1 if this job is open; without a key, how many are. `index` is a queue, or a table if `column` is 1 */
+};
+
+struct result_place {
+    uint16_t kind, index, column;
+    uint16_t tag; /* of the key */
+    int64_t key;
+};
+
+struct result_entry {
+    struct result_place place;
+    struct value value;
+};
+
+/* Sorted by place. A place that is not listed is none, or 0 if it counts something. */
+struct result {
+    uint32_t n;
+    struct result_entry *entry;
+    uint64_t hash;
+};
+
+/* Goes through two results side by side. *i and *k are 0 at first. False: both are at their end. */
+struct result_pair {
+    struct result_place place;
+    struct value a, b;
+};
+bool result_next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k,
+                      struct result_pair *out);
+static inline bool result_pair_differs(const struct result_pair *p) { return p->a.tag != p->b.tag || p->a.v != p->b.v; }
+
+enum result_kind {
+    RESULT_UNJUDGED,     /* nobody asked, or the run came to no end of its own */
+    RESULT_NOT_COMPARED, /* there are too many starts or orders, or a run without faults does not settle */
+    RESULT_RIGHT,
+    RESULT_UNFINISHED, /* a fault lasts, a job is open, a worker is down, or the result is still changing */
+    RESULT_HALF_DONE,
+    RESULT_WRONG,
+    RESULT_LATE_EFFECT, /* two workers had a side effect without a key under one lock, one of them after its lease */
+    RESULT_STUCK        /* the faults are over and a worker still asks, but nobody gets the lock, job or primary */
+};
+
+struct result_verdict {
+    enum result_kind kind;
+    uint32_t excused; /* bits of RULES_EXCUSABLE: the rules that broke, but left the only result that is possible */
+    /* From RESULT_HALF_DONE on. */
+    name_id about;              /* the store, table, queue, effect, lock or server */
+    name_id asker;              /* RESULT_STUCK: the worker that still asks */
+    struct result_pair differs; /* a is this run's value, and b that of `nearest` */
+    struct result_pair beside;  /* if each value is possible: one that does not go with it. Else a equals b */
+    bool each_is_possible;      /* every value can occur without faults, but not all together */
+    bool only_difference;       /* without this key, column or effect the result would be right */
+    /* This run's result, and the most similar one without faults, or NULL. They last until the judge's next verdict. */
+    const struct result *got, *nearest;
+};
+
+/* The rule that a verdict breaks; NONE32: none. */
+static inline uint32_t result_rule(enum result_kind kind)
+{
+    return kind > RESULT_HALF_DONE ? INV_RIGHT_RESULT : kind == RESULT_HALF_DONE ? INV_WHOLE_WORK : NONE32;
+}
+
+/* It plays a few runs of the case, and later whichever a verdict needs. The case outlives it. NULL: no memory. */
+struct result_judge *result_judge_new(const struct compiled *c);
+void result_judge_free(struct result_judge *j);
+
+/* Every run that it is to judge needs these in its plan. */
+const uint8_t *result_roles(const struct result_judge *j);
+/* s: a run of the case that has ended. It is not changed. False: no memory. */
+bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
+
+/* --- what is judged, and what is not ------------------------------------------------------------------- */
+
+/* Why a key, column, table, queue or effect is no part of results. */
+enum left_out {
+    LEFT_IN,
+    LEFT_UNWRITTEN,     /* no step of the user's writes it, or it belongs to a lock or queue */
+    LEFT_LEASE,         /* the owner or the end of a lease in a plain table */
+    LEFT_VARIES,        /* it holds times, tokens or `unique` values */
+    LEFT_AFTER_FAILURE, /* only failure handlers write it */
+    LEFT_UNSETTLED,     /* it never stops changing */
+    LEFT_IGNORED,
+    LEFT_REASONS
+};
+
+struct result_scope {
+    uint32_t workers;
+    bool compares; /* there is a place to compare, and there are few enough workers */
+    bool has_places;
+    bool settles;       /* the run without faults does */
+    bool has_endless;   /* some place is LEFT_UNSETTLED */
+    bool loops_change;  /* a loop that keeps no run going can make a change */
+    uint32_t excusable; /* bits of RULES_EXCUSABLE that some run may be excused for */
+    ns settle;          /* after so long without a change, none is to come */
+};
+const struct result_scope *result_scope(const struct result_judge *j);
+const struct result *result_without_faults(const struct result_judge *j); /* with the file's own timing */
+bool result_is_worker(const struct result_judge *j, uint32_t process);
+
+#define PLACE_TEXT_BYTES 256
+/* One key, column, table, queue or effect. */
+struct subject {
+    enum left_out left_out;
+    bool grows;   /* endless: a number that grows, or an effect without a key */
+    bool repeats; /* an effect without a key, which a worker that restarts has again. See result_try_restarts() */
+    char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
+};
+uint32_t result_subjects(const struct result_judge *j);
+void result_subject(const struct result_judge *j, uint32_t i, struct subject *out);
+uint32_t result_subject_of(const struct result_judge *j, struct result_place place);
+void result_try_restarts(struct result_judge *j);
+
+#endif

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * result_part.h - the parts of the judge of results.
+ *
+ *     subjects.c, taint.c, roles.c   what the programs say: which places count, and which steps change them
+ *     values.c                       reads a result from a world, and compares two
+ *     observe.c, probe.c             plays runs of its own, to see what never stops changing and what is stuck
+ *     serial.c                       the results of the workers, one after another
+ *     judge.c, verdict.c             the judge of a case, and its verdict on a run
+ *
+ * A *subject* is what is left out as a whole: a register, a column, a table's rows or jobs, a queue, an effect.
+ */
+#ifndef FENCEPOST_SCENARIOS_RESULT_PART_H
+#define FENCEPOST_SCENARIOS_RESULT_PART_H
+
+#include "model/queries/query.h"
+#include "scenarios/language/syntax/arena.h"
+#include "scenarios/result/result.h"
+#include "scenarios/runner/run.h"
+
+/* --- subjects.c, taint.c, roles.c --- */
+
+enum subject_trait {
+    TRAIT_KEYS_VARY = 1, /* of a table or an effect: its keys differ from run to run */
+    TRAIT_GROWS = 2,
+    TRAIT_REPEATS = 4
+};
+
+struct subjects {
+    const struct model_plan *p;
+    uint32_t columns, tables, queues, effects, n; /* where each kind begins; registers are first */
+    LIST(name_id) effect;
+    uint8_t *left_out, *traits; /* by subject */
+    uint8_t *ignored_row, *ignored_cell;
+    uint8_t *roles;                          /* by instruction, as the next two */
+    uint8_t *after_failure;                  /* only a failure leads there */
+    uint8_t *of_user;                        /* a step of the user's, or of a queue's protocol in place of one */
+    LIST(struct result_entry) failure_value; /* constants that only failure handlers write; `key` is the subject */
+};
+
+void subjects_find(struct arena *arena, const struct compiled *c, struct subjects *out);
+uint32_t subject_of_effect(const struct subjects *x, name_id name);
+uint32_t subject_of_place(const struct subjects *x, struct result_place place);
+void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TEXT_BYTES]);
+name_id subject_owner(const struct subjects *x, uint32_t subject); /* its store, table, queue or effect */
+
+/* What a step may write. *cursor is 0 at first. NONE32: nothing more. *value: its expression, or NONE32. */
+uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value);
+/* Whether the step waits for a lock, and for which: a bit a resource. */
+uint64_t step_asks_for(const struct model_plan *p, const struct instr *k);
+bool step_claims_job(const struct model_plan *p, const struct instr *k);
+
+/* Leaves out what holds times, tokens and `unique` values, and finds the keys that vary. */
+void leave_out_varying(struct arena *arena, struct subjects *x);
+void find_after_failure(struct arena *arena, struct subjects *x);
+void find_roles(struct subjects *x); /* again whenever more was left out */
+/* ran: by instruction, whether some run without faults comes there. */
+void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran);
+uint32_t loop_around(const struct model_plan *p, uint32_t pc); /* its last step; NONE32: there is none */
+
+/* --- values.c --- */
+
+uint32_t result_capacity(const struct subjects *x);
+void result_read(const struct subjects *x, struct sim *s, struct result *out);
+struct result result_kept(struct arena *arena, const struct result *r);
+struct value result_value(const struct result *r, struct result_place place);
+
+/* --- observe.c --- */
+
+/* A run of the judge's own. It ends only when its caller says so. */
+struct observer {
+    struct compiled c;
+    struct flow flow;
+    struct run *r;
+    const uint8_t *roles;
+    uint32_t *step; /* by client: where it was before the last event */
+    uint64_t events;
+    /* What the last event did. */
+    bool broken;     /* the run has ended with an error, or at a limit */
+    uint16_t client; /* that has left a change or the end of a round; NONE16: none has */
+    uint32_t pc;     /* that step */
+    bool succeeded;
+};
+
+/* plain: without the case's faults and rules, and the workers wait for sim_start(). False: no memory. */
+bool observer_begin(struct observer *o, struct result_judge *j, bool plain);
+void observer_reset(struct observer *o);
+void observer_moved(struct observer *o); /* its world was replaced, or changed from outside */
+/* Plays the next event, if it is due by that time; else passes on to that time and returns false. */
+bool observer_step(struct observer *o, ns until);
+ns observer_later(const struct observer *o, ns by); /* a time that far ahead, or the end of time */
+
+/* --- probe.c --- */
+
+#define QUIET_EVENTS 30000 /* so many events without a change count as the time in which a run settles */
+
+void probe_endless(struct result_judge *j);
+void probe_calm(struct result_judge *j);
+
+/* What would come of a run if it went on without faults. */
+struct future {
+    bool changes;        /* its result would; then the rest says nothing */
+    name_id job_asker;   /* a worker that would still ask for jobs; NONE16: none */
+    name_id asker, what; /* one that would ask in vain for this lock or primary for ever */
+};
+struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now);
+bool may_be_stuck(const struct result_judge *j, struct sim *s);
+bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);
+
+/* --- serial.c --- */
+
+#define STARTS_MAX 8
+
+/* The starts that a run has had. It has no padding, so two can be compared by their bytes. */
+struct start_set {
+    uint8_t n;
+    uint8_t may_be_down; /* a bit a worker: it was down, or did not answer */
+    struct start {
+        uint8_t worker;
+        uint8_t optional; /* it may be left out, or end between two rounds */
+        uint8_t stops;    /* it may also end between two changes of a round */
+    } start[STARTS_MAX];
+};
+
+struct reference {
+    struct result result;
+    uint32_t starts; /* that ran */
+    bool whole;      /* no start has stopped in the middle of a round */
+};
+
+enum { STEP_KINDS = 48 };
+struct step_counts {
+    uint16_t done[STEP_KINDS], changed[STEP_KINDS]; /* how often such a step succeeded, and changed the result */
+};
+
+/* SERIAL_WHOLE: each start runs as a whole. SERIAL_ALL: they also take turns between rounds, and stop early. */
+enum serial_depth { SERIAL_NONE, SERIAL_WHOLE, SERIAL_ALL };
+
+struct references {
+    struct start_set starts;
+    enum serial_depth depth;
+    bool incomplete[SERIAL_ALL + 1];
+    uint32_t n_whole; /* the first so many are of SERIAL_WHOLE */
+    struct step_counts most;
+    LIST(struct reference) list;
+    struct references *next;
+};
+
+/* They are kept. NULL: no memory. */
+const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth);
+
+/* --- all of it --- */
+
+struct result_judge {
+    const struct compiled *c;
+    struct arena arena;
+    struct subjects subjects;
+    struct result_scope scope;
+    const struct flow *flow;
+    uint16_t worker[RESULT_WORKERS_MAX]; /* processes */
+    uint8_t *is_worker;                  /* by process */
+    uint8_t pinged;                      /* a bit a worker */
+    uint8_t *step_kind;                  /* by instruction: steps that write the same count together */
+    LIST(uint64_t) asks;                 /* what each step that waits for a lock asks for */
+    uint64_t left_out_data;              /* as query_overwritten() has its bits */
+    ns longest_jump;                     /* of a wall clock */
+    struct observer plain, later;        /* `later` goes on from the end of a judged run */
+    struct result got, scratch[2], calm;
+    bool calm_is_stuck;
+    struct references *references;
+    void *snapshot;
+    size_t snapshot_size;
+};
+
+#endif

@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * roles.c - the control flow of the programs: after which steps a change can still come, and which steps only a failure
+ * leads to. See model/plan/step_role.h.
+ */
+#include "scenarios/result/result_part.h"
+
+static bool is_loop_end(const struct instr *k, uint32_t pc)
+{
+    return k->op == OP_EVERY_NEXT || (k->op == OP_JUMP && k->jump <= pc);
+}
+
+/* The steps that can follow one that succeeds. */
+struct ways {
+    uint32_t n, to[2];
+};
+
+static struct ways ways_on(const struct instr *k, uint32_t pc)
+{
+    switch (k->op) {
+    case OP_STOP:
+    case OP_END:
+    case OP_EXIT:
+    case OP_RESUME:
+    case OP_RETURN: return (struct ways){0, {0}};
+    case OP_REQUIRE: return (struct ways){k->count == 0, {pc + 1}};
+    case OP_JUMP:
+    case OP_EVERY_NEXT: return (struct ways){1, {k->jump}};
+    case OP_UNLESS:
+    case OP_LOOP_NEXT:
+    case OP_FOR_NEXT: return (struct ways){2, {pc + 1, k->jump}};
+    default: return (struct ways){1, {pc + 1}};
+    }
+}
+
+/* --- steps that only a failure leads to ---------------------------------------------------------------------- */
+
+struct reach {
+    const struct model_plan *p;
+    uint8_t *reached; /* by instruction, without a failure */
+    uint8_t *failed;  /* by variable of the program, then by `my.` variable: a failure handler sets it */
+    uint32_t vars;
+};
+
+static bool depends_on_failure(const struct reach *r, uint32_t expr)
+{
+    for (const struct expr_op *op = &r->p->exprs[expr]; op->code != EX_END; op++)
+        if ((op->code == EX_VAR && r->failed[op->arg]) || (op->code == EX_SHARED && r->failed[r->vars + op->arg]))
+            return true;
+    return false;
+}
+
+/* A protocol's own handlers are a usual part of its step. */
+static bool reach_on(const struct reach *r, uint32_t pc)
+{
+    const struct instr *k = &r->p->code[pc];
+    struct ways ways = ways_on(k, pc);
+    bool grew = false;
+    if (k->op == OP_UNLESS && depends_on_failure(r, k->expr))
+        return false;
+    for (uint32_t i = 0; i < ways.n + k->handlers.n; i++) {
+        uint32_t to = i < ways.n ? ways.to[i] : r->p->handlers[k->handlers.first + i - ways.n].code;
+        if (i >= ways.n && to >= k->step_end)
+            continue;
+        grew |= !r->reached[to];
+        r->reached[to] = 1;
+    }
+    return grew;
+}
+
+static void reach_all(const struct reach *r, uint32_t first, uint32_t end)
+{
+    memset(r->reached + first, 0, end - first);
+    r->reached[first] = 1;
+    for (bool grew = true; grew;) {
+        grew = false;
+        for (uint32_t pc = first; pc < end; pc++)
+            grew |= r->reached[pc] && reach_on(r, pc);
+    }
+}
+
+/* A handler may only count its failures, and leave the rest to an `if`. So a second pass stops at such an `if`. */
+void find_after_failure(struct arena *arena, struct subjects *x)
+{
+    const struct model_plan *p = x->p;
+    struct reach r = {p, arena_alloc(arena, p->n_code + 1), arena_alloc(arena, p->n_vars + p->n_shared + 1), p->n_vars};
+    for (uint32_t i = 0; i < p->n_clients && !arena->failed; i++) {
+        if (p->clients[i].keeps_for != NONE16)
+            continue;
+        uint32_t first = p->clients[i].code, end = program_end(p, i);
+        memset(r.failed, 0, p->n_vars);
+        reach_all(&r, first, end);
+        for (const struct instr *k = &p->code[first]; k < &p->code[end]; k++)
+            if (!r.reached[k - p->code] && x->of_user[k - p->code] && (k->op == OP_LET || k->op == OP_SHARE))
+                r.failed[k->op == OP_LET ? k->var : r.vars + k->count] = 1;
+        reach_all(&r, first, end);
+        for (uint32_t pc = first; pc < end; pc++)
+            x->after_failure[pc] = !r.reached[pc];
+    }
+}
+
+static bool is_upsert_half(const struct model_plan *p, const struct instr *k)
+{
+    return k->op == OP_UPDATE && p->statements[k->statement].upsert;
+}
+
+static bool only_follows_failure(const struct subjects *x, uint32_t pc, const uint8_t *ran)
+{
+    pc += is_upsert_half(x->p, &x->p->code[pc]); /* it never runs as a step of its own */
+    return x->after_failure[pc] && !ran[pc];
+}
+
+static struct result_entry constant_of(const struct subjects *x, const struct instr *k, uint32_t subject, uint32_t expr)
+{
+    const struct expr_op *op = expr == NONE32 ? NULL : &x->p->exprs[expr];
+    if (op != NULL && op->code == EX_CAPTURE && op[1].code == EX_END)
+        op = &x->p->exprs[x->p->captures[x->p->statements[k->statement].captures.first + op->arg]];
+    bool constant = op != NULL && op->code == EX_CONST && op[1].code == EX_END;
+    return (struct result_entry){{.key = subject}, {constant ? op->imm : 0, constant ? op->tag : TAG_NONE}};
+}
+
+static void forget_failure_value(struct subjects *x, struct result_entry usual)
+{
+    for (struct result_entry *e = x->failure_value.row; e < x->failure_value.row + x->failure_value.n; e++)
+        if (e->place.key == usual.place.key && e->value.tag == usual.value.tag && e->value.v == usual.value.v)
+            e->place.key = -1;
+}
+
+void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran)
+{
+    uint8_t *usual = arena_alloc(arena, x->n + 1);
+    for (uint32_t pass = 0; pass < 2 && !arena->failed; pass++) {
+        for (uint32_t pc = 0; pc < x->p->n_code; pc++) {
+            uint32_t cursor = 0, expr, subject;
+            bool in_pass = x->of_user[pc] && only_follows_failure(x, pc, ran) == (pass == 0);
+            while (in_pass && (subject = step_target(x, &x->p->code[pc], &cursor, &expr)) != NONE32) {
+                struct result_entry constant = constant_of(x, &x->p->code[pc], subject, expr);
+                usual[subject] |= pass == 1;
+                if (pass == 1)
+                    forget_failure_value(x, constant);
+                else if (constant.value.tag != TAG_NONE)
+                    *LIST_ADD(arena, &x->failure_value) = constant;
+            }
+        }
+    }
+    for (uint32_t i = 0; i < x->n && !arena->failed; i++)
+        if (!usual[i] && x->left_out[i] == LEFT_IN)
+            x->left_out[i] = LEFT_AFTER_FAILURE;
+}
+
+/* --- roles -------------------------------------------------------------------------------------------------- */
+
+/* A value that is left out because it varies can still decide what the next worker does. */
+static bool makes_change(const struct subjects *x, uint32_t pc)
+{
+    uint32_t cursor = 0, value, subject;
+    while (x->of_user[pc] && (subject = step_target(x, &x->p->code[pc], &cursor, &value)) != NONE32)
+        if (x->left_out[subject] == LEFT_IN || x->left_out[subject] == LEFT_LEASE ||
+            x->left_out[subject] == LEFT_VARIES)
+            return true;
+    return false;
+}
+
+uint32_t loop_around(const struct model_plan *p, uint32_t pc)
+{
+    for (uint32_t end = pc; end < p->n_code && p->code[end].op != OP_END; end++)
+        if (is_loop_end(&p->code[end], end) && p->code[end].jump <= pc)
+            return end;
+    return NONE32;
+}
+
+/* What a transaction changes counts at its commit. */
+static void find_own_roles(struct subjects *x)
+{
+    const struct model_plan *p = x->p;
+    bool staged = false;
+    for (uint32_t pc = 0; pc < p->n_code; pc++) {
+        const struct instr *k = &p->code[pc];
+        bool changes = makes_change(x, pc), joins = k->statement != NONE32 && step_joins_transaction(p, k);
+        bool restarts = k->op == OP_EXIT && k->duration != NS_NEVER && !x->after_failure[pc];
+        staged = k->op != OP_BEGIN && (staged || (joins && changes));
+        changes = k->op == OP_COMMIT ? staged && x->of_user[pc] : changes && !joins;
+        x->roles[pc] = changes ? STEP_CHANGES | STEP_CHANGE_IN_ROUND | STEP_CHANGE_AHEAD : 0;
+        if (x->of_user[pc] && k->step_end == 0 && (is_loop_end(k, pc) || restarts))
+            x->roles[pc] |= STEP_ENDS_ROUND;
+        if (k->op == OP_EFFECT && k->expr == NONE32 && x->left_out[subject_of_effect(x, k->text)] != LEFT_IGNORED &&
+            x->left_out[subject_of_effect(x, k->text)] != LEFT_AFTER_FAILURE)
+            x->roles[pc] |= STEP_KEYLESS_EFFECT;
+        if (k->op == OP_EVERY_NEXT || (k->op == OP_WAIT && loop_around(p, pc) != NONE32))
+            x->roles[pc] |= STEP_POLLS;
+    }
+}
+
+static uint8_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first)
+{
+    const struct instr *k = &x->p->code[pc];
+    const uint8_t ahead = STEP_CHANGE_IN_ROUND | STEP_CHANGE_AHEAD;
+    struct ways ways = ways_on(k, pc);
+    uint8_t roles = 0;
+    if (x->roles[pc] & STEP_ENDS_ROUND) /* within the round, only what follows the loop is still to come */
+        return k->op == OP_EXIT ? x->roles[first] & STEP_CHANGE_AHEAD
+                                : (x->roles[k->jump] & STEP_CHANGE_AHEAD) | (x->roles[pc + 1] & ahead);
+    for (uint32_t i = 0; i < ways.n; i++)
+        roles |= x->roles[ways.to[i]] & ahead;
+    for (uint32_t i = k->handlers.first; i < k->handlers.first + k->handlers.n; i++)
+        roles |= x->roles[x->p->handlers[i].code] & ahead;
+    return k->op == OP_RESUME ? x->roles[first] & STEP_CHANGE_AHEAD : roles;
+}
+
+void find_roles(struct subjects *x)
+{
+    const struct model_plan *p = x->p;
+    find_own_roles(x);
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        uint32_t first = p->clients[i].code, end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : first;
+        for (bool grew = true; grew;) {
+            grew = false;
+            for (uint32_t pc = end; pc-- > first;) {
+                uint8_t more = p->code[pc].flags & STEP_IN_SECTION ? 0 : roles_ahead(x, pc, first);
+                grew |= (more & ~x->roles[pc]) != 0;
+                x->roles[pc] |= more;
+            }
+        }
+    }
+}

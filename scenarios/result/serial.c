@@ -1,0 +1,447 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * serial.c - the reference results: what some starts give without faults, one after another.
+ *
+ * It is a depth-first search over the choices of a scheduler. The next start begins when the run has settled: the last
+ * one has ended or only polls, and its leases have run out. SERIAL_WHOLE has no other choices. SERIAL_ALL adds:
+ *
+ *  1. The next start begins as soon as the others only wait. So a client can get its answer before it gives up.
+ *  2. Between two rounds of a loop, a start that holds no lock lets another go on. So two workers can share the jobs.
+ *  3. An optional start ends between two rounds. That run still counts as whole.
+ *  4. A start that has stopped ends after one of its changes. That run is not whole.
+ *
+ * Such a run is dropped as soon as some step has been done more often, and has changed the result more often, than in
+ * any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
+ */
+#include <stdlib.h>
+
+#include "scenarios/result/result_part.h"
+
+#define SERIAL_EVENTS 2000000
+#define SEEN_SLOTS 16384
+#define DEPTH_MAX 200
+#define IDLE_STOPS_MAX 3 /* in a row, after changes that the result does not show */
+
+enum phase { PHASE_WAITING, PHASE_RUNNING, PHASE_PARKED, PHASE_OVER };
+
+/* All that the search knows beside the world. */
+struct node {
+    struct start_state {
+        uint8_t phase, idle_stops;
+        uint16_t parked;     /* the thread */
+        uint32_t rounds;     /* with a change */
+        uint32_t changed_at; /* 1 + the step that last changed the result in the round under way; 0: none has */
+    } start[STARTS_MAX];
+    struct step_counts counts;
+    uint32_t ran, depth;
+    uint8_t begun; /* a bit a worker */
+    bool stopped, offered;
+    ns changed_at;
+    uint32_t quiet; /* events since then */
+    uint64_t hash;  /* of the result */
+};
+
+struct serial {
+    struct result_judge *j;
+    struct observer *o;
+    struct references *out;
+    enum serial_depth depth;
+    uint64_t events_most;
+    uint32_t n_seen;
+    uint64_t seen[SEEN_SLOTS];
+};
+
+static void play(struct serial *x, struct node n);
+
+static uint16_t process_of_start(const struct serial *x, uint32_t i)
+{
+    return x->j->worker[x->out->starts.start[i].worker];
+}
+
+static uint16_t process_of_client(const struct model_plan *p, uint32_t client)
+{
+    return p->sim->threads[p->clients[client].thread].process;
+}
+
+/* The start that this process has now; NONE32: none. */
+static uint32_t start_of(const struct serial *x, const struct node *n, uint16_t process)
+{
+    for (uint32_t i = 0; i < x->out->starts.n; i++)
+        if (process_of_start(x, i) == process &&
+            (n->start[i].phase == PHASE_RUNNING || n->start[i].phase == PHASE_PARKED))
+            return i;
+    return NONE32;
+}
+
+static bool gives_up(struct serial *x, const struct node *n)
+{
+    x->out->incomplete[x->depth] |= x->o->events > x->events_most || n->depth > DEPTH_MAX || x->j->arena.failed;
+    return x->out->incomplete[x->depth];
+}
+
+/* --- branches --------------------------------------------------------------------------------------------------- */
+
+static void *branch_point(struct serial *x)
+{
+    void *copy = malloc(run_copy_size(x->o->r));
+    if (copy != NULL)
+        run_copy(x->o->r, copy);
+    x->j->arena.failed |= copy == NULL;
+    return copy;
+}
+
+static void go_back(struct serial *x, const void *copy)
+{
+    run_back(x->o->r, copy);
+    observer_moved(x->o);
+}
+
+/* Two nodes with one key may still differ in data that is left out. A result that is lost so causes a false alarm at
+ * worst, and without this the orders of a few jobs would be too many. */
+static bool is_new(struct serial *x, const struct node *n, uint32_t how)
+{
+    uint64_t key = hash_step(hash_step(n->hash, (uint64_t)how << 1 | n->stopped),
+                             hash_bytes(n->counts.changed, sizeof n->counts.changed));
+    for (uint32_t i = 0; i < x->out->starts.n; i++)
+        key = hash_step(key,
+                        (uint64_t)n->start[i].rounds << 16 | (uint64_t)n->start[i].idle_stops << 8 | n->start[i].phase);
+    for (uint16_t i = 0; i < (uint16_t)x->o->c.model.n_clients; i++) {
+        key = hash_step(key, x->o->step[i] != NONE32 && x->o->roles[x->o->step[i]] & STEP_CHANGE_AHEAD);
+        for (uint16_t k = 0; k < (uint16_t)n_grantable(&x->o->c.model); k++)
+            key = hash_step(key, query_has(x->o->r->sim, i, k));
+    }
+    for (uint32_t i = 0; i < x->j->scope.workers; i++)
+        key = hash_step(key, sim_process_up(x->o->r->sim, x->j->worker[i]));
+    uint64_t slot = hash_mix(key) % SEEN_SLOTS;
+    while (x->seen[slot] != 0 && x->seen[slot] != (key | 1))
+        slot = (slot + 1) % SEEN_SLOTS;
+    if (x->seen[slot] != 0)
+        return false;
+    x->seen[slot] = key | 1;
+    x->out->incomplete[x->depth] |= ++x->n_seen > SEEN_SLOTS / 2;
+    return true;
+}
+
+static void record(struct serial *x, const struct node *n)
+{
+    struct references *out = x->out;
+    for (uint32_t i = 0; i < out->starts.n; i++)
+        if (n->start[i].phase == PHASE_PARKED || (n->start[i].phase == PHASE_WAITING && !out->starts.start[i].optional))
+            return;
+    for (uint32_t k = 0; k < STEP_KINDS && x->depth == SERIAL_WHOLE; k++) {
+        out->most.done[k] = n->counts.done[k] > out->most.done[k] ? n->counts.done[k] : out->most.done[k];
+        out->most.changed[k] = n->counts.changed[k] > out->most.changed[k] ? n->counts.changed[k]
+                                                                           : out->most.changed[k];
+    }
+    for (struct reference *r = out->list.row; r < out->list.row + out->list.n; r++)
+        if (r->result.hash == n->hash) {
+            r->starts = n->ran > r->starts && x->depth == SERIAL_WHOLE ? n->ran : r->starts;
+            r->whole |= !n->stopped;
+            return;
+        }
+    result_read(&x->j->subjects, x->o->r->sim, &x->j->scratch[0]);
+    *LIST_ADD(&x->j->arena, &out->list) = (struct reference){result_kept(&x->j->arena, &x->j->scratch[0]),
+                                                             x->depth == SERIAL_WHOLE ? n->ran : 0, !n->stopped};
+}
+
+static bool holds_something(const struct serial *x, uint16_t process)
+{
+    const struct model_plan *p = &x->o->c.model;
+    for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++)
+        for (uint16_t k = 0; process_of_client(p, i) == process && k < (uint16_t)n_grantable(p); k++)
+            if (query_has(x->o->r->sim, i, k))
+                return true;
+    return false;
+}
+
+/* NOLINTBEGIN(misc-no-recursion): at most DEPTH_MAX deep */
+static void go_on(struct serial *x, struct node n)
+{
+    n.depth++;
+    n.offered = false;
+    n.changed_at = sim_now(x->o->r->sim);
+    n.quiet = 0;
+    observer_moved(x->o);
+    play(x, n);
+}
+
+static void take_down(struct serial *x, struct node n, uint32_t worker)
+{
+    uint32_t i = start_of(x, &n, x->j->worker[worker]);
+    if (i != NONE32)
+        n.start[i].phase = PHASE_OVER;
+    n.begun |= (uint8_t)(1U << worker);
+    sim_switch_off(x->o->r->sim, x->j->worker[worker], NS_NEVER, 0);
+    go_on(x, n);
+}
+
+/* The starts of one worker keep their order. One that still has something to do or to give back is taken down first,
+ * in a step of its own. */
+static bool may_begin(const struct serial *x, const struct node *n, uint32_t i)
+{
+    const struct start_set *all = &x->out->starts;
+    uint16_t process = process_of_start(x, i);
+    if (n->start[i].phase != PHASE_WAITING)
+        return n->start[i].phase == PHASE_PARKED;
+    for (uint32_t k = 0; k < i; k++) {
+        if (all->start[k].worker != all->start[i].worker)
+            continue;
+        if (n->start[k].phase == PHASE_PARKED || (n->start[k].phase == PHASE_WAITING && !all->start[k].optional) ||
+            (n->start[k].phase == PHASE_RUNNING && query_starts(x->o->r->sim, process).goes_on))
+            return false;
+    }
+    return true;
+}
+
+static void begin(struct serial *x, struct node n, uint32_t i)
+{
+    const struct start_set *all = &x->out->starts;
+    struct sim *s = x->o->r->sim;
+    uint16_t process = process_of_start(x, i);
+    if (n.start[i].phase == PHASE_PARKED) {
+        sim_hold_thread(s, n.start[i].parked, false);
+    } else if (n.begun >> all->start[i].worker & 1) {
+        sim_switch_off(s, process, NS_NEVER, 0);
+        sim_restart(s, process, 0);
+    } else {
+        sim_start(s, process);
+    }
+    for (uint32_t k = 0; k < i; k++)
+        n.start[k].phase = all->start[k].worker == all->start[i].worker ? PHASE_OVER : n.start[k].phase;
+    n.ran += n.start[i].phase == PHASE_WAITING;
+    n.start[i].phase = PHASE_RUNNING;
+    n.begun |= (uint8_t)(1U << all->start[i].worker);
+    go_on(x, n);
+}
+
+/* It can matter if the worker leads for ever, or if somebody pings it. */
+static bool may_take_down(const struct serial *x, const struct node *n, uint32_t worker)
+{
+    uint16_t process = x->j->worker[worker];
+    uint32_t i = start_of(x, n, process);
+    bool pinged = x->j->pinged >> worker & 1;
+    if (i == NONE32)
+        return pinged && x->out->starts.may_be_down >> worker & 1 && !(n->begun >> worker & 1);
+    return n->start[i].phase == PHASE_RUNNING && x->out->starts.start[i].optional &&
+           (pinged || query_starts(x->o->r->sim, process).goes_on || holds_something(x, process));
+}
+
+/* Tries each start as the next. settled: else it is choice 1 or 2, and `last` has just had its turn. */
+static void choose(struct serial *x, struct node n, bool settled, uint32_t last)
+{
+    if (settled)
+        record(x, &n);
+    void *copy = gives_up(x, &n) || !is_new(x, &n, settled ? NONE16 : last) ? NULL : branch_point(x);
+    for (uint32_t i = 0; copy != NULL && i < x->out->starts.n; i++)
+        if (i != last && may_begin(x, &n, i)) {
+            begin(x, n, i);
+            go_back(x, copy);
+        }
+    for (uint32_t worker = 0; copy != NULL && settled && worker < x->j->scope.workers; worker++)
+        if (may_take_down(x, &n, worker)) {
+            take_down(x, n, worker);
+            go_back(x, copy);
+        }
+    free(copy);
+}
+
+/* --- the further choices of SERIAL_ALL ------------------------------------------------------------------------- */
+
+static bool only_waits(const struct serial *x, const struct node *n)
+{
+    const struct model_plan *p = &x->o->c.model;
+    for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++) {
+        uint32_t pc = x->o->step[i], start = pc == NONE32 ? NONE32 : start_of(x, n, process_of_client(p, i));
+        if (start == NONE32 || !(x->o->roles[pc] & STEP_CHANGE_AHEAD) || n->start[start].phase == PHASE_PARKED)
+            continue;
+        uint32_t loop = x->o->roles[pc] & STEP_POLLS ? loop_around(p, pc) : NONE32;
+        bool polls = loop != NONE32 && n->start[start].changed_at <= p->code[loop].jump;
+        if (!polls && query_waits_at(x->o->r->sim, i) == NULL)
+            return false;
+    }
+    return true;
+}
+
+/* By then every standby has what was written. */
+static ns time_to_replicate(const struct model_plan *p)
+{
+    ns time = 0;
+    for (uint32_t i = 0; i < p->n_replica_sets; i++)
+        time = p->replica_sets[i].lag + NS_PER_S > time ? p->replica_sets[i].lag + NS_PER_S : time;
+    return time;
+}
+
+/* Returns whether it has done so. */
+static bool let_another_begin(struct serial *x, const struct node *n)
+{
+    struct sim *s = x->o->r->sim;
+    ns at = n->changed_at + time_to_replicate(&x->o->c.model);
+    if (sim_next_at(s) <= at || (sim_next_at(s) != NS_NEVER && !sim_next_event(s).rests) || !only_waits(x, n))
+        return false;
+    void *copy = branch_point(x);
+    if (copy == NULL)
+        return true;
+    sim_pass_time(s, at > sim_now(s) ? at : sim_now(s));
+    choose(x, *n, false, NONE32);
+    go_back(x, copy);
+    free(copy);
+    return true;
+}
+
+static void try_ending(struct serial *x, struct node n, uint32_t i, bool part_way)
+{
+    void *copy = branch_point(x);
+    if (copy == NULL)
+        return;
+    n.stopped |= part_way;
+    take_down(x, n, x->out->starts.start[i].worker);
+    go_back(x, copy);
+    free(copy);
+}
+
+static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t client)
+{
+    void *copy = holds_something(x, process_of_start(x, i)) ? NULL : branch_point(x);
+    if (copy == NULL)
+        return;
+    n.start[i].phase = PHASE_PARKED;
+    n.start[i].parked = x->o->c.model.clients[client].thread;
+    sim_hold_thread(x->o->r->sim, n.start[i].parked, true);
+    ns lag = time_to_replicate(&x->o->c.model);
+    for (ns until = observer_later(x->o, lag); lag > 0 && observer_step(x->o, until);)
+        continue;
+    choose(x, n, false, i);
+    go_back(x, copy);
+    free(copy);
+}
+
+/* --- one run ------------------------------------------------------------------------------------------------------ */
+
+static bool result_changed(struct serial *x, struct node *n)
+{
+    result_read(&x->j->subjects, x->o->r->sim, &x->j->scratch[0]);
+    if (x->j->scratch[0].hash == n->hash)
+        return false;
+    n->hash = x->j->scratch[0].hash;
+    n->changed_at = sim_now(x->o->r->sim);
+    n->quiet = 0;
+    n->offered = false;
+    idle_look_later(&x->o->r->idler, x->o->r->sim);
+    return true;
+}
+
+/* False: the run is dropped. */
+static bool after_change(struct serial *x, struct node *n, uint32_t i)
+{
+    uint32_t pc = x->o->pc, kind = x->j->step_kind[pc];
+    bool changed = result_changed(x, n), done = changed || x->o->succeeded;
+    if (done && n->counts.done[kind] < UINT16_MAX)
+        n->counts.done[kind]++;
+    if (changed && n->counts.changed[kind] < UINT16_MAX)
+        n->counts.changed[kind]++;
+    if (x->depth == SERIAL_WHOLE || !done)
+        return true;
+    if (n->counts.done[kind] > x->out->most.done[kind] && n->counts.changed[kind] > x->out->most.changed[kind])
+        return false;
+    if (i == NONE32 || (!changed && n->start[i].idle_stops == IDLE_STOPS_MAX))
+        return true;
+    n->start[i].changed_at = changed ? pc + 1 : n->start[i].changed_at;
+    n->start[i].idle_stops = changed ? 0 : n->start[i].idle_stops + 1;
+    if (x->out->starts.start[i].stops)
+        try_ending(x, *n, i, true);
+    return true;
+}
+
+static void after_round(struct serial *x, struct node *n, uint32_t i)
+{
+    uint32_t pc = x->o->pc, changed_at = n->start[i].changed_at;
+    uint16_t client = x->o->client;
+    if (!x->o->succeeded || changed_at <= x->o->c.model.code[pc].jump || changed_at > pc)
+        return;
+    n->start[i].changed_at = 0;
+    n->start[i].rounds++;
+    if (x->out->starts.start[i].optional)
+        try_ending(x, *n, i, false);
+    try_parking(x, *n, i, client);
+}
+
+static void play(struct serial *x, struct node n)
+{
+    struct observer *o = x->o;
+    while (!gives_up(x, &n)) {
+        if (x->depth == SERIAL_ALL && !n.offered)
+            n.offered = let_another_begin(x, &n);
+        ns until = observer_later(o, n.changed_at + x->j->scope.settle - sim_now(o->r->sim));
+        if (n.quiet++ > QUIET_EVENTS || !observer_step(o, until)) {
+            if (o->broken) /* an error in some order takes only that order away; a limit may hide any result */
+                x->out->incomplete[x->depth] |= o->r->end != END_FAILED ||
+                                                failure_is_limit((enum model_failure)sim_fail_code(o->r->sim));
+            else if (result_changed(x, &n))
+                continue;
+            else
+                choose(x, n, true, NONE32);
+            return;
+        }
+        if (o->client == NONE16)
+            continue;
+        uint32_t i = start_of(x, &n, process_of_client(&o->c.model, o->client));
+        bool is_change = o->roles[o->pc] & STEP_CHANGES;
+        if (is_change && !after_change(x, &n, i))
+            return;
+        if (!is_change && i != NONE32 && x->depth == SERIAL_ALL)
+            after_round(x, &n, i);
+    }
+}
+/* NOLINTEND(misc-no-recursion) */
+
+static bool others_make_changes(const struct result_judge *j)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (p->clients[i].keeps_for == NONE16 && !j->is_worker[process_of_client(p, i)] &&
+            j->subjects.roles[p->clients[i].code] & STEP_CHANGE_AHEAD)
+            return true;
+    return false;
+}
+
+static void search(struct result_judge *j, struct references *out, enum serial_depth depth)
+{
+    struct serial *x = calloc(1, sizeof *x);
+    struct node n = {.offered = true};
+    j->arena.failed |= x == NULL;
+    if (x == NULL)
+        return;
+    x->j = j;
+    x->o = &j->plain;
+    x->out = out;
+    x->depth = out->depth = depth;
+    x->events_most = j->plain.events + SERIAL_EVENTS;
+    observer_reset(x->o);
+    result_read(&j->subjects, x->o->r->sim, &j->scratch[0]);
+    n.hash = j->scratch[0].hash;
+    if (others_make_changes(j))
+        play(x, n);
+    else
+        choose(x, n, true, NONE32);
+    out->n_whole = depth == SERIAL_WHOLE ? out->list.n : out->n_whole;
+    out->incomplete[depth] |= out->list.n == 0 || out->incomplete[SERIAL_WHOLE];
+    free(x);
+}
+
+const struct references *references_of(struct result_judge *j, const struct start_set *starts, enum serial_depth depth)
+{
+    struct references *r = j->references;
+    while (r != NULL && memcmp(&r->starts, starts, sizeof *starts) != 0)
+        r = r->next;
+    if (r == NULL) {
+        r = arena_alloc(&j->arena, sizeof *r);
+        if (r == NULL)
+            return NULL;
+        r->starts = *starts;
+        r->next = j->references;
+        j->references = r;
+    }
+    while (r->depth < depth && !j->arena.failed)
+        search(j, r, r->depth + 1);
+    return j->arena.failed ? NULL : r;
+}

@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * verdict.c - holds the result of a run against the reference results of its starts. The first line that fits decides:
+ *
+ *  1. It is the result of a whole reference run: right.
+ *  2. It would still change if the run went on: unfinished.
+ *  3. Some place has a value that no reference run ends with, or no start has stopped and no job is open: wrong.
+ *  4. A fault lasts, a job is open, or a worker that has written is down for good: unfinished.
+ *  5. Else it is half done, unless the run without faults ends so too.
+ *
+ * Whatever the data says, a run is stuck if the faults are over and a worker asks in vain for ever.
+ */
+#include <stdlib.h>
+
+#include "scenarios/result/result_part.h"
+
+/* What became of the workers. */
+struct cast {
+    struct start_set starts;
+    bool too_many, stopped, down_for_good, late_effect;
+};
+
+static void add_start(struct cast *c, uint32_t worker, bool optional, bool stops)
+{
+    c->too_many |= c->starts.n == STARTS_MAX;
+    if (!c->too_many)
+        c->starts.start[c->starts.n++] = (struct start){(uint8_t)worker, optional, stops};
+    c->stopped |= stops;
+}
+
+/* A start that has written nothing and need not have run is left out. A leader that has lost its lease and goes on
+ * counts as restarted, because it begins its work anew. */
+static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t process, bool fault_lasts)
+{
+    const struct worker_starts w = query_starts(s, process);
+    bool up = sim_process_up(s, process), held = w.goes_on && fault_lasts;
+    bool optional = !up || held || w.gave_up, wrote = w.flags & START_WROTE || (held && w.sending);
+    c->too_many |= w.n_earlier > EARLIER_STARTS_MAX;
+    for (uint32_t i = 0; i < w.n_earlier && !c->too_many; i++) {
+        add_start(c, worker, true, w.earlier[i] & START_STOPPED);
+        c->late_effect |= (w.earlier[i] & START_LATE_EFFECT) != 0;
+    }
+    if (!optional && wrote && w.flags & START_LOST_LEASE)
+        add_start(c, worker, true, w.flags & START_STOPPED);
+    if (!optional || wrote)
+        add_start(c, worker, optional, w.flags & START_STOPPED || (held && (w.part_way || w.sending)));
+    c->starts.may_be_down |= (uint8_t)((optional || sim_start_count(s, process) > 1) << worker);
+    c->down_for_good |= !up && (w.n_earlier > 0 || wrote);
+    c->late_effect |= (w.flags & START_LATE_EFFECT) != 0;
+}
+
+static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts)
+{
+    struct cast c = {0};
+    for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++)
+        add_worker(&c, i, s, j->worker[i], fault_lasts);
+    c.starts.may_be_down &= j->pinged;
+    return c;
+}
+
+/* --- comparing ------------------------------------------------------------------------------------------------- */
+
+static bool is_failure_value(const struct subjects *x, struct result_place place, struct value v)
+{
+    if (place.kind == PLACE_COUNT)
+        v = (struct value){place.key, place.tag};
+    for (const struct result_entry *e = x->failure_value.row; e < x->failure_value.row + x->failure_value.n; e++)
+        if (e->place.key == subject_of_place(x, place) && e->value.v == v.v &&
+            (e->value.tag == v.tag || (value_is_word(e->value) && value_is_word(v))))
+            return true;
+    return false;
+}
+
+static bool same_value(struct value a, struct value b) { return a.tag == b.tag && a.v == b.v; }
+
+/* A value such as "failed", which only a handler writes, says that the work was not done. So it stands for any value
+ * but that of the run without faults. */
+static bool fits(const struct result_judge *j, const struct result_pair *pair)
+{
+    if (!result_pair_differs(pair))
+        return true;
+    if (j->subjects.failure_value.n == 0 || !is_failure_value(&j->subjects, pair->place, pair->a))
+        return false;
+    return pair->place.kind == PLACE_COUNT || !same_value(pair->b, result_value(&j->calm, pair->place));
+}
+
+static uint32_t differences(const struct result_judge *j, const struct result *reference)
+{
+    struct result_pair pair;
+    uint32_t n = 0;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, reference, &i, &k, &pair);)
+        n += !fits(j, &pair);
+    return n;
+}
+
+static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
+{
+    for (const struct reference *r = all->list.row; r < all->list.row + n; r++)
+        if ((r->whole || n <= all->n_whole) &&
+            (r->result.hash == j->got.hash || (j->subjects.failure_value.n > 0 && differences(j, &r->result) == 0)))
+            return true;
+    return false;
+}
+
+static bool is_possible(const struct result_judge *j, const struct references *all, struct result_pair pair)
+{
+    for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
+        pair.b = result_value(&r->result, pair.place);
+        if (fits(j, &pair))
+            return true;
+    }
+    return pair.place.kind == PLACE_JOB; /* another worker may still come for it */
+}
+
+/* Of two that are equally near, that with more starts is what people expect. */
+static const struct result *nearest(const struct result_judge *j, const struct references *all)
+{
+    const struct reference *best = all->list.row;
+    uint32_t least = NONE32;
+    for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
+        uint32_t n = r->whole ? differences(j, &r->result) : NONE32;
+        if (n < least || (n == least && r->starts > best->starts)) {
+            best = r;
+            least = n;
+        }
+    }
+    return &best->result;
+}
+
+/* Names the first place that has an impossible value, or else the first that differs. */
+static void find_difference(const struct result_judge *j, const struct references *all, struct result_verdict *v)
+{
+    struct result_pair pair;
+    uint32_t first = NONE32;
+    v->nearest = nearest(j, all);
+    v->each_is_possible = v->only_difference = true;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, v->nearest, &i, &k, &pair);) {
+        if (fits(j, &pair))
+            continue;
+        bool impossible = v->each_is_possible && !is_possible(j, all, pair);
+        uint32_t subject = subject_of_place(&j->subjects, pair.place);
+        if (first == NONE32 || impossible) {
+            v->differs = pair;
+            v->about = subject_owner(&j->subjects, subject);
+        }
+        first = first == NONE32 ? subject : first;
+        v->each_is_possible &= !impossible;
+        v->only_difference &= subject == first || (subject < j->subjects.tables && first >= j->subjects.tables &&
+                                                   subject_owner(&j->subjects, subject) == v->about);
+    }
+}
+
+/* Of the whole results that have the value which differs, the nearest differs in something else. */
+static void find_mismatch(const struct result_judge *j, const struct references *all, struct result_verdict *v)
+{
+    uint32_t least = NONE32;
+    for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
+        uint32_t n = differences(j, &r->result);
+        if (!r->whole || n >= least || !same_value(result_value(&r->result, v->differs.place), v->differs.a))
+            continue;
+        least = n;
+        for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &r->result, &i, &k, &v->beside) && fits(j, &v->beside);)
+            continue;
+    }
+}
+
+/* A job that is open, but not in that result. */
+static bool find_open_job(const struct result_judge *j, const struct result *other, struct result_pair *out)
+{
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, other, &i, &k, out);)
+        if (out->place.kind == PLACE_JOB && out->a.v > out->b.v)
+            return true;
+    return false;
+}
+
+static bool has_open_job(const struct result *r) { return r->n > 0 && r->entry[r->n - 1].place.kind == PLACE_JOB; }
+
+/* --- the verdict ----------------------------------------------------------------------------------------------- */
+
+static struct future future_of(struct result_judge *j, struct sim *s, const struct result *now)
+{
+    size_t size = sim_snapshot_size(s);
+    if (size > j->snapshot_size) {
+        free(j->snapshot);
+        j->snapshot = malloc(2 * size);
+        j->snapshot_size = j->snapshot == NULL ? 0 : 2 * size;
+        j->arena.failed |= j->snapshot == NULL;
+    }
+    if (j->arena.failed || (j->later.r == NULL && !observer_begin(&j->later, j, false)))
+        return (struct future){true, NONE16, NONE16, NONE16};
+    sim_snapshot(s, j->snapshot, size);
+    sim_restore(j->later.r->sim, j->snapshot);
+    observer_moved(&j->later);
+    return probe_future(j, &j->later, now);
+}
+
+/* For a result that no whole reference run has. */
+static enum result_kind judge_other(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
+                                    struct result_verdict *v)
+{
+    struct result_pair job;
+    bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
+    bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
+    bool half_done = !fault_lasts && !open && !cast->down_for_good && j->got.hash != j->calm.hash;
+    if (sim_faults_outstanding(s) || !(wrong || waits || half_done))
+        return RESULT_UNFINISHED;
+    struct future future = future_of(j, s, &j->got);
+    if (future.changes)
+        return RESULT_UNFINISHED;
+    if (!wrong && waits && future.job_asker != NONE16) {
+        v->differs = job;
+        v->about = subject_owner(&j->subjects, subject_of_place(&j->subjects, job.place));
+        v->asker = future.job_asker;
+        return RESULT_STUCK;
+    }
+    return wrong ? RESULT_WRONG : half_done ? RESULT_HALF_DONE : RESULT_UNFINISHED;
+}
+
+static enum result_kind compare(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
+                                struct result_verdict *v)
+{
+    const struct references *all = cast->too_many ? NULL : references_of(j, &cast->starts, SERIAL_WHOLE);
+    if (all != NULL && is_whole_result(j, all, all->n_whole))
+        return RESULT_RIGHT;
+    all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
+    if (all != NULL && is_whole_result(j, all, all->list.n))
+        return RESULT_RIGHT;
+    if (all == NULL || all->incomplete[SERIAL_ALL])
+        return RESULT_NOT_COMPARED;
+    find_difference(j, all, v);
+    find_mismatch(j, all, v);
+    return judge_other(j, s, cast, fault_lasts, v);
+}
+
+/* The rules that broke are excused together, or not at all. */
+static uint32_t excuse(struct result_judge *j, struct sim *s, struct start_set starts)
+{
+    const struct violation *v;
+    uint32_t broke = 0;
+    for (uint32_t i = query_violations(s, &v); i-- > 0;)
+        broke |= (UINT32_C(1) << v[i].invariant) & RULES_EXCUSABLE;
+    if ((broke & j->scope.excusable) == 0 || query_overwritten(s) & j->left_out_data)
+        return 0;
+    for (uint32_t i = 0; i < starts.n; i++)
+        starts.start[i].optional = starts.start[i].stops = 0;
+    const struct references *all = references_of(j, &starts, SERIAL_WHOLE);
+    bool only = all != NULL && !all->incomplete[SERIAL_WHOLE] && all->n_whole == 1;
+    return only && all->list.row[0].result.hash == j->got.hash ? broke & j->scope.excusable : 0;
+}
+
+/* No result shows what a lock around such effects protects. If there was only one, no two can have met. */
+static bool find_late_effect(const struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    const struct subjects *x = &j->subjects;
+    struct effect_count e;
+    name_id name = NONE16;
+    uint32_t n = 0;
+    for (uint32_t i = 0; (e = query_effect(s, i)).count > 0; i++) {
+        uint32_t subject = subject_of_effect(x, e.name);
+        if (e.key.tag != TAG_NONE || subject == x->n || x->left_out[subject] == LEFT_IGNORED ||
+            x->left_out[subject] == LEFT_AFTER_FAILURE)
+            continue;
+        n += e.count;
+        name = e.name;
+    }
+    if (n > 1)
+        *v = (struct result_verdict){.about = name, .asker = NONE16, .differs.place.index = name, .got = &j->got};
+    return n > 1;
+}
+
+static bool find_stuck(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    if (j->calm_is_stuck || !may_be_stuck(j, s) || sim_faults_outstanding(s))
+        return false;
+    struct future future = future_of(j, s, NULL);
+    if (future.what == NONE16)
+        return false;
+    *v = (struct result_verdict){.about = future.what, .asker = future.asker, .got = &j->got};
+    return true;
+}
+
+bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    bool fault_lasts = faults_last(j, s, false);
+    const struct cast cast = cast_of(j, s, fault_lasts);
+    *v = (struct result_verdict){.about = NONE16, .asker = NONE16, .got = &j->got};
+    result_read(&j->subjects, s, &j->got);
+    v->kind = j->scope.compares     ? compare(j, s, &cast, fault_lasts, v)
+              : j->scope.has_places ? RESULT_NOT_COMPARED
+                                    : RESULT_RIGHT;
+    if (find_stuck(j, s, v))
+        v->kind = RESULT_STUCK;
+    else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && find_late_effect(j, s, v))
+        v->kind = RESULT_LATE_EFFECT;
+    if (v->kind == RESULT_RIGHT && j->scope.compares)
+        v->excused = excuse(j, s, cast.starts);
+    return !j->arena.failed;
+}
