@@ -72,7 +72,7 @@ void machine_reset(struct machine *m, uint64_t name_hash, ns wall_offset, int64_
         m->clock[kind].since = 0;
         m->clock[kind].read = start;
     }
-    m->clock[CLOCK_WALL].read = 12 * 3600 * NS_PER_S + wall_offset;
+    m->clock[CLOCK_WALL].read = WALL_START + wall_offset;
     m->drift_ppb = ppb;
     m->slew_ppb = 0;
     m->ppb = ppb;

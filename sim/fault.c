@@ -61,7 +61,8 @@ static uint64_t hash_sides(const struct sim *s, struct ids ids)
 
 uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f)
 {
-    uint64_t h = hash_step(f->kind, (uint64_t)(f->thread != NONE16) << 16 | (uint64_t)f->holding << 8 | f->both_ways);
+    uint64_t h = hash_step(f->kind, (uint64_t)f->overtaken << 24 | (uint64_t)(f->thread != NONE16) << 16 |
+                                        (uint64_t)f->holding << 8 | f->both_ways);
     h = hash_step(h, f->kind == FAULT_SLOW ? 0 : (uint64_t)f->amount); /* the end of a slowness knows its amount */
     if (f->kind == FAULT_STRETCH_STEP)
         return hash_step(h, AS(s, thread, f->thread));
@@ -409,7 +410,7 @@ const struct fault_row fault_table[FAULTS] = {
     [FAULT_HEAL] = {.form = "heal",
         .noun = "the healing", .story = "the network healed",
         .strike = heal, .hits = HITS_NETWORK},
-    [FAULT_DELAY] = {.form = "delay {whom} by {amount}", .may = "delay",
+    [FAULT_DELAY] = {.form = "delay {whom} by {amount}{overtaken}", .may = "delay",
         .noun = "the delay of {who}", .story = "a message ({who}) was delayed by {size:duration}",
         .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .harsh = 2},
     [FAULT_DROP] = {.form = "drop {whom}", .may = "drop",
@@ -508,7 +509,8 @@ void fault_begins(struct sim *s, struct strike strike)
     ASSERT(strike.fault < s->plan->n_faults);
     s->striking = fault_sized(&s->plan->faults[strike.fault], strike.size);
     s->world->horizon = s->plan->horizon;
-    s->world->excused |= s->striking.excuses && s->striking.duration == NS_NEVER;
+    if (s->striking.duration == NS_NEVER)
+        s->world->outages |= s->striking.outage;
 }
 
 void fault_apply(struct sim *s, struct strike strike, uint32_t cause)
@@ -582,7 +584,20 @@ void sim_strike_at(struct sim *s, struct strike strike, ns at)
     queue_dated(s, strike, at, s->n_dated + s->world->dated_added++);
 }
 
-bool sim_excused(const struct sim *s) { return s->world->excused; }
+bool sim_excused(const struct sim *s) { return s->world->outages & OUTAGE_UNASKED; }
+
+uint32_t sim_endless_outages(const struct sim *s) { return s->world->outages; }
+
+uint32_t sim_outages(const struct sim *s)
+{
+    uint32_t outages = s->world->outages;
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        const struct event *e = &s->events[key_slot(s->queue.keys[i])];
+        if (e->type == EVENT_END)
+            outages |= s->plan->faults[e->subject].outage;
+    }
+    return outages;
+}
 
 bool sim_next_resumes(const struct sim *s)
 {

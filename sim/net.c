@@ -16,6 +16,7 @@
  *     sequence, so it is in its place again when it travels on; what was on its way behind it is
  *     put back to the same instant.
  *  3. The copy of a duplicate, a reordered message and a bounce are outside the order (MARK_LOOSE).
+ *     A broken connection begins a new order, so what is sent then can overtake a late message.
  *  4. A message's cause is the record that sent it, or the one that told of a fault on it.
  */
 #include "sim/net.h"
@@ -141,6 +142,7 @@ struct fate {
     uint32_t lost_line;
     bool lost;
     bool twice;
+    uint8_t marks; /* that it gets on a stream */
 };
 
 void net_arm(struct sim *s, uint32_t fault)
@@ -155,10 +157,12 @@ void net_arm(struct sim *s, uint32_t fault)
     w->armed_n++;
 }
 
-static void fate_delay(struct sim *s, struct fate *fate, ns by, uint32_t line)
+static void fate_delay(struct sim *s, struct fate *fate, const struct fault_plan *f)
 {
+    ns by = f->amount;
+    fate->marks |= f->overtaken ? MARK_LATE | MARK_OVERTAKEN : MARK_LATE;
     fate->late = by > NS_MAX - fate->late ? NS_MAX : fate->late + by;
-    fate->cause = tell(s, fate->way, fate->message, V_DELAYS, fate->cause, by, line);
+    fate->cause = tell(s, fate->way, fate->message, V_DELAYS, fate->cause, by, f->line);
 }
 
 static void fate_duplicate(struct sim *s, struct fate *fate, ns after, uint32_t line)
@@ -188,7 +192,7 @@ static void fate_strike(struct sim *s, struct strike strike, void *context)
     fate->struck = true;
     switch (f->kind) {
     case FAULT_STRETCH_MESSAGE: fate->takes = f->amount; break;
-    case FAULT_DELAY: fate_delay(s, fate, f->amount, f->line); break;
+    case FAULT_DELAY: fate_delay(s, fate, f); break;
     case FAULT_DROP: fate_lose(fate, f->line); break;
     case FAULT_DUPLICATE: fate_duplicate(s, fate, f->amount, f->line); break;
     case FAULT_REORDER: fate_reorder(s, fate, strike.fault, f->line); break;
@@ -279,10 +283,44 @@ static void follow(struct sim *s, const struct way *way, ns at)
     }
 }
 
+/* A queued message of a connection with this mark; NULL: there is none. */
+static struct event *marked_on(struct sim *s, uint16_t conn, enum event_mark mark)
+{
+    const struct conn *c = &s->conns[conn];
+    if ((c->last[0] | c->last[1]) == 0) /* nothing was sent since it began */
+        return NULL;
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        struct event *e = &s->events[key_slot(s->queue.keys[i])];
+        if (e->marks & mark && s->messages[e->subject].conn == conn)
+            return e;
+    }
+    return NULL;
+}
+
 void sim_conn_break(struct sim *s, uint16_t conn)
 {
     ASSERT(conn < s->plan->n_conns);
+    for (struct event *e; (e = marked_on(s, conn, MARK_LATE)) != NULL;)
+        e->marks &= (uint8_t) ~(MARK_LATE | MARK_OVERTAKEN);
     s->conns[conn].last[0] = s->conns[conn].last[1] = 0;
+}
+
+void sim_conn_give_up(struct sim *s, uint16_t conn)
+{
+    ASSERT(conn < s->plan->n_conns);
+    if (marked_on(s, conn, MARK_OVERTAKEN) != NULL)
+        sim_conn_break(s, conn);
+}
+
+bool sim_held_up(const struct sim *s, uint16_t process)
+{
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        const struct event *e = &s->events[key_slot(s->queue.keys[i])];
+        if (e->marks & MARK_LATE && (process == NONE16 || process_of(s, e->target) == process ||
+                                     process_of(s, s->messages[e->subject].from) == process))
+            return true;
+    }
+    return false;
 }
 
 static inline ns stream_arrival(struct sim *s, const struct message *m, ns at)
@@ -330,7 +368,7 @@ static bool send_struck(struct sim *s, const struct message *m, const struct way
     } else {
         if (in_stream(m, way->link))
             at = stream_arrival(s, m, at);
-        queue_message(s, m, fate.cause, at, 0);
+        queue_message(s, m, fate.cause, at, in_stream(m, way->link) ? fate.marks : 0);
         if (s->world->reordered > 0)
             follow(s, way, at);
     }
@@ -478,6 +516,7 @@ static void bounce(struct sim *s, uint32_t slot)
 bool net_arrives(struct sim *s, uint32_t slot, struct key key)
 {
     struct event *e = &s->events[slot];
+    e->marks &= (uint8_t) ~(MARK_LATE | MARK_OVERTAKEN);
     if (e->marks & MARK_REORDERED) { /* no successor came */
         e->marks = MARK_LOOSE;
         s->world->reordered--;

@@ -50,6 +50,8 @@ enum clock_kind {
     CLOCK_RUN            /* true time in which the event's thread runs: `work` */
 };
 
+#define WALL_START (NS_PER_S * 3600 * 12) /* what a wall clock without an offset reads at time 0 */
+
 /* --- verbs: one table for trace, triggers, printer and `expect` --------------------- */
 
 #define RECORD_FIELDS 8
@@ -221,6 +223,14 @@ enum fault_kind {
 enum losing { LOSING_VOLATILE, LOSING_UNSYNCED, LOSING_EVERYTHING };
 enum resume_order { RESUME_MERGED, RESUME_TIMERS_FIRST, RESUME_MESSAGES_FIRST };
 
+/* What a fault that a search has added means for the rules, while it lasts. The faults of a file have none of these. */
+enum outage {
+    OUTAGE_UNASKED = 1, /* it never ends, and no `may` line asked for that */
+    OUTAGE_ANY = 2,
+    OUTAGE_BLOCKS = 4, /* it is no crash of a worker, so work that is under way may only be held up */
+    OUTAGE_NAMED = 8   /* a `may` line names whom it hits */
+};
+
 /* A fault of the file, or of a search's menu. A `may` line is the harshest fault that it allows: its `amount` is what
  * follows `up to`, or 0; `a` lists who may be hit, also for a partition; `b` of a pause lists single threads. */
 struct fault_plan {
@@ -239,10 +249,11 @@ struct fault_plan {
     int64_t amount;    /* delay, duplicate, slow, jump, slew: by how many ns. Drift: ppb. Restore: the backup's time */
     uint32_t ordinal;  /* message faults: the ordinal-th message from now on, from 1 */
     uint32_t line;
-    name_id text;     /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
-    uint16_t all;     /* a `may` line that names nobody: it allows every target */
-    uint16_t sized;   /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
-    uint16_t excuses; /* 1: it never ends and nobody asked for it, so no deadline counts once it has struck */
+    name_id text;      /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
+    uint16_t all;      /* a `may` line that names nobody: it allows every target */
+    uint16_t sized;    /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
+    uint8_t outage;    /* enum outage */
+    uint8_t overtaken; /* delay: see sim_conn_give_up() */
 };
 
 /* A fault of the plan as it strikes. */
@@ -606,7 +617,11 @@ void sim_end_at(struct sim *s, ns horizon);
 ns sim_horizon(const struct sim *s);
 void sim_limit_steps(struct sim *s, uint64_t steps); /* for all runs from now on, in place of the plan's limit */
 bool sim_next_resumes(const struct sim *s);          /* the next event ends a pause or a suspension */
-bool sim_excused(const struct sim *s);               /* a fault with `excuses` has struck */
+bool sim_excused(const struct sim *s);               /* a fault with OUTAGE_UNASKED has struck */
+uint32_t sim_endless_outages(const struct sim *s);   /* enum outage: of the faults that have struck and never end */
+uint32_t sim_outages(const struct sim *s);           /* the same, of all faults that still last */
+/* Whether a delayed message holds up a stream from or to this process. NONE16: any process. */
+bool sim_held_up(const struct sim *s, uint16_t process);
 /* Bits of enum resume_order: those that would change the order of what waits for a process that runs on. */
 uint32_t sim_other_orders(const struct sim *s, uint16_t process);
 
@@ -718,6 +733,9 @@ void sim_bounce(struct sim *s, const struct message *request);
 /* A process at one end of the connection has ended: its next start has a new one, and does not wait behind what still
  * travels. */
 void sim_conn_break(struct sim *s, uint16_t conn);
+/* The client has timed out, and is free to connect anew. That breaks the connection only if a message on it is late by a
+ * `delay ... overtaken`. */
+void sim_conn_give_up(struct sim *s, uint16_t conn);
 /* Whether a message sent now would reach a running thread and its answer come back: the process is up and not
  * stopped, and nothing closes the link either way. */
 bool sim_reaches(const struct sim *s, uint16_t from, uint16_t to);

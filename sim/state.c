@@ -97,8 +97,8 @@ static void hash_faults(const struct sim *s, struct hasher *h)
     for (uint32_t i = 0; i < s->plan->n_triggers; i++)
         if (s->triggers[i].remaining)
             feed(h, FEED_TRIGGER, i, s->triggers[i].remaining);
-    if (s->world->excused)
-        feed(h, FEED_CLOSURES, 1, 1);
+    if (s->world->outages)
+        feed(h, FEED_CLOSURES, 1, s->world->outages);
     uint64_t closures = 0; /* whichever stands first */
     for (uint32_t i = 0; i < s->world->closures_n; i++)
         closures += fault_kin(s, s->closures[i].fault) * (2 * (uint64_t)s->closures[i].times - 1);

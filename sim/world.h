@@ -34,12 +34,14 @@ enum event_type {
 };
 
 enum event_mark {
-    MARK_WIDE = 1,        /* timer: a pause of its thread alone does not hold it */
-    MARK_ARRIVED = 2,     /* message: in the socket buffer of its process */
-    MARK_AT_LINK = 4,     /* message: held at a closed link */
-    MARK_LOOSE = 8,       /* message: outside the order of its stream */
-    MARK_REORDERED = 16,  /* message: waits for its successor; deadline: the fault's index */
-    MARK_INTERRUPTED = 32 /* held inside sim_before(): goes first */
+    MARK_WIDE = 1,         /* timer: a pause of its thread alone does not hold it */
+    MARK_ARRIVED = 2,      /* message: in the socket buffer of its process */
+    MARK_AT_LINK = 4,      /* message: held at a closed link */
+    MARK_LOOSE = 8,        /* message: outside the order of its stream */
+    MARK_REORDERED = 16,   /* message: waits for its successor; deadline: the fault's index */
+    MARK_INTERRUPTED = 32, /* held inside sim_before(): goes first */
+    MARK_LATE = 64,        /* message: it is delayed, and holds up its stream */
+    MARK_OVERTAKEN = 128   /* and only until its client gives up */
 };
 
 enum event_keep { KEEP_NOT, KEEP_RUN, KEEP_RETRY, KEEPS };
@@ -180,7 +182,7 @@ struct world {
     uint32_t lane_n, lane_most;             /* messages in the lane, and how many there are slots for */
     uint32_t restarts, spare;
     uint16_t dated_added; /* by sim_strike_at() */
-    uint16_t excused;
+    uint16_t outages;     /* enum outage: of the faults without an end */
 };
 _Static_assert(sizeof(struct world) == 10 * 8 + 34 * 4, "struct world has no padding");
 

@@ -100,10 +100,10 @@ static bool same_ids(const struct space *a, struct ids x, const struct space *b,
 static bool same_fault(const struct space *a, const struct fault_plan *x, const struct space *b,
                        const struct fault_plan *y)
 {
-    return x->kind == y->kind && x->losing == y->losing && x->holding == y->holding && x->both_ways == y->both_ways &&
-           x->order == y->order && x->all == y->all && x->ordinal == y->ordinal && x->thread == y->thread &&
-           x->duration == y->duration && x->amount == y->amount && same_ids(a, x->a, b, y->a) &&
-           same_ids(a, x->b, b, y->b);
+    return x->kind == y->kind && x->losing == y->losing && x->holding == y->holding && x->overtaken == y->overtaken &&
+           x->both_ways == y->both_ways && x->order == y->order && x->all == y->all && x->ordinal == y->ordinal &&
+           x->thread == y->thread && x->duration == y->duration && x->amount == y->amount &&
+           same_ids(a, x->a, b, y->a) && same_ids(a, x->b, b, y->b);
 }
 
 /* The step of this menu that does the same; its fault is NONE32 if there is none. A menu's sizes depend on how long the

@@ -20,6 +20,7 @@
 
 #include "fuzz/saved/saved.h"
 #include "fuzz/schedules/found.h"
+#include "fuzz/schedules/stored.h"
 #include "scenarios/language/syntax/arena.h"
 #include "scenarios/runner/files.h"
 
@@ -356,12 +357,18 @@ static void say_counts(struct lines *l, const struct search *s)
     say_u64(l, "reached-at", s->reached_at);
 }
 
+static void write_schedule(struct lines *l, const struct space *sp, const struct schedule *s)
+{
+    const struct schedule stored = schedule_mapped(sp, s, step_to_stored);
+    lines_schedule(l, sp->own, &stored);
+}
+
 static void say_entries(struct lines *l, const struct search *s)
 {
     for (uint32_t i = 0; i < s->n_entries; i++) {
         lines_word(l, "entry");
         lines_u64(l, s->entries[i].n_passed);
-        lines_schedule(l, s->sp->own, &s->entries[i].schedule);
+        write_schedule(l, s->sp, &s->entries[i].schedule);
     }
 }
 
@@ -388,7 +395,7 @@ static void say_found(struct lines *l, const struct search *s, const struct disc
     lines_u64(l, d->after);
     lines_u64(l, d->arm);
     lines_u64(l, d->number);
-    lines_schedule(l, s->sp->own, &d->schedule);
+    write_schedule(l, s->sp, &d->schedule);
 }
 
 enum keep_result keep_save(struct keep *k, const struct search *s, const struct discovery *found, uint32_t n_found)
@@ -491,6 +498,12 @@ static void read_counts(struct reading *r, struct kept *t)
     t->reached_at = read_one(r, "reached-at");
 }
 
+static void read_schedule(struct reading *r, const struct kept *t, struct schedule *out)
+{
+    reading_schedule(r, t->s->sp->own, t->n_offers, out);
+    *out = schedule_mapped(t->s->sp, out, step_from_stored);
+}
+
 static void read_entries(struct reading *r, struct kept *t)
 {
     while (reading_next_is(r, "entry") && !t->no_memory) {
@@ -500,7 +513,7 @@ static void read_entries(struct reading *r, struct kept *t)
         struct entry *e = &t->entries[t->n_entries];
         reading_line(r, "entry");
         *e = (struct entry){.n_passed = (uint32_t)reading_u64(r, UINT32_MAX)};
-        reading_schedule(r, t->s->sp->own, t->n_offers, &e->schedule);
+        read_schedule(r, t, &e->schedule);
         r->bad |= t->n_entries > ABSTRACT_SLOTS;
         t->n_entries += !r->bad;
     }
@@ -564,7 +577,7 @@ static void read_found(struct reading *r, struct kept *t)
         d->after = reading_u64(r, UINT64_MAX);
         d->arm = (uint32_t)reading_u64(r, ARMS - 1);
         d->number = reading_u64(r, UINT64_MAX);
-        reading_schedule(r, t->s->sp->own, t->n_offers, &d->schedule);
+        read_schedule(r, t, &d->schedule);
         for (uint32_t i = 0; i < d->schedule.n; i++)
             if (d->schedule.row[i].fault >= t->s->sp->room) /* not on today's menu, so its replay finds nothing */
                 d->schedule.n = 0;

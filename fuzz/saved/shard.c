@@ -15,6 +15,7 @@
 #include "fuzz/saved/saved.h"
 #include "fuzz/saved/shard_part.h"
 #include "fuzz/schedules/found.h"
+#include "fuzz/schedules/stored.h"
 #include "scenarios/language/syntax/arena.h"
 
 const char *shard_result_text(enum shard_result result)
@@ -286,7 +287,8 @@ static char *lines_of(struct player *p, const struct schedule *schedule)
 enum shard_result shard_found(struct shard *r, struct search *s, const struct discovery *d)
 {
     const struct space *sp = s->sp;
-    struct shard_finding f = {.sample = d->number, .at = d->at, .schedule = d->schedule};
+    struct shard_finding f = {
+        .sample = d->number, .at = d->at, .schedule = schedule_mapped(sp, &d->schedule, step_to_stored)};
     for (uint32_t i = 0; i < f.schedule.n; i++)
         f.schedule.row[i].fault -= sp->own;
     f.invariant = invariant_of(sp, d->culprit);

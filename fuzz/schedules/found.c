@@ -113,7 +113,7 @@ static ns ends_early(const struct player *p)
 {
     const struct sim *s = p->run->sim;
     ns until = (p->found_at / NS_PER_S + 1) * NS_PER_S;
-    bool idled = sim_skipped(s) > SKIPPED_FEW || sim_excused(s) || sim_horizon(s) != p->sp->c.sim.horizon;
+    bool idled = sim_skipped(s) > SKIPPED_FEW || sim_endless_outages(s) != 0 || sim_horizon(s) != p->sp->c.sim.horizon;
     if (!p->found || is_error(p->culprit) || (p->whole && !idled))
         return 0;
     if (p->whole)
@@ -313,7 +313,7 @@ struct scenario *found_scenario(const struct scenario *s, uint32_t case_index, s
                               .until = early > 0 ? early : f->until};
     found_bounds(p, &finding);
     struct scenario *found = scenario_edited(s, case_index, &finding);
-    if (found != NULL && (finding.until > 0 || sim_excused(p->run->sim))) {
+    if (found != NULL && (finding.until > 0 || sim_outages(p->run->sim) != 0)) {
         bool good = claim_anew(found, p->sp, culprit, claim, sizeof claim);
         scenario_free(found);
         found = good ? scenario_edited(s, case_index, &finding) : NULL;

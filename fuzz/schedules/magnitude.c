@@ -109,6 +109,22 @@ static void add_longest(struct build *b)
     }
 }
 
+/* Three timers, or the busy part of the fault-free run and one timer. */
+static ns longest_by(const struct build *b, ns timer)
+{
+    ns run = round_up(b->busy_until + timer);
+    return 3 * timer > run || run > DURATION_LONGEST ? 3 * timer : run;
+}
+
+/* A fault must also outlast the patience of every program, and reach every date, with a timer to spare. */
+ns longest_fault(const struct build *b)
+{
+    const struct flow *flow = b->sp->c.model.flow;
+    ns timer = flow->longest, usual = longest_by(b, timer);
+    ns awaited = flow->patience > flow->last_date ? flow->patience : flow->last_date;
+    return awaited + timer <= usual ? usual : (awaited + 2 * timer - 1) / timer * timer;
+}
+
 void collect_durations(struct build *b)
 {
     collect_leases(b);
@@ -122,6 +138,5 @@ void collect_durations(struct build *b)
         add_duration(b->stop, &b->n_stops, DURATIONS_MAX - 1, round_up(b->lease[i] / 3));
     collect_steps(b);
     add_longest(b);
-    ns timers = 3 * b->sp->c.model.flow->longest, run = round_up(b->busy_until + timers / 3);
-    b->sp->longest = timers > run || run > DURATION_LONGEST ? timers : run;
+    b->sp->longest = longest_by(b, b->sp->c.model.flow->greatest);
 }

@@ -95,22 +95,37 @@ static ns most_allowed(const struct build *b)
 }
 
 /* A wall clock is off by an hour twice a year. */
-static ns most_size(const struct build *b, uint8_t kind)
+static ns unbounded_size(const struct space *sp, uint8_t kind)
 {
     const ns hour = 3600 * NS_PER_S;
+    return kind == FAULT_WALL_JUMP && sp->longest < hour ? hour : sp->longest;
+}
+
+static ns most_size(const struct build *b, uint8_t kind)
+{
     b->sp->unbounded |= most_allowed(b) == NS_NEVER;
-    if (most_allowed(b) != NS_NEVER)
-        return most_allowed(b);
-    return kind == FAULT_WALL_JUMP && b->sp->longest < hour ? hour : b->sp->longest;
+    return most_allowed(b) != NS_NEVER ? most_allowed(b) : unbounded_size(b->sp, kind);
 }
 
 /* Of a fault without an end. A design may have to survive a client that dies. A `may pause` does not ask for a server
  * that never runs again, as a `may crash` does. */
-static bool is_excused(const struct build *b, const struct fault_plan *f, uint16_t victim)
+static bool is_unasked(const struct build *b, const struct fault_plan *f, uint16_t victim)
 {
     if (f->kind == FAULT_CRASH || fault_hits(f, HITS_LINKS))
         return b->may == NULL && (f->kind != FAULT_CRASH || !is_worker(&b->c->model, victim));
     return b->may == NULL || !is_worker(&b->c->model, victim);
+}
+
+/* Only a file's own rules need more than OUTAGE_UNASKED. Elsewhere it would keep equal states apart. */
+static uint8_t outage_of(const struct build *b, const struct fault_plan *f, uint16_t victim)
+{
+    if (!(fault_table[f->kind].sizes & SIZE_LENGTH))
+        return 0;
+    uint8_t outage = f->duration == NS_NEVER && is_unasked(b, f, victim) ? OUTAGE_UNASKED : 0;
+    if (b->c->model.n_own_lines == 0)
+        return outage;
+    outage |= f->kind != FAULT_CRASH || !is_worker(&b->c->model, victim) ? OUTAGE_BLOCKS : 0;
+    return outage | (b->may != NULL && !b->may->all ? OUTAGE_ANY | OUTAGE_NAMED : OUTAGE_ANY);
 }
 
 /* Leaves out what another line has offered, and what the language cannot say. */
@@ -119,21 +134,24 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
     if (menu_failed(b))
         return;
     uint16_t *slot = slot_of(b, f);
-    if (*slot != 0)
+    bool unbounded = most_allowed(b) == NS_NEVER || (f->kind == FAULT_SLOW && f->sized == SIZE_LENGTH);
+    if (*slot != 0) {
         b->offers.row[*slot - 1].last |= b->sweeps;
+        b->offers.row[*slot - 1].unbounded |= unbounded && f->sized != 0;
+    }
     if (*slot != 0 || !can_be_said(b, f))
         return;
     ns most = f->sized != 0                                     ? fault_size(f)
               : fault_size(f) == NS_NEVER || fault_size(f) == 0 ? 0
                                                                 : most_size(b, f->kind);
-    bool endless = fault_table[f->kind].sizes & SIZE_LENGTH && f->duration == NS_NEVER;
     *slot = (uint16_t)(b->offers.n + 1);
     uint16_t machine = victim == NONE16 ? NONE16 : b->c->sim.processes[victim].machine;
     struct fault_plan *added = LIST_ADD(b->arena, &b->faults);
     *added = *f;
-    added->excuses = endless && is_excused(b, f, victim);
+    added->outage = outage_of(b, f, victim);
     *LIST_ADD(b->arena, &b->offers) = (struct offer){
         .most = most,
+        .unbounded = unbounded && most > 0,
         .last = b->sweeps || f->kind == FAULT_DROP || f->kind == FAULT_REORDER,
         .swept = f->sized != 0,
         .at_start = f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && b->may == NULL,
@@ -497,6 +515,52 @@ void menu_add_swept(struct build *b)
     menu_make(b);
 }
 
+static bool retries(const struct model_plan *p, uint32_t client)
+{
+    for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++)
+        if (p->code[pc].flags & STEP_IN_SECTION || step_survives_timeout(p, client, &p->code[pc]))
+            return true;
+    return false;
+}
+
+/* Where a timeout ends every program, nothing is left to overtake a late request. */
+static void add_overtaken_delays(struct build *b)
+{
+    const struct model_plan *p = &b->c->model;
+    struct fault_plan f = menu_blank(FAULT_DELAY);
+    bool any = false;
+    f.overtaken = 1;
+    b->sp->retries = arena_alloc(b->arena, p->sim->n_processes + 1);
+    for (uint32_t i = 0; b->sp->retries != NULL && i < p->n_clients; i++) {
+        bool again = p->clients[i].keeps_for == NONE16 && retries(p, i);
+        b->sp->retries[p->sim->threads[p->clients[i].thread].process] |= again;
+        any |= again;
+    }
+    for (uint32_t k = b->c->n_mays > 0; any && p->n_services > 0 && k <= b->c->n_mays; k++) {
+        b->may = k == 0 ? NULL : &b->c->mays[k - 1];
+        b->may_index = k;
+        b->family++;
+        if (b->may == NULL || b->may->kind == FAULT_DELAY)
+            add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_DELAY), NONE16, NONE16);
+    }
+    b->may = NULL;
+    b->may_index = 0;
+}
+
+void menu_set_longest(struct build *b, ns longest)
+{
+    b->sp->longest = longest;
+    for (uint32_t i = 0; i < b->offers.n && !menu_failed(b); i++) {
+        struct offer *o = &b->offers.row[i];
+        struct fault_plan *f = &b->faults.row[b->sp->own + i];
+        if (!o->unbounded || o->most == unbounded_size(b->sp, o->kind))
+            continue;
+        o->first_most = o->most;
+        o->most = unbounded_size(b->sp, o->kind);
+        *f = fault_sized(f, o->swept ? o->most : 0);
+    }
+}
+
 /* --- timing -------------------------------------------------------------------------------------------------- */
 
 static void add_stretches(struct build *b)
@@ -549,6 +613,8 @@ void menu_add_timing(struct build *b)
     b->may = NULL;
     b->may_index = 0;
     add_stretches(b);
+    b->sp->first_added = b->offers.n;
+    add_overtaken_delays(b);
     b->sp->first_order = b->offers.n;
     add_orders(b);
     b->sp->first_base = b->offers.n;

@@ -41,12 +41,15 @@ ns round_up(ns d); /* to two digits that count: 3.33s becomes 3.4s, 11.97s becom
 /* Adds a duration unless one within a tenth of it is there, or there are `most`. Keeps them ascending. */
 void add_duration(ns *list, uint32_t *n, uint32_t most, ns d);
 void collect_durations(struct build *b);
+ns longest_fault(const struct build *b);
 
 /* --- menu.c ---------------------------------------------------------------------------------- */
 
 void menu_make(struct build *b); /* the frozen part */
 void menu_add_swept(struct build *b);
 void menu_add_timing(struct build *b);
+/* The menu is made with the `longest` of released versions, so that its offers keep their places. This sets today's. */
+void menu_set_longest(struct build *b, ns longest);
 struct fault_plan menu_blank(enum fault_kind kind);
 /* The process, and others of its name: a fault on a name strikes all of them. */
 struct ids menu_process(struct build *b, uint16_t process);

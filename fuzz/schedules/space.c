@@ -326,6 +326,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
         return SPACE_TOO_MUCH;
     menu_add_swept(&b);
     menu_add_timing(&b);
+    menu_set_longest(&b, longest_fault(&b));
     put_plan(&b);
     if (b.arena->failed)
         return SPACE_NO_MEMORY;
@@ -384,6 +385,13 @@ static bool is_switch(const struct space *sp, uint16_t process)
     return sp->c.model.actor_of[sp->c.sim.processes[process].first_thread].kind == ACTOR_POWER;
 }
 
+/* A late answer that is overtaken is as good as lost, and on a datagram link any late message is overtaken. */
+static bool may_be_overtaken(const struct space *sp, const struct choice_point *p)
+{
+    const struct actor *to = &sp->c.model.actor_of[sp->c.sim.processes[p->to].first_thread];
+    return sp->retries[p->from] && to->service != NONE16 && !link_at(sp, p)->datagram;
+}
+
 bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i)
 {
     const struct offer *o = &sp->offers[i];
@@ -403,6 +411,8 @@ bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t
     if (processes[p->from].machine == processes[p->to].machine)
         return false;
     if ((o->may == 0 || sp->c.mays[o->may - 1].all) && (is_switch(sp, p->from) || is_switch(sp, p->to)))
+        return false;
+    if (i >= sp->first_added && i < sp->first_order && !may_be_overtaken(sp, p))
         return false;
     return o->may == 0 || fault_covers_link(&sp->c.sim, &sp->c.mays[o->may - 1], p->from, p->to);
 }
@@ -426,6 +436,7 @@ bool space_allows(const struct space *sp, const struct choice_point *p, struct s
     if (!space_offers(sp, p, strike.fault - sp->own))
         return false;
     bool sized = space_sizes(sp, p, strike.fault - sp->own, &least, &most);
+    most = offer_of(sp, strike.fault)->first_most > most ? offer_of(sp, strike.fault)->first_most : most;
     return strike.size == 0 ? !sized || least <= 1 : sized && strike.size >= least && strike.size <= most;
 }
 

@@ -11,6 +11,8 @@
  *     swept    one offer for each fault that has a size. It stands for every size up to its own
  *     timing   what the file leaves open, and is no fault: ranges, and the order of events after a pause
  *
+ * Released versions have stored places and sizes of the other two parts as well. stored.h keeps their meaning.
+ *
  * A schedule is a set of deviations, each an offer at the address of a decision point; see player.h. The same case with
  * the same gates has the same menu in the same order, everywhere.
  */
@@ -38,8 +40,10 @@
 enum rank { RANK_STOP, RANK_OTHER, RANK_CLOCK, RANK_ENDLESS, RANKS };
 
 struct offer {
-    ns most;      /* the greatest size that its line allows; 0: it has no size to sweep */
-    uint8_t last; /* 1: an exhaustive search tries it as the last fault. The others are sizes of such an offer */
+    ns most;           /* the greatest size that its line allows; 0: it has no size to sweep */
+    ns first_most;     /* what `most` was in released versions, if that differs; else 0 */
+    uint8_t unbounded; /* 1: `most` follows the space's `longest` */
+    uint8_t last;      /* 1: an exhaustive search tries it as the last fault. The others are sizes of such an offer */
     uint8_t swept;
     uint8_t at_start;   /* 1: as the last fault, it is tried only at time 0 */
     uint8_t kind;       /* enum fault_kind */
@@ -61,6 +65,7 @@ struct space {
     uint32_t own;              /* faults of the file: the first so many */
     uint32_t n_offers;         /* offer i is fault own + i */
     uint32_t n_frozen;         /* the first so many */
+    uint32_t first_added;      /* from this offer to the next mark: those that no released version had */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
     uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
     uint32_t room;             /* the first of OWN_ROOM faults behind them */
@@ -77,6 +82,7 @@ struct space {
     uint32_t kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
     uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
+    uint8_t *retries;     /* by process: 1 if it may send more requests after one has timed out */
     uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;            /* there are `may` lines */
     uint32_t excusable;   /* rules that count only if the result does not excuse them; the caller may set it */

@@ -147,7 +147,7 @@ static bool same_thread(const struct pair *k, uint16_t file, uint16_t plan)
 /* Whom they strike, and how, but for how long or how much. */
 static bool alike(const struct pair *k, const struct fault_plan *file, const struct fault_plan *offer)
 {
-    if (file->kind != offer->kind || file->losing != offer->losing)
+    if (file->kind != offer->kind || file->losing != offer->losing || file->overtaken != offer->overtaken)
         return false;
     if (fault_hits(file, HITS_MESSAGE))
         return true; /* where it stands says which */

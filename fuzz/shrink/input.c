@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+#include "fuzz/schedules/stored.h"
+
 enum input_record { RECORD_FROZEN, RECORD_OFFER, RECORD_SIZE, RECORD_START, RECORDS };
 enum { KIND_AT = INPUT_RECORD - 1 };
 
@@ -49,7 +51,7 @@ bool input_read(const struct space *sp, const uint8_t *data, size_t n, struct sc
                 step = (struct step){time, step.fault, STEP_DATED, step.size};
         }
         if (is_on_menu(sp, record))
-            (void)schedule_put(out, step);
+            (void)schedule_put(out, step_from_stored(sp, step));
         deviations++;
     }
     out->n = deviations > SCHEDULE_MAX ? 0 : out->n;
@@ -59,7 +61,8 @@ bool input_read(const struct space *sp, const uint8_t *data, size_t n, struct sc
 size_t input_write(const struct space *sp, const struct schedule *s, uint8_t *out, size_t size)
 {
     size_t n = 0;
-    for (const struct step *step = s->row; step < s->row + s->n; step++) {
+    for (uint32_t i = 0; i < s->n; i++) {
+        const struct step stored = step_to_stored(sp, s->row[i]), *step = &stored;
         uint64_t offer = step->fault - sp->own, address = step_is_dated(step) ? 0 : (uint32_t)step->address;
         size_t records = 1U + (step->size > 0) + step_is_dated(step);
         ASSERT(step->fault >= sp->own);

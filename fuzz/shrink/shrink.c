@@ -18,7 +18,7 @@ static uint64_t cost_of_step(const struct space *sp, struct step step)
 {
     const struct fault_plan f = step_fault(sp, step);
     uint64_t endless = space_rank(sp, step.fault) == RANK_ENDLESS, size = endless ? 0 : (uint64_t)fault_size(&f);
-    return endless << 60 | (uint64_t)fault_table[f.kind].harsh << 56 | (uint64_t)f.losing << COST_KIND |
+    return endless << 60 | (uint64_t)fault_table[f.kind].harsh << 56 | (uint64_t)(f.losing + f.overtaken) << COST_KIND |
            size / NS_PER_MS << 6;
 }
 

@@ -608,6 +608,28 @@ static void client_backs_off(struct m *m, uint16_t client)
         m->clients[client].voter++;
 }
 
+static bool has_session_at(const struct m *m, uint16_t client, uint16_t service)
+{
+    uint16_t set = set_of_service(m->p, service), machine = thread_machine(m->s, m->p->services[service].thread);
+    for (uint32_t i = 0; i < m->p->n_opens; i++) {
+        const struct session_handle *h = handle_of(m, principal(m, client), (uint16_t)i);
+        const struct server_plan *server = &m->p->servers[m->p->opens[h->plan].server];
+        if (h->number != 0 &&
+            (set == NONE16 ? server->machine == machine : set_of_service(m->p, server->service) == set))
+            return true;
+    }
+    return false;
+}
+
+/* A session or a transaction ties a client to its connection. */
+void client_gives_up(struct m *m, uint16_t client)
+{
+    uint16_t call = m->clients[client].call, service = call == NONE16 ? NONE16 : m->calls[call].service;
+    if (service != NONE16 && !step_joins_transaction(m->p, client_instr(m, client)) &&
+        !has_session_at(m, client, service))
+        conn_given_up(m, client, service);
+}
+
 /* Nobody answered in time. `acquire` and `claim` send the same request again; the others do not know what became of
  * it. */
 static void no_answer(struct m *m, uint16_t client, uint16_t call)
@@ -641,6 +663,7 @@ static void no_answer(struct m *m, uint16_t client, uint16_t call)
         client_soon(m, client);
         return;
     }
+    client_gives_up(m, client);
     client_fail(m, client, ERR_TIMEOUT);
 }
 
@@ -663,6 +686,7 @@ static void within_over(struct m *m, uint16_t client)
     m->clients[client].generation++;
     if (quorum)
         canvass_give_up(m, client, k->lock);
+    client_gives_up(m, client);
     client_fail(m, client, quorum ? ERR_QUORUM_LOST : ERR_TIMEOUT);
 }
 

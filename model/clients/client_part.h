@@ -25,6 +25,7 @@ void client_drain_check(struct m *m, uint16_t process); /* an act ended: a relea
 uint32_t client_record(struct m *m, uint16_t client, uint16_t verb, name_id object, const struct value *f, uint32_t n);
 bool client_before(struct m *m, uint16_t client, uint16_t verb, name_id object);
 void client_leave_step(struct m *m, uint16_t client); /* stops its timers, and no longer waits for its call */
+void client_gives_up(struct m *m, uint16_t client);   /* the time for its request is up */
 void client_go_to(struct m *m, uint16_t client, uint32_t pc);
 void client_end(struct m *m, uint16_t client); /* the program is over */
 void client_broken(struct m *m, uint16_t client, enum model_failure f);

@@ -187,6 +187,7 @@ void custom_time_is_up(struct m *m, uint16_t client, uint16_t lock)
 {
     bool releases = in_section(m, client) && section_caller(m, client)->op == OP_RELEASE;
     *limit_timer(m, client, lock) = NONE32;
+    client_gives_up(m, client);
     client_interrupt(m, client, ERR_TIMEOUT);
     if (releases)
         released(m, client);

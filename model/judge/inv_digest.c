@@ -175,7 +175,7 @@ static void digest_waits(const struct judge *j, ns now, const struct renaming *a
     ns stated = j->longest_stated, longest = 2 * judge_longest_lease(j);
     if (is_for_search(j) &&
         j->p->n_rows > 0) /* a table's lease may not be known yet, and its job may wait for a sweep */
-        longest = (longest > 2 * j->p->flow->longest ? longest : 2 * j->p->flow->longest) + j->p->flow->longest;
+        longest = (longest > 2 * j->p->flow->greatest ? longest : 2 * j->p->flow->greatest) + j->p->flow->greatest;
     struct span span = {j->s, now, state->quiet_from, stated > longest ? stated : longest};
     hash_words(h, left(j, now, state->quiet_from), time_word(j->s, state->longest));
     hash_word(h, both(state->closed, state->lasting));

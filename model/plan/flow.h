@@ -15,7 +15,8 @@ enum sort {
     SORT_READING = 2, /* of a clock, perhaps with a duration added */
     SORT_UNIQUE = 4,
     SORT_CLOCKED = 8, /* it was worked out from a reading */
-    SORT_READ = 16    /* something looks at it */
+    SORT_READ = 16,   /* something looks at it */
+    SORT_DATE = 32    /* a row has it from the start, and it may be meant as a reading of a wall clock */
 };
 
 struct flow {
@@ -29,7 +30,10 @@ struct flow {
     bool scales;                              /* something may grow faster or slower than the clocks */
     bool apart;                               /* threads that change no data cannot affect each other */
     ns longest;                               /* of all leases, timeouts, waits and durations of programs */
-    ns ripe;                                  /* whatever has been started has shown its effect after this time */
+    ns greatest;                              /* the same, if the dates in rows are taken for durations */
+    ns last_date;                             /* when the wall clocks have reached every date in a row */
+    ns patience; /* the longest that a program keeps trying, with all rounds of its counted loops */
+    ns ripe;     /* whatever has been started has shown its effect after this time */
 };
 
 #define UNIQUE_LEAST INT64_C(1000000000)

@@ -646,6 +646,17 @@ static inline bool client_has_range(const struct model_plan *p, uint32_t client)
     return false;
 }
 
+/* Whether the program goes on if this step times out. */
+static inline bool step_survives_timeout(const struct model_plan *p, uint32_t client, const struct instr *k)
+{
+    const struct ids both[] = {k->handlers, p->clients[client].handlers};
+    for (const struct ids *rows = both; rows < both + 2; rows++)
+        for (uint32_t i = rows->first; i < rows->first + rows->n; i++)
+            if (p->handlers[i].error == ERR_TIMEOUT)
+                return true;
+    return false;
+}
+
 /* Whether its server runs it as a part of the transaction around it. */
 static inline bool step_joins_transaction(const struct model_plan *p, const struct instr *k)
 {

@@ -76,9 +76,10 @@ bool query_end_matters(struct sim *s)
     return matters;
 }
 
-uint32_t query_broken_with(struct sim *s, uint32_t invariant)
+uint64_t query_broken_with(struct sim *s, uint32_t invariant)
 {
-    return invariant < INVARIANTS ? scratch_of(s)->judge.m.state->together[invariant] : 0;
+    return own_rules_broken_with(s, invariant) |
+           (invariant < INVARIANTS ? scratch_of(s)->judge.m.state->together[invariant] : 0);
 }
 
 uint32_t query_undecided(struct sim *s, struct undecided *out, uint32_t most)

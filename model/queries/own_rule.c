@@ -22,9 +22,13 @@ struct window {
 _Static_assert(sizeof(struct window) == 16 && LINE_FACTS_MAX <= 16, "struct window has no padding, and a bit a fact");
 
 struct own_memory {
-    uint16_t exiting;  /* the last event was `exits` */
-    uint16_t struck;   /* a fault began or ended in this event */
-    uint32_t frozen;   /* a fault with `for` lasts */
+    uint8_t exiting;   /* the last event was `exits` */
+    uint8_t struck;    /* a fault began or ended in this event */
+    uint8_t turnover;  /* a program ended or started again in this event */
+    uint8_t frozen;    /* a fault with `for` lasts, or a late message strands the workers */
+    uint16_t excused;  /* a search has stranded the workers for good */
+    uint16_t earlier;  /* violations before this event */
+    uint64_t joined;   /* bit i: violation i came by the same write as violation i - 1 */
     uint64_t deserted; /* a bit a rule: its time ran out with no worker left, and no fault has struck since */
     struct window windows[];
 };
@@ -161,7 +165,7 @@ bool own_rules_hear(const struct model_plan *p, uint32_t verb)
 {
     ASSERT(verb < VERBS);
     for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
-        if ((l->within > 0 && (verb < V_RECEIVES || verb == V_EXITS)) ||
+        if ((l->within > 0 && (verb < V_RECEIVES || verb == V_EXITS || verb == V_ENDS)) ||
             (l->when == OWN_AFTER && l->after.verb == verb))
             return true;
         for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++)
@@ -224,6 +228,7 @@ void own_rules_on_record(struct judge *j, const struct record *r, uint32_t numbe
 {
     ASSERT(j->p->n_own_lines > 0);
     j->own_memory->struck |= is_fault(j, r);
+    j->own_memory->turnover |= r->verb == V_ENDS || r->verb == V_RESTARTS || r->verb == V_CRASHES;
     j->own_memory->exiting = r->verb == V_EXITS;
     for (uint32_t i = 0; i < j->p->n_own_lines; i++)
         line_hears(j, &j->p->own_lines[i], r, number);
@@ -268,15 +273,35 @@ static void judge_always_within(struct judge *j, const struct own_line *l, bool 
         w->since = sim_now(j->s);
 }
 
+static bool is_stranded(struct sim *s, uint32_t outages)
+{
+    return workers_are_stranded(m_of(s), outages & OUTAGE_NAMED);
+}
+
+bool own_rules_excused(struct sim *s)
+{
+    return sim_endless_outages(s) & OUTAGE_ANY && is_stranded(s, sim_endless_outages(s));
+}
+
+/* Returns whether the time of each deadline begins again. */
+static bool weigh_faults(struct sim *s, struct own_memory *memory)
+{
+    bool anew = memory->struck || memory->frozen || memory->excused;
+    if (memory->struck || memory->frozen || memory->turnover) {
+        memory->frozen = sim_fault_lasts(s) || (sim_held_up(s, NONE16) && is_stranded(s, sim_endless_outages(s)));
+        memory->excused = own_rules_excused(s);
+    }
+    memory->struck = memory->turnover = false;
+    return anew || memory->frozen || memory->excused;
+}
+
 void own_rules_after_event(struct sim *s)
 {
     struct judge *j = judge_of(s);
     struct own_memory *memory = j->own_memory;
-    bool anew = memory->struck || memory->frozen;
     ASSERT(j->p->n_own_lines > 0);
     ASSERT(!sim_in_handler(s));
-    memory->frozen = anew && sim_fault_lasts(s);
-    memory->struck = false;
+    bool anew = weigh_faults(s, memory);
     memory->deserted = anew ? 0 : memory->deserted;
     uint64_t as_before = services_changed(m_of(s)) ? 0 : j->data_lines;
     for (const struct own_line *l = j->p->own_lines; l < j->p->own_lines + j->p->n_own_lines; l++, as_before >>= 1) {
@@ -289,6 +314,22 @@ void own_rules_after_event(struct sim *s)
         else
             judge_always_within(j, l, anew, as_before & 1);
     }
+    for (uint32_t i = memory->earlier + 1U; i < j->m.state->n_violations && services_changed(m_of(s)); i++)
+        memory->joined |= UINT64_C(1) << i;
+    memory->earlier = (uint16_t)j->m.state->n_violations;
+}
+
+uint64_t own_rules_broken_with(struct sim *s, uint32_t rule)
+{
+    const struct judge *j = judge_of(s);
+    uint64_t rules = 0;
+    for (uint32_t i = 0; j->p->n_own_lines > 0 && i < j->m.state->n_violations; i++) {
+        bool joined = j->own_memory->joined >> i & 1;
+        if (!joined && rules >> rule & 1)
+            break;
+        rules = (joined ? rules : 0) | UINT64_C(1) << j->m.state->violations[i].invariant;
+    }
+    return rules >> rule & 1 && rules >> INVARIANTS != 0 ? rules : 0;
 }
 
 void own_rules_begin(struct sim *s)
@@ -312,7 +353,8 @@ static bool is_deserted(const struct judge *j, const struct own_line *l)
 
 static bool waits(struct judge *j, const struct own_line *l)
 {
-    return windows_of(j, l)->open && !is_broken(j, l) && (!(sim_excused(j->s) || is_deserted(j, l)) || forbids(j, l));
+    return windows_of(j, l)->open && !is_broken(j, l) &&
+           (!(j->own_memory->excused || is_deserted(j, l)) || forbids(j, l));
 }
 
 /* The line whose time runs out first, before *due, which becomes that time. NULL: there is none. */
@@ -347,6 +389,7 @@ void own_rules_expire(struct sim *s)
         if (!forbids(j, l)) {
             sim_pass_time(s, due);
             break_rule(j, l, w, w->since);
+            j->own_memory->earlier = (uint16_t)j->m.state->n_violations;
         }
         if (l->when == OWN_AFTER)
             merge_windows(j, l);
@@ -384,12 +427,22 @@ void own_rules_digest(const struct judge *j, ns now, const struct renaming *as, 
 
 /* --- the end of the run ------------------------------------------------------------------------- */
 
+/* Whether a fault of a search still keeps the work from being finished. */
+static bool is_unfinished(struct sim *s)
+{
+    uint32_t outages = sim_outages(s);
+    bool late = judge_of(s)->p->flow != NULL && sim_held_up(s, NONE16);
+    return late || outages & OUTAGE_BLOCKS || (outages != 0 && is_stranded(s, outages));
+}
+
 void own_rules_end(struct sim *s)
 {
     struct judge *j = judge_of(s);
+    if (j->p->n_own_lines == 0 || is_unfinished(s))
+        return;
     for (uint32_t i = 0; i < j->p->n_own_lines; i++) {
         const struct own_line *l = &j->p->own_lines[i];
-        if (l->when == OWN_END && !sim_excused(s) && !is_broken(j, l) && !is_true(j, l, windows_of(j, l)->seen))
+        if (l->when == OWN_END && !is_broken(j, l) && !is_true(j, l, windows_of(j, l)->seen))
             break_rule(j, l, windows_of(j, l), -1);
     }
 }

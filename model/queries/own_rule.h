@@ -17,7 +17,11 @@ void own_rules_after_event(struct sim *s);
 /* Breaks the rules whose time runs out before the next event, and moves the clock there. */
 void own_rules_expire(struct sim *s);
 bool own_rules_wait(struct sim *s); /* whether the run has to go on until a rule is decided */
+/* Whether a fault for good that a search has added leaves no worker that reaches its servers. */
+bool own_rules_excused(struct sim *s);
 void own_rules_end(struct sim *s);
+/* As query_broken_with(), for the writes that broke a rule of the file. */
+uint64_t own_rules_broken_with(struct sim *s, uint32_t rule);
 /* Adds to the n rows of `out` as query_undecided() does, and returns how many there are then. */
 uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most);
 bool own_fact(struct sim *s, uint32_t fact); /* of the line that is being judged */

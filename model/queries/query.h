@@ -96,7 +96,7 @@ bool query_end_matters(struct sim *s);
 uint32_t query_violations(struct sim *s, const struct violation **out);
 const uint32_t *query_violation_count(struct sim *s); /* it stays up to date */
 /* The rules that were broken by the same write as this one, a bit each. */
-uint32_t query_broken_with(struct sim *s, uint32_t invariant);
+uint64_t query_broken_with(struct sim *s, uint32_t invariant);
 
 /* The run is over: judges what can only be judged at its end (no-lost-job, progress), once. idle: nothing more would
  * ever come; else it ended at its horizon, and what would have had to come later stays undecided. */

@@ -50,3 +50,111 @@ bool no_worker_is_left(const struct m *m, const struct judge *j)
             return false;
     return a_job_is_free(j);
 }
+
+/* --- workers that reach their servers ------------------------------------------------------------- */
+
+static bool changes_something(const struct instr *k)
+{
+    return k->op == OP_ACQUIRE || k->op == OP_CLAIM || k->op == OP_ENQUEUE || k->op == OP_EFFECT || k->op == OP_WRITE ||
+           k->op == OP_DELETE || k->op == OP_UPDATE || k->op == OP_INSERT || k->op == OP_ERASE;
+}
+
+/* Whether both have a step that makes the same change. So a program shares work with itself, unless it only watches. */
+static bool share_work(const struct model_plan *p, uint16_t one, uint16_t other)
+{
+    const struct instr *one_end = &p->code[program_end(p, one)], *other_end = &p->code[program_end(p, other)];
+    for (const struct instr *a = &p->code[p->clients[one].code]; a < one_end; a++)
+        for (const struct instr *b = &p->code[p->clients[other].code]; changes_something(a) && b < other_end; b++)
+            if (a->op == b->op && a->lock == b->lock && a->queue == b->queue && a->table == b->table &&
+                a->store == b->store && a->text == b->text)
+                return true;
+    return false;
+}
+
+static bool is_working_program(const struct m *m, uint16_t client)
+{
+    return m->p->clients[client].keeps_for == NONE16 && is_worker(m->p, client_process(m, client)) &&
+           share_work(m->p, client, client);
+}
+
+static bool reaches(const struct m *m, uint16_t client, uint16_t service)
+{
+    uint16_t thread = m->p->services[service].thread;
+    return sim_reaches(m->s, client_thread(m, client), thread) && !(sim_condition(m->s, thread) & CONDITION_SLOW);
+}
+
+/* Any replica can take over, and a quorum needs a majority. */
+static bool is_served(const struct m *m, uint16_t client, uint16_t service)
+{
+    uint16_t set = set_of_service(m->p, service), lock = lock_of_service(m->p, service);
+    uint32_t voters = lock == NONE16 ? 0 : m->p->locks[lock].voters, n = 0;
+    for (uint32_t i = 0; set != NONE16 && i < m->p->n_replicas; i++)
+        if (m->p->replicas[i].set == set && reaches(m, client, m->p->replicas[i].service))
+            return true;
+    for (uint32_t i = 0; i < voters; i++)
+        n += reaches(m, client, (uint16_t)(service + i));
+    return voters > 0 ? 2 * n > voters : reaches(m, client, service);
+}
+
+/* NONE16: it sends no request, or only a ping. */
+static uint16_t service_of_step(const struct model_plan *p, const struct instr *k)
+{
+    return k->table != NONE16   ? p->tables[k->table].service
+           : k->reg != NONE16   ? p->stores[p->registers[k->reg].store].service
+           : k->store != NONE16 ? p->stores[k->store].service
+           : k->queue != NONE16 ? p->queues[k->queue].service
+           : k->lock != NONE16  ? p->locks[k->lock].service
+                                : NONE16;
+}
+
+/* A custom lock is taken to need a majority of its servers, as Redlock does. */
+static bool reaches_its_servers(const struct m *m, uint16_t client, bool any_server)
+{
+    bool some = false, all = true;
+    uint64_t counted = 0; /* machines of custom locks */
+    int32_t votes = 0;
+    for (uint32_t pc = m->p->clients[client].code, end = program_end(m->p, client); pc < end; pc++) {
+        uint16_t service = service_of_step(m->p, &m->p->code[pc]);
+        if (service == NONE16)
+            continue;
+        bool served = is_served(m, client, service);
+        uint64_t machine = UINT64_C(1) << thread_machine(m->s, m->p->services[service].thread) % 64;
+        some |= served;
+        if (!(m->p->code[pc].flags & STEP_IN_SECTION)) {
+            all &= served;
+        } else if (!(counted & machine)) {
+            counted |= machine;
+            votes += served ? 1 : -1;
+        }
+    }
+    return (any_server && some) || (all && (counted == 0 || votes > 0));
+}
+
+static bool is_cut_off(const struct m *m, uint16_t client, bool any_server)
+{
+    uint16_t process = client_process(m, client), keeper = m->p->clients[client].keeper;
+    bool runs = sim_thread_runs(m->s, client_thread(m, client)) &&
+                (keeper == NONE16 || sim_thread_runs(m->s, client_thread(m, keeper)));
+    return !(runs || starts_again(m, process)) || sim_held_up(m->s, process) ||
+           !reaches_its_servers(m, client, any_server);
+}
+
+/* A spare that has ended too early counts as one that is left: a better design would have kept it waiting. */
+bool workers_are_stranded(const struct m *m, bool any_server)
+{
+    bool any_cut_off = false;
+    for (uint16_t i = 0; i < m->p->n_clients; i++) {
+        if (!is_working_program(m, i))
+            continue;
+        if (is_cut_off(m, i, any_server)) {
+            any_cut_off = true;
+            continue;
+        }
+        if (m->clients[i].stage != STAGE_ENDED || starts_again(m, client_process(m, i)))
+            return false;
+        for (uint16_t k = 0; k < m->p->n_clients; k++)
+            if (k != i && is_working_program(m, k) && is_cut_off(m, k, any_server) && share_work(m->p, i, k))
+                return false;
+    }
+    return any_cut_off;
+}

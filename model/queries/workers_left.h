@@ -11,4 +11,8 @@
  * locks, or has side effects, has ended or crashed for good. */
 bool no_worker_is_left(const struct m *m, const struct judge *j);
 
+/* A fault has taken a worker away, or its servers, and no other worker that reaches its servers can stand in. So no
+ * design gets anything done now. any_server: a worker needs only one of the servers that it uses. */
+bool workers_are_stranded(const struct m *m, bool any_server);
+
 #endif

@@ -244,6 +244,12 @@ void conn_broken(const struct m *m, uint16_t client, uint16_t service)
     sim_conn_break(m->s, conn_of(m, client, service, 1));
 }
 
+void conn_given_up(const struct m *m, uint16_t client, uint16_t service)
+{
+    sim_conn_give_up(m->s, conn_of(m, client, service, 0));
+    sim_conn_give_up(m->s, conn_of(m, client, service, 1));
+}
+
 void call_forget_served(struct m *m, uint16_t service, bool everything)
 {
     for (uint16_t i = 0; i < m->p->n_clients; i++)

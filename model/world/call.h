@@ -25,8 +25,9 @@ void call_abandon_all(struct m *m, uint16_t client, uint16_t resource); /* its c
 void call_serve_later(struct m *m, uint16_t call, bool sync); /* T_SERVE after sync and slowness, or at once */
 void call_serve(struct m *m, uint16_t call);                  /* T_SERVE: the service does it now */
 void call_deliver(struct m *m, const struct message *msg);    /* a request has arrived at its service */
-void conn_broken(const struct m *m, uint16_t client, uint16_t service);  /* one of them crashed */
-void call_forget_served(struct m *m, uint16_t service, bool everything); /* the service crashed */
+void conn_broken(const struct m *m, uint16_t client, uint16_t service);   /* one of them crashed */
+void conn_given_up(const struct m *m, uint16_t client, uint16_t service); /* see sim_conn_give_up() */
+void call_forget_served(struct m *m, uint16_t service, bool everything);  /* the service crashed */
 static inline name_id call_what(const struct m *m, enum request kind) { return m->p->what[request_table[kind].what]; }
 static inline bool call_is_about(const struct call *c, enum request_about about)
 {

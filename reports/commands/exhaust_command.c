@@ -176,8 +176,8 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
         SAY(t, "  {#schedule was|schedules were} still running at the file's `until`.\n", x->capped);
     if (x->excused > 0)
         SAY(t,
-            "  In {#schedule|schedules} a server was out of reach for ever, so no deadline counted. A `may` line for "
-            "that fault makes them count.\n",
+            "  In {#schedule|schedules} a fault never ended. Deadlines counted there only while some worker still "
+            "reached its servers.\n",
             x->excused);
 }
 

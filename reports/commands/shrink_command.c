@@ -4,6 +4,7 @@
  * input of the fuzz target, or from a record of shards. And the forms of a finding, one into the other.
  */
 #include "fuzz/saved/shard.h"
+#include "fuzz/schedules/stored.h"
 #include "fuzz/shrink/convert.h"
 #include "fuzz/shrink/input.h"
 #include "reports/cli/finding.h"
@@ -194,6 +195,7 @@ static int from_record(struct shrinking *k)
             wanted = k->schedule.row[f].fault < k->target.sp->n_offers ? wanted : 0;
             k->schedule.row[f].fault += k->target.sp->own;
         }
+        k->schedule = schedule_mapped(k->target.sp, &k->schedule, step_from_stored);
         if (wanted != 0 && finds_break(k, wanted))
             return STATUS_GOOD;
     }

@@ -366,6 +366,8 @@ static void say_fault(struct said *s, const struct fault_plan *f)
             say(s, losing_text[f->losing]);
         else if (take_gap(&form, "{holding}"))
             say(s, f->holding ? " holding" : "");
+        else if (take_gap(&form, "{overtaken}"))
+            say(s, f->overtaken ? " overtaken" : "");
         else if (take_gap(&form, "{number}"))
             say_number(s, f->ordinal);
         else if (take_gap(&form, "{range}"))

@@ -20,6 +20,7 @@ struct sorter {
     uint8_t *vars, *columns, *captures, *curves, *counts;
     uint8_t stored; /* in any register */
     bool grew, has_unique, has_reading;
+    bool dates_last; /* some SORT_DATE is used as a duration */
     /* of the expression under way */
     bool expects;
     uint32_t first_var;
@@ -115,6 +116,7 @@ static uint8_t of_sum(struct sorter *x, uint16_t code, uint8_t a, uint8_t b)
 static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a, uint8_t b)
 {
     uint8_t both = a | b;
+    x->dates_last |= both & SORT_DATE && !(op->code >= EX_EQ && op->code <= EX_GE && both & SORT_READING);
     if (op->code != EX_EQ && op->code != EX_NE)
         use_as_is(x, both & SORT_UNIQUE);
     if (op->code == EX_ADD || op->code == EX_SUB)
@@ -222,6 +224,7 @@ static void sort_step(struct sorter *x, const struct instr *k)
     }
     if (k->op == OP_WRITE)
         add(x, &x->stored, sort);
+    x->dates_last |= k->op != OP_WRITE && sort & SORT_DATE;
     use_as_is(x, k->op == OP_WRITE ? sort & SORT_READING : sort);
 }
 
@@ -241,7 +244,7 @@ static void sort_all(struct sorter *x, const struct compiled *c)
 {
     const struct model_plan *p = x->p;
     do {
-        x->grew = false;
+        x->grew = x->dates_last = false;
         for (uint32_t i = 0; i < p->n_clients; i++) {
             uint32_t end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
             x->first_var = p->clients[i].first_var;
@@ -263,10 +266,32 @@ static void sort_all(struct sorter *x, const struct compiled *c)
 static void sort_first_values(struct sorter *x)
 {
     for (uint32_t i = 0; i < x->p->n_cells; i++) {
-        uint8_t *column = cell_column(x, i), sort = of_constant(x, x->p->cells[i].tag, x->p->cells[i].v);
-        add(x, column, *column & SORT_READING ? 0 : sort);
+        const struct cell_plan *cell = &x->p->cells[i];
+        uint8_t *column = cell_column(x, i);
+        if (cell->tag != TAG_NS)
+            (void)of_constant(x, cell->tag, cell->v);
+        else if (!(*column & SORT_READING))
+            add(x, column, cell->v >= WALL_START ? SORT_DURATION | SORT_DATE : SORT_DURATION);
     }
     x->grew = true;
+}
+
+/* A time in a row is a date if its column gets readings, or if it is only compared with them. */
+static void note_times_of_rows(const struct sorter *x)
+{
+    ns start = WALL_START; /* of the clock that is furthest behind */
+    for (const struct machine_plan *m = x->p->sim->machines; m < x->p->sim->machines + x->p->sim->n_machines; m++)
+        start = WALL_START + m->wall_offset < start ? WALL_START + m->wall_offset : start;
+    for (uint32_t i = 0; i < x->p->n_cells; i++) {
+        const struct cell_plan *cell = &x->p->cells[i];
+        if (cell->tag != TAG_NS)
+            continue;
+        note_time(&x->flow->greatest, cell->v);
+        if (!(*cell_column(x, i) & SORT_READING) && (cell->v < WALL_START || x->dates_last))
+            note_time(&x->flow->longest, cell->v);
+        else if (cell->v > start && *cell_column(x, i) & SORT_READ)
+            note_time(&x->flow->last_date, cell->v - start);
+    }
 }
 
 static bool names_a_time(const struct pattern *p)
@@ -326,25 +351,46 @@ static ns longest_of_services(const struct model_plan *p)
     return longest;
 }
 
-/* A program may go through all of its steps before anything comes of them. */
-static void find_times(const struct model_plan *p, struct flow *flow)
+static ns add_rounds(ns sum, ns time, int64_t rounds)
 {
-    ns longest = longest_of_services(p), program = 0, sum = 0;
-    note_time(&longest, flow->longest);
-    for (uint32_t pc = 0; pc < p->n_code; pc++) {
-        ns time = time_of_step(p, &p->code[pc]);
-        note_time(&longest, time);
-        sum = p->code[pc].op == OP_END ? 0 : sum < TIME_LONGEST ? sum + time : sum;
-        note_time(&program, sum);
+    return time > (TIME_LONGEST - sum) / rounds ? TIME_LONGEST : sum + time * rounds;
+}
+
+/* A program may go through all of its steps before anything comes of them. Returns how long that takes. Its patience
+ * leaves out what happens once and is none of its own waiting: requests that end it if they time out, and protocols. */
+static ns time_of_program(const struct model_plan *p, uint32_t client, const int64_t *rounds, ns computed, ns *patience)
+{
+    ns all = 0, waited = 0;
+    for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
+        const struct instr *k = &p->code[pc];
+        bool waits = k->op == OP_WORK || k->op == OP_WAIT || k->op == OP_EVERY_NEXT;
+        ns time = waits && k->expr != NONE32 ? computed : time_of_step(p, k);
+        all = add_rounds(all, time, rounds[pc]);
+        if ((waits || step_survives_timeout(p, client, k)) && (k->origin == 0 || rounds[pc] > 1))
+            waited = add_rounds(waited, time, rounds[pc]);
     }
+    note_time(patience, waited);
+    return all;
+}
+
+static void find_times(const struct model_plan *p, const int64_t *rounds, struct flow *flow)
+{
+    ns longest = longest_of_services(p), program = 0;
+    note_time(&longest, flow->longest);
+    for (uint32_t pc = 0; pc < p->n_code; pc++)
+        note_time(&longest, time_of_step(p, &p->code[pc]));
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (p->clients[i].keeps_for == NONE16)
+            note_time(&program, time_of_program(p, i, rounds, flow->longest, &flow->patience));
     for (uint32_t i = 0; i < p->sim->n_ranges; i++)
         note_time(&longest, p->sim->ranges[i].most);
     flow->longest = longest;
+    note_time(&flow->greatest, longest);
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         note_time(&longest, p->own_lines[i].within);
     for (uint32_t i = 0; i < INVARIANTS; i++)
         note_time(&longest, p->stated[i]);
-    flow->ripe = program + 3 * longest;
+    flow->ripe = flow->last_date + program + 3 * longest;
 }
 
 /* Replicas, keepers, sessions and transactions act on each other without a change of any data. So do the events of
@@ -374,6 +420,7 @@ const struct flow *flow_new(struct arena *arena, const struct compiled *c)
                        .captures = arena_alloc(arena, n_captures + 1),
                        .curves = arena_alloc(arena, p->n_exprs + 1),
                        .counts = arena_alloc(arena, p->n_code + 1)};
+    const int64_t *rounds = flow_find_rounds(arena, p);
     if (arena->failed)
         return NULL;
     *x.flow = (struct flow){.vars = x.vars,
@@ -390,7 +437,8 @@ const struct flow *flow_new(struct arena *arena, const struct compiled *c)
     x.flow->absolute |= rules_name_a_time(p) || (x.has_reading && p->row_locks);
     x.flow->opaque &= x.has_unique && !rules_name_a_time(p);
     x.flow->apart = loops_are_apart(p);
-    find_times(p, x.flow);
+    note_times_of_rows(&x);
+    find_times(p, rounds, x.flow);
     flow_find_live(arena, p, x.flow);
     return arena->failed ? NULL : x.flow;
 }

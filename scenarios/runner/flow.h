@@ -14,4 +14,8 @@ const struct flow *flow_new(struct arena *arena, const struct compiled *c);
 /* live.c: fills in which variables may still be read. */
 void flow_find_live(struct arena *arena, const struct model_plan *p, struct flow *flow);
 
+/* rounds.c: by instruction, how often it may come before its program gives up, if loops without a count have one round.
+ * A wait that grows in each round counts as so many of the first. NULL: no memory. */
+const int64_t *flow_find_rounds(struct arena *arena, const struct model_plan *p);
+
 #endif

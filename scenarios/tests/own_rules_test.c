@@ -2,6 +2,8 @@
  *
  * own_rules_test.c - when each form of `rule` breaks, and what faults do to its time.
  */
+#include "scenarios/language/tests/reading.h"
+#include "scenarios/runner/run.h"
 #include "scenarios/tests/story.h"
 #include "sim/tests/test.h"
 
@@ -95,4 +97,38 @@ TEST("old names win over the word rule, and a rule of the file wins over a built
     story("case c holds\nnode rule every\nrule:\n  work 1s\nevery:\n  work 1s\n");
     story("case c without effect-key holds\nnode a\na:\n  repeat 2:\n    effect \"x\" key 1\n"
           "rule effect-once \"twice is fine\"\n  at end: expect effect \"x\" 2 times\n");
+}
+
+#define TWO_RULES \
+    "fencepost 2\nscenario \"s\"\ncase c violates r\n" RULE "  always: expect db != 2\nrule other \"it is so\"\n"
+
+TEST("one write may break a rule of the file and others at once, but a later write may not")
+{
+    story("case own violates r\ncase built-in violates no-lost-update\n" RULE "  always: expect t/1.n >= t/1.former\n"
+          "table t\n  row 1 n 0 former 0\nnode a b\n"
+          "a:\n  read t/1 as seen\n  work 5s\n  update t/1 set former n n seen.n + 1\n"
+          "b:\n  wait 1s\n  update t/1 set former n n 9\n");
+    for (int later = 0; later < 2; later++) {
+        struct scenario *s = reads(later ? TWO_RULES "  always: expect db != 3\n" WRITER "  write db 3\n"
+                                         : TWO_RULES "  always: expect db != 2\n" WRITER);
+        struct diags d = {0};
+        struct compiled *c = scenario_compile(s, 0, 0, 0, &d);
+        struct run *r = run_case(c, NULL);
+        CHECK_EQ(r->n_violations, 2);
+        CHECK_EQ(r->as_expected, !later);
+        run_free(r);
+        compiled_free(c);
+        scenario_free(s);
+    }
+}
+
+TEST("a late message puts a deadline off only if it holds up the last worker")
+{
+    story("case alone holds\ncase spare violates r at 1m\ncase overtaken holds\n" RULE
+          "  always within 1m: expect effect \"done\" once\n"
+          "store db\nnode a b\n"
+          "a:\n  repeat:\n    read db\n    on ok: break\n    on failure: wait 1s\n  effect \"done\"\n"
+          "b:\n  [spare] wait 1h\n  [spare] write db 1\n  stop\n"
+          "[alone spare] at 0s: delay a -> db by 90s\n[overtaken] at 0s: delay a -> db by 90s overtaken\n"
+          "[overtaken] at 7s: expect effect \"done\" once\n");
 }

@@ -471,6 +471,7 @@ static void fault_message(struct compile *c)
     }
     if (!ordinal)
         take_ordinal(c);
+    c->fault.overtaken = c->fault.kind == FAULT_DELAY && take_word(c, "overtaken");
 }
 
 /* --- ranges ---------------------------------------------------------------------------------------------------- */

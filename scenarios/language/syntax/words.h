@@ -238,7 +238,8 @@
       "closes a link one way (`->`) or both ways (`-`); with `holding`, messages wait and are not lost",               \
       "at 5s: cut w1 -> ledger for 5s holding")                                                                        \
     X("heal", WORDS_FAULTS, 1, fault_heal, "heal", "every partition and cut ends", "at 5s: heal")                      \
-    X("delay", WORDS_FAULTS, 1, fault_message, "delay A -> B [#N] by D", "the next message is late",                   \
+    X("delay", WORDS_FAULTS, 1, fault_message, "delay A -> B [#N] by D [overtaken]",                                   \
+      "the next message is late; with `overtaken`, a client that times out does not wait behind it",                   \
       "at 5s: delay w1 -> ledger by 14s")                                                                              \
     X("drop", WORDS_FAULTS, 1, fault_message, "drop A -> B [#N]", "the next message is lost",                          \
       "at 5s: drop w1 -> ledger #2")                                                                                   \

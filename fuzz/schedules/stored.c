@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * stored.c - see stored.h.
+ */
+#include "fuzz/schedules/stored.h"
+
+/* Rotates the offers from first_added on by so many places. */
+static uint32_t rotated(const struct space *sp, uint32_t fault, uint32_t by)
+{
+    uint32_t first = sp->own + sp->first_added;
+    return fault < first ? fault : first + (fault - first + by) % (sp->room - first);
+}
+
+/* 0: it is the same today. */
+static ns released_size(const struct space *sp, uint32_t fault)
+{
+    return offer_of(sp, fault)->swept ? offer_of(sp, fault)->first_most : 0;
+}
+
+struct step step_to_stored(const struct space *sp, struct step step)
+{
+    if (step.fault >= sp->room)
+        return step;
+    if (step.size == 0 && released_size(sp, step.fault) > 0)
+        step.size = NS_MAX;
+    step.fault = rotated(sp, step.fault, sp->n_offers - sp->first_order);
+    return step;
+}
+
+struct step step_from_stored(const struct space *sp, struct step step)
+{
+    if (step.fault >= sp->room)
+        return step;
+    step.fault = rotated(sp, step.fault, sp->first_order - sp->first_added);
+    if (released_size(sp, step.fault) > 0)
+        step.size = step.size == 0 ? released_size(sp, step.fault) : step.size == NS_MAX ? 0 : step.size;
+    return step;
+}
+
+struct schedule schedule_mapped(const struct space *sp, const struct schedule *s,
+                                struct step (*map)(const struct space *sp, struct step step))
+{
+    struct schedule mapped = {.n = 0};
+    for (uint32_t i = 0; i < s->n; i++)
+        (void)schedule_put(&mapped, map(sp, s->row[i]));
+    return mapped;
+}
