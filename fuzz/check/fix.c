@@ -12,12 +12,14 @@
 
 #include "fuzz/check/check_part.h"
 #include "scenarios/runner/encoding.h"
+#include "scenarios/runner/meter.h"
 
 #define TABLES_MAX 4
 #define FIX_SHARE 8 /* see struct design */
 #define PARTS_MAX (EDITS + GATES_MAX)
 #define SETS_MAX 256
 #define HARMS_MAX (ROWS * (TABLES_MAX + 1))
+#define PARSE_EVENTS 3000 /* take about as long as it takes to read and compile a file */
 #define SLOW_TAKEOVER (3600 * NS_PER_S)
 
 struct search_for_fix {
@@ -45,12 +47,13 @@ void found_fix_free(struct found_fix *f)
 }
 
 /* False: an edit has no place in this file, or the result does not read. To be freed in any case. */
-static bool apply(const struct search_for_fix *x, struct fix fix, const char *claim, struct found_fix *out)
+static bool apply(const struct search_for_fix *x, struct fix fix, struct found_fix *out)
 {
     static struct diags diags;
     const struct check_options *o = x->d->o;
     *out = (struct found_fix){.fix = fix};
-    out->text = design_with_fix(x->d->written, x->d->case_index, x->c, fix, claim, &out->told, &out->length);
+    meter_add(2 * PARSE_EVENTS);
+    out->text = design_with_fix(x->d->written, x->d->case_index, x->c, fix, NULL, &out->told, &out->length);
     if (out->text == NULL || out->told.applied != fix.edits)
         return false;
     out->scenario = scenario_parse_loosely(out->text, out->length, o->file, o->settings, o->n_settings, file_read_used,
@@ -80,10 +83,11 @@ static void score(struct search_for_fix *x, struct set *set, uint32_t most, stru
 {
     if (set->done || set->left > most || set->played == x->n_harms)
         return;
-    set->done = !apply(x, set->fix, "holds", scratch);
+    set->done = !apply(x, set->fix, scratch);
     scratch->design.scored = true;
     for (; !set->done && set->left <= most && set->played < x->n_harms; set->played++) {
         struct cell_run run;
+        meter_add(PARSE_EVENTS);
         design_replay(&scratch->design, &x->harm[set->played], &run);
         set->left += run.harm != NONE32 || run.always_false || run.fails;
         cell_run_free(&run);
@@ -111,7 +115,8 @@ static void add_set(struct search_for_fix *x, struct fix a, struct fix b, uint32
 
 static void add_part(struct search_for_fix *x, struct fix part, struct found_fix *scratch)
 {
-    if (apply(x, part, "holds", scratch))
+    if (apply(x, part, scratch) &&
+        (!(scratch->told.gates >> GATE_STORE_TOKEN & 1) || stores_compare_tokens(&x->c->model)))
         x->part[x->n_parts++] = part;
     found_fix_free(scratch);
 }
@@ -190,7 +195,7 @@ static bool has_decided_cure(const struct search_for_fix *x)
 static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_rank, struct found_fix *scratch,
                     struct found_fix *out)
 {
-    bool better = apply(x, fix, "holds", scratch);
+    bool better = apply(x, fix, scratch);
     if (better) {
         scratch->design.quick = true;
         scratch->design.share = x->d->share > FIX_SHARE ? x->d->share : FIX_SHARE;

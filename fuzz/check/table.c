@@ -13,6 +13,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/worker.h"
+#include "scenarios/runner/meter.h"
 
 #define WORKERS_MAX 64
 #define BIT(row) (UINT32_C(1) << (row))
@@ -119,6 +120,18 @@ static bool is_too_large(const struct design *d, enum row row)
            d->cell[ROW_NONE].why == OPEN_BY_SIZE;
 }
 
+static void quit(void) { _exit(0); }
+
+/* A worker sends its cell, and then the number of events that it played. Past the meter's limit it sends nothing. */
+static void serve(const struct worker *w, struct design *d, enum row row)
+{
+    uint64_t before = meter.events;
+    meter.exhausted = quit;
+    cell_work_out(d, row);
+    uint64_t events = meter.events - before;
+    _exit(!worker_tell(w, &d->cell[row], sizeof d->cell[row]) || !worker_tell(w, &events, sizeof events));
+}
+
 static void start(struct pool *pool, struct design *d, enum row row)
 {
     struct worker w;
@@ -129,8 +142,7 @@ static void start(struct pool *pool, struct design *d, enum row row)
     } else if (!worker_fork(&w)) {
         cell_work_out(d, row);
     } else if (w.pid == 0) {
-        cell_work_out(d, row);
-        _exit(!worker_tell(&w, &d->cell[row], sizeof d->cell[row]));
+        serve(&w, d, row);
     } else {
         pool->job[pool->n++] = (struct job){d, row, w, {0}};
         return;
@@ -183,10 +195,15 @@ static void finish(struct pool *pool, uint32_t i, bool told_all)
     if (!told_all)
         (void)kill(j->worker.pid, SIGKILL);
     (void)worker_end(&j->worker);
-    if (told_all && j->told.n == sizeof j->d->cell[j->row])
-        memcpy(&j->d->cell[j->row], j->told.row, j->told.n);
-    else if (told_all)
-        j->d->cell[j->row].why = OPEN_BY_DEATH;
+    struct check_cell *cell = &j->d->cell[j->row];
+    uint64_t events = meter.limit == UINT64_MAX ? 0 : meter.limit + 1;
+    if (told_all && j->told.n == sizeof *cell + sizeof events) {
+        memcpy(cell, j->told.row, sizeof *cell);
+        memcpy(&events, (const char *)j->told.row + sizeof *cell, sizeof events);
+    } else if (told_all) {
+        cell->why = OPEN_BY_DEATH;
+    }
+    meter_add(events);
     j->d->known |= told_all ? BIT(j->row) : 0;
     free(j->told.row);
     *j = pool->job[--pool->n];

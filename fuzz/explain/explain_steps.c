@@ -108,11 +108,21 @@ static const struct record *change_to_show(const struct chain *k, const struct r
     return set != 0 ? &k->records[set - 1] : head;
 }
 
-/* The first change by another thread between a read and `end`; NULL: the read stayed true. */
+/* Whether the reader read the changed row after the change, and before `end`. */
+static bool saw_later(const struct chain *k, const struct record *change, name_id reader, const struct record *end)
+{
+    for (const struct record *r = change; r < end; r++)
+        if (r->verb == V_ANSWERS && r->object == reader && subject(k, r).tag != TAG_NONE &&
+            same_subject(k, statement_of(k, change), r) && seen_until(model_of(k), k->records, r) > change)
+            return true;
+    return false;
+}
+
+/* The first change by another thread between a read and `end` that the reader missed; NULL: there is none. */
 static const struct record *made_untrue(const struct chain *k, const struct record *answer, const struct record *end)
 {
     for (const struct record *r = seen_until(model_of(k), k->records, answer); r < end; r++)
-        if (changes_subject(k, r, answer) && sender(k, r) != answer->object)
+        if (changes_subject(k, r, answer) && sender(k, r) != answer->object && !saw_later(k, r, answer->object, end))
             return change_to_show(k, r);
     return NULL;
 }

@@ -880,6 +880,18 @@ const struct instr *query_waits_at(struct sim *s, uint16_t client)
     return blocked || asks(k) || step_watches(m->p, k) ? k : NULL;
 }
 
+const struct instr *query_next_round(struct sim *s, uint16_t client, ns *wait)
+{
+    struct m *m = m_of(s);
+    ASSERT(client < m->p->n_clients);
+    if (principal(m, client) != client || m->clients[client].stage != STAGE_WAIT ||
+        !sim_thread_runs(s, client_thread(m, client)) || client_instr(m, client)->op != OP_EVERY_NEXT)
+        return NULL;
+    const struct instr *k = client_instr(m, client);
+    *wait = client_variable(m, client, k->var)->v - client_clock(m, client, CLOCK_MONOTONIC);
+    return k;
+}
+
 const struct instr *query_died_at(struct sim *s, uint16_t client)
 {
     const struct m *m = m_of(s);

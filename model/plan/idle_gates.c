@@ -41,6 +41,14 @@ static struct parts parts_of(const struct model_plan *p)
     return has;
 }
 
+bool stores_compare_tokens(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_stores; i++)
+        if (!p->stores[i].unconditional)
+            return true;
+    return p->n_stores == 0;
+}
+
 static const char *unless(bool matters, const char *why) { return matters ? NULL : why; }
 
 const char *gate_idle_because(const struct model_plan *p, enum gate g)
@@ -52,7 +60,8 @@ const char *gate_idle_because(const struct model_plan *p, enum gate g)
     switch (g) {
     case GATE_STORE_TOKEN:
         return !has.writes ? "nothing writes to a store, and a table compares tokens only in your own `where`"
-                           : unless(has.tokens, "no lock or job gives fencing tokens");
+               : !stores_compare_tokens(p) ? "a store with `no conditional writes` cannot compare tokens"
+                                           : unless(has.tokens, "no lock or job gives fencing tokens");
     case GATE_ATOMIC_CHECK: return unless(has.writes || p->n_tables > 0, "nothing writes to a store or a table");
     case GATE_LASTING_FENCE: return unless(has.deletes, "nothing deletes from a store");
     case GATE_STRICT_MAJORITY: return unless(has.quorum, "there is no `quorum` lock");

@@ -120,7 +120,7 @@ struct store_plan {
     uint16_t marks_per_key; /* the trap T1: one mark a key */
     uint16_t forgets;       /* does not remember request ids */
     uint16_t guard;         /* the lock that `token EXPR` speaks for, NONE16: an issuer of its own */
-    uint16_t spare;
+    uint16_t unconditional; /* `no conditional writes`: it compares neither versions nor tokens */
 };
 
 struct register_plan {
@@ -623,6 +623,7 @@ static inline const struct invariant_word *rule_of(const struct model_plan *p, u
 static inline bool gate_on(const struct model_plan *p, enum gate g) { return !(p->removed >> g & 1); }
 /* Why no run of the plan depends on this gate: "no side effect has a key". NULL: one may. A line in [...] can still. */
 const char *gate_idle_because(const struct model_plan *p, enum gate g);
+bool stores_compare_tokens(const struct model_plan *p); /* false if it has stores, and none of them can */
 
 /* Behind the last instruction of a client's program: its steps, then its handlers, then the next program. */
 static inline uint32_t program_end(const struct model_plan *p, uint32_t client)

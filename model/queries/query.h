@@ -37,6 +37,8 @@ const struct bad_values *query_bad_values(struct sim *s); /* NULL: they are not 
 const struct instr *query_waits_at(struct sim *s, uint16_t client);
 /* A bit for each of the first 64 processes that has a program at this line. */
 uint64_t query_at_line(struct sim *s, uint32_t line);
+/* The `repeat every` whose next round a program waits for, and how long that still takes. NULL: it does not. */
+const struct instr *query_next_round(struct sim *s, uint16_t client, ns *wait);
 /* The step at which an error or a crash ended a program. NULL: none did. */
 const struct instr *query_died_at(struct sim *s, uint16_t client);
 

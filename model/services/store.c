@@ -61,6 +61,8 @@ static bool any_seen(const struct store *w, const uint64_t *marks)
 static uint64_t token_fails(const struct store *w, const struct call *k)
 {
     const uint64_t *marks = marks_before(w, k->reg);
+    if (w->plan->unconditional)
+        return 0;
     if (k->about == NONE16)
         return conjunct_bit(C_TOKEN_CARRIED, any_seen(w, marks));
     return conjunct_bit(C_TOKEN_LATEST, (uint64_t)k->arg[ARG_TOKEN] + 1 < marks[k->about]);

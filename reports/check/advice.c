@@ -1,46 +1,53 @@
 /* SPDX-License-Identifier: MIT
  *
- * advice.c - the fix of `fencepost check`, as `explain` gives it.
+ * advice.c - the fix of `fencepost check --case`, as `explain` gives it.
  *
- * Its cells get less work, so that an explanation stays quick. If that leaves a cell undecided, it advises nothing.
+ * It is the same search, of the file as it was read. Less work for a cell could lead to another fix. So only the total
+ * is capped, and a search that exceeds the cap advises nothing. The total does not depend on the order of the cells.
  */
 #include "reports/check/checked.h"
 #include "reports/cli/looking.h"
 #include "reports/text/template.h"
+#include "scenarios/runner/meter.h"
 
-#define WORK_SHARE 2
+#define ADVICE_EVENTS UINT64_C(5000000) /* about two seconds on two cores */
 
-static void show_progress(struct checked *k)
+static bool is_within_cap(void *context)
 {
-    (void)k;
+    (void)context;
     looking_progress("looking for the smallest fix");
+    return meter.events <= meter.limit;
 }
 
-static bool is_decided(const struct design *d)
+static bool finds_answer(struct checked *k, uint32_t case_index)
 {
-    for (uint32_t row = 0; row < ROWS; row++)
-        if (d->cell[row].kind == CELL_UNDECIDED)
-            return false;
-    return true;
+    if (checked_choose(k, UINT64_C(1) << case_index) != STATUS_GOOD)
+        return false;
+    k->how->goes_on = is_within_cap;
+    meter.limit = meter.events + ADVICE_EVENTS;
+    checked_work_out(k, true);
+    bool complete = is_within_cap(k);
+    meter.limit = UINT64_MAX;
+    looking_progress_end();
+    return complete && (k->fix.text != NULL || design_worst(k->design) == CELL_HARM);
 }
 
 void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index)
 {
-    struct checked *k = checked_new(l, o);
+    struct loaded as_read = *l;
+    as_read.scenario = l->original != NULL ? l->original : l->written != NULL ? l->written : l->scenario;
+    struct checked *k = checked_new(&as_read, o);
     t->failed |= k == NULL;
     if (k == NULL)
         return;
-    k->how->work = CELL_WORK / WORK_SHARE;
-    k->progress = show_progress;
-    if (checked_add(k, l->written != NULL ? l->written : l->scenario, case_index, "") == STATUS_GOOD) {
-        k->design->quick = true;
-        checked_work_out(k, true);
-        looking_progress_end();
-    }
+    bool answered = finds_answer(k, case_index);
     text_char(t, '\n');
-    if (k->fix.text != NULL && is_decided(&k->fix.design))
+    if (answered)
         checked_fix_text(t, k);
-    SAY(t, "For [?the faults that it survives|a fix]: fencepost check {:shell} --case {}\n",
-        k->fix.text != NULL && is_decided(&k->fix.design), l->file.path, scenario_case_name(l->scenario, case_index));
+    SAY(t, "For [?the faults that it survives|a fix]: fencepost check {:shell} --case {}", answered, l->file.path,
+        scenario_case_name(l->scenario, case_index));
+    for (uint32_t i = 0; i < o->n_settings; i++)
+        SAY(t, " --set {:shell}", PHRASE("{}={}", o->setting[i].name, o->setting[i].value));
+    text_char(t, '\n');
     checked_free(k);
 }

@@ -55,7 +55,7 @@ static const struct harm_words {
     {"no-lost-update", "LOST", "lost update", "lose an update"},
     {"no-lost-ack", "LOST", "lost write", "lose a write that was acknowledged"},
     {"no-lost-job", "LOST", "lost job", "lose a job"},
-    {"owner-completes", "STALE", "old attempt finishes", "let an old attempt finish a job"},
+    {"owner-completes", "STALE", "job ended without a claim", "let somebody end a job without a current claim"},
     {"final-stays-final", "STALE", "finished job changes", "change a job that was finished"},
     {"effect-once", "TWICE", "repeated effect", "repeat a side effect"},
     {"no-lock-forever", "STUCK", "stuck lock", "leave a lock taken for ever"},
@@ -292,7 +292,7 @@ struct text checked_headline(const struct checked *k)
         SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, row_words[row].cause,
             harm_phrase(cell));
     else if (cell->kind == CELL_HARM)
-        SAY(&t, "NOT SAFE: {}{} can {}.", &where, row_words[row].cause, harm_phrase(cell));
+        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, row_words[row].cause, cell_job_harm(d, cell), harm_phrase(cell));
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, cell_why(k, cell));
     else if (d->unwatched)
@@ -305,11 +305,8 @@ struct text checked_headline(const struct checked *k)
     else
         SAY(&t, "SAFE: no single fault[? that the `may` lines allow] does harm[?, though there can be two holders].",
             partly, cell->kind == CELL_TWO_HOLDERS);
-    SAY(&t, "[? But nobody takes over from a holder that is gone.]",
-        cell->kind < CELL_UNDECIDED && checked_lacks_takeover(k));
-    SAY(&t, "[? But no standby takes over from a primary that is gone.]",
-        cell->kind < CELL_UNDECIDED && d->cell[ROW_OUTAGE_CRASH].takeover == NS_NEVER &&
-            d->cell[ROW_OUTAGE_CUT].takeover == NS_NEVER);
+    if (cell->kind < CELL_UNDECIDED)
+        checked_takeover_remarks(&t, k);
     text_free(&where);
     return t;
 }

@@ -109,4 +109,13 @@ void checked_json(struct text *t, const struct checked *k);
 void checked_points(struct test_points *points, const struct checked *k);
 void checked_junit(struct text *t, const struct checked *k);
 
+/* checked_takeover.c */
+void checked_takeover_remarks(struct text *t, const struct checked *k);
+
+/* checked_example.c */
+/* A note for each program that an unhandled error ended, if that can have led to the cell's finding. */
+void cell_error_notes(struct text *t, const struct checked *k, const struct design *d, enum row row, line_fn each);
+/* Who broke owner-completes in the cell's run, as words to follow "can". NULL: that is not its harm. */
+const char *cell_job_harm(const struct design *d, const struct check_cell *cell);
+
 #endif

@@ -120,11 +120,14 @@ void checked_table_text(struct text *t, const struct checked *k, bool known_only
 
 /* --- around it ---------------------------------------------------------------------------------------------- */
 
+static void add_indented(struct text *t, const struct checked *k, struct text words) { add_line(t, k, "  ", words); }
+
 static void add_story(struct text *t, const struct checked *k, const struct design *d, enum row row)
 {
     for (uint32_t i = 0; i < d->cell[row].n_lines; i++)
         add_line(t, k, "  ", PHRASE("{:shown}", (const char *)d->cell[row].line[i]));
     add_line(t, k, "  ", cell_story(k, d, row));
+    cell_error_notes(t, k, d, row, add_indented);
     text_char(t, '\n');
 }
 
@@ -146,8 +149,6 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
          PHRASE("[The case {} of {:shown} has it.|`check --fix FILE` writes the scenario with it.]",
                 (const char *)told->case_name, k->wrote_fix));
 }
-
-static void add_indented(struct text *t, const struct checked *k, struct text words) { add_line(t, k, "  ", words); }
 
 void checked_fix_text(struct text *t, const struct checked *k)
 {

@@ -134,6 +134,7 @@ void front_unload(struct loaded *l)
 {
     scenario_free(l->scenario);
     scenario_free(l->written);
+    scenario_free(l->original);
     free(l->bytes);
     memset(l, 0, sizeof *l);
 }
@@ -198,7 +199,7 @@ static int only_these_faults(struct loaded *l, const char *path, const struct op
     char *text = design_with_faults(l->scenario, one_case ? o->case_name[0] : NULL, lines, n, &length);
     if (text == NULL)
         return front_no_memory();
-    scenario_free(l->scenario);
+    l->original = l->scenario;
     free(l->bytes);
     l->bytes = text;
     l->file.n = length;

@@ -141,6 +141,7 @@ struct loaded {
     char *bytes;
     struct scenario *scenario; /* with the faults of --fault */
     struct scenario *written;  /* what it was made from; NULL: it is what was read */
+    struct scenario *original; /* before --only; NULL: there is no --only */
     struct text *why;          /* borrowed: gets what is complained of too; NULL: it is not kept */
 };
 

@@ -33,6 +33,19 @@ const char *telling_heading(const struct telling *k, enum told_part part)
     return broke || of_others[part] == NULL ? heading[part] : of_others[part];
 }
 
+/* The faults of --only stand behind the last line of the file. */
+struct text told_line(const struct telling *k, uint32_t line)
+{
+    uint32_t added = 0, lines = 0;
+    for (uint32_t i = 0; i < k->o->n_only; i++)
+        added += strcmp(k->o->only[i], REVISION_NONE) != 0;
+    for (size_t i = 0; added > 0 && i < k->file->n; i++)
+        lines += k->file->source[i] == '\n';
+    if (added == 0 || line + added <= lines)
+        return PHRASE("line {}", line);
+    return PHRASE("[?fault {}|the fault] of --only", added > 1, line + added - lines);
+}
+
 /* --- lines ------------------------------------------------------------------------------------- */
 
 struct told *telling_add(struct telling *k, enum told_part part, enum told_kind kind)

@@ -55,7 +55,10 @@ static void add_line(struct text *t, const struct telling *k, const struct fault
             n--;
         }
     }
-    SAY(t, "Line {} ({:shown}", row->line, base);
+    struct text where = told_line(k, row->line);
+    if (where.n > 0)
+        where.bytes[0] = (char)(where.bytes[0] - 'a' + 'A');
+    SAY(t, "{} ({:shown}", where, base);
     if (base == NULL)
         text_bytes(t, line, before_comment(line, n));
     text_char(t, ')');
@@ -183,7 +186,7 @@ static void add_need(struct text *t, const struct telling *k, const struct fault
     case NEED_NEEDED: SAY(t, " was needed in this run. Without it, {}.", told_outcome(k->x, &row->without)); break;
     case NEED_NOT: SAY(t, " was not needed. Without it, {}.", told_outcome(k->x, &row->without)); break;
     case NEED_EITHER:
-        SAY(t, " or line {} was needed: either is enough. Without both, {}.", k->x->fault[row->other].line,
+        SAY(t, " or {} was needed: either is enough. Without both, {}.", told_line(k, k->x->fault[row->other].line),
             told_outcome(k->x, &row->without_both));
         break;
     case NEED_UNASKED:
@@ -224,9 +227,9 @@ static void tell_no_return(struct telling *k)
     const struct fault_fact *row = &x->fault[x->no_return];
     bool last = x->only_until.end == REPLAY_UNASKED;
     SAY(telling_sentence(k, TOLD_FAULTS, last ? NULL : &x->only_until),
-        "The point of no return is line {}, at {:time}. "
+        "The point of no return is {}, at {:time}. "
         "[?Nothing else had to go wrong after it. Without it|Even without the later faults], {}.",
-        row->line, row->at, last, told_outcome(x, last ? &row->without : &x->only_until));
+        told_line(k, row->line), row->at, last, told_outcome(x, last ? &row->without : &x->only_until));
 }
 
 void tell_faults(struct telling *k)
@@ -277,6 +280,6 @@ void tell_nearest(struct telling *k)
         return;
     const struct fault_fact *row = &x->fault[x->nearest.fault];
     const struct tried *one = &row->window[x->nearest.of].tried[x->nearest.tried];
-    SAY(telling_sentence(k, TOLD_NEAREST, &one->replay), "If {} (line {}) {}, {}.", told_fault(x, row), row->line,
-        difference(x, row), told_outcome(x, &one->replay));
+    SAY(telling_sentence(k, TOLD_NEAREST, &one->replay), "If {} ({}) {}, {}.", told_fault(x, row),
+        told_line(k, row->line), difference(x, row), told_outcome(x, &one->replay));
 }

@@ -328,7 +328,7 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
     else if (link->why == LINK_ABSENCE)
         text_add(t, explain_moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
     if (r->verb < V_RECEIVES && r->line > 0)
-        SAY(t, "[?; ]line {}", t->n > 0, r->line);
+        SAY(t, "[?; ]{}", t->n > 0, told_line(k, r->line));
 }
 
 void tell_chain(struct telling *k)

@@ -284,11 +284,28 @@ static void note_effects(const struct reading *k)
     }
 }
 
+/* `until` keeps only the loops of main programs going. */
+static bool note_round_due(const struct reading *k, uint16_t client)
+{
+    const struct sim_plan *plan = k->p->sim;
+    ns wait = 0, end = k->r->end_ns;
+    const struct instr *loop = plan->horizon == NS_NEVER ? NULL : query_next_round(k->r->sim, client, &wait);
+    if (loop == NULL || loop->origin != 0 || !repeats_work(k->p, loop) || wait > plan->horizon - end)
+        return false;
+    SAY(new_note(k),
+        "the run ended at {:time}, though {:name} had a round due at {:time}, before `until`: the `repeat every` of a "
+        "thread does not keep a run going; to see more, add `node timer` and `timer: wait {:duration}`",
+        end, plan, plan->threads[k->p->clients[client].thread].name, end + wait, plan->horizon);
+    return true;
+}
+
 static void note_early_end(const struct reading *k)
 {
     const struct sim_plan *plan = k->p->sim;
     for (uint32_t i = 0; i < k->p->n_clients && k->r->end == END_IDLE && !k->p->endless; i++) {
         bool is_main = plan->threads[k->p->clients[i].thread].name == node_of(k->p, i);
+        if (!is_main && note_round_due(k, (uint16_t)i))
+            return;
         if (!is_main || k->thread[i].ended || k->thread[i].crashed || !has_step(k->p, i, repeats_work))
             continue;
         if (plan->horizon != NS_NEVER && k->r->end_ns >= plan->horizon)

@@ -5,6 +5,7 @@
 #include "scenarios/runner/run.h"
 
 #include "model/judge/linear.h"
+#include "scenarios/runner/meter.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,8 @@
 const char *const verdict_name[3] = {"holds", "violates", "error"};
 
 enum { JUDGES_RESULT = 1 << 16 }; /* beside the options of the sim */
+
+struct meter meter = {.limit = UINT64_MAX};
 
 static struct sim *under_way;
 
@@ -172,6 +175,7 @@ APART static bool step_with_rules(struct run *r, enum run_end *end)
 
 static bool step(struct run *r, enum run_end *end)
 {
+    meter_add(1);
     if (r->model.n_own_lines > 0)
         return step_with_rules(r, end);
     ns until = kept_until(r);
@@ -193,6 +197,7 @@ static void run_through(struct run *r, const struct run_options *watcher)
     enum sim_status status;
     ASSERT(r->c->n_expectations == 0);
     while ((status = sim_step(r->sim, until)) == SIM_RAN) {
+        meter_add(1);
         if (watcher != NULL)
             watcher->after(watcher->context, r->sim);
         pass_idle_rounds(r);

@@ -515,6 +515,10 @@ static void store_option(struct compile *c, struct store_plan *store, struct sto
         l->guard = take_name(c, "the name of a lock");
     } else if (first_value_is_next(c)) {
         take_first_value(c);
+    } else if (take_word(c, "no")) { /* only now, because a key may have this name */
+        need_word(c, "conditional");
+        need_word(c, "writes");
+        store->unconditional = 1;
     } else if (c->t->kind == T_WORD && c->t[1].kind != T_END &&
                (c->t[1].kind == T_EQ || nearest_word(c->t->text, strlen(c->t->text), words, 4) == NULL)) {
         complain(c, c->t,

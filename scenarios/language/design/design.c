@@ -77,6 +77,12 @@ uint32_t next_user_line(const struct scenario *s, uint32_t i)
     return line->n > 0 && line->depth == 0 && is_protocol_line(source_start(&s->src, line)) ? line->end : i + 1;
 }
 
+const struct token *line_step(const struct scenario *s, const struct line *line)
+{
+    const struct token *colon = find_colon(line_start(s, line));
+    return colon->kind == T_COLON && colon[1].kind != T_END ? colon + 1 : line_start(s, line);
+}
+
 /* --- other faults ---------------------------------------------------------------------------------------- */
 
 static bool is_statement(const struct scenario *s, const struct line *line)

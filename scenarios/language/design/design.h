@@ -58,7 +58,8 @@ struct fix_told {
     } change[CHANGES_MAX];
 };
 
-/* The file with one more case: case i with the fix. c is case i, and claim what the new case predicts. */
+/* The file with one more case: case i with the fix. c is case i, and claim what the new case predicts.
+ * claim NULL: that it holds, also for the warnings that case i names behind `holds`. */
 char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix, const char *claim,
                       struct fix_told *told, size_t *length);
 

@@ -32,9 +32,12 @@ static bool is_kept(const struct fixing *f, uint32_t i)
     return line_at(f, i)->n > 0 && line_kept(f->w.s, line_at(f, i), f->base, f->off);
 }
 
+static const struct token *step_at(const struct fixing *f, uint32_t i) { return line_step(f->w.s, line_at(f, i)); }
+static bool is_inline(const struct fixing *f, uint32_t i) { return step_at(f, i) != start_at(f, i); }
+
 static bool is_step(const struct fixing *f, uint32_t i, const char *word)
 {
-    return is_kept(f, i) && line_at(f, i)->depth > 0 && token_is(start_at(f, i), word) &&
+    return is_kept(f, i) && (line_at(f, i)->depth > 0 || is_inline(f, i)) && token_is(step_at(f, i), word) &&
            line_is_program(f->w.s, line_at(f, f->top));
 }
 
@@ -42,7 +45,7 @@ static bool is_step(const struct fixing *f, uint32_t i, const char *word)
 static const struct token *find_word(const struct fixing *f, uint32_t i, const char *word)
 {
     for (uint32_t k = i; k == i || k < line_at(f, i)->end; k++)
-        for (const struct token *t = is_kept(f, k) ? start_at(f, k) : NULL; t != NULL && t->kind != T_END; t++)
+        for (const struct token *t = is_kept(f, k) ? step_at(f, k) : NULL; t != NULL && t->kind != T_END; t++)
             if (token_is(t, word))
                 return t;
     return NULL;
@@ -117,6 +120,35 @@ static uint32_t behind_handlers(const struct fixing *f, uint32_t i)
     return last;
 }
 
+/* Moves the step of a one-line block to a line of its own, so that it can get neighbours. Returns its indentation. */
+static uint32_t open_block(struct fixing *f, uint32_t i)
+{
+    const struct token *step = step_at(f, i);
+    uint32_t indent = line_at(f, i)->indent + 2, gap = step[-1].column + 1;
+    rewrite_at(&f->w, step->line, gap, step->column - gap, "\n%*s", (int)indent, "");
+    for (uint32_t k = i + 1; k < line_at(f, i)->end; k++)
+        rewrite_at(&f->w, line_at(f, k)->number, 1, 0, "  ");
+    return indent;
+}
+
+static void add_step_before(struct fixing *f, uint32_t i, const char *first, const char *second)
+{
+    const char *name = f->told->case_name;
+    uint32_t number = line_at(f, i)->number, indent = is_inline(f, i) ? open_block(f, i) : line_at(f, i)->indent;
+    if (is_inline(f, i))
+        rewrite_at(&f->w, number, step_at(f, i)->column, 0, "[%s] %s %s\n%*s", name, first, second, (int)indent, "");
+    else
+        rewrite_at(&f->w, number, 1, 0, "%*s[%s] %s %s\n", (int)indent, "", name, first, second);
+}
+
+static void add_step_after(struct fixing *f, uint32_t i, const char *first, const char *second)
+{
+    if (is_inline(f, i))
+        add_behind(f, i, open_block(f, i), first, second);
+    else
+        add_behind(f, behind_handlers(f, i), line_at(f, i)->indent, first, second);
+}
+
 /* A line that continues line i. */
 static void add_below(struct fixing *f, uint32_t i, const char *first, const char *second)
 {
@@ -127,6 +159,15 @@ static void add_below(struct fixing *f, uint32_t i, const char *first, const cha
 }
 
 /* --- the edits. Each is shown every line ------------------------------------------------------------------------ */
+
+static bool lacks_conditional_write(const struct fixing *f, const struct token *store)
+{
+    const struct model_plan *p = &f->c->model;
+    for (uint32_t i = 0; i < p->n_stores; i++)
+        if (token_is(store, p->sim->names->text[p->stores[i].name]))
+            return p->stores[i].unconditional;
+    return false;
+}
 
 /* `update t/1 set n row.n + 1` gets `where n = row.n`. */
 static void compare_column(struct fixing *f, uint32_t i)
@@ -147,12 +188,13 @@ static void edit_unchanged(struct fixing *f, uint32_t i)
 {
     if (is_step(f, i, "update") && find_word(f, i, "where") == NULL)
         compare_column(f, i);
-    if (!is_step(f, i, "write") || find_word(f, i, "unchanged") != NULL)
+    if (!is_step(f, i, "write") || find_word(f, i, "unchanged") != NULL ||
+        lacks_conditional_write(f, step_at(f, i) + 1))
         return;
-    const struct token *place = start_at(f, i) + 1, *end = place + 1;
+    const struct token *place = step_at(f, i) + 1, *end = place + 1;
     end += end->kind == T_SLASH && end[1].kind != T_END ? 2 : 0;
     for (uint32_t read = step_before(f, i, "read"); read != NONE32; read = step_before(f, read, "read")) {
-        const struct token *a = place, *b = start_at(f, read) + 1;
+        const struct token *a = place, *b = step_at(f, read) + 1;
         while (a < end && b->kind != T_END && strcmp(a->text, b->text) == 0)
             a++, b++;
         if (a == end) {
@@ -175,11 +217,13 @@ static void edit_fence(struct fixing *f, uint32_t i)
     edit_token(f, i);
     uint32_t acquire = is_step(f, i, "read") ? step_before(f, i, "acquire") : NONE32;
     uint32_t read = step_before(f, i, "read");
-    if (acquire == NONE32 || (read != NONE32 && read > acquire) || find_word(f, f->top, "fence") != NULL)
+    while (read != NONE32 && lacks_conditional_write(f, step_at(f, read) + 1))
+        read = step_before(f, read, "read");
+    if (acquire == NONE32 || (read != NONE32 && read > acquire) || find_word(f, f->top, "fence") != NULL ||
+        lacks_conditional_write(f, step_at(f, i) + 1))
         return;
-    const char *store = start_at(f, i)[1].text;
-    rewrite_at(&f->w, line_at(f, i)->number, 1, 0, "%*s[%s] fence %s\n", (int)line_at(f, i)->indent, "",
-               f->told->case_name, store);
+    const char *store = step_at(f, i)[1].text;
+    add_step_before(f, i, "fence", store);
     tell(f, i, "fence", store, ", before the read: show the store your token");
 }
 
@@ -200,12 +244,12 @@ static void edit_fifo(struct fixing *f, uint32_t i)
 
 static void edit_keep(struct fixing *f, uint32_t i)
 {
-    const char *what = is_step(f, i, "acquire") ? start_at(f, i)[1].text
+    const char *what = is_step(f, i, "acquire") ? step_at(f, i)[1].text
                        : is_step(f, i, "claim") ? named_by(f, i)
                                                 : NULL;
     if (what == NULL || find_word(f, f->top, "keep") != NULL)
         return;
-    add_behind(f, behind_handlers(f, i), line_at(f, i)->indent, "keep", what);
+    add_step_after(f, i, "keep", what);
     tell(f, i, "keep", what, ", right after this step");
 }
 
@@ -273,14 +317,14 @@ static bool take_out(struct fixing *f, uint32_t i, const char *word, uint32_t wo
 /* The last replica of a pair has no standby to wait for. */
 static void go_on_alone(struct fixing *f, uint32_t i)
 {
-    const struct token *name = start_at(f, i) + 1;
+    const struct token *name = step_at(f, i) + 1;
     const struct model_plan *p = &f->c->model;
     if (!is_step(f, i, "promote") || p->n_replicas != 2 || name->kind != T_WORD || name[1].kind != T_DOT ||
         find_word(f, f->top, "configure") != NULL)
         return;
     char rest[96];
     (void)snprintf(rest, sizeof rest, "%.80s async", text_of(f, name, name + 3));
-    add_behind(f, behind_handlers(f, i), line_at(f, i)->indent, "configure", rest);
+    add_step_after(f, i, "configure", rest);
     tell(f, i, "configure", rest, ", right after this step: no standby is left");
 }
 
@@ -338,6 +382,13 @@ static void share_line(struct fixing *f, uint32_t i)
     for (uint32_t k = 0; describes && !names_cases && k < f->w.s->cases.n; k++)
         rewrite_at(&f->w, first->line, first->column, 0, "%s%s%s", k == 0 ? "[" : " ", f->w.s->cases.row[k].name,
                    k + 1 == f->w.s->cases.n ? "] " : "");
+}
+
+static const char *default_claim(struct fixing *f)
+{
+    const struct token *result = &f->w.s->src.tokens.row[f->w.s->cases.row[f->base].result];
+    const struct line *line = line_at(f, f->w.s->cases.row[f->base].line);
+    return token_is(result, "holds") ? text_of(f, result, line_token(f->w.s, line, line->n)) : "holds";
 }
 
 static void add_case(struct fixing *f, const char *claim)
@@ -404,6 +455,6 @@ char *design_with_fix(const struct scenario *s, uint32_t i, const struct compile
         for (f.edit = 0; f.edit < EDIT_SYNC_ONE; f.edit++)
             apply(&f, fix, k);
     }
-    add_case(&f, claim);
+    add_case(&f, claim != NULL ? claim : default_claim(&f));
     return rewrite_end(&f.w, length);
 }

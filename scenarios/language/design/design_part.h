@@ -23,6 +23,8 @@ char *rewrite_end(struct rewrite *w, size_t *length);
 
 /* The index behind the line, or behind the protocol that it begins. */
 uint32_t next_user_line(const struct scenario *s, uint32_t i);
+/* The first word of the line's step. In a block of one line, that is behind the colon. */
+const struct token *line_step(const struct scenario *s, const struct line *line);
 /* Whether it is a question, or an expectation that is no requirement. s may be expanded. */
 bool line_describes_run(const struct scenario *s, const struct line *line);
 

@@ -242,11 +242,24 @@ static void step_read(struct compile *c)
     emit_instr(c, i);
 }
 
+/* `name` is the word that names the store. */
+static void need_conditional_write(struct compile *c, const struct token *name, const struct token *at,
+                                   const char *step)
+{
+    uint32_t index = c->bad ? NONE32 : symbol_find(c, name->text);
+    if (index != NONE32 && symbol_at(c, index)->kinds & SYM_STORE &&
+        c->stores.row[symbol_at(c, index)->store].unconditional)
+        complain(c, at,
+                 "'%s' needs a conditional write, but store '%.40s' says 'no conditional writes'; remove one of the "
+                 "two, or keep this data in another store",
+                 step, name->text);
+}
+
 static void step_write(struct compile *c)
 {
     static const char *const words[] = {"if", "token", "for"};
     struct instr i = instr_none(OP_WRITE);
-    c->t++;
+    const struct token *store = ++c->t;
     if (table_at(c, c->t) != NONE16)
         complain(c, c->t, "'%.40s' is a table; change its rows with 'update'", c->t->text);
     take_step_register(c, &i);
@@ -255,7 +268,9 @@ static void step_write(struct compile *c)
     i.expr = c->bad ? NONE32 : take_expr(c).first;
     while (!c->bad && c->t->kind != T_END) {
         if (take_word(c, "if")) {
+            const struct token *at = c->t - 1;
             need_word(c, "unchanged");
+            need_conditional_write(c, store, at, "if unchanged");
             i.flags |= WRITE_IF_UNCHANGED;
         } else if (!take_authority(c, &i)) {
             no_option(c, words, 3);
@@ -300,6 +315,7 @@ static void step_fence(struct compile *c)
     const struct token *at = c->t++;
     uint32_t store = take_store_on(c, &i.replica);
     i.store = store == NONE32 ? NONE16 : symbol_at(c, store)->store;
+    need_conditional_write(c, at + 1, at, "fence");
     take_authorities(c, &i);
     if (i.token_expr == NONE32 && i.for_var == NONE16)
         need_token(c, at, i.for_lock != NONE16 ? i.for_lock : lock_above(c));

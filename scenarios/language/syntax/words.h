@@ -52,7 +52,8 @@
       "[at NODE] [token none]", "declares a lock service; with `token none` it gives no fencing token",             \
       "lock backup central ttl 10s")                                                                                   \
     X("store", WORDS_DECLARATIONS, 1, top_store,                                                                       \
-      "store NAME [at NODE] [marks per key] [forgets requests] [guarded by LOCK] [KEY VALUE]... [= VALUE]",            \
+      "store NAME [at NODE] [marks per key] [forgets requests] [no conditional writes] [guarded by LOCK] "             \
+      "[KEY VALUE]... [= VALUE]",                                                                                      \
       "declares a key-value store; NAME/KEY is a key, and NAME alone a single value. Both may have a first value", \
       "store archive at w2")                                                                                           \
     X("group", WORDS_DECLARATIONS, 1, top_group, "group NAME = NAME...",                                               \
@@ -331,6 +332,9 @@
       "store archive marks per key")                                                                                   \
     X("forgets requests", WORDS_STORES, 1, "store NAME forgets requests",                                              \
       "the store applies a duplicated request twice", "store archive forgets requests")                                \
+    X("no conditional writes", WORDS_STORES, 1, "store NAME no conditional writes",                                    \
+      "the store accepts every write: it has no `if unchanged` or `fence`, and compares no tokens",                    \
+      "store archive no conditional writes")                                                                           \
     X("guarded by", WORDS_STORES, 1, "store NAME guarded by LOCK",                                                     \
       "says which lock a number in `token EXPR` belongs to; not needed if there is only one lock",                     \
       "store archive guarded by leader")                                                                               \

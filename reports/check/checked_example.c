@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_example.c - what the run of a cell shows beyond the name of its rule.
+ */
+#include "reports/check/checked.h"
+#include "reports/text/template.h"
+#include "reports/verdict/reason.h"
+
+void cell_error_notes(struct text *t, const struct checked *k, const struct design *d, enum row row, line_fn each)
+{
+    struct cell_run x;
+    struct reason reason = {0};
+    design_replay(d, &d->cell[row], &x);
+    if (x.r != NULL && x.r->options & SIM_KEEP_TRACE)
+        reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
+    for (uint32_t i = 0; i < reason.n_notes; i++)
+        each(t, k, PHRASE("note: {}", &reason.note[i]));
+    reason_done(t, &reason);
+    cell_run_free(&x);
+}
+
+static bool had_the_job(const struct run *r, const struct violation *v)
+{
+    uint32_t n;
+    const struct record *trace = sim_trace(r->sim, &n);
+    if (v->record > n)
+        return false;
+    const struct record *end = &trace[v->record - 1];
+    struct value job = record_field(&r->c->sim, end, "of");
+    for (const struct record *e = trace; e < end; e++)
+        if (e->verb == V_GRANTS && e->object == v->node && e->tag[GRANTS_OF] == job.tag && e->field[GRANTS_OF] == job.v)
+            return true;
+    return false;
+}
+
+const char *cell_job_harm(const struct design *d, const struct check_cell *cell)
+{
+    struct cell_run x;
+    const char *harm = NULL;
+    design_replay(d, cell, &x);
+    if (x.harm != NONE32 && x.r->violation[x.harm].invariant == INV_OWNER_COMPLETES)
+        harm = had_the_job(x.r, &x.r->violation[x.harm]) ? "let an old attempt finish a job"
+                                                         : "let somebody end a job that another worker still has";
+    cell_run_free(&x);
+    return harm;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * meter.h - counts the events of all runs of this process. That measures work in the same way on every machine,
+ * whichever search or judge plays the runs. No run depends on it.
+ */
+#ifndef FENCEPOST_SCENARIOS_METER_H
+#define FENCEPOST_SCENARIOS_METER_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+extern struct meter {
+    uint64_t events;
+    uint64_t limit;          /* UINT64_MAX: there is none */
+    void (*exhausted)(void); /* called at each event past the limit; may be NULL */
+} meter;
+
+static inline void meter_add(uint64_t events)
+{
+    meter.events += events;
+    if (meter.events > meter.limit && meter.exhausted != NULL)
+        meter.exhausted();
+}
+
+#endif
