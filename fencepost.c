@@ -208,7 +208,7 @@ static const struct option_word options_table[] = {
      "make a column for each value of a `param` or of a service's option, as in ttl=10s,30s", OPT_VARY, ON_CHECK},
     {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", OPT_FIX,
      ON_CHECK},
-    {"--strict", 0, NULL, "fail for two holders too, even if no data suffers", OPT_STRICT, ON_CHECK},
+    {"--strict", 0, NULL, "fail for half-done work and for two holders too; --strict=half-done: only for half-done work", OPT_STRICT, ON_CHECK},
     {"--work", 0, "N", "give each cell N times the usual work, which takes about 3s (default 1)", OPT_WORK, ON_CHECK},
     {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided", OPT_TIME,
      ON_CHECK},
@@ -517,6 +517,15 @@ static int take_only(struct options *o, const char *value)
 }
 
 /* value is NAME=VALUES, and is cut in two. */
+static int take_strict(struct options *o, const char *value)
+{
+    o->strict = value == NULL || o->strict == STRICT_ALL ? STRICT_ALL : STRICT_HALF_DONE;
+    if (value == NULL || strcmp(value, "half-done") == 0)
+        return STATUS_GOOD;
+    front_complain("--strict stands alone or as --strict=half-done, but it has the value '%.200s'", value);
+    return STATUS_WRONG;
+}
+
 static int take_vary(struct options *o, char *value)
 {
     char *equals = strchr(value, '=');
@@ -609,7 +618,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_ONLY: return take_only(o, value);
     case OPT_VARY: return take_vary(o, value);
     case OPT_FIX: o->fix = value; break;
-    case OPT_STRICT: o->strict = true; break;
+    case OPT_STRICT: return take_strict(o, value);
     case OPT_COUNTS: o->counts = true; break;
     case OPT_DESIGNS: o->designs = value; break;
     case OPT_WORK: return take_small("--work", value, 1, 100000, &o->work);
@@ -700,14 +709,12 @@ static int read_option(struct options *o, const struct command *c, int argc, cha
     }
     if (w == NULL)
         return unknown_option(c, word, n);
-    if (w->value == NULL && equals != NULL) {
+    if (w->value == NULL && equals != NULL && w->id != OPT_STRICT) {
         front_complain("%s takes no value", w->name);
         return STATUS_WRONG;
     }
-    if (w->value == NULL)
-        return take_option(o, c, w, NULL);
-    if (equals != NULL)
-        return take_option(o, c, w, equals + 1);
+    if (w->value == NULL || equals != NULL)
+        return take_option(o, c, w, equals == NULL ? NULL : equals + 1);
     if (*i + 1 >= argc) {
         front_complain("%s takes a value: %s %s", w->name, w->name, w->value);
         return STATUS_WRONG;

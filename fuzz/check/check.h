@@ -3,6 +3,7 @@
  * check.h - the table of `fencepost check`: kinds of fault by designs, and the smallest fix.
  *
  * A *design* is a case without the file's own faults. A cell is an exhaustive search for one fault of the row's kinds.
+ * If no cell has harm, they are searched again with other arrivals (arrival.c), and a takeover must be seen (witness.c).
  * Each cell has a fixed amount of work and a process of its own, so the table is the same on any machine.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_H
@@ -52,9 +53,13 @@ enum finding_kind {
     CELL_TAKEOVER,  /* see `takeover` */
     CELL_SAFE,
     CELL_TWO_HOLDERS, /* or a service broke its promise; no data suffered */
+    CELL_HALF_DONE,   /* a worker stops part way, and nobody finishes its work */
     CELL_UNDECIDED,
     CELL_HARM
 };
+
+/* No harm, but `--strict` fails it. */
+static inline bool cell_is_lesser(enum finding_kind kind) { return kind == CELL_TWO_HOLDERS || kind == CELL_HALF_DONE; }
 
 enum open_because {
     OPEN_BY_STOP,
@@ -64,13 +69,26 @@ enum open_because {
     OPEN_BY_SIZE,
     OPEN_BY_ENDLESS,
     OPEN_BY_NOTHING,
-    OPEN_BY_UNTIL,
     OPEN_BY_NO_DATA,
+    OPEN_BY_WORKERS,
+    OPEN_BY_UNSETTLED,
+    OPEN_BY_ORDERS,
+    OPEN_BY_END,
     OPEN_BY_MEMORY,
     OPEN_BY_DEATH
 };
 
-#define CELL_LINES 8
+/* Why a design is not safe, although no cell has harm. */
+enum gap {
+    GAP_NONE,
+    GAP_NOTHING_JUDGED, /* it has no lock, job or rule of its own, and no data that settles */
+    GAP_ENDLESS,        /* a number or a side effect grows for ever, and no rule of the file watches it */
+    GAP_ONE_WORKER,
+    GAP_NO_TAKEOVER,
+    GAP_NO_FAILOVER
+};
+
+#define CELL_LINES (8 + RESULT_WORKERS_MAX)
 #define CELL_LINE_BYTES FOUND_LINE_MAX
 
 struct lengths {
@@ -92,7 +110,15 @@ struct check_cell {
     uint32_t faults;   /* that it took */
     uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
+    uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
+    uint64_t unjudged; /* the user's rules that do not fit this timing, as bits of player.h */
+    bool arrived;      /* the other arrivals were searched too */
+    enum finding_kind before_arrivals; /* while it waits for them: what it was. Else CELL_ABSENT */
+    bool compared;     /* ROW_NONE: the design has a result to compare */
+    enum gap gap;      /* ROW_NONE, once it has arrived */
+    char gap_name[72]; /* what the gap is about */
+    bool for_good;     /* its lines are of a fault that never ends, although some shorter ones do no harm */
     struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
     struct lengths all;    /* the shortest and the longest that were found to do harm, at any moment */
     bool least_proved;     /* no shorter fault of the row does harm */
@@ -129,7 +155,6 @@ struct design {
     uint64_t cases;   /* a bit for each case that has this design */
     bool quick;       /* only harm counts, and not its lengths */
     bool scored;      /* its runs are only counted, and never shown */
-    bool unwatched;   /* it has no lock, job or rule of its own, so finding no harm says little */
     uint32_t share;   /* its cells get only this part of the work, */
     bool hopeful;     /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
     bool frugal;      /* it never gets more than its share */
@@ -157,7 +182,8 @@ uint64_t design_hash(const struct design *d);
 int32_t lesson_case(const struct scenario *s);
 /* Whether it has a lock, a job, or anything to harm. */
 bool design_has_subject(const struct design *d);
-/* The worst of its cells. */
+static inline enum gap design_gap(const struct design *d) { return d->cell[ROW_NONE].gap; }
+/* The worst of its cells. With a gap it is undecided at best. */
 enum finding_kind design_worst(const struct design *d);
 enum finding_kind design_worst_single(const struct design *d); /* of those with one fault at most */
 
@@ -179,10 +205,11 @@ struct cell_run {
     struct compiled *c;
     struct run *r;   /* NULL: these faults do not fit the design */
     uint32_t harm;   /* index of the first violation that is harm; NONE32: there is none */
-    uint32_t lesser; /* the same for two holders */
+    uint32_t lesser; /* the same for half-done work, or else for two holders */
     bool always_false, fails;
 };
 void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out);
+enum finding_kind cell_run_kind(const struct cell_run *x);
 void cell_run_free(struct cell_run *r);
 
 /* Fills the cells of these designs, row after row. */

@@ -20,12 +20,48 @@ uint64_t design_harms(const struct design *d, const struct compiled *c);
 uint64_t design_lesser(const struct design *d, const struct compiled *c);
 
 struct design_kin design_kin(const struct design *d);
+/* The design's file with the lines of this cell in place of its faults. It fills `text` and `scenario`. */
+struct cell_run design_with_lines(const struct design *d, const struct check_cell *cell, struct diags *diags);
+
+/* arrival.c. A *granter* is a lock, a queue, or a table that is one of these. They are numbered in that order. */
+#define ARRIVALS_MAX (2 * RESULT_WORKERS_MAX)
+struct arrival {
+    uint32_t n;
+    struct {
+        uint16_t process;
+        ns at;
+    } start[RESULT_WORKERS_MAX];
+    ns delay; /* the longest */
+};
+uint32_t find_arrivals(struct space *sp, struct arrival out[ARRIVALS_MAX]); /* how many; NONE32: no memory */
+uint32_t granter_of(const struct model_plan *p, uint32_t resource);
+static inline uint64_t granter_bit(uint32_t granter) { return UINT64_C(1) << granter % 64; }
+name_id granter_name(const struct model_plan *p, uint32_t granter);
+/* Those that a worker asks at this moment; now NULL: anywhere in its programs. */
+uint64_t granters_asked(const struct model_plan *p, struct sim *now, uint32_t process);
+ns lease_of(const struct model_plan *p, struct sim *s, uint32_t resource); /* it has just been granted */
+
+/* timing.c */
+struct timed {
+    struct space *sp;
+    struct scenario *scenario;
+    struct check_cell lines; /* an empty cell with the lines of this timing, and its `unjudged` */
+};
+/* written: the design's space. It is used again if nothing has to change. To be closed in any case. */
+enum space_problem timed_open(struct timed *t, const struct design *d, struct space *written,
+                              const struct arrival *arrival);
+void timed_close(struct timed *t, const struct space *written);
+
+/* witness.c: gives the cell its gap. */
+void witness_work_out(const struct design *d, struct space *written, const struct arrival *arrivals, uint32_t n,
+                      struct check_cell *cell);
 
 struct sweeping {
     const struct design *d;
     struct space *sp;
     struct explorer *earlier; /* see explore_options */
     struct player *player;
+    enum row row;
     struct check_cell *cell;
     uint64_t offers[OFFERS_MAX / 64]; /* of the row */
     uint64_t harms, lesser;
@@ -34,7 +70,7 @@ struct sweeping {
     struct explored x;
 };
 
-/* cell.c */
+/* row.c */
 enum row row_of(const struct space *sp, uint32_t offer);
 /* One search of the row's faults. It fills w->x, and takes its work from w->work. */
 void sweep_row(struct sweeping *w, struct explore_options o);
@@ -44,8 +80,12 @@ bool glance(struct sweeping *w, uint32_t line);
 struct lengths window_of(struct sweeping *w);
 /* Gives the cell the fault lines of this schedule. */
 void take_lines(struct sweeping *w, const struct schedule *schedule);
-void cell_work_out(struct design *d, enum row row);
 void cell_add_line(struct check_cell *cell, const char *line);
+void cell_give_up(struct check_cell *cell, enum open_because why);
+/* Searches one row with one timing, for these rules. The cell has the lines of that timing. */
+void row_work_out(const struct design *d, enum row row, struct space *sp, uint64_t rules, struct check_cell *cell);
+/* cell.c */
+void cell_work_out(struct design *d, enum row row);
 /* lines.c */
 void lines_work_out(struct sweeping *w, enum row row);
 /* takeover.c */
@@ -56,8 +96,8 @@ void cell_add_dated(struct check_cell *cell, const struct space *sp, struct step
 void takeover_work_out(struct space *sp, enum row row, struct check_cell *out);
 
 /* failover.c */
-/* Makes a safe cell of the primary undecided, if the file keeps its search from seeing a failover. */
-void failover_doubt(struct space *sp, enum row row, struct check_cell *cell);
+/* A server whose standby can be promoted, but never is after an acknowledged write. NONE32: there is none. */
+uint32_t failover_unseen(struct space *sp);
 void failover_work_out(const struct design *d, struct space *sp, enum row row, struct check_cell *out);
 
 #endif

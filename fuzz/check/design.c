@@ -10,9 +10,13 @@
 #include "fuzz/schedules/player.h"
 #include "scenarios/runner/encoding.h"
 
-static struct cell_run with_faults(const struct design *d, const char *const *lines, uint32_t n, struct diags *diags)
+struct cell_run design_with_lines(const struct design *d, const struct check_cell *cell, struct diags *diags)
 {
     struct cell_run x = {0};
+    const char *lines[CELL_LINES];
+    uint32_t n = cell->n_lines;
+    for (uint32_t i = 0; i < n; i++)
+        lines[i] = cell->line[i];
     x.text = design_with_faults(d->written, scenario_case_name(d->written, d->case_index), lines, n, &x.length);
     *diags = (struct diags){.no_memory = x.text == NULL};
     if (x.text != NULL)
@@ -27,7 +31,7 @@ bool design_open(struct design *d, const struct check_options *o, const struct s
     *d = (struct design){.o = o, .written = written, .case_index = case_index, .cases = UINT64_C(1) << case_index};
     for (uint32_t row = 0; row < ROWS; row++)
         d->cell[row].kind = CELL_UNDECIDED;
-    struct cell_run bare = with_faults(d, NULL, 0, diags);
+    struct cell_run bare = design_with_lines(d, &d->cell[ROW_NONE], diags);
     free(bare.text);
     d->bare = bare.scenario;
     d->share = 1;
@@ -121,7 +125,7 @@ bool design_has_subject(const struct design *d)
 
 static enum finding_kind worst_before(const struct design *d, enum row end)
 {
-    enum finding_kind worst = d->unwatched ? CELL_UNDECIDED : CELL_SAFE;
+    enum finding_kind worst = design_gap(d) != GAP_NONE ? CELL_UNDECIDED : CELL_SAFE;
     for (uint32_t row = 0; row < end; row++)
         worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
     return worst;
@@ -132,7 +136,7 @@ enum finding_kind design_worst_single(const struct design *d) { return worst_bef
 
 uint64_t design_harms(const struct design *d, const struct compiled *c)
 {
-    uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | (c->violates ? 0 : c->signs);
+    uint64_t bits = ALWAYS_WANTED | ERRORS_WANTED | RIGHT_RESULT_WANTED | (c->violates ? 0 : c->signs);
     bool has_data = design_has_data(d->bare);
     bool all_rules = !has_data || lesson_case(d->written) >= 0; /* a lesson may be about a service's promise */
     for (uint32_t i = 0; i < n_rules(&c->model); i++) {
@@ -146,24 +150,25 @@ uint64_t design_harms(const struct design *d, const struct compiled *c)
 
 uint64_t design_lesser(const struct design *d, const struct compiled *c)
 {
-    uint64_t bits = two_holders(true);
+    uint64_t bits = two_holders(true) | EXCUSED_WANTED | WHOLE_WORK_WANTED;
     for (uint32_t i = 0; i < n_rules(&c->model); i++)
         bits |= (uint64_t)(rule_of(&c->model, i)->kind == INV_PROTOCOL) << i;
     return bits & ~design_harms(d, c);
 }
 
-static void judge(const struct design *d, const struct check_cell *cell, struct cell_run *out)
+static void judge(const struct check_cell *cell, uint64_t harms, uint64_t lesser, struct cell_run *out)
 {
     const struct run *r = out->r;
-    uint64_t harms = design_harms(d, out->c), lesser = design_lesser(d, out->c);
+    uint64_t excused = r->result.excused & harms;
     for (uint32_t i = r->n_violations; i-- > 0;) {
         uint32_t rule = r->violation[i].invariant;
         bool named = out->harm != NONE32 &&
                      strcmp(rule_of(&r->model, r->violation[out->harm].invariant)->name, cell->rule) == 0;
-        out->harm = harms >> rule & 1 && !named ? i : out->harm;
-        out->lesser = lesser >> rule & 1 ? i : out->lesser;
+        bool half_done = out->lesser != NONE32 && r->violation[out->lesser].invariant == INV_WHOLE_WORK;
+        out->harm = (harms & ~excused) >> rule & 1 && !named ? i : out->harm;
+        out->lesser = (lesser | excused) >> rule & 1 && !half_done ? i : out->lesser;
     }
-    for (uint32_t i = 0; i < r->n_misses; i++)
+    for (uint32_t i = 0; i < r->n_misses && harms & ALWAYS_WANTED; i++)
         out->always_false |= out->c->expectations[r->misses[i].expectation].when == EXPECT_ALWAYS;
     out->fails = r->end == END_FAILED;
 }
@@ -171,19 +176,29 @@ static void judge(const struct design *d, const struct check_cell *cell, struct 
 void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out)
 {
     static struct diags diags;
-    const char *lines[CELL_LINES];
-    for (uint32_t i = 0; i < cell->n_lines; i++)
-        lines[i] = cell->line[i];
     bool own = cell == &d->cell[ROW_OWN_FAULTS];
-    *out = own ? (struct cell_run){0} : with_faults(d, lines, cell->n_lines, &diags);
+    *out = own ? (struct cell_run){0} : design_with_lines(d, cell, &diags);
     out->harm = out->lesser = NONE32;
     if (own || out->scenario != NULL)
         out->c = scenario_compile(own ? d->written : out->scenario, own ? cell->own_case : d->case_index, 0, 0, &diags);
     if (out->c == NULL)
         return;
+    uint64_t harms = design_harms(d, out->c) & ~cell->unjudged, lesser = design_lesser(d, out->c);
+    out->c->signs |= RULES_OF_RESULTS;
     out->r = run_case(out->c, &(struct run_options){.plain = false});
     if (out->r != NULL)
-        judge(d, cell, out);
+        judge(cell, harms, lesser, out);
+}
+
+enum finding_kind cell_run_kind(const struct cell_run *x)
+{
+    if (x->harm != NONE32 || x->always_false || x->fails)
+        return CELL_HARM;
+    if (x->r == NULL || x->r->verdict == VERDICT_ERROR)
+        return CELL_UNDECIDED;
+    return x->lesser == NONE32                                      ? CELL_SAFE
+           : x->r->violation[x->lesser].invariant == INV_WHOLE_WORK ? CELL_HALF_DONE
+                                                                    : CELL_TWO_HOLDERS;
 }
 
 void cell_run_free(struct cell_run *r)

@@ -132,36 +132,42 @@ static void count_losses(struct trial *t, const struct replica_set *set, ns at, 
             cell_add_dated(cell, t->sp, t->step);
 }
 
-/* Whether a write is lost only in a run that goes on past the file's `until`. */
-static bool until_hides_a_loss(struct trial *t, enum fault_kind kind, const struct replica_set *set)
+/* --- whether a failover is seen at all ------------------------------------------------------------------- */
+
+static bool promotes_after_write(struct trial *t, enum fault_kind kind, const struct replica_set *set, ns at)
 {
-    ns *horizon = &t->sp->c.sim.horizon, until = *horizon;
-    for (uint32_t i = 0; i < t->n && until < NS_MAX - SETTLE_NS; i++) {
-        struct check_cell longer = {0}, written = {0};
-        *horizon = until + SETTLE_NS;
-        bool loses = t->moment[i] < until && strike_loses_more(t, kind, set, t->moment[i], &longer);
-        *horizon = until;
-        if (loses && !strike_loses_more(t, kind, set, t->moment[i], &written))
+    uint32_t n;
+    bool confirmed = false;
+    if (at > t->sp->last_start || !begin(t, kind, set, at, false))
+        return false;
+    while (run_step(t->r))
+        continue;
+    const struct record *trace = sim_trace(t->r->sim, &n);
+    for (const struct record *r = trace; r < trace + n; r++) {
+        confirmed |= r->verb == V_CONFIRMS && r->object != NONE16;
+        if (r->verb == V_LEADS && confirmed && r->at >= at)
             return true;
     }
     return false;
 }
 
-void failover_doubt(struct space *sp, enum row row, struct check_cell *cell)
+uint32_t failover_unseen(struct space *sp)
 {
     const struct model_plan *p = &sp->c.model;
-    if (cell->kind != CELL_SAFE && cell->kind != CELL_TWO_HOLDERS)
-        return;
+    if (!plan_promotes(p))
+        return NONE32;
     struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, 0)), .ids = sp->ids_used};
-    enum fault_kind kind = row == ROW_PRIMARY_DIES ? FAULT_CRASH : row == ROW_PRIMARY_CUT ? FAULT_CUT : FAULT_PAUSE;
+    uint32_t unseen = NONE32;
     if (t.r != NULL)
         find_moments(&t);
-    for (const struct replica_set *set = p->replica_sets; set < p->replica_sets + p->n_replica_sets; set++)
-        if (t.r == NULL || set->services == 1 || until_hides_a_loss(&t, kind, set)) {
-            cell->kind = CELL_UNDECIDED;
-            cell->why = t.r == NULL ? OPEN_BY_MEMORY : set->services == 1 ? OPEN_BY_NO_DATA : OPEN_BY_UNTIL;
-        }
+    for (uint32_t set = 0; set < p->n_replica_sets && unseen == NONE32; set++) {
+        unseen = set;
+        for (uint32_t i = 0; i < 2 * t.n && unseen == set; i++)
+            if (promotes_after_write(&t, i % 2 ? FAULT_CUT : FAULT_CRASH, &p->replica_sets[set], t.moment[i / 2]))
+                unseen = NONE32;
+    }
     run_free(t.r);
+    return unseen;
 }
 
 static void count_found_losses(const struct design *d, struct check_cell *cell)

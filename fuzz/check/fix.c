@@ -89,7 +89,7 @@ static void score(struct search_for_fix *x, struct set *set, uint32_t most, stru
         struct cell_run run;
         meter_add(PARSE_EVENTS);
         design_replay(&scratch->design, &x->harm[set->played], &run);
-        set->left += run.harm != NONE32 || run.always_false || run.fails;
+        set->left += cell_run_kind(&run) == CELL_HARM;
         cell_run_free(&run);
     }
     found_fix_free(scratch);

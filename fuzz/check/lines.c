@@ -45,13 +45,13 @@ static void note_ran(const struct model_plan *p, struct line_set *ran)
 /* A fault right before the harmful step tells the plainest story. w->x has the finding. */
 static void keep_latest(struct sweeping *w)
 {
-    struct check_cell *cell = w->cell, late = {0};
+    struct check_cell *cell = w->cell, late = *cell;
     w->cell = &late;
     (void)window_of(w);
     take_lines(w, &w->x.schedule);
     w->cell = cell;
-    if (late.n_lines == 1 && strcmp(culprit_name(w->sp, w->x.culprit), cell->rule) == 0)
-        memcpy(cell->latest, late.line[0], sizeof cell->latest);
+    if (late.n_lines == late.n_timing + 1 && strcmp(culprit_name(w->sp, w->x.culprit), cell->rule) == 0)
+        memcpy(cell->latest, late.line[late.n_timing], sizeof cell->latest);
 }
 
 /* The quick look at each line comes first, so that a line which is slow to sweep cannot take the others' work. */

@@ -71,9 +71,11 @@ static bool answers(const struct design *other, const struct design *d, enum row
                      (a->off_for_some ^ b->off_for_some);
     if (!are_kin(other, d) || !(SINGLE_ROWS & other->known & BIT(row)) || gates & cell->asked)
         return false;
+    if (d->cell[row].before_arrivals != CELL_ABSENT && !cell->arrived)
+        return false;
     if (cell->kind == CELL_SAFE)
         return (a->harms | a->lesser) == (b->harms | b->lesser);
-    return (cell->kind == CELL_TWO_HOLDERS || cell->kind == CELL_HARM) && a->harms == b->harms &&
+    return (cell_is_lesser(cell->kind) || cell->kind == CELL_HARM) && a->harms == b->harms &&
            a->lesser == b->lesser;
 }
 
@@ -82,6 +84,8 @@ static bool answers(const struct design *other, const struct design *d, enum row
 static bool gets_its_work(const struct design *other, const struct design *d, enum row row)
 {
     bool had_all = other->had_all & BIT(row);
+    if (other->cell[row].arrived && d->cell[row].before_arrivals == CELL_ABSENT)
+        return false;
     if (other->share != d->share || other->o->work != d->o->work || other->o->lines != d->o->lines)
         return false;
     return had_all == d->hopeful || (d->hopeful && other->cell[row].kind != CELL_HARM);
@@ -96,10 +100,13 @@ static bool take_over(const struct design *designs, uint32_t n, struct design *d
         }
     for (uint32_t i = 0; i < d->n_others; i++)
         if (d->others[i].cell[row].kind != CELL_HARM && answers(&d->others[i], d, row)) {
-            const struct check_cell *cell = &d->others[i].cell[row];
+            struct check_cell *cell = &d->cell[row];
             ASSERT(d->quick);
-            d->cell[row] = (struct check_cell){
-                .kind = CELL_SAFE, .bound = cell->bound, .said = cell->said, .only_kinds = cell->only_kinds};
+            *cell = d->others[i].cell[row];
+            if (cell->kind == CELL_TWO_HOLDERS) {
+                cell->kind = CELL_SAFE;
+                cell->window = (struct lengths){0};
+            }
             return true;
         }
     return false;
@@ -136,7 +143,7 @@ static void start(struct pool *pool, struct design *d, enum row row)
 {
     struct worker w;
     if (has_harm(d, rests_on(row))) {
-        d->cell[row].kind = CELL_SKIPPED;
+        d->cell[row] = (struct check_cell){.kind = CELL_SKIPPED};
     } else if (is_too_large(d, row)) {
         d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_SIZE};
     } else if (!worker_fork(&w)) {
@@ -164,14 +171,29 @@ static void give_all_work(struct design *d)
         }
 }
 
+/* If no single fault did harm, the cells that were decided are undecided again, until the arrivals are searched. */
+static void ask_for_arrivals(struct design *d)
+{
+    if ((SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) & ~d->known || has_harm(d, SINGLE_ROWS))
+        return;
+    for (struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++)
+        if (cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED && !cell->arrived) {
+            cell->before_arrivals = cell->kind;
+            cell_give_up(cell, OPEN_BY_STOP);
+            d->known &= ~BIT(cell - d->cell);
+        }
+}
+
 /* Returns whether it did anything. Rows that are quick, and often absent, come first.
  * A cell that may soon be taken over comes last. */
 static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
 {
     static const enum row first[] = {ROW_NONE, ROW_OWN_FAULTS, ROW_DISK_LOST};
     const uint32_t n_first = sizeof first / sizeof *first;
-    for (struct design *d = designs; d < designs + n; d++)
+    for (struct design *d = designs; d < designs + n; d++) {
         give_all_work(d);
+        ask_for_arrivals(d);
+    }
     for (uint32_t i = 0; i < n_first + 2 * ROWS; i++) {
         enum row row = i < n_first ? first[i] : (enum row)((i - n_first) % ROWS);
         for (struct design *d = designs; d < designs + n; d++) {
@@ -237,4 +259,6 @@ void check_table(struct design *designs, uint32_t n)
     }
     while (pool.n > 0)
         finish(&pool, 0, false);
+    for (struct design *d = designs; d < designs + n; d++)
+        ask_for_arrivals(d);
 }

@@ -18,7 +18,6 @@
 #define REPORT_STEPS (UINT64_C(1) << 18)
 #define HOPE_WORK (EXPLORE_WORK / 10)
 #define GLANCE_BYTES (1 << 18)
-#define BIT_OF_WHOLE_WORK (UINT64_C(1) << INV_WHOLE_WORK)
 #define LONG_CUTS 4 /* runs that may reach the file's event limit; later ones get as many events as a sample */
 
 void explorer_stop(struct explorer *x, enum explore_end end)
@@ -103,7 +102,7 @@ static void note_finding(struct explorer *x)
     if (x->o->go_on)
         x->w.wanted &= ~bit;
     else if (bit & x->o->lesser)
-        x->w.wanted &= bit == BIT_OF_WHOLE_WORK ? ~x->o->lesser : ~x->o->lesser | BIT_OF_WHOLE_WORK;
+        x->w.wanted &= bit == WHOLE_WORK_WANTED ? ~x->o->lesser : ~x->o->lesser | WHOLE_WORK_WANTED;
     else if (x->o->harm_first && !(bit & harms_wanted()))
         x->w.wanted &= is_error(p->culprit) ? ~bit : harms_wanted();
     else

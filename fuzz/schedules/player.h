@@ -101,6 +101,8 @@ static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED;
 #define ALWAYS_WANTED (UINT64_C(1) << 63)
 #define ERRORS_WANTED (UINT64_C(1) << 62)
 #define EXCUSED_WANTED (UINT64_C(1) << 61)
+#define RIGHT_RESULT_WANTED (UINT64_C(1) << INV_RIGHT_RESULT)
+#define WHOLE_WORK_WANTED (UINT64_C(1) << INV_WHOLE_WORK)
 
 static inline uint64_t culprit_bit(struct culprit c)
 {

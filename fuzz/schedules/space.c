@@ -81,7 +81,7 @@ static void note_progress(void *context, struct sim *s)
 {
     struct build *b = context;
     uint64_t progress = query_progress(s);
-    b->busy_until = progress == b->progress ? b->busy_until : sim_now(s);
+    b->busy_until = progress == b->progress || sim_now(s) > b->sp->last_start ? b->busy_until : sim_now(s);
     b->progress = progress;
 }
 
@@ -97,6 +97,7 @@ static bool play_calm(struct build *b, enum space_problem *problem)
     if (played) {
         sp->calm_end = polls ? end_without_silence(r) : r->end_ns;
         sp->calm_steps = r->events;
+        sp->calm_end = sp->calm_end < sp->last_start ? sp->calm_end : sp->last_start;
         b->busy_until = r->end == END_IDLE ? sp->calm_end : b->busy_until;
     }
     run_free(r);
@@ -309,7 +310,6 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     sp->c.model.gates_asked = &sp->gates_asked;
     sp->c.signs = signs_judged(&sp->c) & ~RULES_OF_RESULTS; /* the run without faults needs no judge of its own */
     sp->c.signs |= signs & ~RULES_OF_RESULTS;
-    sp->last_start = NS_NEVER;
     sp->at_most = sp->c.at_most > 0 && sp->c.at_most < SCHEDULE_MAX ? sp->c.at_most : SCHEDULE_MAX;
     sp->said = sp->c.n_mays > 0;
     keep_always(&b);
@@ -335,7 +335,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     index_lengths(sp);
     index_names(sp);
     sp->c.signs |= (sp->whole->signs | signs) & RULES_OF_RESULTS & ~sp->c.model.hidden_rules;
-    if (sp->c.signs & RULES_OF_RESULTS && !b.arena->failed)
+    if ((sp->c.signs | signs) & RULES_OF_RESULTS && !b.arena->failed)
         b.arena->failed = (sp->c.judge = result_judge_new(&sp->c)) == NULL;
     return b.arena->failed             ? SPACE_NO_MEMORY
            : sp->n_families == 0       ? SPACE_NOTHING
@@ -343,13 +343,14 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
                                        : SPACE_OK;
 }
 
-enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                             uint32_t signs, struct diags *diags, struct space **out)
+static enum space_problem make(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
+                             uint32_t signs, ns last_start, struct diags *diags, struct space **out)
 {
     struct space *sp = calloc(1, sizeof *sp);
     *out = sp;
     if (sp == NULL)
         return SPACE_NO_MEMORY;
+    sp->last_start = last_start;
     sp->whole = scenario_compile(s, case_index, without, put_back, diags);
     enum space_problem problem = sp->whole != NULL  ? fill(sp, signs)
                                  : diags->no_memory ? SPACE_NO_MEMORY
@@ -359,6 +360,18 @@ enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint
     space_free(sp);
     *out = NULL;
     return problem;
+}
+
+enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
+                             uint32_t signs, struct diags *diags, struct space **out)
+{
+    return make(s, case_index, without, put_back, signs, NS_NEVER, diags, out);
+}
+
+enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, uint32_t signs, ns last_start,
+                                   struct diags *diags, struct space **out)
+{
+    return make(s, case_index, 0, 0, signs, last_start, diags, out);
 }
 
 void space_free(struct space *sp)

@@ -86,7 +86,7 @@ struct space {
     uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
     bool said;            /* there are `may` lines */
     uint32_t excusable;   /* rules that count only if the result does not excuse them; the caller may set it */
-    ns last_start;        /* no fault begins later; the caller may set it */
+    ns last_start;        /* no fault begins later */
     ns calm_end;          /* when the calm run ends */
     bool unbounded;       /* some fault has no `up to`, */
     ns longest;           /* and its sizes go up to this */
@@ -118,6 +118,9 @@ enum space_problem {
  * them; with one of RULES_OF_RESULTS, the space has a judge of results. On SPACE_OK *out is to be freed. */
 enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
                              uint32_t signs, struct diags *diags, struct space **out);
+/* The same for a run that goes on after its faults: none begins later than last_start. */
+enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, uint32_t signs, ns last_start,
+                                   struct diags *diags, struct space **out);
 void space_free(struct space *sp);
 
 /* Whether offer i may strike at this point at all; NULL: at a time. */

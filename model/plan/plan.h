@@ -606,6 +606,13 @@ static inline uint32_t replica_flights(const struct model_plan *p)
     return p->n_replicas == 0 ? 0 : 1 + p->log * REPLICAS_MAX + p->n_replicas;
 }
 
+static inline bool plan_promotes(const struct model_plan *p)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        if (k->op == OP_PROMOTE)
+            return true;
+    return false;
+}
 static inline uint32_t n_rules(const struct model_plan *p) { return INVARIANTS + p->n_own_rules; }
 uint32_t rule_named(const struct model_plan *p, const char *name); /* NONE32: there is none */
 

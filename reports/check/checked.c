@@ -65,6 +65,8 @@ static const struct harm_words {
     {"single-actor", "TWO HOLDERS", "two holders", "let two work under the lock at once"},
     {"single-primary", "TWO PRIMARIES", "two primaries", "let two primaries confirm writes"},
     {"owner-releases", "BROKEN", "wrong release", "let an old holder release another's lock"},
+    {"right-result", "WRONG", "wrong result", "lead to a wrong result"},
+    {"whole-work", "HALF DONE", "half-done work", "leave work half done"},
     {"always", "BROKEN", "false `always` line", "make an `always` line false"},
     {"error", "ERROR", "error", "stop a program with an error"},
     {NULL, "BROKEN", NULL, NULL},
@@ -120,13 +122,13 @@ static struct text harm_text(struct text t, const struct check_cell *cell)
         SAY(&t, " up to {}", length_text(cell->all.most));
     else if (from)
         SAY(&t, " from {}", length_text(cell->all.least));
-    SAY(&t, "[?*]", cell_is_partial(cell));
+    SAY(&t, "[?*][?, and for good]", cell_is_partial(cell), cell->for_good);
     return t;
 }
 
 bool cell_is_narrow(const struct check_cell *cell)
 {
-    return cell->only_kinds != 0 && (cell->kind == CELL_SAFE || cell->kind == CELL_TWO_HOLDERS);
+    return cell->only_kinds != 0 && (cell->kind == CELL_SAFE || cell_is_lesser(cell->kind));
 }
 
 /* " (pause only)", or nothing. */
@@ -156,6 +158,7 @@ struct text cell_text(const struct design *d, enum row row)
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->samples) : PHRASE("safe{}", only_text(cell));
     case CELL_TWO_HOLDERS: return PHRASE("two holders{}", only_text(cell));
+    case CELL_HALF_DONE: return PHRASE("half done{}", only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
     case CELL_HARM: break;
     }
@@ -186,7 +189,11 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_SIZE] = "there are too many possible faults; use fewer nodes, or name some in `may` lines",
         [OPEN_BY_ENDLESS] = "the run without faults does not end; add a line such as `until 5m`",
         [OPEN_BY_NOTHING] = "no fault has a place to strike; check the `may` lines",
-        [OPEN_BY_UNTIL] = "the run ends before a failover that loses a write; raise `until`",
+        [OPEN_BY_WORKERS] = "the data was not compared, because there are more than five workers; model fewer",
+        [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
+        [OPEN_BY_ORDERS] = "some results were not compared, because the workers have too many orders; model fewer "
+                           "workers, jobs or rounds",
+        [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
         [OPEN_BY_MEMORY] = "memory ran out",
         [OPEN_BY_DEATH] = "the process that searched it died",
@@ -196,10 +203,10 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
 
 enum row design_worst_row(const struct design *d)
 {
-    enum row row = ROW_NONE;
-    while (row < ROW_SEVERAL && d->cell[row].kind != design_worst(d))
-        row++;
-    return row;
+    enum row worst = ROW_NONE;
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        worst = d->cell[row].kind > d->cell[worst].kind ? row : worst;
+    return worst;
 }
 
 struct text cell_story(const struct checked *k, const struct design *d, enum row row)
@@ -279,33 +286,57 @@ struct text checked_harms(const struct checked *k)
     return t;
 }
 
+bool cell_fails(const struct checked *k, const struct check_cell *cell)
+{
+    return cell->kind == CELL_HARM || (cell->kind == CELL_HALF_DONE && k->o->strict != STRICT_NOT) ||
+           (cell->kind == CELL_TWO_HOLDERS && k->o->strict == STRICT_ALL);
+}
+
+/* What fails the command counts for more than what is undecided. */
+enum row checked_headline_row(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    enum row worst = design_worst_row(d);
+    for (uint32_t row = 0; row < ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
+        if (cell_fails(k, &d->cell[row]) && (!cell_fails(k, &d->cell[worst]) || d->cell[row].kind > d->cell[worst].kind))
+            worst = row;
+    return worst;
+}
+
+static void add_safe_line(struct text *t, const struct checked *k, const struct check_cell *worst)
+{
+    bool partly = false, compared = true;
+    for (const struct design *d = k->design; d < k->design + k->n; d++) {
+        partly |= leaves_out(d);
+        compared &= d->cell[ROW_NONE].compared;
+    }
+    SAY(t, "SAFE: no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
+    SAY(t, "[?, though there can be two holders].[? There is no final data to compare.]",
+        worst->kind == CELL_TWO_HOLDERS, !compared);
+}
+
 struct text checked_headline(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
-    enum row row = design_worst_row(d);
+    enum row row = checked_headline_row(k);
     const struct check_cell *cell = &d->cell[row];
     struct text where = PHRASE("[?in the design '{:shown}', ]", k->n > 1, &k->name[k->shown]), t = {0};
-    bool partly = false;
-    for (uint32_t i = 0; i < k->n; i++)
-        partly |= leaves_out(&k->design[i]);
     if (cell->kind == CELL_HARM && k->o->vary != NULL && count_worst(k, CELL_HARM) == k->n)
         SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, row_words[row].cause,
             harm_phrase(cell));
     else if (cell->kind == CELL_HARM)
-        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, row_words[row].cause, cell_job_harm(d, cell), harm_phrase(cell));
+        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, row_words[row].cause, cell_exact_harm(d, cell), harm_phrase(cell));
+    else if (cell->kind == CELL_TWO_HOLDERS && cell_fails(k, cell))
+        SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, row_words[row].cause);
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, cell_why(k, cell));
-    else if (d->unwatched)
-        SAY(&t,
-            "UNDECIDED: {}no update is lost and no side effect is repeated, but nothing else was judged: it has no "
-            "lock, job or rule of its own. If a table is your lock or queue, declare it with `as lock` or `as queue`.",
-            &where);
-    else if (cell->kind == CELL_TWO_HOLDERS && k->o->strict)
-        SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, row_words[row].cause);
+    else if (design_gap(d) != GAP_NONE && !cell_fails(k, cell))
+        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, checked_gap(d));
+    else if (cell->kind == CELL_HALF_DONE)
+        SAY(&t, "HALF DONE: {}{} can leave work half done, and nobody finishes it.", &where, row_words[row].cause);
     else
-        SAY(&t, "SAFE: no single fault[? that the `may` lines allow] does harm[?, though there can be two holders].",
-            partly, cell->kind == CELL_TWO_HOLDERS);
-    if (cell->kind < CELL_UNDECIDED)
+        add_safe_line(&t, k, cell);
+    if (design_worst(d) < CELL_UNDECIDED)
         checked_takeover_remarks(&t, k);
     text_free(&where);
     return t;
@@ -334,13 +365,13 @@ struct text checked_choice(const struct checked *k)
     uint32_t n = 0, open = 0, named = 0;
     bool partly = false, two = false;
     for (uint32_t i = 0; i < k->n; i++) {
-        n += design_worst_single(&k->design[i]) < CELL_UNDECIDED;
+        n += design_worst_single(&k->design[i]) < CELL_HALF_DONE;
         open += design_worst_single(&k->design[i]) == CELL_UNDECIDED;
     }
     if (n == 0 || n == k->n)
         return PHRASE("[?No design [?is known to survive|survives] every single fault.]", n == 0 && k->n > 1, open > 0);
     for (uint32_t i = 0; i < k->n; i++)
-        if (design_worst_single(&k->design[i]) < CELL_UNDECIDED) {
+        if (design_worst_single(&k->design[i]) < CELL_HALF_DONE) {
             SAY(&names, "[?[? and |, ]]'{:shown}'", named > 0, named + 1 == n, &k->name[i]);
             partly |= leaves_out(&k->design[i]);
             two |= design_worst_single(&k->design[i]) == CELL_TWO_HOLDERS;
@@ -362,8 +393,9 @@ struct text fix_outcome(const struct checked *k)
             harm_phrase(&d->cell[design_worst_row(d)]), &harm);
     else
         SAY(&t, "With it, no single fault[? that the `may` lines allow] [?was found to do|does] harm.", leaves_out(d),
-            open.n > 0);
-    SAY(&t, "[ Undecided: {}.]", &open);
+            open.n > 0 || design_gap(d) != GAP_NONE);
+    SAY(&t, "[ These can still leave work half done: {}.]", rows_of(d, CELL_HALF_DONE));
+    SAY(&t, "[ Undecided: {}.][ But {}.]", &open, checked_gap(d));
     if (several->kind == CELL_SAFE)
         SAY(&t, " {:grouped} samples with 2 or 3 faults did none.", several->samples);
     else if (several->kind == CELL_HARM)
@@ -382,11 +414,9 @@ struct text fix_outcome(const struct checked *k)
 int design_status(const struct checked *k, uint32_t i)
 {
     enum finding_kind worst = design_worst(&k->design[i]);
-    bool two_holders = false;
-    for (uint32_t row = 0; row < ROW_SEVERAL; row++)
-        two_holders |= k->design[i].cell[row].kind == CELL_TWO_HOLDERS;
-    if (worst == CELL_HARM || (two_holders && k->o->strict))
-        return k->predicts_failure[i] ? STATUS_GOOD : STATUS_FAILED;
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (cell_fails(k, &k->design[i].cell[row]))
+            return k->predicts_failure[i] ? STATUS_GOOD : STATUS_FAILED;
     return worst == CELL_UNDECIDED ? STATUS_UNDONE : STATUS_GOOD;
 }
 

@@ -75,6 +75,8 @@ struct text checked_headline(const struct checked *k);
 struct text fix_outcome(const struct checked *k);    /* what is left with the fix */
 struct text checked_choice(const struct checked *k); /* which designs survive; empty if there is only one */
 struct text rows_text(uint32_t rows);                /* their titles */
+bool cell_fails(const struct checked *k, const struct check_cell *cell); /* it has harm, or what --strict counts so */
+enum row checked_headline_row(const struct checked *k);
 int design_status(const struct checked *k, uint32_t i);
 int checked_status(const struct checked *k);
 
@@ -109,13 +111,17 @@ void checked_json(struct text *t, const struct checked *k);
 void checked_points(struct test_points *points, const struct checked *k);
 void checked_junit(struct text *t, const struct checked *k);
 
+/* checked_scope.c */
+struct text checked_gap(const struct design *d); /* as words to follow "but" */
+void checked_scope_notes(struct text *t, const struct checked *k, line_fn each);
+
 /* checked_takeover.c */
 void checked_takeover_remarks(struct text *t, const struct checked *k);
 
 /* checked_example.c */
-/* A note for each program that an unhandled error ended, if that can have led to the cell's finding. */
-void cell_error_notes(struct text *t, const struct checked *k, const struct design *d, enum row row, line_fn each);
-/* Who broke owner-completes in the cell's run, as words to follow "can". NULL: that is not its harm. */
-const char *cell_job_harm(const struct design *d, const struct check_cell *cell);
+/* What came of the cell's run, an `ignore` line that would help, and the unhandled errors that can have led there. */
+void cell_notes(struct text *t, const struct checked *k, const struct design *d, enum row row, line_fn each);
+/* The harm of the cell's run, as words to follow "can". NULL: the words for its rule say it all. */
+const char *cell_exact_harm(const struct design *d, const struct check_cell *cell);
 
 #endif

@@ -10,7 +10,7 @@
 static const char *const result_name[] = {
     [CELL_ABSENT] = "absent",       [CELL_SKIPPED] = "skipped", [CELL_NOT_TRIED] = "not-tried",
     [CELL_TAKEOVER] = "measured",   [CELL_SAFE] = "safe",       [CELL_TWO_HOLDERS] = "two-holders",
-    [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
+    [CELL_HALF_DONE] = "half-done", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
 
 static void json_lengths(struct text *t, const char *key, struct lengths lengths)
 {
@@ -27,7 +27,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     JSON_BEGIN(t, "row", row_words[row].id, "result", result_name[cell->kind], "text", cell_text(d, row));
     if (cell->kind == CELL_UNDECIDED)
         JSON_FIELDS(t, "why", cell_why(k, cell));
-    if (cell->kind == CELL_HARM || cell->kind == CELL_TWO_HOLDERS)
+    if (cell->kind == CELL_HARM || cell_is_lesser(cell->kind))
         JSON_FIELDS(t, "rule", (const char *)cell->rule);
     if (cell->kind >= CELL_TWO_HOLDERS && row == ROW_OWN_FAULTS)
         JSON_FIELDS(t, "case", scenario_case_name(d->written, cell->own_case));
@@ -43,6 +43,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
         text_key_bool(t, "least_proved", cell->least_proved);
         text_key_bool(t, "most_proved", cell->most_proved);
     }
+    if (cell->for_good)
+        text_key_bool(t, "for_good", true);
     if (cell_is_narrow(cell))
         text_key_bool(t, "some_kinds_only", true);
     if (cell->bound > 0)
@@ -62,6 +64,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
 static void json_cells(struct text *t, const struct checked *k, const struct design *d)
 {
     JSON_FIELDS(t, "result", result_name[design_worst(d)]);
+    if (design_gap(d) != GAP_NONE)
+        JSON_FIELDS(t, "why", checked_gap(d));
     json_open(t, "cells", '[');
     for (uint32_t row = 0; row < ROWS; row++)
         if (d->cell[row].kind != CELL_ABSENT)
@@ -114,13 +118,14 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
 {
     const struct design *d = &k->design[i];
     const struct check_cell *cell = &d->cell[row];
-    bool broken = cell->kind == CELL_HARM || (cell->kind == CELL_TWO_HOLDERS && k->o->strict);
+    bool broken = cell_fails(k, cell), gap = cell->gap != GAP_NONE;
     int status = design_status(k, i) == STATUS_GOOD ? STATUS_GOOD
                  : broken                           ? STATUS_FAILED
-                 : cell->kind == CELL_UNDECIDED     ? STATUS_WRONG
+                 : cell->kind == CELL_UNDECIDED || gap ? STATUS_WRONG
                                                     : STATUS_GOOD;
     struct text test = PHRASE("{}: {}", &k->name[i], row_words[row].title);
     struct text message = status == STATUS_FAILED ? cell_story(k, d, row)
+ : gap ? checked_gap(d)
                                                   : PHRASE("[?{}]", status == STATUS_WRONG, cell_why(k, cell));
     struct text again = status == STATUS_FAILED ? cell_command(k, d, row) : (struct text){0};
     struct text detail = PHRASE("{}\n[{}\n]", cell_text(d, row), &message);

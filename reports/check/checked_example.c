@@ -5,14 +5,19 @@
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
+#include "reports/verdict/result_words.h"
 
-void cell_error_notes(struct text *t, const struct checked *k, const struct design *d, enum row row, line_fn each)
+void cell_notes(struct text *t, const struct checked *k, const struct design *d, enum row row, line_fn each)
 {
     struct cell_run x;
     struct reason reason = {0};
     design_replay(d, &d->cell[row], &x);
     if (x.r != NULL && x.r->options & SIM_KEEP_TRACE)
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
+    if (x.r != NULL && x.harm != NONE32 && x.r->violation[x.harm].invariant != INV_RIGHT_RESULT)
+        each(t, k, PHRASE("[The result is [?wrong|half done]: {}]", x.r->result.kind != RESULT_HALF_DONE, result_sentence(x.r)));
+    if (x.r != NULL)
+        each(t, k, result_ignore_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)
         each(t, k, PHRASE("note: {}", &reason.note[i]));
     reason_done(t, &reason);
@@ -33,7 +38,17 @@ static bool had_the_job(const struct run *r, const struct violation *v)
     return false;
 }
 
-const char *cell_job_harm(const struct design *d, const struct check_cell *cell)
+static const char *result_harm(const struct result_verdict *v)
+{
+    if (v->kind == RESULT_STUCK)
+        return "stop the work for ever";
+    if (v->kind == RESULT_LATE_EFFECT)
+        return "let two workers have a side effect under one lock at once";
+    bool repeats = v->differs.place.kind == PLACE_EFFECT && v->differs.b.v > 0 && v->differs.a.v > v->differs.b.v;
+    return repeats ? "repeat a side effect" : NULL;
+}
+
+const char *cell_exact_harm(const struct design *d, const struct check_cell *cell)
 {
     struct cell_run x;
     const char *harm = NULL;
@@ -41,6 +56,8 @@ const char *cell_job_harm(const struct design *d, const struct check_cell *cell)
     if (x.harm != NONE32 && x.r->violation[x.harm].invariant == INV_OWNER_COMPLETES)
         harm = had_the_job(x.r, &x.r->violation[x.harm]) ? "let an old attempt finish a job"
                                                          : "let somebody end a job that another worker still has";
+    else if (x.harm != NONE32 && x.r->violation[x.harm].invariant == INV_RIGHT_RESULT)
+        harm = result_harm(&x.r->result);
     cell_run_free(&x);
     return harm;
 }

@@ -17,7 +17,7 @@
 const struct cell_look cell_looks[] = {
     [CELL_ABSENT] = {"none", "&ndash;"}, [CELL_SKIPPED] = {"none", "&ndash;"}, [CELL_NOT_TRIED] = {"none", "&ndash;"},
     [CELL_TAKEOVER] = {"takeover", ""},  [CELL_SAFE] = {"safe", "&#10003;"},   [CELL_TWO_HOLDERS] = {"two", "!"},
-    [CELL_UNDECIDED] = {"open", "?"},    [CELL_HARM] = {"harm", "&#10007;"}};
+    [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},    [CELL_HARM] = {"harm", "&#10007;"}};
 
 /* A design that breaks with no fault survives none. */
 enum finding_kind cell_shown_as(const struct design *d, enum row row)
@@ -51,7 +51,7 @@ static void add_part(struct text *t, const char *class, ns from, ns to, ns whole
 static void add_strip(struct text *t, const struct check_cell *cell, enum finding_kind kind, ns whole)
 {
     struct lengths lengths = kind == CELL_HARM ? cell->all : cell->window;
-    bool window = (kind == CELL_HARM || kind == CELL_TWO_HOLDERS) && lengths.most > 0 && whole > 0;
+    bool window = (kind == CELL_HARM || cell_is_lesser(kind)) && lengths.most > 0 && whole > 0;
     SAY(t, "<span class=\"strip {}\">", cell_looks[window ? CELL_SAFE : kind].class);
     if (window && kind == CELL_HARM) {
         add_part(t, "open", 0, cell->least_proved ? 0 : lengths.least, whole);
@@ -70,7 +70,7 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
     const struct check_cell *cell = &d->cell[row];
     enum finding_kind kind = cell_shown_as(d, row);
     bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
-    bool shorter = (kind == CELL_SAFE || kind == CELL_TWO_HOLDERS) && cell->bound > 0 &&
+    bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->bound > 0 &&
                    cell->bound < row_bound(k, row);
     if (awaited) {
         text_add(t, "<td class=\"none\"><span class=\"strip none\"></span>not known yet</td>");
@@ -174,7 +174,7 @@ void checked_legend_html(struct text *t, const struct checked *k)
                    << row;
     }
     text_add(t, "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
-                "longest that does harm. Amber is where two holders were seen. Hatched is not known.</li>\n");
+                "longest that does harm. Amber is where two holders or half-done work were seen. Hatched is not known.</li>\n");
     SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
     const struct diags *warnings = scenario_warnings(k->l->scenario);
     for (uint32_t i = 0; i < warnings->n; i++)

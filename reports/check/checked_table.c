@@ -64,14 +64,6 @@ static int complain(const struct checked *k, struct text words)
     return STATUS_WRONG;
 }
 
-static bool has_always(const struct compiled *c)
-{
-    for (uint32_t i = 0; i < c->n_expectations; i++)
-        if (c->expectations[i].when == EXPECT_ALWAYS)
-            return true;
-    return false;
-}
-
 static int open_design(struct checked *k, const struct check_options *how, const struct scenario *s, uint32_t i)
 {
     static struct diags diags;
@@ -82,8 +74,6 @@ static int open_design(struct checked *k, const struct check_options *how, const
     k->predicts_failure[k->n - 1] = compiled->violates && k->o->vary == NULL;
     d->hopeful = !compiled->violates && compiled->n_mays > 0; /* as a cure is written */
     k->with[k->n - 1] = compiled->asked_for;
-    d->unwatched = n_resources(&compiled->model) == 0 && compiled->model.n_replicas == 0 &&
-                   compiled->model.n_own_rules == 0 && !has_always(compiled);
     k->has_lock |= compiled->model.n_locks > 0;
     compiled_free(compiled);
     return STATUS_GOOD;

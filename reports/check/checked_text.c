@@ -127,7 +127,7 @@ static void add_story(struct text *t, const struct checked *k, const struct desi
     for (uint32_t i = 0; i < d->cell[row].n_lines; i++)
         add_line(t, k, "  ", PHRASE("{:shown}", (const char *)d->cell[row].line[i]));
     add_line(t, k, "  ", cell_story(k, d, row));
-    cell_error_notes(t, k, d, row, add_indented);
+    cell_notes(t, k, d, row, add_indented);
     text_char(t, '\n');
 }
 
@@ -141,7 +141,7 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
         if (told->gates >> gate & 1)
             each(t, k, PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
     each(t, k, fix_outcome(k));
-    if (k->fix.fix.edits >> EDIT_UNCHANGED & 1 && !k->design[k->shown].unwatched)
+    if (k->fix.fix.edits >> EDIT_UNCHANGED & 1 && k->has_lock)
         each(t, k,
              PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it, but not a "
                     "side effect."));
@@ -171,7 +171,7 @@ static void add_simplified(void *context, const char *protocol, const char *text
 void checked_notes(struct text *t, const struct checked *k, line_fn each)
 {
     uint32_t whys = 0;
-    bool unproved = false, said = false, two = false;
+    bool unproved = false, said = false, two = false, half = false;
     struct text simplified = {0};
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         for (const struct check_cell *cell = d->cell; cell < d->cell + ROWS; cell++) {
@@ -181,13 +181,18 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
             unproved |= cell_is_partial(cell);
             said |= cell->said;
             two |= cell->kind == CELL_TWO_HOLDERS;
+            half |= cell->kind == CELL_HALF_DONE;
         }
     each(t, k,
          PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
                 two));
     each(t, k,
-         PHRASE("[?nobody asks: the other workers have stopped before the lease ends, so \"safe\" says nothing "
-                "about a takeover. If yours keep asking, raise their `within`, or let them loop.]",
+         PHRASE("[?half done: a worker stops between two changes, and no restart finishes its work. Nothing happens "
+                "twice.[? `--strict=half-done` fails for it.]]",
+                half, k->o->strict == STRICT_NOT));
+    each(t, k,
+         PHRASE("[?nobody asks: the other workers have stopped before the lease ends, so only a worker that starts later "
+                "takes over. If yours keep asking, raise their `within`, or let them loop.]",
                 checked_lacks_takeover(k)));
     each(t, k,
          PHRASE("[?The rows \"most writes lost\" and \"no writes\" measure a failover: the primary is gone for good.]",
@@ -195,6 +200,7 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
     each(t, k, PHRASE("[?Without --vary, check also looks for a fix.]", k->o->vary != NULL));
     each(t, k, PHRASE("[?* Other lengths may do harm too. Raise --work to find out.]", unproved));
     each(t, k, PHRASE("[?The `may` lines choose the faults and their lengths.]", said));
+    checked_scope_notes(t, k, each);
     scenario_simplified(k->l->scenario, add_simplified, &simplified);
     simplified.n -= simplified.n > 0;
     each(t, k, simplified);
@@ -205,8 +211,8 @@ static void add_note(struct text *t, const struct checked *k, struct text note) 
 void checked_text(struct text *t, const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
-    enum row row = design_worst_row(d);
-    bool broken = d->cell[row].kind == CELL_HARM || (d->cell[row].kind == CELL_TWO_HOLDERS && k->o->strict);
+    enum row row = checked_headline_row(k);
+    bool broken = cell_fails(k, &d->cell[row]) || design_worst(d) == CELL_HALF_DONE;
     text_style(t, STYLE_BOLD);
     add_words(t, k, checked_headline(k));
     text_style(t, STYLE_PLAIN);

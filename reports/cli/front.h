@@ -79,7 +79,7 @@ struct options {
     const char *only[ONLY_MAX]; /* of --only */
     uint32_t n_only;
     const char *vary, *values, *fix; /* check: of --vary NAME=VALUES, and of --fix; NULL: not given */
-    bool strict;
+    enum strictness { STRICT_NOT, STRICT_HALF_DONE, STRICT_ALL } strict;
     uint32_t work; /* check: how many times the usual */
     const char *case_name[CASES_MAX];
     const char **operand;

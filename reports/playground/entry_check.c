@@ -145,7 +145,11 @@ static void recall_cell(struct checked *k, uint32_t i, enum row row)
     struct text label = cell_label(k, i, row);
     for (uint32_t n = 0; n < x->n_kept && !label.failed; n++)
         if (strncmp(x->kept[n], text_c(&label), label.n) == 0) {
-            unpack_cell(&k->design[i].cell[row], x->kept[n] + label.n);
+            struct check_cell kept;
+            unpack_cell(&kept, x->kept[n] + label.n);
+            if (k->design[i].cell[row].before_arrivals != CELL_ABSENT && !kept.arrived)
+                continue;
+            k->design[i].cell[row] = kept;
             k->design[i].known |= UINT32_C(1) << row;
             x->given[i] |= UINT32_C(1) << row;
         }
@@ -233,6 +237,7 @@ static void add_answer(struct text *t, const struct checked *k)
     JSON_BEGIN(t, "headline", checked_headline(k), "choice", checked_choice(k), "result",
                worst == CELL_HARM        ? "harm"
                : worst == CELL_UNDECIDED ? "undecided"
+               : worst == CELL_HALF_DONE ? "half-done"
                                          : "safe");
     if (!k->design->quick) {
         add_table(t, k);

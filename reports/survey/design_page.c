@@ -52,8 +52,8 @@ static struct check_cell shown_fault(const struct check_cell *cell)
 {
     struct check_cell shown = *cell;
     if (cell->latest[0] != '\0') {
-        shown.n_lines = 1;
-        memcpy(shown.line[0], cell->latest, sizeof cell->latest);
+        shown.n_lines = cell->n_timing + 1;
+        memcpy(shown.line[cell->n_timing], cell->latest, sizeof cell->latest);
     }
     return shown;
 }
@@ -63,10 +63,8 @@ static enum finding_kind outcome_of(const struct design *d, const struct check_c
 {
     struct cell_run x;
     design_replay(d, faults, &x);
-    bool harmless = x.r != NULL && x.r->verdict != VERDICT_ERROR && x.harm == NONE32 && !x.always_false && !x.fails;
-    enum finding_kind kind = !harmless || !all_struck(x.r) ? CELL_ABSENT
-                             : x.lesser != NONE32          ? CELL_TWO_HOLDERS
-                                                           : CELL_SAFE;
+    enum finding_kind kind = cell_run_kind(&x);
+    kind = kind < CELL_UNDECIDED && all_struck(x.r) ? kind : CELL_ABSENT;
     cell_run_free(&x);
     return kind;
 }
@@ -76,7 +74,7 @@ static const struct design *borrow(const struct checked *k, const struct design 
                                    struct check_cell *faults)
 {
     const struct check_cell *cell = &d->cell[row];
-    bool survives = row < ROW_OWN_FAULTS && (cell->kind == CELL_SAFE || cell->kind == CELL_TWO_HOLDERS);
+    bool survives = row < ROW_OWN_FAULTS && (cell->kind == CELL_SAFE || cell_is_lesser(cell->kind));
     for (const struct design *other = k->design; survives && other < k->design + k->n; other++) {
         if (other->cell[row].kind != CELL_HARM || other->cell[row].all.least > cell->bound)
             continue;

@@ -136,7 +136,7 @@ static void keep_design(struct survey_file *f, const struct checked *k, uint32_t
     for (uint32_t row = 0; row < ROWS; row++) {
         kept->kind[row] = d->cell[row].kind;
         kept->narrow |= (uint32_t)cell_is_narrow(&d->cell[row]) << row;
-        if (d->unwatched && d->cell[row].kind == CELL_SAFE)
+        if (design_gap(d) != GAP_NONE && d->cell[row].kind == CELL_SAFE)
             kept->kind[row] = CELL_UNDECIDED;
         if (row <= ROW_AFTER_HANG && d->cell[row].takeover > d->cell[kept->takeover_row].takeover)
             kept->takeover_row = row;

@@ -19,7 +19,7 @@ struct group {
 
 static const char *const cell_word[] = {
     [CELL_ABSENT] = "-",  [CELL_SKIPPED] = "-",       [CELL_NOT_TRIED] = "not tried", [CELL_TAKEOVER] = "",
-    [CELL_SAFE] = "safe", [CELL_TWO_HOLDERS] = "two", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "BREAKS"};
+    [CELL_SAFE] = "safe", [CELL_TWO_HOLDERS] = "two", [CELL_HALF_DONE] = "half done", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "BREAKS"};
 
 static enum finding_kind shown_as(const struct survey_design *d, enum row row)
 {
@@ -93,16 +93,17 @@ static bool leaves_out_a_column(const struct group *g, const struct survey_desig
 /* A file's last row counts, because that is its best design. */
 static struct text summary_of(const struct group *g)
 {
-    uint32_t files = 0, safe = 0, open = 0, fewer = 0;
+    uint32_t files = 0, safe = 0, open = 0, fewer = 0, half = 0;
     bool several = false;
     for (const struct survey_file *f = g->first; f < g->end; f++) {
         if (f->n == 0)
             continue;
         const struct survey_design *d = &f->design[f->n - 1];
         files++;
-        safe += d->worst < CELL_UNDECIDED && !leaves_out_a_column(g, d);
-        fewer += d->worst < CELL_UNDECIDED && leaves_out_a_column(g, d);
+        safe += d->worst < CELL_HALF_DONE && !leaves_out_a_column(g, d);
+        fewer += d->worst < CELL_HALF_DONE && leaves_out_a_column(g, d);
         open += d->worst == CELL_UNDECIDED;
+        half += d->worst == CELL_HALF_DONE;
         several |= f->n > 1;
     }
     bool one = safe == 1 || files == 1;
@@ -115,6 +116,7 @@ static struct text summary_of(const struct group *g)
     SAY(&t, "[ The fault that most of them miss: {}.]", most_missed(g, false, 1));
     if (several)
         SAY(&t, "[ In their best designs: {}.]", most_missed(g, true, 2));
+    SAY(&t, "[? {#file|files} can leave work half done.]", half > 0, half);
     SAY(&t, "[? {#file is|files are} undecided.]", open > 0, open);
     SAY(&t, "[?[? ]{#file|files} could not be checked.]", wrong > 0, files > 0, wrong);
     return t;
@@ -191,10 +193,11 @@ static struct text legend_of(const struct survey *s)
         }
     struct text t = PHRASE("[?two: two can hold the lock at once, but no data suffers.\n]",
                            kinds >> CELL_TWO_HOLDERS & 1);
+    SAY(&t, "[?half done: a worker stops between two changes, and nobody finishes its work.\n]", kinds >> CELL_HALF_DONE & 1);
     SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Others may break it.\n]", bounded);
     SAY(&t, "[?** They choose only a part of this column, such as pauses but no slow server.\n]", narrow);
     SAY(&t,
-        "[?undecided: the search did not end[, because {}], or no rule watches the file. `fencepost check FILE` says "
+        "[?undecided: the search did not end[, because {}], or the runs do not contain the danger. `fencepost check FILE` says "
         "more.\n]",
         kinds >> CELL_UNDECIDED & 1, s->stopped);
     return t;

@@ -175,14 +175,6 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
     return sim_closures(s) > 0;
 }
 
-static bool promotes(const struct model_plan *p)
-{
-    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
-        if (k->op == OP_PROMOTE)
-            return true;
-    return false;
-}
-
 /* After the loss of a replica, a new primary may be unable to confirm writes. That is the price of waiting for
  * standbys, and `check` shows it as an outage. */
 static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t set)
@@ -197,7 +189,7 @@ static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t 
     }
     if (up == n)
         return query_writer(s, set) == NONE16;
-    return primaries == 0 && 2 * up >= n && promotes(p);
+    return primaries == 0 && 2 * up >= n && plan_promotes(p);
 }
 
 /* The locks that a program which still runs has got, a bit each. */

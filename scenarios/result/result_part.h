@@ -46,9 +46,6 @@ name_id subject_owner(const struct subjects *x, uint32_t subject); /* its store,
 
 /* What a step may write. *cursor is 0 at first. NONE32: nothing more. *value: its expression, or NONE32. */
 uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value);
-/* Whether the step waits for a lock, and for which: a bit a resource. */
-uint64_t step_asks_for(const struct model_plan *p, const struct instr *k);
-bool step_claims_job(const struct model_plan *p, const struct instr *k);
 
 /* Leaves out what holds times, tokens and `unique` values, and finds the keys that vary. */
 void leave_out_varying(struct arena *arena, struct subjects *x);

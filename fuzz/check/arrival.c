@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * arrival.c - other moments at which the workers could begin.
+ *
+ * A file shows one timing, and that may hide the danger: the rival gives up before the lease ends, or never asks while
+ * the first worker is busy. So each different program gets the lock or job first, and its rivals ask
+ *
+ *     during   in the middle of its turn
+ *     late     one lease and one second after the end of its turn
+ *
+ * Only starts are delayed. Without any lock or queue, the rivals of a worker are those that run the same program.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "model/queries/query.h"
+
+uint32_t granter_of(const struct model_plan *p, uint32_t resource)
+{
+    if (is_lock(p, resource))
+        return resource;
+    return p->n_locks + (is_job(p, resource) ? p->jobs[resource - p->n_locks].queue
+                                             : p->n_queues + p->rows[resource - p->n_locks - p->n_jobs].table);
+}
+
+name_id granter_name(const struct model_plan *p, uint32_t granter)
+{
+    uint32_t i = granter - p->n_locks;
+    return granter < p->n_locks ? p->locks[granter].name
+           : i < p->n_queues    ? p->queues[i].name
+                                : p->tables[i - p->n_queues].name;
+}
+
+static uint64_t asked_by_step(const struct model_plan *p, const struct instr *k)
+{
+    if (step_asks_for(p, k) == 0 && !step_claims_job(p, k))
+        return 0;
+    return granter_bit(k->op == OP_ACQUIRE ? k->lock
+                       : k->op == OP_CLAIM ? p->n_locks + k->queue
+                                           : p->n_locks + p->n_queues + k->table);
+}
+
+uint64_t granters_asked(const struct model_plan *p, struct sim *now, uint32_t process)
+{
+    uint64_t asked = 0;
+    for (uint16_t i = 0; i < (uint16_t)p->n_clients && is_worker(p, process); i++) {
+        if (p->sim->threads[p->clients[i].thread].process != process || p->clients[i].keeps_for != NONE16)
+            continue;
+        for (uint32_t pc = p->clients[i].code; now == NULL && pc < program_end(p, i); pc++)
+            asked |= asked_by_step(p, &p->code[pc]);
+        if (now != NULL && query_step(now, i) != NONE32)
+            asked |= asked_by_step(p, &p->code[query_step(now, i)]);
+    }
+    return asked;
+}
+
+ns lease_of(const struct model_plan *p, struct sim *s, uint32_t resource)
+{
+    ns lease = 0;
+    if (is_lock(p, resource)) {
+        const struct lock_plan *lock = &p->locks[resource];
+        lease = lock->ttl > 0 && lock->ttl <= p->flow->longest ? lock->ttl + lock->service_margin + lock->lock_delay : 0;
+    } else if (is_job(p, resource)) {
+        lease = p->queues[p->jobs[resource - p->n_locks].queue].lease;
+    } else {
+        uint32_t row = resource - p->n_locks - p->n_jobs, column = p->tables[p->rows[row].table].until;
+        struct value end = column == NONE16 ? (struct value){0} : query_cell(s, cell_at(p, row, column));
+        lease = end.tag == TAG_NS && end.v > WALL_START ? end.v - WALL_START - sim_now(s) : 0;
+    }
+    return lease > 0 && lease <= 3 * p->flow->longest ? lease : p->flow->longest;
+}
+
+/* --- the turn of the first worker ------------------------------------------------------------------------------ */
+
+struct cast {
+    const struct space *sp;
+    uint32_t n;
+    struct member {
+        uint16_t process;
+        uint32_t program; /* the line at which it begins */
+        uint64_t asks;
+        ns begins, asks_after; /* as the file has it */
+    } member[RESULT_WORKERS_MAX];
+};
+
+struct turn {
+    ns from, to, lease;
+};
+
+static bool are_rivals(const struct member *a, const struct member *b)
+{
+    return a != b && (a->asks == 0 ? a->program == b->program : (a->asks & b->asks) != 0);
+}
+
+static void find_members(struct cast *cast)
+{
+    const struct compiled *c = &cast->sp->c;
+    uint64_t any = 0;
+    for (uint32_t i = 0; i < c->sim.n_processes; i++)
+        any |= granters_asked(&c->model, NULL, i);
+    for (uint16_t i = 0; i < (uint16_t)c->sim.n_processes && cast->n < RESULT_WORKERS_MAX; i++) {
+        uint64_t asks = granters_asked(&c->model, NULL, i);
+        if (!result_is_worker(c->judge, i) || (asks == 0 && any != 0))
+            continue;
+        const struct client_plan *first = &c->model.clients[c->model.actor_of[c->sim.processes[i].first_thread].client];
+        cast->member[cast->n++] = (struct member){i, c->model.code[first->code].line, asks,
+                                                  c->sim.begins == NULL ? 0 : c->sim.begins[i], NS_NEVER};
+    }
+}
+
+static void find_asks(struct cast *cast, struct run *r)
+{
+    run_begin(r, &(struct run_options){0});
+    while (run_step(r))
+        for (struct member *m = cast->member; m < cast->member + cast->n; m++)
+            if (m->asks_after == NS_NEVER && granters_asked(&cast->sp->c.model, r->sim, m->process) != 0)
+                m->asks_after = sim_now(r->sim) - m->begins;
+    for (struct member *m = cast->member; m < cast->member + cast->n; m++)
+        m->asks_after = m->asks_after == NS_NEVER || m->asks_after < 0 ? 0 : m->asks_after;
+}
+
+/* Without a grant, a turn lasts from the first change to the last within one timer. from NS_NEVER: it has none. */
+static struct turn watch_turn(struct run *r, const struct member *first)
+{
+    const struct model_plan *p = &r->model;
+    struct turn t = {NS_NEVER, NS_NEVER, p->flow->longest};
+    uint16_t held = NONE16;
+    run_begin(r, &(struct run_options){0});
+    for (uint64_t progress = query_progress(r->sim); run_step(r); progress = query_progress(r->sim)) {
+        ns now = sim_now(r->sim);
+        if (first->asks == 0 && query_progress(r->sim) != progress && (t.from > now || now - t.from <= t.lease))
+            t = (struct turn){t.from < now ? t.from : now, now, t.lease};
+        for (uint16_t i = 0; held == NONE16 && i < (uint16_t)n_resources(p); i++)
+            if (first->asks & granter_bit(granter_of(p, i)) && worker_has(r->sim, p, i, first->process)) {
+                held = i;
+                t = (struct turn){now, NS_NEVER, lease_of(p, r->sim, i)};
+            }
+        if (held != NONE16 && !worker_has(r->sim, p, held, first->process))
+            return (struct turn){t.from, now, t.lease};
+    }
+    t.to = t.to == NS_NEVER && t.from != NS_NEVER ? t.from + t.lease : t.to;
+    return t;
+}
+
+/* Its rivals stay away. */
+static struct turn turn_of(const struct cast *cast, const struct member *first, ns delay)
+{
+    struct compiled c = cast->sp->c;
+    ns *begins = calloc(c.sim.n_processes, sizeof *begins);
+    struct turn t = {NS_NEVER, NS_NEVER, 0};
+    if (begins == NULL)
+        return t;
+    if (c.sim.begins != NULL)
+        memcpy(begins, c.sim.begins, c.sim.n_processes * sizeof *begins);
+    for (const struct member *m = cast->member; m < cast->member + cast->n; m++)
+        begins[m->process] = m == first ? m->begins + delay : are_rivals(first, m) ? NS_NEVER : m->begins;
+    c.sim.begins = begins;
+    c.sim.horizon += c.sim.horizon < NS_MAX - delay ? delay : 0;
+    c.model.sim = &c.sim;
+    struct run *r = run_new_bare(&c);
+    if (r != NULL) {
+        r->idling = IDLE_SKIPPED;
+        t = watch_turn(r, first);
+    }
+    run_free(r);
+    free(begins);
+    return t;
+}
+
+/* --- arrivals ----------------------------------------------------------------------------------------------------- */
+
+/* The roundest time that is this near. */
+static ns round_near(ns time, ns slack)
+{
+    ns unit = NS_PER_S;
+    while (unit > 1 && llabs((time + unit / 2) / unit * unit - time) > slack)
+        unit /= 10;
+    return (time + unit / 2) / unit * unit;
+}
+
+/* False: it delays nobody. */
+static bool find_arrival(const struct cast *cast, const struct member *first, bool late, struct arrival *out)
+{
+    ns delay = 0, moment = 0, slack = 0;
+    *out = (struct arrival){0};
+    for (uint32_t round = 0; round == 0 || (round == 1 && delay > 0); round++) {
+        const struct turn t = turn_of(cast, first, delay);
+        if (t.from == NS_NEVER)
+            return false;
+        moment = late ? t.to + t.lease + NS_PER_S : t.from + (t.to - t.from) / 2;
+        slack = late ? NS_PER_S / 2 : (t.to - t.from) / 8;
+        for (const struct member *m = cast->member; round == 0 && m < cast->member + cast->n; m++)
+            if (are_rivals(first, m) && m->begins + m->asks_after - moment > delay)
+                delay = m->begins + m->asks_after - moment;
+        delay = round == 0 ? round_near(delay, slack) : delay;
+    }
+    for (const struct member *m = cast->member; m < cast->member + cast->n; m++) {
+        ns begins = m == first ? m->begins + delay : are_rivals(first, m) ? round_near(moment - m->asks_after, slack) : 0;
+        if (begins <= m->begins)
+            continue;
+        out->start[out->n].process = m->process;
+        out->start[out->n++].at = begins;
+        out->delay = begins - m->begins > out->delay ? begins - m->begins : out->delay;
+    }
+    return out->n > 0;
+}
+
+static bool leads_its_program(const struct cast *cast, const struct member *m)
+{
+    bool has_rival = false;
+    for (const struct member *other = cast->member; other < cast->member + cast->n; other++) {
+        if (other < m && other->program == m->program)
+            return false;
+        has_rival |= are_rivals(m, other);
+    }
+    return has_rival;
+}
+
+uint32_t find_arrivals(struct space *sp, struct arrival out[ARRIVALS_MAX])
+{
+    struct cast cast = {.sp = sp};
+    struct run *r = space_run(sp, run_new_bare(&sp->c));
+    uint32_t n = 0;
+    if (r == NULL)
+        return NONE32;
+    find_members(&cast);
+    r->idling = IDLE_SKIPPED;
+    find_asks(&cast, r);
+    run_free(r);
+    for (const struct member *m = cast.member; m < cast.member + cast.n; m++)
+        for (uint32_t late = 0; late < 2 && leads_its_program(&cast, m); late++)
+            n += find_arrival(&cast, m, late, &out[n]);
+    return n;
+}

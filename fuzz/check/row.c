@@ -1,0 +1,383 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * row.c - the search of one row's faults, with one timing.
+ *
+ * A sweep stops at its first finding, and that need not be the shortest fault. So it is run again for the lengths below
+ * the finding's window, until it finds nothing there; and then for those above.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/exhaust/stretches.h"
+#include "fuzz/explain/trial.h"
+#include "fuzz/schedules/found.h"
+#include "fuzz/search/search.h"
+
+#define SAMPLES 1000
+#define SAMPLED_FAULTS 3
+#define STATE_BYTES (UINT64_C(256) << 20)
+#define GLANCE_SHARE 40 /* a look at the frozen menu gets this part of a cell's work */
+#define FIRST_GLANCE_SHARE 1000
+#define PRIMARY_GLANCE_SHARE 10
+#define WINDOW_SHARE 8
+#define FEW_ROWS 6 /* if the `may` lines choose fewer, they share the work of so many */
+
+static bool is_on_primary(const struct model_plan *p, uint16_t process)
+{
+    uint16_t replica = process == NONE16 ? NONE16 : replica_on_machine(p, p->sim->processes[process].machine);
+    return replica != NONE16 && set_of_replica(p, replica)->first == replica;
+}
+
+/* From something that is no worker: a standby, or those who watch it. */
+static bool cuts_primary_off(const struct model_plan *p, const struct fault_plan *f)
+{
+    for (uint32_t a = 0; a < p->sim->n_processes && p->n_replicas > 0; a++)
+        for (uint32_t b = 0; b < p->sim->n_processes && is_on_primary(p, (uint16_t)a); b++)
+            if (!is_worker(p, b) && p->sim->processes[a].machine != p->sim->processes[b].machine &&
+                (plan_closes(p->sim, f, (uint16_t)a, (uint16_t)b) || plan_closes(p->sim, f, (uint16_t)b, (uint16_t)a)))
+                return true;
+    return false;
+}
+
+enum row row_of(const struct space *sp, uint32_t offer)
+{
+    const struct offer *o = &sp->offers[offer];
+    const struct fault_plan *f = &sp->faults[sp->own + offer];
+    bool worker = o->victim != NONE16 && is_worker(&sp->c.model, o->victim),
+         primary = is_on_primary(&sp->c.model, o->victim);
+    switch (o->kind) {
+    case FAULT_PAUSE:
+    case FAULT_SUSPEND:
+    case FAULT_SLOW: return worker ? ROW_WORKER_PAUSES : primary ? ROW_PRIMARY_HANGS : ROW_SERVER_HANGS;
+    case FAULT_CRASH:
+        if (worker)
+            return ROW_WORKER_CRASHES;
+        return f->losing == LOSING_EVERYTHING ? ROW_DISK_LOST : primary ? ROW_PRIMARY_DIES : ROW_SERVER_RESTARTS;
+    case FAULT_PARTITION:
+    case FAULT_CUT: return cuts_primary_off(&sp->c.model, f) ? ROW_PRIMARY_CUT : ROW_CUT;
+    case FAULT_DELAY:
+    case FAULT_REORDER: return ROW_LATE;
+    case FAULT_DROP: return ROW_LOST;
+    case FAULT_DUPLICATE: return ROW_TWICE;
+    case FAULT_WALL_JUMP:
+    case FAULT_DRIFT:
+    case FAULT_SLEW: return worker ? ROW_WORKER_CLOCK : ROW_SERVER_CLOCK;
+    default: ASSERT(fault_table[o->kind].timing); return ROW_NONE;
+    }
+}
+
+/* --- a finding as lines ------------------------------------------------------------------------------------ */
+
+void cell_add_line(struct check_cell *cell, const char *line)
+{
+    if (cell->n_lines < CELL_LINES)
+        (void)snprintf(cell->line[cell->n_lines++], CELL_LINE_BYTES, "%s", line);
+}
+
+void cell_give_up(struct check_cell *cell, enum open_because why)
+{
+    cell->kind = CELL_UNDECIDED;
+    cell->why = why;
+}
+
+void take_lines(struct sweeping *w, const struct schedule *schedule)
+{
+    struct check_cell *cell = w->cell;
+    struct found_lines lines;
+    struct finding bounds = {0};
+    char text[CELL_LINE_BYTES], time[48];
+    w->player->wanted = 0;
+    cell->faults = schedule_faults(w->sp, schedule);
+    cell->n_lines = cell->n_timing;
+    if (!found_lines(w->player, schedule, &lines))
+        cell_give_up(cell, OPEN_BY_MEMORY);
+    for (uint32_t i = 0; i < lines.n; i++)
+        cell_add_line(cell, lines.line[i]);
+    found_free(&lines);
+    found_bounds(w->player, &bounds);
+    if (bounds.until > 0 && w->sp->c.sim.horizon == NS_NEVER) {
+        (void)date_text(bounds.until, time, sizeof time);
+        (void)snprintf(text, sizeof text, "until %s", time + strlen("at "));
+        cell_add_line(cell, text);
+    }
+    for (uint32_t i = 0; bounds.records > 0 && i < 2; i++) {
+        (void)snprintf(text, sizeof text, "limit %s %u", i == 0 ? "events" : "records", (unsigned)bounds.records);
+        cell_add_line(cell, text);
+    }
+}
+
+static void take_finding(struct sweeping *w, const struct schedule *schedule, struct culprit culprit)
+{
+    w->cell->kind = culprit_bit(culprit) & w->harms        ? CELL_HARM
+ : culprit.invariant == INV_WHOLE_WORK ? CELL_HALF_DONE : CELL_TWO_HOLDERS;
+    (void)snprintf(w->cell->rule, sizeof w->cell->rule, "%s", culprit_name(w->sp, culprit));
+    take_lines(w, schedule);
+}
+
+/* --- one fault ---------------------------------------------------------------------------------------------- */
+
+void sweep_row(struct sweeping *w, struct explore_options o)
+{
+    o.faults = w->row == ROW_NONE ? 0 : 1;
+    o.memory = STATE_BYTES;
+    o.only = w->offers;
+    o.earlier = o.offers == NULL ? &w->earlier : NULL;
+    o.no_twins = o.line > 0; /* alike programs may stand on different lines */
+    o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
+    explore(w->sp, &o, &w->x);
+    w->work -= w->x.work < w->work ? w->x.work : w->work;
+}
+
+static bool found_harm(const struct sweeping *w) { return w->x.found && culprit_bit(w->x.culprit) & w->harms; }
+
+static bool is_of_primary(const struct sweeping *w) { return row_needs_replicas(w->row); }
+
+static bool glance_with(struct sweeping *w, uint32_t line, uint64_t work)
+{
+    uint64_t frozen[OFFERS_MAX / 64] = {0};
+    for (uint32_t k = 0; k < w->sp->n_frozen; k++)
+        frozen[k / 64] |= UINT64_C(1) << k % 64;
+    sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = frozen, .work = work, .line = line});
+    return w->x.found;
+}
+
+bool glance(struct sweeping *w, uint32_t line)
+{
+    uint64_t work = w->d->o->work / (is_of_primary(w) ? PRIMARY_GLANCE_SHARE : GLANCE_SHARE);
+    w->work += is_of_primary(w) ? work : 0;
+    return glance_with(w, line, work);
+}
+
+/* A sweep tries both orders after a pause, so its finding may have one that it does not need. */
+static void drop_needless_timing(struct sweeping *w)
+{
+    for (uint32_t i = w->x.schedule.n; i-- > 0;) {
+        struct schedule fewer = w->x.schedule;
+        schedule_remove(&fewer, i);
+        if (step_is_timing(w->sp, w->x.schedule.row[i]) && player_play(w->player, &fewer) && w->player->found)
+            w->x.schedule = fewer;
+    }
+}
+
+static uint64_t window_work(const struct sweeping *w)
+{
+    return w->d->o->work / WINDOW_SHARE / (w->sp->c.model.n_replicas > 0 && w->d->share > 1 ? 4 : 1);
+}
+
+struct lengths window_of(struct sweeping *w)
+{
+    struct schedule *s = &w->x.schedule;
+    struct size_window found = {1, 0, false};
+    uint32_t i = 0;
+    w->player->wanted = culprit_bit(w->x.culprit);
+    drop_needless_timing(w);
+    w->x.culprit = player_play(w->player, s) && w->player->found ? w->player->culprit : w->x.culprit;
+    while (i < s->n && step_is_timing(w->sp, s->row[i]))
+        i++;
+    if (i == s->n || offer_of(w->sp, s->row[i].fault)->most == 0 || step_size(w->sp, s->row[i]) == NS_NEVER ||
+        !schedule_window(w->player, s, i, false, w->x.culprit, window_work(w), &found) || found.least > found.most)
+        return (struct lengths){0};
+    s->row[i].size = window_middle(found, step_size(w->sp, s->row[i]));
+    return (struct lengths){found.least, found.most, found.exact};
+}
+
+/* Sweeps these lengths for harm. Returns its window; most 0: none was found, and *proved says whether there is none. */
+static struct lengths harm_within(struct sweeping *w, ns least, ns most, bool *proved)
+{
+    *proved = least > most;
+    if (least > most || w->work == 0)
+        return (struct lengths){0};
+    sweep_row(w, (struct explore_options){.wanted = w->harms, .least_size = least, .most_size = most});
+    *proved = w->x.end == EXPLORE_COMPLETE;
+    return w->x.found ? window_of(w) : (struct lengths){0};
+}
+
+static void find_lengths(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    struct lengths next = {0};
+    w->work = w->work < w->details ? w->work : w->details;
+    for (;;) {
+        ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
+        next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
+        if (next.most == 0 || next.least > below)
+            break;
+        /* Else the first stays: searches come to the most ordinary fault first. For a primary, that is to be gone. */
+        if (cell->window.most == 0 && !is_of_primary(w)) {
+            take_finding(w, &w->x.schedule, w->x.culprit);
+            cell->window = next;
+        }
+        cell->all.least = next.least;
+        cell->all.most = next.most > cell->all.most ? next.most : cell->all.most;
+    }
+    while (cell->all.most > 0) {
+        next = harm_within(w, cell->all.most + 1, cell->bound, &cell->most_proved);
+        if (next.most <= cell->all.most)
+            break;
+        cell->all.most = next.most;
+    }
+}
+
+static enum open_because why_of(enum explore_end end)
+{
+    return end == EXPLORE_LIMITS      ? OPEN_BY_LIMIT
+           : end == EXPLORE_UNDECIDED ? OPEN_BY_CURVE
+           : end == EXPLORE_STEPS     ? OPEN_BY_WORK
+           : end == EXPLORE_STOPPED   ? OPEN_BY_STOP
+                                      : OPEN_BY_MEMORY;
+}
+
+static enum open_because why_not_compared(const struct space *sp)
+{
+    const struct result_scope *scope = result_scope(sp->c.judge);
+    return scope->workers > RESULT_WORKERS_MAX ? OPEN_BY_WORKERS : scope->settles ? OPEN_BY_ORDERS : OPEN_BY_UNSETTLED;
+}
+
+/* A glance's finding has round numbers, and comes where a sweep may not get to. But it is wasted on a cell that is
+ * safe, so most of it waits for the sweep. With replicas, sweeps seldom end. */
+static void search_cell(struct sweeping *w)
+{
+    bool sweeps_end = w->sp->c.model.n_replicas == 0;
+    if (sweeps_end ? glance_with(w, 0, w->d->o->work / FIRST_GLANCE_SHARE + 1) : glance(w, 0))
+        return;
+    bool glanced = !sweeps_end || w->x.end == EXPLORE_COMPLETE;
+    uint64_t work = w->work;
+    sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser, .lesser = w->lesser});
+    if (glanced || w->x.rest == EXPLORE_COMPLETE)
+        return;
+    const struct explored swept = w->x;
+    w->work = work;
+    if (!glance(w, 0))
+        w->x = swept;
+}
+
+static void sweep_cell(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    search_cell(w);
+    cell->kind = CELL_SAFE;
+    if (!found_harm(w) && w->x.rest != EXPLORE_COMPLETE) {
+        cell_give_up(cell, why_of(w->x.rest));
+    } else if (!found_harm(w) && (w->x.not_compared > 0 || w->x.too_short > 0)) {
+        cell_give_up(cell, w->x.not_compared > 0 ? why_not_compared(w->sp) : OPEN_BY_END);
+    } else if (!w->x.found && w->sp->said && w->row != ROW_NONE && w->x.per_bound[1] == 0) {
+        cell_give_up(cell, OPEN_BY_NOTHING);
+    } else if (w->x.found) {
+        bool harm = found_harm(w), is_fault = schedule_faults(w->sp, &w->x.schedule) > 0;
+        cell->window = window_of(w);
+        take_finding(w, &w->x.schedule, w->x.culprit);
+        cell->all = harm ? cell->window : cell->all;
+        if (harm && is_fault && !w->d->quick && cell->bound > 0)
+            find_lengths(w);
+    }
+}
+
+/* The kinds of fault that a row must try, before its title is true of it. */
+static uint32_t kinds_of(enum row row)
+{
+    switch (row) {
+    case ROW_WORKER_PAUSES: return 1U << FAULT_PAUSE | 1U << FAULT_SUSPEND;
+    case ROW_LATE: return 1U << FAULT_DELAY;
+    case ROW_PRIMARY_CUT:
+    case ROW_CUT: return 1U << FAULT_PARTITION | 1U << FAULT_CUT;
+    case ROW_PRIMARY_HANGS:
+    case ROW_SERVER_HANGS: return 1U << FAULT_PAUSE | 1U << FAULT_SLOW;
+    case ROW_WORKER_CLOCK:
+    case ROW_SERVER_CLOCK: return 1U << FAULT_WALL_JUMP | 1U << FAULT_DRIFT;
+    default: return 0;
+    }
+}
+
+static void one_fault(struct sweeping *w, enum row row)
+{
+    const struct space *sp = w->sp;
+    uint32_t rows = 0, n_rows = 0, kinds = 0;
+    bool any = row == ROW_NONE, of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK;
+    for (uint32_t k = 0; k < sp->n_offers; k++) {
+        enum row its = row_of(sp, k);
+        w->offers[k / 64] |= (uint64_t)(its == row || its == ROW_NONE) << k % 64;
+        any |= its == row;
+        kinds |= (uint32_t)(its == row) << sp->offers[k].kind;
+        n_rows += its != ROW_NONE && !(rows >> its & 1);
+        rows |= UINT32_C(1) << its;
+        if (its == row && row != ROW_NONE && sp->offers[k].swept && sp->offers[k].last &&
+            sp->offers[k].most > w->cell->bound)
+            w->cell->bound = sp->offers[k].most;
+    }
+    w->work *= n_rows == 0 || n_rows > FEW_ROWS ? 1 : FEW_ROWS / n_rows;
+    w->cell->said = sp->said;
+    w->cell->only_kinds = sp->said && (kinds_of(row) & ~kinds) != 0 ? kinds : 0;
+    if (any)
+        sweep_cell(w);
+    else if (sp->said && row != ROW_DISK_LOST && (!of_servers || sp->c.model.n_services > 0))
+        w->cell->kind = CELL_NOT_TRIED;
+}
+
+/* --- several faults ------------------------------------------------------------------------------------------ */
+
+static void sample(struct sweeping *w)
+{
+    struct check_cell *cell = w->cell;
+    cell->kind = w->sp->n_offers == 0 ? CELL_ABSENT : CELL_NOT_TRIED;
+    if (w->sp->at_most < 2 || w->sp->n_offers == 0)
+        return;
+    w->sp->at_most = w->sp->at_most < SAMPLED_FAULTS ? w->sp->at_most : SAMPLED_FAULTS;
+    const struct search_options o = {
+        .seed = 1, .schedules = SAMPLES, .arms = 1U << ARM_SWARM, .workers = 1, .wanted = w->harms};
+    struct search *s = search_new(w->sp, &o);
+    enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
+    while (end == ROUND_MORE && s->steps < w->work / 2)
+        end = search_round(s);
+    if (end == ROUND_FOUND)
+        take_finding(w, &s->finding.schedule, s->finding.culprit);
+    else if (end == ROUND_MORE || end == ROUND_BUDGET || end == ROUND_DONE)
+        cell->kind = CELL_SAFE;
+    else
+        cell_give_up(cell, end == ROUND_INTERRUPTED ? OPEN_BY_STOP : OPEN_BY_MEMORY);
+    cell->samples = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
+    search_free(s);
+}
+
+static void work_out(struct sweeping *w)
+{
+    if (w->row >= ROW_WRITES_LOST)
+        failover_work_out(w->d, w->sp, w->row, w->cell);
+    else if (row_is_takeover(w->row))
+        takeover_work_out(w->sp, w->row, w->cell);
+    else if (w->row == ROW_SEVERAL)
+        sample(w);
+    else
+        one_fault(w, w->row);
+    for (uint32_t i = 0; i < w->sp->c.model.n_replica_sets && w->row >= ROW_PRIMARY_DIES && w->row <= ROW_PRIMARY_CUT; i++)
+        if (w->sp->c.model.replica_sets[i].services == 1 && w->cell->kind >= CELL_SAFE && w->cell->kind < CELL_UNDECIDED)
+            cell_give_up(w->cell, OPEN_BY_NO_DATA);
+    if (w->d->o->lines && !w->d->quick)
+        lines_work_out(w, w->row);
+}
+
+void row_work_out(const struct design *d, enum row row, struct space *sp, uint64_t rules, struct check_cell *cell)
+{
+    struct model_plan *plan = &sp->c.model;
+    uint64_t share = d->o->work / d->share;
+    struct sweeping w = {.d = d, .sp = sp, .row = row, .cell = cell, .work = d->hopeful ? d->o->work : share};
+    w.details = d->share > 2 ? share / 2 : share; /* the verdicts of a large table come first */
+    rules &= ~(uint64_t)(RULES_OF_RESULTS & ~sp->c.signs);
+    w.harms = design_harms(d, sp->whole) & rules & ~(UINT64_C(1) << INV_LINEARIZABLE);
+    w.lesser = design_lesser(d, sp->whole) & rules & (d->quick ? WHOLE_WORK_WANTED : UINT64_MAX);
+    if (sp->c.judge != NULL)
+        sp->excusable = result_scope(sp->c.judge)->excusable & (uint32_t)w.harms;
+    plan->ran = calloc(plan->n_code + 1, 1);
+    w.player = plan->ran == NULL ? NULL : player_new(sp, w.harms);
+    if (w.player == NULL)
+        cell_give_up(cell, OPEN_BY_MEMORY);
+    else
+        work_out(&w);
+    cell->asked = trial_asked(d->bare, sp);
+    explorer_free(w.earlier);
+    player_free(w.player);
+    free(plan->ran);
+    plan->ran = NULL;
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * timing.c - a design as its cells are searched: with an arrival, and with an end that cuts nothing short.
+ *
+ * Faults begin only as long as the file's own run lasts. Then the run goes on for the longest fault, and until it has
+ * settled. Both changes are lines of the language, so `--only` replays them.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/schedules/menu.h"
+
+#define SHORTER_ENDS 4
+
+static void add_time_line(struct check_cell *cell, const char *before, const char *name, ns time, const char *after)
+{
+    char line[CELL_LINE_BYTES], date[48];
+    (void)date_text(time, date, sizeof date);
+    (void)snprintf(line, sizeof line, "%s%s %s%s", before, name, date + (name[0] == '\0' ? strlen("at ") : 0), after);
+    cell_add_line(cell, line);
+    cell->n_timing = cell->n_lines;
+}
+
+static ns sum(ns a, ns b) { return a < NS_MAX / 2 - b ? a + b : NS_MAX / 2; }
+
+static enum space_problem open_space(struct timed *t, const struct design *d, uint32_t signs, ns last_start)
+{
+    static struct diags diags;
+    struct cell_run x = design_with_lines(d, &t->lines, &diags);
+    free(x.text);
+    scenario_free(t->scenario);
+    t->scenario = x.scenario;
+    if (x.scenario == NULL)
+        return diags.no_memory ? SPACE_NO_MEMORY : SPACE_PROBLEM;
+    return space_new_until(x.scenario, d->case_index, signs, last_start, &diags, &t->sp);
+}
+
+static uint64_t rules_with(const struct model_plan *p, bool deadline)
+{
+    uint64_t rules = 0;
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
+        rules |= (uint64_t)(deadline ? l->within > 0 : l->when == OWN_END) << l->rule;
+    return rules;
+}
+
+/* The user's rules are written for the file's timing. If a later end or a later start breaks one by itself, it says
+ * nothing about faults. And no design meets a deadline while its spare has not begun. */
+static bool find_unjudged(struct timed *t, bool arrives)
+{
+    const struct model_plan *p = &t->sp->c.model;
+    const uint64_t progress = UINT64_C(1) << INV_PROGRESS, own = ~((UINT64_C(1) << INVARIANTS) - 1);
+    struct player *calm = player_new(t->sp, 0);
+    bool played = calm != NULL && player_play(calm, NULL);
+    uint64_t *unjudged = &t->lines.unjudged;
+    *unjudged = arrives ? rules_with(p, true) | progress : 0;
+    for (uint32_t i = 0; played && i < calm->run->n_violations; i++) {
+        const struct violation *v = &calm->run->violation[i];
+        *unjudged |= UINT64_C(1) << v->invariant & (v->at > t->sp->last_start ? own | progress : rules_with(p, false));
+    }
+    for (uint32_t i = 0; played && i < calm->run->n_misses; i++)
+        *unjudged |= calm->run->misses[i].at > t->sp->last_start ? ALWAYS_WANTED : 0;
+    player_free(calm);
+    return played;
+}
+
+enum space_problem timed_open(struct timed *t, const struct design *d, struct space *written,
+                              const struct arrival *arrival)
+{
+    const struct compiled *c = &written->c;
+    const struct result_scope *scope = result_scope(c->judge);
+    bool goes_on = c->sim.horizon != NS_NEVER || scope->loops_change;
+    *t = (struct timed){.sp = written};
+    if (!goes_on && arrival->n == 0)
+        return SPACE_OK;
+    for (uint32_t i = 0; i < arrival->n; i++)
+        add_time_line(&t->lines, "start ", c->sim.names->text[c->sim.processes[arrival->start[i].process].name],
+                      arrival->start[i].at, "");
+    ns last_start = !goes_on ? NS_NEVER
+                             : sum(c->sim.horizon != NS_NEVER ? c->sim.horizon : written->calm_end, arrival->delay);
+    ns longest = written->longest > written->bounds.longest || !written->unbounded ? written->bounds.longest
+                                                                                   : written->longest;
+    ns more = sum(sum(longest, arrival->delay), scope->settle);
+    enum space_problem problem = SPACE_ENDLESS;
+    /* A run that fills a table reaches its limits sooner than that. */
+    for (uint32_t i = 0; problem == SPACE_ENDLESS && i <= (goes_on ? SHORTER_ENDS : 0); i++) {
+        t->lines.n_lines = t->lines.n_timing = arrival->n;
+        if (goes_on)
+            add_time_line(&t->lines, "until", "", round_up(sum(last_start, i < SHORTER_ENDS ? more >> 2 * i : 0)),
+                          scope->loops_change || c->lasts_until > 0 ? " exactly" : "");
+        problem = open_space(t, d, c->signs & ~written->whole->signs, last_start);
+    }
+    return problem != SPACE_OK || find_unjudged(t, arrival->n > 0) ? problem : SPACE_NO_MEMORY;
+}
+
+void timed_close(struct timed *t, const struct space *written)
+{
+    if (t->sp != written)
+        space_free(t->sp);
+    scenario_free(t->scenario);
+}

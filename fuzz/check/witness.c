@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * witness.c - whether the runs of a design contain the danger at all. Else "no harm" would be true for no good reason.
+ *
+ * For each lock and queue that two workers use, a holder is struck for good right after its grant, and another worker
+ * has to get that grant. A grant that another still asks for in vain after its lease never expires, and needs no more.
+ * The `may` lines do not limit these faults.
+ */
+#include <stdio.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/explain/trial.h"
+#include "model/queries/query.h"
+
+#define GRANTS_TRIED 16
+
+struct grant {
+    ns at, lease;
+    uint16_t resource, holder;
+};
+
+static void strike(void *context, struct sim *s) { step_strike_later(*(const struct step *)context, s); }
+
+static uint32_t find_grants(struct run *r, ns last_start, struct grant grants[GRANTS_TRIED], uint64_t wanted)
+{
+    const struct model_plan *p = &r->model;
+    uint32_t n = 0;
+    run_begin(r, &(struct run_options){0});
+    while (run_step(r) && sim_now(r->sim) < last_start)
+        for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++) {
+            uint32_t earlier = 0;
+            for (const struct grant *g = grants; g < grants + n; g++)
+                earlier += g->resource == i ? GRANTS_TRIED : granter_of(p, g->resource) == granter_of(p, i);
+            if (earlier >= GRANTS_TRIED / 4 || !(wanted & granter_bit(granter_of(p, i))))
+                continue;
+            for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes && n < GRANTS_TRIED; process++)
+                if (is_worker(p, process) && worker_has(r->sim, p, i, process))
+                    grants[n++] = (struct grant){sim_now(r->sim) + 1, lease_of(p, r->sim, i), i, process};
+        }
+    return n;
+}
+
+static bool is_taken_over(struct run *r, const struct grant *g, struct step step)
+{
+    const struct model_plan *p = &r->model;
+    run_begin(r, &(struct run_options){.context = &step, .begun = strike});
+    while (run_step(r)) {
+        ns next = sim_next_at(r->sim) < p->sim->horizon ? sim_next_at(r->sim) : p->sim->horizon;
+        for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes && sim_now(r->sim) >= g->at; i++) {
+            bool asks = (granters_asked(p, r->sim, i) & granter_bit(granter_of(p, g->resource))) != 0;
+            if (i != g->holder && is_worker(p, i) &&
+                (worker_has(r->sim, p, g->resource, i) || (asks && next - g->at > g->lease + NS_PER_S / 4)))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* A bit for each granter. */
+static uint64_t takeovers(struct space *sp, uint64_t wanted)
+{
+    static const enum fault_kind kinds[] = {FAULT_PAUSE, FAULT_CRASH, FAULT_CUT};
+    struct grant grants[GRANTS_TRIED];
+    struct run *r = space_run(sp, run_new_bare(&sp->c));
+    uint32_t ids = sp->ids_used;
+    uint64_t seen = 0;
+    if (r == NULL)
+        return 0;
+    r->idling = IDLE_SKIPPED;
+    for (uint32_t i = 0, n = find_grants(r, sp->last_start, grants, wanted); i < 3 * n; i++) {
+        const struct grant *g = &grants[i / 3];
+        uint64_t bit = granter_bit(granter_of(&sp->c.model, g->resource));
+        const struct step step = {(uint64_t)g->at, endless_fault(sp, kinds[i % 3], g->holder, false), STEP_DATED, 0};
+        seen |= !(seen & bit) && step.fault != NONE32 && is_taken_over(r, g, step) ? bit : 0;
+        sp->ids_used = ids;
+    }
+    run_free(r);
+    return seen;
+}
+
+static void set_gap(struct check_cell *cell, enum gap gap, const char *name)
+{
+    cell->gap = gap;
+    (void)snprintf(cell->gap_name, sizeof cell->gap_name, "%.*s", (int)sizeof cell->gap_name - 1, name);
+}
+
+static bool has_rule_of_its_own(const struct compiled *c) { return c->model.n_own_rules > 0 || c->n_expectations > 0; }
+
+/* What the programs alone show. Returns the granters that need a witness. */
+static uint64_t find_plain_gap(const struct compiled *c, struct check_cell *cell)
+{
+    const struct model_plan *p = &c->model;
+    uint64_t asked = 0, shared = 0;
+    struct subject subject;
+    for (uint32_t i = 0; i < c->sim.n_processes; i++) {
+        shared |= asked & granters_asked(p, NULL, i);
+        asked |= granters_asked(p, NULL, i);
+    }
+    if (asked != 0 && shared == 0)
+        set_gap(cell, GAP_ONE_WORKER, c->sim.names->text[granter_name(p, lowest_bit(asked))]);
+    if (has_rule_of_its_own(c))
+        return shared;
+    if (asked == 0 && p->n_replicas == 0 && !result_scope(c->judge)->has_places)
+        set_gap(cell, GAP_NOTHING_JUDGED, "");
+    for (uint32_t i = 0; i < result_subjects(c->judge); i++) {
+        result_subject(c->judge, i, &subject);
+        if (subject.grows)
+            set_gap(cell, GAP_ENDLESS, subject.text);
+    }
+    return shared;
+}
+
+void witness_work_out(const struct design *d, struct space *written, const struct arrival *arrivals, uint32_t n,
+                      struct check_cell *cell)
+{
+    const struct model_plan *p = &written->c.model;
+    uint64_t missing = find_plain_gap(&written->c, cell);
+    uint32_t unpromoted = NONE32;
+    for (uint32_t i = 0; i <= n && cell->gap == GAP_NONE && (i == 0 || missing != 0); i++) {
+        struct timed t;
+        if (timed_open(&t, d, written, i == 0 ? &(struct arrival){0} : &arrivals[i - 1]) == SPACE_OK) {
+            missing &= ~takeovers(t.sp, missing);
+            unpromoted = i == 0 ? failover_unseen(t.sp) : unpromoted;
+            cell->asked |= trial_asked(d->bare, t.sp);
+        }
+        timed_close(&t, written);
+    }
+    if (cell->gap == GAP_NONE && missing != 0)
+        set_gap(cell, GAP_NO_TAKEOVER, p->sim->names->text[granter_name(p, lowest_bit(missing))]);
+    else if (unpromoted != NONE32)
+        set_gap(cell, GAP_NO_FAILOVER, p->sim->names->text[p->replica_sets[unpromoted].name]);
+}

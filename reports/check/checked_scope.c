@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_scope.c - what the answer of `fencepost check` does not cover: data, side effects, faults and takeovers.
+ */
+#include <string.h>
+
+#include "reports/check/checked.h"
+#include "reports/text/template.h"
+
+#define NAMED_MAX 6
+
+struct text checked_gap(const struct design *d)
+{
+    const char *name = d->cell[ROW_NONE].gap_name;
+    switch (design_gap(d)) {
+    case GAP_NOTHING_JUDGED:
+        return PHRASE("little was judged: it has no lock, job or rule of its own, and no data with a final value. If a "
+                      "table is your lock or queue, declare it with `as lock` or `as queue`");
+    case GAP_ENDLESS:
+        return PHRASE("{:shown} grows for ever, so it has no final value to compare. Give its loop a count, write a rule "
+                      "for it, or add the line `ignore {:shown}`",
+                      name, name);
+    case GAP_ONE_WORKER:
+        return PHRASE("only one worker asks for {:shown}, so nobody competes for it. Add a second worker", name);
+    case GAP_NO_TAKEOVER:
+        return PHRASE("in no run did a worker take {:shown} over from a holder that was gone. Let a second worker ask "
+                      "for it after the lease has ended",
+                      name);
+    case GAP_NO_FAILOVER:
+        return PHRASE("in no run was a standby of {:shown} promoted after an acknowledged write. Let whoever promotes "
+                      "it keep watching",
+                      name);
+    case GAP_NONE: break;
+    }
+    return (struct text){0};
+}
+
+/* The last list is of side effects that a restart repeats. */
+struct names_left {
+    struct text list[LEFT_REASONS + 1];
+    uint32_t n[LEFT_REASONS + 1];
+    bool has_state; /* a server that a restore or a lost disk could set back */
+};
+
+static void add_name(struct names_left *left, uint32_t reason, const char *name)
+{
+    struct text item = PHRASE("`{:shown}`", name);
+    if (strstr(text_c(&left->list[reason]), text_c(&item)) == NULL && left->n[reason]++ <= NAMED_MAX)
+        SAY(&left->list[reason], "[?, ][?{}|and more]", left->n[reason] > 1, left->n[reason] <= NAMED_MAX, &item);
+    text_done(&left->list[reason], &item);
+}
+
+static void add_design(struct text *t, struct names_left *left, const struct design *d)
+{
+    static struct diags diags;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    struct result_judge *j = c == NULL ? NULL : result_judge_new(c);
+    struct subject subject;
+    t->failed |= j == NULL;
+    if (j != NULL)
+        result_try_restarts(j);
+    for (uint32_t i = 0; j != NULL && i < result_subjects(j); i++) {
+        result_subject(j, i, &subject);
+        if (subject.left_out > LEFT_LEASE || subject.repeats)
+            add_name(left, subject.repeats ? LEFT_REASONS : subject.left_out, subject.text);
+    }
+    left->has_state |= c != NULL && c->model.n_services > 0;
+    result_judge_free(j);
+    compiled_free(c);
+}
+
+void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
+{
+    static const char *const because[LEFT_REASONS] = {
+        [LEFT_VARIES] = "times, tokens or `unique` values",
+        [LEFT_AFTER_FAILURE] = "only written after a failure",
+        [LEFT_UNSETTLED] = "never stops changing",
+        [LEFT_IGNORED] = "ignored",
+    };
+    struct names_left left = {0};
+    struct text places = {0};
+    bool harmless = false;
+    for (const struct design *d = k->design; d < k->design + k->n; d++) {
+        if (design_worst(d) == CELL_HARM)
+            continue;
+        harmless = true;
+        add_design(t, &left, d);
+    }
+    for (uint32_t i = 0; i < LEFT_REASONS; i++)
+        if (left.n[i] > 0)
+            SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
+    each(t, k, PHRASE("[Not compared with a run without faults: {}.]", places));
+    each(t, k,
+         PHRASE("[Not judged: a worker that restarts repeats {}. If that has to happen only once, give it a `key`.]",
+                left.list[LEFT_REASONS]));
+    each(t, k,
+         PHRASE("[?Not tried: a restore from a backup[?, and a server that loses its disk]. To play one, write it as a "
+                "fault of the file.]",
+                harmless && left.has_state, !checked_has_row(k, ROW_DISK_LOST)));
+}
