@@ -597,6 +597,8 @@ void client_start(struct m *m, uint16_t client)
     c->pc = plan->code;
     c->timer = c->within_timer = NONE32;
     c->call = NONE16;
+    if (m->p->roles != NULL)
+        m->notes[client].flags |= START_BEGUN;
     client_soon(m, client);
 }
 

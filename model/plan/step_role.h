@@ -23,7 +23,8 @@ enum start_flag {
     START_FAILED = 2,      /* a step failed before a change could follow */
     START_STOPPED = 4,     /* it left a round in which it had made a change, and had another one to make */
     START_LOST_LEASE = 8,  /* one such failure was `lease-lost` */
-    START_LATE_EFFECT = 16 /* it had a side effect with neither key nor job, under a lock that had gone to another */
+    START_LATE_EFFECT = 16, /* it had a side effect with neither key nor job, under a lock that had gone to another */
+    START_BEGUN = 32
 };
 #define EARLIER_STARTS_MAX 5 /* of one process */
 

@@ -206,7 +206,9 @@ enum row design_worst_row(const struct design *d)
     enum row worst = ROW_NONE;
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
         worst = d->cell[row].kind > d->cell[worst].kind ? row : worst;
-    return worst;
+    bool by_crash = worst != ROW_NONE && d->cell[worst].kind == CELL_HALF_DONE &&
+                    d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
+    return by_crash ? ROW_WORKER_CRASHES : worst;
 }
 
 struct text cell_story(const struct checked *k, const struct design *d, enum row row)

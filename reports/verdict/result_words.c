@@ -60,7 +60,7 @@ static struct text difference(const struct model_plan *p, const struct result_pa
     if (d->place.kind == PLACE_KEY || d->place.kind == PLACE_CELL)
         return PHRASE("{} ends as {}, not {}", place, got, result_value_text(p, d->place, d->b));
     if (d->place.kind == PLACE_ROW || (d->place.kind == PLACE_JOB && d->place.tag != TAG_NONE))
-        return PHRASE("{} is {} at the end, and should not be", place, got);
+        return PHRASE("{} is {} at the end", place, got);
     return PHRASE("{} [?happened|ends with] {}, not {}", place, d->place.kind == PLACE_EFFECT, got, d->b.v);
 }
 
@@ -106,6 +106,13 @@ struct text result_ignore_advice(const struct run *r)
             return (struct text){0};
     if ((!differs || v->differs.place.kind == PLACE_JOB) && v->kind != RESULT_LATE_EFFECT)
         return (struct text){0};
+    uint32_t compared = 0;
+    for (uint32_t i = 0; i < result_subjects(r->judge); i++) {
+        result_subject(r->judge, i, &subject);
+        compared += subject.left_out == LEFT_IN;
+    }
+    if (compared < 2 && v->differs.place.kind != PLACE_EFFECT)
+        return (struct text){0}; /* it is all the data that there is */
     result_subject(r->judge, result_subject_of(r->judge, v->differs.place), &subject);
     return PHRASE(
         "If that does not matter to you, as for [?a notice|a counter or a log], add the line `ignore {:shown}`.",

@@ -172,7 +172,7 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
         if (condition & (CONDITION_PAUSED | CONDITION_SUSPENDED | CONDITION_SLOW | (missed ? CONDITION_DOWN : 0)))
             return true;
     }
-    return sim_closures(s) > 0;
+    return sim_closures(s) > 0 || sim_held_up(s, NONE16);
 }
 
 /* After the loss of a replica, a new primary may be unable to confirm writes. That is the price of waiting for

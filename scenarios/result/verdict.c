@@ -34,7 +34,7 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
 {
     const struct worker_starts w = query_starts(s, process);
     bool up = sim_process_up(s, process), held = w.goes_on && fault_lasts;
-    bool optional = !up || held || w.gave_up, wrote = w.flags & START_WROTE || (held && w.sending);
+    bool optional = !up || held || w.gave_up || !(w.flags & START_BEGUN), wrote = w.flags & START_WROTE || (held && w.sending);
     c->too_many |= w.n_earlier > EARLIER_STARTS_MAX;
     for (uint32_t i = 0; i < w.n_earlier && !c->too_many; i++) {
         add_start(c, worker, true, w.earlier[i] & START_STOPPED);
@@ -112,13 +112,15 @@ static bool is_possible(const struct result_judge *j, const struct references *a
     return pair.place.kind == PLACE_JOB; /* another worker may still come for it */
 }
 
-/* Of two that are equally near, that with more starts is what people expect. */
+static bool has_open_job(const struct result *r) { return r->n > 0 && r->entry[r->n - 1].place.kind == PLACE_JOB; }
+
+/* People expect every job to be done, and of two results that are equally near, that with more starts. */
 static const struct result *nearest(const struct result_judge *j, const struct references *all)
 {
     const struct reference *best = all->list.row;
     uint32_t least = NONE32;
     for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
-        uint32_t n = r->whole ? differences(j, &r->result) : NONE32;
+        uint32_t n = r->whole ? differences(j, &r->result) + (has_open_job(&r->result) ? NONE16 : 0) : NONE32;
         if (n < least || (n == least && r->starts > best->starts)) {
             best = r;
             least = n;
@@ -173,8 +175,6 @@ static bool find_open_job(const struct result_judge *j, const struct result *oth
     return false;
 }
 
-static bool has_open_job(const struct result *r) { return r->n > 0 && r->entry[r->n - 1].place.kind == PLACE_JOB; }
-
 /* --- the verdict ----------------------------------------------------------------------------------------------- */
 
 static struct future future_of(struct result_judge *j, struct sim *s, const struct result *now)
@@ -202,7 +202,7 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
     bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
     bool half_done = !fault_lasts && !open && !cast->down_for_good && j->got.hash != j->calm.hash;
-    if (sim_faults_outstanding(s) || !(wrong || waits || half_done))
+    if (sim_faults_outstanding(s) || sim_held_up(s, NONE16) || !(wrong || waits || half_done))
         return RESULT_UNFINISHED;
     struct future future = future_of(j, s, &j->got);
     if (future.changes)
@@ -232,20 +232,34 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     return judge_other(j, s, cast, fault_lasts, v);
 }
 
-/* The rules that broke are excused together, or not at all. */
-static uint32_t excuse(struct result_judge *j, struct sim *s, struct start_set starts)
+/* left_out: a bit for each start. */
+static bool is_only_result(struct result_judge *j, const struct start_set *starts, uint32_t left_out)
+{
+    struct start_set rest = {.may_be_down = starts->may_be_down};
+    for (uint32_t i = 0; i < starts->n; i++)
+        if (!(left_out >> i & 1))
+            rest.start[rest.n++].worker = starts->start[i].worker;
+    const struct references *all = references_of(j, &rest, SERIAL_WHOLE);
+    return all != NULL && !all->incomplete[SERIAL_WHOLE] && all->n_whole == 1 &&
+           all->list.row[0].result.hash == j->got.hash;
+}
+
+/* The rules that broke are excused together, or not at all. A start whose write got no answer may have been overwritten.
+ * So it is left out only if no more has happened than a repeated token. */
+static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start_set *starts)
 {
     const struct violation *v;
-    uint32_t broke = 0;
+    uint32_t broke = 0, optional = 0;
     for (uint32_t i = query_violations(s, &v); i-- > 0;)
         broke |= (UINT32_C(1) << v[i].invariant) & RULES_EXCUSABLE;
     if ((broke & j->scope.excusable) == 0 || query_overwritten(s) & j->left_out_data)
         return 0;
-    for (uint32_t i = 0; i < starts.n; i++)
-        starts.start[i].optional = starts.start[i].stops = 0;
-    const struct references *all = references_of(j, &starts, SERIAL_WHOLE);
-    bool only = all != NULL && !all->incomplete[SERIAL_WHOLE] && all->n_whole == 1;
-    return only && all->list.row[0].result.hash == j->got.hash ? broke & j->scope.excusable : 0;
+    for (uint32_t i = 0; i < starts->n && broke == UINT32_C(1) << INV_TOKEN_ORDER; i++)
+        optional |= (uint32_t)starts->start[i].optional << i;
+    for (uint32_t left_out = 0; left_out <= optional; left_out++)
+        if ((left_out & ~optional) == 0 && is_only_result(j, starts, left_out))
+            return broke & j->scope.excusable;
+    return 0;
 }
 
 /* No result shows what a lock around such effects protects. If there was only one, no two can have met. */
@@ -293,6 +307,6 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
     else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && find_late_effect(j, s, v))
         v->kind = RESULT_LATE_EFFECT;
     if (v->kind == RESULT_RIGHT && j->scope.compares)
-        v->excused = excuse(j, s, cast.starts);
+        v->excused = excuse(j, s, &cast.starts);
     return !j->arena.failed;
 }
