@@ -156,7 +156,7 @@ struct design {
     bool quick;       /* only harm counts, and not its lengths */
     bool scored;      /* its runs are only counted, and never shown */
     uint32_t share;   /* its cells get only this part of the work, */
-    bool hopeful;     /* but for their verdicts if this is set: it may be safe, and that is worth all of the work */
+    bool hopeful;     /* but for their verdicts if this is set: it may be safe, and that is worth more work */
     bool frugal;      /* it never gets more than its share */
     uint32_t known;   /* a bit for each row */
     uint32_t had_all; /* the same for rows that got all of the work */

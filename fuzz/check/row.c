@@ -23,6 +23,7 @@
 #define FIRST_GLANCE_SHARE 1000
 #define PRIMARY_GLANCE_SHARE 10
 #define WINDOW_SHARE 8
+#define HOPEFUL_WORK 4 /* times a cell's work. It seldom helps with replicas, whose watchers poll for ever */
 #define FEW_ROWS 6 /* if the `may` lines choose fewer, they share the work of so many */
 
 static bool is_on_primary(const struct model_plan *p, uint16_t process)
@@ -128,6 +129,7 @@ void sweep_row(struct sweeping *w, struct explore_options o)
     o.no_twins = o.line > 0; /* alike programs may stand on different lines */
     o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
     explore(w->sp, &o, &w->x);
+    if (getenv("DBG")) fprintf(stderr, "row %d lines %d work %llu end %d found %d sched %llu short %llu nc %llu\n", w->row, w->cell->n_timing, (unsigned long long)w->x.work, w->x.rest, w->x.found, (unsigned long long)w->x.schedules, (unsigned long long)w->x.too_short, (unsigned long long)w->x.not_compared);
     w->work -= w->x.work < w->work ? w->x.work : w->work;
 }
 
@@ -362,7 +364,9 @@ void row_work_out(const struct design *d, enum row row, struct space *sp, uint64
 {
     struct model_plan *plan = &sp->c.model;
     uint64_t share = d->o->work / d->share;
-    struct sweeping w = {.d = d, .sp = sp, .row = row, .cell = cell, .work = d->hopeful ? d->o->work : share};
+    struct sweeping w = {.d = d, .sp = sp, .row = row, .cell = cell, .work = share};
+    if (d->hopeful)
+        w.work = d->o->work * (d->quick || plan->n_replicas > 0 ? 1 : HOPEFUL_WORK);
     w.details = d->share > 2 ? share / 2 : share; /* the verdicts of a large table come first */
     rules &= ~(uint64_t)(RULES_OF_RESULTS & ~sp->c.signs);
     w.harms = design_harms(d, sp->whole) & rules & ~(UINT64_C(1) << INV_LINEARIZABLE);

@@ -161,7 +161,7 @@ static void start(struct pool *pool, struct design *d, enum row row)
 static void give_all_work(struct design *d)
 {
     const uint32_t rows = SINGLE_ROWS | BIT(ROW_OWN_FAULTS);
-    if (d->share == 1 || d->hopeful || d->frugal || (rows & ~d->known) || has_harm(d, rows))
+    if ((d->share == 1 && d->quick) || d->hopeful || d->frugal || (rows & ~d->known) || has_harm(d, rows))
         return;
     d->hopeful = true;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)

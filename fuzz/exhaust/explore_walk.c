@@ -83,7 +83,24 @@ static bool keep(struct explorer *x, uint32_t depth)
     return c->run != NULL;
 }
 
-/* Plays the next event with the schedule's faults. False: the run is over. */
+/* Once the work is done and the workers only poll, a last fault can do nothing, unless a server forgets something. */
+static bool is_too_late(const struct explorer *x)
+{
+    const struct space *sp = x->sp;
+    struct sim *s = x->w.run->sim;
+    if (sim_next_at(s) > sp->last_start)
+        return true;
+    if (x->o->plain || x->bound != 1 || sp->own > 0 || sp->c.n_expectations > 0 || sim_next_at(s) == NS_NEVER)
+        return false;
+    for (uint32_t i = 0; i < x->n_lasts; i++) {
+        const struct offer *o = &sp->offers[x->lasts[i]];
+        if (o->kind == FAULT_CRASH && (o->victim == NONE16 || !is_worker(&sp->c.model, o->victim)))
+            return false;
+    }
+    return query_spent(s);
+}
+
+/* Plays the next event with the schedule's faults. False: the run is over, or no fault needs to begin later. */
 static bool play_event(struct explorer *x, struct points *points)
 {
     struct run *r = x->w.run;
@@ -104,7 +121,7 @@ static bool play_event(struct explorer *x, struct points *points)
     x->out->idled |= !more && r->end == END_HORIZON && x->sp->c.sim.horizon != sim_horizon(r->sim);
     x->out->broken_off += !more && r->end == END_STEPS;
     points->next = points->next < x->sp->last_start ? points->next : x->sp->last_start;
-    return more && (x->sp->last_start == NS_NEVER || sim_next_at(r->sim) <= x->sp->last_start);
+    return more && !is_too_late(x);
 }
 
 /* Whether a walk was in this state with as many faults left. The calm run is walked once in each pass, so it looks only
@@ -158,6 +175,7 @@ static void sweep_step_at(struct explorer *x, const struct visit *v, struct step
     x->schedule.row[x->schedule.n++] = step;
     struct sweep s = sweep_of(x, v, least, most);
     s.by_start = by_start;
+    s.is_last = !x->o->plain && x->sp->own == 0 && x->sp->c.n_expectations == 0;
     play_sweep(x, &s);
     x->schedule.n--;
 }

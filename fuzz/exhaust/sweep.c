@@ -212,17 +212,37 @@ static bool try_orders(struct sweeper *w, const struct piece *before, uint32_t d
     return n > 0;
 }
 
-/* Tells what broke, and how the run ended. False: the piece is done. */
-static bool judge(struct sweeper *w, const struct piece *p, bool more)
+/* False: the piece is done. */
+static bool tell_broken(struct sweeper *w, const struct piece *p, bool over)
 {
     struct culprit c;
-    if (!more && !run_judge_result(w->run))
-        w->stop = SWEEP_NO_MEMORY;
-    while (w->stop == SWEEP_GOES_ON && run_culprit(w->sp, w->run, !more, w->wanted, &c)) {
+    while (w->stop == SWEEP_GOES_ON && run_culprit(w->sp, w->run, over, w->wanted, &c)) {
         tell(w, p, (struct stretch){.end = STRETCH_BROKE, .culprit = c});
         if (w->wanted & culprit_bit(c))
             return false;
     }
+    return true;
+}
+
+/* Only polls are left, and the result is right. That is all that the rest of the run would show. */
+static bool ends_spent(struct sweeper *w, const struct piece *p)
+{
+    struct run *r = w->run;
+    if (!w->room->sweep->is_last || !query_spent(r->sim) ||
+        (r->judge != NULL && !result_stays_right(r->judge, r->sim, &r->result)))
+        return false;
+    if (tell_broken(w, p, true) && w->stop == SWEEP_GOES_ON)
+        tell(w, p, (struct stretch){.end = STRETCH_KNOWN});
+    return true;
+}
+
+/* Tells what broke, and how the run ended. False: the piece is done. */
+static bool judge(struct sweeper *w, const struct piece *p, bool more)
+{
+    if (!more && !run_judge_result(w->run))
+        w->stop = SWEEP_NO_MEMORY;
+    if (!tell_broken(w, p, !more))
+        return false;
     bool whole = (w->run->end == END_IDLE || w->run->end == END_HORIZON) && sim_fail_code(w->run->sim) == 0;
     if (!more && w->stop == SWEEP_GOES_ON)
         tell(w, p, (struct stretch){.end = whole ? STRETCH_ENDED : STRETCH_CUT});
@@ -333,7 +353,7 @@ static void follow(struct sweeper *w, struct piece p, uint32_t depth)
             ends_load(w, &p);
         if (depth > 0 && sim_next_at(w->run->sim) != sim_now(w->run->sim))
             backlog_watch(w);
-        if (!judge(w, &p, more[0]) || (looks_now(w, &p) && !look_up(w, &p, depth)))
+        if (!judge(w, &p, more[0]) || (looks_now(w, &p) && (ends_spent(w, &p) || !look_up(w, &p, depth))))
             break;
         skip_idle_rounds(w, &p, depth);
     }

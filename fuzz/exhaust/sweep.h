@@ -48,6 +48,7 @@ struct sweep {
     ns least, most;
     bool at_once; /* all steps that are not dated strike in the first event, or have struck */
     bool merges;  /* it looks up states */
+    bool is_last; /* no further fault follows, so a run may end where it is spent: see query_spent() */
     bool orders;  /* after a pause it also tries timers first, and messages first */
 };
 

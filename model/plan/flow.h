@@ -30,7 +30,7 @@ struct flow {
     bool scales;                              /* something may grow faster or slower than the clocks */
     bool apart;                               /* threads that change no data cannot affect each other */
     ns longest;                               /* of all leases, timeouts, waits and durations of programs */
-    ns greatest;                              /* the same, if the dates in rows are taken for durations */
+    ns greatest;                              /* the same, with every keepalive, and the dates in rows as durations */
     ns last_date;                             /* when the wall clocks have reached every date in a row */
     ns patience; /* the longest that a program keeps trying, with all rounds of its counted loops */
     ns ripe;     /* whatever has been started has shown its effect after this time */

@@ -89,6 +89,8 @@ uint64_t query_shared(struct sim *s); /* a hash of all `my.` variables */
 uint64_t query_outcome(struct sim *s);
 /* After a restore: forgets which events of another run changed something, so that two runs evaluate the same. */
 void query_restored(struct sim *s);
+/* Whether nothing travels, and no program can change any data any more, even if requests fail and programs restart. */
+bool query_spent(struct sim *s);
 /* Whether a rule waits for something to get done, so that mere time can break it. */
 bool query_awaits(struct sim *s);
 /* Whether a run that ends at its horizon may break a rule that a longer run keeps, as far as this sim has seen. */

@@ -95,6 +95,8 @@ void result_judge_free(struct result_judge *j);
 const uint8_t *result_roles(const struct result_judge *j);
 /* s: a run of the case that has ended. It is not changed. False: no memory. */
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
+/* For a run whose data can no longer change: whether it will end as right, with all of its rules excused. */
+bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *out);
 
 /* --- what is judged, and what is not ------------------------------------------------------------------- */
 

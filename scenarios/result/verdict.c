@@ -232,6 +232,16 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     return judge_other(j, s, cast, fault_lasts, v);
 }
 
+/* Of those that can be excused. */
+static uint32_t broken_rules(struct sim *s)
+{
+    const struct violation *v;
+    uint32_t broke = 0;
+    for (uint32_t i = query_violations(s, &v); i-- > 0;)
+        broke |= (UINT32_C(1) << v[i].invariant) & RULES_EXCUSABLE;
+    return broke;
+}
+
 /* left_out: a bit for each start. */
 static bool is_only_result(struct result_judge *j, const struct start_set *starts, uint32_t left_out)
 {
@@ -248,10 +258,7 @@ static bool is_only_result(struct result_judge *j, const struct start_set *start
  * So it is left out only if no more has happened than a repeated token. */
 static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start_set *starts)
 {
-    const struct violation *v;
-    uint32_t broke = 0, optional = 0;
-    for (uint32_t i = query_violations(s, &v); i-- > 0;)
-        broke |= (UINT32_C(1) << v[i].invariant) & RULES_EXCUSABLE;
+    uint32_t broke = broken_rules(s), optional = 0;
     if ((broke & j->scope.excusable) == 0 || query_overwritten(s) & j->left_out_data)
         return 0;
     for (uint32_t i = 0; i < starts->n && broke == UINT32_C(1) << INV_TOKEN_ORDER; i++)
@@ -309,4 +316,21 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
     if (v->kind == RESULT_RIGHT && j->scope.compares)
         v->excused = excuse(j, s, &cast.starts);
     return !j->arena.failed;
+}
+
+/* A worker that comes back later finds nothing to do, so it takes no right result away. But it can add another, and
+ * with that an excuse ends. */
+bool result_stays_right(struct result_judge *j, struct sim *s, struct result_verdict *v)
+{
+    bool fault_lasts = faults_last(j, s, false);
+    const struct cast cast = cast_of(j, s, fault_lasts);
+    uint32_t broke = broken_rules(s);
+    if (!j->scope.compares || cast.too_many || (broke != 0 && (fault_lasts || sim_faults_outstanding(s))))
+        return false;
+    result_read(&j->subjects, s, &j->got);
+    const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
+    if (all == NULL || !is_whole_result(j, all, all->n_whole))
+        return false;
+    *v = (struct result_verdict){.kind = RESULT_RIGHT, .excused = excuse(j, s, &cast.starts), .got = &j->got};
+    return v->excused == broke;
 }

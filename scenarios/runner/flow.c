@@ -338,7 +338,8 @@ static ns longest_of_services(const struct model_plan *p)
         note_time(&longest, p->opens[i].trust < 3 * p->opens[i].ttl ? p->opens[i].trust : 0); /* else it means never */
     }
     for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++) {
-        note_time(&longest, p->servers[i].keepalive);
+        if (p->n_opens > 0 || p->servers[i].idle <= 0 || p->servers[i].idle == NS_NEVER) /* else nothing waits for it */
+            note_time(&longest, p->servers[i].keepalive);
         note_time(&longest, p->servers[i].idle);
         note_time(&longest, p->servers[i].lock_wait);
     }
@@ -386,6 +387,8 @@ static void find_times(const struct model_plan *p, const int64_t *rounds, struct
         note_time(&longest, p->sim->ranges[i].most);
     flow->longest = longest;
     note_time(&flow->greatest, longest);
+    for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++)
+        note_time(&flow->greatest, p->servers[i].keepalive);
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         note_time(&longest, p->own_lines[i].within);
     for (uint32_t i = 0; i < INVARIANTS; i++)
