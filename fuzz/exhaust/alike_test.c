@@ -119,7 +119,7 @@ static void meet_in(struct space *sp, uint64_t seed, uint32_t *compared, uint32_
     run_free(x.other);
 }
 
-TEST("states that differ in nothing but which twin is where have one future")
+SLOW_TEST("states that differ in nothing but which twin is where have one future")
 {
     static char text[SMALL_TEXT_MAX];
     uint32_t compared = 0, spaces = 0;

@@ -115,7 +115,7 @@ static void compare_small(uint64_t seed, const uint64_t *offers, uint64_t steps,
     scenario_free(s);
 }
 
-TEST("by states and by plain enumeration comes the same: the bound, and what breaks at it")
+SLOW_TEST("by states and by plain enumeration comes the same: the bound, and what breaks at it")
 {
     struct compared sum = {0};
     const char *more = getenv("FENCEPOST_SMALL"); /* "FROM N STEPS": other seeds */
@@ -134,7 +134,7 @@ TEST("by states and by plain enumeration comes the same: the bound, and what bre
     CHECK(sum.twins > n / 16 && sum.sorted < sum.apart);
 }
 
-TEST("of a part of the menu the same comes by states and by plain enumeration, and nothing else strikes")
+SLOW_TEST("of a part of the menu the same comes by states and by plain enumeration, and nothing else strikes")
 {
     struct compared sum = {0};
     uint64_t offers[OFFERS_MAX / 64];

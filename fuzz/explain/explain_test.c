@@ -390,7 +390,7 @@ static void explain_case(const char *path, const struct scenario *s, uint32_t i,
     explain_free(x);
 }
 
-TEST("the cases of the library are explained: the gate that decides it, and each needed fault in the chain")
+SLOW_TEST("the cases of the library are explained: the gate that decides it, and each needed fault in the chain")
 {
     struct tour tour = {0};
     visit_library(explain_case, &tour);

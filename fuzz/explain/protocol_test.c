@@ -95,7 +95,7 @@ static void compare_noted(const char *path, const struct scenario *s, uint32_t i
     compiled_free(c);
 }
 
-TEST("with asides every run of the library is the same, record by record")
+SLOW_TEST("with asides every run of the library is the same, record by record")
 {
     uint32_t asides = 0;
     visit_library(compare_noted, &asides);
@@ -224,7 +224,7 @@ TEST("with lease-covers-work no scenario with a lease below 3 s can be played")
 }
 
 /* Random programs, gates taken away at random: what has a reason never to decide alone does not. */
-TEST("what cannot decide alone does not in small random scenarios")
+SLOW_TEST("what cannot decide alone does not in small random scenarios")
 {
     uint32_t askings = 0;
     for (uint64_t seed = 1; seed <= TEST_FEWER(400); seed++) {

@@ -223,7 +223,7 @@ static void check_finished(const char *path, const struct scenario *scenario, ui
     space_free(sp);
 }
 
-TEST("no statement of the library takes up a job that is done, in any case that holds and has every gate")
+SLOW_TEST("no statement of the library takes up a job that is done, in any case that holds and has every gate")
 {
     uint32_t cases = 0;
     visit_library(check_finished, &cases);

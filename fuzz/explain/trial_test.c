@@ -94,7 +94,7 @@ static uint32_t check_same_table(const struct gates *x, const struct gates *y)
     return files;
 }
 
-TEST("three processes that work ahead on later cases make the same tables of safeguards as one")
+SLOW_TEST("three processes that work ahead on later cases make the same tables of safeguards as one")
 {
     static struct gates one, three;
     static const bool which[] = {true, true, true};

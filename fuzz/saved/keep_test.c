@@ -209,7 +209,7 @@ static void interrupt_each(const struct world_of *w, uint32_t workers, uint32_t 
     end_folder();
 }
 
-TEST("a search that is interrupted between any two rounds ends as one that is not, with one process or two")
+SLOW_TEST("a search that is interrupted between any two rounds ends as one that is not, with one process or two")
 {
     static const char *const cases[] = {"checked", "unchecked"};
     for (int c = 0; c < 2; c++) {

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # saved_test.sh: searches that a released version saved still open, and mean the same. See scenarios/tests/released/README.md.
+# Slow: it runs many searches.
 . sim/tests/outside.sh
 
 all='3 findings in findings: no-stale-write by restore, always, no-stale-write by w1'

@@ -192,7 +192,7 @@ static void visit(const char *path, const struct scenario *s, uint32_t i, void *
     }
 }
 
-TEST("whatever is found in the library's cases, its file reads and breaks the same")
+SLOW_TEST("whatever is found in the library's cases, its file reads and breaks the same")
 {
     const char *more = getenv("FENCEPOST_FOUND"); /* "EVERY SAMPLES MOST": more of it */
     struct tour tour = {.every = TEST_SLOW ? 21 : 7, .samples = 60, .most = 4};
@@ -330,7 +330,7 @@ TEST("a fault before or after what happened is a line with its names and its num
                      "after w1 acquires leader: pause w1.main for 2s");
 }
 
-TEST("whatever closes links, stops machines or sets clocks is a line")
+SLOW_TEST("whatever closes links, stops machines or sets clocks is a line")
 {
     CHECK_EVERY_LINE(locked, "may cut w1 - leader up to 2s\nmay cut w1 - ledger up to 2s holding\n",
                      "before w1 asks leader: cut w1 - leader for 2s", "before w1 asks leader: cut w1 -> leader for 2s",

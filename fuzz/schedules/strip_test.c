@@ -198,7 +198,7 @@ static void check_stripped(const char *path, const struct scenario *s, uint32_t 
     }
 }
 
-TEST("every case of the library reads without its faults")
+SLOW_TEST("every case of the library reads without its faults")
 {
     uint32_t n = 0;
     visit_library(check_stripped, &n);

@@ -187,7 +187,8 @@ static struct sums check_many(const char *world, const char *more, uint32_t most
     return sums;
 }
 
-TEST("what a finding shrinks to breaks the same, nothing of it can be taken away, and its certificate is the minimum")
+SLOW_TEST(
+    "what a finding shrinks to breaks the same, nothing of it can be taken away, and its certificate is the minimum")
 {
     struct sums sums[] = {
         check_many(paused, "may pause up to 20s\nmay delay up to 20s\nmay drop\n", 12),
@@ -202,7 +203,7 @@ TEST("what a finding shrinks to breaks the same, nothing of it can be taken away
     CHECK(sums[0].smaller > 0);
 }
 
-TEST("small random scenarios shrink like others")
+SLOW_TEST("small random scenarios shrink like others")
 {
     static char text[SMALL_TEXT_MAX];
     struct sums sums = {0};
@@ -271,7 +272,7 @@ static uint32_t check_stuck(uint64_t from, uint64_t to, uint32_t least, uint32_t
     return stuck;
 }
 
-TEST("three faults become two by other faults at other times, where the whole menu is too much to prove it")
+SLOW_TEST("three faults become two by other faults at other times, where the whole menu is too much to prove it")
 {
     begin(asleep, "");
     CHECK(check_stuck(1000, 3000, 3, 2, 3000000) >= 2);
@@ -311,7 +312,7 @@ static uint32_t check_settled(uint64_t from, uint64_t to, uint64_t steps, uint32
     return n;
 }
 
-TEST("what no search gets through is begun again, until it comes to no fewer: then it stays as it is")
+SLOW_TEST("what no search gets through is begun again, until it comes to no fewer: then it stays as it is")
 {
     size_t length;
     char *text = read_file("scenarios/incidents/inc-54-hazelcast-visible-members.fence", &length);

@@ -3,6 +3,7 @@
 #
 # cli_test.sh: `fencepost fuzz`, `exhaust`, `shrink` and `gates`, from outside, as scenarios/tests/cli_test.sh does it for the
 # other commands. FENCEPOST names the command.
+# Slow: it runs many searches, and waits to interrupt some.
 . sim/tests/outside.sh
 
 no_escapes() { if grep -q "$(printf '\033')" out err; then bad "escape sequences"; else good; fi; }

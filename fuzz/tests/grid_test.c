@@ -410,25 +410,26 @@ static struct tally check_seeds(uint64_t n, void (*check)(struct trial *t))
     return tally;
 }
 
-TEST("over a grid of lengths and starts, a plain run breaks what its stretch says, and the search finds all of that")
+SLOW_TEST(
+    "over a grid of lengths and starts, a plain run breaks what its stretch says, and the search finds all of that")
 {
     struct tally tally = check_seeds(TEST_FEWER(96), check_grid);
     CHECK(TEST_SLOW || (tally.searches > 20 && tally.broken > 1000 && tally.borders > 1000));
 }
 
-TEST("sweeps that stop at known states reach every ending of plain runs")
+SLOW_TEST("sweeps that stop at known states reach every ending of plain runs")
 {
     struct tally tally = check_seeds(TEST_FEWER(96), check_merging);
     CHECK(TEST_SLOW || tally.searches > 1000);
 }
 
-TEST("a run with skipped rounds breaks what the plain run breaks")
+SLOW_TEST("a run with skipped rounds breaks what the plain run breaks")
 {
     struct tally tally = check_seeds(TEST_FEWER(240), check_skipping);
     CHECK(TEST_SLOW || tally.skipping > 50);
 }
 
-TEST("a search that builds on earlier ones finds what it finds alone")
+SLOW_TEST("a search that builds on earlier ones finds what it finds alone")
 {
     struct tally tally = check_seeds(TEST_FEWER(48), check_building);
     CHECK(TEST_SLOW || tally.searches > 10);
@@ -451,7 +452,7 @@ static void visit(const char *path, const struct scenario *s, uint32_t i, void *
     check_case(t, s, i, check_skipping);
 }
 
-TEST("the same holds for cases of the library")
+SLOW_TEST("the same holds for cases of the library")
 {
     const char *more = getenv("FENCEPOST_GRID"); /* then for all of them */
     struct tour tour = {.seed = more == NULL ? 0 : strtoull(more, NULL, 10),

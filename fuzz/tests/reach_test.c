@@ -120,7 +120,7 @@ static void attack(const char *text, const char *case_name)
     searched_free(&x);
 }
 
-TEST("no search reaches what no run can reach")
+SLOW_TEST("no search reaches what no run can reach")
 {
     static const char all[] = "may pause\nmay suspend\nmay crash w1 losing everything\nmay crash\nmay slow\nmay drift\n"
                               "may step wall\n";

@@ -109,7 +109,7 @@ static void visit(const char *path, const struct scenario *s, uint32_t i, void *
     space_free(sp);
 }
 
-TEST("a search that looks only at what changed sees what one that looks at everything sees")
+SLOW_TEST("a search that looks only at what changed sees what one that looks at everything sees")
 {
     struct tally tally = {0};
     visit_library(visit, &tally);

@@ -7,6 +7,7 @@
 #   pass                 nothing is found
 #   name line N          the first line says that line N was not checked
 #   error                a run-time error is shown with its line
+# Slow: it runs complete searches.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 

@@ -89,7 +89,7 @@ static void fail_each(int argc, const char *const *words, int good)
     CHECK(nth > 1 && nth < 5000);
 }
 
-TEST("whichever allocation fails, every command says that there is no memory")
+SLOW_TEST("whichever allocation fails, every command says that there is no memory")
 {
     if (!test_counts_allocations()) {
         test_skip("allocations cannot be made to fail in this build");

@@ -5,6 +5,7 @@
 # is, and what the shell offers is compared with what `--help`, `list` and the files say. bash is asked by its function,
 # fish by `complete -C`, zsh by a tab on a terminal of its own. A shell that is not here is skipped. FENCEPOST names the
 # command.
+# Slow: it starts three shells many times.
 set -u
 fencepost=$(realpath "${FENCEPOST:-build/fencepost}")
 work=$(mktemp -d) || exit 3

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # upgrade_test.sh: `fencepost upgrade` keeps every run, the layout and the encoding, or leaves the file alone.
+# Slow: it upgrades the libraries of two releases.
 . sim/tests/outside.sh
 
 cat >old.fence <<'END'

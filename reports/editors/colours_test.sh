@@ -3,6 +3,7 @@
 #
 # colours_test.sh: Vim, and the npm packages with which VS Code reads a grammar, colour the language as it is written
 # here, and alike. `make deps` installs them; a missing one is skipped.
+# Slow: it has the editors colour the library.
 # shellcheck source=/dev/null disable=SC2154,SC2034
 . sim/tests/outside.sh
 NODE_PATH=$(cd "$tree" && cd "${BUILD:-build}" && pwd)/readers/node_modules

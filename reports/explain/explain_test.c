@@ -334,7 +334,7 @@ static void run_commands(const char *path, const struct scenario *s, uint32_t i,
     explain_free(x);
 }
 
-TEST("every command of every explanation of the library comes out as the words beside it say")
+SLOW_TEST("every command of every explanation of the library comes out as the words beside it say")
 {
     struct tour tour = {0};
     visit_library(run_commands, &tour);

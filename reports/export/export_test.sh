@@ -3,6 +3,7 @@
 #
 # export_test.sh: every format of `fencepost trace` and `run` against the checks of its readers, over part of the
 # library. FENCEPOST names the command; FILES other scenarios.
+# Slow: it exports many cases in each format.
 set -u
 fencepost=${FENCEPOST:-build/fencepost}
 here=$(dirname "$0")

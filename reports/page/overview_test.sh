@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # overview_test.sh: the first screen of a few run pages, in a browser. pages_check.py says what must be true of it.
+# Slow: it starts a browser.
 . sim/tests/outside.sh
 library=$tree/scenarios
 

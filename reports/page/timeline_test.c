@@ -150,8 +150,9 @@ static void check_case(const struct scenario *s, uint32_t i)
     compiled_free(c);
 }
 
-TEST("every run of the library has a timeline that agrees with itself, with the clocks and with whoever holds at the "
-     "end")
+SLOW_TEST(
+    "every run of the library has a timeline that agrees with itself, with the clocks and with whoever holds at the "
+    "end")
 {
     struct files files = {0};
     cases_seen = 0;

@@ -4,6 +4,7 @@
 # grade_test.sh: `fencepost run --grade`, from outside: who mends a lesson by its line gets the point, who mends it in
 # another way gets none. Each cheat is a lesson in which sed(1) changed what a cheat would change. FENCEPOST names the
 # command.
+# Slow: it searches the answers to each lesson.
 . sim/tests/outside.sh
 lessons=$tree/scenarios/lessons
 

@@ -3,6 +3,7 @@
 #
 # report_test.sh: `fencepost report` from outside: which files it writes, what it answers, and that nothing half-written
 # stays. Ends with "N passed, N failed".
+# Slow: it writes the pages of the library.
 . sim/tests/outside.sh
 library=$tree/scenarios
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # survey_test.sh: `check -o` shows the table, its runs and its lines. Many files get a row each, whatever they hold.
+# Slow: it checks whole folders.
 . sim/tests/outside.sh
 
 cat >deposit.fence <<'END'

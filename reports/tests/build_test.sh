@@ -3,6 +3,7 @@
 #
 # build_test.sh: the build compiles several files at a time where there are several cores, and as many as -j says. What
 # stands in for the compiler waits until another runs beside it.
+# Slow: it runs make many times.
 # shellcheck disable=SC2016 # it writes scripts, which expand their own variables
 . sim/tests/outside.sh
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # inner_steps_test.sh: the polls and other inner steps of a protocol do not fill explanations, pages or searches.
+# Slow: it explains and reports on real protocols.
 . sim/tests/outside.sh
 
 cp "$tree/scenarios/systems/sqs.fence" "$tree/scenarios/systems/redlock.fence" .

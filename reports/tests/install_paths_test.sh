@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # install_paths_test.sh: `make install` takes GNU's names and any path, and the installed program finds its library.
+# Slow: it installs many times.
 built=${FENCEPOST:-build/fencepost}
 . reports/tests/links.sh
 . sim/tests/outside.sh

@@ -4,6 +4,7 @@
 # install_test.sh: `make install` into an empty root, which then is all that there is: the manual's examples run in it,
 # on the library that was installed, with nothing of the tree that it was built from. `make uninstall` leaves no file.
 # FENCEPOST names the command, in the folder that it was built into; it is only linked again here.
+# Slow: it links and installs the program.
 set -u
 fencepost=${FENCEPOST:-build/fencepost}
 root=$(mktemp -d) || exit 3

@@ -200,7 +200,7 @@ static void collect(const char *path, const struct scenario *s, uint32_t i, void
         compiled_free(c);
 }
 
-TEST("the library reaches at least 95 % of the situations that a run can reach, and none that none can")
+SLOW_TEST("the library reaches at least 95 % of the situations that a run can reach, and none that none can")
 {
     struct situation_set all = {{0}};
     uint32_t reachable = 0, reached = 0;

@@ -180,7 +180,7 @@ static void check_case(const char *path, const struct scenario *s, uint32_t i, v
     compiled_free(c);
 }
 
-TEST("each fault of the library, said from its plan, is read back as it was and runs to the same digest")
+SLOW_TEST("each fault of the library, said from its plan, is read back as it was and runs to the same digest")
 {
     uint32_t faults = 0;
     visit_library(check_case, &faults);

@@ -125,7 +125,7 @@ static void check_case(const char *path, const struct scenario *s, uint32_t i, v
     compiled_free(c);
 }
 
-TEST("each case of the library is a file of its own, in canonical form, that runs to the same digest")
+SLOW_TEST("each case of the library is a file of its own, in canonical form, that runs to the same digest")
 {
     struct tally tally = {0};
     visit_library(check_case, &tally);
@@ -144,7 +144,7 @@ static void check_gates(const char *path, const struct scenario *s, uint32_t i, 
     }
 }
 
-TEST("so is the first case of each file with any gate turned, where every line still reads")
+SLOW_TEST("so is the first case of each file with any gate turned, where every line still reads")
 {
     struct tally tally = {0};
     visit_library(check_gates, &tally);

@@ -1,8 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# cures_test.sh: no search breaks a case that systems/ or incidents/ offers as a cure. It is a slow test.
+# cures_test.sh: no search breaks a case that systems/ or incidents/ offers as a cure.
 # starters_test.sh searches the starters, and reports/site/grade_test.sh the keys of the lessons.
+# Slow: it searches the library.
 . scenarios/tests/cures.sh
 
 for file in "$tree"/scenarios/systems/*.fence; do

@@ -63,7 +63,7 @@ static void verify(const char *path, const struct scenario *s, uint32_t i, void 
     ++*cases;
 }
 
-TEST("every case of the library runs the same twice, and from a snapshot restored in mid-run")
+SLOW_TEST("every case of the library runs the same twice, and from a snapshot restored in mid-run")
 {
     uint32_t cases = 0;
     visit_library(verify, &cases);

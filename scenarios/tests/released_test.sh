@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # released_test.sh: the scenarios and command lines of the released versions still do what they did.
+# Slow: it runs the libraries of two releases.
 released=scenarios/tests/released
 
 for release in fbe1da6 f8255ad; do

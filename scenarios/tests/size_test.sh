@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # size_test.sh: protocols have room for many workers and for a long time, and a file for thousands of faults.
+# Slow: its runs are long.
 . sim/tests/outside.sh
 
 # crowd PROTOCOL N [LINES]

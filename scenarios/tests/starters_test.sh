@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # starters_test.sh: each file of `fencepost new` begins with the system as it is, and ends with a cure that cures.
+# Slow: it searches each cure.
 . scenarios/tests/cures.sh
 
 "$fencepost" new --help | tr '\n' ' ' >help

@@ -1,8 +1,8 @@
 #!/bin/sh
 # make test: the tests that need no more than a C compiler, and more where there is more. Each core takes the next one.
 #
-#   PART=plain       the default: unit tests, the library, and the program from outside
-#   PART=slow        tests that take a minute, or build the program again
+#   PART=plain       the default, at most 90 s of CPU: unit tests, the library, and the program from outside
+#   PART=slow        each SLOW_TEST, and each *_test.sh that has a line "# Slow: why."
 #   PART=sanitized   the unit tests and the library under sanitizers
 #   PART=all         these three
 #   PART=quick       make check
@@ -41,7 +41,8 @@ drivers() { # FOLDER of a build
 
 run_job() {
     case $1 in
-    unit:*) step "unit tests of ${1#*:}" "$BUILD/tests" "${1#*:}"/*_test.c ;;
+    unit:*) step "unit tests of ${1#*:}" "$BUILD/tests" --plain "${1#*:}"/*_test.c ;;
+    slow:*) step "slow unit tests of ${1#*:}" "$BUILD/tests" --slow "${1#*:}"/*_test.c ;;
     asan:*) step "unit tests of ${1#*:}, sanitized" "$asan/tests" "${1#*:}"/*_test.c ;;
     library) step "the library, every case as expected" "$fencepost" run scenarios ;;
     golden) step "golden digests and traces" sh scenarios/scripts/golden.sh compare "$fencepost" ;;
@@ -61,20 +62,22 @@ if [ $# -gt 0 ]; then
     exit 0
 fi
 
-# --- the lists. Searches come first: they take longest, and no core should be idle at the end ---
+# --- the lists. Scripts come first: they take longest, and no core should be idle at the end ---
 
 tests() { find fuzz reports scenarios model sim -name "$1" ! -path '*/scripts/*' | LC_ALL=C sort; }
-rooms() { tests '*_test.c' | sed "s|/[^/]*\$||; s|^|$1:|" | LC_ALL=C sort -u; }
-is_slow='/(oss_fuzz|rediscover|package|cures|cells|site)_test.sh$'
+rooms() { sed "s|/[^/]*\$||; s|^|$1:|" | LC_ALL=C sort -u; } # KIND: a job for each folder of the files that it reads
+slow_mark='^# Slow: '
 
 list_plain() {
-    tests '*_test.sh' | grep -Ev "$is_slow" | grep ^fuzz
-    rooms unit
-    tests '*_test.sh' | grep -Ev "$is_slow|^fuzz"
+    tests '*_test.sh' | xargs grep -L "$slow_mark"
+    tests '*_test.c' | rooms unit
     printf '%s\n' library golden twice
 }
 
-list_slow() { tests '*_test.sh' | grep -E "$is_slow"; }
+list_slow() {
+    tests '*_test.sh' | xargs grep -l "$slow_mark"
+    tests '*_test.c' | xargs grep -l '^SLOW_TEST(' | rooms slow
+}
 
 list_quick() {
     printf '%s\n' library golden scenarios/tests/released_test.sh scenarios/tests/stories/verdicts_test.sh \
@@ -83,7 +86,7 @@ list_quick() {
 
 list_sanitized() {
     [ -n "$sanitizer" ] || { echo drivers && return; }
-    rooms asan
+    tests '*_test.c' | rooms asan
     printf '%s\n' asan-library asan-outputs asan-drivers
 }
 

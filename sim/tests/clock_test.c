@@ -65,7 +65,7 @@ static int64_t draw_ppb(uint64_t *random)
     return r & 1 ? edge[r >> 1 & 7] : (int64_t)(r >> 8) % PPB_MAX * (r & 2 ? 1 : -1);
 }
 
-TEST("a clock advances, and reaches a deadline, as a wide-integer twin says, in 500,000 cases each")
+SLOW_TEST("a clock advances, and reaches a deadline, as a wide-integer twin says, in 500,000 cases each")
 {
     uint64_t random = 1;
     int wrong = 0;

@@ -123,10 +123,16 @@ static bool wanted(const struct test *t, int n_words, char **words)
 int main(int argc, char **argv)
 {
     int n_passed = 0, n_failed = 0, n_skipped = 0;
+    bool only_plain = argc > 1 && strcmp(argv[1], "--plain") == 0;
+    bool only_slow = argc > 1 && strcmp(argv[1], "--slow") == 0;
+    int first_word = only_plain || only_slow ? 2 : 1, n_matched = 0;
     setvbuf(stdout, NULL, _IOLBF, 0); /* a crash still shows what was printed */
     for (struct test *t = tests; t; t = t->next) {
         const char *expression = "";
-        if (!wanted(t, argc - 1, argv + 1))
+        if (!wanted(t, argc - first_word, argv + first_word))
+            continue;
+        n_matched++;
+        if (t->slow ? only_plain : only_slow)
             continue;
         failed = false;
         skipped = NULL;
@@ -148,5 +154,5 @@ int main(int argc, char **argv)
     if (n_skipped)
         printf(", %d skipped", n_skipped);
     printf("\n");
-    return n_failed == 0 && n_passed + n_skipped > 0 ? 0 : 1;
+    return n_failed == 0 && n_matched > 0 ? 0 : 1;
 }

@@ -7,6 +7,9 @@
  * Every *_test.c is linked into one program (build/tests), which runs all of them, or those whose
  * file or sentence contains the words of its command line, and ends with "N passed, N failed".
  * A failed CHECK prints where and what, and the test goes on; the test counts as failed.
+ *
+ * A test that takes about a second or more is a SLOW_TEST. With --plain as its first word the program
+ * leaves those out, as `make test` does. With --slow it runs only those.
  */
 #ifndef FENCEPOST_SIM_TEST_H
 #define FENCEPOST_SIM_TEST_H
@@ -20,6 +23,7 @@ struct test {
     const char *sentence;
     const char *file;
     int line;
+    bool slow;
     void (*body)(void);
     struct test *next;
 };
@@ -53,14 +57,16 @@ void test_fail_allocation(int64_t nth);
 
 #define TEST_CAT_(a, b) a##b
 #define TEST_CAT(a, b) TEST_CAT_(a, b)
-#define TEST(text)                                                                                                \
-    static void TEST_CAT(test_body_, __LINE__)(void);                                                             \
-    static struct test TEST_CAT(test_row_, __LINE__) = {text, __FILE__, __LINE__, TEST_CAT(test_body_, __LINE__), \
-                                                        NULL};                                                    \
-    __attribute__((constructor)) static void TEST_CAT(test_add_, __LINE__)(void)                                  \
-    {                                                                                                             \
-        test_register(&TEST_CAT(test_row_, __LINE__));                                                            \
-    }                                                                                                             \
+#define TEST(text) TEST_ROW(text, false)
+#define SLOW_TEST(text) TEST_ROW(text, true)
+#define TEST_ROW(text, is_slow)                                                                                        \
+    static void TEST_CAT(test_body_, __LINE__)(void);                                                                  \
+    static struct test TEST_CAT(test_row_,                                                                             \
+                                __LINE__) = {text, __FILE__, __LINE__, is_slow, TEST_CAT(test_body_, __LINE__), NULL}; \
+    __attribute__((constructor)) static void TEST_CAT(test_add_, __LINE__)(void)                                       \
+    {                                                                                                                  \
+        test_register(&TEST_CAT(test_row_, __LINE__));                                                                 \
+    }                                                                                                                  \
     static void TEST_CAT(test_body_, __LINE__)(void)
 
 #define CHECK(x) ((x) ? (void)0 : test_failed(__FILE__, __LINE__, "%s", #x))

@@ -645,7 +645,7 @@ TEST("ten thousand mutations of a scenario are read or refused, and what reads p
     CHECK(check_mutations(world, 10000) > 1000);
 }
 
-TEST("mutations of a scenario of jobs and rows are read or refused likewise")
+SLOW_TEST("mutations of a scenario of jobs and rows are read or refused likewise")
 {
     CHECK(check_mutations(jobs_and_rows, 10000) > 1000);
 }

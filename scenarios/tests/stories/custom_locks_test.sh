@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # custom_locks_test.sh: custom locks give their verdicts, a search breaks Redlock, and a wrong lock gets a clear error.
+# Slow: it searches real protocols.
 . sim/tests/outside.sh
 
 awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' "$tree/scenarios/tests/stories/custom_locks.stories"

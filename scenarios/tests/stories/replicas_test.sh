@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # replicas_test.sh: the stories of replicas.stories, the limits of a run with replicas, and what searches find there.
+# Slow: it checks failovers.
 . sim/tests/outside.sh
 
 awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \

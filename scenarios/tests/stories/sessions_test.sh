@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # sessions_test.sh: servers, sessions and the protocols on them give the right verdicts, and clear errors.
+# Slow: it searches real protocols.
 . sim/tests/outside.sh
 
 awk '/^fencepost [12]/ { close(file); file = "story-" ++n ".fence" } n { print >file }' \
