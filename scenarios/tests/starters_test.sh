@@ -16,6 +16,8 @@ for file in "$tree"/scenarios/start/*.fence; do
     grep -m 1 '^case ' "$file" >first
     holds first 'case today violates '
     proven "$file"
+    check "check calls the cure of $kind safe" 0 check -j 1 --case "$(last_case "$file")" "$file"
+    if head -n 1 out | grep -q '^SAFE'; then good; else bad "the answer does not begin with SAFE"; fi
 done
 
 sed '/^ *\[fenced\] fence /d; /^at 1s: pause/d; /^case /{/fenced/!d;}; /at end: /d' balance.fence >half.fence
