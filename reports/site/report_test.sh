@@ -168,7 +168,13 @@ if grep -qF '<script>alert(1)' odd-pages/index.html "odd-pages/$hostile/$hostile
 if grep -qF "$turned" odd-pages/index.html "odd-pages/$hostile/$hostile.html"; then bad "turned"; else good; fi
 
 # Every page of the library: small enough, and without an absolute path.
-check "the library" 0 report -o library "$library"
+if samples; then
+    mkdir scenarios
+    cp -R "$library/start" "$library/incidents" "$library/controls" "$library"/lessons/01-* scenarios
+else
+    cp -R "$library" scenarios
+fi
+check "the library" 0 report -o "$work/library" scenarios
 holds library/index.html '<a href="start/redis-lock.html#case=today">Step through it</a>'
 name="every incident is listed once, under its system"
 if [ "$(grep -c '^<li><a href="incidents/' library/index.html)" -eq "$(find "$library/incidents" -name '*.fence' | wc -l)" ]; then good; else bad "another number"; fi
@@ -183,10 +189,9 @@ holds pages/index.html '<details id="list" open>'
 holds_not pages/index.html 'lessons.html'
 holds_not pages/index.html 'href="#incidents'
 name="every page of the library has at most 400 KB"
-large=$(find library -name '*.html' -size +390k) # as find counts: 399,360 bytes
+large=$(find library -name '*.html' -size +400000c)
 if [ -z "$large" ]; then good; else bad "$large"; fi
 name="no page holds an absolute path"
-(cd "$library/.." && "$fencepost" report -o "$work/relative" scenarios/lessons scenarios/start scenarios/incidents) >out 2>err
-if grep -rlF "$work" relative >out; then bad "$(cat out)"; else good; fi
+if grep -rlF "$work" library >out; then bad "$(cat out)"; else good; fi
 
 conclude

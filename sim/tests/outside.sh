@@ -23,6 +23,9 @@ skip() {
     skipped=$((skipped + 1))
 }
 
+# Whether a test that repeats one check over many files takes a sample of them.
+samples() { [ -n "${FENCEPOST_SHALLOW:-}" ]; }
+
 # The last line, and the status.
 conclude() {
     echo "$passed passed, $failed failed$([ $skipped -eq 0 ] || echo ", $skipped skipped")"
