@@ -9,10 +9,12 @@ need() { have "$1" || { echo "skipped: $1 is missing (make deps-ci)" && return 7
 # The analyzer follows fewer paths in each function than by default. Its default takes five minutes.
 lint_c() {
     need clang-tidy || return
+    nodes=8000
+    [ -z "${FENCEPOST_SHALLOW:-}" ] || nodes=1000
     headers=$(new -name '*.h' | paste -sd '|' -)
     new -name '*.c' | xargs -P "$JOBS" -I FILE_NAME clang-tidy --quiet --header-filter="$headers" FILE_NAME -- \
         -std=c11 -I. -D_POSIX_C_SOURCE=200809L -D_FILE_OFFSET_BITS=64 -fno-caret-diagnostics \
-        -Xclang -analyzer-config -Xclang max-nodes=8000
+        -Xclang -analyzer-config -Xclang max-nodes=$nodes
 }
 
 lint_shell() {

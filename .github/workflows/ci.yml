@@ -27,11 +27,11 @@ jobs:
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Build and check everything
         run: .ci/run
-        timeout-minutes: 50
-      - name: Check the other compilers, the packages and the long fuzz runs
+        timeout-minutes: 30
+      - name: Check the other compilers and the packages, and run the tests at full depth
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: .ci/run nightly
-        timeout-minutes: 50
+        timeout-minutes: 70
       - name: Keep the logs
         if: failure()
         uses: actions/upload-artifact@v4

@@ -371,7 +371,7 @@ static void explain_case(const char *path, const struct scenario *s, uint32_t i,
     static struct diags diags;
     static const struct change none;
     struct tour *tour = context;
-    if ((TEST_SLOW && hash_text(path) % 5 != 0) || is_one_failover_too_many(s, i))
+    if ((test_samples() && hash_text(path) % 5 != 0) || is_one_failover_too_many(s, i))
         return;
     struct explanation *x = explain_new(s, i, &none, &diags);
     if (x == NULL) {
@@ -394,6 +394,7 @@ SLOW_TEST("the cases of the library are explained: the gate that decides it, and
 {
     struct tour tour = {0};
     visit_library(explain_case, &tour);
-    CHECK(tour.broken > TEST_FEWER(120) && tour.held > TEST_FEWER(120) && tour.decided > TEST_FEWER(200));
+    uint32_t share = test_samples() ? 8 : 1;
+    CHECK(tour.broken > 120 / share && tour.held > 120 / share && tour.decided > 200 / share);
     CHECK(tour.replays < 300);
 }

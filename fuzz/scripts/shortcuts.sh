@@ -16,14 +16,16 @@ is_noticed() {
 }
 
 grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
-step "a sweep misses comparisons" is_noticed sim/gauge.c \
-    '/(struct margin){.value = a - b - less/d' "$grid"
 step "a leap passes a deadline" is_noticed scenarios/runner/idle.c \
     's/if ((first.value >= 0) == (step > 0))/if (true)/' "$rounds"
-step "a state leaves out its times" is_noticed sim/gauge.c \
-    's/= (struct time_word){value, least, most}/= (struct time_word){0, 0, 0}/' "$grid"
-step "a length counts as known beside a known one" is_noticed fuzz/exhaust/known.c \
-    's/if (p->first > p->last)/if (true)/' "$merges"
 step "a search keeps the states on the way to its finding" is_noticed fuzz/exhaust/known.c \
     's/while (k->marked && /while (false \&\& /' 'a search that builds'
+if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
+    step "a sweep misses comparisons" is_noticed sim/gauge.c \
+        '/(struct margin){.value = a - b - less/d' "$grid"
+    step "a state leaves out its times" is_noticed sim/gauge.c \
+        's/= (struct time_word){value, least, most}/= (struct time_word){0, 0, 0}/' "$grid"
+    step "a length counts as known beside a known one" is_noticed fuzz/exhaust/known.c \
+        's/if (p->first > p->last)/if (true)/' "$merges"
+fi
 finish

@@ -68,12 +68,12 @@ static int run_quietly(int argc, const char *const *words)
     return status;
 }
 
-/* Fails each allocation of a command in turn, until one run needs none of those left. */
+/* Fails each allocation of a command in turn, or a sample of them, until one run needs none of those left. */
 static void fail_each(int argc, const char *const *words, int good)
 {
     CHECK_EQ(run_quietly(argc, words), good);
     int64_t nth = 1;
-    for (; nth < 5000; nth++) {
+    for (; nth<5000; nth += nth> 20 && test_samples() ? 7 : 1) {
         int64_t before = test_allocations();
         test_fail_allocation(nth);
         int status = run_quietly(argc, words);

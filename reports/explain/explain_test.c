@@ -314,7 +314,7 @@ static void run_commands(const char *path, const struct scenario *s, uint32_t i,
     static const struct options o = {.program = "fencepost"};
     struct tour *tour = context;
     tour->path = path;
-    if ((TEST_SLOW && ++tour->seen % 8 != 0) || is_one_failover_too_many(s, i))
+    if ((test_samples() && ++tour->seen % 8 != 0) || is_one_failover_too_many(s, i))
         return;
     struct explanation *x = explain_new(s, i, &none, &diags);
     const struct outcome_file file = {path, "", 0, s, 0, false, true, NULL};
@@ -338,8 +338,8 @@ SLOW_TEST("every command of every explanation of the library comes out as the wo
 {
     struct tour tour = {0};
     visit_library(run_commands, &tour);
-    CHECK(tour.cases > TEST_FEWER(120));
-    CHECK(tour.commands > (TEST_SLOW ? 100 : 1600));
+    CHECK(tour.cases > (test_samples() ? 15 : 120));
+    CHECK(tour.commands > (test_samples() ? 100 : 1600));
     CHECK(tour.lines < 90);
 }
 

@@ -10,6 +10,7 @@ here=$(dirname "$0")
 [ -x "$fencepost" ] || { echo "no $fencepost"; exit 1; }
 case $fencepost in */*) ;; *) fencepost=./$fencepost ;; esac
 python3 -c 'import json, xml.etree.ElementTree' 2>/dev/null || { echo "skipped: there is no python3 here"; exit 77; }
+[ -z "${FENCEPOST_SHALLOW:-}" ] || FILES=${FILES:-"$here/../../scenarios/seeds/*.fence"}
 [ -n "${FILES:-}" ] || FILES="$here/../../scenarios/seeds/*.fence $here/../../scenarios/faults/[c-w]*.fence"
 work=$(mktemp -d) || exit 3
 trap 'rm -rf "$work"' EXIT

@@ -134,7 +134,7 @@ SLOW_TEST("each case of the library is a file of its own, in canonical form, tha
 
 static void check_gates(const char *path, const struct scenario *s, uint32_t i, void *context)
 {
-    for (uint32_t gate = 0; i == 0 && gate < GATES; gate += TEST_SLOW ? 7 : 1) {
+    for (uint32_t gate = 0; i == 0 && gate < GATES; gate += test_samples() ? 7 : 1) {
         struct finding without = {.without = BIT(gate), .claim = "holds"};
         struct finding put_back = {.put_back = BIT(gate), .claim = "holds"};
         if (gate_exists(scenario_gates(s), gate)) {
@@ -148,7 +148,7 @@ SLOW_TEST("so is the first case of each file with any gate turned, where every l
 {
     struct tally tally = {0};
     visit_library(check_gates, &tally);
-    CHECK(tally.files > (TEST_SLOW ? 100 : 1000));
+    CHECK(tally.files > (test_samples() ? 100 : 1000));
 }
 
 /* --- what stands in it --------------------------------------------------------------------------------------- */

@@ -7,6 +7,8 @@
 #   PART=all         these three
 #   PART=quick       make check
 #
+# With FENCEPOST_SHALLOW=yes, tests that repeat one check many times take a sample, and neither a SLOW_TEST nor a
+# fuzz driver runs under sanitizers.
 # LEAVE_OUT is a regular expression for jobs that are not to run. test.sh JOB runs one line of a list below.
 . sim/scripts/steps.sh
 
@@ -43,7 +45,7 @@ run_job() {
     case $1 in
     unit:*) step "unit tests of ${1#*:}" "$BUILD/tests" --plain "${1#*:}"/*_test.c ;;
     slow:*) step "slow unit tests of ${1#*:}" "$BUILD/tests" --slow "${1#*:}"/*_test.c ;;
-    asan:*) step "unit tests of ${1#*:}, sanitized" "$asan/tests" "${1#*:}"/*_test.c ;;
+    asan:*) step "unit tests of ${1#*:}, sanitized" "$asan/tests" ${FENCEPOST_SHALLOW:+--plain} "${1#*:}"/*_test.c ;;
     library) step "the library, every case as expected" "$fencepost" run scenarios ;;
     golden) step "golden digests and traces" sh scenarios/scripts/golden.sh compare "$fencepost" ;;
     twice) step "the library twice, byte for byte" twice ;;
@@ -87,17 +89,18 @@ list_quick() {
 list_sanitized() {
     [ -n "$sanitizer" ] || { echo drivers && return; }
     tests '*_test.c' | rooms asan
-    printf '%s\n' asan-library asan-outputs asan-drivers
+    printf '%s\n' asan-library asan-outputs
+    if [ -n "${FENCEPOST_SHALLOW:-}" ]; then echo drivers; else echo asan-drivers; fi
 }
 
-# With the first compiler here that has the runtime of the sanitizers.
+# With the first compiler here that has the runtime of the sanitizers. -O1 would take nearly twice as long to compile.
 build_sanitized() {
     for sanitizer in "${CC:-cc}" gcc clang ''; do
         # shellcheck disable=SC2086 # a list of flags
         [ -z "$sanitizer" ] || ! can "$sanitizer" $SANITIZE || break
     done
     [ -n "$sanitizer" ] || { echo "skipped: no compiler here has the runtime of the sanitizers" && return 77; }
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$asan" CC="$sanitizer" CFLAGS="-O1 $SANITIZE" COLD_CFLAGS=-O0 LDFLAGS= \
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$asan" CC="$sanitizer" CFLAGS="-Og $SANITIZE" COLD_CFLAGS=-O0 LDFLAGS= \
         "$asan/fencepost" "$asan/tests" drivers
 }
 

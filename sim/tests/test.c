@@ -106,6 +106,12 @@ void test_failed(const char *file, int line, const char *format, ...)
     printf("\n");
 }
 
+bool test_samples(void)
+{
+    const char *shallow = getenv("FENCEPOST_SHALLOW");
+    return TEST_SLOW || (shallow != NULL && shallow[0] != '\0');
+}
+
 void test_skip(const char *why) { skipped = why; }
 
 static void run_body(void *t) { ((struct test *)t)->body(); }

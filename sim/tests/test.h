@@ -55,6 +55,9 @@ void test_fail_allocation(int64_t nth);
 #endif
 #define TEST_FEWER(n) (TEST_SLOW ? (n) / 8 : (n))
 
+/* Whether a test that repeats one check many times takes a sample: in such a build, and with FENCEPOST_SHALLOW set. */
+bool test_samples(void);
+
 #define TEST_CAT_(a, b) a##b
 #define TEST_CAT(a, b) TEST_CAT_(a, b)
 #define TEST(text) TEST_ROW(text, false)
