@@ -6,7 +6,7 @@ make replay           build, tell one story, and check the library
 make install          install below prefix=/usr/local; also takes bindir, datadir, mandir, docdir, DESTDIR, PLAYGROUND=no
 make installcheck     run the installed library with the installed program; uninstall removes both
 make check            test the built program, in under a minute
-make deps test        install what the tests want; run them. PART=all adds slow tests and sanitizers
+make deps test        install what the tests want; run the quick ones. PART=all adds slow tests and sanitizers
 make dist             a source archive: $BUILD/fencepost-VERSION.tar.gz
 make deb              a Debian package: $BUILD/fencepost_VERSION_ARCH.deb
 make golden, bless    compare with the golden digests and traces; rewrite them
