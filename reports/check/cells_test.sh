@@ -23,7 +23,7 @@ replay() {
 for file in "$tree"/scenarios/start/*.fence; do replay "$file" -j 1 --time 3s; done
 for file in "$tree"/scenarios/systems/*.fence; do
     # One server protocol stands for all: each uses up its time.
-    case $file in */pair.fence) ;; *) ! samples && ! grep -q '^server .* replicas ' "$file" || continue ;; esac
+    case $file in */pair.fence) ;; *) if samples || grep -q '^server .* replicas ' "$file"; then continue; fi ;; esac
     replay "$file" -j 1 --time 1s
 done
 name="there were cells to replay"
