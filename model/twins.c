@@ -208,10 +208,9 @@ static bool op_names_one(const struct pair *x, const struct expr_op *op)
 
 static bool expr_names_one(const struct pair *x, uint32_t expr)
 {
-    const struct expr_op *op = &x->p->exprs[expr == NONE32 ? 0 : expr];
-    while (expr != NONE32 && op->code != EX_END && !op_names_one(x, op))
-        op++;
-    return expr != NONE32 && op->code != EX_END;
+    while (expr != NONE32 && x->p->exprs[expr].code != EX_END && !op_names_one(x, &x->p->exprs[expr]))
+        expr++;
+    return expr != NONE32 && x->p->exprs[expr].code != EX_END;
 }
 
 static bool statement_names_one(const struct pair *x, uint32_t statement)

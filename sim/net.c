@@ -312,6 +312,15 @@ void sim_conn_give_up(struct sim *s, uint16_t conn)
         sim_conn_break(s, conn);
 }
 
+ns sim_last_arrival(const struct sim *s)
+{
+    ns last = s->world->now;
+    for (uint32_t i = 0; i < s->world->queue_n; i++)
+        if (s->events[key_slot(s->queue.keys[i])].type == EVENT_MESSAGE && s->queue.keys[i].at > last)
+            last = s->queue.keys[i].at;
+    return last;
+}
+
 bool sim_held_up(const struct sim *s, uint16_t process)
 {
     for (uint32_t i = 0; i < s->world->queue_n; i++) {

@@ -622,6 +622,7 @@ uint32_t sim_endless_outages(const struct sim *s);   /* enum outage: of the faul
 uint32_t sim_outages(const struct sim *s);           /* the same, of all faults that still last */
 /* Whether a delayed message holds up a stream from or to this process. NONE16: any process. */
 bool sim_held_up(const struct sim *s, uint16_t process);
+ns sim_last_arrival(const struct sim *s); /* of the messages that travel; now, if none does */
 /* Bits of enum resume_order: those that would change the order of what waits for a process that runs on. */
 uint32_t sim_other_orders(const struct sim *s, uint16_t process);
 

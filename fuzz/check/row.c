@@ -129,7 +129,6 @@ void sweep_row(struct sweeping *w, struct explore_options o)
     o.no_twins = o.line > 0; /* alike programs may stand on different lines */
     o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
     explore(w->sp, &o, &w->x);
-    if (getenv("DBG")) fprintf(stderr, "row %d lines %d work %llu end %d found %d sched %llu short %llu nc %llu\n", w->row, w->cell->n_timing, (unsigned long long)w->x.work, w->x.rest, w->x.found, (unsigned long long)w->x.schedules, (unsigned long long)w->x.too_short, (unsigned long long)w->x.not_compared);
     w->work -= w->x.work < w->work ? w->x.work : w->work;
 }
 

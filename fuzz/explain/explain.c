@@ -77,15 +77,61 @@ static void choose(struct explanation *x)
 
 /* --- life ------------------------------------------------------------------------------------------ */
 
+static bool changes_place(const struct model_plan *p, const struct record *r, const struct result_verdict *v)
+{
+    const struct result_place place = v->differs.place;
+    if (v->kind == RESULT_STUCK)
+        return r->verb == V_GRANTS;
+    switch ((enum place_kind)place.kind) {
+    case PLACE_EFFECT: return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index;
+    case PLACE_KEY:
+        return (r->verb == V_COMMITS || r->verb == V_REMOVES) && r->field[COMMITS_KEY] == p->registers[place.index].name;
+    case PLACE_CELL:
+    case PLACE_COUNT:
+        for (uint32_t i = 0; i < p->tables[place.index].rows && r->verb == V_SETS; i++)
+            if (r->object == p->cells[cell_at(p, p->tables[place.index].first_row + i, place.column)].name)
+                return true;
+        return false;
+    default: return (r->verb == V_ADDS || r->verb == V_ERASES) && r->actor == v->about;
+    }
+}
+
+/* A result is judged at the end, and no event breaks its rule. So the story leads to the last two changes of the place
+ * that differs. If nothing changed it, the story leads to the last failure or crash. */
+static void find_result_records(struct run *run, struct violation *v)
+{
+    uint32_t n, failure = v->record;
+    const struct record *trace = sim_trace(run->sim, &n);
+    v->record = v->other = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        failure = trace[i].verb == V_CRASHES || (trace[i].verb == V_FAILED && failure > i) ? i + 1 : failure;
+        if (changes_place(&run->model, &trace[i], &run->result)) {
+            v->other = v->record;
+            v->record = i + 1;
+        }
+    }
+    v->record = v->record != 0 ? v->record : failure;
+}
+
 static bool play(struct explaining *e, const struct scenario *s, struct diags *diags)
 {
     struct explanation *x = e->x;
-    const struct run_options options = {.plain = x->base.without == 0 && x->base.put_back == 0 && x->base.n == 0};
+    const struct run_options options = {.plain = x->base.without == 0 && x->base.put_back == 0 && x->base.n == 0,
+                                        .more = RUN_JUDGES_RESULT};
     x->c = scenario_compile(s, x->case_index, x->base.without, x->base.put_back, diags);
     if (x->c == NULL)
         return false;
     x->run = run_case(x->c, &options);
+    uint32_t rule = x->run == NULL ? NONE32 : result_rule(x->run->result.kind);
+    if (rule != NONE32 && (rule == INV_RIGHT_RESULT || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
+        x->c->signs |= x->signs = UINT32_C(1) << rule;
+        run_free(x->run);
+        x->run = run_case(x->c, &options);
+    }
     e->no_memory = x->run == NULL;
+    for (uint32_t i = 0; x->run != NULL && i < x->run->n_violations; i++)
+        if (RULES_OF_RESULTS >> x->run->violation[i].invariant & 1)
+            find_result_records(x->run, &x->run->violation[i]);
     return !e->no_memory;
 }
 

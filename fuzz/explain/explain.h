@@ -28,6 +28,7 @@ struct change {
     uint32_t without, put_back; /* bits GATE_x */
     uint32_t n;                 /* revisions, each of another line */
     const struct revision *revision;
+    bool half_done; /* half-done work is explained as a broken rule, and not only noted */
 };
 
 enum replay_end {
@@ -165,6 +166,7 @@ struct explanation {
     struct change base; /* of the command line */
     struct compiled *c; /* owned, as all below */
     struct run *run;    /* played, with trace and notes */
+    uint32_t signs;     /* that count although the case does not name them */
     enum explained what;
     uint32_t index;     /* see enum explained */
     uint32_t invariant; /* what re-runs are asked for; RULES + i: expectation i; NONE32: whatever counts */

@@ -101,6 +101,7 @@ static bool open_case(struct explaining *e, uint32_t case_index, const struct ch
         e->no_memory |= diags.no_memory;
         return false;
     }
+    out->c->signs |= x->signs;
     const struct run_options options = {.plain = false, .more = more};
     uint64_t most = EXPLAIN_EVENTS + EXPLAIN_TIMES * x->run->events;
     out->cut = !e->patient && out->c->sim.limits.steps > most;

@@ -27,6 +27,7 @@
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"
 #define GUESSES_MAX 3000   /* of what a file was before its upgrade. Each costs a parse */
+#define RESULTS_VERSION 8
 #define NUMBERED_VERSION 5 /* it has numbers for rules and nodes. Up to 6, faults are of the frozen menu (space.h) */
 
 const char *keep_result_text(enum keep_result result)
@@ -140,6 +141,7 @@ static enum keep_result check_version(struct keep *k, struct reading *r, const c
     uint64_t version = reading_u64(r, UINT64_MAX);
     reading_line_over(r);
     k->old_format = version == NUMBERED_VERSION;
+    k->old_judge = version < RESULTS_VERSION;
     if (!r->bad && (version < NUMBERED_VERSION || version > KEEP_VERSION))
         return KEEP_OTHER_VERSION;
     return r->bad || !reading_sealed(bytes, (size_t)(r->end - bytes)) ? KEEP_DAMAGED : KEEP_OK;
@@ -479,8 +481,9 @@ static enum keep_result check_case(const struct keep *k, struct reading *r, cons
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
     uint64_t rules = reading_hash(r), warned = UINT64_C(1) << INV_NO_LOCK_FOREVER; /* a warning before the upgrade */
-    bool wanted = rules == saved_rules_key(s->o.wanted) ||
-                  (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(s->o.wanted & ~warned));
+    uint64_t then = k->old_judge ? s->o.wanted & ~RIGHT_RESULT_WANTED : s->o.wanted;
+    bool wanted = rules == saved_rules_key(then) ||
+                  (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(then & ~warned));
     wanted = reading_u64(r, 1) == s->o.note_all && wanted;
     wanted = reading_u64(r, ABSTRACT_FINE) == s->player->level && wanted;
     reading_line_over(r);
@@ -667,7 +670,7 @@ enum keep_result keep_load(struct keep *k, struct search *s, struct discovery **
     *found = t.found;
     *n_found = t.n_found;
     t.found = NULL;
-    if (k->corrected)
+    if (k->corrected || k->old_judge)
         kept_free(&t);
     else
         put_state(s, &t);

@@ -20,7 +20,7 @@
 #include "fuzz/search/search.h"
 
 /* Raise it when the files change, and go on reading the released formats (fuzz/saved/saved_test.sh). */
-#define KEEP_VERSION 7
+#define KEEP_VERSION 8
 
 enum keep_result {
     KEEP_OK,
@@ -67,6 +67,7 @@ struct keep {
     int error;                /* of the last call: errno */
     char *path;               /* of the last call: the file that it wrote, read, or failed at; owned. NULL: none */
     bool old_format;          /* of the file that was read last */
+    bool old_judge;           /* likewise: its schedules were not judged by their results */
     bool old_key;             /* likewise: it names its scenario by an earlier key */
     bool corrected;           /* likewise: a protocol of its scenario was corrected since it was written */
 };
@@ -87,7 +88,7 @@ void keep_close(struct keep *k);
 enum keep_result keep_save(struct keep *k, const struct search *s, const struct discovery *found, uint32_t n_found);
 
 /* Puts a search that search_new() just made where the kept one stood. *found is malloc'd, NULL where n_found is 0.
- * Anything but KEEP_OK: the search is as it was, and *found NULL. With k->corrected only the findings are taken:
+ * Anything but KEEP_OK: the search is as it was, and *found NULL. With k->corrected or k->old_judge only the findings are taken:
  * the counts were those of other runs. */
 enum keep_result keep_load(struct keep *k, struct search *s, struct discovery **found, uint32_t *n_found);
 

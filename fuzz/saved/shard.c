@@ -28,6 +28,7 @@ const char *shard_result_text(enum shard_result result)
     case SHARD_OTHER_SCENARIO: return "this shard has another scenario or other settings";
     case SHARD_OTHER_MENU: return "this shard has other possible faults";
     case SHARD_OTHER_INVARIANTS: return "this shard checks other rules";
+    case SHARD_OTHER_JUDGE: return "some of these shards are of a version that did not judge results. Run those again";
     case SHARD_OTHER_SEED: return "this shard has another --seed";
     case SHARD_OTHER_SAMPLES: return "this shard has another number of --schedules";
     case SHARD_OK: break;
@@ -329,6 +330,8 @@ static enum shard_result fit(const struct shard *a, const struct shard *b)
     if (a->meaning != 0 && b->meaning != 0 ? a->meaning != b->meaning
                                            : a->scenario != b->scenario || strcmp(a->title, b->title) != 0)
         return SHARD_OTHER_SCENARIO;
+    if ((a->version < 3) != (b->version < 3))
+        return SHARD_OTHER_JUDGE;
     if (a->seed != b->seed)
         return SHARD_OTHER_SEED;
     if (a->samples != b->samples)

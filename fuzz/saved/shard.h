@@ -36,7 +36,7 @@
 #include "fuzz/saved/lines.h"
 
 /* Raised when the text changes, or what a sample does. In version 1, faults are of the frozen menu (space.h). */
-#define SHARD_VERSION 2
+#define SHARD_VERSION 3 /* up to 2, results were not judged */
 #define SHARDS_MAX 65536
 
 struct shard_range {
@@ -85,6 +85,7 @@ enum shard_result {
     SHARD_OTHER_SCENARIO,   /* another scenario, settings or gates */
     SHARD_OTHER_MENU,       /* another menu of faults: another case of this name */
     SHARD_OTHER_INVARIANTS, /* other violations were looked for */
+    SHARD_OTHER_JUDGE,
     SHARD_OTHER_SEED,
     SHARD_OTHER_SAMPLES /* another N */
 };

@@ -241,7 +241,14 @@ bool query_is_open(struct sim *s, uint16_t resource)
            (t->state == NONE16 || !judge_is_done(m->p, t, query_cell(s, cell_at(m->p, row, t->state))));
 }
 
-uint64_t query_grants(struct sim *s, uint16_t resource) { return m_of(s)->grants[resource]; }
+bool query_serving(struct sim *s)
+{
+    const struct m *m = m_of(s);
+    for (const struct call *k = m->calls; k < m->calls + m->state->calls_used; k++)
+        if (k->serving)
+            return true;
+    return false;
+}
 
 void query_restored(struct sim *s) { m_of(s)->changed_in = 0; }
 

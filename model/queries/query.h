@@ -68,7 +68,6 @@ struct effect_count {
 };
 struct effect_count query_effect(struct sim *s, uint32_t i);
 bool query_is_open(struct sim *s, uint16_t resource); /* a job, or a row of a queue, that is there and not finished */
-uint64_t query_grants(struct sim *s, uint16_t resource); /* how many it has had */
 uint64_t query_overwritten(struct sim *s);               /* see judge_overwritten() */
 
 /* The rows that meet the `where` of one outermost EX_SCAN in the expression that begins at first_op. */
@@ -89,6 +88,7 @@ uint64_t query_shared(struct sim *s); /* a hash of all `my.` variables */
 uint64_t query_outcome(struct sim *s);
 /* After a restore: forgets which events of another run changed something, so that two runs evaluate the same. */
 void query_restored(struct sim *s);
+bool query_serving(struct sim *s); /* whether a server is still working on a request */
 /* Whether nothing travels, and no program can change any data any more, even if requests fail and programs restart. */
 bool query_spent(struct sim *s);
 /* Whether a rule waits for something to get done, so that mere time can break it. */

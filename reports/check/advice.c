@@ -10,7 +10,7 @@
 #include "reports/text/template.h"
 #include "scenarios/runner/meter.h"
 
-#define ADVICE_EVENTS UINT64_C(5000000) /* about two seconds on two cores */
+#define ADVICE_EVENTS UINT64_C(12000000) /* about five seconds on two cores */
 
 static bool is_within_cap(void *context)
 {

@@ -15,7 +15,7 @@ void cell_notes(struct text *t, const struct checked *k, const struct design *d,
     if (x.r != NULL && x.r->options & SIM_KEEP_TRACE)
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
     if (x.r != NULL && x.harm != NONE32 && x.r->violation[x.harm].invariant != INV_RIGHT_RESULT)
-        each(t, k, PHRASE("[The result is [?wrong|half done]: {}]", x.r->result.kind != RESULT_HALF_DONE, result_sentence(x.r)));
+        each(t, k, result_note(x.r));
     if (x.r != NULL)
         each(t, k, result_ignore_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)

@@ -8,6 +8,7 @@
 
 #include "reports/text/json.h"
 #include "reports/text/template.h"
+#include "reports/verdict/result_words.h"
 
 /* --- how it is shrunk ---------------------------------------------------------------------------------------- */
 
@@ -186,12 +187,19 @@ static void add_error(struct text *t, const struct finding_told *f)
     outcome_error(t, &f->target->l->file, &shown);
 }
 
+static bool is_excused(const struct finding_told *f)
+{
+    return f->z->culprit.invariant < RULES && f->player->run->result.excused >> f->z->culprit.invariant & 1;
+}
+
 /* The player has just played it. */
 static void add_details(struct text *t, const struct finding_told *f, const struct found_lines *lines)
 {
     for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++)
         SAY(t, "[  window: `{}` fails with every {} in {}[?|, and perhaps with more]\n]", line_of_step(lines, w->step),
             number_word(f->target->sp, w), window_text(w->values), w->values.exact);
+    SAY(t, "[  {}\n][  {}\n]", result_note(f->player->run), result_ignore_advice(f->player->run));
+    SAY(t, "[?  {}\n]", is_excused(f), HARMED_NO_DATA);
     if (!is_error(f->z->culprit))
         return;
     add_error(t, f);
@@ -267,6 +275,10 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
         text_key_text(t, "error", text_c(&error));
         text_free(&error);
     }
+    if (good && f->player->run->result.kind >= RESULT_HALF_DONE)
+        JSON_FIELDS(t, "result", result_note(f->player->run));
+    if (good && is_excused(f))
+        text_key_bool(t, "harmed_no_data", true);
     text_key_text(t, "scenario", text);
     text_char(t, '}');
     found_free(&lines);

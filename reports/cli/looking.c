@@ -339,8 +339,9 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
         t->scenario = t->stripped;
         t->case_index = 0;
     }
+    uint32_t signs = target_signs(o) | (o->look.reaches || o->look.find != 0 ? 0 : UINT32_C(1) << INV_RIGHT_RESULT);
     enum space_problem problem = space_new(t->scenario, t->case_index, front_without(o, t->scenario),
-                                           front_put_back(o, t->scenario), target_signs(o), &diags, &t->sp);
+                                           front_put_back(o, t->scenario), signs, &diags, &t->sp);
     if (problem != SPACE_OK)
         return complain_space(t, problem, &diags);
     t->wanted = o->look.reaches || o->look.find != 0 ? 0 : player_verdict(t->sp) | ERRORS_WANTED;

@@ -34,7 +34,7 @@ static int find_case(const struct loaded *l, const struct options *o, uint32_t *
 static bool did_harm(const struct run *r)
 {
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (rule_of(&r->model, r->violation[i].invariant)->kind == INV_HARM)
+        if (rule_of(&r->model, r->violation[i].invariant)->kind == INV_HARM || r->violation[i].invariant == INV_RIGHT_RESULT)
             return true;
     return outcome_false_always(r) != NULL;
 }
@@ -63,7 +63,7 @@ static int explain_loaded(const struct loaded *l, const struct options *o)
 {
     static struct diags diags;
     const struct change change = {front_without(o, l->scenario), front_put_back(o, l->scenario), o->n_revisions,
-                                  o->revision};
+                                  o->revision, o->n_only > 0};
     uint32_t i = 0;
     int status = find_case(l, o, &i);
     if (status != STATUS_GOOD)

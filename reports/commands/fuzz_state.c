@@ -205,14 +205,10 @@ int fuzz_state_take_up(struct looked *k)
         return fuzz_state_save(k);
     if (result != KEEP_OK)
         return complain_keep(k, result);
-    if (k->keep->old_format)
-        front_complain(
-            "%s: an earlier version judged the saved schedules. To judge them by today's rules, use a new folder",
-            k->keep->path);
-    if (k->keep->corrected)
-        front_complain("%s: a protocol was corrected since this search was saved. Its findings are played again, and "
-                       "its counts begin again",
-                       k->keep->path);
+    if (k->keep->corrected || k->keep->old_judge)
+        front_complain("%s: %s. Its findings are played again, and its counts begin again", k->keep->path,
+                       k->keep->corrected ? "a protocol was corrected since this search was saved"
+                                          : "an earlier version saved this search, and did not judge results");
     int status = check_findings(k);
     return status == STATUS_GOOD ? write_missing(k) : status;
 }

@@ -10,9 +10,11 @@
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
 #include "reports/verdict/reason.h"
+#include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 #include "scenarios/history/history.h"
 
+#define PLACES_TOLD 8
 #define COLUMNS_TOLD 3 /* of one statement */
 
 static const struct record *record_of(const struct telling *k, uint32_t record)
@@ -66,6 +68,30 @@ static void tell_violation(struct telling *k, const struct violation *v)
     SAY(add(k), "But {}.", facts);
     if (v->invariant >= INVARIANTS)
         tell_evidence(k, v);
+}
+
+static void tell_result(struct telling *k)
+{
+    const struct run *r = k->x->run;
+    struct result_pair pair;
+    uint32_t told = 0;
+    if (r->result.excused != 0)
+        SAY(add(k), "But {}.", HARMED_NO_DATA);
+    if (r->result.kind < RESULT_HALF_DONE || r->result.nearest == NULL)
+        return;
+    SAY(add(k), "This run's result, beside the nearest one that the workers give without faults:");
+    for (uint32_t i = 0, n = 0; result_next_pair(r->result.got, r->result.nearest, &i, &n, &pair);) {
+        if (told >= PLACES_TOLD && (told >= 2 * PLACES_TOLD || !result_pair_differs(&pair)))
+            continue;
+        told++;
+        SAY(&telling_add(k, TOLD_RULE, TOLD_TRY)->words, "{}: {}[?, but {} without faults| in both]",
+            result_place_text(&r->model, pair.place), result_value_text(&r->model, pair.place, pair.a),
+            result_pair_differs(&pair), result_value_text(&r->model, pair.place, pair.b));
+    }
+    struct text advice = result_ignore_advice(r);
+    if (advice.n > 0)
+        SAY(add(k), "{}", &advice);
+    text_free(&advice);
 }
 
 /* What else broke, and counts. */
@@ -154,6 +180,7 @@ void tell_rule(struct telling *k, struct reason *reason)
     case EXPLAINED_RULE:
         tell_violation(k, &x->run->violation[x->index]);
         tell_and_then(k);
+        tell_result(k);
         break;
     case EXPLAINED_ALWAYS: tell_miss(k, true); break;
     case EXPLAINED_EXPECTATION: tell_miss(k, false); break;

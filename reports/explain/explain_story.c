@@ -7,6 +7,7 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 
 #define FAULTS_NAMED 3 /* more are only counted */
@@ -130,6 +131,10 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
 
 static void add_violation(struct text *t, const struct explanation *x, const struct violation *v)
 {
+    if (RULES_OF_RESULTS >> v->invariant & 1) {
+        SAY(t, "In the end, {}", result_note(x->run));
+        return;
+    }
     if (tell_failover_result(t, x))
         return;
     SAY(t, "At {:time} ", v->at);

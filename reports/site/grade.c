@@ -69,11 +69,13 @@ static void tell_difference(struct text *t, const struct scenario *given, const 
 /* --- the cases that stay --------------------------------------------------------------------------------------- */
 
 /* Runs a case that was handed in; NULL: *status says why, or it does not compile, which was told. */
-static struct run *play(const struct loaded *l, const char *name, struct compiled **c, int *status)
+static struct run *play(const struct loaded *l, const char *name, uint32_t signs, struct compiled **c, int *status)
 {
     const struct run_options plain = {.plain = true};
     int32_t i = scenario_case_find(l->scenario, name);
     *c = i < 0 ? NULL : front_compile(l, (uint32_t)i, 0, 0, status);
+    if (*c != NULL)
+        (*c)->signs |= signs;
     struct run *r = *c == NULL ? NULL : run_case(*c, &plain);
     if (*c != NULL && r == NULL)
         *status = front_worse(*status, front_no_memory());
@@ -103,7 +105,7 @@ static int compare_case(struct graded *g, const struct scenario *given, uint32_t
     const char *name = scenario_case_name(given, i);
     if (!given_digest(given, i, &wanted))
         return front_no_memory();
-    struct run *r = play(handed_in, name, &c, &status);
+    struct run *r = play(handed_in, name, 0, &c, &status);
     if (r != NULL && r->digest != wanted) {
         g->grade = GRADE_OTHER_RUN;
         SAY(&g->why, "case {:shown} runs differently now; your line must apply only to case {:shown}", name,
@@ -210,7 +212,7 @@ static int judge_case(struct graded *g, const struct scenario *given, const stru
     ASSERT(wanted != NULL || diags.no_memory);
     if (wanted == NULL)
         return front_no_memory();
-    struct run *r = play(handed_in, scenario_case_name(given, i), &c, &status);
+    struct run *r = play(handed_in, scenario_case_name(given, i), UINT32_C(1) << INV_RIGHT_RESULT, &c, &status);
     if (r != NULL)
         judge_run(g, wanted, handed_in, r);
     run_free(r);

@@ -316,6 +316,7 @@ void reason_make(struct reason *out, const struct outcome_file *f, const struct 
         return;
     }
     reason_read_trace(out, r);
+    reason_note_result(out, r);
     bool holds = outcome_verdict(r) == VERDICT_HOLDS;
     if (holds || reason_checks_are_off(&r->model))
         find_stops(out, &stops, f->scenario, r);

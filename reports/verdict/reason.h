@@ -41,6 +41,9 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 /* reason_harm.c: notes on harm that no rule counts, for a run that holds. */
 void reason_note_harm(struct reason *out, const struct run *r);
 
+/* reason_result.c: a wrong result of a run that holds, or a right one of a run that broke a rule. */
+void reason_note_result(struct reason *out, const struct run *r);
+
 /* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
 void reason_add_note(struct reason *out, struct text words); /* frees the words; without room it is left out */
 void reason_note_waiting(struct reason *out, const struct run *r);

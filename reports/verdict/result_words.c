@@ -96,6 +96,16 @@ struct text result_sentence(const struct run *r)
     }
 }
 
+struct text result_note(const struct run *r)
+{
+    enum result_kind kind = r->result.kind;
+    return PHRASE("[{}: {}]",
+                  kind == RESULT_HALF_DONE ? "the work is half done"
+                  : kind == RESULT_WRONG   ? "the result is wrong"
+                                           : "there is harm that no other rule counts",
+                  result_sentence(r));
+}
+
 struct text result_ignore_advice(const struct run *r)
 {
     const struct result_verdict *v = &r->result;

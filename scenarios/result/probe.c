@@ -162,6 +162,11 @@ static bool is_replica_or_its_programs(const struct model_plan *p, uint32_t proc
     return replica_on_machine(p, p->sim->processes[process].machine) != NONE16;
 }
 
+bool message_is_late(const struct result_judge *j, struct sim *s)
+{
+    return sim_held_up(s, NONE16) || query_serving(s) || sim_last_arrival(s) - sim_now(s) > j->flow->longest;
+}
+
 /* A worker that is down for good is no fault that lasts: the others have to do without it. */
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas)
 {
@@ -172,7 +177,7 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
         if (condition & (CONDITION_PAUSED | CONDITION_SUSPENDED | CONDITION_SLOW | (missed ? CONDITION_DOWN : 0)))
             return true;
     }
-    return sim_closures(s) > 0 || sim_held_up(s, NONE16);
+    return sim_closures(s) > 0 || message_is_late(j, s);
 }
 
 /* After the loss of a replica, a new primary may be unable to confirm writes. That is the price of waiting for

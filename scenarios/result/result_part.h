@@ -102,6 +102,7 @@ struct future {
 };
 struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now);
 bool may_be_stuck(const struct result_judge *j, struct sim *s);
+bool message_is_late(const struct result_judge *j, struct sim *s);
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);
 
 /* --- serial.c --- */

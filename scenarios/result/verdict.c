@@ -202,7 +202,7 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
     bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
     bool half_done = !fault_lasts && !open && !cast->down_for_good && j->got.hash != j->calm.hash;
-    if (sim_faults_outstanding(s) || sim_held_up(s, NONE16) || !(wrong || waits || half_done))
+    if (sim_faults_outstanding(s) || message_is_late(j, s) || !(wrong || waits || half_done))
         return RESULT_UNFINISHED;
     struct future future = future_of(j, s, &j->got);
     if (future.changes)

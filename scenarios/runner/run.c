@@ -12,8 +12,6 @@
 
 const char *const verdict_name[3] = {"holds", "violates", "error"};
 
-enum { JUDGES_RESULT = 1 << 16 }; /* beside the options of the sim */
-
 struct meter meter = {.limit = UINT64_MAX};
 
 static struct sim *under_way;
@@ -39,9 +37,9 @@ static struct run *new_with(const struct compiled *c, const struct sim_model *mo
     r->c = c;
     r->model = c->model;
     r->model.unjudged = unjudged;
-    r->options = options & ~(unsigned)JUDGES_RESULT;
+    r->options = options & ~(unsigned)RUN_JUDGES_RESULT;
     r->lasts_until = c->lasts_until;
-    bool judges = options & JUDGES_RESULT || c->signs & RULES_OF_RESULTS;
+    bool judges = options & RUN_JUDGES_RESULT || c->signs & RULES_OF_RESULTS;
     r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
     r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
     r->jury = malloc(jury_size(c));
@@ -602,7 +600,7 @@ struct run *run_case(const struct compiled *c, const struct run_options *options
 
 struct run *run_with_result(const struct compiled *c)
 {
-    return run_case(c, &(struct run_options){.plain = false, .more = JUDGES_RESULT});
+    return run_case(c, &(struct run_options){.plain = false, .more = RUN_JUDGES_RESULT});
 }
 
 /* A `within` line keeps a run going until the trace shows its event. */
