@@ -60,7 +60,8 @@ ns lease_of(const struct model_plan *p, struct sim *s, uint32_t resource)
     ns lease = 0;
     if (is_lock(p, resource)) {
         const struct lock_plan *lock = &p->locks[resource];
-        lease = lock->ttl > 0 && lock->ttl <= p->flow->longest ? lock->ttl + lock->service_margin + lock->lock_delay : 0;
+        lease = lock->ttl > 0 && lock->ttl <= p->flow->longest ? lock->ttl + lock->service_margin + lock->lock_delay
+                                                               : 0;
     } else if (is_job(p, resource)) {
         lease = p->queues[p->jobs[resource - p->n_locks].queue].lease;
     } else {
@@ -196,7 +197,9 @@ static bool find_arrival(const struct cast *cast, const struct member *first, bo
         delay = round == 0 ? round_near(delay, slack) : delay;
     }
     for (const struct member *m = cast->member; m < cast->member + cast->n; m++) {
-        ns begins = m == first ? m->begins + delay : are_rivals(first, m) ? round_near(moment - m->asks_after, slack) : 0;
+        ns begins = m == first             ? m->begins + delay
+                    : are_rivals(first, m) ? round_near(moment - m->asks_after, slack)
+                                           : 0;
         if (begins <= m->begins)
             continue;
         out->start[out->n].process = m->process;

@@ -112,13 +112,13 @@ struct check_cell {
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
-    uint64_t unjudged; /* the user's rules that do not fit this timing, as bits of player.h */
-    bool arrived;      /* the other arrivals were searched too */
+    uint64_t unjudged;                 /* the user's rules that do not fit this timing, as bits of player.h */
+    bool arrived;                      /* the other arrivals were searched too */
     enum finding_kind before_arrivals; /* while it waits for them: what it was. Else CELL_ABSENT */
-    bool compared;     /* ROW_NONE: the design has a result to compare */
-    enum gap gap;      /* ROW_NONE, once it has arrived */
-    char gap_name[72]; /* what the gap is about */
-    bool for_good;     /* its lines are of a fault that never ends, although some shorter ones do no harm */
+    bool compared;                     /* ROW_NONE: the design has a result to compare */
+    enum gap gap;                      /* ROW_NONE, once it has arrived */
+    char gap_name[72];                 /* what the gap is about */
+    bool for_good;         /* its lines are of a fault that never ends, although some shorter ones do no harm */
     struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
     struct lengths all;    /* the shortest and the longest that were found to do harm, at any moment */
     bool least_proved;     /* no shorter fault of the row does harm */

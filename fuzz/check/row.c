@@ -24,7 +24,7 @@
 #define PRIMARY_GLANCE_SHARE 10
 #define WINDOW_SHARE 8
 #define HOPEFUL_WORK 4 /* times a cell's work. It seldom helps with replicas, whose watchers poll for ever */
-#define FEW_ROWS 6 /* if the `may` lines choose fewer, they share the work of so many */
+#define FEW_ROWS 6     /* if the `may` lines choose fewer, they share the work of so many */
 
 static bool is_on_primary(const struct model_plan *p, uint16_t process)
 {
@@ -112,8 +112,9 @@ void take_lines(struct sweeping *w, const struct schedule *schedule)
 
 static void take_finding(struct sweeping *w, const struct schedule *schedule, struct culprit culprit)
 {
-    w->cell->kind = culprit_bit(culprit) & w->harms        ? CELL_HARM
- : culprit.invariant == INV_WHOLE_WORK ? CELL_HALF_DONE : CELL_TWO_HOLDERS;
+    w->cell->kind = culprit_bit(culprit) & w->harms       ? CELL_HARM
+                    : culprit.invariant == INV_WHOLE_WORK ? CELL_HALF_DONE
+                                                          : CELL_TWO_HOLDERS;
     (void)snprintf(w->cell->rule, sizeof w->cell->rule, "%s", culprit_name(w->sp, culprit));
     take_lines(w, schedule);
 }
@@ -352,8 +353,10 @@ static void work_out(struct sweeping *w)
         sample(w);
     else
         one_fault(w, w->row);
-    for (uint32_t i = 0; i < w->sp->c.model.n_replica_sets && w->row >= ROW_PRIMARY_DIES && w->row <= ROW_PRIMARY_CUT; i++)
-        if (w->sp->c.model.replica_sets[i].services == 1 && w->cell->kind >= CELL_SAFE && w->cell->kind < CELL_UNDECIDED)
+    for (uint32_t i = 0; i < w->sp->c.model.n_replica_sets && w->row >= ROW_PRIMARY_DIES && w->row <= ROW_PRIMARY_CUT;
+         i++)
+        if (w->sp->c.model.replica_sets[i].services == 1 && w->cell->kind >= CELL_SAFE &&
+            w->cell->kind < CELL_UNDECIDED)
             cell_give_up(w->cell, OPEN_BY_NO_DATA);
     if (w->d->o->lines && !w->d->quick)
         lines_work_out(w, w->row);

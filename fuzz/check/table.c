@@ -75,8 +75,7 @@ static bool answers(const struct design *other, const struct design *d, enum row
         return false;
     if (cell->kind == CELL_SAFE)
         return (a->harms | a->lesser) == (b->harms | b->lesser);
-    return (cell_is_lesser(cell->kind) || cell->kind == CELL_HARM) && a->harms == b->harms &&
-           a->lesser == b->lesser;
+    return (cell_is_lesser(cell->kind) || cell->kind == CELL_HARM) && a->harms == b->harms && a->lesser == b->lesser;
 }
 
 /* Which cell ends first differs from run to run. So within a table, a cell is taken only if d's own search would get

@@ -85,7 +85,8 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT: return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index;
     case PLACE_KEY:
-        return (r->verb == V_COMMITS || r->verb == V_REMOVES) && r->field[COMMITS_KEY] == p->registers[place.index].name;
+        return (r->verb == V_COMMITS || r->verb == V_REMOVES) &&
+               r->field[COMMITS_KEY] == p->registers[place.index].name;
     case PLACE_CELL:
     case PLACE_COUNT:
         for (uint32_t i = 0; i < p->tables[place.index].rows && r->verb == V_SETS; i++)

@@ -26,7 +26,7 @@
 
 #define FOLDER_WORD "fencepost-searches"
 #define STATE_WORD "fencepost-search"
-#define GUESSES_MAX 3000   /* of what a file was before its upgrade. Each costs a parse */
+#define GUESSES_MAX 3000 /* of what a file was before its upgrade. Each costs a parse */
 #define RESULTS_VERSION 8
 #define NUMBERED_VERSION 5 /* it has numbers for rules and nodes. Up to 6, faults are of the frozen menu (space.h) */
 

@@ -344,7 +344,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
 }
 
 static enum space_problem make(const struct scenario *s, uint32_t case_index, uint32_t without, uint32_t put_back,
-                             uint32_t signs, ns last_start, struct diags *diags, struct space **out)
+                               uint32_t signs, ns last_start, struct diags *diags, struct space **out)
 {
     struct space *sp = calloc(1, sizeof *sp);
     *out = sp;

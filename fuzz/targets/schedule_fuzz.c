@@ -181,7 +181,8 @@ static void set_up(void)
 {
     struct diags diags = {0};
     read_scenario();
-    enum space_problem problem = space_new(scenario, find_case(), find_gates(), 0, UINT32_C(1) << INV_RIGHT_RESULT, &diags, &space);
+    enum space_problem problem = space_new(scenario, find_case(), find_gates(), 0, UINT32_C(1) << INV_RIGHT_RESULT,
+                                           &diags, &space);
     if (problem != SPACE_OK)
         give_up(problem_text[problem], diags.n > 0 ? diags.row[0].text : "");
     feed = feed_new(space, setting("FENCEPOST_FORGETFUL") == NULL);

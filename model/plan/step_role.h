@@ -19,10 +19,10 @@ enum step_role {
 
 /* What a start of a worker has come to. */
 enum start_flag {
-    START_WROTE = 1,       /* it has made a change, or has sent one and got no answer */
-    START_FAILED = 2,      /* a step failed before a change could follow */
-    START_STOPPED = 4,     /* it left a round in which it had made a change, and had another one to make */
-    START_LOST_LEASE = 8,  /* one such failure was `lease-lost` */
+    START_WROTE = 1,        /* it has made a change, or has sent one and got no answer */
+    START_FAILED = 2,       /* a step failed before a change could follow */
+    START_STOPPED = 4,      /* it left a round in which it had made a change, and had another one to make */
+    START_LOST_LEASE = 8,   /* one such failure was `lease-lost` */
     START_LATE_EFFECT = 16, /* it had a side effect with neither key nor job, under a lock that had gone to another */
     START_BEGUN = 32
 };

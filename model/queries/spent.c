@@ -87,7 +87,10 @@ static uint32_t ways_of(const struct m *m, const struct instr *k)
     case OP_EXIT: return 0;
     case OP_CLAIM: return k->count > 0 ? WAY_NEXT : 0;
     case OP_UPDATE:
-    case OP_ERASE: return may_match(m, k) ? WAY_CHANGES : m->p->statements[k->statement].all || m->p->statements[k->statement].upsert ? WAY_NEXT : 0;
+    case OP_ERASE:
+        return may_match(m, k)                                                               ? WAY_CHANGES
+               : m->p->statements[k->statement].all || m->p->statements[k->statement].upsert ? WAY_NEXT
+                                                                                             : 0;
     case OP_JUMP: return k->mode == JUMP_OK ? WAY_NEXT | WAY_JUMP : WAY_JUMP;
     case OP_EVERY_NEXT: return WAY_JUMP;
     case OP_UNLESS:

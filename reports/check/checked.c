@@ -300,7 +300,8 @@ enum row checked_headline_row(const struct checked *k)
     const struct design *d = &k->design[k->shown];
     enum row worst = design_worst_row(d);
     for (uint32_t row = 0; row < ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
-        if (cell_fails(k, &d->cell[row]) && (!cell_fails(k, &d->cell[worst]) || d->cell[row].kind > d->cell[worst].kind))
+        if (cell_fails(k, &d->cell[row]) &&
+            (!cell_fails(k, &d->cell[worst]) || d->cell[row].kind > d->cell[worst].kind))
             worst = row;
     return worst;
 }
@@ -327,7 +328,8 @@ struct text checked_headline(const struct checked *k)
         SAY(&t, "NOT SAFE with any of these values of {:shown}: {}{} can {}.", k->o->vary, &where, row_words[row].cause,
             harm_phrase(cell));
     else if (cell->kind == CELL_HARM)
-        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, row_words[row].cause, cell_exact_harm(d, cell), harm_phrase(cell));
+        SAY(&t, "NOT SAFE: {}{} can [{}|{}].", &where, row_words[row].cause, cell_exact_harm(d, cell),
+            harm_phrase(cell));
     else if (cell->kind == CELL_TWO_HOLDERS && cell_fails(k, cell))
         SAY(&t, "NOT SAFE: {}{} can make two holders. No data suffers.", &where, row_words[row].cause);
     else if (cell->kind == CELL_UNDECIDED)

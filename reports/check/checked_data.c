@@ -8,8 +8,8 @@
 #include "reports/text/template.h"
 
 static const char *const result_name[] = {
-    [CELL_ABSENT] = "absent",       [CELL_SKIPPED] = "skipped", [CELL_NOT_TRIED] = "not-tried",
-    [CELL_TAKEOVER] = "measured",   [CELL_SAFE] = "safe",       [CELL_TWO_HOLDERS] = "two-holders",
+    [CELL_ABSENT] = "absent",       [CELL_SKIPPED] = "skipped",     [CELL_NOT_TRIED] = "not-tried",
+    [CELL_TAKEOVER] = "measured",   [CELL_SAFE] = "safe",           [CELL_TWO_HOLDERS] = "two-holders",
     [CELL_HALF_DONE] = "half-done", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
 
 static void json_lengths(struct text *t, const char *key, struct lengths lengths)
@@ -119,13 +119,13 @@ static void add_point(struct test_points *points, const struct checked *k, uint3
     const struct design *d = &k->design[i];
     const struct check_cell *cell = &d->cell[row];
     bool broken = cell_fails(k, cell), gap = cell->gap != GAP_NONE;
-    int status = design_status(k, i) == STATUS_GOOD ? STATUS_GOOD
-                 : broken                           ? STATUS_FAILED
+    int status = design_status(k, i) == STATUS_GOOD    ? STATUS_GOOD
+                 : broken                              ? STATUS_FAILED
                  : cell->kind == CELL_UNDECIDED || gap ? STATUS_WRONG
-                                                    : STATUS_GOOD;
+                                                       : STATUS_GOOD;
     struct text test = PHRASE("{}: {}", &k->name[i], row_words[row].title);
     struct text message = status == STATUS_FAILED ? cell_story(k, d, row)
- : gap ? checked_gap(d)
+                          : gap                   ? checked_gap(d)
                                                   : PHRASE("[?{}]", status == STATUS_WRONG, cell_why(k, cell));
     struct text again = status == STATUS_FAILED ? cell_command(k, d, row) : (struct text){0};
     struct text detail = PHRASE("{}\n[{}\n]", cell_text(d, row), &message);

@@ -14,10 +14,11 @@
 #define STRIP_PARTS 1000
 #define STRIP_LEAST 20 /* a narrow window must still be seen */
 
-const struct cell_look cell_looks[] = {
-    [CELL_ABSENT] = {"none", "&ndash;"}, [CELL_SKIPPED] = {"none", "&ndash;"}, [CELL_NOT_TRIED] = {"none", "&ndash;"},
-    [CELL_TAKEOVER] = {"takeover", ""},  [CELL_SAFE] = {"safe", "&#10003;"},   [CELL_TWO_HOLDERS] = {"two", "!"},
-    [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},    [CELL_HARM] = {"harm", "&#10007;"}};
+const struct cell_look cell_looks[] = {[CELL_ABSENT] = {"none", "&ndash;"},    [CELL_SKIPPED] = {"none", "&ndash;"},
+                                       [CELL_NOT_TRIED] = {"none", "&ndash;"}, [CELL_TAKEOVER] = {"takeover", ""},
+                                       [CELL_SAFE] = {"safe", "&#10003;"},     [CELL_TWO_HOLDERS] = {"two", "!"},
+                                       [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},
+                                       [CELL_HARM] = {"harm", "&#10007;"}};
 
 /* A design that breaks with no fault survives none. */
 enum finding_kind cell_shown_as(const struct design *d, enum row row)
@@ -70,8 +71,7 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
     const struct check_cell *cell = &d->cell[row];
     enum finding_kind kind = cell_shown_as(d, row);
     bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
-    bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->bound > 0 &&
-                   cell->bound < row_bound(k, row);
+    bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->bound > 0 && cell->bound < row_bound(k, row);
     if (awaited) {
         text_add(t, "<td class=\"none\"><span class=\"strip none\"></span>not known yet</td>");
         return;
@@ -173,8 +173,10 @@ void checked_legend_html(struct text *t, const struct checked *k)
         untried |= (uint32_t)(k->design[n / ROW_OWN_FAULTS].cell[row].kind == CELL_NOT_TRIED && !was_tried(k, row))
                    << row;
     }
-    text_add(t, "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
-                "longest that does harm. Amber is where two holders or half-done work were seen. Hatched is not known.</li>\n");
+    text_add(
+        t,
+        "<ul class=\"notes\">\n<li>A strip stands for the fault's length. Red reaches from the shortest to the "
+        "longest that does harm. Amber is where two holders or half-done work were seen. Hatched is not known.</li>\n");
     SAY(t, "[<li>Not tried: {:html}.</li>\n]", rows_text(untried));
     const struct diags *warnings = scenario_warnings(k->l->scenario);
     for (uint32_t i = 0; i < warnings->n; i++)

@@ -17,9 +17,10 @@ struct text checked_gap(const struct design *d)
         return PHRASE("little was judged: it has no lock, job or rule of its own, and no data with a final value. If a "
                       "table is your lock or queue, declare it with `as lock` or `as queue`");
     case GAP_ENDLESS:
-        return PHRASE("{:shown} grows for ever, so it has no final value to compare. Give its loop a count, write a rule "
-                      "for it, or add the line `ignore {:shown}`",
-                      name, name);
+        return PHRASE(
+            "{:shown} grows for ever, so it has no final value to compare. Give its loop a count, write a rule "
+            "for it, or add the line `ignore {:shown}`",
+            name, name);
     case GAP_ONE_WORKER:
         return PHRASE("only one worker asks for {:shown}, so nobody competes for it. Add a second worker", name);
     case GAP_NO_TAKEOVER:

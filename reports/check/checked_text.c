@@ -191,9 +191,10 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
                 "twice.[? `--strict=half-done` fails for it.]]",
                 half, k->o->strict == STRICT_NOT));
     each(t, k,
-         PHRASE("[?nobody asks: the other workers have stopped before the lease ends, so only a worker that starts later "
-                "takes over. If yours keep asking, raise their `within`, or let them loop.]",
-                checked_lacks_takeover(k)));
+         PHRASE(
+             "[?nobody asks: the other workers have stopped before the lease ends, so only a worker that starts later "
+             "takes over. If yours keep asking, raise their `within`, or let them loop.]",
+             checked_lacks_takeover(k)));
     each(t, k,
          PHRASE("[?The rows \"most writes lost\" and \"no writes\" measure a failover: the primary is gone for good.]",
                 checked_has_row(k, ROW_WRITES_LOST)));

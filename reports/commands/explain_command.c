@@ -34,7 +34,8 @@ static int find_case(const struct loaded *l, const struct options *o, uint32_t *
 static bool did_harm(const struct run *r)
 {
     for (uint32_t i = 0; i < r->n_violations; i++)
-        if (rule_of(&r->model, r->violation[i].invariant)->kind == INV_HARM || r->violation[i].invariant == INV_RIGHT_RESULT)
+        if (rule_of(&r->model, r->violation[i].invariant)->kind == INV_HARM ||
+            r->violation[i].invariant == INV_RIGHT_RESULT)
             return true;
     return outcome_false_always(r) != NULL;
 }

@@ -100,7 +100,8 @@ static void add_head(struct text *t, const struct telling *k)
     if (k->x->signs == 0 && (r->c->violates || outcome_false_always(r) == NULL))
         page_expects(&says, r->c);
     SAY(t, ": {:shown}\ncase {:shown}[ says `{}`]: {}\n", scenario_title(k->x->scenario), r->c->name, says,
-        k->x->signs != 0 ? "only its result breaks a rule, which `run` notes but does not count" : outcome_as_expected(r));
+        k->x->signs != 0 ? "only its result breaks a rule, which `run` notes but does not count"
+                         : outcome_as_expected(r));
 }
 
 void explain_text(struct text *t, const struct telling *k)

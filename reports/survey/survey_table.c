@@ -18,8 +18,9 @@ struct group {
 };
 
 static const char *const cell_word[] = {
-    [CELL_ABSENT] = "-",  [CELL_SKIPPED] = "-",       [CELL_NOT_TRIED] = "not tried", [CELL_TAKEOVER] = "",
-    [CELL_SAFE] = "safe", [CELL_TWO_HOLDERS] = "two", [CELL_HALF_DONE] = "half done", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "BREAKS"};
+    [CELL_ABSENT] = "-",   [CELL_SKIPPED] = "-",       [CELL_NOT_TRIED] = "not tried", [CELL_TAKEOVER] = "",
+    [CELL_SAFE] = "safe",  [CELL_TWO_HOLDERS] = "two", [CELL_HALF_DONE] = "half done", [CELL_UNDECIDED] = "undecided",
+    [CELL_HARM] = "BREAKS"};
 
 static enum finding_kind shown_as(const struct survey_design *d, enum row row)
 {
@@ -193,11 +194,13 @@ static struct text legend_of(const struct survey *s)
         }
     struct text t = PHRASE("[?two: two can hold the lock at once, but no data suffers.\n]",
                            kinds >> CELL_TWO_HOLDERS & 1);
-    SAY(&t, "[?half done: a worker stops between two changes, and nobody finishes its work.\n]", kinds >> CELL_HALF_DONE & 1);
+    SAY(&t, "[?half done: a worker stops between two changes, and nobody finishes its work.\n]",
+        kinds >> CELL_HALF_DONE & 1);
     SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Others may break it.\n]", bounded);
     SAY(&t, "[?** They choose only a part of this column, such as pauses but no slow server.\n]", narrow);
     SAY(&t,
-        "[?undecided: the search did not end[, because {}], or the runs do not contain the danger. `fencepost check FILE` says "
+        "[?undecided: the search did not end[, because {}], or the runs do not contain the danger. `fencepost check "
+        "FILE` says "
         "more.\n]",
         kinds >> CELL_UNDECIDED & 1, s->stopped);
     return t;

@@ -12,7 +12,7 @@ static void note_worker_steps(struct result_judge *j, uint32_t client, uint16_t 
 {
     const struct model_plan *p = &j->c->model;
     for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
-        uint64_t asks = step_asks_for(p, &p->code[pc]);
+        uint64_t asks = j->asks_of_step[pc] = step_asks_for(p, &p->code[pc]);
         uint32_t known = 0;
         j->is_worker[process] |= is_worker(p, process) && (asks != 0 || j->subjects.roles[pc] & STEP_CHANGES);
         while (known < j->asks.n && j->asks.row[known] != asks)
@@ -193,6 +193,7 @@ static void prepare(struct result_judge *j)
     struct arena *arena = &j->arena;
     j->flow = c->model.flow != NULL ? c->model.flow : flow_new(arena, c);
     j->is_worker = arena_alloc(arena, c->sim.n_processes + 1);
+    j->asks_of_step = arena_alloc(arena, (c->model.n_code + 1) * sizeof *j->asks_of_step);
     j->step_kind = arena_alloc(arena, c->model.n_code + 1);
     subjects_find(arena, c, &j->subjects);
     j->got.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);

@@ -26,6 +26,7 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
     o->c.model.sim = &o->c.sim;
     o->c.model.flow = &o->flow;
     o->c.model.roles = o->roles = j->subjects.roles;
+    o->asks = j->asks_of_step;
     o->c.model.ran = NULL;
     o->c.judge = NULL;
     o->c.signs = plain ? 0 : o->c.signs & ~RULES_OF_RESULTS;
@@ -44,6 +45,7 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
 void observer_reset(struct observer *o)
 {
     o->r->idling = IDLE_SKIPPED;
+    o->r->looks_ahead = true;
     run_begin(o->r, &(struct run_options){0});
     observer_moved(o);
 }
@@ -68,6 +70,7 @@ static void look(struct observer *o)
     for (uint16_t i = 0; i < (uint16_t)o->c.model.n_clients; i++) {
         uint32_t before = o->step[i];
         o->step[i] = query_step(o->r->sim, i);
+        o->served |= before != NONE32 && o->step[i] == before + 1 ? o->asks[before] : 0;
         if (before == NONE32 || o->step[i] == before || !(o->roles[before] & (STEP_CHANGES | STEP_ENDS_ROUND)))
             continue;
         o->client = i;

@@ -3,6 +3,8 @@
  * probe.c - what the judge learns by letting programs run on: which places never stop changing, how the run without
  * faults ends, and whether a run that has ended would still change or is stuck.
  */
+#include <stdlib.h>
+
 #include "scenarios/result/result_part.h"
 
 #define PROBE_EVENTS 60000
@@ -267,7 +269,7 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
             continue;
         const struct instr *k = &p->code[o->step[client]];
         name_id node = p->sim->processes[p->sim->threads[p->clients[client].thread].process].name;
-        uint64_t locks = step_asks_for(p, k);
+        uint64_t locks = j->asks_of_step[o->step[client]];
         uint16_t set = set_written_by(p, k);
         if (step_claims_job(p, k))
             f->job_asker = node;
@@ -284,10 +286,12 @@ static void note_askers(const struct result_judge *j, const struct observer *o, 
 /* A wall clock that has jumped makes a lease in a table last that much longer. */
 static ns time_to_recover(const struct result_judge *j, struct sim *s)
 {
-    for (uint16_t thread = 0; thread < (uint16_t)j->c->sim.n_threads; thread++)
-        if (sim_condition(s, thread) & CONDITION_STEPPED)
-            return j->scope.settle + j->longest_jump;
-    return j->scope.settle;
+    ns off = -1;
+    for (uint16_t thread = 0; thread < (uint16_t)j->c->sim.n_threads; thread++) {
+        ns by = llabs(thread_clock(s, thread, CLOCK_WALL) - WALL_START - sim_now(s));
+        off = sim_condition(s, thread) & CONDITION_STEPPED && by > off ? by : off;
+    }
+    return j->scope.settle + (off < 0 ? 0 : off + j->longest_jump);
 }
 
 static bool result_has_changed(struct result_judge *j, const struct observer *o, const struct result *now)
@@ -301,6 +305,7 @@ static bool result_has_changed(struct result_judge *j, const struct observer *o,
 struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now)
 {
     struct sim *s = o->r->sim;
+    o->served = 0;
     const struct future unknown = {true, NONE16, NONE16, NONE16};
     struct future f = {false, NONE16, NONE16, NONE16};
     uint64_t asked = all_asked(j), served = locks_in_use(j, s, asked), end = o->events + 4 * (uint64_t)QUIET_EVENTS;
@@ -309,7 +314,7 @@ struct future probe_future(struct result_judge *j, struct observer *o, const str
         do {
             if (o->events > end || (o->client != NONE16 && result_has_changed(j, o, now)))
                 return unknown;
-            served |= locks_in_use(j, s, asked & ~served);
+            served |= o->served | locks_in_use(j, s, asked & ~served);
             if (now == NULL && all_asks_are_met(j, served) && !some_primary_is_missing(j, s))
                 return unknown;
             if (half == 1)

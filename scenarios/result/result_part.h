@@ -71,7 +71,9 @@ struct observer {
     struct run *r;
     const uint8_t *roles;
     uint32_t *step; /* by client: where it was before the last event */
+    const uint64_t *asks;
     uint64_t events;
+    uint64_t served; /* the locks that a step has asked for with success; its caller may clear it */
     /* What the last event did. */
     bool broken;     /* the run has ended with an error, or at a limit */
     uint16_t client; /* that has left a change or the end of a round; NONE16: none has */
@@ -159,6 +161,7 @@ struct result_judge {
     uint8_t *is_worker;                  /* by process */
     uint8_t pinged;                      /* a bit a worker */
     uint8_t *step_kind;                  /* by instruction: steps that write the same count together */
+    uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */
     LIST(uint64_t) asks;                 /* what each step that waits for a lock asks for */
     uint64_t left_out_data;              /* as query_overwritten() has its bits */
     ns longest_jump;                     /* of a wall clock */

@@ -201,7 +201,8 @@ static uint8_t roles_ahead(const struct subjects *x, uint32_t pc, uint32_t first
         return k->op == OP_EXIT ? x->roles[first] & STEP_CHANGE_AHEAD
                                 : (x->roles[k->jump] & STEP_CHANGE_AHEAD) | (x->roles[pc + 1] & ahead);
     /* A protocol raises an error in the name of the user's step, so all that this step was to do is still ahead. */
-    for (uint32_t i = pc; k->op == OP_REQUIRE && k->step_end != 0 && i > first && x->p->code[i - 1].step_end == k->step_end;)
+    for (uint32_t i = pc;
+         k->op == OP_REQUIRE && k->step_end != 0 && i > first && x->p->code[i - 1].step_end == k->step_end;)
         roles |= x->roles[--i] & ahead;
     for (uint32_t i = 0; i < ways.n; i++)
         roles |= x->roles[ways.to[i]] & ahead;

@@ -34,7 +34,8 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
 {
     const struct worker_starts w = query_starts(s, process);
     bool up = sim_process_up(s, process), held = w.goes_on && fault_lasts;
-    bool optional = !up || held || w.gave_up || !(w.flags & START_BEGUN), wrote = w.flags & START_WROTE || (held && w.sending);
+    bool optional = !up || held || w.gave_up || !(w.flags & START_BEGUN),
+         wrote = w.flags & START_WROTE || (held && w.sending);
     c->too_many |= w.n_earlier > EARLIER_STARTS_MAX;
     for (uint32_t i = 0; i < w.n_earlier && !c->too_many; i++) {
         add_start(c, worker, true, w.earlier[i] & START_STOPPED);
@@ -207,7 +208,7 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     struct future future = future_of(j, s, &j->got);
     if (future.changes)
         return RESULT_UNFINISHED;
-    if (!wrong && waits && future.job_asker != NONE16) {
+    if (waits && future.job_asker != NONE16) {
         v->differs = job;
         v->about = subject_owner(&j->subjects, subject_of_place(&j->subjects, job.place));
         v->asker = future.job_asker;

@@ -174,7 +174,7 @@ APART static bool step_with_rules(struct run *r, enum run_end *end)
 static bool step(struct run *r, enum run_end *end)
 {
     meter_add(1);
-    if (r->model.n_own_lines > 0)
+    if (r->model.n_own_lines > 0 && !r->looks_ahead)
         return step_with_rules(r, end);
     ns until = kept_until(r);
     return judge_step(r, sim_step(r->sim, until), until, end);

@@ -76,6 +76,7 @@ struct run {
     struct result_judge *judge; /* NULL: its result is not judged. It is its own, unless the case has one */
     ns lasts_until;             /* it goes on until then, also if nothing keeps it going; 0: it does not */
     bool plain;
+    bool looks_ahead; /* it goes on from the end of another run, and no deadline of the file counts in it */
     /* for a search, which sets the first three: see idle.h */
     enum idling idling;
     struct awaited awaited;
