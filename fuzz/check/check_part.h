@@ -76,7 +76,7 @@ enum row row_of(const struct space *sp, uint32_t offer);
 void sweep_row(struct sweeping *w, struct explore_options o);
 /* The same with the frozen menu, which is quick, and finds a plain failure before a sweep comes to it. */
 bool glance(struct sweeping *w, uint32_t line);
-/* The window of the finding's fault, which gets a round length from it. most 0: it has no length. */
+/* The window of the finding's fault, which gets a round length near its start. most 0: it has no length. */
 struct lengths window_of(struct sweeping *w);
 /* Gives the cell the fault lines of this schedule. */
 void take_lines(struct sweeping *w, const struct schedule *schedule);

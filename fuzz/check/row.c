@@ -24,6 +24,7 @@
 #define PRIMARY_GLANCE_SHARE 10
 #define WINDOW_SHARE 8
 #define HOPEFUL_WORK 4 /* times a cell's work. It seldom helps with replicas, whose watchers poll for ever */
+#define EXAMPLE_SPAN (2 * NS_PER_S) /* an example is at most twice the shortest length, or this much longer */
 #define FEW_ROWS 6     /* if the `may` lines choose fewer, they share the work of so many */
 
 static bool is_on_primary(const struct model_plan *p, uint16_t process)
@@ -137,12 +138,12 @@ static bool found_harm(const struct sweeping *w) { return w->x.found && culprit_
 
 static bool is_of_primary(const struct sweeping *w) { return row_needs_replicas(w->row); }
 
-static bool glance_with(struct sweeping *w, uint32_t line, uint64_t work)
+static bool glance_for(struct sweeping *w, uint64_t wanted, uint32_t line, uint64_t work)
 {
     uint64_t frozen[OFFERS_MAX / 64] = {0};
     for (uint32_t k = 0; k < w->sp->n_frozen; k++)
         frozen[k / 64] |= UINT64_C(1) << k % 64;
-    sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = frozen, .work = work, .line = line});
+    sweep_row(w, (struct explore_options){.wanted = wanted, .offers = frozen, .work = work, .line = line});
     return w->x.found;
 }
 
@@ -150,7 +151,7 @@ bool glance(struct sweeping *w, uint32_t line)
 {
     uint64_t work = w->d->o->work / (is_of_primary(w) ? PRIMARY_GLANCE_SHARE : GLANCE_SHARE);
     w->work += is_of_primary(w) ? work : 0;
-    return glance_with(w, line, work);
+    return glance_for(w, w->harms, line, work);
 }
 
 /* A sweep tries both orders after a pause, so its finding may have one that it does not need. */
@@ -182,7 +183,10 @@ struct lengths window_of(struct sweeping *w)
     if (i == s->n || offer_of(w->sp, s->row[i].fault)->most == 0 || step_size(w->sp, s->row[i]) == NS_NEVER ||
         !schedule_window(w->player, s, i, false, w->x.culprit, window_work(w), &found) || found.least > found.most)
         return (struct lengths){0};
-    s->row[i].size = window_middle(found, step_size(w->sp, s->row[i]));
+    struct size_window shortest = found;
+    ns span = found.least > EXAMPLE_SPAN ? found.least : EXAMPLE_SPAN;
+    shortest.most = found.most - found.least > span ? found.least + span : found.most;
+    s->row[i].size = window_middle(shortest, step_size(w->sp, s->row[i]));
     return (struct lengths){found.least, found.most, found.exact};
 }
 
@@ -197,6 +201,40 @@ static struct lengths harm_within(struct sweeping *w, ns least, ns most, bool *p
     return w->x.found ? window_of(w) : (struct lengths){0};
 }
 
+/* A rule can break in a run whose result happens to be right. One with a wrong result is the better example. */
+static void take_example(struct sweeping *w)
+{
+    const struct explored first = w->x;
+    bool compares = w->sp->c.judge != NULL && result_scope(w->sp->c.judge)->compares;
+    w->cell->window = window_of(w);
+    take_finding(w, &w->x.schedule, w->x.culprit);
+    if (!found_harm(w) || !compares || !(culprit_bit(first.culprit) & RULES_EXCUSABLE) || w->d->quick ||
+        w->player->run->result.kind >= RESULT_WRONG ||
+        !glance_for(w, w->harms & RIGHT_RESULT_WANTED, 0, w->d->o->work / GLANCE_SHARE))
+        return;
+    const struct lengths window = window_of(w);
+    w->player->wanted = w->harms;
+    if (player_play(w->player, &w->x.schedule) && w->player->found) {
+        w->cell->window = window;
+        take_finding(w, &w->x.schedule, w->player->culprit);
+    }
+}
+
+/* "Up to 104ms" would say that a longer fault is harmless. */
+static void try_for_good(struct sweeping *w)
+{
+    uint64_t endless[OFFERS_MAX / 64] = {0};
+    for (uint32_t k = 0; k < w->sp->first_order; k++)
+        endless[k / 64] |= (uint64_t)(fault_size(&w->sp->faults[w->sp->own + k]) == NS_NEVER) << k % 64;
+    w->work = w->d->o->work / GLANCE_SHARE;
+    sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = endless});
+    if (!w->x.found || schedule_faults(w->sp, &w->x.schedule) == 0)
+        return;
+    w->cell->for_good = true;
+    w->cell->window = window_of(w);
+    take_finding(w, &w->x.schedule, w->x.culprit);
+}
+
 static void find_lengths(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
@@ -207,11 +245,9 @@ static void find_lengths(struct sweeping *w)
         next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
         if (next.most == 0 || next.least > below)
             break;
-        /* Else the first stays: searches come to the most ordinary fault first. For a primary, that is to be gone. */
-        if (cell->window.most == 0 && !is_of_primary(w)) {
-            take_finding(w, &w->x.schedule, w->x.culprit);
-            cell->window = next;
-        }
+        /* Searches come to the most ordinary fault first, so it stays unless it is far longer. A primary stays gone. */
+        if ((cell->window.most == 0 && !is_of_primary(w)) || next.least < cell->window.least / 2)
+            take_example(w);
         cell->all.least = next.least;
         cell->all.most = next.most > cell->all.most ? next.most : cell->all.most;
     }
@@ -221,6 +257,8 @@ static void find_lengths(struct sweeping *w)
             break;
         cell->all.most = next.most;
     }
+    if (cell->all.most > 0 && cell->all.most < cell->bound)
+        try_for_good(w);
 }
 
 static enum open_because why_of(enum explore_end end)
@@ -243,7 +281,7 @@ static enum open_because why_not_compared(const struct space *sp)
 static void search_cell(struct sweeping *w)
 {
     bool sweeps_end = w->sp->c.model.n_replicas == 0;
-    if (sweeps_end ? glance_with(w, 0, w->d->o->work / FIRST_GLANCE_SHARE + 1) : glance(w, 0))
+    if (sweeps_end ? glance_for(w, w->harms, 0, w->d->o->work / FIRST_GLANCE_SHARE + 1) : glance(w, 0))
         return;
     bool glanced = !sweeps_end || w->x.end == EXPLORE_COMPLETE;
     uint64_t work = w->work;
@@ -269,8 +307,7 @@ static void sweep_cell(struct sweeping *w)
         cell_give_up(cell, OPEN_BY_NOTHING);
     } else if (w->x.found) {
         bool harm = found_harm(w), is_fault = schedule_faults(w->sp, &w->x.schedule) > 0;
-        cell->window = window_of(w);
-        take_finding(w, &w->x.schedule, w->x.culprit);
+        take_example(w);
         cell->all = harm ? cell->window : cell->all;
         if (harm && is_fault && !w->d->quick && cell->bound > 0)
             find_lengths(w);

@@ -294,7 +294,7 @@ static bool note_round_due(const struct reading *k, uint16_t client)
         return false;
     SAY(new_note(k),
         "the run ended at {:time}, though {:name} had a round due at {:time}, before `until`: the `repeat every` of a "
-        "thread does not keep a run going; to see more, add `node timer` and `timer: wait {:duration}`",
+        "thread does not keep a run going; to see more, write `until {:duration} exactly`",
         end, plan, plan->threads[k->p->clients[client].thread].name, end + wait, plan->horizon);
     return true;
 }
@@ -312,8 +312,8 @@ static void note_early_end(const struct reading *k)
             return;
         struct text *t = new_note(k);
         SAY(t,
-            "the run ended at {:time}, because the `repeat every` of {:shown} does not keep it going; to see more, add "
-            "`node timer` and `timer: wait {:duration}`",
+            "the run ended at {:time}, because the `repeat every` of {:shown} does not keep it going; to see more, write "
+            "`until {:duration} exactly`",
             k->r->end_ns, line_name(plan, node_of(k->p, i)),
             plan->horizon != NS_NEVER ? plan->horizon : (k->r->end_ns / (600 * NS_PER_S) + 1) * 600 * NS_PER_S);
         return;

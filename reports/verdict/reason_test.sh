@@ -54,8 +54,8 @@ says_not 'note:'
 printf 'fencepost 1\nscenario "t"\ncase c holds\nnode a b\nuntil 5m\na: wait 1s\nb:\n  repeat every 1m: effect "tick"\n' >early.fence
 check "a run that ends before its loop says so" 0 run early.fence
 says 'the run ended at 1.000s'
-says 'add `node timer` and `timer: wait 5m`'
-printf 'node timer\ntimer: wait 5m\n' >>early.fence
+says 'write `until 5m exactly`'
+sed 's/^until 5m/& exactly/' early.fence >later.fence && mv later.fence early.fence
 check "and its advice works" 0 run early.fence
 says_not 'the run ended at'
 says '"tick" happened 6 times'
