@@ -505,7 +505,7 @@ static int take_fault(struct options *o, char *value)
 
 static int take_only(struct options *o, const char *value)
 {
-    static const char *const firsts[] = {"at ", "before ", "after ", "until ", "limit "};
+    static const char *const firsts[] = {"at ", "before ", "after ", "until ", "limit ", "start "};
     bool good = strcmp(value, REVISION_NONE) == 0;
     for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
         good |= strncmp(value, firsts[i], strlen(firsts[i])) == 0 && strpbrk(value, "\r\n") == NULL;

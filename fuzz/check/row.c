@@ -207,6 +207,7 @@ static void take_example(struct sweeping *w)
     const struct explored first = w->x;
     bool compares = w->sp->c.judge != NULL && result_scope(w->sp->c.judge)->compares;
     w->cell->window = window_of(w);
+    w->cell->window.exact &= !is_excused_rule(w->x.culprit); /* beside it, another rule may be excused first */
     take_finding(w, &w->x.schedule, w->x.culprit);
     if (!found_harm(w) || !compares || !(culprit_bit(first.culprit) & RULES_EXCUSABLE) || w->d->quick ||
         w->player->run->result.kind >= RESULT_WRONG ||
@@ -215,7 +216,7 @@ static void take_example(struct sweeping *w)
     const struct lengths window = window_of(w);
     w->player->wanted = w->harms;
     if (player_play(w->player, &w->x.schedule) && w->player->found) {
-        w->cell->window = window;
+        w->cell->window = (struct lengths){window.least, window.most, false};
         take_finding(w, &w->x.schedule, w->player->culprit);
     }
 }

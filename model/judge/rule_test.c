@@ -10,7 +10,7 @@ TEST("every rule has a complete row")
 {
     for (int i = 0; i < INVARIANTS; i++) {
         const struct rule *row = rule_table[i];
-        CHECK((row->hears == NULL) == row->needs_trace);
+        CHECK((row->hears == NULL) == (row->needs_trace || RULES_OF_RESULTS >> i & 1));
         CHECK((row->bytes == NULL) == (row->digest == NULL));
         CHECK(row->at_end != NULL || row->undecided == NULL);
         CHECK(row->at_end != NULL || (!row->takes_time && row->before_each == NULL));

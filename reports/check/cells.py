@@ -11,43 +11,66 @@ from typing import Any
 
 LENGTH = re.compile(r"((?: for| by| after| jumps) [+-]?)[0-9][0-9.a-z]*")
 BESIDE_NS = 1000000
+EXCUSABLE = ("no-stale-write", "no-lost-update", "owner-completes", "final-stays-final", "token-order")
 
 
 def output(*words: str) -> Any:
     return json.loads(subprocess.run([sys.argv[1], *words, "--json"], capture_output=True, check=False).stdout)
 
 
-def breaks(case: str, faults: list[str], rule: str) -> bool:
+def has_note(run: Any, words: str) -> bool:
+    return any(words in note for note in run["notes"])
+
+
+def is_wrong(run: Any) -> bool:
+    return has_note(run, "the result is wrong") or has_note(run, "harm that no other rule counts")
+
+
+def breaks(file: str, case: str, faults: list[str], cell: Any) -> bool | None:
+    """None: another rule broke, so `run` has no note on the result."""
     only = [word for line in faults for word in ("--only", line)]
-    run = output("run", sys.argv[2], "--warnings", "--case", case, *only)["cases"][0]
-    return any(violation["invariant"] == rule for violation in run["violations"])
+    run = output("run", file, "--warnings", "--case", case, *only)["cases"][0]
+    if cell["rule"] in ("right-result", "whole-work"):
+        noted = is_wrong(run) if cell["rule"] == "right-result" else has_note(run, "half done")
+        return noted or (False if run["verdict"] == "holds" else None)
+    broken = any(violation["invariant"] == cell["rule"] for violation in run["violations"])
+    if cell["result"] == "two-holders":
+        return broken and (None if cell["rule"] in EXCUSABLE and not has_note(run, "harmed no data") else True)
+    return broken and not (cell["rule"] in EXCUSABLE and has_note(run, "harmed no data"))
 
 
 def with_length(faults: list[str], length: int) -> list[str]:
     return [LENGTH.sub(lambda found: f"{found[1]}{length}ns", line) for line in faults]
 
 
-def problems(case: str, cell: Any) -> list[str]:
+def has_finding(cell: Any) -> bool:
+    return cell["result"] in ("harm", "half-done", "two-holders") and cell["row"] != "own-faults"
+
+
+def problems(file: str, case: str, cell: Any) -> list[str]:
     faults, rule = cell["faults"] or ["none"], cell["rule"]
-    wanted = [(faults, True)]
+    if not breaks(file, case, faults, cell):
+        return [f"{case}: {faults} does not break {rule}"]
+    wanted = []
     if "window" in cell and len(LENGTH.findall(" ".join(faults))) == 1:
         least, most = cell["window"]["least_ns"], cell["window"]["most_ns"]
         wanted += [(with_length(faults, least), True), (with_length(faults, most), True)]
         beside = [n for n in (least - 1, most + 1) if BESIDE_NS < n < cell["bound_ns"] and cell["window_exact"]]
         wanted += [(with_length(faults, n), False) for n in beside]
     return [f"{case}: {lines} {'does not break' if should else 'breaks'} {rule}"
-            for lines, should in wanted if breaks(case, lines, rule) != should]
+            for lines, should in wanted if breaks(file, case, lines, cell) not in (should, None)]
 
 
 def main() -> None:
     played = 0
     for design in output("check", *sys.argv[2:])["designs"]:
         for cell in design["cells"]:
-            if cell["result"] in ("harm", "two-holders") and cell["row"] != "own-faults":
+            if has_finding(cell):
                 played += 1
-                for problem in problems(design["case"], cell):
+                for problem in problems(sys.argv[2], design["case"], cell):
                     print(problem)
     print(f"played {played}", file=sys.stderr)
 
 
-main()
+if __name__ == "__main__":
+    main()

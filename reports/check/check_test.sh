@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # check_test.sh: `fencepost check` gives the answer, the lengths, the takeover and a fix that works.
+# Slow: it works out some thirty tables.
 . sim/tests/outside.sh
 
 cat >balance.fence <<'END'
@@ -156,12 +157,15 @@ check "a design that fails with no fault" 1 check slow.fence
 begins 'NOT SAFE: a run with no fault at all can'
 says '--only none'
 printf '%s\n' 'fencepost 2' 'lock l central ttl 9s' 'node a' 'a:' '  acquire l' '  release l' >one.fence
-check "one node" 0 check one.fence
-begins 'SAFE: no single fault does harm.'
+check "one node is no contest" 4 check one.fence
+begins 'UNDECIDED: no harm was found, but only one worker asks for l'
 sed 's/acquire l$/acquire l within 5s/; s/^may crash.*/at most 1 faults/' balance.fence >impatient.fence
-check "a design that is safe only because nobody takes over says so" 0 check impatient.fence
-begins 'But nobody takes over from a holder that is gone.'
+check "a rival that gives up early also comes later" 1 check impatient.fence
+says 'start b at 33s'
 row_is 'takeover after a cut' 'nobody asks'
+sed 's/write db n + 10/& if unchanged/' impatient.fence >compared.fence
+check "a safe design in which nobody takes over says so" 0 check compared.fence
+begins 'But nobody takes over from a holder that is gone.'
 row_is '2 or 3 faults, sampled' 'not tried'
 printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' >idle.fence
 check "a file with nothing to check" 2 check idle.fence

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # fixes_test.sh: a fix is true and can be built, `explain` gives that of `check`, and the remarks fit the run.
+# Slow: it works out many tables, and their fixes.
 # shellcheck disable=SC2016
 . sim/tests/outside.sh
 
@@ -229,8 +230,8 @@ says 'can let somebody end a job that another worker still has.'
 says_not 'old attempt'
 check "and did not read too early for what its last read saw" 0 explain janitor.fence --only 'after jobs grants baker: pause baker for 10s'
 says_not 'too early'
-printf '%s\n' 'fencepost 2' 'case today without complete-token' 'queue jobs lease 10s' '  job "j"' 'node a b' 'a, b:' \
-    '  claim jobs as mine' '  work 2s' '  complete mine' 'may pause a up to 20s' 'at most 1 faults' >attempts.fence
+printf '%s\n' 'fencepost 2' 'case today without complete-token' 'queue jobs lease 10s' '  job "j"' 'store out' 'node a b' \
+    'a, b:' '  claim jobs as mine' '  work 2s' '  write out/[me] 1' '  complete mine' 'may pause a up to 20s' 'at most 1 faults' >attempts.fence
 check "a worker that lost its job is one" 1 check attempts.fence
 says 'can let an old attempt finish a job.'
 

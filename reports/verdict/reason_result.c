@@ -14,23 +14,26 @@ static bool counts_a_result(const struct run *r)
     return false;
 }
 
-static bool broke_only_excusable(const struct run *r)
+/* A bit for each rule whose breach is harm by itself. */
+static uint32_t harms_of(const struct run *r)
 {
     uint32_t broke = 0;
-    for (uint32_t i = 0; i < r->n_violations; i++)
-        broke |= (uint32_t)run_counts(r, i) << r->violation[i].invariant;
-    return broke != 0 && (broke & ~RULES_EXCUSABLE) == 0;
+    for (uint32_t i = 0; i < r->n_violations; i++) {
+        uint32_t rule = r->violation[i].invariant;
+        broke |= (uint32_t)(rule_of(&r->model, rule)->kind == INV_HARM || RULES_EXCUSABLE >> rule & 1) << rule;
+    }
+    return broke;
 }
 
 void reason_note_result(struct reason *out, const struct run *r)
 {
-    bool holds = outcome_verdict(r) == VERDICT_HOLDS;
-    if (counts_a_result(r) || !(holds || broke_only_excusable(r)))
+    uint32_t harms = harms_of(r);
+    if (counts_a_result(r) || harms & ~RULES_EXCUSABLE)
         return;
     struct run *again = r->judge != NULL ? NULL : run_with_result(r->c);
     const struct run *judged = r->judge != NULL ? r : again;
     out->failed |= judged == NULL;
-    if (judged != NULL && holds && judged->result.kind >= RESULT_HALF_DONE)
+    if (judged != NULL && (harms & ~(UINT32_C(1) << INV_TOKEN_ORDER)) == 0 && judged->result.kind >= RESULT_HALF_DONE)
         reason_add_note(out, result_note(judged));
     else if (judged != NULL && judged->result.excused != 0)
         reason_add_note(out, PHRASE("{}", HARMED_NO_DATA));

@@ -182,18 +182,38 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
     return sim_closures(s) > 0 || message_is_late(j, s);
 }
 
+static uint32_t running_primaries(const struct model_plan *p, struct sim *s, const struct replica_set *set, uint32_t *up)
+{
+    uint32_t primaries = 0;
+    *up = 0;
+    for (uint32_t i = set->first; i < (uint32_t)set->first + set->n; i++) {
+        const struct expr_op role = {.code = EX_REPLICA, .arg = (uint16_t)i, .imm = REPLICA_ROLE};
+        bool runs = sim_process_up(s, process_of_replica(p, i));
+        *up += runs;
+        primaries += runs && query_datum(s, &role).v == p->role_name[1];
+    }
+    return primaries;
+}
+
+bool place_is_down(const struct result_judge *j, struct sim *s, struct result_place place)
+{
+    const struct model_plan *p = &j->c->model;
+    uint32_t up;
+    if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
+        return false;
+    uint16_t service = place.kind == PLACE_KEY ? p->stores[p->registers[place.index].store].service
+                                               : p->tables[place.index].service;
+    if (set_of_service(p, service) != NONE16)
+        return running_primaries(p, s, &p->replica_sets[set_of_service(p, service)], &up) == 0;
+    return !sim_process_up(s, p->sim->threads[p->services[service].thread].process);
+}
+
 /* After the loss of a replica, a new primary may be unable to confirm writes. That is the price of waiting for
  * standbys, and `check` shows it as an outage. */
 static bool lacks_primary(const struct result_judge *j, struct sim *s, uint32_t set)
 {
     const struct model_plan *p = &j->c->model;
-    uint32_t up = 0, primaries = 0, first = p->replica_sets[set].first, n = p->replica_sets[set].n;
-    for (uint32_t i = first; i < first + n; i++) {
-        const struct expr_op role = {.code = EX_REPLICA, .arg = (uint16_t)i, .imm = REPLICA_ROLE};
-        bool runs = sim_process_up(s, process_of_replica(p, i));
-        up += runs;
-        primaries += runs && query_datum(s, &role).v == p->role_name[1];
-    }
+    uint32_t up, n = p->replica_sets[set].n, primaries = running_primaries(p, s, &p->replica_sets[set], &up);
     if (up == n)
         return query_writer(s, set) == NONE16;
     return primaries == 0 && 2 * up >= n && plan_promotes(p);

@@ -3,7 +3,7 @@
  * verdict.c - holds the result of a run against the reference results of its starts. The first line that fits decides:
  *
  *  1. It is the result of a whole reference run: right.
- *  2. It would still change if the run went on: unfinished.
+ *  2. It would still change if the run went on, or the server that has the difference is down: unfinished.
  *  3. Some place has a value that no reference run ends with, or no start has stopped and no job is open: wrong.
  *  4. A fault lasts, a job is open, or a worker that has written is down for good: unfinished.
  *  5. Else it is half done, unless the run without faults ends so too.
@@ -203,7 +203,7 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
     bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
     bool half_done = !fault_lasts && !open && !cast->down_for_good && j->got.hash != j->calm.hash;
-    if (sim_faults_outstanding(s) || message_is_late(j, s) || !(wrong || waits || half_done))
+    if (sim_faults_outstanding(s) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) || !(wrong || waits || half_done))
         return RESULT_UNFINISHED;
     struct future future = future_of(j, s, &j->got);
     if (future.changes)
