@@ -11,6 +11,7 @@
 
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/menu.h"
+#include "model/plan/flow.h"
 
 #define SHORTER_ENDS 4
 
@@ -81,7 +82,7 @@ enum space_problem timed_open(struct timed *t, const struct design *d, struct sp
                              : sum(c->sim.horizon != NS_NEVER ? c->sim.horizon : written->calm_end, arrival->delay);
     ns longest = written->longest > written->bounds.longest || !written->unbounded ? written->bounds.longest
                                                                                    : written->longest;
-    ns more = sum(sum(longest, arrival->delay), scope->settle);
+    ns more = sum(sum(longest, arrival->delay), c->model.flow->recovery);
     enum space_problem problem = SPACE_ENDLESS;
     /* A run that fills a table reaches its limits sooner than that. */
     for (uint32_t i = 0; problem == SPACE_ENDLESS && i <= (goes_on ? SHORTER_ENDS : 0); i++) {

@@ -77,6 +77,8 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
     uint8_t role = role_now(m, client);
     if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST)
         note_unanswered(m, client);
+    if (e == ERR_REFUSED && role & STEP_LAST_WRITE_WINS)
+        return;
     if (own != NULL && own->code < k->step_end) /* a protocol handles it, and the program's own step goes on */
         return;
     if (role & STEP_CHANGE_AHEAD)

@@ -34,6 +34,7 @@ struct flow {
     ns last_date;                             /* when the wall clocks have reached every date in a row */
     ns patience; /* the longest that a program keeps trying, with all rounds of its counted loops */
     ns ripe;     /* whatever has been started has shown its effect after this time */
+    ns recovery; /* the same, without a keepalive that is not among the `longest` */
 };
 
 #define UNIQUE_LEAST INT64_C(1000000000)

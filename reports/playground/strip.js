@@ -10,7 +10,7 @@
 
 const STRIP_LABELS = {
   violates: "\u2717 this run breaks", harm: "\u2717 not safe", safe: "\u2713 safe",
-  undecided: "? undecided", error: "? cannot run", unknown: "? not known yet",
+  "half-done": "\u00bd half done", undecided: "? undecided", error: "? cannot run", unknown: "? not known yet",
 };
 const STRIP_SENTENCES_MAX = 5;
 const STRIP_SEARCH_MS = 60000; /* after so much searching, the other values stay undecided */

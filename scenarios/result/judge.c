@@ -191,10 +191,12 @@ static void prepare(struct result_judge *j)
 {
     const struct compiled *c = j->c;
     struct arena *arena = &j->arena;
-    j->flow = c->model.flow != NULL ? c->model.flow : flow_new(arena, c);
+    j->subjects.flow = j->flow = c->model.flow != NULL ? c->model.flow : flow_new(arena, c);
     j->is_worker = arena_alloc(arena, c->sim.n_processes + 1);
     j->asks_of_step = arena_alloc(arena, (c->model.n_code + 1) * sizeof *j->asks_of_step);
     j->step_kind = arena_alloc(arena, c->model.n_code + 1);
+    if (arena->failed)
+        return;
     subjects_find(arena, c, &j->subjects);
     j->got.entry = arena_alloc(arena, result_capacity(&j->subjects) * sizeof *j->got.entry);
     for (uint32_t i = 0; i < 2; i++)

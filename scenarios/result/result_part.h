@@ -28,6 +28,7 @@ enum subject_trait {
 
 struct subjects {
     const struct model_plan *p;
+    const struct flow *flow;
     uint32_t columns, tables, queues, effects, n; /* where each kind begins; registers are first */
     LIST(name_id) effect;
     uint8_t *left_out, *traits; /* by subject */

@@ -3,6 +3,8 @@
  * roles.c - the control flow of the programs: after which steps a change can still come, and which steps only a failure
  * leads to. See model/plan/step_role.h.
  */
+#include "model/plan/flow.h"
+#include "model/tables/statement.h"
 #include "scenarios/result/result_part.h"
 
 static bool is_loop_end(const struct instr *k, uint32_t pc)
@@ -169,6 +171,37 @@ uint32_t loop_around(const struct model_plan *p, uint32_t pc)
     return NONE32;
 }
 
+static bool is_same_operand(const struct model_plan *p, const struct instr *k, const struct expr_op *a,
+                            const struct expr_op *b)
+{
+    if (a->code == EX_CAPTURE && b->code == EX_CAPTURE) {
+        a = &p->exprs[p->captures[p->statements[k->statement].captures.first + a->arg]];
+        b = &p->exprs[p->captures[p->statements[k->statement].captures.first + b->arg]];
+        if (a[1].code != EX_END || b[1].code != EX_END)
+            return false;
+    }
+    return a->code == b->code && a->arg == b->arg && a->imm == b->imm;
+}
+
+/* Such a write is refused only as older than the row's. So it counts as done, and some order of the workers has to
+ * explain that. A wrong clock can give a result that none does. */
+static bool last_write_wins(const struct subjects *x, const struct instr *k)
+{
+    const struct model_plan *p = x->p;
+    uint32_t where = k->op == OP_UPDATE && p->tables[k->table].kind == TABLE_PLAIN ? p->statements[k->statement].where : NONE32;
+    for (uint32_t i = where; where != NONE32 && p->exprs[i].code != EX_END; i++) {
+        const struct expr_op *op = &p->exprs[i];
+        if (op->code < EX_LT || op->code > EX_GE)
+            continue;
+        const struct expr_op *column = op - (op->code <= EX_LE ? 2 : 1), *time = op - (op->code <= EX_LE ? 1 : 2);
+        uint32_t set = column->code == EX_COLUMN ? statement_sets(p, k, column->arg) : NONE32;
+        if (set != NONE32 && p->exprs[set + 1].code == EX_END && is_same_operand(p, k, &p->exprs[set], time) &&
+            x->flow->columns[p->tables[k->table].first_column + column->arg] & SORT_READING)
+            return true;
+    }
+    return false;
+}
+
 /* What a transaction changes counts at its commit. */
 static void find_own_roles(struct subjects *x)
 {
@@ -186,6 +219,8 @@ static void find_own_roles(struct subjects *x)
         if (k->op == OP_EFFECT && k->expr == NONE32 && x->left_out[subject_of_effect(x, k->text)] != LEFT_IGNORED &&
             x->left_out[subject_of_effect(x, k->text)] != LEFT_AFTER_FAILURE)
             x->roles[pc] |= STEP_KEYLESS_EFFECT;
+        if (last_write_wins(x, pc > 0 && is_upsert_half(p, k - 1) ? k - 1 : k))
+            x->roles[pc] |= STEP_LAST_WRITE_WINS;
         if (k->op == OP_EVERY_NEXT || (k->op == OP_WAIT && loop_around(p, pc) != NONE32))
             x->roles[pc] |= STEP_POLLS;
     }

@@ -243,21 +243,40 @@ static uint32_t broken_rules(struct sim *s)
     return broke;
 }
 
-/* left_out: a bit for each start. */
-static bool is_only_result(struct result_judge *j, const struct start_set *starts, uint32_t left_out)
+/* As query_overwritten() has them. */
+static uint64_t bits_of_place(const struct model_plan *p, struct result_place place)
+{
+    uint64_t bits = place.kind == PLACE_KEY ? UINT64_C(1) << place.index % 64 : 0;
+    if (place.kind == PLACE_KEY || place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
+        return bits;
+    const struct table_plan *t = &p->tables[place.index];
+    for (uint32_t i = 0; i < (uint32_t)t->rows * t->columns; i++)
+        if (place.kind == PLACE_ROW || place.kind == PLACE_ROWS || i % t->columns == place.column)
+            bits |= UINT64_C(1) << (p->n_registers + t->first_cell + i) % 64;
+    return bits;
+}
+
+/* left_out: a bit for each start. Of a result that is not finished, only what was overwritten has to be final. */
+static bool is_only_result(struct result_judge *j, struct sim *s, const struct start_set *starts, uint32_t left_out,
+                           bool finished)
 {
     struct start_set rest = {.may_be_down = starts->may_be_down};
+    struct result_pair pair;
     for (uint32_t i = 0; i < starts->n; i++)
         if (!(left_out >> i & 1))
             rest.start[rest.n++].worker = starts->start[i].worker;
     const struct references *all = references_of(j, &rest, SERIAL_WHOLE);
-    return all != NULL && !all->incomplete[SERIAL_WHOLE] && all->n_whole == 1 &&
-           all->list.row[0].result.hash == j->got.hash;
+    if (all == NULL || all->incomplete[SERIAL_WHOLE] || all->n_whole != 1)
+        return false;
+    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &all->list.row[0].result, &i, &k, &pair);)
+        if (result_pair_differs(&pair) && (finished || bits_of_place(&j->c->model, pair.place) & query_overwritten(s)))
+            return false;
+    return true;
 }
 
 /* The rules that broke are excused together, or not at all. A start whose write got no answer may have been overwritten.
  * So it is left out only if no more has happened than a repeated token. */
-static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start_set *starts)
+static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
 {
     uint32_t broke = broken_rules(s), optional = 0;
     if ((broke & j->scope.excusable) == 0 || query_overwritten(s) & j->left_out_data)
@@ -265,7 +284,7 @@ static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start
     for (uint32_t i = 0; i < starts->n && broke == UINT32_C(1) << INV_TOKEN_ORDER; i++)
         optional |= (uint32_t)starts->start[i].optional << i;
     for (uint32_t left_out = 0; left_out <= optional; left_out++)
-        if ((left_out & ~optional) == 0 && is_only_result(j, starts, left_out))
+        if ((left_out & ~optional) == 0 && is_only_result(j, s, starts, left_out, finished))
             return broke & j->scope.excusable;
     return 0;
 }
@@ -314,8 +333,8 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_STUCK;
     else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && find_late_effect(j, s, v))
         v->kind = RESULT_LATE_EFFECT;
-    if (v->kind == RESULT_RIGHT && j->scope.compares)
-        v->excused = excuse(j, s, &cast.starts);
+    if ((v->kind == RESULT_RIGHT || v->kind == RESULT_UNFINISHED) && j->scope.compares)
+        v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts);
     return !j->arena.failed;
 }
 
@@ -332,6 +351,6 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
     if (all == NULL || !is_whole_result(j, all, all->n_whole))
         return false;
-    *v = (struct result_verdict){.kind = RESULT_RIGHT, .excused = excuse(j, s, &cast.starts), .got = &j->got};
+    *v = (struct result_verdict){.kind = RESULT_RIGHT, .excused = excuse(j, s, &cast.starts, true), .got = &j->got};
     return v->excused == broke;
 }

@@ -324,6 +324,24 @@ static ns time_of_step(const struct model_plan *p, const struct instr *k)
     return time < TIME_LONGEST ? time : TIME_LONGEST;
 }
 
+/* 0: a silent client loses all that it has by `idle` first. */
+static ns keepalive_of(const struct model_plan *p, uint32_t server)
+{
+    return p->n_opens > 0 || p->servers[server].idle == NS_NEVER ? p->servers[server].keepalive : 0;
+}
+
+/* Whether a client may act in the belief that its connection still holds something. If not, a fault that outlasts the
+ * keepalive does no more than one that never ends. */
+static bool works_while_connected(const struct model_plan *p)
+{
+    bool works = p->n_opens > 0;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        works |= k->flags & STEP_IN_TRANSACTION &&
+                 (k->op == OP_EFFECT || k->op == OP_WORK || k->op == OP_WAIT || k->op == OP_WRITE ||
+                  k->op == OP_DELETE || (k->statement != NONE32 && p->statements[k->statement].outside));
+    return works;
+}
+
 static ns longest_of_services(const struct model_plan *p)
 {
     ns longest = p->n_services > 0 ? REQUEST_TIMEOUT_NS : NS_PER_S;
@@ -338,8 +356,7 @@ static ns longest_of_services(const struct model_plan *p)
         note_time(&longest, p->opens[i].trust < 3 * p->opens[i].ttl ? p->opens[i].trust : 0); /* else it means never */
     }
     for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++) {
-        if (p->n_opens > 0 || p->servers[i].idle <= 0 || p->servers[i].idle == NS_NEVER) /* else nothing waits for it */
-            note_time(&longest, p->servers[i].keepalive);
+        note_time(&longest, works_while_connected(p) ? keepalive_of(p, i) : 0);
         note_time(&longest, p->servers[i].idle);
         note_time(&longest, p->servers[i].lock_wait);
     }
@@ -387,12 +404,15 @@ static void find_times(const struct model_plan *p, const int64_t *rounds, struct
         note_time(&longest, p->sim->ranges[i].most);
     flow->longest = longest;
     note_time(&flow->greatest, longest);
-    for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++)
-        note_time(&flow->greatest, p->servers[i].keepalive);
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         note_time(&longest, p->own_lines[i].within);
     for (uint32_t i = 0; i < INVARIANTS; i++)
         note_time(&longest, p->stated[i]);
+    flow->recovery = flow->last_date + program + 3 * longest;
+    for (uint32_t i = 0; i < p->n_servers && p->n_connections > 0; i++) {
+        note_time(&flow->greatest, p->servers[i].keepalive);
+        note_time(&longest, keepalive_of(p, i));
+    }
     flow->ripe = flow->last_date + program + 3 * longest;
 }
 
