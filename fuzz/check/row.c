@@ -25,7 +25,7 @@
 #define WINDOW_SHARE 8
 #define HOPEFUL_WORK 4 /* times a cell's work. It seldom helps with replicas, whose watchers poll for ever */
 #define EXAMPLE_SPAN (2 * NS_PER_S) /* an example is at most twice the shortest length, or this much longer */
-#define FEW_ROWS 6     /* if the `may` lines choose fewer, they share the work of so many */
+#define FEW_ROWS 6                  /* if the `may` lines choose fewer, they share the work of so many */
 
 static bool is_on_primary(const struct model_plan *p, uint16_t process)
 {

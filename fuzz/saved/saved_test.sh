@@ -21,11 +21,11 @@ unpack() {
 
 first_case() { awk '$1 == "case" { print $2; exit }' "$1"; }
 
-for release in fbe1da6 f8255ad; do
+for release in fbe1da6 f8255ad 4284c17; do
     take $release
     check "findings of $release keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
     says "$all"
-    [ $release != fbe1da6 ] || complains 'an earlier version judged the saved schedules'
+    complains 'did not judge results. Its findings are played again, and its counts begin again'
     for file in findings/*.fence; do same "$file" "$released/$file"; done
 
     check "they are saved again by name" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
@@ -43,8 +43,8 @@ for release in fbe1da6 f8255ad; do
 
     set -- fuzz writers.fence -j 1 --find single-holder --without effect-key --state unfinished
     check "an old search for other rules is refused" 2 "$@"
-    check "an unfinished search of $release keeps its count" 0 "$@" --find token-order -n 1 --json
-    says '"schedules":64,'
+    check "an unfinished search of $release counts from the start" 0 "$@" --find token-order -n 1 --json
+    says '"schedules":1,'
     check "it goes on" 0 "$@" --find token-order -n 200 --json
     says '"schedules":200,'
 done
@@ -52,7 +52,7 @@ done
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
 
-for release in fbe1da6 f8255ad; do
+for release in fbe1da6 f8255ad 4284c17; do
     take $release
     reword writers.fence
     check "a folder of $release is opened once" 0 fuzz writers.fence -j 1 -n 1 --find single-holder --find token-order \
@@ -60,7 +60,7 @@ for release in fbe1da6 f8255ad; do
     cp "$released/unfinished/"*.state unfinished
     check "then a comment leaves it usable, also a case that was not searched since" 0 fuzz noted.fence -j 1 -n 1 --json \
         --find single-holder --find token-order --without effect-key --state unfinished
-    says '"schedules":64,'
+    complains 'its counts begin again'
 done
 for file in writers.fence "$tree/scenarios/start/etcd.fence"; do
     rm -rf mine
@@ -111,8 +111,8 @@ for release in fbe1da6 f8255ad; do
     check "an edit of it is refused" 2 fuzz edited.fence "$@"
     complains 'another scenario'
     for time in first second; do
-        check "its unfinished search keeps its count, the $time time" 0 fuzz writers.fence "$@"
-        says '"schedules":64,'
+        check "its unfinished search opens, the $time time" 0 fuzz writers.fence "$@"
+        says '"schedules":1,'
     done
     check "and its findings stay" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
     says "$all"
@@ -154,12 +154,12 @@ check "it does not hide a real failure of that node" 1 fuzz writers.fence -j 1 -
 says 'no-stale-write by w1, no-stale-write by restore'
 
 check "the second shard" 1 fuzz writers.fence -j 1 -n 600 --shard 2/2 -o second
-check "an old shard merges with a new one, and keeps its findings" 1 fuzz --merge shard second
+check "an old shard does not merge with a new one" 2 fuzz --merge shard second
+complains 'did not judge results'
+check "two old shards merge" 1 fuzz --merge "$released/../4284c17/first.shard" "$released/../4284c17/second.shard"
 says 'fencepost-shard 2'
 says 'range 0 600'
-grep '^finding' shard >old-findings
-grep -Ff old-findings out >kept
-same old-findings kept
+says 'finding no-stale-write restore '
 check "alone it stays as it is" 1 fuzz --merge shard
 same out shard
 
@@ -187,5 +187,5 @@ take f8255ad
 reword "$tree/scenarios/seeds/f4-token-twice.fence"
 check "a released search of a library file goes on with today's file, whatever its comments" 0 \
     fuzz --state library -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case noted.fence)" --json noted.fence
-says '"schedules":64,'
+complains 'its counts begin again'
 conclude

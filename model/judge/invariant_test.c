@@ -371,7 +371,8 @@ static bool told_here(uint32_t i)
     static const bool elsewhere[INVARIANTS] = {
         [INV_OWNER_COMPLETES] = true, [INV_FINAL_STAYS_FINAL] = true, [INV_NO_LOST_JOB] = true,
         [INV_LINEARIZABLE] = true,    [INV_SINGLE_CLAIM] = true,      [INV_PROGRESS] = true,
-        [INV_NO_LOCK_FOREVER] = true, [INV_SINGLE_PRIMARY] = true, [INV_RIGHT_RESULT] = true, [INV_WHOLE_WORK] = true,
+        [INV_NO_LOCK_FOREVER] = true, [INV_SINGLE_PRIMARY] = true,    [INV_RIGHT_RESULT] = true,
+        [INV_WHOLE_WORK] = true,
     };
     return invariant_table[i].built && !elsewhere[i];
 }

@@ -14,7 +14,7 @@ enum step_role {
     STEP_CHANGE_AHEAD = 4,    /* it is a change, or one can follow at all */
     STEP_ENDS_ROUND = 8,      /* it leads back to `jump`; or it is an `exit` that is a usual part of the program */
     STEP_KEYLESS_EFFECT = 16,
-    STEP_POLLS = 32, /* it waits between two rounds of a loop */
+    STEP_POLLS = 32,          /* it waits between two rounds of a loop */
     STEP_LAST_WRITE_WINS = 64 /* as `set at t where at < t`, with a clock's reading. Its refusal is no failure */
 };
 

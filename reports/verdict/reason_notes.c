@@ -312,7 +312,8 @@ static void note_early_end(const struct reading *k)
             return;
         struct text *t = new_note(k);
         SAY(t,
-            "the run ended at {:time}, because the `repeat every` of {:shown} does not keep it going; to see more, write "
+            "the run ended at {:time}, because the `repeat every` of {:shown} does not keep it going; to see more, "
+            "write "
             "`until {:duration} exactly`",
             k->r->end_ns, line_name(plan, node_of(k->p, i)),
             plan->horizon != NS_NEVER ? plan->horizon : (k->r->end_ns / (600 * NS_PER_S) + 1) * 600 * NS_PER_S);

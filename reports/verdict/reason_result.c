@@ -33,9 +33,10 @@ void reason_note_result(struct reason *out, const struct run *r)
     struct run *again = r->judge != NULL ? NULL : run_with_result(r->c);
     const struct run *judged = r->judge != NULL ? r : again;
     out->failed |= judged == NULL;
-    if (judged != NULL && (harms & ~(UINT32_C(1) << INV_TOKEN_ORDER)) == 0 && judged->result.kind >= RESULT_HALF_DONE)
+    if (judged != NULL && (harms & ~(UINT32_C(1) << INV_TOKEN_ORDER | judged->result.excused)) == 0 &&
+        judged->result.kind >= RESULT_HALF_DONE)
         reason_add_note(out, result_note(judged));
-    else if (judged != NULL && judged->result.excused != 0)
+    if (judged != NULL && judged->result.excused != 0)
         reason_add_note(out, PHRASE("{}", HARMED_NO_DATA));
     run_free(again);
 }

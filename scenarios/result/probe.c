@@ -182,7 +182,8 @@ bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_repl
     return sim_closures(s) > 0 || message_is_late(j, s);
 }
 
-static uint32_t running_primaries(const struct model_plan *p, struct sim *s, const struct replica_set *set, uint32_t *up)
+static uint32_t running_primaries(const struct model_plan *p, struct sim *s, const struct replica_set *set,
+                                  uint32_t *up)
 {
     uint32_t primaries = 0;
     *up = 0;

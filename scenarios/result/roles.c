@@ -188,7 +188,8 @@ static bool is_same_operand(const struct model_plan *p, const struct instr *k, c
 static bool last_write_wins(const struct subjects *x, const struct instr *k)
 {
     const struct model_plan *p = x->p;
-    uint32_t where = k->op == OP_UPDATE && p->tables[k->table].kind == TABLE_PLAIN ? p->statements[k->statement].where : NONE32;
+    uint32_t where = k->op == OP_UPDATE && p->tables[k->table].kind == TABLE_PLAIN ? p->statements[k->statement].where
+                                                                                   : NONE32;
     for (uint32_t i = where; where != NONE32 && p->exprs[i].code != EX_END; i++) {
         const struct expr_op *op = &p->exprs[i];
         if (op->code < EX_LT || op->code > EX_GE)

@@ -203,7 +203,8 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
     bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
     bool half_done = !fault_lasts && !open && !cast->down_for_good && j->got.hash != j->calm.hash;
-    if (sim_faults_outstanding(s) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) || !(wrong || waits || half_done))
+    if (sim_faults_outstanding(s) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) ||
+        !(wrong || waits || half_done))
         return RESULT_UNFINISHED;
     struct future future = future_of(j, s, &j->got);
     if (future.changes)
@@ -333,7 +334,7 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_STUCK;
     else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && find_late_effect(j, s, v))
         v->kind = RESULT_LATE_EFFECT;
-    if ((v->kind == RESULT_RIGHT || v->kind == RESULT_UNFINISHED) && j->scope.compares)
+    if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares)
         v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts);
     return !j->arena.failed;
 }

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: MIT
 #
 # released_test.sh: the scenarios and command lines of the released versions still do what they did.
-# Slow: it runs the libraries of two releases.
+# Slow: it runs the libraries of three releases.
 released=scenarios/tests/released
 
-for release in fbe1da6 f8255ad; do
+for release in fbe1da6 f8255ad 4284c17; do
     sh $released/facts.sh $release | sed "s/^/$release /"
 done | awk -F ' = ' '
 /^#/ || !NF { next }

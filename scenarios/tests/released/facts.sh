@@ -38,7 +38,7 @@ while read -r line; do
 done <"$released/commands.txt"
 
 # A command need not be run with each of its options, but its help has to list them.
-for command in new run trace diff explain fuzz exhaust shrink gates growth situations report coverage bench; do
+for command in new check upgrade list run trace diff explain fuzz exhaust shrink gates growth situations report coverage bench; do
     "$fencepost" $command --help | grep -oE '^  (-[a-z], )?--[a-z-]+' | tr -s ', ' '\n' |
         sed -n "s/^-.*/option $command & = present/p"
 done

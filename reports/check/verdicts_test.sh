@@ -1,0 +1,27 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# verdicts_test.sh: `check` gives each design in verdicts/ the answer of its `# check:` line, and prints its `# says:` lines.
+# The answers are model-labelled. `A or B` allows both.
+# Slow: it works out some fifty tables.
+. sim/tests/outside.sh
+
+for file in "$tree"/reports/check/verdicts/*.fence; do
+    # It alone takes as long as all the others.
+    case $file in */alarm-sqs-idempotent.fence) if samples; then continue; fi ;; esac
+    name="the answer for ${file##*/}"
+    "$fencepost" check "$file" -j 1 >out 2>err
+    case $?:$(head -n 1 out) in
+    0:SAFE:*) answer=safe ;;
+    '0:HALF DONE:'*) answer=half-done ;;
+    '1:NOT SAFE:'*) answer=not-safe ;;
+    4:UNDECIDED:*) answer=undecided ;;
+    *) answer=none ;;
+    esac
+    if grep -q "^# check:.* $answer\\( \\|\$\\)" "$file"; then good; else bad "it is $answer"; fi
+    sed -n 's/^# says: //p' "$file" >patterns
+    while read -r pattern; do
+        if grep -v '^See it' out | grep -q -- "$pattern"; then good; else bad "does not print: $pattern"; fi
+    done <patterns
+done
+conclude

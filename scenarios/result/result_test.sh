@@ -1,0 +1,133 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# result_test.sh: each command judges results as the manual says, `ignore` leaves places out, and the answer says what it left out.
+# shellcheck disable=SC2016
+. sim/tests/outside.sh
+
+begins() { if head -n 1 out | grep -qF -- "$1"; then good; else bad "does not begin with: $1"; fi; }
+# with FILE LINE...: writes more.fence, which has these lines too.
+with() {
+    file=$1
+    shift
+    { cat "$file" && printf '%s\n' "$@"; } >more.fence
+}
+
+cat >credit.fence <<'END'
+fencepost 2
+case today
+queue jobs lease 10s
+  job "credit"
+table accounts
+  row ann balance 0
+node a b
+a, b:
+  claim jobs within 30s as job
+  update accounts/ann set balance balance + 10
+  complete job
+may crash a b up to 20s
+END
+twice='before a completes: crash a'
+check "run notes a wrong result, and keeps its verdict" 0 run credit.fence --only "$twice"
+says 'note: the result is wrong: accounts/ann.balance ends as 20, not 10'
+check "a crash before the work is no wrong result" 0 run credit.fence --only 'before a updates: crash a'
+says_not 'the result'
+check "nor is a worker that never begins" 0 run credit.fence --only 'at 0s: pause a'
+says_not 'the result'
+sed 's/^case today/& violates right-result/' credit.fence >predicted.fence
+check "a case can predict it" 0 run predicted.fence --only "$twice" --json
+says '"invariant":"right-result"'
+digest=$(sed 's/.*"digest":"\([^"]*\)".*/\1/' out)
+check "and that changes no digest" 0 run credit.fence --only "$twice" --json
+says "\"digest\":\"$digest\""
+check "explain shows the result without faults beside it" 0 explain credit.fence --only "$twice"
+says 'accounts/ann.balance: 20, but 10 without faults'
+for search in 'fuzz -n 500' 'exhaust --faults 1'; do
+    rm -f found.fence
+    # shellcheck disable=SC2086
+    check "$search finds it" 1 $search credit.fence -o found.fence
+    complains 'accounts/ann.balance ends as 20, not 10'
+    holds found.fence 'violates right-result'
+    check "and its file replays" 0 run found.fence
+done
+check "check names both values" 1 check credit.fence
+begins 'NOT SAFE: one crash of a worker can lead to a wrong result.'
+says 'add the line `ignore accounts.balance`'
+
+for place in accounts accounts.balance accounts/ann accounts/ann.balance; do
+    with credit.fence "ignore $place"
+    check "ignore $place" 0 run more.fence --only "$twice"
+    says_not 'the result'
+done
+with credit.fence 'ignore accounts'
+check "check says what is ignored" 0 check more.fence
+says '`accounts.balance` (ignored)'
+with credit.fence 'ignore acounts'
+check "an unknown table gets the nearest name" 2 run more.fence
+complains "more.fence:13:8:"
+complains "did you mean 'accounts'?"
+with credit.fence 'ignore accounts.balanse'
+check "so does a column" 2 run more.fence
+complains "did you mean 'accounts.balance'?"
+with credit.fence 'start c at 1s'
+check "an unknown node does not start" 2 run more.fence
+
+cat >transfer.fence <<'END'
+fencepost 2
+case today
+store db from 100 to 0
+node a
+a:
+  read db/from as x
+  if x = 100:
+    write db/from 90 if unchanged
+    write db/to 10
+may crash a up to 5s
+END
+check "half-done work heads the answer" 0 check transfer.fence
+begins 'HALF DONE: one crash of a worker'
+says 'db/to ends as 0, not 10'
+check "--strict=half-done fails it" 1 check transfer.fence --strict=half-done --json
+says '"result":"half-done"'
+check "so does --strict" 1 check transfer.fence --strict
+check "--strict has no other value" 2 check transfer.fence --strict=half
+complains '--strict=half-done'
+check "a search does not count it" 0 exhaust transfer.fence --faults 1
+sed 's/^case today/& holds and whole-work/' transfer.fence >whole.fence
+check "unless the case names it" 1 exhaust whole.fence --faults 1
+sed '/read db/d; /if x/d; s/ if unchanged//; s/^    write/  write/' transfer.fence >repaired.fence
+check "work that a restart repairs is safe" 0 check repaired.fence --strict
+begins SAFE
+
+cat >cache.fence <<'END'
+fencepost 2
+lock fill central ttl 10s
+store cache
+node a b
+a, b:
+  acquire fill
+  work 2s
+  write cache/page "rendered"
+  release fill
+may pause a b up to 20s
+END
+check "a late write of the only possible value is excused" 0 check cache.fence --strict=half-done
+begins 'though there can be two holders'
+check "exhaust counts it, and says that it harmed no data" 1 exhaust cache.fence --faults 1 --json
+says '"harmed_no_data":true'
+sed 's/"rendered"/me/' cache.fence >mine.fence
+check "a late write of another value is not" 1 check mine.fence
+with mine.fence 'ignore cache'
+check "also if that place is ignored" 1 check more.fence
+
+sed 's/^node a b/node w1..w6/; s/^a, b:/w1..w6:/; s/^may .*/may crash w1 up to 1s/' cache.fence >six.fence
+check "six workers are not compared" 4 check six.fence
+begins 'more than five workers'
+sed '/write/d; /^store/d; s/^may .*/may crash a b up to 1s/' cache.fence >no-data.fence
+check "without data the first line claims no more" 0 check no-data.fence
+begins 'breaks a rule. There is no final data to compare.'
+printf '%s\n' 'fencepost 2' 'table t' '  row r n 0' 'node a' 'until 1m' 'a:' '  repeat every 10s:' \
+    '    update t/r set n n + 1' 'may drop' >endless.fence
+check "a number that grows for ever is not compared" 4 check endless.fence
+begins 't.n grows for ever'
+conclude
