@@ -734,8 +734,8 @@ void sim_bounce(struct sim *s, const struct message *request);
 /* A process at one end of the connection has ended: its next start has a new one, and does not wait behind what still
  * travels. */
 void sim_conn_break(struct sim *s, uint16_t conn);
-/* The client has timed out, and is free to connect anew. That breaks the connection only if a message on it is late by a
- * `delay ... overtaken`. */
+/* The client has timed out, and is free to connect anew. That breaks the connection only if a message on it is late by
+ * a `delay ... overtaken`. */
 void sim_conn_give_up(struct sim *s, uint16_t conn);
 /* Whether a message sent now would reach a running thread and its answer come back: the process is up and not
  * stopped, and nothing closes the link either way. */

@@ -83,6 +83,7 @@ static void drop_needless_end(const struct design *d, struct check_cell *cell)
         return;
     if (shorter.latest[0] != '\0' && !shows_the_same(d, &shorter, shorter.latest))
         shorter.latest[0] = '\0';
+    memcpy(shorter.window_end, cell->line[cell->n_timing - 1], sizeof shorter.window_end);
     *cell = shorter;
 }
 

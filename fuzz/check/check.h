@@ -3,8 +3,8 @@
  * check.h - the table of `fencepost check`: kinds of fault by designs, and the smallest fix.
  *
  * A *design* is a case without the file's own faults. A cell is an exhaustive search for one fault of the row's kinds.
- * If no cell has harm, they are searched again with other arrivals (arrival.c), and a takeover must be seen (witness.c).
- * Each cell has a fixed amount of work and a process of its own, so the table is the same on any machine.
+ * If no cell has harm, they are searched again with other arrivals (arrival.c), and a takeover must be seen
+ * (witness.c). Each cell has a fixed amount of work and a process of its own, so the table is the same on any machine.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_H
 #define FENCEPOST_FUZZ_CHECK_H
@@ -73,6 +73,7 @@ enum open_because {
     OPEN_BY_WORKERS,
     OPEN_BY_UNSETTLED,
     OPEN_BY_ORDERS,
+    OPEN_BY_OUTAGE,
     OPEN_BY_END,
     OPEN_BY_MEMORY,
     OPEN_BY_DEATH
@@ -120,15 +121,16 @@ struct check_cell {
     char gap_name[72];                 /* what the gap is about */
     bool for_good;         /* its lines are of a fault that never ends, although some shorter ones do no harm */
     struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
-    struct lengths all;    /* the shortest and the longest that were found to do harm, at any moment */
-    bool least_proved;     /* no shorter fault of the row does harm */
-    bool most_proved;      /* no longer one does, up to `bound` */
-    ns bound;              /* the longest fault of the row */
-    bool said;             /* `may` lines choose the faults */
-    uint32_t only_kinds;   /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
-    uint64_t samples;      /* that gave a verdict */
-    ns takeover;           /* NS_NEVER: never. 0: no other worker was asking by then */
-    bool takeover_open;    /* it is longer: the run ended first */
+    char window_end[CELL_LINE_BYTES]; /* an `until` line that only the longer of these lengths need; "": none */
+    struct lengths all;               /* the shortest and the longest that were found to do harm, at any moment */
+    bool least_proved;                /* no shorter fault of the row does harm */
+    bool most_proved;                 /* no longer one does, up to `bound` */
+    ns bound;                         /* the longest fault of the row */
+    bool said;                        /* `may` lines choose the faults */
+    uint32_t only_kinds; /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
+    uint64_t samples;    /* that gave a verdict */
+    ns takeover;         /* NS_NEVER: never. 0: no other worker was asking by then */
+    bool takeover_open;  /* it is longer: the run ended first */
     uint32_t lost, acknowledged;   /* ROW_WRITES_LOST: the writes of the run that loses most */
     char latest[CELL_LINE_BYTES];  /* a fault that breaks the same rule at the last such line; "": none is known */
     uint32_t asked;                /* the gates that its search depended on */

@@ -274,7 +274,10 @@ static enum open_because why_of(enum explore_end end)
 static enum open_because why_not_compared(const struct space *sp)
 {
     const struct result_scope *scope = result_scope(sp->c.judge);
-    return scope->workers > RESULT_WORKERS_MAX ? OPEN_BY_WORKERS : scope->settles ? OPEN_BY_ORDERS : OPEN_BY_UNSETTLED;
+    return scope->workers > RESULT_WORKERS_MAX ? OPEN_BY_WORKERS
+           : !scope->settles                   ? OPEN_BY_UNSETTLED
+           : scope->meets_outage               ? OPEN_BY_OUTAGE
+                                               : OPEN_BY_ORDERS;
 }
 
 /* A glance's finding has round numbers, and comes where a sweep may not get to. But it is wasted on a cell that is

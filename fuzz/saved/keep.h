@@ -88,8 +88,8 @@ void keep_close(struct keep *k);
 enum keep_result keep_save(struct keep *k, const struct search *s, const struct discovery *found, uint32_t n_found);
 
 /* Puts a search that search_new() just made where the kept one stood. *found is malloc'd, NULL where n_found is 0.
- * Anything but KEEP_OK: the search is as it was, and *found NULL. With k->corrected or k->old_judge only the findings are taken:
- * the counts were those of other runs. */
+ * Anything but KEEP_OK: the search is as it was, and *found NULL. With k->corrected or k->old_judge only the findings
+ * are taken: the counts were those of other runs. */
 enum keep_result keep_load(struct keep *k, struct search *s, struct discovery **found, uint32_t *n_found);
 
 /* Passes over all of these from now on, each culprit once: what a search that goes on behind its findings does with

@@ -3,7 +3,8 @@
  * stored.h - a step as saved searches and fuzz inputs hold it, so that those of released versions keep their meaning.
  *
  *  1. Offers that were added since then have the last places, wherever they stand on the menu.
- *  2. A swept fault without a size has the greatest size of released versions. If today's differs, NS_MAX stands for it.
+ *  2. A swept fault without a size has the greatest size of released versions. If today's differs, NS_MAX stands for
+ *     it.
  */
 #ifndef FENCEPOST_FUZZ_STORED_H
 #define FENCEPOST_FUZZ_STORED_H

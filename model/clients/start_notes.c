@@ -36,9 +36,11 @@ void notes_round_ends(struct m *m, uint16_t client)
 static bool acts_under_old_grant(const struct m *m, uint16_t client)
 {
     const struct client_state *c = &m->clients[client];
-    for (uint64_t left = c->acting ? c->acting_on : 0; left != 0; left &= left - 1)
-        if (holding_of(m, c->acting_owner, lowest_bit(left))->grant < m->grants[lowest_bit(left)])
+    for (uint64_t left = c->acting ? c->acting_on : 0; left != 0; left &= left - 1) {
+        const struct inv_lock *latest = &m->inv.locks[lowest_bit(left)];
+        if (latest->grants > 0 && latest->holder.name != client_node(m, client))
             return true;
+    }
     return false;
 }
 

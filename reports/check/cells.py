@@ -54,6 +54,7 @@ def problems(file: str, case: str, cell: Any) -> list[str]:
     wanted = []
     if "window" in cell and len(LENGTH.findall(" ".join(faults))) == 1:
         least, most = cell["window"]["least_ns"], cell["window"]["most_ns"]
+        faults = faults + ([cell["window_until"]] if "window_until" in cell else [])
         wanted += [(with_length(faults, least), True), (with_length(faults, most), True)]
         beside = [n for n in (least - 1, most + 1) if BESIDE_NS < n < cell["bound_ns"] and cell["window_exact"]]
         wanted += [(with_length(faults, n), False) for n in beside]

@@ -193,6 +193,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
         [OPEN_BY_ORDERS] = "some results were not compared, because the workers have too many orders; model fewer "
                            "workers, jobs or rounds",
+        [OPEN_BY_OUTAGE] = "some results were not compared, because a worker that starts late finds no primary that "
+                           "takes its write, even without faults",
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
         [OPEN_BY_MEMORY] = "memory ran out",

@@ -39,6 +39,8 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     json_lengths(t, "lengths", cell->all);
     if (cell->window.most > 0)
         text_key_bool(t, "window_exact", cell->window.exact);
+    if (cell->window.most > 0 && cell->window_end[0] != '\0')
+        JSON_FIELDS(t, "window_until", (const char *)cell->window_end);
     if (cell->all.most > 0) {
         text_key_bool(t, "least_proved", cell->least_proved);
         text_key_bool(t, "most_proved", cell->most_proved);

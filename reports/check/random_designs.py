@@ -27,7 +27,7 @@ WORK = [
     ["insert seats/12 seat 12", "on refused: go on"],
     ["write db/state 1"],
 ]
-GUARDS = [
+GUARDS: list[tuple[str, list[str], list[str]]] = [
     ("", [], []),
     ("lock l central ttl 6s", ["acquire l"], ["release l"]),
     ("lock l central ttl 6s", ["acquire l", "fence db"], ["release l"]),
@@ -83,7 +83,8 @@ def try_design(seed: int, counts: list[int]) -> list[str]:
                     "".join(f"[c{i}] {line}\n" for i, (_, line) in enumerate(faults)))
     found = cells.output("check", str(table), "-j", "1")["designs"][0]["cells"]
     by_row = {cell["row"]: cell["result"] for cell in found}
-    wrong = [problem for cell in found if cells.has_finding(cell) for problem in cells.problems(str(table), "today", cell)]
+    wrong = [problem for cell in found if cells.has_finding(cell)
+             for problem in cells.problems(str(table), "today", cell)]
     for (row, line), run in zip(faults, cells.output("run", str(runs))["cases"], strict=True):
         counts[rank_of_run(run)] += 1
         counts[3] += by_row[row] == "safe"

@@ -37,7 +37,7 @@ row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no ro
 check "one file gets a page" 0 check deposit.fence -o one
 says 'Its page: one/index.html'
 holds one/index.html 'Only &#39;compared&#39; survives every single fault that was tried: two can hold'
-holds one/index.html 'stale write from 28s'
+holds one/index.html 'lost update from 28s'
 holds one/index.html '&lt;script&gt;x&lt;/script&gt; &amp; co'
 holds_not one/index.html '<script'
 name='a pause does harm from the read to the write, and not behind it'
@@ -58,7 +58,7 @@ for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash
     holds one/index.html "href=\"index.runs/$run.html\""
     is_there "one/index.runs/$run.html"
 done
-holds one/index.runs/1-worker-pauses.html 'no-stale-write: '
+holds one/index.runs/1-worker-pauses.html 'no-lost-update: '
 name='the safe design is drawn with the fault that breaks the other'
 if [ "$(grep '^<p><code>.*pause a for' one/index.html | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
 holds one/index.html "the fault that breaks &#39;today&#39;"
@@ -157,9 +157,9 @@ check "a file that leaves out faults is no survivor" 0 check fewer
 says '1 of 2 files survives every fault that was tried. 1 more shows no harm, but left out some faults.'
 check "a row that is tried in part says so" 0 check fewer/all.fence
 says 'two holders (pause only)'
-printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db me\n' >fewer/blind.fence
-check "without a lock, job or rule, nothing is called safe" 4 check fewer/blind.fence
-says 'nothing else was judged'
+printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >fewer/blind.fence
+check "without a lock, job, rule or result, nothing is called safe" 4 check fewer/blind.fence
+says 'UNDECIDED: no harm was found, but '
 check "nor among many" 4 check fewer
 says '1 file is undecided.'
 printf 'fencepost 2\nstore db = 0\nnode w1..w200\nw1..w200:\n  read db as n\n  write db n + 1\n' >crowd.fence

@@ -42,6 +42,8 @@ static void find_change(struct scenario *s, struct diags *d)
 {
     const struct line *lines = s->src.lines.row;
     s->change = s->cases.row[s->to_mend].line;
+    if (s->lists_unused || s->unchecked) /* Fencepost has added lines of its own to this text */
+        return;
     for (uint32_t i = 0; i < s->src.lines.n; i++) {
         if (lines[i].n == 0 || lines[i].bad || !stands_for_it_alone(s, &lines[i]))
             continue;

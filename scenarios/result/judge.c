@@ -8,13 +8,25 @@
 #include "scenarios/result/result_part.h"
 #include "scenarios/runner/flow.h"
 
+/* Such a program has no use for its lock, so nothing is stuck if nobody gets it. */
+static bool only_asks(const struct model_plan *p, uint32_t client)
+{
+    for (const struct instr *k = p->code + p->clients[client].code; k < p->code + program_end(p, client); k++)
+        if (step_asks_for(p, k) == 0 && k->op != OP_JUMP && k->op != OP_EVERY_INIT && k->op != OP_EVERY_NEXT &&
+            k->op != OP_END)
+            return false;
+    return true;
+}
+
 static void note_worker_steps(struct result_judge *j, uint32_t client, uint16_t process)
 {
     const struct model_plan *p = &j->c->model;
+    bool uses_locks = !only_asks(p, client);
     for (uint32_t pc = p->clients[client].code, end = program_end(p, client); pc < end; pc++) {
-        uint64_t asks = j->asks_of_step[pc] = step_asks_for(p, &p->code[pc]);
+        uint64_t asks = step_asks_for(p, &p->code[pc]);
         uint32_t known = 0;
         j->is_worker[process] |= is_worker(p, process) && (asks != 0 || j->subjects.roles[pc] & STEP_CHANGES);
+        asks = j->asks_of_step[pc] = uses_locks ? asks : 0;
         while (known < j->asks.n && j->asks.row[known] != asks)
             known++;
         if (asks != 0 && known == j->asks.n)

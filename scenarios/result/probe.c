@@ -246,7 +246,7 @@ static bool all_asks_are_met(const struct result_judge *j, uint64_t served)
     return true;
 }
 
-static bool some_primary_is_missing(const struct result_judge *j, struct sim *s)
+bool some_primary_is_missing(const struct result_judge *j, struct sim *s)
 {
     for (uint32_t set = 0; set < j->c->model.n_replica_sets; set++)
         if (lacks_primary(j, s, set))

@@ -3,7 +3,8 @@
  * result.h - judges a run by its result: final-state serializability, with failure transparency.
  *
  * The *result* of a run is its final data, its open jobs, and how often each side effect happened. It is right if the
- * workers also give it without faults, one after another in some order. A start that crashed or failed may count or not.
+ * workers also give it without faults, one after another in some order. A start that crashed or failed may count or
+ * not.
  *
  * Example: a job adds 10 to a balance, and then completes. Worker a crashes between the two steps, and b repeats the
  * job. Every order of a and b gives 10, so 20 is wrong. A transfer that crashes between its two writes does nothing
@@ -117,6 +118,7 @@ struct result_scope {
     bool compares; /* there is a place to compare, and there are few enough workers */
     bool has_places;
     bool settles;       /* the run without faults does */
+    bool meets_outage;  /* in a reference run so far, a write found no primary. Such a run is no measure of others */
     bool has_endless;   /* some place is LEFT_UNSETTLED */
     bool loops_change;  /* a loop that keeps no run going can make a change */
     uint32_t excusable; /* bits of RULES_EXCUSABLE that some run may be excused for */

@@ -105,6 +105,7 @@ struct future {
 };
 struct future probe_future(struct result_judge *j, struct observer *o, const struct result *now);
 bool may_be_stuck(const struct result_judge *j, struct sim *s);
+bool some_primary_is_missing(const struct result_judge *j, struct sim *s);
 bool place_is_down(const struct result_judge *j, struct sim *s, struct result_place place); /* its server */
 bool message_is_late(const struct result_judge *j, struct sim *s);
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);

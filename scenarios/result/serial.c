@@ -335,6 +335,8 @@ static bool after_change(struct serial *x, struct node *n, uint32_t i)
 {
     uint32_t pc = x->o->pc, kind = x->j->step_kind[pc];
     bool changed = result_changed(x, n), done = changed || x->o->succeeded;
+    if (!done && some_primary_is_missing(x->j, x->o->r->sim))
+        x->j->scope.meets_outage = x->out->incomplete[SERIAL_ALL] = true;
     if (done && n->counts.done[kind] < UINT16_MAX)
         n->counts.done[kind]++;
     if (changed && n->counts.changed[kind] < UINT16_MAX)

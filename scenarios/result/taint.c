@@ -2,8 +2,9 @@
  *
  * taint.c - which places hold values that differ between two correct runs: times, tokens, versions, `unique`, `next`.
  *
- * It is a taint analysis that ignores the order of steps. In `let t = wall` and then `write db/seen t`, the clock taints
- * t, and t taints db/seen. A condition taints nothing: a place that is written below `if t > deadline:` is still judged.
+ * It is a taint analysis that ignores the order of steps. In `let t = wall` and then `write db/seen t`, the clock
+ * taints t, and t taints db/seen. A condition taints nothing: a place that is written below `if t > deadline:` is still
+ * judged.
  */
 #include "model/queries/scan.h"
 #include "model/tables/statement.h"

@@ -275,8 +275,8 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
     return true;
 }
 
-/* The rules that broke are excused together, or not at all. A start whose write got no answer may have been overwritten.
- * So it is left out only if no more has happened than a repeated token. */
+/* The rules that broke are excused together, or not at all. A start whose write got no answer may have been
+ * overwritten. So it is left out only if no more has happened than a repeated token. */
 static uint32_t excuse(struct result_judge *j, struct sim *s, const struct start_set *starts, bool finished)
 {
     uint32_t broke = broken_rules(s), optional = 0;

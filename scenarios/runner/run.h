@@ -138,8 +138,8 @@ struct run *run_for_verdict(const struct compiled *c);
 struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t events);
 
 enum { RUN_JUDGES_RESULT = 1 << 16 }; /* for run_options.more, beside the options of the sim */
-/* The same run once more, with its result judged, and with a trace. Its verdict counts the result only if the case names
- * it. NULL: out of memory. */
+/* The same run once more, with its result judged, and with a trace. Its verdict counts the result only if the case
+ * names it. NULL: out of memory. */
 struct run *run_with_result(const struct compiled *c);
 
 /* The same in pieces, for searches that follow many runs at once: begin; events one by one, until run_step() is false;

@@ -10,8 +10,8 @@
 #include "scenarios/language/scenario.h"
 
 /* The file's faults become comments, and so do the expectations that describe their runs. Lines keep their numbers.
- * `lines` are added at the end, for this case alone; case_name NULL: for all. An `until` among them replaces the file's.
- * Read it with scenario_parse_loosely(). */
+ * `lines` are added at the end, for this case alone; case_name NULL: for all. An `until` among them replaces the
+ * file's. Read it with scenario_parse_loosely(). */
 char *design_with_faults(const struct scenario *s, const char *case_name, const char *const *lines, uint32_t n,
                          size_t *length);
 

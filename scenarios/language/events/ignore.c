@@ -30,7 +30,8 @@ static void list_places(struct compile *c, struct places *all)
         add_name(c, all, c->queues.row[i].name);
     for (uint32_t i = 0; i < c->tables.n; i++)
         add_name(c, all, c->tables.row[i].name);
-    for (const struct column_plan *k = c->column_plans.row; k < c->column_plans.row + c->column_plans.n; k++) {
+    for (uint32_t i = 0; i < c->column_plans.n; i++) {
+        const struct column_plan *k = &c->column_plans.row[i];
         int n = snprintf(text, sizeof text, "%s.%s", name_text(c, c->tables.row[k->table].name), name_text(c, k->name));
         *LIST_ADD(c->arena, &all->name) = arena_text(c->arena, text, (size_t)n);
     }

@@ -94,7 +94,11 @@ sed 's/ fallback 1s//; s/fresh operator/fresh/; s/^may.*/may cut db.1 - db.2/; s
     s/^  on failure: promote db.2/  on ok: stop\n  on failure: go on\n  promote db.2\n  on ok: configure db.2 async/' split.fence >alone.fence
 check "check advises fencing first" 1 check alone.fence
 says 'with fence-first'
-sed 's/^may.*/may cut db.1 - db.2/; s/^  ping db.1 .*/  wait 9s/; s/^  on failure: promote/  promote/' split.fence >semi.fence
+sed 's/^may.*/may cut db.1 - db.2/; s/^  ping db.1 .*/  wait 9s/; s/^  on failure: promote/  promote/' split.fence >late.fence
+sed 's/ fallback 1s//' late.fence >outage.fence
+check "a reference run without a primary is no reason for an alarm" 4 check outage.fence
+says 'a worker that starts late finds no primary'
+sed 's/^  promote db.2/&\n  power-off db.1\n  configure db.2 async/' late.fence >semi.fence
 check "check advises against a fallback" 1 check --fix strict.fence semi.fence
 says 'no fallback'
 holds strict.fence '[today] fallback 1s'
@@ -110,8 +114,9 @@ app:
 END
 check "a server protocol that waits for a deadline keeps no run going" 0 run short.fence
 printf 'until 1m\nmay crash db.1\n' >>short.fence
-check "check does not call a run safe that ends before its failover" 4 check short.fence
-says 'the run ends before a failover'
+check "check goes on past the end of a run, until its failover" 1 check short.fence
+says 'can lose a write that was acknowledged'
+says '  until '
 
 printf 'fencepost 2\nserver redis replicas 2\nlock l redis-nx\nnode a b\na, b:\n  acquire l\n  release l\nmay crash redis.1\n' >empty.fence
 check "nor a lock that is not on the server with replicas" 4 check empty.fence
