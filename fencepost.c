@@ -398,7 +398,8 @@ static void help_status(struct text *t, unsigned bit)
     else if (bit & (ON_RUN | ON_REPORT))
         text_add(t, "  0  everything was as expected\n  1  a result was not as expected\n");
     else if (bit & ON_CHECK)
-        text_add(t, "  0  each design is safe, or breaks as one of its cases predicts\n  1  a design is not safe\n");
+        text_add(t, "  0  each design is safe or only half done, or breaks as a case predicts\n"
+                    "  1  a design is not safe\n");
     else if (bit & ON_UPGRADE)
         text_add(t,
                  "  0  every file is in language 2\n  1  a file was left as it is, because its result would change\n");
@@ -406,8 +407,10 @@ static void help_status(struct text *t, unsigned bit)
         text_add(t, "  0  success\n");
     text_add(t, "  2  the command line or a scenario is wrong\n  3  output could not be written, or memory ran out\n");
     if (bit & (ON_LOOKING | ON_CHECK))
-        text_add(t, "  4  an exhaustive search ended before it was complete\n"
-                    "If a signal interrupts it, it prints its results so far and ends by that signal.\n");
+        SAY(t,
+            "  4  [?no harm was found, but the answer is undecided|an exhaustive search ended before it was complete]\n"
+            "If a signal interrupts it, it prints its results so far and ends by that signal.\n",
+            (bit & ON_CHECK) != 0);
 }
 
 static void help_one(struct text *t, const struct command *c)
@@ -518,7 +521,6 @@ static int take_only(struct options *o, const char *value)
     return o->n_only > 0 && o->only[o->n_only - 1] == value ? STATUS_GOOD : STATUS_WRONG;
 }
 
-/* value is NAME=VALUES, and is cut in two. */
 static int take_strict(struct options *o, const char *value)
 {
     o->strict = value == NULL || o->strict == STRICT_ALL ? STRICT_ALL : STRICT_HALF_DONE;
@@ -528,6 +530,7 @@ static int take_strict(struct options *o, const char *value)
     return STATUS_WRONG;
 }
 
+/* value is NAME=VALUES, and is cut in two. */
 static int take_vary(struct options *o, char *value)
 {
     char *equals = strchr(value, '=');

@@ -376,10 +376,12 @@ static void sample(struct sweeping *w)
         end = search_round(s);
     if (end == ROUND_FOUND)
         take_finding(w, &s->finding.schedule, s->finding.culprit);
-    else if (end == ROUND_MORE || end == ROUND_BUDGET || end == ROUND_DONE)
-        cell->kind = CELL_SAFE;
-    else
+    else if (end != ROUND_MORE && end != ROUND_BUDGET && end != ROUND_DONE)
         cell_give_up(cell, end == ROUND_INTERRUPTED ? OPEN_BY_STOP : OPEN_BY_MEMORY);
+    else if (result_scope(w->sp->c.judge)->has_places && !result_scope(w->sp->c.judge)->compares)
+        cell_give_up(cell, why_not_compared(w->sp));
+    else
+        cell->kind = CELL_SAFE;
     cell->samples = cell->kind == CELL_SAFE ? s->played - s->errors : 0;
     search_free(s);
 }

@@ -98,14 +98,20 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
 }
 
 /* A result is judged at the end, and no event breaks its rule. So the story leads to the last two changes of the place
- * that differs. If nothing changed it, the story leads to the last failure or crash. */
+ * that differs. If nothing changed it, the story leads to the last crash, or else to the first failure. A refusal
+ * counts least, because an idle poll is one. */
 static void find_result_records(struct run *run, struct violation *v)
 {
-    uint32_t n, failure = v->record;
+    uint32_t n, failure = v->record, weight = 0;
     const struct record *trace = sim_trace(run->sim, &n);
     v->record = v->other = 0;
     for (uint32_t i = 0; i < n; i++) {
-        failure = trace[i].verb == V_CRASHES || (trace[i].verb == V_FAILED && failure > i) ? i + 1 : failure;
+        uint32_t its = trace[i].verb == V_CRASHES                              ? 3 + i
+                       : trace[i].verb != V_FAILED                             ? 0
+                       : trace[i].object == run->model.error_name[ERR_REFUSED] ? 1
+                                                                               : 2;
+        failure = its > weight ? i + 1 : failure;
+        weight = its > weight ? its : weight;
         if (changes_place(&run->model, &trace[i], &run->result)) {
             v->other = v->record;
             v->record = i + 1;

@@ -347,7 +347,7 @@ static uint32_t undecided(const struct judge *j, uint16_t resource)
     return is_lock(j->p, resource) ? 0 : judge_job(j, resource)->undecided;
 }
 
-#define UNDONE " at {at}, but then died before the job's side effect or write"
+#define UNDONE " at {at}, but then stopped before the job's side effect or write"
 
 const struct rule rule_no_lost_job = {
     .needs = HAS_QUEUE | HAS_TABLE,

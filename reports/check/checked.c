@@ -191,10 +191,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_NOTHING] = "no fault has a place to strike; check the `may` lines",
         [OPEN_BY_WORKERS] = "the data was not compared, because there are more than five workers; model fewer",
         [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
-        [OPEN_BY_ORDERS] = "some results were not compared, because the workers have too many orders; model fewer "
-                           "workers, jobs or rounds",
-        [OPEN_BY_OUTAGE] = "some results were not compared, because a worker that starts late finds no primary that "
-                           "takes its write, even without faults",
+        [OPEN_BY_ORDERS] = "some results were not compared: there are too many orders; model fewer workers or jobs",
+        [OPEN_BY_OUTAGE] = "some results were not compared: a worker that starts late finds no primary even without faults",
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
         [OPEN_BY_MEMORY] = "memory ran out",
@@ -282,10 +280,14 @@ static bool is_first_of_its_rule(const struct checked *k, uint32_t n)
 struct text checked_harms(const struct checked *k)
 {
     struct text t = {0};
+    const char *last = "";
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct check_cell *cell = &k->design[i / ROWS].cell[i % ROWS];
-        if (is_first_of_its_rule(k, i))
-            SAY(&t, "[? ]{}: it can {}.", t.n > 0, words_of(cell)->word, harm_phrase(cell));
+        if (!is_first_of_its_rule(k, i))
+            continue;
+        SAY(&t, "[? ][?It can also|{}: it can] {}.", t.n > 0, strcmp(last, words_of(cell)->word) == 0,
+            words_of(cell)->word, harm_phrase(cell));
+        last = words_of(cell)->word;
     }
     return t;
 }
@@ -318,6 +320,7 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
     SAY(t, "SAFE: no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
     SAY(t, "[?, though there can be two holders].[? There is no final data to compare.]",
         worst->kind == CELL_TWO_HOLDERS, !compared);
+    SAY(t, "[? Some data or side effects were not compared.]", compared && checked_leaves_out_places(k));
 }
 
 struct text checked_headline(const struct checked *k)

@@ -112,7 +112,8 @@ void checked_points(struct test_points *points, const struct checked *k);
 void checked_junit(struct text *t, const struct checked *k);
 
 /* checked_scope.c */
-struct text checked_gap(const struct design *d); /* as words to follow "but" */
+struct text checked_gap(const struct design *d);         /* as words to follow "but" */
+bool checked_leaves_out_places(const struct checked *k); /* by `ignore`, or because only failure handlers write them */
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each);
 
 /* checked_takeover.c */

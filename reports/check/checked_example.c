@@ -14,7 +14,7 @@ void cell_notes(struct text *t, const struct checked *k, const struct design *d,
     design_replay(d, &d->cell[row], &x);
     if (x.r != NULL && x.r->options & SIM_KEEP_TRACE)
         reason_note_dead(&reason, x.r, outcome_verdict(x.r) == VERDICT_HOLDS);
-    if (x.r != NULL && x.harm != NONE32 && x.r->violation[x.harm].invariant != INV_RIGHT_RESULT)
+    if (x.r != NULL && x.harm != NONE32 && !((uint64_t)RULES_OF_RESULTS >> x.r->violation[x.harm].invariant & 1))
         each(t, k, result_note(x.r));
     if (x.r != NULL)
         each(t, k, result_ignore_advice(x.r));

@@ -36,10 +36,11 @@ struct text checked_gap(const struct design *d)
     return (struct text){0};
 }
 
-/* The last list is of side effects that a restart repeats. */
+enum { REPEATED_EFFECTS = LEFT_REASONS, REPEATED_WRITES, LISTS }; /* by a worker that restarts */
+
 struct names_left {
-    struct text list[LEFT_REASONS + 1];
-    uint32_t n[LEFT_REASONS + 1];
+    struct text list[LISTS];
+    uint32_t n[LISTS];
     bool has_state; /* a server that a restore or a lost disk could set back */
 };
 
@@ -62,12 +63,27 @@ static void add_design(struct text *t, struct names_left *left, const struct des
         result_try_restarts(j);
     for (uint32_t i = 0; j != NULL && i < result_subjects(j); i++) {
         result_subject(j, i, &subject);
-        if (subject.left_out > LEFT_LEASE || subject.repeats)
-            add_name(left, subject.repeats ? LEFT_REASONS : subject.left_out, subject.text);
+        if (subject.repeats)
+            add_name(left,
+                     strncmp(subject.text, "effect \"", strlen("effect \"")) == 0 ? REPEATED_EFFECTS : REPEATED_WRITES,
+                     subject.text);
+        else if (subject.left_out > LEFT_LEASE)
+            add_name(left, subject.left_out, subject.text);
     }
     left->has_state |= c != NULL && c->model.n_services > 0;
     result_judge_free(j);
     compiled_free(c);
+}
+
+bool checked_leaves_out_places(const struct checked *k)
+{
+    struct names_left left = {0};
+    struct text rest = {0};
+    for (const struct design *d = k->design; d < k->design + k->n; d++)
+        add_design(&rest, &left, d);
+    for (uint32_t i = 0; i < LISTS; i++)
+        text_free(&left.list[i]);
+    return rest.failed || left.n[LEFT_IGNORED] + left.n[LEFT_AFTER_FAILURE] > 0;
 }
 
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
@@ -93,7 +109,12 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
     each(t, k, PHRASE("[Not compared with a run without faults: {}.]", places));
     each(t, k,
          PHRASE("[Not judged: a worker that restarts repeats {}. If that has to happen only once, give it a `key`.]",
-                left.list[LEFT_REASONS]));
+                left.list[REPEATED_EFFECTS]));
+    each(t, k,
+         PHRASE(
+             "[Not judged: a worker that restarts begins anew, and changes {} again. If that has to happen only once, "
+             "let it claim a job first.]",
+             left.list[REPEATED_WRITES]));
     each(t, k,
          PHRASE("[?Not tried: a restore from a backup[?, and a server that loses its disk]. To play one, write it as a "
                 "fault of the file.]",

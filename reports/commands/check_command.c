@@ -165,7 +165,12 @@ static bool has_other_index(const char *folder)
 static int check_command_line(const struct options *o)
 {
     struct stat st;
-    if (is_many(o) && (o->fix != NULL || o->vary != NULL))
+    bool stray = false;
+    for (uint32_t i = 0; i < o->n_operands; i++)
+        stray |= o->strict == STRICT_ALL && strcmp(o->operand[i], "half-done") == 0 && stat("half-done", &st) != 0;
+    if (stray)
+        front_complain("there is no file 'half-done'; did you mean --strict=half-done?");
+    else if (is_many(o) && (o->fix != NULL || o->vary != NULL))
         front_complain("%s is for one file, not for several or a folder", o->fix != NULL ? "--fix" : "--vary");
     else if (o->output != NULL && (o->output[0] == '\0' || (stat(o->output, &st) == 0 && !S_ISDIR(st.st_mode))))
         front_complain("-o takes a folder to write to, but '%s' is none", o->output);

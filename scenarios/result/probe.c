@@ -152,8 +152,8 @@ void result_try_restarts(struct result_judge *j)
     observer_moved(&j->plain);
     (void)settle(j, again);
     for (const struct result_entry *e = again->entry; e < again->entry + again->n; e++)
-        if (e->place.kind == PLACE_EFFECT && e->place.tag == TAG_NONE &&
-            e->value.v > result_value(&j->calm, e->place).v)
+        if ((e->place.kind != PLACE_EFFECT || e->place.tag == TAG_NONE) && e->place.kind < PLACE_COUNT &&
+            e->place.kind != PLACE_ROW && e->value.tag == TAG_INT && e->value.v != result_value(&j->calm, e->place).v)
             x->traits[subject_of_place(x, e->place)] |= TRAIT_REPEATS;
 }
 

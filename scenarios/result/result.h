@@ -136,7 +136,7 @@ bool step_claims_job(const struct model_plan *p, const struct instr *k);
 struct subject {
     enum left_out left_out;
     bool grows;   /* endless: a number that grows, or an effect without a key */
-    bool repeats; /* an effect without a key, which a worker that restarts has again. See result_try_restarts() */
+    bool repeats; /* a worker that restarts has this effect, or changes this number, again: result_try_restarts() */
     char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
 };
 uint32_t result_subjects(const struct result_judge *j);

@@ -130,4 +130,22 @@ printf '%s\n' 'fencepost 2' 'table t' '  row r n 0' 'node a' 'until 1m' 'a:' '  
     '    update t/r set n n + 1' 'may drop' >endless.fence
 check "a number that grows for ever is not compared" 4 check endless.fence
 begins 't.n grows for ever'
+
+printf '%s\n' 'fencepost 2' 'table t' '  row r n 100' 'node a' 'a:' '  update t/r set n n - 10' 'may crash' >debit.fence
+check "the answer names a write that a restart repeats" 0 check debit.fence
+says 'a worker that restarts begins anew, and changes `t.n` again'
+printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
+check "the first line says that a handler's side effect was not compared" 0 check refund.fence
+begins 'Some data or side effects were not compared'
+with refund.fence 'ignore refund'
+check "ignore with the bare name of a side effect" 2 check more.fence
+complains "did you mean 'ignore effect \"refund\"'"
+with refund.fence 'ignore table t'
+check "ignore with the kind of a place" 2 check more.fence
+complains "leave out 'table'"
+with refund.fence 'case x violates wrong-result'
+check "the words of the table lead to the names of the rules" 2 run more.fence
+complains "did you mean 'right-result'"
+check "--strict with a space before its value" 2 check refund.fence --strict half-done
+complains 'did you mean --strict=half-done'
 conclude

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "scenarios/language/events/events.h"
+#include "scenarios/language/syntax/hints.h"
 #include "scenarios/language/syntax/print.h"
 
 #define PLACE_BYTES (3 * NAME_BYTES_MAX + 16)
@@ -41,6 +42,23 @@ static void list_places(struct compile *c, struct places *all)
         add_name(c, all, c->cells.row[i].name);
 }
 
+static bool is_place(const struct places *all, const char *text)
+{
+    for (uint32_t i = 0; i < all->name.n; i++)
+        if (strcmp(all->name.row[i], text) == 0)
+            return true;
+    return false;
+}
+
+static bool is_effect(const struct compile *c, const char *name)
+{
+    const struct token *tokens = c->s->src.tokens.row;
+    for (uint32_t i = 1; i < c->s->src.tokens.n; i++)
+        if (token_is(&tokens[i - 1], "effect") && tokens[i].kind == T_STRING && strcmp(tokens[i].text, name) == 0)
+            return true;
+    return false;
+}
+
 /* A file that a search has shrunk may have lost the place. There the line counts as unused, and is left out too. */
 static void complain_of_place(struct compile *c, const struct token *at, const char *text, const struct places *all)
 {
@@ -60,8 +78,18 @@ static const char *take_place(struct compile *c)
 {
     const struct token *at = c->t;
     struct places all = {0};
+    list_places(c, &all);
+    if ((at->kind == T_STRING || (at->kind == T_WORD && at[1].kind == T_END && !is_place(&all, at->text))) &&
+        is_effect(c, at->text)) {
+        complain(c, at, "did you mean 'ignore effect \"%.60s\"'?", at->text);
+        return NULL;
+    }
     if (at->kind != T_WORD) {
         complain_expected(c, "a store, key, table, row, column or effect, as in ignore stats/tries");
+        return NULL;
+    }
+    if (at[1].kind == T_WORD && word_among(at->text, "store table queue key row column")) {
+        complain(c, at, "leave out '%s', and write only the name", at->text);
         return NULL;
     }
     for (c->t++; (c->t->kind == T_SLASH || c->t->kind == T_DOT) && c->t[1].kind != T_END; c->t += 2)
@@ -72,10 +100,8 @@ static const char *take_place(struct compile *c)
     if (c->t->kind == T_WORD || c->t->kind == T_COMMA)
         complain(c, c->t, "'ignore' takes one place; write a line for each");
     const char *text = tokens_text(c->arena, at, c->t);
-    list_places(c, &all);
-    for (uint32_t i = 0; i < all.name.n; i++)
-        if (strcmp(all.name.row[i], text) == 0)
-            return text;
+    if (is_place(&all, text))
+        return text;
     if (!c->bad && !thing_elsewhere(c, text) && !symbol_elsewhere(c, text, SYM_STORE | SYM_TABLE | SYM_QUEUE))
         complain_of_place(c, at, text, &all);
     return NULL;
