@@ -211,7 +211,9 @@ static const struct option_word options_table[] = {
     {"--strict", 0, NULL,
      "fail for half-done work and for two holders too; --strict=half-done: only for half-done work", OPT_STRICT,
      ON_CHECK},
-    {"--work", 0, "N", "give each cell N times the usual work, which takes about 3s (default 1)", OPT_WORK, ON_CHECK},
+    {"--work", 0, "N",
+     "give each design N times the usual work, or N% of it. The usual work takes up to a minute on two cores", OPT_WORK,
+     ON_CHECK},
     {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided", OPT_TIME,
      ON_CHECK},
     {"--case", 0, "NAME", "check only this case (default: all; with --vary, the first)", OPT_CASE, ON_CHECK},
@@ -595,6 +597,17 @@ static int take_small(const char *option, const char *value, uint32_t least, uin
     return status;
 }
 
+/* "4" or "10%". */
+static int take_work(struct options *o, char *value)
+{
+    size_t n = strlen(value);
+    bool percent = n > 1 && value[n - 1] == '%';
+    value[n - percent] = '\0';
+    int status = take_small("--work", value, 1, 100000, &o->work);
+    o->work *= percent ? 1 : 100;
+    return status;
+}
+
 static int take_millions(struct options *o, const char *value)
 {
     int status = looking_take_number("--steps", value, 1, UINT64_C(1) << 40, &o->look.steps);
@@ -626,7 +639,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_STRICT: return take_strict(o, value);
     case OPT_COUNTS: o->counts = true; break;
     case OPT_DESIGNS: o->designs = value; break;
-    case OPT_WORK: return take_small("--work", value, 1, 100000, &o->work);
+    case OPT_WORK: return take_work(o, value);
     case OPT_DRY: o->dry = true; break;
     case OPT_WARNINGS: o->warnings = true; break;
     case OPT_POINTS: o->points = true; break;
@@ -753,7 +766,7 @@ static bool is_help(const char *word)
 
 static int run_command(const struct command *c, const char *program, int argc, char **argv)
 {
-    struct options o = {.program = program, .tables = &tables, .rounds = 1, .work = 1, .look = looking_defaults()};
+    struct options o = {.program = program, .tables = &tables, .rounds = 1, .work = 100, .look = looking_defaults()};
     if (c->bit & (ON_FUZZ | ON_SHRINK | ON_GATES))
         o.look.steps = PROOF_STEPS;
     if (c->bit == ON_GROWTH)

@@ -612,6 +612,25 @@ ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to)
     return gate_of(s, &way) == GATE_OPEN ? range_delay(s, way.link) : NS_NEVER;
 }
 
+static uint32_t note_travel(const struct sim *s, const struct message *m, struct travel *out, uint32_t n, uint32_t max)
+{
+    if (n < max)
+        out[n] = (struct travel){process_of(s, m->from), process_of(s, m->to)};
+    return n + 1;
+}
+
+uint32_t sim_travels(const struct sim *s, struct travel *out, uint32_t max)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->world->lane_n; i++)
+        n = note_travel(s, &s->lane[i].message, out, n, max);
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        const struct event *e = &s->events[key_slot(s->queue.keys[i])];
+        n = e->type == EVENT_MESSAGE ? note_travel(s, &s->messages[e->subject], out, n, max) : n;
+    }
+    return n;
+}
+
 uint32_t sim_closures(const struct sim *s) { return s->world->closed; }
 
 uint32_t sim_held(const struct sim *s)

@@ -711,6 +711,11 @@ void sim_expect_wall_steps(struct sim *s, bool any); /* for a search, which know
 /* Whether a partition or cut of the plan, in force, closes the way from one process to another. Within one machine
  * nothing does, whatever this says. */
 bool plan_closes(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to);
+/* The links on which messages travel now. Returns how many messages there are, and lists the first `max`. */
+struct travel {
+    uint16_t from, to; /* processes */
+};
+uint32_t sim_travels(const struct sim *s, struct travel *out, uint32_t max);
 uint32_t sim_closures(const struct sim *s); /* partitions and cuts in force */
 uint32_t sim_held(const struct sim *s);     /* messages that wait at closed links */
 /* The first and last time between these two, inclusive, at which a fault is to end or a message to arrive.

@@ -27,17 +27,15 @@ static void judge_run(const struct design *d, struct check_cell *cell)
 }
 
 /* The worst of the runs that the file has for this design. */
-static void own_faults(struct design *d)
+static void own_faults(const struct design *d, struct check_cell *worst)
 {
-    struct check_cell *cell = &d->cell[ROW_OWN_FAULTS], worst = {.kind = CELL_ABSENT};
     for (uint32_t i = 0; i < scenario_cases(d->written); i++) {
+        struct check_cell cell = {.own_faults = true, .own_case = i};
         if (!(d->cases >> i & 1))
             continue;
-        *cell = (struct check_cell){.own_case = i};
-        judge_run(d, cell);
-        worst = cell->faults > 0 && cell->kind > worst.kind ? *cell : worst;
+        judge_run(d, &cell);
+        *worst = cell.faults > 0 && cell.kind > worst->kind ? cell : *worst;
     }
-    *cell = worst;
 }
 
 /* A design that is too large to search can still break in its plain run. */
@@ -87,53 +85,81 @@ static void drop_needless_end(const struct design *d, struct check_cell *cell)
     *cell = shorter;
 }
 
-static void take_worse(struct check_cell *cell, struct check_cell *other)
+static void take_worse(struct check_cell *cell, struct check_cell other)
 {
     for (uint32_t i = 0; i < LINES_MAX / 64; i++)
-        cell->ran.bits[i] = other->ran.bits[i] |= cell->ran.bits[i];
-    cell->asked = other->asked |= cell->asked;
-    if (other->kind > cell->kind)
-        *cell = *other;
+        cell->ran.bits[i] = other.ran.bits[i] |= cell->ran.bits[i];
+    cell->asked = other.asked |= cell->asked;
+    other.compared = cell->compared;
+    if (other.kind > cell->kind)
+        *cell = other;
 }
 
-static void search_with(const struct design *d, enum row row, struct space *written, const struct arrival *arrival,
-                        struct check_cell *cell)
+bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, const struct check_cell *found)
+{
+    while (!c->ended && !allows(c->allowed, task, c->work + more_work)) {
+        struct check_cell so_far = c->cell, latest = *found;
+        if (task == TASK_DETAILS)
+            drop_needless_end(c->d, &latest);
+        if (task == TASK_ARRIVALS) /* if the design turns out to be unsafe, the file's timing is enough */
+            latest.kind = CELL_ABSENT;
+        take_worse(&so_far, latest);
+        so_far.next = task;
+        so_far.work = c->work + more_work;
+        c->ended = !c->report(c, &so_far);
+    }
+    return !c->ended;
+}
+
+static void search_with(struct cell_search *c, struct space *written, const struct arrival *arrival)
 {
     struct timed t;
-    enum space_problem problem = timed_open(&t, d, written, arrival);
+    enum space_problem problem = timed_open(&t, c->d, written, arrival);
     struct check_cell *found = &t.lines;
     uint64_t unjudged = found->unjudged;
+    c->cell.asked |= trial_asked(c->d->bare, written);
     if (problem == SPACE_OK)
-        row_work_out(d, row, t.sp, ~unjudged, found);
+        row_work_out(c, t.sp, ~unjudged, found);
     else
         give_up_on_space(found, problem);
-    if (row == ROW_NONE && found->kind == CELL_UNDECIDED)
-        try_plain_run(d, found);
-    drop_needless_end(d, found);
-    if (arrival->n == 0)
-        *cell = *found;
-    else if (found->kind != CELL_UNDECIDED || found->why != OPEN_BY_NOTHING)
-        take_worse(cell, found);
-    if (arrival->n == 0 && unjudged != 0 && cell->kind != CELL_HARM) {
+    if (c->row == ROW_NONE && found->kind == CELL_UNDECIDED)
+        try_plain_run(c->d, found);
+    if (!c->ended)
+        drop_needless_end(c->d, found);
+    if (arrival->n == 0 || found->kind != CELL_UNDECIDED || found->why != OPEN_BY_NOTHING)
+        take_worse(&c->cell, *found);
+    if (arrival->n == 0 && unjudged != 0 && c->cell.kind != CELL_HARM && !c->ended) {
+        struct explorer *kept = c->earlier;
+        c->earlier = NULL;
+        c->task = TASK_LIKELY;
         *found = (struct check_cell){.kind = CELL_ABSENT};
-        row_work_out(d, row, written, unjudged, found);
-        take_worse(cell, found);
+        row_work_out(c, written, unjudged, found);
+        take_worse(&c->cell, *found);
+        explorer_free(c->earlier);
+        c->earlier = kept;
     }
     timed_close(&t, written);
 }
 
-static void search_arrivals(const struct design *d, enum row row, struct space *written, struct check_cell *cell)
+static bool is_harmless_so_far(const struct cell_search *c)
+{
+    return !c->ended && c->cell.kind >= CELL_SAFE && c->cell.kind < CELL_UNDECIDED;
+}
+
+static void search_arrivals(struct cell_search *c, struct space *written)
 {
     struct arrival arrivals[ARRIVALS_MAX];
+    c->task = TASK_ARRIVALS;
+    if (!is_harmless_so_far(c) || !cell_waits_for(c, TASK_ARRIVALS, 0, &c->cell))
+        return;
     uint32_t n = find_arrivals(written, arrivals);
     if (n == NONE32)
-        cell_give_up(cell, OPEN_BY_MEMORY);
-    for (uint32_t i = 0; i < n && cell->kind < CELL_UNDECIDED; i++)
-        search_with(d, row, written, &arrivals[i], cell);
-    if (row == ROW_NONE && cell->kind < CELL_UNDECIDED)
-        witness_work_out(d, written, arrivals, n, cell);
-    cell->asked |= trial_asked(d->bare, written);
-    cell->arrived = true;
+        cell_give_up(&c->cell, OPEN_BY_MEMORY);
+    for (uint32_t i = 0; i < n && is_harmless_so_far(c); i++)
+        search_with(c, written, &arrivals[i]);
+    if (c->row == ROW_NONE && is_harmless_so_far(c))
+        witness_work_out(c->d, written, arrivals, n, &c->cell);
+    c->cell.asked |= trial_asked(c->d->bare, written);
 }
 
 static uint32_t signs_of(const struct design *d, enum row row)
@@ -144,31 +170,36 @@ static uint32_t signs_of(const struct design *d, enum row row)
     return RULES_OF_RESULTS | (!has_data || (!d->quick && row != ROW_SEVERAL) ? two_holders(has_data) : 0);
 }
 
-void cell_work_out(struct design *d, enum row row)
+static void search_row(struct cell_search *c)
 {
     static struct diags diags;
-    struct check_cell *cell = &d->cell[row];
+    const struct design *d = c->d;
     struct space *written = NULL;
-    bool arrives = cell->before_arrivals != CELL_ABSENT;
-    if (row == ROW_OWN_FAULTS) {
-        own_faults(d);
-        return;
-    }
-    cell->kind = cell->before_arrivals;
-    cell->before_arrivals = CELL_ABSENT;
-    if (!arrives)
-        *cell = (struct check_cell){.kind = CELL_ABSENT};
-    enum space_problem problem = space_new(d->bare, d->case_index, 0, 0, signs_of(d, row), &diags, &written);
+    enum space_problem problem = space_new(d->bare, d->case_index, 0, 0, signs_of(d, c->row), &diags, &written);
+    c->cell.compared = c->row == ROW_NONE && problem == SPACE_OK && result_scope(written->c.judge)->compares;
     if (problem != SPACE_OK)
-        give_up_on_space(cell, problem);
-    else if (row_is_takeover(row))
-        row_work_out(d, row, written, UINT64_MAX, cell);
-    else if (arrives)
-        search_arrivals(d, row, written, cell);
+        give_up_on_space(&c->cell, problem);
+    else if (row_is_takeover(c->row))
+        row_work_out(c, written, UINT64_MAX, &c->cell);
     else
-        search_with(d, row, written, &(struct arrival){0}, cell);
-    if (row == ROW_NONE && problem != SPACE_OK)
-        try_plain_run(d, cell);
-    cell->compared = row == ROW_NONE && problem == SPACE_OK && result_scope(written->c.judge)->compares;
+        search_with(c, written, &(struct arrival){0});
+    if (problem == SPACE_OK && c->row < ROW_OWN_FAULTS)
+        search_arrivals(c, written);
+    if (problem != SPACE_OK && c->row == ROW_NONE)
+        try_plain_run(d, &c->cell);
+    explorer_free(c->earlier);
     space_free(written);
+}
+
+void cell_work_out(struct cell_search *c)
+{
+    ASSERT(c->cell.kind == CELL_ABSENT && c->task == TASK_LIKELY && c->earlier == NULL);
+    if (c->row == ROW_OWN_FAULTS)
+        own_faults(c->d, &c->cell);
+    else
+        search_row(c);
+    c->cell.next = TASK_NONE;
+    c->cell.work = c->work;
+    if (!c->ended)
+        (void)c->report(c, &c->cell);
 }

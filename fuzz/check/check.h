@@ -4,7 +4,7 @@
  *
  * A *design* is a case without the file's own faults. A cell is an exhaustive search for one fault of the row's kinds.
  * If no cell has harm, they are searched again with other arrivals (arrival.c), and a takeover must be seen
- * (witness.c). Each cell has a fixed amount of work and a process of its own, so the table is the same on any machine.
+ * (witness.c). A design has a budget of work, and not of time, so the table is the same on any machine (table.c).
  */
 #ifndef FENCEPOST_FUZZ_CHECK_H
 #define FENCEPOST_FUZZ_CHECK_H
@@ -103,22 +103,32 @@ struct line_set {
 };
 static inline bool line_set_has(const struct line_set *s, uint32_t line) { return s->bits[line / 64] >> line % 64 & 1; }
 
+/* What the search of a cell does, in this order. */
+enum task {
+    TASK_LIKELY,   /* a few harsh faults around each write and side effect */
+    TASK_SWEEP,    /* all faults, with the file's timing */
+    TASK_ARRIVALS, /* all faults, with the other arrivals */
+    TASK_DETAILS,  /* of harm that was found: its exact lengths, and its lines */
+    TASK_NONE
+};
+
 /* It has no pointers, so that a process can tell it to another. */
 struct check_cell {
     enum finding_kind kind;
     enum open_because why;
     char rule[72];     /* that broke */
     uint32_t faults;   /* that it took */
-    uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
+    bool own_faults;   /* ROW_OWN_FAULTS: its run is the file's own, */
+    uint32_t own_case; /* of this case */
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
-    uint64_t unjudged;                 /* the user's rules that do not fit this timing, as bits of player.h */
-    bool arrived;                      /* the other arrivals were searched too */
-    enum finding_kind before_arrivals; /* while it waits for them: what it was. Else CELL_ABSENT */
-    bool compared;                     /* ROW_NONE: the design has a result to compare */
-    enum gap gap;                      /* ROW_NONE, once it has arrived */
-    char gap_name[72];                 /* what the gap is about */
+    uint64_t unjudged;     /* the user's rules that do not fit this timing, as bits of player.h */
+    enum task next;        /* that its search waits for. Until then the cell says what is known so far */
+    uint64_t work;         /* that its search has used */
+    bool compared;         /* ROW_NONE: the design has a result to compare */
+    enum gap gap;          /* ROW_NONE, after the arrivals */
+    char gap_name[72];     /* what the gap is about */
     bool for_good;         /* its lines are of a fault that never ends, although some shorter ones do no harm */
     struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
     char window_end[CELL_LINE_BYTES]; /* an `until` line that only the longer of these lengths need; "": none */
@@ -143,7 +153,7 @@ struct check_options {
     const struct setting *settings;
     uint32_t n_settings;
     uint32_t workers;
-    uint64_t work;                  /* of a cell: see sweeper_work() */
+    uint64_t work;                  /* the budget of a design that may be safe: see sweeper_work() */
     bool (*goes_on)(void *context); /* asked ten times a second; false: what is not known stays undecided */
     void *context;
     bool lines; /* it also finds the lines at which a fault does harm, and an example for each safe cell */
@@ -154,14 +164,11 @@ struct design {
     const struct scenario *written; /* borrowed: with the file's faults */
     struct scenario *bare;          /* without them */
     uint32_t case_index;
-    uint64_t cases;   /* a bit for each case that has this design */
-    bool quick;       /* only harm counts, and not its lengths */
-    bool scored;      /* its runs are only counted, and never shown */
-    uint32_t share;   /* its cells get only this part of the work, */
-    bool hopeful;     /* but for their verdicts if this is set: it may be safe, and that is worth more work */
-    bool frugal;      /* it never gets more than its share */
-    uint32_t known;   /* a bit for each row */
-    uint32_t had_all; /* the same for rows that got all of the work */
+    uint64_t cases; /* a bit for each case that has this design */
+    bool quick;     /* only harm counts, and not its lengths */
+    bool scored;    /* its runs are only counted, and never shown */
+    uint64_t work;  /* its budget, while it may be safe */
+    uint32_t known; /* a bit for each row whose cell is final */
     /* Designs whose tables are complete, or NULL. A cell may be taken from them: see table.c. */
     const struct design *others;
     uint32_t n_others;
@@ -214,7 +221,7 @@ void design_replay(const struct design *d, const struct check_cell *cell, struct
 enum finding_kind cell_run_kind(const struct cell_run *x);
 void cell_run_free(struct cell_run *r);
 
-/* Fills the cells of these designs, row after row. */
+/* Fills the cells of these designs. */
 void check_table(struct design *designs, uint32_t n);
 
 struct found_fix {

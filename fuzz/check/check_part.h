@@ -8,6 +8,14 @@
 #include "fuzz/check/check.h"
 #include "fuzz/exhaust/explore.h"
 
+/* The one budget is `work` of check_options. These get such a part of it. */
+enum share {
+    SHARE_FIX = 8,      /* the table of a fix */
+    SHARE_UNSAFE = 16,  /* a design, once it is known to be unsafe */
+    SHARE_DETAILS = 64, /* the lengths of one harmful cell, and as much for its lines; or the row of several faults */
+    SHARE_FIRST_ROUND = 256 /* a cell in its first round of sweeps */
+};
+
 /* The warnings that mean two holders. A mere belief counts only where there is nothing else to judge: a program that
  * has ended with an error believes for ever. */
 static inline uint32_t two_holders(bool has_data)
@@ -56,18 +64,46 @@ void timed_close(struct timed *t, const struct space *written);
 void witness_work_out(const struct design *d, struct space *written, const struct arrival *arrivals, uint32_t n,
                       struct check_cell *cell);
 
+/* How far the search of a cell may go. */
+struct allowance {
+    enum task last; /* up to TASK_ARRIVALS */
+    bool details;
+    uint64_t work;
+};
+
+static inline bool allows(struct allowance a, enum task task, uint64_t work_done)
+{
+    return task == TASK_DETAILS ? a.details : task <= a.last && work_done < a.work;
+}
+
+/* The search of one cell. Where its allowance ends, it reports what it knows, and can go on from there. */
+struct cell_search {
+    const struct design *d;
+    enum row row;
+    struct allowance allowed;
+    /* It may raise `allowed`. False: the search is to end, and its result no longer matters. */
+    bool (*report)(struct cell_search *c, const struct check_cell *so_far);
+    void *context;
+    /* The rest is its own. */
+    bool ended;
+    enum task task;
+    uint64_t work;
+    struct check_cell cell;   /* the worst of the timings that are done */
+    struct explorer *earlier; /* see explore_options */
+};
+
 struct sweeping {
     const struct design *d;
+    struct cell_search *search;
     struct space *sp;
-    struct explorer *earlier; /* see explore_options */
     struct player *player;
     enum row row;
     struct check_cell *cell;
     uint64_t offers[OFFERS_MAX / 64]; /* of the row */
     uint64_t harms, lesser;
-    uint64_t work;    /* that is left */
-    uint64_t details; /* work for the lengths, and as much for the lines */
-    struct explored x;
+    uint64_t work; /* that is left for details */
+    bool glanced;
+    struct explored x, glimpse; /* the last search, and a glance that was taken in the middle of it */
 };
 
 /* row.c */
@@ -82,11 +118,15 @@ struct lengths window_of(struct sweeping *w);
 void take_lines(struct sweeping *w, const struct schedule *schedule);
 void cell_add_line(struct check_cell *cell, const char *line);
 void cell_give_up(struct check_cell *cell, enum open_because why);
-/* Searches one row with one timing, for these rules. The cell has the lines of that timing. */
-void row_work_out(const struct design *d, enum row row, struct space *sp, uint64_t rules, struct check_cell *cell);
-/* cell.c */
-void cell_work_out(struct design *d, enum row row);
+/* Searches the row with one timing, for these rules. The cell has the lines of that timing. */
+void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struct check_cell *cell);
+/* cell.c. It ends with a report whose `next` is TASK_NONE, unless an earlier one has ended it. */
+void cell_work_out(struct cell_search *c);
+/* Reports until this task is allowed. found: what the timing under way has shown so far. False: the search has
+ * ended. */
+bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, const struct check_cell *found);
 /* lines.c */
+void lines_note_ran(struct sweeping *w); /* in its searches so far */
 void lines_work_out(struct sweeping *w, enum row row);
 /* takeover.c */
 bool worker_has(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t process);

@@ -34,7 +34,7 @@ bool design_open(struct design *d, const struct check_options *o, const struct s
     struct cell_run bare = design_with_lines(d, &d->cell[ROW_NONE], diags);
     free(bare.text);
     d->bare = bare.scenario;
-    d->share = 1;
+    d->work = o->work;
     for (uint32_t row = 0; row < ROWS && !design_has_replicas(written); row++) {
         d->cell[row].kind = row_needs_replicas(row) ? CELL_ABSENT : CELL_UNDECIDED;
         d->known |= (uint32_t)row_needs_replicas(row) << row;
@@ -176,7 +176,7 @@ static void judge(const struct check_cell *cell, uint64_t harms, uint64_t lesser
 void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out)
 {
     static struct diags diags;
-    bool own = cell == &d->cell[ROW_OWN_FAULTS];
+    bool own = cell->own_faults;
     *out = own ? (struct cell_run){0} : design_with_lines(d, cell, &diags);
     out->harm = out->lesser = NONE32;
     if (own || out->scenario != NULL)

@@ -15,7 +15,6 @@
 #include "scenarios/runner/meter.h"
 
 #define TABLES_MAX 4
-#define FIX_SHARE 8 /* see struct design */
 #define PARTS_MAX (EDITS + GATES_MAX)
 #define SETS_MAX 256
 #define HARMS_MAX (ROWS * (TABLES_MAX + 1))
@@ -173,24 +172,6 @@ static uint32_t rank(const struct design *d)
     return 4 * harms_of(d, ROW_SEVERAL) + (worst == CELL_HARM ? 2 : worst == CELL_UNDECIDED);
 }
 
-/* It polls, so no amount of work that people wait for would decide all cells of a fix. */
-static bool has_server_protocol(const struct model_plan *p)
-{
-    bool has = false;
-    for (uint32_t i = 0; i < p->n_replica_sets; i++)
-        has |= p->replica_sets[i].has_protocol;
-    return has;
-}
-
-/* Then a fix is likely to be decided too, and a first try with a share of the work would be wasted. */
-static bool has_decided_cure(const struct search_for_fix *x)
-{
-    for (uint32_t i = 0; i < x->n_designs; i++)
-        if (design_worst_single(&x->designs[i]) < CELL_UNDECIDED)
-            return true;
-    return false;
-}
-
 /* Gives the fix its table, and keeps it if it is at least this good. */
 static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_rank, struct found_fix *scratch,
                     struct found_fix *out)
@@ -198,9 +179,7 @@ static bool confirm(struct search_for_fix *x, struct fix fix, uint32_t worst_ran
     bool better = apply(x, fix, scratch);
     if (better) {
         scratch->design.quick = true;
-        scratch->design.share = x->d->share > FIX_SHARE ? x->d->share : FIX_SHARE;
-        scratch->design.frugal = has_server_protocol(&x->c->model);
-        scratch->design.hopeful = !scratch->design.frugal && has_decided_cure(x);
+        scratch->design.work = x->d->o->work / SHARE_FIX;
         scratch->design.others = x->designs;
         scratch->design.n_others = x->n_designs;
         check_table(&scratch->design, 1);

@@ -60,7 +60,7 @@ static void find_harmful(struct sweeping *w)
     struct check_cell *cell = w->cell;
     struct explored latest = {.found = false};
     uint32_t left = 0, latest_line = 0;
-    w->work = w->details;
+    w->work = w->d->o->work / SHARE_DETAILS;
     for (uint32_t line = 1; line < LINES_MAX; line++) {
         bool harmful = line_set_has(&cell->open, line) && w->work > 0 && glance(w, line);
         line_set_put(&cell->harmful, line, harmful);
@@ -148,6 +148,8 @@ static void find_example(struct sweeping *w, enum row row)
     if (played && x.struck && !p->found)
         take_lines(w, &made);
 }
+
+void lines_note_ran(struct sweeping *w) { note_ran(&w->sp->c.model, &w->cell->ran); }
 
 void lines_work_out(struct sweeping *w, enum row row)
 {

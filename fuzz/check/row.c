@@ -16,16 +16,11 @@
 #include "fuzz/schedules/found.h"
 #include "fuzz/search/search.h"
 
-#define SAMPLES 1000
+#define SAMPLES 2000
 #define SAMPLED_FAULTS 3
-#define STATE_BYTES (UINT64_C(256) << 20)
-#define GLANCE_SHARE 40 /* a look at the frozen menu gets this part of a cell's work */
-#define FIRST_GLANCE_SHARE 1000
-#define PRIMARY_GLANCE_SHARE 10
-#define WINDOW_SHARE 8
-#define HOPEFUL_WORK 4 /* times a cell's work. It seldom helps with replicas, whose watchers poll for ever */
+#define STATE_BYTES (UINT64_C(400) << 20)
 #define EXAMPLE_SPAN (2 * NS_PER_S) /* an example is at most twice the shortest length, or this much longer */
-#define FEW_ROWS 6                  /* if the `may` lines choose fewer, they share the work of so many */
+#define GLANCE_WORK 280000          /* about a tenth of a second. Other small searches are measured by it */
 
 static bool is_on_primary(const struct model_plan *p, uint16_t process)
 {
@@ -127,31 +122,33 @@ void sweep_row(struct sweeping *w, struct explore_options o)
     o.faults = w->row == ROW_NONE ? 0 : 1;
     o.memory = STATE_BYTES;
     o.only = w->offers;
-    o.earlier = o.offers == NULL ? &w->earlier : NULL;
+    o.earlier = o.offers == NULL ? &w->search->earlier : NULL;
     o.no_twins = o.line > 0; /* alike programs may stand on different lines */
     o.work = o.work > 0 && o.work < w->work ? o.work : w->work + 1;
     explore(w->sp, &o, &w->x);
     w->work -= w->x.work < w->work ? w->x.work : w->work;
+    w->search->work += w->x.work;
 }
 
 static bool found_harm(const struct sweeping *w) { return w->x.found && culprit_bit(w->x.culprit) & w->harms; }
 
 static bool is_of_primary(const struct sweeping *w) { return row_needs_replicas(w->row); }
 
-static bool glance_for(struct sweeping *w, uint64_t wanted, uint32_t line, uint64_t work)
+static bool glance_for(struct sweeping *w, struct explore_options o)
 {
     uint64_t frozen[OFFERS_MAX / 64] = {0};
     for (uint32_t k = 0; k < w->sp->n_frozen; k++)
         frozen[k / 64] |= UINT64_C(1) << k % 64;
-    sweep_row(w, (struct explore_options){.wanted = wanted, .offers = frozen, .work = work, .line = line});
+    o.offers = frozen;
+    sweep_row(w, o);
     return w->x.found;
 }
 
 bool glance(struct sweeping *w, uint32_t line)
 {
-    uint64_t work = w->d->o->work / (is_of_primary(w) ? PRIMARY_GLANCE_SHARE : GLANCE_SHARE);
+    uint64_t work = is_of_primary(w) ? 4 * GLANCE_WORK : GLANCE_WORK;
     w->work += is_of_primary(w) ? work : 0;
-    return glance_for(w, w->harms, line, work);
+    return glance_for(w, (struct explore_options){.wanted = w->harms, .work = work, .line = line});
 }
 
 /* A sweep tries both orders after a pause, so its finding may have one that it does not need. */
@@ -167,7 +164,7 @@ static void drop_needless_timing(struct sweeping *w)
 
 static uint64_t window_work(const struct sweeping *w)
 {
-    return w->d->o->work / WINDOW_SHARE / (w->sp->c.model.n_replicas > 0 && w->d->share > 1 ? 4 : 1);
+    return w->sp->c.model.n_replicas > 0 ? GLANCE_WORK : 4 * GLANCE_WORK;
 }
 
 struct lengths window_of(struct sweeping *w)
@@ -211,7 +208,7 @@ static void take_example(struct sweeping *w)
     take_finding(w, &w->x.schedule, w->x.culprit);
     if (!found_harm(w) || !compares || !(culprit_bit(first.culprit) & RULES_EXCUSABLE) || w->d->quick ||
         w->player->run->result.kind >= RESULT_WRONG ||
-        !glance_for(w, w->harms & RIGHT_RESULT_WANTED, 0, w->d->o->work / GLANCE_SHARE))
+        !glance_for(w, (struct explore_options){.wanted = w->harms & RIGHT_RESULT_WANTED, .work = GLANCE_WORK}))
         return;
     const struct lengths window = window_of(w);
     w->player->wanted = w->harms;
@@ -227,7 +224,7 @@ static void try_for_good(struct sweeping *w)
     uint64_t endless[OFFERS_MAX / 64] = {0};
     for (uint32_t k = 0; k < w->sp->first_order; k++)
         endless[k / 64] |= (uint64_t)(fault_size(&w->sp->faults[w->sp->own + k]) == NS_NEVER) << k % 64;
-    w->work = w->d->o->work / GLANCE_SHARE;
+    w->work = GLANCE_WORK;
     sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = endless});
     if (!w->x.found || schedule_faults(w->sp, &w->x.schedule) == 0)
         return;
@@ -240,7 +237,7 @@ static void find_lengths(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
     struct lengths next = {0};
-    w->work = w->work < w->details ? w->work : w->details;
+    w->work = w->d->o->work / SHARE_DETAILS;
     for (;;) {
         ns below = cell->all.most > 0 ? cell->all.least - 1 : cell->bound;
         next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
@@ -280,27 +277,75 @@ static enum open_because why_not_compared(const struct space *sp)
                                                : OPEN_BY_ORDERS;
 }
 
-/* A glance's finding has round numbers, and comes where a sweep may not get to. But it is wasted on a cell that is
- * safe, so most of it waits for the sweep. With replicas, sweeps seldom end. */
+/* These findings have round numbers, and come where a sweep may not get to for long. With replicas, most sweeps are
+ * long, so the whole glance comes first. */
+static bool try_likely(struct sweeping *w)
+{
+    bool has_replicas = w->sp->c.model.n_replicas > 0;
+    if (has_replicas ? glance(w, 0)
+                     : glance_for(w, (struct explore_options){.wanted = w->harms, .work = GLANCE_WORK / 25}))
+        return true;
+    bool complete = w->x.end == EXPLORE_COMPLETE;
+    w->glanced = has_replicas || complete;
+    return !complete &&
+           glance_for(w, (struct explore_options){.wanted = w->harms, .likely = true, .work = GLANCE_WORK / 2});
+}
+
+static bool waits_for(struct sweeping *w, enum task task, uint64_t done)
+{
+    w->cell->asked = trial_asked(w->d->bare, w->sp);
+    if (w->d->o->lines && !w->d->quick)
+        lines_note_ran(w);
+    return cell_waits_for(w->search, task, done, w->cell);
+}
+
+static bool waits_for_details(struct sweeping *w) { return !w->d->quick && waits_for(w, TASK_DETAILS, 0); }
+
+/* A glance is wasted on a cell that is safe, so it waits until the sweep turns out to be long. */
+static uint64_t more_work(void *context, uint64_t done)
+{
+    struct sweeping *w = context;
+    struct cell_search *c = w->search;
+    const uint64_t long_sweep = UINT64_C(8) * GLANCE_WORK;
+    if (!w->glanced && done >= long_sweep) {
+        struct sweeping aside = *w;
+        w->glanced = true;
+        if (glance(&aside, 0)) {
+            w->glimpse = aside.x;
+            return 0;
+        }
+    }
+    if (!waits_for(w, c->task, done))
+        return 0;
+    uint64_t most = c->allowed.work - c->work;
+    return w->glanced || most < long_sweep ? most : long_sweep;
+}
+
 static void search_cell(struct sweeping *w)
 {
-    bool sweeps_end = w->sp->c.model.n_replicas == 0;
-    if (sweeps_end ? glance_for(w, w->harms, 0, w->d->o->work / FIRST_GLANCE_SHARE + 1) : glance(w, 0))
+    struct cell_search *c = w->search;
+    if (c->task == TASK_LIKELY && try_likely(w))
         return;
-    bool glanced = !sweeps_end || w->x.end == EXPLORE_COMPLETE;
-    uint64_t work = w->work;
-    sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser, .lesser = w->lesser});
-    if (glanced || w->x.rest == EXPLORE_COMPLETE)
-        return;
+    c->task = c->task == TASK_LIKELY ? TASK_SWEEP : c->task;
+    uint64_t work = more_work(w, 0);
+    w->x = (struct explored){.end = EXPLORE_STEPS, .rest = EXPLORE_STEPS};
+    if (work > 0)
+        sweep_row(w, (struct explore_options){.wanted = w->harms | w->lesser,
+                                              .lesser = w->lesser,
+                                              .work = work,
+                                              .more_work = more_work,
+                                              .context = w});
     const struct explored swept = w->x;
-    w->work = work;
-    if (!glance(w, 0))
+    if (w->glimpse.found)
+        w->x = w->glimpse;
+    else if (!w->glanced && !c->ended && !found_harm(w) && swept.rest != EXPLORE_COMPLETE && !glance(w, 0))
         w->x = swept;
 }
 
 static void sweep_cell(struct sweeping *w)
 {
     struct check_cell *cell = w->cell;
+    cell_give_up(cell, OPEN_BY_WORK);
     search_cell(w);
     cell->kind = CELL_SAFE;
     if (!found_harm(w) && w->x.rest != EXPLORE_COMPLETE) {
@@ -313,7 +358,7 @@ static void sweep_cell(struct sweeping *w)
         bool harm = found_harm(w), is_fault = schedule_faults(w->sp, &w->x.schedule) > 0;
         take_example(w);
         cell->all = harm ? cell->window : cell->all;
-        if (harm && is_fault && !w->d->quick && cell->bound > 0)
+        if (harm && is_fault && cell->bound > 0 && waits_for_details(w))
             find_lengths(w);
     }
 }
@@ -337,20 +382,17 @@ static uint32_t kinds_of(enum row row)
 static void one_fault(struct sweeping *w, enum row row)
 {
     const struct space *sp = w->sp;
-    uint32_t rows = 0, n_rows = 0, kinds = 0;
+    uint32_t kinds = 0;
     bool any = row == ROW_NONE, of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK;
     for (uint32_t k = 0; k < sp->n_offers; k++) {
         enum row its = row_of(sp, k);
         w->offers[k / 64] |= (uint64_t)(its == row || its == ROW_NONE) << k % 64;
         any |= its == row;
         kinds |= (uint32_t)(its == row) << sp->offers[k].kind;
-        n_rows += its != ROW_NONE && !(rows >> its & 1);
-        rows |= UINT32_C(1) << its;
         if (its == row && row != ROW_NONE && sp->offers[k].swept && sp->offers[k].last &&
             sp->offers[k].most > w->cell->bound)
             w->cell->bound = sp->offers[k].most;
     }
-    w->work *= n_rows == 0 || n_rows > FEW_ROWS ? 1 : FEW_ROWS / n_rows;
     w->cell->said = sp->said;
     w->cell->only_kinds = sp->said && (kinds_of(row) & ~kinds) != 0 ? kinds : 0;
     if (any)
@@ -369,10 +411,10 @@ static void sample(struct sweeping *w)
         return;
     w->sp->at_most = w->sp->at_most < SAMPLED_FAULTS ? w->sp->at_most : SAMPLED_FAULTS;
     const struct search_options o = {
-        .seed = 1, .schedules = SAMPLES, .arms = 1U << ARM_SWARM, .workers = 1, .wanted = w->harms};
+        .seed = 1, .schedules = SAMPLES, .arms = PORTFOLIO & ~(1U << ARM_SINGLE), .workers = 1, .wanted = w->harms};
     struct search *s = search_new(w->sp, &o);
     enum round_end end = s == NULL ? ROUND_NO_MEMORY : ROUND_MORE;
-    while (end == ROUND_MORE && s->steps < w->work / 2)
+    while (end == ROUND_MORE && s->steps < w->d->o->work / SHARE_DETAILS)
         end = search_round(s);
     if (end == ROUND_FOUND)
         take_finding(w, &s->finding.schedule, s->finding.culprit);
@@ -401,21 +443,20 @@ static void work_out(struct sweeping *w)
         if (w->sp->c.model.replica_sets[i].services == 1 && w->cell->kind >= CELL_SAFE &&
             w->cell->kind < CELL_UNDECIDED)
             cell_give_up(w->cell, OPEN_BY_NO_DATA);
-    if (w->d->o->lines && !w->d->quick)
+    if (w->d->o->lines && !w->d->quick && !w->search->ended && (w->cell->kind != CELL_HARM || waits_for_details(w)))
         lines_work_out(w, w->row);
 }
 
-void row_work_out(const struct design *d, enum row row, struct space *sp, uint64_t rules, struct check_cell *cell)
+void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struct check_cell *cell)
 {
+    const struct design *d = c->d;
     struct model_plan *plan = &sp->c.model;
-    uint64_t share = d->o->work / d->share;
-    struct sweeping w = {.d = d, .sp = sp, .row = row, .cell = cell, .work = share};
-    if (d->hopeful)
-        w.work = d->o->work * (d->quick || plan->n_replicas > 0 ? 1 : HOPEFUL_WORK);
-    w.details = d->share > 2 ? share / 2 : share; /* the verdicts of a large table come first */
+    struct sweeping w = {.d = d, .search = c, .sp = sp, .row = c->row, .cell = cell, .work = UINT64_MAX / 2};
     rules &= ~(uint64_t)(RULES_OF_RESULTS & ~sp->c.signs);
     w.harms = design_harms(d, sp->whole) & rules & ~(UINT64_C(1) << INV_LINEARIZABLE);
     w.lesser = design_lesser(d, sp->whole) & rules & (d->quick ? WHOLE_WORK_WANTED : UINT64_MAX);
+    if (cell_is_lesser(c->cell.kind)) /* another timing has shown that already */
+        w.lesser &= c->cell.kind == CELL_TWO_HOLDERS ? WHOLE_WORK_WANTED : 0;
     if (sp->c.judge != NULL)
         sp->excusable = result_scope(sp->c.judge)->excusable & (uint32_t)w.harms;
     plan->ran = calloc(plan->n_code + 1, 1);
@@ -425,7 +466,7 @@ void row_work_out(const struct design *d, enum row row, struct space *sp, uint64
     else
         work_out(&w);
     cell->asked = trial_asked(d->bare, sp);
-    explorer_free(w.earlier);
+    explorer_leave(c->earlier);
     player_free(w.player);
     free(plan->ran);
     plan->ran = NULL;

@@ -1,32 +1,40 @@
 /* SPDX-License-Identifier: MIT
  *
- * table.c - works out the cells side by side, each in a process of its own. So a cell can be ended at any moment.
+ * table.c - shares the budget of each design among its cells, in rounds.
+ *
+ *     round 0   the run without faults, and the file's own faults
+ *     round 1   the likely faults of each row
+ *     round 2   sweeps with the file's timing
+ *     later     sweeps go on with four times the work, and with the other arrivals while no cell has harm
+ *     last      the lengths and lines of harmful cells, and the rows that need all others
+ *
+ * What a round allows depends only on what the earlier rounds found, so the number of processes changes nothing.
  *
  * Most designs of a file differ only in their gates. A search that never asked for those gates goes the same way in
- * both designs, so its cell is taken over.
+ * both designs, so one job serves both. For that, such designs take their turns in a row one after another.
  */
-#include <poll.h>
-#include <signal.h>
 #include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
 
-#include "fuzz/check/check_part.h"
-#include "fuzz/schedules/worker.h"
-#include "scenarios/runner/meter.h"
+#include "fuzz/check/job.h"
 
-#define WORKERS_MAX 64
 #define BIT(row) (UINT32_C(1) << (row))
 #define SINGLE_ROWS (BIT(ROW_OWN_FAULTS) - 1)
+#define GROWTH 4
 
-struct pool {
-    uint32_t n;
-    struct job {
-        struct design *d;
-        enum row row;
-        struct worker worker;
-        struct bytes told;
-    } job[WORKERS_MAX];
+enum { ROUND_PLAIN, ROUND_LIKELY, ROUND_SWEEPS, ROUND_ARRIVALS };
+
+struct column {
+    struct design *d;
+    struct allowance allowed;
+    uint32_t due;           /* the rows that are to go on in this round, a bit each */
+    struct job own[ROWS];   /* they may also serve later columns */
+    struct job *asks[ROWS]; /* the job that works for this cell now; NULL: none */
+};
+
+struct table {
+    struct column *column;
+    uint32_t n, round;
+    struct jobs jobs;
 };
 
 static bool has_harm(const struct design *d, uint32_t rows)
@@ -37,227 +45,241 @@ static bool has_harm(const struct design *d, uint32_t rows)
     return false;
 }
 
-/* The rows with fewer faults. If one of them has harm, this one has nothing to add. */
-static uint32_t rests_on(enum row row)
-{
-    return row == ROW_SEVERAL ? SINGLE_ROWS : row != ROW_NONE && SINGLE_ROWS >> row & 1 ? BIT(ROW_NONE) : 0;
-}
-
-/* The writes that those rows lose count too. And a takeover, which can take long, does not start ahead of them. */
-static uint32_t waits_for(enum row row)
-{
-    return row == ROW_WRITES_LOST ? SINGLE_ROWS : row_is_takeover(row) ? BIT(ROW_NONE) : rests_on(row);
-}
-
-static bool is_running(const struct pool *pool, const struct design *d, enum row row)
-{
-    for (const struct job *j = pool->job; j < pool->job + pool->n; j++)
-        if (j->d == d && j->row == row)
-            return true;
-    return false;
-}
+/* --- sharing searches
+ * ---------------------------------------------------------------------------------------------- */
 
 static bool are_kin(const struct design *a, const struct design *b)
 {
     return a != b && a->kin.hash != 0 && a->kin.hash == b->kin.hash;
 }
 
-/* Whether the search of d's cell would come to what the other design has. */
-static bool answers(const struct design *other, const struct design *d, enum row row)
+/* Whether d's own search would have come to this cell of the other design. */
+static bool answers(const struct design *other, const struct check_cell *cell, const struct design *d)
 {
     const struct design_kin *a = &other->kin, *b = &d->kin;
-    const struct check_cell *cell = &other->cell[row];
     uint32_t gates = (a->removed ^ b->removed) | (a->off_for_all ^ b->off_for_all) |
                      (a->off_for_some ^ b->off_for_some);
-    if (!are_kin(other, d) || !(SINGLE_ROWS & other->known & BIT(row)) || gates & cell->asked)
+    if (!are_kin(other, d) || gates & cell->asked)
         return false;
-    if (d->cell[row].before_arrivals != CELL_ABSENT && !cell->arrived)
-        return false;
-    if (cell->kind == CELL_SAFE)
-        return (a->harms | a->lesser) == (b->harms | b->lesser);
-    return (cell_is_lesser(cell->kind) || cell->kind == CELL_HARM) && a->harms == b->harms && a->lesser == b->lesser;
+    if (cell->kind == CELL_SAFE || cell->kind == CELL_UNDECIDED)
+        return (a->harms | a->lesser) == (b->harms | b->lesser) && (cell->kind == CELL_SAFE || a->harms == b->harms);
+    return a->harms == b->harms && a->lesser == b->lesser;
 }
 
-/* Which cell ends first differs from run to run. So within a table, a cell is taken only if d's own search would get
- * as much work. More changes nothing where a sweep came to its end. */
-static bool gets_its_work(const struct design *other, const struct design *d, enum row row)
+/* A fix can have the cell of a design whose table is complete. */
+static bool takes_from_others(struct design *d, enum row row)
 {
-    bool had_all = other->had_all & BIT(row);
-    if (other->cell[row].arrived && d->cell[row].before_arrivals == CELL_ABSENT)
-        return false;
-    if (other->share != d->share || other->o->work != d->o->work || other->o->lines != d->o->lines)
-        return false;
-    return had_all == d->hopeful || (d->hopeful && other->cell[row].kind != CELL_HARM);
-}
-
-static bool take_over(const struct design *designs, uint32_t n, struct design *d, enum row row)
-{
-    for (const struct design *other = designs; other < designs + n; other++)
-        if (answers(other, d, row) && gets_its_work(other, d, row)) {
-            d->cell[row] = other->cell[row];
-            return true;
+    for (uint32_t i = 0; i < d->n_others && SINGLE_ROWS & BIT(row); i++) {
+        const struct check_cell *cell = &d->others[i].cell[row];
+        if (cell->next != TASK_NONE || cell->kind >= CELL_UNDECIDED || !answers(&d->others[i], cell, d))
+            continue;
+        ASSERT(d->quick);
+        d->cell[row] = *cell;
+        d->cell[row].work = 0;
+        if (cell->kind == CELL_TWO_HOLDERS) {
+            d->cell[row].kind = CELL_SAFE;
+            d->cell[row].window = (struct lengths){0};
         }
-    for (uint32_t i = 0; i < d->n_others; i++)
-        if (d->others[i].cell[row].kind != CELL_HARM && answers(&d->others[i], d, row)) {
-            struct check_cell *cell = &d->cell[row];
-            ASSERT(d->quick);
-            *cell = d->others[i].cell[row];
-            if (cell->kind == CELL_TWO_HOLDERS) {
-                cell->kind = CELL_SAFE;
-                cell->window = (struct lengths){0};
-            }
-            return true;
-        }
-    return false;
-}
-
-static bool kin_is_running(const struct pool *pool, const struct design *d, enum row row)
-{
-    for (const struct job *j = pool->job; j < pool->job + pool->n; j++)
-        if (are_kin(j->d, d) && j->row == row)
-            return true;
-    return false;
-}
-
-/* All searches of a design have one menu, and making it can take long. */
-static bool is_too_large(const struct design *d, enum row row)
-{
-    return waits_for(row) & BIT(ROW_NONE) && d->cell[ROW_NONE].kind == CELL_UNDECIDED &&
-           d->cell[ROW_NONE].why == OPEN_BY_SIZE;
-}
-
-static void quit(void) { _exit(0); }
-
-/* A worker sends its cell, and then the number of events that it played. Past the meter's limit it sends nothing. */
-static void serve(const struct worker *w, struct design *d, enum row row)
-{
-    uint64_t before = meter.events;
-    meter.exhausted = quit;
-    cell_work_out(d, row);
-    uint64_t events = meter.events - before;
-    _exit(!worker_tell(w, &d->cell[row], sizeof d->cell[row]) || !worker_tell(w, &events, sizeof events));
-}
-
-static void start(struct pool *pool, struct design *d, enum row row)
-{
-    struct worker w;
-    if (has_harm(d, rests_on(row))) {
-        d->cell[row] = (struct check_cell){.kind = CELL_SKIPPED};
-    } else if (is_too_large(d, row)) {
-        d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_SIZE};
-    } else if (!worker_fork(&w)) {
-        cell_work_out(d, row);
-    } else if (w.pid == 0) {
-        serve(&w, d, row);
-    } else {
-        pool->job[pool->n++] = (struct job){d, row, w, {0}};
-        return;
+        return true;
     }
+    return false;
+}
+
+static struct job *job_for(struct table *t, struct column *c, enum row row)
+{
+    for (struct column *other = t->column; other < c && SINGLE_ROWS & BIT(row) && !c->own[row].has_cell; other++)
+        if (other->own[row].has_cell && answers(other->d, &other->own[row].cell, c->d))
+            return &other->own[row];
+    return &c->own[row];
+}
+
+/* --- one round -------------------------------------------------------------------------------------------------- */
+
+static bool has_turn(const struct table *t, const struct column *c, enum row row)
+{
+    for (const struct column *other = t->column; other < c && SINGLE_ROWS & BIT(row); other++)
+        if (other->due & BIT(row) && are_kin(other->d, c->d))
+            return false;
+    return c->due & BIT(row);
+}
+
+/* Returns whether it did anything. */
+static bool advance(struct table *t, struct column *c, enum row row)
+{
+    if (!has_turn(t, c, row) || (c->asks[row] != NULL && c->asks[row]->runs))
+        return false;
+    struct job *job = job_for(t, c, row);
+    if (job->has_cell && !allows(c->allowed, job->cell.next, job->cell.work)) {
+        c->d->cell[row] = job->cell;
+        c->d->known |= job->cell.next == TASK_NONE ? BIT(row) : 0;
+        c->asks[row] = NULL;
+        c->due &= ~BIT(row);
+        return true;
+    }
+    if (t->jobs.n == c->d->o->workers)
+        return false;
+    c->asks[row] = job;
+    job_run(&t->jobs, job, c->allowed);
+    return true;
+}
+
+static bool advance_next(struct table *t)
+{
+    for (struct column *c = t->column; c < t->column + t->n; c++)
+        for (uint32_t row = 0; row < ROWS; row++)
+            if (c->d->known & BIT(row) && c->asks[row] == NULL)
+                c->due &= ~BIT(row);
+            else if (advance(t, c, row))
+                return true;
+    return false;
+}
+
+/* --- between two rounds ------------------------------------------------------------------------------------------ */
+
+static bool is_searching(const struct design *d, enum row row)
+{
+    return SINGLE_ROWS & ~d->known & BIT(row) && d->cell[row].next <= TASK_ARRIVALS;
+}
+
+/* A table with many unsafe designs takes about as long as one with two. */
+static uint64_t budget_of(const struct table *t, const struct design *d)
+{
+    uint64_t unsafe = d->o->work / SHARE_UNSAFE * 2 / (t->n > 2 ? t->n : 2);
+    return has_harm(d, SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) && unsafe < d->work ? unsafe : d->work;
+}
+
+/* The work that each cell may have used by the end of the next round. A cell has one core, so it gets at most half. */
+static uint64_t next_limit(const struct table *t, const struct column *c)
+{
+    uint64_t first = c->d->o->work / SHARE_FIRST_ROUND, budget = budget_of(t, c->d), left = budget, open = 0;
+    uint64_t limit = c->allowed.work;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        uint64_t used = is_searching(c->d, row) && c->d->cell[row].work < limit ? limit : c->d->cell[row].work;
+        left -= used < left ? used : left;
+        open += is_searching(c->d, row);
+    }
+    if (t->round <= ROUND_SWEEPS)
+        return first;
+    uint64_t more = open == 0 || left / open < first / 2 ? 0 : left / open;
+    more = more < (GROWTH - 1) * limit ? more : (GROWTH - 1) * limit;
+    return limit + more < budget / 2 ? limit + more : limit > budget / 2 ? limit : budget / 2;
+}
+
+static void settle(struct design *d, enum row row, enum finding_kind kind, enum open_because why)
+{
+    d->cell[row] = (struct check_cell){.kind = kind, .why = why};
     d->known |= BIT(row);
 }
 
-/* If a share of the work found no harm, the cells that it left open are searched again. */
-static void give_all_work(struct design *d)
+/* A cell that has not had its arrivals is not safe, unless the design is unsafe anyway. */
+static void cut_short(struct design *d, enum row row, enum open_because why)
 {
-    const uint32_t rows = SINGLE_ROWS | BIT(ROW_OWN_FAULTS);
-    if ((d->share == 1 && d->quick) || d->hopeful || d->frugal || (rows & ~d->known) || has_harm(d, rows))
-        return;
-    d->hopeful = true;
+    struct check_cell *cell = &d->cell[row];
+    if (cell->next < TASK_ARRIVALS || (cell->next == TASK_ARRIVALS && !has_harm(d, SINGLE_ROWS)))
+        cell_give_up(cell, why);
+}
+
+/* Settles the cells that need no more search. All searches of a design have one menu, and making it can take long. */
+static void settle_needless(struct design *d)
+{
+    const struct check_cell *plain = &d->cell[ROW_NONE];
+    for (uint32_t row = ROW_NONE + 1; row < ROWS; row++) {
+        bool single = SINGLE_ROWS & BIT(row), open = !(d->known & BIT(row));
+        bool skipped = single ? plain->kind == CELL_HARM : row == ROW_SEVERAL && has_harm(d, SINGLE_ROWS);
+        if (open && skipped && d->cell[row].kind != CELL_HARM)
+            settle(d, row, CELL_SKIPPED, 0);
+        else if (open && row != ROW_OWN_FAULTS && plain->kind == CELL_UNDECIDED && plain->why == OPEN_BY_SIZE)
+            settle(d, row, CELL_UNDECIDED, OPEN_BY_SIZE);
+    }
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        if (d->cell[row].kind == CELL_UNDECIDED && d->cell[row].why == OPEN_BY_WORK) {
-            d->cell[row].why = OPEN_BY_STOP;
-            d->known &= ~BIT(row);
+        if (!(d->known & BIT(row)) &&
+            ((d->cell[row].next == TASK_ARRIVALS && has_harm(d, SINGLE_ROWS)) || takes_from_others(d, row)))
+            d->known |= BIT(row);
+}
+
+static bool may_begin(const struct table *t, const struct design *d, enum row row, bool searching)
+{
+    if (row == ROW_SEVERAL || row == ROW_WRITES_LOST) /* the writes that the single faults lose count too */
+        return row == ROW_SEVERAL ? !searching : (SINGLE_ROWS & ~d->known) == 0;
+    return row == ROW_NONE || row == ROW_OWN_FAULTS || t->round >= (row_is_takeover(row) ? ROUND_SWEEPS : ROUND_LIKELY);
+}
+
+static void plan_round(struct table *t, struct column *c)
+{
+    struct design *d = c->d;
+    bool searching = false;
+    settle_needless(d);
+    c->allowed.work = next_limit(t, c);
+    c->allowed.last = t->round == ROUND_LIKELY                                  ? TASK_LIKELY
+                      : t->round >= ROUND_ARRIVALS && !has_harm(d, SINGLE_ROWS) ? TASK_ARRIVALS
+                                                                                : TASK_SWEEP;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        bool goes_on = t->round < ROUND_ARRIVALS || allows(c->allowed, d->cell[row].next, d->cell[row].work);
+        searching |= is_searching(d, row) && goes_on;
+    }
+    /* Cells that end leave their share to the others, so a cell is given up only when none goes on. */
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS && !searching; row++)
+        if (is_searching(d, row)) {
+            cut_short(d, row, OPEN_BY_WORK);
+            d->known |= BIT(row);
+        }
+    c->allowed.details = !searching;
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (!(d->known & BIT(row)) && may_begin(t, d, row, searching) &&
+            (!(SINGLE_ROWS & BIT(row)) || allows(c->allowed, d->cell[row].next, d->cell[row].work)))
+            c->due |= BIT(row);
+}
+
+/* A search that waits keeps its memory. */
+static void end_needless_jobs(struct table *t)
+{
+    for (struct column *c = t->column; c < t->column + t->n; c++)
+        for (uint32_t row = 0; row < ROWS; row++) {
+            bool needed = false;
+            for (struct column *user = c; user < t->column + t->n; user++)
+                needed |= !(user->d->known & BIT(row)) && job_for(t, user, row) == &c->own[row];
+            if (!needed)
+                job_end(&t->jobs, &c->own[row]);
         }
 }
 
-/* If no single fault did harm, the cells that were decided are undecided again, until the arrivals are searched. */
-static void ask_for_arrivals(struct design *d)
+/* False: the table is complete. */
+static bool next_round(struct table *t)
 {
-    if ((SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) & ~d->known || has_harm(d, SINGLE_ROWS))
-        return;
-    for (struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++)
-        if (cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED && !cell->arrived) {
-            cell->before_arrivals = cell->kind;
-            cell_give_up(cell, OPEN_BY_STOP);
-            d->known &= ~BIT(cell - d->cell);
-        }
-}
-
-/* Returns whether it did anything. Rows that are quick, and often absent, come first.
- * A cell that may soon be taken over comes last. */
-static bool start_next(struct pool *pool, struct design *designs, uint32_t n)
-{
-    static const enum row first[] = {ROW_NONE, ROW_OWN_FAULTS, ROW_DISK_LOST};
-    const uint32_t n_first = sizeof first / sizeof *first;
-    for (struct design *d = designs; d < designs + n; d++) {
-        give_all_work(d);
-        ask_for_arrivals(d);
+    bool complete = true;
+    for (struct column *c = t->column; c < t->column + t->n; c++) {
+        plan_round(t, c);
+        complete &= c->d->known == BIT(ROWS) - 1;
     }
-    for (uint32_t i = 0; i < n_first + 2 * ROWS; i++) {
-        enum row row = i < n_first ? first[i] : (enum row)((i - n_first) % ROWS);
-        for (struct design *d = designs; d < designs + n; d++) {
-            if (d->known & BIT(row) || waits_for(row) & ~d->known || is_running(pool, d, row) ||
-                (i < n_first + ROWS && kin_is_running(pool, d, row)))
-                continue;
-            d->had_all |= d->hopeful ? BIT(row) : 0;
-            if (!has_harm(d, rests_on(row)) && take_over(designs, n, d, row))
-                d->known |= BIT(row);
-            else
-                start(pool, d, row);
-            return true;
-        }
-    }
-    return false;
-}
-
-static void finish(struct pool *pool, uint32_t i, bool told_all)
-{
-    struct job *j = &pool->job[i];
-    if (!told_all)
-        (void)kill(j->worker.pid, SIGKILL);
-    (void)worker_end(&j->worker);
-    struct check_cell *cell = &j->d->cell[j->row];
-    uint64_t events = meter.limit == UINT64_MAX ? 0 : meter.limit + 1;
-    if (told_all && j->told.n == sizeof *cell + sizeof events) {
-        memcpy(cell, j->told.row, sizeof *cell);
-        memcpy(&events, (const char *)j->told.row + sizeof *cell, sizeof events);
-    } else if (told_all) {
-        cell->why = OPEN_BY_DEATH;
-    }
-    meter_add(events);
-    j->d->known |= told_all ? BIT(j->row) : 0;
-    free(j->told.row);
-    *j = pool->job[--pool->n];
-}
-
-static void hear(struct pool *pool)
-{
-    struct pollfd from[WORKERS_MAX];
-    for (uint32_t i = 0; i < pool->n; i++)
-        from[i] = (struct pollfd){.fd = pool->job[i].worker.fd, .events = POLLIN};
-    if (poll(from, pool->n, 100) <= 0)
-        return;
-    for (uint32_t i = pool->n; i-- > 0;)
-        if (from[i].revents != 0 && !worker_hear(&pool->job[i].worker, &pool->job[i].told))
-            finish(pool, i, true);
+    end_needless_jobs(t);
+    t->round++;
+    return !complete;
 }
 
 void check_table(struct design *designs, uint32_t n)
 {
     const struct check_options *o = designs->o;
-    struct pool pool = {0};
-    ASSERT(n > 0 && o->workers > 0 && o->workers <= WORKERS_MAX);
-    for (struct design *d = designs; d < designs + n; d++)
-        d->kin = design_kin(d);
-    while (o->goes_on(o->context)) {
-        if (pool.n < o->workers && start_next(&pool, designs, n))
-            continue;
-        if (pool.n == 0)
-            return;
-        hear(&pool);
+    struct table t = {.column = calloc(n, sizeof *t.column), .n = n};
+    ASSERT(n > 0 && o->workers > 0 && o->workers <= JOBS_MAX);
+    for (uint32_t i = 0; i < n && t.column != NULL; i++) {
+        designs[i].kin = design_kin(&designs[i]);
+        t.column[i].d = &designs[i];
+        for (uint32_t row = 0; row < ROWS; row++)
+            t.column[i].own[row] = (struct job){.d = &designs[i], .row = row};
     }
-    while (pool.n > 0)
-        finish(&pool, 0, false);
-    for (struct design *d = designs; d < designs + n; d++)
-        ask_for_arrivals(d);
+    while (t.column != NULL && o->goes_on(o->context)) {
+        if (advance_next(&t))
+            continue;
+        if (t.jobs.n > 0)
+            jobs_hear(&t.jobs);
+        else if (!next_round(&t))
+            break;
+    }
+    for (uint32_t i = 0; i < n * ROWS; i++) {
+        if (t.column != NULL)
+            job_end(&t.jobs, &t.column[i / ROWS].own[i % ROWS]);
+        if (!(designs[i / ROWS].known & BIT(i % ROWS)))
+            cut_short(&designs[i / ROWS], i % ROWS, t.column == NULL ? OPEN_BY_MEMORY : OPEN_BY_STOP);
+    }
+    free(t.column);
 }

@@ -31,13 +31,14 @@ void explorer_stop(struct explorer *x, enum explore_end end)
 static void end_soon(struct explorer *x)
 {
     uint64_t soon = sweeper_work(&x->w) + HOPE_WORK;
-    x->work_most = soon < x->work_most ? soon : x->work_most;
+    x->hope_most = soon < x->hope_most ? soon : x->hope_most;
 }
 
 static uint64_t work_left(const struct explorer *x)
 {
     uint64_t most = x->bound <= 1 ? x->o->first_work : 0, done = sweeper_work(&x->w);
     most = most > 0 && most < x->work_most ? most : x->work_most;
+    most = most < x->hope_most ? most : x->hope_most;
     return most > done ? most - done : 0;
 }
 
@@ -46,6 +47,9 @@ static void tick(void *context)
     struct explorer *x = context;
     uint64_t steps = x->w.steps, most = x->steps_most, calm = x->sp->calm_steps + 1;
     x->w.next_tick = steps + TICK_STEPS < most ? steps + TICK_STEPS : most;
+    uint64_t done = sweeper_work(&x->w);
+    if (x->o->more_work != NULL && done >= x->work_most && done < x->hope_most && !explorer_is_over(x))
+        x->work_most = x->o->more_work(x->o->context, done);
     if (steps >= most || work_left(x) == 0)
         explorer_stop(x, EXPLORE_STEPS);
     if (interrupted())
@@ -53,7 +57,7 @@ static void tick(void *context)
     if (steps < x->next_report || x->o->tick == NULL)
         return;
     x->next_report = steps + REPORT_STEPS;
-    uint64_t done = x->passes_done * calm + (x->calm_events < calm ? x->calm_events : calm - 1);
+    done = x->passes_done * calm + (x->calm_events < calm ? x->calm_events : calm - 1);
     if (!x->o->tick(x->o->context, x->bound, (uint32_t)(1000 * done / (x->passes * calm)), steps))
         explorer_stop(x, EXPLORE_STOPPED);
 }
@@ -109,6 +113,8 @@ static void note_finding(struct explorer *x)
         x->w.wanted = 0;
     if (x->w.wanted == 0)
         explorer_stop(x, EXPLORE_FOUND);
+    else
+        x->proved &= x->w.wanted;
 }
 
 /* An error that hides a rule is still an error. */
@@ -243,14 +249,14 @@ static void try_pass(struct explorer *x, uint32_t i)
     struct sizes asked = {x->o->least_size, x->o->most_size > 0 ? x->o->most_size : NS_NEVER}, *done = &x->harmless[i];
     if (done->least <= asked.least && asked.most <= done->most)
         return;
-    pass_over_bases(x, (struct pass){1U << i / STARTS, 1U << i % STARTS, false, false});
+    pass_over_bases(x, (struct pass){1U << i / STARTS, 1U << i % STARTS, false, AIM_NONE});
     if (!explorer_is_over(x) && x->o->line == 0 && i % STARTS != START_DATED)
         *done = asked;
 }
 
 static void try_bound(struct explorer *x)
 {
-    const struct pass all = {(1U << RANKS) - 1, (1U << STARTS) - 1, x->bound == 0, false};
+    const struct pass all = {(1U << RANKS) - 1, (1U << STARTS) - 1, x->bound == 0, AIM_NONE};
     uint32_t bases = 1 + x->sp->n_offers - x->sp->first_base;
     uint32_t ranks = x->o->offers == NULL ? RANKS : 1;
     bool aims = x->bound == 1 && x->o->offers != NULL && x->sp->c.model.n_replicas > 0;
@@ -258,13 +264,17 @@ static void try_bound(struct explorer *x)
     x->passes_done = 0;
     x->w.next_tick = x->w.steps;
     memset(x->out->per_bound, 0, sizeof x->out->per_bound);
+    if (x->o->likely && x->bound == 1) {
+        pass_over_bases(x, (struct pass){all.ranks, 1U << START_NEAR, false, AIM_CHANGES});
+        return;
+    }
     if (aims) /* most points of such a run are polls, and a write is lost between its confirmation and its copy */
-        pass_over_bases(x, (struct pass){all.ranks, 1U << START_NEAR, false, true});
+        pass_over_bases(x, (struct pass){all.ranks, 1U << START_NEAR, false, AIM_CONFIRMS});
     if (x->bound != 1)
         pass_over_bases(x, all);
     for (uint32_t i = 0; x->bound == 1 && i < ranks * STARTS; i++)
         if (ranks == 1)
-            pass_over_bases(x, (struct pass){all.ranks, 1U << i, false, false});
+            pass_over_bases(x, (struct pass){all.ranks, 1U << i, false, AIM_NONE});
         else
             try_pass(x, i);
 }
@@ -288,6 +298,7 @@ static void glance(struct explorer *x)
         offers[k / 64] |= UINT64_C(1) << k % 64;
     o.offers = offers;
     o.glances = false;
+    o.more_work = NULL;
     o.earlier = NULL;
     o.faults = x->glanced = x->bound;
     o.wanted = x->w.wanted;
@@ -328,11 +339,12 @@ static void try_bounds(struct explorer *x)
         glance(x);
         try_bound(x);
         out->proved = out->found && out->broke == broke ? out->proved : proved;
-        if (x->known.time_left != time_left_of(x) && !explorer_is_over(x)) {
+        if (x->known.time_left == LEFT_ENOUGH && time_left_of(x) == LEFT_EXACT && !explorer_is_over(x)) {
             known_end(&x->known);
             memset(x->harmless, 0, sizeof x->harmless);
             if (!known_begin(&x->known, LEFT_EXACT, x->known_bytes))
                 explorer_stop(x, EXPLORE_NO_MEMORY);
+            x->known.end = x->sp->c.sim.horizon;
             x->bound = 0;
             out->proved = proved = NONE32;
             continue;
@@ -361,37 +373,58 @@ static enum explore_end end_of(const struct explorer *x)
     return out->undecided > 0 ? EXPLORE_UNDECIDED : out->broken_off > 0 ? EXPLORE_LIMITS : out->end;
 }
 
-void explorer_free(struct explorer *x)
+void explorer_leave(struct explorer *x)
 {
-    if (x == NULL)
+    if (x == NULL || x->sp == NULL)
         return;
-    known_end(&x->known);
     alike_free(x->twins);
     sweeper_end(&x->w);
     player_free(x->player);
     for (uint32_t i = 0; i < x->n_copies; i++)
         free(x->copy[i].run);
     free(x->copy);
+    free(x->aimed);
+    *x = (struct explorer){
+        .known = x->known, .known_bytes = x->known_bytes, .searches = x->searches, .proved = x->proved};
+}
+
+void explorer_free(struct explorer *x)
+{
+    if (x == NULL)
+        return;
+    explorer_leave(x);
+    known_end(&x->known);
     free(x);
 }
 
-/* NULL: no memory. */
-static struct explorer *explorer_new(struct space *sp, uint64_t memory)
+/* False: no memory. */
+static bool explorer_enter(struct explorer *x, struct space *sp, uint64_t memory)
 {
-    struct explorer *x = calloc(1, sizeof *x);
-    if (x == NULL)
-        return NULL;
+    ASSERT(x->sp == NULL || x->sp == sp);
+    if (x->sp != NULL)
+        return true;
     x->sp = sp;
-    x->known_bytes = memory - memory / COPIES_SHARE;
-    if (!sweeper_begin(&x->w, sp) || !known_begin(&x->known, time_left_of(x), x->known_bytes)) {
-        explorer_free(x);
-        return NULL;
-    }
+    x->aimed = calloc(sp->c.model.n_code + 1, 1);
+    if (!sweeper_begin(&x->w, sp) || x->aimed == NULL)
+        return false;
     x->w.known = &x->known;
     x->w.tell = tell;
     x->w.tick = tick;
     x->w.context = x;
-    return x;
+    if (x->searches == 0) {
+        x->known_bytes = memory - memory / COPIES_SHARE;
+        x->proved = UINT64_MAX;
+        if (!known_begin(&x->known, time_left_of(x), x->known_bytes))
+            return false;
+    }
+    x->known.end = x->known.time_left == LEFT_ENDLESS ? 0 : sp->c.sim.horizon;
+    return true;
+}
+
+/* Whether what it knows is of use to this search. */
+static bool can_build_on(const struct explorer *x, const struct space *sp, uint64_t wanted)
+{
+    return (wanted & ~x->proved) == 0 && (x->known.time_left == LEFT_ENDLESS) == (sp->c.sim.horizon == NS_NEVER);
 }
 
 static void search(struct explorer *x, const struct explore_options *o, struct explored *out)
@@ -400,8 +433,10 @@ static void search(struct explorer *x, const struct explore_options *o, struct e
     x->out = out;
     x->steps_most = o->steps > 0 ? o->steps : UINT64_MAX;
     x->work_most = o->work > 0 ? o->work : UINT64_MAX;
+    x->hope_most = UINT64_MAX;
     x->next_report = REPORT_STEPS;
     x->searches++;
+    x->proved &= o->wanted;
     x->w.wanted = o->wanted;
     x->w.plain = o->plain;
     x->w.stop = SWEEP_GOES_ON;
@@ -433,11 +468,16 @@ void explore(struct space *sp, const struct explore_options *o, struct explored 
     ASSERT(o->faults <= EXPLORE_FAULTS_MAX && (o->plain || !o->traces));
     ASSERT(!(o->wanted & (RULES_ON_REQUEST | RULES_OF_WAITING) & ~(uint64_t)sp->c.signs)); /* see run_new_bare() */
     ASSERT(o->earlier == NULL || (o->faults <= 1 && o->offers == NULL && !o->glances && !o->go_on && !o->harm_first));
-    struct explorer *x = o->earlier != NULL && *o->earlier != NULL ? *o->earlier : explorer_new(sp, o->memory);
+    struct explorer *x = o->earlier != NULL ? *o->earlier : NULL;
+    if (x == NULL || !can_build_on(x, sp, o->wanted)) {
+        explorer_free(x);
+        x = calloc(1, sizeof *x);
+    }
     *out = (struct explored){.end = EXPLORE_NO_MEMORY, .rest = EXPLORE_NO_MEMORY, .proved = NONE32};
-    if (x != NULL)
+    bool entered = x != NULL && explorer_enter(x, sp, o->memory);
+    if (entered)
         search(x, o, out);
-    bool keeps = x != NULL && o->earlier != NULL && keep_harmless(x);
+    bool keeps = entered && o->earlier != NULL && keep_harmless(x);
     if (o->earlier != NULL)
         *o->earlier = keeps ? x : NULL;
     if (!keeps)

@@ -15,9 +15,10 @@
  * each base, bound 0 also sweeps each single use of a range. After a pause both orders are tried. None of that is a
  * fault.
  *
- * Left out are only states that are known (known.h), also with alike nodes swapped (alike.h), and faults after a second
- * record of one event, which do what they do after its first. `plain` leaves nothing out: the rest is tested against
- * it. `linearizable` depends on the whole trace, which no state shows. So only `traces` judges it.
+ * Left out are only states that are known (known.h), also with alike nodes swapped (alike.h), faults after a second
+ * record of one event, which do what they do after its first, and cuts that begin while no message travels on their
+ * links. `plain` leaves nothing out: the rest is tested against it.
+ * `linearizable` depends on the whole trace, which no state shows. So only `traces` judges it.
  */
 #ifndef FENCEPOST_FUZZ_EXPLORE_H
 #define FENCEPOST_FUZZ_EXPLORE_H
@@ -46,16 +47,19 @@ struct explore_options {
     /* Bits of OFFERS_MAX offers, the only ones that are tried, and every node is itself: a look around, which proves
      * nothing. NULL: all of the menu. */
     const uint64_t *offers;
+    bool likely;              /* with `offers`: only the harshest of them, and only around writes and side effects */
     const uint64_t *only;     /* the same for a part of the menu that treats alike nodes alike. It proves that part */
     ns least_size, most_size; /* of the last fault, which must then have a size; 0: any */
     uint32_t line;            /* the last fault must strike a worker, or its link, while it is at this line; 0: any */
     uint64_t lesser;          /* of `wanted`: past the first of these, it goes on for the rest, and for whole-work */
     /* Searches for one fault can build on each other: each leaves out what earlier ones have shown to be harmless.
-     * They have the same space, `only` and `memory`. None wants a rule that an earlier one did not want to its end.
+     * They have the same space, `only` and `memory`, but see explorer_leave().
      * *earlier is NULL at first, and the caller ends with explorer_free(). NULL: this search stands alone. */
     struct explorer **earlier;
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
+    /* Called when `work` is used up. It returns a greater limit, with which the search goes on, or else 0. */
+    uint64_t (*more_work)(void *context, uint64_t done);
     void *context;
 };
 
@@ -104,6 +108,9 @@ struct explored {
 };
 
 void explore(struct space *sp, const struct explore_options *o, struct explored *out);
+/* It lets go of its space, and keeps the states that it knows. The next search may then have another space of the same
+ * design, in which nodes start at other times and the run has another end. x may be NULL. */
+void explorer_leave(struct explorer *x);
 void explorer_free(struct explorer *x);
 
 #endif

@@ -9,16 +9,23 @@
 #include "fuzz/exhaust/explore.h"
 #include "fuzz/exhaust/sweep.h"
 
-enum { EVENT_POINTS_MAX = 256, COPIES_SHARE = 8 /* copies of runs get this part of the memory */ };
+enum { EVENT_POINTS_MAX = 256, TRAVELS_MAX = 16, COPIES_SHARE = 8 /* copies of runs get this part of the memory */ };
 
 /* Where a last fault begins. A finding reads best if its fault concerns the event that it stands at. */
 enum start { START_NEAR, START_FAR, START_DATED, STARTS };
+
+/* A pass with an aim tries only the harshest faults, at a few points. */
+enum aim {
+    AIM_NONE,
+    AIM_CONFIRMS, /* right after a primary confirms a write */
+    AIM_CHANGES   /* while a worker writes or has a side effect */
+};
 
 /* Which last faults one walk along the calm run tries. */
 struct pass {
     uint32_t ranks, starts; /* bits of enum rank and enum start */
     bool timing;            /* it tries no faults, but single uses of ranges */
-    bool aimed;             /* it tries only the harshest fault of each family, right after a primary confirms */
+    enum aim aim;
 };
 
 /* The decision points of an event, as one of its ways of going showed them. */
@@ -28,6 +35,10 @@ struct points {
     struct choice_point row[EVENT_POINTS_MAX];
     struct orders orders[EVENT_POINTS_MAX];
     uint64_t at_line[EVENT_POINTS_MAX], at_line_after; /* see query_at_line(): at each point, and after the event */
+    uint32_t
+        change[EVENT_POINTS_MAX]; /* for AIM_CHANGES: the step that some worker is at; NONE32: none is at a change */
+    uint32_t n_travels;           /* messages on their way after the event; NONE32: not known */
+    struct travel travel[TRAVELS_MAX];
 };
 
 struct explorer {
@@ -41,6 +52,9 @@ struct explorer {
     struct explored glance; /* the best finding of the glances, */
     uint32_t glanced;       /* up to this bound */
     uint64_t steps_most, work_most;
+    uint64_t hope_most; /* the work at which a search ends that can no longer be complete */
+    uint8_t *aimed;     /* by step: at how many of its points AIM_CHANGES has tried faults */
+    bool cuts_wait;     /* in this walk, cuts begin only while a message travels on their links */
     uint64_t next_report;
     uint32_t bound, passes, passes_done;
     struct pass pass;
@@ -58,6 +72,7 @@ struct explorer {
     /* For explore_options.earlier. */
     struct alike *twins;
     uint32_t searches; /* so far */
+    uint64_t proved;   /* the rules that all of them wanted to their end */
     bool watched;      /* a walk has learnt from runs in which rounds faults matter. A known state would hide that */
     struct sizes {
         ns least, most;

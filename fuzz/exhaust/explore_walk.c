@@ -18,6 +18,7 @@
 #include "model/queries/query.h"
 
 #define BLOCK_BYTES (UINT64_C(32) << 20)
+#define AIMED_POINTS 16 /* of one step. It may be a poll */
 
 /* Where in an event to go on trying: behind what is there. */
 struct place {
@@ -43,6 +44,19 @@ static uint64_t at_line(const struct explorer *x)
     return x->o->line == 0 ? 0 : query_at_line(x->w.run->sim, x->o->line);
 }
 
+/* Of the changes that workers are making now, the one that has had the fewest faults. */
+static uint32_t change_under_way(const struct explorer *x)
+{
+    const struct model_plan *p = &x->w.run->model;
+    uint32_t best = NONE32;
+    for (uint16_t client = 0; x->pass.aim == AIM_CHANGES && p->roles != NULL && client < p->n_clients; client++) {
+        uint32_t pc = query_step(x->w.run->sim, client);
+        if (pc != NONE32 && p->roles[pc] & STEP_CHANGES && (best == NONE32 || x->aimed[pc] < x->aimed[best]))
+            best = pc;
+    }
+    return best;
+}
+
 static uint32_t choose(void *context, const struct choice_point *p, struct strike *strikes)
 {
     struct explorer *x = context;
@@ -51,6 +65,7 @@ static uint32_t choose(void *context, const struct choice_point *p, struct strik
         explorer_stop(x, EXPLORE_MEMORY);
     } else {
         x->points->at_line[x->points->n] = at_line(x);
+        x->points->change[x->points->n] = change_under_way(x);
         x->points->row[x->points->n++] = *p;
     }
     for (const struct step *step = x->schedule.row; step < x->schedule.row + x->schedule.n && n < STRIKES_MAX; step++)
@@ -121,7 +136,10 @@ static bool play_event(struct explorer *x, struct points *points)
     x->out->idled |= !more && r->end == END_HORIZON && x->sp->c.sim.horizon != sim_horizon(r->sim);
     x->out->broken_off += !more && r->end == END_STEPS;
     points->next = points->next < x->sp->last_start ? points->next : x->sp->last_start;
-    return more && !is_too_late(x);
+    more = more && !is_too_late(x);
+    points->n_travels = more && x->cuts_wait && x->w.later == NULL ? sim_travels(r->sim, points->travel, TRAVELS_MAX)
+                                                                   : NONE32;
+    return more;
 }
 
 /* Whether a walk was in this state with as many faults left. The calm run is walked once in each pass, so it looks only
@@ -201,7 +219,9 @@ static bool is_last(const struct explorer *x, uint32_t offer)
     const struct offer *o = &x->sp->offers[offer];
     if (x->pass.timing != fault_table[o->kind].timing || !is_offered(x, offer))
         return false;
-    if (x->pass.aimed && offer + 1 != x->sp->families[o->family].first + x->sp->families[o->family].n)
+    const struct family *family = &x->sp->families[o->family];
+    bool restarts = x->pass.aim == AIM_CHANGES && o->kind == FAULT_CRASH && offer == family->first;
+    if (x->pass.aim != AIM_NONE && offer + 1 != family->first + family->n && !restarts)
         return false;
     return (o->last || x->o->offers != NULL) && x->pass.ranks >> space_rank(x->sp, x->sp->own + offer) & 1;
 }
@@ -239,12 +259,45 @@ static bool is_at_line(const struct explorer *x, const struct visit *v, const st
     return (struck & (after ? v->points->at_line_after : v->points->at_line[p - v->points->row])) != 0;
 }
 
+/* A link matters only when a message arrives on it. So a cut that begins while none travels there does what a shorter
+ * one does that begins later, right before the next such message arrives. */
+static bool begins_in_vain(const struct explorer *x, const struct visit *v, uint32_t offer)
+{
+    const struct fault_plan *f = &x->sp->faults[x->sp->own + offer];
+    if (v->points == NULL || v->points->n_travels > TRAVELS_MAX || !fault_hits(f, HITS_LINKS))
+        return false;
+    for (const struct travel *t = v->points->travel; t < v->points->travel + v->points->n_travels; t++)
+        if (plan_closes(&x->sp->c.sim, f, t->from, t->to))
+            return false;
+    return true;
+}
+
+/* Replicas, sessions, connections and candidates also look at a link while no message travels on it, and the file's
+ * rules may count from the start of a fault. A search for long cuts, or for those at one line, needs the early
+ * starts. */
+static bool cuts_can_wait(const struct explorer *x)
+{
+    const struct model_plan *p = &x->sp->c.model;
+    const struct explore_options *o = x->o;
+    bool can = !o->plain && o->offers == NULL && o->least_size <= 1 && o->line == 0 && x->bound == 1 &&
+               x->sp->own == 0 &&
+               p->n_replicas + p->n_opens + p->n_connections + p->watched + p->n_own_lines + x->sp->c.n_expectations ==
+                   0 &&
+               !(x->w.wanted & x->sp->c.signs & RULES_OF_WAITING) && p->sim->link_default.delay_min > 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        can &= p->locks[i].kind != LOCK_QUORUM;
+    for (uint32_t i = 0; i < p->sim->n_links; i++)
+        can &= p->sim->links[i].delay_min > 0;
+    return can;
+}
+
 static void try_last(struct explorer *x, const struct visit *v, const struct choice_point *p, uint32_t offer)
 {
     const struct offer *o = &x->sp->offers[offer];
     bool near = o->at_message || sample_concerns(x->sp, &x->sp->families[o->family], p);
     ns least = 0, most = 0;
-    if (!(x->pass.starts >> (near ? START_NEAR : START_FAR) & 1) || o->at_start || !is_at_line(x, v, p, offer))
+    if (!(x->pass.starts >> (near ? START_NEAR : START_FAR) & 1) || o->at_start || !is_at_line(x, v, p, offer) ||
+        begins_in_vain(x, v, offer))
         return;
     if (o->swept)
         (void)space_sizes(x->sp, p, offer, &least, &most);
@@ -260,7 +313,7 @@ static void try_dated(struct explorer *x, const struct visit *v, ns first, ns la
         const struct offer *o = &x->sp->offers[k];
         struct step step = {.address = (uint64_t)last, .fault = x->sp->own + k, .at = STEP_DATED};
         if (!o->last || o->at_message || o->kind == FAULT_DRIFT || x->pass.timing || (o->at_start && last > 0) ||
-            !is_at_line(x, v, NULL, k))
+            !is_at_line(x, v, NULL, k) || begins_in_vain(x, v, k))
             continue;
         ns least = 1, most = o->most;
         if (!clip_sizes(x, o, &least, &most))
@@ -354,10 +407,13 @@ static struct place place_behind(const struct place *place, const struct points 
     return next;
 }
 
-static bool tries_last_at(const struct explorer *x, const struct choice_point *p)
+static bool tries_last_at(const struct explorer *x, const struct points *points, uint32_t i)
 {
-    return x->pass.aimed ? p->kind == CHOICE_AFTER && p->what == V_CONFIRMS
-                         : (x->pass.starts & (1U << START_NEAR | 1U << START_FAR)) != 0;
+    if (x->pass.aim == AIM_CONFIRMS)
+        return points->row[i].kind == CHOICE_AFTER && points->row[i].what == V_CONFIRMS;
+    if (x->pass.aim == AIM_CHANGES)
+        return points->change[i] != NONE32 && x->aimed[points->change[i]] < AIMED_POINTS;
+    return (x->pass.starts & (1U << START_NEAR | 1U << START_FAR)) != 0;
 }
 
 /* The schedule has faults in this event up to a place; tries one more behind. */
@@ -367,7 +423,9 @@ static void try_behind(struct explorer *x, const struct visit *v, const struct p
     for (uint32_t i = place->point; i < points->n; i++) {
         const struct choice_point *p = &points->row[i];
         uint32_t first = i == place->point ? place->offer : 0;
-        bool at_points = tries_last_at(x, p);
+        bool at_points = tries_last_at(x, points, i);
+        if (at_points && x->pass.aim == AIM_CHANGES)
+            x->aimed[points->change[i]]++;
         for (uint32_t k = 0; v->left == 1 && at_points && k < x->n_lasts && !explorer_is_over(x); k++)
             if (x->lasts[k] >= first && worth_trying(x, points, place, i, x->lasts[k]))
                 try_last(x, v, p, x->lasts[k]);
@@ -399,7 +457,7 @@ static bool offers_something(const struct explorer *x, uint32_t left, const stru
     for (uint32_t i = 0; i < points->n; i++) {
         if (left > 1 || points->orders[i].n > 0)
             return true;
-        for (uint32_t k = 0; k < x->n_lasts && tries_last_at(x, &points->row[i]); k++)
+        for (uint32_t k = 0; k < x->n_lasts && tries_last_at(x, points, i); k++)
             if (space_offers(x->sp, &points->row[i], x->lasts[k]))
                 return true;
     }
@@ -511,6 +569,7 @@ void explorer_walk(struct explorer *x, uint32_t faults)
 {
     x->w.run->idling = IDLE_ENDS;
     x->calm_events = x->n_lasts = 0;
+    x->cuts_wait = cuts_can_wait(x);
     for (uint32_t k = 0; k < x->sp->first_order; k++)
         if (is_last(x, k))
             x->lasts[x->n_lasts++] = (uint16_t)k;

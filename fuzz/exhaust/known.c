@@ -143,6 +143,7 @@ static enum seen add_span(struct known *k, struct span *new)
 
 static struct span span_of(const struct known *k, uint64_t key, ns at)
 {
+    at = (ns)((uint64_t)at - (uint64_t)k->end);
     return (struct span){.key = k->time_left == LEFT_EXACT ? hash_step(key, (uint64_t)at) : key,
                          .at = k->time_left == LEFT_ENOUGH ? at : 0};
 }

@@ -21,6 +21,7 @@ enum time_left {
 
 struct known {
     enum time_left time_left;
+    ns end;        /* of the runs that are looked up now. Searches with different ends can share a table */
     uint64_t most; /* bytes */
     struct visited states;
     struct span *spans;

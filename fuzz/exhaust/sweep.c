@@ -9,7 +9,7 @@
 #include "fuzz/exhaust/sweep_part.h"
 
 enum {
-    FRESH_RESTS = 2, /* a new part is looked up at its next instant, and at so many rests; later, after progress */
+    FRESH_RESTS = 4, /* a new part is looked up at its next instant, and at so many rests; later, after progress */
     FRESH_LOOKS = FRESH_RESTS + 1,
     FRESH_EVENTS = 4,      /* after so many, the part whose fault goes on is looked up at rests only */
     UNSEEN_MAX = 128,      /* events between two looks, and between two frames */
@@ -303,7 +303,7 @@ static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
 static bool is_known_after_split(struct sweeper *w, struct piece *p, uint32_t depth)
 {
     struct sim *s = w->run->sim;
-    return p->uneven && !p->single && w->room->sweep->merges && sim_fault_lasts(s) && sim_next_event(s).rests &&
+    return p->uneven && !p->single && w->room->sweep->merges && sim_next_event(s).rests &&
            merge(w, p, depth) == MERGED_ALL;
 }
 

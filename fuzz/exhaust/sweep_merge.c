@@ -98,6 +98,11 @@ static enum merged merge_single(struct sweeper *w)
 enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
 {
     struct end *a = &w->room->end[0], *b = &w->room->end[1];
+    int64_t margin[2];
+    /* Times count from the next event. If the two ends differ in that, they lie on no line until they are split. */
+    p->uneven = !p->single && !sim_same_next(a->run->sim, b->run->sim, margin);
+    if (p->uneven)
+        return MERGED_NOT;
     count_chores(w, 2 * piece_ends(p));
     w->chores += piece_ends(p) * (uint64_t)sim_backlog(w->run->sim);
     if (p->single)

@@ -96,7 +96,7 @@ static inline void count_chores(struct sweeper *w, uint32_t n)
     size_t size = sim_snapshot_size(w->run->sim), large = 16384;
     uint32_t queued = sim_queued(w->run->sim);
     w->chores += n * (uint64_t)(queued > QUEUE_SHORT ? queued - QUEUE_SHORT : 0);
-    w->chores += n * (2 + size / 4096 + (w->sp->c.model.n_replicas > 0 && size > large ? (size - large) / 384 : 0));
+    w->chores += n * (2 + size / 4096 + (w->sp->c.model.n_replicas > 0 && size > large ? (size - large) / 1024 : 0));
 }
 
 /* --- sweep_ends.c --- */

@@ -21,6 +21,10 @@ step "a leap passes a deadline" is_noticed scenarios/runner/idle.c \
 step "a search keeps the states on the way to its finding" is_noticed fuzz/exhaust/known.c \
     's/while (k->marked && /while (false \&\& /' 'a search that builds'
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
+    step "a cut waits though a message travels" is_noticed fuzz/exhaust/explore_walk.c \
+        's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
+    step "states are shared whatever time is left" is_noticed fuzz/exhaust/known.c \
+        's/(uint64_t)at - (uint64_t)k->end/(uint64_t)at/' 'states of other timings'
     step "a sweep misses comparisons" is_noticed sim/gauge.c \
         '/(struct margin){.value = a - b - less/d' "$grid"
     step "a state leaves out its times" is_noticed sim/gauge.c \

@@ -14,6 +14,7 @@
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/sample.h"
 #include "fuzz/tests/small.h"
+#include "scenarios/language/design/design.h"
 #include "scenarios/language/tests/reading.h"
 #include "scenarios/tests/library.h"
 #include "sim/tests/test.h"
@@ -28,6 +29,7 @@ struct tally {
 struct trial {
     uint64_t seed;
     const char *text;
+    const struct scenario *scenario;
     struct space *sp;
     struct compiled plain;
     struct run *run;
@@ -196,10 +198,16 @@ static uint64_t check_sweep(struct trial *t, struct sweep s, uint64_t h, struct 
 
 /* --- whole searches -------------------------------------------------------------------------------------------- */
 
+/* With one offer alone, no other fault can make up for what a shortcut has lost. */
 static void check_search(struct trial *t, const uint64_t *offers, uint64_t bits, const struct schedule *worst)
 {
-    const struct explore_options o = {
-        .faults = 1, .wanted = bits, .memory = 1 << 26, .work = SEARCH_WORK, .go_on = true, .offers = offers};
+    const struct explore_options o = {.faults = 1,
+                                      .wanted = bits,
+                                      .memory = 1 << 26,
+                                      .work = SEARCH_WORK,
+                                      .go_on = true,
+                                      .only = offers,
+                                      .no_twins = offers != NULL};
     struct explored x;
     if (bits == 0)
         return;
@@ -366,6 +374,83 @@ static void check_building(struct trial *t)
     explorer_free(earlier);
 }
 
+/* NULL: the file has no such space. */
+static struct space *space_until(const struct trial *t, ns end, ns start, struct scenario **s)
+{
+    static struct diags d;
+    const struct compiled *c = &t->sp->c;
+    char lines[2][128];
+    size_t n;
+    (void)snprintf(lines[0], sizeof lines[0], "until %" PRId64 "ms", end / NS_PER_MS + 1);
+    (void)snprintf(lines[1], sizeof lines[1], "start %s at %" PRId64 "ms",
+                   c->sim.names->text[c->sim.processes[c->sim.threads[c->model.clients[0].thread].process].name],
+                   start / NS_PER_MS);
+    char *text = design_with_faults(t->scenario, NULL, (const char *[]){lines[0], lines[1]}, start >= NS_PER_MS ? 2 : 1,
+                                    &n);
+    struct space *sp = NULL;
+    *s = text == NULL ? NULL : scenario_parse_loosely(text, n, "small.fence", NULL, 0, NULL, &d);
+    if (*s != NULL)
+        (void)space_new(*s, 0, 0, 0, small_signs(t->seed), &d, &sp);
+    free(text);
+    return sp;
+}
+
+/* As `check` does with arrivals: each search has the states of those before it, which had other ends and starts. */
+static void check_timings(struct trial *t)
+{
+    struct explorer *earlier = NULL;
+    struct explore_options o = {.faults = 1, .wanted = t->wanted, .memory = 1 << 26, .work = SEARCH_WORK / 5};
+    struct explored alone = {.found = false}, built;
+    for (uint32_t i = 0; i < 6 && !alone.found; i++) {
+        struct scenario *s;
+        struct space *sp = space_until(t, NS_PER_S << (i < 4 ? 2 * i : 6), i < 4 ? 0 : (ns)(i - 3) * 3 * NS_PER_S, &s);
+        bool builds = earlier != NULL;
+        o.earlier = NULL;
+        if (sp != NULL)
+            explore(sp, &o, &alone);
+        o.earlier = &earlier;
+        if (sp != NULL)
+            explore(sp, &o, &built);
+        t->tally->searches += builds && alone.found;
+        if (alone.found && built.end == EXPLORE_COMPLETE)
+            fail(t, &(struct schedule){.n = 0}, "a search that builds on one with another timing misses a failure");
+        explorer_leave(earlier);
+        space_free(sp);
+        scenario_free(s);
+    }
+    explorer_free(earlier);
+}
+
+/* --- starts of cuts ------------------------------------------------------------------------------------------- */
+
+/* The shortcut is off if the shortest length is left out. So both searches must find the same rules. */
+static void check_cuts(struct trial *t)
+{
+    for (uint32_t k = 0, tried = 0; k < t->sp->first_order && tried < 2 * OFFERS; k++) {
+        uint64_t only[OFFERS_MAX / 64] = {0};
+        struct explore_options o = {.faults = 1,
+                                    .wanted = t->wanted,
+                                    .memory = 1 << 26,
+                                    .work = SEARCH_WORK / 5,
+                                    .go_on = true,
+                                    .only = only,
+                                    .no_twins = true};
+        struct explored quick, plain;
+        if (!t->sp->offers[k].swept || !fault_hits(&t->sp->faults[t->sp->own + k], HITS_LINKS))
+            continue;
+        tried++;
+        only[k / 64] = UINT64_C(1) << k % 64;
+        explore(t->sp, &o, &quick);
+        o.least_size = 2;
+        o.most_size = NS_MAX;
+        explore(t->sp, &o, &plain);
+        bool whole = quick.work < o.work && quick.broken_off + quick.undecided == 0 && plain.found && plain.bound == 1;
+        t->tally->searches += whole;
+        if (whole && plain.broke & ~quick.broke)
+            fail(t, &plain.schedule, "a search whose cuts wait for a message misses this");
+    }
+}
+
 /* --- seeds ---------------------------------------------------------------------------------------------------- */
 
 static void check_case(struct trial t, const struct scenario *s, uint32_t index, void (*check)(struct trial *t))
@@ -373,6 +458,7 @@ static void check_case(struct trial t, const struct scenario *s, uint32_t index,
     static struct stretch stretches[STRETCHES_MAX];
     struct diags d = {0};
     t.stretches = stretches;
+    t.scenario = s;
     if (s != NULL && space_new(s, index, 0, 0, small_signs(t.seed), &d, &t.sp) == SPACE_OK) {
         t.plain = t.sp->c;
         t.plain.model.flow = NULL;
@@ -433,6 +519,18 @@ SLOW_TEST("a search that builds on earlier ones finds what it finds alone")
 {
     struct tally tally = check_seeds(TEST_FEWER(48), check_building);
     CHECK(TEST_SLOW || tally.searches > 10);
+}
+
+SLOW_TEST("a search that has the states of other timings finds what it finds alone")
+{
+    struct tally tally = check_seeds(TEST_FEWER(48), check_timings);
+    CHECK(TEST_SLOW || tally.searches > 3);
+}
+
+SLOW_TEST("cuts that begin only where they meet a message break what all cuts break")
+{
+    struct tally tally = check_seeds(TEST_FEWER(48), check_cuts);
+    CHECK(TEST_SLOW || tally.searches > 3);
 }
 
 struct tour {

@@ -180,6 +180,26 @@ check "what is not known in time is undecided" 4 check fixed.fence --case fixed 
 begins 'UNDECIDED: no harm was found, but --time ran out.'
 says_not ' safe'
 
+printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 'a, b:' '  acquire l' '  read db/n as n' \
+    '  work 5s' '  write db/n n + 1 if unchanged' '  release l' 'may pause' >polls.fence
+check "a cell that uses up its work names the loop, and the lines that would help" 4 check polls.fence --work 1%
+says 'Most events come from line 2, which repeats every 106ms'
+says '`retry 1s` on its lock or queue'
+says '`may pause up to 40s`'
+check "--work takes a number" 2 check polls.fence --work %
+sed 's/ttl 30s/& retry 1s/' polls.fence >slower.fence
+check "a search goes on through several rounds" 0 check slower.fence --work 10% -j 1 --json
+mv out rounds.json
+check "and comes to what it does in one" 0 check slower.fence --work 10 -j 2 --json
+same out rounds.json
+name="a terminal shows harm before the table is complete"
+sed 's/ if unchanged//' polls.fence >unsafe.fence
+if TERM=xterm script -qec "'$fencepost' check unsafe.fence --work 1% >/dev/null || true" /dev/null >out 2>err; then
+    says 'NOT SAFE: one pause of a worker'
+else
+    skip "there is no script command"
+fi
+
 check "--only takes the place of the file's faults and expectations" 0 run balance.fence --only 'at 1s: pause a for 1s' --json
 says_not 'crash'
 check "it can be repeated" 0 trace balance.fence --only 'at 1s: pause a for 1s' --only 'at 5s: crash a'

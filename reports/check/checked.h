@@ -11,7 +11,7 @@
 #include "reports/export/export_run.h"
 
 #define DESIGNS_MAX 12
-#define CELL_WORK (EXPLORE_WORK / 8)
+#define DESIGN_WORK UINT64_C(300000000) /* about a minute on two cores */
 
 struct checked {
     const struct options *o;
@@ -21,7 +21,7 @@ struct checked {
     struct text name[DESIGNS_MAX]; /* of each column */
     bool predicts_failure[DESIGNS_MAX];
     uint32_t with[DESIGNS_MAX]; /* the safeguards that its case asks for */
-    uint32_t shown;             /* the design that the first line and the fix are about */
+    uint32_t shown;             /* the design that the first line and the fix are about; in progress, so far */
     bool sought_fix;
     struct found_fix fix;  /* of that one */
     const char *wrote_fix; /* the file of --fix; NULL: none was written */
@@ -31,7 +31,6 @@ struct checked {
     void (*progress)(struct checked *k);   /* called between cells, and ten times a second; NULL: nobody is told */
     void *context;                         /* for it */
     ns begun;                              /* --time counts from here */
-    uint32_t haste;                        /* an unsafe design gets this part of its usual work */
     struct check_options how[DESIGNS_MAX]; /* only --vary needs more than the first */
     struct setting setting[DESIGNS_MAX][SETTINGS_MAX + 1];
     struct scenario *varied[DESIGNS_MAX];
@@ -115,6 +114,9 @@ void checked_junit(struct text *t, const struct checked *k);
 struct text checked_gap(const struct design *d);         /* as words to follow "but" */
 bool checked_leaves_out_places(const struct checked *k); /* by `ignore`, or because only failure handlers write them */
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each);
+
+/* checked_cost.c. Empty: no cell is undecided for want of work. */
+struct text checked_cost(const struct checked *k);
 
 /* checked_takeover.c */
 void checked_takeover_remarks(struct text *t, const struct checked *k);

@@ -11,12 +11,23 @@
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
 
-#define REPLICAS_SHARE 24 /* those who watch a primary poll, so most cells would use up all their work */
+/* A failure that nobody predicted comes first. */
+static uint32_t worst_design(const struct checked *k)
+{
+    uint32_t worst = 0, most = 0;
+    for (uint32_t i = 0; i < k->n; i++) {
+        uint32_t weight = (design_status(k, i) == STATUS_FAILED ? CELL_HARM + 1 : 0) + design_worst(&k->design[i]);
+        worst = weight > most ? i : worst;
+        most = weight > most ? weight : most;
+    }
+    return worst;
+}
 
 static bool goes_on(void *context)
 {
     struct checked *k = context;
     ns limit = k->o->look.time;
+    k->shown = worst_design(k);
     if (looking_stopped())
         k->stopped = "it was interrupted";
     else if (limit > 0 && looking_now() - k->begun >= limit)
@@ -34,9 +45,8 @@ struct checked *checked_new(const struct loaded *l, const struct options *o)
     k->o = o;
     k->l = l;
     k->begun = looking_now();
-    k->haste = 1;
-    k->how[0] = (struct check_options){l->file.path, o->setting, o->n_settings, o->look.jobs, o->work * CELL_WORK,
-                                       goes_on,      k,          false};
+    k->how[0] = (struct check_options){
+        l->file.path, o->setting, o->n_settings, o->look.jobs, o->work * (DESIGN_WORK / 100), goes_on, k, false};
     return k;
 }
 
@@ -72,7 +82,6 @@ static int open_design(struct checked *k, const struct check_options *how, const
     if (compiled == NULL)
         return front_complain_diags(k->l, k->l->file.path, &diags);
     k->predicts_failure[k->n - 1] = compiled->violates && k->o->vary == NULL;
-    d->hopeful = !compiled->violates && compiled->n_mays > 0; /* as a cure is written */
     k->with[k->n - 1] = compiled->asked_for;
     k->has_lock |= compiled->model.n_locks > 0;
     compiled_free(compiled);
@@ -198,25 +207,8 @@ int checked_choose(struct checked *k, uint64_t cases)
                               "new` writes a file to start from"));
 }
 
-/* A failure that nobody predicted comes first. */
-static uint32_t worst_design(const struct checked *k)
-{
-    uint32_t worst = 0, most = 0;
-    for (uint32_t i = 0; i < k->n; i++) {
-        uint32_t weight = (design_status(k, i) == STATUS_FAILED ? CELL_HARM + 1 : 0) + design_worst(&k->design[i]);
-        worst = weight > most ? i : worst;
-        most = weight > most ? weight : most;
-    }
-    return worst;
-}
-
 void checked_work_out(struct checked *k, bool with_fix)
 {
-    uint32_t share = k->n <= 2 ? 1 : k->n <= 4 ? 2 : k->n - 1; /* so a large table takes about as long as a small one */
-    if (design_has_replicas(k->l->scenario))
-        share = share > REPLICAS_SHARE ? share : REPLICAS_SHARE;
-    for (uint32_t i = 0; i < k->n; i++)
-        k->design[i].share = k->haste * share;
     check_table(k->design, k->n);
     k->shown = worst_design(k);
     k->sought_fix = with_fix;

@@ -183,6 +183,7 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
             two |= cell->kind == CELL_TWO_HOLDERS;
             half |= cell->kind == CELL_HALF_DONE;
         }
+    each(t, k, checked_cost(k));
     each(t, k,
          PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
                 two));

@@ -15,6 +15,7 @@
 /* What the terminal shows. */
 struct showing {
     uint32_t cells, lines;
+    bool harm;
 };
 
 static void erase_rows(struct showing *c, struct text *t)
@@ -23,18 +24,21 @@ static void erase_rows(struct showing *c, struct text *t)
     c->lines = 0;
 }
 
-/* A terminal shows the rows that are known. The answer takes their place. */
+/* A terminal shows harm as soon as it is found, and the rows that are known. The answer takes their place. */
 static void show_rows(struct checked *k)
 {
     struct showing *c = k->context;
     uint32_t known = 0;
     for (uint32_t i = 0; i < k->n * ROWS; i++)
         known += k->design[i / ROWS].known >> i % ROWS & 1;
-    if (known != c->cells && k->o->format == FORMAT_TEXT && isatty(STDERR_FILENO)) {
+    bool harm = design_worst(&k->design[k->shown]) == CELL_HARM;
+    if ((known != c->cells || harm != c->harm) && k->o->format == FORMAT_TEXT && isatty(STDERR_FILENO)) {
         struct text t = front_report(2);
         looking_progress_end();
         erase_rows(c, &t);
         text_add(&t, "\033[?7l"); /* a line that wraps could not be erased */
+        if (harm)
+            SAY(&t, "{}\n\n", checked_headline(k));
         checked_table_text(&t, k, true);
         text_add(&t, "\033[?7h");
         for (size_t i = 0; i < t.n; i++)
@@ -43,10 +47,12 @@ static void show_rows(struct checked *k)
         text_free(&t);
     }
     c->cells = known;
+    c->harm = harm;
+    int64_t seconds = (looking_now() - k->begun) / NS_PER_S;
     if (k->sought_fix)
-        looking_progress("looking for the smallest fix");
+        looking_progress("looking for the smallest fix, after %" PRId64 "s", seconds);
     else
-        looking_progress("%" PRIu32 " of %" PRIu32 " cells", known, k->n * ROWS);
+        looking_progress("%" PRIu32 " of %" PRIu32 " cells, after %" PRId64 "s", known, k->n * ROWS, seconds);
 }
 
 static int write_pages(const struct checked *k)

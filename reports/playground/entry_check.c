@@ -12,6 +12,8 @@
 #include "reports/playground/entry.h"
 #include "reports/text/json.h"
 
+#define PAGE_WORK 25 /* percent of the usual: a page has one core, and no processes that could wait for more */
+
 /* --- the text with other faults ---------------------------------------------------------------------------- */
 
 static bool is_wrong(const struct diags *diags, uint32_t line)
@@ -102,11 +104,10 @@ static uint64_t key_of(struct text *t, const struct outcome_file *f, const char 
     return key;
 }
 
-/* A row of one fault can be searched twice: with a share of the work, and then with all of it. */
 static struct text cell_label(const struct checked *k, uint32_t i, enum row row)
 {
     const struct keeping *x = k->context;
-    return PHRASE("{:digest} {} {} {}:", x->key, i, row_words[row].id, row < ROW_OWN_FAULTS ? k->design[i].share : 1);
+    return PHRASE("{:digest} {} {}:", x->key, i, row_words[row].id);
 }
 
 /* Behind its label, a cell is the place and the value of each byte that is not 0. */
@@ -145,11 +146,7 @@ static void recall_cell(struct checked *k, uint32_t i, enum row row)
     struct text label = cell_label(k, i, row);
     for (uint32_t n = 0; n < x->n_kept && !label.failed; n++)
         if (strncmp(x->kept[n], text_c(&label), label.n) == 0) {
-            struct check_cell kept;
-            unpack_cell(&kept, x->kept[n] + label.n);
-            if (k->design[i].cell[row].before_arrivals != CELL_ABSENT && !kept.arrived)
-                continue;
-            k->design[i].cell[row] = kept;
+            unpack_cell(&k->design[i].cell[row], x->kept[n] + label.n);
             k->design[i].known |= UINT32_C(1) << row;
             x->given[i] |= UINT32_C(1) << row;
         }
@@ -266,7 +263,8 @@ static int work_out(struct text *t, struct checked *k, struct keeping *x)
 
 void answer_check(struct text *t, struct outcome_file f, const char *case_name, char **kept, uint32_t n_kept)
 {
-    const struct options o = {.work = 1, .look.jobs = 1, .n_cases = case_name != NULL, .case_name = {case_name}};
+    const struct options o = {
+        .work = PAGE_WORK, .look.jobs = 1, .n_cases = case_name != NULL, .case_name = {case_name}};
     struct text why = {0};
     struct loaded l = {.file = f, .bytes = (char *)f.source, .scenario = parse(t, &f), .why = &why};
     if (l.scenario == NULL)

@@ -14,7 +14,7 @@
 #include "reports/text/template.h"
 #include "scenarios/language/syntax/arena.h"
 
-#define HASTE 4 /* see struct checked */
+#define SURVEY_SHARE 4 /* one file of many gets this part of the usual work */
 
 /* NULL: no memory. */
 static struct survey_file *add_file(struct survey *s, const char *root, const char *path)
@@ -191,7 +191,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     if (k == NULL)
         return front_no_memory();
     k->begun = s->begun;
-    k->haste = HASTE;
+    k->how->work /= SURVEY_SHARE;
     k->progress = show_progress;
     k->context = s;
     k->how->lines = s->o->output != NULL;

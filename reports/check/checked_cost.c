@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * checked_cost.c - why a search used up its work: the loop that makes most events, and a line that would help.
+ *
+ * A fault can begin and end in each round of a loop. So the work grows with the square of the rounds, and a loop that
+ * is ten times slower saves far more than nine tenths of it.
+ */
+#include <stdlib.h>
+
+#include "reports/check/checked.h"
+#include "reports/text/template.h"
+#include "scenarios/runner/encoding.h"
+
+#define SLOWER 10
+#define ROUNDS_LEAST 4
+
+struct loop {
+    uint32_t line, rounds;
+    ns period;
+};
+
+/* Its rounds are the records that are like its first. */
+static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line)
+{
+    struct loop loop = {line, 0, 0};
+    const struct record *first = NULL, *last = NULL;
+    for (const struct record *r = trace; r < trace + n; r++) {
+        first = first == NULL && r->line == line ? r : first;
+        if (first == NULL || r->line != line || r->verb != first->verb)
+            continue;
+        loop.rounds++;
+        if (last != NULL && r->actor == last->actor && r->at > last->at &&
+            (loop.period == 0 || r->at - last->at < loop.period))
+            loop.period = r->at - last->at;
+        last = last == NULL || r->actor == last->actor || loop.period == 0 ? r : last;
+    }
+    return loop;
+}
+
+/* Of the run without faults. Line 0: nothing repeats there. */
+static struct loop busiest_loop(const struct design *d)
+{
+    struct cell_run x;
+    struct loop best = {0};
+    uint32_t n = 0, lines = 0;
+    design_replay(d, &(struct check_cell){.kind = CELL_SAFE}, &x);
+    const struct record *trace = x.r == NULL || !(x.r->options & SIM_KEEP_TRACE) ? NULL : sim_trace(x.r->sim, &n);
+    for (uint32_t i = 0; i < n; i++)
+        lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
+    for (uint32_t line = 1; line <= lines; line++) {
+        const struct loop loop = loop_at(trace, n, line);
+        best = loop.rounds >= ROUNDS_LEAST && loop.period > 0 && loop.rounds > best.rounds ? loop : best;
+    }
+    cell_run_free(&x);
+    return best;
+}
+
+/* Whether some lock or queue of the file takes this option, and polls less with it. */
+static bool retry_helps(const struct design *d, struct loop loop, const char *value)
+{
+    static struct diags diags;
+    struct design slower = {0};
+    size_t n;
+    char *text = design_with_option(d->written, "retry", value, &n);
+    struct scenario *s = text == NULL ? NULL
+                                      : scenario_parse_loosely(text, n, d->o->file, d->o->settings, d->o->n_settings,
+                                                               file_read_used, &diags);
+    bool helps = s != NULL && design_open(&slower, d->o, s, d->case_index, &diags) &&
+                 busiest_loop(&slower).rounds < loop.rounds / 2;
+    design_close(&slower);
+    scenario_free(s);
+    free(text);
+    return helps;
+}
+
+static const char *fault_of(enum row row)
+{
+    switch (row) {
+    case ROW_PRIMARY_DIES:
+    case ROW_WORKER_CRASHES:
+    case ROW_SERVER_RESTARTS: return "crash";
+    case ROW_PRIMARY_CUT:
+    case ROW_CUT: return "partition";
+    case ROW_LATE: return "delay";
+    case ROW_TWICE: return "duplicate";
+    case ROW_PRIMARY_HANGS:
+    case ROW_WORKER_PAUSES:
+    case ROW_SERVER_HANGS: return "pause";
+    default: return NULL;
+    }
+}
+
+/* The roundest length that is no longer. */
+static ns round_down(ns length)
+{
+    static const ns units[] = {3600 * NS_PER_S, 60 * NS_PER_S, 10 * NS_PER_S, NS_PER_S, 100 * NS_PER_MS, NS_PER_MS, 1};
+    const ns *unit = units;
+    while (*unit > length && *unit > 1)
+        unit++;
+    return length / *unit * *unit;
+}
+
+static struct text cost_of(const struct design *d, enum row row)
+{
+    const struct loop loop = busiest_loop(d);
+    struct text value = PHRASE("{:duration}", round_down(SLOWER * loop.period)), t = {0};
+    if (loop.line > 0) {
+        SAY(&t, "Most events come from line {}, which repeats every {}. ", loop.line, length_text(loop.period));
+        SAY(&t,
+            "[?`retry {}` on its lock or queue|Letting it repeat only every {}] would make the search much shorter. ",
+            retry_helps(d, loop, text_c(&value)), &value, &value);
+    }
+    if (fault_of(row) != NULL && d->cell[row].bound > 0)
+        SAY(&t, "The line `may {} up to {:duration}` gives all the work to shorter faults of one kind. ", fault_of(row),
+            round_down(d->cell[row].bound / 2));
+    t.n -= t.n > 0;
+    text_done(&t, &value);
+    return t;
+}
+
+struct text checked_cost(const struct checked *k)
+{
+    for (uint32_t i = 0; i < k->n * ROWS; i++) {
+        const struct design *d = &k->design[(k->shown + i / ROWS) % k->n];
+        const struct check_cell *cell = &d->cell[i % ROWS];
+        if (cell->kind == CELL_UNDECIDED && cell->why == OPEN_BY_WORK)
+            return cost_of(d, i % ROWS);
+    }
+    return (struct text){0};
+}
