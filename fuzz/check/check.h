@@ -118,25 +118,25 @@ struct check_cell {
     enum open_because why;
     char rule[72];     /* that broke */
     uint32_t faults;   /* that it took */
-    bool own_faults;   /* ROW_OWN_FAULTS: its run is the file's own, */
-    uint32_t own_case; /* of this case */
+    uint32_t own_case; /* ROW_OWN_FAULTS: whose faults */
     uint32_t n_lines;  /* for --only: the faults, and what else their run needs. Of a safe cell: an example */
     uint32_t n_timing; /* the first so many are `start` and `until` lines: see timing.c */
     char line[CELL_LINES][CELL_LINE_BYTES];
-    uint64_t unjudged;     /* the user's rules that do not fit this timing, as bits of player.h */
-    enum task next;        /* that its search waits for. Until then the cell says what is known so far */
-    uint64_t work;         /* that its search has used */
-    bool compared;         /* ROW_NONE: the design has a result to compare */
-    enum gap gap;          /* ROW_NONE, after the arrivals */
-    char gap_name[72];     /* what the gap is about */
-    bool for_good;         /* its lines are of a fault that never ends, although some shorter ones do no harm */
-    struct lengths window; /* every length in it breaks the rule, at the moment of these lines */
+    uint64_t unjudged;                /* the user's rules that do not fit this timing, as bits of player.h */
+    enum task next;                   /* that its search waits for. Until then the cell says what is known so far */
+    enum gap gap;                     /* ROW_NONE, after the arrivals */
+    uint64_t work;                    /* that its search has used */
+    char gap_name[72];                /* what the gap is about */
+    struct lengths window;            /* every length in it breaks the rule, at the moment of these lines */
     char window_end[CELL_LINE_BYTES]; /* an `until` line that only the longer of these lengths need; "": none */
     struct lengths all;               /* the shortest and the longest that were found to do harm, at any moment */
-    bool least_proved;                /* no shorter fault of the row does harm */
-    bool most_proved;                 /* no longer one does, up to `bound` */
-    ns bound;                         /* the longest fault of the row */
-    bool said;                        /* `may` lines choose the faults */
+    bool own_faults;                  /* its run is the file's own */
+    bool compared;                    /* ROW_NONE: the design has a result to compare */
+    bool for_good;       /* its lines are of a fault that never ends, although some shorter ones do no harm */
+    bool least_proved;   /* no shorter fault of the row does harm */
+    bool most_proved;    /* no longer one does, up to `bound` */
+    ns bound;            /* the longest fault of the row */
+    bool said;           /* `may` lines choose the faults */
     uint32_t only_kinds; /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
     uint64_t samples;    /* that gave a verdict */
     ns takeover;         /* NS_NEVER: never. 0: no other worker was asking by then */

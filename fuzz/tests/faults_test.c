@@ -81,7 +81,7 @@ static bool one_fault_breaks(const char *text)
 
 #define RETRY(step) "  repeat:\n    " step "\n    on ok: break\n    on failure: wait 5s\n"
 
-TEST("a search lets a retry overtake a late write, also under `may delay`, but not past its `up to`")
+SLOW_TEST("a search lets a retry overtake a late write, also under `may delay`, but not past its `up to`")
 {
     const char *app = HEAD "store db\nnode a\na:\n" RETRY("write db 1") RETRY("write db 2") "at end: expect db = 2\n";
     CHECK(one_fault_breaks(app));
@@ -98,7 +98,7 @@ TEST("a search lets a retry overtake a late write, also under `may delay`, but n
     "ok: "                                                                                                             \
     "stop\n    on failure: go on\n"
 
-TEST("a fault for good excuses a deadline only if no worker is left that reaches the servers")
+SLOW_TEST("a fault for good excuses a deadline only if no worker is left that reaches the servers")
 {
     CHECK(!one_fault_breaks(DEADLINE));
     CHECK(!one_fault_breaks(DEADLINE "may crash\nmay cut\nmay pause\n"));

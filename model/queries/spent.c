@@ -4,10 +4,12 @@
  *
  * It follows each program from its present step and from its start, and assumes more than can happen: every request may
  * fail, and every condition goes both ways. Only a statement whose `where` is false of all rows cannot succeed.
+ * A protocol's heartbeats may go on: what they write is no part of any result, and no rule judges it.
  */
 #include "model/judge/rule.h"
 #include "model/queries/query.h"
 #include "model/queries/scan.h"
+#include "model/world/call.h"
 #include "sim/blend.h"
 
 #define SPENT_CODE_MAX 4096
@@ -34,9 +36,14 @@ static bool row_may_match(const struct m *m, uint32_t where, uint32_t row)
     struct guess stack[EXPR_STACK] = {0};
     uint32_t n = 0;
     for (const struct expr_op *op = &m->p->exprs[where]; op->code != EX_END; op++) {
-        if (is_scan_op(op))
-            return true;
-        if (op->code == EX_CONST || op->code == EX_COLUMN) {
+        if (op->code == EX_SCAN) {
+            op += op->imm;
+            ASSERT(op->code == EX_SCAN_END);
+            stack[n++].is = UNKNOWN;
+        } else if (op->code == EX_CELL_AT) {
+            ASSERT(n > 0);
+            stack[n - 1].is = UNKNOWN;
+        } else if (op->code == EX_CONST || op->code == EX_COLUMN) {
             stack[n++] = (struct guess){VALUE, op->code == EX_CONST ? (struct value){op->imm, op->tag}
                                                                     : query_cell(m->s, cell_at(m->p, row, op->arg))};
         } else if (is_operand(op)) {
@@ -63,6 +70,20 @@ static bool may_match(const struct m *m, const struct instr *k)
     return false;
 }
 
+static bool writes_rows(const struct instr *k) { return k->op >= OP_UPDATE && k->op <= OP_ERASE; }
+
+/* A table in which a protocol keeps its own notes, such as which processes are alive. */
+static bool is_for_notes(const struct model_plan *p, uint16_t table)
+{
+    bool written = false;
+    for (const struct instr *k = p->code; k < p->code + p->n_code && p->tables[table].kind == TABLE_PLAIN; k++) {
+        if (writes_rows(k) && k->table == table && k->origin == 0)
+            return false;
+        written |= writes_rows(k) && k->table == table;
+    }
+    return written;
+}
+
 /* An error of the user's program is a finding too. */
 static bool may_be_an_error(const struct model_plan *p, const struct instr *k)
 {
@@ -81,6 +102,9 @@ enum way { WAY_NEXT = 1, WAY_JUMP = 2, WAY_CHANGES = 4 };
 /* Beside its handlers. */
 static uint32_t ways_of(const struct m *m, const struct instr *k)
 {
+    /* A worker's own thread may speak for a grant, so only its new rows are certain to be no stale writes. */
+    if (writes_rows(k) && is_for_notes(m->p, k->table))
+        return k->step_end == 0 || k->op == OP_INSERT ? WAY_NEXT : WAY_CHANGES;
     switch (k->op) {
     case OP_STOP:
     case OP_END:
@@ -152,6 +176,19 @@ static bool program_is_spent(const struct m *m, uint16_t client)
     return true;
 }
 
+/* A request that is on its way, or that a slow server has not yet served, may change something although its sender has
+ * given up. So may an answer that says yes. */
+static bool call_is_spent(const struct m *m, uint32_t i)
+{
+    const struct call *c = &m->calls[i];
+    if (!sim_flies(m->s, i) && !c->serving)
+        return true;
+    if (c->waiting && c->answer != ANS_NONE)
+        return false;
+    return c->kind == REQ_CLAIM ||
+           (call_is_about(c, ABOUT_ROW) && !(ways_of(m, &m->p->code[c->arg[ARG_INSTR]]) & WAY_CHANGES));
+}
+
 bool query_spent(struct sim *s)
 {
     const struct m *m = m_of(s);
@@ -164,7 +201,7 @@ bool query_spent(struct sim *s)
             (query_is_open(s, i) || judge_phase(&scratch_of(s)->judge, i) == INV_OPEN))
             return false;
     for (uint32_t call = 0; call < m->state->calls_used; call++)
-        if (sim_flies(s, call))
+        if (!call_is_spent(m, call))
             return false;
     for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
         if (!is_worker(p, i) && !sim_process_up(s, i)) /* it may come back with older data */

@@ -6,9 +6,13 @@
 # Slow: it works out some fifty tables.
 . sim/tests/outside.sh
 
+others=0
 for file in "$tree"/reports/check/verdicts/*.fence; do
-    # It alone takes as long as all the others.
-    case $file in */alarm-sqs-idempotent.fence) if samples; then continue; fi ;; esac
+    # A false SAFE is the worst, so a sample has all designs that are only unsafe. The others take longest.
+    if samples && ! grep -qx '# check: not-safe' "$file"; then
+        others=$((others + 1))
+        case $((others % 3)):$file in 0:*/alarm-sqs-idempotent.fence | [12]:*) continue ;; esac
+    fi
     name="the answer for ${file##*/}"
     "$fencepost" check "$file" -j 1 >out 2>err
     case $?:$(head -n 1 out) in

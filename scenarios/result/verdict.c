@@ -267,6 +267,11 @@ static bool is_only_result(struct result_judge *j, struct sim *s, const struct s
         if (!(left_out >> i & 1))
             rest.start[rest.n++].worker = starts->start[i].worker;
     const struct references *all = references_of(j, &rest, SERIAL_WHOLE);
+    if (all != NULL && all->n_whole == 0) { /* a start that loops for ever must end before its worker's next one */
+        for (uint32_t i = 1; i < rest.n; i++)
+            rest.start[i - 1].optional = rest.start[i - 1].worker == rest.start[i].worker;
+        all = references_of(j, &rest, SERIAL_WHOLE);
+    }
     if (all == NULL || all->incomplete[SERIAL_WHOLE] || all->n_whole != 1)
         return false;
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, &all->list.row[0].result, &i, &k, &pair);)

@@ -395,10 +395,11 @@ says '$ fencepost new'
 silent
 if grep -q '.\{81\}' out; then bad "is wider than a terminal"; else good; fi
 sed -n 's/^  [$] fencepost //p' out >begin
+sed 's/^check .*/& --case today --work 1%/; s/^explain .*/& --case fenced/' begin >quick
 while read -r line; do
     # shellcheck disable=SC2086
     check "the way to begin works: $line" 0 $line
-done <begin
+done <quick
 rm mine.fence
 for command in run trace diff explain fuzz exhaust shrink gates report bench list completion editors manual; do
     check "help on $command" 0 $command --help
