@@ -210,12 +210,18 @@ static void take_example(struct sweeping *w)
         w->player->run->result.kind >= RESULT_WRONG ||
         !glance_for(w, (struct explore_options){.wanted = w->harms & RIGHT_RESULT_WANTED, .work = GLANCE_WORK}))
         return;
-    const struct lengths window = window_of(w);
+    const struct lengths wrong = window_of(w);
+    const struct schedule example = w->x.schedule;
     w->player->wanted = w->harms;
-    if (player_play(w->player, &w->x.schedule) && w->player->found) {
-        w->cell->window = (struct lengths){window.least, window.most, false};
-        take_finding(w, &w->x.schedule, w->player->culprit);
-    }
+    if (!player_play(w->player, &example) || !w->player->found)
+        return;
+    const struct culprit named = w->x.culprit = w->player->culprit;
+    const struct lengths broken = window_of(w);
+    w->cell->window = (struct lengths){wrong.least > broken.least ? wrong.least : broken.least,
+                                       wrong.most < broken.most ? wrong.most : broken.most, false};
+    if (w->cell->window.least > w->cell->window.most)
+        w->cell->window = (struct lengths){0};
+    take_finding(w, &example, named);
 }
 
 /* "Up to 104ms" would say that a longer fault is harmless. */

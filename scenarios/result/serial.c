@@ -133,7 +133,7 @@ static void record(struct serial *x, const struct node *n)
         out->most.changed[k] = n->counts.changed[k] > out->most.changed[k] ? n->counts.changed[k]
                                                                            : out->most.changed[k];
     }
-    for (struct reference *r = out->list.row; r < out->list.row + out->list.n; r++)
+    for (struct reference *r = out->list.row; r != NULL && r < out->list.row + out->list.n; r++)
         if (r->result.hash == n->hash) {
             r->starts = n->ran > r->starts && x->depth == SERIAL_WHOLE ? n->ran : r->starts;
             r->whole |= !n->stopped;

@@ -65,7 +65,8 @@ static bool is_failure_value(const struct subjects *x, struct result_place place
 {
     if (place.kind == PLACE_COUNT)
         v = (struct value){place.key, place.tag};
-    for (const struct result_entry *e = x->failure_value.row; e < x->failure_value.row + x->failure_value.n; e++)
+    for (const struct result_entry *e = x->failure_value.row;
+         e != NULL && e < x->failure_value.row + x->failure_value.n; e++)
         if (e->place.key == subject_of_place(x, place) && e->value.v == v.v &&
             (e->value.tag == v.tag || (value_is_word(e->value) && value_is_word(v))))
             return true;
@@ -96,7 +97,7 @@ static uint32_t differences(const struct result_judge *j, const struct result *r
 
 static bool is_whole_result(const struct result_judge *j, const struct references *all, uint32_t n)
 {
-    for (const struct reference *r = all->list.row; r < all->list.row + n; r++)
+    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + n; r++)
         if ((r->whole || n <= all->n_whole) &&
             (r->result.hash == j->got.hash || (j->subjects.failure_value.n > 0 && differences(j, &r->result) == 0)))
             return true;
@@ -105,7 +106,7 @@ static bool is_whole_result(const struct result_judge *j, const struct reference
 
 static bool is_possible(const struct result_judge *j, const struct references *all, struct result_pair pair)
 {
-    for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
+    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + all->list.n; r++) {
         pair.b = result_value(&r->result, pair.place);
         if (fits(j, &pair))
             return true;
@@ -120,7 +121,7 @@ static const struct result *nearest(const struct result_judge *j, const struct r
 {
     const struct reference *best = all->list.row;
     uint32_t least = NONE32;
-    for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
+    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + all->list.n; r++) {
         uint32_t n = r->whole ? differences(j, &r->result) + (has_open_job(&r->result) ? NONE16 : 0) : NONE32;
         if (n < least || (n == least && r->starts > best->starts)) {
             best = r;
@@ -157,7 +158,7 @@ static void find_difference(const struct result_judge *j, const struct reference
 static void find_mismatch(const struct result_judge *j, const struct references *all, struct result_verdict *v)
 {
     uint32_t least = NONE32;
-    for (const struct reference *r = all->list.row; r < all->list.row + all->list.n; r++) {
+    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + all->list.n; r++) {
         uint32_t n = differences(j, &r->result);
         if (!r->whole || n >= least || !same_value(result_value(&r->result, v->differs.place), v->differs.a))
             continue;
