@@ -426,6 +426,7 @@ static void check_timings(struct trial *t)
 /* The shortcut is off if the shortest length is left out. So both searches must find the same rules. */
 static void check_cuts(struct trial *t)
 {
+    t->wanted &= ~(uint64_t)RULES_OF_WAITING; /* they would switch it off */
     for (uint32_t k = 0, tried = 0; k < t->sp->first_order && tried < 2 * OFFERS; k++) {
         uint64_t only[OFFERS_MAX / 64] = {0};
         struct explore_options o = {.faults = 1,
@@ -529,8 +530,17 @@ SLOW_TEST("a search that has the states of other timings finds what it finds alo
 
 SLOW_TEST("cuts that begin only where they meet a message break what all cuts break")
 {
+    /* Most random files also break by a cut that begins at once. This one does not. */
+    static const char text[] = "fencepost 2\nlock l central ttl 6s\nstore db\nnode a b\n"
+                               "a:\n  wait 20s\n  acquire l\n  keep l\n  work 20s\n  write db 1\n  release l\n"
+                               "b:\n  wait 21s\n  acquire l\n  write db 2\n  release l\n"
+                               "may cut a - l up to 15s\n";
     struct tally tally = check_seeds(TEST_FEWER(48), check_cuts);
-    CHECK(TEST_SLOW || tally.searches > 3);
+    struct scenario *s = reads(text);
+    uint32_t before = tally.searches;
+    check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_cuts);
+    scenario_free(s);
+    CHECK(tally.searches > before);
 }
 
 struct tour {
