@@ -216,7 +216,7 @@ static void prepare(struct result_judge *j)
     if (arena->failed)
         return;
     j->scope.settle = j->flow->ripe;
-    for (const struct fault_plan *f = c->sim.faults; f < c->sim.faults + c->sim.n_faults; f++)
+    for (const struct fault_plan *f = c->sim.faults; f != NULL && f < c->sim.faults + c->sim.n_faults; f++)
         if (f->kind == FAULT_WALL_JUMP && fault_size(f) > j->longest_jump)
             j->longest_jump = fault_size(f);
     find_workers(j);
