@@ -422,9 +422,7 @@ static void digest_jobs(struct m *m, struct hasher *h)
 
 static uint32_t column_of(const struct model_plan *p, uint32_t cell)
 {
-    const struct table_plan *t = p->tables;
-    while (cell >= t->first_cell + (uint32_t)t->rows * t->columns)
-        t++;
+    const struct table_plan *t = &p->tables[table_of_cell(p, cell)];
     return t->first_column + (cell - t->first_cell) % t->columns;
 }
 

@@ -817,6 +817,13 @@ static inline bool value_is_word(struct value v) { return v.tag == TAG_TEXT || v
 bool value_equal(const struct names *names, struct value a, struct value b);
 bool value_same(const struct sim *s, const struct model_plan *p, struct value a,
                 struct value b); /* the same within a run: see sim/gauge.h */
+static inline uint16_t table_of_cell(const struct model_plan *p, uint32_t cell)
+{
+    uint16_t table = 0;
+    while (cell >= p->tables[table].first_cell + (uint32_t)p->tables[table].rows * p->tables[table].columns)
+        table++;
+    return table;
+}
 static inline bool is_spare_row(const struct model_plan *p, uint32_t row)
 {
     const struct table_plan *t = &p->tables[p->rows[row].table];

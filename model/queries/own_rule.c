@@ -94,6 +94,13 @@ static bool is_true(struct judge *j, const struct own_line *l, uint16_t seen)
     return false;
 }
 
+bool own_line_holds(struct sim *s, const struct own_line *l)
+{
+    struct value v;
+    enum model_failure failure;
+    return expr_of_rule(m_of(s), l->expr, &v, &failure) && v.v != 0;
+}
+
 /* `after A within D: expect not B` would always be true at once. It means that B does not happen in all of D. */
 static bool forbids(struct judge *j, const struct own_line *l)
 {

@@ -3,11 +3,12 @@
  * spent.c - whether all jobs are done and the programs only poll, so that no fault can change any data any more.
  *
  * It follows each program from its present step and from its start, and assumes more than can happen: every request may
- * fail, and every condition goes both ways. Only a statement whose `where` is false of all rows cannot succeed.
+ * fail, and a condition goes both ways unless it asks for a variable that stays `none`. Only a statement whose `where`
+ * is false of all rows cannot succeed.
  * A protocol's heartbeats may go on: what they write is no part of any result, and no rule judges it.
  */
 #include "model/judge/rule.h"
-#include "model/queries/query.h"
+#include "model/queries/own_rule.h"
 #include "model/queries/scan.h"
 #include "model/world/call.h"
 #include "sim/blend.h"
@@ -19,36 +20,52 @@ struct guess {
     struct value value;
 };
 
+/* The first 32 variables of a program, and the first 32 `my.` variables: a bit for each that is certainly `none`. */
+struct nones {
+    uint32_t own, shared;
+};
+
+static uint32_t bit_of(uint32_t variable) { return variable < 32 ? UINT32_C(1) << variable : 0; }
+
+static bool is_none(struct guess g) { return g.is == VALUE && g.value.tag == TAG_NONE; }
+
 static struct guess guess_of_pair(uint16_t code, struct guess a, struct guess b)
 {
+    bool none = is_none(a) || is_none(b);
     bool comparable = a.is == VALUE && b.is == VALUE &&
-                      ((value_is_word(a.value) && value_is_word(b.value)) ||
+                      (none || (value_is_word(a.value) && value_is_word(b.value)) ||
                        (a.value.tag == TAG_INT && b.value.tag == TAG_INT));
+    bool same = none ? is_none(a) && is_none(b) : a.value.v == b.value.v;
     if ((code == EX_EQ || code == EX_NE) && comparable)
-        return (struct guess){.is = (a.value.v == b.value.v) == (code == EX_EQ) ? YES : NO};
-    if (code == EX_AND && (a.is == NO || b.is == NO))
+        return (struct guess){.is = same == (code == EX_EQ) ? YES : NO};
+    if ((code >= EX_LT && code <= EX_GE && none) || (code == EX_AND && (a.is == NO || b.is == NO)))
         return (struct guess){.is = NO};
     return (struct guess){.is = code == EX_OR && a.is == NO && b.is == NO ? NO : UNKNOWN};
 }
 
-static bool row_may_match(const struct m *m, uint32_t where, uint32_t row)
+static struct guess guess_of_operand(const struct m *m, const struct expr_op *op, uint32_t row, struct nones nones)
 {
-    struct guess stack[EXPR_STACK] = {0};
+    if (op->code == EX_CONST)
+        return (struct guess){VALUE, {op->imm, op->tag}};
+    if (op->code == EX_COLUMN)
+        return (struct guess){VALUE, query_cell(m->s, cell_at(m->p, row, op->arg))};
+    uint32_t known = op->code == EX_VAR ? nones.own : op->code == EX_SHARED ? nones.shared : 0;
+    return (struct guess){known & bit_of(op->arg) ? VALUE : UNKNOWN, value_none()};
+}
+
+/* row: the one that a `where` looks at. */
+static struct guess guess_of(const struct m *m, uint32_t expr, uint32_t row, struct nones nones)
+{
+    struct guess stack[EXPR_STACK];
     uint32_t n = 0;
-    for (const struct expr_op *op = &m->p->exprs[where]; op->code != EX_END; op++) {
+    for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++) {
         if (op->code == EX_SCAN) {
             op += op->imm;
             ASSERT(op->code == EX_SCAN_END);
-            stack[n++].is = UNKNOWN;
-        } else if (op->code == EX_CELL_AT) {
-            ASSERT(n > 0);
-            stack[n - 1].is = UNKNOWN;
-        } else if (op->code == EX_CONST || op->code == EX_COLUMN) {
-            stack[n++] = (struct guess){VALUE, op->code == EX_CONST ? (struct value){op->imm, op->tag}
-                                                                    : query_cell(m->s, cell_at(m->p, row, op->arg))};
+            stack[n++] = (struct guess){.is = UNKNOWN};
         } else if (is_operand(op)) {
-            stack[n++].is = UNKNOWN;
-        } else if (op->code == EX_NEG || op->code == EX_NOT) {
+            stack[n++] = guess_of_operand(m, op, row, nones);
+        } else if (op->code == EX_NEG || op->code == EX_NOT || op->code == EX_CELL_AT) {
             ASSERT(n > 0);
             stack[n - 1].is = op->code == EX_NOT && stack[n - 1].is == YES ? NO : UNKNOWN;
         } else {
@@ -57,7 +74,8 @@ static bool row_may_match(const struct m *m, uint32_t where, uint32_t row)
             stack[n - 1] = guess_of_pair(op->code, stack[n - 1], stack[n]);
         }
     }
-    return stack[0].is != NO;
+    ASSERT(n == 1);
+    return stack[0];
 }
 
 static bool may_match(const struct m *m, const struct instr *k)
@@ -65,7 +83,8 @@ static bool may_match(const struct m *m, const struct instr *k)
     const struct table_plan *t = &m->p->tables[k->table];
     uint32_t where = m->p->statements[k->statement].where;
     for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows; row++)
-        if (query_row_key(m->s, row).tag != TAG_NONE && (where == NONE32 || row_may_match(m, where, row)))
+        if (query_row_key(m->s, row).tag != TAG_NONE &&
+            (where == NONE32 || guess_of(m, where, row, (struct nones){0}).is != NO))
             return true;
     return false;
 }
@@ -100,7 +119,7 @@ static bool may_be_an_error(const struct model_plan *p, const struct instr *k)
 enum way { WAY_NEXT = 1, WAY_JUMP = 2, WAY_CHANGES = 4 };
 
 /* Beside its handlers. */
-static uint32_t ways_of(const struct m *m, const struct instr *k)
+static uint32_t ways_of(const struct m *m, const struct instr *k, struct nones nones)
 {
     /* A worker's own thread may speak for a grant, so only its new rows are certain to be no stale writes. */
     if (writes_rows(k) && is_for_notes(m->p, k->table))
@@ -117,7 +136,10 @@ static uint32_t ways_of(const struct m *m, const struct instr *k)
                                                                                              : 0;
     case OP_JUMP: return k->mode == JUMP_OK ? WAY_NEXT | WAY_JUMP : WAY_JUMP;
     case OP_EVERY_NEXT: return WAY_JUMP;
-    case OP_UNLESS:
+    case OP_UNLESS: {
+        struct guess condition = guess_of(m, k->expr, 0, nones);
+        return (condition.is == NO ? 0 : WAY_NEXT) | (condition.is == YES ? 0 : WAY_JUMP);
+    }
     case OP_LOOP_NEXT: return WAY_NEXT | WAY_JUMP;
     case OP_READ: return k->jump == NONE32 ? WAY_NEXT : WAY_NEXT | WAY_JUMP;
     case OP_REQUIRE: return k->count == 0 ? WAY_NEXT : 0;
@@ -135,44 +157,93 @@ static uint32_t ways_of(const struct m *m, const struct instr *k)
     }
 }
 
-static bool reach(uint8_t *reached, uint32_t pc)
+/* The steps of one program that can still be reached. */
+struct reach {
+    enum { NOT_REACHED, TO_FOLLOW, FOLLOWED } state[SPENT_CODE_MAX];
+    uint32_t nones[SPENT_CODE_MAX]; /* of its own variables, on every way to the step */
+    bool grew;
+};
+
+static void reach(struct reach *r, uint32_t pc, uint32_t nones)
 {
-    bool is_new = !reached[pc];
-    reached[pc] |= 1;
-    return is_new;
+    if (r->state[pc] != NOT_REACHED && (r->nones[pc] & ~nones) == 0)
+        return;
+    r->nones[pc] = r->state[pc] == NOT_REACHED ? nones : r->nones[pc] & nones;
+    r->state[pc] = TO_FOLLOW;
+    r->grew = true;
 }
 
-static bool reach_handlers(const struct model_plan *p, uint8_t *reached, struct ids handlers)
+static void reach_handlers(const struct model_plan *p, struct reach *r, struct ids handlers, uint32_t nones)
 {
-    bool grew = false;
     for (uint32_t i = 0; i < handlers.n; i++)
-        grew |= reach(reached, p->handlers[handlers.first + i].code);
-    return grew;
+        reach(r, p->handlers[handlers.first + i].code, nones);
 }
 
-static bool program_is_spent(const struct m *m, uint16_t client)
+static uint32_t nones_now(const struct m *m, uint32_t first, uint32_t n)
+{
+    uint32_t nones = 0;
+    for (uint32_t i = 0; i < n; i++)
+        nones |= m->vars[first + i].tag == TAG_NONE ? bit_of(i) : 0;
+    return nones;
+}
+
+static struct nones nones_after(const struct m *m, const struct instr *k, struct nones nones)
+{
+    bool sets_none = (k->op == OP_LET || k->op == OP_SHARE) && is_none(guess_of(m, k->expr, 0, nones));
+    if (k->op == OP_SHARE)
+        nones.shared &= sets_none ? UINT32_MAX : ~bit_of(k->count);
+    else if (sets_none)
+        nones.own |= bit_of(k->var);
+    else if (k->var != NONE16)
+        nones.own &= k->op == OP_LET ? ~bit_of(k->var) : 0;
+    return nones;
+}
+
+/* *shared: the `my.` variables that are taken to stay `none`. It takes out those that this program may set. */
+static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *shared)
 {
     const struct model_plan *p = m->p;
-    uint8_t reached[SPENT_CODE_MAX]; /* 1: still to follow; 3: followed */
-    uint32_t first = p->clients[client].code, end = program_end(p, client);
-    memset(reached, 0, p->n_code);
-    reached[first] = reached[m->clients[client].stage == STAGE_ENDED ? first : m->clients[client].pc] = 1;
-    (void)reach_handlers(p, reached, p->clients[client].handlers);
-    for (bool grew = true; grew;) {
-        grew = false;
-        for (uint32_t pc = first; pc < end; pc++) {
+    const struct client_plan *plan = &p->clients[client];
+    struct reach r;
+    uint32_t end = program_end(p, client);
+    memset(&r.state[plan->code], 0, (end - plan->code) * sizeof *r.state);
+    reach(&r, plan->code, 0);
+    if (m->clients[client].stage != STAGE_ENDED)
+        reach(&r, m->clients[client].pc, nones_now(m, plan->first_var, plan->vars));
+    reach_handlers(p, &r, plan->handlers, 0);
+    while (r.grew) {
+        r.grew = false;
+        for (uint32_t pc = plan->code; pc < end; pc++) {
             const struct instr *k = &p->code[pc];
-            if (reached[pc] != 1)
+            if (r.state[pc] != TO_FOLLOW)
                 continue;
-            uint32_t ways = ways_of(m, k);
+            const struct nones before = {r.nones[pc], *shared}, after = nones_after(m, k, before);
+            uint32_t ways = ways_of(m, k, before);
             if (ways & WAY_CHANGES || may_be_an_error(p, k))
                 return false;
-            reached[pc] = 3;
-            grew |= reach_handlers(p, reached, k->handlers);
-            grew |= ways & WAY_NEXT && reach(reached, pc + 1);
-            grew |= ways & WAY_JUMP && reach(reached, k->jump);
+            r.state[pc] = FOLLOWED;
+            *shared = after.shared;
+            reach_handlers(p, &r, k->handlers, before.own & after.own);
+            if (ways & WAY_NEXT)
+                reach(&r, pc + 1, after.own);
+            if (ways & WAY_JUMP)
+                reach(&r, k->jump, before.own & after.own);
         }
     }
+    return true;
+}
+
+static bool programs_are_spent(const struct m *m)
+{
+    uint32_t shared = UINT32_MAX, assumed = 0;
+    for (uint16_t i = 0; i < (uint16_t)m->p->n_clients; i++)
+        shared &= nones_now(m, first_shared(m, i), m->p->n_shared);
+    do {
+        assumed = shared;
+        for (uint16_t i = 0; i < (uint16_t)m->p->n_clients; i++)
+            if (m->p->clients[i].keeps_for == NONE16 && !program_is_spent(m, i, &shared))
+                return false;
+    } while (shared != assumed);
     return true;
 }
 
@@ -185,16 +256,44 @@ static bool call_is_spent(const struct m *m, uint32_t i)
         return true;
     if (c->waiting && c->answer != ANS_NONE)
         return false;
-    return c->kind == REQ_CLAIM ||
-           (call_is_about(c, ABOUT_ROW) && !(ways_of(m, &m->p->code[c->arg[ARG_INSTR]]) & WAY_CHANGES));
+    return c->kind == REQ_CLAIM || (call_is_about(c, ABOUT_ROW) &&
+                                    !(ways_of(m, &m->p->code[c->arg[ARG_INSTR]], (struct nones){0}) & WAY_CHANGES));
+}
+
+static bool is_of_results(const struct model_plan *p, const struct expr_op *op)
+{
+    switch (op->code) {
+    case EX_CELL: return !is_for_notes(p, table_of_cell(p, op->arg));
+    case EX_SCAN:
+    case EX_CELL_AT: return !is_for_notes(p, op->arg);
+    case EX_FACT: return p->facts[op->arg].kind == FACT_EFFECTS;
+    case EX_CONST:
+    case EX_REGISTER:
+    case EX_SCAN_COLUMN: return true;
+    default: return !is_operand(op);
+    }
+}
+
+/* A rule of the file that holds now holds for good, if it asks only for what no longer changes. */
+static bool own_rules_are_spent(struct sim *s)
+{
+    const struct model_plan *p = m_of(s)->p;
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
+        for (const struct expr_op *op = &p->exprs[l->expr]; op->code != EX_END; op++)
+            if (!is_of_results(p, op))
+                return false;
+        if ((l->when != OWN_ALWAYS && l->when != OWN_END) || !own_line_holds(s, l))
+            return false;
+    }
+    return true;
 }
 
 bool query_spent(struct sim *s)
 {
     const struct m *m = m_of(s);
     const struct model_plan *p = m->p;
-    if (p->n_locks > 0 || p->n_replicas > 0 || p->n_own_lines > 0 || p->n_opens > 0 || p->n_transactions > 0 ||
-        p->n_code > SPENT_CODE_MAX || !sim_next_event(s).rests)
+    if (p->n_locks > 0 || p->n_replicas > 0 || p->n_opens > 0 || p->n_transactions > 0 || p->n_code > SPENT_CODE_MAX ||
+        !sim_next_event(s).rests)
         return false;
     for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
         if ((is_job(p, i) || is_queue_row(p, i)) &&
@@ -206,8 +305,5 @@ bool query_spent(struct sim *s)
     for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
         if (!is_worker(p, i) && !sim_process_up(s, i)) /* it may come back with older data */
             return false;
-    for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++)
-        if (p->clients[i].keeps_for == NONE16 && !program_is_spent(m, i))
-            return false;
-    return true;
+    return programs_are_spent(m) && own_rules_are_spent(s);
 }
