@@ -135,6 +135,8 @@ void notes_process_crashed(struct m *m, uint16_t process)
     struct start_notes *n = &m->notes[first];
     if (flags & START_WROTE && n->n_earlier < EARLIER_STARTS_MAX)
         n->earlier[n->n_earlier] = flags & (START_WROTE | START_STOPPED | START_LATE_EFFECT);
+    else if (flags & START_WROTE)
+        n->earlier[EARLIER_STARTS_MAX - 1] |= flags & START_LATE_EFFECT;
     if (flags & START_WROTE && n->n_earlier <= EARLIER_STARTS_MAX)
         n->n_earlier++;
 }

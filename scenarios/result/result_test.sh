@@ -123,6 +123,12 @@ check "also if that place is ignored" 1 check more.fence
 sed 's/^node a b/node w1..w6/; s/^a, b:/w1..w6:/; s/^may .*/may crash w1 up to 1s/' cache.fence >six.fence
 check "six workers are not compared" 4 check six.fence
 begins 'more than five workers'
+printf '%s\n' 'fencepost 2' 'case x' 'table t' '  row r n 0' 'node a b' 'a, b:' '  update t/r set n 1' '  work 1s' >loop.fence
+for second in 1 2 3 4 5 6 7; do printf 'at %s00ms: crash %s for 50ms\n' "$second" a "$second" b; done >>loop.fence
+check "a result that fewer starts can give is right after many restarts" 0 check loop.fence --work 1%
+says_not 'undecided'
+sed 's/set n 1/set n n + 1/' loop.fence >counting.fence
+check "one that needs them all is not compared" 4 check counting.fence --work 1%
 sed '/write/d; /^store/d; s/^may .*/may crash a b up to 1s/' cache.fence >no-data.fence
 check "without data the first line claims no more" 0 check no-data.fence
 begins 'breaks a rule. There is no final data to compare.'

@@ -17,7 +17,9 @@
 /* What became of the workers. */
 struct cast {
     struct start_set starts;
-    bool too_many, stopped, down_for_good, late_effect;
+    bool too_many; /* there is no room for them */
+    bool partial;  /* some starts that need not have run are left out. So a result can only be shown to be right */
+    bool stopped, down_for_good, late_effect;
 };
 
 static void add_start(struct cast *c, uint32_t worker, bool optional, bool stops)
@@ -30,15 +32,17 @@ static void add_start(struct cast *c, uint32_t worker, bool optional, bool stops
 
 /* A start that has written nothing and need not have run is left out. A leader that has lost its lease and goes on
  * counts as restarted, because it begins its work anew. */
-static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t process, bool fault_lasts)
+static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t process, bool fault_lasts,
+                       uint32_t most_earlier)
 {
     const struct worker_starts w = query_starts(s, process);
     bool up = sim_process_up(s, process), held = w.goes_on && fault_lasts;
     bool optional = !up || held || w.gave_up || !(w.flags & START_BEGUN),
          wrote = w.flags & START_WROTE || (held && w.sending);
-    c->too_many |= w.n_earlier > EARLIER_STARTS_MAX;
-    for (uint32_t i = 0; i < w.n_earlier && !c->too_many; i++) {
-        add_start(c, worker, true, w.earlier[i] & START_STOPPED);
+    c->partial |= w.n_earlier > most_earlier;
+    for (uint32_t i = 0; i < w.n_earlier && i < EARLIER_STARTS_MAX; i++) {
+        if (i < most_earlier)
+            add_start(c, worker, true, w.earlier[i] & START_STOPPED);
         c->late_effect |= (w.earlier[i] & START_LATE_EFFECT) != 0;
     }
     if (!optional && wrote && w.flags & START_LOST_LEASE)
@@ -52,9 +56,12 @@ static void add_worker(struct cast *c, uint32_t worker, struct sim *s, uint16_t 
 
 static struct cast cast_of(const struct result_judge *j, struct sim *s, bool fault_lasts)
 {
-    struct cast c = {0};
-    for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++)
-        add_worker(&c, i, s, j->worker[i], fault_lasts);
+    struct cast c = {.too_many = true};
+    for (uint32_t most_earlier = EARLIER_STARTS_MAX + 1; c.too_many && most_earlier-- > 0;) {
+        c = (struct cast){0};
+        for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++)
+            add_worker(&c, i, s, j->worker[i], fault_lasts, most_earlier);
+    }
     c.starts.may_be_down &= j->pinged;
     return c;
 }
@@ -228,7 +235,7 @@ static enum result_kind compare(struct result_judge *j, struct sim *s, const str
     all = all == NULL ? NULL : references_of(j, &cast->starts, SERIAL_ALL);
     if (all != NULL && is_whole_result(j, all, all->list.n))
         return RESULT_RIGHT;
-    if (all == NULL || all->incomplete[SERIAL_ALL])
+    if (all == NULL || all->incomplete[SERIAL_ALL] || cast->partial)
         return RESULT_NOT_COMPARED;
     find_difference(j, all, v);
     find_mismatch(j, all, v);
@@ -340,7 +347,7 @@ bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *
         v->kind = RESULT_STUCK;
     else if (v->kind <= RESULT_HALF_DONE && cast.late_effect && find_late_effect(j, s, v))
         v->kind = RESULT_LATE_EFFECT;
-    if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares)
+    if (v->kind >= RESULT_RIGHT && v->kind <= RESULT_HALF_DONE && j->scope.compares && !cast.partial)
         v->excused = excuse(j, s, &cast.starts, v->kind == RESULT_RIGHT && !fault_lasts);
     return !j->arena.failed;
 }
@@ -352,7 +359,8 @@ bool result_stays_right(struct result_judge *j, struct sim *s, struct result_ver
     bool fault_lasts = faults_last(j, s, false);
     const struct cast cast = cast_of(j, s, fault_lasts);
     uint32_t broke = broken_rules(s);
-    if (!j->scope.compares || cast.too_many || (broke != 0 && (fault_lasts || sim_faults_outstanding(s))))
+    if (!j->scope.compares || cast.too_many ||
+        (broke != 0 && (cast.partial || fault_lasts || sim_faults_outstanding(s))))
         return false;
     result_read(&j->subjects, s, &j->got);
     const struct references *all = references_of(j, &cast.starts, SERIAL_WHOLE);
