@@ -23,7 +23,7 @@
 #define ALL_REPLICAS_MAX 32u /* of a file */
 #define LOG_DEFAULT 128u     /* `limit log` */
 #define LOG_MAX 2048u
-#define TERMS_DEFAULT 16u /* `limit terms` */
+#define TERMS_DEFAULT 32u /* `limit terms` */
 #define TERMS_MAX 1024u
 #define SETTLE_NS (180 * NS_PER_S) /* with a server protocol, a run lasts so long past its last fault */
 

@@ -493,7 +493,7 @@
       "numbered rows of a table whose keys are values, plus half as many spare rows (default 16)", "limit rows 8")     \
     X("log", WORDS_LIMITS, 1, "limit log N", "changed rows that replicas have yet to copy or apply (default 128)",     \
       "limit log 256")                                                                                                 \
-    X("terms", WORDS_LIMITS, 1, "limit terms N", "promotions of one server (default 16)", "limit terms 32")            \
+    X("terms", WORDS_LIMITS, 1, "limit terms N", "promotions of one server (default 32)", "limit terms 64")            \
     X("link", WORDS_DEFAULTS, 1, "net delay D", "a message takes 1 ms, and messages arrive in order (`stream`)",       \
       "net delay 1ms")                                                                                                 \
     X("disk", WORDS_DEFAULTS, 1, "sync D", "a write to disk takes 1 ms", "sync 1ms")                                   \

@@ -21,10 +21,10 @@ check "a full log names its limit" 2 run pair.fence
 says 'limit log'
 echo 'limit log 256' >>pair.fence
 check "a larger log has room" 0 run pair.fence
-pair '' 'repeat 10:\n    promote db.2\n    promote db.1'
+pair '' 'repeat 20:\n    promote db.2\n    promote db.1'
 check "a full table of terms names its limit" 2 run pair.fence
 says 'limit terms'
-echo 'limit terms 32' >>pair.fence
+echo 'limit terms 64' >>pair.fence
 check "a larger table of terms has room" 0 run pair.fence
 pair '' 'let name = "db.7"\n  promote [name]'
 check "a value that names no replica is an error" 2 run pair.fence
