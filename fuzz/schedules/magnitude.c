@@ -125,6 +125,20 @@ ns longest_fault(const struct build *b)
     return awaited + timer <= usual ? usual : (awaited + 2 * timer - 1) / timer * timer;
 }
 
+/* A slow server goes on serving, so its rounds change data, and none of them can be skipped. */
+ns longest_slowness(const struct build *b)
+{
+    const struct flow *flow = b->sp->c.model.flow;
+    const ns own_run = b->sp->last_start, far = 100;
+    ns timer = REQUEST_TIMEOUT_NS;
+    if (flow->longest / far <= own_run)
+        return b->sp->longest;
+    for (uint32_t i = 0; i < b->n_leases; i++)
+        timer = b->lease[i] > timer && b->lease[i] / far <= own_run ? b->lease[i] : timer;
+    ns longest = round_up((own_run > flow->patience ? own_run : flow->patience) + 3 * timer);
+    return longest < b->sp->longest ? longest : b->sp->longest;
+}
+
 void collect_durations(struct build *b)
 {
     collect_leases(b);

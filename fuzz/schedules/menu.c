@@ -553,10 +553,15 @@ void menu_set_longest(struct build *b, ns longest)
     for (uint32_t i = 0; i < b->offers.n && !menu_failed(b); i++) {
         struct offer *o = &b->offers.row[i];
         struct fault_plan *f = &b->faults.row[b->sp->own + i];
-        if (!o->unbounded || o->most == unbounded_size(b->sp, o->kind))
+        ns most = unbounded_size(b->sp, o->kind);
+        if (o->kind == FAULT_SLOW && o->swept && b->sp->last_start != NS_NEVER && f->duration > SHORTEST_FAULT) {
+            f->duration = o->may > 0 && b->c->mays[o->may - 1].amount > 0 ? longest_slowness(b) : longest;
+            most = f->sized == SIZE_LENGTH ? f->duration : most;
+        }
+        if (!o->unbounded || o->most == most)
             continue;
         o->first_most = o->most;
-        o->most = unbounded_size(b->sp, o->kind);
+        o->most = most;
         *f = fault_sized(f, o->swept ? o->most : 0);
     }
 }

@@ -42,6 +42,8 @@ ns round_up(ns d); /* to two digits that count: 3.33s becomes 3.4s, 11.97s becom
 void add_duration(ns *list, uint32_t *n, uint32_t most, ns d);
 void collect_durations(struct build *b);
 ns longest_fault(const struct build *b);
+/* The same for `may slow up to` in check. It leaves out timers of over 100 times the file's own run. */
+ns longest_slowness(const struct build *b);
 
 /* --- menu.c ---------------------------------------------------------------------------------- */
 
