@@ -273,15 +273,16 @@ static bool arm_has(const struct search *s, enum arm arm)
     return s->o.arms >> arm & 1 && (arm != ARM_SINGLE || s->next[ARM_SINGLE] < s->singles.n);
 }
 
-/* Samples and guided each turn; single deviations and branches, which find least for what they cost, share one, and a
- * branch has little to go by at first. */
-static bool has_turn(const struct search *s, enum arm arm, uint32_t turn)
+/* The schedules of an arm in one turn. Guided finds most for what it costs, so it leads, above all at first. Single
+ * deviations and branches find least and share one, and a branch has little to go by at first. */
+static uint32_t share_in_turn(const struct search *s, enum arm arm, uint32_t turn)
 {
     bool early = s->played < EARLY;
     switch (arm) {
     case ARM_SINGLE: return turn % 2 == 0;
+    case ARM_GUIDED: return early ? 5 : 2;
     case ARM_BRANCH: return turn % (early ? 4 : 2) == 1;
-    default: return true;
+    default: return 1;
     }
 }
 
@@ -308,9 +309,9 @@ static uint32_t plan_round(struct search *s, struct task *tasks)
     uint32_t size = round_size(s), n = 0, turn = 0;
     for (uint32_t idle = 0; idle < 4 && n < size; turn++) {
         uint32_t before = n;
-        for (int arm = 0; arm < ARMS && n < size; arm++)
-            if (arm_has(s, (enum arm)arm) && has_turn(s, (enum arm)arm, turn))
-                plan_task(s, &tasks[n++], (enum arm)arm);
+        for (enum arm arm = 0; arm < ARMS; arm++)
+            for (uint32_t i = share_in_turn(s, arm, turn); i > 0 && n < size && arm_has(s, arm); i--)
+                plan_task(s, &tasks[n++], arm);
         idle = n > before ? 0 : idle + 1;
     }
     return n;

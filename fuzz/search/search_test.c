@@ -96,7 +96,7 @@ TEST("the same seed is the same search, another seed another; the first round is
 
 /* --- arms ---------------------------------------------------------------------------------- */
 
-TEST("an arm alone plays alone; in the portfolio swarm and guided have a turn each, branch and singles one together")
+TEST("an arm alone plays alone; in the portfolio guided plays most, then swarm, and branch half as much as that")
 {
     struct searched s = searched(two_texts(searched_writers, pauses), NULL);
     for (int arm = 0; arm < ARMS; arm++) {
@@ -112,7 +112,7 @@ TEST("an arm alone plays alone; in the portfolio swarm and guided have a turn ea
     uint64_t swarm = all->played_by[ARM_SWARM], guided = all->played_by[ARM_GUIDED],
              branch = all->played_by[ARM_BRANCH];
     CHECK(all->played_by[ARM_UNIFORM] == 0 && all->played_by[ARM_PCT] == 0);
-    CHECK(swarm >= guided && swarm - guided <= 256 + 64); /* more samples at first */
+    CHECK(guided > swarm && guided < 3 * swarm);
     CHECK(swarm >= 2 * branch && swarm - 2 * branch <= 256 + 64);
     search_free(all);
     searched_free(&s);

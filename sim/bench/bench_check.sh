@@ -1,8 +1,8 @@
 #!/bin/sh
-# make bench-check OLD=PROGRAM: the CPU time of `check` on the starters, and of `fuzz` on the planted bugs, beside that of
-# another build. The two take turns.
+# make bench-check OLD=FOLDER: CPU times beside those of another clone, which is built already. The two take turns.
+# PART chooses one of starters, queues and fuzz.
 set -eu
-new=$BUILD/fencepost old=${OLD:?name the other build, as in OLD=../released/build/fencepost}
+old=${OLD:?name the other clone, as in OLD=../released}
 
 cpu() {
     (
@@ -11,31 +11,64 @@ cpu() {
     ) | awk -F '[ms ]+' 'END { print ($1 + $3) * 60 + $2 + $4 }'
 }
 
-table() { # TITLE. Reads lines of a name and two times.
-    awk -v title="$1" 'BEGIN { printf "%-36s %8s %8s %6s\n", title, "other", "this", "ratio" }
-        { a = $2 + 0.001; b = $3 + 0.001; printf "%-36s %7.2fs %7.2fs %6.2f %s\n", $1, a, b, b / a, $4 }
-        { old += a; new += b; logs += log(b / a) }
-        END { printf "%-36s %7.2fs %7.2fs %6.2f; geometric mean %.2f\n\n", "all", old, new, new / old, exp(logs / NR) }'
+table() { # TITLE. Reads lines of a name, two times and a remark.
+    awk -v title="$1" 'BEGIN { printf "%-44s %8s %8s %6s\n", title, "other", "this", "ratio" }
+        { printf "%-44s %8.2f %8.2f %6.2f", $1, $2, $3, $3 / $2; old += $2; new += $3; logs += log($3 / $2) }
+        { $1 = $2 = $3 = ""; print }
+        END { printf "%-44s %8.2f %8.2f %6.2f; geometric mean %.2f\n\n", "all", old, new, new / old, exp(logs / NR) }'
 }
 
-for file in scenarios/start/*.fence; do
-    soon=$("$new" check "$file" --time 1s 2>/dev/null | grep -c '^NOT SAFE' || true)
-    echo "$(basename "$file" .fence) $(cpu "$old" check "$file") $(cpu "$new" check "$file") verdict-in-1s=$soon"
-done | table check
-
-# With so few steps it neither shrinks nor proves for long.
-find_bug() { # PROGRAM FILE CASE GATE
-    for seed in 1 2 3 4 5; do
-        "$1" fuzz "$2" --case "$3" --without "$4" --seed "$seed" -n 30000 --steps 1 -j 1 || true
-    done
+compare_check() { # FILE REMARK
+    echo "$(basename "$1" .fence) $(cpu "$old/build/fencepost" check "$1") $(cpu "$BUILD/fencepost" check "$1") ${2:-}"
 }
 
-{ "$new" gates fuzz/seeded -n 30000 --steps 1 --json || true; } | awk -F'"' '{
-    for (i = 1; i < NF; i++) {
-        if ($i == "gate") gate = $(i + 2)
-        if ($i == "without" && $(i + 4) == "found") print gate, $8, $4
-    }
-}' | while read -r gate name file; do
-    echo "$(basename "$file" .fence):$gate $(cpu find_bug "$old" "$file" "$name" "$gate")" \
-        "$(cpu find_bug "$new" "$file" "$name" "$gate")"
-done | table fuzz
+starters() {
+    for file in scenarios/start/*.fence; do
+        soon=$("$BUILD/fencepost" check "$file" --time 1s 2>/dev/null | head -n 1 | cut -d : -f 1)
+        compare_check "$file" "after 1s: $soon"
+    done | table 'check, seconds'
+}
+
+queues() {
+    grep -l '^queue ' scenarios/systems/*.fence | while read -r file; do compare_check "$file"; done |
+        table 'check, seconds'
+}
+
+link_finder() { # TREE BUILD PROGRAM
+    make -s -C "$1" BUILD="$2" "$2/engine.a"
+    "${CC:-cc}" -O2 -I"$1" -o "$3" sim/bench/peers/find_bug.c "$(cd "$1" && cd "$2" && pwd)/engine.a"
+}
+
+fuzz() {
+    link_finder "$old" build "$BUILD/find_bug_old"
+    link_finder . "$BUILD" "$BUILD/find_bug"
+    while read -r name safeguards; do
+        for safeguard in $safeguards; do
+            before=$("$BUILD/find_bug_old" "fuzz/seeded/$name.fence" "$safeguard" "${SEEDS:-40}")
+            now=$("$BUILD/find_bug" "fuzz/seeded/$name.fence" "$safeguard" "${SEEDS:-40}")
+            echo "$name:$safeguard ${before% *} ${now% *} schedules: ${before#* }, ${now#* }"
+        done
+    done <<END | table 'the search of fuzz, milliseconds'
+d2-heartbeats-lost effect-key
+d2-renewals-of-a-busy-lock stop-on-loss
+d2-two-asks-lost strict-majority durable-grant monotonic-token
+d3-an-even-split-of-six strict-majority
+d3-own-table complete-token
+d3-short-faults-add-up store-token atomic-check
+d3-six-voters-any-loss strict-majority release-token
+d3-three-restarts-among-much durable-grant monotonic-token
+d3-three-voters-forget durable-grant monotonic-token
+d4-eight-voters-halved strict-majority
+d4-four-voters-forget durable-grant monotonic-token
+d4-renewals-lost stop-on-loss
+END
+}
+
+for part in ${PART:-starters queues fuzz}; do
+    case $part in
+    starters) starters ;;
+    queues) queues ;;
+    fuzz) fuzz ;;
+    *) echo "PART is starters, queues or fuzz, not '$part'" >&2 && exit 2 ;;
+    esac
+done
