@@ -105,7 +105,7 @@ static bool is_too_late(const struct explorer *x)
     struct sim *s = x->w.run->sim;
     if (sim_next_at(s) > sp->last_start)
         return true;
-    if (x->o->plain || x->bound != 1 || sp->own > 0 || sp->c.n_expectations > 0 || sim_next_at(s) == NS_NEVER)
+    if (x->o->plain || x->bound != 1 || space_outlasts_data(sp) || sim_next_at(s) == NS_NEVER)
         return false;
     for (uint32_t i = 0; i < x->n_lasts; i++) {
         const struct offer *o = &sp->offers[x->lasts[i]];
@@ -193,7 +193,7 @@ static void sweep_step_at(struct explorer *x, const struct visit *v, struct step
     x->schedule.row[x->schedule.n++] = step;
     struct sweep s = sweep_of(x, v, least, most);
     s.by_start = by_start;
-    s.is_last = !x->o->plain && x->sp->own == 0 && x->sp->c.n_expectations == 0;
+    s.is_last = !x->o->plain && !space_outlasts_data(x->sp);
     play_sweep(x, &s);
     x->schedule.n--;
 }

@@ -183,6 +183,7 @@ bool schedule_window(struct player *p, const struct schedule *schedule, uint32_t
     struct sweep s = {.schedule = &swept, .swept = i, .by_start = by_start};
     ns value = by_start ? (ns)schedule->row[i].address : step_size(p->sp, schedule->row[i]);
     void *base = NULL;
+    s.is_last = schedule->n == 1 && !space_outlasts_data(p->sp);
     *out = (struct size_window){1, 0, false};
     if (!step_bounds(p, schedule, i, by_start, &s.least, &s.most))
         return !p->failed;

@@ -254,7 +254,7 @@ static bool looks_now(const struct sweeper *w, struct piece *p)
     const struct sweep *s = w->room->sweep;
     struct sim *sim = w->run->sim;
     p->unseen++;
-    if (w->plain || w->room->ahead || (p->single && !s->merges) || sim_next_at(sim) == sim_now(sim))
+    if (w->plain || w->room->ahead || (p->single && !s->merges && !s->is_last) || sim_next_at(sim) == sim_now(sim))
         return false;
     if (s->swept != NONE32 && step_is_dated(&s->schedule->row[s->swept]) &&
         sim_now(sim) < (ns)sweep_step(s, p->least).address)

@@ -122,6 +122,8 @@ enum space_problem space_new(const struct scenario *s, uint32_t case_index, uint
 enum space_problem space_new_until(const struct scenario *s, uint32_t case_index, uint32_t signs, ns last_start,
                                    struct diags *diags, struct space **out);
 void space_free(struct space *sp);
+/* Whether the file's own faults or expectations may still act when no program can change any data. */
+static inline bool space_outlasts_data(const struct space *sp) { return sp->own > 0 || sp->c.n_expectations > 0; }
 
 /* Whether offer i may strike at this point at all; NULL: at a time. */
 bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i);

@@ -10,6 +10,7 @@
 #include "model/judge/rule.h"
 #include "model/queries/own_rule.h"
 #include "model/queries/scan.h"
+#include "model/tables/transaction.h"
 #include "model/world/call.h"
 #include "sim/blend.h"
 
@@ -292,12 +293,15 @@ bool query_spent(struct sim *s)
 {
     const struct m *m = m_of(s);
     const struct model_plan *p = m->p;
-    if (p->n_locks > 0 || p->n_replicas > 0 || p->n_opens > 0 || p->n_transactions > 0 || p->n_code > SPENT_CODE_MAX ||
+    if (p->n_locks > 0 || p->n_replicas > 0 || p->n_opens > 0 || p->n_code > SPENT_CODE_MAX ||
         !sim_next_event(s).rests)
         return false;
     for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
         if ((is_job(p, i) || is_queue_row(p, i)) &&
             (query_is_open(s, i) || judge_phase(&scratch_of(s)->judge, i) == INV_OPEN))
+            return false;
+    for (uint32_t i = 0; i < p->n_transactions; i++)
+        if (m->transactions[i].phase != TRANSACTION_FREE)
             return false;
     for (uint32_t call = 0; call < m->state->calls_used; call++)
         if (!call_is_spent(m, call))

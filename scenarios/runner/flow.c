@@ -416,11 +416,11 @@ static void find_times(const struct model_plan *p, const int64_t *rounds, struct
     flow->ripe = flow->last_date + program + 3 * longest;
 }
 
-/* Replicas, keepers, sessions and transactions act on each other without a change of any data. So do the events of
+/* Replicas, keepers, sessions and connections act on each other without a change of any data. So do the events of
  * two threads, for a rule that relates them. */
 static bool loops_are_apart(const struct model_plan *p)
 {
-    bool apart = p->n_replicas == 0 && p->n_opens == 0 && p->n_connections == 0 && p->n_transactions == 0;
+    bool apart = p->n_replicas == 0 && p->n_opens == 0 && p->n_connections == 0;
     for (uint32_t i = 0; i < p->n_clients; i++)
         apart &= p->clients[i].keeps_for == NONE16;
     for (uint32_t i = 0; i < p->n_own_lines; i++)
