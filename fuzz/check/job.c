@@ -5,9 +5,6 @@
 #include "fuzz/check/job.h"
 
 #include <errno.h>
-#include <poll.h>
-#include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -77,9 +74,9 @@ static bool start_process(struct job *j)
     return j->has_process;
 }
 
-void job_run(struct jobs *all, struct job *j, struct allowance allowed)
+void job_run(struct pool *all, struct job *j, struct allowance allowed)
 {
-    ASSERT(!j->runs && all->n < JOBS_MAX);
+    ASSERT(!j->runs);
     j->allowed.last = allowed.last > j->allowed.last ? allowed.last : j->allowed.last;
     j->allowed.work = allowed.work > j->allowed.work ? allowed.work : j->allowed.work;
     j->allowed.details |= allowed.details;
@@ -87,33 +84,27 @@ void job_run(struct jobs *all, struct job *j, struct allowance allowed)
         job_end(all, j);
     if (j->has_process || start_process(j)) {
         j->runs = true;
-        all->job[all->n++] = j;
+        pool_add(all, j, j->worker);
         return;
     }
     struct cell_search c = {.d = j->d, .row = j->row, .allowed = j->allowed, .report = keep_report, .context = j};
     cell_work_out(&c);
 }
 
-static void stop_running(struct jobs *all, struct job *j)
+static void stop_running(struct pool *all, struct job *j)
 {
-    for (uint32_t i = 0; i < all->n; i++)
-        if (all->job[i] == j)
-            all->job[i] = all->job[--all->n];
+    pool_remove(all, j);
     j->runs = false;
-    j->told.n = 0;
 }
 
-void job_end(struct jobs *all, struct job *j)
+void job_end(struct pool *all, struct job *j)
 {
     if (!j->has_process)
         return;
     stop_running(all, j);
-    (void)kill(j->worker.pid, SIGKILL);
-    (void)worker_end(&j->worker);
+    worker_kill(&j->worker);
     (void)close(j->orders[0]);
     (void)close(j->orders[1]);
-    free(j->told.row);
-    j->told = (struct bytes){0};
     j->has_process = false;
 }
 
@@ -126,14 +117,17 @@ static void note_death(struct job *j)
     meter_add(meter.limit == UINT64_MAX ? 0 : meter.limit + 1);
 }
 
-static void hear(struct jobs *all, struct job *j)
+void jobs_hear(struct pool *all)
 {
     struct report report;
-    bool lives = worker_hear(&j->worker, &j->told) && !j->told.failed;
-    if (lives && j->told.n < sizeof report)
+    bool ended = false;
+    const struct pooled *heard = pool_hear(all, &ended);
+    bool lives = heard != NULL && !ended && !heard->told.failed;
+    if (heard == NULL || (lives && heard->told.n < sizeof report))
         return;
+    struct job *j = heard->task;
     if (lives) {
-        memcpy(&report, j->told.row, sizeof report);
+        memcpy(&report, heard->told.row, sizeof report);
         j->cell = report.cell;
         meter_add(report.events);
     } else {
@@ -143,17 +137,4 @@ static void hear(struct jobs *all, struct job *j)
     stop_running(all, j);
     if (j->cell.next == TASK_NONE)
         job_end(all, j);
-}
-
-void jobs_hear(struct jobs *all)
-{
-    struct pollfd from[JOBS_MAX];
-    const struct jobs heard = *all;
-    for (uint32_t i = 0; i < heard.n; i++)
-        from[i] = (struct pollfd){.fd = heard.job[i]->worker.fd, .events = POLLIN};
-    if (poll(from, heard.n, 100) <= 0)
-        return;
-    for (uint32_t i = 0; i < heard.n; i++)
-        if (from[i].revents != 0)
-            hear(all, heard.job[i]);
 }

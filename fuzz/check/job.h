@@ -11,8 +11,6 @@
 #include "fuzz/check/check_part.h"
 #include "fuzz/schedules/worker.h"
 
-#define JOBS_MAX 64
-
 struct job {
     const struct design *d;
     enum row row;
@@ -23,18 +21,11 @@ struct job {
     bool has_process;
     struct worker worker;
     int orders[2]; /* the pipe for its allowances */
-    struct bytes told;
-};
-
-/* Those that run now. */
-struct jobs {
-    uint32_t n;
-    struct job *job[JOBS_MAX];
 };
 
 /* Lets it go on until its next report. What it was allowed before, it still is. */
-void job_run(struct jobs *all, struct job *j, struct allowance allowed);
-void jobs_hear(struct jobs *all);              /* waits for reports, for at most a tenth of a second */
-void job_end(struct jobs *all, struct job *j); /* ends its process. It keeps its cell */
+void job_run(struct pool *all, struct job *j, struct allowance allowed);
+void jobs_hear(struct pool *all);              /* waits for reports, for at most a tenth of a second */
+void job_end(struct pool *all, struct job *j); /* ends its process. It keeps its cell */
 
 #endif

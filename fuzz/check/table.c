@@ -34,7 +34,7 @@ struct column {
 struct table {
     struct column *column;
     uint32_t n, round;
-    struct jobs jobs;
+    struct pool jobs;
 };
 
 static bool has_harm(const struct design *d, uint32_t rows)
@@ -260,7 +260,7 @@ void check_table(struct design *designs, uint32_t n)
 {
     const struct check_options *o = designs->o;
     struct table t = {.column = calloc(n, sizeof *t.column), .n = n};
-    ASSERT(n > 0 && o->workers > 0 && o->workers <= JOBS_MAX);
+    ASSERT(n > 0 && o->workers > 0 && o->workers <= POOL_MAX);
     for (uint32_t i = 0; i < n && t.column != NULL; i++) {
         designs[i].kin = design_kin(&designs[i]);
         t.column[i].d = &designs[i];

@@ -293,7 +293,7 @@ struct gates_queue {
     const bool *which;
     uint32_t n_which;
     struct looker *open[CASES_OPEN]; /* by case, modulo CASES_OPEN */
-    struct trial_pool pool;
+    struct pool pool;
 };
 
 static void close_case(struct looker **place)

@@ -4,7 +4,6 @@
  */
 #include "fuzz/explain/trials.h"
 
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -15,6 +14,12 @@
 struct kept_result {
     struct kept_result *next;
     struct trial_result result;
+};
+
+/* A task of the pool. */
+struct running_trial {
+    struct trials *owner;
+    struct trial trial;
 };
 
 const struct trial_result *trials_result(const struct trials *all, const struct trial *t)
@@ -69,16 +74,14 @@ _Noreturn static void be_worker(const struct trials *all, const struct trial *t,
     _exit(good ? 0 : 1);
 }
 
-bool trials_have_room(const struct trials *all)
-{
-    return all->pool->n < all->of.o->workers && all->pool->n < TRIALS_AT_ONCE;
-}
+bool trials_have_room(const struct trials *all) { return all->pool->n < all->of.o->workers && all->pool->n < POOL_MAX; }
 
 bool trials_can_start(const struct trials *all, const struct trial *t)
 {
     struct trial one = trial_plain(&all->of, *t);
     uint32_t asked = t->kind >= TRIAL_SHRINK ? UINT32_MAX : all->asked;
-    for (const struct running_trial *run = all->pool->row; run < all->pool->row + all->pool->n; run++) {
+    for (uint32_t i = 0; i < all->pool->n; i++) {
+        const struct running_trial *run = all->pool->row[i].task;
         struct trial other = trial_plain(&all->of, run->trial);
         if (run->owner == all && other.kind == one.kind && other.seed == one.seed &&
             !((other.without ^ one.without) & asked))
@@ -91,78 +94,70 @@ void trials_start(struct trials *all, const struct trial *t)
 {
     struct worker w;
     ASSERT(trials_can_start(all, t));
-    if (all->of.o->workers == 1 || !worker_fork(&w))
+    struct running_trial *run = all->of.o->workers == 1 ? NULL : malloc(sizeof *run);
+    if (run == NULL || !worker_fork(&w)) {
+        free(run);
         run_here(all, t);
-    else if (w.pid == 0)
+        return;
+    }
+    *run = (struct running_trial){all, *t};
+    pool_add(all->pool, run, w);
+    if (w.pid == 0)
         be_worker(all, t, &w);
-    else
-        all->pool->row[all->pool->n++] = (struct running_trial){.owner = all, .trial = *t, .worker = w};
 }
 
-static struct running_trial take_out(struct trial_pool *pool, uint32_t i)
+static void take_out(struct pool *pool, struct running_trial *run)
 {
-    struct running_trial run = pool->row[i];
-    pool->row[i] = pool->row[--pool->n];
-    return run;
-}
-
-static void cancel(struct running_trial run)
-{
-    (void)kill(run.worker.pid, SIGKILL);
-    (void)worker_end(&run.worker);
-    free(run.told.row);
+    pool_remove(pool, run);
+    free(run);
 }
 
 /* If the process failed, the trial runs again here: it then succeeds, or fails where the user sees why. */
-static void finish(struct running_trial run)
+static void finish(const struct pooled *ended)
 {
-    struct trials *all = run.owner;
+    const struct running_trial *run = ended->task;
+    const struct bytes *told = &ended->told;
     struct trial_result r;
-    int status = worker_end(&run.worker);
-    if (!run.told.failed && run.told.n > sizeof r && WIFEXITED(status) && WEXITSTATUS(status) == 0) {
-        memcpy(&r, run.told.row, sizeof r);
-        ASSERT(run.told.n == sizeof r + r.length + 1);
-        r.text = r.length > 0 ? strdup((const char *)run.told.row + sizeof r) : NULL;
-        all->no_memory |= r.length > 0 && r.text == NULL;
-        keep(all, &r);
+    int status = worker_end(&ended->worker);
+    if (!told->failed && told->n > sizeof r && WIFEXITED(status) && WEXITSTATUS(status) == 0) {
+        memcpy(&r, told->row, sizeof r);
+        ASSERT(told->n == sizeof r + r.length + 1);
+        r.text = r.length > 0 ? strdup((const char *)told->row + sizeof r) : NULL;
+        run->owner->no_memory |= r.length > 0 && r.text == NULL;
+        keep(run->owner, &r);
     } else if (!interrupted()) {
-        run_here(all, &run.trial);
+        run_here(run->owner, &run->trial);
     }
-    free(run.told.row);
 }
 
-/* Returns a trial that has sent everything, or NONE32. */
-static uint32_t hear(struct trial_pool *pool)
+/* Those of this owner, and those whose result is known. */
+static void cancel_trials(struct pool *pool, const struct trials *owner)
 {
-    struct pollfd from[TRIALS_AT_ONCE];
-    uint32_t n = pool->n;
-    for (uint32_t i = 0; i < n; i++)
-        from[i] = (struct pollfd){.fd = pool->row[i].worker.fd, .events = POLLIN};
-    if (poll(from, n, 100) <= 0)
-        return NONE32;
-    for (uint32_t i = 0; i < n; i++)
-        if (from[i].revents != 0 && !worker_hear(&pool->row[i].worker, &pool->row[i].told))
-            return i;
-    return NONE32;
+    for (uint32_t i = pool->n; i-- > 0;) {
+        struct running_trial *run = pool->row[i].task;
+        if (run->owner != owner && trials_result(run->owner, &run->trial) == NULL)
+            continue;
+        worker_kill(&pool->row[i].worker);
+        take_out(pool, run);
+    }
 }
 
-void trials_wait(struct trial_pool *pool)
+void trials_wait(struct pool *pool)
 {
-    uint32_t ended = NONE32;
-    while (ended == NONE32 && pool->n > 0 && !interrupted())
-        ended = hear(pool);
-    if (ended != NONE32)
-        finish(take_out(pool, ended));
-    for (uint32_t i = pool->n; i > 0; i--)
-        if (trials_result(pool->row[i - 1].owner, &pool->row[i - 1].trial) != NULL)
-            cancel(take_out(pool, i - 1));
+    const struct pooled *heard = NULL;
+    bool ended = false;
+    while (!ended && pool->n > 0 && !interrupted())
+        heard = pool_hear(pool, &ended);
+    if (ended) {
+        finish(heard);
+        take_out(pool, heard->task);
+    }
+    cancel_trials(pool, NULL);
 }
 
 void trials_free(struct trials *all)
 {
-    for (uint32_t i = all->pool->n; i > 0; i--)
-        if (all->pool->row[i - 1].owner == all)
-            cancel(take_out(all->pool, i - 1));
+    cancel_trials(all->pool, all);
     while (all->first != NULL) {
         struct kept_result *k = all->first;
         all->first = k->next;

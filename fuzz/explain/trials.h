@@ -8,23 +8,10 @@
 #include "fuzz/explain/trial.h"
 #include "fuzz/schedules/worker.h"
 
-#define TRIALS_AT_ONCE 64
-
-/* The trials that run now. Several cases can share it. It begins as zeros. */
-struct trial_pool {
-    uint32_t n;
-    struct running_trial {
-        struct trials *owner;
-        struct trial trial;
-        struct worker worker;
-        struct bytes told;
-    } row[TRIALS_AT_ONCE];
-};
-
 /* It begins as zeros but for `of`, `pool` and `asked`. */
 struct trials {
     struct trial_case of;
-    struct trial_pool *pool;
+    struct pool *pool; /* several cases can share it */
     struct kept_result *first;
     uint32_t asked; /* the gates that searches have depended on so far */
     uint32_t n_done;
@@ -39,7 +26,7 @@ bool trials_can_start(const struct trials *all, const struct trial *t);
 /* With one worker, or if no process can be started, it runs the trial to its end. */
 void trials_start(struct trials *all, const struct trial *t);
 /* Waits until a trial of any case ends, or a signal comes. */
-void trials_wait(struct trial_pool *pool);
+void trials_wait(struct pool *pool);
 /* Ends the trials that still run, too. */
 void trials_free(struct trials *all);
 

@@ -5,6 +5,8 @@
 #include "fuzz/schedules/worker.h"
 
 #include <errno.h>
+#include <poll.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -82,4 +84,44 @@ int worker_end(const struct worker *w)
     while (waitpid(w->pid, &status, 0) < 0 && errno == EINTR) {
     }
     return status;
+}
+
+void worker_kill(const struct worker *w)
+{
+    (void)kill(w->pid, SIGKILL);
+    (void)worker_end(w);
+}
+
+void pool_add(struct pool *pool, void *task, struct worker w)
+{
+    ASSERT(pool->n < POOL_MAX);
+    pool->row[pool->n++] = (struct pooled){.task = task, .worker = w};
+}
+
+struct pooled *pool_hear(struct pool *pool, bool *ended)
+{
+    struct pollfd from[POOL_MAX];
+    const uint32_t n = pool->n;
+    for (uint32_t i = 0; i < n; i++)
+        from[i] = (struct pollfd){.fd = pool->row[i].worker.fd, .events = POLLIN};
+    if (poll(from, n, 100) <= 0)
+        return NULL;
+    for (uint32_t i = 0; i < n; i++) {
+        if (from[i].revents == 0)
+            continue;
+        *ended = !worker_hear(&pool->row[i].worker, &pool->row[i].told);
+        return &pool->row[i];
+    }
+    return NULL;
+}
+
+void pool_remove(struct pool *pool, const void *task)
+{
+    for (uint32_t i = 0; i < pool->n; i++) {
+        if (pool->row[i].task != task)
+            continue;
+        free(pool->row[i].told.row);
+        pool->row[i] = pool->row[--pool->n];
+        return;
+    }
 }

@@ -35,5 +35,23 @@ bool worker_tell(const struct worker *w, const void *from, size_t n);
 bool worker_hear(const struct worker *w, struct bytes *told);
 /* Waits for its end, and returns its status as waitpid() does. To be called once for each. */
 int worker_end(const struct worker *w);
+void worker_kill(const struct worker *w); /* in place of worker_end() */
+
+#define POOL_MAX 64
+
+/* The workers that run now, for whoever hears several at once. It begins as zeros. */
+struct pool {
+    uint32_t n;
+    struct pooled {
+        void *task; /* the caller's; no two have the same */
+        struct worker worker;
+        struct bytes told;
+    } row[POOL_MAX];
+};
+
+void pool_add(struct pool *pool, void *task, struct worker w);
+/* Waits for at most a tenth of a second, and returns one that has told more. NULL: none has. *ended: that was all. */
+struct pooled *pool_hear(struct pool *pool, bool *ended);
+void pool_remove(struct pool *pool, const void *task); /* if it is there. What it has told is freed */
 
 #endif

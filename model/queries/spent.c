@@ -293,8 +293,7 @@ bool query_spent(struct sim *s)
 {
     const struct m *m = m_of(s);
     const struct model_plan *p = m->p;
-    if (p->n_locks > 0 || p->n_replicas > 0 || p->n_opens > 0 || p->n_code > SPENT_CODE_MAX ||
-        !sim_next_event(s).rests)
+    if (p->n_locks > 0 || p->n_replicas > 0 || p->n_opens > 0 || p->n_code > SPENT_CODE_MAX || !sim_next_event(s).rests)
         return false;
     for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
         if ((is_job(p, i) || is_queue_row(p, i)) &&

@@ -13,26 +13,27 @@
 
 #define SLOWER 10
 #define ROUNDS_LEAST 4
+#define ACTORS 256 /* that are told apart */
 
 struct loop {
     uint32_t line, rounds;
     ns period;
 };
 
-/* Its rounds are the records that are like its first. */
-static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line)
+/* Its rounds are the records that are like its first. A protocol may send several requests in a row in one round. */
+static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line, ns exchange)
 {
     struct loop loop = {line, 0, 0};
-    const struct record *first = NULL, *last = NULL;
+    const struct record *first = NULL, *last[ACTORS] = {0};
     for (const struct record *r = trace; r < trace + n; r++) {
         first = first == NULL && r->line == line ? r : first;
         if (first == NULL || r->line != line || r->verb != first->verb)
             continue;
+        const struct record *before = last[r->actor % ACTORS];
+        ns gap = before != NULL && before->actor == r->actor ? r->at - before->at : 0;
         loop.rounds++;
-        if (last != NULL && r->actor == last->actor && r->at > last->at &&
-            (loop.period == 0 || r->at - last->at < loop.period))
-            loop.period = r->at - last->at;
-        last = last == NULL || r->actor == last->actor || loop.period == 0 ? r : last;
+        loop.period = gap > 2 * exchange && (loop.period == 0 || gap < loop.period) ? gap : loop.period;
+        last[r->actor % ACTORS] = r;
     }
     return loop;
 }
@@ -48,7 +49,7 @@ static struct loop busiest_loop(const struct design *d)
     for (uint32_t i = 0; i < n; i++)
         lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
     for (uint32_t line = 1; line <= lines; line++) {
-        const struct loop loop = loop_at(trace, n, line);
+        const struct loop loop = loop_at(trace, n, line, plan_exchange(&x.c->sim));
         best = loop.rounds >= ROUNDS_LEAST && loop.period > 0 && loop.rounds > best.rounds ? loop : best;
     }
     cell_run_free(&x);
