@@ -10,7 +10,6 @@
 #include "model/judge/rule.h"
 #include "model/queries/own_rule.h"
 #include "model/queries/scan.h"
-#include "model/tables/transaction.h"
 #include "model/world/call.h"
 #include "sim/blend.h"
 
@@ -253,6 +252,8 @@ static bool programs_are_spent(const struct m *m)
 static bool call_is_spent(const struct m *m, uint32_t i)
 {
     const struct call *c = &m->calls[i];
+    if (m->p->n_transactions > 0 && call_is_kept(c)) /* it may be the begin of an open transaction, or a change of it */
+        return false;
     if (!sim_flies(m->s, i) && !c->serving)
         return true;
     if (c->waiting && c->answer != ANS_NONE)
@@ -298,9 +299,6 @@ bool query_spent(struct sim *s)
     for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
         if ((is_job(p, i) || is_queue_row(p, i)) &&
             (query_is_open(s, i) || judge_phase(&scratch_of(s)->judge, i) == INV_OPEN))
-            return false;
-    for (uint32_t i = 0; i < p->n_transactions; i++)
-        if (m->transactions[i].phase != TRANSACTION_FREE)
             return false;
     for (uint32_t call = 0; call < m->state->calls_used; call++)
         if (!call_is_spent(m, call))

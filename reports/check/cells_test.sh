@@ -20,7 +20,9 @@ replay() {
     cat err >>played
 }
 
-for file in "$tree"/scenarios/start/*.fence; do replay "$file" -j 1 --time 3s; done
+seconds=3s
+if samples; then seconds=1s; fi
+for file in "$tree"/scenarios/start/*.fence; do replay "$file" -j 1 --time $seconds; done
 for file in "$tree"/scenarios/systems/*.fence; do
     # One server protocol stands for all: each uses up its time.
     case $file in */pair.fence) ;; *) if samples || grep -q '^server .* replicas ' "$file"; then continue; fi ;; esac

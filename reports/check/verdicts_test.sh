@@ -8,10 +8,11 @@
 
 others=0
 for file in "$tree"/reports/check/verdicts/*.fence; do
-    # A false SAFE is the worst, so a sample has all designs that are only unsafe. The others take longest.
+    # A false SAFE is the worst, so a sample has the designs that are only unsafe, apart from those marked slow.
+    if samples && grep -q '^# slow$' "$file"; then continue; fi
     if samples && ! grep -qx '# check: not-safe' "$file"; then
         others=$((others + 1))
-        case $((others % 3)):$file in 0:*/alarm-sqs-idempotent.fence | [12]:*) continue ;; esac
+        [ $((others % 3)) -eq 0 ] || continue
     fi
     name="the answer for ${file##*/}"
     "$fencepost" check "$file" -j 1 >out 2>err

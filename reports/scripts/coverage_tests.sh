@@ -27,6 +27,9 @@ for name in stories/verdicts stories/queries stories/sessions stories/custom_loc
     FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" | grep '^FAIL'
 done
 FENCEPOST=$dir/mixed_fencepost sh model/conformance/recorded_test.sh | grep '^FAIL'
+for story in fuzz/stories/*-job-is-done.fence fuzz/stories/rule-watches-* fuzz/stories/sound-range-*; do
+    "$dir/mixed_fencepost" exhaust --faults 1 "$story" >"$dir/run.log" 2>&1 || [ $? -eq 1 ] || tail -n 1 "$dir/run.log"
+done
 "$dir/mixed_fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
 # lcov 2 gave the same settings new names, and is stricter about what it does not know.

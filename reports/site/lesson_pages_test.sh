@@ -7,6 +7,42 @@
 
 cp -R "$tree/scenarios/lessons" lessons
 check "the lessons" 0 report -o pages lessons
+silent
+prints_nothing
+holds pages/index.html '<a href="lessons.html"><b>Start with lesson 1</b>11 lessons'
+holds pages/lessons.html '<a href="10-charged-and-not-recorded-lesson.html">'
+name="the list has them in the order of their names"
+grep -o 'href="[0-9]*-[a-z-]*-lesson.html' pages/lessons.html >out
+if [ "$(wc -l <out)" -eq 11 ] && sort -c out; then good; else bad "$(cat out)"; fi
+page=pages/02-seventy-nine-seconds-lesson.html
+holds $page '<mark>[yours]    ping wal</mark>'
+holds $page '<a href="02-seventy-nine-seconds.html#predict=1">'
+holds $page 'fencepost fuzz --reach cut:renewal lessons/02-seventy-nine-seconds.fence'
+holds $page 'Next: <a href="03-whose-timestamp-lesson.html">'
+name="what a student gets tells no expectation and no answer"
+for page in pages/*-lesson.html pages/*-worksheet.html; do
+    grep -nE ': expect |^case |^ask ' "$page" >out
+    if [ ! -s out ]; then good; else bad "$page: $(cat out)"; fi
+done
+sheet=pages/02-seventy-nine-seconds-worksheet.html
+holds $sheet '<td>1.000s<td>rs-a pauses for 1m19s'
+name="the worksheet ends before the question"
+if grep -q '<td>80\.0' $sheet; then bad "tells what happens at 80 s"; else good; fi
+answers=pages/02-seventy-nine-seconds-answers.html
+holds $answers '<td>80.002s<td>wal stores 150 for rs-a (token 1)'
+holds $answers '<td>150<td>100'
+holds $answers '<mark>[yours] fence wal</mark>'
+name="no page of a lesson has a script, and every link leads somewhere"
+if grep -lF '<script' pages/*-lesson.html pages/*-worksheet.html pages/*-answers.html pages/lessons.html >out; then
+    bad "$(cat out)"
+else
+    good
+fi
+for page in pages/*-lesson.html pages/*-worksheet.html pages/*-answers.html pages/lessons.html; do
+    for link in $(grep -o 'href="[^"#]*' "$page" | cut -c7-); do
+        if [ -s "pages/$link" ]; then good; else bad "$page: $link"; fi
+    done
+done
 for file in lessons/*.fence; do
     name=$(basename "$file" .fence)
     # All the text that a student sees before answering.

@@ -66,43 +66,7 @@ check "no file" 2 report -o pages
 check "a file where a folder should be" 3 report -o lib/one/x.fence lib/two
 complains "cannot write lib/one/x.fence/x.html: "
 
-# Lessons: three pages more for each, and a list of all.
-check "the lessons" 0 report -o course "$library/lessons"
-says_nothing
-holds course/index.html '<a href="lessons.html"><b>Start with lesson 1</b>11 lessons'
-holds course/lessons.html '<a href="10-charged-and-not-recorded-lesson.html">'
-name="the list has them in the order of their names"
-grep -o 'href="[0-9]*-[a-z-]*-lesson.html' course/lessons.html >out
-if [ "$(wc -l <out)" -eq 11 ] && sort -c out; then good; else bad "$(cat out)"; fi
-page=course/02-seventy-nine-seconds-lesson.html
-holds $page '<mark>[yours]    ping wal</mark>'
-holds $page '<a href="02-seventy-nine-seconds.html#predict=1">'
-holds $page 'fencepost fuzz --reach cut:renewal 02-seventy-nine-seconds.fence'
-holds $page 'Next: <a href="03-whose-timestamp-lesson.html">'
-name="what a student gets tells no expectation and no answer"
-for page in course/*-lesson.html course/*-worksheet.html; do
-    grep -nE ': expect |^case |^ask ' "$page" >out
-    if [ ! -s out ]; then good; else bad "$page: $(cat out)"; fi
-done
-sheet=course/02-seventy-nine-seconds-worksheet.html
-holds $sheet '<td>1.000s<td>rs-a pauses for 1m19s'
-name="the worksheet ends before the question"
-if grep -q '<td>80\.0' $sheet; then bad "tells what happens at 80 s"; else good; fi
-answers=course/02-seventy-nine-seconds-answers.html
-holds $answers '<td>80.002s<td>wal stores 150 for rs-a (token 1)'
-holds $answers '<td>150<td>100'
-holds $answers '<mark>[yours] fence wal</mark>'
-name="no page of a lesson has a script, and every link leads somewhere"
-if grep -lF '<script' course/*-lesson.html course/*-worksheet.html course/*-answers.html course/lessons.html >out; then
-    bad "$(cat out)"
-else
-    good
-fi
-for page in course/*-lesson.html course/*-worksheet.html course/*-answers.html course/lessons.html; do
-    for link in $(grep -o 'href="[^"#]*' "$page" | cut -c7-); do
-        if [ -s "course/$link" ]; then good; else bad "$page: $link"; fi
-    done
-done
+# Lessons get three pages more. lesson_pages_test.sh has those of the library.
 lesson() { printf 'fencepost 1\nscenario "<b>%s"\ncase a holds\ncase yours violates no-stale-write until mended\nstore s\nnode w\nw:\n  write s 1 token 2\n  [a] write s 1 token 2\n  [yours] write s 1 token 1\nat end: expect s = 1\n' "$1"; }
 mkdir -p own/deep
 sed 's/^case a holds/case a without store-token holds/; s/^case yours/& without store-token/' >own/deep/x.fence <<END

@@ -32,9 +32,9 @@ makes 0 installcheck prefix="$odd"
 says "all as expected"
 fencepost=$odd/bin/fencepost
 check "a file of the library is found from any folder" 0 trace --case fenced scenarios/seeds/f1-paused-leader.fence
-check "installed lessons have their solutions" 0 report -o pages scenarios/lessons/02-seventy-nine-seconds.fence
-holds pages/02-seventy-nine-seconds-answers.html '[yours] fence wal'
-holds pages/02-seventy-nine-seconds-lesson.html "cp &#39;$work/"
+check "installed lessons have their solutions" 0 report -o pages scenarios/lessons/04-blind-to-sleep.fence
+holds pages/04-blind-to-sleep-answers.html "$(cat "$tree"/scenarios/lessons/04-*.key)"
+holds pages/04-blind-to-sleep-lesson.html "cp &#39;$work/"
 mkdir scenarios
 check "the user's own folder hides the whole library" 2 run scenarios/seeds
 rmdir scenarios

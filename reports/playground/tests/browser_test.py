@@ -9,6 +9,7 @@ import importlib
 import os
 import pathlib
 import sys
+import time
 import traceback
 
 sys.dont_write_bytecode = True
@@ -32,7 +33,10 @@ def main(page, program, *parts):
     with opened(page, program) as tab:
         for test in chosen_tests(parts):
             try:
+                begun = time.monotonic()
                 test(tab)
+                if time.monotonic() - begun > 3:
+                    print(f"{test.__name__} ({time.monotonic() - begun:.0f} s)", flush=True)
                 wrong = tab.take_complaints()
                 assert not wrong, wrong
                 passed += 1
