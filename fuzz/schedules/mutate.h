@@ -13,7 +13,7 @@
 
 /* So many changes make a child. A run with many faults tries each pair of them, and what it breaks is shrunk anyway:
  * one to six changes, two at the mean, took the guided arm twice as many schedules. */
-#define MUTATE_LEAST 5
+#define MUTATE_LEAST 7
 #define MUTATE_MOST 10
 #define MUTATE_ADDS MUTATE_MOST
 #define MUTATE_MOVE 12 /* points that a deviation moves by at most */

@@ -426,7 +426,7 @@ TEST("the mutations of these seeds are what they were")
             h = sample_hash(h, m.add[i].at + (uint64_t)(m.add[i].strike.fault == NONE32) * 1000 +
                                    m.add[i].meets * 2000ul + (uint64_t)m.add[i].from * 10000);
     }
-    if (h != UINT64_C(0x2a31c2fc8f04d27c))
+    if (h != UINT64_C(0xb9c0be6de6ab543e))
         test_failed(__FILE__, __LINE__, "UINT64_C(0x%016" PRIx64 ")", h);
     searched_free(&s);
 }

@@ -273,14 +273,14 @@ static bool arm_has(const struct search *s, enum arm arm)
     return s->o.arms >> arm & 1 && (arm != ARM_SINGLE || s->next[ARM_SINGLE] < s->singles.n);
 }
 
-/* The schedules of an arm in one turn. Guided finds most for what it costs, so it leads, above all at first. Single
+/* The schedules of an arm in one turn. Guided finds most for what it costs, so it leads at first. Single
  * deviations and branches find least and share one, and a branch has little to go by at first. */
 static uint32_t share_in_turn(const struct search *s, enum arm arm, uint32_t turn)
 {
     bool early = s->played < EARLY;
     switch (arm) {
     case ARM_SINGLE: return turn % 2 == 0;
-    case ARM_GUIDED: return early ? 5 : 2;
+    case ARM_GUIDED: return early ? 8 : 1;
     case ARM_BRANCH: return turn % (early ? 4 : 2) == 1;
     default: return 1;
     }

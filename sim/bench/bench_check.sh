@@ -18,20 +18,23 @@ table() { # TITLE. Reads lines of a name, two times and a remark.
         END { printf "%-44s %8.2f %8.2f %6.2f; geometric mean %.2f\n\n", "all", old, new, new / old, exp(logs / NR) }'
 }
 
-compare_check() { # FILE REMARK
-    echo "$(basename "$1" .fence) $(cpu "$old/build/fencepost" check "$1") $(cpu "$BUILD/fencepost" check "$1") ${2:-}"
+compare_check() { # REMARK FILE OPTION...
+    remark=$1
+    shift
+    echo "$(basename "$1" .fence) $(cpu "$old/build/fencepost" check "$@") $(cpu "$BUILD/fencepost" check "$@") $remark"
 }
 
 starters() {
     for file in scenarios/start/*.fence; do
         soon=$("$BUILD/fencepost" check "$file" --time 1s 2>/dev/null | head -n 1 | cut -d : -f 1)
-        compare_check "$file" "after 1s: $soon"
+        compare_check "after 1s: $soon" "$file"
     done | table 'check, seconds'
 }
 
 queues() {
-    grep -l '^queue ' scenarios/systems/*.fence | while read -r file; do compare_check "$file"; done |
-        table 'check, seconds'
+    grep -l '^queue ' scenarios/systems/*.fence | while read -r file; do
+        compare_check '' "$file" --case "$(awk '$1 == "case" { name = $2 } END { print name }' "$file")"
+    done | table 'check of the last case, seconds'
 }
 
 link_finder() { # TREE BUILD PROGRAM
@@ -44,8 +47,8 @@ fuzz() {
     link_finder . "$BUILD" "$BUILD/find_bug"
     while read -r name safeguards; do
         for safeguard in $safeguards; do
-            before=$("$BUILD/find_bug_old" "fuzz/seeded/$name.fence" "$safeguard" "${SEEDS:-40}")
-            now=$("$BUILD/find_bug" "fuzz/seeded/$name.fence" "$safeguard" "${SEEDS:-40}")
+            before=$("$BUILD/find_bug_old" "fuzz/seeded/$name.fence" "$safeguard")
+            now=$("$BUILD/find_bug" "fuzz/seeded/$name.fence" "$safeguard")
             echo "$name:$safeguard ${before% *} ${now% *} schedules: ${before#* }, ${now#* }"
         done
     done <<END | table 'the search of fuzz, milliseconds'

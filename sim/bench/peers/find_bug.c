@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * find_bug.c - find_bug FILE SAFEGUARD SEEDS: the mean CPU milliseconds in which the search of `fuzz` breaks the file's
+ * find_bug.c - find_bug FILE SAFEGUARD: the mean CPU milliseconds in which the search of `fuzz` breaks the file's
  * first case without that safeguard, and the mean number of schedules. Nothing is shrunk.
+ * It tries at least SEEDS_LEAST seeds, and goes on for a second.
  *
  * bench_check.sh links it with this tree and with an older one, so it uses only what both have.
  */
 #include <stdio.h>
-#include <stdlib.h>
 #include <sys/resource.h>
 
 #include "fuzz/search/search.h"
@@ -18,7 +18,7 @@
 #define SIGNS 0
 #endif
 
-enum { SCHEDULES_MAX = 30000 };
+enum { SCHEDULES_MAX = 30000, SEEDS_LEAST = 20 };
 
 static double cpu_ms(void)
 {
@@ -35,7 +35,7 @@ int main(int argc, char **argv)
     char *text = NULL;
     size_t length = 0;
     int error = 0;
-    ASSERT(argc == 4 && file_read(argv[1], &text, &length, &error) == FILE_OK);
+    ASSERT(argc == 3 && file_read(argv[1], &text, &length, &error) == FILE_OK);
     struct scenario *scenario = scenario_parse(text, length, argv[1], NULL, 0, &diags);
     ASSERT(scenario != NULL);
     int gate = gate_find(scenario_gates(scenario), argv[2]);
@@ -43,10 +43,10 @@ int main(int argc, char **argv)
 
     struct search_options o = {
         .schedules = SCHEDULES_MAX, .arms = PORTFOLIO, .workers = 1, .wanted = player_verdict(space) | ERRORS_WANTED};
-    const uint64_t seeds = strtoul(argv[3], NULL, 10);
     uint64_t schedules = 0;
     const double start = cpu_ms();
-    for (o.seed = 1; o.seed <= seeds; o.seed++) {
+    while (o.seed < SEEDS_LEAST || cpu_ms() - start < 1000) {
+        o.seed++;
         struct search *search = search_new(space, &o);
         ASSERT(search != NULL);
         while (search_round(search) == ROUND_MORE)
@@ -54,7 +54,7 @@ int main(int argc, char **argv)
         schedules += search->played;
         search_free(search);
     }
-    printf("%.3f %.0f\n", (cpu_ms() - start) / (double)seeds,
-           (double)schedules / (double)seeds);
+    printf("%.3f %.0f\n", (cpu_ms() - start) / (double)o.seed,
+           (double)schedules / (double)o.seed);
     return 0;
 }
