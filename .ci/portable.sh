@@ -48,6 +48,7 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     mkdir -p "$1"
     BUILD=$1 sh scenarios/scripts/golden.sh digests $3 "$5/fencepost" >"$1/digests" || return 1
     diff "$golden" "$1/digests" || return 1
+    [ "$(wc -l <"$BUILD/variants")" -gt 1 ] || return 0 # there is nothing to compare its pages with
     sh reports/scripts/outputs.sh "$1/outputs" $3 "$5/fencepost" >"$1/outputs.sums" || return 1
     if [ -s "$BUILD/portable/outputs.sums" ]; then
         diff "$BUILD/portable/outputs.sums" "$1/outputs.sums"

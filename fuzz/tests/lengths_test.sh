@@ -36,7 +36,8 @@ check "fuzz finds it with one fault" 1 fuzz counter.fence
 complains 'every length in 28.101s..30.104s'
 check "gates finds it with one fault" 0 gates --json -n 100 --seeds 1 counter.fence
 says 'no-lost-update'
-sed 's/up to 1m/up to 27s/' counter.fence >short.fence
+if samples; then longest=3s; else longest=27s; fi
+sed "s/up to 1m/up to $longest/" counter.fence >short.fence
 check "shorter pauses are safe" 0 exhaust --faults 1 short.fence
 says 'case c: complete'
 

@@ -188,7 +188,7 @@ says "\`retry 1s\` on its lock or queue"
 says 'may pause up to 40s'
 check "--work takes a number" 2 check polls.fence --work %
 sed 's/ttl 30s/& retry 1s/' polls.fence >slower.fence
-check "a search goes on through several rounds" 0 check slower.fence --work 10% -j 1 --json
+check "a search goes on through several rounds" 0 check slower.fence --work 20% -j 1 --json
 mv out rounds.json
 check "and comes to what it does in one" 0 check slower.fence --work 10 -j 2 --json
 same out rounds.json

@@ -15,7 +15,7 @@ dir=$BUILD/cover
 info=$BUILD/coverage.info
 build_counted REST="$BUILD" "$dir/mixed_fencepost" "$dir/mixed_tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
-# A test that fails is make test's to report; what it reached counts.
+# A unit test that fails is make test's to report; what it reached counts. A push runs the slow stories only here.
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(found|fault_text|tests/problem)_test')
@@ -24,7 +24,7 @@ language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(foun
 for name in stories/verdicts stories/queries stories/sessions stories/custom_locks stories/transactions restore \
     stuck_locks stories/replicas stories/replicated stories/fine_lines stories/queues stories/redis stories/servers \
     stories/statements stories/language2 own_rules job_protocols; do
-    FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" | grep '^FAIL'
+    FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
 done
 FENCEPOST=$dir/mixed_fencepost sh model/conformance/recorded_test.sh | grep '^FAIL'
 for story in fuzz/stories/*-job-is-done.fence fuzz/stories/rule-watches-* fuzz/stories/sound-range-*; do
@@ -43,7 +43,7 @@ quiet lcov -q $rc --capture --directory "$dir/sim" --directory "$dir/model" --ba
 quiet lcov -q $rc --extract "$info.all" "$PWD/sim/*" "$PWD/model/*" --output-file "$info.rooms"
 quiet lcov -q $rc --remove "$info.rooms" '*_test.c' '*/sim/tests/test.c' '*/sim/tests/toy.h' '*/sim/bench*' --output-file "$info"
 export SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 # the same bytes each time
-quiet genhtml -q $rc --branch-coverage --output-directory "$BUILD/coverage/tests" "$info"
+[ -n "${FENCEPOST_SHALLOW:-}" ] || quiet genhtml -q $rc --branch-coverage --output-directory "$BUILD/coverage/tests" "$info"
 
 # Per file, from the tracefile itself, the same whatever the version of lcov prints.
 awk -F: -v lines_min="$LINES_MIN" -v branches_min="$BRANCHES_MIN" '

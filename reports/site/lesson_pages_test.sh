@@ -39,9 +39,10 @@ else
     good
 fi
 for page in pages/*-lesson.html pages/*-worksheet.html pages/*-answers.html pages/lessons.html; do
-    for link in $(grep -o 'href="[^"#]*' "$page" | cut -c7-); do
+    grep -o 'href="[^"#]*' "$page" | cut -c7- >links
+    while read -r link; do
         if [ -s "pages/$link" ]; then good; else bad "$page: $link"; fi
-    done
+    done <links
 done
 for file in lessons/*.fence; do
     name=$(basename "$file" .fence)
@@ -88,7 +89,7 @@ holds pages/lessons.html "You learn:"
 holds pages/lessons.html "<td>Sum up, "
 holds pages/lessons-terms.html "Fencing token:"
 
-rm lessons/README.md lessons/0[3-9]*
+rm lessons/README.md lessons/0[3-9]* lessons/11*
 echo wirte >lessons/02-seventy-nine-seconds.key
 head -c 1048577 /dev/zero >lessons/10-charged-and-not-recorded.md
 check "no link leads to missing terms or to a lesson with errors" 2 report -o fewer lessons

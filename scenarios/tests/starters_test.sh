@@ -15,7 +15,7 @@ for file in "$tree"/scenarios/start/*.fence; do
     silent
     grep -m 1 '^case ' "$file" >first
     holds first 'case today violates '
-    proven "$file"
+    samples || proven "$file" # check makes nearly the same search
     check "check calls the cure of $kind safe" 0 check -j 1 --case "$(last_case "$file")" "$file"
     if head -n 1 out | grep -q '^SAFE'; then good; else bad "the answer does not begin with SAFE"; fi
 done

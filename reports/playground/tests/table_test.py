@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """The table of `check` beside the timeline, and the strips that come from its search."""
 import json
+import os
 import pathlib
 import re
 import tempfile
@@ -85,10 +86,10 @@ def test_a_red_cell_shows_a_run_that_breaks_its_rule_and_undo_leads_back(tab):
 
 def test_the_text_of_a_cell_runs_for_every_file_of_the_library(tab):
     assert tab.js("""(async () => {
-      for (const { text } of libraryDialog.files)
+      for (const { text } of libraryDialog.files.filter((file, i) => i %% %d === 0))
         await faultTable.textWith(text, { caseName: (await engine.play(text)).cases[0].name, faults: [] });
       return libraryDialog.files.length;
-    })()""") > 100
+    })()""" % (5 if os.environ.get("FENCEPOST_SHALLOW") else 1)) > 100
 
 
 def test_enter_shows_the_run_of_a_cell_and_keeps_the_focus_there(tab):
