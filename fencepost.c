@@ -598,14 +598,18 @@ static int take_small(const char *option, const char *value, uint32_t least, uin
 }
 
 /* "4" or "10%". */
-static int take_work(struct options *o, char *value)
+static int take_work(struct options *o, const char *value)
 {
-    size_t n = strlen(value);
-    bool percent = n > 1 && value[n - 1] == '%';
-    value[n - percent] = '\0';
-    int status = take_small("--work", value, 1, 100000, &o->work);
-    o->work *= percent ? 1 : 100;
-    return status;
+    const char *end = value;
+    uint32_t n = 0;
+    for (; *end >= '0' && *end <= '9' && n <= 100000; end++)
+        n = 10 * n + (uint32_t)(*end - '0');
+    if (n >= 1 && n <= 100000 && (*end == '\0' || strcmp(end, "%") == 0)) {
+        o->work = *end == '%' ? n : 100 * n;
+        return STATUS_GOOD;
+    }
+    front_complain("--work takes a whole number from 1 to 100000, or a percentage such as 50%%, not '%s'", value);
+    return STATUS_WRONG;
 }
 
 static int take_millions(struct options *o, const char *value)

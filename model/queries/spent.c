@@ -8,75 +8,12 @@
  * A protocol's heartbeats may go on: what they write is no part of any result, and no rule judges it.
  */
 #include "model/judge/rule.h"
+#include "model/queries/guess.h"
 #include "model/queries/own_rule.h"
-#include "model/queries/scan.h"
 #include "model/world/call.h"
 #include "sim/blend.h"
 
 #define SPENT_CODE_MAX 4096
-
-struct guess {
-    enum { UNKNOWN, NO, YES, VALUE } is;
-    struct value value;
-};
-
-/* The first 32 variables of a program, and the first 32 `my.` variables: a bit for each that is certainly `none`. */
-struct nones {
-    uint32_t own, shared;
-};
-
-static uint32_t bit_of(uint32_t variable) { return variable < 32 ? UINT32_C(1) << variable : 0; }
-
-static bool is_none(struct guess g) { return g.is == VALUE && g.value.tag == TAG_NONE; }
-
-static struct guess guess_of_pair(uint16_t code, struct guess a, struct guess b)
-{
-    bool none = is_none(a) || is_none(b);
-    bool comparable = a.is == VALUE && b.is == VALUE &&
-                      (none || (value_is_word(a.value) && value_is_word(b.value)) ||
-                       (a.value.tag == TAG_INT && b.value.tag == TAG_INT));
-    bool same = none ? is_none(a) && is_none(b) : a.value.v == b.value.v;
-    if ((code == EX_EQ || code == EX_NE) && comparable)
-        return (struct guess){.is = same == (code == EX_EQ) ? YES : NO};
-    if ((code >= EX_LT && code <= EX_GE && none) || (code == EX_AND && (a.is == NO || b.is == NO)))
-        return (struct guess){.is = NO};
-    return (struct guess){.is = code == EX_OR && a.is == NO && b.is == NO ? NO : UNKNOWN};
-}
-
-static struct guess guess_of_operand(const struct m *m, const struct expr_op *op, uint32_t row, struct nones nones)
-{
-    if (op->code == EX_CONST)
-        return (struct guess){VALUE, {op->imm, op->tag}};
-    if (op->code == EX_COLUMN)
-        return (struct guess){VALUE, query_cell(m->s, cell_at(m->p, row, op->arg))};
-    uint32_t known = op->code == EX_VAR ? nones.own : op->code == EX_SHARED ? nones.shared : 0;
-    return (struct guess){known & bit_of(op->arg) ? VALUE : UNKNOWN, value_none()};
-}
-
-/* row: the one that a `where` looks at. */
-static struct guess guess_of(const struct m *m, uint32_t expr, uint32_t row, struct nones nones)
-{
-    struct guess stack[EXPR_STACK];
-    uint32_t n = 0;
-    for (const struct expr_op *op = &m->p->exprs[expr]; op->code != EX_END; op++) {
-        if (op->code == EX_SCAN) {
-            op += op->imm;
-            ASSERT(op->code == EX_SCAN_END);
-            stack[n++] = (struct guess){.is = UNKNOWN};
-        } else if (is_operand(op)) {
-            stack[n++] = guess_of_operand(m, op, row, nones);
-        } else if (op->code == EX_NEG || op->code == EX_NOT || op->code == EX_CELL_AT) {
-            ASSERT(n > 0);
-            stack[n - 1].is = op->code == EX_NOT && stack[n - 1].is == YES ? NO : UNKNOWN;
-        } else {
-            ASSERT(n > 1);
-            n--;
-            stack[n - 1] = guess_of_pair(op->code, stack[n - 1], stack[n]);
-        }
-    }
-    ASSERT(n == 1);
-    return stack[0];
-}
 
 static bool may_match(const struct m *m, const struct instr *k)
 {
@@ -101,19 +38,6 @@ static bool is_for_notes(const struct model_plan *p, uint16_t table)
         written |= writes_rows(k) && k->table == table;
     }
     return written;
-}
-
-/* An error of the user's program is a finding too. */
-static bool may_be_an_error(const struct model_plan *p, const struct instr *k)
-{
-    if (k->origin != 0 || k->step_end != 0 || k->expr == NONE32)
-        return false;
-    bool computes = false, varies = false;
-    for (const struct expr_op *op = &p->exprs[k->expr]; op->code != EX_END; op++) {
-        computes |= !is_operand(op) && op->code != EX_EQ && op->code != EX_NE;
-        varies |= is_operand(op) && op->code != EX_CONST && op->code != EX_CLOCK;
-    }
-    return computes && varies;
 }
 
 enum way { WAY_NEXT = 1, WAY_JUMP = 2, WAY_CHANGES = 4 };
@@ -219,7 +143,7 @@ static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *share
                 continue;
             const struct nones before = {r.nones[pc], *shared}, after = nones_after(m, k, before);
             uint32_t ways = ways_of(m, k, before);
-            if (ways & WAY_CHANGES || may_be_an_error(p, k))
+            if (ways & WAY_CHANGES || may_be_an_error(m, k)) /* an error is a finding too */
                 return false;
             r.state[pc] = FOLLOWED;
             *shared = after.shared;
@@ -248,16 +172,16 @@ static bool programs_are_spent(const struct m *m)
 }
 
 /* A request that is on its way, or that a slow server has not yet served, may change something although its sender has
- * given up. So may an answer that says yes. */
+ * given up. So may an answer that says yes, even a lost one: the server gives it again. */
 static bool call_is_spent(const struct m *m, uint32_t i)
 {
     const struct call *c = &m->calls[i];
     if (m->p->n_transactions > 0 && call_is_kept(c)) /* it may be the begin of an open transaction, or a change of it */
         return false;
-    if (!sim_flies(m->s, i) && !c->serving)
-        return true;
     if (c->waiting && c->answer != ANS_NONE)
         return false;
+    if (!sim_flies(m->s, i) && !c->serving)
+        return true;
     return c->kind == REQ_CLAIM || (call_is_about(c, ABOUT_ROW) &&
                                     !(ways_of(m, &m->p->code[c->arg[ARG_INSTR]], (struct nones){0}) & WAY_CHANGES));
 }
@@ -296,6 +220,9 @@ bool query_spent(struct sim *s)
     const struct model_plan *p = m->p;
     if (p->n_locks > 0 || p->n_replicas > 0 || p->n_opens > 0 || p->n_code > SPENT_CODE_MAX || !sim_next_event(s).rests)
         return false;
+    for (uint32_t i = 0; i < p->n_tables; i++)
+        if (p->tables[i].kind == TABLE_LOCK) /* it may be stuck, and that is harm without any change */
+            return false;
     for (uint16_t i = 0; i < (uint16_t)n_resources(p); i++)
         if ((is_job(p, i) || is_queue_row(p, i)) &&
             (query_is_open(s, i) || judge_phase(&scratch_of(s)->judge, i) == INV_OPEN))

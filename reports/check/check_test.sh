@@ -185,8 +185,9 @@ printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 
 check "a cell that uses up its work names the loop, and the lines that would help" 4 check polls.fence --work 1%
 says 'Most events come from line 2, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
-says 'may pause up to 40s'
-check "--work takes a number" 2 check polls.fence --work %
+says "As the only \`may\` line, \`may pause up to 40s\`"
+check "--work takes a number" 2 check polls.fence --work 0.5%
+complains "or a percentage such as 50%, not '0.5%'"
 sed 's/ttl 30s/& retry 1s/' polls.fence >slower.fence
 check "a search goes on through several rounds" 0 check slower.fence --work 20% -j 1 --json
 mv out rounds.json

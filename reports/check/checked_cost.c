@@ -101,6 +101,18 @@ static ns round_down(ns length)
     return length / *unit * *unit;
 }
 
+/* Then half of its longest fault may be shorter than its lease. */
+static bool bounds_its_faults(const struct design *d)
+{
+    static struct diags diags;
+    struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+    bool bounds = false;
+    for (uint32_t i = 0; c != NULL && i < c->n_mays; i++)
+        bounds |= c->mays[i].amount > 0 && c->mays[i].kind != FAULT_DRIFT;
+    compiled_free(c);
+    return bounds;
+}
+
 static struct text cost_of(const struct design *d, enum row row)
 {
     const struct loop loop = busiest_loop(d);
@@ -111,9 +123,9 @@ static struct text cost_of(const struct design *d, enum row row)
             "[?`retry {}` on its lock or queue|Letting it repeat only every {}] would make the search much shorter. ",
             retry_helps(d, loop, text_c(&value)), &value, &value);
     }
-    if (fault_of(row) != NULL && d->cell[row].bound > 0)
-        SAY(&t, "The line `may {} up to {:duration}` gives all the work to shorter faults of one kind. ", fault_of(row),
-            round_down(d->cell[row].bound / 2));
+    if (fault_of(row) != NULL && d->cell[row].bound > 0 && !bounds_its_faults(d))
+        SAY(&t, "As the only `may` line, `may {} up to {:duration}` gives all the work to shorter faults of one kind. ",
+            fault_of(row), round_down(d->cell[row].bound / 2));
     t.n -= t.n > 0;
     text_done(&t, &value);
     return t;
