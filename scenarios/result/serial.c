@@ -133,12 +133,14 @@ static void record(struct serial *x, const struct node *n)
         out->most.changed[k] = n->counts.changed[k] > out->most.changed[k] ? n->counts.changed[k]
                                                                            : out->most.changed[k];
     }
-    for (struct reference *r = out->list.row; r != NULL && r < out->list.row + out->list.n; r++)
-        if (r->result.hash == n->hash) {
-            r->starts = n->ran > r->starts && x->depth == SERIAL_WHOLE ? n->ran : r->starts;
-            r->whole |= !n->stopped;
-            return;
-        }
+    for (uint32_t i = 0; i < out->list.n; i++) {
+        struct reference *r = &out->list.row[i];
+        if (r->result.hash != n->hash)
+            continue;
+        r->starts = n->ran > r->starts && x->depth == SERIAL_WHOLE ? n->ran : r->starts;
+        r->whole |= !n->stopped;
+        return;
+    }
     result_read(&x->j->subjects, x->o->r->sim, &x->j->scratch[0]);
     *LIST_ADD(&x->j->arena, &out->list) = (struct reference){result_kept(&x->j->arena, &x->j->scratch[0]),
                                                              x->depth == SERIAL_WHOLE ? n->ran : 0, !n->stopped};
