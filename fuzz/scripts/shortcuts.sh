@@ -22,7 +22,7 @@ step "a search keeps the states on the way to its finding" is_noticed fuzz/exhau
     's/while (k->marked && /while (false \&\& /' 'a search that builds'
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
     step "a run ends while its data can still change" is_noticed model/queries/spent.c \
-        's/if (ways & WAY_CHANGES || /if (/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
+        's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
     step "a cut waits though a message travels" is_noticed fuzz/exhaust/explore_walk.c \
         's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
     step "states are shared whatever time is left" is_noticed fuzz/exhaust/known.c \
