@@ -612,6 +612,14 @@ ns sim_link_delay(const struct sim *s, uint16_t from, uint16_t to)
     return gate_of(s, &way) == GATE_OPEN ? range_delay(s, way.link) : NS_NEVER;
 }
 
+bool plan_links_take_time(const struct sim_plan *plan)
+{
+    for (uint32_t i = 0; i < plan->n_links; i++)
+        if (plan->links[i].delay_min == 0)
+            return false;
+    return plan->link_default.delay_min > 0;
+}
+
 static uint32_t note_travel(const struct sim *s, const struct message *m, struct travel *out, uint32_t n, uint32_t max)
 {
     if (n < max)

@@ -711,6 +711,7 @@ void sim_expect_wall_steps(struct sim *s, bool any); /* for a search, which know
 /* Whether a partition or cut of the plan, in force, closes the way from one process to another. Within one machine
  * nothing does, whatever this says. */
 bool plan_closes(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to);
+bool plan_links_take_time(const struct sim_plan *plan); /* no message arrives in the instant in which it is sent */
 /* The links on which messages travel now. Returns how many messages there are, and lists the first `max`. */
 struct travel {
     uint16_t from, to; /* processes */

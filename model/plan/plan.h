@@ -493,6 +493,7 @@ struct model_plan {
     uint16_t token_mode;     /* enum token_mode */
     uint16_t count_mode;     /* enum count_mode */
     uint16_t endless;        /* 1: every main program repeats for ever, so the run lasts until its horizon */
+    bool has_own_protocol;   /* the file, or one that it uses, defines a protocol */
     uint16_t has_custom;     /* 1: some lock is custom */
     ns stated[INVARIANTS];   /* `with RULE DURATION`; 0: the rule's default */
     uint32_t n_services, n_clients, n_locks, n_stores, n_registers;

@@ -121,10 +121,10 @@ static bool statement_may_fail(const struct m *m, const struct instr *k)
     return fails;
 }
 
-/* Only the user's steps count: those of a protocol have tests of their own. */
+/* The protocols of the library have tests of their own, so their steps do not count. */
 bool may_be_an_error(const struct m *m, const struct instr *k)
 {
-    if (k->origin != 0 || k->step_end != 0)
+    if ((k->origin != 0 || k->step_end != 0) && !m->p->has_own_protocol)
         return false;
     if (k->job_var != NONE16 || k->for_var != NONE16 || k->name_expr != NONE32 || k->token_expr != NONE32 ||
         (k->statement != NONE32 && statement_may_fail(m, k)))

@@ -103,6 +103,50 @@ static void reach_handlers(const struct model_plan *p, struct reach *r, struct i
         reach(r, p->handlers[handlers.first + i].code, nones);
 }
 
+static bool takes_time(const struct model_plan *p, const struct instr *k)
+{
+    switch (k->op) {
+    case OP_WORK:
+    case OP_WAIT:
+        return k->expr == NONE32 ? k->duration > 0 : p->exprs[k->expr].code != EX_CONST || p->exprs[k->expr].imm > 0;
+    case OP_EVERY_NEXT: return true;
+    case OP_READ:
+    case OP_GET:
+    case OP_CLAIM:
+    case OP_REAP:
+    case OP_PING: return plan_links_take_time(p->sim);
+    default: return writes_rows(k) && plan_links_take_time(p->sim);
+    }
+}
+
+/* Whether the loop that this step closes may go round with no time passing, which is an error. */
+static bool may_spin(const struct model_plan *p, uint16_t client, uint32_t closing)
+{
+    const uint32_t first = p->clients[client].code, end = program_end(p, client);
+    struct reach r;
+    memset(&r.state[first], 0, (end - first) * sizeof *r.state);
+    reach(&r, p->code[closing].jump, 0);
+    while (r.grew) {
+        r.grew = false;
+        for (uint32_t pc = first; pc < end; pc++) {
+            const struct instr *k = &p->code[pc];
+            if (r.state[pc] != TO_FOLLOW)
+                continue;
+            r.state[pc] = FOLLOWED;
+            if (takes_time(p, k) || k->op == OP_STOP || k->op == OP_END || k->op == OP_EXIT)
+                continue;
+            if (k->op != OP_JUMP || k->mode == JUMP_OK)
+                reach(&r, pc + 1, 0);
+            if (k->jump != NONE32)
+                reach(&r, k->jump, 0);
+            reach_handlers(p, &r, k->handlers, 0);
+            if (k->op != OP_JUMP && k->op != OP_UNLESS && k->op != OP_LET && k->op != OP_SHARE)
+                reach_handlers(p, &r, p->clients[client].handlers, 0);
+        }
+    }
+    return r.state[closing] != NOT_REACHED;
+}
+
 static uint32_t nones_now(const struct m *m, uint32_t first, uint32_t n)
 {
     uint32_t nones = 0;
@@ -144,6 +188,8 @@ static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *share
             const struct nones before = {r.nones[pc], *shared}, after = nones_after(m, k, before);
             uint32_t ways = ways_of(m, k, before);
             if (ways & WAY_CHANGES || may_be_an_error(m, k)) /* an error is a finding too */
+                return false;
+            if (k->op == OP_JUMP && k->mode == JUMP_AGAIN && may_spin(p, client, pc))
                 return false;
             r.state[pc] = FOLLOWED;
             *shared = after.shared;

@@ -219,6 +219,7 @@ struct protocol_place {
     const char *part;                /* "claim" below `to claim:`, "beat" below `worker.beat:` */
 };
 struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t origin);
+bool scenario_has_own_protocol(const struct scenario *s); /* written in the file, or in one that it uses */
 enum { PROTOCOL_ENTRY_BYTES = 1024 };
 /* The TEXT of the comment `# ENTRY: TEXT` above a protocol. False: there is none. */
 bool protocol_entry(const struct protocol *p, const char *entry, char text[PROTOCOL_ENTRY_BYTES]);

@@ -381,6 +381,14 @@ struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t or
     return (struct protocol_place){0};
 }
 
+bool scenario_has_own_protocol(const struct scenario *s)
+{
+    for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
+        if (p->used_at != 0 || p->src == &unexpanded(s)->src)
+            return true;
+    return false;
+}
+
 /* The header is the comments above the protocol's line. A further line of one entry is indented. */
 bool protocol_entry(const struct protocol *p, const char *entry, char text[PROTOCOL_ENTRY_BYTES])
 {
