@@ -237,12 +237,39 @@ static void write_guards(struct writer *g, const struct line *line)
     }
 }
 
+static bool is_shared(const struct token *t) { return token_is(t, "my") && t[1].kind == T_DOT && t[2].kind == T_WORD; }
+
+/* Whether only lines that are left out set this `my.` variable. It is `none` then, and no longer has a name. */
+static bool loses_its_name(const struct writer *g, const struct token *variable)
+{
+    bool set = false;
+    for (uint32_t i = 0; i < g->s->src.lines.n; i++) {
+        const struct line *line = &g->s->src.lines.row[i];
+        for (uint32_t k = 0; k < line->n; k++) {
+            const struct token *t = line_token(g->s, line, k);
+            if (!token_is(t, "let") || !is_shared(t + 1) || !token_is(t + 3, variable[2].text))
+                continue;
+            if (!g->dropped[i])
+                return false;
+            set = true;
+        }
+    }
+    return set;
+}
+
 static void write_tokens(struct writer *g, const struct line *line)
 {
     LIST(struct token) kept = {0};
-    for (const struct token *t = line_start(g->s, line); t->kind != T_END; t++)
-        if (!g->gone[t - g->s->src.tokens.row])
-            *LIST_ADD(&g->arena, &kept) = *t;
+    for (const struct token *t = line_start(g->s, line); t->kind != T_END; t++) {
+        if (g->gone[t - g->s->src.tokens.row])
+            continue;
+        struct token word = *t;
+        if (is_shared(t) && loses_its_name(g, t)) {
+            word.text = "none";
+            t += 2;
+        }
+        *LIST_ADD(&g->arena, &kept) = word;
+    }
     if (!g->arena.failed && kept.n > 0)
         out_tokens(&g->out, kept.row, kept.row + kept.n);
 }
