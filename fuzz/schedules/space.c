@@ -85,10 +85,32 @@ static void note_progress(void *context, struct sim *s)
     b->progress = progress;
 }
 
+/* A run with a later end may poll for days. If it stays far below its limits, skipped rounds show all that is needed. */
+static bool play_calm_quickly(struct build *b)
+{
+    struct space *sp = b->sp;
+    struct run *r = sp->last_start == NS_NEVER ? NULL : run_new_brief(&sp->c);
+    if (r == NULL)
+        return false;
+    r->idling = IDLE_COUNTED;
+    bool whole = run_play(r, &(struct run_options){.after = note_progress, .context = b}) && r->end == END_HORIZON &&
+                 r->verdict != VERDICT_ERROR;
+    sp->calm_end = r->end_ns < sp->last_start ? r->end_ns : sp->last_start;
+    sp->calm_steps = r->events + sim_skipped(r->sim);
+    /* A trace also has notes, which this run does not count. */
+    whole = whole && sp->calm_steps < sp->c.sim.limits.steps && 4 * sp->calm_steps < sp->c.sim.limits.records;
+    run_free(r);
+    return whole;
+}
+
 /* False: no memory. */
 static bool play_calm(struct build *b, enum space_problem *problem)
 {
     struct space *sp = b->sp;
+    if (play_calm_quickly(b))
+        return true;
+    b->progress = 0;
+    b->busy_until = 0;
     bool polls = uses_protocol(&sp->c.model);
     struct run *r = polls ? run_new(&sp->c, 0) : run_new_brief(&sp->c);
     const struct run_options options = {.after = note_progress, .context = b};

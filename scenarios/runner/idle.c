@@ -239,7 +239,7 @@ static uint64_t try_rounds(struct run *const *runs, uint32_t n, uint64_t events,
     struct sim *s = runs[0]->sim;
     uint64_t leap = endless ? ripe : most, last = sim_ends_at_repeat(s) && sim_horizon(s) != NS_NEVER ? LAST_ROUNDS : 0;
     uint64_t room = (SKIPPED_MAX - sim_skipped(s)) / events;
-    leap = how != IDLE_SKIPPED || leap < last + LEAP_LEAST ? 0 : leap - last < room ? leap - last : room;
+    leap = how == IDLE_ENDS || leap < last + LEAP_LEAST ? 0 : leap - last < room ? leap - last : room;
     for (uint32_t k = 0; k < n; k++) {
         struct idle_room *of = runs[k]->room;
         if (leap > 0)
@@ -338,7 +338,7 @@ static bool only_loops_are_left(struct idler *i, struct run *const *runs, uint32
     struct sim *s = runs[0]->sim;
     uint64_t steps = sim_steps(s), stories[2] = {0, 0}, least = how == IDLE_ENDS ? WALKED_LEAST : SAVED_LEAST;
     ns each = sim_now(s) / (ns)(steps + sim_skipped(s)) + 1;
-    if (steps < i->alone_from || !runs[0]->model.flow->apart ||
+    if (how == IDLE_COUNTED || steps < i->alone_from || !runs[0]->model.flow->apart ||
         (uint64_t)((sim_horizon(s) - sim_now(s)) / each) < least)
         return false;
     if (how == IDLE_ENDS && runs[0]->model.flow->scales) /* fuzz/exhaust/later.h could not say where faults matter */

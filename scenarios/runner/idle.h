@@ -23,7 +23,8 @@ struct run;
 enum idling {
     IDLE_PLAYED, /* every event is played */
     IDLE_ENDS,   /* the same, but a run ends when only idle rounds are left */
-    IDLE_SKIPPED
+    IDLE_SKIPPED,
+    IDLE_COUNTED /* for a run with a horizon: rounds are skipped, but it ends only where the played run does */
 };
 
 /* The loops that were left when a run ended by 3. */
