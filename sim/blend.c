@@ -132,6 +132,15 @@ struct next_event sim_next_event(const struct sim *s)
                                rests};
 }
 
+uint16_t sim_next_process(const struct sim *s)
+{
+    struct key next = next_key(s);
+    if (lane_is_next(s))
+        return process_of(s, s->lane->message.to);
+    const struct event *e = next.at == NS_NEVER ? NULL : &s->events[key_slot(next)];
+    return e != NULL && (e->type == EVENT_TIMER || e->type == EVENT_MESSAGE) ? process_of(s, e->target) : NONE16;
+}
+
 void sim_gauge_queue(struct sim *s)
 {
     struct gauge *g = s->head.gauge;

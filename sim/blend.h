@@ -49,6 +49,8 @@ struct next_event {
     bool rests;    /* it lies ahead, it is no message, and no message of the default delay travels */
 };
 struct next_event sim_next_event(const struct sim *s);
+/* The process in which the next event runs; NONE16: it is no timer and no message, or there is none. */
+uint16_t sim_next_process(const struct sim *s);
 
 /* If the next event begins an instant, this notes in the gauge how far that is from now, from each other event, and
  * from the horizon. While instants stay apart, the order within each stays the same. */

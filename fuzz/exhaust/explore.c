@@ -169,6 +169,12 @@ static void tell(void *context, const struct stretch *s)
     struct explorer *x = context;
     struct explored *out = x->out;
     const struct run *r = x->w.run;
+    bool not_compared = s->end == STRETCH_ENDED && r->result.kind == RESULT_NOT_COMPARED;
+    bool too_short = s->end == STRETCH_ENDED && r->judge != NULL && ended_too_soon(r->sim);
+    if (s->widened && (not_compared || too_short || x->o->traces)) {
+        x->w.stop = explorer_is_over(x) ? x->w.stop : SWEEP_TOO_WIDE;
+        return;
+    }
     if (s->end == STRETCH_BROKE)
         note_break(x, s);
     if (s->end == STRETCH_ENDED && x->o->traces)
@@ -189,8 +195,8 @@ static void tell(void *context, const struct stretch *s)
     out->per_bound[schedule_faults(x->sp, &x->schedule)]++;
     out->whole += sim_steps(r->sim);
     out->capped += s->end == STRETCH_ENDED && r->end == END_HORIZON && sim_now(r->sim) == x->sp->c.sim.horizon;
-    out->not_compared += s->end == STRETCH_ENDED && r->result.kind == RESULT_NOT_COMPARED;
-    out->too_short += s->end == STRETCH_ENDED && r->judge != NULL && ended_too_soon(r->sim);
+    out->not_compared += not_compared;
+    out->too_short += too_short;
     out->piled += s->end == STRETCH_PILED;
     out->excused += sim_excused(r->sim);
     out->latest = sim_now(r->sim) > out->latest ? sim_now(r->sim) : out->latest;

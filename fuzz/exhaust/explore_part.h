@@ -36,8 +36,9 @@ struct points {
     struct orders orders[EVENT_POINTS_MAX];
     uint64_t at_line[EVENT_POINTS_MAX], at_line_after; /* see query_at_line(): at each point, and after the event */
     uint32_t
-        change[EVENT_POINTS_MAX]; /* for AIM_CHANGES: the step that some worker is at; NONE32: none is at a change */
-    uint32_t n_travels;           /* messages on their way after the event; NONE32: not known */
+        change[EVENT_POINTS_MAX];   /* for AIM_CHANGES: the step that some worker is at; NONE32: none is at a change */
+    uint16_t process, next_process; /* in which it runs, and the event after it; NONE16: not known */
+    uint32_t n_travels;             /* messages on their way after the event; NONE32: not known */
     struct travel travel[TRAVELS_MAX];
 };
 

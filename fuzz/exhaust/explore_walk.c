@@ -121,6 +121,7 @@ static bool play_event(struct explorer *x, struct points *points)
     struct run *r = x->w.run;
     x->points = points;
     points->n = 0;
+    points->process = sim_next_process(r->sim);
     sim_choose(r->sim, choose, x);
     bool more = run_step(r);
     if (++x->w.steps >= x->w.next_tick)
@@ -137,6 +138,7 @@ static bool play_event(struct explorer *x, struct points *points)
     x->out->broken_off += !more && r->end == END_STEPS;
     points->next = points->next < x->sp->last_start ? points->next : x->sp->last_start;
     more = more && !is_too_late(x);
+    points->next_process = more ? sim_next_process(r->sim) : NONE16;
     points->n_travels = more && x->cuts_wait && x->w.later == NULL ? sim_travels(r->sim, points->travel, TRAVELS_MAX)
                                                                    : NONE32;
     return more;
@@ -259,6 +261,12 @@ static bool is_at_line(const struct explorer *x, const struct visit *v, const st
     return (struck & (after ? v->points->at_line_after : v->points->at_line[p - v->points->row])) != 0;
 }
 
+/* A search for long faults, or for those at one line, needs the early starts. */
+static bool starts_can_wait(const struct explorer *x)
+{
+    return !x->o->plain && x->o->offers == NULL && x->o->least_size <= 1 && x->o->line == 0 && x->bound == 1;
+}
+
 /* A link matters only when a message arrives on it. So a cut that begins while none travels there does what a shorter
  * one does that begins later, right before the next such message arrives. */
 static bool begins_in_vain(const struct explorer *x, const struct visit *v, uint32_t offer)
@@ -272,22 +280,36 @@ static bool begins_in_vain(const struct explorer *x, const struct visit *v, uint
     return true;
 }
 
+/* A slowness acts only in the server's own events. So its amount is swept only where one of those comes next: an
+ * earlier start gives the same runs but for the end of the slowness, which keeps their states from being known.
+ * p NULL: it begins right before the next event, and later than this one. */
+static bool slows_too_early(const struct explorer *x, const struct visit *v, const struct choice_point *p,
+                            uint32_t offer)
+{
+    const struct fault_plan *f = &x->sp->faults[x->sp->own + offer];
+    if (f->kind != FAULT_SLOW || f->sized != SIZE_AMOUNT || v->points == NULL || !starts_can_wait(x) ||
+        x->w.later != NULL)
+        return false;
+    bool after = p == NULL || p->kind == CHOICE_AFTER;
+    uint16_t process = after ? v->points->next_process : v->points->process;
+    if (process == NONE16)
+        return false;
+    for (uint32_t i = 0; i < f->a.n; i++)
+        if (x->sp->c.sim.ids[f->a.first + i] == process)
+            return p != NULL && after && v->points->next > v->points->now;
+    return true;
+}
+
 /* Replicas, sessions, connections and candidates also look at a link while no message travels on it, and the file's
- * rules may count from the start of a fault. A search for long cuts, or for those at one line, needs the early
- * starts. */
+ * rules may count from the start of a fault. */
 static bool cuts_can_wait(const struct explorer *x)
 {
     const struct model_plan *p = &x->sp->c.model;
-    const struct explore_options *o = x->o;
-    bool can = !o->plain && o->offers == NULL && o->least_size <= 1 && o->line == 0 && x->bound == 1 &&
-               x->sp->own == 0 &&
-               p->n_replicas + p->n_opens + p->n_connections + p->watched + p->n_own_lines + x->sp->c.n_expectations ==
-                   0 &&
-               !(x->w.wanted & x->sp->c.signs & RULES_OF_WAITING) && p->sim->link_default.delay_min > 0;
+    uint32_t watchers = p->n_replicas + p->n_opens + p->n_connections + p->watched;
+    bool can = starts_can_wait(x) && x->sp->own == 0 && watchers + p->n_own_lines + x->sp->c.n_expectations == 0 &&
+               !(x->w.wanted & x->sp->c.signs & RULES_OF_WAITING) && plan_links_take_time(p->sim);
     for (uint32_t i = 0; i < p->n_locks; i++)
         can &= p->locks[i].kind != LOCK_QUORUM;
-    for (uint32_t i = 0; i < p->sim->n_links; i++)
-        can &= p->sim->links[i].delay_min > 0;
     return can;
 }
 
@@ -297,7 +319,7 @@ static void try_last(struct explorer *x, const struct visit *v, const struct cho
     bool near = o->at_message || sample_concerns(x->sp, &x->sp->families[o->family], p);
     ns least = 0, most = 0;
     if (!(x->pass.starts >> (near ? START_NEAR : START_FAR) & 1) || o->at_start || !is_at_line(x, v, p, offer) ||
-        begins_in_vain(x, v, offer))
+        begins_in_vain(x, v, offer) || slows_too_early(x, v, p, offer))
         return;
     if (o->swept)
         (void)space_sizes(x->sp, p, offer, &least, &most);
@@ -318,7 +340,7 @@ static void try_dated(struct explorer *x, const struct visit *v, ns first, ns la
         ns least = 1, most = o->most;
         if (!clip_sizes(x, o, &least, &most))
             continue;
-        if (o->swept)
+        if (o->swept && !slows_too_early(x, v, NULL, k))
             sweep_step_at(x, v, step, false, least, most);
         step.size = most < o->most ? most : 0;
         sweep_step_at(x, v, step, true, first, last);

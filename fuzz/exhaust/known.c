@@ -18,7 +18,8 @@ struct span {
     struct places places;
     ns at;
     uint32_t next; /* 1 + the next span with the same head */
-    uint32_t left;
+    uint16_t left;
+    uint16_t additions; /* see known_additions() */
 };
 
 /* A new state, or a span that grew. */
@@ -80,9 +81,16 @@ static bool grow(struct known *k)
 
 static void note_change(struct known *k, struct known_change change)
 {
-    k->marked = k->marked && k->n_changes < CHANGES_MAX && LIST_ROOM(k->changes, k->n_changes, k->max_changes);
-    if (k->marked)
+    if (!k->trial.on)
+        k->marked = k->marked && k->n_changes < CHANGES_MAX && LIST_ROOM(k->changes, k->n_changes, k->max_changes);
+    if (k->marked || k->trial.on)
         k->changes[k->n_changes++] = change;
+}
+
+static bool trial_is_full(struct known *k)
+{
+    return k->trial.on &&
+           (k->n_changes - k->trial.changes == CHANGES_MAX || !LIST_ROOM(k->changes, k->n_changes, k->max_changes));
 }
 
 void known_mark(struct known *k)
@@ -92,20 +100,41 @@ void known_mark(struct known *k)
     k->n_changes = 0;
 }
 
-bool known_forget(struct known *k)
+static void take_back(struct known *k, uint32_t changes, uint32_t spans)
 {
-    while (k->marked && k->n_changes > 0) {
+    while (k->n_changes > changes) {
         const struct known_change *change = &k->changes[--k->n_changes];
         if (change->span == NONE32)
             visited_forget(&k->states, change->key);
         else
             k->spans[change->span].places = change->was;
     }
-    while (k->marked && k->n_spans > k->marked_spans) { /* each chain begins with its latest */
+    while (k->n_spans > spans) { /* each chain begins with its latest */
         const struct span *span = &k->spans[--k->n_spans];
         *head_of(k, span->key) = span->next;
     }
+}
+
+bool known_forget(struct known *k)
+{
+    if (k->marked)
+        take_back(k, 0, k->marked_spans);
     return k->marked;
+}
+
+void known_begin_trial(struct known *k)
+{
+    ASSERT(!k->trial.on);
+    k->n_changes = k->marked ? k->n_changes : 0;
+    k->trial = (struct known_trial){true, k->n_spans, k->n_changes};
+}
+
+void known_end_trial(struct known *k, bool keep)
+{
+    ASSERT(k->trial.on);
+    if (!keep)
+        take_back(k, k->trial.changes, k->trial.spans);
+    k->trial.on = false;
 }
 
 static enum seen add_span(struct known *k, struct span *new)
@@ -132,6 +161,7 @@ static enum seen add_span(struct known *k, struct span *new)
         note_change(k, (struct known_change){0, (uint32_t)(beside - k->spans), beside->places});
         beside->places.first = p->first < beside->places.first ? p->first : beside->places.first;
         beside->places.last = p->last > beside->places.last ? p->last : beside->places.last;
+        beside->additions = (uint16_t)(beside->additions + (beside->additions < UINT16_MAX));
         return SEEN_NEW;
     }
     if (k->n_spans == k->max_spans && !grow(k))
@@ -145,13 +175,17 @@ static struct span span_of(const struct known *k, uint64_t key, ns at)
 {
     at = (ns)((uint64_t)at - (uint64_t)k->end);
     return (struct span){.key = k->time_left == LEFT_EXACT ? hash_step(key, (uint64_t)at) : key,
-                         .at = k->time_left == LEFT_ENOUGH ? at : 0};
+                         .at = k->time_left == LEFT_ENOUGH ? at : 0,
+                         .additions = 1};
 }
 
 enum seen known_state(struct known *k, uint64_t digest, uint32_t left, ns at)
 {
     struct span span = span_of(k, digest, at);
-    span.left = left;
+    ASSERT(left <= UINT16_MAX);
+    span.left = (uint16_t)left;
+    if (trial_is_full(k))
+        return SEEN_NO_ROOM;
     if (k->time_left == LEFT_ENOUGH)
         return add_span(k, &span);
     enum seen seen = visited_add(&k->states, span.key, left);
@@ -165,7 +199,19 @@ enum seen known_line(struct known *k, uint64_t key, ns at, struct places *places
     struct span span = span_of(k, key, at);
     ASSERT(places->first <= places->last);
     span.places = *places;
-    enum seen seen = add_span(k, &span);
+    enum seen seen = trial_is_full(k) ? SEEN_NO_ROOM : add_span(k, &span);
     *places = span.places;
     return seen;
+}
+
+uint32_t known_additions(const struct known *k, uint64_t key, ns at)
+{
+    const struct span line = span_of(k, key, at);
+    uint32_t additions = 0;
+    for (uint32_t i = k->n_spans == 0 ? 0 : *head_of(k, line.key), n = 0; i > 0 && n < CHAIN_MAX; n++) {
+        const struct span *span = &k->spans[i - 1];
+        additions += span->key == line.key && span->at == line.at ? span->additions : 0;
+        i = span->next;
+    }
+    return additions;
 }

@@ -30,6 +30,10 @@ struct known {
     bool marked; /* what was added since the mark: */
     uint32_t marked_spans, n_changes, max_changes;
     struct known_change *changes;
+    struct known_trial {
+        bool on;
+        uint32_t spans, changes; /* when it began */
+    } trial;
 };
 
 /* False: no memory. To be ended in any case. */
@@ -45,11 +49,17 @@ struct places {
 /* The same for some places of a line, with no fault left. at: the time of place 0. SEEN_NEW: the places at both ends
  * that were known are taken off. */
 enum seen known_line(struct known *k, uint64_t key, ns at, struct places *places);
+/* How many times known_line() has added places to this line. */
+uint32_t known_additions(const struct known *k, uint64_t key, ns at);
 
 /* A state is known as soon as it is met, before all that follows it is. So a search that is broken off, and goes on
  * later, must forget what it has added since it last had no loose ends. */
 void known_mark(struct known *k);
 bool known_forget(struct known *k); /* back to the mark. False: there is none, or memory was too short for it */
+
+/* What is added during a trial can be taken back. A trial that would add too much meets SEEN_NO_ROOM. */
+void known_begin_trial(struct known *k);
+void known_end_trial(struct known *k, bool keep);
 
 uint64_t known_count(const struct known *k);
 uint64_t known_bytes(const struct known *k);

@@ -19,15 +19,17 @@ enum {
     STEP_MAX = 1000
 };
 
-static void follow(struct sweeper *w, struct piece p, uint32_t depth);
-
 static void tell(struct sweeper *w, const struct piece *p, struct stretch s)
 {
     s.least = p->least;
     s.most = p->most;
     s.step = p->step;
     w->room->backlog.news += s.end > STRETCH_PILED;
-    w->tell(w->context, &s);
+    s.widened = w->room->widening;
+    if (s.widened && s.end > STRETCH_PILED)
+        w->stop = w->stop == SWEEP_GOES_ON ? SWEEP_TOO_WIDE : w->stop;
+    else
+        w->tell(w->context, &s);
 }
 
 /* --- splitting ---------------------------------------------------------------------------------------------- */
@@ -59,8 +61,7 @@ static int64_t share_of(int64_t n, uint64_t a, uint64_t d)
     return (int64_t)share;
 }
 
-/* The last step at which a linear margin still has the sign of `first`. */
-static int64_t last_alike(const struct piece *p, int64_t first, int64_t last)
+int64_t piece_last_alike(const struct piece *p, int64_t first, int64_t last)
 {
     int64_t n = piece_steps(p);
     if ((first < 0) == (last < 0) || (p->splits > GUESSES && p->splits % 2 == 0))
@@ -73,7 +74,7 @@ static int64_t last_alike(const struct piece *p, int64_t first, int64_t last)
 /* Follows one part, and makes the piece the other. */
 static void split(struct sweeper *w, struct piece *p, int64_t first, int64_t last, uint32_t depth)
 {
-    int64_t k = last_alike(p, first, last);
+    int64_t k = piece_last_alike(p, first, last);
     p->splits++;
     idle_look_later(&p->idler, w->run->sim);
     struct piece lower = part_of(p, p->least, p->least + k * p->step, p->step);
@@ -81,7 +82,7 @@ static void split(struct sweeper *w, struct piece *p, int64_t first, int64_t las
     if (p->events > FRESH_EVENTS && sim_fault_lasts(w->run->sim))
         upper.fresh = FRESH_RESTS;
     bool lower_first = piece_steps(&lower) <= piece_steps(&upper);
-    follow(w, lower_first ? lower : upper, depth + 1);
+    piece_follow(w, lower_first ? lower : upper, depth + 1);
     *p = lower_first ? upper : lower;
 }
 
@@ -111,8 +112,8 @@ static void give_up(struct sweeper *w, struct piece *p, uint32_t op, uint32_t de
 {
     ns middle = p->least + piece_steps(p) / 2 * p->step;
     tell(w, p, (struct stretch){.end = STRETCH_UNDECIDED, .line = op == 0 ? 0 : line_of_op(&w->sp->c.model, op - 1)});
-    follow(w, part_of(p, p->least, p->least, p->step), depth + 1);
-    follow(w, part_of(p, middle, middle, p->step), depth + 1);
+    piece_follow(w, part_of(p, p->least, p->least, p->step), depth + 1);
+    piece_follow(w, part_of(p, middle, middle, p->step), depth + 1);
     *p = part_of(p, p->most, p->most, p->step);
 }
 
@@ -120,7 +121,7 @@ static void give_up(struct sweeper *w, struct piece *p, uint32_t op, uint32_t de
 static void split_by_remainder(struct sweeper *w, struct piece *p, int64_t unit, uint32_t depth)
 {
     for (int64_t i = 1; i < unit && i <= piece_steps(p); i++)
-        follow(w, part_of(p, p->least + i * p->step, p->most, unit * p->step), depth + 1);
+        piece_follow(w, part_of(p, p->least + i * p->step, p->most, unit * p->step), depth + 1);
     *p = part_of(p, p->least, p->most, unit * p->step);
 }
 
@@ -206,7 +207,7 @@ static bool try_orders(struct sweeper *w, const struct piece *before, uint32_t d
     }
     for (uint32_t i = 0; i < n && schedule->n < SCHEDULE_MAX; i++) {
         schedule->row[schedule->n++] = steps[i];
-        follow(w, *before, depth + 1);
+        piece_follow(w, *before, depth + 1);
         schedule->n--;
     }
     return n > 0;
@@ -269,8 +270,7 @@ static bool looks_now(const struct sweeper *w, struct piece *p)
     return true;
 }
 
-/* Takes off the values whose states are known. */
-static enum merged merge(struct sweeper *w, struct piece *p, uint32_t depth)
+enum merged piece_take_off_known(struct sweeper *w, struct piece *p, uint32_t depth)
 {
     ns least = p->least, most = p->most;
     enum merged merged = piece_merge(w, p, &least, &most);
@@ -287,7 +287,7 @@ static enum merged merge(struct sweeper *w, struct piece *p, uint32_t depth)
 /* False: the piece is done. */
 static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
 {
-    enum merged merged = merge(w, p, depth);
+    enum merged merged = piece_take_off_known(w, p, depth);
     const struct sweep *s = w->room->sweep;
     bool rests = merged != MERGED_ALL && s->merges && sim_next_event(w->run->sim).rests;
     w->room->backlog.news += rests && depth > 0;
@@ -295,6 +295,8 @@ static bool look_up(struct sweeper *w, struct piece *p, uint32_t depth)
         tell(w, p, (struct stretch){.end = STRETCH_PILED});
         return false;
     }
+    if (rests && p->recurs && !p->single && !p->bent && w->stop == SWEEP_GOES_ON)
+        piece_widen(w, p, depth);
     return merged != MERGED_ALL;
 }
 
@@ -304,7 +306,7 @@ static bool is_known_after_split(struct sweeper *w, struct piece *p, uint32_t de
 {
     struct sim *s = w->run->sim;
     return p->uneven && !p->single && w->room->sweep->merges && sim_next_event(s).rests &&
-           merge(w, p, depth) == MERGED_ALL;
+           piece_take_off_known(w, p, depth) == MERGED_ALL;
 }
 
 static void skip_idle_rounds(struct sweeper *w, struct piece *p, uint32_t depth)
@@ -321,8 +323,7 @@ static void skip_idle_rounds(struct sweeper *w, struct piece *p, uint32_t depth)
         ends_keep(w, p, &room->frame[depth]);
 }
 
-/* Plays a piece to its end. Its frames are those of this depth. */
-static void follow(struct sweeper *w, struct piece p, uint32_t depth)
+void piece_follow(struct sweeper *w, struct piece p, uint32_t depth)
 {
     struct sweep_room *room = w->room;
     uint32_t path_n = room->path_n, repeats = 0;
@@ -392,6 +393,6 @@ void sweep(struct sweeper *w, const struct sweep *s)
             room->awaited[room->n_awaited++] = step->address;
     sim_share_labels(room->end[1].run->sim, w->run->sim);
     idle_begin(&p.idler);
-    follow(w, p, 0);
+    piece_follow(w, p, 0);
     sim_gauge(w->run->sim, NULL);
 }

@@ -37,6 +37,7 @@ struct stretch {
     enum stretch_end end;
     struct culprit culprit; /* STRETCH_BROKE */
     uint32_t line;          /* STRETCH_UNDECIDED: where a program multiplies or divides; 0: it has too many parts */
+    bool widened;           /* its states are extrapolated, so perhaps no value leads to them: see sweep_widen.c */
 };
 
 struct sweep {
@@ -52,7 +53,8 @@ struct sweep {
     bool orders;  /* after a pause it also tries timers first, and messages first */
 };
 
-enum sweep_stop { SWEEP_GOES_ON, SWEEP_STOPPED, SWEEP_NO_ROOM, SWEEP_NO_MEMORY };
+/* SWEEP_TOO_WIDE ends only a widening (sweep_widen.c), and the sweep goes on. */
+enum sweep_stop { SWEEP_GOES_ON, SWEEP_STOPPED, SWEEP_NO_ROOM, SWEEP_NO_MEMORY, SWEEP_TOO_WIDE };
 
 struct sweeper {
     const struct space *sp;

@@ -207,6 +207,10 @@ void ends_load(struct sweeper *w, struct piece *p)
     struct sweep_room *room = w->room;
     bool more[2] = {true, true};
     p->single = p->single || p->least == p->most;
+    if (room->widening && (p->from == NULL || p->bent)) { /* no run from the base leads to extrapolated states */
+        w->stop = w->stop == SWEEP_GOES_ON ? SWEEP_TOO_WIDE : w->stop;
+        return;
+    }
     for (uint32_t k = 0; k < piece_ends(p); k++) {
         struct end *e = &room->end[k];
         ns value = k == 0 ? p->least : p->most;

@@ -11,6 +11,9 @@
  */
 #include "fuzz/exhaust/sweep_part.h"
 
+/* A round of retries splits off about three pieces, so this is the third round that comes to one line. */
+enum { RECURS_AT = 7 };
+
 struct line {
     uint64_t key;
     int64_t place; /* of the least value */
@@ -99,6 +102,7 @@ enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
 {
     struct end *a = &w->room->end[0], *b = &w->room->end[1];
     int64_t margin[2];
+    p->recurs = false;
     /* Times count from the next event. If the two ends differ in that, they lie on no line until they are split. */
     p->uneven = !p->single && !sim_same_next(a->run->sim, b->run->sim, margin);
     if (p->uneven)
@@ -134,6 +138,7 @@ enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
     enum seen seen = known_line(w->known, key, at, &new);
     bool any_known = seen == SEEN_BEFORE || new.first != all.first || new.last != all.last;
     seen = tread(w, seen, any_known, key, at);
+    p->recurs = seen == SEEN_NEW && known_additions(w->known, key, at) == RECURS_AT;
     if (seen != SEEN_NEW || !any_known)
         return seen == SEEN_BEFORE ? MERGED_ALL : MERGED_NOT;
     *least = p->least + (new.first - all.first) * p->step;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
  * sweep_part.h - what the parts of a sweep share: sweep.c follows pieces and splits them, sweep_ends.c plays their two
- * runs, sweep_merge.c looks up their states, and sweep_backlog.c sees when retries only pile up.
+ * runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, and sweep_backlog.c sees when retries only
+ * pile up.
  */
 #ifndef FENCEPOST_FUZZ_SWEEP_PART_H
 #define FENCEPOST_FUZZ_SWEEP_PART_H
@@ -30,6 +31,7 @@ struct piece {
     bool single;              /* one run stands for all of it */
     bool bent;                /* it is not exactly linear, so no world of it can be blended */
     bool uneven;              /* it was looked up before this event, and lay on no line */
+    bool recurs;              /* at its last look it was on a line that several pieces have added to */
     uint32_t fresh;           /* so many more instants are looked up, whatever travels */
     uint64_t progress;        /* of its runs when it was looked up */
     uint32_t unseen;          /* events since it was looked up */
@@ -68,7 +70,7 @@ struct sweep_room {
     const struct sweep *sweep;
     struct end end[2];
     uint64_t base_events;
-    bool watching;
+    bool watching, widening;
     bool ahead; /* the swept step has not met its point yet, so the two ends still look alike */
     struct choice_point resumes[RESUMES_MAX]; /* of the last event */
     uint32_t n_resumes;
@@ -99,6 +101,21 @@ static inline void count_chores(struct sweeper *w, uint32_t n)
     w->chores += n * (2 + size / 4096 + (w->sp->c.model.n_replicas > 0 && size > large ? (size - large) / 1024 : 0));
 }
 
+enum merged {
+    MERGED_NOT,
+    MERGED_ALL,
+    MERGED_PART /* only some values are new */
+};
+
+/* --- sweep.c --- */
+
+/* Plays a piece to its end. Its frames are those of this depth. */
+void piece_follow(struct sweeper *w, struct piece p, uint32_t depth);
+/* Takes off the values whose states are known. */
+enum merged piece_take_off_known(struct sweeper *w, struct piece *p, uint32_t depth);
+/* The last step of the piece at which a linear margin still has the sign of `first`. */
+int64_t piece_last_alike(const struct piece *p, int64_t first, int64_t last);
+
 /* --- sweep_ends.c --- */
 
 /* Brings the runs to where the piece is. */
@@ -111,13 +128,13 @@ uint64_t ends_events(const struct sweeper *w); /* since the base */
 
 /* --- sweep_merge.c --- */
 
-enum merged {
-    MERGED_NOT,
-    MERGED_ALL,
-    MERGED_PART /* only these values are new */
-};
-/* It may find that the piece is single. */
+/* MERGED_PART: *least and *most are the new values. It may find that the piece is single. */
 enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most);
+
+/* --- sweep_widen.c --- */
+
+/* Makes the states further along the line of this piece known, if nothing breaks there. */
+void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth);
 
 /* --- sweep_backlog.c --- */
 

@@ -19,12 +19,16 @@ grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
 step "a leap passes a deadline" is_noticed scenarios/runner/idle.c \
     's/if ((first.value >= 0) == (step > 0))/if (true)/' "$rounds"
 step "a search keeps the states on the way to its finding" is_noticed fuzz/exhaust/known.c \
-    's/while (k->marked && /while (false \&\& /' 'a search that builds'
+    's/take_back(k, 0, k->marked_spans);/;/' 'a search that builds'
+step "a widening stays though something broke in it" is_noticed fuzz/exhaust/sweep.c \
+    's/? SWEEP_TOO_WIDE : w->stop;/? w->stop : w->stop;/' 'a widening'
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
     step "a run ends while its data can still change" is_noticed model/queries/spent.c \
         's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
     step "a cut waits though a message travels" is_noticed fuzz/exhaust/explore_walk.c \
         's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
+    step "a slowness never begins" is_noticed fuzz/exhaust/explore_walk.c \
+        's/f->a.first + i] == process)/f->a.first + i] == NONE16)/' 'cuts that begin'
     step "states are shared whatever time is left" is_noticed fuzz/exhaust/known.c \
         's/(uint64_t)at - (uint64_t)k->end/(uint64_t)at/' 'states of other timings'
     step "a sweep misses comparisons" is_noticed sim/gauge.c \

@@ -421,7 +421,7 @@ static void check_timings(struct trial *t)
     explorer_free(earlier);
 }
 
-/* --- starts of cuts ------------------------------------------------------------------------------------------- */
+/* --- starts of cuts and of slowness --------------------------------------------------------------------------- */
 
 /* The shortcut is off if the shortest length is left out. So both searches must find the same rules. */
 static void check_cuts(struct trial *t)
@@ -437,7 +437,9 @@ static void check_cuts(struct trial *t)
                                     .only = only,
                                     .no_twins = true};
         struct explored quick, plain;
-        if (!t->sp->offers[k].swept || !fault_hits(&t->sp->faults[t->sp->own + k], HITS_LINKS))
+        const struct fault_plan *f = &t->sp->faults[t->sp->own + k];
+        if (!t->sp->offers[k].swept ||
+            !(fault_hits(f, HITS_LINKS) || (f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT)))
             continue;
         tried++;
         only[k / 64] = UINT64_C(1) << k % 64;
@@ -448,7 +450,7 @@ static void check_cuts(struct trial *t)
         bool whole = quick.work < o.work && quick.broken_off + quick.undecided == 0 && plain.found && plain.bound == 1;
         t->tally->searches += whole;
         if (whole && plain.broke & ~quick.broke)
-            fail(t, &plain.schedule, "a search whose cuts wait for a message misses this");
+            fail(t, &plain.schedule, "a search whose faults wait for a message misses this");
     }
 }
 
@@ -528,7 +530,7 @@ SLOW_TEST("a search that has the states of other timings finds what it finds alo
     CHECK(TEST_SLOW || tally.searches > 3);
 }
 
-SLOW_TEST("cuts that begin only where they meet a message break what all cuts break")
+SLOW_TEST("cuts that begin only where they meet a message break what all cuts break, and so does slowness")
 {
     /* Most random files also break by a cut that begins at once. This one does not. */
     static const char text[] = "fencepost 2\nlock l central ttl 6s\nstore db\nnode a b\n"
@@ -541,6 +543,31 @@ SLOW_TEST("cuts that begin only where they meet a message break what all cuts br
     check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_cuts);
     scenario_free(s);
     CHECK(tally.searches > before);
+    /* This one breaks only by an answer that is 2s to 3s late. */
+    static const char slow[] = "fencepost 2\nstore db\nstore other n 0\nnode a b\n"
+                               "a:\n  wait 1s\n  write db 1\n  work 9s\n  write other/n 5\n"
+                               "b:\n  wait 12s\n  read other/n as n\n  work 1s\n  write other/n n + 1\n"
+                               "may slow db up to 4s\n";
+    s = reads(slow);
+    before = tally.searches;
+    check_case((struct trial){.text = slow, .tally = &tally}, s, 0, check_cuts);
+    scenario_free(s);
+    CHECK(tally.searches > before);
+}
+
+SLOW_TEST("a widening in which something breaks hides nothing")
+{
+    /* Only a pause of about 100s to 110s brings a's write between b's read and write. Twenty retries come before. */
+    static const char text[] = "fencepost 2\nstore db\nstore other n 0\nnode a b\n"
+                               "a:\n  repeat:\n    read db as x\n    on timeout: continue\n    if x = none: break\n"
+                               "  wait 1s\n  work 29s\n  write other/n 5\n"
+                               "b:\n  wait 130s\n  read other/n as n\n  work 10s\n  write other/n n + 1\n"
+                               "may pause db up to 125s\n";
+    struct tally tally = {0};
+    struct scenario *s = reads(text);
+    check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_grid);
+    scenario_free(s);
+    CHECK(tally.broken > 0 && tally.searches > 0);
 }
 
 struct tour {
