@@ -21,6 +21,8 @@ find "$dir" -name '*.gcda' -exec rm -f {} +
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(found|fault_text|tests/problem)_test')
 "$dir/mixed_tests" sim/ model/ $language fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player fuzz/tests/small \
     >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
+FENCEPOST_FAST=$(cd "$BUILD" && pwd)/fencepost
+export FENCEPOST_FAST
 for name in stories/verdicts stories/queries stories/sessions stories/custom_locks stories/transactions restore \
     stuck_locks stories/replicas stories/replicated stories/fine_lines stories/queues stories/redis stories/servers \
     stories/statements stories/language2 own_rules job_protocols; do

@@ -12,13 +12,16 @@ passed=0 failed=0 skipped=0
 
 # Flags of what several scripts build. Of all that -g says, what a sanitizer reports needs the lines.
 SANITIZE='-g1 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer'
+# For a short test, compiling takes longer than running. Traps check the same as messages, and compile sooner. A trap
+# shows its stack, but not which rule of C broke.
+[ -z "${FENCEPOST_SHALLOW:-}" ] || SANITIZE="$SANITIZE -fsanitize-undefined-trap-on-error"
 # Tracing each comparison costs more than what is compared, and tracing calls through pointers makes a run depend on where
 # the program is loaded.
 FUZZED='-fsanitize=fuzzer-no-link -fno-sanitize-coverage=trace-cmp,indirect-calls'
 # Both `make fuzz` and `make portable` use this build.
 FUZZED_SANITIZED="${FUZZ_OPTIMISE:--O1} $FUZZED $SANITIZE"
 # A run reserves its trace whole: the shadow of 97 MB is then kept, not given back and faulted in again for each run.
-export ASAN_OPTIONS=clear_shadow_mmap_threshold=1000000000:${ASAN_OPTIONS:-}
+export ASAN_OPTIONS=clear_shadow_mmap_threshold=1000000000:handle_sigill=1:${ASAN_OPTIONS:-}
 export UBSAN_OPTIONS=print_stacktrace=1:${UBSAN_OPTIONS:-}
 
 have() { command -v "$1" >/dev/null 2>&1; }

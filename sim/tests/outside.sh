@@ -40,6 +40,13 @@ check() {
     got=$?
     if [ $got -eq "$wanted" ]; then good; else bad "status $got, not $wanted"; fi
 }
+# check_long NAME STATUS ARGUMENTS...: the same, for a long search. If the command is a slow build, as one that counts
+# lines is, FENCEPOST_FAST names a fast one.
+check_long() {
+    slow_build=$fencepost fencepost=${FENCEPOST_FAST:-$fencepost}
+    check "$@"
+    fencepost=$slow_build
+}
 # fed FILE NAME STATUS ARGUMENTS...: the same, with FILE on standard input.
 fed() {
     input=$1

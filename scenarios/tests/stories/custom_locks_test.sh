@@ -73,7 +73,7 @@ says ':type :ok, :f :acquire, :on "leader"'
 says_not ":info"
 
 grep -v jumped five.fence >calm.fence
-check "a search breaks Redlock without a hint" 1 fuzz -j 1 -n 2000 -o found.fence calm.fence
+check_long "a search breaks Redlock without a hint" 1 fuzz -j 1 -n 2000 -o found.fence calm.fence
 check "the finding replays" 0 run found.fence
 if [ "$(grep -cE '^(\[.*\] )?(at [0-9]|before|after)' found.fence)" -le 2 ]; then good; else bad "more than two faults"; fi
 

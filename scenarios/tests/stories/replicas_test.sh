@@ -92,7 +92,7 @@ END
 # Each side goes on alone, so only fencing helps.
 sed 's/ fallback 1s//; s/fresh operator/fresh/; s/^may.*/may cut db.1 - db.2/; s/^operator:/db.1:\n  wait 2s\n  ping db.2 within 2s\n  on failure: configure db.1 async\ndb.2:/
     s/^  on failure: promote db.2/  on ok: stop\n  on failure: go on\n  promote db.2\n  on ok: configure db.2 async/' split.fence >alone.fence
-check "check advises fencing first" 1 check alone.fence
+check_long "check advises fencing first" 1 check alone.fence
 says 'with fence-first'
 sed 's/^may.*/may cut db.1 - db.2/; s/^  ping db.1 .*/  wait 9s/; s/^  on failure: promote/  promote/' split.fence >late.fence
 sed 's/ fallback 1s//' late.fence >outage.fence
@@ -114,7 +114,7 @@ app:
 END
 check "a server protocol that waits for a deadline keeps no run going" 0 run short.fence
 printf 'until 1m\nmay crash db.1\n' >>short.fence
-check "check goes on past the end of a run, until its failover" 1 check short.fence
+check_long "check goes on past the end of a run, until its failover" 1 check short.fence
 says 'can lose a write that was acknowledged'
 says '  until '
 
@@ -125,6 +125,6 @@ sed 's/redis-nx/central ttl 30s/' empty.fence >built-in.fence
 check "a built-in lock is not there either" 0 run built-in.fence
 complains 'a built-in lock or queue is not there'
 sed 's/redis-nx/& host redis/' empty.fence >alone.fence
-check "check says if nobody fails over" 0 check alone.fence
+check_long "check says if nobody fails over" 0 check alone.fence
 says 'But no standby takes over'
 conclude

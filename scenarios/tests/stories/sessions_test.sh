@@ -45,7 +45,7 @@ systems=$tree/scenarios/systems
 check "a search finds the pause that breaks etcd" 1 fuzz --rediscover kinds --case paused -j 1 -n 500 -o found.fence "$systems/etcd.fence"
 check "and its file replays" 0 run -q found.fence
 check "no fault makes etcd grant a lock twice" 0 fuzz --case calm --with store-token -j 1 -n 300 "$systems/etcd.fence"
-check "a search finds the end of an advisory lock" 1 fuzz --rediscover kinds --case restarted -j 1 -n 500 "$systems/advisory.fence"
-check "explain says why the session ended" 0 explain --case restarted "$systems/advisory.fence"
+check_long "a search finds the end of an advisory lock" 1 fuzz --rediscover kinds --case restarted -j 1 -n 500 "$systems/advisory.fence"
+check_long "explain says why the session ended" 0 explain --case restarted "$systems/advisory.fence"
 says "its session ended because the server crashed"
 conclude

@@ -33,7 +33,7 @@ wrong 'acquire l' 'lock l custom\n  to acquire:\n    transaction db: read t/a\n 
 says "begins a transaction inside another"
 
 sed 's/1h/1m/; s/until 3h/until 2m/; /^at end/d; /^\[night/d' "$tree/scenarios/faults/dead-connection.fence" >night.fence
-check "explain names the lock that keeps a job" 0 explain --case night night.fence
+check_long "explain names the lock that keeps a job" 0 explain --case night night.fence
 says "w1 had locked jobs/7 at 0.003s, and its transaction was still open."
 check "a search cuts a link between begin and commit" 1 fuzz --rediscover kinds --find effect-once --case mailed-twice -j 1 -n 2000 night.fence
 says "violates effect-once"
