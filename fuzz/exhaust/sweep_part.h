@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
  * sweep_part.h - what the parts of a sweep share: sweep.c follows pieces and splits them, sweep_ends.c plays their two
- * runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, and sweep_backlog.c sees when retries only
- * pile up.
+ * runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, and sweep_backlog.c sees when retries
+ * only pile up.
  */
 #ifndef FENCEPOST_FUZZ_SWEEP_PART_H
 #define FENCEPOST_FUZZ_SWEEP_PART_H

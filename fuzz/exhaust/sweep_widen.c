@@ -14,6 +14,7 @@
  * a finding.
  */
 #include "fuzz/exhaust/sweep_part.h"
+#include "model/queries/own_rule.h"
 
 /* How many of `most` steps a number keeps its sign, and stays within the range of times. */
 static int64_t steps_with_sign(int64_t value, int64_t slope, int64_t most)
@@ -26,18 +27,21 @@ static int64_t steps_with_sign(int64_t value, int64_t slope, int64_t most)
 }
 
 /* How far beyond the piece its worlds make sense: each length that moves keeps its sign, and each time stays on its
- * side of the next event. The runs are at the ends of the piece, and its frame has them. */
+ * side of now and of the next event. The runs are at the ends of the piece, and its frame has them. */
 static int64_t steps_ahead(const struct sweeper *w, const struct piece *p)
 {
+    const struct sim *a = w->run->sim, *b = w->room->end[1].run->sim;
     const struct move *moves = p->from->moves.bytes;
-    const int64_t steps = piece_steps(p), next = sim_next_at(w->room->end[1].run->sim);
-    const int64_t pace = (next - sim_next_at(w->run->sim)) / steps;
-    int64_t most = pace > 0 && next <= sim_horizon(w->run->sim) ? (w->room->sweep->most - p->most) / p->step : 0;
+    const int64_t steps = piece_steps(p), now = sim_now(b), next = sim_next_at(b);
+    const int64_t now_slope = (now - sim_now(a)) / steps, next_slope = (next - sim_next_at(a)) / steps;
+    int64_t most = next_slope > 0 && next <= sim_horizon(b) ? (w->room->sweep->most - p->most) / p->step : 0;
     for (const struct move *m = moves; m < moves + p->from->n_moves && most > 0; m++) {
         const int64_t slope = (int64_t)m->slope, value = (int64_t)(m->first + m->slope * (uint64_t)steps);
         if (slope < -NS_MAX || slope > NS_MAX || value < -NS_MAX || value > NS_MAX)
             return 0;
-        most = steps_with_sign(value - next, slope - pace, steps_with_sign(value, slope, most));
+        most = steps_with_sign(value, slope, most);
+        most = steps_with_sign(value - now, slope - now_slope, most);
+        most = steps_with_sign(value - next, slope - next_slope, most);
     }
     return most;
 }
@@ -76,7 +80,8 @@ void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth)
 {
     struct sweep_room *room = w->room;
     ASSERT(!p->single && !p->bent && w->stop == SWEEP_GOES_ON);
-    if (room->widening || w->later != NULL || depth >= SWEEP_DEPTH / 2)
+    /* The deadline of a file's rule has no timer, so nothing would keep the next event from passing it. */
+    if (room->widening || w->later != NULL || depth >= SWEEP_DEPTH / 2 || own_rules_wait(w->run->sim))
         return;
     ends_keep(w, p, &room->frame[depth]);
     const int64_t steps = p->bent ? 0 : steps_ahead(w, p);

@@ -85,7 +85,7 @@ static void note_progress(void *context, struct sim *s)
     b->progress = progress;
 }
 
-/* A run with a later end may poll for days. If it stays far below its limits, skipped rounds show all that is needed. */
+/* A run with a later end may poll for days. Far below its limits, skipped rounds show all that is needed. */
 static bool play_calm_quickly(struct build *b)
 {
     struct space *sp = b->sp;

@@ -486,7 +486,7 @@ static struct tally check_seeds(uint64_t n, void (*check)(struct trial *t))
     const char *more = getenv("FENCEPOST_GRID");
     char *rest = NULL;
     uint64_t from = more == NULL ? 0 : strtoull(more, &rest, 10);
-    n = more != NULL ? strtoull(rest, NULL, 10) : TEST_SLOW ? n / 8 : test_samples() ? n / 2 : n;
+    n = more == NULL ? n : strtoull(rest, NULL, 10);
     for (uint64_t seed = from; seed < from + n; seed++) {
         (seed % 3 == 0 ? small_text : small_system_text)(seed, text);
         struct scenario *s = reads(text);
@@ -499,34 +499,36 @@ static struct tally check_seeds(uint64_t n, void (*check)(struct trial *t))
     return tally;
 }
 
+static uint64_t sampled(uint64_t files) { return TEST_SLOW ? files / 8 : test_samples() ? files / 2 : files; }
+
 SLOW_TEST(
     "over a grid of lengths and starts, a plain run breaks what its stretch says, and the search finds all of that")
 {
-    struct tally tally = check_seeds(96, check_grid);
+    struct tally tally = check_seeds(sampled(96), check_grid);
     CHECK(TEST_SLOW || (tally.searches > 20 && tally.broken > 1000 && tally.borders > 1000));
 }
 
 SLOW_TEST("sweeps that stop at known states reach every ending of plain runs")
 {
-    struct tally tally = check_seeds(96, check_merging);
+    struct tally tally = check_seeds(sampled(96), check_merging);
     CHECK(TEST_SLOW || tally.searches > 1000);
 }
 
 SLOW_TEST("a run with skipped rounds breaks what the plain run breaks")
 {
-    struct tally tally = check_seeds(240, check_skipping);
+    struct tally tally = check_seeds(sampled(240), check_skipping);
     CHECK(TEST_SLOW || tally.skipping > 50);
 }
 
 SLOW_TEST("a search that builds on earlier ones finds what it finds alone")
 {
-    struct tally tally = check_seeds(48, check_building);
+    struct tally tally = check_seeds(TEST_FEWER(48), check_building);
     CHECK(TEST_SLOW || tally.searches > 10);
 }
 
 SLOW_TEST("a search that has the states of other timings finds what it finds alone")
 {
-    struct tally tally = check_seeds(48, check_timings);
+    struct tally tally = check_seeds(TEST_FEWER(48), check_timings);
     CHECK(TEST_SLOW || tally.searches > 3);
 }
 
@@ -537,7 +539,7 @@ SLOW_TEST("cuts that begin only where they meet a message break what all cuts br
                                "a:\n  wait 20s\n  acquire l\n  keep l\n  work 20s\n  write db 1\n  release l\n"
                                "b:\n  wait 21s\n  acquire l\n  write db 2\n  release l\n"
                                "may cut a - l up to 15s\n";
-    struct tally tally = check_seeds(48, check_cuts);
+    struct tally tally = check_seeds(sampled(48), check_cuts);
     struct scenario *s = reads(text);
     uint32_t before = tally.searches;
     check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_cuts);
