@@ -217,7 +217,7 @@ struct text cell_story(const struct checked *k, const struct design *d, enum row
     struct text t = {0};
     design_replay(d, &d->cell[row], &x);
     uint32_t broken = d->cell[row].kind == CELL_HARM ? x.harm : x.lesser;
-    if (broken != NONE32)
+    if (broken != NONE32 && !(x.fails && strcmp(d->cell[row].rule, "error") == 0))
         t = outcome_violation(x.r, broken);
     else if (x.fails)
         outcome_error(&t, &k->l->file, x.r);

@@ -86,6 +86,11 @@ bool checked_leaves_out_places(const struct checked *k)
     return rest.failed || left.n[LEFT_IGNORED] + left.n[LEFT_AFTER_FAILURE] > 0;
 }
 
+static bool tries_slowness(const struct check_cell *cell)
+{
+    return cell->kind >= CELL_SAFE && (cell->only_kinds == 0 || cell->only_kinds >> FAULT_SLOW & 1);
+}
+
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
 {
     static const char *const because[LEFT_REASONS] = {
@@ -96,11 +101,12 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
     };
     struct names_left left = {0};
     struct text places = {0};
-    bool harmless = false;
+    bool harmless = false, slows = false;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         if (design_worst(d) == CELL_HARM)
             continue;
         harmless = true;
+        slows |= tries_slowness(&d->cell[ROW_SERVER_HANGS]) || tries_slowness(&d->cell[ROW_PRIMARY_HANGS]);
         add_design(t, &left, d);
     }
     for (uint32_t i = 0; i < LEFT_REASONS; i++)
@@ -119,4 +125,9 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
          PHRASE("[?Not tried: a restore from a backup[?, and a server that loses its disk]. To play one, write it as a "
                 "fault of the file.]",
                 harmless && left.has_state, !checked_has_row(k, ROW_DISK_LOST)));
+    each(t, k,
+         PHRASE(
+             "[?Not tried: a server that is slow for only a few requests. Each delay was tried for one moment and for "
+             "the whole time in the table; times in between only with the longest delay.]",
+             slows));
 }

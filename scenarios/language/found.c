@@ -22,6 +22,7 @@ struct writer {
     uint32_t removed; /* gates */
     bool guards;      /* those by gates stay */
     bool variables;   /* unused ones stay: they are only warnings, and some steps need theirs */
+    bool unset;       /* it may read `my.` variables that no line sets */
     struct arena arena;
     bool keeps_columns; /* one that only expectations read: what it is set to stands in the trace, so it stays */
     uint8_t *dropped;   /* by index of lines */
@@ -237,39 +238,12 @@ static void write_guards(struct writer *g, const struct line *line)
     }
 }
 
-static bool is_shared(const struct token *t) { return token_is(t, "my") && t[1].kind == T_DOT && t[2].kind == T_WORD; }
-
-/* Whether only lines that are left out set this `my.` variable. It is `none` then, and no longer has a name. */
-static bool loses_its_name(const struct writer *g, const struct token *variable)
-{
-    bool set = false;
-    for (uint32_t i = 0; i < g->s->src.lines.n; i++) {
-        const struct line *line = &g->s->src.lines.row[i];
-        for (uint32_t k = 0; k < line->n; k++) {
-            const struct token *t = line_token(g->s, line, k);
-            if (!token_is(t, "let") || !is_shared(t + 1) || !token_is(t + 3, variable[2].text))
-                continue;
-            if (!g->dropped[i])
-                return false;
-            set = true;
-        }
-    }
-    return set;
-}
-
 static void write_tokens(struct writer *g, const struct line *line)
 {
     LIST(struct token) kept = {0};
-    for (const struct token *t = line_start(g->s, line); t->kind != T_END; t++) {
-        if (g->gone[t - g->s->src.tokens.row])
-            continue;
-        struct token word = *t;
-        if (is_shared(t) && loses_its_name(g, t)) {
-            word.text = "none";
-            t += 2;
-        }
-        *LIST_ADD(&g->arena, &kept) = word;
-    }
+    for (const struct token *t = line_start(g->s, line); t->kind != T_END; t++)
+        if (!g->gone[t - g->s->src.tokens.row])
+            *LIST_ADD(&g->arena, &kept) = *t;
     if (!g->arena.failed && kept.n > 0)
         out_tokens(&g->out, kept.row, kept.row + kept.n);
 }
@@ -473,6 +447,7 @@ static void write_all(struct writer *g)
             write_notes(g);
     }
     write_block(g, &(const char *){NOTE_OF_COLUMNS}, g->keeps_columns);
+    write_block(g, &(const char *){NOTE_OF_SHARED}, g->unset);
     write_block(g, g->f->lines, g->f->n_lines);
 }
 
@@ -584,14 +559,15 @@ struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, 
     struct diags d;
     struct compiled *c = scenario_compile(s, case_index, f->without, f->put_back, &d);
     struct scenario *edited = NULL;
-    for (int attempt = 0; attempt < 4 && c != NULL && edited == NULL; attempt++) {
+    for (int attempt = 0; attempt < 8 && c != NULL && edited == NULL; attempt++) {
         struct writer g = {.s = unexpanded(s),
                            .f = f,
                            .c = c,
                            .case_index = case_index,
                            .expanded = s,
                            .removed = c->model.off_for_some,
-                           .guards = attempt < 2,
+                           .guards = attempt % 4 < 2,
+                           .unset = attempt >= 4,
                            .variables = attempt % 2 == 1};
         edited = edit(&g);
         free(g.out.text);

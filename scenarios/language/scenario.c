@@ -170,7 +170,7 @@ static void check_unused(struct scenario *s, const struct checks *checks, struct
             continue;
         struct unused unused = {checks->declared.row[i], checks->what.row[i], colon == NULL ? text : colon + 1,
                                 arena_text(&s->arena, text, colon == NULL ? 0 : (size_t)(colon - text))};
-        if (strcmp(unused.what, "column") == 0 && allows_unused_columns(s))
+        if (strcmp(unused.what, "column") == 0 && has_note(s, NOTE_OF_COLUMNS))
             continue;
         if (s->lists_unused)
             *LIST_ADD(&s->arena, &s->unused) = unused;

@@ -535,6 +535,11 @@ static struct expr unknown_value(struct compile *c)
         words[n++] = "me";
     if (c->in_statement)
         words[n++] = "now";
+    if (token_is(line_start(c->s, c->line), "let")) {
+        words[n++] = "monotonic";
+        words[n++] = "boottime";
+        words[n++] = "wall";
+    }
     if (c->t->kind == T_WORD)
         complain_elsewhere(c, c->t, c->t->text, SYM_PARAM | SYM_STORE | SYM_TABLE | SYM_NODE);
     bool clause = c->in_statement && (at_word(c, "where") || at_word(c, "set"));

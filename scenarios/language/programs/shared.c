@@ -26,12 +26,13 @@ static uint16_t shared_find(const struct compile *c, const char *name)
 
 static void find_shared(struct compile *c)
 {
+    const bool unset = has_note(c->s, NOTE_OF_SHARED);
     for (uint32_t i = 0; i < c->s->src.tokens.n; i++) {
         const struct token *t = &c->s->src.tokens.row[i];
         /* A protocol may set it in an action that this file never uses. */
         bool in_protocol = t->kind != T_END && t->origin != 0 && !c->s->checks_protocol;
-        if (!(token_is(t, "let") || in_protocol) || !token_is(&t[1], "my") || t[2].kind != T_DOT ||
-            t[3].kind != T_WORD || shared_find(c, t[3].text) != NONE16)
+        if (!(token_is(t, "let") || in_protocol || (unset && t->kind != T_END)) || !token_is(&t[1], "my") ||
+            t[2].kind != T_DOT || t[3].kind != T_WORD || shared_find(c, t[3].text) != NONE16)
             continue;
         if (c->shared.n == SHARED_MAX)
             complain(c, &t[3], "a scenario has at most %d 'my.' variables", SHARED_MAX);

@@ -42,17 +42,18 @@ static bool notes_begin(const struct scenario *s, uint32_t index)
 
 bool line_notes_finding(const struct scenario *s, uint32_t index)
 {
-    if (strcmp(comment_at(s, index, false), NOTE_OF_COLUMNS) == 0 || notes_begin(s, index) ||
+    const char *comment = comment_at(s, index, false);
+    if (strcmp(comment, NOTE_OF_COLUMNS) == 0 || strcmp(comment, NOTE_OF_SHARED) == 0 || notes_begin(s, index) ||
         (index >= 1 && notes_begin(s, index - 1)))
         return true;
     return index >= 2 && notes_begin(s, index - 2) && begins(comment_at(s, index, true), "# found by: fencepost ");
 }
 
-bool allows_unused_columns(const struct scenario *s)
+bool has_note(const struct scenario *s, const char *note)
 {
     s = unexpanded(s);
     for (uint32_t i = 0; i < s->src.lines.n; i++)
-        if (strcmp(comment_at(s, i, false), NOTE_OF_COLUMNS) == 0)
+        if (strcmp(comment_at(s, i, false), note) == 0)
             return true;
     return false;
 }

@@ -128,7 +128,9 @@ bool line_expects(const struct token *t);
 bool line_notes_finding(const struct scenario *s, uint32_t index);
 /* A finding has lost the expectations of its file, and with them the only readers of some columns. */
 #define NOTE_OF_COLUMNS "# this finding may have columns that no line reads"
-bool allows_unused_columns(const struct scenario *s);
+/* It has also lost the other cases, which may have been the only ones to set a variable. */
+#define NOTE_OF_SHARED "# this finding may read `my.` variables that no line sets"
+bool has_note(const struct scenario *s, const char *note);
 
 /* line_kinds.c */
 bool line_is_program(const struct scenario *s, const struct line *line);

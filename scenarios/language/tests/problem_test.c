@@ -406,7 +406,9 @@ TEST("a variable has a value only below a line that sets it, or in a loop with o
         {"repeat 2:\n  work 1s\nwrite ledger/x q\nrepeat 2:\n  let q = 1", "3:16: variable 'q' has no value yet here"},
         {"acquire leader within 1s as q\non timeout:\n  write ledger/x q.token", ""},
         {"let ledger = 5\nlet q = 1\nwrite ledger/x q", "1:5: 'ledger' is already declared as a store on line 4"},
-        {"let q = wrong\nwrite ledger/x q", "1:9: unknown value 'wrong'; expected first, x, q, none or me"},
+        {"let q = wrong\nwrite ledger/x q",
+         "1:9: unknown value 'wrong'; expected first, x, q, none, me, monotonic, boottime or wall"},
+        {"let q = bootime\nwrite ledger/x q", "1:9: unknown value 'bootime'; did you mean 'boottime'?"},
     };
     CHECK_SLIPS(slips, step_problem);
     CHECK_STR(line_problem("node w3\nw3:\n  on timeout: write ledger/x q\n  read ledger/x as q"), "");
