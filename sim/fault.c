@@ -465,6 +465,8 @@ struct fault_plan fault_sized(const struct fault_plan *f, ns size)
         sized.amount = f->amount < 0 ? -size : size;
     else if (size > 0 && fault_table[f->kind].sizes & SIZE_LENGTH)
         sized.duration = size;
+    if (size > 0 && f->spans > 0)
+        sized.duration = size < NS_MAX / f->spans ? size * f->spans : NS_MAX;
     return sized;
 }
 

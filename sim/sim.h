@@ -251,7 +251,8 @@ struct fault_plan {
     uint32_t line;
     name_id text;      /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
     uint16_t all;      /* a `may` line that names nobody: it allows every target */
-    uint16_t sized;    /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
+    uint8_t spans;     /* slow: if a strike replaces its amount, it lasts so many times as long; 0: `duration` stays */
+    uint8_t sized;     /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
     uint8_t outage;    /* enum outage */
     uint8_t overtaken; /* delay: see sim_conn_give_up() */
 };

@@ -184,6 +184,8 @@ struct lengths window_of(struct sweeping *w)
     ns span = found.least > EXAMPLE_SPAN ? found.least : EXAMPLE_SPAN;
     shortest.most = found.most - found.least > span ? found.least + span : found.most;
     s->row[i].size = window_middle(shortest, step_size(w->sp, s->row[i]));
+    if (w->sp->faults[s->row[i].fault].spans > 0) /* its length would have to change too */
+        return (struct lengths){0};
     return (struct lengths){found.least, found.most, found.exact};
 }
 

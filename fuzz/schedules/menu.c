@@ -63,7 +63,7 @@ static bool same_fault(const struct build *b, const struct fault_plan *x, const 
 {
     return x->kind == y->kind && x->thread == y->thread && x->losing == y->losing && x->holding == y->holding &&
            x->both_ways == y->both_ways && x->duration == y->duration && x->amount == y->amount && x->text == y->text &&
-           x->sized == y->sized && x->order == y->order && x->a.n == y->a.n && x->a.n > 0 &&
+           x->sized == y->sized && x->spans == y->spans && x->order == y->order && x->a.n == y->a.n && x->a.n > 0 &&
            memcmp(&b->ids.row[x->a.first], &b->ids.row[y->a.first], x->a.n * sizeof(uint16_t)) == 0;
 }
 
@@ -134,7 +134,8 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
     if (menu_failed(b))
         return;
     uint16_t *slot = slot_of(b, f);
-    bool unbounded = most_allowed(b) == NS_NEVER || (f->kind == FAULT_SLOW && f->sized == SIZE_LENGTH);
+    bool unbounded = (most_allowed(b) == NS_NEVER && f->spans == 0) ||
+                     (f->kind == FAULT_SLOW && f->sized == SIZE_LENGTH);
     if (*slot != 0) {
         b->offers.row[*slot - 1].last |= b->sweeps;
         b->offers.row[*slot - 1].unbounded |= unbounded && f->sized != 0;
@@ -154,7 +155,8 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
         .unbounded = unbounded && most > 0,
         .last = b->sweeps || f->kind == FAULT_DROP || f->kind == FAULT_REORDER,
         .swept = f->sized != 0,
-        .at_start = f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && b->may == NULL,
+        .at_start = f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && f->spans == 0 &&
+                    b->may == NULL,
         .kind = f->kind,
         .at_message = fault_hits(f, HITS_MESSAGE),
         .size = size,
@@ -170,7 +172,7 @@ static void add_offer(struct build *b, const struct fault_plan *f, uint8_t size,
 static void add_swept(struct build *b, struct fault_plan f, enum fault_size sized, ns most, uint16_t victim,
                       uint16_t peer)
 {
-    f.sized = (uint16_t)sized;
+    f.sized = (uint8_t)sized;
     f = fault_sized(&f, most);
     add_offer(b, &f, 0, victim, peer);
 }
@@ -358,6 +360,11 @@ static void sweep_slow(struct build *b, uint16_t process)
     add_lengths(b, f, b->sp->longest, process, NONE16);
 }
 
+static bool may_be_slow(const struct build *b, uint16_t process)
+{
+    return !menu_is_client(b, process) && menu_does_something(b, process) && menu_may_process(b, process);
+}
+
 static void menu_slow(struct build *b)
 {
     ns amounts[4];
@@ -366,7 +373,7 @@ static void menu_slow(struct build *b)
         add_duration(amounts, &n, 4, round_up(b->lease[i] + b->lease[i] / 5));
     add_duration(amounts, &n, 4, round_up(b->lease[0] / 2));
     for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
-        if (menu_is_client(b, p) || !menu_does_something(b, p) || !menu_may_process(b, p))
+        if (!may_be_slow(b, p))
             continue;
         ns up_to = most_allowed(b);
         if (b->sweeps) {
@@ -547,10 +554,34 @@ static void add_overtaken_delays(struct build *b)
     b->may_index = 0;
 }
 
+/* A slowness that lasts twice as long as its delay meets two requests in a row, and the third comes in time. Beyond a
+ * client's timeout, requests no longer follow their answers. */
+static void add_brief_slowness(struct build *b)
+{
+    const struct model_plan *p = &b->c->model;
+    ns timeout = REQUEST_TIMEOUT_NS;
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++)
+        timeout = k->within > timeout && k->within < NS_MAX ? k->within : timeout;
+    for (uint32_t k = b->c->n_mays > 0; k <= b->c->n_mays; k++) {
+        b->may = k == 0 ? NULL : &b->c->mays[k - 1];
+        b->may_index = k;
+        for (uint16_t server = 0; server < p->sim->n_processes && (k == 0 || b->may->kind == FAULT_SLOW); server++) {
+            struct fault_plan f = menu_blank(FAULT_SLOW);
+            if (!may_be_slow(b, server))
+                continue;
+            f.a = slowed(b, server);
+            for (f.spans = 2; f.spans <= SLOW_REQUESTS_MAX; f.spans++)
+                add_swept(b, f, SIZE_AMOUNT, most_allowed(b) < timeout ? most_allowed(b) : timeout, server, NONE16);
+        }
+    }
+    b->may = NULL;
+    b->may_index = 0;
+}
+
 void menu_set_longest(struct build *b, ns longest)
 {
     b->sp->longest = longest;
-    for (uint32_t i = 0; i < b->offers.n && !menu_failed(b); i++) {
+    for (uint32_t i = 0; i < b->sp->n_sampled && !menu_failed(b); i++) {
         struct offer *o = &b->offers.row[i];
         struct fault_plan *f = &b->faults.row[b->sp->own + i];
         ns most = unbounded_size(b->sp, o->kind);
@@ -620,6 +651,8 @@ void menu_add_timing(struct build *b)
     add_stretches(b);
     b->sp->first_added = b->offers.n;
     add_overtaken_delays(b);
+    b->sp->n_sampled = b->offers.n;
+    add_brief_slowness(b);
     b->sp->first_order = b->offers.n;
     add_orders(b);
     b->sp->first_base = b->offers.n;

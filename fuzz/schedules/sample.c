@@ -171,10 +171,10 @@ static struct strike draw_uniform(const struct sample *s, const struct choice_po
 {
     const struct space *sp = s->sp;
     uint32_t n = 0;
-    for (uint32_t i = 0; i < sp->first_order; i++)
+    for (uint32_t i = 0; i < sp->n_sampled; i++)
         n += space_offers(sp, p, i);
     uint32_t pick = sample_below(h, n + 1);
-    for (uint32_t i = 0; i < sp->first_order && pick < n; i++)
+    for (uint32_t i = 0; i < sp->n_sampled && pick < n; i++)
         if (space_offers(sp, p, i) && pick-- == 0)
             return sample_size(sp, p, sp->own + i, h);
     return NO_STRIKE;

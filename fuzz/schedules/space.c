@@ -212,7 +212,7 @@ static void index_families(struct space *sp)
 {
     struct family *rows = arena_alloc(&sp->arena, (sp->n_families + 1) * sizeof *rows);
     uint32_t n = 0;
-    for (uint32_t i = 0; rows != NULL && i < sp->first_order; i++) {
+    for (uint32_t i = 0; rows != NULL && i < sp->n_sampled; i++) {
         struct offer *o = &sp->offers[i];
         sp->kinds |= UINT32_C(1) << o->kind;
         if (i == 0 || o->family != sp->offers[i - 1].family)
@@ -229,6 +229,9 @@ static void index_families(struct space *sp)
     for (uint32_t f = 0; f < n; f++)
         for (uint32_t k = 0; k < rows[f].n; k++)
             sp->offers[rows[f].first + k].family = (uint16_t)f;
+    for (struct offer *o = sp->offers + sp->n_sampled; o < sp->offers + sp->first_order; o++)
+        for (uint32_t f = 0; f < n; f++)
+            o->family = rows[f].kind == o->kind && rows[f].victim == o->victim ? (uint16_t)f : o->family;
 }
 
 static void index_lengths(struct space *sp)
@@ -314,7 +317,7 @@ static void note_own_faults(struct space *sp)
 static void note_bounds(struct space *sp)
 {
     ns step = 0;
-    for (const struct offer *o = sp->offers; o < sp->offers + sp->first_order; o++) {
+    for (const struct offer *o = sp->offers; o < sp->offers + sp->n_sampled; o++) {
         ns *longest = o->kind == FAULT_WALL_JUMP ? &step : &sp->bounds.longest;
         sp->bounds.faults += o->last && !fault_table[o->kind].timing;
         *longest = o->swept && o->most > *longest ? o->most : *longest;
@@ -495,7 +498,7 @@ enum rank space_rank(const struct space *sp, uint32_t fault)
     const struct fault_plan *f = &sp->faults[fault];
     if (fault_table[f->kind].sizes & SIZE_LENGTH && f->duration == NS_NEVER)
         return RANK_ENDLESS;
-    if (fault_hits(f, HITS_MACHINES))
+    if (fault_hits(f, HITS_MACHINES) || f->spans > 0) /* which has no window of lengths to show */
         return RANK_CLOCK;
     return f->kind == FAULT_PAUSE || f->kind == FAULT_CRASH || fault_table[f->kind].timing ? RANK_STOP : RANK_OTHER;
 }

@@ -24,6 +24,7 @@
 
 #define SCHEDULE_MAX 64          /* deviations of a schedule */
 #define SHORTEST_FAULT NS_PER_MS /* where another number is swept */
+#define SLOW_REQUESTS_MAX 3      /* in a row, that a slowness of any delay is made to meet */
 #define LENGTHS_MAX 256          /* the faults that are left over all count as the last of them */
 #define MACHINES_SPLIT 5         /* more machines are not split in every way: see menu_links.c */
 #define FROZEN_MAX 4096
@@ -66,6 +67,7 @@ struct space {
     uint32_t n_offers;         /* offer i is fault own + i */
     uint32_t n_frozen;         /* the first so many */
     uint32_t first_added;      /* from this offer to the next mark: those that no released version had */
+    uint32_t n_sampled;        /* the first so many. Those up to the next mark are only swept, as the last fault */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
     uint32_t first_base;       /* from this one on: all ranges at their upper end, and then each alone */
     uint32_t room;             /* the first of OWN_ROOM faults behind them */

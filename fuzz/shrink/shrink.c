@@ -314,7 +314,7 @@ static bool next_milder(const struct shrinker *z, struct step step, const struct
     if (shrink_has_windows(z)) /* they will choose its size */
         least = own = own >> COST_KIND << COST_KIND;
     ns size = step_size(sp, step);
-    for (uint32_t k = 0; k < sp->first_order; k++) {
+    for (uint32_t k = 0; k < sp->n_sampled; k++) {
         const struct offer *o = &sp->offers[k];
         struct step other = {step.address, sp->own + k, step.at, o->swept && size < o->most ? size : 0};
         uint64_t cost = cost_of_step(sp, other);

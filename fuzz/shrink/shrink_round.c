@@ -96,6 +96,8 @@ void shrink_note_windows(struct shrinker *z)
         for (uint32_t start = 0; start <= has_start(z, *step) && out->n_windows < SHRUNK_WINDOWS; start++) {
             struct step_window *w = &out->window[out->n_windows];
             *w = (struct step_window){.step = *step, .start = start};
+            if (!start && z->sp->faults[step->fault].spans > 0) /* its length would have to change too */
+                continue;
             out->n_windows += find_window(z, *step, start, &w->values) &&
                               w->values.least <= value_of(z, *step, start) &&
                               value_of(z, *step, start) <= w->values.most;

@@ -127,7 +127,7 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
                 harmless && left.has_state, !checked_has_row(k, ROW_DISK_LOST)));
     each(t, k,
          PHRASE(
-             "[?Not tried: a server that is slow for only a few requests. Each delay was tried for one moment and for "
-             "the whole time in the table; times in between only with the longest delay.]",
-             slows));
+             "[?Not tried: some pairs of a delay and a length for a slow server, such as {} late answers in a row and "
+             "then one in time.]",
+             slows, (uint32_t)SLOW_REQUESTS_MAX + 1));
 }
