@@ -110,7 +110,7 @@ TEST("each offer of the menu is drawn somewhere, and each kind about as often as
                 drawn[fault - s.space->own]++;
                 by_kind[offer_of(s.space, fault)->kind] += p->kind != CHOICE_MESSAGE;
             }
-        for (uint32_t i = 0; i < s.space->first_order; i++)
+        for (uint32_t i = 0; i < s.space->n_sampled; i++)
             never += drawn[i] == 0;
         CHECK_EQ(never, 0);
         for (uint32_t k = 0; k < FAULTS; k++) {

@@ -531,7 +531,9 @@ TEST("no fault is offered twice, also where two lines offer it, and a family's o
                 CHECK(sp->offers[at + i].family == f && sp->offers[at + i].kind == sp->families[f].kind);
             at += sp->families[f].n;
         }
-        CHECK_EQ(at, sp->first_order);
+        CHECK_EQ(at, sp->n_sampled);
+        for (; at < sp->first_order; at++)
+            CHECK(sp->families[sp->offers[at].family].kind == sp->offers[at].kind);
         free(lines);
         searched_free(&s);
     }
