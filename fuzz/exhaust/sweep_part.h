@@ -8,6 +8,7 @@
 #define FENCEPOST_FUZZ_SWEEP_PART_H
 
 #include "fuzz/exhaust/sweep.h"
+#include "scenarios/runner/meter.h"
 #include "sim/queue.h"
 
 enum { SWEEP_DEPTH = 160, SWEEP_MARGINS = 4096, SWEEP_TIMES = 4096, RESUMES_MAX = 8, BACKLOG_MOMENTS = 512 };
@@ -97,8 +98,10 @@ static inline void count_chores(struct sweeper *w, uint32_t n)
 {
     size_t size = sim_snapshot_size(w->run->sim), large = 16384;
     uint32_t queued = sim_queued(w->run->sim);
+    uint64_t before = w->chores;
     w->chores += n * (uint64_t)(queued > QUEUE_SHORT ? queued - QUEUE_SHORT : 0);
     w->chores += n * (2 + size / 4096 + (w->sp->c.model.n_replicas > 0 && size > large ? (size - large) / 1024 : 0));
+    meter_add((w->chores - before) / 2);
 }
 
 enum merged {

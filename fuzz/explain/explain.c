@@ -135,8 +135,8 @@ static bool play(struct explaining *e, const struct scenario *s, struct diags *d
         run_free(x->run);
         x->run = run_case(x->c, &options);
     }
-    e->no_memory = x->run == NULL;
-    for (uint32_t i = 0; x->run != NULL && i < x->run->n_violations; i++)
+    e->no_memory = x->run == NULL || !steps_record(&x->steps, x->run, &options, &x->arena);
+    for (uint32_t i = 0; !e->no_memory && i < x->run->n_violations; i++)
         if (RULES_OF_RESULTS >> x->run->violation[i].invariant & 1)
             find_result_records(x->run, &x->run->violation[i]);
     return !e->no_memory;
@@ -171,8 +171,10 @@ struct explanation *explain_new(const struct scenario *s, uint32_t case_index, c
     failover_read(&e.x->failover, e.x->run, e.x->what == EXPLAINED_RULE ? &e.x->run->violation[e.x->index] : NULL,
                   &e.x->arena);
     explain_faults(&e);
-    explain_gates(&e);
-    explain_windows(&e);
+    if (change->depth == EXPLAIN_ALL) {
+        explain_gates(&e);
+        explain_windows(&e);
+    }
     explain_pairs(&e);
     explain_chain(&e);
     return e.no_memory || e.x->arena.failed ? give_up(&e, diags) : e.x;

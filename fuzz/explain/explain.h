@@ -14,6 +14,7 @@
 
 #include "scenarios/facts/doers.h"
 #include "scenarios/facts/failover.h"
+#include "scenarios/facts/slice.h"
 #include "scenarios/language/syntax/arena.h"
 #include "scenarios/runner/run.h"
 
@@ -25,11 +26,14 @@
 
 /* --- re-runs --------------------------------------------------------------------------------- */
 
+enum explain_depth { EXPLAIN_ALL, EXPLAIN_CHAIN /* only the re-runs that the chain of a failure needs */ };
+
 struct change {
     uint32_t without, put_back; /* bits GATE_x */
     uint32_t n;                 /* revisions, each of another line */
     const struct revision *revision;
     bool half_done; /* half-done work is explained as a broken rule, and not only noted */
+    enum explain_depth depth;
 };
 
 enum replay_end {
@@ -64,39 +68,23 @@ enum explained {
 
 /* --- the chain of causes ------------------------------------------------------------------------ */
 
-enum link_why {
-    LINK_BROKE,    /* the record that broke the rule; of a case that held, the refusal that kept it from breaking */
-    LINK_CONFLICT, /* the earlier fact that it conflicts with */
-    LINK_CAUSE,    /* it sent the message, set the timer, or was the step before */
-    LINK_STATE,    /* it left behind what a later link found: the end of an earlier grant, a vote, what was read */
-    LINK_ABSENCE   /* a needed fault from which nothing leads here: it worked by what did not happen */
-};
-
-/* What a step shows that no cause leads to: see explain_steps.c. The later ones say more. */
-enum link_shows {
-    SHOWS_NOTHING,
-    SHOWS_STEP,
-    SHOWS_READ,   /* the answer that a thread went by */
-    SHOWS_CHANGE, /* it made untrue what `reader` had read */
-    SHOWS_LAST_STEP,
-    SHOWS_FATAL_ERROR
-};
-struct shown {
-    uint16_t shows; /* enum link_shows */
-    name_id reader;
-};
-
+/* A member of the slice: an event, or a step that made none. */
 struct chain_link {
-    uint32_t record; /* 1 + index into the trace */
-    uint16_t why;    /* enum link_why */
-    struct shown shown;
-    bool told; /* it says something new; the others only carry from one to the next */
+    uint32_t record;    /* 1 + index into the trace; 0: it is such a step */
+    uint32_t step;      /* see steps.h; 0: the event is no step's */
+    uint32_t position;  /* how many records came before it */
+    uint16_t missed_by; /* the client that read too early to see this change; NONE16 */
+    uint16_t stops;     /* the client that still waits because of this change; NONE16 */
+    uint8_t why;        /* enum link_why */
+    bool is_last;       /* the last step of a thread that should have done something */
+    bool told;          /* it is among the nearest, which a reader is shown */
 };
 
-static inline bool explain_moves_clock(uint16_t verb)
-{
-    return verb == V_JUMPS || verb == V_DRIFTS || verb == V_SLEWS || verb == V_SUSPENDS;
-}
+/* The first told event that the run without faults lacks, at least at that time. */
+struct divergence {
+    uint32_t record; /* 0: there is none before the result */
+    ns at;           /* when the run without faults has it; NS_NEVER: never */
+};
 
 /* --- faults ------------------------------------------------------------------------------------- */
 
@@ -172,6 +160,8 @@ struct explanation {
     uint32_t index;     /* see enum explained */
     uint32_t invariant; /* what re-runs are asked for; RULES + i: expectation i; NONE32: whatever counts */
     struct failover failover;
+    struct steps steps;
+    struct divergence divergence;
     uint32_t n_links;
     struct chain_link *link; /* in the order of the trace */
     uint32_t n_faults;
@@ -200,16 +190,10 @@ struct explanation {
 struct explanation *explain_new(const struct scenario *s, uint32_t case_index, const struct change *change,
                                 struct diags *diags);
 void explain_free(struct explanation *x);
-/* The same for a value that a line of the file read, among the first n records. An `always` line breaks at once, so
+bool explain_is_needed_fault(const struct explanation *x, uint32_t record);
+/* 1 + the event that gave a line of the file a value that it read, among the first n records. An `always` line breaks at once, so
  * there the last change of any row counts, and not only of the row that matched. */
 uint32_t explain_source(const struct run *run, const struct found *found, bool always, uint32_t n);
-/* A column of the row that a table answered with. False: the reader does not use it, or the trace cannot say what it
- * saw, as in a transaction that has changed the row. */
-struct seen_column {
-    name_id cell;
-    struct value value;
-};
-bool explain_seen(const struct run *run, const struct record *answer, uint32_t column, struct seen_column *out);
 /* 1 + the next `locks` event after this one whose transaction was still open at the violation; 0: there is none. */
 uint32_t explain_open_lock(const struct run *run, const struct violation *v, uint32_t after);
 

@@ -1,172 +1,32 @@
 /* SPDX-License-Identifier: MIT
  *
- * explain_chain.c - what led to it, back to the faults, and nothing else.
+ * explain_chain.c - what led to a result: where its slice begins (scenarios/facts/slice.h), and what of it is told.
  *
- * From the record that broke the rule, and from the fact that it conflicts with, the causes are followed: who sent the
- * message, set the timer, took the step before. Where a service answered out of what it had in memory, the trace has
- * no cause for that, but it has the record that left it there: a grant rests on the end of the one before, an election
- * on its votes, a read on the write that it saw, a vote of one who forgot on its crash.
- *
- * A fault can work by what does not happen: a renewal that is never sent leads nowhere. Such a fault, if a re-run
- * without it holds, is put into the chain by that alone, and marked. explain_steps.c adds the other steps that decided.
+ * The slice begins with what the broken rule looks at. For something that never happened, it begins with the last
+ * steps of whoever could have done it. A fault can work by what does not happen, as a renewal that is never sent.
+ * So each fault without which the rule holds is added, also if no dependence leads to it.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "fuzz/explain/explain_part.h"
 #include "model/plan/inner.h"
-#include "scenarios/facts/doers.h"
 
-#define RANK_NEVER 9  /* of what is never told */
-#define CHAIN_LEAST 4 /* lines, if there are so many */
-#define CHAIN_TOLD 12 /* no more, if what is left then is worth telling */
-#define CHAIN_MOST 18 /* and at most */
+#define TOLD_MAX 20  /* lines, beside those that are always told */
+#define ALIKE_MAX 2  /* lines for one line of one thread's program, as a loop repeats it */
+#define DOERS_MAX 3  /* threads that could have done something */
+#define IN_LIBRARY 9 /* is added to the distance of a step inside a protocol, which the user did not write */
 
-/* record: 1 + index, 0: none. What is in already keeps its reason. */
+struct chain {
+    struct explanation *x;
+    struct slice slice;
+    const struct record *records;
+    uint32_t n;
+};
+
 static void chain_add(struct chain *k, uint32_t record, enum link_why why)
 {
-    if (record == 0 || record > k->n || k->why[record - 1] != 0)
-        return;
-    k->why[record - 1] = (uint8_t)(1 + why);
-    k->open[k->n_open++] = record;
-}
-
-/* --- what a service found in its memory --------------------------------------------------------- */
-
-static bool same_value(struct value a, struct value b) { return a.tag == b.tag && a.v == b.v; }
-
-static struct value field(const struct chain *k, const struct record *r, const char *name)
-{
-    return record_field(k->plan, r, name);
-}
-
-/* A service's word on whose a lock, a job or a row is. */
-static bool is_word(uint16_t verb)
-{
-    switch (verb) {
-    case V_GRANTS:
-    case V_VOTES:
-    case V_EXPIRES:
-    case V_FREES:
-    case V_FORCES:
-    case V_RETURNS:
-    case V_FINISHES:
-    case V_DEAD_LETTERS:
-    case V_REWRITES:
-    case V_ADDS:
-    case V_ERASES: return true;
-    default: return false;
-    }
-}
-
-/* The word before this one of the same service on the same thing; and, if it forgot in between, what made it forget.
- * A row is taken over without an `expires`, so there the last renewal has to show when the lease ended. */
-static void follow_word(struct chain *k, uint32_t i)
-{
-    const struct record *r = &k->records[i];
-    struct value of = field(k, r, "of");
-    bool wants_renewal = of.tag == TAG_NAME && (r->verb == V_GRANTS || r->verb == V_RETURNS);
-    for (uint32_t j = i; j-- > 0;) {
-        const struct record *q = &k->records[j];
-        if (q->actor != r->actor)
-            continue;
-        if (q->verb == V_CRASHES || q->verb == V_RESTARTS || q->verb == V_FORGETS ||
-            (q->verb == V_REVERTS && (of.tag != TAG_NAME || q->object == of.v)))
-            chain_add(k, j + 1, LINK_STATE);
-        if (wants_renewal && q->verb == V_EXTENDS && same_value(field(k, q, "of"), of)) {
-            chain_add(k, j + 1, LINK_STATE);
-            if (k->why[j] == 1 + LINK_CAUSE)
-                k->why[j] = 1 + LINK_STATE;
-            wants_renewal = false;
-        }
-        if (is_word(q->verb) && same_value(field(k, q, "of"), of)) {
-            chain_add(k, j + 1, LINK_STATE);
-            return;
-        }
-    }
-}
-
-/* "leader.3" is a voter of "leader". */
-static bool is_voter_of(const struct chain *k, name_id voter, name_id lock)
-{
-    const char *a = k->plan->names->text[voter], *b = k->plan->names->text[lock];
-    size_t n = strlen(b);
-    return strncmp(a, b, n) == 0 && a[n] == '.';
-}
-
-/* The votes that an election rests on. */
-static void follow_votes(struct chain *k, uint32_t i)
-{
-    const struct record *r = &k->records[i];
-    struct value epoch = field(k, r, "token");
-    for (uint32_t j = 0; j < i; j++) {
-        const struct record *q = &k->records[j];
-        if (q->verb == V_VOTES && q->object == r->object && same_value(field(k, q, "epoch"), epoch) &&
-            is_voter_of(k, q->actor, r->actor))
-            chain_add(k, j + 1, LINK_STATE);
-    }
-}
-
-/* The write whose value a store answers with. */
-static void follow_read(struct chain *k, uint32_t i)
-{
-    const struct record *r = &k->records[i];
-    struct value key = field(k, r, "key"), version = field(k, r, "version");
-    for (uint32_t j = i; j-- > 0;) {
-        const struct record *q = &k->records[j];
-        bool write = q->verb == V_COMMITS || q->verb == V_REMOVES;
-        if (!write || q->actor != r->actor || !same_value(field(k, q, "key"), key) ||
-            !same_value(field(k, q, "version"), version))
-            continue;
-        chain_add(k, j + 1, LINK_STATE);
-        return;
-    }
-}
-
-/* The machine that a process or service of this name lives on; NONE16: there is no such process. */
-static name_id machine_name(const struct chain *k, name_id process)
-{
-    for (uint32_t p = 0; p < k->plan->n_processes; p++)
-        if (k->plan->processes[p].name == process)
-            return k->plan->machines[k->plan->processes[p].machine].name;
-    return NONE16;
-}
-
-/* A deadline came when it did because of what befell the clock that it was read on, since it was set. */
-static void follow_clock(struct chain *k, uint32_t i)
-{
-    const struct record *r = &k->records[i];
-    name_id machine = machine_name(k, r->actor);
-    for (uint32_t j = r->cause > 0 ? r->cause - 1 : 0; j < i && machine != NONE16; j++)
-        if (explain_moves_clock(k->records[j].verb) && k->records[j].actor == machine)
-            chain_add(k, j + 1, LINK_STATE);
-}
-
-/* A step of a server's protocol. All its polling lies behind it. */
-static bool is_protocol_step(const struct chain *k, const struct record *r)
-{
-    return is_server_protocol_line(&k->x->c->model, r->line) && is_inner_event(&k->x->c->model, r);
-}
-
-static void follow(struct chain *k, uint32_t i)
-{
-    const struct record *r = &k->records[i];
-    if (is_protocol_step(k, r))
-        return;
-    chain_add(k, r->cause, LINK_CAUSE);
-    if (r->verb == V_GRANTS)
-        follow_votes(k, i);
-    if (is_word(r->verb))
-        follow_word(k, i);
-    if (r->verb == V_ANSWERS)
-        follow_read(k, i);
-    if (r->verb == V_EXPIRES || r->verb == V_LAPSES || r->verb == V_DISMISSES)
-        follow_clock(k, i);
-}
-
-static void follow_all(struct chain *k)
-{
-    while (k->n_open > 0)
-        follow(k, k->open[--k->n_open] - 1);
+    (void)slice_add_record(&k->slice, record > k->n ? 0 : record, why, 0);
 }
 
 /* --- where it begins --------------------------------------------------------------------------------- */
@@ -174,7 +34,7 @@ static void follow_all(struct chain *k)
 /* The last record that is no note, of the first n. */
 static uint32_t last_of(const struct chain *k, uint32_t n)
 {
-    while (n > 0 && k->plan->verbs[k->records[n - 1].verb].flags & VERB_NOTE)
+    while (n > 0 && record_is_note(&k->x->c->model, &k->records[n - 1]))
         n--;
     return n;
 }
@@ -221,7 +81,7 @@ static uint32_t last_refusal(const struct chain *k)
             (any > 0 && r->at < k->records[any - 1].at))
             continue;
         /* Of several at one instant, that of the node which would have broken the rule. */
-        if (r->verb == V_REFUSES && first->node != NULL && strcmp(k->plan->names->text[r->object], first->node) == 0)
+        if (r->verb == V_REFUSES && first->node != NULL && strcmp(x->c->sim.names->text[r->object], first->node) == 0)
             return i + 1;
         any = any > 0 ? any : i + 1;
     }
@@ -311,148 +171,312 @@ static void begin(struct chain *k)
     }
 }
 
-/* Faults that were needed, and from which nothing leads to it. */
-static void add_absent(struct chain *k)
+static void add_doers(struct chain *k)
 {
     const struct explanation *x = k->x;
-    for (uint32_t i = 0; i < x->n_faults; i++)
-        if (x->fault[i].need == NEED_NEEDED || x->fault[i].need == NEED_EITHER)
-            chain_add(k, x->fault[i].record, LINK_ABSENCE);
-    follow_all(k);
+    const struct model_plan *p = &x->c->model;
+    const struct violation *v = x->what == EXPLAINED_RULE ? &x->run->violation[x->index] : NULL;
+    uint8_t *wanted = arena_alloc(&k->x->arena, p->n_code + 1);
+    for (uint32_t client = 0, n = 0; wanted != NULL && client < p->n_clients && n < DOERS_MAX; client++) {
+        bool waits = v != NULL && v->invariant == INV_PROGRESS && v->node == doer_name(p, client);
+        if (!waits && !(v != NULL ? doer_of_rule(x->run, v, client, wanted)
+                                  : doer_of_miss(x->run, &x->run->misses[x->index], client, wanted)))
+            continue;
+        slice_add_thread(&k->slice, (uint16_t)client, wanted);
+        n++;
+    }
 }
 
-/* --- what is told ---------------------------------------------------------------------------------------- */
-
-uint32_t chain_blamed_set(const struct chain *k, uint32_t i)
+/* Such an error follows from the failure, and does not lead to it. */
+static bool tells_of_loss(const struct model_plan *p, const struct record *error)
 {
-    for (i++; i < k->n && (k->records[i].verb == V_SETS || k->plan->verbs[k->records[i].verb].flags & VERB_NOTE); i++)
-        if (k->records[i].verb == V_SETS && (k->why[i] == 1 + LINK_BROKE || k->why[i] == 1 + LINK_CONFLICT))
+    return error->object == p->error_name[ERR_NOT_HOLDER] || error->object == p->error_name[ERR_LEASE_LOST] ||
+           error->object == p->error_name[ERR_ZOMBIE];
+}
+
+/* An error that nothing handles ends a program, and with it all that the program would still have done. */
+static void add_fatal_errors(struct chain *k)
+{
+    const struct steps *s = &k->x->steps;
+    for (uint32_t i = 0, n = k->slice.members.n; i < n; i++) {
+        struct slice_member m = k->slice.members.row[i];
+        const struct record *error = m.step == 0 ? NULL : doer_fatal_error(k->x->run, step_at(s, m.step)->client);
+        if (error != NULL && error < k->records + k->slice.end && !tells_of_loss(s->p, error))
+            (void)slice_add_record(&k->slice, (uint32_t)(error - k->records) + 1, LINK_STATE, m.distance + SLICE_HOP);
+    }
+}
+
+bool explain_is_needed_fault(const struct explanation *x, uint32_t record)
+{
+    for (const struct fault_fact *f = x->fault; f < x->fault + x->n_faults; f++)
+        if (f->record == record && f->need == NEED_NEEDED)
+            return true;
+    return false;
+}
+
+/* The first message that a closed link stopped. The trace does not say which link that was. */
+static uint32_t first_stopped(const struct chain *k, uint32_t cut)
+{
+    for (uint32_t i = cut; i < k->slice.end && k->records[i].verb != V_HEALS; i++)
+        if (k->records[i].verb == V_LOSES || k->records[i].verb == V_HOLDS)
             return i + 1;
     return 0;
 }
 
-/* How much a link says: 0 the most. What only carries the story from one to the next says least. */
-static uint32_t rank_of(const struct chain *k, uint32_t i)
+static void add_needed_faults(struct chain *k)
 {
-    const struct record *r = &k->records[i];
-    enum link_why why = (enum link_why)(k->why[i] - 1);
-    if (why == LINK_BROKE || why == LINK_CONFLICT || why == LINK_ABSENCE || r->verb < V_RECEIVES)
-        return 0;
-    if (k->shown[i].shows != SHOWS_NOTHING)
-        return 0;
-    const struct missed_write *missed = &k->x->failover.missed;
-    if (r == missed->done || (r == missed->served && r->verb == V_ANSWERS) ||
-        (r->verb == V_RELIES && why == LINK_STATE))
-        return 0;
-    if (r->verb == V_PROMOTES && is_protocol_step(k, r))
-        return 1;
-    if (k->plan->verbs[r->verb].flags & VERB_NOTE || is_inner_event(&k->x->c->model, r))
-        return RANK_NEVER;
-    if (r->verb == V_SETS || (r->verb == V_CHANGES && chain_blamed_set(k, i) != 0)) /* one line for a statement */
-        return RANK_NEVER;
-    switch (r->verb) {
-    case V_ASKS:
-    case V_ACQUIRES:
-    case V_CLAIMS:
-    case V_OPENS:
-    case V_BEGINS:
-    case V_ADMITS:
-    case V_KEEPS:
-    case V_WORKS:
-    case V_CHECKS:
-    case V_READS:
-    case V_ANSWERS:
-    case V_GETS:
-    case V_QUEUES:
-    case V_CALLS:
-    case V_ADDS:
-    case V_ENQUEUES:
-    case V_REAPS: return 4;
-    case V_PINGS: return k->x->c->model.n_replicas > 0 ? 3 : 1;
-    case V_SHIPS:
-    case V_LOGS:
-    case V_BEATS:
-    case V_PROLONGS:
-    case V_RENEWS:
-    case V_RENEWED:
-    case V_HEARTBEATS: return 3;
-    case V_EXTENDS: return why == LINK_STATE ? 1 : 3;
-    case V_WRITES:
-    case V_COMPLETES:
-    case V_RELEASES:
-    case V_UPDATES:
-    case V_INSERTS:
-    case V_COPIES:
-    case V_STAGES:
-    case V_SENDS_COMMIT:
-    case V_FENCES:
-    case V_REQUIRES: return 2;
-    default: return 1;
+    for (const struct fault_fact *f = k->x->fault; f < k->x->fault + k->x->n_faults; f++) {
+        if (f->record == 0 || (f->need != NEED_NEEDED && f->need != NEED_EITHER))
+            continue;
+        uint16_t verb = k->records[f->record - 1].verb;
+        (void)slice_add_record(&k->slice, f->record, LINK_ABSENCE, SLICE_HOP);
+        if (verb == V_CUTS || verb == V_PARTITIONS)
+            (void)slice_add_record(&k->slice, first_stopped(k, f->record), LINK_CAUSE, 2 * SLICE_HOP);
     }
 }
 
-/* Whether a later link says the same of the same two: somebody who writes every second has written before. */
-static bool comes_again(const struct chain *k, uint32_t i)
+/* How many records there were when the rule broke. */
+static uint32_t chain_end(const struct explanation *x)
 {
-    const struct record *r = &k->records[i];
-    if (k->why[i] != 1 + LINK_CAUSE || r->verb < V_RECEIVES || k->shown[i].shows != SHOWS_NOTHING)
+    const struct violation *v = &x->run->violation[x->index];
+    if (x->what == EXPLAINED_ALWAYS || x->what == EXPLAINED_EXPECTATION)
+        return x->run->misses[x->index].records;
+    if (x->what != EXPLAINED_RULE || rule_waits(v->invariant) || RULES_OF_RESULTS >> v->invariant & 1)
+        return x->steps.n_records;
+    return v->record;
+}
+
+/* --- the run without faults ---------------------------------------------------------------------------- */
+
+/* The two runs are compiled apart, so a name may have two numbers. */
+static bool same_name(const struct model_plan *p, name_id a, const struct model_plan *q, name_id b)
+{
+    return a == NONE16 || b == NONE16 ? a == b : strcmp(p->sim->names->text[a], q->sim->names->text[b]) == 0;
+}
+
+static bool same_event(const struct model_plan *p, const struct record *a, const struct model_plan *q,
+                       const struct record *b)
+{
+    if (a->verb != b->verb || a->line != b->line || !same_name(p, a->actor, q, b->actor) ||
+        !same_name(p, a->object, q, b->object))
         return false;
-    for (uint32_t j = i + 1; j < k->n; j++) {
-        const struct record *q = &k->records[j];
-        if (k->why[j] != 0 && q->verb == r->verb && q->actor == r->actor && q->object == r->object &&
-            same_value(field(k, q, "token"), field(k, r, "token")))
-            return true;
+    for (uint32_t i = 0; i < p->sim->verbs[a->verb].fields; i++) {
+        bool named = a->tag[i] == TAG_NAME || a->tag[i] == TAG_TEXT;
+        if (a->tag[i] != b->tag[i] ||
+            (named ? !same_name(p, (name_id)a->field[i], q, (name_id)b->field[i]) : a->field[i] != b->field[i]))
+            return false;
     }
+    return true;
+}
+
+/* Both traces are sorted by time. */
+static struct divergence first_difference(const struct chain *k, const struct run *other)
+{
+    const struct model_plan *p = &k->x->c->model, *q = &other->c->model;
+    uint32_t n, from = 0;
+    const struct record *theirs = sim_trace(other->sim, &n);
+    for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
+        uint32_t i = link->position;
+        const struct record *r = &k->records[i];
+        if (!link->told || link->record == 0 || record_is_fault(r) || record_is_note(p, r))
+            continue;
+        while (from < n && theirs[from].at < r->at)
+            from++;
+        uint32_t twin = from;
+        while (twin < n && theirs[twin].at == r->at && !same_event(p, r, q, &theirs[twin]))
+            twin++;
+        if (twin < n && theirs[twin].at == r->at)
+            continue;
+        /* It may be the same step at another time: count how often each run has had it. */
+        uint32_t earlier = 0;
+        for (uint32_t j = 0; j < i; j++)
+            earlier += same_event(p, r, p, &k->records[j]);
+        for (twin = 0; twin < n; twin++)
+            if (same_event(p, r, q, &theirs[twin]) && earlier-- == 0)
+                break;
+        return (struct divergence){i + 1, twin < n ? theirs[twin].at : NS_NEVER};
+    }
+    return (struct divergence){0, NS_NEVER};
+}
+
+static void find_divergence(struct explaining *e, struct chain *k)
+{
+    struct explanation *x = k->x;
+    struct replay_open without;
+    if (x->what == EXPLAINED_HOLDS || x->n_faults == 0 || (x->calm.end != REPLAY_HOLDS && x->calm.end != REPLAY_OTHER))
+        return;
+    if (replay_open(e, &x->calm.change, 0, &without))
+        x->divergence = first_difference(k, without.run);
+    replay_close(&without);
+}
+
+/* --- what is told ---------------------------------------------------------------------------------------- */
+
+enum { ALWAYS = 0, NEVER_TOLD = 1000 };
+
+static bool is_named_by_rule(const struct chain *k, uint32_t record)
+{
+    uint32_t member = k->slice.of_record[record];
+    return member != 0 && k->slice.members.row[member - 1].why <= LINK_CONFLICT;
+}
+
+/* One line stands for a statement: the column that the rule names, if there is one. */
+static uint32_t line_of_statement(const struct chain *k, uint32_t record)
+{
+    for (uint32_t i = record + 1; k->records[record - 1].verb == V_CHANGES && i <= k->n; i++) {
+        if (slice_statement_of(&k->x->steps, i) != record)
+            break;
+        if (k->records[i - 1].verb == V_SETS && is_named_by_rule(k, i))
+            return i;
+    }
+    return record;
+}
+
+static bool has_events(const struct chain *k, uint32_t step)
+{
+    const struct steps *s = &k->x->steps;
+    for (const struct slice_member *m = k->slice.members.row; m < k->slice.members.row + k->slice.members.n; m++)
+        if (m->record != 0 && s->step_of[m->record - 1] == step && !record_is_fault(step_record(s, m->record)))
+            return true;
     return false;
 }
 
-static uint32_t count_up_to(const struct chain *k, uint32_t rank)
+static bool says_something(const struct instr *k)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < k->n; i++)
-        n += k->why[i] != 0 && rank_of(k, i) <= rank && !comes_again(k, i);
-    return n;
+    return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS || k->op == OP_WAIT || k->op == OP_WAIT_UNTIL;
 }
 
-/* What only carries is told where there is little else. Of too many the earliest of those that say less than a fault
- * are left out. */
-static void keep_links(struct explanation *x, const struct chain *k)
+static bool is_in_library(const struct chain *k, const struct executed *step)
 {
-    uint32_t rank = count_up_to(k, 3) < CHAIN_LEAST ? 4 : 3;
-    while (rank > 1 && count_up_to(k, rank) > CHAIN_TOLD)
-        rank--;
-    uint32_t told = count_up_to(k, rank), skip = told > CHAIN_MOST ? told - CHAIN_MOST : 0;
-    for (uint32_t i = 0; i < k->n; i++) {
-        if (k->why[i] == 0)
-            continue;
-        struct chain_link *link = &x->link[x->n_links++];
-        uint32_t own = rank_of(k, i);
-        *link = (struct chain_link){.record = i + 1,
-                                    .why = (uint16_t)(k->why[i] - 1),
-                                    .shown = k->shown[i],
-                                    .told = own <= rank && !comes_again(k, i)};
-        if (link->told && own > 0 && skip > 0) {
-            link->told = false;
-            skip--;
-        }
+    return scenario_protocol_at(k->x->scenario, step->k->origin).of_library;
+}
+
+/* Lower ranks are told first. */
+static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
+{
+    const struct steps *s = &k->x->steps;
+    if (m->step != 0) {
+        const struct executed *step = step_at(s, m->step);
+        if (has_events(k, m->step) || is_in_library(k, step) || (!says_something(step->k) && !m->is_last))
+            return NEVER_TOLD;
+        return 1u + m->distance;
     }
+    const struct record *r = step_record(s, m->record);
+    uint32_t step = s->step_of[m->record - 1];
+    if (m->why <= LINK_CONFLICT || m->why == LINK_ABSENCE || explain_is_needed_fault(k->x, m->record))
+        return ALWAYS;
+    if (record_is_fault(r))
+        return m->distance <= 3 * SLICE_HOP ? ALWAYS : 1u + m->distance;
+    if (line_of_statement(k, m->record) != m->record || (record_is_note(s->p, r) && r->verb != V_RELIES))
+        return NEVER_TOLD;
+    bool inner = m->distance > 0 && r->verb != V_PROMOTES && r->verb != V_ACQUIRES &&
+                 (is_inner_event(s->p, r) || r->verb == V_ADMITS || r->verb == V_OPENS) &&
+                 (step == 0 || is_in_library(k, step_at(s, step)));
+    if (inner && r->verb == V_REQUIRES && r->field[REQUIRES_VALUE])
+        return NEVER_TOLD;
+    return 1u + m->distance + (inner ? IN_LIBRARY : 0);
+}
+
+static bool are_alike(const struct steps *s, const struct chain_link *a, const struct chain_link *b)
+{
+    if (a->record == 0 || b->record == 0)
+        return a->record == b->record && step_at(s, a->step)->k == step_at(s, b->step)->k &&
+               step_at(s, a->step)->client == step_at(s, b->step)->client;
+    const struct record *x = step_record(s, a->record), *y = step_record(s, b->record);
+    return x->verb == y->verb && x->actor == y->actor && x->line == y->line &&
+           (x->object == y->object || x->verb == V_REVERTS);
+}
+
+/* A poll, a renewal or a condition says the same in each round. */
+static uint32_t alike_max(const struct steps *s, const struct chain_link *link)
+{
+    uint16_t verb = link->record == 0 ? V_REFUSES : step_record(s, link->record)->verb;
+    return verb == V_REFUSES || verb == V_EXTENDS || verb == V_PINGS || verb == V_LOSES || verb == V_WORKS ||
+                   verb == V_REVERTS
+               ? 1
+               : ALIKE_MAX;
+}
+
+static void choose_told(struct chain *k)
+{
+    struct explanation *x = k->x;
+    uint32_t *rank = arena_alloc(&x->arena, (x->n_links + 1) * sizeof *rank), n = 0;
+    for (uint32_t i = 0; rank != NULL && i < x->n_links; i++)
+        rank[i] = rank_of(k, &k->slice.members.row[i]);
+    for (uint32_t now = ALWAYS; rank != NULL && now <= SLICE_FARTHEST && n < TOLD_MAX; now++)
+        for (uint32_t i = 0; i < x->n_links && n < TOLD_MAX; i++) {
+            uint32_t alike = 0;
+            for (uint32_t j = 0; rank[i] == now && j < x->n_links; j++)
+                alike += x->link[j].told && are_alike(&x->steps, &x->link[i], &x->link[j]);
+            bool insists = now == ALWAYS && x->link[i].why != LINK_CAUSE;
+            if (rank[i] != now || (!insists && alike >= alike_max(&x->steps, &x->link[i])))
+                continue;
+            x->link[i].told = true;
+            n += now != ALWAYS;
+        }
+}
+
+static int by_position(const void *one, const void *other)
+{
+    const struct chain_link *a = one, *b = other;
+    if (a->position != b->position)
+        return a->position < b->position ? -1 : 1;
+    if (a->record != b->record)
+        return a->record < b->record ? -1 : 1;
+    return a->step < b->step ? -1 : a->step > b->step;
+}
+
+static struct chain_link link_of(const struct chain *k, const struct slice_member *m)
+{
+    const struct steps *s = &k->x->steps;
+    struct chain_link link = {
+        .record = m->record, .step = m->step, .missed_by = m->missed_by, .stops = m->stops, .why = m->why};
+    link.step = m->record == 0 ? m->step : s->step_of[m->record - 1];
+    const struct executed *step = link.step == 0 ? NULL : step_at(s, link.step);
+    link.position = m->record != 0                                                                  ? m->record - 1
+                    : step->end == NONE32 || step->k->op == OP_WAIT || step->k->op == OP_WAIT_UNTIL ? step->first
+                                                                                                    : step->end;
+    link.is_last = step != NULL && k->slice.of_step[link.step] != 0 &&
+                   k->slice.members.row[k->slice.of_step[link.step] - 1].is_last;
+    return link;
+}
+
+static void keep_links(struct chain *k)
+{
+    struct explanation *x = k->x;
+    struct slice_member *members = k->slice.members.row;
+    uint32_t n = k->slice.members.n;
+    x->link = arena_alloc(&x->arena, (n + 1) * sizeof *x->link);
+    for (uint32_t i = 0; i < n; i++)
+        if (members[i].record != 0 && members[i].missed_by != NONE16)
+            members[k->slice.of_record[line_of_statement(k, members[i].record)] - 1].missed_by = members[i].missed_by;
+    for (; x->link != NULL && x->n_links < n; x->n_links++)
+        x->link[x->n_links] = link_of(k, &members[x->n_links]);
+    choose_told(k);
+    n = 0;
+    for (uint32_t i = 0; i < x->n_links; i++)
+        if (x->link[i].record != 0 || x->link[i].told)
+            x->link[n++] = x->link[i];
+    x->n_links = n;
+    if (n > 0)
+        qsort(x->link, n, sizeof *x->link, by_position);
 }
 
 void explain_chain(struct explaining *e)
 {
     struct explanation *x = e->x;
-    struct chain k = {.x = x, .plan = &x->c->sim};
-    k.records = sim_trace(x->run->sim, &k.n);
-    k.why = arena_alloc(&x->arena, k.n + 1);
-    k.open = arena_alloc(&x->arena, (k.n + 1) * sizeof *k.open);
-    k.shown = arena_alloc(&x->arena, (k.n + 1) * sizeof *k.shown);
-    if (k.why == NULL || k.open == NULL || k.shown == NULL)
+    struct chain k = {.x = x, .records = x->steps.record, .n = x->steps.n_records};
+    if (x->what == EXPLAINED_END || !slice_begin(&k.slice, x->run, &x->steps, chain_end(x), &x->arena))
         return;
     begin(&k);
-    follow_all(&k);
-    add_absent(&k);
-    explain_steps(&k);
-    x->link = arena_alloc(&x->arena, (k.n + 1) * sizeof *x->link);
-    if (x->link != NULL)
-        keep_links(x, &k);
+    if (x->what != EXPLAINED_HOLDS)
+        add_doers(&k);
+    slice_follow(&k.slice);
+    add_needed_faults(&k);
+    if (x->what != EXPLAINED_HOLDS)
+        add_fatal_errors(&k);
+    slice_follow(&k.slice);
+    if (!x->arena.failed)
+        keep_links(&k);
+    find_divergence(e, &k);
 }

@@ -44,31 +44,6 @@ struct change change_without(struct explaining *e, const struct fault_fact *cons
 /* A fault and what it waits for as a line of the language; NULL: no line says that. t NULL: it is dated. */
 const char *explain_line(struct explaining *e, const struct fault_plan *f, const struct trigger_plan *t);
 
-/* --- explain_chain.c, explain_steps.c ------------------------------------------------------------ */
-
-struct chain {
-    const struct explanation *x;
-    const struct sim_plan *plan;
-    const struct record *records;
-    uint32_t n;
-    uint8_t *why;        /* by record: 1 + enum link_why, 0: not in it */
-    struct shown *shown; /* by record */
-    uint32_t *open;      /* records whose own causes are still to be followed */
-    uint32_t n_open;
-};
-
-/* Of the `sets` behind record i, 1 + the one that the rule names; 0: none. */
-uint32_t chain_blamed_set(const struct chain *k, uint32_t i);
-void explain_steps(struct chain *k);
-
-/* --- explain_seen.c ----------------------------------------------------------------------------- */
-
-uint32_t seen_row(const struct model_plan *p, struct value name); /* NONE32: it names no row */
-/* Whether the read asks for this column in its WHERE, or its program looks at it afterwards. */
-bool seen_is_used(const struct model_plan *p, const struct record *answer, uint32_t column);
-/* Up to where a read sees the table. A snapshot is taken at the first statement of its transaction. */
-const struct record *seen_until(const struct model_plan *p, const struct record *first, const struct record *answer);
-
 /* --- the others --------------------------------------------------------------------------------- */
 
 void explain_faults(struct explaining *e);  /* explain_faults.c: which were needed; the point of no return */

@@ -17,6 +17,21 @@ uint32_t query_step(struct sim *s, uint16_t client)
     return in_section(m, client) ? (uint32_t)(section_caller(m, client) - m->p->code) : m->clients[client].pc;
 }
 
+struct program_place query_place(struct sim *s, uint16_t client)
+{
+    const struct m *m = m_of(s);
+    const struct client_state *c = &m->clients[client];
+    bool runs = principal(m, client) == client ? c->stage != STAGE_ENDED && c->generation > 0 : in_section(m, client);
+    return (struct program_place){runs ? c->pc : NONE32, runs && c->stage == STAGE_FRESH};
+}
+
+struct value query_variable(struct sim *s, uint16_t client, uint32_t number, bool shared)
+{
+    const struct m *m = m_of(s);
+    uint32_t at = (shared ? first_shared(m, client) : m->p->clients[client].first_var) + number;
+    return at < m->p->n_vars ? (struct value){m->vars[at].v, m->vars[at].tag} : value_none();
+}
+
 static uint8_t role_now(const struct m *m, uint16_t client)
 {
     uint32_t pc = query_step(m->s, client);

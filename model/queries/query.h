@@ -46,6 +46,14 @@ const struct instr *query_died_at(struct sim *s, uint16_t client);
 
 /* The step at which a program is; inside a custom lock, the step that has led there. NONE32: it does not run. */
 uint32_t query_step(struct sim *s, uint16_t client);
+/* The instruction at which a thread is, also inside a custom lock. */
+struct program_place {
+    uint32_t pc; /* NONE32: it runs no program now */
+    bool fresh;  /* it has not begun with that instruction */
+};
+struct program_place query_place(struct sim *s, uint16_t client);
+/* A variable of a thread's program; shared: a `my.` variable of its process. */
+struct value query_variable(struct sim *s, uint16_t client, uint32_t number, bool shared);
 /* Whether the program was given this lock, job or row, and has not given it back. Its lease may be over. */
 bool query_has(struct sim *s, uint16_t client, uint16_t resource);
 

@@ -114,6 +114,8 @@ const struct rule rule_single_grant = {
                   "|, while all of its permits were in use]"},
                  {ANY_VERB, ANY_VERB,
                   "{did} at {at}[, while {permits} others still held it; it has {permits} permits"
+                  "|, before the lease of {b.object} ([token {b.token}, ]since {b.at}) had run out: the server had "
+                  "lost it, as {b.object} learned at {b.loss_learned}"
                   "|, while {b.counting_client} still counted its lease ([token {b.token}, ]since {b.at}) "
                   "as running, by its own clock|, while the lease of {b.object} ([token {b.token}, ]since {b.at}) had "
                   "neither ended "

@@ -10,7 +10,7 @@
 #include "reports/text/template.h"
 #include "scenarios/runner/meter.h"
 
-#define ADVICE_EVENTS UINT64_C(12000000) /* about five seconds on two cores */
+#define ADVICE_EVENTS UINT64_C(8000000) /* about two seconds on two cores */
 
 static bool is_within_cap(void *context)
 {
@@ -32,7 +32,8 @@ static bool finds_answer(struct checked *k, uint32_t case_index)
     return complete && (k->fix.text != NULL || design_worst(k->design) == CELL_HARM);
 }
 
-void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index)
+void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index,
+                    const struct text *otherwise)
 {
     struct loaded as_read = *l;
     as_read.scenario = l->original != NULL ? l->original : l->written != NULL ? l->written : l->scenario;
@@ -41,6 +42,8 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     if (k == NULL)
         return;
     bool answered = finds_answer(k, case_index);
+    if (!answered || k->fix.text == NULL)
+        SAY(t, "{}", otherwise);
     text_char(t, '\n');
     if (answered)
         checked_fix_text(t, k);

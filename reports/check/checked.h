@@ -80,7 +80,9 @@ int design_status(const struct checked *k, uint32_t i);
 int checked_status(const struct checked *k);
 
 /* advice.c: the fix of one case, for `explain`. */
-void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index);
+/* `otherwise` is said if no fix is found. */
+void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index,
+                    const struct text *otherwise);
 
 /* checked_html.c: the table for pages. Its styles are in check.css. */
 struct table_links {

@@ -4,6 +4,7 @@
  * takes two. FILE:CASE names a case, where no file has that whole name.
  */
 #include "reports/cli/front.h"
+#include "reports/explain/explain.h"
 #include "reports/export/export.h"
 #include "reports/export/trace.h"
 #include "reports/text/template.h"
@@ -20,7 +21,8 @@ struct played {
     struct loaded l;
     struct compiled *c;
     struct run *r;
-    char *path;       /* owned */
+    char *path; /* owned */
+    uint32_t case_index;
     uint32_t without; /* the gates that --without took away */
 };
 
@@ -61,6 +63,7 @@ static int play(struct played *p, const char *operand, const char *name, bool wi
         status = find_case(&p->l, behind_colon != NULL ? behind_colon : name, &i);
     if (status != STATUS_GOOD)
         return status;
+    p->case_index = i;
     p->without = without ? front_without(o, p->l.scenario) : 0;
     p->c = front_compile(&p->l, i, p->without, front_put_back(o, p->l.scenario), &status);
     if (p->c == NULL)
@@ -75,7 +78,8 @@ static void trace_elsewhere(struct text *t, struct played *p, const struct optio
 {
     t->colour = false;
     p->l.file.path = export_path(p->l.file.path);
-    trace_export(t, &p->l.file, p->r, o->format, o->notes);
+    if (o->format != FORMAT_MERMAID || !explain_diagram(t, &p->l, p->case_index, o))
+        trace_export(t, &p->l.file, p->r, o->format, o->notes, (struct story){0});
 }
 
 int command_trace(const struct options *o)

@@ -52,7 +52,10 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
         explain_text(&t, &k);
     int status = front_put(&t);
     if (status == STATUS_GOOD && k.gives_fix) {
-        checked_advice(&t, l, o, i);
+        struct text changes = {.colour = t.colour};
+        explain_changes_text(&changes, &k);
+        checked_advice(&t, l, o, i, &changes);
+        text_done(&t, &changes);
         status = front_put(&t);
     }
     telling_free(&k);
@@ -63,14 +66,12 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
 static int explain_loaded(const struct loaded *l, const struct options *o)
 {
     static struct diags diags;
-    const struct change change = {front_without(o, l->scenario), front_put_back(o, l->scenario), o->n_revisions,
-                                  o->revision, o->n_only > 0};
     uint32_t i = 0;
     int status = find_case(l, o, &i);
     if (status != STATUS_GOOD)
         return status;
     memset(&diags, 0, sizeof diags);
-    struct explanation *x = explain_new(l->written != NULL ? l->written : l->scenario, i, &change, &diags);
+    struct explanation *x = explain_as_asked(l, i, o, EXPLAIN_ALL, &diags);
     if (x == NULL)
         return front_complain_diags(l, l->file.path, &diags);
     status = put(x, l, o, i);

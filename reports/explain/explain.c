@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "reports/explain/explain_part.h"
+#include "reports/export/trace.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 
@@ -53,7 +54,7 @@ struct told *telling_add(struct telling *k, enum told_part part, enum told_kind 
     struct told *row = LIST_ADD(&k->arena, k);
     *row = (struct told){.part = (uint16_t)part, .kind = (uint16_t)kind, .case_index = k->x->case_index};
     if (row == &k->spare)
-        k->failed = row->words.failed = row->command.failed = true;
+        k->failed = row->words.failed = row->command.failed = row->event.failed = row->source.failed = true;
     return row;
 }
 
@@ -122,7 +123,7 @@ struct text told_outcome(const struct explanation *x, const struct replayed *r)
     case REPLAY_UNASKED: return PHRASE("the result was not checked");
     default: break;
     }
-    return PHRASE("[{:shown} breaks {rule}|{rule} breaks] at {:time}", r->node,
+    return PHRASE("[{:shown} breaks {rule}|{rule} breaks] at {:time}", r->invariant < INVARIANTS ? r->node : NULL,
                   NAMED("rule", rule_name(x, r->invariant)), r->at);
 }
 
@@ -147,8 +148,10 @@ void telling_make(struct telling *k, const struct explanation *x, const struct o
     tell_faults(k);
     tell_nearest(k);
     tell_gates(k);
+    k->failed |= k->arena.failed;
     for (uint32_t i = 0; i < k->n; i++)
-        k->failed |= k->row[i].words.failed || k->row[i].command.failed;
+        k->failed |= k->row[i].words.failed || k->row[i].command.failed || k->row[i].event.failed ||
+                     k->row[i].source.failed;
 }
 
 void telling_free(struct telling *k)
@@ -156,8 +159,44 @@ void telling_free(struct telling *k)
     for (uint32_t i = 0; i < k->n; i++) {
         text_free(&k->row[i].words);
         text_free(&k->row[i].command);
+        text_free(&k->row[i].event);
+        text_free(&k->row[i].source);
     }
     text_free(&k->story);
     arena_free(&k->arena);
     memset(k, 0, sizeof *k);
+}
+
+struct explanation *explain_as_asked(const struct loaded *l, uint32_t case_index, const struct options *o,
+                                     enum explain_depth depth, struct diags *diags)
+{
+    const struct change change = {front_without(o, l->scenario),
+                                  front_put_back(o, l->scenario),
+                                  o->n_revisions,
+                                  o->revision,
+                                  o->n_only > 0,
+                                  depth};
+    return explain_new(l->written != NULL ? l->written : l->scenario, case_index, &change, diags);
+}
+
+bool explain_diagram(struct text *t, const struct loaded *l, uint32_t case_index, const struct options *o)
+{
+    static struct diags diags;
+    struct telling k = {.x = NULL, .file = &l->file, .o = o};
+    struct explanation *x = explain_as_asked(l, case_index, o, EXPLAIN_CHAIN, &diags);
+    k.x = x;
+    if (x != NULL && x->what != EXPLAINED_HOLDS)
+        tell_chain(&k);
+    struct story_line *line = arena_alloc(&k.arena, (k.n + 1) * sizeof *line);
+    t->failed |= x == NULL || k.failed || k.arena.failed;
+    bool drawn = !t->failed && k.n > 0;
+    for (uint32_t i = 0; drawn && i < k.n; i++) {
+        const struct told *row = &k.row[i];
+        line[i] = (struct story_line){row->record, row->position, row->thread, row->at, &row->event, &row->words};
+    }
+    if (drawn)
+        trace_export(t, &l->file, x->run, FORMAT_MERMAID, false, (struct story){line, k.n});
+    telling_free(&k);
+    explain_free(x);
+    return drawn;
 }

@@ -35,13 +35,17 @@ extern const char *const told_part_name[TOLD_PARTS];
 
 enum told_kind {
     TOLD_SENTENCE, /* a whole sentence */
-    TOLD_EVENT,    /* a line of the trace: record */
+    TOLD_EVENT,    /* an event of the trace, or a step of a program that makes none */
     TOLD_TRY       /* below a sentence: one value that was tried, and what came of it */
 };
 
 struct told {
     uint16_t part, kind;
-    uint32_t record;               /* TOLD_EVENT: 1 + index into the trace */
+    uint32_t record;               /* TOLD_EVENT: 1 + index into the trace; 0: such a step */
+    uint32_t position;             /* TOLD_EVENT: how many records came before it */
+    uint16_t thread;               /* of such a step: its client */
+    ns at;                         /* TOLD_EVENT */
+    struct text event, source;     /* TOLD_EVENT: what happened, and the program's line if that says more */
     const struct replayed *replay; /* the run that shows it; NULL: the run itself does */
     uint32_t case_index;           /* of that run */
     struct text words;             /* TOLD_EVENT: what stands behind the line of the trace */
@@ -71,7 +75,13 @@ const char *telling_heading(const struct telling *k, enum told_part part);
 
 /* As text, as one object, and as a section of a page, of whose cases it is the number-th. */
 void explain_text(struct text *t, const struct telling *k);
+void explain_changes_text(struct text *t, const struct telling *k); /* what `gives_fix` leaves out */
 void explain_json(struct text *t, const struct telling *k);
 void explain_page(struct text *t, const struct telling *k, uint32_t number);
+/* The steps of "What led to it" as a Mermaid diagram. False: the case has no failure to explain, and t is unchanged. */
+bool explain_diagram(struct text *t, const struct loaded *l, uint32_t case_index, const struct options *o);
+/* The explanation of a case as the command line changes it. NULL: see explain_new(). */
+struct explanation *explain_as_asked(const struct loaded *l, uint32_t case_index, const struct options *o,
+                                     enum explain_depth depth, struct diags *diags);
 
 #endif

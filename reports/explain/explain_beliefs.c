@@ -25,12 +25,19 @@ struct believing {
     bool clocks;       /* some clock is wrong, so what clocks read is told */
 };
 
+static uint16_t lane_of_client(const struct believing *b, uint16_t client)
+{
+    return history_lane(&b->line.h, &(struct record){.actor = doer_name(&b->k->x->c->model, client)});
+}
+
 static void mark_lanes(struct believing *b)
 {
     const struct explanation *x = b->k->x;
     for (uint32_t i = 0; i < x->n_links; i++) {
-        const struct record *r = &b->line.h.records[x->link[i].record - 1];
-        uint16_t lane = history_lane(&b->line.h, r);
+        uint32_t record = x->link[i].told ? x->link[i].record : 0;
+        const struct record *r = record == 0 ? NULL : &b->line.h.records[record - 1];
+        uint16_t client = r == NULL ? NONE16 : record_client(&x->c->model, r);
+        uint16_t lane = client == NONE16 ? NONE16 : lane_of_client(b, client);
         if (lane != NONE16)
             b->in_chain[lane] = 1;
     }
@@ -43,7 +50,7 @@ static bool some_clock_is_wrong(const struct history *h)
         if (plan->machines[i].wall_offset != 0 || plan->machines[i].ppb != 0)
             return true;
     for (uint32_t i = 0; i < h->n_records; i++)
-        if (explain_moves_clock(h->records[i].verb))
+        if (moves_clock(h->records[i].verb))
             return true;
     return false;
 }
@@ -209,9 +216,12 @@ static const struct record *last_deed(const struct believing *b)
 {
     const struct explanation *x = b->k->x;
     for (uint32_t i = x->n_links; i-- > 0;) {
-        const struct record *r = &b->line.h.records[x->link[i].record - 1];
-        if (is_deed(r->verb) && !line_is_detail(&x->c->model, r))
-            return r;
+        uint32_t step = x->link[i].step;
+        for (uint32_t j = step == 0 ? NONE32 : step_at(&x->steps, step)->first; j < x->link[i].record; j++) {
+            const struct record *r = &b->line.h.records[j];
+            if (x->steps.step_of[j] == step && is_deed(r->verb) && !line_is_detail(&x->c->model, r))
+                return r;
+        }
     }
     return NULL;
 }

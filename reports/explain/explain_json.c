@@ -22,7 +22,6 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/json.h"
 #include "reports/verdict/description.h"
-#include "reports/verdict/lease_words.h"
 
 static const char *const outcome_word[] = {"unasked", "holds", "same", "other", "no end", "long", "impossible"};
 static const char *const explains_word[] = {"rule", "always", "expectation", "end", "nothing"};
@@ -44,6 +43,8 @@ static void add_chain(struct text *t, const struct explanation *x)
 {
     json_open(t, "chain", '[');
     for (uint32_t i = 0; i < x->n_links; i++) {
+        if (x->link[i].record == 0)
+            continue;
         JSON_BEGIN(t, "record", x->link[i].record - 1, "why", why_word[x->link[i].why]);
         text_key_bool(t, "told", x->link[i].told);
         text_char(t, '}');
@@ -106,23 +107,20 @@ static void add_gates(struct text *t, const struct explanation *x)
 
 static void add_line(struct text *t, const struct telling *k, const struct told *row)
 {
-    uint32_t n;
     const struct explanation *x = k->x;
-    const struct record *records = sim_trace(x->run->sim, &n);
-    struct text words = {0};
-    const struct text *said = row->kind == TOLD_EVENT ? &words : &row->words;
+    JSON_BEGIN(t, "part", told_part_name[row->part], "text", row->kind == TOLD_EVENT ? &row->event : &row->words);
+    if (row->record != 0)
+        JSON_FIELDS(t, "record", row->record - 1);
     if (row->kind == TOLD_EVENT)
-        lease_words(&words, x->run, &records[row->record - 1]);
-    JSON_BEGIN(t, "part", told_part_name[row->part], "text", said);
-    if (row->kind == TOLD_EVENT)
-        JSON_FIELDS(t, "record", row->record - 1, "at_ns", records[row->record - 1].at);
+        JSON_FIELDS(t, "at_ns", row->at, "remark", &row->words);
+    if (row->source.n > 0)
+        JSON_FIELDS(t, "source", &row->source);
     if (row->replay != NULL) {
         JSON_FIELDS(t, "outcome", outcome_word[row->replay->end]);
         key_invariant(t, x, replay_breaks(row->replay) ? row->replay->invariant : NONE32);
         JSON_FIELDS(t, "case", scenario_case_name(x->scenario, row->case_index), "command", &row->command);
     }
     text_char(t, '}');
-    text_done(t, &words);
 }
 
 void explain_json(struct text *t, const struct telling *k)

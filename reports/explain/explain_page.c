@@ -9,7 +9,6 @@
 
 #include "reports/text/html.h"
 #include "reports/text/template.h"
-#include "reports/verdict/lease_words.h"
 
 static void add_commands(struct text *t, const struct telling *k)
 {
@@ -22,14 +21,10 @@ static void add_commands(struct text *t, const struct telling *k)
     text_add(t, "</ol>\n</details>\n");
 }
 
-static void add_event(struct text *t, const struct telling *k, const struct told *row)
+static void add_event(struct text *t, const struct told *row)
 {
-    uint32_t n;
-    const struct record *records = sim_trace(k->x->run->sim, &n);
-    const struct record *r = &records[row->record - 1];
-    struct text line = {0};
-    lease_words(&line, k->x->run, r);
-    SAY(t, "<tr><td>{:time}<td>{:html}<td>{:html}\n", r->at, line, &row->words);
+    SAY(t, "<tr><td>{:time}<td>{:html}[<br><code>{:html}</code>]<td>{:html}\n", row->at, &row->event, &row->source,
+        &row->words);
 }
 
 /* What is open: a table of events, a list of values, or nothing. */
@@ -37,10 +32,10 @@ static const char *const opens[] = {
     [TOLD_SENTENCE] = "", [TOLD_EVENT] = "<table class=\"events\">\n", [TOLD_TRY] = "<ul>\n"};
 static const char *const closes[] = {[TOLD_SENTENCE] = "", [TOLD_EVENT] = "</table>\n", [TOLD_TRY] = "</ul>\n"};
 
-static void add_row(struct text *t, const struct telling *k, const struct told *row)
+static void add_row(struct text *t, const struct told *row)
 {
     if (row->kind == TOLD_EVENT) {
-        add_event(t, k, row);
+        add_event(t, row);
         return;
     }
     SAY(t, "<{tag}>{:html}[? \\[{}\\]]</{tag}>\n", NAMED("tag", row->kind == TOLD_TRY ? "li" : "p"), &row->words,
@@ -62,7 +57,7 @@ void explain_page(struct text *t, const struct telling *k, uint32_t number)
             text_add(t, opens[row->kind]);
         part = row->part;
         kind = row->kind;
-        add_row(t, k, row);
+        add_row(t, row);
     }
     text_add(t, closes[kind]);
     add_commands(t, k);

@@ -26,6 +26,7 @@ struct text told_line(const struct telling *k, uint32_t line); /* "line 7", or "
 void tell_story(struct telling *k, struct reason *reason);
 /* explain_rule.c */
 void tell_rule(struct telling *k, struct reason *reason);
+/* explain_slice.c */
 void tell_chain(struct telling *k);
 /* explain_replicas.c. The first writes the story's last sentence, or returns false. The second adds to it. */
 bool tell_failover_result(struct text *t, const struct explanation *x);

@@ -60,8 +60,8 @@ static const struct record *lost_lease(const struct explanation *x)
     name_id culprit = x->what == EXPLAINED_RULE ? x->run->violation[x->index].node : NONE16;
     const struct record *lost = NULL;
     for (uint32_t i = 0; i < x->n_links; i++) {
-        const struct record *r = record_at(x, x->link[i].record);
-        if (r->verb == V_EXPIRES && (lost == NULL || lost->object != culprit || r->object == culprit))
+        const struct record *r = x->link[i].record == 0 || !x->link[i].told ? NULL : record_at(x, x->link[i].record);
+        if (r != NULL && r->verb == V_EXPIRES && (lost == NULL || lost->object != culprit || r->object == culprit))
             lost = r;
     }
     return lost;

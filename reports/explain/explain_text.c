@@ -6,8 +6,8 @@
 #include "reports/explain/explain.h"
 
 #include "reports/page/page.h"
+#include "reports/text/line.h"
 #include "reports/text/template.h"
-#include "reports/verdict/lease_words.h"
 
 #define COLUMNS 100u
 
@@ -36,31 +36,27 @@ static void add_wrapped(struct text *t, const struct text *words, size_t indent)
 
 static size_t event_width(const struct telling *k)
 {
-    uint32_t n;
-    const struct record *records = sim_trace(k->x->run->sim, &n);
     size_t width = LINE_TIME_WIDTH;
     for (uint32_t i = 0; i < k->n; i++)
         if (k->row[i].kind == TOLD_EVENT)
-            width = line_wider(width, records[k->row[i].record - 1].at);
+            width = line_wider(width, k->row[i].at);
     return width;
 }
 
-static void add_event(struct text *t, const struct telling *k, const struct told *row, size_t width)
+static void add_event(struct text *t, const struct told *row, size_t width)
 {
-    uint32_t n;
-    const struct record *records = sim_trace(k->x->run->sim, &n);
-    const struct record *r = &records[row->record - 1];
-    bool note = line_is_note(&k->x->c->sim, r);
-    line_time(t, r->at, width);
-    text_add(t, note ? "  (" : "  ");
-    lease_words(t, k->x->run, r);
-    text_add(t, note ? ")" : "");
+    line_time(t, row->at, width);
+    SAY(t, "  {}", &row->event);
     if (row->words.n > 0) {
         text_style(t, STYLE_DIM);
         SAY(t, "   <- {}", &row->words);
         text_style(t, STYLE_PLAIN);
     }
     text_char(t, '\n');
+    if (row->source.n > 0) {
+        text_repeat(t, ' ', width + 4);
+        SAY(t, "{}\n", &row->source);
+    }
 }
 
 static void add_sentence(struct text *t, const struct told *row, bool numbered)
@@ -104,25 +100,37 @@ static void add_head(struct text *t, const struct telling *k)
                          : outcome_as_expected(r));
 }
 
-void explain_text(struct text *t, const struct telling *k)
+/* These parts say what would have changed this one run. */
+static bool is_change(uint32_t part) { return part == TOLD_NEAREST || part == TOLD_GATES; }
+
+static void add_parts(struct text *t, const struct telling *k, bool changes)
 {
     size_t width = event_width(k);
     uint32_t part = TOLD_PARTS;
-    add_wrapped(t, &k->story, 0);
-    text_char(t, '\n');
-    add_head(t, k);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
-        if (k->gives_fix && (row->part == TOLD_NEAREST || row->part == TOLD_GATES))
+        if (is_change(row->part) != changes)
             continue;
         if (row->part != part)
             add_heading(t, telling_heading(k, (enum told_part)row->part));
         part = row->part;
         if (row->kind == TOLD_EVENT)
-            add_event(t, k, row, width);
+            add_event(t, row, width);
         else
             add_sentence(t, row, k->o->commands);
     }
+}
+
+void explain_changes_text(struct text *t, const struct telling *k) { add_parts(t, k, true); }
+
+void explain_text(struct text *t, const struct telling *k)
+{
+    add_wrapped(t, &k->story, 0);
+    text_char(t, '\n');
+    add_head(t, k);
+    add_parts(t, k, false);
+    if (!k->gives_fix)
+        explain_changes_text(t, k);
     if (k->o->commands)
         add_commands(t, k);
     t->failed = t->failed || k->failed;

@@ -14,6 +14,19 @@
 #include "reports/verdict/outcome.h"
 #include "scenarios/history/history_run.h"
 
+/* A line of an explanation: an event, or a step of a program that makes none. */
+struct story_line {
+    uint32_t record;   /* 1 + index; 0: it is such a step */
+    uint32_t position; /* how many records came before it */
+    uint16_t client;   /* of such a step */
+    ns at;
+    const struct text *event, *remark;
+};
+struct story {
+    const struct story_line *line; /* in the order of the run */
+    uint32_t n;                    /* 0: nothing is explained */
+};
+
 struct exported {
     const struct outcome_file *f;
     const struct run *r;
@@ -26,7 +39,8 @@ struct exported {
     uint8_t *sends; /* by record: 1: a message that it sent arrived, or was lost */
     struct history h;
     LIST(const struct span *) leases; /* its spans of the kind SPAN_LEASE */
-    bool notes;                       /* the user asked for notes too */
+    struct story story;
+    bool notes; /* the user asked for notes too */
 };
 
 /* Borrows file and run. False: no memory, and there is nothing to close. */

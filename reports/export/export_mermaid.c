@@ -3,7 +3,8 @@
  * export_mermaid.c - a sequence diagram for a README or an issue.
  *
  *  1. It has order and no scale: each line begins with its time. An arrow stands where the message arrives.
- *  2. At most MESSAGES_MAX messages: of a longer story a window round the first violation.
+ *  2. Of a run that fails, it shows the steps that `explain` tells, with their messages and all faults so far.
+ *     Of another, at most MESSAGES_MAX messages: a window round the first warning.
  *  3. Of partitions and cuts the first that closes something opens a rectangle, and the last that heals closes it.
  *  4. A lease activates its holder. What began before the window is active from its beginning.
  *  5. Letters that the syntax would take for its own become numbers (#59;).
@@ -13,6 +14,7 @@
 
 #include "reports/text/template.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define MESSAGES_MAX 40u
@@ -22,6 +24,7 @@ struct window {
     uint32_t first, end;         /* records: end is not in it */
     uint32_t from, to, messages; /* of the messages: those in it, from 1, and how many there are */
     uint32_t closed;             /* partitions and cuts that have not healed, up to here */
+    uint8_t *shown;              /* by record, in a story; NULL: all are */
 };
 
 /* --- text ------------------------------------------------------------------------------------------------ */
@@ -60,12 +63,20 @@ static struct text words(const struct exported *x, uint32_t i, uint32_t at)
     bool own = !said.failed && said.n > skip && memcmp(said.bytes, lane, skip) == 0 && said.bytes[skip] == ' ';
     text_bytes(&raw, said.n > 0 ? said.bytes + (own ? skip + 1 : 0) : "", said.n - (own ? skip + 1 : 0));
     text_done(&raw, &said);
+    for (uint32_t k = 0; k < x->story.n && !export_is_broken(x, i); k++)
+        if (x->story.line[k].record == i + 1)
+            SAY(&raw, "[ ({})]", x->story.line[k].remark);
     return raw;
 }
 
 /* --- the window ------------------------------------------------------------------------------------------ */
 
 static bool is_message(const struct exported *x, uint32_t i) { return export_sender(x, i) != NONE32; }
+
+static bool is_service(const struct exported *x, uint32_t lane)
+{
+    return lane != export_net(x) && x->model->actor_of[x->sim->processes[lane].first_thread].kind != ACTOR_CLIENT;
+}
 
 static uint32_t count_messages(const struct exported *x, uint32_t end)
 {
@@ -87,8 +98,8 @@ static uint32_t behind_message(const struct exported *x, uint32_t n)
 static struct window find_window(const struct exported *x)
 {
     uint32_t centre = export_centre(x), all = count_messages(x, x->n);
-    struct window w = {0, x->n, 1, all, all, 0};
-    if (all <= MESSAGES_MAX)
+    struct window w = {0, x->n, 1, all, all, 0, NULL};
+    if (all <= MESSAGES_MAX || x->story.n > 0)
         return w;
     uint32_t before = centre == NONE32 ? 0 : count_messages(x, centre + 1);
     uint32_t skipped = before > MESSAGES_BEFORE ? before - MESSAGES_BEFORE : 0;
@@ -101,12 +112,28 @@ static struct window find_window(const struct exported *x)
     return w;
 }
 
-/* --- lines ----------------------------------------------------------------------------------------------- */
-
-static bool is_service(const struct exported *x, uint32_t lane)
+/* A story's event comes with the message that asked for it, and with the one that it sent. */
+static void choose_story(const struct exported *x, struct window *w)
 {
-    return lane != export_net(x) && x->model->actor_of[x->sim->processes[lane].first_thread].kind != ACTOR_CLIENT;
+    enum { TOLD = 1, BESIDE };
+    const struct story_line *last = &x->story.line[x->story.n - 1];
+    for (const struct story_line *line = x->story.line; line <= last; line++)
+        if (line->record != 0)
+            w->shown[line->record - 1] = TOLD;
+    for (uint32_t i = 0; i < x->n; i++) {
+        const struct record *r = &x->record[i];
+        bool of_message = r->verb >= V_LOSES && r->verb <= V_REORDERS;
+        uint32_t sender = export_sender(x, i);
+        if (w->shown[i] == TOLD && r->cause != 0 && !is_message(x, i) && is_service(x, x->lane[i]) &&
+            is_message(x, r->cause - 1) && w->shown[r->cause - 1] == 0)
+            w->shown[r->cause - 1] = BESIDE;
+        if (w->shown[i] == 0 && ((sender != NONE32 && w->shown[sender] == TOLD) ||
+                                 (r->verb < V_RECEIVES && !of_message && i <= last->position)))
+            w->shown[i] = BESIDE;
+    }
 }
+
+/* --- lines ----------------------------------------------------------------------------------------------- */
 
 static void arrow(struct text *t, const struct exported *x, uint32_t i)
 {
@@ -134,9 +161,11 @@ static void activation(struct text *t, const struct exported *x, const struct sp
 }
 
 /* Leases that begin or end at a record of the window. Only what was activated is deactivated. */
-static void activations(struct text *t, const struct exported *x, uint32_t i)
+static void activations(struct text *t, const struct exported *x, const struct window *w, uint32_t i)
 {
     for (uint32_t k = 0; k < x->leases.n && x->leases.row[k]->first <= i + 1; k++) {
+        if (w->shown != NULL && !w->shown[x->leases.row[k]->first - 1])
+            continue;
         if (x->leases.row[k]->first == i + 1)
             activation(t, x, x->leases.row[k], "activate");
         if (x->leases.row[k]->last == i + 1)
@@ -155,6 +184,14 @@ static void closures(struct text *t, struct window *w, uint16_t verb)
     }
 }
 
+static bool is_drawn_as_arrow(const struct exported *x, const struct window *w, uint32_t sender)
+{
+    for (uint32_t i = sender + 1; i < x->n; i++)
+        if (w->shown[i] && export_sender(x, i) == sender)
+            return true;
+    return false;
+}
+
 /* A message is told by its arrow; so is the record that sent it, unless it broke something. */
 static void tell(struct text *t, const struct exported *x, struct window *w, uint32_t i)
 {
@@ -164,13 +201,12 @@ static void tell(struct text *t, const struct exported *x, struct window *w, uin
         closures(t, w, verb);
     if (is_message(x, i))
         arrow(t, x, i);
-    else if (!export_is_note(x, i) && !x->sends[i])
+    else if (!export_is_note(x, i) && (!x->sends[i] || (w->shown != NULL && !is_drawn_as_arrow(x, w, i))))
         note(t, x->lane[i], words(x, i, i));
     if (!opens)
         closures(t, w, verb);
     if (export_is_broken(x, i))
         note(t, x->lane[i], PHRASE("{:time} {}", x->record[i].at, export_marks(x, i)));
-    activations(t, x, i);
 }
 
 static void participants(struct text *t, const struct exported *x)
@@ -203,14 +239,29 @@ static void begin_window(struct text *t, const struct exported *x, struct window
 void export_mermaid(struct text *t, const struct exported *x)
 {
     struct window w = find_window(x);
+    w.shown = x->story.n == 0 ? NULL : calloc(x->n + 1, 1);
+    t->failed |= x->story.n > 0 && w.shown == NULL;
+    if (w.shown != NULL)
+        choose_story(x, &w);
     struct text raw = PHRASE("sequenceDiagram\n  title ");
     label(&raw, PHRASE("{:shown}, case {:shown}", scenario_title(x->f->scenario), x->r->c->name));
     participants(&raw, x);
     if (w.from > 1 || w.to < w.messages)
         note(&raw, 0, PHRASE("messages {} to {} of {}", w.from, w.to, w.messages));
     begin_window(&raw, x, &w);
-    for (uint32_t i = w.first; i < w.end; i++)
-        tell(&raw, x, &w, i);
+    const struct story_line *line = x->story.line, *end = x->story.n == 0 ? line : line + x->story.n;
+    for (uint32_t i = w.first; i <= w.end; i++) {
+        for (; line != end && line->position == i && line->record == 0; line++)
+            note(&raw, x->sim->threads[x->model->clients[line->client].thread].process,
+                 PHRASE("{:time} {}[ ({})]", line->at, line->event, line->remark));
+        if (i == w.end)
+            break;
+        if (w.shown == NULL || w.shown[i])
+            tell(&raw, x, &w, i);
+        activations(&raw, x, &w, i);
+        line += line != end && line->record == i + 1;
+    }
+    free(w.shown);
     if (w.closed > 0)
         text_add(&raw, "  end\n");
     export_plain(t, &raw);

@@ -20,7 +20,7 @@ static struct text exported(const char *scenario, const char *name, enum format 
     struct text t = {0};
     if (p.run != NULL) {
         struct outcome_file f = {"a.fence", scenario, strlen(scenario), p.scenario, 8, false, true, NULL};
-        trace_export(&t, &f, p.run, format, false);
+        trace_export(&t, &f, p.run, format, false, (struct story){0});
     }
     played_free(&p);
     return t;

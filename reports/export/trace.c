@@ -87,7 +87,8 @@ void trace_text(struct text *t, const struct outcome_file *f, const struct run *
     foot(t, f, r);
 }
 
-void trace_export(struct text *t, const struct outcome_file *f, const struct run *r, enum format format, bool notes)
+void trace_export(struct text *t, const struct outcome_file *f, const struct run *r, enum format format, bool notes,
+                  struct story story)
 {
     struct exported x;
     if (!export_open(&x, f, r)) {
@@ -96,6 +97,7 @@ void trace_export(struct text *t, const struct outcome_file *f, const struct run
     }
     ASSERT(format_table[format].write != NULL);
     x.notes = notes;
+    x.story = story;
     format_table[format].write(t, &x);
     export_close(&x);
 }

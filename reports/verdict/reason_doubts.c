@@ -43,11 +43,11 @@ static bool came_before(const struct run *r, uint32_t client, const struct recor
     if (head != NONE32) {
         const struct violation *v = &r->violation[head];
         bool waited = v->invariant >= INVARIANTS && r->evidence[v->invariant - INVARIANTS].breach.since >= 0;
-        return error < first + v->record && (waited || doer_of_rule(r, v, client));
+        return error < first + v->record && (waited || doer_of_rule(r, v, client, NULL));
     }
     for (uint32_t i = 0; i < r->n_misses; i++)
         if (outcome_miss_counts(r, &r->misses[i]) && error->at <= r->misses[i].at &&
-            doer_of_miss(r, &r->misses[i], client))
+            doer_of_miss(r, &r->misses[i], client, NULL))
             return true;
     return false;
 }

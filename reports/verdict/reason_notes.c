@@ -209,6 +209,7 @@ static void note_nothing_written(const struct reading *k)
 {
     name_id who[NAMES_MAX + 1], error = NONE16;
     uint32_t n = 0;
+    bool all_handled = true;
     for (uint32_t i = 0; i < k->p->n_clients && !k->written; i++) {
         const struct thread_seen *seen = &k->thread[i];
         if (!has_step(k->p, i, writes))
@@ -216,6 +217,7 @@ static void note_nothing_written(const struct reading *k)
         if (!seen->failed && !seen->crashed)
             return;
         error = seen->failed && (n == 0 || error == seen->error) ? seen->error : NONE16;
+        all_handled = all_handled && !seen->crashed && query_died_at(k->r->sim, (uint16_t)i) == NULL;
         if (n <= NAMES_MAX)
             who[n++] = k->p->sim->threads[k->p->clients[i].thread].name;
     }
@@ -224,11 +226,14 @@ static void note_nothing_written(const struct reading *k)
     k->out->stopped_early = true;
     struct text *t = new_note(k);
     line_names(t, k->p->sim, who, n, NAMES_MAX);
-    SAY(t, " {} stopped early[ by {:name}], and nothing was written",
-        n == 1   ? "was"
-        : n == 2 ? "were both"
-                 : "were all",
-        k->p->sim, error);
+    if (all_handled)
+        SAY(t, " wrote nothing, after handling [the error {:name}|errors]", k->p->sim, error);
+    else
+        SAY(t, " {} stopped early[ by {:name}], and nothing was written",
+            n == 1   ? "was"
+            : n == 2 ? "were both"
+                     : "were all",
+            k->p->sim, error);
     if (error == k->p->error_name[ERR_LEASE_LOST])
         SAY(t,
             "; if your workers would carry on, [?run it `--without all`|do not say `with lease-check` or `with "

@@ -91,6 +91,15 @@ static bool is_of_protocol(const struct facts *f)
     return false;
 }
 
+/* When the holder of the earlier grant was told that it had lost the lock. NULL: not before the violation. */
+static const struct record *loss_learned(const struct facts *f, const struct record *grant)
+{
+    for (const struct record *r = grant; is_of_protocol(f) && r < f->a; r++)
+        if (r->verb == V_DOUBTS && r->actor == grant->object && r->object == grant->actor)
+            return r;
+    return NULL;
+}
+
 /* 0: the violation is not about a semaphore, or its run is not at hand. */
 static unsigned permits_of(const struct facts *f)
 {
@@ -134,6 +143,8 @@ static bool add_word(struct text *t, const void *context, const char *word, cons
         SAY(t, "[?shortened]", f->run != NULL && lease_shortened(f->run, r));
     else if (strcmp(word, "counting_client") == 0)
         SAY(t, "[?{object}]", f->plan, r, is_of_protocol(f));
+    else if (strcmp(word, "loss_learned") == 0)
+        SAY(t, "[{at}]", f->plan, loss_learned(f, r));
     else if (strcmp(word, "permits") == 0)
         SAY(t, "[?{}]", permits_of(f) > 0, permits_of(f));
     else if (strcmp(word, "writer_of_same") == 0)

@@ -72,6 +72,7 @@ static bool changes_found(const struct model_plan *p, uint32_t client, const str
     case EX_REGISTER: return changes_register(p, k, op->arg);
     case EX_CELL: return changes_cell(p, k, op->arg);
     case EX_SCAN: return changes_table(k, op->arg);
+    case EX_REPLICA: return k->op >= OP_PROMOTE && k->op <= OP_ATTACH && (k->replica == 0 || k->replica == op->arg + 1);
     case EX_JOB: return k->op == OP_CLAIM;
     case EX_HOLDS:
     case EX_BELIEVES: return p->sim->processes[op->imm].name == doer_name(p, client);
@@ -87,13 +88,20 @@ static uint32_t code_end(const struct model_plan *p, uint32_t client)
     return p->clients[client].keeps_for == NONE16 ? program_end(p, client) : 0;
 }
 
-static bool changes_any(const struct model_plan *p, uint32_t client, const struct found *found, uint32_t n)
+static bool changes_any(const struct model_plan *p, uint32_t client, const struct instr *k, const struct found *found,
+                        uint32_t n)
 {
-    for (uint32_t pc = p->clients[client].code, end = code_end(p, client); pc < end; pc++)
-        for (uint32_t i = 0; i < n; i++)
-            if (changes_found(p, client, &p->code[pc], &found[i]))
-                return true;
+    for (uint32_t i = 0; i < n; i++)
+        if (changes_found(p, client, k, &found[i]))
+            return true;
     return false;
+}
+
+static bool want(uint8_t *wanted, uint32_t pc)
+{
+    if (wanted != NULL)
+        wanted[pc] = 1;
+    return true;
 }
 
 /* Who had the lock or job last, and so could have given it back. NONE16: nobody had it. */
@@ -107,31 +115,34 @@ static name_id last_holder(const struct run *r, const struct violation *v)
     return NONE16;
 }
 
-bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t client)
+bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t client, uint8_t *wanted)
 {
     const struct model_plan *p = &r->c->model;
-    if (v->invariant == INV_NO_LOST_JOB || v->invariant == INV_NO_LOCK_FOREVER || v->invariant == INV_PROGRESS)
+    if (rule_waits(v->invariant))
         return last_holder(r, v) == doer_name(p, client);
     if (v->invariant < INVARIANTS)
         return false;
     const struct evidence *e = &r->evidence[v->invariant - INVARIANTS];
-    return !breaks_at_once(e->breach.line) && changes_any(p, client, e->found, e->n_found);
+    bool any = false;
+    for (uint32_t pc = p->clients[client].code, end = code_end(p, client); pc < end; pc++)
+        if (!breaks_at_once(e->breach.line) && changes_any(p, client, &p->code[pc], e->found, e->n_found))
+            any = want(wanted, pc);
+    return any;
 }
 
-bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client)
+bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client, uint8_t *wanted)
 {
     const struct model_plan *p = &r->c->model;
     const struct expectation *e = &r->c->expectations[m->expectation];
-    if (m->why == MISS_FALSE)
-        return e->when != EXPECT_ALWAYS && changes_any(p, client, m->found, m->n_found);
+    bool any = false;
     for (uint32_t pc = p->clients[client].code, end = code_end(p, client); pc < end; pc++) {
         const struct instr *k = &p->code[pc];
-        if (m->why == MISS_NO_EVENT && makes_event(p, client, k, &e->pattern))
-            return true;
-        if (m->why == MISS_EFFECT && k->op == OP_EFFECT && k->text == e->text)
-            return true;
+        if ((m->why == MISS_FALSE && e->when != EXPECT_ALWAYS && changes_any(p, client, k, m->found, m->n_found)) ||
+            (m->why == MISS_NO_EVENT && makes_event(p, client, k, &e->pattern)) ||
+            (m->why == MISS_EFFECT && k->op == OP_EFFECT && k->text == e->text))
+            any = want(wanted, pc);
     }
-    return false;
+    return any;
 }
 
 const struct record *doer_fatal_error(const struct run *r, uint32_t client)

@@ -18,10 +18,17 @@ uint16_t doer_named(const struct model_plan *p, name_id thread);
 /* Whether the line breaks in the very event that makes it false. */
 static inline bool breaks_at_once(const struct own_line *l) { return l->when == OWN_ALWAYS && l->within == 0; }
 
-/* Whether the rule waited for something that this client has a step for. False if it broke by what did happen. */
-bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t client);
+/* These rules break by what never happens, and their violation names the event at which the waiting began. */
+static inline bool rule_waits(uint32_t rule)
+{
+    return rule == INV_NO_LOST_JOB || rule == INV_NO_LOCK_FOREVER || rule == INV_PROGRESS;
+}
+
+/* Whether the rule waited for something that this client has a step for. False if it broke by what did happen.
+ * wanted is NULL, or has a byte for each instruction, which is set for those steps. */
+bool doer_of_rule(const struct run *r, const struct violation *v, uint32_t client, uint8_t *wanted);
 /* The same for an expectation that failed. */
-bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client);
+bool doer_of_miss(const struct run *r, const struct miss *m, uint32_t client, uint8_t *wanted);
 
 /* The failure that nothing handled, and that ended a program. NULL: it ended in another way, or not at all. */
 const struct record *doer_fatal_error(const struct run *r, uint32_t client);

@@ -217,8 +217,13 @@ struct protocol_place {
     const struct protocol *protocol; /* NULL: the user wrote the word */
     const char *name;                /* of the protocol */
     const char *part;                /* "claim" below `to claim:`, "beat" below `worker.beat:` */
+    uint32_t line;                   /* in the protocol's file; 0: the user has replaced that line */
+    bool of_library;                 /* the user wrote neither the protocol nor this line */
 };
 struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t origin);
+struct arena;
+/* The text of an instruction, in the arena. Of `w1: if n > 0: write db n` it is `n > 0` or `write db n`. */
+const char *compiled_step_text(const struct compiled *c, const struct instr *k, struct arena *a);
 bool scenario_has_own_protocol(const struct scenario *s); /* written in the file, or in one that it uses */
 enum { PROTOCOL_ENTRY_BYTES = 1024 };
 /* The TEXT of the comment `# ENTRY: TEXT` above a protocol. False: there is none. */

@@ -24,7 +24,7 @@ static bool changes_register(const struct model_plan *p, const struct register_p
     return r->actor == store && (r->tag[COMMITS_KEY] == TAG_NONE ? reg->lone != 0 : r->field[COMMITS_KEY] == reg->name);
 }
 
-static bool changes_cell(const struct model_plan *p, uint32_t cell, const struct record *r)
+bool record_changes_cell(const struct model_plan *p, uint32_t cell, const struct record *r)
 {
     uint32_t row = p->n_rows - 1;
     while (cell_at(p, row, 0) > cell)
@@ -46,7 +46,7 @@ static bool changes_matches(const struct model_plan *p, const struct found *foun
         if ((r->verb == V_ADDS && r->object == name) || (r->verb == V_ERASES && field_is(p, r, "of", name)))
             return true;
         for (const struct expr_op *op = scan; op < scan + scan->imm; op++)
-            if (op->code == EX_SCAN_COLUMN && op->imm == 0 && changes_cell(p, cell_at(p, row, op->arg), r))
+            if (op->code == EX_SCAN_COLUMN && op->imm == 0 && record_changes_cell(p, cell_at(p, row, op->arg), r))
                 return true;
     }
     return false;
@@ -72,13 +72,35 @@ static bool changes_holder(const struct model_plan *p, uint32_t resource, const 
     }
 }
 
-static bool changes(const struct model_plan *p, const struct found *found, const struct record *r)
+static bool changes_replica(const struct model_plan *p, const struct expr_op *op, const struct record *r)
+{
+    bool moves_log = r->verb == V_LOGS || r->verb == V_COPIES || r->verb == V_DISCARDS;
+    if (r->actor != p->replicas[op->arg].name)
+        return false;
+    if (op->imm == REPLICA_ROLE)
+        return r->verb == V_LEADS || r->verb == V_STEPS_DOWN;
+    return op->imm == REPLICA_SOURCE ? r->verb == V_LEADS || r->verb == V_FOLLOWS
+                                     : moves_log || r->verb == V_LEADS || r->verb == V_REWINDS;
+}
+
+static bool changes_column(const struct model_plan *p, const struct table_plan *table, uint32_t column,
+                           const struct record *r)
+{
+    for (uint32_t i = 0; i < table->rows; i++)
+        if (record_changes_cell(p, cell_at(p, table->first_row + i, column), r))
+            return true;
+    return false;
+}
+
+bool record_changes(const struct model_plan *p, const struct found *found, const struct record *r)
 {
     const struct expr_op *op = &p->exprs[found->op];
     switch (op->code) {
     case EX_REGISTER: return changes_register(p, &p->registers[op->arg], r);
-    case EX_CELL: return changes_cell(p, op->arg, r);
+    case EX_CELL: return record_changes_cell(p, op->arg, r);
     case EX_SCAN: return changes_matches(p, found, r);
+    case EX_CELL_AT: return changes_column(p, &p->tables[op->arg], (uint32_t)op->imm, r);
+    case EX_REPLICA: return changes_replica(p, op, r);
     case EX_MARK: return r->actor == p->stores[op->arg].name && (r->verb == V_RAISES || r->verb == V_COMMITS);
     case EX_LOCK_TOKEN: return r->verb == V_GRANTS && changes_holder(p, op->arg, r);
     case EX_HOLDS: return changes_holder(p, op->arg, r);
@@ -91,9 +113,20 @@ static bool changes(const struct model_plan *p, const struct found *found, const
     }
 }
 
+/* A write that did not leave the value that was found was lost, or never reached this replica. */
+static bool wrote_otherwise(const struct model_plan *p, const struct found *found, const struct record *r)
+{
+    uint16_t code = p->exprs[found->op].code;
+    struct value wrote = record_field(p->sim, r, "value");
+    return (code == EX_CELL || code == EX_REGISTER) && (r->verb == V_SETS || r->verb == V_COMMITS) &&
+           (wrote.tag != found->value.tag || wrote.v != found->value.v);
+}
+
 uint32_t last_change(const struct model_plan *p, const struct found *found, const struct record *records, uint32_t n)
 {
-    while (n > 0 && !changes(p, found, &records[n - 1]))
-        n--;
-    return n;
+    uint32_t failover = 0;
+    for (; n > 0 && !record_changes(p, found, &records[n - 1]); n--)
+        if (failover == 0 && (records[n - 1].verb == V_LEADS || records[n - 1].verb == V_REWINDS))
+            failover = n;
+    return n > 0 && failover != 0 && wrote_otherwise(p, found, &records[n - 1]) ? failover : n;
 }

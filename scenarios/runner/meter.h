@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * meter.h - counts the events of all runs of this process. That measures work in the same way on every machine,
- * whichever search or judge plays the runs. No run depends on it.
+ * meter.h - counts the events of all runs of this process, and a search's other work in events. That measures work
+ * in the same way on every machine, whichever search or judge plays the runs. No run depends on it.
  */
 #ifndef FENCEPOST_SCENARIOS_METER_H
 #define FENCEPOST_SCENARIOS_METER_H

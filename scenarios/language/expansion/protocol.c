@@ -366,19 +366,26 @@ static const char *part_at(const struct protocol *p, uint32_t number)
     return part;
 }
 
+static bool is_own(const struct scenario *s, const struct protocol *p)
+{
+    return p->used_at != 0 || p->src == &unexpanded(s)->src;
+}
+
 struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t origin)
 {
     const char *place = scenario_origin(s, origin), *colon = place == NULL ? NULL : strrchr(place, ':');
     for (const struct protocol *p = s->protocols; p != NULL && colon != NULL; p = p->next) {
         const struct source *src = p->src;
-        const char *file = place + strlen(strncmp(place, IN_PLACE_OF, strlen(IN_PLACE_OF)) == 0 ? IN_PLACE_OF : "in ");
+        bool replaced = strncmp(place, IN_PLACE_OF, strlen(IN_PLACE_OF)) == 0;
+        const char *file = place + strlen(replaced ? IN_PLACE_OF : "in ");
         uint32_t number = 0;
         for (const char *digit = colon + 1; *digit >= '0' && *digit <= '9'; digit++)
             number = number * 10 + (uint32_t)(*digit - '0');
         if (file + strlen(p->file) == colon && strncmp(file, p->file, strlen(p->file)) == 0 &&
             src->lines.row[p->line].number <= number &&
             (p->end == src->lines.n || number < src->lines.row[p->end].number))
-            return (struct protocol_place){p, p->name, part_at(p, number)};
+            return (struct protocol_place){p, p->name, part_at(p, number), replaced ? 0 : number,
+                                           !replaced && !is_own(s, p)};
     }
     return (struct protocol_place){0};
 }
@@ -386,7 +393,7 @@ struct protocol_place scenario_protocol_at(const struct scenario *s, uint32_t or
 bool scenario_has_own_protocol(const struct scenario *s)
 {
     for (const struct protocol *p = s->protocols; p != NULL; p = p->next)
-        if (p->used_at != 0 || p->src == &unexpanded(s)->src)
+        if (is_own(s, p))
             return true;
     return s->changes_protocol;
 }

@@ -1,0 +1,357 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_slice.c - "What led to it": each told member of the slice as a line, with a remark on its part in the story.
+ */
+#include <string.h>
+
+#include "reports/explain/explain_part.h"
+#include "reports/text/template.h"
+#include "reports/verdict/lease_words.h"
+
+#define COLUMNS_TOLD 3 /* of one statement */
+
+static const struct record *record_of(const struct telling *k, uint32_t record)
+{
+    return record == 0 || record > k->x->steps.n_records ? NULL : step_record(&k->x->steps, record);
+}
+
+static const struct executed *step_of(const struct telling *k, const struct chain_link *link)
+{
+    return link->step == 0 ? NULL : step_at(&k->x->steps, link->step);
+}
+
+/* --- the text of a step ------------------------------------------------------------------------------ */
+
+static const char *step_text(struct telling *k, const struct instr *instr)
+{
+    return compiled_step_text(k->x->c, instr, &k->arena);
+}
+
+static bool is_worked_out(const struct model_plan *p, uint32_t expr)
+{
+    return expr != NONE32 && (p->exprs[expr].code != EX_CONST || p->exprs[expr + 1].code != EX_END);
+}
+
+/* An event does not show a statement's condition, or how its values were worked out. */
+static bool event_hides_text(const struct model_plan *p, const struct instr *k)
+{
+    if (k->statement == NONE32)
+        return k->op == OP_HOLD || (k->op == OP_WRITE && k->flags & (WRITE_IF_UNCHANGED | WRITE_TOKEN_EXPR)) ||
+               (k->op == OP_WRITE && is_worked_out(p, k->expr) && p->exprs[k->expr].code != EX_ME) ||
+               (k->op == OP_EFFECT && k->expr != NONE32 && is_worked_out(p, k->expr) && k->for_var == NONE16 &&
+                (p->exprs[k->expr].code != EX_VAR || p->exprs[k->expr + 1].code != EX_END));
+    const struct statement_plan *statement = &p->statements[k->statement];
+    for (uint32_t i = 0; i < statement->sets.n; i++)
+        if (is_worked_out(p, p->sets[statement->sets.first + i].expr))
+            return true;
+    return statement->where != NONE32 || statement->value != NONE32 || reads_for_update(k) || k->op == OP_ERASE ||
+           (k->op == OP_UPDATE && p->tables[k->table].kind != TABLE_PLAIN);
+}
+
+/* Each text is shown once, at its first event. */
+static struct text source_words(struct telling *k, const struct chain_link *link)
+{
+    const struct executed *step = step_of(k, link);
+    const struct record *r = record_of(k, link->record);
+    if (step == NULL || r == NULL || record_is_fault(r) || !event_hides_text(k->x->steps.p, step->k))
+        return PHRASE("");
+    for (const struct chain_link *other = k->x->link; other < link; other++) {
+        const struct executed *earlier = step_of(k, other);
+        if (other->told && other->record != 0 && !record_is_fault(record_of(k, other->record)) && earlier != NULL &&
+            earlier->k->line == step->k->line && earlier->k->origin == step->k->origin && earlier->k->op == step->k->op)
+            return PHRASE("");
+    }
+    struct protocol_place place = scenario_protocol_at(k->x->scenario, step->k->origin);
+    if (place.of_library && step->k->op == OP_HOLD)
+        return PHRASE("");
+    return PHRASE("[?in {:shown}|line {}]: {:shown}", place.line != 0, place.name, step->k->line,
+                  step_text(k, step->k));
+}
+
+/* --- remarks ------------------------------------------------------------------------------------------ */
+
+/* Whether two records are about the same lock, vote, job or row. */
+static bool same_thing(const struct telling *k, const struct record *a, const struct record *b)
+{
+    struct value x = line_field(&k->x->c->sim, a, "of"), y = line_field(&k->x->c->sim, b, "of");
+    return a->actor == b->actor && x.tag == y.tag && x.v == y.v;
+}
+
+/* Whether a thread of this node is meant: w1, or w1.keeper. */
+static bool is_of_node(const struct telling *k, name_id thread, name_id node)
+{
+    const char *a = line_name(&k->x->c->sim, thread), *b = line_name(&k->x->c->sim, node);
+    size_t n = strlen(b);
+    return strncmp(a, b, n) == 0 && (a[n] == '\0' || a[n] == '.');
+}
+
+/* Whether the wall clock of the service that ends this lease jumped ahead in the same instant. */
+static bool jumped_past(const struct telling *k, const struct record *r, const struct record *end)
+{
+    const struct sim_plan *sim = &k->x->c->sim;
+    if (r->verb != V_JUMPS || r->at != end->at || r->field[JUMPS_BY] <= 0)
+        return false;
+    for (uint32_t i = 0; i < sim->n_processes; i++)
+        if (sim->processes[i].name == end->actor && sim->machines[sim->processes[i].machine].name == r->actor)
+            return true;
+    return false;
+}
+
+/* Why the session behind a lease ended. NULL: this event is not its end, or its ttl ran out. */
+static const char *session_end(struct telling *k, const struct record *r, const struct record *end)
+{
+    static const char *const reasons[SESSION_WORDS] = {
+        [SESSION_CLOSED] = "it closed its session",
+        [SESSION_DISCONNECTED] = "its session ended with its connection",
+        [SESSION_KEEPALIVE] = "the server's keepalive gave up on its connection",
+        [SESSION_CRASH] = "its session ended because the server crashed",
+        [SESSION_RESTORE] = "its session was not in the backup"};
+    for (uint32_t i = 0; i < SESSION_WORDS && r->verb == V_DISMISSES && r->at == end->at; i++)
+        if (r->object == end->object && r->field[DISMISSES_WHY] == k->x->c->model.session_words[i])
+            return reasons[i];
+    return NULL;
+}
+
+/* A lease ends because nobody lengthened it: what was tried, as far as the trace knows. */
+static void add_waiting(struct telling *k, struct text *t, uint32_t record)
+{
+    const struct record *end = record_of(k, record), *extended = NULL;
+    bool keeps = false, jumped = false;
+    for (uint32_t i = 1; i < record; i++) {
+        const struct record *r = record_of(k, i);
+        if ((r->verb == V_GRANTS || r->verb == V_VOTES) && same_thing(k, r, end))
+            extended = NULL;
+        if (r->verb == V_EXTENDS && same_thing(k, r, end))
+            extended = r;
+        if (session_end(k, r, end) != NULL) {
+            text_add(t, session_end(k, r, end));
+            return;
+        }
+        keeps |= (r->verb == V_RENEWS || r->verb == V_BEATS || r->verb == V_HEARTBEATS) &&
+                 is_of_node(k, r->actor, end->object);
+        jumped |= jumped_past(k, r, end);
+    }
+    if (jumped)
+        text_add(t, "the service's wall clock had just jumped ahead");
+    else if (extended != NULL)
+        SAY(t, "[?it was shortened at|no renewal came after] {:time}", lease_shortened(k->x->run, extended),
+            extended->at);
+    else
+        text_add(t, keeps ? "no renewal came" : "nobody renewed it");
+}
+
+static struct text column_words(const struct telling *k, name_id cell, struct value value)
+{
+    return PHRASE("{} {}", &k->x->c->sim, strrchr(line_name(&k->x->c->sim, cell), '.') + 1, value);
+}
+
+/* The trace does not say what was in the row. */
+static struct text row_seen(const struct telling *k, const struct executed *read)
+{
+    const struct model_plan *p = k->x->steps.p;
+    struct text t = {0};
+    struct value seen;
+    if (read == NULL || !step_gives_row(p, read->k))
+        return t;
+    const struct table_plan *table = &p->tables[read->k->table];
+    for (uint32_t column = 0, n = 0; column < table->columns && n < COLUMNS_TOLD; column++)
+        if (slice_column_is_used(&k->x->steps, read, column) && step_value(&k->x->steps, read, 1 + column, &seen))
+            SAY(&t, "[?, ]{}", n++ > 0, column_words(k, p->cells[cell_at(p, table->first_row, column)].name, seen));
+    return t;
+}
+
+static struct text columns_set(const struct telling *k, uint32_t statement)
+{
+    struct text t = {0};
+    const struct record *r;
+    for (uint32_t n = 0; (r = record_of(k, statement + 1 + n)) != NULL && r->verb == V_SETS && n <= COLUMNS_TOLD; n++)
+        SAY(&t, "[?, ][?{}|...]", n > 0, n < COLUMNS_TOLD, column_words(k, r->object, field_value(r, SETS_VALUE)));
+    return t;
+}
+
+/* What the line of a table's statement leaves out. */
+static struct text statement_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    if (r->verb == V_CHANGES || r->verb == V_ADDS)
+        return PHRASE("[it sets {}]", columns_set(k, link->record));
+    return PHRASE("[?[by {by}]]", &k->x->c->sim, r, r->verb == V_SETS);
+}
+
+static struct text answer_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct sim_plan *plan = &k->x->c->sim;
+    const struct record *r = record_of(k, link->record);
+    const struct executed *step = step_of(k, link);
+    struct value role;
+    if (r->verb == V_REFUSES && step != NULL && step->k->op == OP_GET &&
+        r->field[REFUSES_VALUE] == k->x->c->model.error_name[ERR_REFUSED])
+        return PHRASE("{object} finds no such row", plan, r);
+    if (r->verb == V_PINGS && step != NULL && step_value(&k->x->steps, step, 1 + REPLICA_ROLE, &role))
+        return PHRASE("{actor} sees role {}", plan, r, role);
+    if (r->verb != V_ANSWERS)
+        return PHRASE("");
+    if (step != NULL && step->k->statement != NONE32 && k->x->c->model.statements[step->k->statement].waits)
+        return PHRASE("what {object} waited for is now true", plan, r);
+    if (r->tag[ANSWERS_VERSION] != TAG_NONE && (r->tag[ANSWERS_KEY] != TAG_NONE || r->tag[ANSWERS_MARK] == TAG_NONE))
+        return PHRASE("{object} sees [{value}|no value]", plan, r);
+    return PHRASE("{object} [sees {}|sees {value}|sees token {mark}|finds the row]", plan, r, row_seen(k, step));
+}
+
+static bool is_last_told_of_step(const struct telling *k, const struct chain_link *link)
+{
+    for (const struct chain_link *later = link + 1; later < k->x->link + k->x->n_links; later++)
+        if (later->told && later->step == link->step)
+            return false;
+    return true;
+}
+
+/* What became of the thread after this step. */
+static struct text fate_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct model_plan *p = k->x->steps.p;
+    const struct executed *step = step_of(k, link);
+    const struct record *r = record_of(k, link->record);
+    if (step == NULL || !is_last_told_of_step(k, link))
+        return PHRASE("");
+    name_id thread = doer_name(p, step->client);
+    const struct instr *waits = query_waits_at(k->x->run->sim, step->client);
+    if (r != NULL && r == doer_fatal_error(k->x->run, step->client))
+        return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
+    if (link->is_last && waits != NULL && (waits->line == step->k->line || step->end == NONE32))
+        return PHRASE("{:name} is still waiting in line {}", p->sim, thread, step->k->line);
+    if (link->is_last)
+        return PHRASE("the last step of {:name}, in line {}", p->sim, thread, step->k->line);
+    if (r != NULL && step->failed && r->verb != V_REFUSES && r->verb != V_REQUIRES && step->k->op != OP_HOLD)
+        return PHRASE(r->verb == V_FAILED ? "{:name} goes on" : "{:name} gets no answer, and goes on", p->sim, thread);
+    return PHRASE("");
+}
+
+/* The polls between a request for a lock and its outcome are not told one by one. */
+static struct text polls_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct steps *s = &k->x->steps;
+    uint32_t n = 0;
+    if (record_of(k, link->record)->verb != V_ASKS || link->step == 0)
+        return PHRASE("");
+    for (uint32_t i = link->record; i < s->n_records; i++)
+        n += s->record[i].verb == V_REFUSES && s->step_of[i] != 0 &&
+             (s->step_of[i] == link->step || step_at(s, s->step_of[i])->caller == link->step);
+    return PHRASE("[?it is refused {:grouped} times]", n > 1, n);
+}
+
+static struct text divergence_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct divergence *d = &k->x->divergence;
+    if (link->record != d->record)
+        return PHRASE("");
+    return PHRASE("first difference from the run without faults, which [?has this step at {:time}|has no such step]",
+                  d->at != NS_NEVER, d->at == NS_NEVER ? 0 : d->at);
+}
+
+/* Frees the words. */
+static void add_clause(struct text *t, struct text words) { SAY(t, "[?; ]{}", t->n > 0 && words.n > 0, words); }
+
+static bool is_last_renewal(const struct telling *k, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record), *later;
+    for (uint32_t i = link->record + 1; (later = record_of(k, i)) != NULL; i++)
+        if (same_thing(k, r, later) && (later->verb == V_EXTENDS || later->verb == V_GRANTS))
+            return later->verb == V_GRANTS;
+    return true;
+}
+
+static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    if (r->verb == V_BREAKS)
+        SAY(t, "the rule in line {}", r->line);
+    else if (link->why == LINK_CONFLICT && k->x->invariant >= INVARIANTS)
+        SAY(t, "the [?rule|expectation] looks at this", k->x->what == EXPLAINED_RULE);
+    else if (link->why == LINK_BROKE)
+        text_add(t, k->x->what == EXPLAINED_EXPECTATION ? "the file did not expect this"
+                    : k->x->what == EXPLAINED_HOLDS     ? "stopped here"
+                                                        : "this broke the rule");
+    else if (r->verb == V_RELIES)
+        text_add(t, "the write is acknowledged");
+    else if (link->why == LINK_CONFLICT)
+        text_add(t, r->verb == V_ERASES && k->x->invariant == INV_NO_LOST_JOB ? "this delete lost the job"
+                                                                              : "the earlier event in the conflict");
+    else if (r->verb == V_EXTENDS && is_last_renewal(k, link) && !lease_shortened(k->x->run, r))
+        text_add(t, "the last renewal");
+    else if (r->verb == V_EXPIRES)
+        add_waiting(k, t, link->record);
+    else if (r == k->x->failover.missed.done && r->verb == V_LOGS)
+        SAY(t, "{:name} lacks this", &k->x->c->sim, failover_name(&k->x->failover, k->x->failover.missed.lacker));
+    else if (is_power_off(&k->x->c->model, r))
+        text_add(t, "it is switched off");
+    else if (r->verb == V_LEADS)
+        text_add(t, "it is now a primary");
+    else if (link->why == LINK_ABSENCE || explain_is_needed_fault(k->x, link->record))
+        text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
+    if (r->verb < V_RECEIVES && r->line > 0)
+        SAY(t, "[?; ]{}", t->n > 0, told_line(k, r->line));
+}
+
+/* --- lines -------------------------------------------------------------------------------------------- */
+
+static void tell_event(struct telling *k, struct told *row, const struct chain_link *link)
+{
+    const struct record *r = record_of(k, link->record);
+    struct text mark = {0};
+    row->at = r->at;
+    if (r->verb == V_BREAKS) /* its actor may be a bystander */
+        SAY(&row->event, "the rule {object} breaks", &k->x->c->sim, r);
+    else if (r->verb == V_REQUIRES && link->step != 0)
+        SAY(&row->event, "{actor} finds `{:shown}` {value}", &k->x->c->sim, r, step_text(k, step_of(k, link)->k));
+    else
+        lease_words(&row->event, k->x->run, r);
+    add_mark(k, &mark, link);
+    add_clause(&row->words, statement_words(k, link));
+    add_clause(&row->words, mark);
+    add_clause(&row->words, answer_words(k, link));
+    add_clause(&row->words, polls_words(k, link));
+    if (link->missed_by != NONE16)
+        add_clause(&row->words, PHRASE("{:name} read too early to see this", &k->x->c->sim,
+                                       doer_name(k->x->steps.p, link->missed_by)));
+    if (link->stops != NONE16)
+        add_clause(&row->words,
+                   PHRASE("{:name} waits because of this", &k->x->c->sim, doer_name(k->x->steps.p, link->stops)));
+    add_clause(&row->words, fate_words(k, link));
+    add_clause(&row->words, divergence_words(k, link));
+    SAY(&row->source, "{}", source_words(k, link));
+}
+
+/* A step that makes no event. */
+static void tell_step(struct telling *k, struct told *row, const struct chain_link *link)
+{
+    const struct executed *step = step_of(k, link);
+    const struct instr *instr = step->k;
+    struct value value;
+    name_id thread = doer_name(k->x->steps.p, step->client);
+    bool waits = instr->op == OP_WAIT || instr->op == OP_WAIT_UNTIL;
+    row->at = waits || step->end == NONE32 ? step->began : step->ended;
+    row->thread = step->client;
+    if (waits && step->next != NULL)
+        SAY(&row->event, "{:name} waits until {:time}", &k->x->c->sim, thread, step->ended);
+    else
+        SAY(&row->event, "{:name} [?finds|runs] `{:shown}`", &k->x->c->sim, thread, instr->op == OP_UNLESS,
+            step_text(k, instr));
+    if (instr->op == OP_UNLESS)
+        SAY(&row->event, " [?true|false]", step->next == instr + 1);
+    else if (step_value(&k->x->steps, step, 0, &value))
+        SAY(&row->words, "it is {}", &k->x->c->sim, value);
+    add_clause(&row->words, fate_words(k, link));
+}
+
+void tell_chain(struct telling *k)
+{
+    for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
+        if (!link->told)
+            continue;
+        struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
+        row->record = link->record;
+        row->position = link->position;
+        (link->record != 0 ? tell_event : tell_step)(k, row, link);
+    }
+}

@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * slice.c - the members of a slice, and the order in which they are followed: Dijkstra's, nearest first.
+ * A step and its events are at the same distance, so that each leads to the other.
+ */
+#include "scenarios/facts/slice_part.h"
+
+#define FOLLOWED_MAX 400 /* each may read the whole trace */
+#define OUTCOMES_MAX 3   /* of one step */
+#define LATE (100 * NS_PER_MS)
+
+bool slice_begin(struct slice *k, const struct run *run, const struct steps *s, uint32_t end, struct arena *arena)
+{
+    *k = (struct slice){.run = run, .s = s, .arena = arena, .end = end < s->n_records ? end : s->n_records};
+    k->of_record = arena_alloc(arena, (s->n_records + 1) * sizeof *k->of_record);
+    k->of_step = arena_alloc(arena, (s->list.n + 1) * sizeof *k->of_step);
+    return !arena->failed;
+}
+
+static struct slice_member *add(struct slice *k, uint32_t *index, struct slice_member new, uint32_t distance)
+{
+    if (new.record + new.step == 0 || (*index == 0 && distance > SLICE_FARTHEST))
+        return &k->members.spare;
+    if (*index == 0) {
+        struct slice_member *row = LIST_ADD(k->arena, &k->members);
+        *row = new;
+        row->distance = (uint8_t)distance;
+        row->missed_by = row->stops = NONE16;
+        *index = row == &k->members.spare ? 0 : k->members.n;
+        return row;
+    }
+    struct slice_member *old = &k->members.row[*index - 1];
+    old->why = new.why <= LINK_CONFLICT &&new.why < old->why ? new.why : old->why;
+    if (distance < old->distance || new.until > old->until) {
+        old->distance = distance < old->distance ? (uint8_t)distance : old->distance;
+        old->until = new.until > old->until ? new.until : old->until;
+        old->followed = false;
+    }
+    return old;
+}
+
+/* A rule that broke on the way, such as single-grant before a stale write, needs its own explanation. */
+static uint32_t conflict_of(const struct slice *k, uint32_t record, bool *broke)
+{
+    for (const struct violation *v = k->run->violation; v < k->run->violation + k->run->n_violations; v++)
+        if (v->record == record && rule_of(k->s->p, v->invariant)->kind == INV_PROTOCOL) {
+            *broke = true;
+            return v->other;
+        }
+    return 0;
+}
+
+struct slice_member *slice_add_record(struct slice *k, uint32_t record, enum link_why why, uint32_t distance)
+{
+    ASSERT(record <= k->s->n_records);
+    bool broke = false;
+    uint32_t other = record == 0 || distance > SLICE_FARTHEST ? 0 : conflict_of(k, record, &broke);
+    distance = broke && distance > 1 ? 1 : distance;
+    (void)add(k, &k->of_record[other], (struct slice_member){.record = other, .why = LINK_STATE}, distance);
+    return add(k, &k->of_record[record], (struct slice_member){.record = record, .why = (uint8_t)why}, distance);
+}
+
+struct slice_member *slice_add_step(struct slice *k, uint32_t step, uint32_t until, uint32_t distance)
+{
+    ASSERT(step <= k->s->list.n);
+    return add(k, &k->of_step[step], (struct slice_member){.step = step, .until = until, .why = LINK_CAUSE}, distance);
+}
+
+uint32_t slice_statement_of(const struct steps *s, uint32_t record)
+{
+    uint32_t head = record;
+    while (head > 1 && (step_record(s, head)->verb == V_SETS || record_is_note(s->p, step_record(s, head))))
+        head--;
+    return step_record(s, head)->actor == step_record(s, record)->actor ? head : record;
+}
+
+/* --- a step and its events ------------------------------------------------------------------------------- */
+
+/* These only carry a request, or repeat what another event of the same step says. */
+static bool is_detail(uint16_t verb)
+{
+    switch (verb) {
+    case V_SETS:
+    case V_LOGS:
+    case V_SHIPS:
+    case V_COPIES:
+    case V_CONFIRMS:
+    case V_GETS:
+    case V_CALLS: return true;
+    default: return false;
+    }
+}
+
+static void add_own(struct slice *k, uint32_t record, const struct slice_member *step)
+{
+    struct slice_member *added = slice_add_record(k, record, LINK_CAUSE, step->distance);
+    if (added->until < step->until) {
+        added->until = step->until;
+        added->followed = false;
+    }
+}
+
+static bool names_sender(const struct steps *s, const struct record *r, const struct executed *step)
+{
+    uint16_t named = record_client(s->p, r);
+    return named != NONE16 && (named == step->client || named == s->p->clients[step->client].keeps_for);
+}
+
+/* What came of a step at the servers says more than its request, unless it came much later or hides who asked. */
+static void add_events(struct slice *k, struct slice_member m)
+{
+    const struct steps *s = k->s;
+    const struct executed *step = step_at(s, m.step);
+    uint32_t request = 0, failure = 0, fault = 0, outcome[OUTCOMES_MAX] = {0}, n = 0;
+    for (uint32_t i = step->first + 1; i <= k->end; i++) {
+        const struct record *r = step_record(s, i);
+        if (s->step_of[i - 1] != m.step || record_is_note(s->p, r) || is_detail(r->verb))
+            continue;
+        if (record_is_fault(r))
+            fault = i;
+        else if (r->verb == V_FAILED)
+            failure = i;
+        else if (record_thread(s->p, r) == step->client)
+            request = request == 0 ? i : request;
+        else if (n > 0 && step_record(s, outcome[(n - 1) % OUTCOMES_MAX])->verb == V_STAGES)
+            outcome[(n - 1) % OUTCOMES_MAX] = i;
+        else
+            outcome[n++ % OUTCOMES_MAX] = i;
+    }
+    const struct record *last = n == 0 ? NULL : step_record(s, outcome[(n - 1) % OUTCOMES_MAX]);
+    if (request != 0 &&
+        (last == NULL || last->at - step_record(s, request)->at >= LATE || !names_sender(s, last, step)))
+        add_own(k, request, &m);
+    for (uint32_t i = 0; i < OUTCOMES_MAX; i++)
+        add_own(k, outcome[i], &m);
+    add_own(k, fault, &m);
+    if (last == NULL || last->verb != V_REFUSES || step->next == NULL)
+        add_own(k, failure, &m);
+    if (last == NULL)
+        slice_follow_waiting(k, m);
+}
+
+/* The message or timer behind an event, and the faults that it met on its way. */
+static void follow_cause(struct slice *k, struct slice_member m)
+{
+    const struct steps *s = k->s;
+    const struct record *r = step_record(s, m.record);
+    uint32_t own = s->step_of[m.record - 1];
+    if (record_is_fault(r) && own == 0 && r->verb != V_RESUMES && r->verb != V_RESTARTS && r->verb != V_HEALS)
+        return; /* its trigger did not cause it */
+    for (uint32_t i = r->cause; i != 0; i = step_record(s, i)->cause) {
+        const struct record *q = step_record(s, i);
+        if (record_is_fault(q))
+            (void)slice_add_record(k, i, LINK_CAUSE, m.distance);
+        if (record_is_fault(q) && s->step_of[i - 1] == 0)
+            return;
+        if (record_is_fault(q) || record_is_note(s->p, q) || (own != 0 && s->step_of[i - 1] == own))
+            continue;
+        uint16_t sender = record_thread(s->p, q);
+        if (own != 0 && (sender == step_at(s, own)->client || record_client(s->p, q) == step_at(s, own)->client) &&
+            s->step_of[i - 1] != 0)
+            return; /* an earlier step of the same thread, which matters only if a dependence leads to it */
+        if (q->verb == V_CALLS)
+            continue;
+        if (sender == NONE16 || r->at - q->at >= LATE)
+            (void)slice_add_record(k, slice_statement_of(s, i), LINK_STATE, m.distance + SLICE_HOP);
+        return;
+    }
+}
+
+static void follow(struct slice *k, struct slice_member m)
+{
+    if (m.step != 0) {
+        add_events(k, m);
+        slice_follow_program(k, m);
+        return;
+    }
+    const struct record *r = step_record(k->s, m.record);
+    if (r->verb == V_BREAKS)
+        return; /* the event before it may be a bystander's, if time broke the rule */
+    follow_cause(k, m);
+    (void)slice_add_step(k, k->s->step_of[m.record - 1], 0, m.distance);
+    slice_follow_state(k, m);
+}
+
+void slice_follow(struct slice *k)
+{
+    for (uint32_t n = 0; n < FOLLOWED_MAX; n++) {
+        struct slice_member *nearest = NULL;
+        for (struct slice_member *m = k->members.row; m != NULL && m < k->members.row + k->members.n; m++)
+            if (!m->followed && (nearest == NULL || m->distance < nearest->distance))
+                nearest = m;
+        if (nearest == NULL)
+            return;
+        nearest->followed = true;
+        follow(k, *nearest);
+    }
+}

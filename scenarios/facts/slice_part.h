@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * slice_part.h - the dependences that slice.c follows. Each function adds what one member depends on.
+ */
+#ifndef FENCEPOST_SCENARIOS_SLICE_PART_H
+#define FENCEPOST_SCENARIOS_SLICE_PART_H
+
+#include "scenarios/facts/slice.h"
+
+void slice_follow_program(struct slice *k, struct slice_member step); /* slice_program.c: data, control and time */
+void slice_follow_state(struct slice *k, struct slice_member record); /* slice_state.c */
+/* The same for a step that no server has answered: it waits, or it asks a replica for its role. */
+void slice_follow_waiting(struct slice *k, struct slice_member step);
+/* Whether an instruction uses a variable that another assigns. */
+bool slice_uses_result(const struct model_plan *p, const struct instr *user, const struct instr *assigner);
+
+#endif

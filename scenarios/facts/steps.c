@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * steps.c - the execution history of a run. A thread has begun a new step when it stands at another instruction, or
+ * at the beginning of the same one again.
+ */
+#include "scenarios/facts/steps.h"
+
+#include "model/tables/statement.h"
+#include "scenarios/facts/doers.h"
+
+struct thread_seen {
+    struct program_place place;
+    uint32_t step; /* under way */
+};
+
+struct recorder {
+    struct steps *s;
+    struct sim *sim;
+    struct arena *arena;
+    struct thread_seen *thread;
+    uint32_t n_seen; /* records */
+};
+
+struct ids step_assigned(const struct model_plan *p, const struct instr *k)
+{
+    if (k->op == OP_FOR_NEXT)
+        return (struct ids){k->job_var, 1};
+    if (k->var == NONE16 || k->op == OP_RETURN || k->op == OP_KEEP_SESSION || k->op == OP_CLOSE || k->op == OP_HOLD)
+        return (struct ids){0, 0};
+    if (k->op == OP_PING || k->op == OP_DEMOTE)
+        return (struct ids){k->var, 1 + REPLICA_FIELDS};
+    return (struct ids){k->var, step_gives_row(p, k) ? 1u + p->tables[k->table].columns : 1};
+}
+
+bool step_value(const struct steps *s, const struct executed *step, uint32_t i, struct value *out)
+{
+    if (step->values == NONE32)
+        return false;
+    *out = s->values.row[step->values + i];
+    return true;
+}
+
+/* A replica's main program has the replica's name. */
+uint16_t record_thread(const struct model_plan *p, const struct record *r)
+{
+    return r->verb >= V_LOGS && r->verb < V_TAKES_OVER ? NONE16 : doer_named(p, r->actor);
+}
+
+uint16_t record_client(const struct model_plan *p, const struct record *r)
+{
+    struct value by = record_field(p->sim, r, "by");
+    uint16_t own = record_thread(p, r);
+    return own != NONE16 ? own : doer_named(p, by.tag == TAG_NAME ? (name_id)by.v : r->object);
+}
+
+/* --- records ------------------------------------------------------------------------------------------- */
+
+/* A timer of a server makes these, whatever request set that timer. */
+static bool is_timeout(uint16_t verb) { return verb == V_EXPIRES || verb == V_LAPSES || verb == V_DISMISSES; }
+
+static bool answers_a_waiter(uint16_t verb)
+{
+    return verb == V_GRANTS || verb == V_CALLS || verb == V_ANSWERS || verb == V_LOCKS || verb == V_REFUSES;
+}
+
+static bool has_moved(const struct recorder *w, uint16_t client)
+{
+    struct program_place now = query_place(w->sim, client), was = w->thread[client].place;
+    return now.pc != was.pc || now.fresh != was.fresh;
+}
+
+/* A late request belongs to the step that sent it, although its thread has gone on. A server that answers when
+ * something else happens, such as a release or a commit, answers the thread's latest step of that line. */
+static uint32_t step_for(const struct recorder *w, const struct record *r)
+{
+    const struct steps *s = w->s;
+    uint16_t own = record_thread(s->p, r), client = record_client(s->p, r);
+    uint32_t cause = r->cause == 0 ? 0 : s->step_of[r->cause - 1];
+    if (r->verb == V_RECEIVES || r->verb == V_LOSES || r->verb == V_HOLDS || r->verb == V_DELAYS ||
+        r->verb == V_DUPLICATES || r->verb == V_REORDERS)
+        return cause;
+    if (record_is_fault(r) || is_timeout(r->verb))
+        return 0;
+    if (own != NONE16)
+        return w->thread[own].step;
+    for (uint16_t i = 0; client != NONE16 && i < s->p->n_clients; i++)
+        if ((i == client || s->p->clients[i].keeps_for == client) && w->thread[i].step != 0 &&
+            step_at(s, w->thread[i].step)->k->op == OP_HOLD && has_moved(w, i))
+            return w->thread[i].step;
+    if (cause != 0 && step_at(s, cause)->k->line == r->line) {
+        uint16_t sender = step_at(s, cause)->client;
+        if (!answers_a_waiter(r->verb) || client == sender || client == s->p->clients[sender].keeps_for)
+            return cause;
+    }
+    uint32_t step = client == NONE16 ? 0 : w->thread[client].step;
+    bool commits = step != 0 && step_at(s, step)->k->op == OP_COMMIT;
+    while (commits && step != 0 && step_at(s, step)->k->line != r->line && step_at(s, step)->k->op != OP_BEGIN)
+        step = step_at(s, step)->before;
+    if (step != 0 && step_at(s, step)->k->line == r->line)
+        return step;
+    return cause != 0 && (client == NONE16 || client == step_at(s, cause)->client) ? cause : 0;
+}
+
+static void read_records(struct recorder *w)
+{
+    struct steps *s = w->s;
+    uint32_t n;
+    s->record = sim_trace(w->sim, &n);
+    for (; w->n_seen < n && w->n_seen < s->n_records; w->n_seen++) {
+        const struct record *r = &s->record[w->n_seen];
+        uint32_t step = s->step_of[w->n_seen] = step_for(w, r);
+        if (step != 0 && r->verb == V_FAILED)
+            s->list.row[step - 1].failed = true;
+    }
+}
+
+/* --- steps --------------------------------------------------------------------------------------------- */
+
+/* A step inside a custom lock fails without an event. */
+static bool went_to_handler(const struct model_plan *p, const struct executed *step)
+{
+    const struct instr *k = step->k;
+    bool asks = k->statement != NONE32 || k->op == OP_READ || k->op == OP_WRITE || k->op == OP_DELETE ||
+                k->op == OP_REQUIRE || k->op == OP_OPEN || k->op == OP_PING;
+    return asks && k->flags & STEP_IN_SECTION && step->next != NULL &&
+           step->next != (step_is_script(p, k) ? &p->code[k->jump] : k + 1);
+}
+
+static void keep_values(struct recorder *w, struct executed *step)
+{
+    struct steps *s = w->s;
+    bool shared = step->k->op == OP_SHARE;
+    struct ids vars = shared ? (struct ids){step->k->count, 1} : step_assigned(s->p, step->k);
+    uint32_t first = s->values.n;
+    for (uint32_t i = 0; i < vars.n; i++)
+        *LIST_ADD(w->arena, &s->values) = query_variable(w->sim, step->client, vars.first + i, shared);
+    step->values = vars.n > 0 && s->values.n == first + vars.n ? first : NONE32;
+}
+
+static void end_step(struct recorder *w, struct executed *step, struct program_place now)
+{
+    step->next = now.pc == NONE32 ? NULL : &w->s->p->code[now.pc];
+    step->ended = sim_now(w->sim);
+    step->end = w->n_seen;
+    step->failed |= went_to_handler(w->s->p, step);
+    if (step->next != NULL && !step->failed)
+        keep_values(w, step);
+}
+
+static uint32_t begin_step(struct recorder *w, uint16_t client, uint32_t pc, uint32_t before)
+{
+    struct steps *s = w->s;
+    const struct instr *k = &s->p->code[pc];
+    uint32_t caller = 0;
+    if (before != 0 && k->flags & STEP_IN_SECTION)
+        caller = step_at(s, before)->k->flags & STEP_IN_SECTION ? step_at(s, before)->caller : before;
+    *LIST_ADD(w->arena, &s->list) = (struct executed){.k = k,
+                                                      .began = sim_now(w->sim),
+                                                      .before = before,
+                                                      .caller = caller,
+                                                      .first = w->n_seen,
+                                                      .end = NONE32,
+                                                      .values = NONE32,
+                                                      .client = client};
+    return w->arena->failed ? 0 : s->list.n;
+}
+
+static void look_at_thread(struct recorder *w, uint16_t client)
+{
+    struct thread_seen *seen = &w->thread[client];
+    struct program_place now = query_place(w->sim, client);
+    struct executed *step = seen->step == 0 ? NULL : &w->s->list.row[seen->step - 1];
+    bool goes_on = now.pc != seen->place.pc || (now.fresh && !seen->place.fresh);
+    if (step != NULL && step->acted == 0 && (goes_on || !now.fresh))
+        step->acted = w->s->list.n;
+    if (step != NULL && goes_on)
+        end_step(w, step, now);
+    if (step != NULL && goes_on && step->caller != 0 && step->next == step_at(w->s, step->caller)->k) {
+        seen->step = step->caller; /* all attempts of an `acquire` are one step */
+        w->s->list.row[seen->step - 1].end = NONE32;
+    } else if (goes_on)
+        seen->step = now.pc == NONE32 ? 0 : begin_step(w, client, now.pc, seen->step);
+    seen->place = now;
+}
+
+bool steps_record(struct steps *out, struct run *r, const struct run_options *options, struct arena *arena)
+{
+    *out = (struct steps){.p = &r->c->model};
+    out->record = sim_trace(r->sim, &out->n_records);
+    out->step_of = arena_alloc(arena, (out->n_records + 1) * sizeof *out->step_of);
+    struct recorder w = {out, r->sim, arena, arena_alloc(arena, (out->p->n_clients + 1) * sizeof *w.thread), 0};
+    if (arena->failed)
+        return false;
+    for (uint32_t i = 0; i < out->p->n_clients; i++)
+        w.thread[i].place.pc = NONE32;
+    run_begin(r, options);
+    for (bool goes_on = true; goes_on;) {
+        for (uint32_t i = 0; i < out->p->n_clients; i++)
+            look_at_thread(&w, (uint16_t)i);
+        goes_on = run_event(r);
+        read_records(&w);
+    }
+    bool finished = run_finish(r);
+    out->record = sim_trace(r->sim, &w.n_seen);
+    ASSERT(!finished || w.n_seen == out->n_records);
+    return finished && !arena->failed;
+}
