@@ -72,34 +72,59 @@ TEST("every group of words has a name, and every word a group")
 
 #define GUIDE "scenarios/manual/writing.md"
 #define REFERENCE "scenarios/manual/reference.md"
+#define PROSE "scenarios/language/reference.txt"
+
+/* NULL outside the tree. */
+static char *new_reference(void)
+{
+    size_t n = 0;
+    char *prose = read_file(PROSE, &n);
+    if (prose == NULL) {
+        test_skip("the tests do not run in the tree");
+        return NULL;
+    }
+    char *page = words_reference(prose, &n);
+    CHECK(page != NULL);
+    free(prose);
+    return page;
+}
 
 TEST("the reference has every word of the table, as the table has it")
 {
-    size_t n = 0, length = 0;
-    char *words = words_reference(&length);
-    if (words != NULL && getenv("FENCEPOST_REFERENCE") != NULL) {
+    size_t n = 0;
+    char *words = new_reference();
+    if (words == NULL)
+        return;
+    if (getenv("FENCEPOST_REFERENCE") != NULL) {
         FILE *f = fopen(REFERENCE, "wb");
         CHECK(f != NULL && fputs(words, f) >= 0);
         CHECK(f != NULL && fclose(f) == 0);
     }
-    char *guide = read_file(GUIDE, &n), *page = read_file(REFERENCE, &n);
-    if (guide == NULL)
-        test_skip("the tests do not run in the tree");
-    else if (page == NULL || words == NULL || strcmp(page, words) != 0)
+    char *page = read_file(REFERENCE, &n);
+    if (page == NULL || strcmp(page, words) != 0)
         test_failed(__FILE__, __LINE__, "%s is out of date: run `make reference`", REFERENCE);
-    free(guide);
     free(page);
     free(words);
 }
 
-TEST("the reference names each word, and has no filler examples")
+TEST("the reference has a table for each group, names each word, and has no filler examples")
 {
     size_t length = 0;
     uint32_t n;
     const struct word *words = words_all(&n);
-    char *page = words_reference(&length);
-    CHECK(page != NULL && strstr(page, "expect not w1") == NULL && strstr(page, "case other") == NULL);
-    for (uint32_t i = 0; page != NULL && i < n; i++)
+    char *page = new_reference();
+    if (page == NULL)
+        return;
+    CHECK(strstr(page, "expect not w1") == NULL && strstr(page, "case other") == NULL);
+    for (uint32_t g = 0; g < WORD_GROUPS; g++) {
+        char line[40];
+        snprintf(line, sizeof line, "@%s", word_group_title((enum word_group)g));
+        char *table = words_reference(line, &length);
+        if (table == NULL || table[0] != '|' || strstr(page, table) == NULL)
+            test_failed(__FILE__, __LINE__, "%s lacks the line %s", PROSE, line);
+        free(table);
+    }
+    for (uint32_t i = 0; i < n; i++)
         if (words[i].built && strstr(page, words[i].name) == NULL)
             test_failed(__FILE__, __LINE__, "the reference lacks %s", words[i].name);
     free(page);
