@@ -5,6 +5,10 @@
  * For each lock and queue that two workers use, a holder is struck for good right after its grant, and another worker
  * has to get that grant. A grant that another still asks for in vain after its lease never expires, and needs no more.
  * The `may` lines do not limit these faults.
+ *
+ * A design is also undecided if it can promote a standby but never does so after an acknowledged write; if a number or
+ * a side effect without a key grows for ever and the file has no rule of its own; if it has no lock, job, rule or data
+ * with a final value; or if a run ends before one of its rules is decided.
  */
 #include <stdio.h>
 

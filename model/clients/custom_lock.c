@@ -5,6 +5,15 @@
  *     acquire --> to acquire --hold--> the next step
  *        ^            | an error, its end, `within`, or the loss of another lease
  *        +-- retry -- to release --> the step fails, if it may not try again
+ *
+ *  - `to release` also runs after an attempt that failed or was broken off. `acquire ... within` fails only after
+ *    that.
+ *  - `acquire ... try` makes one attempt, in which a `wait for` does not wait. It fails with `timeout` or
+ *    `unreachable` if a step did, and else with `refused`.
+ *  - A holder that acquires again stops renewing, and loses the lock if the attempt fails.
+ *  - The steps of a section have no lease check and carry no token, and the rules for writes ignore them.
+ *  - A renewal keeps the token. It is a new grant if it gives another token, or if somebody else held the lock in
+ *    between.
  */
 #include "model/clients/custom_lock.h"
 

@@ -3,6 +3,9 @@
  * step_session.c - what a program does with a session: open, keep, close. See session.h.
  *
  * The keeper thread sends the beats. It waits for no answer: if a beat is lost, the next one is the retry.
+ *
+ * A variable holds one session. Another `open` into it stops the beats of the earlier one, or ends it if it has no
+ * ttl. Once a session is over, `close` still succeeds, and `insert ... of` fails with `refused`.
  */
 #include "model/clients/client_part.h"
 #include "model/replicas/replica.h"

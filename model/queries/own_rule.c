@@ -5,6 +5,9 @@
  * A window is a line that waits for its condition. `after` opens one at each of its events; `always within` and `every`
  * have one open while their condition is false. A line without a time keeps the events of the whole run in its first
  * window.
+ *
+ * A fault with an end puts a deadline off while it lasts, and so does a late message that leaves no worker. Any other
+ * fault begins the time anew when it strikes. Faults do not extend a time in which events are forbidden.
  */
 #include "model/queries/own_rule.h"
 

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * workers_left.c - see workers_left.h.
+ *
+ * A worker is a program that changes data, has side effects, or takes locks or jobs. It must reach all servers that it
+ * uses: of replicas one, and of the servers of a lock a majority. If a `may` line names the target of the fault, any
+ * one server is enough. A program that has ended counts only as a spare: it shares a step with a worker that is cut
+ * off, such as the same side effect or an update of the same table.
  */
 #include "model/queries/workers_left.h"
 

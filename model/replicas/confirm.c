@@ -4,6 +4,9 @@
  *
  * Writes and checked reads are confirmed in the order in which they came, one in each event.
  * With `async` and `reads late`, a write is confirmed at once, and shown in a second event when all standbys have it.
+ *
+ * Only direct standbys count for `sync`. For `needs`, a standby is in touch while it runs, has this source, and the
+ * link is open both ways. With `reads checked`, refusals and the beats of a session wait as reads do.
  */
 #include "model/queries/query.h"
 #include "model/replicas/replica_part.h"

@@ -4,6 +4,10 @@
  *
  * Its log, role, source, token and configuration are on its disk. A write that waited is then visible there.
  * A `diskless` one keeps all of that but its log and its data.
+ *
+ * `losing everything` leaves position 0 and token 1, and keeps the role and the source. After that, or after a
+ * `restore`, a primary starts a branch under its old term, and its standbys follow it. A replica has one log, so if
+ * one of its tables is kept in memory, a crash counts as the loss of all its entries.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"

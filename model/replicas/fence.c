@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * fence.c - two ways to stop an old primary: fence-first asks it, and `power-off` does not.
+ *
+ * The machine of a crashed database still answers fence-first, and one that was switched off counts as demoted. Both
+ * come back as standbys.
  */
 #include "model/replicas/replica_part.h"
 #include "model/world/call.h"

@@ -5,6 +5,10 @@
  * A row's lease begins when it is logged, which may be long before. No replica watches its end for the rules, because
  * each has its own idea of it. There is one watch for each row, for the lease that the rules heard of last. It is kept
  * in the mirror's row: `lapse_timer`, and the holder's name and token in the fields `lost_`.
+ *
+ * A new primary confirms what it has inherited, and a failover takes nothing out of the rules' memory. So a grant that
+ * was only logged may be given out again, and one that was confirmed may not. Writes on two branches are a matter of
+ * no-lost-ack, not of no-lost-update. The rules with a time count it from the last promotion at the earliest.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"

@@ -4,6 +4,10 @@
  *
  * A replica keeps the highest token that it has seen. `demote` needs a larger one, so it is a vote. A step without a
  * token is always obeyed.
+ *
+ * A promotion's term is its token, or else the highest term so far plus 1. It starts a branch of the log with an empty
+ * entry, and first applies what the replica has received, unless it says `losing unapplied`. A change takes one disk
+ * sync and survives a restart. Asking for what is already so changes nothing.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/table.h"

@@ -7,6 +7,9 @@
  * on its replica.
  *
  * A lookup takes no time and sends nothing, also if it asks the processes that said `connect ... for clients`.
+ *
+ * It asks those that it can reach, in the order of the file, and takes the first replica that it can reach and that is
+ * a primary. If there is none, it gets the current primary of `dns` ago.
  */
 #include "model/replicas/replica_part.h"
 #include "model/tables/transaction.h"

@@ -7,6 +7,10 @@
  *  3. the run ends, and the current primary lacks it.
  *
  * The last acknowledged write of a branch stands for all before it.
+ *
+ * In case 1, the write on the older branch is named. Case 3 is undecided if that replica is down or demoted, or if a
+ * search cut the run short. A write without an answer is not judged, even if others have read it. Nor are `fence` and
+ * sessions.
  */
 #include "model/judge/rule.h"
 

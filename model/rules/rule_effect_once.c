@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_effect_once.c - each side effect happens at most once.
+ *
+ * This breaks it: w1 charges the card and crashes. w2 gets the job and charges it again.
+ * This does not: w1 crashes just before it charges the card, and w2 charges it.
+ *
+ * Two side effects are the same if they have the same name and key. If the key is missing, or differs between attempts
+ * (`me`, a clock, a token), the thread's last job takes its place. After a failed claim the thread has no job.
  */
 #include "model/judge/rule.h"
 

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_final_stays_final.c - a finished job is never written again.
+ *
+ * This breaks it: w2 completes a job, and then the late w1 completes it too.
+ * This does not: a worker writes its result into another column of the finished row.
+ *
+ * A deliberate retry begins a new job. A statement is one if it first checks that the row is finished: in its own
+ * `where`, in that of a `read ... for update`, or in an `if` or `require` on a reading that is still up to date.
  */
 #include "model/judge/rule.h"
 

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_linearizable.c - this rule needs the whole trace, so it hears nothing: linear.c judges it after the run.
+ *
+ * This breaks it: w1 writes 1 and then 2. The store applies a late duplicate of the first write, and w2 reads 1.
+ * This does not: w2 reads 1 while the write of 2 is still on its way.
  */
 #include "model/judge/rule.h"
 

@@ -2,6 +2,9 @@
  *
  * rule_no_early_regrant.c - a lease that is over on the service's clock must also be over in true time, less the
  * client's margin, before the lock is granted again.
+ *
+ * This breaks it: the server's clock runs 5 % fast, so it grants a lock of 10s again after 9.5s.
+ * This does not: it runs 0.5 % fast, which the client's margin of 1 % covers.
  */
 #include "model/judge/rule.h"
 

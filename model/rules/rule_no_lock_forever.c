@@ -8,6 +8,13 @@
  * The time counts from the crash, or from a grant that comes after it. Other faults do not stop it. It is judged when
  * the lock changes, and at the end. As for single-grant, a lease runs to its promised end even if the service forgets
  * it. Known weakness: a run that ends before the time is up goes by that promise, and overlooks a clock set back.
+ *
+ * This breaks it: w1 takes a row that has no expiry, and crashes. Nothing frees the row.
+ * This does not: w1 stays alive and keeps the row for an hour.
+ *
+ * The default time is two leases plus the service's margin and lock-delay, or 1m in a table without leases. An expired
+ * row still breaks the rule if it turns clients away and nobody ever gets it. A row that the dead holder of a custom
+ * lock leaves behind breaks `progress` instead.
  */
 #include "model/judge/rule.h"
 

@@ -2,6 +2,11 @@
  *
  * rule_no_lost_ack.c - an acknowledged write that nothing overwrote is still there: a store forgets no version that a
  * client heard of. lost_ack.c judges servers with replicas.
+ *
+ * This breaks it: the store acknowledges a write at 2s, and is later restored to 1s.
+ * This does not: the same, but the acknowledgement never reached the client.
+ *
+ * Without replicas, it does not report the writes that a table loses in a `restore`.
  */
 #include "model/judge/rule.h"
 

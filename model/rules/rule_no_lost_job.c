@@ -19,6 +19,9 @@
  * One that waits there is lost if every statement that picks rows of its table has passed it over.
  *
  * A job that its worker has finished is lost if that worker died before the job's first side effect or write.
+ *
+ * This breaks it: w1 crashes and its job stays `running`. Five minutes later, w2 asks for work and gets none.
+ * This does not: the same, but nobody asks for work again. The rule is then undecided.
  */
 #include "model/judge/rule.h"
 

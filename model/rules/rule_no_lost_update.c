@@ -2,6 +2,14 @@
  *
  * rule_no_lost_update.c - a write that uses what its thread read never overwrites a write by another thread after that
  * read. Threads that count in one `my.` variable and save it lose nothing, as long as their saves land in order.
+ *
+ * This breaks it: w1 and w2 both read `n`, and then both write `n + 1`.
+ * This does not: both read `n`, and then both write a constant.
+ *
+ * A write or delete depends on a read if its value uses what was read, or a variable that was set below an `if` on it;
+ * if it says `if unchanged`; or if it stands below an `if`, or after a `require` or `if ...: stop`, on what was read.
+ * The columns that `as lock` or `as queue` names are left to the rules for locks and jobs. The steps of a server
+ * protocol are ignored.
  */
 #include "model/judge/rule.h"
 

@@ -1,6 +1,17 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_no_stale_write.c - an earlier holder never writes after a later one.
+ *
+ * This breaks it: the lease of w1 runs out. w2 gets the lock and writes `db/x`. Then w1 writes `db/x`.
+ * This does not: the late write of w1 lands before the first write of w2.
+ *
+ * A write with a token is stale if the store has accepted a larger token of the same lock, job or row, for any key.
+ * `token e.token` belongs to whatever `e` came from, also through a copy. Any other number belongs to the lock that
+ * guards the store.
+ *
+ * A write without a token belongs to the lock or job that its thread got last, also after the release. It is stale if
+ * a later holder has written the same key, or the same column of a row in a table without `as`. It is not stale if it
+ * builds on the newer value, if it changes nothing, or if holders write that place only after their release.
  */
 #include "model/judge/rule.h"
 

@@ -2,6 +2,9 @@
  *
  * rule_no_zombie_write.c - no write commits after a newer token than its own was granted. Shared grants do not
  * supersede each other.
+ *
+ * This breaks it: w2 gets token 2 but has not written yet, so the store accepts a write of w1 with token 1.
+ * This does not: w2 has written first, so the store refuses the write of w1.
  */
 #include "model/judge/rule.h"
 

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_one_leader_per_term.c - at most one node is elected in an epoch.
+ *
+ * This breaks it: four voters are split two and two, half of the votes is enough, and both sides elect a leader in
+ * epoch 1.
+ * This does not: w2 is elected in a later epoch while w1 is still working.
  */
 #include "model/judge/rule.h"
 

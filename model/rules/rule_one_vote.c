@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_one_vote.c - a voter votes for at most one candidate in an epoch; two winning quorums share a voter.
+ *
+ * This breaks it: a voter votes for w1, restarts without its vote, and votes for w2 in the same epoch.
+ * This does not: it votes for w2 in a later epoch, after the lease of w1 has ended.
  */
 #include "model/judge/rule.h"
 

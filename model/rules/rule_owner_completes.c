@@ -2,6 +2,9 @@
  *
  * rule_owner_completes.c - while a worker has a job, only that attempt ends it. If nobody has it, its worker has died
  * or its lease is over, anybody may, except a worker whose own attempt was failed, put back or given to another.
+ *
+ * This breaks it: the lease of w1 runs out, w2 claims the job, and w1 completes it.
+ * This does not: w1 completes the job after its lease ran out, but before anybody else claims it.
  */
 #include "model/judge/rule.h"
 

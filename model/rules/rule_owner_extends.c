@@ -2,6 +2,12 @@
  *
  * rule_owner_extends.c - only the current owner's renewal or heartbeat extends a lease: nobody's, once the job was
  * given up or put back. What extends a finished job is final-stays-final's.
+ *
+ * This breaks it: w2 has taken the job over, and a late heartbeat of w1 extends the lease of w2.
+ * This does not: the heartbeat of w1 comes after its lease ran out, but before anybody else claims the job.
+ *
+ * A restarted process may go on with a row that bears its name. A renewal or result that it sent for that grant before
+ * the crash is still the holder's. A late release is not.
  */
 #include "model/judge/rule.h"
 

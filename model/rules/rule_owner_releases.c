@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_owner_releases.c - a release frees only the releaser's own grant.
+ *
+ * This breaks it: the lease of w1 runs out, w2 gets the lock, and the late release of w1 frees it.
+ * This does not: an operator frees the lock of w2 with `force-release`.
  */
 #include "model/judge/rule.h"
 

@@ -6,6 +6,9 @@
  * and no fault is under way, nor the service down. It is judged when the grant comes, too late, and at the end of a
  * run. A backlog is no standstill: while every worker is busy, nobody asks. Rows are left out:
  * nobody asks a table and waits.
+ *
+ * This breaks it: the holder of a custom lock crashes and leaves its row behind, so w2 asks for ever.
+ * This does not: w2 waits for a minute because its link is cut, and gets the lock when the cut ends.
  */
 #include "model/judge/rule.h"
 

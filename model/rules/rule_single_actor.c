@@ -3,6 +3,9 @@
  * rule_single_actor.c - no node acts under a grant while a later grant of that lock, or a later claim of that job, is
  * current. Grants without a token are told apart by their holders alone. Where several may hold a lock, the current
  * grants must leave room for the one that is acted under.
+ *
+ * This breaks it: w2 gets the lock while w1 is still in a `work` step.
+ * This does not: w1 works past the end of its lease, but is done before w2 gets the lock.
  */
 #include "model/judge/rule.h"
 

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_single_claim.c - a job is never granted while another worker's attempt runs.
+ *
+ * This breaks it: w1 and w2 both see the same free job, and both claim it.
+ * This does not: w2 claims the job after the lease of w1 has expired, though w1 is still working.
  */
 #include "model/judge/rule.h"
 

@@ -5,6 +5,9 @@
  * Shared grants may overlap each other, and a semaphore may have as many grants as permits. A semaphore has no token
  * that could shut out a late holder, and its purpose is to limit work. So it also breaks the rule when more grants are
  * worked under at once than it has permits, whether or not they have expired.
+ *
+ * This breaks it: the lock server restarts, forgets the running lease of w1, and grants the lock to w2.
+ * This does not: the lease of w1 expires, and w2 gets the lock while w1 is still working.
  */
 #include "model/judge/rule.h"
 

@@ -2,6 +2,10 @@
  *
  * rule_single_holder.c - at no true time would two nodes' own checks both say "I hold it". Of locks only: a job may be
  * believed in twice. Readers may believe it together, and so may as many nodes as a semaphore has permits.
+ *
+ * This breaks it: w1 times its lease on `monotonic` and is suspended. By that clock, its lease still runs when w2 gets
+ * the lock.
+ * This does not: w1 is only paused, so by its own clock the lease is over in time.
  */
 #include "model/judge/rule.h"
 

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * rule_single_primary.c - two replicas never each log and confirm a client's write while both are primaries.
+ *
+ * This breaks it: db.2 is promoted while db.1 is only cut off, and each confirms an order.
+ * This does not: the old primary is idle, only answers reads, or cannot confirm. Or it gives the late answer to an
+ * earlier write.
+ *
+ * The steps inside a protocol count as writes too. The late answer to an earlier write does not.
  */
 #include "model/judge/rule.h"
 

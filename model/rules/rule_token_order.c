@@ -4,6 +4,9 @@
  *
  * The grant of a custom lock shows only at `hold`, so a slow client may show its token after one that was issued later.
  * Such a token only has to be new. A shared grant is left out: readers need no order.
+ *
+ * This breaks it: the server gives w1 token 1, restarts, and gives w2 token 1.
+ * This does not: one lock gives token 2, and then another lock gives token 1.
  */
 #include "model/judge/rule.h"
 

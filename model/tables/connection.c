@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
  * connection.c - see connection.h.
+ *
+ * By default the probes begin after two thirds of `keepalive`, or 11m15s before its end if that is later.
+ *
+ * `ordered` keeps the requests of one thread in order. It does not cover two threads, a thread and its renewals, a
+ * request from before a crash or on a datagram link, one that waits at the server, or a fault that stops only one
+ * table. A server with replicas cannot be ordered.
  */
 #include "model/tables/connection.h"
 #include "model/tables/session.h"

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT
  *
  * table_data.c - the rows of a table at the start, after a crash and after a restore.
+ *
+ * A table `in memory` is saved only with durable-grant. Without it, a crash puts back the rows that the file lists: a
+ * listed job is ready again, and one that was enqueued is lost.
  */
 #include "model/plan/within.h"
 #include "model/tables/session.h"

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
  * table_find.c - finds the row of a statement, and works out its new values.
+ *
+ * `first` takes rows in the order of the file, then by number. `by` sorts `none` last. `update all` and `delete all`
+ * go in the order of the keys, numbers before texts, and their `some`, `no` and `count` do not see their own changes.
+ * A `where` before `or update` decides about a new row only.
  */
 #include "model/queries/expr.h"
 #include "model/queries/scan.h"

@@ -3,6 +3,14 @@
  * table_key.c - rows that a value names, and the numbers of `next`.
  *
  * Every row is in the plan. A key that could not be foreseen borrows a spare row, until nothing refers to that.
+ *
+ *  - Rows are set aside for the nodes, the jobs or the first 16 numbers that a table's inserts can name. Any other key
+ *    takes one of 8 spare rows. `limit rows N` gives N numbered rows and half as many spare ones.
+ *  - With 20 nodes or more, each node gets a spare row too, up to 512 rows in all. That needs a file without
+ *    transactions, `all` and replicas, and a table that has no `as` and stands below all tables with `as`.
+ *  - `next` counts from 1 for a whole server, unless the table says `own next`. As a key, it begins above the keys
+ *    that the file lists. `restore` and `losing everything` set it back.
+ *  - A key that is `none` makes the statement fail with `refused`. In an `insert` it is an error.
  */
 #include "model/queries/expr.h"
 #include "model/queries/scan.h"

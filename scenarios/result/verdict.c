@@ -10,6 +10,15 @@
  *
  * Whatever the data says, a run is stuck if the faults are over and a worker asks in vain for ever, or if
  * workers are deadlocked.
+ *
+ * no-stale-write, no-lost-update, owner-completes, final-stays-final and token-order are *excused* if the workers give
+ * only one result in every order, and the run has it. While a fault lasts or work is half done, only the overwritten
+ * places must have their final values. Nothing is excused if the rule is about a place that is left out, or if some
+ * data never stops changing.
+ *
+ * A write that loses to a newer timestamp, as in `set at t where at < t`, has not failed. A worker that ignores a
+ * failed write and goes on to its next change has not stopped, so that result is wrong. So is a side effect with
+ * neither key nor job that a worker has after its lock has gone to another, who has it too.
  */
 #include <stdlib.h>
 
