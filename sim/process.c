@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * process.c - the ways to stop, which differ (scenarios/manual/runs.md).
+ * process.c - the ways to stop, which differ (scenarios/manual/reference.md, "Faults").
  *
  *     pause a process   all its threads stand; clocks and network run on
  *     pause a thread    it alone stands

@@ -8,7 +8,7 @@ out=$BUILD/GATES.md
 library=$(find scenarios/controls scenarios/faults scenarios/incidents scenarios/seeds scenarios/traps -name '*.fence' |
     LC_ALL=C sort | grep -Ev 'inc-(16|35|47|52|53|60|80|91|92)-')
 {
-    printf '# Which safeguard stops what\n\nscenarios/manual/search.md explains the columns.\n\n~~~\n'
+    printf '# Which safeguard stops what\n\nThe output of "fencepost gates FILE" explains the columns.\n\n~~~\n'
     # shellcheck disable=SC2086 # a list of paths
     "$BUILD/fencepost" gates --steps 5 ${SCOPE:-$library}
     echo '~~~'

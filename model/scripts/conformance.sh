@@ -1,5 +1,5 @@
 #!/bin/sh
-# make conformance: plays stories on private servers and on the model. See scenarios/manual/conformance.md.
+# make conformance: plays stories on private servers and on the model. scenarios/manual/safe.md has the results.
 #
 #   STORIES=3000   random stories on tables       WITHOUT='advisory upsert all'   statements that the model lacks
 #   SEED=1         the seed of the first one      SHRINK=N                        shrink only the first N differences

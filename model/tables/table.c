@@ -8,7 +8,7 @@
  *  1. A statement is atomic: its expressions see the row as it was before, its clock is this server's wall clock, and
  *     what it took from the client is what the client had when it was sent.
  *  2. What a statement did to the grant of a row is read from the row before and after it, by the five rules of
- *     scenarios/manual/runs.md, and said in the words of the built-in services, so that every invariant applies.
+ *     the reference ("Tables"), and said in the words of the built-in services, so that every invariant applies.
  *  3. The holder of a row is the process of the last grant. row_holder.c says who gets a grant, and who speaks for it.
  *  4. No row changed is `refused`, and nothing else: the table does not know why.
  *

@@ -12,7 +12,7 @@ extern const struct service table_service;
 
 void rows_ready(struct m *m);
 struct value row_grant(const struct m *m, uint32_t row); /* token of its last grant; none: the table has no token */
-/* What a statement did to the grant of its row (scenarios/manual/runs.md, "Tables"). */
+/* What a statement did to the grant of its row (scenarios/manual/reference.md, "Tables"). */
 enum change { CHANGE_NONE, CHANGE_REWRITE, CHANGE_FINISH, CHANGE_GRANT, CHANGE_END, CHANGE_EXTEND };
 
 /* row_based.c: what the values of a statement were made from, of this row; NONE16: not known yet, none */

@@ -95,16 +95,33 @@ links() { # page
 }
 
 : >"$work/nothing"
-for page in README.md ./*/README.md scenarios/r*.md scenarios/*/README.md scenarios/lessons/model-and-real.md \
-    scenarios/manual/[a-z]*.md .github/CONTRIBUTING.md; do
+for page in README.md ./*/README.md scenarios/r*.md scenarios/CHANGES.md scenarios/*/README.md \
+    scenarios/lessons/model-and-real.md scenarios/manual/[a-z]*.md .github/CONTRIBUTING.md; do
     { exists $page; links $page; } >"$work/actual" 2>&1
     check $page "a command, target or page that it names" "$work/nothing" "$work/actual"
     play $page "$work/$(echo $page | tr / _)"
 done
 for page in scenarios/manual/[a-z]*.md; do
     grep -qF "(${page##*/})" scenarios/manual/README.md || echo "it lacks $page"
+    grep -qF "($page)" README.md || echo "README.md lacks $page"
 done >"$work/actual"
 check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/actual"
+
+# A recipe is a section with the starter's name, which plays the starter and names the cure.
+for starter in scenarios/start/*.fence; do
+    name=$(basename "$starter" .fence)
+    sed -n "/^## $name\$/,/^## /p" scenarios/manual/recipes.md >"$work/recipe"
+    grep -qF "    \$ fencepost new $name | fencepost run -" "$work/recipe" && grep -qF '**The cure.**' "$work/recipe" &&
+        grep -qF "(#$name)" scenarios/manual/recipes.md || echo "it lacks $name"
+done >"$work/actual"
+check scenarios/manual/recipes.md "each starter has a recipe" "$work/nothing" "$work/actual"
+
+{
+    [ "$(wc -w <scenarios/manual/reference.md)" -le 14000 ] || echo "the reference has over 14,000 words"
+    [ "$(find scenarios/manual -name '*.md' ! -name reference.md -exec cat {} + | wc -w)" -le 18000 ] ||
+        echo "the other pages have over 18,000 words"
+} >"$work/actual"
+check scenarios/manual "it is short enough to finish" "$work/nothing" "$work/actual"
 sed -n '151p' README.md >"$work/actual"
 check README.md "it has at most 150 lines" "$work/nothing" "$work/actual"
 

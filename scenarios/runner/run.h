@@ -19,7 +19,7 @@
  * A case that says `until mended` is as expected in two ways: as it says, and then what is expected of it is not
  * judged, for that is said of the mended case; or mended: it holds, and everything expected does.
  *
- * It is as expected when the verdict is the one that the case states (scenarios/manual/runs.md, "Cases") and,
+ * It is as expected when the verdict is the one that the case states (the reference, "Rules") and,
  * in a plain run, every expectation held and every question has one answer. A run with deviations, or
  * whose case was compiled with other gates than the file's, is not plain: of its expectations only
  * `always` counts, and no question is judged.

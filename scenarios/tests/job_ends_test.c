@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * job_ends_test.c - how an attempt goes on and ends: keepers, attempts used up, reapers, operators, enqueueing anew.
- * See story.h; the manual has the default times (runs.md).
+ * See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

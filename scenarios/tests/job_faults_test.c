@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * job_faults_test.c - crashes and clocks of a queue, and what is done elsewhere for a job: writes, effects, batches.
- * See story.h; the manual has the default times (runs.md).
+ * See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

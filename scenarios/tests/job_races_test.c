@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * job_races_test.c - what happens at the same time: turns given up, late answers, threads of one node, faults before
- * and after each of a queue's words. See story.h; the manual has the default times (runs.md).
+ * and after each of a queue's words. See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * job_words_test.c - what a worker says of its job: heartbeats, completions, failures; in time, late, lost and
- * repeated, with their gates and without. See story.h; the manual has the default times (runs.md).
+ * repeated, with their gates and without. See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

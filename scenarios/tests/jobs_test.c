@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * jobs_test.c - claims, and the line of workers that wait for a job, each by a small scenario. See story.h; times are
- * those of the manual (runs.md): a link takes 1 ms, a sync 1 ms, a request waits 5 s.
+ * those of the reference: a link takes 1 ms, a sync 1 ms, a request waits 5 s.
  */
 #include "scenarios/tests/story.h"
 

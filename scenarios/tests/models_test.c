@@ -2,7 +2,7 @@
  *
  * models_test.c - what lock services, stores and clients do, each by a small scenario.
  *
- * See story.h. Times are those of the manual (runs.md): a link takes 1 ms, a sync 1 ms, a request waits 5 s.
+ * See story.h. Times are those of the reference: a link takes 1 ms, a sync 1 ms, a request waits 5 s.
  */
 #include "scenarios/tests/story.h"
 

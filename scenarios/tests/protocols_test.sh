@@ -17,7 +17,7 @@ for file in "$tree"/scenarios/protocols/*.fence; do
 done
 
 mkdir own away
-sed -n '/^    fencepost 2/,/^[^ ]/s/^    //p' "$tree/scenarios/manual/protocols.md" >own/mine.fence
+sed -n '/^    fencepost 2/,/^[^ ]/s/^    //p' "$tree/scenarios/manual/systems.md" >own/mine.fence
 cat >own/story.fence <<'END'
 fencepost 1
 scenario "The protocol of the manual"

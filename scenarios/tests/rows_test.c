@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * rows_test.c - updates that are lost, rows that come and go, who speaks for a grant, what is done under a row, and
- * statements that cannot be worked out. See story.h; the manual has the default times (runs.md).
+ * statements that cannot be worked out. See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
  * statements_test.c - which row a statement takes, what it takes along and brings back, what becomes of its answer, and
- * what is not atomic without its gate. See story.h; the manual has the default times (runs.md).
+ * what is not atomic without its gate. See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * tables_test.c - what a statement did to the grant of its row: the five rules of the manual (runs.md), for queues and
- * for locks of one's own. See story.h; the manual has the default times (runs.md).
+ * tables_test.c - what a statement did to the grant of its row: the five rules of the reference, for queues and
+ * for locks of one's own. See story.h; the reference has the default times.
  */
 #include "scenarios/tests/story.h"
 

@@ -24,7 +24,7 @@ make fuzz-selftest    seeded bugs against the goals; fuzz-results: how soon each
 make fuzz-gates       print which safeguard stops what, in the whole library
 make shortcuts        break each shortcut of the search, and check that the tests notice
 make coverage-attack  searches for situations that no run can reach (SCHEDULES=100000 of each case)
-make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer (B6)
+make bench            how fast; bench-instructions counts them by callgrind; bench-fuzz: libFuzzer
 make bench-check      check and fuzz beside another clone: OLD=FOLDER
 make bench-real       a run of real programs, beside the same programs outside the engine
 make bench-peers      install ns-3, SystemC and Spin with apt, and compare their speed with ours
