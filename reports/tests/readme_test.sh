@@ -1,7 +1,8 @@
 #!/bin/sh
 # Every command that the README and the manual show with its output (a line "    $ COMMAND") is run, and prints just that.
 # Every other command that they name is there, with the options it is given; so is every target of make, and every page
-# that they link to. A scenario under a name (```fence NAME) is there for the commands of its page. Ends with "N passed, N failed".
+# that they link to. A scenario under a name (```fence NAME) is there for the commands of its page. Each starter has a recipe,
+# and the pages stay short. Ends with "N passed, N failed".
 # Slow: it runs each command of the manual.
 set -u
 fencepost=$(realpath "${FENCEPOST:-build/fencepost}")
