@@ -15,7 +15,9 @@
 #define TOLD_MAX 20  /* lines, beside those that are always told */
 #define ALIKE_MAX 2  /* lines for one line of one thread's program, as a loop repeats it */
 #define DOERS_MAX 3  /* threads that could have done something */
-#define IN_LIBRARY 9 /* is added to the distance of a step inside a protocol, which the user did not write */
+/* These are added to the distance of a step inside a library's protocol, which the user did not write. */
+#define IN_LIBRARY 9
+#define IN_BROKEN_LIBRARY 4 /* if a rule about grants broke, the protocol itself is in question */
 
 struct chain {
     struct explanation *x;
@@ -351,6 +353,15 @@ static bool is_in_library(const struct chain *k, const struct executed *step)
     return scenario_protocol_at(k->x->scenario, step->k->origin).of_library;
 }
 
+static bool has_wrong_grant(const struct chain *k)
+{
+    const struct run *run = k->x->run;
+    for (const struct violation *v = run->violation; v < run->violation + run->n_violations; v++)
+        if (rule_of(&run->model, v->invariant)->kind == INV_PROTOCOL && v->record != 0 && k->slice.of_record[v->record] != 0)
+            return true;
+    return false;
+}
+
 /* Lower ranks are told first. */
 static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
 {
@@ -374,7 +385,7 @@ static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
                  (step == 0 || is_in_library(k, step_at(s, step)));
     if (inner && r->verb == V_REQUIRES && r->field[REQUIRES_VALUE])
         return NEVER_TOLD;
-    return 1u + m->distance + (inner ? IN_LIBRARY : 0);
+    return 1u + m->distance + (!inner ? 0u : has_wrong_grant(k) ? IN_BROKEN_LIBRARY : IN_LIBRARY);
 }
 
 static bool are_alike(const struct steps *s, const struct chain_link *a, const struct chain_link *b)

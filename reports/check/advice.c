@@ -19,12 +19,24 @@ static bool is_within_cap(void *context)
     return meter.events <= meter.limit;
 }
 
-static bool finds_answer(struct checked *k, uint32_t case_index)
+/* A server works out when a `wait for` that reads `now` comes true, after each change. The meter does not see that. */
+static uint64_t events_allowed(const struct model_plan *p)
+{
+    for (const struct instr *k = p->code; k < p->code + p->n_code; k++) {
+        const struct statement_plan *s = k->statement == NONE32 ? NULL : &p->statements[k->statement];
+        for (uint32_t op = s != NULL && s->waits ? s->value : NONE32; op != NONE32 && p->exprs[op].code != EX_END; op++)
+            if (p->exprs[op].code == EX_NOW)
+                return ADVICE_EVENTS / 4;
+    }
+    return ADVICE_EVENTS;
+}
+
+static bool finds_answer(struct checked *k, uint32_t case_index, uint64_t events)
 {
     if (checked_choose(k, UINT64_C(1) << case_index) != STATUS_GOOD)
         return false;
     k->how->goes_on = is_within_cap;
-    meter.limit = meter.events + ADVICE_EVENTS;
+    meter.limit = meter.events + events;
     checked_work_out(k, true);
     bool complete = is_within_cap(k);
     meter.limit = UINT64_MAX;
@@ -32,16 +44,17 @@ static bool finds_answer(struct checked *k, uint32_t case_index)
     return complete && (k->fix.text != NULL || design_worst(k->design) == CELL_HARM);
 }
 
-void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index,
+void checked_advice(struct text *t, const struct loaded *l, const struct options *o, const struct compiled *c,
                     const struct text *otherwise)
 {
+    uint32_t case_index = (uint32_t)scenario_case_find(l->scenario, c->name);
     struct loaded as_read = *l;
     as_read.scenario = l->original != NULL ? l->original : l->written != NULL ? l->written : l->scenario;
     struct checked *k = checked_new(&as_read, o);
     t->failed |= k == NULL;
     if (k == NULL)
         return;
-    bool answered = finds_answer(k, case_index);
+    bool answered = finds_answer(k, case_index, events_allowed(&c->model));
     if (!answered || k->fix.text == NULL)
         SAY(t, "{}", otherwise);
     text_char(t, '\n');

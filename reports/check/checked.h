@@ -81,7 +81,7 @@ int checked_status(const struct checked *k);
 
 /* advice.c: the fix of one case, for `explain`. */
 /* `otherwise` is said if no fix is found. */
-void checked_advice(struct text *t, const struct loaded *l, const struct options *o, uint32_t case_index,
+void checked_advice(struct text *t, const struct loaded *l, const struct options *o, const struct compiled *c,
                     const struct text *otherwise);
 
 /* checked_html.c: the table for pages. Its styles are in check.css. */

@@ -40,7 +40,7 @@ static bool did_harm(const struct run *r)
     return outcome_false_always(r) != NULL;
 }
 
-static int put(const struct explanation *x, const struct loaded *l, const struct options *o, uint32_t i)
+static int put(const struct explanation *x, const struct loaded *l, const struct options *o)
 {
     struct text t = front_report(1);
     struct telling k;
@@ -54,7 +54,7 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
     if (status == STATUS_GOOD && k.gives_fix) {
         struct text changes = {.colour = t.colour};
         explain_changes_text(&changes, &k);
-        checked_advice(&t, l, o, i, &changes);
+        checked_advice(&t, l, o, x->c, &changes);
         text_done(&t, &changes);
         status = front_put(&t);
     }
@@ -74,7 +74,7 @@ static int explain_loaded(const struct loaded *l, const struct options *o)
     struct explanation *x = explain_as_asked(l, i, o, EXPLAIN_ALL, &diags);
     if (x == NULL)
         return front_complain_diags(l, l->file.path, &diags);
-    status = put(x, l, o, i);
+    status = put(x, l, o);
     if (x->run->verdict == VERDICT_ERROR)
         status = front_worse(status, front_status_of(x->run));
     explain_free(x);

@@ -45,7 +45,7 @@ static bool event_hides_text(const struct model_plan *p, const struct instr *k)
         if (is_worked_out(p, p->sets[statement->sets.first + i].expr))
             return true;
     return statement->where != NONE32 || statement->value != NONE32 || reads_for_update(k) || k->op == OP_ERASE ||
-           (k->op == OP_UPDATE && p->tables[k->table].kind != TABLE_PLAIN);
+           (k->op == OP_UPDATE && (p->tables[k->table].kind != TABLE_PLAIN || k->flags & STEP_IN_SECTION));
 }
 
 /* Each text is shown once, at its first event. */

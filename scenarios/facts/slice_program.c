@@ -343,7 +343,8 @@ void slice_follow_program(struct slice *k, struct slice_member m)
         f.distance += SLICE_HOP;
     if (step->k->op == OP_HOLD)
         follow_attempt(&f);
-    if (step->k->op == OP_HOLD && step->caller != 0 && step->began - step_at(k->s, step->caller)->began >= LONG)
+    const struct executed *caller = step->caller == 0 ? NULL : step_at(k->s, step->caller);
+    if (caller != NULL && (caller->k->op == OP_RELEASE || (step->k->op == OP_HOLD && step->began - caller->began >= LONG)))
         depend(&f, step->caller);
     if (!(step->k->flags & STEP_IN_SECTION) && !gets_grant(k->s->p, step) && step->k->op != OP_ACQUIRE)
         follow_grant(&f);
