@@ -73,7 +73,7 @@ struct chain_link {
     uint32_t record;    /* 1 + index into the trace; 0: it is such a step */
     uint32_t step;      /* see steps.h; 0: the event is no step's */
     uint32_t position;  /* how many records came before it */
-    uint16_t missed_by; /* the client that read too early to see this change; NONE16 */
+    uint32_t missed_by; /* the step that read too early to see this change; 0 */
     uint16_t stops;     /* the client that still waits because of this change; NONE16 */
     uint8_t why;        /* enum link_why */
     bool is_last;       /* the last step of a thread that should have done something */
@@ -162,6 +162,7 @@ struct explanation {
     struct failover failover;
     struct steps steps;
     struct divergence divergence;
+    uint32_t broke_after; /* so many records */
     uint32_t n_links;
     struct chain_link *link; /* in the order of the trace */
     uint32_t n_faults;
@@ -190,7 +191,7 @@ struct explanation {
 struct explanation *explain_new(const struct scenario *s, uint32_t case_index, const struct change *change,
                                 struct diags *diags);
 void explain_free(struct explanation *x);
-bool explain_is_needed_fault(const struct explanation *x, uint32_t record);
+enum need explain_need_of(const struct explanation *x, uint32_t record); /* of the fault that begins with it */
 /* 1 + the event that gave a line of the file a value that it read, among the first n records. An `always` line breaks at once, so
  * there the last change of any row counts, and not only of the row that matched. */
 uint32_t explain_source(const struct run *run, const struct found *found, bool always, uint32_t n);

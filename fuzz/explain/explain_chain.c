@@ -12,9 +12,9 @@
 #include "fuzz/explain/explain_part.h"
 #include "model/plan/inner.h"
 
-#define TOLD_MAX 20  /* lines, beside those that are always told */
-#define ALIKE_MAX 2  /* lines for one line of one thread's program, as a loop repeats it */
-#define DOERS_MAX 3  /* threads that could have done something */
+#define TOLD_MAX 20 /* lines, beside those that are always told */
+#define ALIKE_MAX 2 /* lines for one line of one thread's program, as a loop repeats it */
+#define DOERS_MAX 3 /* threads that could have done something */
 /* These are added to the distance of a step inside a library's protocol, which the user did not write. */
 #define IN_LIBRARY 9
 #define IN_BROKEN_LIBRARY 4 /* if a rule about grants broke, the protocol itself is in question */
@@ -208,12 +208,12 @@ static void add_fatal_errors(struct chain *k)
     }
 }
 
-bool explain_is_needed_fault(const struct explanation *x, uint32_t record)
+enum need explain_need_of(const struct explanation *x, uint32_t record)
 {
     for (const struct fault_fact *f = x->fault; f < x->fault + x->n_faults; f++)
-        if (f->record == record && f->need == NEED_NEEDED)
-            return true;
-    return false;
+        if (f->record == record)
+            return (enum need)f->need;
+    return NEED_UNASKED;
 }
 
 /* The first message that a closed link stopped. The trace does not say which link that was. */
@@ -228,6 +228,9 @@ static uint32_t first_stopped(const struct chain *k, uint32_t cut)
 static void add_needed_faults(struct chain *k)
 {
     for (const struct fault_fact *f = k->x->fault; f < k->x->fault + k->x->n_faults; f++) {
+        /* A rule that also breaks without faults may break in another way then. */
+        if (f->record != 0 && f->record <= k->slice.end && k->x->calm.end == REPLAY_SAME)
+            (void)slice_add_record(&k->slice, f->record, LINK_CAUSE, 4 * SLICE_HOP);
         if (f->record == 0 || (f->need != NEED_NEEDED && f->need != NEED_EITHER))
             continue;
         uint16_t verb = k->records[f->record - 1].verb;
@@ -343,10 +346,7 @@ static bool has_events(const struct chain *k, uint32_t step)
     return false;
 }
 
-static bool says_something(const struct instr *k)
-{
-    return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS || k->op == OP_WAIT || k->op == OP_WAIT_UNTIL;
-}
+static bool says_something(const struct instr *k) { return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS; }
 
 static bool is_in_library(const struct chain *k, const struct executed *step)
 {
@@ -357,7 +357,8 @@ static bool has_wrong_grant(const struct chain *k)
 {
     const struct run *run = k->x->run;
     for (const struct violation *v = run->violation; v < run->violation + run->n_violations; v++)
-        if (rule_of(&run->model, v->invariant)->kind == INV_PROTOCOL && v->record != 0 && k->slice.of_record[v->record] != 0)
+        if (rule_of(&run->model, v->invariant)->kind == INV_PROTOCOL && v->record != 0 &&
+            k->slice.of_record[v->record] != 0)
             return true;
     return false;
 }
@@ -368,13 +369,16 @@ static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
     const struct steps *s = &k->x->steps;
     if (m->step != 0) {
         const struct executed *step = step_at(s, m->step);
-        if (has_events(k, m->step) || is_in_library(k, step) || (!says_something(step->k) && !m->is_last))
+        bool waits = step->k->op == OP_WAIT || step->k->op == OP_WAIT_UNTIL;
+        bool begins_protocol = step->next != NULL && step->next->step_end != 0 && step->next->line == step->k->line;
+        bool inner = step->k->step_end != 0 || begins_protocol || is_in_library(k, step);
+        if (has_events(k, m->step) || !(waits || (!inner && (says_something(step->k) || m->is_last))))
             return NEVER_TOLD;
-        return 1u + m->distance;
+        return 1u + m->distance + (inner && step->k->flags & STEP_IN_SECTION ? IN_LIBRARY : 0);
     }
     const struct record *r = step_record(s, m->record);
     uint32_t step = s->step_of[m->record - 1];
-    if (m->why <= LINK_CONFLICT || m->why == LINK_ABSENCE || explain_is_needed_fault(k->x, m->record))
+    if (m->why <= LINK_CONFLICT || m->why == LINK_ABSENCE || explain_need_of(k->x, m->record) == NEED_NEEDED)
         return ALWAYS;
     if (record_is_fault(r))
         return m->distance <= 3 * SLICE_HOP ? ALWAYS : 1u + m->distance;
@@ -459,7 +463,7 @@ static void keep_links(struct chain *k)
     uint32_t n = k->slice.members.n;
     x->link = arena_alloc(&x->arena, (n + 1) * sizeof *x->link);
     for (uint32_t i = 0; i < n; i++)
-        if (members[i].record != 0 && members[i].missed_by != NONE16)
+        if (members[i].record != 0 && members[i].missed_by != 0)
             members[k->slice.of_record[line_of_statement(k, members[i].record)] - 1].missed_by = members[i].missed_by;
     for (; x->link != NULL && x->n_links < n; x->n_links++)
         x->link[x->n_links] = link_of(k, &members[x->n_links]);
@@ -479,6 +483,7 @@ void explain_chain(struct explaining *e)
     struct chain k = {.x = x, .records = x->steps.record, .n = x->steps.n_records};
     if (x->what == EXPLAINED_END || !slice_begin(&k.slice, x->run, &x->steps, chain_end(x), &x->arena))
         return;
+    x->broke_after = k.slice.end;
     begin(&k);
     if (x->what != EXPLAINED_HOLDS)
         add_doers(&k);

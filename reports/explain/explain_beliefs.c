@@ -101,7 +101,8 @@ static const struct record *ignored_refusal(const struct believing *b, const str
 {
     const struct record *all = b->line.h.records;
     const struct model_plan *p = &b->k->x->c->model;
-    for (const struct record *r = all + bar->first; r < all + b->line.h.n_records && r->at < wrong->to; r++) {
+    for (const struct record *r = all + bar->first;
+         r < all + b->line.h.n_records && r->at < wrong->to && r->at <= b->until; r++) {
         if (r->verb != V_FAILED || r->at < wrong->from || history_lane(&b->line.h, r) != bar->lane)
             continue;
         const struct record *asked = r;

@@ -87,14 +87,15 @@ static void tell_result(struct telling *k)
         SAY(add(k), "But {}.", HARMED_NO_DATA);
     if (r->result.kind < RESULT_HALF_DONE || r->result.nearest == NULL)
         return;
-    SAY(add(k), "This run's result, beside the nearest one that the workers give without faults:");
+    const char *baseline = k->x->n_faults > 0 ? "without faults" : "one after another";
+    SAY(add(k), "This run's result, beside the nearest one that the workers give {}:", baseline);
     for (uint32_t i = 0, n = 0; result_next_pair(r->result.got, r->result.nearest, &i, &n, &pair);) {
         if (told >= PLACES_TOLD && (told >= 2 * PLACES_TOLD || !result_pair_differs(&pair)))
             continue;
         told++;
-        SAY(&telling_add(k, TOLD_RULE, TOLD_TRY)->words, "{}: {}[?, but {} without faults| in both]",
+        SAY(&telling_add(k, TOLD_RULE, TOLD_TRY)->words, "{}: {}[?, but {} {}| in both]",
             result_place_text(&r->model, pair.place), result_value_text(&r->model, pair.place, pair.a),
-            result_pair_differs(&pair), result_value_text(&r->model, pair.place, pair.b));
+            result_pair_differs(&pair), result_value_text(&r->model, pair.place, pair.b), baseline);
     }
     struct text advice = result_ignore_advice(r);
     if (advice.n > 0)

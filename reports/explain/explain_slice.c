@@ -198,6 +198,39 @@ static struct text answer_words(const struct telling *k, const struct chain_link
     return PHRASE("{object} [sees {}|sees {value}|sees token {mark}|finds the row]", plan, r, row_seen(k, step));
 }
 
+/* The trace begins with the server and the holder. If another thread asked, that is easy to overlook. */
+static struct text actor_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct model_plan *p = k->x->steps.p;
+    const struct record *r = record_of(k, link->record);
+    const struct executed *step = step_of(k, link);
+    name_id who = step == NULL ? NONE16 : doer_name(p, step->client);
+    if (r->verb == V_LISTS)
+        return PHRASE("{object} sees {#expired job|expired jobs}", p->sim, r, r->field[LISTS_VALUE]);
+    if (r->verb == V_REFUSES && step != NULL && (step->k->op == OP_UPDATE || step->k->op == OP_ERASE) &&
+        r->field[REFUSES_VALUE] == p->error_name[ERR_REFUSED])
+        return PHRASE("no row matches, so nothing changes");
+    if (who == NONE16 || r->object == NONE16 || is_of_node(k, who, r->object))
+        return PHRASE("");
+    switch (r->verb) {
+    case V_RETURNS: return PHRASE("{:name} takes the job away from {object}", p->sim, r, who);
+    case V_FINISHES: return PHRASE("{:name} completes the job that {object} has", p->sim, r, who);
+    case V_FREES:
+    case V_FORCES: return PHRASE("{:name} ends the grant of {object}", p->sim, r, who);
+    default: return PHRASE("");
+    }
+}
+
+static struct text missed_words(const struct telling *k, const struct chain_link *link)
+{
+    const struct steps *s = &k->x->steps;
+    for (const struct chain_link *read = k->x->link; link->missed_by != 0 && read < k->x->link + k->x->n_links; read++)
+        if (read->told && read->step == link->missed_by)
+            return PHRASE("{:name} read too early to see this", s->p->sim,
+                          doer_name(s->p, step_at(s, read->step)->client));
+    return PHRASE("");
+}
+
 static bool is_last_told_of_step(const struct telling *k, const struct chain_link *link)
 {
     for (const struct chain_link *later = link + 1; later < k->x->link + k->x->n_links; later++)
@@ -215,15 +248,22 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
     if (step == NULL || !is_last_told_of_step(k, link))
         return PHRASE("");
     name_id thread = doer_name(p, step->client);
-    const struct instr *waits = query_waits_at(k->x->run->sim, step->client);
+    bool in_lock = step->k->op == OP_ACQUIRE && step->next != NULL && step->next->flags & STEP_IN_SECTION &&
+                   !step->failed;
+    bool waits = in_lock ||
+                 (step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK && step->k->op != OP_STOP);
     if (r != NULL && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
-    if (link->is_last && waits != NULL && (waits->line == step->k->line || step->end == NONE32))
+    if (link->is_last && waits)
         return PHRASE("{:name} is still waiting in line {}", p->sim, thread, step->k->line);
     if (link->is_last)
         return PHRASE("the last step of {:name}, in line {}", p->sim, thread, step->k->line);
-    if (r != NULL && step->failed && r->verb != V_REFUSES && r->verb != V_REQUIRES && step->k->op != OP_HOLD)
-        return PHRASE(r->verb == V_FAILED ? "{:name} goes on" : "{:name} gets no answer, and goes on", p->sim, thread);
+    if (r == NULL || !step->failed || step->next == NULL || r->verb == V_REQUIRES || step->k->op == OP_HOLD)
+        return PHRASE("");
+    if (r->verb == V_FAILED || (r->verb == V_REFUSES && step->k->origin == 0 && step->k->op != OP_GET))
+        return PHRASE("{:name} goes on", p->sim, thread);
+    if (r->verb != V_REFUSES && step->k->flags & STEP_IN_SECTION)
+        return PHRASE("{:name} gets no answer, and goes on", p->sim, thread);
     return PHRASE("");
 }
 
@@ -287,9 +327,11 @@ static void add_mark(struct telling *k, struct text *t, const struct chain_link 
         text_add(t, "it is switched off");
     else if (r->verb == V_LEADS)
         text_add(t, "it is now a primary");
-    else if (link->why == LINK_ABSENCE || explain_is_needed_fault(k->x, link->record))
+    else if (link->why == LINK_ABSENCE || explain_need_of(k->x, link->record) == NEED_NEEDED)
         text_add(t, moves_clock(r->verb) ? "this fault changed a clock that matters" : "this fault was needed");
-    if (r->verb < V_RECEIVES && r->line > 0)
+    else if (explain_need_of(k->x, link->record) == NEED_NOT)
+        text_add(t, "the rule also breaks without this fault");
+    if (record_is_fault(r) && r->line > 0)
         SAY(t, "[?; ]{}", t->n > 0, told_line(k, r->line));
 }
 
@@ -308,12 +350,11 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
         lease_words(&row->event, k->x->run, r);
     add_mark(k, &mark, link);
     add_clause(&row->words, statement_words(k, link));
+    add_clause(&row->words, actor_words(k, link));
     add_clause(&row->words, mark);
     add_clause(&row->words, answer_words(k, link));
     add_clause(&row->words, polls_words(k, link));
-    if (link->missed_by != NONE16)
-        add_clause(&row->words, PHRASE("{:name} read too early to see this", &k->x->c->sim,
-                                       doer_name(k->x->steps.p, link->missed_by)));
+    add_clause(&row->words, missed_words(k, link));
     if (link->stops != NONE16)
         add_clause(&row->words,
                    PHRASE("{:name} waits because of this", &k->x->c->sim, doer_name(k->x->steps.p, link->stops)));

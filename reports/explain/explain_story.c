@@ -108,6 +108,21 @@ static const struct overlap *overlap_before(const struct explanation *x, const s
     return NULL;
 }
 
+/* A clock that is wrong from the start is no fault line, and makes no event. */
+static bool add_wrong_clock(struct text *t, const struct sim_plan *plan)
+{
+    for (const struct machine_plan *m = plan->machines; m < plan->machines + plan->n_machines; m++) {
+        if (m->wall_offset != 0)
+            SAY(t, ", but the wall clock of {:name} is {:duration} [?ahead|behind]", plan, m->name,
+                m->wall_offset < 0 ? -m->wall_offset : m->wall_offset, m->wall_offset > 0);
+        else if (m->ppb != 0)
+            SAY(t, ", but the clocks of {:name} run [?fast|slow]", plan, m->name, m->ppb > 0);
+        if (m->wall_offset != 0 || m->ppb != 0)
+            return true;
+    }
+    return false;
+}
+
 static void add_beginning(struct text *t, const struct explanation *x, const struct reason *reason)
 {
     const struct record *lost = lost_lease(x);
@@ -123,7 +138,7 @@ static void add_beginning(struct text *t, const struct explanation *x, const str
         add_lost_lease(t, x, lost);
     else if (overlap != NULL)
         reason_add_overlap(t, x->run, overlap);
-    else if (x->what == EXPLAINED_RULE)
+    else if (x->what == EXPLAINED_RULE && !add_wrong_clock(t, &x->c->sim))
         text_add(t, ": the normal steps of the programs are enough to break a rule");
 }
 

@@ -25,7 +25,7 @@ static struct slice_member *add(struct slice *k, uint32_t *index, struct slice_m
         struct slice_member *row = LIST_ADD(k->arena, &k->members);
         *row = new;
         row->distance = (uint8_t)distance;
-        row->missed_by = row->stops = NONE16;
+        row->stops = NONE16;
         *index = row == &k->members.spare ? 0 : k->members.n;
         return row;
     }
@@ -128,15 +128,16 @@ static void add_events(struct slice *k, struct slice_member m)
             outcome[n++ % OUTCOMES_MAX] = i;
     }
     const struct record *last = n == 0 ? NULL : step_record(s, outcome[(n - 1) % OUTCOMES_MAX]);
-    if (request != 0 &&
-        (last == NULL || last->at - step_record(s, request)->at >= LATE || !names_sender(s, last, step)))
+    bool in_vain = last == NULL || last->verb == V_QUEUES || (step->failed && step->k->op == OP_CLAIM);
+    if (request != 0 && (in_vain || (step->failed && last->verb != V_REFUSES) ||
+                         last->at - step_record(s, request)->at >= LATE || !names_sender(s, last, step)))
         add_own(k, request, &m);
     for (uint32_t i = 0; i < OUTCOMES_MAX; i++)
         add_own(k, outcome[i], &m);
     add_own(k, fault, &m);
     if (last == NULL || last->verb != V_REFUSES || step->next == NULL)
         add_own(k, failure, &m);
-    if (last == NULL)
+    if (in_vain)
         slice_follow_waiting(k, m);
 }
 

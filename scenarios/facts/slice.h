@@ -31,7 +31,7 @@ enum link_why {
 struct slice_member {
     uint32_t record, step; /* one of the two is 0 */
     uint32_t until;        /* how many records there were when its value was acted on */
-    uint16_t missed_by;    /* the client that read too early to see this change; NONE16 */
+    uint32_t missed_by;    /* the step that read too early to see this change; 0 */
     uint16_t stops;        /* the client that still waits because of this change; NONE16 */
     uint8_t why;           /* enum link_why */
     uint8_t distance;

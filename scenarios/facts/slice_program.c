@@ -228,10 +228,13 @@ static void follow_variable(void *context, struct variable v)
         (void)slice_add_record(f->k, crash, LINK_STATE, f->distance);
 }
 
-/* The outcome of a custom lock's steps is all that its caller sees of them. */
+/* Of the steps that a custom lock or a queue's protocol takes for it, a program sees only a failure of the whole. */
 static bool is_hidden_from(const struct executed *earlier, const struct executed *step)
 {
-    return earlier->k->flags & STEP_IN_SECTION && earlier->caller != step->caller;
+    const struct instr *k = earlier->k, *next = earlier->failed ? earlier->next : NULL;
+    if (k->flags & STEP_IN_SECTION)
+        return earlier->caller != step->caller && (next == NULL || next->flags & STEP_IN_SECTION);
+    return k->step_end != 0 && k->step_end != step->k->step_end && (next == NULL || next->step_end == k->step_end);
 }
 
 /* Returns false if the thread began before any such step. */
@@ -242,8 +245,7 @@ static bool follow_control(struct following *f)
     uint32_t i = step->before;
     for (uint32_t n = 0; i != 0 && i != step->caller && n < LOOKED_BACK_MAX; i = step_at(s, i)->before, n++) {
         const struct executed *earlier = step_at(s, i);
-        if (is_hidden_from(earlier, step) &&
-            (!earlier->failed || earlier->next == NULL || earlier->next->flags & STEP_IN_SECTION))
+        if (is_hidden_from(earlier, step))
             continue;
         if (earlier->failed || is_condition(s->p, earlier->k) ||
             (is_choice(s->p, earlier) && controls(s->p, earlier, step->k)))
@@ -344,7 +346,8 @@ void slice_follow_program(struct slice *k, struct slice_member m)
     if (step->k->op == OP_HOLD)
         follow_attempt(&f);
     const struct executed *caller = step->caller == 0 ? NULL : step_at(k->s, step->caller);
-    if (caller != NULL && (caller->k->op == OP_RELEASE || (step->k->op == OP_HOLD && step->began - caller->began >= LONG)))
+    if (caller != NULL &&
+        (caller->k->op == OP_RELEASE || (step->k->op == OP_HOLD && step->began - caller->began >= LONG)))
         depend(&f, step->caller);
     if (!(step->k->flags & STEP_IN_SECTION) && !gets_grant(k->s->p, step) && step->k->op != OP_ACQUIRE)
         follow_grant(&f);

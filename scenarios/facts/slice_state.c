@@ -195,7 +195,8 @@ static bool is_by(const struct slice *k, uint32_t record, const struct executed 
 static void add_missed(struct slice *k, const struct look *look, uint32_t record, uint32_t distance)
 {
     if (record != 0)
-        slice_add_record(k, slice_statement_of(k->s, record), LINK_STATE, distance + 1)->missed_by = look->step->client;
+        slice_add_record(k, slice_statement_of(k->s, record), LINK_STATE, distance + 1)->missed_by =
+            (uint32_t)(look->step - k->s->list.row) + 1;
 }
 
 /* The cell, row or store that a change is about. */

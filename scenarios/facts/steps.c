@@ -79,7 +79,7 @@ static uint32_t step_for(const struct recorder *w, const struct record *r)
     if (r->verb == V_RECEIVES || r->verb == V_LOSES || r->verb == V_HOLDS || r->verb == V_DELAYS ||
         r->verb == V_DUPLICATES || r->verb == V_REORDERS)
         return cause;
-    if (record_is_fault(r) || is_timeout(r->verb))
+    if (record_is_fault(r) || is_timeout(r->verb) || r->verb == V_BREAKS)
         return 0;
     if (own != NONE16)
         return w->thread[own].step;

@@ -7,25 +7,30 @@
 #include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/syntax/print.h"
 
-/* Only the expanded file knows what the words in brackets mean. There a protocol's lines have other numbers. */
-static bool case_keeps(const struct compiled *c, const struct line *line)
+/* Only the expanded file knows what the words in brackets mean. p: the protocol whose line it is, or NULL. */
+static bool case_keeps(const struct compiled *c, const struct protocol *p, const struct line *line)
 {
     const struct scenario *s = c->scenario;
-    const struct line *expanded = source_line(&s->src, line->number);
     const struct gates_off off = {c->model.off_for_some, c->model.off_for_all};
-    return expanded != NULL && line_kept(s, expanded, (uint32_t)scenario_case_find(s, c->name), off);
+    for (const struct line *copy = s->src.lines.row; copy < s->src.lines.row + s->src.lines.n; copy++) {
+        const struct token *start = source_start(&s->src, copy);
+        struct protocol_place place = scenario_protocol_at(s, start->origin);
+        bool same = p != NULL ? place.protocol == p && place.line == line->number : start->line == line->number;
+        if (same && copy->n > 0 && line_kept(s, copy, (uint32_t)scenario_case_find(s, c->name), off))
+            return true;
+    }
+    return false;
 }
 
-/* The lines below a statement, such as its `where`. A protocol's keep their brackets. */
-static void add_continuations(struct out *o, const struct compiled *c, const struct source *src,
-                              const struct line *line, bool of_protocol)
+/* The lines below a statement, such as its `where`. */
+static void add_continuations(struct out *o, const struct compiled *c, const struct protocol *p,
+                              const struct source *src, const struct line *line)
 {
     for (const struct line *below = line + 1; below < src->lines.row + line->end; below++) {
-        const struct token *first = &src->tokens.row[below->first];
-        if (below->n == 0 || (!of_protocol && !case_keeps(c, below)))
+        if (below->n == 0 || !case_keeps(c, p, below))
             continue;
         out_text(o, " ");
-        out_tokens(o, of_protocol ? first : skip_filters(first), first + below->n);
+        out_tokens(o, source_start(src, below), &src->tokens.row[below->first + below->n]);
     }
 }
 
@@ -47,7 +52,7 @@ const char *compiled_step_text(const struct compiled *c, const struct instr *k, 
     struct out o = {0};
     out_tokens(&o, from, to);
     if (to->kind == T_END)
-        add_continuations(&o, c, src, line, place.line != 0);
+        add_continuations(&o, c, place.line != 0 ? place.protocol : NULL, src, line);
     const char *text = arena_text(a, o.text == NULL ? "" : o.text, o.n);
     a->failed |= o.failed;
     free(o.text);
