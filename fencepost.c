@@ -805,7 +805,7 @@ static bool is_help(const char *word)
 static bool would_lose_index(const struct options *o, const struct command *c)
 {
     return o->output != NULL && (c->bit & (ON_REPORT | ON_COVERAGE) || (c->bit == ON_CHECK && o->real)) &&
-           front_has_other_index(o->output, " - Fencepost</title>");
+           front_would_lose(o->output, "index.html", PAGE_MARK);
 }
 
 static int run_command(const struct command *c, const char *program, int argc, char **argv)

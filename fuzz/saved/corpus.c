@@ -11,28 +11,18 @@
 
 #include "fuzz/schedules/sample.h"
 #include "fuzz/shrink/convert.h"
+#include "scenarios/runner/files.h"
 
-#define PATH_BYTES 4096
 #define HEAD "fencepost corpus 1\nspace "
 #define HEAD_BYTES 64
 
 /* --- the file that says of what --------------------------------------------------------------------- */
 
-/* False: the path is too long. */
-static bool path_of(const char *folder, const char *name, char *out)
-{
-    int n = snprintf(out, PATH_BYTES, "%s/%s", folder, name);
-    return n > 0 && n < PATH_BYTES;
-}
-
 static bool write_file(const char *folder, const char *name, const void *bytes, size_t n)
 {
-    char path[PATH_BYTES];
-    FILE *f = path_of(folder, name, path) ? fopen(path, "wb") : NULL;
-    if (f == NULL)
-        return false;
-    bool good = n == 0 || fwrite(bytes, 1, n, f) == n;
-    return fclose(f) == 0 && good;
+    char path[PLACE_BYTES];
+    return snprintf(path, sizeof path, "%s/%s", folder, name) < PLACE_BYTES &&
+           file_write(path, bytes, n, FILE_DERIVED) == 0;
 }
 
 static int say_head(const struct space *sp, char *out)

@@ -720,7 +720,7 @@ enum keep_result keep_finding(struct keep *k, const struct search *s, const stru
 {
     if (!set_finding_path(k, s, found, i))
         return KEEP_NO_MEMORY;
-    return failed(k, file_write(k->path, text, n, true));
+    return failed(k, file_write(k->path, text, n, FILE_REPLACE));
 }
 
 enum keep_result keep_has_finding(struct keep *k, const struct search *s, const struct discovery *found, uint32_t i)

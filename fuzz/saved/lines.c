@@ -114,7 +114,7 @@ void lines_end(struct lines *l)
 
 int lines_write(const char *path, const struct lines *l)
 {
-    return l->failed ? ENOMEM : file_write(path, l->bytes, l->n, true);
+    return l->failed ? ENOMEM : file_write(path, l->bytes, l->n, FILE_REPLACE);
 }
 
 /* --- reading ------------------------------------------------------------------------------------ */

@@ -16,6 +16,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* --- formats ---------------------------------------------------------------------------------------- */
@@ -387,26 +388,54 @@ const char *front_split_case(char *path)
 }
 
 /* It allocates nothing, so that a lack of memory cannot pass for a missing file. */
-bool front_has_other_index(const char *folder, const char *sign)
+bool front_would_lose(const char *folder, const char *name, const char *mark)
 {
     char path[PLACE_BYTES], last[64] = {0};
-    size_t n = strlen(sign);
+    struct stat st;
+    size_t n = strlen(mark);
     ASSERT(n > 0 && n <= sizeof last);
-    (void)snprintf(path, sizeof path, "%s/index.html", folder);
-    FILE *f = fopen(path, "rb");
-    if (f == NULL)
+    (void)snprintf(path, sizeof path, "%s%s%s", folder, folder[0] == '\0' ? "" : "/", name);
+    if (stat(path, &st) != 0 || S_ISDIR(st.st_mode) || (S_ISREG(st.st_mode) && st.st_size == 0))
         return false;
-    for (int c; memcmp(last, sign, n) != 0 && (c = getc(f)) != EOF;) {
+    FILE *f = S_ISREG(st.st_mode) ? fopen(path, "rb") : NULL;
+    if (f == NULL)
+        return true;
+    for (int c; memcmp(last, mark, n) != 0 && (c = getc(f)) != EOF;) {
         memmove(last, last + 1, n - 1);
         last[n - 1] = (char)c;
     }
-    bool other = !ferror(f) && memcmp(last, sign, n) != 0;
     (void)fclose(f);
-    return other;
+    return memcmp(last, mark, n) != 0;
+}
+
+/* What every version has put into its files, by the end of their names. */
+static const char *mark_of(const char *name)
+{
+    static const struct {
+        const char *end, *mark;
+    } marks[] = {{".html", PAGE_MARK},
+                 {".svg", "class=\"timeline\""},
+                 {".info", "TN:"},
+                 {".spec", "# What the safeguards can say"},
+                 {".vim", "`fencepost editors`"},
+                 {"situations.json", "\"reachable\":"},
+                 {"package.json", "\"name\": \"fencepost\""},
+                 {"tmLanguage.json", "\"source.fence\""},
+                 {"language-configuration.json", "|-(?!>))*"}};
+    size_t n = strlen(name), i = 0;
+    while (n < strlen(marks[i].end) || strcmp(name + n - strlen(marks[i].end), marks[i].end) != 0) {
+        i++;
+        ASSERT(i < sizeof marks / sizeof *marks);
+    }
+    return marks[i].mark;
 }
 
 int front_write(const char *folder, const char *name, struct text *t)
 {
+    if (front_would_lose(folder, name, mark_of(name))) {
+        front_complain("%s/%s is not from Fencepost, and would be lost; move it, or choose another folder", folder, name);
+        return STATUS_WRONG;
+    }
     int error = folder_write(folder, name, t);
     if (error == 0)
         return STATUS_GOOD;
@@ -433,16 +462,10 @@ int front_upgrade(struct loaded *l, const struct text_edits *edits)
 
 int front_write_new(const char *path, const char *text, size_t n)
 {
-    FILE *f = fopen(path, "wbx");
-    if (f == NULL && errno == EEXIST) {
+    int error = file_write(path, text, n, FILE_NEW);
+    if (error == EEXIST)
         front_complain("%s exists already; choose another name, or remove it first", path);
-        return STATUS_WRONG;
-    }
-    bool opened = f != NULL, good = opened && fwrite(text, 1, n, f) == n;
-    if (opened && fclose(f) == 0 && good)
-        return STATUS_GOOD;
-    front_complain("%s: %s", path, strerror(errno));
-    if (opened)
-        (void)remove(path);
-    return STATUS_BROKEN;
+    else if (error != 0)
+        front_complain("%s: %s", path, strerror(error));
+    return error == 0 ? STATUS_GOOD : error == EEXIST ? STATUS_WRONG : STATUS_BROKEN;
 }

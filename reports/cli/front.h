@@ -137,9 +137,10 @@ int front_put(struct text *t);           /* writes a report out and empties it *
 int front_put_complaint(struct text *t); /* the same to standard error */
 /* Never over another file, and whole or not at all. */
 int front_write_new(const char *path, const char *text, size_t n);
-/* Whether the folder has an index.html without this text in it. */
-bool front_has_other_index(const char *folder, const char *sign);
-/* Writes a page into a folder, whole or not at all. */
+/* Whether the folder has such a file without this mark in it, which Fencepost would have put there. */
+bool front_would_lose(const char *folder, const char *name, const char *mark);
+#define PAGE_MARK " - Fencepost</title>"
+/* Writes a file into a folder, whole or not at all. It replaces only what Fencepost wrote: see mark_of(). */
 int front_write(const char *folder, const char *name, struct text *t);
 
 /* --- a scenario in memory ----------------------------------------------------------------------- */

@@ -103,6 +103,7 @@ int looking_check_output(const struct options *o);
 int write_result_file(const struct options *o, const char *text, size_t length);
 /* Whole or not at all; a link's target, not the link. 0, or errno. */
 int write_output(const char *path, const struct text *t);
+bool in_same_folder(const char *a, const char *b); /* of two files, which need not exist */
 
 /* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
 

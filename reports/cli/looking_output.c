@@ -27,6 +27,31 @@ static bool folder_of(const char *path, char *out, size_t size)
     return true;
 }
 
+static bool is_same_file(const char *a, const char *b)
+{
+    struct stat x, y;
+    return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
+bool in_same_folder(const char *a, const char *b)
+{
+    char x[PATH_MAX], y[PATH_MAX];
+    return folder_of(a, x, sizeof x) && folder_of(b, y, sizeof y) && is_same_file(x, y);
+}
+
+/* A finding has one case and no expectations. So it may replace the input only if that is a finding too. */
+static bool would_lose_input(const struct options *o)
+{
+    char path[PATH_MAX];
+    for (uint32_t i = 0; i < o->n_operands; i++) {
+        (void)snprintf(path, sizeof path, "%s", o->operand[i]);
+        (void)front_split_case(path);
+        if (is_same_file(path, o->output))
+            return front_would_lose("", path, " minimal: ");
+    }
+    return false;
+}
+
 int looking_check_output(const struct options *o)
 {
     char folder[PATH_MAX];
@@ -44,6 +69,10 @@ int looking_check_output(const struct options *o)
     if (stat(o->output, &st) == 0 && S_ISDIR(st.st_mode)) {
         front_complain("%s: is a folder", o->output);
         return STATUS_BROKEN;
+    }
+    if (would_lose_input(o)) {
+        front_complain("%s is the scenario itself, and would be lost; choose another name for -o", o->output);
+        return STATUS_WRONG;
     }
     return STATUS_GOOD;
 }
@@ -67,7 +96,11 @@ int write_output(const char *path, const struct text *t)
         return write_through(path, t);
     if (lstat(path, &st) == 0 && S_ISLNK(st.st_mode) && realpath(path, real) != NULL)
         path = real;
-    return t->failed ? ENOMEM : file_write(path, t->bytes, t->n, true);
+    bool is_linked = stat(path, &st) == 0 && st.st_nlink > 1;
+    int error = t->failed ? ENOMEM : file_write(path, t->bytes, t->n, FILE_REPLACE);
+    if (error == 0 && is_linked) /* writing in place could leave half a file, and would change a backup by `cp -l` */
+        front_complain("note: %s had other hard links, which keep the old text", path);
+    return error;
 }
 
 static struct text told;

@@ -182,7 +182,7 @@ static int check_command_line(const struct options *o)
         front_complain("%s is for one file, not for several or a folder", o->fix != NULL ? "--fix" : "--vary");
     else if (o->output != NULL && (o->output[0] == '\0' || (stat(o->output, &st) == 0 && !S_ISDIR(st.st_mode))))
         front_complain("-o takes a folder to write to, but '%s' is none", o->output);
-    else if (o->output != NULL && front_has_other_index(o->output, SURVEY_BODY))
+    else if (o->output != NULL && front_would_lose(o->output, "index.html", SURVEY_BODY))
         front_complain("%s/index.html is no page of check, and would be lost; choose another folder", o->output);
     else if (o->fix != NULL && o->vary != NULL)
         front_complain("--vary looks for no fix; leave out --fix or --vary");

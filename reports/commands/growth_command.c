@@ -5,7 +5,6 @@
  */
 #include "reports/cli/looking.h"
 #include "reports/coverage/search_report.h"
-#include "reports/text/folder.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -132,13 +131,7 @@ static int put_page(struct grown *k)
 {
     struct text t = {0};
     search_page(&t, &k->sections, k->o->pages);
-    int error = t.failed ? 0 : folder_write(k->o->output, "search.html", &t), status = STATUS_GOOD;
-    if (t.failed) {
-        status = front_no_memory();
-    } else if (error != 0) {
-        front_complain("cannot write %s/search.html: %s", k->o->output, strerror(error));
-        status = STATUS_BROKEN;
-    }
+    int status = front_write(k->o->output, "search.html", &t);
     text_free(&t);
     return status;
 }

@@ -160,7 +160,7 @@ int folder_write(const char *folder, const char *name, const struct text *t)
         error = make_folders(path, &denied);
     }
     if (error == 0)
-        error = file_write(path, t->bytes, t->n, false);
+        error = file_write(path, t->bytes, t->n, FILE_DERIVED);
     free(path);
     return error == ENOENT && denied != 0 ? denied : error;
 }

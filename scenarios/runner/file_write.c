@@ -62,11 +62,27 @@ static void sync_folder(const char *folder)
     (void)close(fd);
 }
 
-static int write_and_rename(const char *folder, const char *path, const char *bytes, size_t n, bool is_durable)
+/* An empty file reserves a new name first. link() would do both at once, but not every file system has it. */
+static int give_name(const char *part, const char *path, bool is_new)
+{
+    int fd = is_new ? open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600) : -1;
+    if (is_new && fd < 0)
+        return errno;
+    if (is_new)
+        (void)close(fd);
+    int error = rename(part, path) == 0 ? 0 : errno;
+    if (error != 0 && is_new)
+        (void)unlink(path);
+    return error;
+}
+
+static int write_and_rename(const char *folder, const char *path, const char *bytes, size_t n, enum file_writing how)
 {
     char part[PLACE_BYTES];
     struct stat old;
-    bool replaces = lstat(path, &old) == 0 && S_ISREG(old.st_mode);
+    bool exists = lstat(path, &old) == 0, replaces = exists && S_ISREG(old.st_mode), is_durable = how != FILE_DERIVED;
+    if (exists && how == FILE_NEW)
+        return EEXIST;
     int fd = open_part(folder, replaces ? 0600 : 0666, part);
     if (fd < 0)
         return errno;
@@ -77,8 +93,8 @@ static int write_and_rename(const char *folder, const char *path, const char *by
         error = sync_file(fd);
     if (close(fd) != 0 && error == 0)
         error = errno;
-    if (error == 0 && rename(part, path) != 0)
-        error = errno;
+    if (error == 0)
+        error = give_name(part, path, how == FILE_NEW);
     if (error != 0)
         (void)unlink(part);
     else if (is_durable)
@@ -86,7 +102,7 @@ static int write_and_rename(const char *folder, const char *path, const char *by
     return error;
 }
 
-int file_write(const char *path, const char *bytes, size_t n, bool is_durable)
+int file_write(const char *path, const char *bytes, size_t n, enum file_writing how)
 {
     char folder[PLACE_BYTES];
     const char *slash = strrchr(path, '/');
@@ -96,7 +112,7 @@ int file_write(const char *path, const char *bytes, size_t n, bool is_durable)
     (void)snprintf(folder, slash == NULL ? 1 : (size_t)(slash - path) + 2, "%s", path);
     (void)sigfillset(&all);
     (void)sigprocmask(SIG_BLOCK, &all, &before); /* Ctrl-C waits for this one file, or it would leave half of it */
-    int error = write_and_rename(folder, path, bytes, n, is_durable);
+    int error = write_and_rename(folder, path, bytes, n, how);
     (void)sigprocmask(SIG_SETMASK, &before, NULL);
     return error;
 }

@@ -50,10 +50,16 @@ enum file_problem files_add(struct files *f, const char *path);
 enum file_problem file_read(const char *path, char **bytes, size_t *n, int *error);
 /* The same of what is no scenario, with at most so many bytes. */
 enum file_problem file_read_most(const char *path, size_t most, char **bytes, size_t *n, int *error);
-/* Writes a file whole or not at all. One that it replaces keeps its mode and owner. A durable file is synced before it
- * gets its name; pages need not be, because they can be made again. 0, or errno. */
-int file_write(const char *path, const char *bytes, size_t n, bool is_durable);
+
+enum file_writing {
+    FILE_NEW,     /* EEXIST if the name is taken */
+    FILE_REPLACE, /* an old file passes on its mode and owner. Its other hard links keep the old bytes */
+    FILE_DERIVED  /* the same without a sync, for what can be made again, such as a page */
+};
+/* Writes a file whole or not at all, and syncs it before it gets its name. 0, or errno. */
+int file_write(const char *path, const char *bytes, size_t n, enum file_writing how);
 #define FILE_PART_PREFIX ".fencepost-" /* of its temporary name, which only kill -9 leaves behind */
+
 /* "no such file or folder", ...; error tells more where the machine knows more. */
 const char *file_problem_text(enum file_problem problem, int error);
 
