@@ -25,7 +25,7 @@
  *     struct sim itself holds only constants, the trace buffer and scratch.
  *
  * Ownership: a plan is built by the loader, constant and shared by all runs of a case. A sim and
- * its block are made by sim_new() (the only allocation) and freed by sim_free().
+ * its block are made by sim_new() (a run allocates nothing) and freed by sim_free().
  */
 #ifndef FENCEPOST_SIM_SIM_H
 #define FENCEPOST_SIM_SIM_H
@@ -319,6 +319,8 @@ uint64_t sim_trace_digest(const struct sim *s); /* printed as d1: and 16 hex dig
 const struct record *sim_trace(const struct sim *s, uint32_t *n); /* kept records, in order */
 /* The kept trace begins with these records: for whoever goes back to a snapshot after another run was played. */
 void sim_trace_back(struct sim *s, const struct record *trace, uint32_t n);
+/* Between two runs: room for so many records. The kept ones are lost. False: no memory, and nothing has changed. */
+bool sim_resize_trace(struct sim *s, uint32_t records);
 uint64_t sim_records(const struct sim *s); /* records emitted so far, without notes: the same under all options */
 const char *sim_full_name(const struct sim *s);
 uint64_t sim_full_limit(const struct sim *s);

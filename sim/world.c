@@ -230,8 +230,21 @@ struct sim *sim_new(const struct sim_plan *plan, const struct sim_model *model, 
     return s;
 }
 
+bool sim_resize_trace(struct sim *s, uint32_t records)
+{
+    ASSERT(s->options & SIM_KEEP_TRACE);
+    struct record *room = calloc(records, sizeof *room);
+    if (room == NULL)
+        return false;
+    free(s->resized);
+    s->trace = s->resized = room;
+    s->trace_max = records;
+    return true;
+}
+
 void sim_free(struct sim *s)
 {
+    free(s->resized);
     free(s->uncleared);
     free(s->block);
 }

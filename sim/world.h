@@ -296,6 +296,7 @@ struct sim {
 
     /* trace and scratch */
     struct record *trace;
+    struct record *resized; /* NULL, or the trace after sim_resize_trace() */
     uint32_t trace_max;
     struct record unlisted; /* the last record that is not written straight into the trace */
     struct key *sorted;

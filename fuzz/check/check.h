@@ -75,7 +75,8 @@ enum open_because {
     OPEN_BY_ORDERS,
     OPEN_BY_OUTAGE,
     OPEN_BY_END,
-    OPEN_BY_MEMORY,
+    OPEN_BY_STATES, /* they do not fit into the memory that a search may use */
+    OPEN_BY_MEMORY, /* the machine has no more */
     OPEN_BY_DEATH
 };
 

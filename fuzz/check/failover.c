@@ -23,6 +23,7 @@ struct trial {
     uint32_t ids;
     uint32_t n;
     ns moment[WRITES_MAX + SPREAD];
+    bool failed; /* no memory */
 };
 
 static void strike(void *context, struct sim *s) { step_strike_later(((const struct trial *)context)->step, s); }
@@ -43,7 +44,7 @@ static void find_moments(struct trial *t)
 {
     uint32_t n, writes = 0;
     t->r->idling = IDLE_SKIPPED;
-    run_play(t->r, &(struct run_options){0});
+    t->failed |= !run_play(t->r, &(struct run_options){0});
     const struct record *trace = sim_trace(t->r->sim, &n);
     for (const struct record *r = trace; r < trace + n; r++) {
         if (r->verb != V_CONFIRMS || r->object == NONE16)
@@ -68,20 +69,41 @@ static bool begin(struct trial *t, enum fault_kind kind, const struct replica_se
     return fault != NONE32 && at < t->sp->c.sim.horizon;
 }
 
+/* Whether the last run has to be played again, with a longer trace. */
+static bool repeats(struct trial *t)
+{
+    bool outgrew = run_outgrew_trace(t->r);
+    t->failed |= outgrew && !run_lengthen_trace(t->r);
+    return outgrew && !t->failed;
+}
+
+static bool play(struct trial *t, enum fault_kind kind, const struct replica_set *set, ns at, bool spares_workers)
+{
+    do {
+        if (!begin(t, kind, set, at, spares_workers))
+            return false;
+        while (run_step(t->r))
+            continue;
+    } while (repeats(t));
+    return true;
+}
+
 /* --- how long writes fail ------------------------------------------------------------------------------ */
 
 static void time_outage(struct trial *t, enum fault_kind kind, uint32_t set, ns at, struct check_cell *cell)
 {
     const struct replica_set *plan = &t->sp->c.model.replica_sets[set];
     struct run *r = t->r;
-    bool works = false, more = begin(t, kind, plan, at, false);
-    if (!more)
-        return;
-    while (more && !works) {
-        more = run_step(r);
-        uint16_t writer = query_writer(r->sim, set);
-        works = sim_now(r->sim) >= at && writer != NONE16 && writer != plan->first;
-    }
+    bool works = false;
+    do {
+        if (!begin(t, kind, plan, at, false))
+            return;
+        for (bool more = true; more && !works;) {
+            more = run_step(r);
+            uint16_t writer = query_writer(r->sim, set);
+            works = sim_now(r->sim) >= at && writer != NONE16 && writer != plan->first;
+        }
+    } while (!works && repeats(t));
     ns horizon = t->sp->c.sim.horizon;
     bool never = !works && (r->end == END_IDLE || (r->end == END_HORIZON && horizon == NS_NEVER));
     bool open = !works && !never;
@@ -114,21 +136,11 @@ static bool loses_more(const struct run *r, struct check_cell *cell)
     return true;
 }
 
-static bool strike_loses_more(struct trial *t, enum fault_kind kind, const struct replica_set *set, ns at,
-                              struct check_cell *cell)
-{
-    if (!begin(t, kind, set, at, true))
-        return false;
-    while (run_step(t->r))
-        continue;
-    return loses_more(t->r, cell);
-}
-
 static void count_losses(struct trial *t, const struct replica_set *set, ns at, struct check_cell *cell)
 {
     static const enum fault_kind kinds[] = {FAULT_CRASH, FAULT_CUT, FAULT_PAUSE};
     for (uint32_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-        if (strike_loses_more(t, kinds[i], set, at, cell))
+        if (play(t, kinds[i], set, at, true) && loses_more(t->r, cell))
             cell_add_dated(cell, t->sp, t->step);
 }
 
@@ -138,10 +150,8 @@ static bool promotes_after_write(struct trial *t, enum fault_kind kind, const st
 {
     uint32_t n;
     bool confirmed = false;
-    if (at > t->sp->last_start || !begin(t, kind, set, at, false))
+    if (at > t->sp->last_start || !play(t, kind, set, at, false))
         return false;
-    while (run_step(t->r))
-        continue;
     const struct record *trace = sim_trace(t->r->sim, &n);
     for (const struct record *r = trace; r < trace + n; r++) {
         confirmed |= r->verb == V_CONFIRMS && r->object != NONE16;
@@ -156,7 +166,7 @@ uint32_t failover_unseen(struct space *sp)
     const struct model_plan *p = &sp->c.model;
     if (!plan_promotes(p))
         return NONE32;
-    struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, 0)), .ids = sp->ids_used};
+    struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, SIM_SHORT_TRACE)), .ids = sp->ids_used};
     uint32_t unseen = NONE32;
     if (t.r != NULL)
         find_moments(&t);
@@ -187,7 +197,7 @@ static void count_found_losses(const struct design *d, struct check_cell *cell)
 void failover_work_out(const struct design *d, struct space *sp, enum row row, struct check_cell *out)
 {
     const struct model_plan *p = &sp->c.model;
-    struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, 0)), .ids = sp->ids_used};
+    struct trial t = {.sp = sp, .r = space_run(sp, run_new(&sp->c, SIM_SHORT_TRACE)), .ids = sp->ids_used};
     enum fault_kind kind = row == ROW_OUTAGE_CRASH ? FAULT_CRASH : row == ROW_OUTAGE_CUT ? FAULT_CUT : FAULT_PAUSE;
     if (t.r == NULL) {
         *out = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_MEMORY};
@@ -206,5 +216,7 @@ void failover_work_out(const struct design *d, struct space *sp, enum row row, s
                 time_outage(&t, kind, set, t.moment[i], out);
         }
     }
+    if (t.failed)
+        *out = (struct check_cell){.kind = CELL_UNDECIDED, .why = OPEN_BY_MEMORY};
     run_free(t.r);
 }

@@ -274,6 +274,7 @@ static enum open_because why_of(enum explore_end end)
     return end == EXPLORE_LIMITS      ? OPEN_BY_LIMIT
            : end == EXPLORE_UNDECIDED ? OPEN_BY_CURVE
            : end == EXPLORE_STEPS     ? OPEN_BY_WORK
+           : end == EXPLORE_MEMORY    ? OPEN_BY_STATES
            : end == EXPLORE_STOPPED   ? OPEN_BY_STOP
                                       : OPEN_BY_MEMORY;
 }
@@ -462,6 +463,7 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
     const struct design *d = c->d;
     struct model_plan *plan = &sp->c.model;
     struct sweeping w = {.d = d, .search = c, .sp = sp, .row = c->row, .cell = cell, .work = UINT64_MAX / 2};
+    sp->c.skips_history = true;
     rules &= ~(uint64_t)(RULES_OF_RESULTS & ~sp->c.signs);
     w.harms = design_harms(d, sp->whole) & rules & ~(UINT64_C(1) << INV_LINEARIZABLE);
     w.lesser = design_lesser(d, sp->whole) & rules & (d->quick ? WHOLE_WORK_WANTED : UINT64_MAX);

@@ -52,6 +52,7 @@ static bool find_unjudged(struct timed *t, bool arrives)
 {
     const struct model_plan *p = &t->sp->c.model;
     const uint64_t progress = UINT64_C(1) << INV_PROGRESS, own = ~((UINT64_C(1) << INVARIANTS) - 1);
+    t->sp->c.skips_history = true;
     struct player *calm = player_new(t->sp, 0);
     bool played = calm != NULL && player_play(calm, NULL);
     uint64_t *unjudged = &t->lines.unjudged;

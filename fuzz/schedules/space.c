@@ -89,7 +89,9 @@ static void note_progress(void *context, struct sim *s)
 static bool play_calm_quickly(struct build *b)
 {
     struct space *sp = b->sp;
-    struct run *r = sp->last_start == NS_NEVER ? NULL : run_new_brief(&sp->c);
+    struct compiled c = sp->c;
+    c.skips_history = true;
+    struct run *r = sp->last_start == NS_NEVER ? NULL : run_new_brief(&c);
     if (r == NULL)
         return false;
     r->idling = IDLE_COUNTED;
@@ -103,17 +105,23 @@ static bool play_calm_quickly(struct build *b)
     return whole;
 }
 
+static void forget_progress(void *context, struct sim *s)
+{
+    struct build *b = context;
+    (void)s;
+    b->progress = 0;
+    b->busy_until = 0;
+}
+
 /* False: no memory. */
 static bool play_calm(struct build *b, enum space_problem *problem)
 {
     struct space *sp = b->sp;
     if (play_calm_quickly(b))
         return true;
-    b->progress = 0;
-    b->busy_until = 0;
     bool polls = uses_protocol(&sp->c.model);
-    struct run *r = polls ? run_new(&sp->c, 0) : run_new_brief(&sp->c);
-    const struct run_options options = {.after = note_progress, .context = b};
+    struct run *r = polls || run_judges_history(&sp->c) ? run_new(&sp->c, SIM_SHORT_TRACE) : run_new_brief(&sp->c);
+    const struct run_options options = {.after = note_progress, .context = b, .begun = forget_progress, .may_repeat = true};
     bool played = r != NULL && run_play(r, &options);
     *problem = !played ? SPACE_NO_MEMORY : r->verdict == VERDICT_ERROR ? SPACE_ENDLESS : SPACE_OK;
     if (played) {

@@ -196,6 +196,7 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
+        [OPEN_BY_STATES] = "there are too many states to keep; bound the faults with `may ... up to`",
         [OPEN_BY_MEMORY] = "memory ran out",
         [OPEN_BY_DEATH] = "the process that searched it died",
     };
@@ -436,5 +437,9 @@ int checked_status(const struct checked *k)
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < k->n && status != STATUS_FAILED; i++)
         status = design_status(k, i) != STATUS_GOOD ? design_status(k, i) : status;
+    for (uint32_t i = 0; i < k->n * ROWS && status != STATUS_FAILED; i++) {
+        const struct check_cell *cell = &k->design[i / ROWS].cell[i % ROWS];
+        status = cell->kind == CELL_UNDECIDED && cell->why == OPEN_BY_MEMORY ? STATUS_BROKEN : status;
+    }
     return status;
 }

@@ -207,7 +207,8 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
             checked_json(json, k);
         if (s->o->format == FORMAT_JUNIT)
             checked_points(&s->points, k);
-        status = status != STATUS_GOOD ? status : checked_status(k);
+        if (status == STATUS_GOOD)
+            status = checked_status(k) == STATUS_BROKEN ? front_no_memory() : checked_status(k);
     }
     checked_free(k);
     return status;

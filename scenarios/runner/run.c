@@ -58,9 +58,14 @@ struct run *run_new(const struct compiled *c, unsigned more)
     return new_with(c, &fencepost_model, SIM_KEEP_TRACE | SIM_DIGEST | SIM_NOTES | more, 0);
 }
 
+bool run_judges_history(const struct compiled *c)
+{
+    return !c->skips_history && linear_bytes(&c->model.roster, NULL, 0) > 0;
+}
+
 struct run *run_new_brief(const struct compiled *c)
 {
-    return new_with(c, &fencepost_model, linear_bytes(&c->model.roster, NULL, 0) > 0 ? SIM_KEEP_TRACE | SIM_NOTES : 0,
+    return new_with(c, &fencepost_model, run_judges_history(c) ? SIM_KEEP_TRACE | SIM_NOTES : 0,
                     RULES_ON_REQUEST & ~signs_judged(c));
 }
 
@@ -72,7 +77,7 @@ struct run *run_new_bare(const struct compiled *c)
 struct run *run_new_watched(const struct compiled *c, const struct sim_model *model)
 {
     return new_with(c, model,
-                    SIM_NOTES | SIM_ASIDES | (linear_bytes(&c->model.roster, NULL, 0) > 0 ? SIM_KEEP_TRACE : 0), 0);
+                    SIM_NOTES | SIM_ASIDES | (run_judges_history(c) ? SIM_KEEP_TRACE : 0), 0);
 }
 
 void run_free(struct run *r)
@@ -89,19 +94,11 @@ void run_free(struct run *r)
     free(r);
 }
 
-/* Gives a run with a short trace room for all the records of its scenario. False: no memory, and nothing changed. */
-static bool make_long(struct run *r)
+bool run_lengthen_trace(struct run *r)
 {
-    if (!(r->options & SIM_SHORT_TRACE))
-        return true;
-    unsigned options = r->options & ~(unsigned)SIM_SHORT_TRACE;
-    struct sim *all = sim_new(&r->c->sim, &fencepost_model, &r->model, options);
-    if (all == NULL)
+    if (r->options & SIM_SHORT_TRACE && !sim_resize_trace(r->sim, r->c->sim.limits.records))
         return false;
-    sim_free(r->sim);
-    r->sim = all;
-    own_rules_report_to(r->sim, keep_evidence, r);
-    r->options = options;
+    r->options &= ~(unsigned)SIM_SHORT_TRACE;
     return true;
 }
 
@@ -526,13 +523,13 @@ static bool play(struct run *r, const struct run_options *options)
 
 bool run_play(struct run *r, const struct run_options *options)
 {
-    bool watched = options != NULL && (options->choose != NULL || options->after != NULL);
-    if (watched && !make_long(r))
+    bool watched = options != NULL && !options->may_repeat && (options->choose != NULL || options->after != NULL);
+    if (watched && !run_lengthen_trace(r))
         return false;
     bool good = play(r, options);
-    if (!good || r->end != END_FULL || !(r->options & SIM_SHORT_TRACE))
+    if (!good || !run_outgrew_trace(r))
         return good;
-    return make_long(r) && play(r, options);
+    return run_lengthen_trace(r) && play(r, options);
 }
 
 /* The idler and the jury come first, for their size does not change. */
@@ -610,7 +607,7 @@ static bool verdict_needs_trace(const struct compiled *c)
     for (uint32_t i = 0; i < c->n_expectations; i++)
         if (c->expectations[i].when == EXPECT_WITHIN)
             return true;
-    return linear_bytes(&c->model.roster, NULL, 0) > 0;
+    return run_judges_history(c);
 }
 
 struct run *run_case_however_long(const struct compiled *c, const struct run_options *options)
@@ -638,16 +635,37 @@ struct run *run_for_verdict(const struct compiled *c)
     return run_case(c, &options); /* only a kept trace stops at `limit records` */
 }
 
+/* False: no memory. */
+static bool play_events(struct run *r, uint64_t events)
+{
+    const struct run_options options = {.plain = false};
+    if (r->model.n_own_lines > 0)
+        return play(r, &options);
+    run_begin(r, &options);
+    for (r->events = 0; r->events < events && sim_step(r->sim, NS_NEVER) == SIM_RAN;)
+        r->events++;
+    return true;
+}
+
+/* How many records a trace needs. A limit can be a gigabyte, so beyond a point they are counted. 0: no memory. */
+static uint32_t records_needed(const struct compiled *c, unsigned more, uint64_t events)
+{
+    uint32_t limit = c->sim.limits.records;
+    if (limit <= 128 * SHORT_TRACE || c->n_expectations * c->model.n_own_lines > 0) /* these may read the trace */
+        return limit;
+    struct run *r = new_with(c, &fencepost_model, SIM_NOTES | more, 0);
+    uint32_t needed = r != NULL && play_events(r, events) ? sim_listed(r->sim) + 1 : 0;
+    run_free(r);
+    return needed < limit ? needed : limit;
+}
+
 struct run *run_for_trace(const struct compiled *c, unsigned more, uint64_t events)
 {
-    const struct run_options options = {.more = more};
-    if (c->model.n_own_lines > 0)
-        return run_case(c, &options);
-    struct run *r = new_with(c, &fencepost_model, SIM_KEEP_TRACE | SIM_NOTES | more, 0);
-    if (r == NULL)
-        return NULL;
-    run_begin(r, &options);
-    while (r->events < events && sim_step(r->sim, NS_NEVER) == SIM_RAN)
-        r->events++;
-    return r;
+    uint32_t records = records_needed(c, more, events);
+    unsigned options = SIM_KEEP_TRACE | SIM_SHORT_TRACE | SIM_NOTES | more;
+    struct run *r = records == 0 ? NULL : new_with(c, &fencepost_model, options, 0);
+    if (r != NULL && sim_resize_trace(r->sim, records) && play_events(r, events))
+        return r;
+    run_free(r);
+    return NULL;
 }

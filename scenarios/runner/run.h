@@ -65,6 +65,7 @@ struct run_options {
     void (*after)(void *context, struct sim *s); /* after each event; changes nothing in the sim. NULL: nobody */
     void *context;                               /* of both */
     void (*begun)(void *context, struct sim *s); /* at time 0, before any event. NULL: nobody */
+    bool may_repeat;                             /* `begun` resets the context, so the run can be played again */
 };
 
 struct run {
@@ -116,6 +117,7 @@ struct run *run_new(const struct compiled *c, unsigned more);
  * it. The verdict and what broke when, by whom, are the same, but for the signs `single-holder` and `single-actor`,
  * which are told only of a case that names them; .record and .other of a violation are not the same. */
 struct run *run_new_brief(const struct compiled *c);
+bool run_judges_history(const struct compiled *c); /* by `linearizable`, so that even a brief run keeps a trace */
 /* The same for an exhaustive search, which does not judge `linearizable`: it keeps no trace at all. */
 struct run *run_new_bare(const struct compiled *c);
 /* For a caller who reads records as they come, notes and asides too, through a model that wraps fencepost_model. */
@@ -124,6 +126,9 @@ void run_free(struct run *r);
 /* Plays the case from the start; may be called again and again. options NULL: a plain run. False: there was no memory
  * to judge what is judged at the end, and the outcome is none. */
 bool run_play(struct run *r, const struct run_options *options);
+/* Whether a run with SIM_SHORT_TRACE may have ended for want of room. Then lengthen its trace, and play it again. */
+static inline bool run_outgrew_trace(const struct run *r) { return r->end == END_FULL && r->options & SIM_SHORT_TRACE; }
+bool run_lengthen_trace(struct run *r); /* to the scenario's limit. False: no memory */
 /* run_new and run_play together. NULL: out of memory.
  *
  * A trace is reserved whole, and a million records, as many as a scenario may make, are a hundred megabytes. So this

@@ -561,6 +561,25 @@ TEST("a short trace holds 8192 records and no more, or fewer where the plan has 
     }
 }
 
+TEST("a resized trace holds as many records as it was given room for")
+{
+    toy_begin();
+    toy.options |= SIM_SHORT_TRACE;
+    struct sim *s = toy_new();
+    if (test_counts_allocations()) {
+        test_fail_allocation(1);
+        CHECK(!sim_resize_trace(s, 2));
+        test_fail_allocation(0);
+    }
+    CHECK(sim_resize_trace(s, 2) && sim_resize_trace(s, 3));
+    for (uint32_t i = 0; i < 3; i++)
+        toy_act(s, MAIN(A), NONE16);
+    CHECK_EQ(s->world->status, SIM_RAN);
+    toy_act(s, MAIN(A), NONE16);
+    check_full("records", 3);
+    toy_end();
+}
+
 TEST("the limit of labels holds as many and no more")
 {
     toy_begin();
