@@ -108,6 +108,8 @@ struct sweeping {
 
 /* row.c */
 enum row row_of(const struct space *sp, uint32_t offer);
+/* What the file alone says of a row: that it is absent or not tried, or else CELL_UNDECIDED. */
+enum finding_kind row_without_search(const struct compiled *c, enum row row);
 /* One search of the row's faults. It fills w->x, and takes its work from w->work. */
 void sweep_row(struct sweeping *w, struct explore_options o);
 /* The same with the frozen menu, which is quick, and finds a plain failure before a sweep comes to it. */

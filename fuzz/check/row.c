@@ -39,13 +39,10 @@ static bool cuts_primary_off(const struct model_plan *p, const struct fault_plan
     return false;
 }
 
-enum row row_of(const struct space *sp, uint32_t offer)
+static enum row row_of_fault(const struct model_plan *p, const struct fault_plan *f, uint16_t victim, bool cuts_primary)
 {
-    const struct offer *o = &sp->offers[offer];
-    const struct fault_plan *f = &sp->faults[sp->own + offer];
-    bool worker = o->victim != NONE16 && is_worker(&sp->c.model, o->victim),
-         primary = is_on_primary(&sp->c.model, o->victim);
-    switch (o->kind) {
+    bool worker = victim != NONE16 && is_worker(p, victim), primary = is_on_primary(p, victim);
+    switch (f->kind) {
     case FAULT_PAUSE:
     case FAULT_SUSPEND:
     case FAULT_SLOW: return worker ? ROW_WORKER_PAUSES : primary ? ROW_PRIMARY_HANGS : ROW_SERVER_HANGS;
@@ -54,7 +51,7 @@ enum row row_of(const struct space *sp, uint32_t offer)
             return ROW_WORKER_CRASHES;
         return f->losing == LOSING_EVERYTHING ? ROW_DISK_LOST : primary ? ROW_PRIMARY_DIES : ROW_SERVER_RESTARTS;
     case FAULT_PARTITION:
-    case FAULT_CUT: return cuts_primary_off(&sp->c.model, f) ? ROW_PRIMARY_CUT : ROW_CUT;
+    case FAULT_CUT: return cuts_primary ? ROW_PRIMARY_CUT : ROW_CUT;
     case FAULT_DELAY:
     case FAULT_REORDER: return ROW_LATE;
     case FAULT_DROP: return ROW_LOST;
@@ -62,8 +59,52 @@ enum row row_of(const struct space *sp, uint32_t offer)
     case FAULT_WALL_JUMP:
     case FAULT_DRIFT:
     case FAULT_SLEW: return worker ? ROW_WORKER_CLOCK : ROW_SERVER_CLOCK;
-    default: ASSERT(fault_table[o->kind].timing); return ROW_NONE;
+    default: ASSERT(fault_table[f->kind].timing); return ROW_NONE;
     }
+}
+
+enum row row_of(const struct space *sp, uint32_t offer)
+{
+    const struct fault_plan *f = &sp->faults[sp->own + offer];
+    bool cuts = f->kind == FAULT_PARTITION || f->kind == FAULT_CUT;
+    return row_of_fault(&sp->c.model, f, sp->offers[offer].victim, cuts && cuts_primary_off(&sp->c.model, f));
+}
+
+/* Of a row without any fault. */
+static enum finding_kind empty_row_kind(const struct compiled *c, enum row row)
+{
+    bool of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK;
+    return c->n_mays > 0 && row != ROW_DISK_LOST && (!of_servers || c->model.n_services > 0) ? CELL_NOT_TRIED
+                                                                                             : CELL_ABSENT;
+}
+
+/* It errs on the side of yes: a line stands for all processes of the machines that it names. */
+static bool may_reaches_row(const struct compiled *c, const struct fault_plan *may, enum row row)
+{
+    const struct sim_plan *plan = &c->sim;
+    struct fault_plan mild = *may;
+    mild.losing = LOSING_VOLATILE;
+    for (uint32_t victim = 0; victim < plan->n_processes; victim++) {
+        bool named = may->all || may->a.n == 0 || may->b.n > 0;
+        for (uint32_t i = 0; i < may->a.n && !named; i++)
+            named = plan->processes[plan->ids[may->a.first + i]].machine == plan->processes[victim].machine;
+        if (named && (row_of_fault(&c->model, may, (uint16_t)victim, true) == row ||
+                      row_of_fault(&c->model, &mild, (uint16_t)victim, false) == row))
+            return true;
+    }
+    return false;
+}
+
+enum finding_kind row_without_search(const struct compiled *c, enum row row)
+{
+    if (row == ROW_SEVERAL)
+        return c->at_most == 1 ? CELL_NOT_TRIED : CELL_UNDECIDED;
+    if (row_is_takeover(row) && !row_needs_replicas(row))
+        return n_resources(&c->model) == 0 ? CELL_ABSENT : CELL_UNDECIDED;
+    bool is_asked = row == ROW_NONE || row >= ROW_OWN_FAULTS || (c->n_mays == 0 && row != ROW_DISK_LOST);
+    for (uint32_t i = 0; i < c->n_mays && !is_asked; i++)
+        is_asked = may_reaches_row(c, &c->mays[i], row);
+    return is_asked ? CELL_UNDECIDED : empty_row_kind(c, row);
 }
 
 /* --- a finding as lines ------------------------------------------------------------------------------------ */
@@ -394,7 +435,7 @@ static void one_fault(struct sweeping *w, enum row row)
 {
     const struct space *sp = w->sp;
     uint32_t kinds = 0;
-    bool any = row == ROW_NONE, of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK;
+    bool any = row == ROW_NONE;
     for (uint32_t k = 0; k < sp->n_offers; k++) {
         enum row its = row_of(sp, k);
         w->offers[k / 64] |= (uint64_t)(its == row || its == ROW_NONE) << k % 64;
@@ -408,8 +449,8 @@ static void one_fault(struct sweeping *w, enum row row)
     w->cell->only_kinds = sp->said && (kinds_of(row) & ~kinds) != 0 ? kinds : 0;
     if (any)
         sweep_cell(w);
-    else if (sp->said && row != ROW_DISK_LOST && (!of_servers || sp->c.model.n_services > 0))
-        w->cell->kind = CELL_NOT_TRIED;
+    else
+        w->cell->kind = empty_row_kind(&sp->c, row);
 }
 
 /* --- several faults ------------------------------------------------------------------------------------------ */

@@ -262,6 +262,22 @@ static bool next_round(struct table *t)
     return !complete;
 }
 
+/* A row without faults is not undecided, even if its search never began. Making a menu now could take long. */
+static void settle_empty_rows(struct design *d)
+{
+    static struct diags diags;
+    struct compiled *c = NULL;
+    for (uint32_t row = ROW_NONE + 1; row < ROWS; row++) {
+        if (d->cell[row].kind != CELL_UNDECIDED)
+            continue;
+        c = c != NULL ? c : scenario_compile(d->bare, d->case_index, 0, 0, &diags);
+        enum finding_kind kind = c == NULL ? CELL_UNDECIDED : row_without_search(c, row);
+        if (kind != CELL_UNDECIDED)
+            d->cell[row] = (struct check_cell){.kind = kind, .said = c->n_mays > 0};
+    }
+    compiled_free(c);
+}
+
 void check_table(struct design *designs, uint32_t n)
 {
     const struct check_options *o = designs->o;
@@ -287,5 +303,7 @@ void check_table(struct design *designs, uint32_t n)
         if (!(designs[i / ROWS].known & BIT(i % ROWS)))
             cut_short(&designs[i / ROWS], i % ROWS, t.column == NULL ? OPEN_BY_MEMORY : OPEN_BY_STOP);
     }
+    for (uint32_t i = 0; i < n; i++)
+        settle_empty_rows(&designs[i]);
     free(t.column);
 }
