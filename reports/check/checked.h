@@ -102,7 +102,6 @@ enum finding_kind cell_shown_as(const struct design *d, enum row row);
 typedef void (*line_fn)(struct text *t, const struct checked *k, struct text words); /* it frees them; may be empty */
 void checked_notes(struct text *t, const struct checked *k, line_fn each); /* what the table does not say by itself */
 void checked_fix_lines(struct text *t, const struct checked *k, line_fn each);
-void markdown_words(struct text *t, struct text words); /* a user's text stays text. It frees `words` */
 void checked_fix_text(struct text *t, const struct checked *k);
 void checked_table_text(struct text *t, const struct checked *k, bool known_only);
 void checked_text(struct text *t, const struct checked *k); /* also as Markdown */

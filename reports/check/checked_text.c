@@ -4,8 +4,7 @@
  */
 #include "reports/check/checked.h"
 
-#include <string.h>
-
+#include "reports/text/markdown.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 
@@ -13,16 +12,6 @@
 #define SCREEN_WIDTH 120
 
 static bool is_markdown(const struct checked *k) { return k->o->format == FORMAT_MARKDOWN; }
-
-void markdown_words(struct text *t, struct text words)
-{
-    for (const char *c = text_c(&words); *c != '\0'; c++) {
-        if (strchr("\\`*_[]<>|#&~!", *c) != NULL)
-            text_char(t, '\\');
-        text_char(t, *c);
-    }
-    text_done(t, &words);
-}
 
 /* It frees `words`. */
 static void add_words(struct text *t, const struct checked *k, struct text words)
@@ -40,6 +29,15 @@ static void add_line(struct text *t, const struct checked *k, const char *indent
     text_add(t, !any ? "" : is_markdown(k) ? "- " : indent);
     add_words(t, k, words);
     text_add(t, any ? "\n" : "");
+}
+
+/* It frees `command`. */
+static void add_command(struct text *t, const struct checked *k, struct text command)
+{
+    struct text span = {0};
+    if (is_markdown(k))
+        markdown_code(&span, command);
+    SAY(t, "[[?- ]See it: {}\n]", is_markdown(k), is_markdown(k) ? span : command);
 }
 
 /* --- the table --------------------------------------------------------------------------------------------- */
@@ -227,5 +225,5 @@ void checked_text(struct text *t, const struct checked *k)
     add_note(t, k, checked_harms(k));
     checked_notes(t, k, add_note);
     if (broken)
-        add_line(t, k, "", PHRASE("[See it: {}]", cell_command(k, d, row)));
+        add_command(t, k, cell_command(k, d, row));
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "reports/survey/survey.h"
+#include "reports/text/markdown.h"
 #include "reports/text/template.h"
 
 #define COLUMN_WIDTH 10

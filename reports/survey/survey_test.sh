@@ -134,7 +134,7 @@ if [ "$(grep -c '^{"file":' out)" = 6 ] && [ "$(grep -c '"error":' out)" = 3 ]; 
 check "JUnit is one document" 2 check class --format junit
 if [ "$(grep -c '<testsuites' out)" = 1 ] && [ "$(grep -c '<testsuite ' out)" = 6 ]; then good; else bad 'has other suites'; fi
 check "names stay text in Markdown" 2 check class --format markdown
-says '| \<i\>dee |'
+says "| \`<i>dee\` |"
 check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
 row_is 'deposit, today* BREAKS safe 30s'
 row_is ' compared* two** safe 30s'
