@@ -231,6 +231,7 @@ struct found_fix {
     struct fix_told told;
     char *text; /* the file with the fix as a new case; NULL: no edit helps */
     size_t length;
+    char claim[512]; /* what the new case predicts; "": that it holds */
     struct scenario *scenario;
     struct design design; /* its table */
 };

@@ -52,7 +52,7 @@ static bool apply(const struct search_for_fix *x, struct fix fix, struct found_f
     const struct check_options *o = x->d->o;
     *out = (struct found_fix){.fix = fix};
     meter_add(2 * PARSE_EVENTS);
-    out->text = design_with_fix(x->d->written, x->d->case_index, x->c, fix, NULL, &out->told, &out->length);
+    out->text = design_with_fix(x->d->written, x->d->case_index, x->c, fix, &out->told, &out->length);
     if (out->text == NULL || out->told.applied != fix.edits)
         return false;
     out->scenario = scenario_parse_loosely(out->text, out->length, o->file, o->settings, o->n_settings, file_read_used,
@@ -206,21 +206,19 @@ static void shorten_takeover(struct search_for_fix *x, struct found_fix *scratch
 }
 
 /* The new case must predict what the file's own faults do to it. */
-static void predict(const struct search_for_fix *x, struct found_fix *out)
+static void predict(struct found_fix *out)
 {
     static struct diags diags;
     struct compiled *c = scenario_compile(out->scenario, out->design.case_index, 0, 0, &diags);
     struct run *r = c == NULL ? NULL : run_for_verdict(c);
-    char claim[512] = "violates";
+    char claim[sizeof out->claim] = "violates";
     size_t n = strlen(claim), bare = n;
     for (uint32_t i = 0; r != NULL && i < r->n_violations && i < VIOLATIONS_MAX && n < sizeof claim; i++)
         if (run_counts(r, i))
             n += (size_t)snprintf(claim + n, sizeof claim - n, "%s %s", n > bare ? " and" : "",
                                   rule_of(&c->model, r->violation[i].invariant)->name);
-    if (n > bare) {
-        free(out->text);
-        out->text = design_with_fix(x->d->written, x->d->case_index, x->c, out->fix, claim, &out->told, &out->length);
-    }
+    if (n > bare)
+        memcpy(out->claim, claim, sizeof claim);
     run_free(r);
     compiled_free(c);
 }
@@ -241,7 +239,7 @@ static void search(struct search_for_fix *x, struct found_fix *scratch, struct f
     }
     shorten_takeover(x, scratch, out);
     if (out->text != NULL)
-        predict(x, out);
+        predict(out);
 }
 
 void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out)

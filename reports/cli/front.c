@@ -137,6 +137,7 @@ void front_unload(struct loaded *l)
     scenario_free(l->written);
     scenario_free(l->original);
     free(l->bytes);
+    free(l->saved);
     memset(l, 0, sizeof *l);
 }
 
@@ -254,8 +255,13 @@ int front_read(struct loaded *l, const char *path, struct text *why)
     int error;
     memset(l, 0, sizeof *l);
     l->why = why;
-    enum file_problem problem = file_read_text(path, &l->bytes, &l->file.n, &error);
-    if (problem != FILE_OK) {
+    enum file_problem problem = file_read(path, &l->saved, &l->n_saved, &error);
+    l->file.n = l->n_saved;
+    l->bytes = problem == FILE_OK ? file_decoded(l->saved, &l->file.n) : NULL;
+    if (l->bytes == NULL) {
+        problem = problem == FILE_OK ? FILE_NO_MEMORY : problem;
+        front_unload(l);
+        l->why = why;
         keep_problem(why, path, problem, error);
         return front_complain_file(path, problem, error);
     }

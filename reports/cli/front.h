@@ -148,6 +148,8 @@ int front_write(const char *folder, const char *name, struct text *t);
 struct loaded {
     struct outcome_file file;
     char *bytes;
+    char *saved; /* the file in its own encoding, as it was read */
+    size_t n_saved;
     struct scenario *scenario; /* with the faults of --fault */
     struct scenario *written;  /* what it was made from; NULL: it is what was read */
     struct scenario *original; /* before --only; NULL: there is no --only */

@@ -11,6 +11,7 @@
 #include "reports/cli/looking.h"
 #include "reports/survey/survey.h"
 #include "reports/text/template.h"
+#include "scenarios/runner/encoding.h"
 
 /* What the terminal shows. */
 struct showing {
@@ -66,6 +67,28 @@ static int write_pages(const struct checked *k)
     return status;
 }
 
+/* The user's file with the fix, in its own encoding. The new case says what it was checked for. */
+static int write_fix(const struct checked *k)
+{
+    static struct diags diags;
+    char place[PLACE_BYTES];
+    const struct design *d = &k->design[k->shown];
+    struct text comment = PHRASE("  # {} with the fix of `check`. {}", scenario_case_name(d->written, d->case_index), fix_outcome(k));
+    const struct fix_copy copy = {k->fix.claim[0] == '\0' ? NULL : k->fix.claim, text_c(&comment),
+                                  !in_same_folder(file_on_disk(k->l->file.path, place), k->o->fix)};
+    struct compiled *c = comment.failed ? NULL : scenario_compile(d->written, d->case_index, 0, 0, &diags);
+    struct text_edits edits = {0};
+    size_t n = k->l->n_saved;
+    bool edited = c != NULL && design_fix_edits(d->written, d->case_index, c, k->fix.fix, copy, &edits);
+    char *bytes = edited ? file_edited(k->l->saved, &n, &edits) : NULL;
+    int status = bytes == NULL ? front_no_memory() : front_write_new(k->o->fix, bytes, n);
+    free(bytes);
+    text_edits_free(&edits);
+    compiled_free(c);
+    text_free(&comment);
+    return status;
+}
+
 static void say_page(struct text *t, const struct options *o, int status)
 {
     SAY(t, "[?Its page: {:shown}/index.html\n]", o->output != NULL && o->format == FORMAT_TEXT && status == STATUS_GOOD,
@@ -87,7 +110,7 @@ static int answer(struct checked *k)
     int status = front_put_complaint(&t);
     text_free(&t);
     if (o->fix != NULL && k->fix.text != NULL)
-        status = front_worse(status, front_write_new(o->fix, k->fix.text, k->fix.length));
+        status = front_worse(status, write_fix(k));
     else if (o->fix != NULL)
         front_complain("there is no fix to write, so %s was not made", o->fix);
     k->wrote_fix = status == STATUS_GOOD ? o->fix : NULL;

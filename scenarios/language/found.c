@@ -248,27 +248,15 @@ static void write_tokens(struct writer *g, const struct line *line)
         out_tokens(&g->out, kept.row, kept.row + kept.n);
 }
 
-static const struct token *setting_of(const struct scenario *s, const char *name)
-{
-    const struct token *found = NULL;
-    for (uint32_t i = 0; i < s->setting_values.n; i++)
-        if (strcmp(s->settings[i].name, name) == 0)
-            found = &s->setting_values.row[i];
-    return found;
-}
-
 /* `param NAME = VALUE`, with the value that was set. */
 static bool write_param(struct writer *g, const struct line *line)
 {
-    const struct token *t = line_start(g->s, line);
-    const struct token *set = line->depth == 0 && token_is(t, "param") ? setting_of(g->s, t[1].text) : NULL;
-    if (set == NULL || t[2].kind != T_EQ)
+    const struct token *t = line_start(g->s, line), *set = line_setting(g->s, line);
+    if (set == NULL)
         return false;
-    struct token value = *set;
     out_tokens(&g->out, t, t + 3);
-    out_text(&g->out, value.value < 0 ? " -" : " ");
-    value.value = value.value < 0 ? -value.value : value.value;
-    out_token(&g->out, &value);
+    out_text(&g->out, " ");
+    out_setting(&g->out, set);
     return true;
 }
 
@@ -393,15 +381,11 @@ static bool write_protocols(struct writer *g, uint32_t index)
     for (const struct protocol *p = g->s->protocols; p != NULL; p = p->next) {
         if (p->used_at == 0 ? p->line != index : p->used_at != g->s->src.lines.row[index].number)
             continue;
-        uint32_t end = p->used_at == 0 ? block_end(g->s, index) : p->end;
-        for (uint32_t i = p->line; i < end; i++) {
-            struct line line = p->src->lines.row[i];
-            g->blank |= i == p->line || line.blank_before;
-            line.blank_before = 0;
-            begin_line(g, 0);
-            out_line(&g->out, p->src, &line);
+        g->blank = true;
+        begin_line(g, 0);
+        uint32_t n = out_lines(&g->out, p->src, p->line, p->used_at == 0 ? block_end(g->s, index) : p->end);
+        while (n-- > 0)
             count_line(g, NONE32);
-        }
         any = g->blank = true;
     }
     return any;

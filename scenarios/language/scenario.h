@@ -288,8 +288,9 @@ uint64_t scenario_meaning(const struct scenario *s);
 /* So many bytes of a line, from this column on, become the text. */
 struct text_edit {
     uint32_t line, column, length;
-    const char *text; /* ASCII */
+    const char *text; /* UTF-8 */
 };
+#define END_OF_LINE UINT32_MAX /* as the column of an insertion */
 struct text_edits {
     struct text_edit *row; /* in the order of the file */
     uint32_t n;

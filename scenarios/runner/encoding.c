@@ -102,21 +102,26 @@ static size_t normalize(char *text, size_t n)
     return length;
 }
 
+char *file_decoded(const char *bytes, size_t *n)
+{
+    const struct encoding *e = detect(bytes, *n);
+    char *text = e != NULL ? to_utf8(bytes, n, e) : malloc(*n + 1);
+    if (text != NULL && e == NULL)
+        memcpy(text, bytes, *n);
+    if (text != NULL)
+        *n = normalize(text, *n);
+    return text;
+}
+
 enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int *error)
 {
     enum file_problem problem = file_read(path, bytes, n, error);
     if (problem != FILE_OK)
         return problem;
-    const struct encoding *e = detect(*bytes, *n);
-    if (e != NULL) {
-        char *converted = to_utf8(*bytes, n, e);
-        free(*bytes);
-        *bytes = converted;
-        if (converted == NULL)
-            return FILE_NO_MEMORY;
-    }
-    *n = normalize(*bytes, *n);
-    return FILE_OK;
+    char *saved = *bytes;
+    *bytes = file_decoded(saved, n);
+    free(saved);
+    return *bytes == NULL ? FILE_NO_MEMORY : FILE_OK;
 }
 
 /* --- editing a file as it was saved -------------------------------------------------------------------- */
@@ -173,22 +178,43 @@ static void pass_byte_order_marks(struct editing *x)
     x->column = 1;
 }
 
-static void put_ascii(struct editing *x, char c)
+static void put_unit(struct editing *x, uint32_t unit)
 {
-    memset(x->out + x->length, 0, x->e.width);
-    x->out[x->length + (x->e.big_endian ? x->e.width - 1 : 0)] = c;
-    x->length += x->e.width;
+    for (size_t i = 0; i < x->e.width; i++)
+        x->out[x->length++] = (char)(unit >> 8 * (x->e.big_endian ? x->e.width - 1 - i : i) & 0xFF);
+}
+
+/* Writes the first character of valid UTF-8, and returns what follows it. */
+static const char *put_character(struct editing *x, const char *text)
+{
+    uint32_t code = (unsigned char)*text++;
+    if (x->e.width > 1 && code >= 0xC0)
+        for (code &= code >= 0xF0 ? 0x07 : code >= 0xE0 ? 0x0F : 0x1F; (*text & 0xC0) == 0x80; text++)
+            code = code << 6 | (uint32_t)(*text & 0x3F);
+    if (x->e.width == 2 && code >= 0x10000) {
+        put_unit(x, 0xD800 + ((code - 0x10000) >> 10));
+        code = 0xDC00 + (code & 0x3FF);
+    }
+    put_unit(x, code);
+    return text;
+}
+
+static bool is_before_end(const struct editing *x, const struct text_edit *edit)
+{
+    uint32_t unit = unit_ahead(x, 0);
+    if (x->line != edit->line)
+        return x->line < edit->line;
+    return x->column < edit->column + edit->length && unit != '\r' && unit != '\n';
 }
 
 static void apply(struct editing *x, const struct text_edit *edit)
 {
-    while (x->at + x->e.width <= x->n && (x->line < edit->line || x->column < edit->column + edit->length))
+    while (x->at + x->e.width <= x->n && is_before_end(x, edit))
         pass_unit(x, x->line < edit->line || x->column < edit->column);
-    for (const char *c = edit->text; *c != '\0'; c++) {
+    for (const char *c = edit->text; *c != '\0';) {
         for (const char *end = x->line_end; *c == '\n' && *end != '\0'; end++)
-            put_ascii(x, *end);
-        if (*c != '\n')
-            put_ascii(x, *c);
+            put_unit(x, (uint32_t)*end);
+        c = *c == '\n' ? c + 1 : put_character(x, c);
     }
 }
 

@@ -11,6 +11,8 @@
 /* Like file_read(), but drops a byte order mark, converts UTF-16 and UTF-32, and turns CRLF and CR into LF.
  * A damaged character stays invalid, so that the lexer can name its line and column. */
 enum file_problem file_read_text(const char *path, char **bytes, size_t *n, int *error);
+/* The same of bytes that were read already. malloc'd; NULL: no memory. */
+char *file_decoded(const char *bytes, size_t *n);
 /* The bytes of a file with these edits, in its encoding and with its line ends. malloc'd; NULL: no memory. */
 char *file_edited(const char *bytes, size_t *n, const struct text_edits *edits);
 /* The file_reader for `use`: reads a file from the folder of a scenario. */

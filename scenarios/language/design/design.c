@@ -71,6 +71,47 @@ char *rewrite_end(struct rewrite *w, size_t *length)
     return NULL;
 }
 
+bool rewrite_edits(struct rewrite *w, struct text_edits *out)
+{
+    struct arena *arena = malloc(sizeof *arena);
+    *out = (struct text_edits){w->edits.row, w->edits.n, arena};
+    if (arena == NULL) {
+        arena_free(&w->arena);
+        return false;
+    }
+    *arena = w->arena;
+    if (!arena->failed)
+        sort_edits(out->row, out->n);
+    return !arena->failed;
+}
+
+void rewrite_setting(struct rewrite *w, const struct line *line)
+{
+    const struct token *set = line_setting(w->s, line);
+    if (set == NULL)
+        return;
+    const struct token *first = line_start(w->s, line) + 3, *last = line_token(w->s, line, line->n - 1);
+    struct out o = {0};
+    out_setting(&o, set);
+    rewrite_at(w, line->number, first->column, last->column + last->length - first->column, "%s", o.failed ? "" : o.text);
+    w->arena.failed |= o.failed;
+    free(o.text);
+}
+
+void rewrite_use(struct rewrite *w, const struct line *line)
+{
+    struct out o = {0};
+    for (const struct protocol *p = w->s->protocols; p != NULL; p = p->next)
+        if (p->used_at == line->number)
+            (void)out_lines(&o, p->src, p->line, p->end);
+    w->arena.failed |= o.failed;
+    if (o.n > 0) {
+        rewrite_at(w, line->number, 1, 0, "# in place of: ");
+        rewrite_at(w, line->number, END_OF_LINE, 0, "\n%.*s", (int)o.n - 1, o.text);
+    }
+    free(o.text);
+}
+
 uint32_t next_user_line(const struct scenario *s, uint32_t i)
 {
     const struct line *line = &s->src.lines.row[i];

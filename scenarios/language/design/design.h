@@ -58,9 +58,19 @@ struct fix_told {
     } change[CHANGES_MAX];
 };
 
-/* The file with one more case: case i with the fix. c is case i, and claim what the new case predicts.
- * claim NULL: that it holds, also for the warnings that case i names behind `holds`. */
-char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix, const char *claim,
+/* The file with one more case: case i with the fix. c is case i. The new case predicts that it holds, also for the
+ * warnings that case i names behind `holds`. */
+char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
                       struct fix_told *told, size_t *length);
+
+/* What a user's copy of that file needs besides. It always gets the values of --set. */
+struct fix_copy {
+    const char *claim; /* what the new case predicts instead; NULL: the same */
+    const char *comment;    /* behind the new case */
+    bool includes_protocols; /* those of its `use` lines, so that it works from any folder */
+};
+/* The copy as edits of the file, which the caller frees in any case. False: no memory. */
+bool design_fix_edits(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
+                      struct fix_copy copy, struct text_edits *out);
 
 #endif

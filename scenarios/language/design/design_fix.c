@@ -391,7 +391,7 @@ static const char *default_claim(struct fixing *f)
     return token_is(result, "holds") ? text_of(f, result, line_token(f->w.s, line, line->n)) : "holds";
 }
 
-static void add_case(struct fixing *f, const char *claim)
+static void add_case(struct fixing *f, struct fix_copy copy)
 {
     const struct scenario *s = f->w.s;
     const struct case_row *row = &s->cases.row[f->base];
@@ -422,7 +422,8 @@ static void add_case(struct fixing *f, const char *claim)
     while (last->implied || last->n == 0)
         last--;
     f->w.arena.failed |= o.failed;
-    rewrite_at(&f->w, last->number, END_OF_LINE, 0, "%s %s", o.failed ? "" : o.text, claim);
+    rewrite_at(&f->w, last->number, END_OF_LINE, 0, "%s %s%s", o.failed ? "" : o.text,
+               copy.claim != NULL ? copy.claim : default_claim(f), copy.comment);
     free(o.text);
 }
 
@@ -432,8 +433,8 @@ static void apply(struct fixing *f, struct fix fix, uint32_t i)
         edit_table[f->edit].apply(f, i);
 }
 
-char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix, const char *claim,
-                      struct fix_told *told, size_t *length)
+static struct rewrite rewrite_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
+                                  struct fix_copy copy, struct fix_told *told)
 {
     struct fixing f = {.w = {.s = unexpanded(s)}, .expanded = s, .c = c, .base = i, .told = told};
     *told = (struct fix_told){.case_name = "fixed", .gates = fix.gates};
@@ -455,6 +456,29 @@ char *design_with_fix(const struct scenario *s, uint32_t i, const struct compile
         for (f.edit = 0; f.edit < EDIT_SYNC_ONE; f.edit++)
             apply(&f, fix, k);
     }
-    add_case(&f, claim != NULL ? claim : default_claim(&f));
-    return rewrite_end(&f.w, length);
+    add_case(&f, copy);
+    return f.w;
+}
+
+char *design_with_fix(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
+                      struct fix_told *told, size_t *length)
+{
+    struct rewrite w = rewrite_fix(s, i, c, fix, (struct fix_copy){.comment = ""}, told);
+    return rewrite_end(&w, length);
+}
+
+bool design_fix_edits(const struct scenario *s, uint32_t i, const struct compiled *c, struct fix fix,
+                      struct fix_copy copy, struct text_edits *out)
+{
+    struct fix_told told;
+    struct rewrite w = rewrite_fix(s, i, c, fix, copy, &told);
+    for (uint32_t k = 0; k < w.s->src.lines.n; k = next_user_line(w.s, k)) {
+        const struct line *line = &w.s->src.lines.row[k];
+        if (line->n == 0 || line->implied)
+            continue;
+        rewrite_setting(&w, line);
+        if (copy.includes_protocols)
+            rewrite_use(&w, line);
+    }
+    return rewrite_edits(&w, out);
 }

@@ -127,6 +127,36 @@ void out_line(struct out *o, const struct source *src, const struct line *line)
     out_line_end(o, line);
 }
 
+uint32_t out_lines(struct out *o, const struct source *src, uint32_t first, uint32_t end)
+{
+    uint32_t n = 0;
+    for (uint32_t i = first; i < end; i++) {
+        struct line line = src->lines.row[i];
+        line.blank_before = i > first && line.blank_before;
+        n += line.blank_before ? 2 : 1;
+        out_line(o, src, &line);
+    }
+    return n;
+}
+
+const struct token *line_setting(const struct scenario *s, const struct line *line)
+{
+    const struct token *t = line_start(s, line), *found = NULL;
+    bool is_param = line->depth == 0 && token_is(t, "param") && t[1].kind != T_END && t[2].kind == T_EQ;
+    for (uint32_t i = 0; is_param && i < s->setting_values.n; i++)
+        if (strcmp(s->settings[i].name, t[1].text) == 0)
+            found = &s->setting_values.row[i];
+    return found;
+}
+
+void out_setting(struct out *o, const struct token *value)
+{
+    struct token positive = *value;
+    out_text(o, value->value < 0 ? "-" : "");
+    positive.value = value->value < 0 ? -value->value : value->value;
+    out_token(o, &positive);
+}
+
 char *scenario_print(const struct scenario *s, size_t *length)
 {
     struct out o = {0};
