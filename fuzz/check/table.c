@@ -262,6 +262,18 @@ static bool next_round(struct table *t)
     return !complete;
 }
 
+static bool may_have_own_faults(const struct design *d)
+{
+    static struct diags diags;
+    bool any = false;
+    for (uint32_t i = 0; i < scenario_cases(d->written) && !any; i++) {
+        struct compiled *c = d->cases >> i & 1 ? scenario_compile(d->written, i, 0, 0, &diags) : NULL;
+        any = d->cases >> i & 1 && (c == NULL || c->sim.n_faults > 0);
+        compiled_free(c);
+    }
+    return any;
+}
+
 /* A row without faults is not undecided, even if its search never began. Making a menu now could take long. */
 static void settle_empty_rows(struct design *d)
 {
@@ -272,6 +284,8 @@ static void settle_empty_rows(struct design *d)
             continue;
         c = c != NULL ? c : scenario_compile(d->bare, d->case_index, 0, 0, &diags);
         enum finding_kind kind = c == NULL ? CELL_UNDECIDED : row_without_search(c, row);
+        if (row == ROW_OWN_FAULTS && !may_have_own_faults(d))
+            kind = CELL_ABSENT;
         if (kind != CELL_UNDECIDED)
             d->cell[row] = (struct check_cell){.kind = kind, .said = c->n_mays > 0};
     }

@@ -121,7 +121,8 @@ static bool play_calm(struct build *b, enum space_problem *problem)
         return true;
     bool polls = uses_protocol(&sp->c.model);
     struct run *r = polls || run_judges_history(&sp->c) ? run_new(&sp->c, SIM_SHORT_TRACE) : run_new_brief(&sp->c);
-    const struct run_options options = {.after = note_progress, .context = b, .begun = forget_progress, .may_repeat = true};
+    const struct run_options options = {
+        .after = note_progress, .context = b, .begun = forget_progress, .may_repeat = true};
     bool played = r != NULL && run_play(r, &options);
     *problem = !played ? SPACE_NO_MEMORY : r->verdict == VERDICT_ERROR ? SPACE_ENDLESS : SPACE_OK;
     if (played) {

@@ -83,6 +83,25 @@ says 'name="today: a worker pauses"'
 says 'failures="1"'
 check "Markdown has the table" 1 check balance.fence --format markdown
 says '| a worker pauses | 1m | LOST 28s to 30s |'
+says "- See it: \`fencepost explain balance.fence"
+
+printf 'fencepost 2\nstore db\nnode a\na: write db 1\nmay crash db\n' >lockless.fence
+check "after --time, only rows with faults are undecided" 4 check lockless.fence --time 1ms
+row_is 'a server restarts' 'undecided'
+row_is 'a worker crashes' 'not tried'
+says_not 'takeover'
+says_not "own faults"
+
+name="when memory runs out, the status is 3"
+# shellcheck disable=SC3045
+within_40m() { (ulimit -v 40000 && exec "$fencepost" "$@") >out 2>err; }
+echo 'limit messages 1000000' >>lockless.fence
+if within_40m --version; then
+    within_40m check lockless.fence
+    if [ $? -eq 3 ]; then good; else bad "another status"; fi
+else
+    skip "the program cannot start under ulimit -v"
+fi
 
 sed 's/^case today .*/& violates no-lost-update\
 case again with store-token/' balance.fence >known.fence

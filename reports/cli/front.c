@@ -439,7 +439,8 @@ static const char *mark_of(const char *name)
 int front_write(const char *folder, const char *name, struct text *t)
 {
     if (front_would_lose(folder, name, mark_of(name))) {
-        front_complain("%s/%s is not from Fencepost, and would be lost; move it, or choose another folder", folder, name);
+        front_complain("%s/%s is not from Fencepost, and would be lost; move it, or choose another folder", folder,
+                       name);
         return STATUS_WRONG;
     }
     int error = folder_write(folder, name, t);

@@ -73,7 +73,8 @@ static int write_fix(const struct checked *k)
     static struct diags diags;
     char place[PLACE_BYTES];
     const struct design *d = &k->design[k->shown];
-    struct text comment = PHRASE("  # {} with the fix of `check`. {}", scenario_case_name(d->written, d->case_index), fix_outcome(k));
+    struct text comment = PHRASE("  # {} with the fix of `check`. {}", scenario_case_name(d->written, d->case_index),
+                                 fix_outcome(k));
     const struct fix_copy copy = {k->fix.claim[0] == '\0' ? NULL : k->fix.claim, text_c(&comment),
                                   !in_same_folder(file_on_disk(k->l->file.path, place), k->o->fix)};
     struct compiled *c = comment.failed ? NULL : scenario_compile(d->written, d->case_index, 0, 0, &diags);

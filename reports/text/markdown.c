@@ -34,7 +34,9 @@ static size_t word_length(const char *word)
 {
     size_t n = 0;
     for (; strchr(" \n|", word[n]) == NULL; n++) {
-        size_t inner = word[n] == '"' ? strcspn(word + n + 1, "\"\n|") : word[n] == '`' ? strcspn(word + n + 1, "`\n|") : 0;
+        size_t inner = word[n] == '"'   ? strcspn(word + n + 1, "\"\n|")
+                       : word[n] == '`' ? strcspn(word + n + 1, "`\n|")
+                                        : 0;
         n += inner > 0 && word[n + 1 + inner] == word[n] ? inner + 1 : 0;
     }
     while (n > 0 && strchr(".,:;", word[n - 1]) != NULL)

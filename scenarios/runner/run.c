@@ -76,8 +76,7 @@ struct run *run_new_bare(const struct compiled *c)
 
 struct run *run_new_watched(const struct compiled *c, const struct sim_model *model)
 {
-    return new_with(c, model,
-                    SIM_NOTES | SIM_ASIDES | (run_judges_history(c) ? SIM_KEEP_TRACE : 0), 0);
+    return new_with(c, model, SIM_NOTES | SIM_ASIDES | (run_judges_history(c) ? SIM_KEEP_TRACE : 0), 0);
 }
 
 void run_free(struct run *r)
@@ -651,7 +650,7 @@ static bool play_events(struct run *r, uint64_t events)
 static uint32_t records_needed(const struct compiled *c, unsigned more, uint64_t events)
 {
     uint32_t limit = c->sim.limits.records;
-    if (limit <= 128 * SHORT_TRACE || c->n_expectations * c->model.n_own_lines > 0) /* these may read the trace */
+    if (limit <= 128 * SHORT_TRACE || (c->model.n_own_lines > 0 && verdict_needs_trace(c)))
         return limit;
     struct run *r = new_with(c, &fencepost_model, SIM_NOTES | more, 0);
     uint32_t needed = r != NULL && play_events(r, events) ? sim_listed(r->sim) + 1 : 0;

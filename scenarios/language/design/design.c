@@ -93,7 +93,8 @@ void rewrite_setting(struct rewrite *w, const struct line *line)
     const struct token *first = line_start(w->s, line) + 3, *last = line_token(w->s, line, line->n - 1);
     struct out o = {0};
     out_setting(&o, set);
-    rewrite_at(w, line->number, first->column, last->column + last->length - first->column, "%s", o.failed ? "" : o.text);
+    rewrite_at(w, line->number, first->column, last->column + last->length - first->column, "%s",
+               o.failed ? "" : o.text);
     w->arena.failed |= o.failed;
     free(o.text);
 }

@@ -65,8 +65,8 @@ char *design_with_fix(const struct scenario *s, uint32_t i, const struct compile
 
 /* What a user's copy of that file needs besides. It always gets the values of --set. */
 struct fix_copy {
-    const char *claim; /* what the new case predicts instead; NULL: the same */
-    const char *comment;    /* behind the new case */
+    const char *claim;       /* what the new case predicts instead; NULL: the same */
+    const char *comment;     /* behind the new case */
     bool includes_protocols; /* those of its `use` lines, so that it works from any folder */
 };
 /* The copy as edits of the file, which the caller frees in any case. False: no memory. */
