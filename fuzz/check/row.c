@@ -88,6 +88,7 @@ static bool may_reaches_row(const struct compiled *c, const struct fault_plan *m
         bool named = may->all || may->a.n == 0 || may->b.n > 0;
         for (uint32_t i = 0; i < may->a.n && !named; i++)
             named = plan->processes[plan->ids[may->a.first + i]].machine == plan->processes[victim].machine;
+        named &= may->kind != FAULT_SLOW || !is_worker(&c->model, victim);
         if (named && (row_of_fault(&c->model, may, (uint16_t)victim, true) == row ||
                       row_of_fault(&c->model, &mild, (uint16_t)victim, false) == row))
             return true;
@@ -100,7 +101,7 @@ enum finding_kind row_without_search(const struct compiled *c, enum row row)
     if (row == ROW_SEVERAL)
         return c->at_most == 1 ? CELL_NOT_TRIED : CELL_UNDECIDED;
     if (row_is_takeover(row) && !row_needs_replicas(row))
-        return n_resources(&c->model) == 0 ? CELL_ABSENT : CELL_UNDECIDED;
+        return n_grantable(&c->model) == 0 ? CELL_ABSENT : CELL_UNDECIDED;
     bool is_asked = row == ROW_NONE || row >= ROW_OWN_FAULTS || (c->n_mays == 0 && row != ROW_DISK_LOST);
     for (uint32_t i = 0; i < c->n_mays && !is_asked; i++)
         is_asked = may_reaches_row(c, &c->mays[i], row);
