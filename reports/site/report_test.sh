@@ -111,7 +111,7 @@ nothing_half
 # A disk that is full: what was there stays, and nothing half-written beside it.
 name="a full disk"
 mkdir full
-echo before >full/x.html
+echo '<title>before - Fencepost</title>' >full/x.html
 (ulimit -f 8; exec "$fencepost" report -o full lib/two) >out 2>err
 if [ $? -eq 3 ]; then good; else bad "another status"; fi
 complains "cannot write full/x.html: "
