@@ -75,7 +75,8 @@ enum open_because {
     OPEN_BY_ORDERS,
     OPEN_BY_OUTAGE,
     OPEN_BY_END,
-    OPEN_BY_MEMORY,
+    OPEN_BY_STATES, /* they do not fit into the memory that a search may use */
+    OPEN_BY_MEMORY, /* the machine has no more */
     OPEN_BY_DEATH
 };
 
@@ -230,6 +231,7 @@ struct found_fix {
     struct fix_told told;
     char *text; /* the file with the fix as a new case; NULL: no edit helps */
     size_t length;
+    char claim[512]; /* what the new case predicts; "": that it holds */
     struct scenario *scenario;
     struct design design; /* its table */
 };

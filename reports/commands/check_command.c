@@ -11,6 +11,7 @@
 #include "reports/cli/looking.h"
 #include "reports/survey/survey.h"
 #include "reports/text/template.h"
+#include "scenarios/runner/encoding.h"
 
 /* What the terminal shows. */
 struct showing {
@@ -66,6 +67,29 @@ static int write_pages(const struct checked *k)
     return status;
 }
 
+/* The user's file with the fix, in its own encoding. The new case says what it was checked for. */
+static int write_fix(const struct checked *k)
+{
+    static struct diags diags;
+    char place[PLACE_BYTES];
+    const struct design *d = &k->design[k->shown];
+    struct text comment = PHRASE("  # {} with the fix of `check`. {}", scenario_case_name(d->written, d->case_index),
+                                 fix_outcome(k));
+    const struct fix_copy copy = {k->fix.claim[0] == '\0' ? NULL : k->fix.claim, text_c(&comment),
+                                  !in_same_folder(file_on_disk(k->l->file.path, place), k->o->fix)};
+    struct compiled *c = comment.failed ? NULL : scenario_compile(d->written, d->case_index, 0, 0, &diags);
+    struct text_edits edits = {0};
+    size_t n = k->l->n_saved;
+    bool edited = c != NULL && design_fix_edits(d->written, d->case_index, c, k->fix.fix, copy, &edits);
+    char *bytes = edited ? file_edited(k->l->saved, &n, &edits) : NULL;
+    int status = bytes == NULL ? front_no_memory() : front_write_new(k->o->fix, bytes, n);
+    free(bytes);
+    text_edits_free(&edits);
+    compiled_free(c);
+    text_free(&comment);
+    return status;
+}
+
 static void say_page(struct text *t, const struct options *o, int status)
 {
     SAY(t, "[?Its page: {:shown}/index.html\n]", o->output != NULL && o->format == FORMAT_TEXT && status == STATUS_GOOD,
@@ -87,7 +111,7 @@ static int answer(struct checked *k)
     int status = front_put_complaint(&t);
     text_free(&t);
     if (o->fix != NULL && k->fix.text != NULL)
-        status = front_worse(status, front_write_new(o->fix, k->fix.text, k->fix.length));
+        status = front_worse(status, write_fix(k));
     else if (o->fix != NULL)
         front_complain("there is no fix to write, so %s was not made", o->fix);
     k->wrote_fix = status == STATUS_GOOD ? o->fix : NULL;
@@ -182,7 +206,7 @@ static int check_command_line(const struct options *o)
         front_complain("%s is for one file, not for several or a folder", o->fix != NULL ? "--fix" : "--vary");
     else if (o->output != NULL && (o->output[0] == '\0' || (stat(o->output, &st) == 0 && !S_ISDIR(st.st_mode))))
         front_complain("-o takes a folder to write to, but '%s' is none", o->output);
-    else if (o->output != NULL && front_has_other_index(o->output, SURVEY_BODY))
+    else if (o->output != NULL && front_would_lose(o->output, "index.html", SURVEY_BODY))
         front_complain("%s/index.html is no page of check, and would be lost; choose another folder", o->output);
     else if (o->fix != NULL && o->vary != NULL)
         front_complain("--vary looks for no fix; leave out --fix or --vary");

@@ -131,6 +131,7 @@ struct compiled {
     uint32_t asked_for;            /* the gates that stand behind `with`, or are put back */
     uint32_t declined;             /* those that stand behind `without`, or are taken away */
     bool may_outgrow_trace;        /* a protocol polls for long, and the file sets no `limit records` */
+    bool skips_history;            /* set by a search that does not look for `linearizable` */
     uint32_t idle;                 /* the built-in gates that change none of its runs */
     uint32_t gates_read;           /* those that shaped the plan, whatever a run asks: a bit each */
     struct own_gates own_gates;
@@ -292,8 +293,9 @@ uint64_t scenario_meaning(const struct scenario *s);
 /* So many bytes of a line, from this column on, become the text. */
 struct text_edit {
     uint32_t line, column, length;
-    const char *text; /* ASCII */
+    const char *text; /* UTF-8 */
 };
+#define END_OF_LINE UINT32_MAX /* as the column of an insertion */
 struct text_edits {
     struct text_edit *row; /* in the order of the file */
     uint32_t n;
