@@ -212,7 +212,7 @@ enum need explain_need_of(const struct explanation *x, uint32_t record)
 {
     for (const struct fault_fact *f = x->fault; f < x->fault + x->n_faults; f++)
         if (f->record == record)
-            return (enum need)f->need;
+            return f->need == NEED_NOT && f->without.end != REPLAY_SAME ? NEED_UNASKED : (enum need)f->need;
     return NEED_UNASKED;
 }
 
@@ -229,7 +229,7 @@ static void add_needed_faults(struct chain *k)
 {
     for (const struct fault_fact *f = k->x->fault; f < k->x->fault + k->x->n_faults; f++) {
         /* A rule that also breaks without faults may break in another way then. */
-        if (f->record != 0 && f->record <= k->slice.end && k->x->calm.end == REPLAY_SAME)
+        if (f->record != 0 && f->record <= k->slice.end && k->x->calm.end != REPLAY_HOLDS)
             (void)slice_add_record(&k->slice, f->record, LINK_CAUSE, 4 * SLICE_HOP);
         if (f->record == 0 || (f->need != NEED_NEEDED && f->need != NEED_EITHER))
             continue;
@@ -346,7 +346,10 @@ static bool has_events(const struct chain *k, uint32_t step)
     return false;
 }
 
-static bool says_something(const struct instr *k) { return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS; }
+static bool says_something(const struct instr *k)
+{
+    return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS || k->op == OP_END;
+}
 
 static bool is_in_library(const struct chain *k, const struct executed *step)
 {

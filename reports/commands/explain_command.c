@@ -52,10 +52,10 @@ static int put(const struct explanation *x, const struct loaded *l, const struct
         explain_text(&t, &k);
     int status = front_put(&t);
     if (status == STATUS_GOOD && k.gives_fix) {
-        struct text changes = {.colour = t.colour};
-        explain_changes_text(&changes, &k);
-        checked_advice(&t, l, o, x->c, &changes);
-        text_done(&t, &changes);
+        struct text safeguards = {.colour = t.colour};
+        explain_safeguards_text(&safeguards, &k);
+        checked_advice(&t, l, o, x->c, &safeguards);
+        text_done(&t, &safeguards);
         status = front_put(&t);
     }
     telling_free(&k);

@@ -23,6 +23,13 @@ for file in *.fence; do
     done <wanted
 done
 
+check "a diagram has the steps of explain and the fault, and no polls" 0 trace --format mermaid a-diagram-has-the-fault.fence
+says '0.003s pauses for 1m (this fault was needed'
+says 'asks order (it is refused 60 times)'
+says '60.003s a finds #96;paid = 0#96; true'
+says '60.003s violates effect-once'
+says_not refuses
+
 check "the page of a false always" 1 report -o . an-unmet-always-is-not-holds.fence
 holds an-unmet-always-is-not-holds.html "<h2>today: violates, NOT as expected</h2>"
 holds an-unmet-always-is-not-holds.html '"verdict":"violates"'

@@ -75,7 +75,7 @@ const char *telling_heading(const struct telling *k, enum told_part part);
 
 /* As text, as one object, and as a section of a page, of whose cases it is the number-th. */
 void explain_text(struct text *t, const struct telling *k);
-void explain_changes_text(struct text *t, const struct telling *k); /* what `gives_fix` leaves out */
+void explain_safeguards_text(struct text *t, const struct telling *k); /* for when no fix is found after all */
 void explain_json(struct text *t, const struct telling *k);
 void explain_page(struct text *t, const struct telling *k, uint32_t number);
 /* The steps of "What led to it" as a Mermaid diagram. False: the case has no failure to explain, and t is unchanged. */

@@ -184,7 +184,10 @@ static void add_need(struct text *t, const struct telling *k, const struct fault
 {
     switch ((enum need)row->need) {
     case NEED_NEEDED: SAY(t, " was needed in this run. Without it, {}.", told_outcome(k->x, &row->without)); break;
-    case NEED_NOT: SAY(t, " was not needed. Without it, {}.", told_outcome(k->x, &row->without)); break;
+    case NEED_NOT:
+        SAY(t, " [?was not needed|may have been needed]. Without it, {}.", row->without.end == REPLAY_SAME,
+            told_outcome(k->x, &row->without));
+        break;
     case NEED_EITHER:
         SAY(t, " or {} was needed: either is enough. Without both, {}.", told_line(k, k->x->fault[row->other].line),
             told_outcome(k->x, &row->without_both));

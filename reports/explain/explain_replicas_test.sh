@@ -73,11 +73,11 @@ says "w1's write of mails/a was on db.1 from 3.008s, and had not reached db.2"
 check "a lost grant is noted even if nobody takes the lock" 0 run --case untaken failover_locks.fence
 says "note: db.2 lacks w1's write of leader.keys/lock, which db.1 confirmed at 0.002s"
 
-story "of a protocol's steps only the promotion is told" polling.fence:hung
+story "of a protocol's steps only those are told that led to the promotion" polling.fence:hung
 says 'db.2.agent promotes db.2'
 says 'db.1.agent had stood still since 15.000s.'
-says_not 'pings'
-says_not 'db.keys'
+says '10.004s db.keys changes db.1.agent of db.keys/leader'
+says_not ' 0.004s db.keys changes'
 story "a pause of the programs alone is not one of the replica" polling.fence:programs
 says 'At 15.000s db.1.programs paused for 45s.'
 says 'db.1.programs had stood still since 15.000s.'

@@ -373,8 +373,13 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
     bool waits = instr->op == OP_WAIT || instr->op == OP_WAIT_UNTIL;
     row->at = waits || step->end == NONE32 ? step->began : step->ended;
     row->thread = step->client;
-    if (waits && step->next != NULL)
-        SAY(&row->event, "{:name} waits until {:time}", &k->x->c->sim, thread, step->ended);
+    if (waits && instr->expr == NONE32 && !step_has_range(instr))
+        SAY(&row->event, "{:name} waits [?until {:time}|for {:duration}]", &k->x->c->sim, thread,
+            instr->op == OP_WAIT_UNTIL, instr->duration, instr->duration);
+    else if (instr->op == OP_END)
+        SAY(&row->event, "{:name} reaches the end of its program", &k->x->c->sim, thread);
+    else if (waits && step->next != NULL)
+        SAY(&row->event, "{:name} waits, and goes on at {:time}", &k->x->c->sim, thread, step->ended);
     else
         SAY(&row->event, "{:name} [?finds|runs] `{:shown}`", &k->x->c->sim, thread, instr->op == OP_UNLESS,
             step_text(k, instr));

@@ -63,7 +63,7 @@ says 'pause w1 for 30s) was needed'
 paste "of another fault" 5
 check "with a gate put back it holds" 0 explain --commands --case checked --with store-token "$f1"
 says 'The case says `violates no-stale-write`, but that did not happen.'
-says 'because the store'
+says 'the store refused the late write'
 check "without a gate it breaks" 0 explain --commands --case fenced --without store-token "$f1"
 says 'store-token would have stopped it'
 paste "without a gate" 3

@@ -100,16 +100,13 @@ static void add_head(struct text *t, const struct telling *k)
                          : outcome_as_expected(r));
 }
 
-/* These parts say what would have changed this one run. */
-static bool is_change(uint32_t part) { return part == TOLD_NEAREST || part == TOLD_GATES; }
-
-static void add_parts(struct text *t, const struct telling *k, bool changes)
+static void add_parts(struct text *t, const struct telling *k, enum told_part first, enum told_part last)
 {
     size_t width = event_width(k);
     uint32_t part = TOLD_PARTS;
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
-        if (is_change(row->part) != changes)
+        if (row->part < first || row->part > last)
             continue;
         if (row->part != part)
             add_heading(t, telling_heading(k, (enum told_part)row->part));
@@ -121,16 +118,14 @@ static void add_parts(struct text *t, const struct telling *k, bool changes)
     }
 }
 
-void explain_changes_text(struct text *t, const struct telling *k) { add_parts(t, k, true); }
+void explain_safeguards_text(struct text *t, const struct telling *k) { add_parts(t, k, TOLD_GATES, TOLD_GATES); }
 
 void explain_text(struct text *t, const struct telling *k)
 {
     add_wrapped(t, &k->story, 0);
     text_char(t, '\n');
     add_head(t, k);
-    add_parts(t, k, false);
-    if (!k->gives_fix)
-        explain_changes_text(t, k);
+    add_parts(t, k, TOLD_RULE, k->gives_fix ? TOLD_FAULTS : TOLD_GATES);
     if (k->o->commands)
         add_commands(t, k);
     t->failed = t->failed || k->failed;

@@ -103,7 +103,7 @@ static void add_own(struct slice *k, uint32_t record, const struct slice_member 
 static bool names_sender(const struct steps *s, const struct record *r, const struct executed *step)
 {
     uint16_t named = record_client(s->p, r);
-    return named != NONE16 && (named == step->client || named == s->p->clients[step->client].keeps_for);
+    return named != NONE16 && process_of_client(s->p, named) == process_of_client(s->p, step->client);
 }
 
 /* What came of a step at the servers says more than its request, unless it came much later or hides who asked. */

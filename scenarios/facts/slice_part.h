@@ -11,6 +11,8 @@ void slice_follow_program(struct slice *k, struct slice_member step); /* slice_p
 void slice_follow_state(struct slice *k, struct slice_member record); /* slice_state.c */
 /* The same for a step that no server has answered: it waits, or it asks a replica for its role. */
 void slice_follow_waiting(struct slice *k, struct slice_member step);
+/* A lease ended because no renewal came after this one: adds what the thread that sent it did instead. */
+void slice_follow_silence(struct slice *k, uint32_t renewal, uint32_t expiry, uint32_t distance);
 /* Whether an instruction uses a variable that another assigns. */
 bool slice_uses_result(const struct model_plan *p, const struct instr *user, const struct instr *assigner);
 

@@ -179,16 +179,11 @@ static void depend(struct following *f, uint32_t step)
         f->earliest = step;
 }
 
-static uint16_t process_of(const struct model_plan *p, uint16_t client)
-{
-    return p->sim->threads[p->clients[client].thread].process;
-}
-
 /* The last fault of this kind on the step's process, after the first `from` records and among the first `to`. */
 static uint32_t fault_on(const struct slice *k, const struct executed *step, uint16_t verb, uint32_t from, uint32_t to)
 {
     const struct model_plan *p = k->s->p;
-    const struct process_plan *process = &p->sim->processes[process_of(p, step->client)];
+    const struct process_plan *process = &p->sim->processes[process_of_client(p, step->client)];
     for (uint32_t i = to < k->end ? to : k->end; i > from; i--) {
         const struct record *r = step_record(k->s, i);
         if (r->verb == verb && (r->actor == process->name || r->actor == doer_name(p, step->client) ||
@@ -196,6 +191,15 @@ static uint32_t fault_on(const struct slice *k, const struct executed *step, uin
             return i;
     }
     return 0;
+}
+
+static void follow_clock(struct following *f)
+{
+    const struct expr_op *op = f->step->k->expr == NONE32 ? NULL : &f->k->s->p->exprs[f->step->k->expr];
+    static const uint16_t moves[] = {V_JUMPS, V_DRIFTS, V_SLEWS, V_SUSPENDS};
+    for (; op != NULL && op->code != EX_END; op++)
+        for (uint32_t i = op->arg == CLOCK_WALL ? 0 : 1; op->code == EX_CLOCK && i < sizeof moves / sizeof *moves; i++)
+            (void)slice_add_record(f->k, fault_on(f->k, f->step, moves[i], 0, f->step->first), LINK_STATE, f->distance);
 }
 
 static void follow_variable(void *context, struct variable v)
@@ -207,7 +211,7 @@ static void follow_variable(void *context, struct variable v)
     bool skipped = false;
     for (uint32_t i = f->step->acted; i > 0 && step_at(s, i)->first >= crash; i--) {
         const struct executed *earlier = step_at(s, i);
-        bool sees = v.shared ? process_of(p, earlier->client) == process_of(p, f->step->client)
+        bool sees = v.shared ? process_of_client(p, earlier->client) == process_of_client(p, f->step->client)
                              : earlier->client == f->step->client ||
                                    earlier->client == p->clients[f->step->client].keeps_for ||
                                    p->clients[earlier->client].keeps_for == f->step->client;
@@ -339,6 +343,7 @@ void slice_follow_program(struct slice *k, struct slice_member m)
     (void)slice_add_record(k, fault_on(k, step, V_PAUSES, step->first, step->end), LINK_CAUSE, m.distance);
     (void)slice_add_record(k, fault_on(k, step, V_SUSPENDS, step->first, step->end), LINK_CAUSE, m.distance);
     used_variables(k->s->p, step->k, follow_variable, &f);
+    follow_clock(&f);
     if (step->next != NULL && step->next->flags & ~step->k->flags & STEP_IN_SECTION)
         (void)slice_add_step(k, last_inner_step(k, m.step), m.until, m.distance + 1u);
     if (step->k->op == OP_WORK || step->k->op == OP_WAIT || step->k->op == OP_WAIT_UNTIL)
@@ -379,7 +384,8 @@ void slice_add_thread(struct slice *k, uint16_t client, const uint8_t *wanted)
 {
     const struct steps *s = k->s;
     uint32_t i = s->list.n;
-    while (i > 0 && (step_at(s, i)->client != client || step_at(s, i)->first > k->end))
+    ns end = k->end == s->n_records || k->end == 0 ? NS_NEVER : step_record(s, k->end)->at;
+    while (i > 0 && (step_at(s, i)->client != client || step_at(s, i)->first > k->end || step_at(s, i)->began > end))
         i--;
     bool has_last = false;
     for (uint32_t n = 0; i != 0 && n < LOOKED_BACK_MAX; i = step_at(s, i)->before, n++) {
@@ -395,4 +401,16 @@ void slice_add_thread(struct slice *k, uint16_t client, const uint8_t *wanted)
             return;
         }
     }
+}
+
+void slice_follow_silence(struct slice *k, uint32_t renewal, uint32_t expiry, uint32_t distance)
+{
+    const struct steps *s = k->s;
+    uint32_t sent = s->step_of[renewal - 1], last = 0;
+    for (uint32_t i = sent + 1; sent != 0 && i <= s->list.n && step_at(s, i)->first < expiry; i++)
+        if (step_at(s, i)->client == step_at(s, sent)->client &&
+            (step_at(s, i)->failed || is_choice(s->p, step_at(s, i)) || step_at(s, i)->k->op == OP_END ||
+             !is_bookkeeping(step_at(s, i)->k)))
+            last = i;
+    (void)slice_add_step(k, last, 0, distance);
 }

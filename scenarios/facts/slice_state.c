@@ -74,6 +74,8 @@ static void follow_holder(struct slice *k, struct slice_member m)
             continue;
         if (wants_renewal && q->verb == V_EXTENDS)
             add_state(k, i, m.distance);
+        if (wants_renewal && q->verb == V_EXTENDS)
+            slice_follow_silence(k, i, m.record, m.distance + SLICE_HOP);
         wants_renewal = wants_renewal && q->verb != V_EXTENDS;
         if (changes_holder(q->verb)) {
             add_state(k, i, m.distance + (q->verb == V_ADDS ? SLICE_HOP : 0));
@@ -179,7 +181,7 @@ static bool changes_look(const struct slice *k, const struct look *look, const s
             if (!record_changes_cell(p, cell_at(p, row, column), r) || !reads_column(k, look, column))
                 continue;
             *unseen = r->verb == V_SETS && instr->op == OP_GET && step_value(k->s, look->step, 1 + column, &seen) &&
-                      !same_value(seen, field(k, r, "value"));
+                      !same_value(seen, field(k, r, ""));
             return true;
         }
     }

@@ -117,7 +117,7 @@ bool record_changes(const struct model_plan *p, const struct found *found, const
 static bool wrote_otherwise(const struct model_plan *p, const struct found *found, const struct record *r)
 {
     uint16_t code = p->exprs[found->op].code;
-    struct value wrote = record_field(p->sim, r, "value");
+    struct value wrote = record_field(p->sim, r, "");
     return (code == EX_CELL || code == EX_REGISTER) && (r->verb == V_SETS || r->verb == V_COMMITS) &&
            (wrote.tag != found->value.tag || wrote.v != found->value.v);
 }
