@@ -176,6 +176,7 @@ enum option_id {
     OPT_FORMAT,
     OPT_JSON,
     OPT_QUIET,
+    OPT_VERBOSE,
     OPT_OUTPUT,
     OPT_SCHEDULES,
     OPT_TIME,
@@ -335,6 +336,8 @@ static const struct option_word options_table[] = {
     {"--user", 0, "NAME", "with --real, as root: run the programs as this user (default nobody)", OPT_USER, ON_REAL},
     {"--repeat", 0, "N", "with --real: play the run N times, and compare the runs", OPT_REPEAT, ON_RUN},
     {"--quiet", 'q', NULL, "print only unexpected results and the summary", OPT_QUIET, ON_RUN},
+    {"--verbose", 'v', NULL, "print all details of each case: counts, limits and the safeguards that it needed",
+     OPT_VERBOSE, ON_FUZZ | ON_EXHAUST},
     {"--help", 'h', NULL, "show the command's options and an example", OPT_HELP, ON_ALL},
 };
 #define OPTIONS (sizeof options_table / sizeof *options_table)
@@ -635,9 +638,9 @@ static int take_millions(struct options *o, const char *value)
 
 static bool suits_real_programs(unsigned id)
 {
-    static const unsigned ids[] = {OPT_ONLY,   OPT_DRY,  OPT_NOTES, OPT_FORMAT, OPT_JSON,     OPT_QUIET,
-                                   OPT_OUTPUT, OPT_TIME, OPT_JOBS,  OPT_REAL,   OPT_USER,     OPT_REPEAT,
-                                   OPT_HELP,   OPT_SEED, OPT_SHARD, OPT_FIND,   OPT_SCHEDULES};
+    static const unsigned ids[] = {OPT_ONLY,   OPT_DRY,  OPT_NOTES, OPT_FORMAT, OPT_JSON,      OPT_QUIET,
+                                   OPT_OUTPUT, OPT_TIME, OPT_JOBS,  OPT_REAL,   OPT_USER,      OPT_REPEAT,
+                                   OPT_HELP,   OPT_SEED, OPT_SHARD, OPT_FIND,   OPT_SCHEDULES, OPT_VERBOSE};
     for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
         if (ids[i] == id)
             return true;
@@ -651,7 +654,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     o->look.has_schedules |= w->id == OPT_SCHEDULES;
     if (w->id == OPT_USER || w->id == OPT_REPEAT)
         o->only_for_real = w->name;
-    if (o->look.searches_by == NULL && w->id != OPT_MERGE && w->id != OPT_OUTPUT)
+    if (o->look.searches_by == NULL && w->id != OPT_MERGE && w->id != OPT_OUTPUT && w->id != OPT_VERBOSE)
         o->look.searches_by = w->name;
     switch (w->id) {
     case OPT_CASE: return take_case(o, c, value);
@@ -683,6 +686,7 @@ static int take_option(struct options *o, const struct command *c, const struct 
     case OPT_FORMAT: return take_format(o, c, value);
     case OPT_JSON: return take_format(o, c, NULL);
     case OPT_QUIET: o->quiet = true; break;
+    case OPT_VERBOSE: o->verbose = true; break;
     case OPT_OUTPUT: o->output = strcmp(value, "-") == 0 && (c->bit & (ON_LOOKING | ON_NEW)) ? NULL : value; break;
     case OPT_SCHEDULES: return looking_take_number("--schedules", value, 1, UINT64_C(1) << 50, &o->look.schedules);
     case OPT_TIME: return looking_take_time("--time", value, &o->look.time);
@@ -813,6 +817,7 @@ static int run_command(const struct command *c, const char *program, int argc, c
     struct options o = {.program = program, .tables = &tables, .rounds = 1, .work = 100, .look = looking_defaults()};
     if (c->bit & (ON_FUZZ | ON_SHRINK | ON_GATES))
         o.look.steps = PROOF_STEPS;
+    o.verbose = c->bit == ON_SHRINK; /* how small the finding is, is its answer */
     if (c->bit == ON_GROWTH)
         o.look.schedules = 10000;
     if (c->bit == ON_GATES) {

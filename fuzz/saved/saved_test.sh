@@ -139,7 +139,7 @@ done
 
 take fbe1da6
 rm findings/*.fence
-check "lost files are written again from an old state" 1 fuzz writers.fence -j 1 -n 160 -k --state findings
+check "lost files are written again from an old state" 1 fuzz --verbose writers.fence -j 1 -n 160 -k --state findings
 holds findings/open.no-stale-write.fence 'violates no-stale-write by restore'
 holds findings/open.no-stale-write-2.fence 'violates no-stale-write by w1'
 complains 'line 27'

@@ -49,7 +49,7 @@ wrong() {
 
 # --- fuzz ----------------------------------------------------------------------------------------------
 
-check "fuzz finds what breaks a case" 1 fuzz open.fence
+check "fuzz finds what breaks a case" 1 fuzz --verbose open.fence
 says 'case open without store-token violates no-stale-write by w1'
 says '# no-stale-write is broken by w1 at '
 says '# minimal: without a fault it holds (fully searched: '
@@ -61,7 +61,7 @@ no_escapes
 reads_back
 check "what was found is found again by the command in it" 1 $(sed -n 's/.*found by: fencepost \(.*\) (schedule.*/\1/p' found.fence)
 if cmp -s out found.fence; then good; else bad "not the same"; fi
-check "fuzz finds nothing" 0 fuzz fenced.fence -n 2000
+check "fuzz finds nothing" 0 fuzz --verbose fenced.fence -n 2000
 says 'case fenced: nothing found in 2,000 schedules'
 says '  Schedules by strategy: single '
 says 'random samples, none failed. With 95 % confidence, fewer than 3 in '
@@ -73,17 +73,17 @@ check "every case that says holds, until one is broken" 1 fuzz writers.fence -n 
 complains 'case open: '
 check "one case" 0 fuzz writers.fence -n 500 --case fenced
 says 'case fenced: nothing found in 500 schedules'
-check "one schedule" 0 fuzz fenced.fence --schedules 1
+check "one schedule" 0 fuzz --verbose fenced.fence --schedules 1
 says 'nothing found in 1 schedule'
 says 'no random samples, so this says nothing about other schedules'
 check "without a gate" 1 fuzz fenced.fence --without store-token
 says 'case fenced without store-token violates no-stale-write by w1'
 reads_back
-check "fewer than 3 in 3 says nothing" 0 fuzz fenced.fence -n 3 --strategy swarm
+check "fewer than 3 in 3 says nothing" 0 fuzz --verbose fenced.fence -n 3 --strategy swarm
 says '3 random samples, none failed. That is too few to say more'
-check "fewer than 3 in 4 is the first that does" 0 fuzz fenced.fence -n 4 --strategy swarm
+check "fewer than 3 in 4 is the first that does" 0 fuzz --verbose fenced.fence -n 4 --strategy swarm
 says '4 random samples, none failed. With 95 % confidence, fewer than 3 in 4 such samples do'
-check "one sample is one" 0 fuzz fenced.fence -n 1 --strategy swarm
+check "one sample is one" 0 fuzz --verbose fenced.fence -n 1 --strategy swarm
 says '1 random sample, none failed. That is too few to say more'
 check "the smallest menu and all singles" 0 fuzz fenced.fence --strategy single
 says 'nothing found in'
@@ -91,7 +91,7 @@ for arm in portfolio swarm guided branch uniform pct; do
     check "strategy $arm" 0 fuzz fenced.fence --strategy $arm -n 200
     says 'nothing found in 200 schedules'
 done
-check "a baseline says nothing of what was not played" 0 fuzz fenced.fence --strategy uniform -n 200
+check "a baseline says nothing of what was not played" 0 fuzz --verbose fenced.fence --strategy uniform -n 200
 says 'no random samples'
 
 cp open.fence ./-dash.fence
@@ -255,7 +255,7 @@ if cmp -s out whole; then bad "all the same"; else good; fi
 check "a shard finds, and goes on to the next case" 1 fuzz turned.fence -n 600 --shard 1/1
 complains 'case open: '
 complains 'case fenced: '
-complains 'To get the failure as a scenario, run: fencepost shrink FILE SHARD-FILE'
+complains 'to get the failure as a scenario, run `fencepost shrink FILE SHARD-FILE`'
 cp out found
 check "a record's finding as a scenario" 0 shrink turned.fence found --case open
 complains 'case open: no-stale-write is broken by '
@@ -292,7 +292,7 @@ if cmp -s out long; then good; else bad "not the same bytes"; fi
 check "kept, with another seed" 2 fuzz fenced.fence -n 1500 --state kept --seed 2
 complains 'kept'
 prints_nothing
-check "going on past what is found" 1 fuzz open.fence -n 3000 --state kept-open --keep-going
+check "going on past what is found" 1 fuzz --verbose open.fence -n 3000 --state kept-open --keep-going
 complains 'no-stale-write is broken by w1'
 name="what was found on the way"
 for found in kept-open/*.fence; do
@@ -370,13 +370,13 @@ says '# minimal: no schedule with fewer faults reaches it (fully searched: '
 reads_back
 check "fuzz --reach, of several whichever is found" 1 fuzz fenced.fence --reach slow:idle --reach pause:acquiring
 says '# pause:acquiring is reached at '
-check "fuzz --reach finds nothing" 0 fuzz fenced.fence --reach crash:idle -n 500
+check "fuzz --reach finds nothing" 0 fuzz --verbose fenced.fence --reach crash:idle -n 500
 says 'case fenced: nothing found in 500 schedules'
 says 'random samples, none reached it. With 95 % confidence, fewer than 3 in '
 silent
-check "what no run can reach is searched for all the same, and the reason said" 0 fuzz fenced.fence --reach slow:idle -n 500
+check "what no run can reach is searched for all the same, and the reason said" 0 fuzz --verbose fenced.fence --reach slow:idle -n 500
 says '  slow:idle is never reached: only a service can be slow to answer'
-check "all that none can" 0 fuzz fenced.fence --reach never -n 500
+check "all that none can" 0 fuzz --verbose fenced.fence --reach never -n 500
 says '  pause-thread:at-rest is never reached: a service has only one thread'
 check "the file reaches it by itself" 1 fuzz paused.fence --reach pause:between-check-and-act
 complains 'case open reaches pause:between-check-and-act before the search adds a fault'
@@ -402,7 +402,7 @@ if [ -e reach-on/fenced.drop-written.fence ]; then good; else bad "no file of it
 
 # --- exhaust --------------------------------------------------------------------------------------------
 
-check "exhaust is complete" 0 exhaust fenced.fence
+check "exhaust is complete" 0 exhaust --verbose fenced.fence
 says 'case fenced: complete: no schedule with at most 2 faults breaks it'
 says '  The search chose from 2 possible faults of up to 20s (the `may` lines).'
 says 'It did not reorder events that happen at the same instant'
@@ -524,7 +524,7 @@ wrong "did you mean 'swarm'?" fuzz open.fence --strategy swam
 wrong "no strategy 'zzzzzz'; the strategies are portfolio, single, swarm" fuzz open.fence --strategy zzzzzz
 wrong "did you mean 'no-stale-write'?" fuzz open.fence --find no-stale-wrote
 wrong "did you mean 'split-brain'?" exhaust open.fence --find split-brian
-wrong "no rule 'zzzzzzzz'; \`fencepost list invariants\` shows them" fuzz open.fence --find zzzzzzzz
+wrong "no rule 'zzzzzzzz'; \`fencepost list rules\` shows them" fuzz open.fence --find zzzzzzzz
 wrong "--rediscover takes 'kinds' or 'all', not 'kind'" fuzz open.fence --rediscover kind
 wrong "did you mean 'store-token'?" fuzz open.fence --without stoer-token
 wrong "--set takes NAME=VALUE" fuzz open.fence --set x
@@ -641,7 +641,7 @@ interrupted() {
     got=$?
     if [ $got -eq "$wanted" ]; then good; else bad "status $got, not $wanted"; fi
 }
-interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 2
+interrupted TERM 143 fuzz --verbose fenced.fence -n 1000000000000 -j 2
 says 'case fenced: interrupted after '
 says 'random samples, none failed'
 interrupted TERM 143 fuzz fenced.fence -n 1000000000000 -j 1 --json

@@ -84,7 +84,7 @@ says 'a works for 1s'
 with 'at 0s: stretch all'
 check "all ranges go to their upper end" 1 run one.fence
 sed 's/1s\.\.1m/1s..29s/' slow.fence >quick.fence
-check "work within the lease is safe" 0 exhaust --faults 1 quick.fence
+check "work within the lease is safe" 0 exhaust --verbose --faults 1 quick.fence
 says 'Ranges were all at their lower end'
 
 with 'at 0s: stretch all 2s..3s'
@@ -102,7 +102,7 @@ complains 'swapped.fence:8:8: error: this range ends before it begins'
 undecided() { # NAME WHY ARGUMENTS...
     why=$2 title=$1
     shift 2
-    check "$title" 4 exhaust "$@"
+    check "$title" 4 exhaust --verbose "$@"
     says "not complete: "
     says "$why"
     says_not 'had every length'
@@ -151,7 +151,7 @@ back=$tree/scenarios/faults/write-that-comes-back.fence
 check "linearizable is left out, and it says so" 0 exhaust --faults 1 --rediscover kinds --case remembers "$back"
 says '--find linearizable'
 check "it is checked on request" 0 exhaust --faults 1 --rediscover kinds --case remembers --find linearizable "$back"
-says_not 'did not check the rule'
+says_not 'the rule linearizable'
 check "and where the case names it" 1 exhaust --faults 1 --rediscover kinds --case forgets "$back"
 says 'violates linearizable by w3'
 check "so is a warning" 1 exhaust --faults 1 --rediscover kinds --case assumed "$tree/scenarios/seeds/f7-silent-renewal.fence"

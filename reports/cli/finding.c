@@ -138,6 +138,15 @@ void finding_add_words(struct text *t, const struct finding_told *f)
     text_shown(t, f->target->name);
     text_add(t, ": ");
     finding_add_break(t, f->target->sp, z->culprit, z->at, finding_line(f->target, z->culprit));
+    if (!f->o->verbose) {
+        SAY(t, ", with {#fault|faults}[? besides those in the file]\n", z->faults, f->target->sp->own > 0);
+        if (z->certificate == CERTIFIED)
+            return;
+        text_add(t, "  ");
+        finding_add_certificate(t, f->target, z);
+        text_char(t, '\n');
+        return;
+    }
     if (f->by != NULL) {
         text_add(t, ", found after ");
         text_grouped(t, f->by->after);
@@ -192,18 +201,35 @@ static bool is_excused(const struct finding_told *f)
     return f->z->culprit.invariant < RULES && f->player->run->result.excused >> f->z->culprit.invariant & 1;
 }
 
+static struct text faults_text(const struct finding_told *f, const struct found_lines *lines)
+{
+    struct text t = {0};
+    for (uint32_t i = 0; i < lines->n; i++) {
+        SAY(&t, "  {:shown}", (const char *)lines->line[i]);
+        for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++)
+            if (line_of_step(lines, w->step) == lines->line[i])
+                SAY(&t, "  (fails with every {} in {}[?|, and perhaps with more])", number_word(f->target->sp, w),
+                    window_text(w->values), w->values.exact);
+        text_char(&t, '\n');
+    }
+    return t;
+}
+
 /* The player has just played it. */
 static void add_details(struct text *t, const struct finding_told *f, const struct found_lines *lines)
 {
-    for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows; w++)
+    struct text notes = PHRASE("[  {}\n][  {}\n][?  {}\n]", result_note(f->player->run),
+                               result_ignore_advice(f->player->run), is_excused(f), HARMED_NO_DATA);
+    if (is_error(f->z->culprit))
+        add_error(&notes, f);
+    for (const struct step_window *w = f->z->window; w < f->z->window + f->z->n_windows && f->o->verbose; w++)
         SAY(t, "[  window: `{}` fails with every {} in {}[?|, and perhaps with more]\n]", line_of_step(lines, w->step),
             number_word(f->target->sp, w), window_text(w->values), w->values.exact);
-    SAY(t, "[  {}\n][  {}\n]", result_note(f->player->run), result_ignore_advice(f->player->run));
-    SAY(t, "[?  {}\n]", is_excused(f), HARMED_NO_DATA);
-    if (!is_error(f->z->culprit))
-        return;
-    add_error(t, f);
-    text_char(t, '\n');
+    /* The verdict, whether it is minimal, the next step, the other cases and the file of --state have a line each. */
+    uint32_t room = f->o->verbose ? UINT32_MAX : ANSWER_LINES - (f->o->look.state != NULL ? 5U : 4U);
+    if (!f->o->verbose)
+        room -= answer_fold(t, faults_text(f, lines), room - (notes.n > 0));
+    (void)answer_fold(t, notes, room > 0 ? room : 1);
 }
 
 void finding_add_details(struct text *t, const struct finding_told *f)
@@ -287,20 +313,14 @@ static int add_json(struct text *t, const struct finding_told *f, const char *te
 
 /* --- out it goes ------------------------------------------------------------------------------------------------- */
 
-/* What to do with the file. It follows the file, so that it is the last thing on the screen. */
-static void say_next(const struct options *o)
+void finding_add_next(struct text *t, const struct finding_told *f, const char *path)
 {
-    struct text t = front_report(2);
-    if (o->output == NULL) {
-        text_add(&t, "To see why, save this scenario with -o FILE and run: fencepost explain FILE");
-    } else {
-        text_add(&t, o->output[0] == '-' ? "To see why, run: fencepost explain -- "
-                                         : "To see why, run: fencepost explain ");
-        text_shell(&t, o->output);
-    }
-    text_char(&t, '\n');
-    (void)front_put_complaint(&t);
-    text_free(&t);
+    if (is_reached(f->z->culprit) || is_error(f->z->culprit))
+        return;
+    if (path == NULL)
+        text_add(t, "To see why, save this scenario with -o FILE and run: fencepost explain FILE\n");
+    else
+        SAY(t, "To see why, run: fencepost explain [?-- ]{:shell}\n", path[0] == '-', path);
 }
 
 int finding_put(const struct finding_told *f, struct text *said)
@@ -313,8 +333,9 @@ int finding_put(const struct finding_told *f, struct text *said)
         if (said->n == 0)
             finding_add_words(said, &made.of);
         finding_add_details(said, &made.of);
+        status = front_worse(status, front_put_complaint(said));
+        answer_follows_finding();
         looking_tell_aside(f->o);
-        (void)front_put_complaint(said);
     } else if (made.text != NULL) {
         status = front_worse(status, add_json(said, &made.of, made.text));
         text_add(said, "}\n");
@@ -322,8 +343,10 @@ int finding_put(const struct finding_told *f, struct text *said)
     }
     if (made.text != NULL && (!json || f->o->output != NULL))
         status = front_worse(status, write_result_file(f->o, made.text, made.length));
-    if (status == STATUS_GOOD && !json && !is_reached(f->z->culprit) && !is_error(f->z->culprit))
-        say_next(f->o);
+    if (status == STATUS_GOOD && !json) { /* after the file, so that it is the last thing on the screen */
+        finding_add_next(said, f, f->o->output);
+        status = front_put_complaint(said);
+    }
     finding_unmake(&made);
     return status;
 }

@@ -31,10 +31,12 @@ uint32_t finding_line(const struct target *target, struct culprit c);
 void finding_add_whom(struct text *t, const struct space *sp, struct culprit c);
 /* "minimal: no schedule with fewer faults ..." or why that is not said. */
 void finding_add_certificate(struct text *t, const struct target *target, const struct shrunk *z);
-/* Two lines: what breaks, with how many faults, and whether fewer do. */
+/* What breaks, with how many faults, and whether fewer might do. */
 void finding_add_words(struct text *t, const struct finding_told *f);
-/* A line for each window, and for an error what `run` says of it. */
+/* The faults with their windows, what came of the run, and for an error what `run` says of it. */
 void finding_add_details(struct text *t, const struct finding_told *f);
+/* What to do with its file. path NULL: it went to standard output. */
+void finding_add_next(struct text *t, const struct finding_told *f, const char *path);
 
 /* Its scenario file, with notes at its top. Where the case breaks without some of its programs or jobs, it is of a
  * scenario without them, shrunk and proved anew. */

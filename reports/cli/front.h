@@ -67,7 +67,7 @@ struct tables;
 struct options {
     const char *program;
     const struct tables *tables; /* the front door's: what there is to be written down */
-    bool quiet, warnings, dry, points, notes, commands, help;
+    bool quiet, verbose, warnings, dry, points, notes, commands, help;
     bool grade; /* run: what was handed in for the lessons */
     enum format format;
     bool format_given;

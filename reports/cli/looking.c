@@ -150,8 +150,7 @@ static int complain_no_rule(const struct model_plan *p, const char *value)
     if (near != NULL)
         front_complain("no rule '%s'; did you mean '%s'?", value, near);
     else
-        front_complain("no rule '%s'; `fencepost list invariants` shows them, and split-brain means five of them",
-                       value);
+        front_complain("no rule '%s'; `fencepost list rules` shows them, and split-brain means five of them", value);
     return STATUS_WRONG;
 }
 

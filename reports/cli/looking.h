@@ -12,6 +12,7 @@
 #include "fuzz/schedules/strip.h"
 #include "fuzz/search/search.h"
 #include "fuzz/shrink/shrink.h"
+#include "reports/cli/answer.h"
 #include "reports/cli/front.h"
 
 #define PROOF_STEPS (UINT64_C(20) * 1000000) /* events of a proof that a finding is minimal, unless --steps says */
@@ -90,12 +91,13 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
 
 /* --- where it goes -------------------------------------------------------------------------------- */
 
-/* Words about a case in which nothing was found. They wait, for standard output is a scenario as soon as one is found:
- * looking_tell_aside(), before anything is said of it, has them go to standard error; looking_tell_all(), at the end,
- * to standard output. JSON, and words beside an --output, do not wait. */
+/* All details of a case in which nothing was found: JSON, or the words of --verbose. Without either, the short answer
+ * (answer.h) takes their place. Words wait, for standard output is a scenario as soon as one is found:
+ * looking_tell_aside() then has them go to standard error; looking_tell_all(), at the end, to standard output. JSON,
+ * and details beside an --output, do not wait. */
 int looking_tell(const struct options *o, struct text *t);
 void looking_tell_aside(const struct options *o);
-int looking_tell_all(void);
+int looking_tell_all(const struct options *o);
 /* Complains of an --output that could not be written, before anything is searched. */
 int looking_check_output(const struct options *o);
 /* To standard output, or whole or not at all to the file of -o; if that fails, to standard output, unless JSON has it
@@ -108,7 +110,7 @@ int write_output(const char *path, const struct text *t);
 
 /* For the first line of a result: " (line 16 was not checked)", or nothing. */
 void looking_add_first_limits(struct text *t, const struct target *target);
-/* The lines that say which faults a search could add, and what it leaves out. */
+/* The lines that say which faults a search could add, and what it leaves out. The short answer gets them too. */
 void looking_add_limits(struct text *t, const struct target *target);
 void looking_json_limits(struct text *t, const struct target *target);
 

@@ -47,10 +47,34 @@ void looking_add_first_limits(struct text *t, const struct target *target)
     SAY(t, "[? [?were|was] not checked][?)]", u.n > 0, u.n > 1, u.n > 0 || unbounded);
 }
 
+static void note_simplified(void *case_name, const char *protocol, const char *text)
+{
+    (void)text;
+    answer_add(ANSWER_NOTE, *(const char **)case_name,
+               PHRASE("the model of {:shown} is simplified; `fencepost list {:shown}` says how", protocol, protocol));
+}
+
+static void answer_limits(const struct target *target, const struct unchecked *u)
+{
+    const struct space *sp = target->sp;
+    const char *name = target->name;
+    answer_add(
+        ANSWER_TRIED, name,
+        PHRASE("[?the faults of the `may` lines|all kinds of fault but `losing everything`][?, up to {:duration} long]",
+               sp->said, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
+    answer_add(
+        ANSWER_TRIED, name,
+        PHRASE("[?runs up to {:duration}, the file's `until`]", sp->c.sim.horizon != NS_NEVER, sp->bounds.horizon));
+    answer_add(ANSWER_NOT_TRIED, name, PHRASE("other orders of simultaneous events"));
+    answer_add(ANSWER_NOT_CHECKED, name, PHRASE("[?expectations at a time or after an event]", u->others));
+    scenario_simplified(target->scenario, note_simplified, &name);
+}
+
 void looking_add_limits(struct text *t, const struct target *target)
 {
     const struct space *sp = target->sp;
     const struct unchecked u = unchecked_of(t, target);
+    answer_limits(target, &u);
     SAY(t, "  The search chose from {} [?(the `may` lines)|(all but `losing everything`)].", bounds_text(sp->bounds),
         sp->said);
     SAY(t, "[? For longer ones, write `may ... up to`.]\n", sp->unbounded);

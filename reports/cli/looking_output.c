@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 
 #include "reports/text/folder.h"
+#include "reports/text/template.h"
 
 /* The folder of a file's name; "." where it names none. False: it is too long. */
 static bool folder_of(const char *path, char *out, size_t size)
@@ -74,21 +75,33 @@ static struct text told;
 
 int looking_tell(const struct options *o, struct text *t)
 {
-    if (o->format == FORMAT_JSON || o->output != NULL)
+    if (o->format == FORMAT_JSON || (o->verbose && o->output != NULL))
         return front_put(t);
-    text_bytes(&told, t->bytes, t->n);
+    if (o->verbose)
+        text_bytes(&told, t->bytes, t->n);
     told.failed |= t->failed;
     return STATUS_GOOD;
 }
 
-void looking_tell_aside(const struct options *o)
+static void take_answer(const struct options *o)
 {
-    if (o->format != FORMAT_JSON && o->output == NULL)
-        (void)front_put_complaint(&told);
+    struct text brief = {0};
+    answer_take(&brief, true);
+    SAY(&told, "[?{}]", !o->verbose, &brief);
+    text_done(&told, &brief);
 }
 
-int looking_tell_all(void)
+void looking_tell_aside(const struct options *o)
 {
+    if (o->format == FORMAT_JSON || o->output != NULL)
+        return;
+    take_answer(o);
+    (void)front_put_complaint(&told);
+}
+
+int looking_tell_all(const struct options *o)
+{
+    take_answer(o);
     int status = front_put(&told);
     text_free(&told);
     return status;

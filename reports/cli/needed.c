@@ -49,6 +49,12 @@ static uint32_t most_needed(const struct needed *needed)
     return most;
 }
 
+static void add_note(struct text *t, const struct target *target, struct text note)
+{
+    SAY(t, "  Note: {}.\n", &note);
+    answer_add(ANSWER_NOTE, target->name, note);
+}
+
 /* A search says little of a run that ends too early, or never gets to its write. */
 static void add_notes(struct text *t, const struct target *target, uint64_t memory)
 {
@@ -61,13 +67,14 @@ static void add_notes(struct text *t, const struct target *target, uint64_t memo
         c.sim.limits.records = (uint32_t)records;
     struct run *r = run_case(&c, &changed);
     if (r != NULL && tight && r->end == END_FULL && sim_listed(r->sim) == records)
-        text_add(
-            t,
-            "  The run's trace does not fit into --memory, so there are no notes on it. `fencepost run` shows them.\n");
+        add_note(
+            t, target,
+            PHRASE("the run's trace does not fit into --memory, so there are no notes on it. `fencepost run` shows "
+                   "them"));
     else if (r != NULL)
         reason_read_trace(&reason, r);
     for (uint32_t i = 0; i < reason.n_notes; i++)
-        SAY(t, "  Note: without any added fault, {}.\n", &reason.note[i]);
+        add_note(t, target, PHRASE("without any added fault, {}", &reason.note[i]));
     t->failed |= r == NULL;
     reason_done(t, &reason);
     run_free(r);
@@ -78,6 +85,7 @@ static void add_skipped(struct text *t, const struct target *target, const struc
 {
     const struct scenario *s = target->l->scenario;
     bool searched[SCENARIO_CASES_MAX];
+    struct text names = {0};
     uint32_t n = 0;
     if (o->n_cases > 0)
         return;
@@ -85,10 +93,12 @@ static void add_skipped(struct text *t, const struct target *target, const struc
     for (uint32_t i = 0; i < scenario_cases(s) && i < SCENARIO_CASES_MAX; i++) {
         if (searched[i])
             continue;
-        text_add(t, n++ == 0 ? "  It skipped the cases that already predict a failure: " : ", ");
-        text_shown(t, scenario_case_name(s, i));
+        SAY(&names, "[?, ]{:shown}", n > 0, scenario_case_name(s, i));
+        n++;
     }
-    text_add(t, n > 0 ? ".\n" : "");
+    SAY(t, "[  It skipped the cases that already predict a failure: {}.\n]", &names);
+    answer_add(ANSWER_NOT_CHECKED, target->name,
+               PHRASE("[case[?s] {}, which [?predict|predicts] a failure]", n > 1, names, n > 1));
 }
 
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
@@ -96,6 +106,8 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
 {
     const struct own_gates *own = scenario_gates(target->scenario);
     struct needed needed;
+    if (o->look.find != 0 && o->format != FORMAT_JSON)
+        answer_add(ANSWER_NOT_CHECKED, target->name, PHRASE("rules that --find does not name"));
     if (looking_stopped() || o->look.reaches)
         return;
     t->failed |= !needed_count(target->scenario, target->sp, o->look.seed, faults, played, &needed);
@@ -109,10 +121,12 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
         /* The samples count refusals, and a file's own gate may help without one. */
         if (needed.in[g] > 0 || target->sp->c.model.removed >> g & 1)
             continue;
+        answer_add(ANSWER_SAFEGUARD, target->name, PHRASE("{}", gate_name(own, g)));
         SAY(t, "  {} was on: does your system have it? If not:\n      ", gate_name(own, g));
         add_command(t, target, o, faults, UINT32_C(1) << g);
     }
     for (uint32_t g = most_needed(&needed); needed.in[g] > 0; g = most_needed(&needed)) {
+        answer_add(ANSWER_SAFEGUARD, target->name, PHRASE("{}", gate_name(own, g)));
         SAY(t,
             "  {} was needed in {:grouped} of {:grouped} sampled schedules: does your system have it? If not:\n      ",
             gate_name(own, g), needed.in[g], needed.schedules);

@@ -76,13 +76,15 @@ static void add_end(struct text *t, const struct exhausted *e)
 }
 
 /* n^2 / 2^61, rounded up to a power of two: 2^-20 is one in a million. */
-static void add_collisions(struct text *t, uint64_t states)
+static void add_collisions(struct text *t, const struct exhausted *e)
 {
     int exponent = 0;
-    while (exponent < 63 && UINT64_C(1) << exponent < states)
+    while (exponent < 63 && UINT64_C(1) << exponent < e->x.states)
         exponent++;
-    SAY(t, "  The chance that it mistook two states for one is at most 2^{}.\n",
-        2 * exponent < 61 ? 2 * exponent - 61 : 0);
+    exponent = 2 * exponent < 61 ? 2 * exponent - 61 : 0;
+    SAY(t, "  The chance that it mistook two states for one is at most 2^{}.\n", exponent);
+    answer_add(ANSWER_NOTE, e->target.name,
+               PHRASE("[?with a chance of up to 2^{}, it mistook two states for one]", exponent > -20, exponent));
 }
 
 static const char *twin_name(const struct exhausted *e, uint32_t i)
@@ -91,7 +93,7 @@ static const char *twin_name(const struct exhausted *e, uint32_t i)
     return plan->names->text[plan->processes[e->x.twins[i]].name];
 }
 
-/* "w1 and w2, w3 and w4 are alike: ..." */
+/* "w1 and w2, w3 and w4 are symmetric: ..." */
 static void add_twins(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
@@ -103,7 +105,20 @@ static void add_twins(struct text *t, const struct exhausted *e)
         text_add(t, twin_name(e, i));
     }
     if (x->n_twins > 0)
-        text_add(t, " are alike, so the search skipped states that only swap them.\n");
+        text_add(t, " are symmetric, so the search skipped states that only swap them.\n");
+}
+
+/* One limit of the search: in a few words for the short answer, and as a sentence for --verbose. */
+static void add_limit(struct text *t, const struct exhausted *e, enum answer_part part, struct text brief,
+                      struct text sentence)
+{
+    answer_add(part, e->target.name, brief);
+    SAY(t, "  {}\n", sentence);
+}
+
+static void add_untried(struct text *t, const struct exhausted *e, const char *brief, const char *sentence)
+{
+    add_limit(t, e, ANSWER_NOT_TRIED, PHRASE("{}", brief), PHRASE("{}", sentence));
 }
 
 /* What "every schedule" means: see explore.h. */
@@ -111,50 +126,47 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
 {
     const struct space *sp = e->target.sp;
     if (e->x.bound > 0 && e->x.schedules == 1)
-        text_add(t, "  No fault had a place to strike. Check the `may` lines.\n");
+        add_limit(t, e, ANSWER_NOTE, PHRASE("no fault could be injected anywhere. Check the `may` lines"),
+                  PHRASE("No fault could be injected anywhere. Check the `may` lines."));
     else if (e->x.bound > 0)
-        SAY(t,
-            "  [?A|The last] fault had every length at every event. Between events it had every start, but only its "
-            "shortest and longest length.\n",
-            e->x.bound == 1);
+        add_limit(t, e, ANSWER_NOT_TRIED, PHRASE("most lengths of a fault that starts between events"),
+                  PHRASE("[?A|The last] fault had every length at every event. Between events it had every start, but "
+                         "only its shortest and longest length.",
+                         e->x.bound == 1));
     if (e->x.bound > 1)
-        text_add(
-            t,
-            "  Earlier faults began at events. They had a few lengths, and those next to a change in the outcome.\n");
+        add_untried(
+            t, e, "most starts and lengths of earlier faults",
+            "Earlier faults began at events. They had a few lengths, and those next to a change in the outcome.");
     if (e->x.piled > 0)
-        text_add(
-            t,
-            "  Where retries piled up, it tried no longer faults once two more rounds of them had changed nothing.\n");
+        add_untried(
+            t, e, "longer faults where retries only pile up",
+            "Where retries piled up, it tried no longer faults once two more rounds of them had changed nothing.");
     if (e->x.idled)
-        text_add(t, "  Where only idle rounds were left, faults struck in the first rounds of each loop, and where a "
-                    "deadline passes.\n");
+        add_untried(
+            t, e, "faults in late idle rounds",
+            "Where only idle rounds were left, it injected faults in the first rounds of each loop, and where a "
+            "deadline passes.");
     if (sp->kinds >> FAULT_SLOW & 1)
-        text_add(t, "  A slow service had every amount or every length, but not both at once.\n");
+        add_untried(t, e, "most slowdowns", "A slow service had every amount or every length, but not both at once.");
     if (sp->c.sim.n_ranges > 0)
-        text_add(t, "  Ranges were all at their lower end, all at their upper end, and each alone at its upper end. "
-                    "With no fault, each single use also had every length.\n");
-    if (sp->rates != NS_PER_S)
-        SAY(t, "  A clock of this case drifts, so lengths and starts went in steps of {:duration}.\n",
-            sweep_grid(sp, &(struct schedule){0}));
+        add_untried(t, e, "most values inside ranges",
+                    "Ranges were all at their lower end, all at their upper end, and each alone at its upper end. "
+                    "With no fault, each single use also had every length.");
+    if (sp->rates != NS_PER_S) {
+        ns step = sweep_grid(sp, &(struct schedule){0});
+        add_limit(t, e, ANSWER_NOT_TRIED, PHRASE("steps finer than {:duration}", step),
+                  PHRASE("A clock of this case drifts, so lengths and starts went in steps of {:duration}.", step));
+    }
     if (sp->kinds >> FAULT_DRIFT & 1)
-        text_add(t, "  Clocks drifted at a few rates only.\n");
+        add_untried(t, e, "most rates of drift", "Clocks drifted at a few rates only.");
     if (sp->kinds >> FAULT_PARTITION & 1 && sp->c.sim.n_machines > MACHINES_SPLIT)
-        text_add(t, "  Partitions cut off one machine, or split a quorum.\n");
+        add_untried(t, e, "most partitions", "Partitions cut off one machine, or split a quorum.");
 }
 
-static void add_exhausted(struct text *t, const struct exhausted *e)
+static void add_counts(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
-    SAY(t, "case {:shown}: ", e->target.name);
-    add_end(t, e);
-    if (!x->found)
-        looking_add_first_limits(t, &e->target);
-    if (x->end >= EXPLORE_STEPS && x->end <= EXPLORE_STOPPED && !looking_stopped())
-        SAY(t,
-            "\n  [?Raise that limit|Give it longer with --time or --steps], lower --faults, or allow less in `may` "
-            "lines.",
-            x->end != EXPLORE_STEPS || e->o->look.steps > 0);
-    SAY(t, "\n  The search ran {#schedule|schedules}[?|, each to its end or to a known state] (", x->schedules,
+    SAY(t, "  The search ran {#schedule|schedules}[?|, each to its end or to a known state] (", x->schedules,
         e->o->look.enumerate);
     if (!e->o->look.enumerate)
         SAY(t, "{#state|states}, ", x->states);
@@ -162,23 +174,62 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
     if (e->o->look.enumerate)
         SAY(t, "; {#event|events} if each runs from its start", x->whole);
     text_add(t, ").\n");
-    if (x->found)
+}
+
+static void add_next(struct text *t, const struct exhausted *e)
+{
+    const struct explored *x = &e->x;
+    bool had_limit = x->end != EXPLORE_STEPS || e->o->look.steps > 0;
+    if (looking_stopped())
+        answer_add(ANSWER_NEXT, e->target.name, PHRASE("run it again"));
+    else if (x->end >= EXPLORE_STEPS && x->end <= EXPLORE_STOPPED)
+        add_limit(
+            t, e, ANSWER_NEXT,
+            PHRASE("raise [?that limit|--time or --steps], lower --faults, or allow less in `may` lines", had_limit),
+            PHRASE("[?Raise that limit|Give it longer with --time or --steps], lower --faults, or allow less in `may` "
+                   "lines.",
+                   had_limit));
+    else
+        answer_add(ANSWER_NEXT, e->target.name,
+                   PHRASE("[?try --faults {}, or ]take a sample with `fencepost fuzz`",
+                          x->end == EXPLORE_COMPLETE && x->bound < EXPLORE_FAULTS_MAX, x->bound + 1));
+}
+
+static void add_exhausted(struct text *t, const struct exhausted *e)
+{
+    const struct explored *x = &e->x;
+    struct text verdict = {0};
+    add_end(&verdict, e);
+    if (x->found) {
+        SAY(t, "case {:shown}: {}\n", e->target.name, verdict);
+        if (e->o->verbose)
+            add_counts(t, e);
         return;
+    }
+    looking_add_first_limits(&verdict, &e->target);
+    SAY(t, "case {:shown}: {}\n", e->target.name, &verdict);
+    answer_add(ANSWER_VERDICT, e->target.name, verdict);
+    add_next(t, e);
+    add_counts(t, e);
+    answer_add(ANSWER_TRIED, e->target.name, PHRASE("[?only some of the schedules]", x->end != EXPLORE_COMPLETE));
     looking_add_limits(t, &e->target);
-    if (x->end == EXPLORE_COMPLETE)
+    if (x->end == EXPLORE_COMPLETE || (x->proved != NONE32 && x->proved > 0))
         add_sweeps(t, e);
     if (!e->traces && linear_bytes(&e->target.sp->c.model.roster, NULL, 0) > 0)
-        text_add(t, "  It did not check the rule linearizable. That is slower: --find linearizable\n");
+        add_limit(t, e, ANSWER_NOT_CHECKED, PHRASE("the rule linearizable, which needs --find linearizable"),
+                  PHRASE("It did not check the rule linearizable. That is slower: --find linearizable"));
     if (!e->o->look.enumerate)
-        add_collisions(t, x->states);
+        add_collisions(t, e);
     add_twins(t, e);
     if (x->capped > 0)
-        SAY(t, "  {#schedule was|schedules were} still running at the file's `until`.\n", x->capped);
+        add_limit(t, e, ANSWER_NOT_CHECKED, PHRASE("the end of runs that outlast `until`"),
+                  PHRASE("{#schedule was|schedules were} still running at the file's `until`.", x->capped));
     if (x->excused > 0)
-        SAY(t,
-            "  In {#schedule|schedules} a fault never ended. Deadlines counted there only while some worker still "
-            "reached its servers.\n",
-            x->excused);
+        add_limit(
+            t, e, ANSWER_NOT_CHECKED, PHRASE("deadlines while an endless fault keeps all workers from their servers"),
+            PHRASE("In {#schedule|schedules} a fault never ended. Deadlines counted there only while some worker still "
+                   "reached its servers.",
+                   x->excused));
 }
 
 /* "alike":[["w1","w2"],["w3","w4"]] */
@@ -353,7 +404,7 @@ int command_exhaust(const struct options *o)
         worst = front_worse(worst, status);
         status = status == STATUS_UNDONE || looking_goes_on(o, status) ? STATUS_GOOD : status;
     }
-    worst = front_worse(worst, looking_tell_all());
+    worst = front_worse(worst, looking_tell_all(o));
     front_unload(&l);
     looking_die();
     return front_worse(worst, status);

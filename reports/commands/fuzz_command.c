@@ -112,6 +112,7 @@ int fuzz_complain_calm(const struct looked *k, struct culprit c)
         return front_no_memory();
     if (k->o->format == FORMAT_JSON)
         return put_calm(k, c);
+    answer_follows_finding();
     return front_worse(STATUS_FAILED, say_calm(k, c, false));
 }
 
@@ -143,9 +144,10 @@ static void show_progress(const struct looked *k, ns begun)
 {
     const struct search *s = k->search;
     ns gone = looking_now() - begun;
-    looking_progress("case %s: %" PRIu64 " of %" PRIu64 " schedules, %" PRIu32 " kinds of state, %" PRIu64 " a second",
-                     k->target.name, s->played, s->o.schedules, s->n_reached,
-                     s->played * 1000 / (uint64_t)(gone / NS_PER_MS + 1));
+    looking_progress(
+        "case %s: %" PRIu64 " of %" PRIu64 " schedules, %" PRIu32 " kinds of state, %" PRIu64 " a second%s",
+        k->target.name, s->played, s->o.schedules, s->n_reached, s->played * 1000 / (uint64_t)(gone / NS_PER_MS + 1),
+        k->n_found > 0 ? "; it has found a failure" : "");
 }
 
 static bool has_time(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
@@ -346,7 +348,7 @@ int command_fuzz(const struct options *o)
         return status;
     interrupt_listen();
     status = look_into_all(&l, o);
-    status = front_worse(status, looking_tell_all());
+    status = front_worse(status, looking_tell_all(o));
     front_unload(&l);
     looking_die();
     return status;

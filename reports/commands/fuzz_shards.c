@@ -7,18 +7,27 @@
 
 #include <stdlib.h>
 
-static int say_shards(const struct shards *all)
+static int say_shards(const struct options *o, const struct shards *all)
 {
     struct text t = front_report(2);
     int status = STATUS_GOOD;
     for (uint32_t i = 0; i < all->n; i++) {
         char statement[256];
         (void)shard_statement(&all->row[i], statement, sizeof statement);
-        SAY(&t, "case {:shown}: {}\n", all->row[i].case_name, statement);
+        answer_add(ANSWER_VERDICT, all->row[i].case_name, PHRASE("{}", statement));
         status = all->row[i].n_findings > 0 ? STATUS_FAILED : status;
     }
-    if (status == STATUS_FAILED)
-        text_add(&t, "  To get the failure as a scenario, run: fencepost shrink FILE SHARD-FILE\n");
+    for (uint32_t i = 0; i < all->n; i++) {
+        answer_add(ANSWER_NOTE, all->row[i].case_name,
+                   PHRASE("[?each shard said which faults it tried, and what it left out]",
+                          o->look.merge && status == STATUS_GOOD));
+        answer_add(
+            ANSWER_NEXT, all->row[i].case_name,
+            PHRASE("[?to get the failure as a scenario, run `fencepost shrink FILE SHARD-FILE`|[?join all shards with "
+                   "`fencepost fuzz --merge`]]",
+                   status == STATUS_FAILED, !o->look.merge));
+    }
+    answer_take(&t, false);
     status = front_worse(status, front_put_complaint(&t));
     text_free(&t);
     return status;
@@ -30,7 +39,19 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
     shards_print(all, &out);
     int status = out.failed ? front_no_memory() : write_result_file(o, out.bytes, out.n);
     free(out.bytes);
-    return front_worse(status, say_shards(all));
+    return front_worse(status, say_shards(o, all));
+}
+
+/* A shard file does not know its limits, so they are said here. */
+static int answer_limits(const struct target *target)
+{
+    struct text first = {0}, details = {0};
+    looking_add_first_limits(&first, target);
+    answer_add(ANSWER_TRIED, target->name, PHRASE("a sample, which is no proof{}", first));
+    looking_add_limits(&details, target);
+    int status = details.failed ? front_no_memory() : STATUS_GOOD;
+    text_free(&details);
+    return status;
 }
 
 int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struct shards *all)
@@ -59,7 +80,7 @@ int fuzz_shard_case(struct loaded *l, uint32_t i, const struct options *o, struc
             result = shards_add(all, &r);
         status = result != SHARD_OK                                  ? looking_complain_shard(l->file.path, 0, result)
                  : k.end == ROUND_NO_MEMORY || k.end == ROUND_BROKEN ? fuzz_complain_round(&k)
-                                                                     : STATUS_GOOD;
+                                                                     : answer_limits(&k.target);
     }
     shard_free(&r);
     search_free(k.search);

@@ -70,10 +70,13 @@ static int put_kept(struct looked *k, uint32_t i, const struct shrunk *z)
                                                 : keep_finding(k->keep, k->search, k->found, i, made.text, made.length);
     if (result != KEEP_OK) {
         status = front_worse(status, complain_keep(k, result));
-    } else if (made.text != NULL) {
+    } else if (made.text != NULL && (!k->o->look.keep_going || k->o->verbose || k->o->format == FORMAT_JSON)) {
+        answer_follows_finding(); /* with --keep-going, the short answer names all findings in its verdicts */
         finding_add_words(&said, &made.of);
         finding_add_details(&said, &made.of);
         SAY(&said, "  saved as {:shown}\n", k->keep->path);
+        if (!k->o->verbose)
+            finding_add_next(&said, &made.of, k->keep->path);
         (void)front_put_complaint(&said);
     }
     finding_unmake(&made);

@@ -23,13 +23,19 @@ static void add_arms(struct text *t, const struct search *s)
 }
 
 /* Of situations that are looked for: which no run can reach, as is known. */
-static void add_never(struct text *t, const struct options *o)
+static void add_never(struct text *t, const struct looked *k)
 {
+    uint32_t never = 0, last = 0;
     for (uint32_t i = 0; i < SITUATION_CELLS; i++) {
-        if (!situation_has(&o->look.reach, i) || situation_never(i) == NULL)
+        if (!situation_has(&k->o->look.reach, i) || situation_never(i) == NULL)
             continue;
         SAY(t, "  {} is never reached: {}\n", situation_name(i), situation_never(i));
+        never++;
+        last = i;
     }
+    if (never == 1)
+        answer_add(ANSWER_NOTE, k->target.name,
+                   PHRASE("{} is never reached: {}", situation_name(last), situation_never(last)));
 }
 
 /* Only the independent arm speaks for what was not played. */
@@ -54,7 +60,13 @@ static void add_covered(struct text *t, const struct looked *k)
 {
     const struct search *s = k->search;
     add_statement(t, s);
-    add_never(t, k->o);
+    add_never(t, k);
+    answer_add(ANSWER_TRIED, k->target.name, PHRASE("a sample, which is no proof"));
+    answer_add(ANSWER_NOT_CHECKED, k->target.name,
+               PHRASE("[?{#schedule|schedules} that stopped at an error or a limit]", s->errors > 0, s->errors));
+    answer_add(ANSWER_NOTE, k->target.name,
+               PHRASE("[?no fault could be added, because nothing happens in this case. Give a node a program]",
+                      s->calm_points == 0));
     if (s->errors > 0)
         SAY(t, "  {#schedule|schedules} stopped at an error or a limit, and gave no verdict.\n", s->errors);
     if (k->sweeps > 0)
@@ -86,14 +98,27 @@ static void add_findings(struct text *t, const struct looked *k)
     }
 }
 
+static struct text next_step(const struct looked *k)
+{
+    if (k->n_found > 0)
+        return PHRASE("run `fencepost explain` on a finding in {:shown}", k->o->look.state);
+    if (looking_stopped())
+        return PHRASE("run it again[?, and it goes on from here]", k->keep != NULL);
+    return PHRASE("raise [?--time|--schedules][?, or search systematically with `fencepost exhaust`]", k->timed_out,
+                  !k->o->look.reaches);
+}
+
 static void add_nothing(struct text *t, const struct looked *k)
 {
-    SAY(t, "case {:shown}: {} [?after|in] {:grouped} [?schedule|schedules]", k->target.name, end_word(k),
-        looking_stopped() || k->timed_out || k->n_found > 0, k->search->played, k->search->played == 1);
-    add_findings(t, k);
+    struct text verdict = PHRASE("{} [?after|in] {:grouped} [?schedule|schedules]", end_word(k),
+                                 looking_stopped() || k->timed_out || k->n_found > 0, k->search->played,
+                                 k->search->played == 1);
+    add_findings(&verdict, k);
     if (!k->o->look.reaches)
-        looking_add_first_limits(t, &k->target);
-    text_char(t, '\n');
+        looking_add_first_limits(&verdict, &k->target);
+    SAY(t, "case {:shown}: {}\n", k->target.name, &verdict);
+    answer_add(ANSWER_VERDICT, k->target.name, verdict);
+    answer_add(ANSWER_NEXT, k->target.name, next_step(k));
     add_covered(t, k);
 }
 

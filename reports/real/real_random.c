@@ -83,19 +83,37 @@ static struct text headline(const struct real_fuzz *z)
                   z->played, z->wanted != UINT32_MAX);
 }
 
+/* Beside these come the headline, the command, whether the programs repeat, and one or two last lines. */
+static void add_run(struct real_file *f, const struct real_fuzz *z, const struct trial *t)
+{
+    struct text faults = {0}, verdict = {0};
+    uint32_t room = f->o->verbose ? UINT32_MAX : ANSWER_LINES - (finding_of(z) == NULL && t != NULL ? 5U : 4U);
+    if (t != NULL) {
+        real_add_faults(&faults, t, "  ");
+        real_add_verdict(&verdict, f, t);
+    } else if (z->fault_free != NULL) {
+        real_add_problem(&verdict, f, z->fault_free, &z->fault_free->verdict.problem);
+        real_add_failed_nodes(&verdict, z->fault_free);
+    }
+    /* What a program printed before it failed is the user's to read, and no part of the answer. */
+    const struct trial *shown = t != NULL ? t : z->fault_free;
+    if (shown != NULL && shown->verdict.problem.trouble == TROUBLE_PROGRAM)
+        room = UINT32_MAX;
+    room -= answer_fold(&f->out, faults, room - 1);
+    (void)answer_fold(&f->out, verdict, room);
+}
+
 static void add_text(struct real_file *f, const struct real_fuzz *z)
 {
     const struct trial *t = finding_of(z) != NULL ? finding_of(z) : z->first_undecided;
     SAY(&f->out, "{:shown}\n", headline(z));
-    if (t != NULL) {
-        real_add_faults(&f->out, t, "  ");
-        real_add_verdict(&f->out, f, t);
+    add_run(f, z, t);
+    if (t != NULL)
         SAY(&f->out, "See it: {}\n", real_again(f, "explain", t));
-    } else if (z->fault_free != NULL) {
-        real_add_problem(&f->out, f, z->fault_free, &z->fault_free->verdict.problem);
-        real_add_failed_nodes(&f->out, z->fault_free);
-    }
-    real_add_difference(&f->out, z->fault_free, z->fault_free_repeated.different);
+    if (f->o->verbose)
+        real_add_difference(&f->out, z->fault_free, z->fault_free_repeated.different);
+    else if (z->fault_free_repeated.different != NULL)
+        text_add(&f->out, "Your programs do not repeat exactly. --verbose shows where two runs first differ.\n");
     if (z->finding != NULL && t == z->finding) {
         SAY(&f->out, "Found in schedule {}, and [?shrunk|stopped before it was fully shrunk]. ", z->found_at,
             z->is_shrunk);

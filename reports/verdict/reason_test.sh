@@ -73,13 +73,13 @@ says '(also atomic-check)'
 
 # --- searches ---
 
-check "fuzz says which gates were needed" 0 fuzz -n 200 own.fence
+check "fuzz says which gates were needed" 0 fuzz --verbose -n 200 own.fence
 says 'of 200 sampled schedules: does your system have it?'
 says 'fencepost fuzz own.fence --case today --without lease-check'
 says 'fencepost fuzz own.fence --case today --without all'
 says_not 'strict-majority'
 says 'Note: without any added fault, w1 and w2 were both stopped early'
-check "so does exhaust" 0 exhaust --faults 1 own.fence
+check "so does exhaust" 0 exhaust --verbose --faults 1 own.fence
 says 'fencepost exhaust own.fence --case today --without lease-check --faults 1'
 check "and JSON" 0 fuzz -n 200 --json own.fence
 says '"needed":{"samples":200,"gates":{'
@@ -91,7 +91,7 @@ done
 check "in exhaust too" 1 exhaust --without all --with release-token --set job=4s calm.fence
 says 'case today without all with release-token violates no-stale-write'
 printf 'fencepost 1\nscenario "t"\ncase c holds\n' >empty.fence
-check "an empty scenario has no statistics" 0 fuzz -n 100 empty.fence
+check "an empty scenario has no statistics" 0 fuzz --verbose -n 100 empty.fence
 says 'nothing happens in this case'
 says_not 'confidence'
 
@@ -118,7 +118,7 @@ for clause in 'without store-token with store-token' 'with token none' 'without 
     check "a case cannot say $clause" 2 run clause.fence
     complains 'clause.fence:3:'
 done
-check "a search says which cases it skipped" 0 fuzz -n 50 redis-lock.fence
+check "a search says which cases it skipped" 0 fuzz --verbose -n 50 redis-lock.fence
 says 'It skipped the cases that already predict a failure: today, restarted.'
 sed '/fencing counter/d' redis-lock.fence >tokenless.fence
 check "store-token needs a token" 0 run --with store-token --case today tokenless.fence

@@ -89,7 +89,7 @@ sed '/if n = none/d' sales.fence >wrong.fence
 check "gates does not call a case safe that cannot run" 0 gates --case fixed -j 1 wrong.fence
 says "With every safeguard off, the case cannot run."
 
-check "a search names what it assumed" 0 fuzz --case fixed -n 100 -j 1 sales.fence
+check "a search names what it assumed" 0 fuzz --verbose --case fixed -n 100 -j 1 sales.fence
 says "start-a-little-later was on"
 says "compare was needed in"
 for search in 'fuzz -j 1' 'fuzz -j 1 --rediscover all' exhaust; do

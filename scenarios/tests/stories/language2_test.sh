@@ -45,7 +45,7 @@ says 'it violates no-lost-update unless you supply lease-check'
 says 'The model of redis-nx is simplified: there is no replica, unless'
 
 plain lock redis-nx 'pause w1 for 1s' >calm.fence
-check "a search that finds nothing names the simplifications" 0 fuzz -j 1 -n 20 --find token-order calm.fence
+check "a search that finds nothing names the simplifications" 0 fuzz --verbose -j 1 -n 20 --find token-order calm.fence
 says 'The model of redis-nx is simplified'
 sed '1a\
 case today with store-token' calm.fence >idle.fence

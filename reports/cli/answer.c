@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * answer.c - see answer.h.
+ */
+#include "reports/cli/answer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/text/template.h"
+
+struct item {
+    enum answer_part part;
+    struct text words, cases; /* "open, fenced" */
+    uint32_t n_cases;
+};
+
+static struct answer {
+    struct item *item;
+    uint32_t n, n_cases;
+    bool follows_finding, failed;
+} answer;
+
+static struct item *item_for(enum answer_part part, struct text *words)
+{
+    for (uint32_t i = 0; i < answer.n; i++)
+        if (answer.item[i].part == part && strcmp(text_c(&answer.item[i].words), text_c(words)) == 0)
+            return &answer.item[i];
+    struct item *grown = realloc(answer.item, (answer.n + 1) * sizeof *grown);
+    if (grown == NULL)
+        return NULL;
+    answer.item = grown;
+    grown[answer.n] = (struct item){.part = part, .words = PHRASE("{}", words)};
+    return &grown[answer.n++];
+}
+
+void answer_add(enum answer_part part, const char *case_name, struct text words)
+{
+    struct item *item = words.n > 0 ? item_for(part, &words) : NULL;
+    if (item != NULL) {
+        SAY(&item->cases, "[?, ]{:shown}", item->n_cases > 0, case_name);
+        item->n_cases++;
+    }
+    answer.n_cases += part == ANSWER_VERDICT;
+    answer.failed |= words.failed || (words.n > 0 && item == NULL);
+    text_free(&words);
+}
+
+void answer_follows_finding(void) { answer.follows_finding = true; }
+
+uint32_t answer_fold(struct text *t, struct text lines, uint32_t room)
+{
+    uint32_t added = 0;
+    ASSERT(room > 0);
+    for (const char *at = text_c(&lines); *at != '\0'; at += strspn(at, "\n")) {
+        if (added == room) {
+            t->n -= t->failed ? 0 : 1;
+            text_add(t, t->n > 0 && t->bytes[t->n - 1] == '.' ? " " : "; ");
+            at += strspn(at, " ");
+        }
+        size_t n = strcspn(at, "\n");
+        text_bytes(t, at, n);
+        text_char(t, '\n');
+        added += added < room;
+        at += n;
+    }
+    text_done(t, &lines);
+    return added;
+}
+
+/* The items of a part, with the names of their cases where they are not true of all. */
+static struct text part_text(enum answer_part part)
+{
+    struct text t = {0};
+    for (uint32_t i = 0; i < answer.n; i++) {
+        const struct item *item = &answer.item[i];
+        if (item->part != part)
+            continue;
+        bool several = item->n_cases > 1, of_some = item->n_cases < answer.n_cases;
+        if (part == ANSWER_VERDICT)
+            SAY(&t, "case[?s] {}: {}\n", several, &item->cases, &item->words);
+        else if (part == ANSWER_NOTE)
+            SAY(&t, "  Note[? on case[?s] {}]: {}.\n", of_some, several, &item->cases, &item->words);
+        else if (part == ANSWER_SAFEGUARD)
+            SAY(&t, "[?, ]{}", t.n > 0, &item->words);
+        else
+            SAY(&t, "[?; ]{}[? (case[?s] {})]", t.n > 0, &item->words, of_some, several, &item->cases);
+    }
+    return t;
+}
+
+static void add_whole(struct text *t, bool has_details)
+{
+    struct text limits = {0}, notes = part_text(ANSWER_NOTE), end = {0};
+    uint32_t room = ANSWER_LINES;
+    SAY(&limits, "[  Tried: {}.\n][  Not tried: {}.\n][  Not checked: {}.\n]", part_text(ANSWER_TRIED),
+        part_text(ANSWER_NOT_TRIED), part_text(ANSWER_NOT_CHECKED));
+    SAY(&end, "[  It relies on {}. If your system lacks one, add --without NAME.\n]", part_text(ANSWER_SAFEGUARD));
+    SAY(&end, "[Next: {}.[? --verbose has the details.]\n]", part_text(ANSWER_NEXT), has_details);
+    for (size_t i = 0; i < limits.n + end.n; i++)
+        room -= (i < limits.n ? limits.bytes[i] : end.bytes[i - limits.n]) == '\n';
+    room -= answer_fold(t, part_text(ANSWER_VERDICT), room - (notes.n > 0));
+    SAY(t, "{}", limits);
+    (void)answer_fold(t, notes, room > 0 ? room : 1);
+    SAY(t, "{}", end);
+}
+
+void answer_take(struct text *t, bool has_details)
+{
+    if (answer.n_cases > 0 && answer.follows_finding)
+        (void)answer_fold(t, PHRASE("{}[?--verbose has the limits of that]", part_text(ANSWER_VERDICT), has_details),
+                          1);
+    else if (answer.n_cases > 0)
+        add_whole(t, has_details);
+    for (uint32_t i = 0; i < answer.n; i++) {
+        text_done(t, &answer.item[i].words);
+        text_done(t, &answer.item[i].cases);
+    }
+    t->failed |= answer.failed;
+    free(answer.item);
+    answer = (struct answer){0};
+}

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * answer.h - the short answer of `fuzz` and `exhaust`: at most eight lines, however many cases were searched.
+ *
+ * Each case adds its verdict and its limits, a few words each. What several cases say is printed once:
+ *
+ *     cases open, fenced: nothing found in 2,000 schedules
+ *       Tried: a sample, which is no proof; the faults of the `may` lines, up to 12s long.
+ *       Not checked: the rule linearizable (case fenced).
+ *
+ * Nothing that was added is dropped for want of room: the lines get longer. Only beside a finding do the other cases
+ * shrink to their verdicts. A command has one answer, so it is kept here.
+ */
+#ifndef FENCEPOST_REPORTS_ANSWER_H
+#define FENCEPOST_REPORTS_ANSWER_H
+
+#include "reports/text/text.h"
+
+#define ANSWER_LINES 8
+
+enum answer_part {
+    ANSWER_VERDICT,
+    ANSWER_TRIED,
+    ANSWER_NOT_TRIED,   /* faults and timings */
+    ANSWER_NOT_CHECKED, /* rules, cases and runs */
+    ANSWER_NOTE,
+    ANSWER_SAFEGUARD,
+    ANSWER_NEXT,
+    ANSWER_PARTS
+};
+
+/* It frees `words`, which may be empty. */
+void answer_add(enum answer_part part, const char *case_name, struct text words);
+/* A finding is printed too, and leaves one line for the answer. */
+void answer_follows_finding(void);
+/* Adds the answer to t, and forgets it. has_details: --verbose would say more. */
+void answer_take(struct text *t, bool has_details);
+
+/* Adds `lines` to t, and frees them. Those that exceed `room` continue the last line. Returns how many it added. */
+uint32_t answer_fold(struct text *t, struct text lines, uint32_t room);
+
+#endif
