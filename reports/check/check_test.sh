@@ -29,7 +29,7 @@ begins() { if head -n 1 out | grep -qF -- "$1"; then good; else bad "does not be
 
 { sed '/^may /d' balance.fence && echo 'may delay l -> db up to 1m'; } >silent.fence
 check "a fault that can strike nowhere is not called safe" 4 check silent.fence
-begins 'UNDECIDED: no harm was found, but no fault has a place to strike'
+begins 'UNDECIDED: no harm was found, but no fault can be injected anywhere'
 row_is 'a message is late' '1m undecided'
 
 check "a token does not cure a read before a write" 1 check balance.fence --fix fixed.fence

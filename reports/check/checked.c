@@ -93,6 +93,14 @@ bool checked_has_row(const struct checked *k, enum row row)
     return false;
 }
 
+bool checked_row_is_moot(const struct checked *k, enum row row)
+{
+    for (uint32_t i = 0; i < k->n; i++)
+        if (k->design[i].cell[row].kind > CELL_SKIPPED && !cell_is_moot(&k->design[i], row))
+            return false;
+    return true;
+}
+
 /* To about three digits: 2ms, 28.1s, 4m5s, 2h11m. */
 struct text length_text(ns length)
 {
@@ -170,7 +178,8 @@ struct text cell_words(const struct design *d, enum row row)
     const struct check_cell *cell = &d->cell[row];
     switch (cell->kind) {
     case CELL_ABSENT: return PHRASE("cannot happen");
-    case CELL_SKIPPED: return PHRASE("[?one fault is enough|needs no fault to break]", row == ROW_SEVERAL);
+    case CELL_SKIPPED:
+        return PHRASE("[?it breaks without these|one fault is enough]", d->cell[ROW_NONE].kind == CELL_HARM);
     case CELL_SAFE:
         return row == ROW_SEVERAL ? PHRASE("{} runs", cell_text(d, row)) : PHRASE("survives{}", only_text(cell));
     case CELL_TWO_HOLDERS: return PHRASE("two holders, data safe{}", only_text(cell));
@@ -189,7 +198,7 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_CURVE] = "a program multiplies or divides by a measured time, or the runs differ in too many ways",
         [OPEN_BY_SIZE] = "there are too many possible faults; use fewer nodes, or name some in `may` lines",
         [OPEN_BY_ENDLESS] = "the run without faults does not end; add a line such as `until 5m`",
-        [OPEN_BY_NOTHING] = "no fault has a place to strike; check the `may` lines",
+        [OPEN_BY_NOTHING] = "no fault can be injected anywhere; check the `may` lines",
         [OPEN_BY_WORKERS] = "the data was not compared, because there are more than five workers; model fewer",
         [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
         [OPEN_BY_ORDERS] = "some results were not compared: there are too many orders; model fewer workers or jobs",

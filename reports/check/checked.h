@@ -56,6 +56,12 @@ extern const struct row_words {
 
 /* checked.c: the words. The caller frees each text. */
 bool checked_has_row(const struct checked *k, enum row row);
+/* A single fault in a design that breaks without any. Tables for people say that once, and leave these cells empty. */
+static inline bool cell_is_moot(const struct design *d, enum row row)
+{
+    return row > ROW_NONE && row < ROW_OWN_FAULTS && d->cell[ROW_NONE].kind == CELL_HARM;
+}
+bool checked_row_is_moot(const struct checked *k, enum row row); /* in every design that has it */
 struct text length_text(ns length);
 struct text cell_text(const struct design *d, enum row row);  /* "LOST from 28.1s" */
 struct text cell_words(const struct design *d, enum row row); /* the same for a page: "lost update from 28.1s" */

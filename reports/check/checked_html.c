@@ -72,6 +72,10 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
     enum finding_kind kind = cell_shown_as(d, row);
     bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
     bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->bound > 0 && cell->bound < row_bound(k, row);
+    if (cell_is_moot(d, row)) {
+        text_add(t, "<td class=\"none\"></td>");
+        return;
+    }
     if (awaited) {
         text_add(t, "<td class=\"none\"><span class=\"strip none\"></span>not known yet</td>");
         return;
@@ -81,8 +85,8 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
         SAY(t, "<a href=\"{:link}/{}\">", links->folder, cell_run_name(i, row));
     if (row < ROW_OWN_FAULTS)
         add_strip(t, cell, kind, row_bound(k, row));
-    SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[? up to {}][?</a>]</td>", cell_looks[kind].sign,
-        cell_words(d, row), shorter, length_text(cell->bound), linked);
+    SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[?, with no fault][? up to {}][?</a>]</td>", cell_looks[kind].sign,
+        cell_words(d, row), row == ROW_NONE && kind == CELL_HARM, shorter, length_text(cell->bound), linked);
 }
 
 static bool was_tried(const struct checked *k, enum row row)
@@ -135,7 +139,8 @@ void checked_table_html(struct text *t, const struct checked *k, const struct ta
         SAY(t, "<th scope=\"col\">{:html}</th>", &k->name[i]);
     text_add(t, "</tr></thead>\n<tbody>\n");
     for (uint32_t row = 0; row < ROWS; row++) {
-        if (!was_tried(k, row) || (one_takeover && (row == ROW_AFTER_CUT || row == ROW_AFTER_HANG)))
+        if (!was_tried(k, row) || checked_row_is_moot(k, row) ||
+            (one_takeover && (row == ROW_AFTER_CUT || row == ROW_AFTER_HANG)))
             continue;
         SAY(t, "<tr><th scope=\"row\">{:html}[?, cut or hang][? <small>up to {}</small>]</th>",
             row == ROW_NONE ? "no fault" : row_words[row].title, row == ROW_AFTER_CRASH && one_takeover,

@@ -44,11 +44,18 @@ static void add_line(struct text *t, const struct checked *k, const char *indent
 
 /* --- the table --------------------------------------------------------------------------------------------- */
 
+static struct text shown_cell(const struct design *d, enum row row)
+{
+    if (cell_is_moot(d, row))
+        return PHRASE("");
+    return PHRASE("{}[? with no fault]", cell_text(d, row), row == ROW_NONE && d->cell[row].kind == CELL_HARM);
+}
+
 static size_t column_width(const struct checked *k, uint32_t i)
 {
     size_t width = k->name[i].n;
     for (uint32_t row = 0; row < ROWS; row++) {
-        struct text cell = cell_text(&k->design[i], row);
+        struct text cell = shown_cell(&k->design[i], row);
         width = cell.n > width ? cell.n : width;
         text_free(&cell);
     }
@@ -79,7 +86,7 @@ static void add_row(struct text *t, const struct checked *k, enum row row, uint3
     else
         SAY(t, "  {:<27}{:<11} ", title, bound_text(k, row));
     for (uint32_t i = first; i < end; i++) {
-        struct text cell = row == ROWS ? PHRASE("{:shown}", &k->name[i]) : cell_text(&k->design[i], row);
+        struct text cell = row == ROWS ? PHRASE("{:shown}", &k->name[i]) : shown_cell(&k->design[i], row);
         if (is_markdown(k))
             text_add(t, " | ");
         else
@@ -89,6 +96,8 @@ static void add_row(struct text *t, const struct checked *k, enum row row, uint3
         add_words(t, k, cell);
         text_style(t, STYLE_PLAIN);
     }
+    while (!is_markdown(k) && t->n > 0 && t->bytes[t->n - 1] == ' ') /* after empty cells */
+        t->n--;
     SAY(t, "[? \\|]\n", is_markdown(k));
 }
 
@@ -112,7 +121,7 @@ void checked_table_text(struct text *t, const struct checked *k, bool known_only
         for (uint32_t i = 0; is_markdown(k) && i <= k->n + 1; i++)
             text_add(t, i <= k->n ? "|---" : "|---|\n");
         for (uint32_t row = 0; row < ROWS; row++)
-            if (checked_has_row(k, row) && (!known_only || is_known(k, row)))
+            if (!checked_row_is_moot(k, row) && (!known_only || is_known(k, row)))
                 add_row(t, k, row, first, end);
         text_char(t, '\n');
     }

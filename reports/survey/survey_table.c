@@ -27,9 +27,17 @@ static enum finding_kind shown_as(const struct survey_design *d, enum row row)
     return d->kind[row] == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->kind[row];
 }
 
+/* As cell_is_moot(). */
+static bool is_moot(const struct survey_design *d, enum row row)
+{
+    return row > ROW_NONE && row < ROW_OWN_FAULTS && d->kind[ROW_NONE] == CELL_HARM;
+}
+
 static struct text word_of(const struct survey_design *d, enum row row)
 {
-    return PHRASE("{}[?**]", cell_word[shown_as(d, row)], d->narrow >> row & 1);
+    if (is_moot(d, row))
+        return PHRASE("");
+    return PHRASE("{}[?**]", cell_word[d->kind[row]], d->narrow >> row & 1);
 }
 
 /* In characters, so that a name with an accent keeps its row in line. */
@@ -61,7 +69,7 @@ static struct group group_at(const struct survey *s, const struct survey_file *f
                 bool single = row > ROW_NONE && row < ROW_OWN_FAULTS;
                 bool adds = d->kind[row] == CELL_HARM &&
                             (row != ROW_OWN_FAULTS || d->kind[ROW_SEVERAL] != CELL_SKIPPED);
-                g.columns |= (uint32_t)(single ? d->kind[row] >= CELL_SAFE : adds) << row;
+                g.columns |= (uint32_t)(single ? d->kind[row] >= CELL_SAFE && !is_moot(d, row) : adds) << row;
             }
         }
     }
@@ -233,13 +241,16 @@ void survey_text(struct text *t, const struct survey *s)
 
 static void add_cell_html(struct text *t, const struct survey_file *f, const struct survey_design *d, enum row row)
 {
-    enum finding_kind kind = shown_as(d, row);
-    enum row played = d->kind[row] == CELL_SKIPPED && kind == CELL_HARM ? ROW_NONE : row;
+    if (is_moot(d, row)) {
+        text_add(t, "<td class=\"none\"></td>");
+        return;
+    }
+    enum finding_kind kind = d->kind[row];
     struct text runs = PHRASE("designs/{}", f->page);
-    bool linked = d->linked >> played & 1;
+    bool linked = d->linked >> row & 1;
     runs.n -= runs.failed ? 0 : strlen("html");
     SAY(t, "<td class=\"{}\">[?<a href=\"{:link}runs/{}\">]", cell_looks[kind].class, linked, runs,
-        cell_run_name(d->index, played));
+        cell_run_name(d->index, row));
     if (row_is_takeover(row))
         SAY(t, "{}", &d->takeover);
     else if (kind <= CELL_SKIPPED)

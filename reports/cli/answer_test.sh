@@ -1,0 +1,104 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# answer_test.sh: `fuzz` and `exhaust` answer in at most eight lines, which keep every limit, and `check` says once that
+# a design needs no fault to break.
+. sim/tests/outside.sh
+
+is_short() { if [ "$(cat out err | wc -l)" -le 8 ]; then good; else bad "more than eight lines"; fi; }
+first_line() { if head -n 1 "$1" | grep -qF -- "$2"; then good; else bad "the first line lacks: $2"; fi; }
+write_writers
+sed '/^case open/d' writers.fence >fenced.fence
+
+for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
+    # shellcheck disable=SC2086 # a command with its options
+    set -- $search
+    check "$1 keeps its limits when it finds nothing" 0 "$@" fenced.fence
+    is_short
+    first_line out '(line 23 was not checked)'
+    says "the faults of the \`may\` lines, up to 20s long"
+    says 'Not tried: other orders of simultaneous events'
+    says 'It relies on lease-check, store-token'
+    says 'Next: '
+    says_not 'The search chose from'
+    check "$1 --verbose has the rest" 0 "$@" --verbose fenced.fence
+    says 'The search chose from'
+    says_not 'Next: '
+
+    check "$1 begins with its finding, and names the fault" 1 "$@" -o found.fence writers.fence
+    is_short
+    first_line err 'case open: no-stale-write is broken by w1'
+    complains ': pause w1 for '
+    complains 'fails with every length in '
+    complains 'fencepost explain found.fence'
+    says 'case fenced: '
+    check "$1 prints only the scenario to standard output" 1 "$@" writers.fence
+    same out found.fence
+    first_line err 'case open: '
+    complains 'case fenced: '
+
+    # Each of these cases has another verdict, because each has a line of its own that no search checks.
+    cp fenced.fence many.fence
+    for i in 1 2 3 4 5 6 7 8 9; do
+        printf 'case c%s holds\n[c%s] at end: expect ledger = "from w2"\n' "$i" "$i" >>many.fence
+    done
+    echo '[c9] until 5m' >>many.fence
+    check "$1 has room for ten verdicts" 0 "$@" many.fence
+    is_short
+    for i in 1 2 3 4 5 6 7 8 9; do says "case c$i: "; done
+    says "runs up to 5m, the file's \`until\` (case c9)"
+done
+
+echo 'case again holds' | cat fenced.fence - >twice.fence
+check "equal verdicts share a line" 0 fuzz -j 1 -n 50 twice.fence
+first_line out 'cases fenced, again: nothing found in 50 schedules'
+says 'a sample, which is no proof'
+check "a search for one rule says that it left out the others" 0 fuzz -j 1 -n 50 --find single-grant fenced.fence
+says 'rules that --find does not name'
+
+check "fuzz says first that the time ran out" 0 fuzz -j 1 -n 1000000000 --time 1ms fenced.fence
+is_short
+first_line out 'out of time'
+says 'Next: raise --time'
+sed '/^at most/d' fenced.fence >open-ended.fence
+check "exhaust says first that the time ran out" 4 exhaust --faults 8 --time 1ms open-ended.fence
+is_short
+first_line out 'not complete: --time ran out'
+
+check "a finding in a folder is as short" 1 fuzz -j 1 -n 200 --state one writers.fence
+is_short
+complains 'fencepost explain one/open.no-stale-write.fence'
+check "--keep-going names its findings in the verdict" 1 fuzz -j 1 -n 200 -k --state all writers.fence
+is_short
+says ' in all: no-stale-write by w1'
+check "a shard keeps its limits too" 0 fuzz -j 1 -n 40 --shard 1/2 -o shard many.fence
+is_short
+complains 'up to 20s long'
+check "and shards are joined as briefly" 0 fuzz --merge -o joined shard
+is_short
+
+cat >counter.fence <<'END'
+fencepost 2
+scenario "Two workers add one"
+case today violates no-lost-update
+case locked holds
+lock l central ttl 1m
+store db n 0
+node a b
+a b:
+  [locked] acquire l
+  read db/n as n
+  work 1s
+  write db/n n + 1
+may pause a up to 1s
+may crash a up to 1s
+END
+check "a design that needs no fault has one cell" 0 check -j 1 -o pages counter.fence
+if grep -Eq '^  none +LOST with no fault +safe$' out; then good; else bad "does not say so"; fi
+if grep -Eq '^  a worker pauses +1s +safe' out; then good; else bad "says it again"; fi
+if [ "$(grep -o 'class="harm" data-cell' pages/index.html | wc -l)" -eq 1 ]; then good; else bad "so does the page"; fi
+check "in Markdown too" 0 check -j 1 --format markdown counter.fence
+says '| a worker pauses | 1s |  | safe'
+check "JSON keeps all cells" 0 check -j 1 --json counter.fence
+says '"row":"worker-pauses","result":"skipped"'
+conclude
