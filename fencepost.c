@@ -65,7 +65,7 @@ enum {
              ON_COVERAGE | ON_SITUATIONS | ON_GROWTH | ON_EXPLAIN | ON_NEW | ON_EDITORS | ON_UPGRADE | ON_CHECK
 };
 
-/* The common commands come first: --help starts its second group at diff. */
+/* The common commands come first: --help ends before trace, where `help all` goes on. */
 static const struct command commands[] = {
     {"new", "KIND", "print a starter scenario to adapt", "fencepost new redis-lock -o mine.fence",
      "fencepost new real -o mine.fence -- python3 worker.py",
@@ -73,7 +73,7 @@ static const struct command commands[] = {
      "semaphore, outbox, idempotency-key, active-passive or failover. Edit the file to match your system, then run it. "
      "`new real -- COMMAND` writes a file that runs your own program.",
      command_new, ON_NEW, 0},
-    {"check", "FILE...", "show which faults break it, and the fix", "fencepost check mine.fence",
+    {"check", "FILE...", "try each single fault, and find the fix", "fencepost check mine.fence",
      "fencepost check mine.fence --vary ttl=10s,30s,1m",
      "For each case and each kind of fault, it tries one fault at every moment and of every length. It also measures "
      "how long a takeover lasts, and looks for the smallest edit that removes the harm. Several files or a folder get "
@@ -88,27 +88,27 @@ static const struct command commands[] = {
      "A `case` line predicts `holds` (no rule breaks) or `violates` (a rule breaks). The case is as expected if the "
      "run agrees. A folder means all .fence files below it.",
      command_run, ON_RUN, 1},
-    {"trace", "FILE", "print the events of one case", "fencepost trace paused.fence --case fenced",
-     "fencepost trace paused.fence:fenced --format perfetto > fenced.json", "FILE:CASE names a case.", command_trace,
-     ON_TRACE, 1},
+    {"fuzz", "FILE", "try random combinations of several faults",
+     "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
+     "fencepost fuzz leader.fence --find split-brain > broken.fence",
+     "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
+     "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
+     command_fuzz, ON_FUZZ, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
      "fencepost report -o pages scenarios/seeds", NULL,
      "It writes a page and an SVG picture per scenario. "
      "Open DIR/index.html to see them. A folder means all .fence files below it.",
      command_report, ON_REPORT, 1},
     {"list", "[WORD...]", "look up safeguards, rules, steps or any word", "fencepost list store-token", NULL,
-     "WORD is a word of the language, or a group: declarations, locks, stores, queues, tables, steps, errors, faults, "
-     "may, expectations, verbs, safeguards, rules, defaults, limits, formats, situations, real or clusters.",
-     command_list, ON_LIST, 0},
+     "WORD is a word of the language, a topic, or `all`. Without a word, it shows the topics.", command_list, ON_LIST,
+     0},
+    {"trace", "FILE", "print the events of one case", "fencepost trace paused.fence --case fenced",
+     "fencepost trace paused.fence:fenced --format perfetto > fenced.json", "FILE:CASE names a case.", command_trace,
+     ON_TRACE, 1},
     {"diff", "A B", "show where two runs first differ, and why",
      "fencepost diff paused.fence --case checked --case fenced", NULL,
      "A and B are files, or FILE:CASE. To compare two cases of one file, give the file once and name both cases.",
      command_diff, ON_DIFF, 1},
-    {"fuzz", "FILE", "search for faults that break a case", "fencepost fuzz scenarios/seeds/f1-paused-leader.fence",
-     "fencepost fuzz leader.fence --find split-brain > broken.fence",
-     "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
-     "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
-     command_fuzz, ON_FUZZ, 1},
     {"exhaust", "FILE", "try every combination of a few faults", "fencepost exhaust leader.fence --faults 2", NULL,
      "A schedule is a sequence of faults. The result says whether the search was complete, and within which bounds.",
      command_exhaust, ON_EXHAUST, 1},
@@ -124,7 +124,7 @@ static const struct command commands[] = {
      "With "
      "--json it takes longer, because every seed runs to its end.",
      command_gates, ON_GATES, 1},
-    {"coverage", "FILE...", "show which faults each design survives",
+    {"coverage", "FILE...", "sum up `check` for a library of scenarios",
      "fencepost coverage -o coverage scenarios/lessons", "fencepost coverage --json scenarios > coverage.json",
      "It shows the table of `check` for the first and the last case of each file. It can also count under which faults "
      "each safeguard was tested, and what is still untested.",
@@ -356,20 +356,22 @@ static const struct tables tables = {
     .n_options = OPTIONS,
 };
 
-static void help_all(struct text *t)
+static void help_commands(struct text *t, bool all)
 {
     text_add(t, tables.about);
     text_add(t, "\n\nto begin\n"
                 "  $ fencepost new redis-lock -o mine.fence\n"
                 "  $ fencepost check mine.fence\n"
                 "  $ fencepost explain mine.fence\n"
-                "\ncommon commands\n");
-    for (const struct command *c = commands; c < commands + COMMANDS; c++) {
-        text_add(t, c->bit == ON_DIFF ? "\nother commands\n" : "");
+                "\ncommands\n");
+    for (const struct command *c = commands; c < commands + COMMANDS && (all || c->bit != ON_TRACE); c++) {
+        text_add(t, c->bit == ON_TRACE ? "\nother commands\n" : "");
         SAY(t, "  {:<33}{}\n", PHRASE("fencepost {} {}", c->name, c->operands), c->sentence);
     }
-    text_add(t, "\n`fencepost COMMAND --help` shows a command's options and an example.\n"
-                "Use - as FILE to read standard input.\n");
+    SAY(t,
+        "\n`fencepost COMMAND --help` shows a command's options and an example.\n"
+        "[?Use - as FILE to read standard input|`fencepost help all` shows the other commands].\n",
+        all);
 }
 
 enum { HELP_WIDTH = 80, HELP_TERM = 21 };
@@ -449,13 +451,14 @@ static void help_one(struct text *t, const struct command *c)
     help_status(t, c->bit);
 }
 
-static int put_help(const struct command *c)
+/* c NULL: the list of commands. */
+static int put_help(const struct command *c, bool all)
 {
     struct text t = front_report(1);
     if (c != NULL)
         help_one(&t, c);
     else
-        help_all(&t);
+        help_commands(&t, all);
     int status = front_put(&t);
     text_free(&t);
     return status;
@@ -835,7 +838,7 @@ static int run_command(const struct command *c, const char *program, int argc, c
     if (o.without_all)
         o.without = ALL_GATES & ~o.put_back;
     if (status == STATUS_GOOD && o.help) {
-        status = put_help(c);
+        status = put_help(c, false);
     } else if (status == STATUS_GOOD && o.n_operands < c->least) {
         front_complain("%s takes %s; for example: %s", c->name, c->operands, c->example);
         status = STATUS_WRONG;
@@ -863,7 +866,7 @@ static int unknown_command(const char *word)
     if (near != NULL)
         front_complain("unknown command '%s'; did you mean '%s'?", word, near);
     else
-        front_complain("unknown command '%s'; `fencepost --help` lists the commands", word);
+        front_complain("unknown command '%s'; `fencepost help all` lists the commands", word);
     return STATUS_WRONG;
 }
 
@@ -886,13 +889,13 @@ int main(int argc, char **argv)
 #endif
     if (argc < 2) {
         struct text t = front_report(2);
-        help_all(&t);
+        help_commands(&t, false);
         (void)front_put_complaint(&t);
         text_free(&t);
         return STATUS_WRONG;
     }
-    if (is_help(argv[1]) && argc == 2)
-        return put_help(NULL);
+    if (is_help(argv[1]) && (argc == 2 || strcmp(argv[2], "all") == 0))
+        return put_help(NULL, argc > 2);
     if (strcmp(argv[1], "--version") == 0)
         return put_version();
     const char *name = is_help(argv[1]) ? argv[2] : argv[1];
@@ -900,7 +903,7 @@ int main(int argc, char **argv)
         if (strcmp(commands[i].name, name) != 0)
             continue;
         if (is_help(argv[1]))
-            return put_help(&commands[i]);
+            return put_help(&commands[i], false);
         return run_command(&commands[i], argv[0], argc - 1, argv + 1);
     }
     if (name[0] == '-') {

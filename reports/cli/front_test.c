@@ -106,7 +106,7 @@ SLOW_TEST("whichever allocation fails, every command says that there is no memor
     const char *junit[] = {"fencepost", "run", "--format", "junit", path};
     const char *diff[] = {"fencepost", "diff", path, "--case", "checked", "--case", "fenced"};
     const char *report[] = {"fencepost", "report", "-o", pages, "--case", "fenced", path};
-    const char *list[] = {"fencepost", "list"}, *help[] = {"fencepost", "run", "--help"};
+    const char *list[] = {"fencepost", "list", "all"}, *help[] = {"fencepost", "run", "--help"};
     const char *manual[] = {"fencepost", "manual"};
     fail_each(3, run, STATUS_GOOD);
     fail_each(4, json, STATUS_GOOD);
@@ -123,6 +123,7 @@ SLOW_TEST("whichever allocation fails, every command says that there is no memor
     fail_each(7, diff, STATUS_FAILED);
     fail_each(7, report, STATUS_GOOD);
     fail_each(2, list, STATUS_GOOD);
+    fail_each(3, list, STATUS_GOOD);
     fail_each(3, help, STATUS_GOOD);
     fail_each(2, manual, STATUS_GOOD);
     for (int i = 0; i < SHELLS; i++) {

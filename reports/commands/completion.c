@@ -51,7 +51,7 @@ static void add_lists(struct text *t, const struct tables *tables,
     struct word_list words = {.n = 0};
     for (uint32_t i = 0; i < tables->n_commands; i++)
         word_list_add(&words, tables->command[i].name, tables->command[i].sentence);
-    word_list_add(&words, "help", "show a command's options");
+    word_list_add(&words, "help", "show a command's options; `help all` lists every command");
     add(t, "command", &words);
     for (const struct placeholder *p = placeholder_table; p < placeholder_table + PLACEHOLDERS; p++) {
         for (uint32_t i = 0; p->kind == TAKES_WORDS && i < tables->n_commands; i++) {

@@ -44,6 +44,6 @@ end
 
 complete -c fencepost -f
 complete -c fencepost -n __fencepost_on -a '(__fencepost_command)'
-complete -c fencepost -n __fencepost_on -l help -d 'every command, a line each'
+complete -c fencepost -n __fencepost_on -l help -d 'the common commands, a line each'
 complete -c fencepost -n __fencepost_on -l version -d 'which one this is'
 complete -c fencepost -n '__fencepost_on help' -a '(__fencepost_command)'

@@ -32,7 +32,7 @@ _fencepost_scenario() {
 _fencepost() {
     local curcontext=$curcontext
     if (( CURRENT == 2 )); then
-        _arguments : '--help[every command, a line each]' '--version[which one this is]' ':command:_fencepost_command'
+        _arguments : '--help[the common commands, a line each]' '--version[which one this is]' ':command:_fencepost_command'
     elif [[ $words[2] == help ]]; then
         _fencepost_command
     elif (( $+functions[_fencepost_on_$words[2]] )); then

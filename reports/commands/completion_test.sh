@@ -114,7 +114,7 @@ offers() {
 }
 
 words() { tr -s ' \n' '\n\n' | grep . | LC_ALL=C sort -u | tr '\n' ' ' | sed 's/ $//'; }
-commands=$(fencepost --help | sed -n 's/^  fencepost \([a-z]*\).*/\1/p')
+commands=$(fencepost help all | sed -n 's/^  fencepost \([a-z]*\).*/\1/p')
 options_of() { fencepost "$1" --help | sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | words; }
 # Of a group, those that this version has.
 listed() { fencepost list "$1" | sed -n 's/^  \([^ ]*\) .*/\1/p'; }
@@ -131,8 +131,8 @@ tables() {
         offers "$(fencepost $command --help | sed -n '/^formats/,/^$/s/^  \([a-z]*\) .*/\1/p' | words)" \
             fencepost $command --format ''
     done
-    offers "$({ echo gates invariants situations
-        fencepost list | awk '/^[a-z]/ { print $1 } /^formats/ { exit } /^  [^ []+  / { print $1 }
+    offers "$({ echo all gates invariants situations
+        fencepost list all | awk '/^[a-z]/ { print $1 } /^formats/ { exit } /^  [^ []+  / { print $1 }
             /^  (lock|queue|server) NAME [a-z-]+:/ { sub(/:/, ""); print $3 }'; } | words)" \
         fencepost list ''
 }

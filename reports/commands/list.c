@@ -236,9 +236,7 @@ static const char *nearest(const char *word)
     for (uint32_t i = 0; i < n; i++)
         names[k++] = w[i].name;
     for (int g = 0; g < WORD_GROUPS; g++)
-        names[k++] = word_group_name((enum word_group)g);
-    names[k++] = word_group_title(WORDS_GATES);
-    names[k++] = word_group_title(WORDS_INVARIANTS);
+        names[k++] = word_group_title((enum word_group)g);
     for (uint32_t i = 0; i < protocol_files_n; i++)
         names[k++] = protocol_files[i].name;
     names[k++] = "protocols";
@@ -386,20 +384,52 @@ bool list_words(struct text *t, const char *word, const char **near)
     return found;
 }
 
+static void topics(struct text *t)
+{
+    static const char *const about[WORD_GROUPS] = {[WORDS_DECLARATIONS] = "the lines that make up a scenario",
+                                                   [WORDS_LOCKS] = "kinds of lock, and the steps that use them",
+                                                   [WORDS_STORES] = "key-value stores, reads and writes",
+                                                   [WORDS_QUEUES] = "job queues, and the steps of their workers",
+                                                   [WORDS_TABLES] = "SQL tables and transactions",
+                                                   [WORDS_REPLICAS] = "primaries, standbys and failover",
+                                                   [WORDS_STEPS] = "what else a program can do: wait, loop, branch",
+                                                   [WORDS_ERRORS] = "how a step can fail",
+                                                   [WORDS_FAULTS] = "pauses, crashes, lost messages and wrong clocks",
+                                                   [WORDS_MAY] = "which faults a search may inject",
+                                                   [WORDS_EXPECTATIONS] = "what you expect of a run",
+                                                   [WORDS_VERBS] = "the events of a trace",
+                                                   [WORDS_GATES] = "protections that a case can turn on or off",
+                                                   [WORDS_INVARIANTS] = "what every run is checked for",
+                                                   [WORDS_DEFAULTS] = "what holds unless the file says otherwise",
+                                                   [WORDS_LIMITS] = "how large a run may get"};
+    static const char *const others[][2] = {{"protocols", "models of real systems, such as Redis, etcd and SQS"},
+                                            {"real", "the lines of a file that runs your own programs"},
+                                            {"clusters", "real servers with replicas, for such a file"},
+                                            {"formats", "what --format can write"},
+                                            {"situations", "what `fuzz --reach` can look for"},
+                                            {"all", "every word of the language"}};
+    text_add(t, "topics\n");
+    for (int g = 0; g < WORD_GROUPS; g++)
+        SAY(t, "  {:<14}{}\n", word_group_title((enum word_group)g), about[g]);
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        SAY(t, "  {:<14}{}\n", others[i][0], others[i][1]);
+    text_add(t, "\n`fencepost list TOPIC` shows a topic's words, and `fencepost list WORD` one word.\n");
+}
+
 int command_list(const struct options *o)
 {
     struct text t = front_report(1);
     int status = STATUS_GOOD;
     const char *near;
     if (o->n_operands == 0)
-        (void)list_words(&t, NULL, &near);
+        topics(&t);
     for (uint32_t i = 0; i < o->n_operands; i++) {
-        if (list_words(&t, o->operand[i], &near))
+        if (list_words(&t, same(o->operand[i], "all") ? NULL : o->operand[i], &near))
             continue;
         if (near != NULL)
             front_complain("unknown word '%s'; did you mean '%s'?", o->operand[i], near);
         else
-            front_complain("unknown word '%s'; `fencepost list` shows all", o->operand[i]);
+            front_complain("unknown word '%s'; `fencepost list` shows the topics", o->operand[i]);
         status = STATUS_WRONG;
     }
     status = front_worse(status, front_put(&t));

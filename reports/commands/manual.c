@@ -97,7 +97,7 @@ static void put_synopsis(struct text *t, const struct tables *tables)
         text_char(t, '\n');
         text_done(t, &line);
     }
-    text_add(t, ".Nm\n.Cm help\n.Ar command\n.Nm\n.Fl \\-help | \\-version\n");
+    text_add(t, ".Nm\n.Cm help\n.Ar command | Cm all\n.Nm\n.Fl \\-help | \\-version\n");
 }
 
 static void put_description(struct text *t, const struct tables *tables, const char *library)
@@ -110,7 +110,7 @@ static void put_description(struct text *t, const struct tables *tables, const c
     text_add(t, ".Pp\n");
     roff_prose(t, "The manual begins at");
     SAY(t, ".Pa {}/manual/README.md ,\n", escaped(library));
-    roff_prose(t, "and `fencepost list` describes every word.");
+    roff_prose(t, "and `fencepost list all` describes every word.");
     text_add(t, ".Pp\n");
     roff_prose(t, "The command comes first. Options and operands follow in any order. Give an option's value as the "
                   "next word, or attach it: `--case=fenced`, `-n500`. After `--` every word is an operand. A folder "

@@ -38,7 +38,7 @@ if [ $? -eq 2 ] && grep -q "not 'b' too" err; then good; else bad "two folders";
 # The part of one command, with options as they are typed.
 part() { sed -n "/^\.Ss $1\( .*\)\{0,1\}\\\\&\$/,/^\.S[sh] /p" page | sed 's/\\-/-/g; s/Fl /-/g'; }
 
-for command in $("$fencepost" --help | sed -n 's/^  fencepost \([a-z]*\).*/\1/p'); do
+for command in $("$fencepost" help all | sed -n 's/^  fencepost \([a-z]*\).*/\1/p'); do
     "$fencepost" "$command" --help >help
     part "$command" >part
     if [ -s part ] && grep -qx ".Cm $command" page; then good; else bad "no command $command"; fi

@@ -96,6 +96,7 @@ static void add_listed(struct word_list *to, unsigned bit)
     word_list_add(to, word_group_title(WORDS_GATES), "list this group");
     word_list_add(to, word_group_title(WORDS_INVARIANTS), "list this group");
     word_list_add(to, "situations", "list this group");
+    word_list_add(to, "all", "list every word");
     word_list_add(to, "protocols", "list this group");
     for (uint32_t i = 0; i < protocol_files_n; i++)
         word_list_add(to, protocol_files[i].name, "print this protocol");

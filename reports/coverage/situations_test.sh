@@ -59,7 +59,7 @@ check "list situations" 0 list situations
 holds out '  pause:between-check-and-act                   pause, between check and act'
 holds out '(never: only a service can be slow to answer)'
 check "list situation" 0 list situation
-check "list of all has not these hundreds" 0 list
+check "list of all has not these hundreds" 0 list all
 if grep -q 'pause:idle' out; then bad "they are there"; else good; fi
 check "list situatons" 2 list situatons
 holds err "did you mean 'situations'?"

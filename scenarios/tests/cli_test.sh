@@ -370,7 +370,13 @@ check "diff with three cases" 2 diff paused.fence --case a --case b --case c
 
 # --- list ----------------------------------------------------------------------------------------------
 
-check "everything there is" 0 list
+check "list without a word shows its topics" 0 list
+says '  safeguards '
+says_not 'store-token'
+for topic in $(sed -n 's/^  \([a-z]*\) .*/\1/p' out); do
+    check "the topic $topic has words" 0 list "$topic"
+done
+check "everything there is" 0 list all
 says 'safeguards'
 says 'store-token'
 check "a group" 0 list gates
@@ -389,7 +395,13 @@ complains "did you mean 'store-token'?"
 check "nothing at all" 2
 complains 'fencepost run'
 prints_nothing
-check "help" 0 --help
+commands() { sed -n 's/^  fencepost \([a-z]*\).*/\1/p' out | tr '\n' ' '; }
+check "help all has the other commands too" 0 help all
+case $(commands) in "new "*" exhaust "*" coverage "*" manual ") good ;; *) bad "shows $(commands)" ;; esac
+if grep -q '.\{81\}' out; then bad "is wider than a terminal"; else good; fi
+check "help shows the seven common commands" 0 --help
+if [ "$(commands)" = 'new check explain run fuzz report list ' ]; then good; else bad "shows $(commands)"; fi
+says 'fencepost help all'
 says 'fencepost run'
 says '$ fencepost new'
 silent
@@ -667,7 +679,7 @@ else
 fi
 name="a file that may grow no further"
 if (ulimit -f 1) 2>/dev/null; then
-    (ulimit -f 1; exec "$fencepost" list) >out 2>err
+    (ulimit -f 1; exec "$fencepost" list all) >out 2>err
     got=$?
     if [ $got -eq 3 ]; then good; else bad "status $got, not 3"; fi
     complains 'cannot write'
