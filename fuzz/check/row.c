@@ -243,7 +243,27 @@ static void try_for_good(struct sweeping *w)
     take_finding(w, &w->x.schedule, w->x.culprit);
 }
 
-static void find_lengths(struct sweeping *w)
+/* When the work runs out, the shortest known length is only where the search stopped. Plain runs of the finding cost
+ * little, so bisect its length, to a millisecond. Each length that this gives was seen to do harm. */
+static void bisect_least(struct sweeping *w, struct schedule *s)
+{
+    uint32_t i = 0;
+    while (i < s->n && step_is_timing(w->sp, s->row[i]))
+        i++;
+    if (i == s->n || offer_of(w->sp, s->row[i].fault)->most == 0 || w->sp->faults[s->row[i].fault].spans > 0)
+        return;
+    w->player->wanted = w->harms;
+    for (ns harmless = 0; w->cell->all.least - harmless > 2 * NS_PER_MS;) {
+        ns middle = s->row[i].size = (harmless + w->cell->all.least) / 2 / NS_PER_MS * NS_PER_MS;
+        if (player_play(w->player, s) && w->player->found)
+            w->cell->all.least = middle;
+        else
+            harmless = middle;
+    }
+}
+
+/* `shortest` is the finding so far, and follows the shortest length. */
+static void find_lengths(struct sweeping *w, struct schedule *shortest)
 {
     struct check_cell *cell = w->cell;
     struct lengths next = {0};
@@ -253,12 +273,15 @@ static void find_lengths(struct sweeping *w)
         next = harm_within(w, 1, below < SHORTEST_FAULT ? 0 : below, &cell->least_proved);
         if (next.most == 0 || next.least > below)
             break;
+        *shortest = w->x.schedule;
         /* Searches come to the most ordinary fault first, so it stays unless it is far longer. A primary stays gone. */
         if ((cell->window.most == 0 && !is_of_primary(w)) || next.least < cell->window.least / 2)
             take_example(w);
         cell->all.least = next.least;
         cell->all.most = next.most > cell->all.most ? next.most : cell->all.most;
     }
+    if (cell->all.most > 0 && !cell->least_proved)
+        bisect_least(w, shortest);
     while (cell->all.most > 0) {
         next = harm_within(w, cell->all.most + 1, cell->bound, &cell->most_proved);
         if (next.most <= cell->all.most)
@@ -366,10 +389,11 @@ static void sweep_cell(struct sweeping *w)
         cell_give_up(cell, OPEN_BY_NOTHING);
     } else if (w->x.found) {
         bool harm = found_harm(w), is_fault = schedule_faults(w->sp, &w->x.schedule) > 0;
+        struct schedule found = w->x.schedule;
         take_example(w);
         cell->all = harm ? cell->window : cell->all;
         if (harm && is_fault && cell->bound > 0 && waits_for_details(w))
-            find_lengths(w);
+            find_lengths(w, &found);
     }
 }
 

@@ -213,4 +213,19 @@ check "a wrong name in it" 2 run balance.fence --only 'at 1s: pause c for 1s'
 complains "--only 'at 1s: pause c for 1s': unknown"
 check "a line that is no fault" 2 run balance.fence --only 'node c'
 check "an event that never comes" 2 run balance.fence --only 'after a writes db #5: crash a'
+
+cat >hang.fence <<'END'
+fencepost 2
+case today
+server topic kafka replicas 3 async
+table records at topic
+node producer
+until 90s
+producer:
+  wait 12s
+  insert records/1 text "paid"
+may pause topic.1
+END
+check "when the work runs out, a cell still begins at the shortest length of its example" 1 check --work 10% hang.fence
+row_is 'the primary hangs' '1m30s LOST from 8.723s*'
 conclude
