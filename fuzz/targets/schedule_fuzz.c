@@ -153,7 +153,7 @@ static uint32_t find_gates(void)
         (void)snprintf(name, sizeof name, "%.*s", (int)n, names);
         int32_t gate = gate_find(scenario_gates(scenario), name);
         if (gate < 0)
-            give_up("no such gate in", names);
+            give_up("no such safeguard in", names);
         bits |= UINT32_C(1) << gate;
         names += n + (names[n] == ',');
     }
@@ -166,7 +166,7 @@ static const char *const problem_text[] = {
     [SPACE_PROBLEM] = "the case does not compile",
     [SPACE_NOTHING] = "nothing may go wrong",
     [SPACE_TOO_MUCH] = "too much may go wrong: name less in `may` lines",
-    [SPACE_ENDLESS] = "the calm run comes to no end",
+    [SPACE_ENDLESS] = "the fault-free run comes to no end",
 };
 
 static void play_calm(void)
@@ -174,7 +174,8 @@ static void play_calm(void)
     if (feed_input(feed, NULL, 0) != FED_RUN)
         give_up("no memory", "");
     if (feed_player(feed)->found)
-        give_up("nothing needs to go wrong: the calm run breaks", culprit_name(space, feed_player(feed)->culprit));
+        give_up("nothing needs to go wrong: the fault-free run breaks",
+                culprit_name(space, feed_player(feed)->culprit));
 }
 
 static void set_up(void)
@@ -190,7 +191,8 @@ static void set_up(void)
         give_up("no memory", "");
     check_marks();
     play_calm();
-    fprintf(stderr, "schedule: case %s, %u offers, %u events, space %016llx, %u states in an array of %zu bytes\n",
+    fprintf(stderr,
+            "schedule: case %s, %u candidate faults, %u events, space %016llx, %u states in an array of %zu bytes\n",
             space->c.name, space->n_offers, (unsigned)space->calm_steps, (unsigned long long)space->key,
             feed_player(feed)->n_slots, sizeof reached);
 }

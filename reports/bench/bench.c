@@ -44,7 +44,7 @@ static const struct row {
     {"B1", PHOLD_16, FLOOR_16, 180, "kernel, PHOLD at 16 nodes: an event over the floor event"},
     {"B1.1000", PHOLD_1000, FLOOR_1000, 180, "the same at 1000 nodes"},
     {"B2", FIRST_CLUSTER + (int)CLUSTER_EVENTS, FLOOR_16, 400,
-     "lease cluster, invariants and digest on: an event over the floor event"},
+     "lease cluster, rules and digest on: an event over the floor event"},
     {"B4", FIRST_CLUSTER + (int)CLUSTER_COPY, FIRST_CLUSTER + (int)CLUSTER_MEMCPY, 120,
      "snapshot and restore over memcpy there and back, lease cluster"},
     {"B4.kernel", KERNEL_COPY, KERNEL_MEMCPY, 120, "the same, kernel alone at 16 nodes"},

@@ -52,7 +52,7 @@ void coverage_examples(struct text *t, const struct covered *c)
     coverage_begin(t, "Examples for teachers", NULL);
     text_add(t, "<p>Find a scenario for the safeguard or the <a href=\"#faults\">fault</a> that you want to teach. ");
     if (c->pages != NULL)
-        put_link(t, c, "index.html", "Back to the front page");
+        put_link(t, c, "index.html", "Back to the first page");
     text_add(t, "</p>\n</header>\n<main>\n<h2>Safeguards</h2>\n"
                 "<p>Each scenario fails without the safeguard, and holds with it.</p>\n");
     for (int32_t gate = 0; gate < GATES; gate++)
