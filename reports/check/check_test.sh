@@ -29,7 +29,7 @@ begins() { if head -n 1 out | grep -qF -- "$1"; then good; else bad "does not be
 
 { sed '/^may /d' balance.fence && echo 'may delay l -> db up to 1m'; } >silent.fence
 check "a fault that can strike nowhere is not called safe" 4 check silent.fence
-begins 'UNDECIDED: no harm was found, but no fault has a place to strike'
+begins 'UNDECIDED: no harm was found, but no fault can be injected anywhere'
 row_is 'a message is late' '1m undecided'
 
 check "a token does not cure a read before a write" 1 check balance.fence --fix fixed.fence
@@ -232,4 +232,19 @@ check "a wrong name in it" 2 run balance.fence --only 'at 1s: pause c for 1s'
 complains "--only 'at 1s: pause c for 1s': unknown"
 check "a line that is no fault" 2 run balance.fence --only 'node c'
 check "an event that never comes" 2 run balance.fence --only 'after a writes db #5: crash a'
+
+cat >hang.fence <<'END'
+fencepost 2
+case today
+server topic kafka replicas 3 async
+table records at topic
+node producer
+until 90s
+producer:
+  wait 12s
+  insert records/1 text "paid"
+may pause topic.1
+END
+check "when the work runs out, a cell still begins at the shortest length of its example" 1 check --work 10% hang.fence
+row_is 'the primary hangs' '1m30s LOST from 8.723s*'
 conclude
