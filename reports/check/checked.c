@@ -417,7 +417,7 @@ struct text fix_outcome(const struct checked *k)
     SAY(&t, "[ These can still leave work half done: {}.]", rows_of(d, CELL_HALF_DONE));
     SAY(&t, "[ Undecided: {}.][ But {}.]", &open, checked_gap(d));
     if (several->kind == CELL_SAFE)
-        SAY(&t, " {:grouped} samples with 2 or 3 faults did none.", several->samples);
+        SAY(&t, " No harm was found in {:grouped} samples with 2 or 3 faults.", several->samples);
     else if (several->kind == CELL_HARM)
         SAY(&t, " But {#fault|faults} together can still {}.", several->faults, harm_phrase(several));
     if (d->cell[ROW_AFTER_CUT].takeover > 0 && d->cell[ROW_AFTER_CUT].takeover < was->cell[ROW_AFTER_CUT].takeover / 2)

@@ -150,10 +150,11 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
     each(t, k, fix_outcome(k));
     if (k->fix.fix.edits >> EDIT_UNCHANGED & 1 && k->has_lock)
         each(t, k,
-             PHRASE("Two workers can still hold the lock at once. The second write then fails: retry it, but not a "
+             PHRASE("Two workers can still hold the lock at once. The second write then fails. Retry it, but do not "
+                    "repeat a "
                     "side effect."));
     each(t, k,
-         PHRASE("[The case {} of {:shown} has it.|`check --fix FILE` writes the scenario with it.]",
+         PHRASE("[The fix is in the case {} of {:shown}.|`check --fix FILE` writes the scenario with it.]",
                 (const char *)told->case_name, k->wrote_fix));
 }
 

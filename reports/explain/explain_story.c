@@ -96,7 +96,7 @@ static void add_faults(struct text *t, const struct explanation *x, const struct
         add_lost_lease(t, x, lost);
 }
 
-/* Two nodes that worked at once before the rule broke, one of them the node that broke it. NULL: none. */
+/* Two nodes that worked at the same time before the rule broke, one of them the node that broke it. NULL: none. */
 static const struct overlap *overlap_before(const struct explanation *x, const struct reason *reason)
 {
     for (uint32_t i = 0; x->what == EXPLAINED_RULE && i < reason->n_overlaps; i++) {

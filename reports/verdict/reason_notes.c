@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * reason_notes.c - what a trace shows that breaks no rule, and that people want to know: two nodes that worked at once,
+ * reason_notes.c - what a trace shows that breaks no rule, and that people want to know: two nodes that worked at the same time,
  * workers that never got to write, a side effect that no rule judges, a run that ended before its loops did.
  */
 #include <stdlib.h>
@@ -94,7 +94,7 @@ void reason_add_overlap(struct text *t, const struct run *r, const struct overla
 {
     const struct model_plan *p = &r->c->model;
     bool job = is_job(p, o->resource) || is_queue_row(p, o->resource);
-    SAY(t, "{:name} and {:name} worked at once [?on|under] {:name} ", p->sim, o->first, o->second, job,
+    SAY(t, "{:name} and {:name} worked at the same time [?on|under] {:name} ", p->sim, o->first, o->second, job,
         resource_name(p, o->resource));
     SAY(t, "[?at {:time}|from {:time} to {:time}]", o->from == o->to, o->from, o->from, o->to);
 }

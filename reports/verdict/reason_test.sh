@@ -21,7 +21,7 @@ w1, w2:
   release redis
 at 5s: pause w1 for 20s
 END
-sentence='holds, because w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 worked at once under redis from 30.006s to 60.003s'
+sentence='holds, because w1 and w2 checked the lease, found it over and stopped (lease-check), but w1 and w2 worked at the same time under redis from 30.006s to 60.003s'
 
 check "run says what stopped the workers" 0 run own.fence
 says "$sentence"
@@ -35,7 +35,7 @@ check "the page has the same" 0 report -o pages own.fence
 holds pages/own.html "<li>$sentence"
 
 check "without all, both work and the mail goes out twice" 0 run --without all own.fence
-says 'holds, but w1 and w2 worked at once under redis from 30.003s to 60.005s'
+says 'holds, but w1 and w2 worked at the same time under redis from 30.003s to 60.005s'
 says '"send mail" happened twice (w1 at 60.005s, w2 at 70.006s)'
 says 'write `effect "send mail" key "once"`'
 says_not 'nothing was written'
