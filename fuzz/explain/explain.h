@@ -192,8 +192,8 @@ struct explanation *explain_new(const struct scenario *s, uint32_t case_index, c
                                 struct diags *diags);
 void explain_free(struct explanation *x);
 enum need explain_need_of(const struct explanation *x, uint32_t record); /* of the fault that begins with it */
-/* 1 + the event that gave a line of the file a value that it read, among the first n records. An `always` line breaks at once, so
- * there the last change of any row counts, and not only of the row that matched. */
+/* 1 + the event, among the first n, that gave a line of the file a value that it read. An `always` line breaks at
+ * once, so there the last change of any row counts, and not only of the row that matched. */
 uint32_t explain_source(const struct run *run, const struct found *found, bool always, uint32_t n);
 /* 1 + the next `locks` event after this one whose transaction was still open at the violation; 0: there is none. */
 uint32_t explain_open_lock(const struct run *run, const struct violation *v, uint32_t after);

@@ -61,7 +61,7 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     tell(played_example, "checked", take_text, &t);
     has(&t, "no-stale-write says: an earlier holder never writes after a later one");
     has(&t, "But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
-    has(&t, " 1.003s  w1 pauses for 12s   <- line 25\n");
+    has(&t, " 1.003s  w1 pauses for 12s   <- this fault was needed; line 25\n");
     has(&t, "10.002s  leader expires w1 token 1   <- nobody renewed it\n");
     has(&t, "w1 believed that it held leader with token 1 from 0.003s to 9.900s.");
     has(&t, "was needed in this run. Without it, nothing");
@@ -85,7 +85,7 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     has(&t, "lease-check would have changed nothing.");
     text_clear(&t);
     tell(played_example, "fenced", take_text, &t);
-    has(&t, "The case holds, because the store refused the late write of w1\n(store-token)");
+    has(&t, "The case holds, because\nthe store refused the late write of w1 (store-token)");
     has(&t, "It needs store-token. Without it, w1 breaks no-stale-write at 13.005s.");
     has(&t, "This run uses atomic-check, but does not need it. Without it, nothing breaks.");
     has(&t, "changes nothing: monotonic-token");
@@ -103,7 +103,8 @@ TEST("no line of an explanation but a command and an event is wider than a hundr
         if (end == NULL)
             break;
         bool command = strstr(line, "fencepost run") != NULL && strstr(line, "fencepost run") < end;
-        CHECK(command || end - line <= 100);
+        bool event = strstr(line, "   <- ") != NULL && strstr(line, "   <- ") < end;
+        CHECK(command || event || end - line <= 100);
         CHECK(end == line || end[-1] != ' ');
     }
     text_free(&t);
@@ -135,7 +136,7 @@ TEST("of an expectation that failed, of an `always` and of a run at its limit th
     (void)snprintf(file, sizeof file, "%sat end: expect s = 2\n", world);
     tell(file, NULL, take_text, &t);
     has(&t, "No rule broke, but the run is not what the file expects: line 9: at end: expect s = 2: found s");
-    has(&t, "<- the file did not expect this\n");
+    has(&t, "<- the file did not expect this; the last step of w1, in line 7\n");
     has(&t, "This was not checked. Safeguards are tested against the rules");
     text_clear(&t);
     (void)snprintf(file, sizeof file, "%salways: expect not s = 1\nat 0s: delay w1 -> s by 1s\n", world);

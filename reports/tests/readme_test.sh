@@ -68,6 +68,7 @@ options() { "$fencepost" "$1" --help | grep '^  -' | grep -oE -e '--?[a-z-]+' | 
 
 exists() { # page
     named "$1" | while read -r command words; do
+        [ "$command" != help ] || continue
         options "$command" >"$work/options" 2>/dev/null
         [ -s "$work/options" ] || echo "there is no command $command"
         for word in $words; do

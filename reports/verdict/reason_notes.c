@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * reason_notes.c - what a trace shows that breaks no rule, and that people want to know: two nodes that worked at the same time,
- * workers that never got to write, a side effect that no rule judges, a run that ended before its loops did.
+ * reason_notes.c - what a trace shows that breaks no rule, and that people want to know: two nodes that worked at
+ * the same time, workers that never got to write, a side effect that no rule judges, a run that ended before
+ * its loops did.
  */
 #include <stdlib.h>
 
