@@ -44,6 +44,18 @@ struct change change_without(struct explaining *e, const struct fault_fact *cons
 /* A fault and what it waits for as a line of the language; NULL: no line says that. t NULL: it is dated. */
 const char *explain_line(struct explaining *e, const struct fault_plan *f, const struct trigger_plan *t);
 
+/* --- explain_chain.c, explain_links.c, explain_divergence.c -------------------------------------- */
+
+struct chain {
+    struct explanation *x;
+    struct slice slice;
+    const struct record *records;
+    uint32_t n;
+};
+
+void explain_choose_links(struct chain *k);    /* turns the slice into the explanation's links */
+void explain_divergence(struct explaining *e); /* after that */
+
 /* --- the others --------------------------------------------------------------------------------- */
 
 void explain_faults(struct explaining *e);  /* explain_faults.c: which were needed; the point of no return */

@@ -101,8 +101,11 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
     };
     struct names_left left = {0};
     struct text places = {0};
-    bool harmless = false, slows = false;
+    bool harmless = false, slows = false, one_timing = false;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
+        for (uint32_t row = 0; row < ROWS; row++)
+            one_timing |= design_worst(d) == CELL_HARM && d->cell[row].kind == CELL_SAFE &&
+                          d->cell[row].next == TASK_ARRIVALS;
         if (design_worst(d) == CELL_HARM)
             continue;
         harmless = true;
@@ -112,6 +115,10 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
     for (uint32_t i = 0; i < LEFT_REASONS; i++)
         if (left.n[i] > 0)
             SAY(&places, "[?; ]{} ({})", places.n > 0, left.list[i], because[i]);
+    each(t, k,
+         PHRASE("[?In a design that is not safe, \"safe\" holds only for the workers' start times in the file. Check "
+                "again after a fix.]",
+                one_timing));
     each(t, k, PHRASE("[Not compared with a run without faults: {}.]", places));
     each(t, k,
          PHRASE("[Not judged: a worker that restarts repeats {}. If that has to happen only once, give it a `key`.]",

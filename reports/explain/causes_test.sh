@@ -25,7 +25,7 @@ done
 
 check "a diagram has the steps of explain and the fault, and no polls" 0 trace --format mermaid a-diagram-has-the-fault.fence
 says '0.003s pauses for 1m (this fault was needed'
-says 'asks order (it is refused 60 times)'
+says 'asks order (it asks 31 times)'
 says '60.003s a finds #96;paid = 0#96; true'
 says '60.003s violates effect-once'
 says_not refuses

@@ -122,7 +122,8 @@ static void tell_no_cure(struct telling *k)
     if (x->n_pairs > 0)
         return;
     if (x->n_gates == 0)
-        SAY(add(k, NULL), "Every safeguard is already on, and none of them prevents this.{}", why_no_cure(x));
+        SAY(add(k, NULL), "Every safeguard that applies to this design is on, and none of them prevents this.{}",
+            why_no_cure(x));
     else
         SAY(add(k, NULL), "No safeguard that is off would stop it, alone or with a second one.{}", why_no_cure(x));
 }

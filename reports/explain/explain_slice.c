@@ -119,9 +119,9 @@ static void add_waiting(struct telling *k, struct text *t, uint32_t record)
     bool keeps = false, jumped = false;
     for (uint32_t i = 1; i < record; i++) {
         const struct record *r = record_of(k, i);
-        if ((r->verb == V_GRANTS || r->verb == V_VOTES) && same_thing(k, r, end))
+        if ((r->verb == V_GRANTS || r->verb == V_VOTES) && same_thing(k, r, end) && r->object == end->object)
             extended = NULL;
-        if (r->verb == V_EXTENDS && same_thing(k, r, end))
+        if (r->verb == V_EXTENDS && same_thing(k, r, end) && r->object == end->object)
             extended = r;
         if (session_end(k, r, end) != NULL) {
             text_add(t, session_end(k, r, end));
@@ -239,6 +239,15 @@ static bool is_last_told_of_step(const struct telling *k, const struct chain_lin
     return true;
 }
 
+static uint32_t count_events(const struct telling *k, uint32_t step, uint16_t verb)
+{
+    const struct steps *s = &k->x->steps;
+    uint32_t n = 0;
+    for (uint32_t i = step_at(s, step)->first; i < s->n_records; i++)
+        n += s->step_of[i] == step && s->record[i].verb == verb;
+    return n;
+}
+
 /* What became of the thread after this step. */
 static struct text fate_words(const struct telling *k, const struct chain_link *link)
 {
@@ -262,7 +271,7 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
         return PHRASE("");
     if (r->verb == V_FAILED || (r->verb == V_REFUSES && step->k->origin == 0 && step->k->op != OP_GET))
         return PHRASE("{:name} goes on", p->sim, thread);
-    if (r->verb != V_REFUSES && step->k->flags & STEP_IN_SECTION)
+    if (step->k->flags & STEP_IN_SECTION && count_events(k, link->step, V_REFUSES) == 0)
         return PHRASE("{:name} gets no answer, and goes on", p->sim, thread);
     return PHRASE("");
 }
@@ -270,14 +279,9 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
 /* The polls between a request for a lock and its outcome are not told one by one. */
 static struct text polls_words(const struct telling *k, const struct chain_link *link)
 {
-    const struct steps *s = &k->x->steps;
-    uint32_t n = 0;
-    if (record_of(k, link->record)->verb != V_ASKS || link->step == 0)
-        return PHRASE("");
-    for (uint32_t i = link->record; i < s->n_records; i++)
-        n += s->record[i].verb == V_REFUSES && s->step_of[i] != 0 &&
-             (s->step_of[i] == link->step || step_at(s, s->step_of[i])->caller == link->step);
-    return PHRASE("[?it is refused {:grouped} times]", n > 1, n);
+    uint32_t n = record_of(k, link->record)->verb == V_ASKS && link->step != 0 ? count_events(k, link->step, V_ASKS)
+                                                                               : 0;
+    return PHRASE("[?it asks {:grouped} times]", n > 2, n);
 }
 
 static struct text divergence_words(const struct telling *k, const struct chain_link *link)
@@ -292,13 +296,17 @@ static struct text divergence_words(const struct telling *k, const struct chain_
 /* Frees the words. */
 static void add_clause(struct text *t, struct text words) { SAY(t, "[?; ]{}", t->n > 0 && words.n > 0, words); }
 
+/* The lease ran out or was taken over after it. */
 static bool is_last_renewal(const struct telling *k, const struct chain_link *link)
 {
     const struct record *r = record_of(k, link->record), *later;
-    for (uint32_t i = link->record + 1; (later = record_of(k, i)) != NULL; i++)
-        if (same_thing(k, r, later) && (later->verb == V_EXTENDS || later->verb == V_GRANTS))
-            return later->verb == V_GRANTS;
-    return true;
+    bool of_row = r->tag[EXTENDS_OF] != TAG_NONE;
+    for (uint32_t i = link->record + 1; (later = record_of(k, i)) != NULL; i++) {
+        bool ends = later->verb == V_EXPIRES || later->verb == V_RETURNS || (of_row && later->verb == V_GRANTS);
+        if (same_thing(k, r, later) && (of_row || later->object == r->object) && (ends || later->verb == V_EXTENDS))
+            return ends;
+    }
+    return false;
 }
 
 static void add_mark(struct telling *k, struct text *t, const struct chain_link *link)
@@ -370,7 +378,7 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
     const struct instr *instr = step->k;
     struct value value;
     name_id thread = doer_name(k->x->steps.p, step->client);
-    bool waits = instr->op == OP_WAIT || instr->op == OP_WAIT_UNTIL;
+    bool waits = step_waits(instr);
     row->at = waits || step->end == NONE32 ? step->began : step->ended;
     row->thread = step->client;
     if (waits && instr->expr == NONE32 && !step_has_range(instr))
@@ -390,11 +398,33 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
     add_clause(&row->words, fate_words(k, link));
 }
 
+/* A fault such as `timers first` only changes an order, and makes no event. */
+static const struct fault_fact *tell_unseen_faults(struct telling *k, const struct fault_fact *f,
+                                                   const struct chain_link *next)
+{
+    const struct record *r = record_of(k, next->position + 1);
+    for (; r != NULL && f < k->x->fault + k->x->n_faults; f++) {
+        if (f->record != 0 || f->need != NEED_NEEDED)
+            continue;
+        if (f->at > r->at || (f->at == r->at && record_is_fault(r)))
+            break;
+        struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
+        row->position = next->position;
+        row->thread = NONE16;
+        row->at = f->at;
+        SAY(&row->event, "{}", told_fault(k->x, f));
+        SAY(&row->words, "this fault was needed; {}", told_line(k, f->line));
+    }
+    return f;
+}
+
 void tell_chain(struct telling *k)
 {
+    const struct fault_fact *fault = k->x->fault;
     for (const struct chain_link *link = k->x->link; link < k->x->link + k->x->n_links; link++) {
         if (!link->told)
             continue;
+        fault = k->x->n_faults == 0 ? fault : tell_unseen_faults(k, fault, link);
         struct told *row = telling_add(k, TOLD_CHAIN, TOLD_EVENT);
         row->record = link->record;
         row->position = link->position;

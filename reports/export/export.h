@@ -18,7 +18,7 @@
 struct story_line {
     uint32_t record;   /* 1 + index; 0: it is such a step */
     uint32_t position; /* how many records came before it */
-    uint16_t client;   /* of such a step */
+    uint16_t client;   /* of such a step; NONE16: it is a fault */
     ns at;
     const struct text *event, *remark;
 };

@@ -252,7 +252,7 @@ void export_mermaid(struct text *t, const struct exported *x)
     const struct story_line *line = x->story.line, *end = x->story.n == 0 ? line : line + x->story.n;
     for (uint32_t i = w.first; i <= w.end; i++) {
         for (; line != end && line->position == i && line->record == 0; line++)
-            note(&raw, x->sim->threads[x->model->clients[line->client].thread].process,
+            note(&raw, line->client == NONE16 ? 0 : x->sim->threads[x->model->clients[line->client].thread].process,
                  PHRASE("{:time} {}[ ({})]", line->at, line->event, line->remark));
         if (i == w.end)
             break;

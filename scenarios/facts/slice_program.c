@@ -346,7 +346,7 @@ void slice_follow_program(struct slice *k, struct slice_member m)
     follow_clock(&f);
     if (step->next != NULL && step->next->flags & ~step->k->flags & STEP_IN_SECTION)
         (void)slice_add_step(k, last_inner_step(k, m.step), m.until, m.distance + 1u);
-    if (step->k->op == OP_WORK || step->k->op == OP_WAIT || step->k->op == OP_WAIT_UNTIL)
+    if (step->k->op == OP_WORK || step_waits(step->k))
         f.distance += SLICE_HOP;
     if (step->k->op == OP_HOLD)
         follow_attempt(&f);

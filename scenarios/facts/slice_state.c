@@ -62,7 +62,8 @@ static void follow_holder(struct slice *k, struct slice_member m)
     const struct record *r = step_record(k->s, m.record);
     struct value of = subject(k, r), by = field(k, r, "by");
     bool gave_back = r->verb == V_FREES && by.v == r->object && m.distance > 0;
-    bool wants_renewal = r->verb == V_GRANTS || r->verb == V_RETURNS || r->verb == V_EXPIRES;
+    /* A row is taken over without an `expires`. */
+    bool wants_renewal = r->verb == V_EXPIRES || (of.tag != TAG_NONE && (r->verb == V_GRANTS || r->verb == V_RETURNS));
     for (uint32_t i = m.record - 1; i > 0 && !gave_back; i--) {
         const struct record *q = step_record(k->s, i);
         if (q->actor != r->actor)
@@ -72,10 +73,12 @@ static void follow_holder(struct slice *k, struct slice_member m)
             add_state(k, i, m.distance);
         if (!same_subject(of, subject(k, q)) && (r->verb != V_REFUSES || of.tag != TAG_NONE))
             continue;
-        if (wants_renewal && q->verb == V_EXTENDS)
+        if (r->verb == V_EXPIRES && q->object != r->object)
+            continue; /* another holder of a semaphore */
+        if (wants_renewal && q->verb == V_EXTENDS) {
             add_state(k, i, m.distance);
-        if (wants_renewal && q->verb == V_EXTENDS)
             slice_follow_silence(k, i, m.record, m.distance + SLICE_HOP);
+        }
         wants_renewal = wants_renewal && q->verb != V_EXTENDS;
         if (changes_holder(q->verb)) {
             add_state(k, i, m.distance + (q->verb == V_ADDS ? SLICE_HOP : 0));
@@ -273,6 +276,20 @@ static void follow_data(struct slice *k, struct slice_member m, const struct exe
         follow_missed(k, &look, m);
 }
 
+/* A crash matters by what it loses: data, sessions, and the locks of open transactions. */
+static void add_losses(struct slice *k, struct slice_member m)
+{
+    const struct record *fault = step_record(k->s, m.record);
+    for (uint32_t i = m.record + 1, n = 0; i <= k->end && step_record(k->s, i)->at == fault->at && n < SOURCES_MAX;
+         i++) {
+        uint16_t verb = step_record(k->s, i)->verb;
+        if (verb == V_FORGETS || verb == V_REVERTS || verb == V_UNDOES || verb == V_DISMISSES || verb == V_REWINDS) {
+            slice_add_record(k, i, LINK_STATE, m.distance + 1u)->followed = true;
+            n++;
+        }
+    }
+}
+
 /* --- replicas -------------------------------------------------------------------------------------------- */
 
 static bool changes_role(uint16_t verb)
@@ -307,6 +324,8 @@ void slice_follow_state(struct slice *k, struct slice_member m)
     const struct executed *step = s->step_of[m.record - 1] == 0 ? NULL : step_at(s, s->step_of[m.record - 1]);
     bool on_data = step != NULL && (step->k->statement != NONE32 || step->k->op == OP_READ || step->k->op == OP_WRITE ||
                                     step->k->op == OP_DELETE);
+    if (r->verb == V_CRASHES || r->verb == V_RESTORES)
+        add_losses(k, m);
     if (record_thread(s->p, r) != NONE16 || record_is_fault(r) || record_is_note(s->p, r))
         return;
     if (r->verb == V_GRANTS)

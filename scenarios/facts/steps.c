@@ -58,6 +58,14 @@ uint16_t record_client(const struct model_plan *p, const struct record *r)
 /* A timer of a server makes these, whatever request set that timer. */
 static bool is_timeout(uint16_t verb) { return verb == V_EXPIRES || verb == V_LAPSES || verb == V_DISMISSES; }
 
+/* Such as the end of a row that expires. The event before it is only the one that set the timer. */
+static bool is_by_timer(const struct steps *s, const struct record *r)
+{
+    const struct record *cause = r->cause == 0 ? NULL : step_record(s, r->cause);
+    return cause != NULL && cause->at != r->at && cause->verb != V_RECEIVES && !record_is_fault(cause) &&
+           (r->verb == V_ERASES || r->verb == V_UNDOES || r->verb == V_RETURNS);
+}
+
 static bool answers_a_waiter(uint16_t verb)
 {
     return verb == V_GRANTS || verb == V_CALLS || verb == V_ANSWERS || verb == V_LOCKS || verb == V_REFUSES;
@@ -83,6 +91,8 @@ static uint32_t step_for(const struct recorder *w, const struct record *r)
         return 0;
     if (own != NONE16)
         return w->thread[own].step;
+    if (is_by_timer(s, r) && !answers_a_waiter(r->verb))
+        return 0;
     for (uint16_t i = 0; client != NONE16 && i < s->p->n_clients; i++)
         if ((i == client || s->p->clients[i].keeps_for == client) && w->thread[i].step != 0 &&
             step_at(s, w->thread[i].step)->k->op == OP_HOLD && has_moved(w, i))
@@ -169,7 +179,7 @@ static void look_at_thread(struct recorder *w, uint16_t client)
 {
     struct thread_seen *seen = &w->thread[client];
     struct program_place now = query_place(w->sim, client);
-    struct executed *step = seen->step == 0 ? NULL : &w->s->list.row[seen->step - 1];
+    struct executed *step = seen->step == 0 || w->s->list.row == NULL ? NULL : &w->s->list.row[seen->step - 1];
     bool goes_on = now.pc != seen->place.pc || (now.fresh && !seen->place.fresh);
     if (step != NULL && step->acted == 0 && (goes_on || !now.fresh))
         step->acted = w->s->list.n;

@@ -46,6 +46,7 @@ static inline uint16_t process_of_client(const struct model_plan *p, uint16_t cl
 {
     return p->sim->threads[p->clients[client].thread].process;
 }
+static inline bool step_waits(const struct instr *k) { return k->op == OP_WAIT || k->op == OP_WAIT_UNTIL; }
 static inline bool record_is_fault(const struct record *r) { return r->verb < V_RECEIVES; }
 static inline bool moves_clock(uint16_t verb)
 {

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * explain_links.c - which members of a slice a reader is shown: the nearest ones, with the rounds of a loop folded.
+ */
+#include <stdlib.h>
+
+#include "fuzz/explain/explain_part.h"
+#include "model/plan/inner.h"
+
+#define TOLD_MAX 20 /* lines, beside those that are always told */
+#define ALIKE_MAX 2 /* lines for one line of one thread's program, as a loop repeats it */
+/* These are added to the distance of a step inside a library's protocol, which the user did not write. */
+#define IN_LIBRARY 9
+#define IN_BROKEN_LIBRARY 4 /* if a rule about grants broke, the protocol itself is in question */
+
+enum { ALWAYS = 0, NEVER_TOLD = 1000 };
+
+static bool is_named_by_rule(const struct chain *k, uint32_t record)
+{
+    uint32_t member = k->slice.of_record[record];
+    return member != 0 && k->slice.members.row[member - 1].why <= LINK_CONFLICT;
+}
+
+/* One line stands for a statement: the column that the rule names, if there is one. */
+static uint32_t line_of_statement(const struct chain *k, uint32_t record)
+{
+    for (uint32_t i = record + 1; k->records[record - 1].verb == V_CHANGES && i <= k->n; i++) {
+        if (slice_statement_of(&k->x->steps, i) != record)
+            break;
+        if (k->records[i - 1].verb == V_SETS && is_named_by_rule(k, i))
+            return i;
+    }
+    return record;
+}
+
+static bool has_events(const struct chain *k, uint32_t step)
+{
+    const struct steps *s = &k->x->steps;
+    for (const struct slice_member *m = k->slice.members.row; m < k->slice.members.row + k->slice.members.n; m++)
+        if (m->record != 0 && s->step_of[m->record - 1] == step && !record_is_fault(step_record(s, m->record)))
+            return true;
+    return false;
+}
+
+static bool says_something(const struct instr *k)
+{
+    return k->op == OP_LET || k->op == OP_SHARE || k->op == OP_UNLESS || k->op == OP_END;
+}
+
+static bool is_in_library(const struct chain *k, const struct executed *step)
+{
+    return scenario_protocol_at(k->x->scenario, step->k->origin).of_library;
+}
+
+static bool has_wrong_grant(const struct chain *k)
+{
+    const struct run *run = k->x->run;
+    for (const struct violation *v = run->violation; v < run->violation + run->n_violations; v++)
+        if (rule_of(&run->model, v->invariant)->kind == INV_PROTOCOL && v->record != 0 &&
+            k->slice.of_record[v->record] != 0)
+            return true;
+    return false;
+}
+
+/* Lower ranks are told first. */
+static uint32_t rank_of(const struct chain *k, const struct slice_member *m)
+{
+    const struct steps *s = &k->x->steps;
+    if (m->step != 0) {
+        const struct executed *step = step_at(s, m->step);
+        bool waits = step_waits(step->k);
+        bool begins_protocol = step->next != NULL && step->next->step_end != 0 && step->next->line == step->k->line;
+        bool inner = step->k->step_end != 0 || begins_protocol || is_in_library(k, step);
+        if (has_events(k, m->step) || !(waits || (!inner && (says_something(step->k) || m->is_last))))
+            return NEVER_TOLD;
+        return 1u + m->distance + (inner && step->k->flags & STEP_IN_SECTION ? IN_LIBRARY : 0);
+    }
+    const struct record *r = step_record(s, m->record);
+    uint32_t step = s->step_of[m->record - 1];
+    if (m->why <= LINK_CONFLICT || m->why == LINK_ABSENCE || explain_need_of(k->x, m->record) == NEED_NEEDED)
+        return ALWAYS;
+    if (record_is_fault(r))
+        return m->distance <= 3 * SLICE_HOP ? ALWAYS : 1u + m->distance;
+    if (line_of_statement(k, m->record) != m->record || (record_is_note(s->p, r) && r->verb != V_RELIES))
+        return NEVER_TOLD;
+    bool inner = m->distance > 0 && r->verb != V_PROMOTES && r->verb != V_ACQUIRES && r->verb != V_REVERTS &&
+                 r->verb != V_FORGETS && (is_inner_event(s->p, r) || r->verb == V_ADMITS || r->verb == V_OPENS) &&
+                 (step == 0 || is_in_library(k, step_at(s, step)));
+    if (inner && r->verb == V_REQUIRES && r->field[REQUIRES_VALUE])
+        return NEVER_TOLD;
+    return 1u + m->distance + (!inner ? 0u : has_wrong_grant(k) ? IN_BROKEN_LIBRARY : IN_LIBRARY);
+}
+
+static bool are_alike(const struct steps *s, const struct chain_link *a, const struct chain_link *b)
+{
+    if (a->record == 0 || b->record == 0)
+        return a->record == b->record && step_at(s, a->step)->k == step_at(s, b->step)->k &&
+               step_at(s, a->step)->client == step_at(s, b->step)->client;
+    const struct record *x = step_record(s, a->record), *y = step_record(s, b->record);
+    return x->verb == y->verb && x->actor == y->actor && x->line == y->line &&
+           (x->object == y->object || x->verb == V_REVERTS);
+}
+
+/* A poll, a renewal or a condition says the same in each round. */
+static uint32_t alike_max(const struct steps *s, const struct chain_link *link)
+{
+    uint16_t verb = link->record == 0 ? V_REFUSES : step_record(s, link->record)->verb;
+    return verb == V_REFUSES || verb == V_EXTENDS || verb == V_PINGS || verb == V_LOSES || verb == V_WORKS ||
+                   verb == V_REVERTS
+               ? 1
+               : ALIKE_MAX;
+}
+
+static void choose_told(struct chain *k)
+{
+    struct explanation *x = k->x;
+    uint32_t *rank = arena_alloc(&x->arena, (x->n_links + 1) * sizeof *rank), n = 0;
+    for (uint32_t i = 0; rank != NULL && i < x->n_links; i++)
+        rank[i] = rank_of(k, &k->slice.members.row[i]);
+    for (uint32_t now = ALWAYS; rank != NULL && now <= SLICE_FARTHEST && n < TOLD_MAX; now++)
+        for (uint32_t i = 0; i < x->n_links && n < TOLD_MAX; i++) {
+            uint32_t alike = 0;
+            for (uint32_t j = 0; rank[i] == now && j < x->n_links; j++)
+                alike += x->link[j].told && are_alike(&x->steps, &x->link[i], &x->link[j]);
+            bool insists = now == ALWAYS && x->link[i].why != LINK_CAUSE;
+            if (rank[i] != now || (!insists && alike >= alike_max(&x->steps, &x->link[i])))
+                continue;
+            x->link[i].told = true;
+            n += now != ALWAYS;
+        }
+}
+
+static int by_position(const void *one, const void *other)
+{
+    const struct chain_link *a = one, *b = other;
+    if (a->position != b->position)
+        return a->position < b->position ? -1 : 1;
+    if (a->record != b->record)
+        return a->record < b->record ? -1 : 1;
+    return a->step < b->step ? -1 : a->step > b->step;
+}
+
+static struct chain_link link_of(const struct chain *k, const struct slice_member *m)
+{
+    const struct steps *s = &k->x->steps;
+    struct chain_link link = {
+        .record = m->record, .step = m->step, .missed_by = m->missed_by, .stops = m->stops, .why = m->why};
+    link.step = m->record == 0 ? m->step : s->step_of[m->record - 1];
+    const struct executed *step = link.step == 0 ? NULL : step_at(s, link.step);
+    if (m->record != 0 || step == NULL)
+        link.position = m->record - 1;
+    else /* a wait is told where it begins */
+        link.position = step->end == NONE32 || step_waits(step->k) ? step->first : step->end;
+    link.is_last = step != NULL && k->slice.of_step[link.step] != 0 &&
+                   k->slice.members.row[k->slice.of_step[link.step] - 1].is_last;
+    return link;
+}
+
+void explain_choose_links(struct chain *k)
+{
+    struct explanation *x = k->x;
+    struct slice_member *members = k->slice.members.row;
+    uint32_t n = k->slice.members.n;
+    x->link = arena_alloc(&x->arena, (n + 1) * sizeof *x->link);
+    for (uint32_t i = 0; i < n; i++)
+        if (members[i].record != 0 && members[i].missed_by != 0)
+            members[k->slice.of_record[line_of_statement(k, members[i].record)] - 1].missed_by = members[i].missed_by;
+    for (; x->link != NULL && x->n_links < n; x->n_links++)
+        x->link[x->n_links] = link_of(k, &members[x->n_links]);
+    choose_told(k);
+    n = 0;
+    for (uint32_t i = 0; i < x->n_links; i++)
+        if (x->link[i].record != 0 || x->link[i].told)
+            x->link[n++] = x->link[i];
+    x->n_links = n;
+    if (n > 0)
+        qsort(x->link, n, sizeof *x->link, by_position);
+}
