@@ -99,6 +99,10 @@ if grep -Eq '^  a worker pauses +1s +safe' out; then good; else bad "says it aga
 if [ "$(grep -o 'class="harm" data-cell' pages/index.html | wc -l)" -eq 1 ]; then good; else bad "so does the page"; fi
 check "in Markdown too" 0 check -j 1 --format markdown counter.fence
 says '| a worker pauses | 1s |  | safe'
+printf 'fencepost 2\nscenario "x"\nstore s\nnode w\nw: write s 1\nmay pause up to 1s\nat most 1 faults\n' >one.fence
+check "the file's limit on faults is a limit of the answer" 0 exhaust --faults 2 one.fence
+says 'at most 1 fault in a run, as the file says'
+says_not 'try --faults'
 check "JSON keeps all cells" 0 check -j 1 --json counter.fence
 says '"row":"worker-pauses","result":"skipped"'
 conclude

@@ -58,13 +58,15 @@ static void answer_limits(const struct target *target, const struct unchecked *u
 {
     const struct space *sp = target->sp;
     const char *name = target->name;
-    answer_add(
-        ANSWER_TRIED, name,
-        PHRASE("[?the faults of the `may` lines|all kinds of fault but `losing everything`][?, up to {:duration} long]",
-               sp->said, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
+    answer_add(ANSWER_TRIED, name,
+               PHRASE("[?the faults of the `may` lines|all kinds of fault but a lost disk][?, up to {:duration} long]",
+                      sp->said, sp->said && sp->bounds.longest > 0, sp->bounds.longest));
     answer_add(
         ANSWER_TRIED, name,
         PHRASE("[?runs up to {:duration}, the file's `until`]", sp->c.sim.horizon != NS_NEVER, sp->bounds.horizon));
+    answer_add(
+        ANSWER_TRIED, name,
+        PHRASE("[?at most {#fault|faults} in a run, as the file says]", sp->at_most < SCHEDULE_MAX, sp->at_most));
     answer_add(ANSWER_NOT_TRIED, name, PHRASE("other orders of simultaneous events"));
     answer_add(ANSWER_NOT_CHECKED, name, PHRASE("[?expectations at a time or after an event]", u->others));
     scenario_simplified(target->scenario, note_simplified, &name);

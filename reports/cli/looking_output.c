@@ -53,6 +53,12 @@ static bool would_lose_input(const struct options *o)
     return false;
 }
 
+/* A scenario may `use` it. */
+static bool would_lose_protocol(const char *path)
+{
+    return front_would_lose("", path, " minimal: ") && !front_would_lose("", path, "\nprotocol ");
+}
+
 int looking_check_output(const struct options *o)
 {
     char folder[PATH_MAX];
@@ -73,6 +79,10 @@ int looking_check_output(const struct options *o)
     }
     if (would_lose_input(o)) {
         front_complain("%s is the scenario itself, and would be lost; choose another name for -o", o->output);
+        return STATUS_WRONG;
+    }
+    if (would_lose_protocol(o->output)) {
+        front_complain("%s has a protocol, which would be lost; choose another name for -o", o->output);
         return STATUS_WRONG;
     }
     return STATUS_GOOD;

@@ -190,9 +190,11 @@ static void add_next(struct text *t, const struct exhausted *e)
                    "lines.",
                    had_limit));
     else
-        answer_add(ANSWER_NEXT, e->target.name,
-                   PHRASE("[?try --faults {}, or ]take a sample with `fencepost fuzz`",
-                          x->end == EXPLORE_COMPLETE && x->bound < EXPLORE_FAULTS_MAX, x->bound + 1));
+        answer_add(
+            ANSWER_NEXT, e->target.name,
+            PHRASE("[?try --faults {}, or ]take a sample with `fencepost fuzz`",
+                   x->end == EXPLORE_COMPLETE && x->bound < EXPLORE_FAULTS_MAX && x->bound < e->target.sp->at_most,
+                   x->bound + 1));
 }
 
 static void add_exhausted(struct text *t, const struct exhausted *e)

@@ -30,6 +30,9 @@ says '60.003s a finds #96;paid = 0#96; true'
 says '60.003s violates effect-once'
 says_not refuses
 
+check "each told statement has its request" 0 trace --format mermaid a-script-shows-its-steps.fence
+says 'p2->>p3: 0.003s updates stock'
+
 check "the page of a false always" 1 report -o . an-unmet-always-is-not-holds.fence
 holds an-unmet-always-is-not-holds.html "<h2>today: violates, NOT as expected</h2>"
 holds an-unmet-always-is-not-holds.html '"verdict":"violates"'

@@ -44,7 +44,8 @@ static bool event_hides_text(const struct model_plan *p, const struct instr *k)
     for (uint32_t i = 0; i < statement->sets.n; i++)
         if (is_worked_out(p, p->sets[statement->sets.first + i].expr))
             return true;
-    return statement->where != NONE32 || statement->value != NONE32 || reads_for_update(k) || k->op == OP_ERASE ||
+    return statement->script || statement->where != NONE32 || statement->value != NONE32 || reads_for_update(k) ||
+           k->op == OP_ERASE ||
            (k->op == OP_UPDATE && (p->tables[k->table].kind != TABLE_PLAIN || k->flags & STEP_IN_SECTION));
 }
 

@@ -124,9 +124,11 @@ static void choose_story(const struct exported *x, struct window *w)
         const struct record *r = &x->record[i];
         bool of_message = r->verb >= V_LOSES && r->verb <= V_REORDERS;
         uint32_t sender = export_sender(x, i);
-        if (w->shown[i] == TOLD && r->cause != 0 && !is_message(x, i) && is_service(x, x->lane[i]) &&
-            is_message(x, r->cause - 1) && w->shown[r->cause - 1] == 0)
-            w->shown[r->cause - 1] = BESIDE;
+        uint32_t request = w->shown[i] == TOLD && is_service(x, x->lane[i]) ? i + 1 : 0;
+        while (request != 0 && x->record[request - 1].verb != V_RECEIVES && x->record[request - 1].at == r->at)
+            request = x->record[request - 1].cause;
+        if (request != 0 && is_message(x, request - 1) && w->shown[request - 1] == 0)
+            w->shown[request - 1] = BESIDE;
         if (w->shown[i] == 0 && ((sender != NONE32 && w->shown[sender] == TOLD) ||
                                  (r->verb < V_RECEIVES && !of_message && i <= last->position)))
             w->shown[i] = BESIDE;
@@ -135,6 +137,12 @@ static void choose_story(const struct exported *x, struct window *w)
 
 /* --- lines ----------------------------------------------------------------------------------------------- */
 
+/* In a story, what a server does stands where it happens, and not on the arrow of its answer. */
+static bool is_told_in_place(const struct exported *x, uint32_t i)
+{
+    return x->story.n > 0 && is_service(x, x->lane[i]);
+}
+
 static void arrow(struct text *t, const struct exported *x, uint32_t i)
 {
     uint32_t sender = export_sender(x, i), from = x->lane[sender], to = x->lane[i];
@@ -142,7 +150,7 @@ static void arrow(struct text *t, const struct exported *x, uint32_t i)
     if (lost && x->h.names[x->record[i].field[LOSES_TO]].process != NONE16)
         to = x->h.names[x->record[i].field[LOSES_TO]].process;
     SAY(t, "  p{}[?--|-][?x|>>]p{}: ", from + 1, is_service(x, from), lost, to + 1);
-    if (export_is_note(x, sender))
+    if (export_is_note(x, sender) || is_told_in_place(x, sender))
         label(t, PHRASE("{:time} {:shown}", x->record[i].at, export_what(x, i)));
     else
         label(t, words(x, sender, i));
@@ -201,7 +209,8 @@ static void tell(struct text *t, const struct exported *x, struct window *w, uin
         closures(t, w, verb);
     if (is_message(x, i))
         arrow(t, x, i);
-    else if (!export_is_note(x, i) && (!x->sends[i] || (w->shown != NULL && !is_drawn_as_arrow(x, w, i))))
+    else if (!export_is_note(x, i) &&
+             (!x->sends[i] || is_told_in_place(x, i) || (w->shown != NULL && !is_drawn_as_arrow(x, w, i))))
         note(t, x->lane[i], words(x, i, i));
     if (!opens)
         closures(t, w, verb);
@@ -264,5 +273,10 @@ void export_mermaid(struct text *t, const struct exported *x)
     free(w.shown);
     if (w.closed > 0)
         text_add(&raw, "  end\n");
+    if (x->r->verdict == VERDICT_ERROR) {
+        struct text error = PHRASE("The run did not finish: ");
+        outcome_error(&error, x->f, x->r);
+        note(&raw, 0, error);
+    }
     export_plain(t, &raw);
 }

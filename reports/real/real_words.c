@@ -172,12 +172,29 @@ void real_add_problem(struct text *out, const struct real_file *f, const struct 
         add_cause(out, f, t, p->node, is_cut);
 }
 
+/* Both can be right, so they are no errors. But a misspelt key or text looks the same. */
+static void add_silent_rules(struct text *out, const struct trial *t)
+{
+    uint32_t meanings = 0;
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
+        const char *key;
+        meanings |= 1U << real_meaning_of(t->plan, t->run, e, &key);
+        if (e->kind == REAL_OUTPUT && real_text(t->run, e)[0] == '\0')
+            text_add(out, "Note: a command of `output` printed nothing, which counts as 0. Is it spelt right?\n");
+    }
+    for (uint32_t i = 0; i < t->plan->n_lines; i++)
+        if (t->plan->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1))
+            SAY(out, "Note: no node printed {:quoted}. Is it spelt right?\n", t->plan->line[i].text);
+}
+
 /* After a fault that did harm, a failure is no news. */
 void real_add_failed_nodes(struct text *out, const struct trial *t)
 {
     const char *last_line[REAL_NODES_MAX + 1] = {0};
     bool is_faulty = false;
     uint32_t told = 0;
+    if (t->run->injected == 0 && real_status(t) == STATUS_GOOD)
+        add_silent_rules(out, t);
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         is_faulty |= e->kind == REAL_FAULT_BEGINS;
         last_line[e->node] = e->kind == REAL_PRINTS ? real_text(t->run, e) : last_line[e->node];

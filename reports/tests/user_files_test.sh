@@ -94,6 +94,8 @@ holds set.fence "case fixed with store-token holds  # today with the fix of \`ch
 "$fencepost" list redis-nx | sed 's/^  to release:/& # é € 🔒/' >mine.fence
 { sed -n '1,2p' deposit.fence && printf 'use "mine.fence"\nlock account redis-nx ttl 1s\nmay duplicate up to 1ms\n' &&
     echo 'at most 1 faults' && sed -n '6,12p' deposit.fence; } >uses.fence
+check 'a finding does not replace a protocol' 2 fuzz uses.fence -n 10 -o mine.fence
+holds mine.fence 'protocol redis-nx'
 mkdir sub
 check '--fix keeps a use line in the same folder' 1 check uses.fence --work 5 --fix beside.fence
 holds_not beside.fence 'protocol redis-nx'

@@ -14,12 +14,6 @@
 
 /* --- the text of a program ------------------------------------------------------------------------------- */
 
-/* The steps of a script run on the server, as parts of one request. */
-static const struct instr *parts_end(const struct model_plan *p, const struct instr *k)
-{
-    return step_is_script(p, k) ? &p->code[k->jump] : k + 1;
-}
-
 struct variable {
     uint32_t number;
     bool shared;
@@ -48,7 +42,7 @@ static void expr_variables(const struct model_plan *p, uint32_t expr, variable_f
 
 static void used_variables(const struct model_plan *p, const struct instr *step, variable_fn each, void *context)
 {
-    for (const struct instr *k = step; k < parts_end(p, step); k++) {
+    for (const struct instr *k = step; k < step_parts_end(p, step); k++) {
         const struct statement_plan *statement = k->statement == NONE32 ? NULL : &p->statements[k->statement];
         const uint32_t exprs[] = {k->expr, k->token_expr, k->name_expr, statement == NULL ? NONE32 : statement->key};
         for (uint32_t i = 0; i < sizeof exprs / sizeof *exprs; i++)
@@ -223,7 +217,7 @@ static void follow_variable(void *context, struct variable v)
             skipped = true;
             depend(f, i);
         }
-        if (!assigns(p, earlier->k, parts_end(p, earlier->k), v))
+        if (!assigns(p, earlier->k, step_parts_end(p, earlier->k), v))
             continue;
         depend(f, i);
         return;

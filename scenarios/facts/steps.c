@@ -21,6 +21,11 @@ struct recorder {
     uint32_t n_seen; /* records */
 };
 
+const struct instr *step_parts_end(const struct model_plan *p, const struct instr *k)
+{
+    return step_is_script(p, k) ? &p->code[k->jump] : k + 1;
+}
+
 struct ids step_assigned(const struct model_plan *p, const struct instr *k)
 {
     if (k->op == OP_FOR_NEXT)
@@ -77,6 +82,14 @@ static bool has_moved(const struct recorder *w, uint16_t client)
     return now.pc != was.pc || now.fresh != was.fresh;
 }
 
+static bool has_line(const struct steps *s, uint32_t step, uint32_t line)
+{
+    for (const struct instr *k = step_at(s, step)->k; k < step_parts_end(s->p, step_at(s, step)->k); k++)
+        if (k->line == line)
+            return true;
+    return false;
+}
+
 /* A late request belongs to the step that sent it, although its thread has gone on. A server that answers when
  * something else happens, such as a release or a commit, answers the thread's latest step of that line. */
 static uint32_t step_for(const struct recorder *w, const struct record *r)
@@ -97,7 +110,7 @@ static uint32_t step_for(const struct recorder *w, const struct record *r)
         if ((i == client || s->p->clients[i].keeps_for == client) && w->thread[i].step != 0 &&
             step_at(s, w->thread[i].step)->k->op == OP_HOLD && has_moved(w, i))
             return w->thread[i].step;
-    if (cause != 0 && step_at(s, cause)->k->line == r->line) {
+    if (cause != 0 && has_line(s, cause, r->line)) {
         uint16_t sender = step_at(s, cause)->client;
         if (!answers_a_waiter(r->verb) || client == sender || client == s->p->clients[sender].keeps_for)
             return cause;
@@ -132,8 +145,7 @@ static bool went_to_handler(const struct model_plan *p, const struct executed *s
     const struct instr *k = step->k;
     bool asks = k->statement != NONE32 || k->op == OP_READ || k->op == OP_WRITE || k->op == OP_DELETE ||
                 k->op == OP_REQUIRE || k->op == OP_OPEN || k->op == OP_PING;
-    return asks && k->flags & STEP_IN_SECTION && step->next != NULL &&
-           step->next != (step_is_script(p, k) ? &p->code[k->jump] : k + 1);
+    return asks && k->flags & STEP_IN_SECTION && step->next != NULL && step->next != step_parts_end(p, k);
 }
 
 static void keep_values(struct recorder *w, struct executed *step)

@@ -61,6 +61,8 @@ uint16_t record_thread(const struct model_plan *p, const struct record *r);
 /* The same, or else the client at whose request the server made it. */
 uint16_t record_client(const struct model_plan *p, const struct record *r);
 
+/* Behind the last part of an instruction. Only a script has several: its steps run on the server, as one request. */
+const struct instr *step_parts_end(const struct model_plan *p, const struct instr *k);
 /* The variables of a program that an instruction assigns. Those of `my.` are not among them. */
 struct ids step_assigned(const struct model_plan *p, const struct instr *k);
 /* What a step put into the i-th of them, or into its `my.` variable. False: it assigned nothing. */

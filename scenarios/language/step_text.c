@@ -22,15 +22,17 @@ static bool case_keeps(const struct compiled *c, const struct protocol *p, const
     return false;
 }
 
-/* The lines below a statement, such as its `where`. */
+/* The lines below a statement, such as its `where`, or the steps of a script. */
 static void add_continuations(struct out *o, const struct compiled *c, const struct protocol *p,
-                              const struct source *src, const struct line *line)
+                              const struct source *src, const struct line *line, bool is_block)
 {
+    const char *joint = " ";
     for (const struct line *below = line + 1; below < src->lines.row + line->end; below++) {
         if (below->n == 0 || !case_keeps(c, p, below))
             continue;
-        out_text(o, " ");
+        out_text(o, joint);
         out_tokens(o, source_start(src, below), &src->tokens.row[below->first + below->n]);
+        joint = is_block && src->tokens.row[below->first + below->n - 1].kind != T_COLON ? "; " : " ";
     }
 }
 
@@ -50,9 +52,10 @@ const char *compiled_step_text(const struct compiled *c, const struct instr *k, 
     from += token_is(from, "else");
     from += token_is(from, "if") || token_is(from, "require");
     struct out o = {0};
-    out_tokens(&o, from, to);
-    if (to->kind == T_END)
-        add_continuations(&o, c, place.line != 0 ? place.protocol : NULL, src, line);
+    bool is_script = token_is(from, "script") && to->kind == T_COLON;
+    out_tokens(&o, from, to + is_script);
+    if (to->kind == T_END || is_script)
+        add_continuations(&o, c, place.line != 0 ? place.protocol : NULL, src, line, is_script);
     const char *text = arena_text(a, o.text == NULL ? "" : o.text, o.n);
     a->failed |= o.failed;
     free(o.text);

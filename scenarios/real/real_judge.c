@@ -214,6 +214,29 @@ static void find_failed_start(struct judging *j)
     }
 }
 
+/* In a pipeline or a list, a missing command does not set the exit status. Only the shell's message tells of it. */
+static void find_missing_command(struct judging *j)
+{
+    for (const struct real_event *e = j->run->events; e < j->run->events + j->run->n_events; e++) {
+        const char *line = e->kind == REAL_PRINTS ? real_text(j->run, e) : "";
+        if (strncmp(line, "sh: ", strlen("sh: ")) == 0 && strstr(line, " not found") != NULL)
+            real_complain(&j->verdict->problem, TROUBLE_PROGRAM, e->node, "a command of %s was not found",
+                          e->node == j->plan->n_nodes ? "`output`" : real_node_name(j->plan, e->node));
+    }
+}
+
+/* One node may give up on purpose, such as the one that does not get the lock. If all do, no work was tested. */
+static void find_failure_of_all(struct judging *j)
+{
+    uint32_t failed = 0, workers = real_workers(j->plan);
+    for (const struct real_event *e = j->run->events; e < j->run->events + j->run->n_events; e++)
+        if (e->kind == REAL_EXITS || e->kind == REAL_STARTS)
+            failed = (failed & ~(1U << e->node)) | (uint32_t)(e->kind == REAL_EXITS && e->number != 0) << e->node;
+    if (workers != 0 && (failed & workers) == workers && j->verdict->problem.trouble == TROUBLE_NONE)
+        real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, lowest_bit(workers),
+                      "every node ended with an error, without any fault");
+}
+
 static void find_idle_clusters(struct judging *j)
 {
     uint32_t promoted = 0, asked = 0;
@@ -313,12 +336,16 @@ void real_judge(const struct real_plan *plan, const struct real_run *run, struct
     judge_primaries(&j);
     if (!j.trace.arena.failed)
         judge_records(&j);
-    if (run->is_whole)
+    if (run->is_whole) {
         find_failed_start(&j);
+        if (verdict->problem.trouble == TROUBLE_NONE)
+            find_missing_command(&j);
+    }
     bool has_outputs = verdict->problem.trouble == TROUBLE_NONE || verdict->problem.node != plan->n_nodes;
     if (run->is_whole && run->injected == 0) {
         find_idle_clusters(&j);
         find_idle_run(&j);
+        find_failure_of_all(&j);
     }
     if (run->is_whole && verdict->problem.trouble < TROUBLE_PROGRAM && !j.trace.arena.failed) {
         judge_jobs(&j);

@@ -38,6 +38,8 @@ ends_with './limits large_file' 4 'w wrote a file of more than 64 MB'
 ends_with './limits large_request' 4 'w sent more than 64 MB'
 ends_with './limits lacking_call' 4 'w made the system call semget'
 ends_with 'sleep 1000' 4 'w had not ended after 5m'
+ends_with 'no-such-command | cat; echo passed' 2 'a command of w was not found'
+ends_with 'echo passed; exit 3' 4 'every node ended with an error, without any fault'
 ends_with 'exec no-such-command' 2 'w failed at its start, with status 127'
 says 'Likely cause: The command is not installed'
 check 'a missing command is no search without harm' 2 check --real w.fence
