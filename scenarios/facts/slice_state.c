@@ -253,13 +253,24 @@ static void follow_sources(struct slice *k, const struct look *look, uint32_t di
     add_missed(k, look, hidden, distance);
 }
 
+/* A thread that found nothing, and later finds something, goes by the later answer. */
+static bool reads_again(const struct slice *k, const struct look *look, uint32_t change, uint32_t until)
+{
+    for (uint32_t i = change; i <= until && i <= k->end; i++)
+        if (step_record(k->s, i)->verb == V_ANSWERS && step_record(k->s, i)->actor == look->answer->actor &&
+            is_by(k, i, look->step))
+            return true;
+    return false;
+}
+
 /* The first change by another thread between a read and the act that rested on it. */
 static void follow_missed(struct slice *k, const struct look *look, struct slice_member m)
 {
     bool unseen;
     for (uint32_t i = look->at + 1; i <= m.until && i <= k->end; i++)
         if (changes_look(k, look, step_record(k->s, i), &unseen) && !is_by(k, i, look->step)) {
-            add_missed(k, look, i, m.distance);
+            if (!look->step->failed || !reads_again(k, look, i, m.until))
+                add_missed(k, look, i, m.distance);
             return;
         }
 }
