@@ -19,9 +19,11 @@ script_files() {
     find $here -name start.js
 }
 
-# Only those that have their lines to themselves. The worker's script still says the licence.
+# Those that have their lines to themselves or follow a statement, and the indentation. The worker's script still says
+# the licence.
 without_comments() {
-    awk '/^ *\/\*/ && !/\*\/./ { inside = 1 } !inside && NF { print } /\*\// { inside = 0 }'
+    awk '/^ *\/\*/ && !/\*\/./ { inside = 1 } !inside && NF { print } /\*\// { inside = 0 }' |
+        sed 's/^ *//; s|\([;,{}]\) */\* [^*]*\*/$|\1|; s|/\*\* @type {[^*]*} \*/ ||g'
 }
 
 packed() { # ID FILE
@@ -35,7 +37,7 @@ packed() { # ID FILE
 styles() {
     echo "<meta http-equiv=\"Content-Security-Policy\" content=\"$policy\">"
     echo '<link rel="icon" href="data:,"><style>'
-    cat reports/page/page.css reports/viewer/viewer.css reports/check/check.css "$here"/*.css
+    cat reports/page/page.css reports/viewer/viewer.css reports/check/check.css "$here"/*.css | without_comments
     echo '</style>'
 }
 

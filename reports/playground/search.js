@@ -86,7 +86,7 @@ async function textWithFinding(text, caseName, { faults, invariant }) {
 async function showFinding(subject, { finding, schedules }) {
   const longer = await textWithFinding(subject.text, subject.caseName, finding), text = longer ?? finding.scenario;
   const invited = longer && !byId("invitation").hidden; /* then the invitation tells the story */
-  const story = invited ? "" : await engine.explain(text, subject.caseName).then(told => told.story, error => error.message);
+  const story = invited ? "" : await engine.explain(text, subject.caseName, false).then(told => told.story, error => error.message);
   if (finder.subject !== subject) return;
   subject.text = text;
   app.edit(text, "find a break");

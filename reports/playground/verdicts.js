@@ -117,9 +117,10 @@ const verdicts = {
     if (verdicts.explaining || app.old || app.playing || verdicts.reason.hidden || !(verdicts.reason.open || invited)) return;
     verdicts.explaining = true;
     showWords("explanation", "Looking for the reason\u2026");
-    const told = await engine.explain(app.text, app.caseName).catch(error => ({ story: "", text: error.message }));
+    const withFix = verdicts.reason.open;
+    const told = await engine.explain(app.text, app.caseName, withFix).catch(error => ({ story: "", text: error.message }));
     verdicts.explaining = false;
-    if (result !== app.result) return verdicts.explain();
+    if (result !== app.result || (verdicts.reason.open && !withFix)) return verdicts.explain();
     showWords("explanation", told.text);
     const cure = result.cases.find(each => each.verdict === "holds");
     if (invited) showWords("invitation", `You broke it. ${told.story}${cure ? ` Choose \u201c${cure.name}\u201d to see the cure.` : ""}`);

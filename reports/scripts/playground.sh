@@ -10,7 +10,7 @@ if ! can_wasm; then
 fi
 
 wasi=reports/playground/wasi
-$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS=-O2 WARM_CFLAGS=-Os COLD_CFLAGS=-Oz LDFLAGS= \
+$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS=-O2 WARM_CFLAGS=-Oz COLD_CFLAGS=-Oz LDFLAGS= \
     CPPFLAGS="-I$wasi -include $wasi/missing.h -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN -D_WASI_EMULATED_GETPID" \
     "$BUILD/wasm/fencepost.wasm"
 sh reports/playground/assemble.sh "$BUILD/wasm/fencepost.wasm" "$BUILD/playground.html"

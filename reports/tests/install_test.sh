@@ -98,7 +98,7 @@ expected() {
     case $1 in
     run) echo "0 all as expected" ;;
     trace) echo "0 verdict violates no-stale-write" ;;
-    fuzz) echo "1 found after" ;;
+    fuzz) echo "1 is broken by" ;;
     exhaust) echo "0 complete: no schedule with at most 2 faults breaks it" ;;
     gates) echo "0 store-token  *needed" ;;
     report) echo "0 " ;;

@@ -106,16 +106,34 @@ static void follow_votes(struct slice *k, struct slice_member m)
     }
 }
 
-/* A deadline came when it did because of what happened to its clock since it was set. */
-static void follow_clock(struct slice *k, struct slice_member m)
+/* A deadline came when it did because of what happened to its clock, after the first `from` records. */
+static void follow_clock(struct slice *k, struct slice_member m, const struct process_plan *process, uint32_t from)
+{
+    for (uint32_t i = from + 1; i < m.record; i++)
+        if (moves_clock(step_record(k->s, i)->verb) &&
+            step_record(k->s, i)->actor == k->s->p->sim->machines[process->machine].name)
+            add_state(k, i, m.distance);
+}
+
+static void follow_timer(struct slice *k, struct slice_member m)
 {
     const struct sim_plan *plan = k->s->p->sim;
     const struct record *r = step_record(k->s, m.record);
     for (const struct process_plan *p = plan->processes; p < plan->processes + plan->n_processes; p++)
-        for (uint32_t i = r->cause + 1; p->name == r->actor && i < m.record; i++)
-            if (moves_clock(step_record(k->s, i)->verb) &&
-                step_record(k->s, i)->actor == plan->machines[p->machine].name)
-                add_state(k, i, m.distance);
+        if (p->name == r->actor)
+            follow_clock(k, m, p, r->cause);
+}
+
+/* The same for a statement that compares with `now`. */
+static void follow_now(struct slice *k, struct slice_member m, const struct instr *instr)
+{
+    const struct model_plan *p = k->s->p;
+    uint16_t thread = p->services[p->tables[instr->table].service].thread, on = step_record(k->s, m.record)->on;
+    for (uint32_t op = p->statements[instr->statement].where; op != NONE32 && p->exprs[op].code != EX_END; op++)
+        if (p->exprs[op].code == EX_NOW) {
+            follow_clock(k, m, &p->sim->processes[on != 0 ? on - 1 : p->sim->threads[thread].process], 0);
+            return;
+        }
 }
 
 /* --- data ------------------------------------------------------------------------------------------------ */
@@ -285,6 +303,8 @@ static void follow_data(struct slice *k, struct slice_member m, const struct exe
         follow_sources(k, &look, m.distance);
     if (reads)
         follow_missed(k, &look, m);
+    if (step->k->statement != NONE32)
+        follow_now(k, m, step->k);
 }
 
 /* A crash matters by what it loses: data, sessions, and the locks of open transactions. */
@@ -344,7 +364,7 @@ void slice_follow_state(struct slice *k, struct slice_member m)
     if ((changes_holder(r->verb) && r->verb != V_ADDS) || (r->verb == V_REFUSES && !on_data) || r->verb == V_QUEUES)
         follow_holder(k, m);
     if (r->verb == V_EXPIRES || r->verb == V_DISMISSES)
-        follow_clock(k, m);
+        follow_timer(k, m);
     for (uint32_t i = m.record - 1; r->verb == V_BLOCKS && i > 0; i--)
         if (step_record(s, i)->verb == V_LOCKS && same_subject(subject(k, r), subject(k, step_record(s, i)))) {
             add_state(k, i, m.distance);

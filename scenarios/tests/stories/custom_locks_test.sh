@@ -62,10 +62,10 @@ sed 's/r1..r5 ttl 30s/east west id ttl 12s/; s/r1 r2 r3/west id/; s/leader/mutex
 check "the same with three servers, another lease and other names" 0 run three.fence
 sed 's/r1 r2 r3/r1 r2/; s/violates.*/holds/' five.fence >minority.fence
 check "two of five clocks are not enough" 0 run minority.fence
-# Without --commands, explain would search a minute for a fix, and find none.
-check "explain tells the grants" 0 explain --commands five.fence
+check "explain tells the grants, and the steps of the protocol that made them" 0 explain --commands five.fence
 says "leader grants w2"
-says_not "/lock"
+says "r1 changes w2 of r1/lock"
+says "r3 jumps by 1h"
 says_not "requires"
 says_not "lease was over"
 check "a history has one operation for an acquire" 0 trace --format edn five.fence:steady
