@@ -129,6 +129,14 @@ struct text told_outcome(const struct explanation *x, const struct replayed *r)
 
 /* --- all of it ------------------------------------------------------------------------------------- */
 
+static void note_failures(struct telling *k)
+{
+    k->failed |= k->arena.failed;
+    for (uint32_t i = 0; i < k->n; i++)
+        k->failed |= k->row[i].words.failed || k->row[i].command.failed || k->row[i].event.failed ||
+                     k->row[i].source.failed;
+}
+
 void telling_make(struct telling *k, const struct explanation *x, const struct outcome_file *file,
                   const struct options *o, const char *program)
 {
@@ -148,10 +156,7 @@ void telling_make(struct telling *k, const struct explanation *x, const struct o
     tell_faults(k);
     tell_nearest(k);
     tell_gates(k);
-    k->failed |= k->arena.failed;
-    for (uint32_t i = 0; i < k->n; i++)
-        k->failed |= k->row[i].words.failed || k->row[i].command.failed || k->row[i].event.failed ||
-                     k->row[i].source.failed;
+    note_failures(k);
 }
 
 void telling_free(struct telling *k)
@@ -188,7 +193,8 @@ bool explain_diagram(struct text *t, const struct loaded *l, uint32_t case_index
     if (x != NULL && x->what != EXPLAINED_HOLDS)
         tell_chain(&k);
     struct story_line *line = arena_alloc(&k.arena, (k.n + 1) * sizeof *line);
-    t->failed |= x == NULL || k.failed || k.arena.failed;
+    note_failures(&k);
+    t->failed |= x == NULL || k.failed;
     bool drawn = !t->failed && k.n > 0;
     for (uint32_t i = 0; drawn && i < k.n; i++) {
         const struct told *row = &k.row[i];
