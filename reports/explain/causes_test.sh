@@ -30,6 +30,10 @@ says '60.003s a finds #96;paid = 0#96; true'
 says '60.003s violates effect-once'
 says_not refuses
 
+check "in JSON a step without an event is no line of the chain" 0 explain --json a-diagram-has-the-fault.fence
+# shellcheck disable=SC2016  # the backquotes are text
+says '{"part":"step","text":"a finds `paid = 0` true","at_ns":60003000000'
+
 check "each told statement has its request" 0 trace --format mermaid a-script-shows-its-steps.fence
 says 'p2->>p3: 0.003s updates stock'
 

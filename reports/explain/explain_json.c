@@ -13,6 +13,9 @@
  *      "no_return_line":25,
  *      "lines":[{"part":"faults","text":..,"record":null,"outcome":"holds","invariant":null,"case":..,"command":..}]}
  *
+ * A line of the part "chain" has a record, a "remark" and perhaps the "source" of its statement. Between those stand
+ * lines of the part "step", which have no record: a `let`, an `if` or a `wait` makes no event.
+ *
  * A value of a window is in nanoseconds, of a rate in parts in 10^9; null: without end. Outcomes: "holds", "same" (the
  * invariant that is explained breaks), "other", "no end", "long"
  * (not followed to its end), "impossible", "unasked".
@@ -108,7 +111,9 @@ static void add_gates(struct text *t, const struct explanation *x)
 static void add_line(struct text *t, const struct telling *k, const struct told *row)
 {
     const struct explanation *x = k->x;
-    JSON_BEGIN(t, "part", told_part_name[row->part], "text", row->kind == TOLD_EVENT ? &row->event : &row->words);
+    bool is_step = row->kind == TOLD_EVENT && row->record == 0;
+    JSON_BEGIN(t, "part", is_step ? "step" : told_part_name[row->part], "text",
+               row->kind == TOLD_EVENT ? &row->event : &row->words);
     if (row->record != 0)
         JSON_FIELDS(t, "record", row->record - 1);
     if (row->kind == TOLD_EVENT)
