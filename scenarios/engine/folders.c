@@ -138,9 +138,9 @@ static bool remove_entry(struct walk *walk, int at, const char *name, const stru
 {
     struct stat parent;
     if (S_ISDIR(st->st_mode) && fstat(at, &parent) == 0 && parent.st_dev == st->st_dev) {
-        if ((st->st_mode & 0700) != 0700 && st->st_uid == geteuid())
-            (void)fchmodat(at, name, 0700, 0);
-        (void)walk_folder(walk, at, name);
+        bool is_closed = (st->st_mode & 0700) != 0700 && st->st_uid == geteuid();
+        if (!is_closed || fchmodat(at, name, 0700, 0) == 0)
+            (void)walk_folder(walk, at, name);
     }
     walk->files += unlinkat(at, name, S_ISDIR(st->st_mode) ? AT_REMOVEDIR : 0) != 0;
     return true;
