@@ -87,7 +87,7 @@ static void add_points(struct search *s)
     uint32_t n;
     s->points = points_of(s->table->fault_free, &n);
     s->arena.failed |= s->points == NULL;
-    for (uint32_t i = 0; i < n; i++)
+    for (uint32_t i = 0; s->points != NULL && i < n; i++)
         for (enum real_row row = REAL_ROW_PAUSE; row < REAL_ROW_OWN; row++) {
             add_point(s, &s->points[i], row, false);
             add_point(s, &s->points[i], row, true);

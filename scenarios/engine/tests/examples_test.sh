@@ -31,7 +31,7 @@ finds() { # NAME FAULT
     has_packages_for "$1" || return 0
     { grep -v '^before ' "$1.real" && echo "${3:-}"; } >search.fence
     check "check finds the harm of $1" 1 check --real search.fence
-    says 'one pause of a worker can lose an update.'
+    says 'one pause of a worker can lose an update'
     says "$2"
     says 'The finding repeated 3 times in 3.'
 }
