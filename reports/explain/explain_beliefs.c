@@ -15,7 +15,6 @@
 #include "reports/text/template.h"
 
 #define BELIEFS_TOLD 2
-#define LATE (100 * NS_PER_MS) /* between a check and what rests on it: worth telling from here on */
 
 struct believing {
     struct telling *k;
@@ -234,7 +233,7 @@ static void tell_last_look(struct believing *b)
         if (is_look(r->verb) && r->actor == deed->actor && r->start == deed->start &&
             !line_is_detail(b->line.h.plan, r))
             look = r;
-    if (look == NULL || deed->at - look->at < LATE)
+    if (look == NULL || deed->at - look->at < SLICE_LONG)
         return;
     SAY(sentence(b), "{actor} last checked at {at} ({event}). It acted on the answer at {b.at}, {:duration} later.",
         b->line.h.plan->sim, look, deed, whole_ms(deed->at - look->at));

@@ -20,6 +20,9 @@
 #define MESSAGES_MAX 40u
 #define MESSAGES_BEFORE 30u /* of them, what comes before the centre or with it */
 
+/* In a story: a line of the explanation, whose messages are all drawn; or a message or fault that is drawn with it. */
+enum { TOLD = 1, BESIDE };
+
 struct window {
     uint32_t first, end;         /* records: end is not in it */
     uint32_t from, to, messages; /* of the messages: those in it, from 1, and how many there are */
@@ -115,7 +118,6 @@ static struct window find_window(const struct exported *x)
 /* A story's event comes with the message that asked for it, and with the one that it sent. */
 static void choose_story(const struct exported *x, struct window *w)
 {
-    enum { TOLD = 1, BESIDE };
     const struct story_line *last = &x->story.line[x->story.n - 1];
     for (const struct story_line *line = x->story.line; line <= last; line++)
         if (line->record != 0)
@@ -192,14 +194,6 @@ static void closures(struct text *t, struct window *w, uint16_t verb)
     }
 }
 
-static bool is_drawn_as_arrow(const struct exported *x, const struct window *w, uint32_t sender)
-{
-    for (uint32_t i = sender + 1; i < x->n; i++)
-        if (w->shown[i] && export_sender(x, i) == sender)
-            return true;
-    return false;
-}
-
 /* A message is told by its arrow; so is the record that sent it, unless it broke something. */
 static void tell(struct text *t, const struct exported *x, struct window *w, uint32_t i)
 {
@@ -210,7 +204,7 @@ static void tell(struct text *t, const struct exported *x, struct window *w, uin
     if (is_message(x, i))
         arrow(t, x, i);
     else if (!export_is_note(x, i) &&
-             (!x->sends[i] || is_told_in_place(x, i) || (w->shown != NULL && !is_drawn_as_arrow(x, w, i))))
+             (!x->sends[i] || is_told_in_place(x, i) || (w->shown != NULL && w->shown[i] == BESIDE)))
         note(t, x->lane[i], words(x, i, i));
     if (!opens)
         closures(t, w, verb);

@@ -263,7 +263,7 @@ def check_mermaid(text):
             active[line.split()[1]] += 1 if line.startswith("  activate") else -1
         check(depth in (0, 1) and min(active.values()) >= 0, "blocks or activations do not match")
     check(depth == 0, "a block without its end")
-    check(arrows <= 60, "%d arrows" % arrows)
+    check(arrows <= 40, "%d arrows" % arrows)
 
 
 def check_dot(text):

@@ -7,7 +7,6 @@
 
 #define FOLLOWED_MAX 400 /* each may read the whole trace */
 #define OUTCOMES_MAX 3   /* of one step */
-#define LATE (100 * NS_PER_MS)
 
 bool slice_begin(struct slice *k, const struct run *run, const struct steps *s, uint32_t end, struct arena *arena)
 {
@@ -17,23 +16,23 @@ bool slice_begin(struct slice *k, const struct run *run, const struct steps *s, 
     return !arena->failed;
 }
 
-static struct slice_member *add(struct slice *k, uint32_t *index, struct slice_member new, uint32_t distance)
+static struct slice_member *add(struct slice *k, uint32_t *index, struct slice_member member, uint32_t distance)
 {
-    if (new.record + new.step == 0 || (*index == 0 && distance > SLICE_FARTHEST))
+    if (member.record + member.step == 0 || (*index == 0 && distance > SLICE_FARTHEST))
         return &k->members.spare;
     if (*index == 0) {
         struct slice_member *row = LIST_ADD(k->arena, &k->members);
-        *row = new;
+        *row = member;
         row->distance = (uint8_t)distance;
         row->stops = NONE16;
         *index = row == &k->members.spare ? 0 : k->members.n;
         return row;
     }
     struct slice_member *old = &k->members.row[*index - 1];
-    old->why = new.why <= LINK_CONFLICT &&new.why < old->why ? new.why : old->why;
-    if (distance < old->distance || new.until > old->until) {
+    old->why = member.why <= LINK_CONFLICT && member.why < old->why ? member.why : old->why;
+    if (distance < old->distance || member.until > old->until) {
         old->distance = distance < old->distance ? (uint8_t)distance : old->distance;
-        old->until = new.until > old->until ? new.until : old->until;
+        old->until = member.until > old->until ? member.until : old->until;
         old->followed = false;
     }
     return old;
@@ -130,7 +129,7 @@ static void add_events(struct slice *k, struct slice_member m)
     const struct record *last = n == 0 ? NULL : step_record(s, outcome[(n - 1) % OUTCOMES_MAX]);
     bool in_vain = last == NULL || last->verb == V_QUEUES || (step->failed && step->k->op == OP_CLAIM);
     if (request != 0 && (in_vain || (step->failed && last->verb != V_REFUSES) ||
-                         last->at - step_record(s, request)->at >= LATE || !names_sender(s, last, step)))
+                         last->at - step_record(s, request)->at >= SLICE_LONG || !names_sender(s, last, step)))
         add_own(k, request, &m);
     for (uint32_t i = 0; i < OUTCOMES_MAX; i++)
         add_own(k, outcome[i], &m);
@@ -163,7 +162,7 @@ static void follow_cause(struct slice *k, struct slice_member m)
             return; /* an earlier step of the same thread, which matters only if a dependence leads to it */
         if (q->verb == V_CALLS)
             continue;
-        if (sender == NONE16 || r->at - q->at >= LATE)
+        if (sender == NONE16 || r->at - q->at >= SLICE_LONG)
             (void)slice_add_record(k, slice_statement_of(s, i), LINK_STATE, m.distance + SLICE_HOP);
         return;
     }

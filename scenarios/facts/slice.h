@@ -28,6 +28,8 @@ enum link_why {
 #define SLICE_HOP 2u      /* the distance of one dependence */
 #define SLICE_FARTHEST 12 /* nothing farther away is a member */
 
+#define SLICE_LONG (100 * NS_PER_MS) /* a delay from this length on is worth telling */
+
 struct slice_member {
     uint32_t record, step; /* one of the two is 0 */
     uint32_t until;        /* how many records there were when its value was acted on */

@@ -10,7 +10,6 @@
 #include "scenarios/facts/slice_part.h"
 
 #define LOOKED_BACK_MAX 2000 /* steps of one thread, for one dependence */
-#define LONG (100 * NS_PER_MS)
 
 /* --- the text of a program ------------------------------------------------------------------------------- */
 
@@ -296,7 +295,7 @@ static void follow_time(struct following *f)
 {
     const struct steps *s = f->k->s;
     uint32_t longest = 0;
-    ns most = LONG;
+    ns most = SLICE_LONG;
     for (uint32_t i = f->step->before, n = 0; i > f->earliest && n < LOOKED_BACK_MAX; i = step_at(s, i)->before, n++) {
         ns took = step_at(s, i)->ended - step_at(s, i)->began;
         longest = took >= most ? i : longest;
@@ -346,7 +345,7 @@ void slice_follow_program(struct slice *k, struct slice_member m)
         follow_attempt(&f);
     const struct executed *caller = step->caller == 0 ? NULL : step_at(k->s, step->caller);
     if (caller != NULL &&
-        (caller->k->op == OP_RELEASE || (step->k->op == OP_HOLD && step->began - caller->began >= LONG)))
+        (caller->k->op == OP_RELEASE || (step->k->op == OP_HOLD && step->began - caller->began >= SLICE_LONG)))
         depend(&f, step->caller);
     if (!(step->k->flags & STEP_IN_SECTION) && !gets_grant(k->s->p, step) && step->k->op != OP_ACQUIRE)
         follow_grant(&f);

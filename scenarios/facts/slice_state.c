@@ -13,8 +13,6 @@
 #define SOURCES_MAX 3 /* statements, of those that one request depends on */
 #define THINGS_MAX 12 /* cells and rows, in those statements */
 
-static bool same_value(struct value a, struct value b) { return a.tag == b.tag && a.v == b.v; }
-
 static struct value field(const struct slice *k, const struct record *r, const char *name)
 {
     return record_field(k->s->p->sim, r, name);
@@ -100,7 +98,8 @@ static void follow_votes(struct slice *k, struct slice_member m)
     const struct record *r = step_record(k->s, m.record);
     for (uint32_t i = 1; i < m.record; i++) {
         const struct record *q = step_record(k->s, i);
-        if (q->verb == V_VOTES && q->object == r->object && same_value(field(k, q, "epoch"), field(k, r, "token")) &&
+        if (q->verb == V_VOTES && q->object == r->object &&
+            value_equal(k->s->p->sim->names, field(k, q, "epoch"), field(k, r, "token")) &&
             is_voter_of(k, q->actor, r->actor))
             add_state(k, i, m.distance);
     }
@@ -181,7 +180,8 @@ static bool changes_look(const struct slice *k, const struct look *look, const s
     if (instr->statement == NONE32) {
         const struct record *a = look->answer;
         bool writes = (r->verb == V_COMMITS || r->verb == V_REMOVES) &&
-                      (a->verb == V_REFUSES || same_value(field(k, r, "key"), field(k, a, "key")));
+                      (a->verb == V_REFUSES ||
+                       value_equal(k->s->p->sim->names, field(k, r, "key"), field(k, a, "key")));
         *unseen = writes && a->verb == V_ANSWERS && a->tag[ANSWERS_VERSION] != TAG_NONE &&
                   r->field[COMMITS_VERSION] != a->field[ANSWERS_VERSION];
         return r->actor == a->actor && (writes || r->verb == V_FORGETS || r->verb == V_REVERTS ||
@@ -202,7 +202,7 @@ static bool changes_look(const struct slice *k, const struct look *look, const s
             if (!record_changes_cell(p, cell_at(p, row, column), r) || !reads_column(k, look, column))
                 continue;
             *unseen = r->verb == V_SETS && instr->op == OP_GET && step_value(k->s, look->step, 1 + column, &seen) &&
-                      !same_value(seen, field(k, r, ""));
+                      !value_equal(k->s->p->sim->names, seen, field(k, r, ""));
             return true;
         }
     }
@@ -314,7 +314,9 @@ static void add_losses(struct slice *k, struct slice_member m)
     for (uint32_t i = m.record + 1, n = 0; i <= k->end && step_record(k->s, i)->at == fault->at && n < SOURCES_MAX;
          i++) {
         uint16_t verb = step_record(k->s, i)->verb;
-        if (verb == V_FORGETS || verb == V_REVERTS || verb == V_UNDOES || verb == V_DISMISSES || verb == V_REWINDS) {
+        bool loses = verb == V_FORGETS || verb == V_REVERTS || verb == V_UNDOES || verb == V_DISMISSES ||
+                     verb == V_REWINDS;
+        if (loses && step_record(k->s, i)->cause >= m.record) {
             slice_add_record(k, i, LINK_STATE, m.distance + 1u)->followed = true;
             n++;
         }

@@ -60,15 +60,14 @@ uint16_t record_client(const struct model_plan *p, const struct record *r)
 
 /* --- records ------------------------------------------------------------------------------------------- */
 
-/* A timer of a server makes these, whatever request set that timer. */
-static bool is_timeout(uint16_t verb) { return verb == V_EXPIRES || verb == V_LAPSES || verb == V_DISMISSES; }
-
-/* Such as the end of a row that expires. The event before it is only the one that set the timer. */
+/* A timer of a server made it, such as the end of a lease or of a row. Its cause only set that timer. */
 static bool is_by_timer(const struct steps *s, const struct record *r)
 {
     const struct record *cause = r->cause == 0 ? NULL : step_record(s, r->cause);
-    return cause != NULL && cause->at != r->at && cause->verb != V_RECEIVES && !record_is_fault(cause) &&
-           (r->verb == V_ERASES || r->verb == V_UNDOES || r->verb == V_RETURNS);
+    if (r->verb == V_EXPIRES || r->verb == V_LAPSES || r->verb == V_DISMISSES)
+        return true;
+    return (r->verb == V_ERASES || r->verb == V_UNDOES || r->verb == V_RETURNS) && cause != NULL &&
+           cause->at != r->at && cause->verb != V_RECEIVES && !record_is_fault(cause);
 }
 
 static bool answers_a_waiter(uint16_t verb)
@@ -100,12 +99,11 @@ static uint32_t step_for(const struct recorder *w, const struct record *r)
     if (r->verb == V_RECEIVES || r->verb == V_LOSES || r->verb == V_HOLDS || r->verb == V_DELAYS ||
         r->verb == V_DUPLICATES || r->verb == V_REORDERS)
         return cause;
-    if (record_is_fault(r) || is_timeout(r->verb) || r->verb == V_BREAKS)
+    if (record_is_fault(r) || is_by_timer(s, r) || r->verb == V_BREAKS)
         return 0;
     if (own != NONE16)
         return w->thread[own].step;
-    if (is_by_timer(s, r) && !answers_a_waiter(r->verb))
-        return 0;
+
     for (uint16_t i = 0; client != NONE16 && i < s->p->n_clients; i++)
         if ((i == client || s->p->clients[i].keeps_for == client) && w->thread[i].step != 0 &&
             step_at(s, w->thread[i].step)->k->op == OP_HOLD && has_moved(w, i))

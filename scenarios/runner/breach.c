@@ -119,7 +119,7 @@ static bool wrote_otherwise(const struct model_plan *p, const struct found *foun
     uint16_t code = p->exprs[found->op].code;
     struct value wrote = record_field(p->sim, r, "");
     return (code == EX_CELL || code == EX_REGISTER) && (r->verb == V_SETS || r->verb == V_COMMITS) &&
-           (wrote.tag != found->value.tag || wrote.v != found->value.v);
+           !value_equal(p->sim->names, wrote, found->value);
 }
 
 uint32_t last_change(const struct model_plan *p, const struct found *found, const struct record *records, uint32_t n)
