@@ -4,6 +4,7 @@
  */
 #include <stdlib.h>
 
+#include "model/judge/linear.h"
 #include "model/judge/rule.h"
 #include "model/queries/query.h"
 #include "scenarios/runner/run.h"
@@ -16,6 +17,7 @@ struct exported {
     struct record *events;
     uint32_t n_events, n_violations;
     struct violation violations[RULES];
+    struct violation not_linear; /* all zero: `linearizable` holds */
     ns end;
     bool idle;
 };
@@ -38,6 +40,8 @@ static bool export_case(const struct compiled *c, struct exported *out)
     for (uint32_t i = 0, n = query_violations(r->sim, &v); i < n; i++)
         if (is_heard_rule(v[i].invariant))
             out->violations[out->n_violations++] = v[i];
+    for (v = r->violation; v < r->violation + r->n_violations; v++)
+        out->not_linear = v->invariant == INV_LINEARIZABLE ? *v : out->not_linear;
     out->events = malloc((out->n_events + 1) * sizeof *trace);
     ASSERT(out->events != NULL);
     memcpy(out->events, trace, out->n_events * sizeof *trace);
@@ -64,8 +68,22 @@ static bool is_judged_alike(const struct exported *x)
            memcmp(state.violations, x->violations, x->n_violations * sizeof *x->violations) == 0;
 }
 
+static bool is_linearized_alike(const struct exported *x)
+{
+    struct violation broken = {0};
+    struct undecided undecided;
+    uint32_t n;
+    size_t bytes = linear_bytes(&x->roster, x->events, x->n_events);
+    void *memory = malloc(bytes + 1);
+    ASSERT(memory != NULL);
+    if (bytes == 0 || linear_judge(&x->roster, x->events, x->n_events, memory, &broken, &undecided, 1, &n) != LINEAR_NO)
+        broken = (struct violation){0};
+    free(memory);
+    return memcmp(&broken, &x->not_linear, sizeof broken) == 0;
+}
+
 struct tally {
-    uint32_t cases, violations;
+    uint32_t cases, violations, not_linear;
 };
 
 static void judge_case(const char *path, const struct scenario *s, uint32_t i, void *context)
@@ -75,10 +93,11 @@ static void judge_case(const char *path, const struct scenario *s, uint32_t i, v
     struct diags diags = {0};
     struct compiled *c = scenario_compile(s, i, 0, 0, &diags);
     if (c != NULL && export_case(c, &x)) {
-        if (!is_judged_alike(&x))
+        if (!is_judged_alike(&x) || !is_linearized_alike(&x))
             test_failed(__FILE__, __LINE__, "%s, case %s: other violations", path, c->name);
         tally->cases++;
         tally->violations += x.n_violations;
+        tally->not_linear += x.not_linear.record != 0;
         free(x.events);
     }
     compiled_free(c);
@@ -88,5 +107,5 @@ TEST("each case of the library breaks the same rules when it is judged from its 
 {
     struct tally tally = {0};
     visit_library(judge_case, &tally);
-    CHECK(tally.cases > 500 && tally.violations > 500);
+    CHECK(tally.cases > 500 && tally.violations > 500 && tally.not_linear > 0);
 }
