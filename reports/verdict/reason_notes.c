@@ -19,7 +19,7 @@ _Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 4 <= NOTES_MAX, "every note has ro
 /* A thread's work under one grant: from the beginning of its first step to the end of its last. */
 struct work {
     ns from, to; /* to: NS_NEVER while a step is under way */
-    bool begun, shared;
+    bool begun;
 };
 
 struct thread_seen {
@@ -76,8 +76,6 @@ static void step_ends(const struct reading *k, uint32_t client, uint16_t resourc
         const struct work *other = work_of(k, i, resource);
         if (!other->begun || other->to <= mine->from || at <= other->from || node_of(k->p, i) == node_of(k->p, client))
             continue;
-        if (is_lock(k->p, resource) && (k->p->locks[resource].permits > 1 || (mine->shared && other->shared)))
-            continue; /* single-grant counts who works under a semaphore */
         bool later = mine->from > other->from || (mine->from == other->from && client > i);
         keep_overlap(k->out,
                      (struct overlap){later ? mine->from : other->from, other->to < at ? other->to : at,
@@ -112,8 +110,6 @@ static void read_of_node(const struct reading *k, const struct record *r, name_i
             uint16_t resource = r->verb == V_ACQUIRES           ? k->names[r->object].lock
                                 : r->tag[GRANTS_OF] == TAG_NAME ? k->names[r->field[GRANTS_OF]].lock
                                                                 : NONE16;
-            if (r->verb == V_GRANTS && is_lock(k->p, k->names[r->actor].lock))
-                work_of(k, i, k->names[r->actor].lock)->shared = r > k->records && r[-1].verb == V_SHARES;
             if (resource != NONE16)
                 work_of(k, i, resource)->begun = work_of(k, i, resource)->to == NS_NEVER;
             continue;
@@ -156,7 +152,7 @@ static void read_record(struct reading *k, const struct record *r)
     switch (r->verb) {
     case V_ACTS: {
         struct work *w = work_of(k, client, k->names[r->object].lock);
-        *w = (struct work){w->begun ? w->from : r->at, NS_NEVER, true, w->shared};
+        *w = (struct work){w->begun ? w->from : r->at, NS_NEVER, true};
         break;
     }
     case V_RESTS: step_ends(k, client, k->names[r->object].lock, r->at); break;
