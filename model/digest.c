@@ -522,6 +522,26 @@ static uint64_t beat_phase(const struct m *m, uint16_t client, uint32_t resource
     return (uint64_t)(late <= rhythm ? late : rhythm + 1 + (late - rhythm - 1) % rhythm);
 }
 
+COLD static bool process_has_ended(const struct m *m, uint16_t client)
+{
+    for (uint16_t i = 0; i < m->p->n_clients; i++) {
+        if (client_process(m, i) != client_process(m, client))
+            continue;
+        if (principal(m, i) == i ? m->clients[i].stage != STAGE_ENDED : in_section(m, i))
+            return false;
+        for (uint64_t rest = m->state->in_play; rest != 0; rest &= rest - 1)
+            if (holding_of(m, i, lowest_bit(rest))->keeps)
+                return false;
+    }
+    return true;
+}
+
+/* For a search: no thread is left that could renew or release what this client still holds. */
+static inline bool is_abandoned(const struct m *m, uint16_t client)
+{
+    return m->clients[client].stage == STAGE_ENDED && flow_of(m) != NULL && process_has_ended(m, client);
+}
+
 /* The epoch of a lock is that of the canvass under way. */
 static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t resource, const struct holding *g)
 {
@@ -538,7 +558,8 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
     if (g->held) {
         hash_words(&h, left(m, thread, clock, g->deadline), g->rests_on);
     }
-    if ((g->held | g->keeps) && m->p->clients[client].keeper != NONE16 && !is_row(m->p, resource))
+    if ((g->held | g->keeps) && m->p->clients[client].keeper != NONE16 && !is_row(m->p, resource) &&
+        !is_abandoned(m, client))
         hash_word(&h, beat_phase(m, client, resource, g));
     if (g->renewing)
         digest_renewal(m, client, resource, g, &h);
@@ -568,13 +589,13 @@ void digest_prepare(const struct model_plan *p, uint8_t *is_round)
     }
 }
 
-/* A variable that holds when the next round of `repeat every` begins counts on monotonic. */
+/* A variable that holds when the next round of `repeat every` begins counts on monotonic, as local readings do. */
 static uint64_t var_value(const struct m *m, uint16_t client, uint32_t var)
 {
     ns v = m->vars[var].v;
-    if (m->is_round[var])
-        return time_word(m->s, v - client_clock(m, client, CLOCK_MONOTONIC));
     bool sorted = m->vars[var].tag == TAG_NS && flow_of(m) != NULL;
+    if (m->is_round[var] || (sorted && m->p->flow->local && m->p->flow->vars[var] & SORT_READING))
+        return time_word(m->s, (ns)((uint64_t)v - (uint64_t)client_clock(m, client, CLOCK_MONOTONIC)));
     return sorted ? as_time(m, v, m->p->flow->vars[var]) : as_value(m, v, m->vars[var].tag);
 }
 
@@ -658,7 +679,7 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
 COLD static void digest_custom(const struct m *m, uint16_t client, struct hasher *h)
 {
     custom_digest(m, client, h);
-    if (m->clients[client].stage == STAGE_ENDED && holding_latest(m, client) != NONE16)
+    if (m->clients[client].stage == STAGE_ENDED && holding_latest(m, client) != NONE16 && !is_abandoned(m, client))
         digest_vars(m, client, h);
 }
 

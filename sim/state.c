@@ -40,7 +40,9 @@ static inline uint64_t time_until(const struct sim *s, ns at) { return time_word
 
 static void hash_machines(const struct sim *s, struct hasher *h)
 {
-    uint32_t read = s->plan->clocks_are_read | (s->head.gauging.searching ? s->plan->clocks_are_sent : 0);
+    uint32_t read = s->plan->clocks_are_read;
+    if (s->head.gauging.searching)
+        read = (read & ~s->plan->clocks_are_local) | s->plan->clocks_are_sent;
     for (const struct machine *m = s->machines, *end = m + s->plan->n_machines; m < end; m++) {
         if ((m->drift_ppb | m->slew_ppb | m->suspended | read) == 0)
             continue;

@@ -350,6 +350,7 @@ static enum space_problem fill(struct space *sp, uint32_t signs)
     keep_strikes(&b);
     copy_lists(&b);
     sp->c.model.flow = flow_new(b.arena, &sp->c);
+    sp->c.sim.clocks_are_local = !b.arena->failed && sp->c.model.flow->local ? 1U << CLOCK_MONOTONIC : 0;
     if (b.arena->failed || !play_calm(&b, &problem))
         return b.arena->failed ? SPACE_NO_MEMORY : problem;
     collect_durations(&b);

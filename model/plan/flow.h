@@ -29,12 +29,15 @@ struct flow {
     bool opaque;                              /* all that is asked of a `unique` is whether it equals another */
     bool scales;                              /* something may grow faster or slower than the clocks */
     bool apart;                               /* threads that change no data cannot affect each other */
-    ns longest;                               /* of all leases, timeouts, waits and durations of programs */
-    ns greatest;                              /* the same, with every keepalive, and the dates in rows as durations */
-    ns last_date;                             /* when the wall clocks have reached every date in a row */
-    ns patience; /* the longest that a program keeps trying, with all rounds of its counted loops */
-    ns ripe;     /* whatever has been started has shown its effect after this time */
-    ns recovery; /* the same, without a keepalive that is not among the `longest` */
+    /* Programs read only their monotonic clocks, and no reading leaves its process. So only the age of a reading on its
+     * own clock matters, and not how far a suspension has put that clock behind. */
+    bool local;
+    ns longest;   /* of all leases, timeouts, waits and durations of programs */
+    ns greatest;  /* the same, with every keepalive, and the dates in rows as durations */
+    ns last_date; /* when the wall clocks have reached every date in a row */
+    ns patience;  /* the longest that a program keeps trying, with all rounds of its counted loops */
+    ns ripe;      /* whatever has been started has shown its effect after this time */
+    ns recovery;  /* the same, without a keepalive that is not among the `longest` */
 };
 
 #define UNIQUE_LEAST INT64_C(1000000000)

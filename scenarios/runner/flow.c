@@ -432,6 +432,18 @@ static bool loops_are_apart(const struct model_plan *p)
     return apart;
 }
 
+static bool readings_are_local(const struct sorter *x, uint32_t n_captures)
+{
+    bool local = x->p->sim->clocks_are_read == 1U << CLOCK_MONOTONIC && !x->flow->absolute;
+    for (uint32_t i = 0; i < n_captures; i++)
+        local &= !(x->captures[i] & SORT_READING);
+    for (uint32_t i = 0; i < x->p->n_columns; i++)
+        local &= !(x->columns[i] & SORT_READING);
+    for (uint32_t pc = 0; pc < x->p->n_code; pc++) /* a script takes the variables to its server */
+        local &= !(x->p->code[pc].flags & STEP_IN_SCRIPT);
+    return local;
+}
+
 const struct flow *flow_new(struct arena *arena, const struct compiled *c)
 {
     const struct model_plan *p = &c->model;
@@ -463,6 +475,7 @@ const struct flow *flow_new(struct arena *arena, const struct compiled *c)
         x.vars[p->n_vars - 1 - i] = *shared_of(&x, p->n_shared - 1 - i % p->n_shared);
     x.flow->absolute |= rules_name_a_time(p) || (x.has_reading && p->row_locks);
     x.flow->opaque &= x.has_unique && !rules_name_a_time(p);
+    x.flow->local = readings_are_local(&x, n_captures);
     x.flow->apart = loops_are_apart(p);
     note_times_of_rows(&x);
     find_times(p, rounds, x.flow);

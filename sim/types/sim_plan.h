@@ -162,9 +162,10 @@ struct sim_plan {
     ns patience; /* for retries that never repeat a state: how long a run waits for them alone; 0: there are none */
     ns horizon;  /* NS_NEVER: none */
     struct sim_limits limits;
-    uint32_t clocks_are_read; /* bit enum clock_kind: some program reads this clock, so its readings are state */
-    uint32_t clocks_are_sent; /* the same for readings that the model itself passes on: a search has to know */
-    uint32_t model_bytes;     /* size of the model's part of the world, a multiple of 8; zeroed at reset */
+    uint32_t clocks_are_read;  /* bit enum clock_kind: some program reads this clock, so its readings are state */
+    uint32_t clocks_are_sent;  /* the same for readings that the model itself passes on: a search has to know */
+    uint32_t clocks_are_local; /* the same for clocks whose readings a search may leave out: see `local` in flow.h */
+    uint32_t model_bytes;      /* size of the model's part of the world, a multiple of 8; zeroed at reset */
 };
 
 bool trigger_takes(const struct sim_plan *plan, const struct trigger_plan *t, name_id object);
