@@ -262,7 +262,8 @@ static bool looks_now(const struct sweeper *w, struct piece *p)
         return false;
     if (p->fresh <= FRESH_RESTS && p->unseen < UNSEEN_MAX && !sim_next_event(sim).rests)
         return false;
-    if (p->fresh == 0 && p->unseen < UNSEEN_MAX && query_progress(sim) == p->progress)
+    /* Runs that near a steady state meet each other when a former leader ends, which is no progress. */
+    if (p->fresh == 0 && !p->watch.on && p->unseen < UNSEEN_MAX && query_progress(sim) == p->progress)
         return false;
     p->progress = query_progress(sim);
     p->fresh -= p->fresh > 0;
@@ -314,7 +315,9 @@ static void skip_idle_rounds(struct sweeper *w, struct piece *p, uint32_t depth)
     struct sweep_room *room = w->room;
     struct run *runs[2] = {room->end[0].run, room->end[1].run};
     struct awaited awaited = {room->awaited, room->n_awaited, false};
-    if (sim_steps(w->run->sim) < p->idler.from || !idle_look(&p->idler, runs, piece_ends(p), IDLE_SKIPPED, awaited))
+    bool steady = w->sp->ends_when_steady && room->sweep->is_last && piece_ends_if_steady(w, p);
+    if (!steady &&
+        (sim_steps(w->run->sim) < p->idler.from || !idle_look(&p->idler, runs, piece_ends(p), IDLE_SKIPPED, awaited)))
         return;
     room->end[0].at = room->end[1].at = NULL;
     p->events = ends_events(w);

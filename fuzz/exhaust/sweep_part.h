@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
  * sweep_part.h - what the parts of a sweep share: sweep.c follows pieces and splits them, sweep_ends.c plays their two
- * runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, and sweep_backlog.c sees when retries
- * only pile up.
+ * runs, sweep_merge.c looks up their states, sweep_widen.c extrapolates them, sweep_backlog.c sees when retries only
+ * pile up, and sweep_steady.c when a leader has nothing left to do.
  */
 #ifndef FENCEPOST_FUZZ_SWEEP_PART_H
 #define FENCEPOST_FUZZ_SWEEP_PART_H
@@ -38,6 +38,11 @@ struct piece {
     uint32_t unseen;          /* events since it was looked up */
     uint32_t splits;          /* at this very event */
     struct idler idler;
+    struct steady_watch {
+        bool on;
+        ns since;
+        uint64_t progress, sequence; /* when it began */
+    } watch;
 };
 
 /* A state on the way to the piece under way. What follows it is not done yet. */
@@ -138,6 +143,11 @@ enum merged piece_merge(struct sweeper *w, struct piece *p, ns *least, ns *most)
 
 /* Makes the states further along the line of this piece known, if nothing breaks there. */
 void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth);
+
+/* --- sweep_steady.c --- */
+
+/* After each event. Returns whether it gave the runs an end. */
+bool piece_ends_if_steady(struct sweeper *w, struct piece *p);
 
 /* --- sweep_backlog.c --- */
 

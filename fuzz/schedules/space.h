@@ -83,15 +83,16 @@ struct space {
     LIST(ns) lengths;              /* of the offers of LASTING_KINDS, each once */
     uint32_t kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
-    uint16_t *process_of; /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
-    uint8_t *retries;     /* by process: 1 if it may send more requests after one has timed out */
-    uint32_t at_most;     /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
-    bool said;            /* there are `may` lines */
-    uint32_t excusable;   /* rules that count only if the result does not excuse them; the caller may set it */
-    ns last_start;        /* no fault begins later */
-    ns calm_end;          /* when the calm run ends */
-    bool unbounded;       /* some fault has no `up to`, */
-    ns longest;           /* and its sizes go up to this */
+    uint16_t *process_of;  /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
+    uint8_t *retries;      /* by process: 1 if it may send more requests after one has timed out */
+    uint32_t at_most;      /* deviations of one schedule: what `at most N faults` says, else SCHEDULE_MAX */
+    bool said;             /* there are `may` lines */
+    uint32_t excusable;    /* rules that count only if the result does not excuse them; the caller may set it */
+    bool ends_when_steady; /* sweeps may end a run in a steady state: see model/queries/steady.h */
+    ns last_start;         /* no fault begins later */
+    ns calm_end;           /* when the calm run ends */
+    bool unbounded;        /* some fault has no `up to`, */
+    ns longest;            /* and its sizes go up to this */
     struct space_bounds {
         uint32_t faults; /* that differ in more than their size */
         ns longest;      /* of them all; steps of a clock count only if there is nothing else */

@@ -25,6 +25,8 @@ step "a widening stays though something broke in it" is_noticed fuzz/exhaust/swe
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
     step "a run ends while its data can still change" is_noticed model/queries/spent.c \
         's/if (ways & WAY_CHANGES || may_be_an_error(m, k))/if (false)/; s/(is_job(p, i) || is_queue_row(p, i)) &&/false \&\&/' "$grid"
+    step "a leader counts as idle whatever its program does" is_noticed model/queries/steady.c \
+        's/if (!follow_step(&a, pc))/if (false)/' 'a steady state'
     step "a cut waits though a message travels" is_noticed fuzz/exhaust/explore_walk.c \
         's/if (plan_closes(&x->sp->c.sim, f, t->from, t->to))/if (false)/' 'cuts that begin'
     step "a slowness never begins" is_noticed fuzz/exhaust/explore_walk.c \

@@ -14,6 +14,7 @@
 #include "fuzz/schedules/found.h"
 #include "fuzz/schedules/sample.h"
 #include "fuzz/tests/small.h"
+#include "model/queries/steady.h"
 #include "scenarios/language/design/design.h"
 #include "scenarios/language/tests/reading.h"
 #include "scenarios/tests/library.h"
@@ -571,6 +572,58 @@ SLOW_TEST("a widening in which something breaks hides nothing")
     scenario_free(s);
     CHECK(tally.broken > 0 && tally.searches > 0);
 }
+
+/* --- steady states ------------------------------------------------------------------------------------------- */
+
+static void check_steady(struct trial *t)
+{
+    const struct explore_options o = {
+        .faults = 1, .wanted = t->wanted | ERRORS_WANTED, .memory = 1 << 27, .go_on = true};
+    struct explored whole, steady;
+    explore(t->sp, &o, &whole);
+    t->sp->ends_when_steady = steady_is_possible(&t->sp->c.model);
+    explore(t->sp, &o, &steady);
+    if (whole.broke != steady.broke)
+        fail(t, &whole.schedule, "a search that ends in steady states finds something else");
+    CHECK(whole.bound == 1);
+    t->tally->broken += whole.found;
+    t->tally->skipping += steady.capped < whole.capped;
+}
+
+#define LONG_WAIT "  wait 5s\n  wait 5s\n  wait 5s\n  wait 5s\n"
+#define RECONCILE "  repeat every 5s:\n    read db/want as want\n    read db/have as have\n"
+#define REPAIR "    if have < want: write db/have want\n"
+
+SLOW_TEST("a steady state hides nothing that a new leader does much later")
+{
+    static const char *const locks[] = {"central ttl 6s", "client-go lease 6s deadline 4s retry 3s"};
+    /* What b does once it has taken over. Each looks idle for longer than any timer, and only the first one is. */
+    static const char *const leaders[] = {
+        RECONCILE REPAIR,
+        LONG_WAIT "  write db/bad 1\n" RECONCILE REPAIR,
+        LONG_WAIT RECONCILE "    if have + 1 > want: write db/bad 1\n",
+        LONG_WAIT RECONCILE "    let share = 1 / (have - want)\n",
+        "  let n = 0\n" RECONCILE "    let n = n + 1\n    if n = 5: write db/bad 1\n",
+        "  let t = monotonic\n" RECONCILE "    let age = monotonic - t\n    if age - 6s - 6s > 6s: write db/bad 1\n",
+        "  repeat 4:\n    wait 5s\n  write db/bad 1\n" RECONCILE,
+        LONG_WAIT "  read db/want as x within 1ms\n  on timeout: write db/bad 1\n" RECONCILE,
+    };
+    for (uint32_t i = 0; i < 2 * sizeof leaders / sizeof *leaders; i += TEST_SLOW || test_samples() ? 7 : 1) {
+        char text[SMALL_TEXT_MAX];
+        struct tally tally = {0};
+        (void)snprintf(text, sizeof text,
+                       "fencepost 2\nlock l %s\nstore db want 1 have 0 bad 0\nnode a b\nuntil 45s\n"
+                       "a:\n  acquire l\n  keep l\n" RECONCILE REPAIR "b:\n  wait 1s\n  acquire l\n  keep l\n%s"
+                       "rule good \"nothing bad is written\"\n  always: expect db/bad = 0\nmay crash a\n",
+                       locks[i % 2], leaders[i / 2]);
+        struct scenario *s = reads(text);
+        check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_steady);
+        scenario_free(s);
+        CHECK(i < 2 ? tally.broken == 0 && tally.skipping == 1 : tally.broken == 1);
+    }
+}
+
+/* --- the library ---------------------------------------------------------------------------------------------- */
 
 struct tour {
     uint64_t seed, every, n;

@@ -154,6 +154,34 @@ static bool unary(uint16_t code, struct value *v, enum model_failure *failure)
     return false;
 }
 
+bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value *values, uint32_t known,
+                       struct value *out)
+{
+    struct value stack[EXPR_STACK];
+    enum model_failure failure;
+    uint32_t n = 0;
+    for (const struct expr_op *op = &m->p->exprs[first_op]; op->code != EX_END; op++) {
+        bool good = true;
+        if (op->code == EX_CONST || (op->code == EX_VAR && op->arg < 32 && known >> op->arg & 1)) {
+            stack[n++] = op->code == EX_CONST ? (struct value){op->imm, op->tag} : values[op->arg];
+        } else if (is_operand(op) || is_scan_op(op)) {
+            good = false;
+        } else if (op->code == EX_NEG || op->code == EX_NOT) {
+            ASSERT(n >= 1);
+            good = unary(op->code, &stack[n - 1], &failure);
+        } else {
+            ASSERT(n >= 2);
+            n--;
+            good = binary(m, op, stack[n - 1], stack[n], &stack[n - 1], &failure);
+        }
+        if (!good)
+            return false;
+    }
+    ASSERT(n == 1);
+    *out = stack[0];
+    return true;
+}
+
 static inline uint32_t variable_at(const struct m *m, uint16_t client, const struct expr_op *op)
 {
     return (op->code == EX_SHARED ? first_shared(m, client) : m->p->clients[client].first_var) + op->arg;

@@ -12,7 +12,11 @@ void keep_bad_values(struct m *m, struct bad_values bad); /* call it before sim_
 bool expr_value(struct m *m, uint16_t client, uint32_t expr, uint32_t line, struct value *out);
 bool expr_of_rule(struct m *m, uint32_t first_op, struct value *out, enum model_failure *failure);
 bool expr_run(struct m *m, uint16_t client, uint32_t first_op, struct value *out, enum model_failure *failure);
-/* The same on a table's server: the row looked at, what the call brought along, the server's clock. */
+/* Constant folding. known: a bit for each of 32 variables that has its value in `values`. False: the expression needs
+ * something else, or is an error. */
+bool expr_of_constants(const struct m *m, uint32_t first_op, const struct value *values, uint32_t known,
+                       struct value *out);
+/* Evaluates on a table's server: the row looked at, what the call brought along, the server's clock. */
 struct expr_scope {
     uint32_t first_cell;
     uint16_t call;

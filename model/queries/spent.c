@@ -10,10 +10,9 @@
 #include "model/judge/rule.h"
 #include "model/queries/guess.h"
 #include "model/queries/own_rule.h"
+#include "model/queries/spent_part.h"
 #include "model/world/call.h"
 #include "sim/blend.h"
-
-#define SPENT_CODE_MAX 4096
 
 static bool may_match(const struct m *m, const struct instr *k)
 {
@@ -28,8 +27,7 @@ static bool may_match(const struct m *m, const struct instr *k)
 
 static bool writes_rows(const struct instr *k) { return k->op >= OP_UPDATE && k->op <= OP_ERASE; }
 
-/* A table in which a protocol keeps its own notes, such as which processes are alive. */
-static bool is_for_notes(const struct model_plan *p, uint16_t table)
+bool is_for_notes(const struct model_plan *p, uint16_t table)
 {
     bool written = false;
     for (const struct instr *k = p->code; k < p->code + p->n_code && p->tables[table].kind == TABLE_PLAIN; k++) {
@@ -83,28 +81,6 @@ static uint32_t ways_of(const struct m *m, const struct instr *k, struct nones n
     }
 }
 
-/* The steps of one program that can still be reached. */
-struct reach {
-    enum { NOT_REACHED, TO_FOLLOW, FOLLOWED } state[SPENT_CODE_MAX];
-    uint32_t nones[SPENT_CODE_MAX]; /* of its own variables, on every way to the step */
-    bool grew;
-};
-
-static void reach(struct reach *r, uint32_t pc, uint32_t nones)
-{
-    if (r->state[pc] != NOT_REACHED && (r->nones[pc] & ~nones) == 0)
-        return;
-    r->nones[pc] = r->state[pc] == NOT_REACHED ? nones : r->nones[pc] & nones;
-    r->state[pc] = TO_FOLLOW;
-    r->grew = true;
-}
-
-static void reach_handlers(const struct model_plan *p, struct reach *r, struct ids handlers, uint32_t nones)
-{
-    for (uint32_t i = 0; i < handlers.n; i++)
-        reach(r, p->handlers[handlers.first + i].code, nones);
-}
-
 static bool takes_time(const struct model_plan *p, const struct instr *k)
 {
     switch (k->op) {
@@ -121,8 +97,7 @@ static bool takes_time(const struct model_plan *p, const struct instr *k)
     }
 }
 
-/* Whether the loop that this step closes may go round with no time passing, which is an error. */
-static bool may_spin(const struct model_plan *p, uint16_t client, uint32_t closing)
+bool may_spin(const struct model_plan *p, uint16_t client, uint32_t closing)
 {
     const uint32_t first = p->clients[client].code, end = program_end(p, client);
     struct reach r;
@@ -187,7 +162,7 @@ static bool program_is_spent(const struct m *m, uint16_t client, uint32_t *share
             const struct instr *k = &p->code[pc];
             if (r.state[pc] != TO_FOLLOW)
                 continue;
-            const struct nones before = {r.nones[pc], *shared}, after = nones_after(m, k, before);
+            const struct nones before = {r.known[pc], *shared}, after = nones_after(m, k, before);
             uint32_t ways = ways_of(m, k, before);
             if (ways & WAY_CHANGES || may_be_an_error(m, k)) /* an error is a finding too */
                 return false;
@@ -248,8 +223,7 @@ static bool is_of_results(const struct model_plan *p, const struct expr_op *op)
     }
 }
 
-/* A rule of the file that holds now holds for good, if it asks only for what no longer changes. */
-static bool own_rules_are_spent(struct sim *s)
+bool own_rules_are_spent(struct sim *s)
 {
     const struct model_plan *p = m_of(s)->p;
     for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
