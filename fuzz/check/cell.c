@@ -108,6 +108,7 @@ static void take_worse(struct check_cell *cell, struct check_cell other)
     for (uint32_t i = 0; i < LINES_MAX / 64; i++)
         cell->ran.bits[i] = other.ran.bits[i] |= cell->ran.bits[i];
     cell->asked = other.asked |= cell->asked;
+    other.old_value = cell->old_value.n_lines > 0 ? cell->old_value : other.old_value;
     other.compared = cell->compared;
     other.has_permits = cell->has_permits;
     if (other.kind > cell->kind)

@@ -113,6 +113,13 @@ enum task {
     TASK_NONE
 };
 
+/* For --only: an `until` line if the run needs one, and then a pause after which an old value is written. */
+#define OLD_VALUE_LINES 2
+struct old_value {
+    uint32_t n_lines; /* 0: no such pause is known */
+    char line[OLD_VALUE_LINES][CELL_LINE_BYTES];
+};
+
 /* It has no pointers, so that a process can tell it to another. */
 struct check_cell {
     enum finding_kind kind;
@@ -134,7 +141,7 @@ struct check_cell {
     bool own_faults;                  /* its run is the file's own */
     bool compared;                    /* ROW_NONE: the design has a result to compare */
     bool has_permits;                 /* its design has a semaphore */
-    bool for_good;       /* its lines are of a fault that never ends, although some shorter ones do no harm */
+    bool for_good;       /* its lines are of a fault that never ends, and not all shorter ones were seen to do harm */
     bool least_proved;   /* no shorter fault of the row does harm */
     bool most_proved;    /* no longer one does, up to `bound` */
     ns bound;            /* the longest fault of the row */
@@ -145,6 +152,7 @@ struct check_cell {
     bool takeover_open;  /* it is longer: the run ended first */
     uint32_t lost, acknowledged;   /* ROW_WRITES_LOST: the writes of the run that loses most */
     char latest[CELL_LINE_BYTES];  /* a fault that breaks the same rule at the last such line; "": none is known */
+    struct old_value old_value;    /* ROW_WORKER_PAUSES */
     uint32_t asked;                /* the gates that its search depended on */
     struct line_set ran;           /* in some schedule */
     struct line_set harmful, open; /* a fault at this line does harm; it is not known whether one does */
@@ -169,6 +177,7 @@ struct design {
     uint64_t cases; /* a bit for each case that has this design */
     bool quick;     /* only harm counts, and not its lengths */
     bool scored;    /* its runs are only counted, and never shown */
+    bool thorough;  /* it keeps its whole budget although it is unsafe */
     uint64_t work;  /* its budget, while it may be safe */
     uint32_t known; /* a bit for each row whose cell is final */
     /* Designs whose tables are complete, or NULL. A cell may be taken from them: see table.c. */
@@ -222,9 +231,15 @@ struct cell_run {
 void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out);
 enum finding_kind cell_run_kind(const struct cell_run *x);
 void cell_run_free(struct cell_run *r);
+/* Returns the index of the violation that wrote the old value; NONE32: there is none. `out` is to be freed. */
+uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out);
 
 /* Fills the cells of these designs. */
 void check_table(struct design *designs, uint32_t n);
+
+/* An unsafe design gets little work, because its fix gets a table of its own. For one without a fix, this searches the
+ * cells that ran out of work again, with the whole budget. */
+void check_undecided_cells(struct design *d);
 
 struct found_fix {
     struct fix fix;

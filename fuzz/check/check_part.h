@@ -130,6 +130,8 @@ bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, c
 /* lines.c */
 void lines_note_ran(struct sweeping *w); /* in its searches so far */
 void lines_work_out(struct sweeping *w, enum row row);
+/* old_value.c */
+void old_value_work_out(struct sweeping *w);
 /* takeover.c */
 bool is_replaced(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t holder);
 bool worker_has(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t process);

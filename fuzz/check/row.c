@@ -15,6 +15,7 @@
 #include "fuzz/explain/trial.h"
 #include "fuzz/schedules/found.h"
 #include "fuzz/search/search.h"
+#include "model/queries/steady.h"
 
 #define SAMPLES 2000
 #define SAMPLED_FAULTS 3
@@ -270,15 +271,22 @@ static void take_example(struct sweeping *w)
     take_finding(w, &example, named);
 }
 
-/* "Up to 104ms" would say that a longer fault is harmless. */
-static void try_for_good(struct sweeping *w)
+static bool glance_at_endless(struct sweeping *w, struct explore_options o)
 {
     uint64_t endless[OFFERS_MAX / 64] = {0};
     for (uint32_t k = 0; k < w->sp->first_order; k++)
         endless[k / 64] |= (uint64_t)(fault_size(&w->sp->faults[w->sp->own + k]) == NS_NEVER) << k % 64;
+    o.offers = endless;
+    sweep_row(w, o);
+    return w->x.found;
+}
+
+/* "Up to 104ms" would say that a longer fault is harmless. */
+static void try_for_good(struct sweeping *w)
+{
     w->work = GLANCE_WORK;
-    sweep_row(w, (struct explore_options){.wanted = w->harms, .offers = endless});
-    if (!w->x.found || schedule_faults(w->sp, &w->x.schedule) == 0)
+    if (!glance_at_endless(w, (struct explore_options){.wanted = w->harms}) ||
+        schedule_faults(w->sp, &w->x.schedule) == 0)
         return;
     w->cell->for_good = true;
     w->cell->window = window_of(w);
@@ -304,6 +312,38 @@ static void bisect_least(struct sweeping *w, struct schedule *s)
     }
 }
 
+/* NULL: its fault ends, or is the loss of a primary, which its row takes to be for good anyway. */
+static struct step *endless_step(const struct sweeping *w, struct schedule *s)
+{
+    for (struct step *step = s->row; step < s->row + s->n && !is_of_primary(w); step++)
+        if (!step_is_timing(w->sp, *step) && step_size(w->sp, *step) == NS_NEVER)
+            return step;
+    return NULL;
+}
+
+/* The work ran out before a fault that ends was seen to do harm. The likeliest is the finding's own, with an end. */
+static void try_with_an_end(struct sweeping *w, struct schedule *finding)
+{
+    struct schedule s = *finding;
+    struct step *step = endless_step(w, &s);
+    for (uint32_t k = 0; step != NULL && k < w->sp->first_order; k++) {
+        const struct offer *o = &w->sp->offers[k], *found = offer_of(w->sp, step->fault);
+        if (!o->last || !o->swept || o->kind != found->kind || o->victim != found->victim || o->peer != found->peer ||
+            row_of(w->sp, k) != w->row)
+            continue;
+        step->fault = w->sp->own + k;
+        step->size = o->most;
+        w->player->wanted = w->harms;
+        if (!player_play(w->player, &s) || !w->player->found)
+            continue;
+        w->x = (struct explored){.found = true, .schedule = s, .culprit = w->player->culprit};
+        *finding = s;
+        take_example(w);
+        w->cell->all = w->cell->window;
+        return;
+    }
+}
+
 /* `shortest` is the finding so far, and follows the shortest length. */
 static void find_lengths(struct sweeping *w, struct schedule *shortest)
 {
@@ -322,6 +362,8 @@ static void find_lengths(struct sweeping *w, struct schedule *shortest)
         cell->all.least = next.least;
         cell->all.most = next.most > cell->all.most ? next.most : cell->all.most;
     }
+    if (cell->all.most == 0 && !cell->least_proved)
+        try_with_an_end(w, shortest);
     if (cell->all.most > 0 && !cell->least_proved)
         bisect_least(w, shortest);
     while (cell->all.most > 0) {
@@ -332,6 +374,7 @@ static void find_lengths(struct sweeping *w, struct schedule *shortest)
     }
     if (cell->all.most > 0 && cell->all.most < cell->bound)
         try_for_good(w);
+    cell->for_good |= cell->all.most == 0 && endless_step(w, shortest) != NULL;
 }
 
 static enum open_because why_of(enum explore_end end)
@@ -377,7 +420,8 @@ static bool waits_for(struct sweeping *w, enum task task, uint64_t done)
 
 static bool waits_for_details(struct sweeping *w) { return !w->d->quick && waits_for(w, TASK_DETAILS, 0); }
 
-/* A glance is wasted on a cell that is safe, so it waits until the sweep turns out to be long. */
+/* A glance is wasted on a cell that is safe, so it waits until the sweep turns out to be long. The sweep
+ * comes to endless faults last, and the frozen menu lacks some, such as one thread that hangs for good. */
 static uint64_t more_work(void *context, uint64_t done)
 {
     struct sweeping *w = context;
@@ -386,7 +430,8 @@ static uint64_t more_work(void *context, uint64_t done)
     if (!w->glanced && done >= long_sweep) {
         struct sweeping aside = *w;
         w->glanced = true;
-        if (glance(&aside, 0)) {
+        if (glance(&aside, 0) ||
+            glance_at_endless(&aside, (struct explore_options){.wanted = w->harms, .work = GLANCE_WORK})) {
             w->glimpse = aside.x;
             return 0;
         }
@@ -520,8 +565,20 @@ static void work_out(struct sweeping *w)
         if (w->sp->c.model.replica_sets[i].services == 1 && w->cell->kind >= CELL_SAFE &&
             w->cell->kind < CELL_UNDECIDED)
             cell_give_up(w->cell, OPEN_BY_NO_DATA);
+    if (w->row == ROW_WORKER_PAUSES && w->cell->kind > CELL_SAFE && !w->d->quick && !w->search->ended)
+        old_value_work_out(w);
     if (w->d->o->lines && !w->d->quick && !w->search->ended && (w->cell->kind != CELL_HARM || waits_for_details(w)))
         lines_work_out(w, w->row);
+}
+
+/* A steady state proves that the data is final, and only observes the locks. A repeated token harms only by a write. */
+static bool only_data_is_harm(const struct sweeping *w)
+{
+    const uint64_t others = w->harms & ~(uint64_t)(RULES_OF_RESULTS | UINT32_C(1) << INV_TOKEN_ORDER);
+    for (uint32_t i = 0; i < INVARIANTS; i++)
+        if (others >> i & 1 && rule_of(&w->sp->c.model, i)->kind != INV_HARM)
+            return false;
+    return true;
 }
 
 void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struct check_cell *cell)
@@ -537,6 +594,7 @@ void row_work_out(struct cell_search *c, struct space *sp, uint64_t rules, struc
         w.lesser &= c->cell.kind == CELL_TWO_HOLDERS ? WHOLE_WORK_WANTED : 0;
     if (sp->c.judge != NULL)
         sp->excusable = result_scope(sp->c.judge)->excusable & (uint32_t)w.harms;
+    sp->ends_when_steady = only_data_is_harm(&w) && steady_is_possible(plan);
     plan->ran = calloc(plan->n_code + 1, 1);
     w.player = plan->ran == NULL ? NULL : player_new(sp, w.harms);
     if (w.player == NULL)

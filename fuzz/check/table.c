@@ -145,7 +145,7 @@ static bool is_searching(const struct design *d, enum row row)
 static uint64_t budget_of(const struct table *t, const struct design *d)
 {
     uint64_t unsafe = d->o->work / SHARE_UNSAFE * 2 / (t->n > 2 ? t->n : 2);
-    return has_harm(d, SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) && unsafe < d->work ? unsafe : d->work;
+    return !d->thorough && has_harm(d, SINGLE_ROWS | BIT(ROW_OWN_FAULTS)) && unsafe < d->work ? unsafe : d->work;
 }
 
 /* The work that each cell may have used by the end of the next round. A cell has one core, so it gets at most half. */
@@ -320,4 +320,19 @@ void check_table(struct design *designs, uint32_t n)
     for (uint32_t i = 0; i < n; i++)
         settle_empty_rows(&designs[i]);
     free(t.column);
+}
+
+void check_undecided_cells(struct design *d)
+{
+    if (!has_harm(d, SINGLE_ROWS) || !d->o->goes_on(d->o->context))
+        return;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        if (d->cell[row].kind != CELL_UNDECIDED || d->cell[row].why != OPEN_BY_WORK)
+            continue;
+        d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .bound = d->cell[row].bound};
+        d->known &= ~BIT(row);
+        d->thorough = true;
+    }
+    if (d->thorough)
+        check_table(d, 1);
 }

@@ -117,7 +117,9 @@ struct text length_text(ns length)
 
 bool cell_is_partial(const struct check_cell *cell)
 {
-    return cell->kind == CELL_HARM && cell->all.most > 0 && !(cell->least_proved && cell->most_proved);
+    if (cell->all.most == 0)
+        return cell->kind == CELL_HARM && cell->for_good && !cell->least_proved;
+    return cell->kind == CELL_HARM && !(cell->least_proved && cell->most_proved);
 }
 
 /* Adds the lengths to t. */
@@ -130,7 +132,8 @@ static struct text harm_text(struct text t, const struct check_cell *cell)
         SAY(&t, " up to {}", length_text(cell->all.most));
     else if (from)
         SAY(&t, " from {}", length_text(cell->all.least));
-    SAY(&t, "[?*][?, and for good]", cell_is_partial(cell), cell->for_good);
+    SAY(&t, "[? if for good][?*][?, and for good]", cell->for_good && cell->all.most == 0, cell_is_partial(cell),
+        cell->for_good && cell->all.most > 0);
     return t;
 }
 

@@ -122,6 +122,8 @@ struct text checked_gap(const struct design *d);         /* as words to follow "
 bool checked_leaves_out_places(const struct checked *k); /* by `ignore`, or because only failure handlers write them */
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each);
 
+/* checked_example.c. Empty: no pause of the shown design was seen to write an old value that is repaired later. */
+struct text checked_old_value(const struct checked *k);
 /* checked_cost.c. Empty: no cell is undecided for want of work. */
 struct text checked_cost(const struct checked *k);
 

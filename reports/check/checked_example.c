@@ -24,6 +24,23 @@ void cell_notes(struct text *t, const struct checked *k, const struct design *d,
     cell_run_free(&x);
 }
 
+struct text checked_old_value(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    const struct old_value *example = &d->cell[ROW_WORKER_PAUSES].old_value;
+    struct text t = {0};
+    struct cell_run x;
+    if (example->n_lines == 0)
+        return t;
+    uint32_t broken = old_value_replay(d, example, &x);
+    if (broken != NONE32)
+        SAY(&t, "[?In {:shown}, an|An] old value can come back until a later write repairs it. `{:shown}` breaks {}.",
+            k->n > 1, &k->name[k->shown], (const char *)example->line[example->n_lines - 1],
+            outcome_violation(x.r, broken));
+    cell_run_free(&x);
+    return t;
+}
+
 static bool had_the_job(const struct run *r, const struct violation *v)
 {
     uint32_t n;

@@ -195,6 +195,7 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
     each(t, k,
          PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
                 two));
+    each(t, k, checked_old_value(k));
     each(t, k,
          PHRASE("[?half done: a worker stops between two changes, and no restart finishes its work. Nothing happens "
                 "twice.[? `--strict=half-done` fails for it.]]",

@@ -50,7 +50,7 @@ static void show_rows(struct checked *k)
     c->cells = known;
     c->harm = harm;
     int64_t seconds = (looking_now() - k->begun) / NS_PER_S;
-    if (k->sought_fix)
+    if (k->sought_fix && known == k->n * ROWS)
         looking_progress("looking for the smallest fix, after %" PRId64 "s", seconds);
     else
         looking_progress("%" PRIu32 " of %" PRIu32 " cells, after %" PRId64 "s", known, k->n * ROWS, seconds);
@@ -105,6 +105,8 @@ static int answer(struct checked *k)
     k->progress = show_rows;
     k->context = &showing;
     checked_work_out(k, o->vary == NULL);
+    if (k->sought_fix && k->fix.text == NULL)
+        check_undecided_cells(&k->design[k->shown]);
     struct text t = front_report(2);
     looking_progress_end();
     erase_rows(&showing, &t);

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * old_value.c - an example of a late write that puts an old value back, which a later write repairs.
+ *
+ * That is no harm, because the final data is right. But a reader can see the old value meanwhile, so the answer shows
+ * it. A sweep cannot tell such a write from one that changes nothing, because it keeps no trace. So this is a sample:
+ * the longest pause before each of the first writes.
+ */
+#include <string.h>
+
+#include "fuzz/check/check_part.h"
+#include "fuzz/schedules/sample.h"
+
+enum { WRITES_TRIED = 4 };
+
+struct pause_before {
+    const struct space *sp;
+    struct sim *sim;
+    uint32_t write, seen; /* which write of the run, from 0; how many there were so far */
+};
+
+static bool is_at_change(const struct space *sp, struct sim *s, name_id actor)
+{
+    const struct model_plan *p = &sp->c.model;
+    for (uint16_t i = 0; i < (uint16_t)p->n_clients; i++) {
+        uint32_t pc = query_step(s, i);
+        if (p->sim->threads[p->clients[i].thread].name == actor && pc != NONE32)
+            return result_roles(sp->c.judge)[pc] & STEP_CHANGES;
+    }
+    return false;
+}
+
+static struct strike draw_pause(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
+{
+    struct pause_before *x = context;
+    const struct space *sp = x->sp;
+    (void)s;
+    (void)at;
+    if (x->seen > x->write || p->kind != CHOICE_BEFORE || !is_at_change(sp, x->sim, p->actor) || x->seen++ < x->write)
+        return NO_STRIKE;
+    for (uint32_t k = 0; k < sp->first_order; k++) {
+        const struct offer *o = &sp->offers[k];
+        if (o->kind == FAULT_PAUSE && o->last && o->swept && row_of(sp, k) == ROW_WORKER_PAUSES &&
+            space_offers(sp, p, k) && sample_concerns(sp, &sp->families[o->family], p))
+            return (struct strike){sp->own + k, o->most};
+    }
+    return NO_STRIKE;
+}
+
+static bool same_field(const struct record *a, const struct record *b, int field)
+{
+    return a->tag[field] == b->tag[field] && a->field[field] == b->field[field];
+}
+
+/* Whether this event gives a key or a cell another value than the write before it did. */
+static bool changes_value(const struct record *trace, const struct record *write)
+{
+    const bool of_key = write->verb == V_COMMITS;
+    for (const struct record *r = write; (of_key || write->verb == V_SETS) && r-- > trace;)
+        if (r->verb == write->verb && r->actor == write->actor &&
+            (of_key ? same_field(r, write, COMMITS_KEY) : r->object == write->object))
+            return !same_field(r, write, of_key ? COMMITS_VALUE : SETS_VALUE);
+    return false;
+}
+
+uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out)
+{
+    struct check_cell cell = {.n_lines = example->n_lines};
+    uint32_t n = 0;
+    ASSERT(example->n_lines > 0);
+    memcpy(cell.line, example->line, sizeof example->line);
+    design_replay(d, &cell, out);
+    const struct record *trace = cell_run_kind(out) == CELL_TWO_HOLDERS ? sim_trace(out->r->sim, &n) : NULL;
+    for (uint32_t i = 0; trace != NULL && i < out->r->n_violations; i++) {
+        const struct violation *v = &out->r->violation[i];
+        if (out->r->result.excused >> v->invariant & 1 && v->record - 1 < n &&
+            changes_value(trace, &trace[v->record - 1]))
+            return i;
+    }
+    return NONE32;
+}
+
+static void try_example(struct sweeping *w, const struct schedule *schedule)
+{
+    struct check_cell *cell = w->cell, found = *cell;
+    w->cell = &found;
+    take_lines(w, schedule);
+    w->cell = cell;
+    struct old_value example = {.n_lines = found.n_lines};
+    if (found.faults != 1 || found.n_lines != found.n_timing + 1 || found.n_lines > OLD_VALUE_LINES)
+        return;
+    memcpy(example.line, found.line, sizeof example.line);
+    struct cell_run x;
+    if (old_value_replay(w->d, &example, &x) != NONE32)
+        cell->old_value = example;
+    cell_run_free(&x);
+}
+
+void old_value_work_out(struct sweeping *w)
+{
+    struct player *p = w->player;
+    for (uint32_t i = 0; w->sp->excusable != 0 && i < WRITES_TRIED && w->cell->old_value.n_lines == 0; i++) {
+        struct pause_before x = {w->sp, p->run->sim, i, 0};
+        p->wanted = EXCUSED_WANTED;
+        p->draw = draw_pause;
+        p->draw_context = &x;
+        bool played = player_play(p, NULL);
+        p->draw = NULL;
+        const struct schedule made = p->made;
+        if (!played || x.seen <= i)
+            return;
+        if (p->found)
+            try_example(w, &made);
+    }
+}
