@@ -559,7 +559,7 @@ static uint64_t digest_holding(const struct m *m, uint16_t client, uint32_t reso
         hash_words(&h, left(m, thread, clock, g->deadline), g->rests_on);
     }
     if ((g->held | g->keeps) && m->p->clients[client].keeper != NONE16 && !is_row(m->p, resource) &&
-        !is_abandoned(m, client))
+        !(is_custom(m->p, resource) && is_abandoned(m, client)))
         hash_word(&h, beat_phase(m, client, resource, g));
     if (g->renewing)
         digest_renewal(m, client, resource, g, &h);
