@@ -330,6 +330,9 @@ bool block_is_next(const struct compile *c)
 void compile_body(struct compile *c)
 {
     const struct line *lines = c->s->src.lines.row;
+    /* Without the colon, the indented lines below count as the rest of this one. */
+    if (!c->bad && c->t->kind != T_COLON && c->t->kind != T_END && c->t->line > c->t[-1].line)
+        complain(c, &c->t[-1], "expected ':' at the end of this line");
     need_symbol(c, T_COLON);
     uint32_t index = (uint32_t)(c->line - lines);
     if (!c->bad && c->t->kind != T_END) {
@@ -688,6 +691,8 @@ void step_repeat(struct compile *c)
         return;
     }
     const struct token *at = c->t;
+    if (at->kind == T_WORD && at[1].kind == T_DURATION) /* no count goes on like that */
+        complain_unknown(c, at, "word", (const char *const[]){"every"}, 1);
     struct expr e = take_expr(c);
     if (!c->bad && e.type != TYPE_ANY && (e.type != TYPE_INT || (e.constant && e.value < 0)))
         complain(c, at, "'repeat' needs a count, or 'every' and a duration");

@@ -188,6 +188,8 @@ TEST("slips in steps are told where they stand")
         {"if x:\n  stop", ""},
         {"if 5:\n  stop", "1:4: 'if' needs a comparison"},
         {"if x = 1", "1:9: expected ':', found the end of the line"},
+        {"repeat 3\n  work 1s", "1:8: expected ':' at the end of this line"},
+        {"repeat evry 1s:\n  work 1s", "1:8: unknown word 'evry'; did you mean 'every'?"},
         {"if x = 1:", "1:10: expected steps, on this line or indented below it"},
         {"if x = 1 and 5s:\n  stop", "1:10: 'and' joins comparisons; it cannot join a condition and a duration"},
         {"else:\n  stop", "1:1: 'else' must follow an 'if' block, with the same indentation as the 'if'"},
