@@ -49,6 +49,7 @@ enum replay_end {
 struct replayed {
     struct change change;
     uint16_t end;       /* enum replay_end */
+    bool fault_lasts;   /* the run ended before one of its faults did */
     bool same_trace;    /* nothing at all is different; asked of gates alone */
     uint32_t invariant; /* SAME, OTHER: what broke first; RULES and more: an `always` line */
     ns at;              /* and when */

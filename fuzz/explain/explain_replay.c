@@ -155,6 +155,7 @@ static bool same_always(const struct explanation *x, const struct run *r, uint32
 static void read_outcome(struct explanation *x, const struct run *r, struct replayed *out)
 {
     out->end = r->verdict == VERDICT_ERROR ? REPLAY_NO_END : REPLAY_HOLDS;
+    out->fault_lasts = r->end == END_HORIZON && sim_fault_lasts(r->sim);
     if (r->verdict == VERDICT_ERROR && x->run->verdict != VERDICT_ERROR)
         return; /* the command would say so, and nothing else */
     for (uint32_t i = 0; i < r->n_violations; i++) {

@@ -99,12 +99,13 @@ static void tell_try(struct telling *k, const struct scanned *w, enum window_of 
     struct told *row = i == w->own ? telling_add(k, TOLD_FAULTS, TOLD_TRY)
                                    : telling_add_replay(k, TOLD_FAULTS, TOLD_TRY, r, k->x->case_index);
     if (r->end != REPLAY_SAME) {
-        SAY(&row->words, "{}: {}.", value_words(w, of, i), told_outcome(k->x, r));
+        SAY(&row->words, "{}: {}[?, but the run ends before the fault does].", value_words(w, of, i),
+            told_outcome(k->x, r), r->end == REPLAY_HOLDS && r->fault_lasts);
         return;
     }
     bool last_finite = i + 2 == w->n && w->tried[i + 1].value == NS_NEVER && !breaks_it(&w->tried[i + 1]);
     bool edge = i == 0 || i == w->n - 1 || last_finite; /* beyond it nothing was tried */
-    SAY(&row->words, "{}[?, as in the file,] is {} that [?was tried. It breaks the rule|breaks the rule,] at {:time}.",
+    SAY(&row->words, "{}[?, as in this run,] is {} that [?was tried. It breaks the rule|breaks the rule,] at {:time}.",
         value_words(w, of, i), i == w->own, place, edge && place != window_words[of].only, r->at);
 }
 

@@ -249,6 +249,21 @@ static uint32_t count_events(const struct telling *k, uint32_t step, uint16_t ve
     return n;
 }
 
+static bool crashes_in(const struct telling *k, const struct executed *step)
+{
+    const struct steps *all = &k->x->steps;
+    const struct sim_plan *plan = all->p->sim;
+    const name_id node = plan->processes[plan->threads[all->p->clients[step->client].thread].process].name;
+    const bool goes_into_lock = step->next != NULL && step->next->flags & STEP_IN_SECTION;
+    if (step->k->op == OP_EXIT || step->k->op == OP_STOP || step->k->op == OP_END || step->failed)
+        return false;
+    for (uint32_t i = step->first; i < all->n_records && i < k->x->broke_after && (goes_into_lock || i < step->end);
+         i++)
+        if (all->record[i].verb == V_CRASHES && all->record[i].actor == node)
+            return true;
+    return false;
+}
+
 /* What became of the thread after this step. */
 static struct text fate_words(const struct telling *k, const struct chain_link *link)
 {
@@ -264,6 +279,8 @@ static struct text fate_words(const struct telling *k, const struct chain_link *
                  (step->end >= k->x->broke_after && !step->failed && step->k->op != OP_WORK && step->k->op != OP_STOP);
     if (r != NULL && r == doer_fatal_error(k->x->run, step->client))
         return PHRASE("nothing handles this error of line {}, so {actor} ends", p->sim, r, r->line);
+    if (link->is_last && crashes_in(k, step))
+        return PHRASE("{:name} crashes in line {}", p->sim, thread, step->k->line);
     if (link->is_last && waits)
         return PHRASE("{:name} is still waiting in line {}", p->sim, thread, step->k->line);
     if (link->is_last)
@@ -389,6 +406,8 @@ static void tell_step(struct telling *k, struct told *row, const struct chain_li
         SAY(&row->event, "{:name} reaches the end of its program", &k->x->c->sim, thread);
     else if (waits && step->next != NULL)
         SAY(&row->event, "{:name} waits, and goes on at {:time}", &k->x->c->sim, thread, step->ended);
+    else if (step->next == NULL && instr->op != OP_UNLESS && crashes_in(k, step))
+        SAY(&row->event, "{:name} was about to run `{:shown}`", &k->x->c->sim, thread, step_text(k, instr));
     else
         SAY(&row->event, "{:name} [?finds|runs] `{:shown}`", &k->x->c->sim, thread, instr->op == OP_UNLESS,
             step_text(k, instr));

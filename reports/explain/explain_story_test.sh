@@ -241,4 +241,24 @@ check "a jump ends a lease" 0 explain "$tree/scenarios/faults/redis-clock-jumps.
 says "cache expires a   <- the service's wall clock had just jumped ahead"
 check "another command says how to choose a case" 2 run "$tree/scenarios/faults/redis-restarts.fence:on-disk"
 complains "to choose a case here, write '--case on-disk "
+cat >ends.fence <<'END'
+fencepost 2
+store db n 0
+node a b
+until 20s
+a:
+  read db/n as n
+  write db/n n + 1
+b:
+  wait 5s
+  read db/n as n
+  write db/n n + 1
+rule both "both add"
+  at end: expect db/n = 2
+END
+check "a step that a crash has prevented did not run" 0 explain ends.fence --only 'before a writes db/n: crash a'
+says 'a was about to run'
+sed '/^rule/,$d' ends.fence >lost.fence
+check "a pause that outlasts the run is not called harmless" 0 explain lost.fence --only 'before a writes db/n: pause a for 15s'
+says 'nothing breaks, but the run ends before the fault does'
 conclude
