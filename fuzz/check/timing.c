@@ -93,6 +93,8 @@ enum space_problem timed_open(struct timed *t, const struct design *d, struct sp
                           scope->loops_change || c->lasts_until > 0 ? " exactly" : "");
         problem = open_space(t, d, c->signs & ~written->whole->signs, last_start);
     }
+    if (problem == SPACE_OK && goes_on)
+        t->sp->recovers_from = longest;
     return problem != SPACE_OK || find_unjudged(t, arrival->n > 0) ? problem : SPACE_NO_MEMORY;
 }
 

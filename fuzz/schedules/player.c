@@ -323,6 +323,23 @@ bool culprit_among(const struct culprit *list, uint32_t n, struct culprit c)
 
 static bool is_news(const struct player *p, struct culprit c) { return !culprit_among(p->known, p->n_known, c); }
 
+/* The frozen menu has faults that are longer than those for which `check` has chosen the end of the run. After one of
+ * them, a rule of the file may be false at the end only because the workers have had no time to recover. */
+static bool is_judged_too_soon(const struct player *p, const struct violation *v)
+{
+    const struct space *sp = p->sp;
+    if (sp->recovers_from == 0 || v->invariant < INVARIANTS || v->at != sp->c.sim.horizon ||
+        query_faults_end(p->run->sim) <= v->at - sp->c.model.flow->recovery)
+        return false;
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++) {
+        const ns size = step_size(sp, *step);
+        if ((LASTING_KINDS | 1U << FAULT_PARTITION) >> sp->faults[step->fault].kind & 1 && size != NS_NEVER &&
+            size > sp->recovers_from)
+            return true;
+    }
+    return false;
+}
+
 /* The first wanted violation of the run. */
 static bool judge_broken(struct player *p)
 {
@@ -331,7 +348,7 @@ static bool judge_broken(struct player *p)
     for (uint32_t i = 0; i < r->n_violations; i++) {
         p->culprit = culprit_of(p->sp, r, &r->violation[i]);
         p->found_at = r->violation[i].at;
-        if (p->wanted & culprit_bit(p->culprit) && is_news(p, p->culprit))
+        if (p->wanted & culprit_bit(p->culprit) && is_news(p, p->culprit) && !is_judged_too_soon(p, &r->violation[i]))
             return true;
     }
     for (uint32_t i = 0; p->wanted & ALWAYS_WANTED && i < r->n_misses; i++) {

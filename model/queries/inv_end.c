@@ -20,6 +20,8 @@ void query_add_violation(struct sim *s, enum invariant rule, name_id resource)
 
 uint64_t query_overwritten(struct sim *s) { return *judge_overwritten(&scratch_of(s)->judge); }
 
+ns query_faults_end(struct sim *s) { return scratch_of(s)->judge.m.state->quiet_from; }
+
 bool query_awaits(struct sim *s)
 {
     const struct judge *j = &scratch_of(s)->judge;
