@@ -232,7 +232,7 @@ void design_replay(const struct design *d, const struct check_cell *cell, struct
 enum finding_kind cell_run_kind(const struct cell_run *x);
 void cell_run_free(struct cell_run *r);
 /* Returns the index of the violation that wrote the old value; NONE32: there is none. `out` is to be freed. */
-uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out);
+uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out, ns *repaired);
 
 /* Fills the cells of these designs. */
 void check_table(struct design *designs, uint32_t n);

@@ -52,18 +52,28 @@ static bool same_field(const struct record *a, const struct record *b, int field
     return a->tag[field] == b->tag[field] && a->field[field] == b->field[field];
 }
 
-/* Whether this event gives a key or a cell another value than the write before it did. */
-static bool changes_value(const struct record *trace, const struct record *write)
+static bool same_place(const struct record *a, const struct record *b)
 {
-    const bool of_key = write->verb == V_COMMITS;
-    for (const struct record *r = write; (of_key || write->verb == V_SETS) && r-- > trace;)
-        if (r->verb == write->verb && r->actor == write->actor &&
-            (of_key ? same_field(r, write, COMMITS_KEY) : r->object == write->object))
-            return !same_field(r, write, of_key ? COMMITS_VALUE : SETS_VALUE);
-    return false;
+    return a->verb == b->verb && a->actor == b->actor &&
+           (a->verb == V_COMMITS ? same_field(a, b, COMMITS_KEY) : a->verb == V_SETS && a->object == b->object);
 }
 
-uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out)
+/* The write that restores what this one has overwritten. NULL: there is none, or this one has changed nothing. */
+static const struct record *repair_of(const struct record *trace, uint32_t n, const struct record *write)
+{
+    const int value = write->verb == V_COMMITS ? COMMITS_VALUE : SETS_VALUE;
+    const struct record *before = NULL;
+    for (const struct record *r = trace; r < write; r++)
+        before = same_place(r, write) ? r : before;
+    if (before == NULL || same_field(before, write, value))
+        return NULL;
+    for (const struct record *r = write + 1; r < trace + n; r++)
+        if (same_place(r, write) && same_field(r, before, value))
+            return r;
+    return NULL;
+}
+
+uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out, ns *repaired)
 {
     struct check_cell cell = {.n_lines = example->n_lines};
     uint32_t n = 0;
@@ -73,9 +83,12 @@ uint32_t old_value_replay(const struct design *d, const struct old_value *exampl
     const struct record *trace = cell_run_kind(out) == CELL_TWO_HOLDERS ? sim_trace(out->r->sim, &n) : NULL;
     for (uint32_t i = 0; trace != NULL && i < out->r->n_violations; i++) {
         const struct violation *v = &out->r->violation[i];
-        if (out->r->result.excused >> v->invariant & 1 && v->record - 1 < n &&
-            changes_value(trace, &trace[v->record - 1]))
+        bool excused = out->r->result.excused >> v->invariant & 1 && v->record > 0 && v->record <= n;
+        const struct record *repair = excused ? repair_of(trace, n, &trace[v->record - 1]) : NULL;
+        if (repair != NULL) {
+            *repaired = repair->at;
             return i;
+        }
     }
     return NONE32;
 }
@@ -91,7 +104,8 @@ static void try_example(struct sweeping *w, const struct schedule *schedule)
         return;
     memcpy(example.line, found.line, sizeof example.line);
     struct cell_run x;
-    if (old_value_replay(w->d, &example, &x) != NONE32)
+    ns repaired;
+    if (old_value_replay(w->d, &example, &x, &repaired) != NONE32)
         cell->old_value = example;
     cell_run_free(&x);
 }

@@ -132,7 +132,7 @@ static struct text harm_text(struct text t, const struct check_cell *cell)
         SAY(&t, " up to {}", length_text(cell->all.most));
     else if (from)
         SAY(&t, " from {}", length_text(cell->all.least));
-    SAY(&t, "[? if for good][?*][?, and for good]", cell->for_good && cell->all.most == 0, cell_is_partial(cell),
+    SAY(&t, "[? if it never ends][?*][?, and for good]", cell->for_good && cell->all.most == 0, cell_is_partial(cell),
         cell->for_good && cell->all.most > 0);
     return t;
 }
@@ -231,9 +231,10 @@ struct text cell_story(const struct checked *k, const struct design *d, enum row
     struct text t = {0};
     design_replay(d, &d->cell[row], &x);
     uint32_t broken = d->cell[row].kind == CELL_HARM ? x.harm : x.lesser;
-    if (broken != NONE32 && !(x.fails && strcmp(d->cell[row].rule, "error") == 0))
+    bool of_always = x.always_false && strcmp(d->cell[row].rule, "always") == 0;
+    if (broken != NONE32 && !of_always && !(x.fails && strcmp(d->cell[row].rule, "error") == 0))
         t = outcome_violation(x.r, broken);
-    else if (x.fails)
+    else if (x.fails && !of_always)
         outcome_error(&t, &k->l->file, x.r);
     for (uint32_t i = 0; x.always_false && t.n == 0 && i < x.r->n_misses; i++) {
         const struct expectation *e = &x.c->expectations[x.r->misses[i].expectation];

@@ -35,6 +35,12 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     for (uint32_t i = 0; i < cell->n_lines && cell->kind != CELL_SAFE; i++)
         JSON_ITEMS(t, (const char *)cell->line[i]);
     text_char(t, ']');
+    if (cell->old_value.n_lines > 0) {
+        json_open(t, "old_value_faults", '[');
+        for (uint32_t i = 0; i < cell->old_value.n_lines; i++)
+            JSON_ITEMS(t, (const char *)cell->old_value.line[i]);
+        text_char(t, ']');
+    }
     json_lengths(t, "window", cell->window);
     json_lengths(t, "lengths", cell->all);
     if (cell->window.most > 0)

@@ -32,11 +32,14 @@ struct text checked_old_value(const struct checked *k)
     struct cell_run x;
     if (example->n_lines == 0)
         return t;
-    uint32_t broken = old_value_replay(d, example, &x);
+    ns repaired = 0;
+    uint32_t broken = old_value_replay(d, example, &x, &repaired);
     if (broken != NONE32)
-        SAY(&t, "[?In {:shown}, an|An] old value can come back until a later write repairs it. `{:shown}` breaks {}.",
+        SAY(&t,
+            "[?In {:shown}, an|An] old value can come back for a while. `{:shown}` breaks {}. A write at {:time} "
+            "repairs it.",
             k->n > 1, &k->name[k->shown], (const char *)example->line[example->n_lines - 1],
-            outcome_violation(x.r, broken));
+            outcome_violation(x.r, broken), repaired);
     cell_run_free(&x);
     return t;
 }

@@ -42,6 +42,7 @@ struct names_left {
     struct text list[LISTS];
     uint32_t n[LISTS];
     bool has_state; /* a server that a restore or a lost disk could set back */
+    bool may_stall;
 };
 
 static void add_name(struct names_left *left, uint32_t reason, const char *name)
@@ -50,6 +51,26 @@ static void add_name(struct names_left *left, uint32_t reason, const char *name)
     if (strstr(text_c(&left->list[reason]), text_c(&item)) == NULL && left->n[reason]++ <= NAMED_MAX)
         SAY(&left->list[reason], "[?, ][?{}|and more]", left->n[reason] > 1, left->n[reason] <= NAMED_MAX, &item);
     text_done(&left->list[reason], &item);
+}
+
+/* A leader that renews its lease keeps the others out even while it gets nothing done. Only a deadline shows that. */
+static bool loops_without_deadline(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        if (p->own_lines[i].within > 0)
+            return false;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        bool acquired = false;
+        for (uint32_t pc = p->clients[i].code, end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
+             pc < end; pc++) {
+            const struct instr *k = &p->code[pc];
+            acquired = k->op == OP_ACQUIRE || (acquired && k->op != OP_RELEASE);
+            if (acquired && k->origin == 0 &&
+                ((k->op == OP_EVERY_NEXT && k->mode == EVERY_PLAIN) || (k->op == OP_JUMP && k->mode == JUMP_AGAIN)))
+                return true;
+        }
+    }
+    return false;
 }
 
 static void add_design(struct text *t, struct names_left *left, const struct design *d)
@@ -71,6 +92,7 @@ static void add_design(struct text *t, struct names_left *left, const struct des
             add_name(left, subject.left_out, subject.text);
     }
     left->has_state |= c != NULL && c->model.n_services > 0;
+    left->may_stall |= c != NULL && loops_without_deadline(&c->model);
     result_judge_free(j);
     compiled_free(c);
 }
@@ -128,6 +150,10 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
              "[Not judged: a worker that restarts begins anew, and changes {} again. If that has to happen only once, "
              "let it claim a job first.]",
              left.list[REPEATED_WRITES]));
+    each(t, k,
+         PHRASE("[?Not judged: whether the work goes on while a fault lasts for good, as when a leader keeps its lock "
+                "but cannot reach the data. To check that, write a rule with `always within`.]",
+                left.may_stall));
     each(t, k,
          PHRASE("[?Not tried: a restore from a backup[?, and a server that loses its disk]. To play one, write it as a "
                 "fault of the file.]",

@@ -193,7 +193,8 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
         }
     each(t, k, checked_cost(k));
     each(t, k,
-         PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. No data suffers.]",
+         PHRASE("[?two holders: two work under the lock at once, or a service breaks its promise. The final data is "
+                "right.]",
                 two));
     each(t, k, checked_old_value(k));
     each(t, k,
