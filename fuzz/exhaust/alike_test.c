@@ -215,6 +215,51 @@ TEST("nodes are not alike that their programs, clocks, links or identities tell 
     CHECK_STR(groups_of("lock leader central ttl 9s\nnode w1\nnode w2\nstore ledger at w1\nw1, w2:\n" PROGRAM), "");
 }
 
+static const char *groups_by_statements(const char *one, const char *other)
+{
+    char text[512];
+    (void)snprintf(text, sizeof text,
+                   "table t\n  row 1 n 0 m 0 who none\n  row 2 n 0 m 0\nnode w1\nnode w2\n"
+                   "w1:\n  let x = 1\n  let y = 2\n  %s\nw2:\n  let x = 1\n  let y = 2\n  %s\n",
+                   one, other);
+    return groups_of(text);
+}
+
+TEST("nodes are alike only if their statements agree in every part")
+{
+    static const char *const statements[] = {
+        "update t/1 set n 1",
+        "update t/2 set n 1",
+        "update t/1 set n 2",
+        "update t/1 set m 1",
+        "update t/1 set n 1 m 1",
+        "update t/1 set n x",
+        "update t/1 set n y",
+        "update t/1 set n x + y",
+        "update t/1 set n 1 where n = 0",
+        "update t/1 set n 1 where m = 0",
+        "update t/1 set n 1 where n != 0",
+        "update t/1 set n 1 as mine",
+        "update t/1 set n 1\n  on timeout: go on",
+        "update t/1 set n 1\n  on refused: go on",
+        "update first t set n 1",
+        "delete t/1",
+    };
+    const uint32_t n = sizeof statements / sizeof *statements;
+    for (uint32_t i = 0; i < n; i++)
+        for (uint32_t k = i; k < n; k++)
+            if (strcmp(groups_by_statements(statements[i], statements[k]), i == k ? "w1 w2" : "") != 0)
+                test_failed(__FILE__, __LINE__, "wrong for `%s` and `%s`", statements[i], statements[k]);
+}
+
+TEST("nodes are not alike if a statement can tell their names apart")
+{
+    static const char *const naming[] = {"update t/1 set who \"w1\"", "update t/1 set n 1 where who = \"w2\"",
+                                         "read first t by n", "update all t set n 1"};
+    for (uint32_t i = 0; i < sizeof naming / sizeof *naming; i++)
+        CHECK_STR(groups_by_statements(naming[i], naming[i]), "");
+}
+
 TEST("nodes are not alike that a fault, a trigger, a `may` line, an expectation or another program names")
 {
     CHECK_STR(groups_of(TWO "w1, w2:\n" PROGRAM "at 3s: pause w1 for 2s\n"), "");

@@ -19,8 +19,8 @@ find "$dir" -name '*.gcda' -exec rm -f {} +
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(found|fault_text|tests/problem)_test')
-"$dir/mixed_tests" sim/ model/ $language fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player fuzz/tests/small \
-    >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
+"$dir/mixed_tests" sim/ model/ $language fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player \
+    fuzz/tests/small fuzz/tests/early_end >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
 FENCEPOST_FAST=$(cd "$BUILD" && pwd)/fencepost
 export FENCEPOST_FAST
 for name in stories/verdicts stories/queries stories/sessions stories/custom_locks stories/transactions restore \
