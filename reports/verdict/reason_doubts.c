@@ -4,9 +4,11 @@
  * judged, and a `check` that was switched off.
  */
 #include "model/world/gate.h"
+#include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
 #include "scenarios/facts/doers.h"
+#include "scenarios/history/history_run.h"
 
 #define PROGRAMS_TOLD 3
 
@@ -18,6 +20,31 @@ void reason_add_note(struct reason *out, struct text words)
         text_done(&out->sentence, &words);
 }
 
+/* " for l (held by a and b)", if this thread ends the run in a wait for a lock that somebody holds. */
+static void add_holders(struct reason *out, struct text *t, const struct run *r, uint32_t client)
+{
+    struct history h;
+    name_id holders[PROGRAMS_TOLD + 1], lock = NONE16;
+    uint32_t n = 0;
+    if (history_make(&h, r)) {
+        FOR_OPEN (s, &h, SPAN_WAITS)
+            lock = s->key == client ? s->of : lock;
+    } else {
+        out->failed = true;
+    }
+    const uint16_t resource = lock == NONE16 ? NONE16 : history_name(&h, lock)->resource;
+    const struct span *s = NULL;
+    while (resource != NONE16 && n <= PROGRAMS_TOLD && (s = history_holder_at(&h, resource, r->end_ns, s)) != NULL)
+        if (!s->overdue)
+            holders[n++] = h.lanes[s->who].name;
+    if (n > 0) {
+        SAY(t, " for {:name} (held by ", r->model.sim, lock);
+        line_names(t, r->model.sim, holders, n, PROGRAMS_TOLD);
+        text_add(t, ")");
+    }
+    history_free(&h);
+}
+
 /* A worker is meant to wait at an empty queue, and no-lost-job judges a job that it should have got.
  * A server's protocol never ends. */
 void reason_note_waiting(struct reason *out, const struct run *r)
@@ -27,8 +54,11 @@ void reason_note_waiting(struct reason *out, const struct run *r)
     uint32_t n = 0;
     for (uint32_t i = 0; i < p->n_clients; i++) {
         const struct instr *k = query_waits_at(r->sim, (uint16_t)i);
-        if (k != NULL && k->op != OP_CLAIM && !p->clients[i].background && n++ < PROGRAMS_TOLD)
-            SAY(&who, "[?, ]{:name}[? was still waiting] in line {}", p->sim, n > 1, doer_name(p, i), n == 1, k->line);
+        if (k == NULL || k->op == OP_CLAIM || p->clients[i].background || n++ >= PROGRAMS_TOLD)
+            continue;
+        SAY(&who, "[?, ]{:name}[? was still waiting] in line {}", p->sim, n > 1, doer_name(p, i), n == 1, k->line);
+        if (k->op == OP_ACQUIRE)
+            add_holders(out, &who, r, i);
     }
     if (n > 0)
         reason_add_note(out, PHRASE("when the run ended at {:time}, {}[?, and {} more]", r->end_ns, who,

@@ -19,6 +19,12 @@ check "explain says so too" 0 explain --json t.fence
 says 'a was still waiting in line 8'
 story "a custom lock is never given" 0 'node a\na: acquire l\nlock l custom\n  to acquire:\n    if 1 = 2: hold for 1s'
 says 'a was still waiting in line 5'
+for lock in 'central ttl 9s permits 2' 'zookeeper permits 2'; do
+    printf 'fencepost 2\nlock l %s\nnode a b c\nuntil 1m\nc:\n  wait 1s\n  acquire l\n' "$lock" >t.fence
+    printf 'a, b:\n  acquire l\n  keep l\n  work 1h\n' >>t.fence
+    check "a wait for a semaphore names all its holders" 0 run t.fence
+    says 'c was still waiting in line 7 for l (held by a and b)'
+done
 story "an error in a handler ends the program" 0 'node a\na:\n  on failure: require 1 = 2\n  require 1 = 2'
 says 'a ended at 0.000s, because line 6 failed with `refused`'
 story "a handled error does not" 0 'node a\na:\n  on failure: go on\n  require 1 = 2'

@@ -182,13 +182,9 @@ void history_free(struct history *h);
 bool history_begin(struct history *h, const struct roster *roster, const struct record *records, uint32_t n, ns end);
 bool history_step(struct history *h);
 
-/* Who held what. Each returns a grant (span_is_grant()), or NULL. To list several, pass the last answer as `after`,
+/* A grant (span_is_grant()) of the resource at that time, or NULL. To list several, pass the last answer as `after`,
  * and NULL at first. A grant counts from its start up to, but not including, its end; an open one has no end. */
 const struct span *history_holder_at(const struct history *h, uint16_t resource, ns at, const struct span *after);
-/* The other grants of the same resource that began before this one ended, and ended after it began. */
-const struct span *history_overlap(const struct history *h, const struct span *grant, const struct span *after);
-/* The latest grant of the same resource that began before this one, whether or not it had ended. */
-const struct span *history_grant_before(const struct history *h, const struct span *grant);
 
 /* An open span; NULL: there is none. */
 struct span *span_find(const struct history *h, enum span_kind kind, uint32_t key, name_id of);

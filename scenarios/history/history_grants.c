@@ -397,24 +397,3 @@ const struct span *history_holder_at(const struct history *h, uint16_t resource,
             return s;
     return NULL;
 }
-
-/* By records, because one grant may end and the next begin in the same instant. */
-static bool outlasts(const struct span *s, uint32_t record) { return span_is_open(s) || s->last > record; }
-
-const struct span *history_overlap(const struct history *h, const struct span *grant, const struct span *after)
-{
-    ASSERT(span_is_grant(grant));
-    for (const struct span *s = next_grant(h, grant->of, after); s != NULL; s = next_grant(h, grant->of, s))
-        if (s != grant && outlasts(s, grant->first) && outlasts(grant, s->first))
-            return s;
-    return NULL;
-}
-
-const struct span *history_grant_before(const struct history *h, const struct span *grant)
-{
-    const struct span *before = NULL;
-    ASSERT(span_is_grant(grant));
-    for (const struct span *s = next_grant(h, grant->of, NULL); s != grant; s = next_grant(h, grant->of, s))
-        before = s;
-    return before;
-}

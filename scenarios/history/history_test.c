@@ -141,8 +141,6 @@ TEST("from a roster and events alone, the history says who held a lock, in which
     CHECK(second->shared && history_record(&h, second->last)->verb == V_EXPIRES);
     CHECK(revived->shared && revived->who == second->who && !writer->shared);
     CHECK(history_holder_at(&h, 0, 0, NULL) == NULL && history_holder_at(&h, 0, 3 * NS_PER_S, first) == NULL);
-    CHECK(history_overlap(&h, first, NULL) == second && history_overlap(&h, first, second) == revived);
-    CHECK(history_overlap(&h, writer, NULL) == NULL);
-    CHECK(history_grant_before(&h, writer) == revived && history_grant_before(&h, first) == NULL);
+    CHECK(history_holder_at(&h, 0, 6 * NS_PER_S, writer) == NULL);
     history_free(&h);
 }
