@@ -93,11 +93,15 @@ struct point *points_of(const struct trial *t, uint32_t *n)
     struct kinds kinds = {0};
     struct roles roles = {0};
     uint32_t server[REAL_NODES_MAX];
+    ns latest[REAL_NODES_MAX + 1] = {0};
     struct point *points = calloc((size_t)KINDS_MAX * PER_KIND, sizeof *points);
     memset(server, 0xff, sizeof server);
     *n = 0;
     for (uint32_t i = 0; i < t->run->n_events && points != NULL; i++) {
         const struct real_event *e = &t->run->events[i];
+        const ns silent_from = latest[e->node];
+        if (e->kind == REAL_STARTS || e->kind == REAL_SENDS || real_is_judged(t->plan, t->run, e))
+            latest[e->node] = e->at;
         roles_follow(&roles, e);
         if (!real_is_worker(t->plan, e->node) ||
             !((e->kind == REAL_SENDS && e->to != e->node) || real_is_judged(t->plan, t->run, e)))
@@ -116,6 +120,8 @@ struct point *points_of(const struct trial *t, uint32_t *n)
                             cluster == NULL ? last : roles_current(&roles, cluster),
                             distance_to_judged(t, e),
                             i,
+                            silent_from,
+                            e->at,
                             e->kind == REAL_SENDS};
         name_event(t, e, p);
     }

@@ -13,10 +13,11 @@ enum { MOMENTS_MAX = 8 };
 struct point {
     char event[REAL_NAME_BYTES + REAL_LABEL_BYTES + 32]; /* w1 sends "SET balance" #2 */
     uint32_t node;
-    uint32_t server;   /* that the node has last sent to; NONE32: none */
-    uint32_t primary;  /* if that is a replica, the current primary; else the same */
-    uint32_t distance; /* in events of its node, to the nearest judged line */
-    uint32_t index;    /* of its event */
+    uint32_t server;    /* that the node has last sent to; NONE32: none */
+    uint32_t primary;   /* if that is a replica, the current primary; else the same */
+    uint32_t distance;  /* in events of its node, to the nearest judged line */
+    uint32_t index;     /* of its event */
+    ns silent_from, at; /* of its node's previous event, and of its own */
     bool is_request;
 };
 

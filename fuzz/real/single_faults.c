@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #define RESTART (2 * NS_PER_S)
+#define LONG_SILENCE (100 * NS_PER_MS)
 #define EDGE_STEP (100 * NS_PER_MS)
 
 const struct real_row_kind real_rows[REAL_ROWS] = {
@@ -82,6 +83,20 @@ static void add_point(struct search *s, const struct point *p, enum real_row row
         s->table->cell[row].longest = f.length;
 }
 
+/* What a node does to a file is no event. So a pause before its next request or line may come after such a write, and
+ * a pause after its last one before the read. A pause in the wait between the two does not. */
+static void add_silence(struct search *s, const struct point *p)
+{
+    const ns moments[] = {p->at - NS_PER_MS, (p->silent_from + p->at) / 2};
+    struct draft_fault f = {.action = REAL_PAUSE, .nodes = 1U << p->node, .length = LONGEST_FAULT};
+    if (p->at - p->silent_from < LONG_SILENCE || !real_may(s->plan, f.action, p->node, &f.length))
+        return;
+    for (uint32_t i = 0; i < sizeof moments / sizeof *moments; i++) {
+        f.at = moments[i] / NS_PER_MS * NS_PER_MS;
+        add_candidate(s, (struct candidate){REAL_ROW_PAUSE, {{f}, 1, false}, false});
+    }
+}
+
 static void add_points(struct search *s)
 {
     uint32_t n;
@@ -92,6 +107,8 @@ static void add_points(struct search *s)
             add_point(s, &s->points[i], row, false);
             add_point(s, &s->points[i], row, true);
         }
+    for (uint32_t i = 0; s->points != NULL && i < n; i++)
+        add_silence(s, &s->points[i]);
 }
 
 /* --- findings ------------------------------------------------------------------------------------------------ */
@@ -175,6 +192,7 @@ static void take_result(struct search *s, struct candidate c, struct trial *t)
 {
     struct real_cell *cell = &s->table->cell[c.row];
     cell->played++;
+    s->table->holders |= t->verdict.holders;
     if (trial_harms(t)) {
         take_finding(s, c, t);
         return;

@@ -3,7 +3,7 @@
  * single_faults.h - the search of `check --real`: one fault at a time, before and after each kind of request.
  *
  *  1. Play the run without faults twice, and take the injection points from it (points.h).
- *  2. At each point, try each kind of fault at its longest.
+ *  2. At each point, try each kind of fault at its longest. Also pause the node in the wait that precedes a point.
  *  3. From each of those runs take shorter lengths, and try them. Bisecting from the longest would miss a window such
  *     as 25s to 30s when 90s does no harm.
  *  4. A finding ends its row. It is shortened and repeated. At the end, bisection finds the edges of its window.
@@ -51,6 +51,7 @@ struct real_table {
     void (*found)(struct real_table *table, enum real_row row); /* the caller's, as soon as a row has its finding */
     struct trial *fault_free;                                   /* NULL: the pool stopped first */
     struct real_cell cell[REAL_ROWS];
+    uint32_t holders; /* the nodes that held in some run */
 };
 
 void single_faults_search(struct real_table *table);

@@ -52,6 +52,8 @@ struct text real_event_words(const struct trial *t, const struct real_event *e, 
 bool real_shows(const char *line, const char *signs); /* one of "this|that", in any case of letters */
 struct text real_cut(const char *text, size_t most);
 struct text real_outcome(const struct trial *t); /* one line, not escaped */
+/* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */
+const char *real_doubt_words(const struct trial *fault_free);
 /* These add whole lines for a terminal. */
 void real_add_problem(struct text *out, const struct real_file *f, const struct trial *t, const struct real_problem *p);
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t);

@@ -79,8 +79,8 @@ static struct text headline(const struct real_fuzz *z)
         return PHRASE("UNDECIDED: no harm was found in {#schedule|schedules}, but {} could not be judged.", z->played,
                       z->undecided);
     return PHRASE("NO HARM FOUND in {#schedule|schedules} of up to three faults[?, by the rules of --find]. That is a "
-                  "sample, and no proof.",
-                  z->played, z->wanted != UINT32_MAX);
+                  "sample, and no proof.{}",
+                  z->played, z->wanted != UINT32_MAX, real_doubt_words(z->fault_free));
 }
 
 /* Beside these come the headline, the command, whether the programs repeat, and one or two last lines. */

@@ -7,8 +7,10 @@
 #include "reports/real/real_part.h"
 #include "scenarios/runner/encoding.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 enum { SCRIPT_BYTES = 1 << 20 };
 
@@ -66,21 +68,35 @@ static const char *first_print(const char *script, struct text *literal)
     return first == NULL ? NULL : find_call(script, first_call, literal);
 }
 
-/* `r.set("balance", n + 10)` gives the key, and "10". */
-static struct text find_counter(const char *script, struct text *key)
+/* The number that is added in the rest of this line. */
+static void add_step(struct text *step, const char *rest)
 {
-    struct text step = {0};
-    for (const char *rest = script; step.n == 0 && (rest = find_call(rest, ".set(", key)) != NULL;) {
-        const char *plus = rest + strcspn(rest, "+\n");
-        plus += *plus == '+' ? 1 + strspn(plus + 1, " ") : 0;
-        text_bytes(&step, plus, is_quote(*rest) ? strspn(plus, "0123456789") : 0);
+    const char *plus = rest + strcspn(rest, "+\n");
+    plus += *plus == '+' ? 1 + strspn(plus + 1, " ") : 0;
+    text_bytes(step, plus, strspn(plus, "0123456789"));
+}
+
+/* `r.set("balance", n + 10)` or `UPDATE account SET balance = %s", n + 10` gives "10", and a command that reads it. */
+static struct text find_counter(const char *script, struct text *command)
+{
+    struct text step = {0}, key = {0};
+    char table[64], column[64];
+    for (const char *rest = script; step.n == 0 && (rest = find_call(rest, ".set(", &key)) != NULL;)
+        add_step(&step, is_quote(*rest) ? rest : "");
+    SAY(command, "[?redis-cli -h db get {:shell}]", step.n > 0, key);
+    for (const char *at = script; step.n == 0 && *at != '\0'; at++) {
+        if (!is_quote(*at) || strncasecmp(at + 1, "update ", strlen("update ")) != 0 ||
+            sscanf(at + 1, "%*s %63[A-Za-z0-9_] %*[SETset] %63[A-Za-z0-9_]", table, column) != 2)
+            continue;
+        add_step(&step, at);
+        SAY(command, "[?psql -XAt -c 'select sum({}) from {}']", step.n > 0, (const char *)column, (const char *)table);
     }
     return step;
 }
 
 static void add_rule(struct text *t, const char *script, const char *name)
 {
-    struct text printed = PHRASE("done"), key = {0}, step = find_counter(script, &key);
+    struct text printed = PHRASE("done"), reader = {0}, step = find_counter(script, &reader);
     bool is_guessed = first_print(script, &printed) != NULL;
     struct text opposite = PHRASE("not {}", &printed);
     if (is_guessed)
@@ -90,13 +106,12 @@ static void add_rule(struct text *t, const char *script, const char *name)
     if (strstr(script, text_c(&opposite)) != NULL)
         SAY(t, "line {:quoted} means holding\nline {:quoted} means not holding\n", &printed, &opposite);
     else if (step.n > 0)
-        SAY(t, "at end: expect output {:quoted} >= {} * (count prints {:quoted})\n",
-            PHRASE("redis-cli -h db get {:shell}", &key), &step, &printed);
+        SAY(t, "at end: expect output {:quoted} >= {} * (count prints {:quoted})\n", &reader, &step, &printed);
     else
         SAY(t, "line {:quoted} means effect  # the same line must never be printed twice\n", &printed);
     text_done(t, &printed);
     text_done(t, &opposite);
-    text_done(t, &key);
+    text_done(t, &reader);
     text_done(t, &step);
 }
 

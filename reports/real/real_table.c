@@ -42,6 +42,20 @@ static struct text length_words(const struct real_cell *cell)
     return PHRASE("[?{}]", cell->longest > 0, duration_text(cell->longest).text);
 }
 
+/* If no other node ever took over, no run could have had two holders. */
+static bool has_lone_holder(const struct real_table *table)
+{
+    return table->holders != 0 && (table->holders & (table->holders - 1)) == 0;
+}
+
+static uint32_t hung_runs(const struct real_table *table)
+{
+    uint32_t n = 0;
+    for (enum real_row row = REAL_ROW_PAUSE; row < REAL_ROWS; row++)
+        n += table->cell[row].unfinished;
+    return n;
+}
+
 static int status_of(const struct checked_file *c)
 {
     const struct trial *t = c->table.fault_free;
@@ -55,7 +69,7 @@ static int status_of(const struct checked_file *c)
             return STATUS_UNDONE;
         rows += c->table.cell[row].planned > 0;
     }
-    return rows > 1 ? STATUS_GOOD : STATUS_UNDONE;
+    return rows > 1 && !has_lone_holder(&c->table) ? STATUS_GOOD : STATUS_UNDONE;
 }
 
 static struct text headline(const struct checked_file *c)
@@ -70,12 +84,16 @@ static struct text headline(const struct checked_file *c)
     if (pool->has_stopped)
         return PHRASE("UNDECIDED: no harm was found in {#run|runs}, but the search [?was interrupted|ran out of time].",
                       pool->played, interrupted());
+    if (status_of(c) != STATUS_GOOD && pool->played > 2 && has_lone_holder(&c->table))
+        return PHRASE("UNDECIDED: no harm was found, but only {} ever printed a line that means holding.",
+                      real_node_name(pool->plan, lowest_bit(c->table.holders)));
     if (status_of(c) != STATUS_GOOD)
         return PHRASE("UNDECIDED: no harm was found, but [?some runs could not be judged|no fault could be tried].",
                       pool->played > 2);
-    return PHRASE("NO HARM FOUND in {} runs with one fault each[?, which do not repeat exactly]. That is a sample, "
-                  "and no proof.",
-                  pool->played, c->table.cell[REAL_ROW_NONE].repeated.different != NULL);
+    return PHRASE("NO HARM FOUND in {} runs with one fault each[?, which do not repeat exactly]"
+                  "[?, but a node hung in {} of them]. That is a sample, and no proof.{}",
+                  pool->played, c->table.cell[REAL_ROW_NONE].repeated.different != NULL, hung_runs(&c->table) > 0,
+                  hung_runs(&c->table), real_doubt_words(t));
 }
 
 static void add_headline(const struct checked_file *c)
@@ -108,13 +126,12 @@ static void tell_finding(struct real_table *table, enum real_row row)
 static void add_notes(struct text *out, const struct checked_file *c)
 {
     const struct real_cell *cells = c->table.cell;
-    uint32_t unfinished = 0, left = 0;
+    uint32_t left = 0;
     bool has_told_difference = cells[REAL_ROW_NONE].repeated.different != NULL;
     real_add_failed_nodes(out, c->table.fault_free);
     real_add_difference(out, c->table.fault_free, cells[REAL_ROW_NONE].repeated.different);
     for (enum real_row row = REAL_ROW_PAUSE; row < REAL_ROWS; row++) {
         const struct trial *t = cells[row].finding != NULL ? cells[row].finding : cells[row].first_undecided;
-        unfinished += cells[row].unfinished;
         left += t == NULL ? cells[row].planned - cells[row].played : 0;
         if (t != NULL && row != c->first && (trial_harms(t) || real_status(c->table.fault_free) == STATUS_GOOD)) {
             SAY(out, "[?Also, {} can {}:|Undecided: {:shown}]\n", trial_harms(t), real_rows[row].one,
@@ -125,9 +142,11 @@ static void add_notes(struct text *out, const struct checked_file *c)
             real_add_difference(out, t, cells[row].repeated.different);
         has_told_difference |= cells[row].repeated.different != NULL;
     }
-    if (unfinished > 0)
-        SAY(out, "Note: in {#run|runs} a node hung, and was ended at `until`. That is not counted as harm.\n",
-            unfinished);
+    if (hung_runs(&c->table) > 0)
+        SAY(out,
+            "Note: in {#run|runs} a node had not ended when the run did. That counts as harm only with a line such as "
+            "`at end: expect count prints \"done\" >= 1`.\n",
+            hung_runs(&c->table));
     if (c->table.pool->has_stopped && left > 0)
         SAY(out,
             "At least {} runs are left, which would take about {:duration}. `may` lines or an earlier `until` make "

@@ -107,6 +107,36 @@ one_node "echo passed; test ! -e $work/marks/before || echo passed; touch $work/
 check 'harm in only the second run without faults counts' 1 fuzz --real -n 1 w.fence
 says 'a run with no fault at all'
 
+# --- a search that may have seen too little ------------------------------------------------------------------------
+
+searches() { # NAME STATUS TEXT LINE...
+    what=$1 status=$2 text=$3
+    shift 3
+    printf '%s\n' 'fencepost 2' "$@" >little.fence
+    check "$what" "$status" check --real little.fence
+    says "$text"
+}
+holding='line "leading" means holding
+line "not leading" means not holding
+may crash w1'
+sed '/leading/d; s/^sleep 2$/n=$(cat n || echo 0); sleep 2; echo $((n + 1)) >n; echo added/' lead.sh >add.sh
+searches 'a pause between a read and a write of a file' 1 'one pause of a worker can lose an update' \
+    'node w1 runs "sh add.sh"' 'node w2 runs "sleep 1; sh add.sh"' 'may pause w1' \
+    'at end: expect output "cat n" >= count prints "added"'
+searches 'only one node ever holds' 4 'only w1 ever printed a line that means holding' \
+    'node w1 runs "sh lead.sh"' 'node w2 runs "echo Leading"' "$holding"
+searches 'buffered output' 0 'every hold ended in the instant in which it began' \
+    'node w1 w2 runs "(echo leading; sleep 5; echo not leading) >$NAME; cat $NAME"' "$holding"
+says 'It may have tested too little: see the notes.'
+searches "a key with the node's name" 0 'the key "7 by w1" has the name of w1 in it' \
+    'node w1 w2 runs "echo paid 7 by $NAME"' 'line "paid" means effect' 'may crash w1'
+searches 'a lock that is never freed' 0 'but a node hung in' 'line "paid" means effect' 'may crash w1' \
+    'node w1 w2 runs "until mkdir lock; do sleep 30; done; echo paid $NAME; rmdir lock"'
+says_not 'tested too little'
+one_node "echo >>$work/marks/runs; echo passed \$(wc -l <$work/marks/runs)"
+check 'keys that differ from run to run are no repetition' 4 run --real --repeat 2 w.fence
+says 'w prints: passed 2'
+
 # --- rules ---------------------------------------------------------------------------------------------------------
 
 judges() { # STATUS TEXT COMMAND LINE...
@@ -191,6 +221,7 @@ check 'it guesses the rule of a counter' 0 new real -- python3 "$tree/scenarios/
 says 'at end: expect output "redis-cli -h db get balance" >= 10 * (count prints "deposited")'
 check 'it guesses the server' 0 new real -- python3 "$tree/scenarios/real/examples/lease.py"
 says 'server db runs postgres'
+says "output \"psql -XAt -c 'select sum(balance) from account'\" >= 10 * (count prints \"deposited\")"
 check 'it needs a command' 2 new real
 complains 'takes the command of your program'
 conclude

@@ -90,6 +90,9 @@ void real_json_faults(struct text *out, const struct trial *t)
 
 /* --- a program that failed ----------------------------------------------------------------------------------- */
 
+/* The members of a cluster log this while they wait for each other, so from them it is no sign. */
+static const char refused[] = "refused|ECONNREFUSED";
+
 /* The first row that matches a line of the program wins. */
 static const struct cause {
     const char *signs; /* separated by bars */
@@ -111,7 +114,7 @@ static const struct cause {
     {"DATABASE_URL|REDIS_URL", "That variable is set only if the file has such a server. Add one, or an `env` line.",
      false},
     {"unreachable", "Programs reach only the scenario's own servers. Use a server's name, or localhost.", false},
-    {"refused|ECONNREFUSED",
+    {refused,
      "No server listens at that port yet. Add a line such as `server db runs redis`, or start the node later with "
      "\"sleep 5; ...\".",
      false},
@@ -139,7 +142,8 @@ static void add_cause(struct text *out, const struct real_file *f, const struct 
     const char *closed = workspace_closed_folder(f->pool.workspace);
     for (const struct cause *c = causes; c < causes + sizeof causes / sizeof *causes; c++)
         for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
-            if (e->node != node || e->kind != REAL_PRINTS || !real_shows(real_text(t->run, e), c->signs))
+            if (e->node != node || e->kind != REAL_PRINTS || !real_shows(real_text(t->run, e), c->signs) ||
+                (c->signs == refused && real_cluster_of(t->plan, node) != NULL))
                 continue;
             SAY(out, "[?  It printed: {:shown}\n]  Likely cause: {}\n", quotes_line,
                 real_cut(real_text(t->run, e), LINE_BYTES), c->advice);
@@ -172,7 +176,45 @@ void real_add_problem(struct text *out, const struct real_file *f, const struct 
         add_cause(out, f, t, p->node, is_cut);
 }
 
-/* Both can be right, so they are no errors. But a misspelt key or text looks the same. */
+/* " by w1" in a key hides that w1 and w2 have done the same. */
+static void add_named_key(struct text *out, const struct trial *t)
+{
+    const uint32_t workers = real_workers(t->plan);
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
+        const char *key, *node = real_node_name(t->plan, e->node);
+        if (workers == 1U << e->node || real_meaning_of(t->plan, t->run, e, &key) != MEANS_EFFECT)
+            continue;
+        struct text words = PHRASE(" {} ", key), name = PHRASE(" {} ", node);
+        const bool is_named = strchr(key, ' ') != NULL && strstr(text_c(&words), text_c(&name)) != NULL;
+        text_done(out, &words);
+        text_done(out, &name);
+        if (!is_named)
+            continue;
+        SAY(out,
+            "Note: the key {:quoted} has the name of {} in it, so another node's effect never counts as the same.\n",
+            real_cut(key, LINE_BYTES), node);
+        return;
+    }
+}
+
+/* A program whose output goes to a pipe or a file may print both lines at its end. */
+static bool has_only_empty_holds(const struct trial *t)
+{
+    ns since[REAL_NODES_MAX + 1] = {0};
+    uint32_t holding = 0;
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
+        const char *key;
+        const enum real_meaning meaning = real_meaning_of(t->plan, t->run, e, &key);
+        if (holding >> e->node & 1 && e->at > since[e->node])
+            return false;
+        holding &= ~((uint32_t)(meaning == MEANS_NOT_HOLDING) << e->node);
+        holding |= (uint32_t)(meaning == MEANS_HOLDING) << e->node;
+        since[e->node] = e->at;
+    }
+    return t->verdict.holders != 0 && holding == 0;
+}
+
+/* All these can be right, so they are no errors. But a misspelt key or text looks the same. */
 static void add_silent_rules(struct text *out, const struct trial *t)
 {
     uint32_t meanings = 0;
@@ -185,6 +227,10 @@ static void add_silent_rules(struct text *out, const struct trial *t)
     for (uint32_t i = 0; i < t->plan->n_lines; i++)
         if (t->plan->line[i].meaning == MEANS_NOT_HOLDING && !(meanings >> MEANS_NOT_HOLDING & 1))
             SAY(out, "Note: no node printed {:quoted}. Is it spelt right?\n", t->plan->line[i].text);
+    if (has_only_empty_holds(t))
+        text_add(out, "Note: every hold ended in the instant in which it began. If the output goes through a pipe, "
+                      "flush each line.\n");
+    add_named_key(out, t);
 }
 
 /* After a fault that did harm, a failure is no news. */
@@ -207,6 +253,15 @@ void real_add_failed_nodes(struct text *out, const struct trial *t)
         if (++told == FAILURES_TOLD)
             return;
     }
+}
+
+const char *real_doubt_words(const struct trial *fault_free)
+{
+    struct text notes = {0};
+    real_add_failed_nodes(&notes, fault_free);
+    const bool has_notes = notes.n > 0 || notes.failed;
+    text_free(&notes);
+    return has_notes ? " It may have tested too little: see the notes." : "";
 }
 
 static void add_missed_fault(struct text *out, const struct trial *t, const struct real_fault *fault)

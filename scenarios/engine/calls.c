@@ -17,9 +17,9 @@ static const char harmless[] =
     "close close_range dup dup2 dup3 pipe pipe2 eventfd eventfd2 signalfd signalfd4 memfd_create epoll_create "
     "epoll_create1 epoll_ctl inotify_init inotify_init1 inotify_add_watch inotify_rm_watch listen shutdown "
     "stat fstat lstat newfstatat statx statfs fstatfs access faccessat faccessat2 readlinkat getdents getdents64 "
-    "lseek pread64 pwrite64 preadv pwritev copy_file_range truncate ftruncate fallocate fadvise64 readahead "
-    "getcwd chdir fchdir mkdir mkdirat rmdir rename renameat renameat2 symlink symlinkat mknod mknodat umask "
-    "chmod fchmod fchmodat fchmodat2 chown fchown lchown fchownat utime utimes futimesat utimensat "
+    "lseek pread64 preadv copy_file_range fallocate fadvise64 readahead "
+    "getcwd chdir fchdir rmdir rename renameat renameat2 symlink symlinkat mknod mknodat umask "
+    "chmod fchmod fchmodat fchmodat2 chown fchown lchown fchownat "
     "getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr setxattr lsetxattr fsetxattr removexattr "
     "lremovexattr fremovexattr mprotect munmap madvise mincore msync mlock mlock2 munlock mlockall munlockall shmdt "
     "membarrier pkey_mprotect mseal fork vfork execve execveat exit_group arch_prctl set_tid_address set_robust_list "
@@ -52,12 +52,19 @@ static const struct row {
             {"setsid", call_getppid},
             {"shmat", call_shm_use},
             {"shmctl", call_shm_use},
-            {"open", call_with_path},
-            {"creat", call_with_path},
             {"unlink", call_with_path},
             {"readlink", call_with_path},
-            {"openat", call_with_path_at},
             {"unlinkat", call_with_path_at},
+            {"pwrite64", call_change_file},
+            {"pwritev", call_change_file},
+            {"ftruncate", call_change_file},
+            {"mkdir", call_change_path},
+            {"truncate", call_change_path},
+            {"utime", call_change_path},
+            {"utimes", call_change_path},
+            {"mkdirat", call_change_path_at},
+            {"futimesat", call_change_path_at},
+            {"utimensat", call_change_path_at},
 #define X(name) {#name, call_##name},
             CALL_HANDLERS(X)
 #undef X

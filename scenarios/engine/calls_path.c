@@ -11,6 +11,11 @@ static bool lies_below(const char *path, const char *folder)
     return strncmp(path, folder, strlen(folder)) == 0 && path[strlen(folder)] == '/';
 }
 
+bool lies_in_run(const char *resolved)
+{
+    return lies_below(resolved, engine.folder) || lies_below(resolved, engine.work);
+}
+
 /* A path that does not exist yet goes by its folder. bind() does not follow a link in the last part. */
 bool path_is_in_run(const struct thread *t, const char *path)
 {
@@ -22,11 +27,10 @@ bool path_is_in_run(const struct thread *t, const char *path)
             return false;
         (void)append_text(resolved, sizeof resolved, strlen(resolved), "/");
     }
-    return lies_below(resolved, engine.folder) || lies_below(resolved, engine.work);
+    return lies_in_run(resolved);
 }
 
-/* Changes the call if its path leads elsewhere. `place` is for scratch(). */
-static bool redirect(const struct thread *t, struct call *call, int path_arg, int place)
+bool path_redirect(const struct thread *t, struct call *call, int path_arg, int place)
 {
     char path[PATH_BYTES / 2], other[PATH_BYTES] = {0};
     const char *rest = path + strlen("/proc/");
@@ -49,8 +53,8 @@ static bool redirect(const struct thread *t, struct call *call, int path_arg, in
 static enum next with_paths(struct thread *t, int first_arg, int second_arg)
 {
     struct call call = t->call;
-    bool is_changed = redirect(t, &call, first_arg, 0);
-    is_changed |= second_arg != first_arg && redirect(t, &call, second_arg, 1);
+    bool is_changed = path_redirect(t, &call, first_arg, 0);
+    is_changed |= second_arg != first_arg && path_redirect(t, &call, second_arg, 1);
     if (is_changed)
         (void)run_call(t, call);
     return GOES_ON;

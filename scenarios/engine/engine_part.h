@@ -307,6 +307,9 @@ ns timers_next(void);
 void timers_forget(const struct process *p, bool at_exec);
 void segments_release(const struct node *n);
 bool path_is_in_run(const struct thread *t, const char *path);
+bool lies_in_run(const char *resolved);
+/* Changes the call if its path leads elsewhere. `place` is for scratch(). */
+bool path_redirect(const struct thread *t, struct call *call, int path_arg, int place);
 
 /* X(handler): each is a function `enum next call_NAME(struct thread *t)`. */
 /* clang-format off */
@@ -319,7 +322,8 @@ bool path_is_in_run(const struct thread *t, const char *path);
     X(accept) X(accept4) X(getsockname) X(getpeername) X(setsockopt) X(getsockopt) X(getpid) X(gettid) X(with_id)     \
     X(getppid) X(setpgid) X(prlimit64) X(kill) X(tkill) X(tgkill) X(clone) X(exit) X(prctl) X(getrandom) X(uname)     \
     X(sysinfo) X(sched_getaffinity) X(getcpu) X(getpriority) X(sched_getparam) X(mmap) X(mremap) X(brk) X(shmget)     \
-    X(shm_use) X(with_path) X(with_path_at) X(link) X(linkat)
+    X(shm_use) X(with_path) X(with_path_at) X(link) X(linkat) X(open) X(openat) X(creat) X(change_file)               \
+    X(change_path) X(change_path_at)
 /* clang-format on */
 #define X(name) enum next call_##name(struct thread *t);
 CALL_HANDLERS(X)

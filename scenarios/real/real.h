@@ -226,8 +226,8 @@ static inline uint32_t real_number(const struct real_run *run, const struct real
 void real_complain(struct real_problem *p, enum real_trouble trouble, uint32_t node, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 
-/* Two runs are alike if their events have the same times, senders, receivers and first words. Other bytes sometimes
- * differ without any effect, and so do the logs of servers. */
+/* Two runs are alike if their events have the same times, senders, receivers and first words, and the same judged
+ * lines. Other bytes sometimes differ without any effect, and so do the logs of servers. */
 uint64_t real_digest(const struct real_plan *plan, const struct real_run *run);
 /* False if they are alike. Otherwise the first events that differ; NULL stands for the end of a run. */
 bool real_differ(const struct real_plan *plan, const struct real_run *const runs[2], const struct real_event *at[2]);
@@ -283,6 +283,7 @@ struct real_verdict {
     struct real_violation violation[4 + REAL_CHECKS_MAX];
     uint32_t n_violations;
     struct real_problem problem;
+    uint32_t holders;      /* the nodes that printed a line which means holding */
     const char *unprinted; /* the text of a rule that no line had. If faults are not the cause, it is misspelt */
 };
 

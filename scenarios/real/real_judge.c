@@ -332,6 +332,10 @@ void real_judge(const struct real_plan *plan, const struct real_run *run, struct
     *verdict = (struct real_verdict){.problem = run->problem};
     real_trace_make(&j.trace, plan, run);
     verdict->unprinted = unprinted_text(&j);
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
+        const char *key;
+        verdict->holders |= (uint32_t)(real_meaning_of(plan, run, e, &key) == MEANS_HOLDING) << e->node;
+    }
     find_timed_keys(&j);
     judge_primaries(&j);
     if (!j.trace.arena.failed)

@@ -43,6 +43,22 @@ check 'a crashed node starts again, and keeps its files' 0 trace --real w.fence
 says '4.000s  w prints: start2'
 is_not_there count
 
+cat >ages.sh <<'END'
+mkdir made; : >created; echo >written; echo >touched; touch -d @1000 chosen; echo >"$1"
+sleep 7
+echo >>written; touch touched; : >>created; mkdir made 2>/dev/null
+sleep 3
+for file in made created written touched; do printf '%s ' $(($(date +%s) - $(stat -c %Y $file))); done
+stat -c %Y chosen
+echo passed
+END
+mkdir -m 777 "$work/outside"
+one_node "sh ages.sh $work/outside/file"
+check 'files grow old in virtual time' 0 trace --real w.fence
+says 'w prints: 10 10 3 3 1000'
+name='a file outside the run keeps its real time'
+if [ -n "$(find "$work/outside/file" -mmin -5)" ]; then good; else bad 'it does not'; fi
+
 under "$PWD/limits container"
 all_calls ' in a container'
 conclude
