@@ -231,6 +231,11 @@ struct cell_run {
 void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out);
 enum finding_kind cell_run_kind(const struct cell_run *x);
 void cell_run_free(struct cell_run *r);
+/* Whether a store that compares tokens refuses a writer who has none, in the run without faults. */
+struct locked_out {
+    char store[CELL_LINE_BYTES], writer[CELL_LINE_BYTES];
+};
+bool design_locks_out(const struct design *d, struct locked_out *out);
 /* Returns the index of the violation that wrote the old value; NONE32: there is none. `out` is to be freed. */
 uint32_t old_value_replay(const struct design *d, const struct old_value *example, struct cell_run *out, ns *repaired);
 

@@ -201,6 +201,26 @@ enum finding_kind cell_run_kind(const struct cell_run *x)
                                                                     : CELL_TWO_HOLDERS;
 }
 
+bool design_locks_out(const struct design *d, struct locked_out *out)
+{
+    struct cell_run x;
+    uint32_t n = 0;
+    bool found = false;
+    design_replay(d, &(struct check_cell){0}, &x);
+    const struct record *trace = x.r == NULL ? NULL : sim_trace(x.r->sim, &n);
+    for (uint32_t i = 0; i < n && !found; i++) {
+        const struct record *r = &trace[i];
+        found = r->verb == V_REFUSES && r->tag[REFUSES_TOKEN] == TAG_NONE &&
+                r->field[REFUSES_VALUE] == x.c->model.error_name[ERR_STALE_TOKEN];
+        if (!found)
+            continue;
+        (void)append_text(out->store, sizeof out->store, 0, x.c->sim.names->text[r->actor]);
+        (void)append_text(out->writer, sizeof out->writer, 0, x.c->sim.names->text[r->object]);
+    }
+    cell_run_free(&x);
+    return found;
+}
+
 void cell_run_free(struct cell_run *r)
 {
     run_free(r->r);

@@ -204,7 +204,8 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_NOTHING] = "no fault can be injected anywhere; check the `may` lines",
         [OPEN_BY_WORKERS] = "the data was not compared, because there are more than five workers; model fewer",
         [OPEN_BY_UNSETTLED] = "the data was not compared, because a run without faults never settles",
-        [OPEN_BY_ORDERS] = "some results were not compared: there are too many orders; model fewer workers or jobs",
+        [OPEN_BY_ORDERS] = "some results were not compared: the runs without faults to compare them with are too many "
+                           "or too long; model fewer workers, jobs or rounds",
         [OPEN_BY_OUTAGE] = "results were not compared: a worker that starts late finds no primary, without any fault",
         [OPEN_BY_END] = "some runs end before a rule is decided; raise `until`",
         [OPEN_BY_NO_DATA] = "no table or store is on the server with replicas",
@@ -212,6 +213,9 @@ const char *cell_why(const struct checked *k, const struct check_cell *cell)
         [OPEN_BY_MEMORY] = "memory ran out",
         [OPEN_BY_DEATH] = "the process that searched it died",
     };
+    for (const struct design *d = k->design; d < k->design + k->n && cell->why == OPEN_BY_ENDLESS; d++)
+        if (strcmp(d->cell[ROW_NONE].rule, "error") == 0)
+            return "the run without faults ends with an error";
     return cell->why != OPEN_BY_STOP ? why[cell->why] : k->stopped != NULL ? k->stopped : "it was interrupted";
 }
 
@@ -333,9 +337,9 @@ static void add_safe_line(struct text *t, const struct checked *k, const struct 
         compared &= d->cell[ROW_NONE].compared;
     }
     SAY(t, "SAFE: no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
-    SAY(t, "[?, though there can be two holders].[? There is no final data to compare.]",
-        worst->kind == CELL_TWO_HOLDERS, !compared);
-    SAY(t, "[? Some data or side effects were not compared.]", compared && checked_leaves_out_places(k));
+    struct text unjudged = checked_unjudged_data(k);
+    SAY(t, "[?, though there can be two holders].[? There is no final data to compare.]{}",
+        worst->kind == CELL_TWO_HOLDERS, !compared && unjudged.n == 0, unjudged);
 }
 
 struct text checked_headline(const struct checked *k)

@@ -118,8 +118,10 @@ void checked_points(struct test_points *points, const struct checked *k);
 void checked_junit(struct text *t, const struct checked *k);
 
 /* checked_scope.c */
-struct text checked_gap(const struct design *d);         /* as words to follow "but" */
-bool checked_leaves_out_places(const struct checked *k); /* by `ignore`, or because only failure handlers write them */
+struct text checked_gap(const struct design *d);        /* as words to follow "but" */
+struct text checked_locked_out(const struct design *d); /* see design_locks_out(); else empty */
+/* Sentences for the first line, each with a space before it: what is ignored, or only a failure or takeover changes. */
+struct text checked_unjudged_data(const struct checked *k);
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each);
 
 /* checked_example.c. Empty: no pause of the shown design was seen to write an old value that is repaired later. */

@@ -36,7 +36,8 @@ struct text checked_gap(const struct design *d)
     return (struct text){0};
 }
 
-enum { REPEATED_EFFECTS = LEFT_REASONS, REPEATED_WRITES, LISTS }; /* by a worker that restarts */
+/* The first two are by a worker that restarts. */
+enum { REPEATED_EFFECTS = LEFT_REASONS, REPEATED_WRITES, AFTER_TAKEOVER, LISTS };
 
 struct names_left {
     struct text list[LISTS];
@@ -80,14 +81,18 @@ static void add_design(struct text *t, struct names_left *left, const struct des
     struct result_judge *j = c == NULL ? NULL : result_judge_new(c);
     struct subject subject;
     t->failed |= j == NULL;
-    if (j != NULL)
+    if (j != NULL) {
         result_try_restarts(j);
+        result_try_takeovers(j);
+    }
     for (uint32_t i = 0; j != NULL && i < result_subjects(j); i++) {
         result_subject(j, i, &subject);
         if (subject.repeats)
             add_name(left,
                      strncmp(subject.text, "effect \"", strlen("effect \"")) == 0 ? REPEATED_EFFECTS : REPEATED_WRITES,
                      subject.text);
+        else if (subject.by_takeover)
+            add_name(left, AFTER_TAKEOVER, subject.text);
         else if (subject.left_out > LEFT_LEASE)
             add_name(left, subject.left_out, subject.text);
     }
@@ -97,20 +102,33 @@ static void add_design(struct text *t, struct names_left *left, const struct des
     compiled_free(c);
 }
 
-bool checked_leaves_out_places(const struct checked *k)
+struct text checked_unjudged_data(const struct checked *k)
 {
     struct names_left left = {0};
     struct text rest = {0};
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         add_design(&rest, &left, d);
+    SAY(&rest, "[? Some data or side effects were not compared.][ But a takeover changes {}, which is not judged.]",
+        left.n[LEFT_IGNORED] + left.n[LEFT_AFTER_FAILURE] > 0, &left.list[AFTER_TAKEOVER]);
     for (uint32_t i = 0; i < LISTS; i++)
         text_free(&left.list[i]);
-    return rest.failed || left.n[LEFT_IGNORED] + left.n[LEFT_AFTER_FAILURE] > 0;
+    return rest;
 }
 
 static bool tries_slowness(const struct check_cell *cell)
 {
     return cell->kind >= CELL_SAFE && (cell->only_kinds == 0 || cell->only_kinds >> FAULT_SLOW & 1);
+}
+
+struct text checked_locked_out(const struct design *d)
+{
+    struct locked_out x;
+    if (!design_locks_out(d, &x))
+        return (struct text){0};
+    return PHRASE(
+        "Even without faults, {:shown} refuses a write of {:shown}, which has no fencing token. If it is meant "
+        "to succeed, give that key a store of its own.",
+        (const char *)x.store, (const char *)x.writer);
 }
 
 void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
@@ -122,12 +140,13 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
         [LEFT_IGNORED] = "ignored",
     };
     struct names_left left = {0};
-    struct text places = {0};
+    struct text places = {0}, locked_out = {0};
     bool harmless = false, slows = false, one_timing = false;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         for (uint32_t row = 0; row < ROWS; row++)
             one_timing |= design_worst(d) == CELL_HARM && d->cell[row].kind == CELL_SAFE &&
                           d->cell[row].next == TASK_ARRIVALS;
+        SAY(&locked_out, "{}", locked_out.n == 0 ? checked_locked_out(d) : (struct text){0});
         if (design_worst(d) == CELL_HARM)
             continue;
         harmless = true;
@@ -150,6 +169,12 @@ void checked_scope_notes(struct text *t, const struct checked *k, line_fn each)
              "[Not judged: a worker that restarts begins anew, and changes {} again. If that has to happen only once, "
              "let it claim a job first.]",
              left.list[REPEATED_WRITES]));
+    each(t, k,
+         PHRASE(
+             "[Not judged: after a takeover, {} can end as in no run without faults. What a new leader does counts as "
+             "right. To forbid it, write an `at end` line.]",
+             left.list[AFTER_TAKEOVER]));
+    each(t, k, locked_out);
     each(t, k,
          PHRASE("[?Not judged: whether the work goes on while a fault lasts for good, as when a leader keeps its lock "
                 "but cannot reach the data. To check that, write a rule with `always within`.]",

@@ -148,6 +148,8 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each)
         if (told->gates >> gate & 1)
             each(t, k, PHRASE("with {}: {:shown}", scenario_gate_name(s, gate), scenario_gate_text(s, gate)));
     each(t, k, fix_outcome(k));
+    if (told->gates >> GATE_STORE_TOKEN & 1)
+        each(t, k, checked_locked_out(&k->fix.design));
     if (k->fix.fix.edits >> EDIT_UNCHANGED & 1 && k->has_lock)
         each(t, k,
              PHRASE("Two workers can still hold the lock at once. The second write then fails. Retry it, but do not "
@@ -198,8 +200,8 @@ void checked_notes(struct text *t, const struct checked *k, line_fn each)
                 two));
     each(t, k, checked_old_value(k));
     each(t, k,
-         PHRASE("[?half done: a worker stops between two changes, and no restart finishes its work. Nothing happens "
-                "twice.[? `--strict=half-done` fails for it.]]",
+         PHRASE("[?half done: a worker stops between two changes, and no restart finishes its work."
+                "[? `--strict=half-done` fails for it.]]",
                 half, k->o->strict == STRICT_NOT));
     each(t, k,
          PHRASE(

@@ -183,6 +183,9 @@ refuses 'at end: expect 1 = 1' 'the same in every run'
 printf 'fencepost 2\nnode w runs "true"\n' >w.fence
 check 'no rule' 2 run --real w.fence
 complains 'nothing says what harm is'
+printf 'fencepost 2\nnode w run "true"\n' >w.fence
+check 'a misspelt runs' 2 run --real w.fence
+complains "or 'runs' if it is the command of a real program"
 check 'an option for models' 2 check --real --vary ttl=1s lead.fence
 complains '--vary is for models'
 check 'a bad --only' 2 run --real --only 'at 1s: pause w9' lead.fence

@@ -275,5 +275,6 @@ void result_subject(const struct result_judge *j, uint32_t i, struct subject *ou
     out->left_out = (enum left_out)x->left_out[i];
     out->grows = x->traits[i] & TRAIT_GROWS && out->left_out == LEFT_UNSETTLED;
     out->repeats = (x->traits[i] & (TRAIT_REPEATS | TRAIT_KEYS_VARY)) == TRAIT_REPEATS;
+    out->by_takeover = x->traits[i] & TRAIT_TAKEOVER;
     subject_text(x, i, out->text);
 }

@@ -157,6 +157,37 @@ void result_try_restarts(struct result_judge *j)
             x->traits[subject_of_place(x, e->place)] |= TRAIT_REPEATS;
 }
 
+static bool some_result_has(const struct references *all, struct result_pair pair)
+{
+    for (uint32_t i = 0; i < all->n_whole; i++) {
+        pair.b = result_value(&all->list.row[i].result, pair.place);
+        if (!result_pair_differs(&pair))
+            return true;
+    }
+    return false;
+}
+
+/* A leader that never ends must be taken down before the next can work, and such a reference run counts as right. */
+void result_try_takeovers(struct result_judge *j)
+{
+    if (!j->scope.compares)
+        return;
+    struct start_set starts = {.n = (uint8_t)j->scope.workers};
+    struct result_pair pair;
+    for (uint8_t i = 0; i < starts.n; i++)
+        starts.start[i].worker = i;
+    const struct references *staying = references_of(j, &starts, SERIAL_WHOLE);
+    for (uint8_t i = 0; i < starts.n; i++)
+        starts.start[i].optional = true;
+    const struct references *leaving = references_of(j, &starts, SERIAL_WHOLE);
+    for (uint32_t n = 0; staying != NULL && leaving != NULL && n < leaving->n_whole; n++) {
+        const struct reference *r = &leaving->list.row[n];
+        for (uint32_t i = 0, k = 0; r->starts == starts.n && result_next_pair(&r->result, &j->calm, &i, &k, &pair);)
+            if (result_pair_differs(&pair) && pair.place.kind != PLACE_JOB && !some_result_has(staying, pair))
+                j->subjects.traits[subject_of_place(&j->subjects, pair.place)] |= TRAIT_TAKEOVER;
+    }
+}
+
 /* --- what would come of a run ---------------------------------------------------------------------------------- */
 
 static bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process)

@@ -143,13 +143,15 @@ bool step_claims_job(const struct model_plan *p, const struct instr *k);
 /* One key, column, table, queue or effect. */
 struct subject {
     enum left_out left_out;
-    bool grows;   /* endless: a number that grows, or an effect without a key */
-    bool repeats; /* a worker that restarts has this effect, or changes this number, again: result_try_restarts() */
+    bool grows;       /* endless: a number that grows, or an effect without a key */
+    bool repeats;     /* a worker that restarts has this effect, or changes this number, again: result_try_restarts() */
+    bool by_takeover; /* a takeover alone gives it a value that no run without faults has: result_try_takeovers() */
     char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
 };
 uint32_t result_subjects(const struct result_judge *j);
 void result_subject(const struct result_judge *j, uint32_t i, struct subject *out);
 uint32_t result_subject_of(const struct result_judge *j, struct result_place place);
 void result_try_restarts(struct result_judge *j);
+void result_try_takeovers(struct result_judge *j);
 
 #endif

@@ -23,7 +23,8 @@
 enum subject_trait {
     TRAIT_KEYS_VARY = 1, /* of a table or an effect: its keys differ from run to run */
     TRAIT_GROWS = 2,
-    TRAIT_REPEATS = 4
+    TRAIT_REPEATS = 4,
+    TRAIT_TAKEOVER = 8
 };
 
 struct subjects {

@@ -209,6 +209,9 @@ void need_symbol(struct compile *c, enum token_kind kind)
     char what[8];
     if (take_symbol(c, kind) || c->bad)
         return;
+    /* Without the colon, the indented lines below count as the rest of this one. */
+    if (kind == T_COLON && c->t->kind != T_END && c->t->line > c->t[-1].line)
+        complain(c, &c->t[-1], "expected ':' at the end of this line");
     snprintf(what, sizeof what, "'%s'", token_symbol(kind));
     complain_expected(c, what);
 }

@@ -213,6 +213,8 @@ static void node_option(struct compile *c, struct machine_plan *m, name_id *iden
         *restart = take_restart(c);
     else if (c->t->kind == T_WORD)
         complain_unknown(c, c->t, "option of a node", words, 4);
+    else if (c->t->kind == T_STRING)
+        complain(c, c->t, "a text here needs 'identity' before it, or 'runs' if it is the command of a real program");
     else
         complain_expected(c, "'wall', 'drift', 'identity' or 'restart'");
 }

@@ -543,6 +543,12 @@ static struct expr unknown_value(struct compile *c)
     }
     if (c->t->kind == T_WORD)
         complain_elsewhere(c, c->t, c->t->text, SYM_PARAM | SYM_STORE | SYM_TABLE | SYM_NODE);
+    for (uint32_t i = 0; i < n && c->t->kind == T_WORD; i++) {
+        const size_t length = strlen(words[i]);
+        if (strncmp(c->t->text, words[i], length) == 0 && c->t->text[length] == '-' && c->t->text[length + 1] >= '0' &&
+            c->t->text[length + 1] <= '9')
+            complain(c, c->t, "'%.60s' reads as one name; to subtract, put a space on each side of '-'", c->t->text);
+    }
     bool clause = c->in_statement && (at_word(c, "where") || at_word(c, "set"));
     if (c->t->kind == T_WORD && !word_reserved(c->t->text) && !clause)
         complain_unknown(c, c->t, "value", words, n);

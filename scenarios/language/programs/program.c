@@ -330,9 +330,6 @@ bool block_is_next(const struct compile *c)
 void compile_body(struct compile *c)
 {
     const struct line *lines = c->s->src.lines.row;
-    /* Without the colon, the indented lines below count as the rest of this one. */
-    if (!c->bad && c->t->kind != T_COLON && c->t->kind != T_END && c->t->line > c->t[-1].line)
-        complain(c, &c->t[-1], "expected ':' at the end of this line");
     need_symbol(c, T_COLON);
     uint32_t index = (uint32_t)(c->line - lines);
     if (!c->bad && c->t->kind != T_END) {

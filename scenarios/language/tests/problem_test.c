@@ -174,6 +174,7 @@ TEST("slips in steps are told where they stand")
         {"write ledger first", "1:14: 'first' is a grant, not a value; write first.token for its token"},
         {"write ledger x.tokn", "1:16: unknown field 'tokn'; did you mean 'token'?"},
         {"write ledger 9223372036854775807 + 1", "1:34: this number is too large"},
+        {"write ledger x-1", "1:14: 'x-1' reads as one name; to subtract, put a space on each side of '-'"},
         {"write ledger x +1", "1:16: put a space on each side of '+'"},
         {"write ledger x - 1 = 2 = 3", "1:24: comparisons cannot be chained; write a < b and b < c"},
         {"write ledger 1s + 1", "1:17: '+' cannot be used between a duration and a number"},
