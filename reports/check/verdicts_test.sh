@@ -26,6 +26,7 @@ for file in "$tree"/reports/check/verdicts/*.fence; do
     if grep -q "^# check:.* $answer\\( \\|\$\\)" "$file"; then good; else bad "it is $answer"; fi
     if grep -qx '# decided' "$file"; then says_not ndecided; fi
     if ! grep -q '^# says: An old value' "$file"; then says_not 'old value can come back'; fi
+    if ! grep -q '^# says: .*a takeover changes' "$file"; then says_not 'after a takeover,'; fi
     sed -n 's/^# says: //p' "$file" >patterns
     while read -r pattern; do
         if grep -v '^See it' out | grep -q -- "$pattern"; then good; else bad "does not print: $pattern"; fi

@@ -167,18 +167,26 @@ static bool some_result_has(const struct references *all, struct result_pair pai
     return false;
 }
 
-/* A leader that never ends must be taken down before the next can work, and such a reference run counts as right. */
-void result_try_takeovers(struct result_judge *j)
+/* The locks that this worker asks for, or else those that the others do. */
+static uint64_t locks_asked(const struct result_judge *j, uint32_t worker, bool by_others)
 {
-    if (!j->scope.compares)
-        return;
-    struct start_set starts = {.n = (uint8_t)j->scope.workers};
+    const struct model_plan *p = &j->c->model;
+    uint64_t locks = 0;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const bool is_other = p->sim->threads[p->clients[i].thread].process != j->worker[worker];
+        if (p->clients[i].keeps_for != NONE16 || is_other != by_others)
+            continue;
+        for (uint32_t pc = p->clients[i].code, end = program_end(p, i); pc < end; pc++)
+            locks |= j->asks_of_step[pc];
+    }
+    return locks;
+}
+
+static void try_takeover(struct result_judge *j, struct start_set starts, uint32_t leader)
+{
     struct result_pair pair;
-    for (uint8_t i = 0; i < starts.n; i++)
-        starts.start[i].worker = i;
     const struct references *staying = references_of(j, &starts, SERIAL_WHOLE);
-    for (uint8_t i = 0; i < starts.n; i++)
-        starts.start[i].optional = true;
+    starts.start[leader].optional = true;
     const struct references *leaving = references_of(j, &starts, SERIAL_WHOLE);
     for (uint32_t n = 0; staying != NULL && leaving != NULL && n < leaving->n_whole; n++) {
         const struct reference *r = &leaving->list.row[n];
@@ -186,6 +194,17 @@ void result_try_takeovers(struct result_judge *j)
             if (result_pair_differs(&pair) && pair.place.kind != PLACE_JOB && !some_result_has(staying, pair))
                 j->subjects.traits[subject_of_place(&j->subjects, pair.place)] |= TRAIT_TAKEOVER;
     }
+}
+
+/* A leader that never ends must be taken down before the next can work, and such a reference run counts as right. */
+void result_try_takeovers(struct result_judge *j)
+{
+    struct start_set all = {.n = j->scope.compares ? (uint8_t)j->scope.workers : 0};
+    for (uint8_t i = 0; i < all.n; i++)
+        all.start[i].worker = i;
+    for (uint32_t i = 0; i < all.n; i++)
+        if (locks_asked(j, i, false) & locks_asked(j, i, true))
+            try_takeover(j, all, i);
 }
 
 /* --- what would come of a run ---------------------------------------------------------------------------------- */
