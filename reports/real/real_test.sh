@@ -1,6 +1,7 @@
 #!/bin/sh
 # The commands with --real, and without it. The programs are shell scripts, so it needs no package.
 # Slow: it makes several searches.
+# shellcheck disable=SC2016 # the nodes expand their own commands
 . sim/tests/outside.sh
 # shellcheck source=scenarios/engine/tests/engine.sh
 . "$tree/scenarios/engine/tests/engine.sh"

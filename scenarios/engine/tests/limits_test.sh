@@ -45,8 +45,8 @@ says 'Likely cause: The command is not installed'
 check 'a missing command is no search without harm' 2 check --real w.fence
 says 'no-such-command: not found'
 
-one_node ': >file; stat -c %.9Y file; echo passed'
-check 'a program that goes by the time of a file' 4 run --real --repeat 10 w.fence
+one_node ': >file; stat -c %.9Z file; echo passed'
+check 'a program that goes by the ctime of a file' 4 run --real --repeat 10 w.fence
 says 'do not repeat exactly'
 says '1.000s  w prints: '
 
