@@ -147,7 +147,7 @@ static ns reach(const struct listing *l, ns from, int direction)
 static struct size_window window_around(const struct listing *l, ns value)
 {
     const struct outcome *chosen = NULL;
-    for (const struct outcome *o = l->row; o != NULL && o < l->row + l->n; o++)
+    for (const struct outcome *o = l->row; o < LIST_END(l); o++)
         if (o->what && (chosen == NULL || has_value(o, value / l->grid)))
             chosen = o;
     if (chosen == NULL)

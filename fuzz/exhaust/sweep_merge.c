@@ -40,7 +40,7 @@ static bool follow_words(struct line *l, const struct time_words *a, const struc
     struct hasher h = {0, 0};
     if (a->n != b->n || a->n > a->max)
         return false;
-    for (const struct time_word *x = a->row, *y = b->row; x < a->row + a->n; x++, y++) {
+    for (const struct time_word *x = a->row, *y = b->row; x < LIST_END(a); x++, y++) {
         if (x->value == y->value && x->value > x->least && x->value < x->most) { /* most times stand still */
             hash_word(&h, (uint64_t)x->value);
             continue;

@@ -36,7 +36,7 @@ static uint32_t line_of_statement(const struct chain *k, uint32_t record)
 static bool has_events(const struct chain *k, uint32_t step)
 {
     const struct steps *s = &k->x->steps;
-    for (const struct slice_member *m = k->slice.members.row; m < k->slice.members.row + k->slice.members.n; m++)
+    for (const struct slice_member *m = k->slice.members.row; m < LIST_END(&k->slice.members); m++)
         if (m->record != 0 && s->step_of[m->record - 1] == step && !record_is_fault(step_record(s, m->record)))
             return true;
     return false;

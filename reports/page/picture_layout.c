@@ -67,8 +67,7 @@ static bool has_bar(const struct picture *p, const struct span *b)
 
 bool picture_brings_failure(const struct picture *p, const struct flight *f)
 {
-    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n && pin->kind == PIN_FAILURE;
-         pin++) {
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins) && pin->kind == PIN_FAILURE; pin++) {
         uint32_t record = pin->violation == NULL ? 0 : pin->violation->record;
         if (record != 0 && f->to == pin->lane && (f->b == record || f->b == p->line.h.records[record - 1].cause))
             return true;
@@ -235,7 +234,7 @@ static ns end_of_programs(const struct history *h, uint16_t lane)
 /* A program that has ended is no longer mistaken, unless a rule holds just that against it. */
 static void end_mistakes(struct picture *p)
 {
-    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++)
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
         if (pin->violation != NULL && pin->violation->invariant == INV_SINGLE_HOLDER)
             return;
     for (struct span *b = p->line.bars; b < p->line.bars + p->line.n_bars; b++) {
@@ -262,7 +261,7 @@ static void find_moments(struct moments *m)
     const struct picture *p = m->p;
     const struct timeline *t = &p->line;
     bool lost = false;
-    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++) {
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++) {
         add_moment(m, pin->at, pin->kind != PIN_NOTE)->wordy = pin->kind == PIN_FAULT &&
                                                                picture_is_server(p, pin->lane);
         if (pin->violation != NULL && pin->violation->other != 0)

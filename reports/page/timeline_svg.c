@@ -147,7 +147,7 @@ static void each_part(struct picture *p, part_fn each)
         ns from = b->from;
         if (p->bar_y[b - p->line.bars] == 0)
             continue;
-        for (const struct interval *s = b->truth.row; s != NULL && s < b->truth.row + b->truth.n; from = s++->to) {
+        for (const struct interval *s = b->truth.row; s < LIST_END(&b->truth); from = s++->to) {
             part(p, b, (struct interval){from, s->from}, true, each);
             part(p, b, *s, false, each);
         }
@@ -474,7 +474,7 @@ static void put_pin(struct picture *p, const struct pin *pin)
 static void name_pins(struct picture *p, enum pin_kind kind)
 {
     uint32_t named = 0;
-    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++) {
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++) {
         if (pin->kind != kind || !has_pin(p, pin))
             continue;
         bool must = kind != PIN_NOTE && named++ < PINS_NAMED;
@@ -500,7 +500,7 @@ static void put_shapes(struct picture *p)
     for (const struct flight *f = p->line.flights; f != NULL && f < p->line.flights + p->line.n_flights; f++)
         if (has_arrow(p, f))
             put_arrow(p, f);
-    for (const struct pin *pin = p->pins.row; pin != NULL && pin < p->pins.row + p->pins.n; pin++)
+    for (const struct pin *pin = p->pins.row; pin < LIST_END(&p->pins); pin++)
         if (pin->kind != PIN_NOTE && has_pin(p, pin))
             put_pin(p, pin);
 }

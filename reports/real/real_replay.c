@@ -146,7 +146,7 @@ static void explain_in_json(struct real_file *f, const struct trial *t, const st
         JSON_ITEMS(&f->out, need[i]);
     text_char(&f->out, ']');
     json_open(&f->out, "story", '[');
-    for (const struct story_row *row = s->rows.row; row != NULL && row < s->rows.row + s->rows.n; row++)
+    for (const struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
         JSON_OBJECT(&f->out, "record", real_number(t->run, row->event), "at_ns", row->event->at, "text",
                     story_words(t, row, TRACE_BYTES));
     text_add(&f->out, "]}\n");
@@ -157,7 +157,7 @@ static void explain_in_words(struct real_file *f, const struct trial *t, const s
     SAY(&f->out, "{:shown}[: {:shown}]\n", f->path, t->plan->title);
     real_add_verdict(&f->out, f, t);
     SAY(&f->out, "\nWhat [?led to it|happened]\n", trial_harms(t));
-    for (const struct story_row *row = s->rows.row; row != NULL && row < s->rows.row + s->rows.n; row++)
+    for (const struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
         SAY(&f->out, "[?         ...\n]{:>12}  {:shown}[?   <- this broke the rule]\n", row->follows_gap,
             PHRASE("{:time}", in_milliseconds(row->event->at)), story_words(t, row, STORY_BYTES),
             story_breaks_rule(t, row->event));

@@ -187,7 +187,7 @@ void slice_follow(struct slice *k)
 {
     for (uint32_t n = 0; n < FOLLOWED_MAX; n++) {
         struct slice_member *nearest = NULL;
-        for (struct slice_member *m = k->members.row; m != NULL && m < k->members.row + k->members.n; m++)
+        for (struct slice_member *m = k->members.row; m < LIST_END(&k->members); m++)
             if (!m->followed && (nearest == NULL || m->distance < nearest->distance))
                 nearest = m;
         if (nearest == NULL)

@@ -7,8 +7,7 @@
 
 #include "model/judge/invariant.h"
 
-#define FOR_WRITES(w, l) \
-    for (struct replica_write *w = (l)->writes.row; w != NULL && w < (l)->writes.row + (l)->writes.n; w++) /* NOLINT */
+#define FOR_WRITES(w, l) for (struct replica_write *w = (l)->writes.row; w < LIST_END(&(l)->writes); w++) /* NOLINT */
 
 static bool same_server(const struct replica_logs *l, uint32_t a, uint32_t b)
 {

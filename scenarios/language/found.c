@@ -245,7 +245,7 @@ static void write_tokens(struct writer *g, const struct line *line)
         if (!g->gone[t - g->s->src.tokens.row])
             *LIST_ADD(&g->arena, &kept) = *t;
     if (!g->arena.failed && kept.n > 0)
-        out_tokens(&g->out, kept.row, kept.row + kept.n);
+        out_tokens(&g->out, kept.row, LIST_END(&kept));
 }
 
 /* `param NAME = VALUE`, with the value that was set. */

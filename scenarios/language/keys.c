@@ -173,7 +173,7 @@ static long long first_number(const struct compile *c, uint16_t table)
 
 static bool may_lock_rows(const struct compile *c)
 {
-    for (const struct line *line = c->s->src.lines.row; line < c->s->src.lines.row + c->s->src.lines.n; line++)
+    for (const struct line *line = c->s->src.lines.row; line < LIST_END(&c->s->src.lines); line++)
         for (const struct token *t = line->n > 0 ? line_start(c->s, line) : NULL; t != NULL && t->kind != T_END; t++)
             if (token_is(t, "transaction") || token_is(t, "all") || (token_is(t, "for") && token_is(&t[1], "update")))
                 return true;

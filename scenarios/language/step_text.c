@@ -12,7 +12,7 @@ static bool case_keeps(const struct compiled *c, const struct protocol *p, const
 {
     const struct scenario *s = c->scenario;
     const struct gates_off off = {c->model.off_for_some, c->model.off_for_all};
-    for (const struct line *copy = s->src.lines.row; copy < s->src.lines.row + s->src.lines.n; copy++) {
+    for (const struct line *copy = s->src.lines.row; copy < LIST_END(&s->src.lines); copy++) {
         const struct token *start = source_start(&s->src, copy);
         struct protocol_place place = scenario_protocol_at(s, start->origin);
         bool same = p != NULL ? place.protocol == p && place.line == line->number : start->line == line->number;

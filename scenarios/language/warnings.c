@@ -214,7 +214,7 @@ static void warn_of_idle_gates(struct compile *c)
 
 static bool is_used(const struct compile *c, uint32_t reg)
 {
-    for (const struct instr *step = c->code.row; step < c->code.row + c->code.n; step++)
+    for (const struct instr *step = c->code.row; step < LIST_END(&c->code); step++)
         if ((step->op == OP_READ || step->op == OP_WRITE || step->op == OP_DELETE) &&
             (step->name_expr != NONE32 ? step->store == c->registers.row[reg].store : step->reg == reg))
             return true;
@@ -235,7 +235,7 @@ static const struct token *word_within(const struct scenario *s, const struct li
 static const struct line *line_of_store(const struct compile *c, const char *name)
 {
     const struct line *found = NULL;
-    for (const struct line *line = c->s->src.lines.row; line < c->s->src.lines.row + c->s->src.lines.n; line++) {
+    for (const struct line *line = c->s->src.lines.row; line < LIST_END(&c->s->src.lines); line++) {
         if (line->n == 0)
             continue;
         const struct token *t = line_start(c->s, line);

@@ -123,7 +123,7 @@ static struct result_entry constant_of(const struct subjects *x, const struct in
 
 static void forget_failure_value(struct subjects *x, struct result_entry usual)
 {
-    for (struct result_entry *e = x->failure_value.row; e != NULL && e < x->failure_value.row + x->failure_value.n; e++)
+    for (struct result_entry *e = x->failure_value.row; e < LIST_END(&x->failure_value); e++)
         if (e->place.key == usual.place.key && e->value.tag == usual.value.tag && e->value.v == usual.value.v)
             e->place.key = -1;
 }

@@ -82,8 +82,7 @@ static bool is_failure_value(const struct subjects *x, struct result_place place
 {
     if (place.kind == PLACE_COUNT)
         v = (struct value){place.key, place.tag};
-    for (const struct result_entry *e = x->failure_value.row;
-         e != NULL && e < x->failure_value.row + x->failure_value.n; e++)
+    for (const struct result_entry *e = x->failure_value.row; e < LIST_END(&x->failure_value); e++)
         if (e->place.key == subject_of_place(x, place) && e->value.v == v.v &&
             (e->value.tag == v.tag || (value_is_word(e->value) && value_is_word(v))))
             return true;
@@ -123,7 +122,7 @@ static bool is_whole_result(const struct result_judge *j, const struct reference
 
 static bool is_possible(const struct result_judge *j, const struct references *all, struct result_pair pair)
 {
-    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + all->list.n; r++) {
+    for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
         pair.b = result_value(&r->result, pair.place);
         if (fits(j, &pair))
             return true;
@@ -138,7 +137,7 @@ static const struct result *nearest(const struct result_judge *j, const struct r
 {
     const struct reference *best = all->list.row;
     uint32_t least = NONE32;
-    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + all->list.n; r++) {
+    for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
         uint32_t n = r->whole ? differences(j, &r->result) + (has_open_job(&r->result) ? NONE16 : 0) : NONE32;
         if (n < least || (n == least && r->starts > best->starts)) {
             best = r;
@@ -175,7 +174,7 @@ static void find_difference(const struct result_judge *j, const struct reference
 static void find_mismatch(const struct result_judge *j, const struct references *all, struct result_verdict *v)
 {
     uint32_t least = NONE32;
-    for (const struct reference *r = all->list.row; r != NULL && r < all->list.row + all->list.n; r++) {
+    for (const struct reference *r = all->list.row; r < LIST_END(&all->list); r++) {
         uint32_t n = differences(j, &r->result);
         if (!r->whole || n >= least || !same_value(result_value(&r->result, v->differs.place), v->differs.a))
             continue;

@@ -35,7 +35,7 @@ void take_range_end(struct compile *c, const struct token *at, struct instr *i)
 
 static bool has_range(const struct compile *c, const struct fault_plan *f)
 {
-    for (const struct range_plan *r = c->ranges.row; r != NULL && r < c->ranges.row + c->ranges.n; r++)
+    for (const struct range_plan *r = c->ranges.row; r < LIST_END(&c->ranges); r++)
         if (stretch_names(f, r))
             return true;
     return false;
@@ -48,7 +48,7 @@ static bool has_ranged_step(const struct model_plan *p, uint16_t thread)
 
 void check_stretches(struct compile *c)
 {
-    for (const struct fault_plan *f = c->faults.row; f != NULL && f < c->faults.row + c->faults.n; f++) {
+    for (const struct fault_plan *f = c->faults.row; f < LIST_END(&c->faults); f++) {
         const struct line *line = c->s->src.lines.row;
         const char *problem = NULL;
         if (f->kind == FAULT_STRETCH_ALL && !has_range(c, f))

@@ -88,7 +88,7 @@ static uint8_t meaning_in_file(const struct scenario *s)
 {
     bool has_replicas = source_has_replicas(&s->src);
     uint8_t meaning = has_replicas ? WITHIN_KEYWORD : WITHIN_AS_RELEASED;
-    for (const struct line *line = s->src.lines.row + 1; line < s->src.lines.row + s->src.lines.n; line++) {
+    for (const struct line *line = s->src.lines.row + 1; line < LIST_END(&s->src.lines); line++) {
         if (line->n > 0 && line_names_column(line_start(s, line), has_replicas))
             return WITHIN_COLUMN;
         if (line->n > 0 && line_is_new(line, line_start(s, line)))

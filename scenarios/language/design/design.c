@@ -229,7 +229,7 @@ bool design_has_data(const struct scenario *s)
 bool design_has_param(const struct scenario *s, const char *name)
 {
     s = unexpanded(s);
-    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++)
+    for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++)
         if (line->n > 0 && line->depth == 0 && token_is(line_start(s, line), "param") &&
             token_is(line_start(s, line) + 1, name))
             return true;

@@ -30,7 +30,7 @@ void bind_corrected(struct expander *x, struct instance *of)
 {
     const struct protocol *p = of->protocol;
     of->given = of->scope.bindings;
-    for (const struct parameter *row = p->parameters.row; row < p->parameters.row + p->parameters.n; row++)
+    for (const struct parameter *row = p->parameters.row; row < LIST_END(&p->parameters); row++)
         if (is_corrected(p, row))
             bind_word(x, &of->scope, row->name, BIND_DURATION, expander_text(x, "%s.%s", of->name->text, row->name));
 }

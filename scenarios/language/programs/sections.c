@@ -176,7 +176,7 @@ static void mark_hold_times(struct compile *c, uint32_t code)
         if (c->code.row[i].op == OP_HOLD && c->code.row[i].expr != NONE32)
             (void)add_sources(c, &s, c->code.row[i].expr);
     for (uint32_t v = 0; v < s.vars.n; v++)
-        for (struct instr *k = &c->code.row[code]; k < c->code.row + c->code.n; k++)
+        for (struct instr *k = &c->code.row[code]; k < LIST_END(&c->code); k++)
             if (k->op == OP_LET && k->var == s.vars.row[v] && add_sources(c, &s, k->expr))
                 k->flags |= STEP_TIMES_HOLD;
 }

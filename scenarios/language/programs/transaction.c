@@ -223,7 +223,7 @@ void plan_transactions(struct compile *c)
         m->n_transactions = 2 * c->clients.n + 4; /* those of dead clients stay until the keepalive */
     if (!m->row_locks)
         return;
-    for (struct instr *i = c->code.row; i < c->code.row + c->code.n; i++)
+    for (struct instr *i = c->code.row; i < LIST_END(&c->code); i++)
         if (i->op != OP_GET && takes_first(c, i))
             i->mode = LOCKED_SKIP;
     for (uint32_t i = 0; i < c->statements.n; i++)

@@ -39,7 +39,7 @@ static uint32_t service_of(const struct scenario *s, const struct line *line, ui
 static uint32_t read_services(const struct scenario *s, uint32_t case_index, struct case_row *row)
 {
     uint32_t has = 0, lacks;
-    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++) {
+    for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++) {
         if (line->n == 0 || line->bad || line->depth > 0 || !line_kept(s, line, case_index, row->off))
             continue;
         uint32_t could = service_of(s, line, &lacks);
@@ -52,7 +52,7 @@ static uint32_t read_services(const struct scenario *s, uint32_t case_index, str
 static uint32_t lacked_by_servers(const struct scenario *s, uint32_t case_index, const struct case_row *row)
 {
     uint32_t lacks = 0;
-    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++)
+    for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++)
         if (line->of_server && line->n > 0 && !line->bad && line->depth == 0 &&
             line_kept(s, line, case_index, row->off))
             lacks |= line->lacks;
@@ -62,7 +62,7 @@ static uint32_t lacked_by_servers(const struct scenario *s, uint32_t case_index,
 /* The file's own [gate] has no answer where one service has the gate and another lacks it. */
 static void check_brackets(const struct scenario *s, const struct case_row *row, uint32_t unclear, struct diags *d)
 {
-    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++)
+    for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++)
         for (uint32_t k = 0; k < line->n && line_token(s, line, k) < line_start(s, line); k++) {
             const struct token *t = line_token(s, line, k);
             if (t->kind != T_WORD || t->value >= 0 || t->origin != 0 || !(unclear >> (-1 - t->value) & 1))

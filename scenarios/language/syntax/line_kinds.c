@@ -33,7 +33,7 @@ static bool is_new_word_as_name(const struct scenario *s, const struct token *wo
         !is_gate_word(word))
         return false;
     bool declares = false;
-    for (const struct line *line = s->src.lines.row; line < s->src.lines.row + s->src.lines.n; line++) {
+    for (const struct line *line = s->src.lines.row; line < LIST_END(&s->src.lines); line++) {
         if (line->n == 0)
             continue;
         const struct token *t = line_start(s, line);

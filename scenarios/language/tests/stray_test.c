@@ -64,6 +64,7 @@ TEST("a first value that is wrong, or that no step uses, is pointed out")
         {"store db reprot 0" READER, "1:10: warning: 'db/reprot' " UNUSED "; did you mean 'db/report'?"},
         {"store db = 0" READER, "1:7: warning: 'db' " UNUSED "; did you mean 'db/report'?"},
         {"store db report 0\ncase x\ncase y\nnode b\nb:\n  wait 1s\n  [y] read db/report", ""},
+        {"store db report 0\ncase x\ncase y\nnode b\n[y] b: read db/report", ""}, /* x has no step at all */
     };
     CHECK_SLIPS(slips, behind);
 }
