@@ -647,8 +647,7 @@ SLOW_TEST("the same holds for cases of the library")
     const char *more = getenv("FENCEPOST_GRID"); /* then for all of them */
     struct tour tour = {.seed = more == NULL ? 0 : strtoull(more, NULL, 10),
                         .every = more != NULL     ? 1
-                                 : TEST_SLOW      ? 250
-                                 : test_samples() ? 80
+                                 : test_samples() ? 250
                                                   : 40};
     visit_library(visit, &tour);
     CHECK(tour.tally.runs > 1000);

@@ -1,5 +1,5 @@
 #!/bin/sh
-# deps.sh test [ci] | peers: installs what is missing, by apt where there is apt; elsewhere says what is missing.
+# deps.sh test [ci [nightly]] | peers: installs what is missing, by apt where there is apt; elsewhere says what is missing.
 # Apart from make, nothing that it installs is needed to build or to replay, and no test fails for want of it.
 set -u
 [ $# -gt 0 ] || set -- test
@@ -57,15 +57,18 @@ wants_ci() {
     python_with mypy >/dev/null || want mypy
     [ -d /usr/lib/python3/dist-packages/psycopg2-stubs ] || want python3-typeshed
     have tsc || [ -z "$(sh .ci/new_files.sh -name '*.js' ! -name '*_test.js')" ] || want node-typescript
-    have i686-linux-gnu-gcc || want gcc-i686-linux-gnu libc6-dev-i386-cross
-    have s390x-linux-gnu-gcc || want gcc-s390x-linux-gnu libc6-dev-s390x-cross
-    have musl-gcc || want musl-tools
-    have qemu-s390x || want qemu-user
     have python3 || want python3
     have chromium || have chromium-browser || have google-chrome || want chromium
     have npm || want npm
     have valgrind || want valgrind
     have clang-format || want clang-format
+}
+
+wants_nightly() {
+    have i686-linux-gnu-gcc || want gcc-i686-linux-gnu libc6-dev-i386-cross
+    have s390x-linux-gnu-gcc || want gcc-s390x-linux-gnu libc6-dev-s390x-cross
+    have musl-gcc || want musl-tools
+    have qemu-s390x || want qemu-user
     have dpkg-shlibdeps || want dpkg-dev
     have lintian || want lintian
 }
