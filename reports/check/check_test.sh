@@ -205,6 +205,11 @@ check "a cell that uses up its work names the loop, and the lines that would hel
 says 'Most events come from line 2, which repeats every 106ms'
 says "\`retry 1s\` on its lock or queue"
 says "As the only \`may\` line, \`may pause up to 40s\`"
+sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
+  work 100s/; s/may pause/may cut/' polls.fence >waits.fence
+check "it does not ask for a slower acquire where no option makes one" 4 check waits.fence --work 1%
+says 'Most events come from line 6, which repeats every 5s'
+says_not 'would make the search much shorter'
 check "--work takes a number" 2 check polls.fence --work 0.5%
 complains "or a percentage such as 50%, not '0.5%'"
 sed 's/ttl 30s/& retry 1s/' polls.fence >slower.fence

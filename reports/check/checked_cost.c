@@ -18,13 +18,15 @@
 struct loop {
     uint32_t line, rounds;
     ns period;
+    bool is_acquire; /* the lock sets the period, not a `wait` of the file */
 };
 
 /* Its rounds are the records that are like its first. A protocol may send several requests in a row in one round. */
 static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line, ns exchange)
 {
-    struct loop loop = {line, 0, 0};
+    struct loop loop = {.line = line};
     const struct record *first = NULL, *last[ACTORS] = {0};
+    uint32_t lead = 0; /* the period is the gap that wins a majority vote, because a last round can be short */
     for (const struct record *r = trace; r < trace + n; r++) {
         first = first == NULL && r->line == line ? r : first;
         if (first == NULL || r->line != line || r->verb != first->verb)
@@ -32,7 +34,10 @@ static struct loop loop_at(const struct record *trace, uint32_t n, uint32_t line
         const struct record *before = last[r->actor % ACTORS];
         ns gap = before != NULL && before->actor == r->actor ? r->at - before->at : 0;
         loop.rounds++;
-        loop.period = gap > 2 * exchange && (loop.period == 0 || gap < loop.period) ? gap : loop.period;
+        if (gap > 2 * exchange) {
+            loop.period = lead == 0 ? gap : loop.period;
+            lead = gap == loop.period ? lead + 1 : lead - 1;
+        }
         last[r->actor % ACTORS] = r;
     }
     return loop;
@@ -51,6 +56,10 @@ static struct loop busiest_loop(const struct design *d)
     for (uint32_t line = 1; line <= lines; line++) {
         const struct loop loop = loop_at(trace, n, line, plan_exchange(&x.c->sim));
         best = loop.rounds >= ROUNDS_LEAST && loop.period > 0 && loop.rounds > best.rounds ? loop : best;
+    }
+    for (uint32_t pc = 0; best.line > 0 && pc < x.c->model.n_code; pc++) {
+        const struct instr *k = &x.c->model.code[pc];
+        best.is_acquire |= k->line == best.line && k->op == OP_ACQUIRE && k->mode != ACQUIRE_TRY;
     }
     cell_run_free(&x);
     return best;
@@ -119,9 +128,10 @@ static struct text cost_of(const struct design *d, enum row row)
     struct text value = PHRASE("{:duration}", round_down(SLOWER * loop.period)), t = {0};
     if (loop.line > 0) {
         SAY(&t, "Most events come from line {}, which repeats every {}. ", loop.line, length_text(loop.period));
-        SAY(&t,
-            "[?`retry {}` on its lock or queue|Letting it repeat only every {}] would make the search much shorter. ",
-            retry_helps(d, loop, text_c(&value)), &value, &value);
+        if (retry_helps(d, loop, text_c(&value)))
+            SAY(&t, "`retry {}` on its lock or queue would make the search much shorter. ", &value);
+        else if (!loop.is_acquire)
+            SAY(&t, "Letting it repeat only every {} would make the search much shorter. ", &value);
     }
     if (fault_of(row) != NULL && d->cell[row].bound > 0 && !bounds_its_faults(d))
         SAY(&t, "As the only `may` line, `may {} up to {:duration}` gives all the work to shorter faults of one kind. ",
