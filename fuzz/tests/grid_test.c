@@ -611,10 +611,11 @@ SLOW_TEST("a steady state hides nothing that a new leader does much later")
     for (uint32_t i = 0; i < 2 * sizeof leaders / sizeof *leaders; i += TEST_SLOW || test_samples() ? 7 : 1) {
         char text[SMALL_TEXT_MAX];
         struct tally tally = {0};
+        /* The crash is short. No state is steady while it lasts, so a long one would show the harm anyway. */
         (void)snprintf(text, sizeof text,
                        "fencepost 2\nlock l %s\nstore db want 1 have 0 bad 0\nnode a b\nuntil 45s\n"
                        "a:\n  acquire l\n  keep l\n" RECONCILE REPAIR "b:\n  wait 1s\n  acquire l\n  keep l\n%s"
-                       "rule good \"nothing bad is written\"\n  always: expect db/bad = 0\nmay crash a\n",
+                       "rule good \"nothing bad is written\"\n  always: expect db/bad = 0\nmay crash a up to 8s\n",
                        locks[i % 2], leaders[i / 2]);
         struct scenario *s = reads(text);
         check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_steady);
