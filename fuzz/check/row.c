@@ -315,7 +315,7 @@ static void bisect_least(struct sweeping *w, struct schedule *s)
 /* NULL: its fault ends, or is the loss of a primary, which its row takes to be for good anyway. */
 static struct step *endless_step(const struct sweeping *w, struct schedule *s)
 {
-    for (struct step *step = s->row; step < LIST_END(s) && !is_of_primary(w); step++)
+    for (struct step *step = s->row; step < s->row + s->n && !is_of_primary(w); step++)
         if (!step_is_timing(w->sp, *step) && step_size(w->sp, *step) == NS_NEVER)
             return step;
     return NULL;

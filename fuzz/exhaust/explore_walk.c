@@ -68,7 +68,7 @@ static uint32_t choose(void *context, const struct choice_point *p, struct strik
         x->points->change[x->points->n] = change_under_way(x);
         x->points->row[x->points->n++] = *p;
     }
-    for (const struct step *step = x->schedule.row; step < LIST_END(&x->schedule) && n < STRIKES_MAX; step++)
+    for (const struct step *step = x->schedule.row; step < x->schedule.row + x->schedule.n && n < STRIKES_MAX; step++)
         if (step->address == p->address && !step_is_dated(step))
             strikes[n++] = step_strike(*step);
     if (n > 0)

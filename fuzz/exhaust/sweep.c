@@ -391,7 +391,7 @@ void sweep(struct sweeper *w, const struct sweep *s)
     room->sweep = s;
     room->ahead = s->swept != NONE32 && !s->at_once && !step_is_dated(&s->schedule->row[s->swept]);
     room->n_awaited = room->backlog.n = 0;
-    for (const struct step *step = s->schedule->row; step < LIST_END(s->schedule); step++)
+    for (const struct step *step = s->schedule->row; step < s->schedule->row + s->schedule->n; step++)
         if (!s->at_once && !step_is_dated(step))
             room->awaited[room->n_awaited++] = step->address;
     sim_share_labels(room->end[1].run->sim, w->run->sim);

@@ -134,7 +134,8 @@ static bool put_made(struct player *p, const struct choice_point *point, struct 
 APART static uint32_t strike(struct player *p, const struct choice_point *point, struct strike *strikes)
 {
     uint32_t n = 0;
-    for (const struct step *step = p->schedule->row; step < LIST_END(p->schedule) && n < STRIKES_MAX; step++)
+    for (const struct step *step = p->schedule->row; step < p->schedule->row + p->schedule->n && n < STRIKES_MAX;
+         step++)
         if (!step_is_dated(step) && is_allowed(p, point, step) && put_made(p, point, step_strike(*step)))
             strikes[n++] = step_strike(*step);
     stop_awaiting(p, p->low_addresses ? (uint32_t)point->address : point->address);
@@ -154,7 +155,7 @@ static bool is_left_out(const struct player *p, const struct choice_point *point
     bool drifts = is_drift(p->sp, drawn), both = false;
     if (!p->sampling || (!drifts && !space_is_long(p->sp, drawn)))
         return false;
-    for (const struct step *step = p->made.row; step < LIST_END(&p->made); step++)
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++)
         both |= drifts ? space_is_long(p->sp, step_strike(*step)) : is_drift(p->sp, step_strike(*step));
     return both && hash_step(schedule_hash(&p->made), point->address) % LONG_DRIFT_ONE_IN != 0;
 }
@@ -176,7 +177,7 @@ COLD static uint32_t put_drawn(struct player *p, const struct choice_point *poin
 static void strike_dated(void *context, struct sim *s)
 {
     struct player *p = context;
-    for (const struct step *step = p->schedule->row; step < LIST_END(p->schedule); step++) {
+    for (const struct step *step = p->schedule->row; step < p->schedule->row + p->schedule->n; step++) {
         if (!step_is_dated(step) || (ns)step->address > sim_horizon(s) ||
             (p->low_addresses && !is_allowed(p, NULL, step)) || !schedule_put(&p->made, *step))
             continue;
@@ -330,7 +331,7 @@ static bool is_judged_too_soon(const struct player *p, const struct violation *v
     if (sp->recovers_from == 0 || v->invariant < INVARIANTS || v->at != sp->c.sim.horizon ||
         query_faults_end(p->run->sim) <= v->at - sp->c.model.flow->recovery)
         return false;
-    for (const struct step *step = p->made.row; step < LIST_END(&p->made); step++) {
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++) {
         const ns size = step_size(sp, *step);
         if ((LASTING_KINDS | 1U << FAULT_PARTITION) >> sp->faults[step->fault].kind & 1 && size != NS_NEVER &&
             size > sp->recovers_from)
@@ -434,7 +435,7 @@ static void begin(struct player *p, const struct schedule *schedule)
     sim_sieve(p->run->sim, &p->sieve);
     sim_limit_steps(p->run->sim, p->sampling ? p->sp->sample_steps : p->sp->c.sim.limits.steps);
     p->run->awaited = (struct awaited){p->awaited, 0, p->low_addresses};
-    for (const struct step *step = schedule->row; step < LIST_END(schedule); step++) {
+    for (const struct step *step = schedule->row; step < schedule->row + schedule->n; step++) {
         if (step_is_dated(step))
             continue;
         sieve_name(&p->sieve, step->address);

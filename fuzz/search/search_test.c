@@ -369,7 +369,7 @@ TEST("the owner of a state has no fault that struck after the state was reached"
         const struct cell *c = &x->cells[x->reached[i]];
         const struct schedule *owner = &x->entries[c->entry - 1].schedule;
         CHECK(player_play(s.player, owner));
-        for (const struct step *step = owner->row; step < LIST_END(owner); step++, faults++) {
+        for (const struct step *step = owner->row; step < owner->row + owner->n; step++, faults++) {
             const struct passed *point = player_point(s.player, step->address);
             CHECK(step_is_dated(step) || (point != NULL && point->event < c->event));
         }
@@ -397,7 +397,7 @@ static void count_long(void *context, const struct player *p)
 {
     uint32_t *count = context; /* of runs, by whether they have a long fault (1) and a drift (2) */
     uint32_t has = 0;
-    for (const struct step *step = p->made.row; step < LIST_END(&p->made); step++)
+    for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++)
         has |= space_is_long(p->sp, step_strike(*step)) ? 1 : step_fault(p->sp, *step).kind == FAULT_DRIFT ? 2 : 0;
     count[has]++;
 }

@@ -79,7 +79,7 @@ void shrink_round_all(struct shrinker *z)
     struct schedule before = {.n = 0};
     for (uint32_t pass = 0; pass < PASSES_MAX && !schedule_equal(&before, &z->best); pass++) {
         struct schedule steps = before = z->best;
-        for (struct step *step = steps.row; step < LIST_END(&steps); step++) {
+        for (struct step *step = steps.row; step < steps.row + steps.n; step++) {
             round_value(z, step, false);
             if (has_start(z, *step))
                 round_value(z, step, true);
@@ -92,7 +92,7 @@ void shrink_round_all(struct shrinker *z)
 void shrink_note_windows(struct shrinker *z)
 {
     struct shrunk *out = z->out;
-    for (const struct step *step = z->best.row; step < LIST_END(&z->best); step++)
+    for (const struct step *step = z->best.row; step < z->best.row + z->best.n; step++)
         for (uint32_t start = 0; start <= has_start(z, *step) && out->n_windows < SHRUNK_WINDOWS; start++) {
             struct step_window *w = &out->window[out->n_windows];
             *w = (struct step_window){.step = *step, .start = start};

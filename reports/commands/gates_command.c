@@ -242,7 +242,7 @@ static bool count(struct totals *all, const struct gates *g)
     bool good = true;
     for (uint32_t i = 0; i < GATES && good; i++)
         good = add_total(all, gate_name(&g->own, i), (struct total){0});
-    for (const struct gate_row *r = g->row; r < LIST_END(g) && good; r++)
+    for (const struct gate_row *r = g->row; r < g->row + g->n && good; r++)
         good = add_total(all, gate_name(&g->own, r->gate),
                          (struct total){.asked = r->alone.what != LOOKED_NOT,
                                         .needed = breaks(&r->alone),
