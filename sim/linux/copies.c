@@ -60,8 +60,12 @@ void restart_with_copy(const char *path, const struct stat *st)
     (void)append_text(wanted.folder, parent_length(path, strlen(path)) + 1, 0, path);
     while (wanted.largest < st->st_size)
         wanted.largest *= 2;
-    if (!early_copies_widen(engine.early_copies, &wanted))
-        refuse_change(path, "a program has the original open");
+    /* A file with several hard links may be open by a name in another folder. */
+    while (!early_copies_widen(engine.early_copies, &wanted)) {
+        if (st->st_nlink <= 1 || wanted.folder[0] == '\0')
+            refuse_change(path, "a program has the original open");
+        wanted.folder[parent_length(wanted.folder, strlen(wanted.folder))] = '\0';
+    }
     engine.run->must_restart = true;
     engine_stop(TROUBLE_UNDECIDED, NULL, "the run has to start again");
 }

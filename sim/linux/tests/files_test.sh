@@ -69,6 +69,7 @@ ordinary_programs() {
     is_not_there "/tmp/$unique.mark"
     is_not_there "/dev/shm/$unique"
     passes 'rm -r' 'rm -r deep many && mkdir many && test $(ls -A many | wc -l) = 0 && test ! -e deep'
+    passes 'a file that is open by another hard link' 'exec 3<b && echo new >d/hard && grep -q new <&3'
     passes 'tar' 'tar cf t.tar d'
     passes 'a lock folder and a copied file grow old' \
         'mkdir l && cp a l/pid && rm d/a && sleep 120 && test $(find l l/pid d -maxdepth 0 -mmin +1 | wc -l) = 3'
