@@ -66,26 +66,38 @@ static bool has_stable_key(const struct subjects *x, const struct instr *k)
            !(x->traits[subject_of_effect(x, k->text)] & TRAIT_KEYS_VARY);
 }
 
+static bool has_step(const struct model_plan *p, uint32_t client, uint32_t pc)
+{
+    return p->clients[client].keeps_for == NONE16 && pc >= p->clients[client].code && pc < program_end(p, client);
+}
+
 /* The rules for leaders watch what the programs of such a node do. */
 static bool is_step_of_leader(const struct model_plan *p, uint32_t pc)
 {
-    for (uint32_t i = 0; i < p->n_clients; i++) {
-        bool has_step = p->clients[i].keeps_for == NONE16 && pc >= p->clients[i].code && pc < program_end(p, i);
-        if (has_step && !process_can_lead(p, p->sim->threads[p->clients[i].thread].process))
+    for (uint32_t i = 0; i < p->n_clients; i++)
+        if (has_step(p, i, pc) && !process_can_lead(p, p->sim->threads[p->clients[i].thread].process))
             return false;
-    }
     return true;
 }
 
-/* For a computed key, it is enough that a requirement reads one of the keys that the step could write. */
-static bool has_stated_target(const struct subjects *x, const struct instr *k)
+/* A computed key can be any key of its store, but `[me]` only the name of a node that has this step. */
+static bool can_write(const struct model_plan *p, uint32_t pc, uint32_t subject)
 {
-    uint32_t cursor = 0, value, subject;
-    if (k->table != NONE16)
-        return x->traits[x->tables + k->table] & TRAIT_STATED;
-    while ((subject = step_target(x, k, &cursor, &value)) != NONE32)
-        if (x->traits[subject] & TRAIT_STATED)
+    const struct instr *k = &p->code[pc];
+    const struct names *names = p->sim->names;
+    if (subject >= p->n_registers || k->name_expr == NONE32)
+        return true;
+    if (p->registers[subject].lone)
+        return false;
+    if (p->exprs[k->name_expr].code != EX_ME || p->exprs[k->name_expr + 1].code != EX_END)
+        return true;
+    const char *key = names->text[p->registers[subject].name] + strlen(names->text[p->stores[k->store].name]) + 1;
+    for (uint32_t i = 0; i < p->n_clients; i++) {
+        const uint16_t process = p->sim->threads[p->clients[i].thread].process;
+        const name_id me = p->identity[process] != NONE16 ? p->identity[process] : p->sim->processes[process].name;
+        if (has_step(p, i, pc) && strcmp(key, names->text[me]) == 0)
             return true;
+    }
     return false;
 }
 
@@ -102,8 +114,10 @@ void leave_out_for_peers(struct result_judge *j)
         uint32_t cursor = 0, value, subject;
         if (!x->of_user[pc] || (k->table != NONE16 && node_of_service(p, p->tables[k->table].service) != NONE16))
             continue;
-        bool stated = has_stated_target(x, k);
         while ((subject = step_target(x, k, &cursor, &value)) != NONE32) {
+            if (!can_write(p, pc, subject))
+                continue;
+            bool stated = x->traits[k->table != NONE16 ? x->tables + k->table : subject] & TRAIT_STATED;
             is_counter[subject] |= adds(p, value);
             if (!stated && !has_stable_key(x, k) && !is_step_of_leader(p, pc) && x->left_out[subject] != LEFT_IGNORED)
                 x->traits[subject] |= TRAIT_UNWATCHED;

@@ -10,6 +10,7 @@
  *  2. Between two rounds of a loop, a start that holds no lock lets another go on. So two workers can share the jobs.
  *  3. An optional start ends between two rounds. That run still counts as whole.
  *  4. A start that has stopped ends after one of its changes. That run is not whole.
+ *  5. While a start holds a lock, another is refused by its first step, `acquire try`, and does the rest of its work later.
  *
  * Such a run is dropped as soon as some step has been done more often, and has changed the result more often, than in
  * any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
@@ -37,6 +38,7 @@ struct node {
     uint32_t ran, depth;
     uint8_t begun; /* a bit a worker */
     bool stopped, offered;
+    uint8_t tried; /* a bit for each worker that choice 5 has been tried with */
     ns changed_at;
     uint32_t quiet; /* events since then */
     uint64_t hash;  /* of the result */
@@ -332,6 +334,58 @@ static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t cl
     free(copy);
 }
 
+/* The step of a program that only waits, and then tries a lock and handles the refusal. NONE32: it is no such program. */
+static uint32_t first_try(const struct model_plan *p, uint16_t client)
+{
+    const struct instr *k = &p->code[p->clients[client].code];
+    while (k->op == OP_WAIT || k->op == OP_WORK)
+        k++;
+    return k->op == OP_ACQUIRE && k->mode == ACQUIRE_TRY && k->handlers.n > 0 ? (uint32_t)(k - p->code) : NONE32;
+}
+
+static void hold_running_starts(struct serial *x, const struct node *n, bool hold)
+{
+    for (uint32_t i = 0; i < x->out->starts.n; i++)
+        if (n->start[i].phase == PHASE_RUNNING)
+            sim_hold_thread(x->o->r->sim, x->o->c.sim.processes[process_of_start(x, i)].first_thread, hold);
+}
+
+/* The refused start is parked at once, so it cannot race with the holder. */
+static void try_refusal(struct serial *x, struct node *n, uint32_t i)
+{
+    struct observer *o = x->o;
+    const uint8_t worker = (uint8_t)(1U << x->out->starts.start[i].worker);
+    if ((n->begun | n->tried) & worker)
+        return;
+    const uint16_t process = process_of_start(x, i), thread = o->c.sim.processes[process].first_thread;
+    const uint16_t client = o->c.model.actor_of[thread].client;
+    const uint32_t pc = first_try(&o->c.model, client);
+    void *copy = pc != NONE32 && another_holds_something(x, process) ? branch_point(x) : NULL;
+    if (copy == NULL)
+        return;
+    n->tried |= worker;
+    hold_running_starts(x, n, true);
+    sim_start(o->r->sim, process);
+    observer_moved(o);
+    bool has_asked = false, goes_on = true;
+    for (ns until = observer_later(o, x->j->scope.settle); goes_on && (!has_asked || o->step[client] == pc);) {
+        goes_on = !gives_up(x, n) && observer_step(o, until) && o->client == NONE16;
+        has_asked |= o->step[client] == pc;
+    }
+    if (goes_on && !holds_something(x, process) && o->step[client] != NONE32 &&
+        o->roles[o->step[client]] & STEP_CHANGE_AHEAD) {
+        struct node refused = *n;
+        hold_running_starts(x, n, false);
+        sim_hold_thread(o->r->sim, thread, true);
+        refused.start[i].phase = PHASE_PARKED;
+        refused.start[i].parked = thread;
+        refused.begun |= worker;
+        go_on(x, refused);
+    }
+    go_back(x, copy);
+    free(copy);
+}
+
 /* --- one run ------------------------------------------------------------------------------------------------------ */
 
 static bool result_changed(struct serial *x, struct node *n)
@@ -421,6 +475,8 @@ static void play(struct serial *x, struct node n)
     while (!gives_up(x, &n)) {
         if (x->depth == SERIAL_ALL && !n.offered)
             n.offered = let_another_begin(x, &n);
+        for (uint32_t i = 0; x->depth == SERIAL_ALL && i < x->out->starts.n; i++)
+            try_refusal(x, &n, i);
         ns until = observer_later(o, n.changed_at + x->j->scope.settle - sim_now(o->r->sim));
         if (x->depth == SERIAL_WHOLE && latest == NS_NEVER)
             latest = before_expiry(x);
