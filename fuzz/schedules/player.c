@@ -345,13 +345,17 @@ static bool is_news(const struct player *p, struct culprit c) { return !culprit_
 static bool is_judged_too_soon(const struct player *p, const struct violation *v)
 {
     const struct space *sp = p->sp;
-    if (sp->recovers_from == 0 || v->invariant < INVARIANTS || v->at != sp->c.sim.horizon ||
-        query_faults_end(p->run->sim) <= v->at - sp->c.model.flow->recovery)
+    if (sp->recovers_from == 0 || v->invariant < INVARIANTS || v->at != sp->c.sim.horizon)
         return false;
+    const bool ends_late = query_faults_end(p->run->sim) > v->at - sp->c.model.flow->recovery;
     for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++) {
-        const ns size = step_size(sp, *step);
-        if ((LASTING_KINDS | 1U << FAULT_PARTITION) >> sp->faults[step->fault].kind & 1 && size != NS_NEVER &&
-            size > sp->recovers_from)
+        const struct fault_plan f = step_fault(sp, *step);
+        const ns length = f.kind == FAULT_SLOW ? f.duration : step_size(sp, *step);
+        if (ends_late && (LASTING_KINDS | 1U << FAULT_PARTITION | 1U << FAULT_SLOW) >> f.kind & 1 &&
+            length != NS_NEVER && length > sp->recovers_from)
+            return true;
+        /* A clock that steps back puts off the end of a lease which another fault has left behind. */
+        if (schedule_faults(sp, &p->made) > 1 && f.kind == FAULT_WALL_JUMP && -f.amount > sp->recovers_from)
             return true;
     }
     return false;

@@ -23,7 +23,7 @@ def has_note(run: Any, words: str) -> bool:
 
 
 def is_wrong(run: Any) -> bool:
-    return has_note(run, "the result is wrong") or has_note(run, "harm that no other rule counts")
+    return has_note(run, "the result is wrong") or has_note(run, "does not end as it should")
 
 
 def breaks(file: str, case: str, faults: list[str], cell: Any) -> bool | None:

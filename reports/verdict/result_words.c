@@ -124,7 +124,7 @@ struct text result_note(const struct run *r)
     return PHRASE("[{}: {}]",
                   kind == RESULT_HALF_DONE ? "the work is half done"
                   : kind == RESULT_WRONG   ? "the result is wrong"
-                                           : "there is harm that no other rule counts",
+                                           : "the run does not end as it should",
                   result_sentence(r));
 }
 

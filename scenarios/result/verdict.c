@@ -252,6 +252,17 @@ static struct future future_of(struct result_judge *j, struct sim *s, const stru
     return copy_run(j, s) ? probe_future(j, &j->later, now) : (struct future){true, NONE16, NONE16, NONE16};
 }
 
+/* Only services are down, and all other workers have ended. So the rest of the work waits for a restart. */
+static bool waits_for_restart(const struct result_judge *j, struct sim *s, const struct cast *cast)
+{
+    for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++) {
+        const uint16_t process = j->worker[i];
+        if (sim_process_up(s, process) ? query_starts(s, process).goes_on : !j->flow->is_service[process])
+            return false;
+    }
+    return cast->down_for_good;
+}
+
 /* For a result that no whole reference run has. */
 static enum result_kind judge_other(struct result_judge *j, struct sim *s, const struct cast *cast, bool fault_lasts,
                                     struct result_verdict *v)
@@ -259,7 +270,7 @@ static enum result_kind judge_other(struct result_judge *j, struct sim *s, const
     struct result_pair job;
     bool open = has_open_job(&j->got), wrong = !v->each_is_possible || (!cast->stopped && !open);
     bool waits = !fault_lasts && find_open_job(j, v->nearest, &job);
-    bool half_done = !fault_lasts && !open && j->got.hash != j->calm.hash;
+    bool half_done = !fault_lasts && !open && j->got.hash != j->calm.hash && !waits_for_restart(j, s, cast);
     if (sim_faults_outstanding(s) || message_is_late(j, s) || place_is_down(j, s, v->differs.place) ||
         !(wrong || waits || half_done))
         return RESULT_UNFINISHED;
