@@ -131,6 +131,41 @@ struct tenure ledger_after_count(const struct ledger_event *e, struct tenure t, 
 /* A quorum's leader holds the lock until one of the votes of its latest count ends. */
 struct tenure ledger_after_lost_vote(struct tenure t, uint32_t voter) { return t.votes >> voter & 1 ? no_tenure : t; }
 
+static bool is_lapse_of(const struct record *r, struct tenure t)
+{
+    bool counted = !record_has(r, LAPSES_VOTER) || t.votes >> r->field[LAPSES_VOTER] & 1;
+    return counted && t.token.v == r->field[LAPSES_TOKEN];
+}
+
+/* The votes are counted before the thread hears of its grant. Whoever ends the grant of a row ends it for all. */
+struct tenure ledger_thread_after(const struct ledger_event *e, struct tenure t, uint16_t process)
+{
+    const struct record *r = e->r;
+    switch (r->verb) {
+    case V_GRANTS:
+        if (e->who == process && record_has(r, GRANTS_VOTERS))
+            t.votes = (uint64_t)r->field[GRANTS_VOTERS];
+        return t;
+    case V_ACQUIRES: {
+        struct tenure held = begin(e, TENURE_HELD, process);
+        held.token.v = record_token(r, ACQUIRES_TOKEN);
+        held.votes = t.votes;
+        return held;
+    }
+    case V_RENEWED:
+        if (record_has(r, RENEWED_VOTERS))
+            t.votes = (uint64_t)r->field[RENEWED_VOTERS];
+        t.overdue = false;
+        return t;
+    case V_LAPSES: t.overdue |= is_lapse_of(r, t); return t;
+    case V_FREES:
+    case V_FINISHES:
+    case V_RETURNS:
+    case V_DEAD_LETTERS: return is_row(e->p, e->resource) ? no_tenure : t;
+    default: return t;
+    }
+}
+
 /* An empty token field still numbers the grant. Where it is negative, only the holder tells leases apart. */
 bool ledger_ends_lease(const struct ledger_event *e, const struct record *grant)
 {

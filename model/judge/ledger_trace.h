@@ -40,6 +40,9 @@ struct tenure ledger_vote_after(const struct ledger_event *e, struct tenure vote
 /* e is an election or a renewal in this term. standing: the voters whose vote is still the candidate's. */
 struct tenure ledger_after_count(const struct ledger_event *e, struct tenure t, struct tenure term, uint64_t standing);
 struct tenure ledger_after_lost_vote(struct tenure t, uint32_t voter);
+/* The grant that one thread goes by, from its `acquires` on. e is an event of that thread or of the service.
+ * process: the reader's number for the thread's process. */
+struct tenure ledger_thread_after(const struct ledger_event *e, struct tenure t, uint16_t process);
 /* Whether an event of the same resource and holder ends the lease that a grant promised. */
 bool ledger_ends_lease(const struct ledger_event *e, const struct record *grant);
 

@@ -3,7 +3,7 @@
  * reason_harm.c - notes on harm that breaks no rule: a job that was given up, a long wait for a job or a lock whose
  * holder was gone, and a side effect that only its key kept from happening twice. Only the first of each is told.
  */
-#include "model/judge/invariant.h"
+#include "model/judge/ledger_trace.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -20,13 +20,14 @@ struct trace {
 
 /* What became of one job. */
 struct fate {
-    const struct record *grant, *crash; /* the latest attempt, and the death of its worker */
+    struct tenure tenure;       /* its holder goes by name */
+    const struct record *crash; /* of the worker that has it */
     const struct record *given_up;
     const struct record *stranded; /* a crash after which it waited long */
     ns waited;
     const struct record *sign, *silent; /* the latest grant or renewal; one that the next attempt followed much later */
     ns silence;
-    bool had_effect;
+    bool had_attempt, had_effect;
 };
 
 static bool names_job(const struct model_plan *p, const struct record *r, uint32_t field, uint16_t job)
@@ -52,7 +53,7 @@ static struct value end_state(const struct trace *t, const struct record *finish
 /* Somebody else than its worker has ended it, and not in the first of the `done` states, which stands for success. */
 static bool is_given_up(const struct trace *t, const struct record *r, uint16_t job, const struct fate *f)
 {
-    if (r->verb != V_FINISHES || is_job(t->p, job) || r->tag[FINISHES_BY] == TAG_NONE || f->grant == NULL)
+    if (r->verb != V_FINISHES || is_job(t->p, job) || r->tag[FINISHES_BY] == TAG_NONE || !f->had_attempt)
         return r->verb == V_DEAD_LETTERS;
     const struct word_value *success =
         &t->p->words[t->p->tables[t->p->rows[job - row_resource(t->p, 0)].table].done.first];
@@ -68,13 +69,23 @@ static void wait_ends(struct fate *f, ns at)
     f->crash = NULL;
 }
 
+/* A job waits until its next attempt begins, or until it is over. */
+static void note_transfer(struct fate *f, const struct trace *t, const struct record *r, uint16_t job)
+{
+    f->tenure = ledger_after(&(struct ledger_event){&t->p->roster, r, job, r->object, NONE16}, f->tenure);
+    if (f->tenure.since != r || f->tenure.kind == TENURE_WAITING)
+        return;
+    f->given_up = is_given_up(t, r, job, f) ? r : NULL;
+    f->had_attempt |= f->tenure.kind == TENURE_HELD;
+    wait_ends(f, r->at);
+}
+
 static struct fate fate_of(const struct trace *t, uint16_t job, ns end)
 {
     struct fate f = {0};
-    bool running = false;
     for (const struct record *r = t->first; r < t->end; r++) {
         f.had_effect |= r->verb == V_EFFECTS && names_job(t->p, r, EFFECTS_JOB, job);
-        if (r->verb == V_CRASHES && running && f.crash == NULL && r->actor == f.grant->object)
+        if (r->verb == V_CRASHES && f.crash == NULL && f.tenure.kind == TENURE_HELD && r->actor == f.tenure.who)
             f.crash = r;
         uint32_t of = judge_of_field[r->verb];
         if (of == 0 || !names_job(t->p, r, of - 1, job) || r->verb == V_REFUSES)
@@ -86,13 +97,8 @@ static struct fate fate_of(const struct trace *t, uint16_t job, ns end)
         bool ends_attempt = r->verb == V_FINISHES || (r->verb == V_RETURNS && r->tag[RETURNS_BY] == TAG_NONE &&
                                                       r->field[RETURNS_WHY] != t->p->why_expired);
         f.sign = r->verb == V_GRANTS || r->verb == V_EXTENDS ? r : ends_attempt ? NULL : f.sign;
-        if (r->verb == V_GRANTS || r->verb == V_FINISHES || r->verb == V_DEAD_LETTERS || r->verb == V_REWRITES) {
-            f.given_up = is_given_up(t, r, job, &f) ? r : NULL;
-            wait_ends(&f, r->at);
-            f.grant = r->verb == V_GRANTS ? r : f.grant;
-        }
-        running = r->verb == V_GRANTS ||
-                  (running && (r->verb == V_EXTENDS || r->verb == V_LAPSES || r->verb == V_EXPIRES));
+        if (ledger_is_transfer(r->verb))
+            note_transfer(&f, t, r, job);
     }
     wait_ends(&f, end);
     return f;

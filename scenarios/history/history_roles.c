@@ -74,6 +74,7 @@ struct heir {
     uint32_t position;        /* of the write that said so */
 };
 
+/* The ledger has said what each write made of a row. The log only decides which of those writes this replica has. */
 static void inherit(struct history *h, uint16_t replica)
 {
     const struct log_point *forks = server_log_of(&h->logs, replica)->forks.row, head = h->logs.head[replica];

@@ -34,9 +34,9 @@ static void hit(struct blow *s, enum situation_phase phase)
 
 static void hit_holder(struct blow *s, const struct watched_thread *t)
 {
-    if (t->held & s->w->jobs)
+    if (watch_holdings(s->w, t).held & s->w->jobs)
         hit(s, t->doing == DOING_WORKING ? DOING_JOB : DOING_HAS_JOB);
-    if (t->held & ~s->w->jobs)
+    if (watch_holdings(s->w, t).held & ~s->w->jobs)
         hit(s, t->doing == DOING_WORKING ? DOING_WORKING : DOING_HOLDING);
 }
 
@@ -49,13 +49,13 @@ static void hit_thread(struct blow *s, uint32_t client)
         return;
     if (t->doing != DOING_IDLE && t->doing != DOING_WORKING)
         hit(s, is_asking(t) && t->in_line ? DOING_IN_LINE : t->doing);
-    else if (t->held != 0)
+    else if (watch_holdings(s->w, t).held != 0)
         hit_holder(s, t);
     else if (program == NONE16)
         hit(s, DOING_IDLE);
     else if (s->kind == STRUCK_THREAD)
         hit_holder(s, &s->w->threads[program]);
-    if (t->over != 0)
+    if (watch_holdings(s->w, t).over != 0)
         hit(s, DOING_LATE);
     if (t->effect)
         hit(s, DOING_EFFECT_DONE);
@@ -204,7 +204,8 @@ static void strike_clock(struct blow *s, enum situation_kind kind, const struct 
     s->kind = kind;
     for (uint16_t i = 0; i < n_resources(p); i++) {
         for (uint32_t client = 0; client < p->n_clients && !is_row(p, i); client++)
-            if ((s->w->threads[client].held & resource_mask(i)) && h->lanes[client_lane(h, client)].machine == machine)
+            if ((watch_holdings(s->w, &s->w->threads[client]).held & resource_mask(i)) &&
+                h->lanes[client_lane(h, client)].machine == machine)
                 hit(s, r->verb != V_JUMPS || lease_clock(p, i) == CLOCK_WALL ? ON_OWN : ON_ANOTHER);
         for (uint16_t lane = 0; lane < h->n_lanes; lane++)
             if (h->lanes[lane].machine == machine && lease_runs(state_at(h, lane, i)))

@@ -7,9 +7,34 @@
  */
 #include "scenarios/history/situations_watch.h"
 
-static struct watched_grant *grant_of(const struct watch *w, uint32_t client, uint16_t resource)
+static struct tenure *tenures_of(const struct watch *w, const struct watched_thread *t)
 {
-    return &w->grants[client * n_resources(w->h.plan) + resource];
+    return &w->tenures[(size_t)(t - w->threads) * n_resources(w->h.plan)];
+}
+
+struct watched_holdings watch_holdings(const struct watch *w, const struct watched_thread *t)
+{
+    const struct tenure *tenures = tenures_of(w, t);
+    struct watched_holdings bits = {0};
+    for (uint32_t i = 0; i < n_resources(w->h.plan); i++) {
+        if (tenures[i].kind != TENURE_HELD)
+            continue;
+        bits.held |= resource_mask(i);
+        if (tenures[i].overdue)
+            bits.over |= resource_mask(i);
+    }
+    return bits;
+}
+
+static void tell_ledger(struct watch *w, uint32_t client, uint16_t resource, const struct record *r)
+{
+    if (resource == NONE16)
+        return;
+    struct watched_thread *t = &w->threads[client];
+    struct tenure *tenure = &tenures_of(w, t)[resource];
+    struct ledger_event e = {w->h.roster, r, resource, history_name(&w->h, r->object)->lane, NONE16};
+    *tenure = ledger_thread_after(&e, *tenure, client_lane(&w->h, client));
+    t->effect = t->effect && watch_holdings(w, t).held != 0;
 }
 
 /* The call that an arriving message belongs to; NULL: none. */
@@ -28,11 +53,18 @@ static uint32_t holder_of(const struct watch *w, uint32_t client)
     return program == NONE16 ? client : program;
 }
 
-static void give_up(struct watched_thread *t, uint64_t resources)
+static void give_up(struct watch *w, struct watched_thread *t, uint64_t resources)
 {
-    t->held &= ~resources;
-    t->over &= ~resources;
-    t->effect = t->effect && t->held != 0;
+    for (uint32_t i = 0; i < n_resources(w->h.plan); i++)
+        if (resources & resource_mask(i))
+            tenures_of(w, t)[i].kind = TENURE_NONE;
+    t->effect = t->effect && watch_holdings(w, t).held != 0;
+}
+
+static void end_thread(struct watch *w, struct watched_thread *t)
+{
+    give_up(w, t, UINT64_MAX);
+    *t = (struct watched_thread){0};
 }
 
 static void begin_doing(struct watched_thread *t, enum situation_phase phase)
@@ -46,19 +78,17 @@ static void acquired(struct watch *w, uint32_t client, uint16_t resource, const 
 {
     struct watched_thread *t = &w->threads[client];
     begin_doing(t, DOING_IDLE);
-    give_up(t, resource_mask(resource));
-    t->held |= resource_mask(resource);
+    give_up(w, t, resource_mask(resource));
+    tell_ledger(w, client, resource, r);
     w->sent &= ~resource_mask(resource);
-    if (resource != NONE16)
-        grant_of(w, client, resource)->token = record_token(r, ACQUIRES_TOKEN);
 }
 
 /* A thread that asks may hear that it is in line, and goes on asking. */
-static void heard(struct watched_thread *t)
+static void heard(struct watch *w, struct watched_thread *t)
 {
     if (is_asking(t))
         return;
-    give_up(t, t->reporting);
+    give_up(w, t, t->reporting);
     t->reporting = 0;
     t->doing = DOING_IDLE;
 }
@@ -70,24 +100,23 @@ static void failed(struct watch *w, uint32_t client, const struct record *r)
     t->reporting = 0;
     if (r->object != w->h.plan->error_name[ERR_LEASE_LOST] && r->object != w->h.plan->error_name[ERR_ZOMBIE])
         return;
-    give_up(holder, holder->over != 0 ? holder->over : holder->held);
+    struct watched_holdings has = watch_holdings(w, holder);
+    give_up(w, holder, has.over != 0 ? has.over : has.held);
     holder->effect = false;
 }
 
 static void renewed(struct watch *w, uint32_t client, uint16_t resource, const struct record *r)
 {
     w->threads[client].doing = DOING_IDLE;
-    w->threads[holder_of(w, client)].over &= ~resource_mask(resource);
-    if (resource != NONE16 && record_has(r, RENEWED_VOTERS))
-        grant_of(w, holder_of(w, client), resource)->votes = (uint64_t)r->field[RENEWED_VOTERS];
+    tell_ledger(w, holder_of(w, client), resource, r);
 }
 
-static void gives_back(struct watched_thread *t, uint64_t resources, enum situation_phase phase)
+static void gives_back(struct watch *w, struct watched_thread *t, uint64_t resources, enum situation_phase phase)
 {
     begin_doing(t, phase);
     t->effect = false;
     if (phase == DOING_RELEASING)
-        give_up(t, resources);
+        give_up(w, t, resources);
     else
         t->reporting = resources;
 }
@@ -95,7 +124,7 @@ static void gives_back(struct watched_thread *t, uint64_t resources, enum situat
 static void does_effect(const struct watch *w, struct watched_thread *t)
 {
     t->doing = DOING_IDLE;
-    t->effect = t->effect || (t->held & w->jobs) != 0;
+    t->effect = t->effect || (watch_holdings(w, t).held & w->jobs) != 0;
 }
 
 static void receives(struct watch *w, struct watched_thread *t, const struct record *r)
@@ -119,9 +148,9 @@ static void of_thread(struct watch *w, uint32_t client, const struct record *r)
     case V_HEARTBEATS: t->doing = DOING_HEARTBEATING; break;
     case V_RENEWED: renewed(w, client, resource, r); break;
     case V_RELEASES:
-    case V_FORCE_RELEASES: gives_back(t, resource_mask(resource), DOING_RELEASING); break;
-    case V_COMPLETES: gives_back(t, resource_mask(resource), DOING_COMPLETING); break;
-    case V_FAILS: gives_back(t, resource_mask(resource), DOING_FAILING); break;
+    case V_FORCE_RELEASES: gives_back(w, t, resource_mask(resource), DOING_RELEASING); break;
+    case V_COMPLETES: gives_back(w, t, resource_mask(resource), DOING_COMPLETING); break;
+    case V_FAILS: gives_back(w, t, resource_mask(resource), DOING_FAILING); break;
     case V_ENQUEUES:
     case V_REQUEUES: begin_doing(t, DOING_ENQUEUEING); break;
     case V_REAPS:
@@ -138,13 +167,13 @@ static void of_thread(struct watch *w, uint32_t client, const struct record *r)
     case V_EFFECTS:
     case V_REPEATS: does_effect(w, t); break;
     case V_RECEIVES: receives(w, t, r); break;
-    case V_HEARS: heard(t); break;
+    case V_HEARS: heard(w, t); break;
     case V_GETS:
     case V_RESTS:
     case V_PINGS: t->doing = DOING_IDLE; break;
     case V_FAILED: failed(w, client, r); break;
     case V_STOPS:
-    case V_ENDS: *t = (struct watched_thread){0}; break;
+    case V_ENDS: end_thread(w, t); break;
     default: break;
     }
 }
@@ -190,17 +219,8 @@ static void affects(struct watch *w, uint32_t client, uint16_t resource, const s
     if ((r->verb == V_QUEUES || r->verb == V_CALLS) && named && is_asking(t)) {
         t->in_line = r->verb == V_QUEUES;
         t->stands_at = t->in_line ? (uint16_t)(history_lane(&w->h, r) + 1) : 0;
-    } else if (r->verb == V_GRANTS && named && record_has(r, GRANTS_VOTERS)) {
-        grant_of(w, client, resource)->votes = (uint64_t)r->field[GRANTS_VOTERS];
-    } else if (r->verb == V_LAPSES && (t->held & resource_mask(resource))) {
-        const struct watched_grant *g = grant_of(w, client, resource);
-        bool counted = r->tag[LAPSES_VOTER] != TAG_INT || g->votes >> (r->field[LAPSES_VOTER] & 63) & 1;
-        if (counted && g->token == r->field[LAPSES_TOKEN])
-            t->over |= resource_mask(resource);
-    } else if (r->verb == V_FREES || r->verb == V_FINISHES || r->verb == V_RETURNS || r->verb == V_DEAD_LETTERS) {
-        if (is_row(w->h.plan, resource))
-            give_up(t, resource_mask(resource));
     }
+    tell_ledger(w, client, resource, r);
 }
 
 static void of_service(struct watch *w, uint16_t lane, const struct record *r)
@@ -223,7 +243,7 @@ static void crashed(struct watch *w, uint16_t lane)
 {
     for (uint32_t i = 0; i < w->h.plan->n_clients; i++) {
         if (client_lane(&w->h, i) == lane)
-            w->threads[i] = (struct watched_thread){0};
+            end_thread(w, &w->threads[i]);
         if (w->threads[i].stands_at == lane + 1)
             w->threads[i].stands_at = 0;
     }
@@ -237,7 +257,7 @@ bool watch_start(struct watch *w, const struct run *r)
     const struct model_plan *p = &r->c->model;
     history_start(&w->h, r);
     w->threads = arena_alloc(&w->h.arena, p->n_clients * sizeof *w->threads);
-    w->grants = arena_alloc(&w->h.arena, sizeof *w->grants * p->n_clients * n_resources(p));
+    w->tenures = arena_alloc(&w->h.arena, sizeof *w->tenures * p->n_clients * n_resources(p));
     w->calls = arena_alloc(&w->h.arena, p->calls * sizeof *w->calls);
     w->jobs = w->sent = 0;
     for (uint32_t i = 0; i < n_resources(p); i++)

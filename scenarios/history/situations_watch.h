@@ -6,21 +6,16 @@
 #ifndef FENCEPOST_SCENARIOS_SITUATIONS_WATCH_H
 #define FENCEPOST_SCENARIOS_SITUATIONS_WATCH_H
 
+#include "model/judge/ledger_trace.h"
 #include "model/judge/situation.h"
 #include "scenarios/history/history_run.h"
 
 struct watched_thread {
-    uint64_t held, over; /* bits of resources: what it has not given up, and which of those leases have run out */
-    uint64_t reporting;  /* the job that it gives up when it hears the answer */
+    uint64_t reporting; /* the job that it gives up when it hears the answer */
     enum situation_phase doing;
     uint16_t stands_at; /* 1 + the lane in whose line it stands */
     bool in_line;       /* it was told so, even if a crash has since emptied the line */
     bool effect;        /* it has caused a side effect, and has not reported its job yet */
-};
-
-struct watched_grant {
-    int64_t token;
-    uint64_t votes;
 };
 
 struct watched_call {
@@ -32,7 +27,7 @@ struct watched_call {
 struct watch {
     struct history h;
     struct watched_thread *threads; /* [client] */
-    struct watched_grant *grants;   /* [client][resource] */
+    struct tenure *tenures;         /* [client][resource] */
     struct watched_call *calls;
     uint64_t jobs; /* bits of the resources that are jobs */
     uint64_t sent; /* bits of the resources whose grant has not arrived */
@@ -41,6 +36,12 @@ struct watch {
 /* As history_start() and history_step(). Freeing the history frees everything. */
 bool watch_start(struct watch *w, const struct run *r);
 bool watch_step(struct watch *w);
+
+/* Bits of resources: what a thread has not given up, and which of those leases have run out. */
+struct watched_holdings {
+    uint64_t held, over;
+};
+struct watched_holdings watch_holdings(const struct watch *w, const struct watched_thread *t);
 
 static inline uint16_t client_lane(const struct history *h, uint32_t client)
 {
