@@ -13,6 +13,7 @@
 #include "fuzz/tests/searched.h"
 #include "scenarios/language/syntax/lexer.h"
 #include "scenarios/language/tests/reading.h"
+#include "scenarios/runner/files.h"
 #include "scenarios/tests/played.h"
 
 /* --- for these and the other tests of searches ----------------------------------------- */
@@ -46,16 +47,32 @@ const char searched_jobs[] = "fencepost 1\n"
                              "node w1 w2\n"
                              "w1, w2:\n  repeat 2:\n    claim jobs within 15s as job\n    work 2s\n    complete job\n";
 
-struct searched searched(const char *text, const char *case_name)
+static struct searched searched_without(const char *text, size_t n, const char *case_name, uint32_t off)
 {
     struct diags d = {0};
-    struct searched s = {.scenario = scenario_parse(text, strlen(text), "test.fence", NULL, 0, &d)};
+    struct searched s = {.scenario = scenario_parse(text, n, "test.fence", NULL, 0, &d)};
     int32_t i = s.scenario == NULL ? -1 : case_name == NULL ? 0 : scenario_case_find(s.scenario, case_name);
-    if (i < 0 || space_new(s.scenario, (uint32_t)i, 0, 0, 0, &d, &s.space) != SPACE_OK)
-        test_failed(__FILE__, __LINE__, "%s in\n%s", d.n > 0 ? d.row[0].text : "no space", text);
+    if (i < 0 || space_new(s.scenario, (uint32_t)i, off, 0, 0, &d, &s.space) != SPACE_OK)
+        test_failed(__FILE__, __LINE__, "%s in\n%.*s", d.n > 0 ? d.row[0].text : "no space", (int)n, text);
     ASSERT(s.space != NULL);
     s.player = player_new(s.space, player_verdict(s.space));
     ASSERT(s.player != NULL);
+    return s;
+}
+
+struct searched searched(const char *text, const char *case_name)
+{
+    return searched_without(text, strlen(text), case_name, 0);
+}
+
+struct searched searched_file(const char *path, const char *case_name, uint32_t off)
+{
+    char *text;
+    size_t n;
+    int error;
+    ASSERT(file_read(path, &text, &n, &error) == FILE_OK);
+    struct searched s = searched_without(text, n, case_name, off);
+    free(text);
     return s;
 }
 

@@ -5,9 +5,8 @@
  */
 #include <stdlib.h>
 
-#include "fuzz/search/search.h"
+#include "fuzz/tests/searched.h"
 #include "fuzz/tests/small.h"
-#include "scenarios/runner/files.h"
 #include "sim/tests/test.h"
 
 enum { SEEDS = 3, SCHEDULES_MAX = 200000, SAMPLES = 5000 };
@@ -15,19 +14,9 @@ enum { SEEDS = 3, SCHEDULES_MAX = 200000, SAMPLES = 5000 };
 
 static void with_case(const char *name, void (*check)(struct space *sp))
 {
-    static const char path[] = "fuzz/seeded/election.fence";
-    char *text;
-    size_t n;
-    int error;
-    struct diags diags = {0};
-    struct space *sp;
-    ASSERT(file_read(path, &text, &n, &error) == FILE_OK);
-    struct scenario *s = scenario_parse(text, n, path, NULL, 0, &diags);
-    ASSERT(s != NULL && space_new(s, (uint32_t)scenario_case_find(s, name), 0, 0, 0, &diags, &sp) == SPACE_OK);
-    check(sp);
-    space_free(sp);
-    scenario_free(s);
-    free(text);
+    struct searched s = searched_file("fuzz/seeded/election.fence", name, 0);
+    check(s.space);
+    searched_free(&s);
 }
 
 static void is_found(struct space *sp)

@@ -15,6 +15,8 @@ struct searched {
 
 /* case_name NULL: the first. */
 struct searched searched(const char *text, const char *case_name);
+/* The same for a file. off: bits GATE_x of safeguards that are switched off. */
+struct searched searched_file(const char *path, const char *case_name, uint32_t off);
 void searched_free(struct searched *s);
 
 /* A lease, a lock that two want, and a store; `may` lines go behind. Of its two cases `open` has no fence. */

@@ -2,32 +2,21 @@
  *
  * seeded_test.c - the search finds the bugs of fuzz/seeded that need three faults or more.
  */
-#include "fuzz/search/search.h"
 #include "fuzz/search/survival.h"
-#include "scenarios/runner/files.h"
+#include "fuzz/tests/searched.h"
 #include "sim/tests/test.h"
-
-#include <stdlib.h>
 
 enum { SEEDS = 3, MEDIAN_MAX = 10000, SCHEDULES_MAX = 25000 };
 
 static void finds(const char *path, enum gate without)
 {
-    char *text;
-    size_t n;
-    int error;
-    struct diags diags = {0};
-    struct space *space;
-    ASSERT(file_read(path, &text, &n, &error) == FILE_OK);
-    struct scenario *scenario = scenario_parse(text, n, path, NULL, 0, &diags);
-    ASSERT(scenario != NULL && space_new(scenario, 0, UINT32_C(1) << without, 0, 0, &diags, &space) == SPACE_OK);
-
+    struct searched s = searched_file(path, NULL, UINT32_C(1) << without);
     struct survival needed;
     struct search_options o = {
-        .schedules = SCHEDULES_MAX, .arms = PORTFOLIO, .workers = 1, .wanted = player_verdict(space)};
+        .schedules = SCHEDULES_MAX, .arms = PORTFOLIO, .workers = 1, .wanted = player_verdict(s.space)};
     survival_begin(&needed, SCHEDULES_MAX);
     for (o.seed = 1; o.seed <= SEEDS; o.seed++) {
-        struct search *search = search_new(space, &o);
+        struct search *search = search_new(s.space, &o);
         enum round_end end = ROUND_MORE;
         while (end == ROUND_MORE)
             end = search_round(search);
@@ -37,9 +26,7 @@ static void finds(const char *path, enum gate without)
         search_free(search);
     }
     CHECK(survival_quantile(&needed, 50) <= MEDIAN_MAX);
-    space_free(space);
-    scenario_free(scenario);
-    free(text);
+    searched_free(&s);
 }
 
 #define FINDS(name, without) \

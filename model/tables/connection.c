@@ -168,18 +168,11 @@ static void lose(struct m *m, struct connection *c, enum connection_end why)
     lost[was.use](m, was.id, why);
 }
 
-/* A thread has one connection to a server, which carries all its sessions and statements. */
-static bool carries(const struct m *m, const struct connection *c, const struct call *k)
-{
-    return k->client == c->client && k->start == c->start && k->service != NONE16 &&
-           m->p->services[k->service].table != NONE16 && server_of(m->p, k->service) == c->server;
-}
-
 /* How long the server may still need for a request of this client; 0: it works on none. */
 static ns work_left(const struct m *m, const struct connection *c)
 {
     for (const struct call *k = m->calls; k < m->calls + m->state->calls_used; k++)
-        if (k->serving && carries(m, c, k))
+        if (k->serving && call_is_between(m, k, c->client, c->start, c->server))
             return m->p->sim->sync_ns + sim_slowness(m->s, service_process(m, k->service));
     return 0;
 }
@@ -187,7 +180,7 @@ static ns work_left(const struct m *m, const struct connection *c)
 static bool waits_for_row(const struct m *m, const struct connection *c)
 {
     for (const struct call *k = m->calls; k < m->calls + m->state->calls_used; k++)
-        if (k->flags & CALL_BLOCKED && carries(m, c, k))
+        if (k->flags & CALL_BLOCKED && call_is_between(m, k, c->client, c->start, c->server))
             return true;
     return false;
 }
@@ -212,7 +205,7 @@ void connections_used(struct m *m, const struct call *k)
 {
     for (uint32_t i = 0; i < m->p->n_connections; i++) {
         struct connection *c = &m->connections[i];
-        if (c->use == CONNECTION_FREE || !carries(m, c, k) || server_is_down(m, c))
+        if (c->use == CONNECTION_FREE || !call_is_between(m, k, c->client, c->start, c->server) || server_is_down(m, c))
             continue;
         if (c->phase == PHASE_ALIVE)
             c->since = server_now(m, c);

@@ -43,6 +43,14 @@ static inline uint16_t declared_server_of(const struct model_plan *p, uint16_t s
     return p->tables[p->services[service].table].server;
 }
 
+/* A thread has one connection to a server, which carries all its sessions and statements. */
+static inline bool call_is_between(const struct m *m, const struct call *k, uint16_t client, uint16_t start,
+                                   uint16_t server)
+{
+    return k->client == client && k->start == start && k->service != NONE16 &&
+           m->p->services[k->service].table != NONE16 && server_of(m->p, k->service) == server;
+}
+
 static inline uint16_t server_thread(const struct model_plan *p, uint16_t server)
 {
     return p->services[p->servers[server].service].thread;

@@ -273,9 +273,8 @@ static void drop_rows(struct m *m, name_id who)
 
 static bool travels_with(const struct m *m, const struct session *s, const struct call *k)
 {
-    return s->number != 0 && plan_of(m, s)->traits & OPEN_FOR_STATEMENTS && k->client == s->client &&
-           k->start == s->start && k->service != NONE16 && m->p->services[k->service].table != NONE16 &&
-           server_of(m->p, k->service) == server_with(m, s);
+    return s->number != 0 && plan_of(m, s)->traits & OPEN_FOR_STATEMENTS &&
+           call_is_between(m, k, s->client, s->start, server_with(m, s));
 }
 
 const struct session *session_carrying(const struct m *m, const struct call *k)

@@ -43,18 +43,25 @@ for file in branch.fence numbers.fence; do
     says 'No fix'
 done
 
-cat >transfer.fence <<'END'
+# Prints a scenario in which two nodes run the steps of standard input.
+on_accounts() {
+    cat <<END
 fencepost 2
 table accounts at db
   row ann balance 100
   row bob balance 0
 node a b
 a, b:
+$(cat)
+may crash a up to 5s
+at most 1 faults
+END
+}
+
+on_accounts >transfer.fence <<'END'
   update accounts/ann set balance balance - 10
   # the other half
   update accounts/bob set balance balance + 10
-may crash a up to 5s
-at most 1 faults
 END
 cures "half a transfer gets a transaction" 0 transfer.fence 'transaction db: around this write and those up to line 9'
 ends_with 'accounts/bob.balance = 20'
@@ -82,20 +89,12 @@ END
 check_long "a store has no transactions, so it gets only advice" 0 check -j 1 store.fence
 says 'Try one transaction around the writes of lines 11 and 12'
 
-cat >both.fence <<'END'
-fencepost 2
-table accounts at db
-  row ann balance 100
-  row bob balance 0
-node a b
-a, b:
+on_accounts >both.fence <<'END'
   read accounts/ann as x
   update x set balance x.balance - 10
   on failure: stop
   update accounts/bob set balance balance + 10
   on failure: stop
-may crash a up to 5s
-at most 1 faults
 END
 cures "a write in the new transaction gets its condition too" 1 both.fence 'where balance = x.balance'
 holds fixed.fence '[fixed] on failure: stop'
