@@ -32,8 +32,29 @@ lead term "one"|wait 1s|4:13: error: a term is a number
 lead term my.term|let my.term = 1|the term is not a number
 lead|lead term 2|the 'lead' in line 4 has no term
 lead|acquire leadership|use 'lead' and 'resign'
+resign|wait 1s|4:3: error: this node never leads, so 'resign' does nothing; add 'lead'
+lead|resign|6:3: error: this node never leads
+resign|lead|4:3: error: this node never leads
+send disk "x"|receive\nstore disk|4:8: error: 'disk' is a store, and only nodes receive messages; use 'write'
+send disk/data 1|receive\nstore disk|4:8: error: 'disk' is a store
+send t "x"|receive\ntable t|'t' is a table, and only nodes receive messages; use 'insert'
+send q "x"|receive\nqueue q sqs|'q' is a queue, and only nodes receive messages; use 'enqueue'
+send l "x"|receive\nlock l etcd|'l' is a lock, and only nodes receive messages; use 'acquire'
 save term|wait 1s|'save' takes 'my.' variables
 END
+
+for lead in 'main.other:\n  lead' 'main.other:\n  wait 1s\n  [one] lead' '[one] main.other:\n  lead'; do
+    programs resign "wait 1s\ncase one\ncase two\n$lead"
+    check "a node may resign if it leads in another thread or case" 0 run a.fence
+done
+
+for pair in 'lead\n  resign' 'send c "x"\n  receive "x" within 1s' 'receive "x" within 1s\n  send c "x"'; do
+    programs 'lead\n  wait 1s' "wait 3s\n  lead\ncase one\ncase two\nnode c\nc:\n  wait 20s\n  [one] $pair"
+    echo 'may pause main up to 5s' >>a.fence
+    rm -rf found
+    check "a finding may lose a step's counterpart with the other cases" 1 fuzz -j 1 a.fence --case two -o found
+    check "and its file runs" 0 run found
+done
 
 programs 'lead term 1' 'wait 1s'
 check "with one leader in all runs, nothing was tested" 4 check a.fence

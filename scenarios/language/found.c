@@ -25,6 +25,7 @@ struct writer {
     bool unset;       /* it may read `my.` variables that no line sets */
     struct arena arena;
     bool keeps_columns; /* one that only expectations read: what it is set to stands in the trace, so it stays */
+    bool keeps_steps;   /* those without a counterpart: they are part of the run */
     uint8_t *dropped;   /* by index of lines */
     uint8_t *gone;      /* by index of tokens */
     bool failed;        /* there is no such file */
@@ -437,6 +438,7 @@ static void write_all(struct writer *g)
     }
     write_block(g, &(const char *){NOTE_OF_COLUMNS}, g->keeps_columns);
     write_block(g, &(const char *){NOTE_OF_SHARED}, g->unset);
+    write_block(g, &(const char *){NOTE_OF_STEPS}, g->keeps_steps);
     write_block(g, g->f->lines, g->f->n_lines);
 }
 
@@ -488,6 +490,8 @@ static void leave_out(struct writer *g, const struct unused *u)
     uint32_t index = number == 0 || number > g->comes_of.n ? NONE32 : g->comes_of.row[number - 1];
     if (column)
         g->keeps_columns = true;
+    else if (strcmp(u->what, "step") == 0)
+        g->keeps_steps = true;
     else if (index == NONE32)
         g->failed = true;
     else if (strcmp(u->what, "node") == 0)

@@ -9,8 +9,7 @@
 
 #define KINDS_NAMED 32 /* of which the nearest is looked for */
 
-/* The first step with this word behind `t`; NULL: there is none. */
-static const struct token *next_step(const struct compile *c, const struct token *t, const char *word)
+const struct token *next_step(const struct compile *c, const struct token *t, const char *word)
 {
     for (t++; t < LIST_END(&c->s->src.tokens); t++)
         if ((t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON) && token_is(t, word))
@@ -64,19 +63,28 @@ void find_message_fields(struct compile *c)
     }
 }
 
-/* Complains unless some step with this word has the kind. A file that a search has shrunk may have lost that step. */
+bool excuse_unpaired(struct compile *c, const struct token *at)
+{
+    if (has_note(c->s, NOTE_OF_STEPS))
+        return true;
+    if (c->s->lists_unused) /* so that found.c writes the note */
+        name_declared(c, at, "step:unpaired", "step");
+    return c->s->lists_unused;
+}
+
+/* Complains unless some step with this word has the kind. */
 static void need_counterpart(struct compile *c, const struct token *kind, const char *word)
 {
     const char *kinds[KINDS_NAMED];
     uint32_t n = 0;
-    if (c->s->lists_unused)
-        return;
     for (const struct token *step = c->s->src.tokens.row; (step = next_step(c, step, word)) != NULL;) {
         if (kind_of(step) == NULL || strcmp(kind_of(step)->text, kind->text) == 0)
             return;
         if (n < KINDS_NAMED)
             kinds[n++] = kind_of(step)->text;
     }
+    if (excuse_unpaired(c, kind))
+        return;
     const char *near = n == 0 ? NULL : nearest_word(kind->text, strlen(kind->text), kinds, n);
     if (near != NULL)
         complain(c, kind, "no node %ss \"%.40s\"; did you mean \"%.40s\"?", word, kind->text, near);
@@ -107,11 +115,33 @@ static void take_field(struct compile *c, struct send_plan *send)
     (void)take_symbol(c, T_COMMA);
 }
 
+/* A service has no mailbox. */
+static void refuse_service(struct compile *c)
+{
+    static const struct {
+        uint16_t kind;
+        const char *noun, *step;
+    } services[] = {{SYM_STORE, "store", "write"},
+                    {SYM_QUEUE, "queue", "enqueue"},
+                    {SYM_LOCK, "lock", "acquire"},
+                    {SYM_TABLE, "table", "insert"}};
+    uint32_t index = c->t->kind == T_WORD ? symbol_find(c, c->t->text) : NONE32;
+    if (index == NONE32 || symbol_at(c, index)->kinds & SYM_NODE || variable_find(c, c->t->text) != NONE32)
+        return;
+    const struct line *declared = source_line(&c->s->src, symbol_at(c, index)->line[1]);
+    uint16_t kinds = declared != NULL && declared->of_queue ? SYM_QUEUE : symbol_at(c, index)->kinds;
+    for (size_t i = 0; i < sizeof services / sizeof *services; i++)
+        if (kinds & services[i].kind)
+            complain(c, c->t, "'%.40s' is a %s, and only nodes receive messages; use '%s', or send to a node",
+                     c->t->text, services[i].noun, services[i].step);
+}
+
 void step_send(struct compile *c)
 {
     const struct token *step = c->t, *kind = kind_of(step);
     struct instr i = begin_node_step(c, OP_SEND);
     struct send_plan send = {0};
+    refuse_service(c);
     if (kind == NULL && (c->t->kind != T_WORD || c->t[1].kind != T_DOT))
         complain(c, step, "a message is written as 'send NODE \"KIND\"', and a side effect as 'effect \"send mail\"'");
     if (symbol_find(c, "others") != NONE32 || !take_word(c, "others"))

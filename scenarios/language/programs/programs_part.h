@@ -115,6 +115,10 @@ void step_switch_off(struct compile *c);
 void step_send(struct compile *c);
 void step_receive(struct compile *c);
 struct instr begin_node_step(struct compile *c, enum op op);
+/* The first step with this word behind `t`, in whichever case; NULL: there is none. */
+const struct token *next_step(const struct compile *c, const struct token *t, const char *word);
+/* For a step that has no counterpart: whether the file is a finding, which may have lost it. */
+bool excuse_unpaired(struct compile *c, const struct token *at);
 void take_node(struct compile *c, struct instr *i); /* NODE or [EXPR] */
 void find_message_fields(struct compile *c);        /* before any program is compiled */
 uint32_t take_message_field(struct compile *c);     /* .NAME: enum message_variable */

@@ -43,8 +43,8 @@ static bool notes_begin(const struct scenario *s, uint32_t index)
 bool line_notes_finding(const struct scenario *s, uint32_t index)
 {
     const char *comment = comment_at(s, index, false);
-    if (strcmp(comment, NOTE_OF_COLUMNS) == 0 || strcmp(comment, NOTE_OF_SHARED) == 0 || notes_begin(s, index) ||
-        (index >= 1 && notes_begin(s, index - 1)))
+    if (strcmp(comment, NOTE_OF_COLUMNS) == 0 || strcmp(comment, NOTE_OF_SHARED) == 0 ||
+        strcmp(comment, NOTE_OF_STEPS) == 0 || notes_begin(s, index) || (index >= 1 && notes_begin(s, index - 1)))
         return true;
     return index >= 2 && notes_begin(s, index - 2) && begins(comment_at(s, index, true), "# found by: fencepost ");
 }

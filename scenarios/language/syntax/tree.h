@@ -131,6 +131,8 @@ bool line_notes_finding(const struct scenario *s, uint32_t index);
 #define NOTE_OF_COLUMNS "# this finding may have columns that no line reads"
 /* It has also lost the other cases, which may have been the only ones to set a variable. */
 #define NOTE_OF_SHARED "# this finding may read `my.` variables that no line sets"
+/* Or the only ones with the `receive` of a `send`, the `send` of a `receive`, or the `lead` of a `resign`. */
+#define NOTE_OF_STEPS "# this finding may have steps whose counterpart was left out"
 bool has_note(const struct scenario *s, const char *note);
 
 /* line_kinds.c */

@@ -48,6 +48,8 @@ static const char *line_before(const struct word *w)
 {
     if (strcmp(w->name, "send") == 0)
         return "receive\n";
+    if (strcmp(w->name, "resign") == 0)
+        return "lead\n";
     if (strcmp(w->name, "save") == 0)
         return "let my.term = 1\n";
     return is_header_word(w) ? "scenario \"t\"\n  " : "";
