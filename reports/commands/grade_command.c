@@ -3,7 +3,8 @@
  * grade_command.c - `fencepost run --grade`: who has mended which lesson.
  *
  * Each folder that is named is what one person handed in, and all the lessons are asked for: what is not in it is
- * missing. Files that are named are one hand-in of these lessons alone. A lesson is known by its title, or, where
+ * missing. Files that are named are one hand-in of these lessons alone, or one for each of their folders if two folders
+ * have the same lesson. A lesson is known by its title, or, where
  * somebody changed that, by the name of its file. A solution is compared with the lesson that it was made from:
  * today's, or the one that was released in language 1. Whatever is of language 1 is upgraded first.
  *
@@ -12,6 +13,7 @@
  *       02-seventy-nine-seconds       not fixed: no-lost-update: rs-b wrote wal at 90.002s ...
  */
 #include "reports/cli/json_errors.h"
+#include "reports/cli/looking.h"
 #include "reports/embedded.h"
 #include "reports/site/grade.h"
 #include "reports/text/json.h"
@@ -20,6 +22,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 /* One lesson of a hand-in. */
 struct row {
@@ -28,7 +31,8 @@ struct row {
 };
 
 struct sheet {
-    const char *name; /* the folder; NULL: files that were named */
+    const char *name; /* the folder; NULL: files that were named, all of one person */
+    bool whole;       /* the folder itself was named, so all lessons are asked for */
     struct files files;
     struct row *row;       /* one a lesson */
     struct text others;    /* files that are no lesson, as a list for people */
@@ -208,7 +212,7 @@ static bool is_asked(const struct sheet *sheet, uint32_t i)
     if (i >= BASIC_LESSONS && !has_later_lesson(sheet))
         return false;
     bool too_new = sheet->of_release && released_as(lessons[i].name) == NULL;
-    return (sheet->name != NULL && !too_new) || sheet->row[i].path != NULL;
+    return (sheet->whole && !too_new) || sheet->row[i].path != NULL;
 }
 
 static int name_width(void)
@@ -308,7 +312,7 @@ static int end_sheet(struct course *course, struct sheet *sheet)
         sheet->mended += row->g.grade == GRADE_MENDED;
         course->out.failed = course->out.failed || row->g.why.failed;
     }
-    bool good = sheet->mended == sheet->asked && (sheet->name != NULL || sheet->n_others == 0);
+    bool good = sheet->mended == sheet->asked && (sheet->whole || sheet->n_others == 0);
     course->out.failed = course->out.failed || sheet->others.failed || sheet->strangers.failed;
     course->asked += sheet->asked;
     course->mended += sheet->mended;
@@ -330,7 +334,6 @@ static void free_sheet(struct sheet *sheet)
     files_free(&sheet->files);
 }
 
-/* name NULL: the files were named. */
 static int grade_sheet(struct course *course, struct sheet *sheet)
 {
     int status = STATUS_GOOD;
@@ -360,10 +363,68 @@ static uint32_t next_hand_in(const struct options *o, uint32_t i, struct sheet *
             *status = front_worse(*status, front_complain_file(o->operand[i], problem, sheet->files.error));
         if (problem == FILE_OK && !is_file) {
             sheet->name = o->operand[i];
+            sheet->whole = true;
             return i + 1;
         }
     }
     return i;
+}
+
+/* As lesson_of(), without complaints. A pipe can be read only once, so it is known only by its name. */
+static uint32_t lesson_at(const struct course *course, const char *path)
+{
+    static struct diags diags;
+    struct scenario *s = NULL;
+    struct stat st;
+    char *bytes = NULL;
+    size_t n;
+    int error;
+    if (stat(path, &st) == 0 && S_ISREG(st.st_mode) && file_read_text(path, &bytes, &n, &error) == FILE_OK)
+        s = scenario_parse_using(bytes, n, path, NULL, 0, file_read_used, &diags);
+    uint32_t i = lesson_of(course, path, s);
+    scenario_free(s);
+    free(bytes);
+    return i;
+}
+
+/* Whether two folders have the same lesson. */
+static bool is_class(const struct course *course, const struct files *named)
+{
+    const char **seen = calloc(lessons_n, sizeof *seen);
+    bool found = false;
+    for (size_t i = 0; seen != NULL && i < named->n && !found; i++) {
+        uint32_t lesson = lesson_at(course, named->path[i]);
+        if (lesson == NONE32)
+            continue;
+        found = seen[lesson] != NULL && !in_same_folder(seen[lesson], named->path[i]);
+        seen[lesson] = named->path[i];
+    }
+    free(seen);
+    return found;
+}
+
+/* Grades the named files of one folder, if file `first` is the first of them. */
+static int grade_student(struct course *course, const struct files *named, size_t first)
+{
+    const char *path = named->path[first], *slash = strrchr(path, '/');
+    for (size_t i = 0; i < first; i++)
+        if (in_same_folder(named->path[i], path))
+            return STATUS_GOOD;
+    char *folder = slash == NULL ? text_copied(".", 1) : text_copied(path, (size_t)(slash - path));
+    struct sheet sheet = {.name = folder};
+    int status = folder == NULL ? front_no_memory() : STATUS_GOOD;
+    for (size_t i = first; i < named->n && status == STATUS_GOOD; i++) {
+        if (i > first && !in_same_folder(named->path[i], path))
+            continue;
+        enum file_problem problem = files_add(&sheet.files, named->path[i]);
+        if (problem != FILE_OK)
+            status = front_complain_file(named->path[i], problem, sheet.files.error);
+    }
+    if (status == STATUS_GOOD)
+        status = grade_sheet(course, &sheet);
+    free_sheet(&sheet);
+    free(folder);
+    return status;
 }
 
 static int grade_all(struct course *course)
@@ -372,8 +433,12 @@ static int grade_all(struct course *course)
     for (uint32_t i = 0; i < course->o->n_operands && status < STATUS_BROKEN;) {
         struct sheet sheet = {0};
         i = next_hand_in(course->o, i, &sheet, &status);
-        if (sheet.files.n > 0 && status < STATUS_BROKEN)
+        if (!sheet.whole && is_class(course, &sheet.files)) {
+            for (size_t file = 0; file < sheet.files.n && status < STATUS_BROKEN; file++)
+                status = front_worse(status, grade_student(course, &sheet.files, file));
+        } else if (sheet.files.n > 0 && status < STATUS_BROKEN) {
             status = front_worse(status, grade_sheet(course, &sheet));
+        }
         free_sheet(&sheet);
     }
     return status;

@@ -231,6 +231,18 @@ cp mended/01-*.fence twice
 cp "$lessons"/01-*.fence twice/again.fence
 check "two of one lesson" 1 run --grade twice
 says "submitted twice: twice/01-a-lock-that-stops-nobody.fence and twice/again.fence"
+mkdir -p named/ann named/bob
+cp mended/0[56]-*.fence named/ann
+cp mended/05-*.fence named/bob/05-renamed.fence
+cp "$lessons"/06-*.fence named/bob
+check "one lesson of a class is graded for each student" 0 run --grade named/*/05-*
+says 'named/ann: 1 of 1 lesson fixed'
+says 'named/bob: 1 of 1 lesson fixed'
+check "a student's files need not be named side by side" 1 run --grade named/*/05-* named/*/06-*
+says 'named/ann: 2 of 2 lessons fixed'
+says 'named/bob: 1 of 2 lessons fixed'
+check "different lessons from two folders are one submission" 0 run --grade named/bob/05-* named/ann/06-*
+says_not 'named/ann:'
 cat >calm.fence <<'END'
 fencepost 2
 scenario "Nothing goes wrong"
