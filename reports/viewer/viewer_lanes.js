@@ -2,7 +2,7 @@
  *
  * viewer_lanes.js - which lanes are shown, and in which row of its lane each bar lies.
  *
- *  1. The voters of one lock, when they are many, stand folded in one lane, a thin row each.
+ *  1. The voters of one lock, when they are many, stand folded in one lane, a thin row each. One that a fault stops keeps its lane.
  *  2. What one client has in hand (it believes, it has it, it acts) is one group and shares a row.
  *  3. Two groups that overlap in time never share a row: two holders at once are seen as two bars.
  *  4. A lane of few resources has rows for each; one of many packs them, to stay low.
@@ -14,6 +14,7 @@ const OWN_ROWS = 5;   /* resources of one lane up to which each has rows of its 
 
 /* Bars that lie on the lane's own line: what the process itself is doing. */
 const ON_LINE = new Set(["paused", "suspended", "down", "slow", "waits", "works", "mark", "rounds"]);
+const STOPS = new Set(["paused", "suspended", "down", "slow"]);
 /* A replica has one row for its role and one for its log. */
 const ROLES = new Set(["primary", "rival", "standby"]);
 const IN_HAND = new Set(["has", "believes", "acts"]);
@@ -34,25 +35,25 @@ function votersOf(run, lock) {
 }
 
 function foldedLane(run, lock, members) {
-  return { name: lock + " voters", about: members.length + " voters, folded", kind: "voters", machine: -1, lock, members };
+  return { name: members.length + " voters", about: "of " + lock, kind: "voters", machine: -1, lock, members };
 }
 
-function singleLane(run, i) {
+/* With a lock, the lane has a button that folds its voters. */
+function singleLane(run, i, lock) {
   const l = run.lanes[i];
-  return { name: l.name, about: l.about, kind: l.kind, machine: l.machine, members: [i],
-    lock: l.kind === "voter" && votersOf(run, lockOfVoter(l)).length >= FOLD_FROM ? lockOfVoter(l) : "" };
+  return { name: l.name, about: l.about, kind: l.kind, machine: l.machine, members: [i], lock };
 }
 
 /* The lanes to draw, in order. `open` is the set of locks whose voters stand apart. */
 function lanesOf(run, open) {
-  const shown = [], done = new Set();
+  const shown = [], stopped = new Set(run.bars.filter(b => STOPS.has(b.kind)).map(b => b.lane));
   run.lanes.forEach((l, i) => {
-    const lock = l.kind === "voter" ? lockOfVoter(l) : "";
-    if (l.hidden || done.has(lock)) return;
-    const members = lock ? votersOf(run, lock) : [];
-    const fold = members.length >= FOLD_FROM && !open.has(lock);
-    if (fold) done.add(lock);
-    shown.push(fold ? foldedLane(run, lock, members) : singleLane(run, i));
+    if (l.hidden) return;
+    const lock = l.kind === "voter" ? lockOfVoter(l) : "", voters = lock ? votersOf(run, lock) : [];
+    const members = voters.filter(k => !stopped.has(k) && !run.lanes[k].hidden);
+    const folds = voters.length >= FOLD_FROM && members.length > 1 && !stopped.has(i);
+    if (!folds || open.has(lock)) shown.push(singleLane(run, i, folds ? lock : ""));
+    else if (i === members[0]) shown.push(foldedLane(run, lock, members));
   });
   return shown;
 }

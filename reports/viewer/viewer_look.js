@@ -105,7 +105,7 @@ function nameLane(parent, pic, lane, panelTop) {
   div.style.top = panelTop + lane.from + "px";
   div.style.height = lane.to - lane.from + "px";
   const head = made(div, "div", { class: "who" });
-  head.style.top = Math.max(0, lane.line - lane.from - 17) + "px";
+  head.style.top = (lane.lock ? 0 : Math.max(0, lane.line - lane.from - 17)) + "px";
   made(head, "span", { class: "swatch " + (lane.hue < 0 ? "service" : "h" + lane.hue % HUES), "aria-hidden": "true" });
   named(head, lane.name, { class: "lname" });
   made(head, "span", { class: "lrole", dir: "auto" }, lane.about);
