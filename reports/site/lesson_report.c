@@ -7,12 +7,11 @@
 #include "reports/cli/looking.h"
 #include "reports/embedded.h"
 #include "reports/export/export.h"
+#include "reports/site/lesson_key.h"
 #include "reports/site/lesson_page.h"
 #include "reports/site/report.h"
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
-#include "reports/verdict/problem.h"
-#include "scenarios/runner/encoding.h"
 #include "sim/types/arena.h"
 
 #include <stdlib.h>
@@ -20,127 +19,6 @@
 
 #define PLAN "A plan for 90 minutes"
 #define DOT " &middot; "
-#define BESIDE_BYTES_MAX (UINT32_C(1) << 20) /* of words, or of a key: they are a page, and a line */
-
-/* --- what stands beside a scenario ------------------------------------------------------------------------------ */
-
-/* "x.fence" and "-lesson.fence" make "x-lesson.fence". */
-static void beside(struct text *t, const char *path, const char *ending)
-{
-    static const char scenario[] = ".fence";
-    size_t n = strlen(path), tail = sizeof scenario - 1;
-    text_bytes(t, path, n > tail && strcmp(path + n - tail, scenario) == 0 ? n - tail : n);
-    text_add(t, ending);
-}
-
-/* Reads a file beside the scenario. *bytes is NULL where there is none. */
-static int read_beside(const char *path, const char *ending, char **bytes, size_t *n)
-{
-    struct text name = {0};
-    int error, status = STATUS_GOOD;
-    *bytes = NULL;
-    *n = 0;
-    beside(&name, path, ending);
-    enum file_problem problem = name.failed ? FILE_NO_MEMORY : file_read_text(text_c(&name), bytes, n, &error);
-    bool large = problem == FILE_OK && *n > BESIDE_BYTES_MAX;
-    if (problem != FILE_OK && problem != FILE_MISSING)
-        status = front_complain_file(text_c(&name), problem, error);
-    if (large) {
-        front_complain("%s: too large: a lesson's text or key may have at most %u bytes; this has %zu", text_c(&name),
-                       BESIDE_BYTES_MAX, *n);
-        status = STATUS_WRONG;
-    }
-    if (problem != FILE_OK || large) {
-        free(*bytes);
-        *bytes = NULL;
-    }
-    text_free(&name);
-    return status;
-}
-
-/* --- the lesson as it should be ------------------------------------------------------------------ */
-
-/* The scenario with another line in the place of the one to change. */
-struct mended {
-    struct loaded l;
-    struct text source;
-    struct text line; /* as the key has it */
-    struct compiled *c;
-    struct run *run; /* NULL: there is no key */
-};
-
-static void free_mended(struct mended *m)
-{
-    run_free(m->run);
-    compiled_free(m->c);
-    scenario_free(m->l.scenario);
-    text_free(&m->source);
-    text_free(&m->line);
-}
-
-/* The first line of the key. */
-static void take_key(struct text *t, const char *key, size_t n)
-{
-    const char *end = memchr(key, '\n', n);
-    n = end == NULL ? n : (size_t)(end - key);
-    text_bytes(t, key, n);
-}
-
-static void replace_line(struct mended *m, const struct loaded *l)
-{
-    size_t n = 0, indent = 0;
-    const char *line = problem_source_line(l->bytes, l->file.n, scenario_change(l->scenario), &n);
-    ASSERT(line != NULL);
-    while (indent < n && line[indent] == ' ')
-        indent++;
-    text_bytes(&m->source, l->bytes, (size_t)(line - l->bytes) + indent);
-    text_bytes(&m->source, m->line.n > 0 ? m->line.bytes : "", m->line.n);
-    text_bytes(&m->source, line + n, l->file.n - (size_t)(line + n - l->bytes));
-}
-
-/* Plays the mended case. A key that mends nothing is as wrong as an expectation that fails. */
-static int play_mended(struct mended *m, const struct loaded *l, const struct options *o, const char *path)
-{
-    static struct diags diags;
-    int status = STATUS_GOOD;
-    struct text name = {0};
-    beside(&name, path, ".key");
-    m->l.scenario = scenario_parse_using(m->source.bytes, m->source.n, text_c(&name), o->setting, o->n_settings,
-                                         file_read_used, &diags);
-    m->l.bytes = m->source.bytes;
-    m->l.file.n = m->source.n;
-    m->l.file.path = text_c(&name);
-    if (m->l.scenario == NULL && !diags.no_memory) /* one line for one: the numbers are those of the scenario */
-        front_complain("%s: with this line in the place of line %u of %s:", text_c(&name),
-                       (unsigned)scenario_change(l->scenario), path);
-    if (m->l.scenario == NULL)
-        status = front_complain_diags(&m->l, path, &diags);
-    else
-        m->run = report_play(&m->l, (uint32_t)scenario_to_mend(l->scenario), &m->c, &status);
-    if (m->run != NULL && !(m->run->as_expected && m->run->verdict == VERDICT_HOLDS)) {
-        front_complain("%s: this line does not fix case %s", text_c(&name), m->run->c->name);
-        status = STATUS_FAILED;
-    }
-    m->l.file.path = NULL;
-    text_done(&m->source, &name);
-    return status;
-}
-
-static int mend(struct mended *m, const struct loaded *l, const struct options *o, const char *path)
-{
-    char *key;
-    size_t n;
-    int status = read_beside(path, ".key", &key, &n);
-    if (key == NULL)
-        return status;
-    take_key(&m->line, key, n);
-    replace_line(m, l);
-    free(key);
-    (void)text_c(&m->line); /* ends it */
-    if (m->line.failed || m->source.failed)
-        return front_no_memory();
-    return play_mended(m, l, o, path);
-}
 
 /* --- one lesson ---------------------------------------------------------------------------------- */
 
@@ -148,7 +26,7 @@ static int mend(struct mended *m, const struct loaded *l, const struct options *
 static const char *page_name(struct lesson_report *x, const char *root, const char *path, const char *ending)
 {
     struct text name = {0};
-    beside(&name, path, ending);
+    lesson_beside(&name, path, ending);
     const char *page = name.failed ? NULL : folder_name(x->names, root, text_c(&name));
     text_free(&name);
     return page;
@@ -184,7 +62,7 @@ static int read_course(struct lesson_report *x, const char *path)
     char *words = NULL;
     size_t n = 0;
     text_bytes(&folder, path, (size_t)(in_folder(path) - path));
-    int status = read_beside(text_c(&folder), "README.md", &words, &n);
+    int status = lesson_read_beside(text_c(&folder), "README.md", &words, &n);
     if (words != NULL && x->plan.n == 0)
         prose_add(&x->plan, words, n, PLAN);
     if (words != NULL && x->terms.n == 0)
@@ -216,7 +94,7 @@ static int draw(struct lesson_row *row, const struct loaded *l, const struct run
 {
     char *words;
     size_t n;
-    int status = read_beside(l->file.path, ".md", &words, &n);
+    int status = lesson_read_beside(l->file.path, ".md", &words, &n);
     if (words == NULL || !prose_title(&row->title, words, n))
         text_add(&row->title, scenario_title(l->scenario));
     struct lesson_page page = {.file = &l->file,
@@ -275,7 +153,7 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
     }
     struct compiled *c = NULL;
     struct mended m = {0};
-    int status = mend(&m, l, x->o, path);
+    int status = lesson_mend(&m, l, x->o, path);
     struct run *before = status < STATUS_WRONG ? report_play(l, case_before(l->scenario), &c, &status) : NULL;
     if (before != NULL) {
         x->n++;
@@ -286,7 +164,7 @@ int lesson_report_add(struct lesson_report *x, const struct loaded *l, const cha
     }
     run_free(before);
     compiled_free(c);
-    free_mended(&m);
+    mended_free(&m);
     return status;
 }
 

@@ -10,6 +10,7 @@
 
 #include "reports/cli/json_errors.h"
 #include "reports/cli/looking.h"
+#include "reports/site/lesson_key.h"
 #include "reports/site/report.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
@@ -51,9 +52,12 @@ void survey_free(struct survey *s)
         text_free(&f->label);
         text_free(&f->title);
         text_free(&f->why);
+        text_free(&f->fix);
         for (struct survey_design *d = f->design; d < f->design + f->n; d++) {
             text_free(&d->name);
-            text_free(&d->takeover);
+            text_free(&d->why_open);
+            for (uint32_t row = 0; row < ROWS; row++)
+                text_free(&d->words[row]);
         }
     }
     free(s->file);
@@ -104,6 +108,7 @@ static void name_rows(struct survey *s)
         bool follows = f > s->file && strcmp(name, file_name(f[-1].path)) == 0;
         bool recurs = follows || (f + 1 < s->file + s->n && strcmp(name, file_name(f[1].path)) == 0);
         groups += recurs && !follows;
+        f->recurs = recurs;
         f->group = recurs ? name : "";
         const char *end = recurs && name > rest + 1 && strncmp(rest, "./", (size_t)(name - rest)) != 0 ? name - 1
                           : dot != NULL && dot > name                                                  ? dot
@@ -126,6 +131,24 @@ static uint32_t badness(const struct design *d)
     return n;
 }
 
+/* A column is too narrow for the name of a rule. */
+static struct text short_words(const struct design *d, enum row row)
+{
+    struct text words = d->cell[row].kind == CELL_HARM ? cell_words(d, row) : cell_text(d, row);
+    if (strncmp(text_c(&words), "breaks ", strlen("breaks ")) != 0)
+        return words;
+    text_free(&words);
+    return PHRASE("breaks a rule");
+}
+
+static struct text why_undecided(const struct checked *k, const struct design *d)
+{
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (d->cell[row].kind == CELL_UNDECIDED)
+            return PHRASE("The search did not finish: {}.", cell_why(k, &d->cell[row]));
+    return PHRASE("[No harm was found, but {}.]", design_gap(d) != GAP_NONE ? checked_gap(d) : requirements_open(d));
+}
+
 static void keep_design(struct survey_file *f, const struct checked *k, uint32_t i, uint32_t linked)
 {
     const struct design *d = &k->design[i];
@@ -134,16 +157,18 @@ static void keep_design(struct survey_file *f, const struct checked *k, uint32_t
     kept->name = PHRASE("[?{}]", k->n > 1, &k->name[i]);
     kept->worst = design_worst(d);
     kept->doubtful = kept->worst < CELL_HALF_DONE && design_doubts(d) != 0;
+    if (kept->worst == CELL_UNDECIDED)
+        kept->why_open = why_undecided(k, d);
     kept->bounded = d->cell[ROW_NONE].said;
     for (uint32_t row = 0; row < ROWS; row++) {
         kept->kind[row] = d->cell[row].kind;
         kept->narrow |= (uint32_t)cell_is_narrow(&d->cell[row]) << row;
         if (design_worst(d) > d->cell[design_worst_row(d)].kind && d->cell[row].kind == CELL_SAFE)
             kept->kind[row] = CELL_UNDECIDED;
+        kept->words[row] = kept->kind[row] == CELL_UNDECIDED ? PHRASE("undecided") : short_words(d, row);
         if (row <= ROW_AFTER_HANG && d->cell[row].takeover > d->cell[kept->takeover_row].takeover)
             kept->takeover_row = row;
     }
-    kept->takeover = cell_text(d, kept->takeover_row);
 }
 
 /* Of two alike, the first is the worst and the last is the best, as in a file that ends with its cure. */
@@ -155,7 +180,6 @@ static void keep_rows(struct survey_file *f, const struct checked *k, const uint
         worst = worse ? i : worst;
         best = badness(&k->design[i]) <= badness(&k->design[best]) ? i : best;
     }
-    f->title = PHRASE("{}", scenario_title(k->l->scenario));
     keep_design(f, k, worst, linked[worst]);
     if (badness(&k->design[best]) < badness(&k->design[worst]))
         keep_design(f, k, best, linked[best]);
@@ -176,17 +200,19 @@ static uint64_t cases_of(const struct survey *s, const struct scenario *file)
 
 static int write_page(struct survey *s, const struct survey_file *f, const struct checked *k, uint32_t *linked)
 {
-    struct text name = PHRASE("designs/{}", f->page), back = {0};
-    report_link(&back, text_c(&name), "index.html");
+    struct text name = PHRASE("[?answers/]designs/{}", f->fix.n > 0, f->page), back = {0};
+    report_link(&back, text_c(&name), f->fix.n > 0 ? "answers/index.html" : "index.html");
     int status = name.failed || back.failed ? front_no_memory()
                                             : design_page_write(k, text_c(&name), text_c(&back), linked);
-    design_lines_info(&s->info, k);
+    if (f->fix.n == 0)
+        design_lines_info(&s->info, k);
     text_free(&name);
     text_free(&back);
     return status;
 }
 
-static int check_loaded(struct survey *s, struct survey_file *f, const struct loaded *l, struct text *json)
+static int check_loaded(struct survey *s, struct survey_file *f, const struct loaded *l, uint64_t cases,
+                        struct text *json)
 {
     uint32_t linked[DESIGNS_MAX] = {0};
     struct checked *k = checked_new(l, s->o);
@@ -197,7 +223,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     k->progress = show_progress;
     k->context = s;
     k->how->lines = s->o->output != NULL;
-    int status = checked_choose(k, cases_of(s, l->scenario));
+    int status = checked_choose(k, cases);
     if (status == STATUS_GOOD) {
         checked_work_out(k, false);
         looking_progress_end();
@@ -213,6 +239,23 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
             status = checked_status(k) == STATUS_BROKEN ? front_no_memory() : checked_status(k);
     }
     checked_free(k);
+    return status;
+}
+
+/* Adds the row of a lesson with its fix. A student's folder may have a copy of the key, which is not their work. */
+static int check_key(struct survey *s, struct survey_file *f, const struct loaded *l, struct text *json)
+{
+    if (!s->ends_only || f->n != 1 || f->recurs || scenario_to_mend(l->scenario) < 0)
+        return STATUS_GOOD;
+    struct mended m = {0};
+    int status = lesson_mend(&m, l, s->o, f->path);
+    if (status == STATUS_GOOD && m.run != NULL) {
+        f->fix = PHRASE("{}", &m.line);
+        status = check_loaded(s, f, &m.l, cases_of(s, l->scenario), json);
+    }
+    for (uint32_t i = 0; f->n == 2 && i < f->n; i++)
+        SAY(&f->design[i].name, "[?before|after] the fix", i == 0);
+    mended_free(&m);
     return status;
 }
 
@@ -249,7 +292,9 @@ int survey_work_out(struct survey *s)
         struct loaded l;
         int its = f->why.n > 0 ? STATUS_WRONG : front_load_kept(&l, f->path, s->o, &f->why);
         if (its == STATUS_GOOD) {
-            its = check_loaded(s, f, &l, &json);
+            f->title = PHRASE("{}", scenario_title(l.scenario));
+            its = check_loaded(s, f, &l, cases_of(s, l.scenario), &json);
+            its = worse(its, check_key(s, f, &l, &json));
             front_unload(&l);
         }
         if (f->n == 0)
@@ -259,5 +304,7 @@ int survey_work_out(struct survey *s)
     }
     if (status != STATUS_BROKEN && (s->info.n > 0 || s->info.failed))
         status = worse(status, front_write(s->o->output, TRACEFILE_NAME, &s->info));
+    if (status != STATUS_BROKEN && s->o->output != NULL)
+        status = worse(status, survey_write_answers(s));
     return status;
 }

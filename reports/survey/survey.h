@@ -5,6 +5,7 @@
  *     DIR/index.html           the file's page, or the table of all files
  *     DIR/lines.info           what is known of their lines, as an lcov tracefile
  *     DIR/designs/NAME.html    of many files: the page of each
+ *     DIR/answers/             for the teacher: the table with the fixes of the lessons, and the page of each fix
  *     PAGE.runs/               beside each such page: the runs of its cells
  */
 #ifndef FENCEPOST_REPORTS_SURVEY_H
@@ -31,7 +32,9 @@ void covered_test(struct text *t, const char *path);
 /* --- many files ---------------------------------------------------------------------------------------------- */
 
 struct survey_design {
-    struct text name, takeover;
+    struct text name;
+    struct text words[ROWS]; /* of each cell */
+    struct text why_open;    /* a sentence, if the design is undecided */
     uint32_t index;          /* in its file's table */
     uint32_t linked, narrow; /* a bit for each cell that has a run; for each that tried only some kinds */
     enum finding_kind worst;
@@ -49,11 +52,13 @@ struct survey_file {
     struct text why; /* it has no table */
     uint32_t n;      /* its worst design, and its best if that is better */
     struct survey_design design[2];
+    bool recurs;     /* other folders have a file of this name */
+    struct text fix; /* the line from a lesson's key. If there is one, the designs are those before and after it */
 };
 
 struct survey {
     const struct options *o;
-    bool ends_only;            /* of each file it checks only the first case and the last */
+    bool ends_only;            /* of each file it checks only the first case and the last, or a lesson and its key */
     struct test_points points; /* for JUnit */
     struct survey_file *file;
     uint32_t n, capacity, done;
@@ -72,6 +77,9 @@ void survey_free(struct survey *s);
 
 /* survey_table.c */
 void survey_text(struct text *t, const struct survey *s); /* also as Markdown */
+
+/* survey_page.c */
 void survey_html(struct text *t, const struct survey *s); /* all of its page, but for survey_end_page() */
+int survey_write_answers(const struct survey *s);         /* if some lesson has a key. Returns a status */
 
 #endif

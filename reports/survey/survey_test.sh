@@ -116,7 +116,7 @@ sed 's/acquire l/aquire l/' deposit.fence >'class/<i>dee/lock.fence'
 : >class/eve/lock.fence
 printf 'fencepost 2\ncase idle\nnode a\na:\n  wait 1s\n' >class/fay/lock.fence
 check "a class gets one table, and a broken file is a row" 2 check class -o all
-says '1 of 3 files survives every fault that was tried. The fault that most of them miss: a worker pauses (2 files).'
+says '2 of 3 files break. The fault that breaks most: a worker pauses (2 files). 1 survives every fault that was tried.'
 says '3 files could not be checked.'
 row_is 'ada* BREAKS safe 30s'
 row_is 'bob* BREAKS safe 30s'
@@ -143,7 +143,7 @@ check "one unsafe file fails them all" 1 check class/cy unsafe.fence
 check "a file that lacks the case is a row" 2 check class/ada class/cy --case compared
 says "it has no case 'compared'"
 check "what --time cuts off is undecided" 4 check class/cy class/cy/../cy --time 1ms
-says_not '2 of 2 files survive'
+says_not '2 survive'
 says 'because --time ran out'
 check "--fix is for one file" 2 check class --fix x.fence
 is_not_there x.fence
@@ -154,14 +154,14 @@ mkdir fewer
 cp class/cy/lock.fence fewer/all.fence
 grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fence
 check "a file that leaves out faults is no survivor" 0 check fewer
-says '1 of 2 files survives every fault that was tried. 1 more shows no harm, but left out some faults.'
+says '1 survives every fault that was tried. 1 shows no harm, but left out some faults.'
 check "a row that is tried in part says so" 0 check fewer/all.fence
 says 'two holders (pause only)'
 printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >fewer/blind.fence
 check "without a lock, job, rule or result, nothing is called safe" 4 check fewer/blind.fence
 says 'UNDECIDED: no harm was found, but '
 check "nor among many" 4 check fewer
-says '1 file is undecided.'
+says '1 is undecided.'
 printf 'fencepost 2\nstore db = 0\nnode w1..w200\nw1..w200:\n  read db as n\n  write db n + 1\n' >crowd.fence
 check "a design that is too large to search is judged without faults" 1 check crowd.fence
 says 'NOT SAFE: a run with no fault at all can lose an update.'
@@ -178,9 +178,25 @@ cp fixed two/bob/06-*.fence
 sed "s/^case yours .*/$(cat "$tree"/scenarios/lessons/04-*.key)/" two/ada/04-*.fence >fixed
 cp fixed two/bob/04-*.fence
 check "each lesson of a class gets a table, of the case to mend" 0 check two
-says '04-blind-to-sleep.fence: 1 of 2 files survives'
+says '04-blind-to-sleep.fence: 1 of 2 files breaks. 1 survives'
 says_not happened
-says '06-release-is-a-write.fence: 1 of 2 files survives'
+says '06-release-is-a-write.fence: 1 of 2 files breaks, 1 without any fault. 1 survives'
+
+mkdir course
+cp "$tree"/scenarios/lessons/0[46]-* course
+check "a lesson has a row before its fix, and one after it" 0 coverage course -o taught
+says '2 of 2 lessons break before the fix, 1 without any fault. After the fix, 2 show no harm'
+holds taught/index.html '>To release is to write</a>'
+holds taught/index.html 'not tried, as it breaks without any fault'
+holds_not taught/index.html 'primary'
+name='only the pages for the teacher have the fix'
+fix='set owner none where owner = me'
+holds taught/answers/index.html "$fix"
+holds taught/answers/designs/06-release-is-a-write.html "$fix"
+if grep -rlF -e "$fix" -e answers/ taught | grep -v '^taught/answers/'; then bad 'these give it away'; else good; fi
+cp course/06-*.key two/ada
+check "a key in a student's folder is not their solution" 0 coverage two/*/06-*.fence
+says_not 'after the fix'
 
 check "coverage opens with the table" 0 coverage deposit.fence unsafe.fence -o cov
 row_is 'unsafe, today* BREAKS safe 30s'
