@@ -10,7 +10,7 @@
  *  2. Between two rounds of a loop, a start that holds no lock lets another go on. So two workers can share the jobs.
  *  3. An optional start ends between two rounds. That run still counts as whole.
  *  4. A start that has stopped ends after one of its changes. That run is not whole.
- *  5. While a start holds a lock, another is refused by its first step, `acquire try`, and does the rest of its work later.
+ *  5. While a start holds a lock, another is refused by its first step, `acquire try`, and does the rest later.
  *
  * Such a run is dropped as soon as some step has been done more often, and has changed the result more often, than in
  * any run of SERIAL_WHOLE. That tells "charged twice" from "stopped before the second write".
@@ -334,7 +334,7 @@ static void try_parking(struct serial *x, struct node n, uint32_t i, uint16_t cl
     free(copy);
 }
 
-/* The step of a program that only waits, and then tries a lock and handles the refusal. NONE32: it is no such program. */
+/* The step of a program that only waits, and then tries a lock and handles the refusal. Else NONE32. */
 static uint32_t first_try(const struct model_plan *p, uint16_t client)
 {
     const struct instr *k = &p->code[p->clients[client].code];
