@@ -643,7 +643,7 @@ static inline void digest_values(const struct m *m, uint16_t client, uint32_t fi
 }
 
 /* They outlast the program that set them. */
-COLD static uint64_t digest_shared(const struct m *m, uint16_t client)
+APART static uint64_t digest_shared(const struct m *m, uint16_t client)
 {
     struct hasher h = {0, 0};
     digest_values(m, client, first_shared(m, client), m->p->n_shared, false, &h);
@@ -680,7 +680,7 @@ static void digest_program(const struct m *m, uint16_t client, struct hasher *h)
 }
 
 /* If a program ends while it holds a lock, another thread may still run `to release` with its variables. */
-COLD static void digest_custom(const struct m *m, uint16_t client, struct hasher *h)
+APART static void digest_custom(const struct m *m, uint16_t client, struct hasher *h)
 {
     custom_digest(m, client, h);
     if (m->clients[client].stage == STAGE_ENDED && holding_latest(m, client) != NONE16 && !is_abandoned(m, client))

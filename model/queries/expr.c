@@ -308,8 +308,8 @@ COLD static void keep_sides(struct m *m, const struct expr_op *op, struct value 
 static const struct expr_scope of_rule = {0};
 
 /* Before an op. Where one side decides an `and` or an `or`, it does not matter how near the other came. */
-COLD static void keep_deciding_margins(struct gauge *g, const struct expr_op *op, const struct value *stack,
-                                       uint32_t *noted, uint32_t n)
+static void keep_deciding_margins(struct gauge *g, const struct expr_op *op, const struct value *stack, uint32_t *noted,
+                                  uint32_t n)
 {
     noted[n] = g->n;
     if ((op->code != EX_AND && op->code != EX_OR) || stack[n - 2].tag != TAG_BOOL || stack[n - 1].tag != TAG_BOOL)

@@ -297,10 +297,10 @@ bool own_rules_excused(struct sim *s)
 static bool weigh_faults(struct sim *s, struct own_memory *memory)
 {
     bool anew = memory->struck || memory->frozen || memory->excused;
-    if (memory->struck || memory->frozen || memory->turnover) {
-        memory->frozen = sim_fault_lasts(s) || (sim_held_up(s, NONE16) && is_stranded(s, sim_endless_outages(s)));
-        memory->excused = own_rules_excused(s);
-    }
+    if (!memory->struck && !memory->frozen && !memory->turnover)
+        return anew;
+    memory->frozen = sim_fault_lasts(s) || (sim_held_up(s, NONE16) && is_stranded(s, sim_endless_outages(s)));
+    memory->excused = own_rules_excused(s);
     memory->struck = memory->turnover = false;
     return anew || memory->frozen || memory->excused;
 }
@@ -326,7 +326,8 @@ void own_rules_after_event(struct sim *s)
     }
     for (uint32_t i = memory->earlier + 1U; i < j->state->n_violations && services_changed(m_of(s)); i++)
         memory->joined |= UINT64_C(1) << i;
-    memory->earlier = (uint16_t)j->state->n_violations;
+    if (memory->earlier != j->state->n_violations) /* a store here stalls the next load of the flags beside it */
+        memory->earlier = (uint16_t)j->state->n_violations;
 }
 
 uint64_t own_rules_broken_with(struct sim *s, uint32_t rule)

@@ -25,9 +25,8 @@ struct value row_key(const struct m *m, uint32_t row)
     return is_spare_row(m->p, row) ? m->keys[row] : value_text(m->p->rows[row].key);
 }
 
-static bool is_key_of(const struct m *m, uint32_t row, struct value normal)
+static bool is_same_key(const struct m *m, struct value its, struct value normal)
 {
-    struct value its = row_key(m, row);
     return its.tag != TAG_NONE && value_same(m->s, m->p, value_is_word(normal) ? its : normal_key(m, its), normal);
 }
 
@@ -35,9 +34,10 @@ FLAT uint16_t row_with_key(const struct m *m, uint16_t table, struct value key)
 {
     ASSERT(table < m->p->n_tables);
     const struct table_plan *t = &m->p->tables[table];
+    const uint32_t end = (uint32_t)t->first_row + t->rows, first_spare = end - t->spare_rows;
     key = normal_key(m, key);
-    for (uint32_t row = t->first_row; row < (uint32_t)t->first_row + t->rows && key.tag != TAG_NONE; row++)
-        if (is_key_of(m, row, key))
+    for (uint32_t row = t->first_row; row < end && key.tag != TAG_NONE; row++)
+        if (is_same_key(m, row < first_spare ? value_text(m->p->rows[row].key) : m->keys[row], key))
             return (uint16_t)row;
     return NONE16;
 }
