@@ -240,7 +240,7 @@ static bool ends_spent(struct sweeper *w, const struct piece *p)
 /* Tells what broke, and how the run ended. False: the piece is done. */
 static bool judge(struct sweeper *w, const struct piece *p, bool more)
 {
-    if (!more && !run_judge_result(w->run))
+    if (!more && !w->room->sweep->skips_result && !run_judge_result(w->run))
         w->stop = SWEEP_NO_MEMORY;
     if (!tell_broken(w, p, !more))
         return false;
@@ -316,6 +316,8 @@ static void skip_idle_rounds(struct sweeper *w, struct piece *p, uint32_t depth)
     struct run *runs[2] = {room->end[0].run, room->end[1].run};
     struct awaited awaited = {room->awaited, room->n_awaited, false};
     bool ends = w->sp->ends_when_steady && room->sweep->is_last && piece_ends_if_steady(w, p);
+    if (!ends && room->sweep->ends_when_decided && !room->ahead)
+        ends = piece_ends_if_decided(w, p);
     if (!ends && w->sp->early_end > 0 && !p->ends_late && !w->plain && !room->ahead)
         ends = piece_ends_early(w, p);
     if (!ends &&

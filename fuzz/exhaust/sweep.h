@@ -47,10 +47,12 @@ struct sweep {
     uint32_t swept;            /* the step; NONE32: none, and the schedule is played once */
     bool by_start;             /* it is dated, and its time is swept */
     ns least, most;
-    bool at_once; /* all steps that are not dated strike in the first event, or have struck */
-    bool merges;  /* it looks up states */
-    bool is_last; /* no further fault follows, so a run may end where it is spent: see query_spent() */
-    bool orders;  /* after a pause it also tries timers first, and messages first */
+    bool at_once;           /* all steps that are not dated strike in the first event, or have struck */
+    bool merges;            /* it looks up states */
+    bool is_last;           /* no further fault follows, so a run may end where it is spent: see query_spent() */
+    bool orders;            /* after a pause it also tries timers first, and messages first */
+    bool skips_result;      /* nobody asks whether the result at the end of a run is right */
+    bool ends_when_decided; /* only a rule of the file is wanted: see own_rules_are_decided() */
 };
 
 /* SWEEP_TOO_WIDE ends only a widening (sweep_widen.c), and the sweep goes on. */

@@ -149,6 +149,7 @@ void piece_widen(struct sweeper *w, struct piece *p, uint32_t depth);
 
 /* After each event. Returns whether it gave the runs an end. */
 bool piece_ends_if_steady(struct sweeper *w, struct piece *p);
+bool piece_ends_if_decided(struct sweeper *w, const struct piece *p);
 
 /* --- sweep_early.c --- */
 

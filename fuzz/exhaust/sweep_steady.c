@@ -10,6 +10,7 @@
  * first, and that run was watched for the whole time.
  */
 #include "fuzz/exhaust/sweep_part.h"
+#include "model/queries/own_rule.h"
 #include "model/queries/steady.h"
 
 /* These questions decide nothing within a run, so their comparisons are no path constraints. */
@@ -43,5 +44,16 @@ bool piece_ends_if_steady(struct sweeper *w, struct piece *p)
         return false;
     sim_end_at(a, sim_now(a));
     sim_end_at(b, sim_now(b));
+    return true;
+}
+
+/* Where no program can change any data, the state is steady without a watch. */
+bool piece_ends_if_decided(struct sweeper *w, const struct piece *p)
+{
+    struct sim *s = w->run->sim;
+    if (!sim_next_event(s).rests || sim_next_at(s) > sim_horizon(s) || !holds_at_both_ends(w, p, own_rules_are_decided))
+        return false;
+    for (uint32_t k = 0; k < piece_ends(p); k++)
+        sim_end_at(w->room->end[k].run->sim, sim_now(w->room->end[k].run->sim));
     return true;
 }

@@ -6,7 +6,10 @@
  */
 #include <stdio.h>
 
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/exhaust/stretches.h"
 #include "fuzz/tests/searched.h"
+#include "model/queries/own_rule.h"
 #include "model/queries/steady.h"
 #include "sim/tests/test.h"
 
@@ -172,4 +175,60 @@ TEST("a transaction that polls is spent once its last change is committed, unles
     CHECK_SECOND(relay("", "state \"sent\""), is_spent, 3);
     CHECK_SECOND(relay("", "state \"new\""), is_spent, -1);
     CHECK_SECOND(relay(" repeatable", "state \"sent\""), is_spent, -1);
+}
+
+/* --- rules about the final data -------------------------------------------------------------------------------- */
+
+static bool is_decided(struct sim *s, const struct model_plan *p)
+{
+    return own_rules_read_final_data(p) && own_rules_are_decided(s);
+}
+
+/* w looks at the row each second, and finishes it in second 2. */
+static const char *finisher(const char *more)
+{
+    static char text[2048];
+    (void)snprintf(text, sizeof text,
+                   "fencepost 2\ntable t at pg\n  row 1 n 0\nnode w\nuntil 40s\nw:\n  repeat:\n    wait 1s\n"
+                   "    read first t where n = 0 as r\n    on failure: continue\n    effect \"send\"\n    work 1s\n"
+                   "    update r set n 1\n    on failure: go on\n%s",
+                   more);
+    return text;
+}
+
+#define SENT_ONCE "at end: expect effect \"send\" at most once\n"
+
+TEST("an `at end` line is decided once the data is final and the faults are over, even if it is false")
+{
+    CHECK_SECOND(finisher(SENT_ONCE), is_decided, 2);
+    CHECK_SECOND(finisher("at end: expect t/1.n = 7\n"), is_decided, 2);
+    CHECK_SECOND(finisher(SENT_ONCE "at 4s: pause w for 5s\n"), is_decided, 9);
+}
+
+TEST("a rule with a deadline, or about an event, is not decided by the final data")
+{
+    CHECK_SECOND(finisher("rule r \"in time\"\n  always within 9s: expect t/1.n = 1\n"), is_decided, -1);
+    CHECK_SECOND(finisher("rule r \"no crash\"\n  at end: expect not w crashes\n"), is_decided, -1);
+}
+
+TEST("the window of an `at end` line has the lengths with which whole runs break it")
+{
+    static const char *const mays[] = {SENT_ONCE "may crash w up to 1m\n", SENT_ONCE "may cut w - pg up to 1m\n"};
+    for (uint32_t i = 0; i < sizeof mays / sizeof *mays; i++) {
+        struct searched s = searched(finisher(mays[i]), NULL);
+        const struct explore_options o = {.faults = 1, .wanted = UINT64_C(1) << INVARIANTS, .memory = 1 << 24};
+        struct explored x;
+        struct size_window w = {0};
+        explore(s.space, &o, &x);
+        s.player->wanted = o.wanted;
+        CHECK(x.found && schedule_window(s.player, &x.schedule, 0, false, x.culprit, 1000000, &w));
+        CHECK(w.exact && w.least < w.most && w.most < 40 * NS_PER_S);
+        const ns sizes[] = {w.least - 1, w.least, (w.least + w.most) / 2, w.most, w.most + 1};
+        for (uint32_t k = sizes[0] > 0 ? 0 : 1; k < sizeof sizes / sizeof *sizes; k++) {
+            x.schedule.row[0].size = sizes[k];
+            CHECK(player_play(s.player, &x.schedule));
+            CHECK_EQ(s.player->found, sizes[k] >= w.least && sizes[k] <= w.most);
+        }
+        searched_free(&s);
+    }
 }

@@ -21,6 +21,10 @@ bool own_rules_wait(struct sim *s);                           /* whether the run
 /* Whether a fault for good that a search has added leaves no worker that reaches its servers. */
 bool own_rules_excused(struct sim *s);
 void own_rules_end(struct sim *s);
+/* Whether all lines are `at end` lines about side effects, and about data that only programs change. */
+bool own_rules_read_final_data(const struct model_plan *p);
+/* For such rules: whether an end of the run gives the same verdict now as later, unless another fault strikes. */
+bool own_rules_are_decided(struct sim *s);
 /* As query_broken_with(), for the writes that broke a rule of the file. */
 uint64_t own_rules_broken_with(struct sim *s, uint32_t rule);
 /* Adds to the n rows of `out` as query_undecided() does, and returns how many there are then. */

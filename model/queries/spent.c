@@ -240,20 +240,35 @@ static bool is_of_results(const struct model_plan *p, const struct expr_op *op)
     }
 }
 
-bool own_rules_are_spent(struct sim *s)
+static bool reads_only_results(const struct model_plan *p, const struct own_line *l)
 {
-    const struct model_plan *p = m_of(s)->p;
-    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++) {
-        for (const struct expr_op *op = &p->exprs[l->expr]; op->code != EX_END; op++)
-            if (!is_of_results(p, op))
-                return false;
-        if ((l->when != OWN_ALWAYS && l->when != OWN_END) || !own_line_holds(s, l))
+    for (const struct expr_op *op = &p->exprs[l->expr]; op->code != EX_END; op++)
+        if (!is_of_results(p, op))
             return false;
-    }
     return true;
 }
 
-bool query_spent(struct sim *s)
+bool own_rules_read_final_data(const struct model_plan *p)
+{
+    for (uint32_t i = 0; i < p->n_own_lines; i++)
+        if (p->own_lines[i].when != OWN_END || !reads_only_results(p, &p->own_lines[i]))
+            return false;
+    for (uint32_t i = 0; i < p->n_tables && p->n_own_lines > 0; i++)
+        if (p->tables[i].expiry != 0)
+            return false;
+    return true;
+}
+
+bool own_rules_are_spent(struct sim *s)
+{
+    const struct model_plan *p = m_of(s)->p;
+    for (const struct own_line *l = p->own_lines; l < p->own_lines + p->n_own_lines; l++)
+        if (!reads_only_results(p, l) || (l->when != OWN_ALWAYS && l->when != OWN_END) || !own_line_holds(s, l))
+            return false;
+    return true;
+}
+
+static bool data_is_final(struct sim *s)
 {
     const struct m *m = m_of(s);
     const struct model_plan *p = m->p;
@@ -274,5 +289,14 @@ bool query_spent(struct sim *s)
     for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
         if (!is_worker(p, i) && !sim_process_up(s, i)) /* it may come back with older data */
             return false;
-    return programs_are_spent(m) && own_rules_are_spent(s);
+    return programs_are_spent(m);
+}
+
+bool query_spent(struct sim *s) { return data_is_final(s) && own_rules_are_spent(s); }
+
+/* A fault that lasts, or a late answer, would excuse a line now and perhaps not later. */
+bool own_rules_are_decided(struct sim *s)
+{
+    return sim_outages(s) == 0 && !sim_faults_outstanding(s) && !sim_held_up(s, NONE16) && !query_serving(s) &&
+           data_is_final(s);
 }
