@@ -109,6 +109,11 @@ static const struct command commands[] = {
      "It tries many schedules (sequences of faults) on each case that should hold. If one breaks a rule, it prints "
      "the smallest scenario it can find that still does. Finding nothing does not prove that the case is safe.",
      command_fuzz, ON_FUZZ, 1},
+    {"coverage", "FILE...", "show which lines only a fault reaches", "fencepost coverage -o coverage mine.fence",
+     "fencepost coverage -o coverage scenarios/lessons",
+     "For one file, it shows which lines run without faults, only under a fault, or never, and which requirements "
+     "break. With -o it writes that as a page, and an lcov tracefile for each design. Several files get a row each.",
+     NATIVE(command_coverage), ON_COVERAGE, 1},
     {"report", "-o DIR FILE...", "write web pages with a timeline of each case",
      "fencepost report -o pages scenarios/seeds", NULL,
      "It writes a page and an SVG picture per scenario. "
@@ -139,11 +144,6 @@ static const struct command commands[] = {
      "With "
      "--json it takes longer, because every seed runs to its end.",
      NATIVE(command_gates), ON_GATES, 1},
-    {"coverage", "FILE...", "sum up `check` for a library of scenarios",
-     "fencepost coverage -o coverage scenarios/lessons", "fencepost coverage --json scenarios > coverage.json",
-     "It shows the table of `check` for the first and the last case of each file. It can also count under which faults "
-     "each safeguard was tested, and what is still untested.",
-     NATIVE(command_coverage), ON_COVERAGE, 1},
     {"situations", "FILE...", "show in which situations the faults hit", "fencepost situations scenarios",
      "fencepost situations -o pages scenarios",
      "A situation is a kind of fault and what was going on when it hit, such as crash:renewing. The output also lists "
@@ -237,9 +237,9 @@ static const struct option_word options_table[] = {
      OPT_STRICT, ON_CHECK},
     {"--work", 0, "N",
      "give each design N times the usual work, or N% of it. The usual work takes up to a minute on two cores", OPT_WORK,
-     ON_CHECK},
+     ON_CHECK | ON_COVERAGE},
     {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided", OPT_TIME,
-     ON_CHECK},
+     ON_CHECK | ON_COVERAGE},
     {"--case", 0, "NAME", "check only this case (default: all; with --vary, the first)", OPT_CASE, ON_CHECK},
     {"--output", 'o', "FILE", "write it to this file, which must not exist yet", OPT_OUTPUT, ON_NEW},
     {"--output", 'o', "DIR", "write the pages to this folder", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
@@ -336,6 +336,7 @@ static const struct option_word options_table[] = {
      "trace)",
      OPT_WORKLOAD, ON_BENCH},
     {"--rounds", 0, "N", "repeat the workload N times (default 1)", OPT_ROUNDS, ON_BENCH},
+    {"--case", 0, "NAME", "report on the design of this case (default: the worst one first)", OPT_CASE, ON_COVERAGE},
     {"--counts", 0, NULL, "in place of the table, count which conditions of the safeguards the files test", OPT_COUNTS,
      ON_COVERAGE},
     {"--designs", 0, "PATH", "take the table's rows from this file or folder, and only the counts from FILE...",
@@ -598,11 +599,12 @@ static int take_case(struct options *o, const struct command *c, const char *val
 {
     uint32_t most = c->bit == ON_DIFF ? 2 : 1;
     if (o->n_cases == most) {
-        front_complain(c->bit == ON_RUN       ? "run takes one --case; without it, it runs every case"
-                       : c->bit == ON_REPORT  ? "report takes one --case; without it, a page has every case"
-                       : c->bit == ON_CHECK   ? "check takes one --case; without it, it checks every case"
-                       : c->bit == ON_TRACE   ? "trace takes one --case: it shows one run"
-                       : c->bit == ON_EXPLAIN ? "explain takes one --case: it explains one run"
+        front_complain(c->bit == ON_RUN        ? "run takes one --case; without it, it runs every case"
+                       : c->bit == ON_REPORT   ? "report takes one --case; without it, a page has every case"
+                       : c->bit == ON_CHECK    ? "check takes one --case; without it, it checks every case"
+                       : c->bit == ON_COVERAGE ? "coverage takes one --case; without it, the report has every design"
+                       : c->bit == ON_TRACE    ? "trace takes one --case: it shows one run"
+                       : c->bit == ON_EXPLAIN  ? "explain takes one --case: it explains one run"
                        : c->bit != ON_DIFF
                            ? "a search takes one --case; without it, it searches every case that should hold"
                            : "diff takes at most two --case: it compares two runs");

@@ -19,6 +19,7 @@ EMBED_PAGE(embedded_check_css, "check/check.css");
 EMBED_PAGE(embedded_index_js, "site/index.js");
 EMBED_PAGE(embedded_lesson_css, "site/lesson.css");
 EMBED_PAGE(embedded_survey_css, "survey/survey.css");
+EMBED_PAGE(embedded_design_css, "survey/design.css");
 EMBED_PAGE(embedded_coverage_css, "coverage/coverage.css");
 EMBED_PAGE(embedded_covered_lines_js, "coverage/covered_lines.js");
 

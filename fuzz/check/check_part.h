@@ -30,6 +30,8 @@ uint64_t design_lesser(const struct design *d, const struct compiled *c);
 struct design_kin design_kin(const struct design *d);
 /* The design's file with the lines of this cell in place of its faults. It fills `text` and `scenario`. */
 struct cell_run design_with_lines(const struct design *d, const struct check_cell *cell, struct diags *diags);
+struct cell_run design_compile(const struct design *d,
+                               const struct check_cell *cell); /* design_replay() but for the run */
 
 /* arrival.c. A *granter* is a lock, a queue, or a table that is one of these. They are numbered in that order. */
 #define ARRIVALS_MAX (2 * RESULT_WORKERS_MAX)
@@ -167,7 +169,9 @@ struct line_set branches_never_run(const struct model_plan *p, const struct sear
 bool list_requirements(const struct design *d, struct answer *a);
 /* Marks those that the run of this cell breaks. The cell has to outlive the answer. Returns whether any is new. */
 bool mark_broken(struct answer *a, const struct design *d, enum row row, const struct check_cell *cell);
+bool requirements_are_same(const struct requirement *a, const struct requirement *b);
 /* lines.c */
+struct line_set lines_with_steps(const struct model_plan *p);
 void lines_note_ran(struct sweeping *w); /* in its searches so far */
 void lines_work_out(struct sweeping *w, enum row row);
 /* old_value.c */

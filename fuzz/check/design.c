@@ -237,14 +237,20 @@ static void judge(const struct check_cell *cell, uint64_t harms, uint64_t lesser
     out->fails = r->end == END_FAILED;
 }
 
-void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out)
+struct cell_run design_compile(const struct design *d, const struct check_cell *cell)
 {
     static struct diags diags;
     bool own = cell->own_faults;
-    *out = own ? (struct cell_run){0} : design_with_lines(d, cell, &diags);
-    out->harm = out->lesser = NONE32;
-    if (own || out->scenario != NULL)
-        out->c = scenario_compile(own ? d->written : out->scenario, own ? cell->own_case : d->case_index, 0, 0, &diags);
+    struct cell_run x = own ? (struct cell_run){0} : design_with_lines(d, cell, &diags);
+    x.harm = x.lesser = NONE32;
+    if (own || x.scenario != NULL)
+        x.c = scenario_compile(own ? d->written : x.scenario, own ? cell->own_case : d->case_index, 0, 0, &diags);
+    return x;
+}
+
+void design_replay(const struct design *d, const struct check_cell *cell, struct cell_run *out)
+{
+    *out = design_compile(d, cell);
     if (out->c == NULL)
         return;
     uint64_t harms = design_harms(d, out->c) & ~cell->unjudged, lesser = design_lesser(d, out->c);

@@ -15,7 +15,7 @@
 static bool is_of_a_line(enum row row) { return row >= ROW_WORKER_PAUSES && row <= ROW_CUT; }
 
 /* A protocol's own code has the line that declares its lock or queue, and that line is no step. */
-static struct line_set steps_of(const struct model_plan *p)
+struct line_set lines_with_steps(const struct model_plan *p)
 {
     struct line_set steps = {0};
     for (uint32_t i = 0; i < p->n_code; i++)
@@ -29,7 +29,7 @@ static struct line_set steps_of(const struct model_plan *p)
 
 static void note_ran(const struct model_plan *p, struct line_set *ran)
 {
-    const struct line_set steps = steps_of(p);
+    const struct line_set steps = lines_with_steps(p);
     for (uint32_t i = 0; i < p->n_code; i++)
         if (p->ran[i] && p->code[i].op != OP_END && p->code[i].line < LINES_MAX)
             line_set_put(ran, p->code[i].line, line_set_has(&steps, p->code[i].line));
@@ -167,7 +167,7 @@ bool design_lines(const struct design *d, struct line_facts *out)
     static struct diags diags;
     struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
     memset(out, 0, LINES_MAX * sizeof *out);
-    const struct line_set steps = c == NULL ? (struct line_set){0} : steps_of(&c->model);
+    const struct line_set steps = c == NULL ? (struct line_set){0} : lines_with_steps(&c->model);
     for (uint32_t line = 1; line < LINES_MAX; line++) {
         if (!line_set_has(&steps, line))
             continue;

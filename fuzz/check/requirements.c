@@ -8,13 +8,18 @@
 
 #include "fuzz/check/check_part.h"
 
+bool requirements_are_same(const struct requirement *a, const struct requirement *b)
+{
+    bool by_name = a->topic == TOPIC_EFFECT || a->topic == TOPIC_DATA;
+    return a->topic == b->topic && a->wanted == b->wanted && (a->topic != TOPIC_LINE || a->line == b->line) &&
+           (!by_name || strcmp(a->name, b->name) == 0);
+}
+
 /* Finds the requirement, or adds it. */
 static struct requirement *listed(struct answer *a, struct requirement r)
 {
-    bool by_name = r.topic == TOPIC_EFFECT || r.topic == TOPIC_DATA;
     for (struct requirement *known = a->requirements.row; known < LIST_END(&a->requirements); known++)
-        if (known->topic == r.topic && known->wanted == r.wanted && (r.topic != TOPIC_LINE || known->line == r.line) &&
-            (!by_name || strcmp(known->name, r.name) == 0))
+        if (requirements_are_same(known, &r))
             return known;
     r.rule = arena_text(&a->arena, r.rule, strlen(r.rule));
     if (r.name != NULL)

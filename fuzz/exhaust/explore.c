@@ -64,12 +64,18 @@ static void tick(void *context)
 
 /* --- what sweeps tell -------------------------------------------------------------------------------------- */
 
-/* Plays the least value of a stretch. False: no memory. */
-static bool play_least(struct explorer *x, const struct stretch *s, uint64_t wanted)
+static struct schedule least_schedule(const struct explorer *x, const struct stretch *s)
 {
     struct schedule schedule = {.n = 0};
     for (uint32_t i = 0; i < x->schedule.n; i++)
         (void)schedule_put(&schedule, i == x->sweep->swept ? sweep_step(x->sweep, s->least) : x->schedule.row[i]);
+    return schedule;
+}
+
+/* Plays the least value of a stretch. False: no memory. */
+static bool play_least(struct explorer *x, const struct stretch *s, uint64_t wanted)
+{
+    const struct schedule schedule = least_schedule(x, s);
     x->player = x->player != NULL ? x->player : player_new(x->sp, 0);
     if (x->player != NULL)
         x->player->wanted = wanted;
@@ -174,6 +180,11 @@ static void tell(void *context, const struct stretch *s)
     if (s->widened && (not_compared || too_short || x->o->traces)) {
         x->w.stop = explorer_is_over(x) ? x->w.stop : SWEEP_TOO_WIDE;
         return;
+    }
+    if (x->o->after_run != NULL) {
+        const struct schedule schedule = least_schedule(x, s);
+        if (!x->o->after_run(x->o->context, &schedule))
+            explorer_stop(x, EXPLORE_STOPPED);
     }
     if (s->end == STRETCH_BROKE)
         note_break(x, s);

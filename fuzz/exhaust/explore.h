@@ -61,6 +61,8 @@ struct explore_options {
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
     /* Called when `work` is used up. It returns a greater limit, with which the search goes on, or else 0. */
     uint64_t (*more_work)(void *context, uint64_t done);
+    /* Called after each interval of a sweep, with the schedule of its least value; false: stop. NULL: nobody. */
+    bool (*after_run)(void *context, const struct schedule *schedule);
     void *context;
 };
 

@@ -112,7 +112,7 @@ static bool is_too_late(const struct explorer *x)
         if (o->kind == FAULT_CRASH && (o->victim == NONE16 || !is_worker(&sp->c.model, o->victim)))
             return false;
     }
-    return query_spent(s);
+    return !sp->plays_spent_runs && query_spent(s);
 }
 
 /* Plays the next event with the schedule's faults. False: the run is over, or no fault needs to begin later. */

@@ -92,6 +92,7 @@ struct space {
     bool said;             /* there are `may` lines */
     uint32_t excusable;    /* rules that count only if the result does not excuse them; the caller may set it */
     bool ends_when_steady; /* sweeps may end a run in a steady state: see model/queries/steady.h */
+    bool plays_spent_runs; /* sweeps go on where only polls are left: see query_spent() */
     ns last_start;         /* no fault begins later */
     ns recovers_from; /* the run leaves time to recover from faults of up to this length; 0: its end is the user's */
     ns early_end;   /* sweeps may end a run here if it has recovered: see fuzz/exhaust/sweep_early.c; 0: they may not */

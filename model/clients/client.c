@@ -584,7 +584,7 @@ void client_step(struct m *m, uint16_t client, int64_t generation)
     if (generation != c->generation)
         return;
     if (RARELY(m->p->ran != NULL))
-        m->p->ran[c->pc] = 1;
+        m->p->ran[c->pc] |= RAN_STEP;
     if (RARELY(m->p->roles != NULL) && m->p->roles[c->pc] & STEP_ENDS_ROUND)
         notes_round_ends(m, client);
     if (RARELY(c->told != 0) && !is_silent(k))

@@ -279,6 +279,7 @@ void act_unless(struct m *m, uint16_t client, const struct instr *k)
     if (!step_truth(m, client, k, &yes))
         return;
     note_choice(m, client, k);
+    ran_note_branch(m->p, k, yes);
     if (yes)
         client_next(m, client);
     else

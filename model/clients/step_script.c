@@ -354,6 +354,7 @@ static uint32_t run_step(struct script *x, const struct instr *k, const struct i
     case OP_UNLESS:
         if (step_truth(x->m, x->client, k, &yes))
             note_choice(x->m, x->client, k);
+        ran_note_branch(x->m->p, k, yes);
         *next = yes ? *next : &x->m->p->code[k->jump];
         return NO_ERROR;
     case OP_REQUIRE:
@@ -380,7 +381,7 @@ static uint32_t run_steps(struct script *x)
     for (const struct instr *k = x->first + 1; k < end_of(m->p, x->first) && sim_fail_code(m->s) == 0;) {
         const struct instr *next = k + 1;
         if (m->p->ran != NULL)
-            m->p->ran[k - m->p->code] = 1;
+            m->p->ran[k - m->p->code] |= RAN_STEP;
         uint32_t error = run_step(x, k, &next);
         for (uint32_t i = 0; x->late && i < variables_of(m->p, k); i++) /* the client's spare rows stay in use */
             client_variable(m, x->client, (uint16_t)(k->var + i))->resource = x->saved[k->var + i].resource;

@@ -299,10 +299,11 @@ struct instr {
     uint32_t token_expr;
     uint32_t name_expr; /* `[EXPR]`: whom to ping, or which key of `store`; NONE32: `process` or `reg` says it */
     uint32_t jump;
-    uint32_t line;      /* of the scenario file, for the trace and for errors */
-    uint32_t origin;    /* which line of a protocol this is, for errors; 0: none */
-    uint32_t step_end;  /* in a step that a queue's protocol makes: the instruction behind that step; else 0 */
-    uint32_t condition; /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
+    uint32_t line;       /* of the scenario file, for the trace and for errors */
+    uint32_t origin;     /* which line of a protocol this is, for errors; 0: none */
+    uint32_t step_end;   /* in a step that a queue's protocol makes: the instruction behind that step; else 0 */
+    uint32_t condition;  /* how many instructions back the nearest `if` or `require` is that leads here; 0: none */
+    uint32_t below_head; /* if it begins the block of an `on` or `else`: how many lines below that word it is */
     ns duration;
     ns within;           /* the time limit of a request other than acquire, claim and ping; 0: none is given */
     struct ids handlers; /* `on ERROR:` blocks of this step: rows of plan->handlers */
@@ -578,11 +579,17 @@ static inline bool process_can_lead(const struct model_plan *p, uint32_t process
 
 /* `ran` has a byte for each instruction, which any run sets when it gets there. Then comes one for each line of a rule,
  * for its `after` event, one for a transaction that a deadlock has failed, and one for each process, for `lead`. */
+enum { RAN_STEP = 1, RAN_TRUE = 2, RAN_FALSE = 4 }; /* the bits of an instruction; the last two are for OP_UNLESS */
 static inline uint32_t ran_trigger(const struct model_plan *p, uint32_t own_line) { return p->n_code + own_line; }
 static inline uint32_t ran_deadlock(const struct model_plan *p) { return p->n_code + p->n_own_lines; }
 static inline uint32_t ran_leader(const struct model_plan *p, uint32_t process)
 {
     return ran_deadlock(p) + 1 + process;
+}
+static inline void ran_note_branch(const struct model_plan *p, const struct instr *k, bool yes)
+{
+    if (RARELY(p->ran != NULL))
+        p->ran[k - p->code] |= yes ? RAN_TRUE : RAN_FALSE;
 }
 static inline uint32_t ran_bytes(const struct model_plan *p) { return ran_leader(p, p->sim->n_processes); }
 

@@ -8,12 +8,15 @@
 #include "reports/cli/looking.h"
 #include "reports/coverage/coverage.h"
 #include "reports/coverage/covered_lines.h"
+#include "reports/survey/design_report.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#define MORE_COVERAGE "<h2 id=\"counts\">More coverage</h2>\n"
 #define SURVEY_FILES_MAX 50 /* each takes seconds, and the counts take milliseconds */
 
 /* --- the kinds -------------------------------------------------------------------------------------------- */
@@ -71,18 +74,27 @@ static int write_kind(const struct covered *c, const struct coverage_kind *kind)
     return status;
 }
 
-static int write_all(const struct covered *c, const struct survey *s)
+static int write_counts(const struct covered *c)
 {
     int status = STATUS_GOOD;
     for (size_t i = 0; i < KINDS && status == STATUS_GOOD; i++)
         status = write_kind(c, &coverage_kinds[i]);
     if (status == STATUS_GOOD)
         status = covered_lines_write(c, c->folder);
-    if (status != STATUS_GOOD)
-        return status;
+    return status;
+}
+
+static int write_index(const struct covered *c, const struct survey *s)
+{
     struct text t = {0};
-    coverage_index(&t, c, s, coverage_kinds, KINDS);
-    status = front_write(c->folder, "index.html", &t);
+    if (s->n > 0)
+        survey_html(&t, s);
+    else
+        survey_begin_page(&t, "Coverage");
+    text_add(&t, s->n > 0 ? MORE_COVERAGE : "<h1>Coverage</h1>\n");
+    coverage_links(&t, c, coverage_kinds, KINDS);
+    survey_end_page(&t);
+    int status = front_write(c->folder, "index.html", &t);
     text_free(&t);
     return status;
 }
@@ -94,8 +106,11 @@ static void put_summaries(struct text *t, const struct covered *c)
     text_char(t, '\n');
 }
 
-static int put_summary(const struct covered *c, const struct survey *s, const struct options *o)
+static int put_survey(const struct covered *c, const struct survey *s, const struct options *o)
 {
+    int status = c->folder != NULL ? write_index(c, s) : STATUS_GOOD;
+    if (status != STATUS_GOOD)
+        return status;
     struct text t = front_report(1);
     if (o->format == FORMAT_JSON) {
         protocol_json(&t, c);
@@ -104,11 +119,100 @@ static int put_summary(const struct covered *c, const struct survey *s, const st
         text_add(&t, "`--counts` shows which conditions of the safeguards these files test.\n");
     } else {
         SAY(&t, "[?The table of faults is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
-            !o->counts, SURVEY_FILES_MAX);
+            !o->counts && c->n_files > 1, SURVEY_FILES_MAX);
         put_summaries(&t, c);
     }
-    int status = front_put(&t);
+    status = front_put(&t);
     text_free(&t);
+    return status;
+}
+
+/* --- one file --------------------------------------------------------------------------------------------- */
+
+static bool wants_search(const struct options *o)
+{
+    return !o->counts && (o->format != FORMAT_JSON || o->output != NULL);
+}
+
+static bool is_one_file(const struct covered *c, const struct options *o)
+{
+    return o->designs == NULL && o->n_operands == 1 && c->n_files == 1 && strcmp(c->file->path, o->operand[0]) == 0 &&
+           strcmp(o->operand[0], "-") != 0;
+}
+
+static void show_progress(struct checked *k)
+{
+    looking_progress("trying faults, after %" PRId64 "s", (looking_now() - k->begun) / NS_PER_S);
+}
+
+/* Links may lead to the place that the page has among many files, so that place leads on to it. */
+static int write_report(const struct covered *c, const struct design_report *r)
+{
+    struct text footer = PHRASE(MORE_COVERAGE), info = {0}, link = {0}, name = PHRASE("designs/{}", c->file->page);
+    coverage_links(&footer, c, coverage_kinds, KINDS);
+    design_lines_info(&info, r->k);
+    survey_begin_page(&link, "Coverage");
+    SAY(&link, "<h1><a href=\"../index.html\">The report of {:html}</a></h1>\n", c->file->title);
+    survey_end_page(&link);
+    int status = design_report_write(r, "index.html", &footer);
+    if (status == STATUS_GOOD && (info.n > 0 || info.failed))
+        status = front_write(c->folder, TRACEFILE_NAME, &info);
+    if (status == STATUS_GOOD)
+        status = name.failed ? front_no_memory() : front_write(c->folder, text_c(&name), &link);
+    text_free(&footer);
+    text_free(&info);
+    text_free(&link);
+    text_free(&name);
+    return status;
+}
+
+/* A lesson gets no fix, because finding it is the exercise. */
+static int report_designs(const struct covered *c, struct checked *k)
+{
+    k->how->lines = true;
+    k->progress = show_progress;
+    interrupt_listen();
+    checked_work_out(k, c->folder != NULL && lesson_case(k->l->scenario) < 0);
+    struct design_report *r = design_report_new(k);
+    if (r == NULL)
+        return front_no_memory();
+    int status = c->folder != NULL ? write_report(c, r) : STATUS_GOOD;
+    struct text t = front_report(1);
+    if (k->o->format == FORMAT_JSON) {
+        protocol_json(&t, c);
+    } else {
+        design_report_text(&t, r);
+        SAY(&t, "[\nThe report: {:shown}/index.html. For lcov: {:shown}/index.lcov/\n]", c->folder, c->folder);
+    }
+    if (status == STATUS_GOOD)
+        status = front_put(&t);
+    text_free(&t);
+    design_report_free(r);
+    return status;
+}
+
+static uint64_t cases_to_cover(const struct scenario *s)
+{
+    if (lesson_case(s) >= 0 && scenario_case_find(s, "happened") >= 0)
+        return ~(UINT64_C(1) << scenario_case_find(s, "happened")) | UINT64_C(1) << lesson_case(s);
+    return scenario_cases(s) < DESIGNS_MAX ? ALL_CASES : 1 | UINT64_C(1) << (scenario_cases(s) - 1);
+}
+
+/* A file with nothing to check still has its counts. */
+static int cover_file(const struct covered *c, const struct options *o)
+{
+    struct loaded l;
+    int status = front_load(&l, o->operand[0], o);
+    if (status != STATUS_GOOD)
+        return status;
+    struct checked *k = checked_new(&l, o);
+    status = k == NULL ? front_no_memory() : checked_choose(k, cases_to_cover(l.scenario));
+    if (k != NULL && status == STATUS_GOOD)
+        status = report_designs(c, k);
+    else if (status == STATUS_WRONG && o->n_cases == 0)
+        status = put_survey(c, &(struct survey){0}, o);
+    checked_free(k);
+    front_unload(&l);
     return status;
 }
 
@@ -119,7 +223,7 @@ static int put_summary(const struct covered *c, const struct survey *s, const st
 static int survey_designs(struct survey *s, const struct options *o)
 {
     int status = STATUS_GOOD;
-    if (o->counts || (o->format == FORMAT_JSON && o->output == NULL))
+    if (!wants_search(o))
         return status;
     for (uint32_t i = 0; i < (o->designs != NULL ? 1 : o->n_operands) && status == STATUS_GOOD; i++)
         if (o->designs != NULL || strcmp(o->operand[i], "-") != 0) /* the counts have read that to its end */
@@ -155,12 +259,13 @@ int command_coverage(const struct options *o)
         status = covered_play(&c, o);
     if (status == STATUS_GOOD && !add_lines(&c))
         status = front_no_memory();
-    if (status == STATUS_GOOD)
+    const bool alone = status == STATUS_GOOD && wants_search(o) && is_one_file(&c, o);
+    if (status == STATUS_GOOD && !alone)
         status = survey_designs(&s, o);
     if (status == STATUS_GOOD && c.folder != NULL)
-        status = write_all(&c, &s);
+        status = write_counts(&c);
     if (status == STATUS_GOOD)
-        status = put_summary(&c, &s, o);
+        status = alone ? cover_file(&c, o) : put_survey(&c, &s, o);
     covered_free(&c);
     survey_free(&s);
     looking_die();

@@ -86,9 +86,7 @@ struct coverage_kind {
 void coverage_begin(struct text *t, const char *title, const char *up);
 void coverage_end(struct text *t);
 const char *coverage_shade(uint32_t cases); /* the class of a cell: none, one, more */
-/* It begins with the table of s, if that has files. */
-void coverage_index(struct text *t, const struct covered *c, const struct survey *s, const struct coverage_kind *kind,
-                    uint32_t n);
+void coverage_links(struct text *t, const struct covered *c, const struct coverage_kind *kind, uint32_t n);
 
 void coverage_examples(struct text *t, const struct covered *c); /* coverage_examples.c */
 

@@ -34,14 +34,8 @@ static void add_item(struct text *t, const char *link, const char *title, const 
     SAY(t, "<li><a href=\"{:link}\">{:html}</a>[: {:html}]</li>\n", link, title, sentence);
 }
 
-void coverage_index(struct text *t, const struct covered *c, const struct survey *s, const struct coverage_kind *kind,
-                    uint32_t n)
+void coverage_links(struct text *t, const struct covered *c, const struct coverage_kind *kind, uint32_t n)
 {
-    if (s->n > 0)
-        survey_html(t, s);
-    else
-        survey_begin_page(t, "Coverage");
-    SAY(t, "[?<h2 id=\"counts\">More coverage</h2>|<h1>Coverage</h1>]\n", s->n > 0);
     SAY(t, "<p>These pages show what is tested by {#scenario|scenarios} with {#case|cases}", c->n_files, c->n_runs);
     text_add(t, ".</p>\n<ul>\n");
     for (uint32_t i = 0; i < n; i++)
@@ -55,5 +49,4 @@ void coverage_index(struct text *t, const struct covered *c, const struct survey
         text_done(t, &pages);
     }
     text_add(t, "</ul>\n");
-    coverage_end(t);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * design_page.c - the page of one file: the answer, the table, and for each design one run and its lines.
+ * design_page.c - the page of one file: the coverage of its designs, the table of `check`, and their runs.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 #include "reports/export/export.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/site/report.h"
-#include "reports/survey/survey.h"
+#include "reports/survey/design_report.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -19,9 +19,12 @@
 
 struct design_page {
     const struct checked *k;
+    const struct design_report *report;
+    bool table_first;
+    const struct text *footer;
     struct text folder, back; /* of its runs, below the output; the link from there to the page */
     struct table_links links;
-    struct text picture[DESIGNS_MAX];
+    struct text picture[DESIGNS_MAX], program[DESIGNS_MAX];
 };
 
 void survey_begin_page(struct text *t, const char *title)
@@ -30,6 +33,7 @@ void survey_begin_page(struct text *t, const char *title)
     text_bytes(t, (const char *)embedded_page_css, embedded_page_css_n);
     text_bytes(t, (const char *)embedded_check_css, embedded_check_css_n);
     text_bytes(t, (const char *)embedded_survey_css, embedded_survey_css_n);
+    text_bytes(t, (const char *)embedded_design_css, embedded_design_css_n);
     text_add(t, "</style>\n</head>\n" SURVEY_BODY "\n<main>\n");
 }
 
@@ -95,12 +99,12 @@ static enum row pictured_row(const struct checked *k, const struct design *d)
 
 /* It frees `heading`. */
 static void draw(struct text *t, struct text heading, const struct check_cell *faults, const struct cell_run *x,
-                 const struct outcome_file *file, const char *link)
+                 const struct outcome_file *file, const char *link, int width)
 {
-    SAY(t, "<figure>\n<h3>{:html}</h3>\n", heading);
+    SAY(t, "<figure>\n<p><b>{:html}</b></p>\n", heading);
     for (uint32_t line = 0; line < faults->n_lines; line++)
         SAY(t, "<p><code>{:html}</code></p>\n", (const char *)faults->line[line]);
-    timeline_svg(t, x->r, PICTURE_WIDTH);
+    timeline_svg(t, x->r, width);
     timeline_svg(t, x->r, SVG_NARROW);
     text_add(t, "<figcaption>");
     if (x->r->verdict == VERDICT_HOLDS && !x->always_false) {
@@ -122,14 +126,14 @@ static struct options options_of(const struct checked *k, const struct design *d
     memcpy(o.setting, d->o->settings, o.n_settings * sizeof *o.setting);
     for (o.n_only = 0; o.n_only < cell->n_lines; o.n_only++)
         o.only[o.n_only] = cell->line[o.n_only];
-    if (cell->n_lines == 0 && cell != &d->cell[ROW_OWN_FAULTS])
+    if (cell->n_lines == 0 && !cell->own_faults)
         o.only[o.n_only++] = REVISION_NONE;
     return o;
 }
 
-/* Writes the run of these faults. With a heading, it becomes the design's picture too. It frees both texts. */
+/* Writes the run of these faults. With a heading, it draws it into `picture` too. It frees both texts. */
 static int write_run(struct design_page *p, uint32_t i, const struct check_cell *faults, struct text name,
-                     struct text heading)
+                     struct text heading, struct text *picture)
 {
     const struct design *d = &p->k->design[i];
     const struct options o = options_of(p->k, d, faults);
@@ -143,13 +147,14 @@ static int write_run(struct design_page *p, uint32_t i, const struct check_cell 
     l.file.n = x.text != NULL ? x.length : l.file.n;
     int status = x.r == NULL ? NO_RUN : path.failed || link.failed ? front_no_memory() : STATUS_GOOD;
     if (status == STATUS_GOOD) {
-        judged_add(&judged, x.r, faults == &d->cell[ROW_OWN_FAULTS] ? faults->own_case : d->case_index);
+        judged_add(&judged, x.r, faults->own_faults ? faults->own_case : d->case_index);
         status = report_page(&t, &l, &o, &judged, NULL, text_c(&p->back), true);
     }
     if (status == STATUS_GOOD)
         status = front_write(o.output, text_c(&path), &t);
     if (status == STATUS_GOOD && heading.n > 0)
-        draw(&p->picture[i], PHRASE("{}", &heading), faults, &x, &l.file, text_c(&link));
+        draw(picture, PHRASE("{}", &heading), faults, &x, &l.file, text_c(&link),
+             picture == &p->picture[i] ? PICTURE_WIDTH : SVG_WIDE);
     text_free(&t);
     text_free(&path);
     text_free(&link);
@@ -163,71 +168,188 @@ static int write_cell(struct design_page *p, uint32_t i, enum row row)
     const struct checked *k = p->k;
     const struct design *d = &k->design[i], *other = NULL;
     const struct check_cell *cell = &d->cell[row];
-    const char *title = row == ROW_NONE ? "no fault" : row_words[row].title;
+    const char *title = row_title(row);
     bool pictured = row == pictured_row(k, d);
     struct check_cell faults;
     int status = STATUS_GOOD;
     if (pictured)
         other = borrow(k, d, row, false, &faults);
     if (other != NULL)
-        status = write_run(p, i, &faults, PHRASE("{}-compared.html", i + 1),
-                           PHRASE("{}: the fault that breaks '{}'", title, &k->name[other - k->design]));
+        status = write_run(
+            p, i, &faults, PHRASE("{}-compared.html", i + 1),
+            PHRASE("In '{}', {}: the fault that breaks '{}'", &k->name[i], title, &k->name[other - k->design]),
+            &p->picture[i]);
     if (borrow(k, d, row, true, &faults) == NULL)
         faults = shown_fault(cell);
     bool has_run = faults.n_lines > 0 || row == ROW_NONE || row == ROW_OWN_FAULTS;
     if (status > STATUS_GOOD || !has_run || cell->kind < CELL_TAKEOVER || cell->kind == CELL_UNDECIDED)
         return front_worse(status, STATUS_GOOD);
     status = write_run(p, i, row == ROW_OWN_FAULTS ? cell : &faults, cell_run_name(i, row),
-                       PHRASE("[?{}: {}]", pictured && other == NULL, title, cell_words(d, row)));
+                       PHRASE("[?In '{}', {}: {}]", pictured && other == NULL, &k->name[i], title, cell_words(d, row)),
+                       &p->picture[i]);
     p->links.rows[i] |= (uint32_t)(status == STATUS_GOOD) << row;
     return front_worse(status, STATUS_GOOD);
 }
 
+static bool is_pictured(const struct line_coverage *c, const struct reaching_run *run)
+{
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        for (uint32_t probe = 0; probe < PROBES; probe++)
+            if ((probe == PROBE_LINE || branch_is_notable(c, probe, line)) && probe_run(c, probe, line) == run)
+                return run->row != ROW_NONE || run->faults.n_lines > 0;
+    return false;
+}
+
+/* Writes the runs behind the lines of a design, and makes its listing. */
+static int write_program(struct design_page *p, uint32_t i)
+{
+    const struct line_coverage *c = &p->report->design[i].lines;
+    struct text *pictures = calloc(c->n_runs + 1, sizeof *pictures);
+    int status = STATUS_GOOD;
+    if (pictures == NULL)
+        return front_no_memory();
+    for (uint32_t n = 0; n < c->n_runs && status <= STATUS_GOOD; n++)
+        if (is_pictured(c, &c->run[n]))
+            status = write_run(p, i, &c->run[n].faults, PHRASE("{}-reach-{}.html", i + 1, n + 1),
+                               PHRASE("A run that reaches it: {}", row_title(c->run[n].row)), &pictures[n]);
+    design_lines_html(&p->program[i], p->k, &p->report->design[i], pictures);
+    for (uint32_t n = 0; n < c->n_runs; n++)
+        text_free(&pictures[n]);
+    free(pictures);
+    return front_worse(status, STATUS_GOOD);
+}
+
+static int write_tracefile(const struct design_page *p, uint32_t i, const char *page)
+{
+    const struct design *d = &p->k->design[i];
+    struct text t = {0}, path = {0};
+    int status = STATUS_GOOD;
+    text_bytes(&path, page, strlen(page) - strlen("html"));
+    SAY(&path, "lcov/{}-", i + 1);
+    covered_test(&path, scenario_case_name(d->written, d->case_index));
+    text_add(&path, ".info");
+    design_tracefile(&t, p->k, &p->report->design[i].lines);
+    if (path.failed || t.failed)
+        status = front_no_memory();
+    else if (t.n > 0)
+        status = front_write(p->k->o->output, text_c(&path), &t);
+    text_free(&path);
+    text_free(&t);
+    return status;
+}
+
 /* --- the page ------------------------------------------------------------------------------------------------ */
 
-static void put_safeguards(struct text *t, const struct checked *k, uint32_t i)
+static void put_safeguards(struct text *t, const struct checked *k, uint32_t i, uint32_t except)
 {
     const struct scenario *s = k->design[i].written;
     for (uint32_t gate = 0; gate < GATES_MAX; gate++)
-        if (k->with[i] >> gate & 1)
+        if ((k->with[i] & ~except) >> gate & 1)
             SAY(t, "<p>With <code>{:html}</code>: {:html}.</p>\n", scenario_gate_name(s, gate),
                 scenario_gate_text(s, gate));
 }
 
-static void put_page(struct text *t, struct design_page *p, const char *back)
+static void put_table(struct text *t, const struct design_page *p)
+{
+    const struct checked *k = p->k;
+    SAY(t, "<p class=\"answer\"><b>{:html}</b>[ {:html}]", checked_headline(k), checked_choice(k));
+    SAY(t, "[? <a href=\"#design-{}\">The lines.</a>][? <a href=\"#fix\">The fix.</a>]</p>\n", p->table_first,
+        k->shown + 1, k->fix.text != NULL);
+    checked_table_html(t, k, &p->links);
+    text_add(t, "<p class=\"place hint\">Click a cell to see its run. Its times are lengths of the fault: \"from 1m\" "
+                "means one minute or longer.</p>\n");
+    checked_legend_html(t, k);
+}
+
+static void put_fix(struct text *t, const struct checked *k)
+{
+    SAY(t, "<h2 id=\"fix\">The smallest fix[? for '{:html}']</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
+    checked_fix_lines(t, k, checked_items_html);
+    text_add(t, "</ul>\n");
+}
+
+/* The lines that the cure runs and the design does not have. */
+static void put_added_lines(struct text *t, const struct design_report *r)
+{
+    const struct line_set *before = &r->design[r->k->shown].lines.all.at[PROBE_LINE];
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        if (line_set_has(&r->cure->lines.all.at[PROBE_LINE], line) && !line_set_has(before, line))
+            SAY(t, "<p>With line {}: <code>{:html}</code></p>\n", line, source_code(r->k, line));
+}
+
+static void put_requirements(struct text *t, const struct design_page *p)
+{
+    const struct design_report *r = p->report;
+    const uint32_t shown = p->k->shown;
+    const bool file_has_cure = r->cure != NULL && r->cure != &r->fix;
+    const uint32_t cure = file_has_cure ? (uint32_t)(r->cure - r->design) : shown;
+    SAY(t, "<h2>Which fault breaks which requirement?</h2>\n[<p class=\"answer\"><b>{:html}</b></p>\n]",
+        design_cure(r));
+    if (file_has_cure) {
+        put_safeguards(t, p->k, cure, p->k->with[shown]);
+        put_added_lines(t, r);
+    }
+    text_add(t, "<div class=\"cards\">\n");
+    design_grid_html(t, &r->design[shown], "The design");
+    if (r->cure != NULL)
+        design_grid_html(t, r->cure,
+                         !file_has_cure                              ? "The smallest fix for"
+                         : design_worst(r->cure->d) < CELL_HALF_DONE ? "Its cure,"
+                                                                     : "The best other design,");
+    SAY(t, "{}[?{}]</div>\n", &p->picture[shown], file_has_cure, &p->picture[cure]);
+    if (p->k->fix.text != NULL)
+        put_fix(t, p->k);
+}
+
+static void put_coverage(struct text *t, const struct design_page *p)
+{
+    const struct checked *k = p->k;
+    const struct covered_design *c = &p->report->design[k->shown];
+    SAY(t, "<section id=\"design-{}\">\n<p class=\"headline\">{:html}</p>\n", k->shown + 1, design_headline(c));
+    SAY(t, "[?<p class=\"answer\">{:html}</p>\n]{}", !p->table_first, checked_headline(k), &p->program[k->shown]);
+    put_requirements(t, p);
+    SAY(t, "</section>\n[?<h2>The other designs of this file</h2>\n]", k->n > 1);
+    for (uint32_t i = 0; i < k->n; i++) {
+        if (i == k->shown)
+            continue;
+        c = &p->report->design[i];
+        SAY(t, "<section id=\"design-{}\">\n<details class=\"other\"><summary><b>{:html}</b>: {:html}</summary>\n",
+            i + 1, c->name, design_headline(c));
+        put_safeguards(t, k, i, 0);
+        SAY(t, "{}<div class=\"cards\">\n", &p->program[i]);
+        design_grid_html(t, c, "The design");
+        SAY(t, "[?{}]</div>\n</details>\n</section>\n", c != p->report->cure, &p->picture[i]);
+    }
+}
+
+static void put_page(struct text *t, const struct design_page *p, const char *back)
 {
     const struct checked *k = p->k;
     const char *title = scenario_title(k->l->scenario);
     survey_begin_page(t, title);
     SAY(t,
-        "<p class=\"place\">[<a href=\"{:link}\">All designs</a>|Fencepost] &middot; {:html}</p>\n<h1>{:html}</h1>\n",
+        "<div class=\"report\">\n<p class=\"place\">[<a href=\"{:link}\">All designs</a>|Fencepost] &middot; "
+        "{:html}</p>\n"
+        "<h1>{:html}</h1>\n",
         back, export_path(k->l->file.path), title);
-    SAY(t, "<p class=\"answer\"><b>{:html}</b>[ {:html}]", checked_headline(k), checked_choice(k));
-    SAY(t, "[? <a href=\"#design-{}\">The lines.</a>][? <a href=\"#fix\">The fix.</a>]</p>\n",
-        design_worst_single(&k->design[k->shown]) == CELL_HARM, k->shown + 1, k->fix.text != NULL);
-    checked_table_html(t, k, &p->links);
-    text_add(t, "<p class=\"place hint\">Click a cell to see its run. Its times are lengths of the fault: \"from 1m\" "
-                "means one minute or longer.</p>\n");
-    checked_legend_html(t, k);
-    if (k->fix.text != NULL) {
-        SAY(t, "<h2 id=\"fix\">The smallest fix[? for '{:html}']</h2>\n<ul>\n", k->n > 1, &k->name[k->shown]);
-        checked_fix_lines(t, k, checked_items_html);
-        text_add(t, "</ul>\n");
+    if (p->table_first) {
+        put_table(t, p);
+        SAY(t, "<h2>Which lines of '{:html}' run?</h2>\n", &k->name[k->shown]);
+        put_coverage(t, p);
+    } else {
+        put_coverage(t, p);
+        text_add(t, "<h2>How long must a fault last?</h2>\n");
+        put_table(t, p);
     }
-    for (uint32_t i = 0; i < k->n; i++) {
-        SAY(t, "<section id=\"design-{}\">\n<h2>Design {:html}</h2>\n", i + 1, &k->name[i]);
-        put_safeguards(t, k, i);
-        checked_requirements_html(t, &k->design[i]);
-        text_add(t, "<div class=\"cards\">\n");
-        design_lines_html(t, k, i);
-        SAY(t, "{}</div>\n</section>\n", &p->picture[i]);
-    }
+    if (p->footer != NULL)
+        SAY(t, "{}", p->footer);
+    text_add(t, "</div>\n");
     survey_end_page(t);
 }
 
-int design_page_write(const struct checked *k, const char *name, const char *back, uint32_t *linked)
+static int write_page(struct design_page p, const char *name, const char *back, uint32_t *linked)
 {
-    struct design_page p = {.k = k};
+    const struct checked *k = p.k;
     struct text t = {0};
     const char *slash = strrchr(name, '/');
     size_t depth = slash == NULL ? 0 : (size_t)(slash + 1 - name);
@@ -238,15 +360,38 @@ int design_page_write(const struct checked *k, const char *name, const char *bac
     int status = p.folder.failed || p.back.failed ? front_no_memory() : STATUS_GOOD;
     for (uint32_t n = 0; n < k->n * ROWS && status == STATUS_GOOD; n++)
         status = write_cell(&p, n / ROWS, n % ROWS);
+    for (uint32_t i = 0; i < k->n && status == STATUS_GOOD; i++) {
+        status = write_program(&p, i);
+        if (status == STATUS_GOOD)
+            status = write_tracefile(&p, i, name);
+    }
     put_page(&t, &p, back);
     if (status == STATUS_GOOD)
         status = front_write(k->o->output, name, &t);
     if (linked != NULL)
         memcpy(linked, p.links.rows, sizeof p.links.rows);
-    for (uint32_t i = 0; i < k->n; i++)
+    for (uint32_t i = 0; i < k->n; i++) {
         text_free(&p.picture[i]);
+        text_free(&p.program[i]);
+    }
     text_free(&p.folder);
     text_free(&p.back);
     text_free(&t);
+    return status;
+}
+
+int design_report_write(const struct design_report *r, const char *name, const struct text *footer)
+{
+    return write_page((struct design_page){.k = r->k, .report = r, .footer = footer}, name, NULL, NULL);
+}
+
+/* Whoever comes from the table of many files has seen the answer of `check` already. */
+int design_page_write(const struct checked *k, const char *name, const char *back, uint32_t *linked)
+{
+    struct design_report *r = design_report_new(k);
+    if (r == NULL)
+        return front_no_memory();
+    int status = write_page((struct design_page){.k = k, .report = r, .table_first = back == NULL}, name, back, linked);
+    design_report_free(r);
     return status;
 }

@@ -23,8 +23,7 @@ int design_page_write(const struct checked *k, const char *name, const char *bac
 void survey_begin_page(struct text *t, const char *title);
 void survey_end_page(struct text *t);
 
-/* design_lines.c */
-void design_lines_html(struct text *t, const struct checked *k, uint32_t design);
+/* design_lcov.c */
 void design_lines_info(struct text *t, const struct checked *k); /* a record for each design */
 /* What something is called as a test in a tracefile: letters, digits and '_'. */
 void covered_test(struct text *t, const char *path);

@@ -29,7 +29,10 @@ may crash a b up to 1m
 END
 # line_is DESIGN NUMBER CLASS: how the page marks that line.
 line_is() {
-    got=$(sed -n "/<h2>Design $1</,/<\/section>/s/^<tr class=\"\([a-z]*\)\"><td>$2<.*/\1/p" one/index.html)
+    got=$(sed -n "/<section id=\"design-$1\"/,/<\/section>/{
+        /data-line=\"$2\".*does harm/s/.*/harm/p
+        s/^<[a-z]* class=\"\([a-z]*\)\" data-line=\"$2\".*/\1/p
+    }" one/index.html)
     if [ "$got" = "$3" ]; then good; else bad "line $2 of $1 is '$got', not '$3'"; fi
 }
 row_is() { if tr -s ' ' <out | grep -qxF -- "$1"; then good; else bad "has no row '$1'"; fi; }
@@ -41,18 +44,18 @@ holds one/index.html 'lost update from 28s'
 holds one/index.html '&lt;script&gt;x&lt;/script&gt; &amp; co'
 holds_not one/index.html '<script'
 name='a pause does harm from the read to the write, and not behind it'
-line_is today 11 harm
-line_is today 12 harm
-line_is today 13 harm
-line_is today 16 safe
-line_is today 17 safe
-line_is compared 12 safe
+line_is 1 11 harm
+line_is 1 12 harm
+line_is 1 13 harm
+line_is 1 16 plain
+line_is 1 17 plain
+line_is 2 12 plain
 holds one/index.html 'a pause here does harm'
 holds_not one/index.html 'a crash here'
 holds_not one/index.html 'a comment'
 name='a handler runs only in the design that can have a conflict'
-line_is today 15 none
-line_is compared 15 safe
+line_is 1 15 never
+line_is 2 15 faulty
 name='each cell that was tried has its run'
 for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash 2-worker-pauses 2-worker-crashes; do
     holds one/index.html "href=\"index.runs/$run.html\""
@@ -60,7 +63,7 @@ for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash
 done
 holds one/index.runs/1-worker-pauses.html 'no-lost-update: '
 name='the safe design is drawn with the fault that breaks the other'
-if [ "$(grep '^<p><code>.*pause a for' one/index.html | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
+if [ "$(grep -A1 '^<p><b>In ' one/index.html | grep '^<p><code>.*pause a for' | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
 holds one/index.html "the fault that breaks &#39;today&#39;"
 holds one/index.html 'With <code>compare</code>: the write fails if the value has changed.'
 holds one/index.runs/2-worker-crashes.html 'crash a for'
@@ -104,9 +107,9 @@ a, b:
 may pause a b up to 20s
 END
 check "the steps of a file's own lock are marked too" 1 check own.fence -o one
-line_is today 6 harm
-line_is today 9 safe
-line_is today 13 harm
+line_is 1 6 harm
+line_is 1 9 plain
+line_is 1 13 harm
 
 mkdir -p class/ada class/bob class/cy 'class/<i>dee' class/eve class/fay
 grep -v '^case compared' deposit.fence >class/ada/lock.fence

@@ -397,10 +397,10 @@ complains 'fencepost run'
 prints_nothing
 commands() { sed -n 's/^  fencepost \([a-z]*\).*/\1/p' out | tr '\n' ' '; }
 check "help all has the other commands too" 0 help all
-case $(commands) in "new "*" exhaust "*" coverage "*" manual ") good ;; *) bad "shows $(commands)" ;; esac
+case $(commands) in "new "*" exhaust "*" situations "*" manual ") good ;; *) bad "shows $(commands)" ;; esac
 if grep -q '.\{81\}' out; then bad "is wider than a terminal"; else good; fi
-check "help shows the seven common commands" 0 --help
-if [ "$(commands)" = 'new check explain run fuzz report list ' ]; then good; else bad "shows $(commands)"; fi
+check "help shows the eight common commands" 0 --help
+if [ "$(commands)" = 'new check explain run fuzz coverage report list ' ]; then good; else bad "shows $(commands)"; fi
 says 'fencepost help all'
 says 'fencepost run'
 says '$ fencepost new'

@@ -411,10 +411,17 @@ static bool take_outcomes(struct compile *c, struct handler_rows *h, bool progra
     return loss;
 }
 
+/* `on` and `else` have no instruction of their own, so coverage counts them with the first one of their block. */
+static void note_head(struct compile *c, uint32_t first, uint32_t head)
+{
+    if (first < c->code.n && c->code.row[first].line > head)
+        c->code.row[first].below_head = c->code.row[first].line - head;
+}
+
 /* One `on ERROR:` and its lines; end: how they end. */
 static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
 {
-    uint32_t first = h->n;
+    uint32_t first = h->n, start = c->code.n, head = c->line->number;
     c->t++;
     bool loss = take_outcomes(c, h, end == OP_RESUME);
     if (c->t->kind == T_COLON && token_is(&c->t[1], "go") && !c->bad) {
@@ -430,6 +437,7 @@ static void compile_on(struct compile *c, struct handler_rows *h, enum op end)
         c->condition = condition;
     }
     uint32_t jump = emit_jump(c, end, NONE32);
+    note_head(c, start, head);
     for (uint32_t i = first; i < h->n; i++)
         h->jump[i] = jump;
 }
@@ -600,7 +608,9 @@ void step_if(struct compile *c)
     if (otherwise) {
         block_take(c, c->block);
         c->t++;
+        uint32_t head = c->line->number;
         stops = compile_branch(c) || stops;
+        note_head(c, over + 1, head);
         jump_here(c, over);
     }
     if (!stops) /* else it decides about the rest of the block, as a `require` does */

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design_lcov.c - tracefiles for lcov: one for each design, of what ran, and lines.info, of where a fault does harm.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/survey/design_report.h"
+#include "reports/text/template.h"
+
+void covered_test(struct text *t, const char *path)
+{
+    for (const char *s = path; *s != '\0'; s++) {
+        bool good = (*s >= 'a' && *s <= 'z') || (*s >= 'A' && *s <= 'Z') || (*s >= '0' && *s <= '9');
+        text_bytes(t, good ? s : "_", 1);
+    }
+}
+
+static bool can_be_named(const char *path) { return strcmp(path, "-") != 0 && strchr(path, '\n') == NULL; }
+
+/* --- what ran ---------------------------------------------------------------------------------------------------- */
+
+static uint32_t runs_reaching(const struct line_coverage *c, enum row row, enum probe probe, uint32_t line)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < c->n_runs; i++)
+        n += c->run[i].row == row && line_set_has(&c->run[i].reached.at[probe], line);
+    return n;
+}
+
+static void add_counts(struct text *t, const struct line_coverage *c, enum row row)
+{
+    uint32_t found[PROBES] = {0}, hit[PROBES] = {0};
+    for (uint32_t line = 1; line < LINES_MAX; line++)
+        for (uint32_t probe = 0; probe < PROBES && line_set_has(&c->all.at[probe], line); probe++) {
+            const uint32_t runs = runs_reaching(c, row, probe, line);
+            if (probe == PROBE_LINE)
+                SAY(t, "DA:{},{}\n", line, runs);
+            else
+                SAY(t, "BRDA:{},0,{},[?{}|-]\n", line, probe - PROBE_TRUE, runs_reaching(c, row, PROBE_LINE, line) > 0,
+                    runs);
+            found[probe]++;
+            hit[probe] += runs > 0;
+        }
+    SAY(t, "BRF:{}\nBRH:{}\nLF:{}\nLH:{}\n", found[PROBE_TRUE] + found[PROBE_FALSE], hit[PROBE_TRUE] + hit[PROBE_FALSE],
+        found[PROBE_LINE], hit[PROBE_LINE]);
+}
+
+void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c)
+{
+    char place[PLACE_BYTES];
+    for (uint32_t row = 0; row <= ROW_SEVERAL && can_be_named(k->l->file.path); row++) {
+        if (!(c->rows >> row & 1))
+            continue;
+        text_add(t, "TN:");
+        covered_test(t, row == ROW_NONE ? "no-fault" : row_words[row].id);
+        SAY(t, "\nSF:{}\n", file_on_disk(k->l->file.path, place));
+        add_counts(t, c, row);
+        text_add(t, "end_of_record\n");
+    }
+}
+
+/* --- lines.info -------------------------------------------------------------------------------------------------- */
+
+/* If the run without faults was not searched, no line is known to have been left out. */
+static bool has_run(const struct design *d)
+{
+    return d->known >> ROW_NONE & 1 && d->cell[ROW_NONE].kind != CELL_UNDECIDED;
+}
+
+static uint32_t count_rows(uint32_t rows)
+{
+    uint32_t n = 0;
+    for (; rows != 0; rows &= rows - 1)
+        n++;
+    return n;
+}
+
+/* Each kind of fault is a branch of the line. It is taken if the design survives that fault there. */
+static void add_branches(struct text *t, uint32_t design, const struct line_facts *facts)
+{
+    uint32_t found = 0, hit = 0;
+    for (const struct line_facts *f = facts; f < facts + LINES_MAX; f++)
+        for (uint32_t row = 0; row < ROWS && f->ran != 0; row++) {
+            bool open = f->open >> row & 1, survives = !open && !(f->harmful >> row & 1);
+            if (f->tried >> row & 1)
+                SAY(t, "BRDA:{},{},{},[?-|[?1|0]]\n", f - facts, design, row - ROW_WORKER_PAUSES, open, survives);
+            found += f->tried >> row & 1;
+            hit += f->tried >> row & survives;
+        }
+    SAY(t, "BRF:{}\nBRH:{}\n", found, hit);
+}
+
+void design_lines_info(struct text *t, const struct checked *k)
+{
+    char place[PLACE_BYTES];
+    for (uint32_t i = 0; i < k->n && can_be_named(k->l->file.path); i++) {
+        struct line_facts *facts = has_run(&k->design[i]) ? line_facts_new(t, &k->design[i]) : NULL;
+        struct text name = PHRASE("{}", &k->name[i]);
+        uint32_t found = 0, hit = 0;
+        if (facts != NULL) {
+            text_add(t, "TN:");
+            covered_test(t, text_c(&name));
+            SAY(t, "\nSF:{}\n", file_on_disk(k->l->file.path, place));
+            add_branches(t, i, facts);
+            for (uint32_t line = 1; line < LINES_MAX; line++) {
+                SAY(t, "[?DA:{},{}\n]", facts[line].is_step, line, count_rows(facts[line].ran));
+                found += facts[line].is_step;
+                hit += facts[line].ran != 0;
+            }
+            SAY(t, "LF:{}\nLH:{}\nend_of_record\n", found, hit);
+        }
+        text_done(t, &name);
+        free(facts);
+    }
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * design_report.h - the coverage of one file's designs: as a page, as text, and for lcov.
+ *
+ *     PAGE.html                the report
+ *     PAGE.runs/               the runs that it links to
+ *     PAGE.lcov/N-NAME.info    the tracefile of its Nth design
+ */
+#ifndef FENCEPOST_REPORTS_DESIGN_REPORT_H
+#define FENCEPOST_REPORTS_DESIGN_REPORT_H
+
+#include "fuzz/check/line_coverage.h"
+#include "fuzz/check/requirement_grid.h"
+#include "reports/survey/survey.h"
+
+struct covered_design {
+    const struct design *d;
+    const struct text *name;
+    struct line_coverage lines;
+    struct requirement_grid grid;
+    uint32_t count[REACHES]; /* of its lines */
+};
+
+struct design_report {
+    const struct checked *k;
+    struct covered_design design[DESIGNS_MAX];
+    struct covered_design fix;         /* of `check`; it has no lines */
+    struct design *fixed;              /* its design with an answer; NULL: it is not shown */
+    const struct covered_design *cure; /* of design[k->shown]; NULL: it needs none, or none is known */
+};
+
+/* design_report.c. k is worked out. NULL: no memory. */
+struct design_report *design_report_new(const struct checked *k);
+void design_report_free(struct design_report *r);
+void design_report_text(struct text *t, const struct design_report *r);
+struct text design_headline(const struct covered_design *c);
+struct text design_exercise(const struct covered_design *c); /* what the file's own faults reach; may be empty */
+struct text design_cure(const struct design_report *r);      /* may be empty */
+struct text design_limits(const struct covered_design *c);   /* what "never" and "not reached" mean; may be empty */
+/* The run to show for it: the shortest to write, and then the most ordinary. NULL: it was not reached. */
+const struct reaching_run *probe_run(const struct line_coverage *c, enum probe probe, uint32_t line);
+struct text probe_words(const struct line_coverage *c, enum probe probe, uint32_t line);
+/* Whether the line has this branch, and it takes more to reach it than to reach the line. */
+bool branch_is_notable(const struct line_coverage *c, enum probe probe, uint32_t line);
+struct text source_code(const struct checked *k, uint32_t line); /* without its comment */
+static inline const char *row_title(enum row row) { return row == ROW_NONE ? "no fault" : row_words[row].title; }
+
+/* design_page.c. As design_page_write(), but the page begins with the coverage. footer: HTML; NULL: none. */
+int design_report_write(const struct design_report *r, const char *name, const struct text *footer);
+
+/* design_lines.c. pictures: the HTML of each run of c->lines that probe_run() can give. */
+void design_lines_html(struct text *t, const struct checked *k, const struct covered_design *c,
+                       const struct text *pictures);
+struct line_facts *line_facts_new(struct text *t, const struct design *d); /* NULL: no memory, and t says so */
+/* design_grid.c */
+void design_grid_html(struct text *t, const struct covered_design *c, const char *role);
+/* design_lcov.c. It adds nothing if no tracefile can name the file. */
+void design_tracefile(struct text *t, const struct checked *k, const struct line_coverage *c);
+
+#endif
