@@ -353,8 +353,8 @@ static const struct option_word options_table[] = {
     {"--user", 0, "NAME", "with --real, as root: run the programs as this user (default nobody)", OPT_USER, ON_REAL},
     {"--repeat", 0, "N", "with --real: play the run N times, and compare the runs", OPT_REPEAT, ON_RUN},
     {"--quiet", 'q', NULL, "print only unexpected results and the summary", OPT_QUIET, ON_RUN},
-    {"--verbose", 'v', NULL, "print all details of each case: counts, limits and the safeguards that it needed",
-     OPT_VERBOSE, ON_CHECK | ON_FUZZ | ON_EXHAUST},
+    {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards", OPT_VERBOSE,
+     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST},
     {"--help", 'h', NULL, "show the command's options and an example", OPT_HELP, ON_ALL},
 };
 #define OPTIONS (sizeof options_table / sizeof *options_table)

@@ -80,6 +80,11 @@ struct chain_link {
     uint8_t why;        /* enum link_why */
     bool is_last;       /* the last step of a thread that should have done something */
     bool told;          /* it is among the nearest, which a reader is shown */
+    struct {
+        uint32_t record;  /* the event with the value: this one, or a `sets` behind it; 0: it is no such round */
+        int64_t expected; /* in the same round of the run without faults */
+        ns repeats_until; /* the last round that this link stands for; 0: only itself */
+    } wrong;              /* the first round of a loop in which this line left a counter with a wrong value */
 };
 
 /* The first told event that the run without faults lacks, at least at that time. */

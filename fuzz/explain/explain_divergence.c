@@ -8,8 +8,7 @@
 
 #include "fuzz/explain/explain_part.h"
 
-/* The two runs are compiled apart, so a name may have two numbers. */
-static bool same_name(const struct model_plan *p, name_id a, const struct model_plan *q, name_id b)
+bool explain_same_name(const struct model_plan *p, name_id a, const struct model_plan *q, name_id b)
 {
     return a == NONE16 || b == NONE16 ? a == b : strcmp(p->sim->names->text[a], q->sim->names->text[b]) == 0;
 }
@@ -17,13 +16,13 @@ static bool same_name(const struct model_plan *p, name_id a, const struct model_
 static bool same_event(const struct model_plan *p, const struct record *a, const struct model_plan *q,
                        const struct record *b)
 {
-    if (a->verb != b->verb || a->line != b->line || !same_name(p, a->actor, q, b->actor) ||
-        !same_name(p, a->object, q, b->object))
+    if (a->verb != b->verb || a->line != b->line || !explain_same_name(p, a->actor, q, b->actor) ||
+        !explain_same_name(p, a->object, q, b->object))
         return false;
     for (uint32_t i = 0; i < p->sim->verbs[a->verb].fields; i++) {
         bool named = a->tag[i] == TAG_NAME || a->tag[i] == TAG_TEXT;
         if (a->tag[i] != b->tag[i] ||
-            (named ? !same_name(p, (name_id)a->field[i], q, (name_id)b->field[i]) : a->field[i] != b->field[i]))
+            (named ? !explain_same_name(p, (name_id)a->field[i], q, (name_id)b->field[i]) : a->field[i] != b->field[i]))
             return false;
     }
     return true;
@@ -65,7 +64,9 @@ void explain_divergence(struct explaining *e)
     struct replay_open without;
     if (x->what == EXPLAINED_HOLDS || x->n_faults == 0 || (x->calm.end != REPLAY_HOLDS && x->calm.end != REPLAY_OTHER))
         return;
-    if (replay_open(e, &x->calm.change, 0, &without))
+    if (replay_open(e, &x->calm.change, 0, &without)) {
+        explain_first_rounds(x, without.run);
         x->divergence = first_difference(x, without.run);
+    }
     replay_close(&without);
 }

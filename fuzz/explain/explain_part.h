@@ -44,7 +44,7 @@ struct change change_without(struct explaining *e, const struct fault_fact *cons
 /* A fault and what it waits for as a line of the language; NULL: no line says that. t NULL: it is dated. */
 const char *explain_line(struct explaining *e, const struct fault_plan *f, const struct trigger_plan *t);
 
-/* --- explain_chain.c, explain_links.c, explain_divergence.c -------------------------------------- */
+/* --- explain_chain.c, explain_links.c, explain_divergence.c, explain_rounds.c -------------------- */
 
 struct chain {
     struct explanation *x;
@@ -55,6 +55,10 @@ struct chain {
 
 void explain_choose_links(struct chain *k);    /* turns the slice into the explanation's links */
 void explain_divergence(struct explaining *e); /* after that */
+/* Tells the round in which a counter first went wrong, in place of later rounds that repeat it. */
+void explain_first_rounds(struct explanation *x, const struct run *fault_free);
+/* Two runs are compiled apart, so a name may have two numbers. */
+bool explain_same_name(const struct model_plan *p, name_id a, const struct model_plan *q, name_id b);
 
 /* --- the others --------------------------------------------------------------------------------- */
 

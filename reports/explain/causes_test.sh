@@ -8,7 +8,10 @@
 awk '/^==> / { close(file); file = $2 ".fence"; next } file { print >file }' "$tree/reports/explain/causes.txt"
 
 # The scenario comes on standard input, so that its name is in no answer.
-ask() { "$fencepost" "$1" - <"$file" 2>err | tr -s ' \n' '  ' >out; }
+ask() {
+    [ -e "$file.$1" ] || "$fencepost" "$1" - <"$file" 2>err | tr -s ' \n' '  ' >"$file.$1"
+    cp "$file.$1" out
+}
 
 for file in *.fence; do
     sed -n 's/^# //p' "$file" >wanted

@@ -11,6 +11,7 @@
 #include "reports/export/trace.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
+#include "reports/verdict/event_words.h"
 
 const char *const told_part_name[TOLD_PARTS] = {
 #define X(id, name, heading) name,
@@ -105,6 +106,14 @@ struct text *telling_sentence(struct telling *k, enum told_part part, const stru
 }
 
 /* --- words ---------------------------------------------------------------------------------------- */
+
+/* JSON has the syntax of the trace, which programs parse. */
+struct text told_event(const struct telling *k, const struct record *r)
+{
+    if (k->o->format == FORMAT_JSON)
+        return PHRASE("{event}", &k->x->c->sim, r);
+    return event_words(k->x->run, r);
+}
 
 static struct text rule_name(const struct explanation *x, uint32_t invariant)
 {

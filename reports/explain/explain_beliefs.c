@@ -133,8 +133,8 @@ static void tell_belief(struct believing *b, const struct span *bar)
         wrong.to < bar->to, whole_ms(wrong.to));
     const struct record *refusal = ignored_refusal(b, bar, &wrong);
     if (refusal != NULL)
-        SAY(t, " The node was told so at {:time} ({event}), and ignored that.", h->plan->sim, refusal,
-            whole_ms(refusal->at));
+        SAY(t, " The node was told so at {:time} ({}), and ignored that.", whole_ms(refusal->at),
+            told_event(b->k, refusal));
 }
 
 /* Two nodes that believed it at one time, whatever the service said. */
@@ -258,8 +258,8 @@ static void tell_last_look(struct believing *b)
             look = r;
     if (look == NULL || deed->at - look->at < SLICE_LONG)
         return;
-    SAY(sentence(b), "{actor} last checked at {at} ({event}). It acted on the answer at {b.at}, {:duration} later.",
-        b->line.h.plan->sim, look, deed, whole_ms(deed->at - look->at));
+    SAY(sentence(b), "{actor} last checked at {at} ({}). It acted on the answer at {b.at}, {:duration} later.",
+        b->line.h.plan->sim, look, deed, told_event(b->k, look), whole_ms(deed->at - look->at));
 }
 
 /* --- all --------------------------------------------------------------------------------------------------- */

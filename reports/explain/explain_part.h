@@ -21,6 +21,7 @@ struct text told_outcome(const struct explanation *x, const struct replayed *r);
 /* "the pause of w1", "the delay of w1 -> ledger" */
 struct text told_fault(const struct explanation *x, const struct fault_fact *row);
 struct text told_line(const struct telling *k, uint32_t line); /* "line 7", or "the fault of --only" */
+struct text told_event(const struct telling *k, const struct record *r);
 
 /* explain_story.c. The reason has a sentence only if the case holds. */
 void tell_story(struct telling *k, struct reason *reason);

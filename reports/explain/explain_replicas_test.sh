@@ -76,7 +76,7 @@ says "note: db.2 lacks w1's write of leader.keys/lock, which db.1 confirmed at 0
 story "of a protocol's steps only those are told that led to the promotion" polling.fence:hung
 says 'db.2.agent promotes db.2'
 says 'db.1.agent had stood still since 15.000s.'
-says '10.004s db.keys changes db.1.agent of db.keys/leader'
+says '10.004s db.keys changes db.keys/leader for db.1.agent'
 says_not ' 0.004s db.keys changes'
 story "a pause of the programs alone is not one of the replica" polling.fence:programs
 says 'At 15.000s db.1.programs paused for 45s.'

@@ -43,7 +43,7 @@ static void tell_source(struct telling *k, const struct found *found, const stru
     struct text value = {0};
     if (op->code == EX_FACT) {
         if (r != NULL)
-            SAY(add(k), "The last such event was `{event}` at {at}.", p->sim, r);
+            SAY(add(k), "The last such event was `{}` at {at}.", p->sim, r, told_event(k, r));
         return;
     }
     outcome_value(&value, k->x->run, found);
@@ -52,8 +52,8 @@ static void tell_source(struct telling *k, const struct found *found, const stru
         r == NULL              ? "{}: nothing had changed that since the start."
         : r->verb == V_COMMITS ? "{}: {object} wrote last, at {at}."
         : r->verb == V_SETS    ? "{}: [{by}|{actor}] set {object} to {value} at {at}."
-                               : "{}: the last change was `{event}` at {at}[, at the request of {b.actor}].",
-        value, p->sim, r, request);
+                               : "{}: the last change was `{change}` at {at}[, at the request of {b.actor}].",
+        value, p->sim, r, request, NAMED("change", r == NULL ? PHRASE("") : told_event(k, r)));
 }
 
 static void tell_evidence(struct telling *k, const struct violation *v)

@@ -315,6 +315,11 @@ static struct text origin_words(const struct telling *k, const struct chain_link
 static struct text divergence_words(const struct telling *k, const struct chain_link *link)
 {
     const struct divergence *d = &k->x->divergence;
+    if (link->wrong.record != 0)
+        return PHRASE("first round with a wrong value: without faults, [?{object}|it] is {} here"
+                      "[?; this repeats until {:time}]",
+                      &k->x->c->sim, record_of(k, link->wrong.record), record_of(k, link->wrong.record)->verb == V_SETS,
+                      link->wrong.expected, link->wrong.repeats_until != 0, link->wrong.repeats_until);
     if (link->record != d->record)
         return PHRASE("");
     return PHRASE("first difference from the run without faults, which [?has this step at {:time}|has no such step]",
@@ -370,8 +375,10 @@ static void tell_event(struct telling *k, struct told *row, const struct chain_l
         SAY(&row->event, "the rule {object} breaks", &k->x->c->sim, r);
     else if (r->verb == V_REQUIRES && link->step != 0)
         SAY(&row->event, "{actor} finds `{:shown}` {value}", &k->x->c->sim, r, step_text(k, step_of(k, link)->k));
-    else
+    else if (k->o->format == FORMAT_JSON)
         lease_words(&row->event, k->x->run, r);
+    else
+        SAY(&row->event, "{}", told_event(k, r));
     add_mark(k, &mark, link);
     add_clause(&row->words, statement_words(k, link));
     add_clause(&row->words, actor_words(k, link));

@@ -44,7 +44,7 @@ b:
   work 50s
 END
 story "a row without a token is lost a lease after its last renewal" silent
-says '15.008s q extends a of q/7 <- the last renewal'
+says '15.008s q extends the lease of a on q/7 <- the last renewal'
 says 'owner of q/7 from 0.003s to 60.006s'
 says 'disagreed from 25.008s on'
 says 'after it lost its lease at 25.008s'
@@ -106,7 +106,7 @@ at 14s: cut a -> l for 20s
 END
 story "a refusal that the program ignores is told" c
 says 'no renewal came after 12.005s'
-says '(a.keeper failed not-holder), and ignored that.'
+says '(a.keeper gets the error "not-holder"), and ignored that.'
 check "of many missing gates only the cures are listed" 0 explain --without all story.fence
 says 'store-token would have stopped this, but then a breaks owner-extends'
 says_not 'would not have stopped it'
@@ -137,7 +137,7 @@ b:
   effect "mail"
 END
 story "the renewal of another job does not date the loss" c
-says 'of "x" <- no renewal came after 2.005s'
+says 'on "x" (token 1) <- no renewal came after 2.005s'
 check "effect-key is not offered for an effect without a key" 0 explain --without effect-key story.fence
 says 'The side effect has no key'
 says_not 'effect-key would'
@@ -179,7 +179,7 @@ END
 story "a lease that gets shorter is not extended" shorter
 says ': as expected'
 says 'But l shortened the lease of b'
-says 'l shortens b by a'
+says 'l shortens the lease of b on l/1 at the request of a'
 says 'owner of l/1 from 0.003s to 20.006s'
 story "a lease that gets longer is" longer
 says 'But l extended the lease of b'
@@ -211,7 +211,7 @@ END
 for state in waiting running; do
     story "the delete of a $state job is in the story" $state
     says 'after cleaner deleted q/7 at 5.002s'
-    says 'q erases cleaner of q/7 <- this delete lost the job'
+    says 'q deletes q/7 for cleaner <- this delete lost the job'
 done
 
 # begins FILE CASE FIRST SECOND: the text begins with these two sentences, and JSON has them too.
@@ -238,7 +238,7 @@ says "No fault was needed: worker-1's lease on redis ran out"
 check "explain takes FILE:CASE, as trace does" 0 explain "$tree/scenarios/faults/redis-restarts.fence:on-disk"
 says "The case holds"
 check "a jump ends a lease" 0 explain "$tree/scenarios/faults/redis-clock-jumps.fence:jump"
-says "cache expires a   <- the service's wall clock had just jumped ahead"
+says "cache ends the expired lease of a   <- the service's wall clock had just jumped ahead"
 check "another command says how to choose a case" 2 run "$tree/scenarios/faults/redis-restarts.fence:on-disk"
 complains "to choose a case here, write '--case on-disk "
 cat >ends.fence <<'END'
@@ -259,6 +259,6 @@ END
 check "a step that a crash has prevented did not run" 0 explain ends.fence --only 'before a writes db/n: crash a'
 says 'a was about to run'
 sed '/^rule/,$d' ends.fence >lost.fence
-check "a pause that outlasts the run is not called harmless" 0 explain lost.fence --only 'before a writes db/n: pause a for 15s'
+check "a pause that outlasts the run is not called harmless" 0 explain -v lost.fence --only 'before a writes db/n: pause a for 15s'
 says 'nothing breaks, but the run ends before the fault does'
 conclude

@@ -62,7 +62,7 @@ TEST("the paused leader in words: rule, chain, belief, fault, nearest run, gate,
     has(&t, "no-stale-write says: an earlier holder never writes after a later one");
     has(&t, "But w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11.005s.");
     has(&t, " 1.003s  w1 pauses for 12s   <- this fault was needed; line 25\n");
-    has(&t, "10.002s  leader expires w1 token 1   <- nobody renewed it\n");
+    has(&t, "10.002s  leader ends the expired lease of w1 (token 1)   <- nobody renewed it\n");
     has(&t, "w1 believed that it held leader with token 1 from 0.003s to 9.900s.");
     has(&t, "was needed in this run. Without it, nothing");
     has(&t, "fencepost run --fault 25=none --case checked why.fence\n");
@@ -90,7 +90,7 @@ TEST("a gate that would not have stopped it is named as such, and so is one that
     has(&t, "This run uses atomic-check, but does not need it. Without it, nothing breaks.");
     has(&t, "changes nothing: monotonic-token");
     has(&t, "This run never used these safeguards");
-    has(&t, "ledger refuses w1 stale-token token 1   <- stopped here\n");
+    has(&t, "ledger rejects the request of w1 (token 1): stale-token   <- stopped here\n");
     text_free(&t);
 }
 

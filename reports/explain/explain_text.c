@@ -100,6 +100,13 @@ static void add_head(struct text *t, const struct telling *k)
                          : outcome_as_expected(r));
 }
 
+/* A length or moment of a fault that was tried, or the sentence above a list of those. */
+static bool is_of_tries(const struct telling *k, uint32_t i)
+{
+    return k->row[i].part == TOLD_FAULTS &&
+           (k->row[i].kind == TOLD_TRY || (i + 1 < k->n && k->row[i + 1].kind == TOLD_TRY));
+}
+
 static void add_parts(struct text *t, const struct telling *k, enum told_part first, enum told_part last)
 {
     size_t width = event_width(k);
@@ -107,6 +114,8 @@ static void add_parts(struct text *t, const struct telling *k, enum told_part fi
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
         if (row->part < first || row->part > last)
+            continue;
+        if (is_of_tries(k, i) && !k->o->verbose && !k->o->commands)
             continue;
         if (row->part != part)
             add_heading(t, telling_heading(k, (enum told_part)row->part));

@@ -14,8 +14,8 @@
  *      "marks":[{"lane","at","kind","text","event"}]}
  *
  * A piece of a clock reads value + clock_advance(now - since, ppb) from t on; since stands behind ppb where it is not
- * t. `hidden`, `lapsed` and `truth` stand where they say something. An event's last item is its caption, or empty if
- * the words of the trace serve as one. A bar of the kind "rounds" stands for "count" rounds whose events are folded.
+ * t. `hidden`, `lapsed` and `truth` stand where they say something. An event's last item is its sentence in
+ * English. A bar of the kind "rounds" stands for "count" rounds whose events are folded.
  * One of the kind "disk" has its "last" write, and all "counted". A lost write has two marks, "told" and "gone", with
  * "brief" words and "relied" (a client heard of it) in place of an event. A partition of nodes has the "sides" of
  * all lanes, from 1.
@@ -24,8 +24,8 @@
 #include "reports/page/page.h"
 #include "reports/text/json.h"
 #include "reports/verdict/description.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/lease_words.h"
-#include "reports/verdict/lesson_event.h"
 
 #include <string.h>
 
@@ -220,10 +220,9 @@ static struct text trigger(const struct data *d, uint32_t which)
 static void event(const struct data *d, uint32_t which)
 {
     const struct record *r = &d->line->h.records[which - 1];
-    struct text words = {0}, caption = {0};
+    struct text words = {0}, caption = event_words(d->r, r);
     lease_words(&words, d->line->h.run, r);
     bool is_note = line_is_note(d->sim, r) || is_of_leadership(d->model, r);
-    (void)lesson_event_reworded(&caption, d->r, r);
     JSON_ARRAY(d->t, r->at, index_or_none(history_lane(&d->line->h, r)), d->sim->verbs[r->verb].name, words,
                window_cause(d->w, d->r, which), r->line, is_note, named(d, r->actor), trigger(d, which), caption);
 }

@@ -6,7 +6,7 @@
 #include "reports/page/page.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
-#include "reports/verdict/lease_words.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/reason.h"
 
 #include <string.h>
@@ -74,9 +74,8 @@ static bool breaks(const struct run *r, uint32_t record)
 
 void page_event(struct text *t, const struct run *run, const struct record *r)
 {
-    struct text all = {0}, actor = {0};
-    lease_words(&all, run, r);
-    text_shown(&actor, line_name(&run->c->sim, r->actor));
+    struct text all = event_words(run, r), actor = {0};
+    text_shown(&actor, line_actor(&run->c->sim, r));
     if (!all.failed && !actor.failed)
         html_bytes(t, all.bytes + actor.n + 1, all.n - actor.n - 1);
     text_done(t, &all);

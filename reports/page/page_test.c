@@ -152,9 +152,9 @@ TEST("without scripts a page says title, lesson, verdicts and every event of eve
         "<td>as expected</td><td>no-stale-write: w1 wrote ledger with token 1 at 13.005s, after w2 with token 2 at 11",
         "<h2>fenced: holds, as expected</h2>",
         "<li class=\"sign\">warning single-actor: ",
-        "<tr id=r0-0><td>0.000s<td>w1<td>asks leader\n",
-        " class=bad><td>13.005s<td>ledger<td>commits w1 token 1 &quot;from w1&quot;\n",
-        "ledger<td>refuses w1 stale-token token 1\n",
+        "<tr id=r0-0><td>0.000s<td>w1<td>asks for leader\n",
+        " class=bad><td>13.005s<td>ledger<td>stores &quot;from w1&quot; for w1 (token 1)\n",
+        "ledger<td>rejects the request of w1 (token 1): stale-token\n",
         "# stop-the-world GC: its clocks run on\n"};
     struct text page = make_page(played_example, "f1.fence", 2000);
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)

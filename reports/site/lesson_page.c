@@ -8,7 +8,7 @@
 #include "reports/text/html.h"
 #include "reports/text/prose.h"
 #include "reports/text/template.h"
-#include "reports/verdict/lesson_event.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/verdict.h"
 #include "scenarios/runner/files.h"
@@ -148,13 +148,13 @@ static void put_events(struct text *t, const struct run *r, ns from, ns to, uint
     const struct record *records = sim_trace(r->sim, &n);
     text_add(t, "<table class=\"events\"><thead><tr><th scope=\"col\">Time<th scope=\"col\">Event</thead><tbody>\n");
     for (uint32_t i = 0; i < n; i++) {
-        if (records[i].at < from || records[i].at >= to || !lesson_event_matters(r, &records[i]))
+        if (records[i].at < from || records[i].at >= to || !event_matters(r, &records[i]))
             continue;
         if (++shown > most)
             continue;
         SAY(t, "<tr><td>{:time}<td>", records[i].at);
         struct text event = {0};
-        lesson_event(&event, r, &records[i]);
+        SAY(&event, "{}", event_words(r, &records[i]));
         html_text(t, text_c(&event));
         text_done(t, &event);
         text_char(t, '\n');

@@ -72,7 +72,7 @@ done
 name="events are sentences"
 holds pages/lessons-worksheets.html "client-2 writes storage/x = 2 (token 2)"
 holds pages/lessons-worksheets.html "storage stores storage/x = 2 for client-2 (token 2)"
-holds pages/lessons-answers.html "keys releases the lock of b on keys/job (requested by a)"
+holds pages/lessons-answers.html "keys releases the lock of b on keys/job at the request of a"
 holds pages/lessons-worksheets.html "billing causes the side effect &quot;charge card 20&quot;"
 holds pages/lessons-answers.html "keys sets keys/job.owner = none"
 

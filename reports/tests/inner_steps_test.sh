@@ -8,9 +8,9 @@
 cp "$tree/scenarios/systems/sqs.fence" "$tree/scenarios/systems/redlock.fence" .
 
 check "a queue is explained by its jobs" 0 explain --case slow sqs.fence
-says "orders grants w2 token 2 of orders/order-1"
+says "orders grants orders/order-1 to w2 (token 2)"
 says_not "orders sets"
-says_not "w2 failed refused"
+says_not 'w2 gets the error "refused"'
 
 check "the page of a queue has no polls, but has the refusal of a job" 0 report -o . sqs.fence
 holds sqs.html "w1 failed zombie"

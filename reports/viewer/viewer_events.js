@@ -43,7 +43,7 @@ function drawPoint(p, point) {
 function sayBeside(p, i) {
   const e = p.run.events[i], place = p.places.get(i);
   if (!NO.has(e[2]) || !place || p.down) return;
-  const at = e[3].indexOf(e[2]), text = at < 0 ? e[3] : e[3].slice(at), w = widthOf(text, 11.5, 600), [x, y] = place;
+  const text = e[9].slice(e[9].indexOf(" ") + 1).replace("the request of ", ""), w = widthOf(text, 11.5, 600), [x, y] = place;
   for (const [dx, dy] of [[9, 14], [-w - 9, 14], [9, 18], [-w - 9, 18], [9, -8], [-w - 9, -8], [9, 4]]) {
     if (x + dx < 1 || x + dx + w > p.width) continue;
     if (!p.room.takeIfFree([x + dx, y + dy - 11, x + dx + w, y + dy + 3])) continue;

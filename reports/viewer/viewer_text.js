@@ -117,7 +117,7 @@ function eventAt(run, look) {
 }
 
 function captionOf(event) {
-  return event[9] || event[3].replace(/ receives from (\S+) what (\S+)/, " receives $1\u2019s $2");
+  return event[9];
 }
 
 function omittedText(run) {
@@ -233,7 +233,7 @@ function fillRow(body, run, i, broken) {
   made(th, "a", { href: "#", "data-go": i }, String(i));
   made(tr, "td", { class: "num mono" }, seconds(e[0]));
   named(made(tr, "td", { class: "who" }), e[7] || (e[1] < 0 ? "net" : run.lanes[e[1]].name));
-  named(made(tr, "td", {}), e[3]);
+  named(made(tr, "td", {}), captionOf(e));
   cellLink(tr, "go", e[4], e[4] >= 0 ? String(e[4]) : "");
   cellLink(tr, "line", e[5], e[5] > 0 ? String(e[5]) : "");
 }

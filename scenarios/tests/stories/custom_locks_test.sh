@@ -63,10 +63,10 @@ check "the same with three servers, another lease and other names" 0 run three.f
 sed 's/r1 r2 r3/r1 r2/; s/violates.*/holds/' five.fence >minority.fence
 check "two of five clocks are not enough" 0 run minority.fence
 check "explain tells the grants, and the steps of the protocol that made them" 0 explain --commands five.fence
-says "leader grants w2"
-says "r1 changes w2 of r1/lock"
-says "r3 jumps by 1h"
-says_not "requires"
+says "leader is granted to w2"
+says "r1 changes r1/lock for w2"
+says "r3 has its wall clock stepped by 1h"
+says_not "checks its condition"
 says_not "lease was over"
 check "a history has one operation for an acquire" 0 trace --format edn five.fence:steady
 says ':type :ok, :f :acquire, :on "leader"'

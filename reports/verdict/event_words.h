@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * event_words.h - an event as an English sentence: "client-2 writes storage/x = 2 (token 2)".
+ *
+ * Explanations and pages use these sentences. Traces, exports and JSON use the syntax of `expect` (line.h).
+ */
+#ifndef FENCEPOST_REPORTS_EVENT_WORDS_H
+#define FENCEPOST_REPORTS_EVENT_WORDS_H
+
+#include "reports/text/line.h"
+
+/* Each sentence begins with line_actor() and a space. r points into the trace of the run. */
+struct text event_words(const struct run *run, const struct record *r);
+/* The template of what follows the actor. NULL: node_words() has it, or it is an aside, which only rules read. */
+const char *event_template(uint16_t verb);
+/* False for notes, and for routine messages whose result is another event. */
+bool event_matters(const struct run *run, const struct record *r);
+
+#endif
