@@ -59,7 +59,7 @@ static void show_rows(struct checked *k)
 static int write_pages(const struct checked *k)
 {
     struct text info = {0};
-    int status = design_page_write(k, "index.html", NULL, NULL);
+    int status = design_page_write(k, "index.html");
     design_lines_info(&info, k);
     if (status == STATUS_GOOD && (info.n > 0 || info.failed))
         status = front_write(k->o->output, TRACEFILE_NAME, &info);

@@ -3,7 +3,7 @@
  * coverage_command.c - `fencepost coverage`: what the scenarios have shown, and what not yet.
  *
  * A case that is not as expected counts as any other: what it came to, it came to. A file that is wrong ends it, before
- * anything is written: half a set would be told as a whole one.
+ * anything is written: half a set would be told as a whole one. But a table of all files gives it a row that says so.
  */
 #include "reports/cli/looking.h"
 #include "reports/coverage/coverage.h"
@@ -218,21 +218,29 @@ static int cover_file(const struct covered *c, const struct options *o)
 
 /* --- all of it -------------------------------------------------------------------------------------------- */
 
-/* The table of faults. Whether a design is safe is no matter of the exit status, and neither is a file that has no
- * table. s stays empty if none is wanted. */
-static int survey_designs(struct survey *s, const struct options *o)
+/* The files for the table of faults. s stays empty if none is wanted. */
+static int choose_designs(struct survey *s, const struct options *o)
 {
     int status = STATUS_GOOD;
     if (!wants_search(o))
         return status;
-    for (uint32_t i = 0; i < (o->designs != NULL ? 1 : o->n_operands) && status == STATUS_GOOD; i++)
-        if (o->designs != NULL || strcmp(o->operand[i], "-") != 0) /* the counts have read that to its end */
-            status = survey_add(s, o->designs != NULL ? o->designs : o->operand[i]);
+    for (uint32_t i = 0; i < (o->designs != NULL ? 1 : o->n_operands) && status != STATUS_BROKEN; i++)
+        if (o->designs != NULL || strcmp(o->operand[i], "-") != 0) /* only the counts can read that */
+            status = front_worse(status, survey_add(s, o->designs != NULL ? o->designs : o->operand[i]));
+    if (status == STATUS_WRONG && s->n > 1 && s->n <= SURVEY_FILES_MAX)
+        status = STATUS_GOOD;
     if (status != STATUS_GOOD || s->n == 0 || (o->designs == NULL && s->n > SURVEY_FILES_MAX)) {
         survey_free(s);
         *s = (struct survey){0};
-        return status;
     }
+    return status;
+}
+
+/* Whether a design is safe is no matter of the exit status, and neither is a file that has nothing to check. */
+static int survey_designs(struct survey *s)
+{
+    if (s->n == 0)
+        return STATUS_GOOD;
     interrupt_listen();
     return survey_work_out(s) == STATUS_BROKEN ? STATUS_BROKEN : STATUS_GOOD;
 }
@@ -256,12 +264,18 @@ int command_coverage(const struct options *o)
     memcpy(c.link, o->link, sizeof c.link);
     int status = o->code != NULL ? covered_lines_load(&c.code, o->code) : STATUS_GOOD;
     if (status == STATUS_GOOD)
-        status = covered_play(&c, o);
+        status = choose_designs(&s, o);
+    if (status == STATUS_GOOD && s.n > 1 && o->designs == NULL && o->format != FORMAT_JSON) {
+        c.table = &s;
+        status = survey_designs(&s);
+    }
+    const int played = status == STATUS_GOOD ? covered_play(&c, o) : status;
+    status = c.table != NULL && played == STATUS_WRONG ? STATUS_GOOD : played;
     if (status == STATUS_GOOD && !add_lines(&c))
         status = front_no_memory();
     const bool alone = status == STATUS_GOOD && wants_search(o) && is_one_file(&c, o);
-    if (status == STATUS_GOOD && !alone)
-        status = survey_designs(&s, o);
+    if (status == STATUS_GOOD && !alone && c.table == NULL)
+        status = survey_designs(&s);
     if (status == STATUS_GOOD && c.folder != NULL)
         status = write_counts(&c);
     if (status == STATUS_GOOD)
@@ -269,5 +283,5 @@ int command_coverage(const struct options *o)
     covered_free(&c);
     survey_free(&s);
     looking_die();
-    return status;
+    return front_worse(status, played);
 }

@@ -79,6 +79,8 @@ static int play_case(struct covered *c, const struct loaded *l, uint32_t i)
 
 static int play_file(struct covered *c, const char *root, const char *path, const struct options *o)
 {
+    if (survey_has_refused(c->table, path))
+        return STATUS_WRONG;
     struct loaded l;
     int status = front_load(&l, path, o);
     if (status != STATUS_GOOD)
@@ -94,11 +96,13 @@ static int play_file(struct covered *c, const char *root, const char *path, cons
 int covered_play(struct covered *c, const struct options *o)
 {
     int status = folder_take(&c->names, "index.html") ? STATUS_GOOD : front_no_memory();
-    int fatal = c->situations_only ? STATUS_BROKEN : STATUS_FAILED;
+    int fatal = c->situations_only || c->table != NULL ? STATUS_BROKEN : STATUS_FAILED;
     for (uint32_t k = 0; k < o->n_operands && status < fatal; k++) {
         struct files files = {0};
         enum file_problem problem = files_add(&files, o->operand[k]);
-        if (problem != FILE_OK)
+        if (survey_has_refused(c->table, o->operand[k]))
+            status = STATUS_WRONG;
+        else if (problem != FILE_OK)
             status = front_worse(status, front_complain_file(o->operand[k], problem, files.error));
         for (size_t i = 0; problem == FILE_OK && i < files.n && status < fatal; i++)
             status = front_worse(status, play_file(c, o->operand[k], files.path[i], o));

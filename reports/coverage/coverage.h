@@ -51,6 +51,7 @@ struct covered {
     uint32_t n_links;
     struct folder_names names;
     bool situations_only; /* the command `situations`: it leaves `protocol` empty, and goes on after a wrong file */
+    const struct survey *table; /* it has told of the files that are wrong, so they are left out; or NULL */
     struct protocol protocol;
     struct matrix_cell situation[SITUATION_CELLS];
     struct tracefile code; /* of `--code` */

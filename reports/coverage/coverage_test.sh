@@ -114,7 +114,7 @@ check "no such file" 2 coverage -o none nowhere.fence
 complains 'nowhere.fence'
 is_not_there none
 printf 'fencepost 1\nscenario "an error"\ncase a holds\nnode w\nw:\n  puase w\n' >wrong.fence
-check "a scenario that is wrong: nothing is written" 2 coverage -o none lib wrong.fence
+check "a scenario that is wrong: nothing is written" 2 coverage --counts -o none lib wrong.fence
 complains 'wrong.fence:6:3: '
 is_not_there none
 check "a link without words" 2 coverage --see lcov lib

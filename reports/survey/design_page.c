@@ -386,12 +386,17 @@ int design_report_write(const struct design_report *r, const char *name, const s
 }
 
 /* Whoever comes from the table of many files has seen the answer of `check` already. */
-int design_page_write(const struct checked *k, const char *name, const char *back, uint32_t *linked)
+int design_report_write_row(const struct design_report *r, const char *name, const char *back, uint32_t *linked)
+{
+    return write_page((struct design_page){.k = r->k, .report = r}, name, back, linked);
+}
+
+int design_page_write(const struct checked *k, const char *name)
 {
     struct design_report *r = design_report_new(k);
     if (r == NULL)
         return front_no_memory();
-    int status = write_page((struct design_page){.k = k, .report = r, .table_first = back == NULL}, name, back, linked);
+    int status = write_page((struct design_page){.k = k, .report = r, .table_first = true}, name, NULL, NULL);
     design_report_free(r);
     return status;
 }

@@ -12,6 +12,7 @@
 #include "reports/cli/looking.h"
 #include "reports/site/lesson_key.h"
 #include "reports/site/report.h"
+#include "reports/survey/design_report.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 #include "sim/types/arena.h"
@@ -44,6 +45,14 @@ int survey_add(struct survey *s, const char *operand)
     return status;
 }
 
+bool survey_has_refused(const struct survey *s, const char *path)
+{
+    for (uint32_t i = 0; s != NULL && i < s->n; i++)
+        if (s->file[i].refused && strcmp(s->file[i].path, path) == 0)
+            return true;
+    return false;
+}
+
 void survey_free(struct survey *s)
 {
     for (uint32_t i = 0; i < s->n; i++) {
@@ -53,6 +62,7 @@ void survey_free(struct survey *s)
         text_free(&f->title);
         text_free(&f->why);
         text_free(&f->fix);
+        text_free(&f->lines);
         for (struct survey_design *d = f->design; d < f->design + f->n; d++) {
             text_free(&d->name);
             text_free(&d->why_open);
@@ -198,12 +208,17 @@ static uint64_t cases_of(const struct survey *s, const struct scenario *file)
     return s->ends_only ? 1 | UINT64_C(1) << (scenario_cases(file) - 1) : ALL_CASES;
 }
 
-static int write_page(struct survey *s, const struct survey_file *f, const struct checked *k, uint32_t *linked)
+static int write_page(struct survey *s, struct survey_file *f, const struct checked *k, uint32_t *linked)
 {
     struct text name = PHRASE("[?answers/]designs/{}", f->fix.n > 0, f->page), back = {0};
     report_link(&back, text_c(&name), f->fix.n > 0 ? "answers/index.html" : "index.html");
-    int status = name.failed || back.failed ? front_no_memory()
-                                            : design_page_write(k, text_c(&name), text_c(&back), linked);
+    struct design_report *r = name.failed || back.failed ? NULL : design_report_new(k);
+    int status = r == NULL ? front_no_memory() : design_report_write_row(r, text_c(&name), text_c(&back), linked);
+    if (r != NULL && f->fix.n == 0)
+        f->lines = PHRASE("[?{}: ]{}[ {}]", k->n > 1, &k->name[k->shown], design_headline(&r->design[k->shown]),
+                          design_exercise(&r->design[k->shown]));
+    if (r != NULL)
+        design_report_free(r);
     if (f->fix.n == 0)
         design_lines_info(&s->info, k);
     text_free(&name);
@@ -291,6 +306,7 @@ int survey_work_out(struct survey *s)
         struct text json = {0};
         struct loaded l;
         int its = f->why.n > 0 ? STATUS_WRONG : front_load_kept(&l, f->path, s->o, &f->why);
+        f->refused = its != STATUS_GOOD;
         if (its == STATUS_GOOD) {
             f->title = PHRASE("{}", scenario_title(l.scenario));
             its = check_loaded(s, f, &l, cases_of(s, l.scenario), &json);

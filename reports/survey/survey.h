@@ -17,9 +17,8 @@
 #define TRACEFILE_NAME "lines.info"
 #define SURVEY_BODY "<body class=\"survey\">" /* by this, a page is known to be one of these */
 
-/* design_page.c. Writes the page `name` and its runs below k->o->output, and says which cells have one. k needs
- * `lines`. back: a link to the table of all files; NULL: there is none. Returns a status. */
-int design_page_write(const struct checked *k, const char *name, const char *back, uint32_t *linked);
+/* design_page.c. Writes the page `name` and its runs below k->o->output. k needs `lines`. Returns a status. */
+int design_page_write(const struct checked *k, const char *name);
 void survey_begin_page(struct text *t, const char *title);
 void survey_end_page(struct text *t);
 
@@ -51,8 +50,10 @@ struct survey_file {
     struct text why; /* it has no table */
     uint32_t n;      /* its worst design, and its best if that is better */
     struct survey_design design[2];
-    bool recurs;     /* other folders have a file of this name */
-    struct text fix; /* the line from a lesson's key. If there is one, the designs are those before and after it */
+    struct text lines; /* the headline of its report; only with --output */
+    bool refused;      /* it is missing, or has errors */
+    bool recurs;       /* other folders have a file of this name */
+    struct text fix;   /* the line from a lesson's key. If there is one, the designs are those before and after it */
 };
 
 struct survey {
@@ -72,6 +73,7 @@ struct survey {
 int survey_add(struct survey *s, const char *operand); /* a file, or a folder of them */
 /* Checks all files. With --output it writes their pages and the tracefile. JSON goes out file by file. */
 int survey_work_out(struct survey *s);
+bool survey_has_refused(const struct survey *s, const char *path); /* it could not be read; s may be NULL */
 void survey_free(struct survey *s);
 
 /* survey_table.c */

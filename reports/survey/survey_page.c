@@ -195,6 +195,7 @@ static void add_file(struct table_page *p, const struct survey_file *f)
     SAY(p->t, "<tbody>\n<tr class=\"file\"><th scope=\"rowgroup\" colspan=\"{}\">", p->width);
     SAY(p->t, "[?<a href=\"{:link}html\">]{:html}[?</a>][ <small>{:html}</small>]</th></tr>\n", f->n > 0,
         page_stem(p, f, f->design), titled ? &f->title : &f->label, f->n > 0, titled ? &f->label : &f->title);
+    SAY(p->t, "[<tr class=\"remarks\"><td colspan=\"{}\">{:html}</td></tr>\n]", p->width, &f->lines);
     if (f->n == 0)
         SAY(p->t, "<tr class=\"remarks unchecked\"><td colspan=\"{}\"><b>not checked</b>[: {:html}]</td></tr>\n",
             p->width, why_not_checked(f));
