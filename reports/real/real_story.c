@@ -115,7 +115,7 @@ void story_make(struct story *s, const struct trial *t, uint32_t most)
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         bool is_told = e->kind == REAL_SENDS    ? !e->is_reply && real_text(t->run, e)[0] != '\0'
                        : e->kind == REAL_PRINTS ? (unsigned char)real_text(t->run, e)[0] > ' '
-                                                : e->kind == REAL_EXITS && e->number != 0;
+                                                : e->kind == REAL_FILE || (e->kind == REAL_EXITS && e->number != 0);
         if (!is_landmark(t, e) && !(is_told && real_is_worker(t->plan, e->node)))
             continue;
         struct story_row row = {.event = e, .answer = answer_to(t, e), .count = 1, .last = e->at};

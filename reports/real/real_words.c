@@ -8,8 +8,9 @@
 
 enum { LAST_LINES = 8, LINE_BYTES = 160, LABELS_SHOWN = 12, FAILURES_TOLD = 3 };
 
-const char *const real_event_name[REAL_OUTPUT + 1] = {"starts",     "sends",    "prints",  "exits", "fault-begins",
-                                                      "fault-ends", "promoted", "demoted", "note",  "output"};
+const char *const real_event_name[REAL_FILE + 1] = {"starts",       "sends",      "prints",   "exits",
+                                                    "fault-begins", "fault-ends", "promoted", "demoted",
+                                                    "note",         "output",     "does"};
 
 static const char *const harms[][2] = {[HARM_TWO_HOLDERS] = {"make two holders at once", "TWO HOLDERS"},
                                        [HARM_TWICE] = {"make a side effect happen twice", "TWICE"},
@@ -43,7 +44,8 @@ struct text real_event_words(const struct trial *t, const struct real_event *e, 
                                         [REAL_PROMOTED] = "{node} becomes a primary[, in term {text}]",
                                         [REAL_DEMOTED] = "{node} is no longer a primary",
                                         [REAL_NOTE] = "note: {node} {text}",
-                                        [REAL_OUTPUT] = "the output at the end[: {text}| is empty]"};
+                                        [REAL_OUTPUT] = "the output at the end[: {text}| is empty]",
+                                        [REAL_FILE] = "{node} does: {text}"};
     struct text text = e->kind == REAL_SENDS && real_text(t->run, e)[0] == '\0' ? PHRASE("({#byte|bytes})", e->size)
                                                                                 : real_cut(real_text(t->run, e), most);
     return PHRASE(forms[e->kind], NAMED("node", real_node_name(t->plan, e->node)),
@@ -285,8 +287,9 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
     else if (matches > 0)
         SAY(out, "    The text matched only {#time|times}.\n", matches);
     else
-        SAY(out, "    {} [?sent|printed] [only these: {}|nothing with words in it][?, and more].\n",
-            t->plan->node[fault->actor].name, fault->verb == REAL_SENDS, &labels, shown > LABELS_SHOWN);
+        SAY(out, "    {} [?sent|[?did|printed]] [only these: {}|nothing with words in it][?, and more].\n",
+            t->plan->node[fault->actor].name, fault->verb == REAL_SENDS, fault->verb == REAL_FILE, &labels,
+            shown > LABELS_SHOWN);
     text_done(out, &labels);
 }
 

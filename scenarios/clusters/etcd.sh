@@ -11,7 +11,16 @@
 #: ready 3s
 #: primary "became leader at term " term
 #: standby "became follower at term "
+#: failover
 # shellcheck disable=SC2154,SC2086 # Fencepost sets the variables, and `options` is a list
+
+if [ "$group" = failover ]; then
+    exec 2>&1
+    command -v etcdctl >/dev/null || { echo 'etcdctl is not in PATH' && exit 1; }
+    unset ETCDCTL_ENDPOINTS
+    follower=$(etcdctl --endpoints "$cluster:2379" endpoint status --cluster 2>/dev/null | awk -F ', ' '!/true/ { print $2; exit }')
+    exec etcdctl --endpoints "$cluster:2379" move-leader "$follower"
+fi
 
 peers=
 while [ "$members" -gt 0 ]; do

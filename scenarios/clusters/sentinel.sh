@@ -16,6 +16,7 @@
 #: ready 5s
 #: primary ":M "
 #: standby ":S "
+#: failover
 #: reads "PING ECHO INFO ROLE TIME HELLO AUTH SELECT CLIENT COMMAND CONFIG SCRIPT QUIT WAIT WATCH UNWATCH DBSIZE"
 #: reads "GET MGET GETRANGE GETBIT STRLEN EXISTS TYPE TTL PTTL KEYS SCAN HGET HMGET HGETALL HEXISTS HLEN HKEYS HVALS"
 #: reads "LLEN LRANGE LINDEX SCARD SISMEMBER SMEMBERS ZCARD ZCOUNT ZSCORE ZRANK ZRANGE ZREVRANGE ZRANGEBYSCORE"
@@ -25,6 +26,11 @@
 if [ "$agree" -lt 1 ] || [ "$agree" -gt "$sentinels" ]; then
     echo "expected 'agree' from 1 to $sentinels, the number of sentinels: else no failover can ever happen"
     exit 2
+fi
+
+if [ "$group" = failover ]; then
+    exec 2>&1
+    exec redis-cli -e -h "$cluster-s1" -p 26379 sentinel failover "$cluster"
 fi
 
 # Sentinels rewrite these files, so a server keeps its role when it starts again.

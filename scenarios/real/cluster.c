@@ -11,6 +11,7 @@
  *     ready TIME                 when the nodes start
  *     primary "TEXT" [term]      a log line with this text makes a primary. With `term`, its term follows the text
  *     standby "TEXT"             and one with this text ends that
+ *     failover                   with `group` set to "failover", the script makes another replica the primary
  *     reads "COMMAND ..."        the requests that change no data. All others count as writes
  */
 #include "scenarios/embedded.h"
@@ -63,12 +64,9 @@ static void add_assignment(struct buffer *b, const char *name, const struct toke
     add(b, "' ");
 }
 
-static void add_member(struct builder *x, const char *group, const char *suffix, int64_t number)
+static const char *command_for(struct builder *x, const char *group, int64_t number)
 {
-    struct buffer name = {0}, command = {0};
-    add(&name, x->cluster->name);
-    add(&name, suffix);
-    add_number(&name, number);
+    struct buffer command = {0};
     add_assignment(&command, "cluster", &(struct token){.kind = T_WORD, .text = x->cluster->name});
     add_assignment(&command, "group", &(struct token){.kind = T_WORD, .text = group});
     add_assignment(&command, "number", &(struct token){.kind = T_NUMBER, .value = number});
@@ -76,9 +74,18 @@ static void add_member(struct builder *x, const char *group, const char *suffix,
         add_assignment(&command, x->name[i], x->value[i]);
     add(&command, "\n");
     add(&command, x->file->text);
+    return keep(x, &command);
+}
+
+static void add_member(struct builder *x, const char *group, const char *suffix, int64_t number)
+{
+    struct buffer name = {0};
+    add(&name, x->cluster->name);
+    add(&name, suffix);
+    add_number(&name, number);
     x->last_group |= real_add_node(
         x->user, x->user->first + 1,
-        (struct real_node){keep(x, &name), keep(x, &command), .is_server = true, .is_member = true});
+        (struct real_node){keep(x, &name), command_for(x, group, number), .is_server = true, .is_member = true});
 }
 
 static void read_members(struct builder *x)
@@ -111,8 +118,8 @@ static void read_variable(struct builder *x)
 
 static void read_declaration(struct builder *x)
 {
-    enum { MEMBERS, ENV, READY, PRIMARY, STANDBY };
-    static const char *const words[] = {"members", "env", "ready", "primary", "standby", "reads", NULL};
+    enum { MEMBERS, ENV, READY, PRIMARY, STANDBY, FAILOVER };
+    static const char *const words[] = {"members", "env", "ready", "primary", "standby", "failover", "reads", NULL};
     struct cursor *c = &x->script;
     struct buffer reads = {0};
     uint32_t word = cursor_choice(c, "word", words);
@@ -120,6 +127,9 @@ static void read_declaration(struct builder *x)
         read_members(x);
     } else if (word == ENV) {
         read_variable(x);
+    } else if (word == FAILOVER) {
+        x->cluster->failover = command_for(x, "failover", 0);
+        x->cluster->can_fail_over = (x->cluster->replicas & (x->cluster->replicas - 1)) != 0;
     } else if (word == READY) {
         ns ready = cursor_duration(c);
         c->plan->nodes_start = ready > c->plan->nodes_start ? ready : c->plan->nodes_start;

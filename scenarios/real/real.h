@@ -48,7 +48,8 @@ struct real_check {
 struct real_may {
     enum real_action action;
     uint32_t nodes;
-    ns longest; /* 0: not said */
+    ns longest; /* 0: not said. DEPLOY: the grace period. JUMP: the size of the step */
+    uint32_t line;
 };
 
 /* The lines of a file that the judge and the searches read, and the engine does not. */

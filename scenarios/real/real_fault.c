@@ -4,13 +4,16 @@
  */
 #include "scenarios/real/real_part.h"
 
+#define FAILOVER_MAX (60 * NS_PER_S)
+
 static void read_trigger(struct cursor *c, struct real_fault *f)
 {
-    static const char *const verbs[] = {"sends", "prints", NULL};
+    static const char *const verbs[] = {"sends", "prints", "does", NULL};
+    static const enum real_event_kind kinds[] = {REAL_SENDS, REAL_PRINTS, REAL_FILE};
     f->actor = cursor_node(c);
-    f->verb = REAL_SENDS + cursor_choice(c, "verb", verbs);
+    f->verb = kinds[cursor_choice(c, "verb", verbs)];
     if (c->at->kind != T_COLON && c->at->kind != T_ORDINAL)
-        f->text = cursor_token(c, T_STRING, "a part of the request or of the line, in quotes")->text;
+        f->text = cursor_token(c, T_STRING, "a part of the request, line or operation, in quotes")->text;
     if (c->at->kind == T_ORDINAL)
         f->ordinal = (uint32_t)c->at++->value;
 }
@@ -68,10 +71,28 @@ static void refuse_model_faults(struct cursor *c)
             cursor_fail(c, c->at, "there is no '%s' for real programs: %s", reasons[i][0], reasons[i][1]);
 }
 
+/* Returns the replicas of the cluster that is named. If the name may be left out, those of all that can fail over. */
+static uint32_t read_failover(struct cursor *c, bool needs_name)
+{
+    const char *names[REAL_CLUSTERS_MAX + 1] = {0};
+    uint32_t replicas = 0;
+    for (uint32_t i = 0; i < c->plan->n_clusters; i++) {
+        names[i] = c->plan->cluster[i].name;
+        if (c->plan->cluster[i].can_fail_over)
+            replicas |= c->plan->cluster[i].replicas;
+    }
+    if (replicas != 0 && (needs_name || c->at->kind != T_END))
+        replicas &= c->plan->cluster[cursor_choice(c, "cluster", names)].replicas;
+    if (replicas == 0)
+        cursor_fail(c, c->at - 1, "a failover needs a cluster of two or more, such as `server db runs sentinel`");
+    return replicas;
+}
+
 static void read_action(struct cursor *c, struct real_fault *f)
 {
-    enum { PARTITION = REAL_HEAL + 1 };
-    static const char *const actions[] = {"pause", "crash", "cut", "drop", "delay", "wall", "heal", "partition", NULL};
+    enum { PARTITION = REAL_FAILOVER + 1 };
+    static const char *const actions[] = {"pause", "crash",  "cut",      "drop",      "delay", "wall",
+                                          "heal",  "deploy", "failover", "partition", NULL};
     refuse_model_faults(c);
     uint32_t action = cursor_choice(c, "fault", actions);
     f->action = action == PARTITION ? REAL_CUT : (enum real_action)action;
@@ -79,8 +100,16 @@ static void read_action(struct cursor *c, struct real_fault *f)
         read_groups(c, f);
     else if (action == REAL_CUT || action == REAL_DROP || action == REAL_DELAY)
         read_links(c, f);
+    else if (action == REAL_FAILOVER)
+        f->nodes = read_failover(c, true);
     else if (action != REAL_HEAL)
         f->nodes = cursor_nodes(c);
+    if (action == REAL_FAILOVER)
+        f->duration = FAILOVER_MAX;
+    if (action == REAL_DEPLOY && cursor_sees(c, "for"))
+        cursor_expected(c, "'within' and the grace period");
+    if (action == REAL_DEPLOY)
+        f->duration = cursor_takes(c, "within") ? cursor_duration(c) : REAL_GRACE;
     if (action == REAL_DELAY || action == REAL_JUMP) {
         cursor_need(c, action == REAL_DELAY ? "by" : "jumps");
         bool back = action == REAL_JUMP && !cursor_takes(c, "+") && cursor_takes(c, "-");
@@ -112,16 +141,24 @@ void real_read_fault(struct cursor *c, enum real_when when)
 
 void real_read_may(struct cursor *c)
 {
-    static const char *const actions[] = {"pause", "crash", "cut", "drop", NULL};
-    struct real_may may = {.nodes = UINT32_MAX};
+    static const char *const actions[] = {"pause", "crash", "cut", "drop", "deploy", "failover", "step", NULL};
+    static const enum real_action kinds[] = {REAL_PAUSE,  REAL_CRASH,    REAL_CUT, REAL_DROP,
+                                             REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP};
+    struct real_may may = {.action = REAL_CUT, .nodes = UINT32_MAX, .line = c->first->line};
     refuse_model_faults(c);
-    may.action = cursor_takes(c, "partition")
-                     ? REAL_CUT
-                     : (enum real_action)cursor_choice(c, "fault that a search of real programs tries", actions);
-    if (c->at->kind == T_WORD && !cursor_sees(c, "up"))
+    if (!cursor_takes(c, "partition"))
+        may.action = kinds[cursor_choice(c, "fault that a search of real programs tries", actions)];
+    if (may.action == REAL_JUMP)
+        cursor_need(c, "wall");
+    const bool is_deployment = may.action == REAL_DEPLOY;
+    if (may.action == REAL_FAILOVER)
+        may.nodes = read_failover(c, false);
+    else if (c->at->kind == T_WORD && !cursor_sees(c, "up") && !(is_deployment && cursor_sees(c, "within")))
         may.nodes = cursor_nodes(c);
-    if (may.action != REAL_DROP && cursor_takes(c, "up")) {
-        cursor_need(c, "to");
+    const bool has_grace = is_deployment && cursor_takes(c, "within");
+    if (has_grace || (may.action != REAL_DROP && may.action != REAL_FAILOVER && cursor_takes(c, "up"))) {
+        if (!has_grace)
+            cursor_need(c, "to");
         may.longest = cursor_duration(c);
         if (may.longest == 0)
             cursor_fail(c, c->at - 1, "expected a duration of more than 0s");

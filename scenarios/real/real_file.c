@@ -22,9 +22,11 @@ const struct real_syntax real_syntax[] = {
     {"at end: expect output \"COMMAND\" >= count prints \"TEXT\"", "harm is that this is false after the run"},
     {"line \"TEXT\" means effect | job | holding | not holding",
      "harm is an effect that happens twice, a job without an effect, or two holders; the rest of the line is the key"},
-    {"at TIME: FAULT, or before | after NAME sends | prints \"TEXT\" [#N]: FAULT",
-     "stages a pause, crash, cut, partition, heal, drop, delay or `wall NAME jumps D`"},
-    {"may pause | crash | cut | drop [NAME...] [up to D]", "chooses what a search tries"},
+    {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",
+     "stages a pause, crash, cut, partition, heal, drop, delay, `wall NAME jumps D`, `deploy NAME [within D]` or "
+     "`failover CLUSTER`"},
+    {"may pause | crash | cut | drop | deploy | failover | step wall [NAME...] [up to D]",
+     "chooses what a search tries"},
     {"until TIME", "ends the run, for programs that never end"},
     {"limit stall D | megabytes N | events N", "changes a limit of a run"},
     {NULL, NULL}};

@@ -10,7 +10,8 @@
 static const struct real_event *next_compared(const struct real_plan *plan, const struct real_run *run,
                                               const struct real_event *e)
 {
-    while (e < run->events + run->n_events && e->kind == REAL_PRINTS && !real_is_worker(plan, e->node))
+    while (e < run->events + run->n_events &&
+           (e->kind == REAL_FILE || (e->kind == REAL_PRINTS && !real_is_worker(plan, e->node))))
         e++;
     return e < run->events + run->n_events ? e : NULL;
 }

@@ -106,8 +106,11 @@ const struct call_row call_table[CALL_NUMBERS] = {
     /* These need their handler only if address randomisation cannot be switched off. */
     MAPS_MEMORY(mmap), MAPS_MEMORY(mremap), MAPS_MEMORY(brk),
 
+    /* This needs its handler only in a process that locks a shared file. See calls_stop_at_close(). */
+    [SYS_close] = {"close", .treatment = CALL_ALLOWED, .handle = call_close},
+
     /* These do none of the above. */
-    ALLOWED(close), ALLOWED(close_range), ALLOWED(dup), ALLOWED(dup2), ALLOWED(dup3), ALLOWED(pipe), ALLOWED(pipe2),
+    ALLOWED(close_range), ALLOWED(dup), ALLOWED(dup2), ALLOWED(dup3), ALLOWED(pipe), ALLOWED(pipe2),
     ALLOWED(eventfd), ALLOWED(eventfd2), ALLOWED(signalfd), ALLOWED(signalfd4), ALLOWED(memfd_create),
     ALLOWED(epoll_create), ALLOWED(epoll_create1), ALLOWED(epoll_ctl), ALLOWED(inotify_init), ALLOWED(inotify_init1),
     ALLOWED(inotify_rm_watch), ALLOWED(listen), ALLOWED(shutdown), ALLOWED(fstatfs), ALLOWED(lseek), ALLOWED(pread64),

@@ -82,6 +82,21 @@ bool calls_install_filter(void)
     return prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0 && prctl(PR_SET_SECCOMP, (long)MODE_FILTER, &program) == 0;
 }
 
+/* To close a file releases its locks. Most processes take none, so only those that do get this second filter. */
+void calls_stop_at_close(struct thread *t)
+{
+    enum { SET_MODE_FILTER = 1, ALL_THREADS = 1 };
+    static const struct instruction code[] = {{LOAD_WORD, 0, 0, NUMBER_OFFSET},
+                                              {JUMP_IF_EQUAL, 0, 1, SYS_close},
+                                              {RETURN, 0, 0, TRACE},
+                                              {RETURN, 0, 0, ALLOW}};
+    if (t->process->stops_at_close)
+        return;
+    t->process->stops_at_close = true;
+    const uint64_t program[] = {sizeof code / sizeof *code, scratch(t, 0, code, sizeof code)};
+    (void)INJECT(t, SYS_seccomp, SET_MODE_FILTER, ALL_THREADS, scratch(t, 1, program, sizeof program));
+}
+
 /* --- a stop -------------------------------------------------------------------------------------------------- */
 
 enum next call_is_lacking(struct thread *t, const char *detail)
@@ -103,7 +118,7 @@ enum next calls_handle(struct thread *t)
     t->is_repeat = t->repeats;
     t->repeats = t->has_run = t->restarts = false;
     t->rest = 0;
-    enum next next = handle == NULL ? call_is_lacking(t, "") : handle(t);
+    enum next next = handle == NULL ? call_is_lacking(t, "") : file_event_finish(t, handle(t));
     if (!t->repeats) {
         t->moved = 0;
         node_changed(t->node);

@@ -67,12 +67,6 @@ static int forbid(const struct file *f)
     refuse_change(f->path, f->layer == LAYER_KERNEL ? "it belongs to the kernel" : "it is a device");
 }
 
-/* A runtime tries to write its cache unasked, and does without it if it cannot. */
-static bool is_cache(const char *path)
-{
-    return strstr(path, "/__pycache__") != NULL || strstr(path, "/.cache") != NULL;
-}
-
 /* Whoever has started Fencepost could have made this change, so its failure must not pass for the program's own. */
 static int resolve_for_change(const struct thread *t, int which, struct file *f)
 {
@@ -182,6 +176,10 @@ static enum next open_file(struct thread *t, uint64_t flags)
     int error = writes || flags & O_CREAT ? resolve_for_change(t, 0, &f) : path_resolve(t, 0, &f);
     if (error != 0)
         return path_fail(t, error);
+    const bool creates = f.type == 0 && flags & O_CREAT;
+    const bool overwrites = S_ISREG(f.type) && flags & O_TRUNC && !(flags & O_EXCL);
+    if ((creates || overwrites) && file_event_announce_entry(t, creates ? "create" : "overwrite", &f) == STOPS)
+        return STOPS;
     if (f.type == 0 || (flags & O_CREAT && flags & O_EXCL))
         error = flags & O_CREAT ? prepare_new(&f) : -ENOENT;
     else if (S_ISDIR(f.type))
@@ -284,6 +282,9 @@ enum next call_make(struct thread *t)
         error = prepare_new(&f);
     if (error != 0)
         return path_fail(t, error);
+    const bool is_folder = t->call.number == SYS_mkdir || t->call.number == SYS_mkdirat;
+    if (file_event_announce_entry(t, is_folder ? "mkdir" : "create", &f) == STOPS)
+        return STOPS;
     (void)run_and_set_time(t, &f);
     return GOES_ON;
 }
@@ -304,6 +305,8 @@ enum next call_link(struct thread *t)
         error = prepare_change(&from);
     if (error < 0)
         return answer(t, error);
+    if (file_event_announce_entry(t, "create", &to) == STOPS)
+        return STOPS;
     if (error == 0)
         (void)path_reroute(t, &call, 0, &from);
     (void)path_reroute(t, &call, 1, &to);
@@ -364,7 +367,10 @@ enum next call_remove(struct thread *t)
         return path_fail(t, error);
     if (f.type == 0)
         return answer(t, -ENOENT);
-    return answer(t, run_removal(t, t->call, 0, &f, t->call.number == SYS_rmdir || path_flags(t) & AT_REMOVEDIR));
+    const bool takes_folder = t->call.number == SYS_rmdir || path_flags(t) & AT_REMOVEDIR;
+    if (file_event_announce_entry(t, takes_folder ? "rmdir" : "remove", &f) == STOPS)
+        return STOPS;
+    return answer(t, run_removal(t, t->call, 0, &f, takes_folder));
 }
 
 static int64_t move(struct thread *t, struct file *from, struct file *to, uint64_t flags)
@@ -396,6 +402,8 @@ enum next call_rename(struct thread *t)
         error = resolve_for_change(t, 1, &to);
     if (error != 0)
         return path_fail(t, error);
+    if (from.type != 0 && file_event_announce(t, "rename", from.path, to.path) == STOPS)
+        return STOPS;
     const int64_t result = move(t, &from, &to, path_flags(t));
     if (result == 0) {
         set_time_of_folder(t, &from);

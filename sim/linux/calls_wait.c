@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * calls_wait.c - the calls that wait for descriptors, signals, children, file locks and other threads.
+ * calls_wait.c - the calls that wait for descriptors, signals, children and other threads.
  *
  * The engine keeps the queues of futexes itself. The kernel tries all other waits, with a timeout of zero.
  */
 #include "sim/linux/engine_part.h"
 
 #if ENGINE_IS_BUILT
-#include <sys/file.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -184,39 +183,6 @@ enum next call_waitid(struct thread *t)
     poke_zeros(t, arg[4], USAGE_BYTES);
     t->restarts = true;
     return finish_try(t, result != 0 || info.si_pid != 0, arg[3] & WNOHANG ? 0 : NS_NEVER);
-}
-
-/* --- file locks ---------------------------------------------------------------------------------------------- */
-
-static enum next try_lock(struct thread *t, uint64_t operation)
-{
-    int64_t result = run_call(t, with_arg(t->call, 1, operation));
-    t->restarts = true;
-    return result == -EAGAIN || result == -EACCES ? wait_and_repeat(t, THREAD_WAITS_FOR_LOCK, NS_NEVER) : GOES_ON;
-}
-
-/* Parallel runs, and the user's own programs, would share a lock on an original. */
-enum next call_flock(struct thread *t)
-{
-    (void)descriptor_claim(t, (int)t->call.arg[0]);
-    return t->call.arg[1] & LOCK_NB ? GOES_ON : try_lock(t, t->call.arg[1] | LOCK_NB);
-}
-
-enum next call_fcntl(struct thread *t)
-{
-    const int command = (int)t->call.arg[1];
-    if (command == F_GETLK || command == F_SETLK || command == F_SETLKW || command == F_OFD_GETLK ||
-        command == F_OFD_SETLK || command == F_OFD_SETLKW)
-        (void)descriptor_claim(t, (int)t->call.arg[0]);
-    switch (command) {
-    case F_SETLKW: return try_lock(t, F_SETLK);
-    case F_OFD_SETLKW: return try_lock(t, F_OFD_SETLK);
-    case F_SETOWN: /* the kernel would send signals to any process that the program names */
-    case F_SETOWN_EX:
-    case F_SETLEASE:
-    case F_NOTIFY: return call_is_lacking(t, " for signal-driven I/O");
-    default: return GOES_ON;
-    }
 }
 
 #endif

@@ -22,7 +22,9 @@
 enum { NOTES_MAX = 64 };
 
 struct engine engine;
-static volatile sig_atomic_t is_told_to_stop, ticks_without_progress;
+static volatile sig_atomic_t is_told_to_stop, has_ticked;
+static ns stalled; /* CPU time since virtual time last made progress */
+static uint32_t n_file_events, n_file_bytes;
 
 /* --- the end, and the limits --------------------------------------------------------------------------------- */
 
@@ -70,35 +72,55 @@ void *engine_alloc(size_t size)
 static void on_signal(int number)
 {
     if (number == SIGALRM)
-        ticks_without_progress++;
+        has_ticked = 1;
     else
         is_told_to_stop = 1;
 }
 
+/* The clock of a process can be read until its parent has waited for it. */
+void engine_count_cpu(struct process *p)
+{
+    clockid_t clock;
+    struct timespec used;
+    if (clock_getcpuclockid(p->pid, &clock) != 0 || syscall(SYS_clock_gettime, (long)clock, &used) != 0)
+        return;
+    const ns total = used.tv_sec * NS_PER_S + used.tv_nsec;
+    stalled += total - p->counted_cpu;
+    p->counted_cpu = total;
+}
+
+/* The limit counts CPU time, so that a busy machine changes no answer. A wait in the kernel counts by its length. */
 void engine_watch(const struct node *n)
 {
     if (is_told_to_stop)
         engine_stop(TROUBLE_UNDECIDED, NULL, "the run was interrupted");
-    if (ticks_without_progress <= engine.plan->limits.stall / TICK)
+    if (!has_ticked)
         return;
+    has_ticked = 0;
+    static struct process own;
+    engine_count_cpu(&own);
+    for (uint32_t i = 0; i < engine.n_nodes; i++)
+        FOR_THREADS (t, &engine.node[i])
+            if (t->tid == t->process->pid)
+                engine_count_cpu(t->process);
     const char *call = engine.running == NULL ? NULL : blocking_call(engine.running);
+    if (call != NULL)
+        stalled += TICK;
+    if (stalled <= engine.plan->limits.stall + TICK) /* the first tick also counts time from before the progress */
+        return;
     if (call != NULL)
         engine_stop(TROUBLE_UNDECIDED, n, "is stuck in the system call %s, whose wait Fencepost does not simulate",
                     call);
     engine_stop(TROUBLE_UNDECIDED, n,
-                "kept virtual time from moving for %llds of real time, as in a busy loop; if it only computes for "
+                "kept virtual time from moving for %llds of CPU time, as in a busy loop; if it only computes for "
                 "long, add a line such as `limit stall 2m`",
                 (long long)(engine.plan->limits.stall / NS_PER_S));
 }
 
-struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text)
+static struct real_event *add_event(enum real_event_kind kind, const struct node *n, const char *text)
 {
     struct real_run *run = engine.run;
     size_t size = strlen(text) + 1;
-    if (run->n_events == engine.plan->limits.events || size > engine.text_room - run->n_text_bytes)
-        engine_stop(TROUBLE_UNDECIDED, n,
-                    "%s too much: a run has room for %u requests and lines; `limit events N` gives it more",
-                    kind == REAL_PRINTS ? "printed" : "sent", (unsigned)engine.plan->limits.events);
     struct real_event *e = &run->events[run->n_events];
     *e = (struct real_event){.at = engine.now, .text = run->n_text_bytes, .kind = (uint8_t)kind};
     e->node = (uint8_t)n->index;
@@ -106,6 +128,32 @@ struct real_event *engine_record(enum real_event_kind kind, const struct node *n
     run->n_text_bytes += (uint32_t)size;
     run->n_events++;
     return e;
+}
+
+struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text)
+{
+    const struct real_run *run = engine.run;
+    if (run->n_events - n_file_events == engine.plan->limits.events ||
+        strlen(text) >= engine.text_room - (run->n_text_bytes - n_file_bytes))
+        engine_stop(TROUBLE_UNDECIDED, n,
+                    "%s too much: a run has room for %u requests and lines; `limit events N` gives it more",
+                    kind == REAL_PRINTS ? "printed" : "sent", (unsigned)engine.plan->limits.events);
+    return add_event(kind, n, text);
+}
+
+/* No rule reads these events, so a run goes on when their room is full. */
+void engine_record_file(const struct node *n, const char *text)
+{
+    static const char last[] = "... more operations on files, which `limit events N` would show";
+    static bool is_full;
+    if (is_full)
+        return;
+    is_full = ++n_file_events == engine.plan->limits.events ||
+              strlen(text) + sizeof last >= engine.text_room - n_file_bytes;
+    if (is_full)
+        text = last;
+    n_file_bytes += (uint32_t)strlen(text) + 1;
+    (void)add_event(REAL_FILE, n, text);
 }
 
 void engine_note(const struct node *n, const char *format, ...)
@@ -192,7 +240,7 @@ static void play(ns until, uint32_t awaited)
         ns next = earlier(until, next_deadline());
         ASSERT(next > engine.now);
         if (next / PROGRESS > engine.now / PROGRESS)
-            ticks_without_progress = 0;
+            stalled = 0;
         engine.now = next;
     }
 }
@@ -224,7 +272,11 @@ static void wait_for_primaries(void)
 static void play_final_commands(void)
 {
     struct node *n = &engine.node[engine.plan->n_nodes];
-    if (faults_end_all())
+    const bool wakes_server = faults_end_all();
+    while (faults_are_under_way())
+        play(engine.now + NS_PER_S, 0);
+    engine.plays_finals = true;
+    if (wakes_server)
         play(engine.now + SERVERS_RECOVER, 0);
     wait_for_primaries();
     for (uint32_t i = 0; i < engine.plan->n_finals; i++) {
@@ -236,7 +288,7 @@ static void play_final_commands(void)
                           "the command of `output` had not ended after 1m");
             kill_all_and_exit();
         }
-        output_record_final(n, i);
+        engine_record(REAL_OUTPUT, n, output_take_final())->number = i;
     }
 }
 
@@ -255,7 +307,7 @@ static void play_run(void)
     for (uint32_t i = 0; i < engine.plan->n_nodes; i++)
         if (workers >> i & 1)
             node_kill(&engine.node[i]);
-    if (engine.plan->n_finals > 0)
+    if (engine.plan->n_finals > 0 || faults_are_under_way())
         play_final_commands();
     engine.run->is_whole = true;
 }

@@ -67,7 +67,9 @@ struct process {
     int id;
     uint32_t threads;
     uint64_t mapped; /* how much address space the engine has handed out */
-    bool is_static;
+    const struct process *parent;
+    ns counted_cpu; /* what the stall limit has seen of its CPU time */
+    bool is_static, has_had_sigterm, stops_at_close;
 };
 
 enum { NOT_BEGUN = -1 }; /* a fault has stopped the thread in front of its call */
@@ -112,10 +114,11 @@ struct node {
     uint64_t random, ticks;
     uint64_t sent, printed; /* bytes */
 
-    pid_t first_pid;
+    pid_t first_pid; /* whose exit status counts */
     int status;
     bool has_started, is_being_killed;
-    ns restarts_at;   /* by `restart after`; NS_NEVER: it does not wait for that */
+    bool is_stopping; /* for a deployment */
+    ns restarts_at;   /* by `restart after` or a deployment; NS_NEVER: it does not wait for that */
     bool was_primary; /* by its last log line, also before a crash */
 
     struct shared *shared;
@@ -144,6 +147,7 @@ struct engine {
     const struct thread *running;
     pid_t early_thread; /* a new one that has stopped before its parent told us of it */
     bool has_fault_due;
+    bool plays_finals;      /* before that, their node runs the commands of failovers */
     bool chooses_addresses; /* address randomisation cannot be switched off */
     bool nodes_share;       /* a unix socket may join two nodes, so a change on one may concern all */
 };
@@ -151,6 +155,8 @@ extern struct engine engine;
 
 static inline const char *name_of(const struct node *n) { return real_node_name(engine.plan, n->index); }
 static inline bool is_paused(const struct node *n) { return engine.paused >> n->index & 1; }
+/* What the command of a failover does is part of that fault, and makes no events. */
+static inline bool is_recorded(uint32_t node) { return node < engine.plan->n_nodes || engine.plays_finals; }
 static inline ns earlier(ns a, ns b) { return a < b ? a : b; }
 static inline void node_changed(struct node *n)
 {
@@ -172,6 +178,8 @@ void engine_need(bool good, const char *what); /* else it stops, with errno */
 void *engine_alloc(size_t size);
 /* Stops the run if it was told to, or if time has stood still for too long while this node ran. */
 void engine_watch(const struct node *n);
+void engine_count_cpu(struct process *p);
+void engine_record_file(const struct node *n, const char *text);
 struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text);
 /* The same note is made only once. */
 void engine_note(const struct node *n, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -181,7 +189,10 @@ void engine_note(const struct node *n, const char *format, ...) __attribute__((f
 void faults_prepare(void);
 /* Counts an event. True: a fault is due, and the thread must yield so that it can begin. */
 bool faults_see(enum real_when when, const struct node *n, enum real_event_kind verb, const char *text);
-bool faults_apply(void); /* true: one has begun or ended */
+/* The same before an attempt that may fail, and so is not counted yet. */
+bool faults_foresee(const struct node *n, enum real_event_kind verb, const char *text);
+bool faults_are_under_way(void); /* a deployment or a failover */
+bool faults_apply(void);         /* true: one has begun or ended */
 ns faults_next(void);
 bool faults_will_restart(uint32_t nodes);
 bool faults_end_all(void); /* true: a server was paused, down or cut off */
@@ -193,6 +204,8 @@ ns faults_on_message(uint32_t from, uint32_t to);
 void node_prepare(struct node *n, uint32_t index);
 void node_start(struct node *n);
 void node_kill(struct node *n);
+void node_terminate(struct node *n); /* with SIGTERM. It starts again after its end */
+void node_end_grace(struct node *n);
 void node_ended(struct node *n); /* its last thread has gone */
 void node_follow_role(struct node *n, const char *log_line);
 uint64_t node_random(struct node *n);
@@ -205,7 +218,7 @@ bool output_is(const struct node *n, const struct stat *st);
 bool output_foresee(struct node *n, const struct stat *st, const char *bytes, size_t size);
 bool output_take(struct node *n, const struct stat *st, const char *bytes, size_t size);
 void output_flush(struct node *n);
-void output_record_final(const struct node *n, uint32_t index);
+const char *output_take_final(void); /* valid until the next command prints */
 
 /* --- threads.c, tracee.c ------------------------------------------------------------------------------------- */
 
@@ -238,7 +251,8 @@ void poke_random(const struct thread *t, uint64_t address, size_t size);
 /* Copies an argument to where the thread can read it, and returns that address. There are two places. */
 uint64_t scratch(const struct thread *t, int place, const void *from, size_t size);
 bool descriptor_stat(const struct thread *t, uint64_t fd, struct stat *st);
-bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX]); /* as the kernel has it; also of AT_FDCWD */
+bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX]);  /* as the kernel has it; also of AT_FDCWD */
+void descriptor_info(const struct thread *t, uint64_t fd, char text[PAGE]); /* its file in /proc/PID/fdinfo */
 uint64_t descriptor_offset(const struct thread *t, uint64_t fd);
 bool descriptor_blocks(const struct thread *t, uint64_t fd);
 bool descriptor_is_ready(struct thread *t, uint64_t fd, short events);
@@ -298,7 +312,9 @@ void vdso_show_time(struct node *n);
 const char *call_name(int64_t number); /* NULL: unknown */
 void calls_prepare(void);
 bool calls_install_filter(void);
+void calls_stop_at_close(struct thread *t);
 enum next calls_handle(struct thread *t);
+enum next file_event_finish(struct thread *t, enum next next); /* `next` is what the handler returned */
 enum next call_is_lacking(struct thread *t, const char *detail);
 
 /* So many readings of a clock at one instant are a busy wait. A call that finds nothing to do counts as several. */

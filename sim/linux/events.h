@@ -11,13 +11,14 @@ enum real_event_kind {
     REAL_STARTS,
     REAL_SENDS,
     REAL_PRINTS,
-    REAL_EXITS, /* the node's last process has ended by itself */
+    REAL_EXITS, /* the node's last process has ended by itself, or in a deployment */
     REAL_FAULT_BEGINS,
     REAL_FAULT_ENDS,
     REAL_PROMOTED, /* a replica has become a primary; the text is its term, if it has one */
     REAL_DEMOTED,  /* or is one no longer, also by a crash */
     REAL_NOTE,     /* something that the engine refused, such as an address outside the scenario */
-    REAL_OUTPUT    /* the standard output of a final command */
+    REAL_OUTPUT,   /* the standard output of a final command */
+    REAL_FILE      /* an operation on a shared file has succeeded, such as "rmdir ledger.lock". No digest has it */
 };
 
 struct real_event {

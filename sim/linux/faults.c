@@ -13,6 +13,7 @@ static struct fault_state {
     ns begins, ends;
     uint32_t events, messages; /* that it has counted */
     uint32_t nodes;            /* a crash takes a node out of its pauses, and out of earlier crashes */
+    uint32_t primary;          /* FAILOVER: the one that it replaces */
     bool is_on;
 } states[REAL_FAULTS_MAX];
 
@@ -26,13 +27,32 @@ void faults_prepare(void)
     }
 }
 
+static bool waits_for(uint32_t i, enum real_when when, const struct node *n, enum real_event_kind verb,
+                      const char *text)
+{
+    const struct real_fault *f = &engine.plan->fault[i];
+    return f->when == when && f->actor == n->index && f->verb == verb && states[i].events < f->ordinal &&
+           request_contains(text, f->text);
+}
+
+bool faults_foresee(const struct node *n, enum real_event_kind verb, const char *text)
+{
+    bool is_due = false;
+    FOR_FAULTS (i) {
+        if (!waits_for(i, REAL_BEFORE, n, verb, text) || states[i].events + 1 < engine.plan->fault[i].ordinal)
+            continue;
+        states[i].events++;
+        states[i].begins = engine.now;
+        is_due = engine.has_fault_due = true;
+    }
+    return is_due;
+}
+
 bool faults_see(enum real_when when, const struct node *n, enum real_event_kind verb, const char *text)
 {
     bool is_due = false;
     FOR_FAULTS (i) {
-        const struct real_fault *f = &engine.plan->fault[i];
-        if (f->when != when || f->actor != n->index || f->verb != verb || states[i].events >= f->ordinal ||
-            !request_contains(text, f->text) || ++states[i].events < f->ordinal)
+        if (!waits_for(i, when, n, verb, text) || ++states[i].events < engine.plan->fault[i].ordinal)
             continue;
         states[i].begins = engine.now;
         is_due = engine.has_fault_due = true;
@@ -49,17 +69,116 @@ static void record(enum real_event_kind kind, uint32_t i)
     engine_record(kind, &engine.node[node], f->action_written)->number = i;
 }
 
+/* These faults end when the programs have done their part, and not at a given time. */
+static bool is_planned(const struct real_fault *f) { return f->action == REAL_DEPLOY || f->action == REAL_FAILOVER; }
+
+static bool is_on(enum real_action action)
+{
+    FOR_FAULTS (i)
+        if (states[i].is_on && engine.plan->fault[i].action == action)
+            return true;
+    return false;
+}
+
+bool faults_are_under_way(void) { return is_on(REAL_DEPLOY) || is_on(REAL_FAILOVER); }
+
 static void end(uint32_t i)
 {
     const struct real_fault *f = &engine.plan->fault[i];
     states[i].is_on = false;
     states[i].ends = NS_NEVER;
-    if (f->action > REAL_CUT || (f->action != REAL_CUT && states[i].nodes == 0))
+    if (!is_planned(f) && f->action != REAL_CUT && (f->action > REAL_CUT || states[i].nodes == 0))
         return;
     record(REAL_FAULT_ENDS, i);
     for (uint32_t node = 0; node < engine.plan->n_nodes && f->action == REAL_CRASH; node++)
         if (states[i].nodes >> node & 1 && engine.node[node].n_threads == 0)
             node_start(&engine.node[node]);
+}
+
+/* A node that does not run is left alone: one that has done its work would do it again. */
+static void begin_deployment(struct fault_state *s)
+{
+    for (uint32_t rest = s->nodes; rest != 0; rest &= rest - 1) {
+        struct node *n = &engine.node[lowest_bit(rest)];
+        if (n->n_threads == 0 || n->is_stopping)
+            s->nodes &= ~(1U << n->index);
+        else
+            node_terminate(n);
+    }
+}
+
+/* The new processes of a node are not paused. */
+static void end_pauses(uint32_t node)
+{
+    FOR_FAULTS (i) {
+        if (!states[i].is_on || engine.plan->fault[i].action != REAL_PAUSE)
+            continue;
+        if (states[i].nodes == 1U << node)
+            end(i);
+        states[i].nodes &= ~(1U << node);
+    }
+}
+
+/* True: it is over, because the last of its nodes is about to start again. */
+static bool follow_deployment(struct fault_state *s)
+{
+    for (uint32_t rest = s->nodes; rest != 0; rest &= rest - 1) {
+        struct node *n = &engine.node[lowest_bit(rest)];
+        if (n->is_stopping && s->ends <= engine.now) {
+            node_end_grace(n);
+            end_pauses(n->index);
+        }
+        if (!n->is_stopping && (n->restarts_at <= engine.now || n->n_threads > 0))
+            s->nodes &= ~(1U << n->index);
+    }
+    if (s->ends <= engine.now)
+        s->ends = NS_NEVER;
+    return s->nodes == 0;
+}
+
+static const struct real_cluster *cluster_of(uint32_t i)
+{
+    return real_cluster_of(engine.plan, lowest_bit(engine.plan->fault[i].nodes));
+}
+
+static void begin_failover(uint32_t i)
+{
+    struct node *n = &engine.node[engine.plan->n_nodes];
+    states[i].primary = roles_current(&engine.roles, cluster_of(i));
+    n->command = cluster_of(i)->failover;
+    node_start(n);
+}
+
+/* True: it is over. One that brings no new primary has tested nothing, so the run cannot count as harmless. */
+static bool follow_failover(uint32_t i)
+{
+    struct node *n = &engine.node[engine.plan->n_nodes];
+    const bool has_moved = roles_current(&engine.roles, cluster_of(i)) != states[i].primary;
+    if (engine.now < states[i].ends && (n->n_threads > 0 || (n->status == 0 && !has_moved)))
+        return false;
+    node_kill(n);
+    const char *output = output_take_final();
+    if (!has_moved)
+        real_complain(&engine.run->problem, TROUBLE_UNDECIDED, NONE32,
+                      "the failover of %s brought no new primary%s%.*s", cluster_of(i)->name,
+                      output[0] == '\0' ? "" : ": ", (int)strcspn(output, "\n"), output);
+    return true;
+}
+
+/* True: it is over. */
+static bool follow(uint32_t i)
+{
+    switch (engine.plan->fault[i].action) {
+    case REAL_DEPLOY: return follow_deployment(&states[i]);
+    case REAL_FAILOVER: return follow_failover(i);
+    default: return states[i].ends <= engine.now;
+    }
+}
+
+/* One failover waits for another, because their commands share a node. */
+static ns begins_at(uint32_t i)
+{
+    return engine.plan->fault[i].action == REAL_FAILOVER && is_on(REAL_FAILOVER) ? NS_NEVER : states[i].begins;
 }
 
 static void begin(uint32_t i)
@@ -82,6 +201,10 @@ static void begin(uint32_t i)
     states[i].ends = f->duration == NS_NEVER ? NS_NEVER : engine.now + f->duration;
     states[i].nodes = f->nodes;
     states[i].is_on = true;
+    if (f->action == REAL_DEPLOY)
+        begin_deployment(&states[i]);
+    if (f->action == REAL_FAILOVER)
+        begin_failover(i);
 }
 
 static void sum_up(void)
@@ -101,11 +224,13 @@ bool faults_apply(void)
     bool has_changed = false;
     engine.has_fault_due = false;
     FOR_FAULTS (i) {
-        has_changed |= states[i].begins <= engine.now || states[i].ends <= engine.now;
-        if (states[i].begins <= engine.now)
+        has_changed |= begins_at(i) <= engine.now || states[i].ends <= engine.now;
+        if (begins_at(i) <= engine.now)
             begin(i);
-        if (states[i].ends <= engine.now)
+        if (states[i].is_on && follow(i)) {
             end(i);
+            has_changed = true;
+        }
     }
     if (has_changed)
         sum_up();
@@ -115,10 +240,8 @@ bool faults_apply(void)
 ns faults_next(void)
 {
     ns next = NS_NEVER;
-    FOR_FAULTS (i) {
-        next = states[i].begins < next ? states[i].begins : next;
-        next = states[i].ends < next ? states[i].ends : next;
-    }
+    FOR_FAULTS (i)
+        next = earlier(next, earlier(begins_at(i), states[i].ends));
     return next;
 }
 
@@ -130,7 +253,7 @@ bool faults_will_restart(uint32_t nodes)
     return false;
 }
 
-/* A server that has crashed for good stays down. */
+/* A server that has crashed for good stays down. A deployment of a server and a failover go on to their ends. */
 bool faults_end_all(void)
 {
     bool wakes_server = false;
@@ -140,7 +263,9 @@ bool faults_end_all(void)
         states[i].events = UINT32_MAX;
         states[i].nodes &= f->action == REAL_CRASH && f->duration == NS_NEVER ? 0 : engine.plan->servers;
         wakes_server |= states[i].is_on && (f->action == REAL_CUT || (f->action <= REAL_CRASH && states[i].nodes != 0));
-        if (states[i].is_on)
+        if (states[i].is_on && is_planned(f) && (states[i].nodes != 0 || f->action == REAL_FAILOVER))
+            wakes_server = true;
+        else if (states[i].is_on)
             end(i);
     }
     sum_up();

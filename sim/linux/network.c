@@ -166,13 +166,15 @@ void network_describe(struct socket *s, struct real_message *m)
 void network_send(struct socket *s, const struct node *from, const struct real_message *m)
 {
     struct end *to = &s->connection->end[!s->side];
-    struct real_event *e = engine_record(REAL_SENDS, from, m->words);
-    e->number = s->connection->number;
-    e->size = (uint32_t)m->size;
-    e->to = (uint8_t)to->node;
-    e->protocol = m->protocol;
-    e->is_reply = m->is_reply;
-    e->confirms = e->is_reply && !to->has_finished && !m->is_error;
+    if (is_recorded(from->index) && is_recorded(to->node)) {
+        struct real_event *e = engine_record(REAL_SENDS, from, m->words);
+        e->number = s->connection->number;
+        e->size = (uint32_t)m->size;
+        e->to = (uint8_t)to->node;
+        e->protocol = m->protocol;
+        e->is_reply = m->is_reply;
+        e->confirms = e->is_reply && !to->has_finished && !m->is_error;
+    }
     ns delay = faults_on_message(from->index, to->node);
     if (delay == NS_NEVER) {
         (void)post(to, PACKET_RESET, 0);

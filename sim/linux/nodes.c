@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * nodes.c - starts a node's command under ptrace, and kills all its processes.
+ * nodes.c - starts a node's command under ptrace, and ends its processes.
  */
 #include "sim/linux/engine_part.h"
 
@@ -11,6 +11,7 @@
 #include <sys/wait.h>
 
 enum { OWN_VARIABLES = 5, CANNOT_TRACE = 125 };
+#define NEW_START NS_PER_S /* after the end of a node in a deployment */
 
 uint64_t node_random(struct node *n) { return split_mix(n->random += UINT64_C(0x9E3779B97F4A7C15)); }
 
@@ -113,7 +114,8 @@ void node_start(struct node *n)
     engine_need(n->first_pid >= 0, "start a program");
     if (n->first_pid == 0)
         become_node(n, parent);
-    (void)engine_record(REAL_STARTS, n, strchr(n->command, '\n') == NULL ? n->command : "a script of the library");
+    if (is_recorded(n->index))
+        (void)engine_record(REAL_STARTS, n, strchr(n->command, '\n') == NULL ? n->command : "a script of the library");
     struct thread *t = thread_new(n, NULL, n->first_pid);
     (void)thread_wait(t);
     engine_need(try_trace(t, PTRACE_SETOPTIONS, 0, options), "trace a program");
@@ -146,6 +148,17 @@ void node_follow_role(struct node *n, const char *log_line)
     roles_follow(&engine.roles, e);
 }
 
+static void record_exit(struct node *n, int status, bool is_deployed)
+{
+    if (is_recorded(n->index))
+        engine_record(REAL_EXITS, n, "")->number = (uint32_t)status;
+    n->is_stopping = false;
+    if (is_deployed)
+        n->restarts_at = engine.now + NEW_START;
+    else if (n->index < engine.plan->n_nodes && engine.plan->node[n->index].restart > 0)
+        n->restarts_at = engine.now + engine.plan->node[n->index].restart;
+}
+
 void node_ended(struct node *n)
 {
     end_role(n);
@@ -158,17 +171,40 @@ void node_ended(struct node *n)
                     "tracing is forbidden here: the system refuses ptrace or a seccomp filter. In a container, use the "
                     "default seccomp profile or add --cap-add SYS_PTRACE. Elsewhere, set kernel.yama.ptrace_scope to 0 "
                     "or 1, and do not run Fencepost under a debugger");
-    if (!n->has_started)
+    if (!n->has_started && !n->is_stopping)
         engine_stop(TROUBLE_MACHINE, n, "could not be started with /bin/sh");
-    engine_record(REAL_EXITS, n, "")->number = (uint32_t)n->status;
-    if (n->index < engine.plan->n_nodes && engine.plan->node[n->index].restart > 0)
-        n->restarts_at = engine.now + engine.plan->node[n->index].restart;
+    record_exit(n, n->status, n->is_stopping);
+}
+
+/* A supervisor signals only the main process, which stops its own children. But a wrapper such as `sh -c` dies without
+ * passing the signal on. So this is called again whenever a process ends, and signals those that it leaves behind.
+ * None gets the signal twice, because many programs take the second for an order to stop at once. */
+void node_terminate(struct node *n)
+{
+    n->is_stopping = true;
+    FOR_THREADS (t, n) {
+        struct process *p = t->process;
+        if (p->has_had_sigterm || (p->parent != NULL && p->parent->threads > 0))
+            continue;
+        if (p->parent != NULL && p->parent->pid == n->first_pid && n->status == 128 + SIGTERM)
+            n->first_pid = p->pid;
+        p->has_had_sigterm = true;
+        (void)kill(p->pid, SIGTERM);
+        threads_may_have_signal(n, p);
+    }
+}
+
+void node_end_grace(struct node *n)
+{
+    node_kill(n);
+    record_exit(n, 128 + SIGKILL, true);
 }
 
 /* `sh -c` stays the parent of its command, so a signal for the first process alone would not do. */
 void node_kill(struct node *n)
 {
     n->is_being_killed = true;
+    n->is_stopping = false;
     n->restarts_at = NS_NEVER;
     FOR_THREADS (t, n)
         (void)kill(t->process->pid, SIGKILL);

@@ -137,13 +137,13 @@ void output_flush(struct node *n)
         (void)engine_record(REAL_PRINTS, n, text);
 }
 
-void output_record_final(const struct node *n, uint32_t index)
+const char *output_take_final(void)
 {
     while (final.length > 0 && strchr(" \t\r\n", final.text[final.length - 1]) != NULL)
         final.length--;
     final.text[final.length] = '\0';
     final.length = 0;
-    engine_record(REAL_OUTPUT, n, final.text + strspn(final.text, " \t\r\n"))->number = index;
+    return final.text + strspn(final.text, " \t\r\n");
 }
 
 #endif

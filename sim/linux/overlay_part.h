@@ -134,6 +134,20 @@ void copy_up_tree(struct file *f);                /* with all that is below it *
 struct copy *copy_find(const struct stat *upper); /* NULL: it is no copy */
 void copy_forget(const struct stat *upper);       /* this name of it has been removed */
 
+/* --- file_events.c: operations on shared files, as events ---------------------------------------------------- */
+
+/* A runtime tries to write its cache unasked, and does without it if it cannot. */
+static inline bool is_cache(const char *path)
+{
+    return strstr(path, "/__pycache__") != NULL || strstr(path, "/.cache") != NULL;
+}
+
+bool file_is_shared(const struct thread *t, const char *path);
+/* STOPS: a fault comes first, and the call will be made again. Otherwise the handler must run the call or answer it.
+ * Only a rename has a new path. */
+enum next file_event_announce(struct thread *t, const char *verb, const char *path, const char *new_path);
+enum next file_event_announce_entry(struct thread *t, const char *verb, const struct file *f);
+
 /* --- calls_path.c: what the handlers of calls with paths share ---------------------------------------------------- */
 
 enum { BY_DESCRIPTOR = 1 }; /* from path_resolve(): the call has no path, or an empty one */

@@ -22,6 +22,7 @@ enum {
     REAL_TEXT_BYTES = 4096 /* of a request or a printed line; the rest is neither matched nor shown */
 };
 #define REAL_EPOCH INT64_C(1700000000) /* the wall clock at 0s, in seconds: a day in November 2023 */
+#define REAL_GRACE (30 * NS_PER_S)     /* from SIGTERM to SIGKILL, as in Kubernetes */
 
 struct real_node {
     const char *name, *command;
@@ -37,11 +38,22 @@ struct real_cluster {
     uint32_t replicas;
     const char *primary, *standby; /* in their logs */
     const char *reads;             /* " GET PING " */
-    bool has_terms;
+    const char *failover;          /* the command that hands over to another replica */
+    bool has_terms, can_fail_over;
 };
 
 enum real_when { REAL_AT, REAL_BEFORE, REAL_AFTER };
-enum real_action { REAL_PAUSE, REAL_CRASH, REAL_CUT, REAL_DROP, REAL_DELAY, REAL_JUMP, REAL_HEAL };
+enum real_action {
+    REAL_PAUSE,
+    REAL_CRASH,
+    REAL_CUT,
+    REAL_DROP,
+    REAL_DELAY,
+    REAL_JUMP,
+    REAL_HEAL,
+    REAL_DEPLOY,
+    REAL_FAILOVER
+};
 
 struct real_fault {
     enum real_when when;
@@ -52,10 +64,10 @@ struct real_fault {
     const char *text;
 
     enum real_action action;        /* a partition is a REAL_CUT */
-    uint32_t nodes;                 /* PAUSE, CRASH, JUMP */
+    uint32_t nodes;                 /* PAUSE, CRASH, JUMP, DEPLOY. FAILOVER: the cluster's replicas */
     uint32_t links[REAL_NODES_MAX]; /* CUT, DROP, DELAY: by sender, the receivers */
     uint32_t message;               /* DROP, DELAY: which message from then on, counted from 1 */
-    ns duration;                    /* NS_NEVER: it does not end */
+    ns duration;                    /* NS_NEVER: it does not end. DEPLOY: the grace period. FAILOVER: its limit */
     ns amount;                      /* DELAY, JUMP */
     uint32_t line;
     const char *written;        /* the whole line */
@@ -63,7 +75,7 @@ struct real_fault {
 };
 
 struct real_limits {
-    ns stall;           /* real time in which virtual time may stand still */
+    ns stall;           /* CPU time in which virtual time may stand still */
     uint32_t megabytes; /* that one node may send, print, or write to one file */
     uint32_t events;
 };

@@ -108,6 +108,9 @@ static void has_ended(struct thread *t, int status)
     if (t->process->threads == 0) {
         timers_forget(t->process, false);
         threads_may_have_signal(n, NULL); /* SIGCHLD */
+        engine_count_cpu(t->process);
+        if (n->is_stopping)
+            node_terminate(n);
     }
     if (n->n_threads == 0)
         node_ended(n);
@@ -183,6 +186,9 @@ static enum next has_forked(struct thread *t, int event)
     engine.early_thread = 0;
     child->process->mapped = t->process->mapped;
     child->process->is_static = t->process->is_static;
+    child->process->stops_at_close = t->process->stops_at_close;
+    if (!is_thread)
+        child->process->parent = t->process;
     t->fork_result = is_thread ? 0 : child->id;
     if (event != PTRACE_EVENT_VFORK)
         return GOES_ON;
@@ -227,6 +233,8 @@ static int has_signal(struct thread *t, int signal)
     siginfo_t info;
     if (signal == SIGSEGV && processor_emulate_counter(t, (uint64_t)(engine.now + clock_origin(n, 1)) + ++n->ticks))
         return 0;
+    if (signal == SIGTERM && n->is_stopping)
+        t->process->has_had_sigterm = true;
     if (signal == SIGXFSZ)
         engine_stop(TROUBLE_UNDECIDED, n, "wrote to a file of more than %u MB; `limit megabytes N` allows more",
                     (unsigned)engine.plan->limits.megabytes);

@@ -119,16 +119,21 @@ const char *blocking_call(const struct thread *t)
     return strstr(text, "State:\tS") == NULL ? NULL : call_name((int64_t)proc_number(t, "syscall", "", 10));
 }
 
-uint64_t proc_number(const struct thread *t, const char *file, const char *field, unsigned base)
+static uint64_t number_after(const char *text, const char *field, unsigned base)
 {
     static const char digits[] = "0123456789abcdef";
-    char text[PAGE];
     uint64_t number = 0;
-    read_proc(t, file, text);
     const char *at = strstr(text, field);
     for (at = at == NULL ? "" : at + strlen(field); *at != '\0' && memchr(digits, *at, base) != NULL; at++)
         number = number * base + (uint64_t)(strchr(digits, *at) - digits);
     return number;
+}
+
+uint64_t proc_number(const struct thread *t, const char *file, const char *field, unsigned base)
+{
+    char text[PAGE];
+    read_proc(t, file, text);
+    return number_after(text, field, base);
 }
 
 /* Writes the name of a descriptor's link in /proc, and returns the folder at which that name starts.
@@ -165,11 +170,18 @@ bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX])
     return n > 0;
 }
 
-static uint64_t descriptor_number(const struct thread *t, uint64_t fd, const char *field, unsigned base)
+void descriptor_info(const struct thread *t, uint64_t fd, char text[PAGE])
 {
     char file[32];
     (void)snprintf(file, sizeof file, "fdinfo/%d", (int)fd);
-    return proc_number(t, file, field, base);
+    read_proc(t, file, text);
+}
+
+static uint64_t descriptor_number(const struct thread *t, uint64_t fd, const char *field, unsigned base)
+{
+    char text[PAGE];
+    descriptor_info(t, fd, text);
+    return number_after(text, field, base);
 }
 
 bool descriptor_blocks(const struct thread *t, uint64_t fd)

@@ -261,13 +261,14 @@ bool slot_start(struct workspace *w, uint32_t slot, const struct real_plan *plan
     int ends[2];
     ASSERT(slot < w->n_slots && s->engine == 0);
     s->text_room = (size_t)plan->limits.events * TEXT_BYTES_PER_EVENT + REAL_TEXT_BYTES;
-    s->size = sizeof *s->shared + plan->limits.events * sizeof(struct real_event) + s->text_room;
+    const size_t events = 2 * (size_t)plan->limits.events; /* those of files have as much room as all others */
+    s->size = sizeof *s->shared + events * sizeof(struct real_event) + 2 * s->text_room;
     s->shared = mmap(NULL, s->size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (s->shared == MAP_FAILED)
         return false;
     s->shared->early_copies = w->early_copies;
     s->shared->run.events = (struct real_event *)(s->shared + 1);
-    s->shared->run.texts = (char *)(s->shared->run.events + plan->limits.events);
+    s->shared->run.texts = (char *)(s->shared->run.events + events);
     sigset_t all, before;
     (void)sigfillset(&all);
     (void)sigprocmask(SIG_BLOCK, &all, &before); /* until the engine has its own handler for SIGTERM */

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * calls_lock.c - file locks. The kernel keeps them, and tries each without waiting.
+ *
+ * A call is an event only if it changes the strongest lock that its descriptor has on any part of the file. So the nine
+ * calls of a transaction in SQLite read as: read-lock, lock, downgrade, release.
+ */
+#include "sim/linux/overlay_part.h"
+
+#if ENGINE_IS_BUILT
+#include <sys/file.h>
+
+enum strength { UNLOCKED, SHARED, EXCLUSIVE };
+
+struct lock {
+    enum strength strength;
+    uint64_t first, last; /* bytes */
+    pid_t owner;
+};
+
+static enum strength stronger(enum strength a, enum strength b) { return a > b ? a : b; }
+
+/* Reads a line of /proc/PID/fdinfo such as "lock:\t1: POSIX  ADVISORY  WRITE 4711 08:01:1234 0 EOF". */
+static bool read_lock(const char *line, struct lock *lock)
+{
+    char mode[8], owner[16], first[24], last[24];
+    if (sscanf(line, "lock: %*s %*s %*s %7s %15s %*s %23s %23s", mode, owner, first, last) != 4)
+        return false;
+    lock->strength = strcmp(mode, "WRITE") == 0 ? EXCLUSIVE : SHARED;
+    lock->owner = (pid_t)strtol(owner, NULL, 10);
+    lock->first = strtoull(first, NULL, 10);
+    lock->last = strcmp(last, "EOF") == 0 ? UINT64_MAX : strtoull(last, NULL, 10);
+    return true;
+}
+
+/* NULL: the call is no event. If `wanted` has an owner, only the locks of that process count. */
+static const char *verb_for(const struct thread *t, struct lock wanted)
+{
+    char info[PAGE];
+    enum strength before = UNLOCKED, after = wanted.strength;
+    descriptor_info(t, t->call.arg[0], info);
+    for (const char *line = info; (line = strstr(line, "lock:")) != NULL; line++) {
+        struct lock held;
+        if (!read_lock(line, &held) || (wanted.owner != 0 && held.owner != wanted.owner))
+            continue;
+        before = stronger(before, held.strength);
+        if (held.first < wanted.first || held.last > wanted.last)
+            after = stronger(after, held.strength);
+    }
+    if (after == before)
+        return NULL;
+    if (after == SHARED)
+        return before == UNLOCKED ? "read-lock" : "downgrade";
+    return after == EXCLUSIVE ? "lock" : "release";
+}
+
+static enum next change_lock(struct thread *t, struct lock wanted, struct call attempt, bool waits)
+{
+    char path[PATH_MAX];
+    const char *verb = verb_for(t, wanted);
+    const bool is_event = verb != NULL && descriptor_path(t, (int)t->call.arg[0], path) &&
+                          file_is_shared(t, without_upper(path));
+    if (!is_event && !waits)
+        return GOES_ON;
+    if (is_event && file_event_announce(t, verb, without_upper(path), NULL) == STOPS)
+        return STOPS;
+    if (is_event)
+        calls_stop_at_close(t);
+    const int64_t result = run_call(t, attempt);
+    t->restarts = true;
+    if (waits && (result == -EAGAIN || result == -EACCES))
+        return wait_and_repeat(t, THREAD_WAITS_FOR_LOCK, NS_NEVER);
+    return GOES_ON;
+}
+
+/* A child that closes an inherited descriptor releases nothing. */
+enum next call_close(struct thread *t)
+{
+    return change_lock(t, (struct lock){UNLOCKED, 0, UINT64_MAX, t->process->pid}, t->call, false);
+}
+
+/* Parallel runs, and the user's own programs, would share a lock on an original. */
+enum next call_flock(struct thread *t)
+{
+    const uint64_t operation = t->call.arg[1];
+    struct lock wanted = {.last = UINT64_MAX};
+    if (!(operation & LOCK_UN))
+        wanted.strength = operation & LOCK_EX ? EXCLUSIVE : SHARED;
+    (void)descriptor_claim(t, (int)t->call.arg[0]);
+    return change_lock(t, wanted, with_arg(t->call, 1, operation | LOCK_NB), !(operation & LOCK_NB));
+}
+
+static enum next lock_range(struct thread *t, uint64_t command, bool waits)
+{
+    const uint64_t fd = t->call.arg[0];
+    struct flock range;
+    struct stat st;
+    (void)descriptor_claim(t, (int)fd);
+    if (!peek(t, t->call.arg[2], &range, sizeof range))
+        return answer(t, -EFAULT);
+    struct lock wanted = {.first = (uint64_t)range.l_start, .last = UINT64_MAX};
+    if (range.l_type != F_UNLCK)
+        wanted.strength = range.l_type == F_WRLCK ? EXCLUSIVE : SHARED;
+    if (range.l_whence == SEEK_CUR)
+        wanted.first += descriptor_offset(t, fd);
+    if (range.l_whence == SEEK_END && descriptor_stat(t, fd, &st))
+        wanted.first += (uint64_t)st.st_size;
+    if (range.l_len > 0) {
+        wanted.last = wanted.first + (uint64_t)range.l_len - 1;
+    } else if (range.l_len < 0) {
+        wanted.last = wanted.first - 1;
+        wanted.first += (uint64_t)range.l_len;
+    }
+    return change_lock(t, wanted, with_arg(t->call, 1, command), waits);
+}
+
+enum next call_fcntl(struct thread *t)
+{
+    switch ((int)t->call.arg[1]) {
+    case F_SETLK: return lock_range(t, F_SETLK, false);
+    case F_SETLKW: return lock_range(t, F_SETLK, true);
+    case F_OFD_SETLK: return lock_range(t, F_OFD_SETLK, false);
+    case F_OFD_SETLKW: return lock_range(t, F_OFD_SETLK, true);
+    case F_GETLK:
+    case F_OFD_GETLK: (void)descriptor_claim(t, (int)t->call.arg[0]); return GOES_ON;
+    case F_SETOWN: /* the kernel would send signals to any process that the program names */
+    case F_SETOWN_EX:
+    case F_SETLEASE:
+    case F_NOTIFY: return call_is_lacking(t, " for signal-driven I/O");
+    default: return GOES_ON;
+    }
+}
+
+#endif
