@@ -58,7 +58,9 @@ static void search_for(struct requirement_grid *g, const struct design *d, struc
                 again->known |= BIT(row);
             }
         check_table(again, 1);
-        one->holds |= read_table(g, again);
+        const uint32_t harmless = read_table(g, again);
+        if (n.wanted != RIGHT_RESULT_WANTED) /* it accepts some repeats that another requirement has shown to be harm */
+            one->holds |= harmless;
     }
     design_close(again);
     free(again);

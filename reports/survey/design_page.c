@@ -110,7 +110,7 @@ static void draw(struct text *t, struct text heading, const struct check_cell *f
     if (x->r->verdict == VERDICT_HOLDS && !x->always_false) {
         struct reason reason;
         reason_make(&reason, file, x->r);
-        SAY(t, "No rule is broken.[ The design {:html}.]", &reason.sentence);
+        SAY(t, "No rule is broken.[ This run {:html}.]", &reason.sentence);
         reason_done(t, &reason);
     } else {
         timeline_caption(t, x->r);
@@ -268,13 +268,35 @@ static void put_fix(struct text *t, const struct checked *k)
     text_add(t, "</ul>\n");
 }
 
-/* The lines that the cure runs and the design does not have. */
+/* Whether the line begins with a filter that names the design's case, and is no fault or prediction. */
+static bool is_written_for(const char *line, const struct design *d)
+{
+    static const char *const of_runs[] = {"at ", "before ", "after ", "may "};
+    const char *name = scenario_case_name(d->written, d->case_index);
+    const char *at = line + strspn(line, " \t"), *end = strchr(at, ']');
+    if (*at != '[' || end == NULL)
+        return false;
+    for (size_t i = 0; i < sizeof of_runs / sizeof *of_runs; i++)
+        if (strncmp(end + strspn(end, "] \t"), of_runs[i], strlen(of_runs[i])) == 0)
+            return false;
+    for (at++; at < end; at += strcspn(at, " ]") + 1)
+        if (strcspn(at, " ]") == strlen(name) && strncmp(at, name, strlen(name)) == 0)
+            return true;
+    return false;
+}
+
+/* The steps and declarations that the cure has and the design lacks. */
 static void put_added_lines(struct text *t, const struct design_report *r)
 {
-    const struct line_set *before = &r->design[r->k->shown].lines.all.at[PROBE_LINE];
-    for (uint32_t line = 1; line < LINES_MAX; line++)
-        if (line_set_has(&r->cure->lines.all.at[PROBE_LINE], line) && !line_set_has(before, line))
-            SAY(t, "<p>With line {}: <code>{:html}</code></p>\n", line, source_code(r->k, line));
+    const struct covered_design *before = &r->design[r->k->shown];
+    for (uint32_t line = 1; line < LINES_MAX; line++) {
+        struct text code = source_code(r->k, line);
+        if ((line_set_has(&r->cure->lines.all.at[PROBE_LINE], line) &&
+             !line_set_has(&before->lines.all.at[PROBE_LINE], line)) ||
+            (is_written_for(text_c(&code), r->cure->d) && !is_written_for(text_c(&code), before->d)))
+            SAY(t, "<p>With line {}: <code>{:html}</code></p>\n", line, &code);
+        text_done(t, &code);
+    }
 }
 
 static void put_requirements(struct text *t, const struct design_page *p)

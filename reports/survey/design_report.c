@@ -100,7 +100,7 @@ static struct text requirements_summary(const struct requirement_grid *g)
         return PHRASE("{} of {#requirement|requirements} [?breaks|break]", broken, g->n, broken == 1);
     if (open > 0)
         return PHRASE("{} of {#requirement|requirements} [?is|are] undecided", open, g->n, open == 1);
-    return PHRASE("{} of {#requirement holds|requirements hold}", g->n, g->n);
+    return PHRASE("{} of {#requirement holds|requirements hold} under the faults that were tried", g->n, g->n);
 }
 
 /* Requirements that hold do not make a design safe if it has a gap or a doubt. */
@@ -126,23 +126,41 @@ struct text design_headline(const struct covered_design *c)
     return t;
 }
 
-static bool is_scripted(const struct line_coverage *c, enum probe probe, uint32_t line)
+static bool needs_fault(const struct line_coverage *c, enum probe probe, uint32_t line)
 {
-    return line_set_has(&c->by_row[ROW_OWN_FAULTS].at[probe], line);
+    return line_coverage_reach(c, probe, line) == REACH_BY_FAULT &&
+           (probe == PROBE_LINE || branch_is_notable(c, probe, line));
 }
 
 struct text design_exercise(const struct covered_design *c)
 {
-    const uint32_t all = c->count[REACH_BY_FAULT];
-    struct text left = {0};
-    uint32_t n = 0;
+    struct text lines = {0}, branches = {0}, t = {0};
+    uint32_t all[PROBES] = {0}, tested[PROBES] = {0};
     for (uint32_t line = 1; line < LINES_MAX; line++)
-        if (line_set_has(&c->lines.all.at[PROBE_LINE], line) && !is_scripted(&c->lines, PROBE_LINE, line) &&
-            line_coverage_reach(&c->lines, PROBE_LINE, line) == REACH_BY_FAULT)
-            SAY(&left, "[?, ]{}", n++ > 0, line);
-    return PHRASE("[?The file's own faults reach {} of {#line that needs|lines that need} a fault. "
-                  "[?Still to test: [?line|lines] {}.|None is left.]]",
-                  all > 0, all - n, all, n > 0, n == 1, left);
+        for (uint32_t probe = 0; probe < PROBES; probe++) {
+            if (!needs_fault(&c->lines, probe, line))
+                continue;
+            all[probe]++;
+            if (line_coverage_run(&c->lines, ROW_OWN_FAULTS, probe, line) != NULL)
+                tested[probe]++;
+            else if (probe == PROBE_LINE)
+                SAY(&lines, "[?, ]{}", lines.n > 0, line);
+            else
+                SAY(&branches, "[?, ]{}", branches.n > 0, line);
+        }
+    const uint32_t n_lines = all[PROBE_LINE], n_branches = all[PROBE_TRUE] + all[PROBE_FALSE];
+    const uint32_t tested_branches = tested[PROBE_TRUE] + tested[PROBE_FALSE];
+    if (n_lines + n_branches == 0)
+        return t;
+    SAY(&t,
+        "The file's own faults reach [?{} of {#line|lines}][? and ][?{} of {#branch|branches}] that [?needs|need] a "
+        "fault. ",
+        n_lines > 0, tested[PROBE_LINE], n_lines, n_lines > 0 && n_branches > 0, n_branches > 0, tested_branches,
+        n_branches, n_lines + n_branches == 1);
+    SAY(&t, "[?None is left|Still to test: [[?line|lines] {}][?, and ][the other branch of [?line|lines] {}]].",
+        lines.n + branches.n == 0, n_lines - tested[PROBE_LINE] == 1, lines, lines.n > 0 && branches.n > 0,
+        n_branches - tested_branches == 1, branches);
+    return t;
 }
 
 struct text design_cure(const struct design_report *r)

@@ -115,12 +115,37 @@ check "a line behind the last write is reached, also if it takes two faults" 0 c
 says 'Without faults, 3 of 6 lines run. Faults reach 3 more'
 says 'runs under several faults'
 
+cat >branch.fence <<'END'
+fencepost 2
+case today
+case longer
+[today]  lock l central ttl 3s token none
+[longer] lock l central ttl 1m token none
+store db = 0
+node a b
+a, b:
+  acquire l
+  read db as n
+  read db as again
+  if again != n: stop
+  write db n + 1
+  release l
+[longer] at end: expect db = 2
+may pause a b up to 6s
+END
+check "a branch that needs a fault is part of the exercise" 0 coverage branch.fence -o branch -j 1
+says 'true when a worker pauses'
+says '0 of 1 branch that needs a fault. Still to test: the other branch of line 12.'
+name='the cure names the declaration that it changes, and no prediction'
+is "$(grep -o 'With line [0-9]*' branch/index.html)" 'With line 5'
+
 grep -v 'compare' deposit.fence >alone.fence
 check "a design without a cure stands beside the fix of check" 0 coverage alone.fence -o fixed -j 1
 holds fixed/index.html '<h3>The smallest fix for'
 sed 's/^case today.*/& until mended/' alone.fence >lesson.fence
 check "a lesson gives no fix away" 0 coverage lesson.fence -o lesson -j 1
 holds_not lesson/index.html 'smallest fix'
+is "$(grep -rl 'if unchanged' lesson/index.*)" ''
 printf 'fencepost 2\nnode a\na:\n  wait 1s\n' >idle.fence
 check "a file with nothing to check still gets its counts" 0 coverage idle.fence -o idle
 complains 'nothing to check'
