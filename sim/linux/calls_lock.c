@@ -3,7 +3,8 @@
  * calls_lock.c - file locks. The kernel keeps them, and tries each without waiting.
  *
  * A call is an event only if it changes the strongest lock that its descriptor has on any part of the file. So the nine
- * calls of a transaction in SQLite read as: read-lock, lock, downgrade, release.
+ * calls of a transaction in SQLite read as: read-lock, lock, downgrade, release. One that only reads ends with
+ * read-release, so that a search can tell the moment from which what it has read may be out of date.
  */
 #include "sim/linux/overlay_part.h"
 
@@ -51,7 +52,9 @@ static const char *verb_for(const struct thread *t, struct lock wanted)
         return NULL;
     if (after == SHARED)
         return before == UNLOCKED ? "read-lock" : "downgrade";
-    return after == EXCLUSIVE ? "lock" : "release";
+    if (after == EXCLUSIVE)
+        return "lock";
+    return before == SHARED && !t->has_downgraded ? "read-release" : "release";
 }
 
 static enum next change_lock(struct thread *t, struct lock wanted, struct call attempt, bool waits)
@@ -67,6 +70,8 @@ static enum next change_lock(struct thread *t, struct lock wanted, struct call a
     if (is_event)
         calls_stop_at_close(t);
     const int64_t result = run_call(t, attempt);
+    if (is_event && result == 0)
+        t->has_downgraded = strcmp(verb, "downgrade") == 0;
     t->restarts = true;
     if (waits && (result == -EAGAIN || result == -EACCES))
         return wait_and_repeat(t, THREAD_WAITS_FOR_LOCK, NS_NEVER);

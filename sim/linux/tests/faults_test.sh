@@ -101,7 +101,7 @@ END
 printf '%s\n' 'fencepost 2' 'node a b runs "python3 add.py"' \
     'at end: expect output "python3 add.py show" >= count prints "written"' >w.fence
 check 'a transaction of SQLite has few events' 0 trace --real w.fence
-each='read-lock app.db,release app.db,read-lock app.db,lock app.db,downgrade app.db,release app.db,'
+each='read-lock app.db,read-release app.db,read-lock app.db,lock app.db,downgrade app.db,release app.db,'
 does "create app.db,$each$each"
 check 'one pause loses an update in SQLite' 1 run --real w.fence --only 'after a does "release": pause a for 1s'
 says 'the output is 1'
