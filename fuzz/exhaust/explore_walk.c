@@ -15,7 +15,7 @@
 #include "fuzz/exhaust/explore_part.h"
 #include "fuzz/exhaust/stretches.h"
 #include "fuzz/schedules/sample.h"
-#include "model/queries/own_rule.h"
+#include "model/queries/query.h"
 
 #define BLOCK_BYTES (UINT64_C(32) << 20)
 #define AIMED_POINTS 16 /* of one step. It may be a poll */
@@ -307,14 +307,13 @@ static bool slows_too_early(const struct explorer *x, const struct visit *v, con
 }
 
 /* Replicas, sessions, connections and candidates also look at a link while no message travels on it, and the file's
- * rules may count from the start of a fault, unless they read only the final data. */
+ * rules may count from the start of a fault. */
 static bool cuts_can_wait(const struct explorer *x)
 {
     const struct model_plan *p = &x->sp->c.model;
     uint32_t watchers = p->n_replicas + p->n_opens + p->n_connections + p->watched;
-    bool can = starts_can_wait(x) && x->sp->own == 0 && watchers + x->sp->c.n_expectations == 0 &&
-               own_rules_read_final_data(p) && !(x->w.wanted & x->sp->c.signs & RULES_OF_WAITING) &&
-               plan_links_take_time(p->sim);
+    bool can = starts_can_wait(x) && x->sp->own == 0 && watchers + p->n_own_lines + x->sp->c.n_expectations == 0 &&
+               !(x->w.wanted & x->sp->c.signs & RULES_OF_WAITING) && plan_links_take_time(p->sim);
     for (uint32_t i = 0; i < p->n_locks; i++)
         can &= p->locks[i].kind != LOCK_QUORUM;
     return can;

@@ -562,14 +562,6 @@ SLOW_TEST("cuts that begin only where they meet a message break what all cuts br
     check_case((struct trial){.text = text, .tally = &tally}, s, 0, check_cuts);
     scenario_free(s);
     CHECK(tally.searches > before);
-    /* This one breaks only a line of the file, by a cut that holds up a's write until b has written. */
-    static const char stated[] = "fencepost 2\nstore db n 0\nnode a b\na:\n  wait 20s\n  write db/n 1\n"
-                                 "b:\n  wait 22s\n  write db/n 2\nat end: expect db/n = 2\nmay cut a - db up to 4s\n";
-    s = reads(stated);
-    before = tally.searches;
-    check_case((struct trial){.text = stated, .tally = &tally}, s, 0, check_cuts);
-    scenario_free(s);
-    CHECK(tally.searches > before);
     /* This one breaks only by an answer that is 2s to 3s late. */
     static const char slow[] = "fencepost 2\nstore db\nstore other n 0\nnode a b\n"
                                "a:\n  wait 1s\n  write db 1\n  work 9s\n  write other/n 5\n"
