@@ -1,8 +1,8 @@
 #!/bin/sh
 # Every command that the README and the manual show with its output (a line "    $ COMMAND") is run, and prints just that.
 # Every other command that they name is there, with the options it is given; so is every target of make, and every page
-# that they link to. A scenario under a name (```fence NAME) is there for the commands of its page. Each starter has a recipe,
-# and the pages stay short. Ends with "N passed, N failed".
+# that they link to. A scenario under a name (```fence NAME) is there for the commands of its page; if none names it,
+# it has to run as it predicts. Each starter has a recipe, and the pages stay short. Ends with "N passed, N failed".
 # Slow: it runs each command of the manual.
 set -u
 fencepost=$(realpath "${FENCEPOST:-build/fencepost}")
@@ -46,6 +46,13 @@ play() { # page folder
     ln -s "$fencepost" "$2/build/fencepost"
     ln -s "$(pwd)/scenarios" "$2/scenarios"
     split "$1" "$2"
+    for scenario in "$2"/*.fence; do
+        if [ -e "$scenario" ] && ! grep -qsF "${scenario##*/}" "$2"/*.command; then
+            "$fencepost" run --quiet "$scenario" 2>&1 | sed 's/^1 scenario, .*: //' >"$work/actual"
+            echo 'all as expected' >"$work/expected"
+            check "$1" "${scenario##*/}" "$work/expected" "$work/actual"
+        fi
+    done
     for command in "$2"/*.command; do
         [ -e "$command" ] || continue
         if grep -q -e --real "$command" && [ -z "$can_run_real" ]; then
@@ -109,11 +116,20 @@ for page in scenarios/manual/[a-z]*.md; do
 done >"$work/actual"
 check scenarios/manual/README.md "it lists every page" "$work/nothing" "$work/actual"
 
-# A recipe is a section with the starter's name, which plays the starter and names the cure.
+if [ -z "${FENCEPOST_SHALLOW:-}" ]; then
+    "$fencepost" check "$work/README.md/lock.fence" --case fenced 2>&1 | sed -n '1s/:.*//p' >"$work/actual"
+    echo SAFE >"$work/expected"
+    check README.md "its cure passes check" "$work/expected" "$work/actual"
+fi
+
+# A recipe is a section with the starter's name, which lists the verdict of each case and names the cure.
 for starter in scenarios/start/*.fence; do
     name=$(basename "$starter" .fence)
     sed -n "/^## $name\$/,/^## /p" scenarios/manual/recipes.md >"$work/recipe"
-    grep -qF "    \$ fencepost new $name | fencepost run -" "$work/recipe" && grep -qF '**The cure.**' "$work/recipe" &&
+    "$fencepost" new "$name" | "$fencepost" run - | cut -d: -f1 | sed -n 's/  as expected//p' |
+        awk '{ $1 = $1; print }' >"$work/verdicts"
+    awk '/^    / { $1 = $1; print }' "$work/recipe" | diff - "$work/verdicts"
+    grep -qF '**The cure.**' "$work/recipe" &&
         grep -qF "(#$name)" scenarios/manual/recipes.md || echo "it lacks $name"
 done >"$work/actual"
 check scenarios/manual/recipes.md "each starter has a recipe" "$work/nothing" "$work/actual"

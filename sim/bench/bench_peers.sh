@@ -1,5 +1,5 @@
 #!/bin/sh
-# make bench-peers: runs the same work in Fencepost, ns-3, SystemC and Spin. scenarios/manual/speed.md has the
+# make bench-peers: runs the same work in Fencepost, ns-3, SystemC and Spin. .github/CONTRIBUTING.md has the
 # method.
 set -eu
 export LC_ALL=C SYSTEMC_DISABLE_COPYRIGHT_MESSAGE=1

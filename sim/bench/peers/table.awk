@@ -26,5 +26,5 @@ END {
     if (failed) exit 1
     printf "%-10s %-20s %15s %9s %7s\n", "workload", "program", "work", "ns each", "ratio"
     for (i = 1; i <= n; i++) printf "%s %9.1f %7.2f\n", rows[i], median(cost, rows[i]), median(ratio, rows[i])
-    print "All did the same work. Above a ratio of 1, Fencepost is faster. scenarios/manual/speed.md has the method."
+    print "All did the same work. Above a ratio of 1, Fencepost is faster. .github/CONTRIBUTING.md has the method."
 }
