@@ -140,5 +140,6 @@ function drawClosure(p, row, bar) {
   if (bar.sides) drawSides(p, bar, a0, a1);
   const text = bar.kind + ": " + bar.text.replace(/^(partition|cut):? /, "");
   const c = row.at + (p.down ? 5 : NET_ROW / 2), end = p.down ? Math.max(a1, a0 + 80) : p.width;
-  [text, bar.kind].some(t => labelAlong(p, a0 + 9, end, c, t, 12, { class: "net-text halo" }));
+  /* A label that begins after the closure's end would seem to be about a later time. */
+  [text, bar.kind].some(t => labelAlong(p, a0 + 9, Math.min(end, Math.max(a1, a0 + 60) + widthOf(t, 12, 600)), c, t, 12, { class: "net-text halo" }));
 }

@@ -61,7 +61,7 @@ function layAcross(pic, top, clocks) {
 /* Time downwards: lanes beside one another, as wide as there is room for. */
 function layDown(pic, width) {
   const first = TIME_COLUMN + pic.net.length * 14;
-  const each = Math.max(48, (width - first - 4) / pic.lanes.length);
+  const each = Math.max(44, (width - first - 4) / pic.lanes.length);
   pic.lanes.forEach((lane, k) => {
     lane.from = first + k * each;
     lane.to = lane.from + each;

@@ -105,7 +105,7 @@ function nameLane(parent, pic, lane, panelTop) {
   div.style.top = panelTop + lane.from + "px";
   div.style.height = lane.to - lane.from + "px";
   const head = made(div, "div", { class: "who" });
-  head.style.top = (lane.lock ? 0 : Math.max(0, lane.line - lane.from - 17)) + "px";
+  head.style.top = (lane.kind === "voters" ? 14 : Math.max(0, lane.line - lane.from - 17)) + "px";
   made(head, "span", { class: "swatch " + (lane.hue < 0 ? "service" : "h" + lane.hue % HUES), "aria-hidden": "true" });
   named(head, lane.name, { class: "lname" });
   made(head, "span", { class: "lrole", dir: "auto" }, lane.about);
@@ -132,15 +132,20 @@ function nameLanes(pic, p, top) {
   for (const lane of pic.lanes) nameLane(page.names, pic, lane, top);
 }
 
+/* If a name is wider than its column, all are written downwards, as the labels of the bars are. */
 function nameColumns(pic) {
+  const longest = Math.max(...pic.lanes.flatMap(l => l.name.split(" ").map(word => widthOf(word, 12.5, 650))));
+  const turned = pic.lanes.some(l => longest > l.to - l.from - 4), height = turned ? Math.min(longest, 120) + 8 : 40;
   for (const lane of pic.lanes) {
     const div = made(page.names, "div", { class: "column-name" });
     div.style.left = lane.from + "px";
     div.style.width = lane.to - lane.from + "px";
-    named(div, lane.name, { class: "lname" });
+    const name = made(div, "div", { class: turned ? "turned" : "" });
+    if (turned) name.style.height = height - 6 + "px";
+    named(name, lane.name, { class: "lname" });
     if (lane.lock) foldButton(div, lane);
   }
-  page.names.style.height = pic.lanes.some(l => l.lock) ? "66px" : "40px";
+  page.names.style.height = height + (pic.lanes.some(l => l.lock) ? 26 : 0) + "px";
 }
 
 function drawCase(run, vertical, room) {
