@@ -59,7 +59,7 @@ $(BUILD)/fencepost: $(BUILD)/fencepost.o $(LIBRARY)
 	$(LINK)
 $(BUILD)/tests: $(TESTS) $(BUILD)/fencepost_inside.o $(LIBRARY)
 	$(LINK) $(TEST_LDFLAGS)
-# For make coverage-tests: sim/ and model/ from this build, and the rest from the build in $(REST).
+# For coverage: sim/ and model/ from this build, and the rest from the build in $(REST).
 MIXED = $(foreach o,$(LIBRARY),$(if $(filter $(BUILD)/sim/% $(BUILD)/model/%,$o),$o,$(o:$(BUILD)/%=$(REST)/%)))
 $(BUILD)/mixed_fencepost: $(BUILD)/fencepost.o $(MIXED)
 	$(LINK)
@@ -133,9 +133,9 @@ uninstall installcheck:
 # A script also finds the variables of make's command line in its environment.
 SCRIPT = CC='$(CC)' BUILD='$(BUILD)' SCENARIOS='$(SCENARIOS)' MAKE='$(MAKE)' MAKEFLAGS= sh
 WITH_PROGRAM = check test report pages golden bless bench bench-check bench-real bench-instructions coverage-attack fuzz-results fuzz-gates \
-    playground-test conformance coverage-tests
+    playground-test conformance coverage coverage-tests coverage-twice
 SCRIPTED = $(WITH_PROGRAM) help deps deps-ci reference pages-test tidy tidy-selftest format top portable \
-    coverage coverage-twice fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
+    fuzz fuzz-coverage fuzz-language fuzz-selftest bench-fuzz bench-peers playground \
     shortcuts dist deb
 $(SCRIPTED):
 	@$(SCRIPT) $(or $(wildcard $(addsuffix /$(subst -,_,$@).sh,*/scripts sim/bench)),.ci/$(subst -,_,$@).sh)
@@ -144,7 +144,6 @@ test bless reference fuzz-selftest: $(BUILD)/tests
 shortcuts: $(BUILD)/all.a
 pages-test: pages
 bench-peers: $(BUILD)/hold_peer $(BUILD)/lock_peer
-coverage: coverage-tests
 
 replay:
 	@[ -x $(BUILD)/fencepost ] || echo 'Building $(BUILD)/fencepost. This takes about a minute on two cores.'

@@ -1,86 +1,130 @@
 #!/bin/sh
-# make coverage: pages of what the scenarios have shown, all below build/coverage; begin with index.html. Of the code (by
-# gcov, a test a scenario; also as lcov shows it), of the gates and whatever else `fencepost coverage` knows, of searches.
-# It opens with the table of faults for DESIGNS: the real systems, or the few files of SCENARIOS.
-# SCENARIOS: files or folders, the library. OUT: the folder. Two runs write the same bytes: .ci/coverage_twice.sh.
+# make coverage: writes pages below build/coverage, or OUT; begin with index.html.
+#
+#   make coverage SCENARIO=PATH   only the report of that file or folder, and lcov's pages for each of its designs
+#   make coverage                 the reports of the lessons. For them and some seeds also the runs, and what they cover of
+#                                 the safeguards, the faults, the searches and the simulator's C
+#   make coverage FULL=yes        the reports of the real systems, and the rest for the whole library. It takes very long
+#
+# SCENARIOS names other files or folders, and DESIGNS one for the reports. Two runs write the same bytes.
+# shellcheck disable=SC2086,SC2046 # lists of paths and options
 . sim/scripts/steps.sh
 . fuzz/scripts/searched.sh
+. reports/scripts/at_once.sh
 
-SCENARIOS=${SCENARIOS:-scenarios}
-[ "$SCENARIOS" != scenarios ] || DESIGNS=${DESIGNS:-scenarios/systems}
 out=${OUT:-$BUILD/coverage}
-cover=$BUILD/cover
-work=$out.work
+work=${out%/}.work
+rm -rf "$out/designs" "$out/answers" "$out/index.runs" "$out/index.lcov" "$out/lcov-designs" "$work"
+mkdir -p "$out" "$work/notes" || exit 1
+work=$(cd "$work" && pwd -P)
 
-$MAKE -s -j"$JOBS" SAY=@ "$BUILD/fencepost" || exit 1
-rm -rf "$out/pages" "$out/code" "$out/lcov" "$out/gates" "$out/designs" "$work"
-mkdir -p "$out" "$work/notes" "$cover"
-work=$(cd "$work" && pwd -P) cover=$(cd "$cover" && pwd -P)
-echo "1 of 4: the runs and the searches"
-"$BUILD/fencepost" report -o "$out/pages" $SCENARIOS || exit 1
-"$BUILD/fencepost" growth -n 3000 -o "$out" --pages pages $SEARCHED >/dev/null || exit 1
-set -- --pages pages --see 'search.html=What searches cover'
-[ -s "$out/tests/index.html" ] && set -- "$@" --see 'tests/index.html=What the tests and the library reach of sim/ and model/, as lcov shows it'
+lcov='' designs_link='lcov-designs/index.html=Each design, as lcov shows it'
+if genhtml --version >"$work/version" 2>&1; then
+    lcov=yes
+else
+    echo "skipped: lcov's pages, because there is no genhtml. 'make deps' installs it." >&2
+fi
 
-# Pages of lcov with the same bytes each time: genhtml orders rows by a hash, and writes the date.
-genhtml_() {
-    SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 genhtml -q $rc --branch-coverage --legend --show-details \
-        --keep-descriptions --description-file "$work/titles" "$@" >"$work/genhtml.log" 2>&1 || { cat "$work/genhtml.log"; exit 1; }
+# Without these variables, genhtml orders rows by a hash, and writes the date.
+lcov_pages() {
+    said=$(SOURCE_DATE_EPOCH=0 PERL_HASH_SEED=0 PERL_PERTURB_KEYS=0 genhtml -q --branch-coverage --show-details "$@") ||
+        { echo "$said" >&2 && return 1; }
 }
 
-# One tracefile with a record a scenario and source.
-code_info() {
-    build_counted "$BUILD/cover/fencepost" || return 1
+# Each design gets its own pages, because genhtml would add up the designs of one file. The fixes of lessons get none.
+lcov_for_the_designs() {
+    mkdir -p "$out/lcov-designs"
+    (cd "$out" && find . -path './*.lcov/*.info' ! -path './answers/*') | LC_ALL=C sort | {
+        echo '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
+        echo '<title>lcov</title><body style="font: 16px/1.6 sans-serif"><h1>Each design, as lcov shows it</h1><ol>'
+        n=0
+        while IFS= read -r info; do
+            n=$((n + 1))
+            name=$(printf '%s\n' "$info" | sed 's|^\./designs/||; s|^\./index\.lcov/[0-9]*-||; s|\.lcov/[0-9]*-|, |; s|\.info$||' |
+                tr '<>&' ___)
+            lcov_pages -t "$name" -o "$out/lcov-designs/$n" "$out/$info" || exit 1
+            printf '<li><a href="%s/index.html">%s</a>\n' $n "$name"
+        done
+        echo '</ol><p><a href="../index.html">Back to the report</a>'
+    } >"$out/lcov-designs/index.html"
+}
+
+if [ -n "${SCENARIO:-}" ]; then
+    echo "working on the report of $SCENARIO" >&2
+    "$BUILD/fencepost" coverage -o "$out" ${lcov:+--see "$designs_link"} -- "$SCENARIO"
+    status=$?
+    # A folder has its reports although one of its files is wrong.
+    [ $status -eq 0 ] || [ -d "$out/designs" ] || exit $status
+    if [ -n "$lcov" ]; then
+        lcov_for_the_designs || exit 1
+        echo "lcov's pages: $out/lcov-designs/index.html"
+    fi
+    echo "Open $out/index.html"
+    exit $status
+fi
+
+counted=mixed_fencepost
+if [ "${FULL:-no}" != no ]; then
+    counted=fencepost
+    [ "${SCENARIOS:=scenarios}" != scenarios ] || DESIGNS=${DESIGNS:-scenarios/systems}
+elif [ "${SCENARIOS:-scenarios}" = scenarios ]; then
+    SCENARIOS="scenarios/lessons $SEARCHED" DESIGNS=${DESIGNS:-scenarios/lessons}
+fi
+files=$(find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort)
+rm -rf "$out/pages" "$out/code" "$out/lcov" "$out/gates"
+
+test_name() { echo "$1" | tr -c 'A-Za-z0-9\n' _; }
+for file in $files; do
+    echo "TN: $(test_name "$file")"
+    sed -n 's/^scenario "\(.*\)"$/TD: \1/p' "$file"
+done >"$work/titles"
+
+# lcov 2 is stricter about what it does not know.
+lcov_by_scenario() {
+    grep -q ' 1\.' "$work/version" || set -- --ignore-errors unused,mismatch,negative,inconsistent,category "$@"
+    lcov_pages --legend --keep-descriptions --description-file "$work/titles" "$@" 2>"$work/$part.log" ||
+        { cat "$work/$part.log" && return 1; }
+}
+
+the_runs() { "$BUILD/fencepost" report -o "$out/pages" $SCENARIOS; }
+the_searches() { "$BUILD/fencepost" growth -n 3000 -o "$out" --pages pages $SEARCHED >/dev/null; }
+the_counts() { "$BUILD/fencepost" coverage --counts $SCENARIOS >"$out/summary.txt"; }
+lcov_for_the_safeguards() { lcov_by_scenario -t 'Safeguards, by scenario' -o "$out/gates" "$out/protocol.info"; }
+lcov_for_the_C() { lcov_by_scenario -t 'Code, by scenario' -o "$out/lcov" "$work/code.info"; }
+
+# One tracefile, with a record for each scenario and source.
+the_lines_of_C() {
+    build_counted REST="$BUILD" "$BUILD/cover/$counted" && cover=$(cd "$BUILD/cover" && pwd -P) || return 1
     # gcov wants the compiler's notes beside the counters.
     (cd "$cover" && tar cf - $(find sim model scenarios -name '*.gcno')) | (cd "$work/notes" && tar xf -)
-    counted=0
     for file in $files; do
-        counted=$((counted + 1))
-        [ $((counted % 10)) -ne 0 ] || echo "  $counted of $(echo "$files" | wc -l) files" >&2
         find "$work/notes" -name '*.gcda' -exec rm {} +
-        GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$(echo "$cover" | tr -dc / | wc -c) "$cover/fencepost" run "$file" >/dev/null
+        GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$(echo "$cover" | tr -dc / | wc -c) "$cover/$counted" run "$file" >/dev/null
         [ $? -le 1 ] || return 1
-        objects=$(cd "$work/notes" && find sim model scenarios -name '*.gcda' ! -path 'sim/linux/*' | LC_ALL=C sort)
-        test=$(echo "$file" | tr -c 'A-Za-z0-9\n' _)
-        gcov -t -b -c $(echo "$objects" | sed "s|^|$work/notes/|") 2>/dev/null |
-            awk -v test="$test" -f reports/scripts/gcov_info.awk || return 1
+        objects=$(cd "$work/notes" && find . -name '*.gcda' | grep -E '^./(sim|model|scenarios)/' | grep -v '^./sim/linux/')
+        gcov -t -b -c $(echo "$objects" | LC_ALL=C sort | sed "s|^|$work/notes/|") 2>/dev/null |
+            awk -v test="$(test_name "$file")" -f reports/scripts/gcov_info.awk || return 1
     done >"$work/code.info"
 }
 
-files=$(find $SCENARIOS -name '*.fence' ! -path '*/protocols/*' | LC_ALL=C sort)
-for file in $files; do
-    echo "$file" | tr -c 'A-Za-z0-9\n' _
-    sed -n 's/^scenario "\(.*\)"$/\t\1/p' "$file"
-done >"$work/titles.txt"
-
-lcov_there=
-if have lcov && have genhtml; then
-    lcov_there=yes
-    case $(lcov --version) in
-    *" 1."*) rc='--rc lcov_branch_coverage=1' ;;
-    *) rc='--rc branch_coverage=1 --ignore-errors unused,mismatch,negative,inconsistent,category' ;;
-    esac
-    gendesc -o "$work/titles" "$work/titles.txt" >/dev/null || exit 1
-else
-    echo "skipped: pages as lcov shows them: no lcov here (make deps)"
-fi
-
-echo "2 of 4: the lines of C that each scenario runs"
-if have gcov && have gcc && can gcc --coverage; then
-    code_info || exit 1
-    set -- "$@" --code "$work/code.info"
-    if [ -n "$lcov_there" ]; then
-        genhtml_ -t 'Code, by scenario' -o "$out/lcov" "$work/code.info"
-        set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
+the_reports() {
+    set -- --pages pages --see 'search.html=What searches cover' ${code:+--code "$work/code.info"}
+    if [ -n "$lcov" ]; then
+        set -- "$@" --see "$designs_link" --see 'gates/index.html=Safeguards and lines of scenarios, as lcov shows them'
+        [ -z "$code" ] || set -- "$@" --see 'lcov/index.html=The code by scenario, as lcov shows it'
     fi
+    [ ! -s "$out/tests/index.html" ] || set -- "$@" --see "tests/index.html=What Fencepost's own tests reach"
+    "$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >"$work/table"
+}
+
+code=
+if have gcov && can gcc --coverage; then
+    code=yes
 else
-    echo "skipped: code by scenario: no gcc that counts here"
+    echo "skipped: the lines of C, because there is no gcc that counts them." >&2
 fi
-[ -n "$lcov_there" ] && set -- "$@" --see 'gates/index.html=Gates and lines of scenarios, as lcov shows them'
-echo "3 of 4: which faults each design survives"
-"$BUILD/fencepost" coverage -o "$out" "$@" ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS || exit 1
-echo "4 of 4: the counts"
-"$BUILD/fencepost" coverage --counts $SCENARIOS >"$out/summary.txt" || exit 1
-[ -z "$lcov_there" ] || genhtml_ -t 'Gates, by scenario' -o "$out/gates" "$out/protocol.info"
-tail -n 1 "$out/summary.txt"
+at_once the_runs the_searches the_counts ${code:+the_lines_of_C} || exit 1
+at_once the_reports ${lcov:+${code:+lcov_for_the_C}} || exit 1
+[ -z "$lcov" ] || at_once lcov_for_the_designs lcov_for_the_safeguards || exit 1
+head -n 1 "$work/table"
 echo "$out/index.html"

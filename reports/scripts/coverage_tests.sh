@@ -13,20 +13,24 @@ BRANCHES_MIN=${BRANCHES_MIN:-90}
 
 dir=$BUILD/cover
 info=$BUILD/coverage.info
+echo '1 of 4: a build that counts lines' >&2
 build_counted REST="$BUILD" "$dir/mixed_fencepost" "$dir/mixed_tests" || exit 1
 find "$dir" -name '*.gcda' -exec rm -f {} +
+echo '2 of 4: the unit tests' >&2
 # A unit test that fails is make test's to report; what it reached counts. A push runs the slow stories only here.
 # The other tests of searches and reports are slow in this build, and the bounds have to hold without them.
 # Three slow tests of the language reach nothing in sim/ and model/ that the others do not.
 language=$(find scenarios -name '*_test.c' | grep -Ev '^scenarios/language/(found|fault_text|tests/problem)_test')
 "$dir/mixed_tests" sim/ model/ $language fuzz/exhaust/alike fuzz/explain/protocol fuzz/schedules/player \
     fuzz/tests/small fuzz/tests/early_end >"$dir/tests.log" 2>&1 || grep '^FAIL' "$dir/tests.log"
+echo '3 of 4: the stories and the library' >&2
 FENCEPOST_FAST=$(cd "$BUILD" && pwd)/fencepost
 export FENCEPOST_FAST
 for name in stories/verdicts stories/queries stories/sessions stories/custom_locks stories/transactions restore \
     stuck_locks stories/replicas stories/replicated stories/fine_lines stories/queues stories/redis stories/servers \
     stories/statements stories/language2 stories/kinds stories/scripts stories/order stories/retries \
     stories/deadlock stories/servers/resets own_rules job_protocols; do
+    echo "  $name" >&2
     FENCEPOST=$dir/mixed_fencepost sh "scenarios/tests/${name}_test.sh" >"$dir/run.log" || { cat "$dir/run.log" && exit 1; }
 done
 for script in model/conformance/recorded_test.sh model/clients/nodes_test.sh reports/check/requirements_test.sh \
@@ -38,6 +42,7 @@ for story in fuzz/stories/*-job-is-done.fence fuzz/stories/rule-watches-* fuzz/s
 done
 "$dir/mixed_fencepost" run scenarios >"$dir/run.log" 2>&1 || tail -n 1 "$dir/run.log"
 
+echo '4 of 4: lcov' >&2
 # lcov 2 gave the same settings new names, and is stricter about what it does not know.
 case $(lcov --version) in
 *" 1."*) rc='--rc lcov_branch_coverage=1 --rc lcov_excl_br_line=ASSERT\(|NEVER\(' ;;

@@ -40,7 +40,7 @@ broken_links() {
             }')
 }
 
-# All real systems would take a minute each time.
+# The table of all lessons would take half a minute each time.
 export DESIGNS=scenarios/systems/shedlock.fence PLAYGROUND=no
 OUT="$work/one" BUILD=$BUILD sh reports/scripts/report.sh >/dev/null 2>&1 || bad 'make report'
 mv "$work/one" "$work/two"

@@ -17,7 +17,8 @@ make playground       all of Fencepost in one page: $BUILD/playground.html; play
 make tidy             directions of includes, banned calls, padding, layout
 make portable         one digest with every compiler and machine at hand
 make conformance      stories on real servers and on the model: STORIES=3000, FAILOVERS=30, SEED=1
-make coverage         the table of faults, and counts: $BUILD/coverage/index.html; coverage-tests: the tests, against a bound
+make coverage         reports of the lessons, or of SCENARIO=FILE: $BUILD/coverage/index.html; FULL=yes: the whole library
+make coverage-tests   what our own tests reach of sim/ and model/, against a bound
 make fuzz             a libFuzzer target: SCENARIO=FILE, CASE=NAME, FIND=split-brain, RUNS=N; fuzz/scripts/fuzz.sh says more
 make fuzz-coverage    lines of the parser that its corpus reaches; fuzz-language: as CI fuzzes
 make fuzz-selftest    seeded bugs against the goals; fuzz-results: how soon each strategy finds them

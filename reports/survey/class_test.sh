@@ -1,0 +1,66 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# class_test.sh: a class gets its coverage pages whatever was handed in, with lcov or without it.
+# Slow: one file uses up its work.
+. sim/tests/outside.sh
+
+mkdir -p class/ann class/broken class/empty class/none class/slow
+cp "$tree"/scenarios/lessons/09-*.fence class/ann/lock.fence
+printf 'fencepost 2\nlok l\n' >class/broken/lock.fence
+: >class/empty/lock.fence
+cp "$tree/sim/bench/designs/majority-leader.fence" class/slow/lock.fence
+# row_says STUDENT WORDS
+row_says() {
+    sed -n "/<tr class=\"file\">.*>$1[ <]/,/<\/tbody>/p" pages/index.html >row
+    holds row "$2"
+}
+
+check "a broken, an empty, a missing and a slow file each have a row" 2 coverage --work 2% -o pages class/*
+says '1 of 2 files breaks.'
+says '1 is undecided. 3 files could not be checked.'
+row_says ann 'Without faults, '
+row_says broken 'lock.fence:2:1'
+row_says empty 'not checked'
+row_says none 'not checked'
+row_says slow 'The search did not finish: there are too many runs'
+holds_not row 'never run'
+if [ "$(grep -c 'broken/lock.fence:2:1' err)" = 1 ]; then good; else bad 'does not tell the error once'; fi
+check "the page comes although no file can be read" 2 coverage -o nothing class/broken class/empty
+holds nothing/index.html '2 files could not be checked.'
+
+mkdir program tools
+ln -s "$fencepost" program/fencepost
+here=$PWD
+# make_coverage SCENARIO OUT STATUS [FOLDER-OF-TOOLS]
+make_coverage() {
+    (cd "$tree" && PATH=${4:+$4:}$PATH BUILD=$here/program SCENARIO=$here/$1 OUT=$here/$2 sh reports/scripts/coverage.sh) >out 2>err
+    if [ $? = "$3" ]; then good; else bad "does not end with status $3"; fi
+}
+
+name='without lcov, our own pages still come'
+printf '#!/bin/sh\nexit 127\n' >tools/genhtml
+chmod +x tools/genhtml
+make_coverage class/ann/lock.fence bare 0 "$here/tools"
+complains 'there is no genhtml'
+holds bare/index.html 'Without faults, '
+holds_not bare/index.html 'lcov-designs'
+
+name='with lcov, each design of a class has its pages'
+if command -v genhtml >/dev/null; then
+    rm -r class/slow
+    make_coverage class all 2
+    holds all/index.html 'href="lcov-designs/index.html"'
+    holds all/lcov-designs/index.html '<a href="1/index.html">ann/lock, yours'
+    is_there all/lcov-designs/1/index.html
+    holds_not err 'genhtml'
+else
+    skip 'there is no genhtml'
+fi
+
+name='parts that run at once fail if one of them does'
+# shellcheck source=reports/scripts/at_once.sh
+if (BUILD=program && . "$tree/reports/scripts/at_once.sh" && at_once false true) 2>err; then bad 'they pass'; else good; fi
+complains 'FAILED: false'
+complains 'done: true'
+conclude
