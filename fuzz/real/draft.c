@@ -42,7 +42,7 @@ struct schedule_text draft_text(const struct real_plan *plan, const struct draft
 {
     struct schedule_text out = {""};
     struct writer w = {plan, &out, 0};
-    ns more = d->waits_for_jobs ? REAL_UNTIL : 0;
+    ns more = 0;
     for (uint32_t i = 0; i < d->n; i++) {
         add(&w, i > 0 ? "\n" : "", "");
         add_fault(&w, &d->fault[i]);
@@ -53,14 +53,8 @@ struct schedule_text draft_text(const struct real_plan *plan, const struct draft
     return out;
 }
 
-struct trial *draft_play(struct pool *pool, struct draft *d)
+struct trial *draft_play(struct pool *pool, const struct draft *d)
 {
-    struct trial *t = pool_play(pool, draft_text(pool->plan, d).text);
-    if (!trial_harms(t) || t->verdict.violation[0].harm != HARM_LOST_JOB || t->run->unfinished == 0 ||
-        d->waits_for_jobs)
-        return t;
-    trial_free(t);
-    d->waits_for_jobs = true;
     return pool_play(pool, draft_text(pool->plan, d).text);
 }
 

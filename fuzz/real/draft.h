@@ -22,7 +22,6 @@ struct draft_fault {
 struct draft {
     struct draft_fault fault[DRAFT_FAULTS];
     uint32_t n;
-    bool waits_for_jobs; /* the run goes on for five more minutes */
 };
 
 struct schedule_text {
@@ -30,8 +29,7 @@ struct schedule_text {
 };
 struct schedule_text draft_text(const struct real_plan *plan, const struct draft *d);
 
-/* As pool_play(). A job may only be late, so before it counts as lost, the draft is made to wait for it. */
-struct trial *draft_play(struct pool *pool, struct draft *d);
+struct trial *draft_play(struct pool *pool, const struct draft *d);
 
 /* Whether a node stays down after a crash: it ends by itself, and there is another. Any other has a supervisor. */
 bool stays_down(const struct trial *fault_free, uint32_t node);

@@ -64,14 +64,22 @@ static struct pool_job **find_job(struct pool *pool, const char *schedule)
     return link;
 }
 
-void pool_foresee(struct pool *pool, const char *schedule)
+static struct real_plan *plan_of(const struct pool *pool, const char *schedule)
 {
     static struct diags diags;
-    struct pool_job **last = &pool->jobs;
     struct real_plan *plan = real_with_faults(pool->plan, &schedule, schedule != NULL, &diags);
     ASSERT(diags.total == 0);
     if (plan != NULL && schedule == NULL)
         plan->n_faults = pool->plan->n_faults;
+    return plan;
+}
+
+void pool_foresee(struct pool *pool, const char *schedule)
+{
+    struct pool_job **last = &pool->jobs;
+    struct real_plan *plan = plan_of(pool, schedule);
+    if (plan != NULL && plan->n_faults > 0 && real_can_end_early(plan))
+        plan->rules->producers = pool_baseline(pool)->producers;
     while (*last != NULL)
         last = &(*last)->next;
     *last = job_new(pool, schedule, plan);
@@ -138,12 +146,52 @@ static struct trial *finish_first_job(struct pool *pool)
     struct trial *trial = job->trial;
     pool->jobs = job->next;
     free(job);
-    real_judge(trial->plan, trial->run, &trial->verdict);
+    if (!pool->baseline.is_known && trial->plan->n_faults == 0 && trial->plan->rules->n_promises > 0 &&
+        trial->plan->until == pool->plan->until)
+        real_baseline_make(&pool->baseline, trial->plan, trial->run);
+    real_judge(trial->plan, trial->run, &pool->baseline, &trial->verdict);
     if (trial->verdict.problem.trouble != TROUBLE_MACHINE)
         return trial;
     fail(pool, trial->verdict.problem.text);
     trial_free(trial);
     return NULL;
+}
+
+/* Takes over the plan, and plays it before all that wait. */
+static struct trial *play_now(struct pool *pool, struct real_plan *plan)
+{
+    struct pool_job *job = job_new(pool, NULL, plan);
+    if (job == NULL)
+        return NULL;
+    job->next = pool->jobs;
+    pool->jobs = job;
+    return finish_first_job(pool);
+}
+
+const struct real_baseline *pool_baseline(struct pool *pool)
+{
+    if (!pool->baseline.is_known)
+        trial_free(play_now(pool, plan_of(pool, "")));
+    return &pool->baseline;
+}
+
+static bool has_stalled(const struct trial *t) { return trial_harms(t) && trial_broken(t, 0)->harm == HARM_STALL; }
+
+/* An `at end:` line is found false only when the nodes are gone. So it takes a longer run to rule out late work. */
+static void judge_progress(struct pool *pool, struct trial *t)
+{
+    static const struct real_baseline no_evidence = {.is_known = true, .producers = UINT32_MAX};
+    if (t->verdict.needs_baseline)
+        real_judge(t->plan, t->run, pool_baseline(pool), &t->verdict);
+    if (!has_stalled(t) || trial_broken(t, 0)->is_stated || t->run->end - t->plan->until >= REAL_EXTRA_TIME)
+        return;
+    struct real_plan *plan = plan_of(pool, t->schedule);
+    if (plan != NULL)
+        plan->until += REAL_EXTRA_TIME;
+    struct trial *longer = play_now(pool, plan);
+    if (longer != NULL && longer->run->is_whole && !has_stalled(longer))
+        real_judge(t->plan, t->run, &no_evidence, &t->verdict);
+    trial_free(longer);
 }
 
 struct trial *pool_play(struct pool *pool, const char *schedule)
@@ -157,7 +205,13 @@ struct trial *pool_play(struct pool *pool, const char *schedule)
     job->next = pool->jobs;
     pool->jobs = job;
     struct trial *trial = finish_first_job(pool);
-    pool->played += trial != NULL;
+    if (trial != NULL)
+        judge_progress(pool, trial);
+    if (pool->has_stopped) {
+        trial_free(trial);
+        return NULL;
+    }
+    pool->played++;
     return trial;
 }
 
@@ -178,8 +232,7 @@ struct repetition pool_repeat(struct pool *pool, const struct trial *trial, uint
 
 static void set_up_server(struct pool *pool, uint32_t server)
 {
-    pool->jobs = job_new(pool, NULL, real_setup_plan(pool->plan, server));
-    struct trial *setup = pool->jobs == NULL ? NULL : finish_first_job(pool);
+    struct trial *setup = play_now(pool, real_setup_plan(pool->plan, server));
     if (setup == NULL)
         return;
     const struct real_event *last = setup->run->events + setup->run->n_events - 1;

@@ -31,6 +31,7 @@ struct pool {
     bool has_stopped;            /* by goes_on() or by the problem */
     struct real_problem problem; /* why nothing can be played */
     struct trial *setup;         /* if that is a failed set-up of a server: its run */
+    struct real_baseline baseline;
     struct workspace *workspace;
     struct pool_job *jobs;
 };
@@ -43,9 +44,16 @@ void pool_foresee(struct pool *pool, const char *schedule);
 void pool_cancel(struct pool *pool, const char *schedule); /* takes one pool_foresee() back */
 /* The caller frees it. NULL: the pool has stopped. */
 struct trial *pool_play(struct pool *pool, const char *schedule);
+/* Plays the fault-free run, unless that has been done. It is still unknown if the pool has stopped. */
+const struct real_baseline *pool_baseline(struct pool *pool);
 void trial_free(struct trial *trial);
 
 static inline bool trial_harms(const struct trial *t) { return t != NULL && t->verdict.n_violations > 0; }
+/* The promise that its nth violation broke. */
+static inline const struct real_promise *trial_broken(const struct trial *t, uint32_t nth)
+{
+    return &t->plan->rules->promise[t->verdict.violation[nth].invariant];
+}
 /* The faults that never began, a bit each. */
 static inline uint32_t trial_missed(const struct trial *t)
 {

@@ -53,7 +53,7 @@ static uint32_t harms_of(const struct trial *t)
 {
     uint32_t harms = 0;
     for (uint32_t i = 0; t != NULL && i < t->verdict.n_violations; i++)
-        harms |= 1U << t->verdict.violation[i].harm;
+        harms |= 1U << trial_broken(t, i)->harm;
     return harms;
 }
 
@@ -251,7 +251,7 @@ static void shrink(struct search *s)
 {
     const struct draft whole = s->found;
     for (uint32_t i = 0; i < whole.n && whole.n == DRAFT_FAULTS && s->found.n > 1; i++)
-        (void)prefer(s, (struct draft){{whole.fault[i]}, 1, whole.waits_for_jobs});
+        (void)prefer(s, (struct draft){{whole.fault[i]}, 1});
     for (uint32_t i = s->found.n; i-- > 0 && s->found.n > 1;)
         (void)prefer(s, without(s->found, i));
     for (uint32_t i = 0; i < s->found.n; i++)

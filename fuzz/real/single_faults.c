@@ -78,7 +78,7 @@ static void add_point(struct search *s, const struct point *p, enum real_row row
     if ((f.action == REAL_CUT && (f.others & (row == REAL_ROW_SERVER_CUT ? s->plan->servers : all)) == 0) ||
         !real_may(s->plan, f.action, victim, &f.length))
         return;
-    add_candidate(s, (struct candidate){row, {{f}, 1, false}, false});
+    add_candidate(s, (struct candidate){row, {{f}, 1}, false});
     if (f.action != REAL_CRASH && f.length > s->table->cell[row].longest)
         s->table->cell[row].longest = f.length;
 }
@@ -93,7 +93,7 @@ static void add_silence(struct search *s, const struct point *p)
         return;
     for (uint32_t i = 0; i < sizeof moments / sizeof *moments; i++) {
         f.at = moments[i] / NS_PER_MS * NS_PER_MS;
-        add_candidate(s, (struct candidate){REAL_ROW_PAUSE, {{f}, 1, false}, false});
+        add_candidate(s, (struct candidate){REAL_ROW_PAUSE, {{f}, 1}, false});
     }
 }
 
@@ -121,7 +121,7 @@ static bool prefer_length(struct search *s, enum real_row row, ns length)
     struct real_cell *cell = &s->table->cell[row];
     struct candidate c = with_length(s->found[row], length);
     struct trial *t = play(s, &c);
-    bool is_same = trial_harms(t) && t->verdict.violation[0].harm == cell->finding->verdict.violation[0].harm;
+    bool is_same = trial_harms(t) && trial_broken(t, 0)->harm == trial_broken(cell->finding, 0)->harm;
     trial_free(is_same ? cell->finding : t);
     if (is_same) {
         cell->finding = t;

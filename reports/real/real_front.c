@@ -118,7 +118,9 @@ static int read_only(struct real_file *f, struct diags *diags)
     real_plan_free(plan);
     if (diags->no_memory || f->only.failed)
         return front_no_memory();
-    if (diags->total > 0)
+    if (diags->total > 0 && (diags->row[0].line == 0 || diags->row[0].line > n))
+        front_complain("--only: %s", diags->row[0].text);
+    else if (diags->total > 0)
         front_complain("--only '%s': %s", lines[diags->row[0].line - 1], diags->row[0].text);
     return diags->total > 0 ? STATUS_WRONG : STATUS_GOOD;
 }

@@ -25,16 +25,16 @@ static int x_of(uint32_t node) { return TIME_WIDTH + COLUMN / 2 + COLUMN * (int)
 static int y_of(uint32_t row) { return TOP + ROW * (int)row; }
 
 /* The first row at or after a record; the end for record 0. */
-static uint32_t row_of(const struct diagram *d, uint32_t record)
+static uint32_t row_of(const struct diagram *d, const struct real_subject *subject, uint32_t record)
 {
     uint32_t row = 0;
     while (row < d->story.rows.n &&
-           (record == 0 || real_number(d->trial->run, d->story.rows.row[row].event) < d->trace.events.row[record - 1]))
+           (record == 0 || real_number(d->trial->run, d->story.rows.row[row].event) < subject->events[record - 1]))
         row++;
     return row;
 }
 
-static void draw_bars(struct diagram *d)
+static void draw_bars(struct diagram *d, const struct real_subject *subject)
 {
     static const char *const looks[SPAN_KINDS][2] = {[SPAN_BELIEVES] = {"bar primary h0", "holds"},
                                                      [SPAN_PAUSED] = {"bar fault", "is paused"},
@@ -42,23 +42,23 @@ static void draw_bars(struct diagram *d)
                                                      [SPAN_CUT] = {"bar dashed fault", "has a cut"}};
     const uint32_t n_nodes = d->trial->plan->n_nodes;
     struct history h;
-    d->out->failed |= d->trace.arena.failed ||
-                      !history_fold(&h, &d->trace.roster, d->trace.records.row, d->trace.records.n, d->trial->run->end);
+    struct roster roster = d->trace.roster;
+    roster.n_replicas = roster.n_replica_sets = roster.n_queues = roster.n_jobs = roster.n_services = 0;
+    d->out->failed |= !history_fold(&h, &roster, subject->records, subject->n, d->trial->run->end);
     for (const struct span *s = d->out->failed ? NULL : h.spans; s != NULL; s = s->next) {
         if (looks[s->kind][0] == NULL)
             continue;
         uint32_t node = s->lane == NONE16 ? NONE32 : h.lanes[s->lane].name;
         int half = node == NONE32 ? COLUMN * (int)n_nodes / 2 - 4 : s->kind == SPAN_BELIEVES ? 6 : 12;
         int middle = node == NONE32 ? TIME_WIDTH + COLUMN * (int)n_nodes / 2 : x_of(node);
-        int top = y_of(row_of(d, s->first)), bottom = y_of(row_of(d, s->last));
+        int top = y_of(row_of(d, subject, s->first)), bottom = y_of(row_of(d, subject, s->last));
         SAY(d->out, "<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\">", looks[s->kind][0],
             middle - half, top, 2 * half, bottom - top + 1);
-        SAY(d->out, "<title>{:html} {} from {:time} to {:time}</title></rect>\n",
-            node == NONE32 ? "the network" : d->trial->plan->node[node].name, looks[s->kind][1],
+        SAY(d->out, "<title>{:html} {}[ {:html}] from {:time} to {:time}</title></rect>\n",
+            node == NONE32 ? "the network" : d->trial->plan->node[node].name, looks[s->kind][1], subject->key,
             in_milliseconds(s->from), in_milliseconds(s->to));
     }
-    if (!d->trace.arena.failed)
-        history_free(&h);
+    history_free(&h);
 }
 
 static void draw_roles(struct diagram *d)
@@ -117,12 +117,14 @@ static void draw(struct text *out, const struct trial *t)
             "<text class=\"name\" x=\"{}\" y=\"20\" text-anchor=\"middle\">{:html}</text>"
             "<path class=\"rule\" d=\"M{} 28V{}\"/>\n",
             x_of(i), t->plan->node[i].name, x_of(i), height);
-    draw_bars(&d);
+    for (const struct real_subject *s = d.trace.subjects.row; s < LIST_END(&d.trace.subjects); s++)
+        if (s->promise == NONE32 || t->plan->rules->promise[s->promise].harm == HARM_TWO_HOLDERS)
+            draw_bars(&d, s);
     draw_roles(&d);
     for (uint32_t i = 0; i < d.story.rows.n; i++)
         draw_row(&d, i);
     text_add(out, "</svg>\n</div>\n");
-    out->failed |= d.story.arena.failed;
+    out->failed |= d.story.arena.failed || d.trace.arena.failed;
     arena_free(&d.story.arena);
     arena_free(&d.trace.arena);
 }

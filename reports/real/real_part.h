@@ -51,6 +51,9 @@ const char *real_harm_label(enum real_harm harm); /* "LOST" */
 struct text real_event_words(const struct trial *t, const struct real_event *e, size_t most);
 bool real_shows(const char *line, const char *signs); /* one of "this|that", in any case of letters */
 struct text real_cut(const char *text, size_t most);
+struct text real_violation_text(const struct trial *t, uint32_t promise); /* which it broke; not escaped */
+/* `w1 sent "BZPOPMIN" every 5s ...`, for an activity that has stopped. `last` is its last event, or 0. */
+struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last);
 struct text real_outcome(const struct trial *t); /* one line, not escaped */
 /* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */
 const char *real_doubt_words(const struct trial *fault_free);

@@ -16,9 +16,11 @@ static uint32_t wanted_harms(const struct options *o)
     static const uint32_t rules[] = {[HARM_TWO_HOLDERS] = INV_SINGLE_HOLDER,
                                      [HARM_TWICE] = INV_EFFECT_ONCE,
                                      [HARM_LOST_JOB] = INV_NO_LOST_JOB,
-                                     [HARM_TWO_PRIMARIES] = INV_SINGLE_PRIMARY};
+                                     [HARM_TWO_PRIMARIES] = INV_SINGLE_PRIMARY,
+                                     [HARM_TWO_LEADERS] = INV_ONE_LEADER_PER_TERM,
+                                     [HARM_STALL] = INV_PROGRESS};
     uint32_t wanted = o->look.find == 0 ? UINT32_MAX : 0;
-    for (enum real_harm harm = HARM_TWO_HOLDERS; harm <= HARM_TWO_PRIMARIES; harm++)
+    for (enum real_harm harm = HARM_STALL; harm <= HARM_LOST_JOB; harm++)
         wanted |= (uint32_t)(o->look.find >> rules[harm] & 1) << harm;
     for (uint32_t i = 0; i < OWN_RULES_MAX && o->look.find_own[i] != NULL; i++) {
         if (strcmp(o->look.find_own[i], END_RULE) != 0)
@@ -30,11 +32,9 @@ static uint32_t wanted_harms(const struct options *o)
 
 static uint32_t possible_harms(const struct real_plan *plan)
 {
-    static const uint32_t harms[] = {[MEANS_EFFECT] = HARM_TWICE, HARM_LOST_JOB, HARM_TWO_HOLDERS, HARM_TWO_HOLDERS};
-    uint32_t possible = (plan->rules->n_checks > 0 ? 1U << HARM_LOST_UPDATE : 0) |
-                        (plan->n_clusters > 0 ? 1U << HARM_TWO_PRIMARIES : 0);
-    for (uint32_t i = 0; i < plan->rules->n_lines; i++)
-        possible |= 1U << harms[plan->rules->line[i].meaning];
+    uint32_t possible = 0;
+    for (uint32_t i = 0; i < plan->rules->n_promises; i++)
+        possible |= (uint32_t)!plan->rules->promise[i].is_ignored << plan->rules->promise[i].harm;
     return possible;
 }
 
@@ -60,7 +60,7 @@ static struct text headline(const struct real_fuzz *z)
     static const char *const subjects[] = {"a run with no fault at all", "one fault", "two faults", "three faults"};
     const struct trial *t = finding_of(z);
     if (t != NULL) {
-        const struct real_violation *first = t->verdict.violation, *last = first + t->verdict.n_violations - 1;
+        const struct real_promise *first = trial_broken(t, 0), *last = trial_broken(t, t->verdict.n_violations - 1);
         return PHRASE("NOT SAFE: {} can {}[?, and {}].", subjects[t->plan->n_faults], real_harm_words(first->harm),
                       last->harm != first->harm, real_harm_words(last->harm));
     }

@@ -11,8 +11,9 @@ enum { LOOK_BACK = 64, FAR = 1000 };
 bool story_breaks_rule(const struct trial *t, const struct real_event *e)
 {
     for (uint32_t i = 0; i < t->verdict.n_violations; i++) {
-        const struct real_violation *v = &t->verdict.violation[i];
-        if (v->event == real_number(t->run, e) || (v->other == 0 && e->kind == REAL_OUTPUT))
+        const struct violation *v = &t->verdict.violation[i];
+        if (v->record == real_number(t->run, e) ||
+            (trial_broken(t, i)->harm >= HARM_LOST_UPDATE && e->kind == REAL_OUTPUT))
             return true;
     }
     return false;
@@ -76,7 +77,7 @@ static bool fold(struct story *s, const struct trial *t, const struct story_row 
 /* What leads up to a landmark matters more than what follows it. The faults and the harm outrank other lines. */
 static void measure_distances(struct story *s, const struct trial *t)
 {
-    const struct real_violation *v = &t->verdict.violation[0];
+    const struct violation *v = &t->verdict.violation[0];
     uint32_t distance = FAR;
     for (uint32_t i = 0; i < s->rows.n; i++) {
         const struct real_event *e = s->rows.row[i].event;

@@ -26,9 +26,8 @@ static struct text cell_words(const struct real_cell *cell)
 {
     switch (result_of(cell)) {
     case REAL_CELL_HARM:
-        return PHRASE("{}[? from {}][? to {}]", real_harm_label(cell->finding->verdict.violation[0].harm),
-                      cell->from > 0, duration_text(cell->from).text, cell->from > 0 && cell->to > 0,
-                      duration_text(cell->to).text);
+        return PHRASE("{}[? from {}][? to {}]", real_harm_label(trial_broken(cell->finding, 0)->harm), cell->from > 0,
+                      duration_text(cell->from).text, cell->from > 0 && cell->to > 0, duration_text(cell->to).text);
     case REAL_CELL_UNDECIDED:
         return PHRASE("undecided: [?{} of {} runs could not be judged|only {} of {} runs were played]",
                       cell->undecided > 0, cell->undecided, cell->played, cell->played, cell->planned);
@@ -78,7 +77,7 @@ static struct text headline(const struct checked_file *c)
     const struct pool *pool = c->table.pool;
     if (c->first != REAL_ROWS)
         return PHRASE("NOT SAFE: {} can {}.", real_rows[c->first].one,
-                      real_harm_words(c->table.cell[c->first].finding->verdict.violation[0].harm));
+                      real_harm_words(trial_broken(c->table.cell[c->first].finding, 0)->harm));
     if (t != NULL && real_status(t) != STATUS_GOOD)
         return PHRASE("[?UNDECIDED|ERROR]: {}.", real_status(t) == STATUS_UNDONE, real_outcome(t));
     if (pool->has_stopped)
@@ -135,7 +134,7 @@ static void add_notes(struct text *out, const struct checked_file *c)
         left += t == NULL ? cells[row].planned - cells[row].played : 0;
         if (t != NULL && row != c->first && (trial_harms(t) || real_status(c->table.fault_free) == STATUS_GOOD)) {
             SAY(out, "[?Also, {} can {}:|Undecided: {:shown}]\n", trial_harms(t), real_rows[row].one,
-                trial_harms(t) ? real_harm_words(t->verdict.violation[0].harm) : "", real_outcome(t));
+                trial_harms(t) ? real_harm_words(trial_broken(t, 0)->harm) : "", real_outcome(t));
             real_add_faults(out, t, "  ");
         }
         if (!has_told_difference)
@@ -194,7 +193,7 @@ static void add_json(const struct checked_file *c)
     for (enum real_row row = REAL_ROW_NONE; row < REAL_ROWS; row++) {
         const struct real_cell *cell = &c->table.cell[row];
         JSON_BEGIN(out, "row", real_rows[row].id, "result", results[result_of(cell)], "text", cell_words(cell), "runs",
-                   cell->played, "rule", cell->finding == NULL ? NULL : cell->finding->verdict.violation[0].rule);
+                   cell->played, "rule", cell->finding == NULL ? NULL : trial_broken(cell->finding, 0)->rule);
         real_json_faults(out, cell->finding != NULL ? cell->finding : cell->first_undecided);
         json_number_or_null(out, "from_ns", cell->from > 0, cell->from);
         json_number_or_null(out, "to_ns", cell->from > 0 && cell->to > 0, cell->to);

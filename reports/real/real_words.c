@@ -12,7 +12,9 @@ const char *const real_event_name[REAL_FILE + 1] = {"starts",       "sends",    
                                                     "fault-begins", "fault-ends", "promoted", "demoted",
                                                     "note",         "output",     "does"};
 
-static const char *const harms[][2] = {[HARM_TWO_HOLDERS] = {"make two holders at once", "TWO HOLDERS"},
+static const char *const harms[][2] = {[HARM_STALL] = {"stop the work for good", "NEVER WORKS AGAIN"},
+                                       [HARM_TWO_LEADERS] = {"make two leaders in one term", "TWO LEADERS"},
+                                       [HARM_TWO_HOLDERS] = {"make two holders at once", "TWO HOLDERS"},
                                        [HARM_TWICE] = {"make a side effect happen twice", "TWICE"},
                                        [HARM_LOST_JOB] = {"lose a job", "LOST JOB"},
                                        [HARM_TWO_PRIMARIES] = {"make two primaries", "TWO PRIMARIES"},
@@ -53,10 +55,74 @@ struct text real_event_words(const struct trial *t, const struct real_event *e, 
                   NAMED("status", PHRASE("[?{}]", e->number != 0, e->number)));
 }
 
+struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last)
+{
+    const ns unit = a->gap < NS_PER_S ? NS_PER_MS : NS_PER_S;
+    return PHRASE(
+        "without faults {} [?sent|printed] \"{}\" about every {:duration}, but here no node did[? after {:time}]",
+        real_node_name(t->plan, lowest_bit(a->nodes)), a->kind == REAL_SENDS,
+        a->line == NONE32 ? a->label : t->plan->rules->line[a->line].text, (a->gap + unit / 2) / unit * unit, last != 0,
+        last == 0 ? 0 : in_milliseconds(t->run->events[last - 1].at));
+}
+
+/* The template of a violation whose events are `e` and an earlier one. */
+static const char *violation_form(const struct real_promise *p, const struct violation *v, const struct real_event *e)
+{
+    switch (p->harm) {
+    case HARM_TWICE: return "{node} printed \"{text}\" at {at}, after {other} had done so at {since}";
+    case HARM_TWO_LEADERS:
+        return "two leaders in term {term}: {node} printed \"{text}\" at {at}, as {other} had at {since}";
+    case HARM_LOST_JOB:
+        return "{node} printed \"{text}\" at {since}, but that job had no [\"{line}\"|effect] by the end at {at}";
+    case HARM_TWO_HOLDERS:
+        if (e->at < v->at)
+            return "{node} had resumed and still held (\"{text}\") at {at}, while {other} had been holding since "
+                   "{since}";
+        return "{node} printed \"{text}\" at {at}, while {other} had been holding since {since}";
+    case HARM_TWO_PRIMARIES:
+        if (e->kind == REAL_PROMOTED)
+            return "{node} became the primary of term {text} at {at}, as {other} had at {since}";
+        return "{to} confirmed \"{text}\" at {at}, while {other} had been the primary since {since}";
+    default:
+        if (!p->is_stated)
+            return "it never works again: no job was done from {since}, when {node} printed \"{text}\", to the end at "
+                   "{at}";
+        return "it never works again: no node printed \"{line}\" from {since} to the end at {at}";
+    }
+}
+
+struct text real_violation_text(const struct trial *t, uint32_t promise)
+{
+    const struct real_rules *rules = t->plan->rules;
+    const struct real_promise *p = &rules->promise[promise];
+    const struct violation *v = t->verdict.violation;
+    const char *key = "";
+    char words[400];
+    ASSERT(t->verdict.broken >> promise & 1);
+    while (v->invariant != promise)
+        v++;
+    if (p->harm >= HARM_LOST_UPDATE) {
+        real_check_words(&rules->check[p->source], t->plan, t->run, words, sizeof words);
+        return PHRASE("{}", (const char *)words);
+    }
+    if (p->harm == HARM_STALL && t->verdict.stopped.nodes != 0)
+        return PHRASE("it never works again: {}", real_stopped_words(t, &t->verdict.stopped, v->other));
+    const struct real_event *earlier = &t->run->events[v->other == 0 ? 0 : v->other - 1];
+    const struct real_event *e = v->record == 0 ? earlier : &t->run->events[v->record - 1];
+    const bool names_line = p->is_stated && rules->line[p->source].meaning != MEANS_JOB;
+    (void)real_line_of(t->plan, t->run, e, &key);
+    return PHRASE(violation_form(p, v, e), NAMED("node", real_node_name(t->plan, e->node)),
+                  NAMED("to", real_node_name(t->plan, e->to)), NAMED("other", real_node_name(t->plan, earlier->node)),
+                  NAMED("text", real_cut(real_text(t->run, e), LINE_BYTES)), NAMED("term", real_term_of(key)),
+                  NAMED("line", names_line ? rules->line[p->source].text : ""),
+                  NAMED("at", PHRASE("{:time}", in_milliseconds(v->at))),
+                  NAMED("since", PHRASE("{:time}", in_milliseconds(earlier->at))));
+}
+
 struct text real_outcome(const struct trial *t)
 {
     if (trial_harms(t))
-        return PHRASE("{}: {}", t->verdict.violation[0].rule, t->verdict.violation[0].text);
+        return PHRASE("{}: {}", trial_broken(t, 0)->rule, real_violation_text(t, t->verdict.violation[0].invariant));
     if (t->verdict.problem.trouble != TROUBLE_NONE)
         return PHRASE("{}", t->verdict.problem.text);
     if (trial_missed(t) != 0)
@@ -74,8 +140,9 @@ void real_json_violations(struct text *out, const struct trial *t)
 {
     json_open(out, "violations", '[');
     for (uint32_t i = 0; t != NULL && i < t->verdict.n_violations; i++) {
-        const struct real_violation *v = &t->verdict.violation[i];
-        JSON_OBJECT(out, "invariant", v->rule, "at_ns", v->at, "text", v->text);
+        const struct violation *v = &t->verdict.violation[i];
+        JSON_OBJECT(out, "invariant", trial_broken(t, i)->rule, "at_ns", v->at, "text",
+                    real_violation_text(t, v->invariant));
     }
     text_char(out, ']');
 }
@@ -184,7 +251,8 @@ static void add_named_key(struct text *out, const struct trial *t)
     const uint32_t workers = real_workers(t->plan);
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         const char *key, *node = real_node_name(t->plan, e->node);
-        if (workers == 1U << e->node || real_meaning_of(t->plan, t->run, e, &key) != MEANS_EFFECT)
+        const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
+        if (workers == 1U << e->node || line == NULL || (line->meaning != MEANS_EFFECT && !line->is_per_key))
             continue;
         struct text words = PHRASE(" {} ", key), name = PHRASE(" {} ", node);
         const bool is_named = strchr(key, ' ') != NULL && strstr(text_c(&words), text_c(&name)) != NULL;
@@ -193,8 +261,9 @@ static void add_named_key(struct text *out, const struct trial *t)
         if (!is_named)
             continue;
         SAY(out,
-            "Note: the key {:quoted} has the name of {} in it, so another node's effect never counts as the same.\n",
-            real_cut(key, LINE_BYTES), node);
+            "Note: the key {:quoted} has the name of {} in it, so another node's [?lock|effect] never counts as the "
+            "same.\n",
+            real_cut(key, LINE_BYTES), node, line->is_per_key);
         return;
     }
 }
@@ -203,7 +272,7 @@ static void add_named_key(struct text *out, const struct trial *t)
 static bool has_only_empty_holds(const struct trial *t)
 {
     ns since[REAL_NODES_MAX + 1] = {0};
-    uint32_t holding = 0;
+    uint32_t holding = 0, held = 0;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         const char *key;
         const enum real_meaning meaning = real_meaning_of(t->plan, t->run, e, &key);
@@ -211,9 +280,43 @@ static bool has_only_empty_holds(const struct trial *t)
             return false;
         holding &= ~((uint32_t)(meaning == MEANS_NOT_HOLDING) << e->node);
         holding |= (uint32_t)(meaning == MEANS_HOLDING) << e->node;
+        held |= holding;
         since[e->node] = e->at;
     }
-    return t->verdict.holders != 0 && holding == 0;
+    return held != 0 && holding == 0;
+}
+
+/* Two signs that the file and the program disagree about the names of locks. A node takes two keys of the one lock and
+ * releases one of them by name, or it releases another key than the only one that it has taken. */
+static void add_lock_keys(struct text *out, const struct trial *t)
+{
+    const char *taken[REAL_NODES_MAX][2] = {0}, *key;
+    const struct real_line *hold = NULL;
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
+        const struct real_line *line = real_line_of(t->plan, t->run, e, &key);
+        if (line == NULL)
+            continue;
+        const char **keys = taken[e->node];
+        if (line->meaning == MEANS_HOLDING) {
+            hold = line;
+            keys[keys[0] != NULL && strcmp(keys[0], key) != 0] = key;
+        }
+        if (line->meaning != MEANS_NOT_HOLDING || hold == NULL || keys[0] == NULL)
+            continue;
+        const bool is_taken = strcmp(key, keys[0]) == 0 || (keys[1] != NULL && strcmp(key, keys[1]) == 0);
+        if (hold->is_per_key ? keys[1] == NULL && !is_taken && *key != '\0' : keys[1] != NULL && is_taken) {
+            SAY(out,
+                hold->is_per_key ? "Note: {} took the lock {:quoted}, but released {:quoted}. For line {}, end both "
+                                   "lines with the lock's name.\n"
+                                 : "Note: {} held {:quoted} and {:quoted} at once. If these are two locks, write "
+                                   "`means holding per key` in line {}.\n",
+                real_node_name(t->plan, e->node), real_cut(keys[0], LINE_BYTES),
+                real_cut(hold->is_per_key ? key : keys[1], LINE_BYTES), hold->line);
+            return;
+        }
+        if (!hold->is_per_key)
+            keys[0] = keys[1] = NULL;
+    }
 }
 
 /* All these can be right, so they are no errors. But a misspelt key or text looks the same. */
@@ -233,6 +336,7 @@ static void add_silent_rules(struct text *out, const struct trial *t)
         text_add(out, "Note: every hold ended in the instant in which it began. If the output goes through a pipe, "
                       "flush each line.\n");
     add_named_key(out, t);
+    add_lock_keys(out, t);
 }
 
 /* After a fault that did harm, a failure is no news. */
@@ -297,7 +401,7 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
 {
     const struct real_verdict *v = &t->verdict;
     for (uint32_t i = 0; i < v->n_violations; i++)
-        SAY(out, "  HARM  {}: {:shown}\n", v->violation[i].rule, v->violation[i].text);
+        SAY(out, "  HARM  {}: {:shown}\n", trial_broken(t, i)->rule, real_violation_text(t, v->violation[i].invariant));
     if (v->problem.trouble != TROUBLE_NONE) {
         SAY(out, "  [?UNDECIDED|ERROR]  {:shown}\n", v->problem.trouble == TROUBLE_UNDECIDED, v->problem.text);
         real_add_problem(out, f, t, &v->problem);

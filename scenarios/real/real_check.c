@@ -93,6 +93,7 @@ void real_read_check(struct cursor *c)
     read_expression(c, &k.left);
     k.comparison = (enum real_comparison)cursor_choice(c, "comparison", comparisons);
     read_expression(c, &k.right);
+    k.written = cursor_written(c, first);
     if (find_term(&k, TERM_OUTPUT) == NULL && find_term(&k, TERM_COUNT) == NULL)
         cursor_fail(c, first, "this is the same in every run; expected `output` or `count prints` in it");
     if (find_term(&k, TERM_TEXT) != NULL && (k.comparison > REAL_NE || k.left.n + k.right.n > 2))
@@ -195,15 +196,16 @@ static void describe(const struct real_expression *x, struct amount a, char *out
         (void)snprintf(out, size, "%.100s is %s", subject, number);
 }
 
-static void judge_check(const struct real_check *k, const struct real_plan *plan, const struct real_run *run,
-                        struct real_verdict *verdict)
+void real_judge_check(struct judging *j, uint32_t promise)
 {
-    static const char *const wanted[] = {"equal to", "other than", "below", "at most", "above", "at least"};
+    const struct real_plan *plan = j->plan;
+    const struct real_run *run = j->run;
+    const struct real_check *k = &plan->rules->check[plan->rules->promise[promise].source];
     struct amount a = evaluate(&k->left, plan, run), b = evaluate(&k->right, plan, run);
     bool are_numbers = a.is_number && b.is_number;
     if (!are_numbers && (a.text == NULL || b.text == NULL || k->comparison > REAL_NE)) {
         const char *text = a.is_number ? b.text : a.text;
-        real_complain(&verdict->problem, run->injected == 0 ? TROUBLE_PROGRAM : TROUBLE_UNDECIDED, NONE32,
+        real_complain(&j->verdict->problem, run->injected == 0 ? TROUBLE_PROGRAM : TROUBLE_UNDECIDED, NONE32,
                       "line %u needs a number of up to 15 digits and 3 decimals, but got \"%.200s\"", (unsigned)k->line,
                       text == NULL ? "a larger one" : text);
         return;
@@ -211,26 +213,24 @@ static void judge_check(const struct real_check *k, const struct real_plan *plan
     int order = are_numbers ? (a.thousandths > b.thousandths) - (a.thousandths < b.thousandths)
                             : strcmp(a.text, b.text);
     const bool holds[] = {order == 0, order != 0, (order < 0), order <= 0, (order > 0), order >= 0};
-    if (holds[k->comparison])
-        return;
-    char left[160], right[160];
-    bool is_short = k->comparison == REAL_GE && k->left.term->kind == TERM_OUTPUT;
-    struct real_violation *v = real_violate(verdict, is_short ? HARM_LOST_UPDATE : HARM_WRONG_RESULT, END_RULE,
-                                            run->end);
-    bool is_constant = k->right.n == 1 && k->right.term->kind <= TERM_TEXT;
-    describe(&k->left, a, left, sizeof left);
-    describe(&k->right, b, right, sizeof right);
-    if (is_constant)
-        (void)snprintf(v->text, sizeof v->text, "%s, but line %u expects it to be %s %s", left, (unsigned)k->line,
-                       wanted[k->comparison], right);
-    else
-        (void)snprintf(v->text, sizeof v->text, "%s, but %s (line %u)", left, right, (unsigned)k->line);
+    j->verdict->tested |= UINT64_C(1) << promise;
+    if (!holds[k->comparison])
+        real_violate(j, promise, run->end, 0, 0);
 }
 
-void real_judge_checks(const struct real_plan *plan, const struct real_run *run, struct real_verdict *verdict)
+void real_check_words(const struct real_check *k, const struct real_plan *plan, const struct real_run *run, char *out,
+                      size_t size)
 {
-    for (uint32_t i = 0; i < plan->rules->n_checks; i++)
-        judge_check(&plan->rules->check[i], plan, run, verdict);
+    static const char *const wanted[] = {"equal to", "other than", "below", "at most", "above", "at least"};
+    char left[160], right[160];
+    bool is_constant = k->right.n == 1 && k->right.term->kind <= TERM_TEXT;
+    describe(&k->left, evaluate(&k->left, plan, run), left, sizeof left);
+    describe(&k->right, evaluate(&k->right, plan, run), right, sizeof right);
+    if (is_constant)
+        (void)snprintf(out, size, "%s, but line %u expects it to be %s %s", left, (unsigned)k->line,
+                       wanted[k->comparison], right);
+    else
+        (void)snprintf(out, size, "%s, but %s (line %u)", left, right, (unsigned)k->line);
 }
 
 bool real_is_counted(const struct real_plan *plan, const struct real_run *run, const struct real_event *e)

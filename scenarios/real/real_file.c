@@ -22,6 +22,11 @@ const struct real_syntax real_syntax[] = {
     {"at end: expect output \"COMMAND\" >= count prints \"TEXT\"", "harm is that this is false after the run"},
     {"line \"TEXT\" means effect | job | holding | not holding",
      "harm is an effect that happens twice, a job without an effect, or two holders; the rest of the line is the key"},
+    {"line \"TEXT\" means effect at least once", "each job must have this effect, which may repeat"},
+    {"line \"TEXT\" means holding [per key] [unless paused]", "each key is a lock; a paused holder does not count"},
+    {"line \"TEXT\" means leading in term", "harm is that two nodes print it with the same number"},
+    {"line \"TEXT\" means progress", "harm is that it is never printed again, though the faults are over"},
+    {"ignore rule NAME", "accepts that this rule breaks"},
     {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",
      "stages a pause, crash, cut, partition, heal, drop, delay, `wall NAME jumps D`, `deploy NAME [within D]` or "
      "`failover CLUSTER`"},
@@ -143,23 +148,6 @@ static void read_writable(struct cursor *c)
         c->plan->writable[c->plan->n_writables++] = (struct real_writable){path->text, path->line};
 }
 
-static void read_meaning(struct cursor *c)
-{
-    static const char *const meanings[] = {"effect", "job", "holding", "not", NULL};
-    const struct token *text = cursor_token(c, T_STRING, "a text in quotes that your program prints");
-    if (text->text[0] == '\0')
-        cursor_fail(c, text, "this text is empty, so every line would match");
-    for (uint32_t i = 0; i < c->plan->rules->n_lines; i++)
-        if (strcmp(c->plan->rules->line[i].text, text->text) == 0)
-            cursor_fail(c, text, "this text has a meaning already");
-    cursor_need(c, "means");
-    enum real_meaning meaning = MEANS_EFFECT + cursor_choice(c, "meaning", meanings);
-    if (meaning == MEANS_NOT_HOLDING)
-        cursor_need(c, "holding");
-    if (cursor_has_room(c, c->plan->rules->n_lines, REAL_LIST_MAX, "`line` lines"))
-        c->plan->rules->line[c->plan->rules->n_lines++] = (struct real_line){text->text, meaning};
-}
-
 static uint32_t read_count(struct cursor *c, uint32_t most)
 {
     const struct token *count = cursor_token(c, T_NUMBER, "a number");
@@ -212,11 +200,12 @@ static void read_at(struct cursor *c)
 static const struct line_kind {
     const char *word;
     void (*read)(struct cursor *c);
-} line_kinds[] = {{"fencepost", read_version}, {"scenario", read_title}, {"source", read_remark},
-                  {"lesson", read_remark},     {"server", read_server},  {"node", read_node},
-                  {"env", read_variable},      {"line", read_meaning},   {"at", read_at},
-                  {"before", read_before},     {"after", read_after},    {"may", real_read_may},
-                  {"until", read_until},       {"limit", read_limit},    {"writable", read_writable}};
+} line_kinds[] = {{"fencepost", read_version}, {"scenario", read_title},    {"source", read_remark},
+                  {"lesson", read_remark},     {"server", read_server},     {"node", read_node},
+                  {"env", read_variable},      {"line", real_read_meaning}, {"at", read_at},
+                  {"before", read_before},     {"after", read_after},       {"may", real_read_may},
+                  {"until", read_until},       {"limit", read_limit},       {"writable", read_writable},
+                  {"ignore", real_read_ignore}};
 enum { LINE_KINDS = sizeof line_kinds / sizeof *line_kinds };
 
 static void read_line(struct cursor *c)
@@ -227,8 +216,8 @@ static void read_line(struct cursor *c)
     if (cursor_sees(c, "case"))
         cursor_fail(c, c->at, "a file with `runs` has no cases; --only plays other faults than those of the file");
     else if (c->at->kind == T_WORD && nearest_word(c->at->text, strlen(c->at->text), words, LINE_KINDS) == NULL)
-        cursor_expected(
-            c, "a line for real programs: server, node, env, writable, line, at, before, after, may, until or limit");
+        cursor_expected(c, "a line for real programs: server, node, env, writable, line, ignore, at, before, after, "
+                           "may, until or limit");
     line_kinds[cursor_choice(c, "word", words)].read(c);
     if (c->at->kind != T_END)
         cursor_expected(c, "the end of the line");
@@ -254,21 +243,13 @@ static void check_whole(struct cursor *c)
 {
     const struct real_plan *p = c->plan;
     const struct token *first = c->source.tokens.row;
-    uint32_t meanings = 0;
-    for (uint32_t i = 0; i < p->rules->n_lines; i++)
-        meanings |= 1U << p->rules->line[i].meaning;
     while (first->kind == T_END)
         first++;
     if (strcmp(first->text, "fencepost") != 0)
         diag_add(c->diags, token_place(first), "expected 'fencepost 2' as the first line");
     if (p->servers == (1U << p->n_nodes) - 1)
         diag_add(c->diags, (struct place){0}, "there are only servers; add a line such as: node w1 runs \"./worker\"");
-    if (meanings >> MEANS_JOB & 1 && !(meanings >> MEANS_EFFECT & 1))
-        diag_add(c->diags, (struct place){0}, "no job could ever be done; add `line \"TEXT\" means effect`");
-    else if (p->rules->n_checks + p->n_clusters == 0 && (meanings & (1U << MEANS_EFFECT | 1U << MEANS_HOLDING)) == 0)
-        diag_add(c->diags, (struct place){0},
-                 "nothing says what harm is; add `at end: expect output \"COMMAND\" >= count prints \"TEXT\"`, "
-                 "or `line \"TEXT\" means effect`, or `line \"TEXT\" means holding`");
+    real_list_promises(c->plan, c->diags);
 }
 
 static struct real_plan *finish(struct cursor *c)
@@ -305,6 +286,7 @@ struct real_plan *real_parse(const char *text, size_t n, struct diags *diags)
                                        .until = REAL_UNTIL,
                                        .limits = {.stall = 20 * NS_PER_S, .megabytes = 64, .events = 200000},
                                        .describe = request_describe,
+                                       .next_stop = real_next_stop,
                                        .program_folders = real_program_folders};
     struct cursor c = {.plan = copy_plan(&defaults), .diags = diags};
     *diags = (struct diags){.no_memory = c.plan == NULL};
@@ -334,6 +316,9 @@ struct real_plan *real_with_faults(const struct real_plan *plan, const char *con
         length = append_text(text, size, append_text(text, size, length, lines[i]), "\n");
     if (length > 0)
         read_lines(&c, text, length);
+    const struct real_rules *before = plan->rules, *after = c.plan->rules;
+    if (after->n_lines != before->n_lines || after->n_checks != before->n_checks || after->ignored != before->ignored)
+        real_list_promises(c.plan, diags);
     return finish(&c);
 }
 

@@ -53,9 +53,33 @@ void real_read_cluster(struct cursor *c, const char *name, uint32_t kind);
 void real_read_fault(struct cursor *c, enum real_when when);
 void real_read_may(struct cursor *c);
 
+/* promises.c */
+void real_read_meaning(struct cursor *c);
+void real_read_ignore(struct cursor *c);
+void real_list_promises(struct real_plan *plan, struct diags *diags);
+uint32_t real_lines_meaning(const struct real_rules *rules, enum real_meaning meaning); /* a bit each */
+
+struct judging {
+    const struct real_plan *plan;
+    const struct real_run *run;
+    const struct real_baseline *baseline;
+    struct real_verdict *verdict;
+    uint32_t printed; /* the `line` lines that matched, a bit each */
+    bool ends_badly;  /* with an open job or a false `at end:` line, even if that rule is ignored */
+};
+#define REAL_RESTART_ADVICE "if a supervisor would start them again, add `restart after 2s` to their line"
+
+/* progress.c */
+ns real_quiet_from(const struct real_plan *plan, const struct real_run *run); /* NS_NEVER: a fault outlasts the run */
+ns real_next_stop(const struct real_plan *plan, const struct real_run *run);  /* the `next_stop` of every plan */
+void real_judge_progress(struct judging *j);
+
+/* real_doubts.c: sets the verdict's problem. False: the end of this run cannot be judged. */
+bool real_find_doubts(struct judging *j);
+
 /* real_check.c */
 void real_read_check(struct cursor *c);
-void real_judge_checks(const struct real_plan *plan, const struct real_run *run, struct real_verdict *verdict);
+void real_judge_check(struct judging *j, uint32_t promise);
 /* Whether a `count prints` counts this event. */
 bool real_is_counted(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);
 /* The text of a `count prints` that is compared with an output; NULL: there is none. */
@@ -64,6 +88,7 @@ const char *real_counted_text(const struct real_plan *plan);
 /* real_judge.c */
 /* A traceback quotes the program's own print statements, but it indents them. */
 bool real_is_statement(const struct real_plan *plan, const struct real_run *run, const struct real_event *e);
-struct real_violation *real_violate(struct real_verdict *verdict, enum real_harm harm, const char *rule, ns at);
+void real_violate(struct judging *j, uint32_t promise, ns at, uint32_t event, uint32_t earlier);
+bool real_has_open_job(const struct real_plan *plan, const struct real_run *run);
 
 #endif

@@ -5,10 +5,22 @@
  */
 #include "scenarios/real/real_trace.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#define STEP_DOWN NS_PER_S /* the time that a node gets after a pause, to notice that it no longer holds */
+
 /* Names: the nodes, then these, then the text of each fault. */
-enum { NAME_LOCK = REAL_NODES_MAX, NAME_EFFECT, NAME_NET, NAME_FAULT, NAMES = NAME_FAULT + REAL_FAULTS_MAX };
+enum {
+    NAME_LOCK = REAL_NODES_MAX,
+    NAME_LEAD,
+    NAME_QUEUE,
+    NAME_JOB,
+    NAME_EFFECT,
+    NAME_NET,
+    NAME_FAULT,
+    NAMES = NAME_FAULT + REAL_FAULTS_MAX
+};
 
 struct tables {
     struct sim_plan sim;
@@ -20,8 +32,34 @@ struct tables {
     struct thread_plan threads[REAL_NODES_MAX];
     struct actor actors[REAL_NODES_MAX];
     struct client_plan clients[REAL_NODES_MAX];
-    struct lock_plan lock;
+    struct lock_plan locks[2];
+    struct replica_set sets[REAL_CLUSTERS_MAX];
+    struct replica_plan replicas[REAL_NODES_MAX];
 };
+
+static void list_resources(struct roster *roster, struct tables *t, const struct real_plan *plan)
+{
+    static const struct service_plan service = {0};
+    static const struct queue_plan queue = {.name = NAME_QUEUE, .jobs = 1};
+    static const struct job_plan job = {.name = NAME_JOB, .object = NAME_JOB};
+    t->locks[0] = (struct lock_plan){.name = NAME_LOCK, .kind = LOCK_CUSTOM, .service = NONE16, .tokenless = 1};
+    t->locks[1] = (struct lock_plan){.name = NAME_LEAD, .kind = LOCK_CUSTOM, .service = NONE16};
+    roster->n_locks = roster->leadership = 2;
+    roster->n_services = roster->n_queues = roster->n_jobs = roster->effects = 1;
+    roster->locks = t->locks;
+    roster->services = &service;
+    roster->queues = &queue;
+    roster->jobs = &job;
+    roster->replica_sets = t->sets;
+    roster->replicas = t->replicas;
+    roster->n_replica_sets = plan->n_clusters;
+    for (uint32_t i = 0; i < plan->n_clusters; i++) {
+        t->sets[i].first = (uint16_t)roster->n_replicas;
+        for (uint32_t rest = plan->cluster[i].replicas; rest != 0; rest &= rest - 1, t->sets[i].n++)
+            t->replicas[roster->n_replicas++] = (struct replica_plan){.name = (name_id)lowest_bit(rest),
+                                                                      .set = (uint16_t)i};
+    }
+}
 
 static void make_roster(struct roster *roster, struct tables *t, const struct real_plan *plan)
 {
@@ -37,91 +75,318 @@ static void make_roster(struct roster *roster, struct tables *t, const struct re
         t->actors[i] = (struct actor){.kind = ACTOR_CLIENT, .client = i, .service = NONE16};
         t->clients[i] = (struct client_plan){.thread = i, .keeper = NONE16, .keeps_for = NONE16};
     }
-    t->lock = (struct lock_plan){.name = NAME_LOCK, .kind = LOCK_CUSTOM, .service = NONE16, .tokenless = 1};
     t->names = (struct names){NAMES, t->text, t->hash};
     t->sim = (struct sim_plan){.names = &t->names, .verbs = verb_table, .n_verbs = VERBS, .net_name = NAME_NET};
     t->sim.n_machines = t->sim.n_processes = t->sim.n_threads = n;
     t->sim.machines = t->machines;
     t->sim.processes = t->processes;
     t->sim.threads = t->threads;
-    *roster = (struct roster){.sim = &t->sim, .language = 2, .has_custom = 1, .n_clients = n, .n_locks = 1};
+    *roster = (struct roster){.sim = &t->sim, .language = 2, .has_custom = 1, .n_clients = n};
     roster->actor_of = t->actors;
     roster->clients = t->clients;
-    roster->locks = &t->lock;
+    roster->unjudged = ~(1U << INV_EFFECT_ONCE | 1U << INV_NO_LOST_JOB | 1U << INV_SINGLE_HOLDER |
+                         1U << INV_ONE_LEADER_PER_TERM | 1U << INV_SINGLE_PRIMARY);
+    list_resources(roster, t, plan);
 }
+
+/* --- records ------------------------------------------------------------------------------------------------- */
+
+enum { FAULT_SUBJECT }; /* the first subject */
+
+struct entry {
+    struct record record;
+    uint32_t subject, event;
+};
+
+struct hold {
+    uint32_t subject, node, event;
+    bool excuses_pauses, counts;
+};
 
 struct translator {
     struct real_trace *trace;
-    const struct real_event *event;
-    uint32_t number;
-    uint32_t holders;
+    const struct real_plan *plan;
+    const struct real_run *run;
+    ns now;
+    uint32_t event; /* from 1 */
+    struct interner subjects;
+    LIST(struct entry) entries;
+    LIST(struct hold) holds;
+    uint32_t excused; /* the nodes that are paused, or have just resumed */
+    ns excused_until[REAL_NODES_MAX];
+    struct roles roles;
+    uint32_t promotion[REAL_NODES_MAX]; /* the latest such event */
 };
 
-static struct record *add(struct translator *x, uint16_t verb, uint32_t actor, name_id object)
-{
-    struct record *r = LIST_ADD(&x->trace->arena, &x->trace->records);
-    *r = (struct record){.at = x->event->at, .actor = (name_id)actor, .verb = verb, .object = object};
-    r->start = actor != NAME_NET;
-    *LIST_ADD(&x->trace->arena, &x->trace->events) = x->number;
-    return r;
-}
-
-static void set_holding(struct translator *x, uint32_t node, bool holds)
-{
-    if ((x->holders >> node & 1) == holds)
-        return;
-    x->holders ^= 1U << node;
-    (void)add(x, holds ? V_BELIEVES : V_DOUBTS, node, NAME_LOCK);
-}
-
-static void add_effect(struct translator *x, const char *key)
+static uint32_t subject_of(struct translator *x, uint32_t promise, const char *key)
 {
     struct real_trace *t = x->trace;
-    struct record *r = add(x, V_EFFECTS, x->event->node, NONE16);
-    record_set(r, EFFECTS_VALUE, (struct value){NAME_EFFECT, TAG_TEXT});
-    record_set(r, EFFECTS_KEY, (struct value){intern(&t->arena, &t->keys, key, strlen(key)), TAG_INT});
-    t->roster.effects = t->keys.text.n + 1;
+    char name[1 + REAL_TEXT_BYTES];
+    name[0] = (char)('1' + promise);
+    (void)append_text(name, sizeof name, 1, key);
+    const uint32_t subject = intern(&t->arena, &x->subjects, name, strlen(name));
+    if (subject == t->subjects.n && !t->arena.failed)
+        *LIST_ADD(&t->arena, &t->subjects) = (struct real_subject){.promise = promise,
+                                                                   .key = x->subjects.text.row[subject] + 1};
+    return subject;
 }
 
-static void add_fault(struct translator *x, const struct real_plan *plan)
+static struct entry *add(struct translator *x, uint32_t subject, uint16_t verb, uint32_t actor, name_id object)
 {
-    const struct real_fault *f = &plan->fault[x->event->number];
-    bool begins = x->event->kind == REAL_FAULT_BEGINS;
+    struct entry *entry = LIST_ADD(&x->trace->arena, &x->entries);
+    *entry = (struct entry){{.at = x->now, .actor = (name_id)actor, .verb = verb, .object = object}, subject, x->event};
+    entry->record.start = actor < REAL_NODES_MAX;
+    if (!x->trace->arena.failed)
+        x->trace->subjects.row[subject].n++;
+    return entry;
+}
+
+/* --- locks --------------------------------------------------------------------------------------------------- */
+
+static void count_hold(struct translator *x, struct hold *h, bool counts)
+{
+    if (counts && !h->counts)
+        add(x, h->subject, V_BELIEVES, h->node, NAME_LOCK)->event = h->event;
+    else if (!counts && h->counts)
+        (void)add(x, h->subject, V_DOUBTS, h->node, NAME_LOCK);
+    h->counts = counts;
+}
+
+static void count_holds(struct translator *x)
+{
+    for (struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
+        count_hold(x, h, !h->excuses_pauses || !(x->excused >> h->node & 1));
+}
+
+static void begin_hold(struct translator *x, uint32_t subject, uint32_t node, bool excuses_pauses)
+{
+    for (const struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
+        if (h->subject == subject && h->node == node)
+            return;
+    *LIST_ADD(&x->trace->arena, &x->holds) = (struct hold){subject, node, x->event, excuses_pauses, false};
+    count_holds(x);
+}
+
+/* An empty key ends all holds of the promise, and NONE32 those of all promises. */
+static void end_holds(struct translator *x, uint32_t node, uint32_t promise, const char *key)
+{
+    for (uint32_t i = x->holds.n; i-- > 0 && !x->trace->arena.failed;) {
+        struct hold *h = &x->holds.row[i];
+        const struct real_subject *s = &x->trace->subjects.row[h->subject];
+        if (h->node != node || (promise != NONE32 && s->promise != promise) ||
+            (*key != '\0' && strcmp(key, s->key) != 0))
+            continue;
+        count_hold(x, h, false);
+        *h = x->holds.row[--x->holds.n];
+    }
+}
+
+static void end_process(struct translator *x, uint32_t node)
+{
+    end_holds(x, node, NONE32, "");
+    x->excused &= ~(1U << node);
+}
+
+/* A short pause excuses only as much again, so that it cannot hide an overlap that it has not caused. */
+static void excuse(struct translator *x, uint32_t node, ns pause)
+{
+    const ns until = pause == NS_NEVER ? NS_NEVER : x->now + pause + (pause < STEP_DOWN ? pause : STEP_DOWN);
+    if (!(x->excused >> node & 1) || until > x->excused_until[node])
+        x->excused_until[node] = until;
+    x->excused |= 1U << node;
+    count_holds(x);
+}
+
+static void advance(struct translator *x, ns to)
+{
+    while (x->excused != 0) {
+        uint32_t next = lowest_bit(x->excused);
+        for (uint32_t rest = x->excused; rest != 0; rest &= rest - 1)
+            if (x->excused_until[lowest_bit(rest)] < x->excused_until[next])
+                next = lowest_bit(rest);
+        if (x->excused_until[next] >= to)
+            break;
+        x->now = x->excused_until[next];
+        x->excused &= ~(1U << next);
+        count_holds(x);
+    }
+    x->now = to;
+}
+
+/* --- leaders and primaries ----------------------------------------------------------------------------------- */
+
+static void add_lead(struct translator *x, uint32_t promise, uint32_t node, int64_t term)
+{
+    char key[24];
+    (void)snprintf(key, sizeof key, "%lld", (long long)term);
+    record_set(&add(x, subject_of(x, promise, key), V_TAKES_LEAD, node, NONE16)->record, TAKES_LEAD_TERM,
+               (struct value){term, TAG_INT});
+}
+
+/* The request that this reply confirms, if that is a write of a node. */
+static const struct real_event *confirmed_write(const struct translator *x, const struct real_event *reply)
+{
+    char command[REAL_LABEL_BYTES];
+    const struct real_event *e = reply;
+    if (reply->kind != REAL_SENDS || !reply->confirms || !real_is_worker(x->plan, reply->to) ||
+        strcmp(real_text(x->run, reply), "nil") == 0)
+        return NULL;
+    while (--e > x->run->events && (e->kind != REAL_SENDS || e->number != reply->number))
+        continue;
+    for (const char *at = real_text(x->run, e); !e->is_reply && *at != '\0'; at += strspn(at, "; ")) {
+        (void)snprintf(command, sizeof command, " %.*s ", (int)strcspn(at, " ;"), at);
+        if (!request_contains(real_cluster_of(x->plan, reply->node)->reads, command))
+            return e;
+        at += strcspn(at, ";");
+    }
+    return NULL;
+}
+
+/* Positions in the log only have to grow. */
+static void add_to_log(struct translator *x, uint32_t subject, uint16_t verb, uint32_t replica, uint32_t event)
+{
+    struct entry *entry = add(x, subject, verb, replica, (name_id)replica);
+    record_set(&entry->record, LOGS_POSITION, (struct value){x->entries.n, TAG_INT});
+    entry->event = event;
+}
+
+/* The newest primary's promotion counts as a confirmed write, because from then on an older one's writes are lost. */
+static void add_replica_event(struct translator *x, uint32_t promise, const struct real_event *e)
+{
+    struct real_cluster primaries = *real_cluster_of(x->plan, e->node);
+    const bool changes_role = e->kind == REAL_PROMOTED || e->kind == REAL_DEMOTED;
+    if (primaries.has_terms && e->kind == REAL_PROMOTED)
+        add_lead(x, promise, e->node, real_term_of(real_text(x->run, e)));
+    if (primaries.has_terms || (!changes_role && !(x->roles.primaries >> e->node & 1)))
+        return;
+    const uint32_t subject = subject_of(x, promise, primaries.name), first = lowest_bit(primaries.replicas);
+    if (x->promotion[first] == 0 && changes_role) /* in a model, the first replica begins as the primary */
+        (void)add(x, subject, V_STEPS_DOWN, first, NONE16);
+    if (e->kind == REAL_PROMOTED)
+        x->promotion[e->node] = x->event;
+    if (changes_role)
+        add_to_log(x, subject, e->kind == REAL_PROMOTED ? V_LEADS : V_STEPS_DOWN, e->node, x->event);
+    roles_follow(&x->roles, e);
+    primaries.replicas &= x->roles.primaries;
+    if (primaries.replicas == 0)
+        return;
+    const uint32_t newest = roles_current(&x->roles, &primaries);
+    if (changes_role)
+        add_to_log(x, subject, V_CONFIRMS, newest, x->promotion[newest]);
+    else if (x->roles.rank[e->node] < x->roles.rank[newest] && confirmed_write(x, e) != NULL)
+        add_to_log(x, subject, V_CONFIRMS, e->node, real_number(x->run, confirmed_write(x, e)));
+}
+
+/* --- lines and faults ---------------------------------------------------------------------------------------- */
+
+/* A job that is queued after `until` would get less time than the others, so it is left out. */
+static void add_line(struct translator *x, uint32_t promise, uint32_t node, const struct real_line *line,
+                     const char *key)
+{
+    const struct real_promise *p = &x->plan->rules->promise[promise];
+    const char *lock = x->plan->rules->line[p->source].is_per_key ? key : "";
+    if (line->meaning == MEANS_HOLDING) {
+        begin_hold(x, subject_of(x, promise, lock), node, line->excuses_pauses);
+    } else if (line->meaning == MEANS_NOT_HOLDING) {
+        end_holds(x, node, promise, lock);
+    } else if (line->meaning == MEANS_LEADING && real_term_of(key) >= 0) {
+        add_lead(x, promise, node, real_term_of(key));
+    } else if (line->meaning == MEANS_JOB && x->now < x->plan->until) {
+        (void)add(x, subject_of(x, promise, key), V_ADDS, NAME_QUEUE, NAME_JOB);
+    } else if (line->meaning == MEANS_EFFECT && p->harm == HARM_LOST_JOB) {
+        record_set(&add(x, subject_of(x, promise, key), V_FINISHES, NAME_QUEUE, (name_id)node)->record, FINISHES_OF,
+                   (struct value){NAME_JOB, TAG_TEXT});
+    } else if (line->meaning == MEANS_EFFECT) {
+        struct entry *entry = add(x, subject_of(x, promise, key), V_EFFECTS, node, NONE16);
+        record_set(&entry->record, EFFECTS_VALUE, (struct value){NAME_EFFECT, TAG_TEXT});
+        record_set(&entry->record, EFFECTS_KEY, (struct value){entry->subject, TAG_INT});
+    }
+}
+
+static void add_fault(struct translator *x, const struct real_event *e)
+{
+    const struct real_fault *f = &x->plan->fault[e->number];
+    bool begins = e->kind == REAL_FAULT_BEGINS;
     struct value lasts = {f->duration, f->duration == NS_NEVER ? TAG_NONE : TAG_NS};
     if (f->action == REAL_CUT)
-        record_set(add(x, begins ? V_CUTS : V_HEALS, NAME_NET, NONE16), CUTS_VALUE,
-                   (struct value){NAME_FAULT + x->event->number, TAG_TEXT});
-    for (uint32_t node = 0; node < plan->n_nodes && f->action <= REAL_CRASH; node++) {
-        if (!(f->nodes >> node & 1))
-            continue;
-        if (f->action == REAL_CRASH && begins)
-            set_holding(x, node, false);
-        if (!begins)
-            (void)add(x, f->action == REAL_CRASH ? V_RESTARTS : V_RESUMES, node, NONE16);
-        else if (f->action == REAL_CRASH)
-            record_set(add(x, V_CRASHES, node, NONE16), CRASHES_FOR, lasts);
-        else
-            record_set(add(x, V_PAUSES, node, NONE16), PAUSES_FOR, lasts);
+        record_set(&add(x, FAULT_SUBJECT, begins ? V_CUTS : V_HEALS, NAME_NET, NONE16)->record, CUTS_VALUE,
+                   (struct value){NAME_FAULT + e->number, TAG_TEXT});
+    for (uint32_t rest = f->nodes; rest != 0 && f->action <= REAL_CRASH; rest &= rest - 1) {
+        const uint32_t node = lowest_bit(rest);
+        if (!begins) {
+            (void)add(x, FAULT_SUBJECT, f->action == REAL_CRASH ? V_RESTARTS : V_RESUMES, node, NONE16);
+        } else if (f->action == REAL_CRASH) {
+            end_process(x, node);
+            record_set(&add(x, FAULT_SUBJECT, V_CRASHES, node, NONE16)->record, CRASHES_FOR, lasts);
+        } else {
+            excuse(x, node, f->duration);
+            record_set(&add(x, FAULT_SUBJECT, V_PAUSES, node, NONE16)->record, PAUSES_FOR, lasts);
+        }
+    }
+}
+
+static void add_event(struct translator *x, const struct real_event *e)
+{
+    const struct real_rules *rules = x->plan->rules;
+    const char *key = "";
+    const struct real_line *line = real_line_of(x->plan, x->run, e, &key);
+    for (uint32_t i = 0; i < rules->n_promises; i++) {
+        const struct real_promise *p = &rules->promise[i];
+        if (line != NULL && p->lines >> (line - rules->line) & 1)
+            add_line(x, i, e->node, line, key);
+        if (p->harm == HARM_TWO_PRIMARIES && x->plan->cluster[p->source].replicas >> e->node & 1)
+            add_replica_event(x, i, e);
+    }
+    if (e->kind == REAL_EXITS || e->kind == REAL_STARTS)
+        end_process(x, e->node);
+    if ((e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS) && e->at <= x->run->end)
+        add_fault(x, e);
+}
+
+/* A job is lost only if a worker asks for it in vain. A node that still runs is taken to ask, and so is one that has
+ * ended as planned. With `until`, nodes are meant to run on, so if the faults have left none, nobody asks. */
+static void add_claims(struct translator *x)
+{
+    if (x->plan->until_is_given && x->run->unfinished == 0 && x->run->injected != 0)
+        return;
+    for (uint32_t i = FAULT_SUBJECT + 1; i < x->trace->subjects.n; i++)
+        if (x->plan->rules->promise[x->trace->subjects.row[i].promise].harm == HARM_LOST_JOB)
+            (void)add(x, i, V_CLAIMS, lowest_bit(real_workers(x->plan)), NAME_QUEUE);
+}
+
+static void partition(struct translator *x)
+{
+    struct real_trace *t = x->trace;
+    for (struct real_subject *s = t->subjects.row; s < LIST_END(&t->subjects); s++) {
+        s->records = arena_alloc(&t->arena, s->n * sizeof *s->records);
+        s->events = arena_alloc(&t->arena, s->n * sizeof *s->events);
+        s->n = 0;
+    }
+    if (t->arena.failed)
+        t->subjects.n = x->entries.n = 0;
+    for (const struct entry *entry = x->entries.row; entry < LIST_END(&x->entries); entry++) {
+        struct real_subject *s = &t->subjects.row[entry->subject];
+        s->records[s->n] = entry->record;
+        s->events[s->n++] = entry->event;
     }
 }
 
 void real_trace_make(struct real_trace *t, const struct real_plan *plan, const struct real_run *run)
 {
-    struct translator x = {.trace = t};
+    struct translator x = {.trace = t, .plan = plan, .run = run};
     *t = (struct real_trace){0};
     struct tables *tables = arena_alloc(&t->arena, sizeof *tables);
     if (tables == NULL)
         return;
     make_roster(&t->roster, tables, plan);
-    for (x.event = run->events; x.event < run->events + run->n_events && x.event->at <= run->end; x.event++) {
-        const char *key = NULL;
-        enum real_meaning meaning = real_meaning_of(plan, run, x.event, &key);
-        x.number++;
-        if (meaning == MEANS_EFFECT)
-            add_effect(&x, key);
-        else if (meaning == MEANS_HOLDING || meaning == MEANS_NOT_HOLDING || x.event->kind == REAL_EXITS)
-            set_holding(&x, x.event->node, meaning == MEANS_HOLDING);
-        else if (x.event->kind == REAL_FAULT_BEGINS || x.event->kind == REAL_FAULT_ENDS)
-            add_fault(&x, plan);
+    (void)subject_of(&x, NONE32, "");
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++) {
+        advance(&x, e->at < run->end ? e->at : run->end);
+        x.now = e->at;
+        x.event++;
+        add_event(&x, e);
     }
+    advance(&x, run->end);
+    add_claims(&x);
+    partition(&x);
 }

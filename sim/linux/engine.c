@@ -292,6 +292,17 @@ static void play_final_commands(void)
     }
 }
 
+static void play_workers(uint32_t workers)
+{
+    const struct real_plan *plan = engine.plan;
+    do {
+        engine.run->end = engine.now;
+        engine.run->unfinished = running(workers);
+        play(plan->next_stop == NULL ? plan->until : plan->next_stop(plan, engine.run), workers);
+    } while (engine.now > engine.run->end);
+    engine.run->unfinished = running(workers);
+}
+
 static void play_run(void)
 {
     const uint32_t workers = real_workers(engine.plan);
@@ -301,9 +312,7 @@ static void play_run(void)
     if (engine.run->injected == 0)
         wait_for_primaries();
     start_nodes(workers);
-    play(engine.plan->until, workers);
-    engine.run->end = engine.now;
-    engine.run->unfinished = running(workers);
+    play_workers(workers);
     for (uint32_t i = 0; i < engine.plan->n_nodes; i++)
         if (workers >> i & 1)
             node_kill(&engine.node[i]);

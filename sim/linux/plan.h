@@ -116,6 +116,9 @@ struct real_plan {
     bool until_is_given;
     struct real_limits limits;
     void (*describe)(struct real_message *message);
+    /* Gets the run so far, and returns the time up to which it goes on before the next call. `run->end` ends it.
+     * NULL: it ends at `until`. */
+    ns (*next_stop)(const struct real_plan *plan, const struct real_run *run);
     const struct real_program_folder *program_folders; /* the last row has no program */
     struct real_rules *rules;                          /* for the judge; the engine does not look at them */
     struct arena arena;
