@@ -8,8 +8,6 @@
 #include "scenarios/real/real_part.h"
 #include "scenarios/real/real_trace.h"
 
-#include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define LASTING (30 * NS_PER_S) /* two holders that overlap for so long after the faults will not sort it out */
@@ -45,11 +43,17 @@ enum real_meaning real_meaning_of(const struct real_plan *plan, const struct rea
 
 int64_t real_term_of(const char *key)
 {
-    for (const char *at = key; *at != '\0'; at++)
-        if (isdigit((unsigned char)*at) &&
-            (at == key || (!isalnum((unsigned char)at[-1]) && strchr("-_", at[-1]) == NULL)))
-            return strtoll(at, NULL, 10);
-    return -1;
+    static const char separators[] = " =:#,([\"'";
+    uint64_t term = 0;
+    while (*key != '\0' && (*key < '0' || *key > '9')) {
+        key += strcspn(key, separators);
+        key += strspn(key, separators);
+    }
+    if (*key == '\0')
+        return -1;
+    for (; *key >= '0' && *key <= '9'; key++)
+        term = 10 * term + (uint64_t)(*key - '0');
+    return (int64_t)(term & INT64_MAX);
 }
 
 bool real_is_judged(const struct real_plan *plan, const struct real_run *run, const struct real_event *e)
