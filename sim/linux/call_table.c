@@ -95,13 +95,14 @@ const struct call_row call_table[CALL_NUMBERS] = {
     HANDLED(getpid), HANDLED(gettid), HANDLED(getppid), HANDLED(setpgid), HANDLED(prlimit64), HANDLED(kill),
     HANDLED(tkill), HANDLED(tgkill), HANDLED(clone), HANDLED(exit), HANDLED(prctl), HANDLED(getrandom), HANDLED(uname),
     HANDLED(sysinfo), HANDLED(sched_getaffinity), HANDLED(getcpu), HANDLED(getpriority), HANDLED(sched_getparam),
-    HANDLED(shmget), HANDLED(getcwd), HANDLED(getdents), HANDLED(setuid),
+    HANDLED(shmget), HANDLED(getcwd), HANDLED(getdents), HANDLED(setuid), HANDLED(exit_group), HANDLED(signalfd),
     HANDLED_BY(epoll_pwait, call_epoll_wait), HANDLED_BY(socketpair, call_socket), HANDLED_BY(getpgid, call_with_id),
     HANDLED_BY(getsid, call_with_id), HANDLED_BY(getpgrp, call_getppid), HANDLED_BY(setsid, call_getppid),
     HANDLED_BY(shmat, call_shm_use), HANDLED_BY(shmctl, call_shm_use), HANDLED_BY(pwrite64, call_write_file),
     HANDLED_BY(pwritev, call_write_file), HANDLED_BY(ftruncate, call_write_file), HANDLED_BY(getdents64, call_getdents),
     HANDLED_BY(setreuid, call_setuid), HANDLED_BY(setresuid, call_setuid), HANDLED_BY(setfsuid, call_setuid),
     HANDLED_BY(copy_file_range, call_write_file), HANDLED_BY(fallocate, call_write_file),
+    HANDLED_BY(signalfd4, call_signalfd),
 
     /* These need their handler only if address randomisation cannot be switched off. */
     MAPS_MEMORY(mmap), MAPS_MEMORY(mremap), MAPS_MEMORY(brk),
@@ -111,14 +112,14 @@ const struct call_row call_table[CALL_NUMBERS] = {
 
     /* These do none of the above. */
     ALLOWED(close_range), ALLOWED(dup), ALLOWED(dup2), ALLOWED(dup3), ALLOWED(pipe), ALLOWED(pipe2),
-    ALLOWED(eventfd), ALLOWED(eventfd2), ALLOWED(signalfd), ALLOWED(signalfd4), ALLOWED(memfd_create),
+    ALLOWED(eventfd), ALLOWED(eventfd2), ALLOWED(memfd_create),
     ALLOWED(epoll_create), ALLOWED(epoll_create1), ALLOWED(epoll_ctl), ALLOWED(inotify_init), ALLOWED(inotify_init1),
     ALLOWED(inotify_rm_watch), ALLOWED(listen), ALLOWED(shutdown), ALLOWED(fstatfs), ALLOWED(lseek), ALLOWED(pread64),
     ALLOWED(preadv), ALLOWED(fadvise64), ALLOWED(readahead),
     ALLOWED(fchdir), ALLOWED(umask), ALLOWED(fgetxattr), ALLOWED(flistxattr), ALLOWED(mprotect), ALLOWED(munmap),
     ALLOWED(madvise), ALLOWED(mincore), ALLOWED(msync), ALLOWED(mlock), ALLOWED(mlock2), ALLOWED(munlock),
     ALLOWED(mlockall), ALLOWED(munlockall), ALLOWED(shmdt), ALLOWED(membarrier), ALLOWED(pkey_mprotect), ALLOWED(mseal),
-    ALLOWED(fork), ALLOWED(vfork), ALLOWED(exit_group), ALLOWED(arch_prctl), ALLOWED(set_tid_address),
+    ALLOWED(fork), ALLOWED(vfork), ALLOWED(arch_prctl), ALLOWED(set_tid_address),
     ALLOWED(set_robust_list), ALLOWED(rt_sigaction), ALLOWED(rt_sigprocmask), ALLOWED(rt_sigreturn),
     ALLOWED(rt_sigpending), ALLOWED(sigaltstack), ALLOWED(restart_syscall), ALLOWED(getrlimit), ALLOWED(setrlimit),
     ALLOWED(getuid), ALLOWED(geteuid), ALLOWED(getgid), ALLOWED(getegid), ALLOWED(getresuid), ALLOWED(getresgid),

@@ -51,8 +51,9 @@ static int64_t run_and_set_time(struct thread *t, const struct file *f)
 enum next call_write_file(struct thread *t)
 {
     char path[PATH_MAX];
-    if (real_is_worker(engine.plan, t->node->index) && run_call(t, t->call) >= 0 &&
-        descriptor_path(t, (int)t->call.arg[t->call.number == SYS_copy_file_range ? 2 : 0], path))
+    if (real_is_worker(engine.plan, t->node->index) &&
+        descriptor_path(t, (int)t->call.arg[t->call.number == SYS_copy_file_range ? 2 : 0], path) &&
+        lies_in(path, engine.folder) && run_call(t, t->call) >= 0)
         set_time(t, path);
     return GOES_ON;
 }

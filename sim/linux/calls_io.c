@@ -149,7 +149,8 @@ static enum next read_any(struct thread *t, struct transfer x)
         return GOES_ON;
     if (!descriptor_is_ready(t, x.fd, POLLIN))
         return wait_for_descriptor(t, NS_NEVER);
-    (void)run_call(t, t->call);
+    if (t->has_run)
+        (void)run_call(t, t->call);
     return GOES_ON;
 }
 
@@ -233,6 +234,8 @@ static enum next write_local(struct thread *t, const struct transfer *x)
     uint64_t size;
     int64_t result;
     (void)pieces_of(t, x, &size);
+    if (S_ISFIFO(x->file.st_mode) && size <= PAGE && t->moved == 0 && descriptor_poll(t, x->fd, POLLOUT) == IS_READY)
+        return GOES_ON;
     while ((result = S_ISSOCK(x->file.st_mode) ? try_socket(t, x, true) : try_pipe(t, x)) > 0 &&
            (t->moved += (uint64_t)result) < size)
         node_changed(t->node);

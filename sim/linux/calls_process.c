@@ -114,6 +114,13 @@ enum next call_exit(struct thread *t)
     return t->tid == t->process->pid && t->process->threads > 1 ? wait_and_repeat(t, THREAD_HELD, NS_NEVER) : GOES_ON;
 }
 
+/* The stop itself tells thread_wait() that other threads are about to end. */
+enum next call_exit_group(struct thread *t)
+{
+    (void)t;
+    return GOES_ON;
+}
+
 /* These would shut the engine out, or let the program out. */
 enum next call_prctl(struct thread *t)
 {

@@ -7,6 +7,7 @@
 #include "sim/linux/engine_part.h"
 
 #if ENGINE_IS_BUILT
+#include <poll.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -104,15 +105,53 @@ static enum next finish_try(struct thread *t, bool is_ready, ns timeout)
     return GOES_ON;
 }
 
-static enum next poll_in_milliseconds(struct thread *t, int timeout_arg)
+static ns timeout_in_milliseconds(uint64_t arg) { return (int)arg < 0 ? NS_NEVER : (int)arg * NS_PER_MS; }
+
+enum next call_poll(struct thread *t)
 {
-    int timeout = (int)t->call.arg[timeout_arg];
-    return finish_try(t, run_call(t, with_arg(t->call, timeout_arg, 0)) != 0,
-                      timeout < 0 ? NS_NEVER : timeout * NS_PER_MS);
+    return finish_try(t, run_call(t, with_arg(t->call, 2, 0)) != 0, timeout_in_milliseconds(t->call.arg[2]));
 }
 
-enum next call_poll(struct thread *t) { return poll_in_milliseconds(t, 2); }
-enum next call_epoll_wait(struct thread *t) { return poll_in_milliseconds(t, 3); }
+enum next call_signalfd(struct thread *t)
+{
+    t->node->has_signalfd = true;
+    return GOES_ON;
+}
+
+static bool is_plain_epoll(const struct call *call)
+{
+    return (call->number == SYS_epoll_wait || (call->number == SYS_epoll_pwait && call->arg[4] == 0)) &&
+           (int)call->arg[2] > 0;
+}
+
+/* Most stops of an idle program are here. */
+enum next call_epoll_wait(struct thread *t)
+{
+    const ns timeout = timeout_in_milliseconds(t->call.arg[3]);
+    enum readiness known = CANNOT_TELL;
+    if (is_plain_epoll(&t->call) && !t->node->has_signalfd)
+        known = descriptor_poll(t, t->call.arg[0], POLLIN);
+    if (known == IS_READY && t->is_repeat)
+        return GOES_ON;
+    if (known != NOT_READY)
+        return finish_try(t, run_call(t, with_arg(t->call, 3, 0)) != 0, timeout);
+    const enum next next = finish_try(t, false, timeout);
+    if (!t->repeats)
+        (void)answer(t, 0);
+    return next;
+}
+
+/* Without a signal since the last try, no child has ended and no signalfd has become ready. */
+bool wait_is_in_vain(const struct thread *t)
+{
+    if ((t->state != THREAD_WAITS && t->state != THREAD_WAITS_FOR_LOCK) || t->may_have_signal || t->put_off_signal != 0)
+        return false;
+    if (t->node->has_signalfd && t->process->threads > 1) /* another thread may have added it to the epoll */
+        return false;
+    if (is_plain_epoll(&t->call))
+        return descriptor_poll(t, t->call.arg[0], POLLIN) == NOT_READY;
+    return t->call.number == SYS_wait4 || t->call.number == SYS_waitid || t->call.number == SYS_rt_sigsuspend;
+}
 
 enum next call_ppoll(struct thread *t)
 {

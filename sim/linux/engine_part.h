@@ -68,6 +68,7 @@ struct process {
     uint32_t threads;
     uint64_t mapped; /* how much address space the engine has handed out */
     const struct process *parent;
+    int pidfd;      /* -1: the system has none */
     ns counted_cpu; /* what the stall limit has seen of its CPU time */
     bool is_static, has_had_sigterm, stops_at_close;
 };
@@ -84,6 +85,7 @@ struct thread {
     ns deadline;
     uint64_t seen; /* the count of changes when it was parked */
     bool may_have_signal;
+    bool takes_signal; /* it was last resumed with one */
 
     struct call call; /* at which it stands */
     struct registers registers;
@@ -118,6 +120,7 @@ struct node {
     pid_t first_pid; /* whose exit status counts */
     int status;
     bool has_started, is_being_killed;
+    bool has_signalfd;
     bool is_stopping; /* for a deployment */
     ns restarts_at;   /* by `restart after` or a deployment; NS_NEVER: it does not wait for that */
     bool was_primary; /* by its last log line, also before a crash */
@@ -256,6 +259,10 @@ bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX]);  /* a
 void descriptor_info(const struct thread *t, uint64_t fd, char text[PAGE]); /* its file in /proc/PID/fdinfo */
 uint64_t descriptor_offset(const struct thread *t, uint64_t fd);
 bool descriptor_blocks(const struct thread *t, uint64_t fd);
+/* Polls in the engine, which costs no stop. It cannot tell in a container that forbids pidfd_getfd. A signalfd would
+ * answer for the engine's own signals, also through an epoll, so the caller must rule out that one is ready. */
+enum readiness { CANNOT_TELL, NOT_READY, IS_READY };
+enum readiness descriptor_poll(const struct thread *t, uint64_t fd, short events);
 bool descriptor_is_ready(struct thread *t, uint64_t fd, short events);
 const char *blocking_call(const struct thread *t); /* in which it sleeps in the kernel; NULL: it does not */
 uint64_t proc_number(const struct thread *t, const char *file, const char *field, unsigned base);
@@ -329,6 +336,8 @@ ns deadline_at(const struct node *n, int clock, ns reading); /* never in the pas
 ns clock_origin(const struct node *n, int clock);
 /* For a call that may be part of a busy wait. If too many came at one instant, time must move. */
 enum next spin(struct thread *t, int64_t cost);
+/* Whether a parked thread would certainly find nothing if it made its call again. */
+bool wait_is_in_vain(const struct thread *t);
 void futexes_wake_changed(struct node *n, const struct process *p); /* p NULL: those that processes share */
 bool timers_fire(struct node *n);
 ns timers_next(void);

@@ -52,7 +52,7 @@ struct thread *thread_new(struct node *n, struct process *p, pid_t tid)
     t->deadline = t->spins_since = NS_NEVER;
     if (p == NULL) {
         t->process = engine_alloc(sizeof *p);
-        *t->process = (struct process){.pid = tid, .id = t->id};
+        *t->process = (struct process){.pid = tid, .id = t->id, .pidfd = (int)syscall(SYS_pidfd_open, (long)tid, 0L)};
     }
     while (*last != NULL)
         last = &(*last)->next;
@@ -106,6 +106,8 @@ static void has_ended(struct thread *t, int status)
     if (t->tid == n->first_pid)
         n->status = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
     if (t->process->threads == 0) {
+        (void)close(t->process->pidfd);
+        t->process->pidfd = -1;
         timers_forget(t->process, false);
         threads_may_have_signal(n, NULL); /* SIGCHLD */
         engine_count_cpu(t->process);
@@ -137,12 +139,27 @@ static struct thread *find_thread(pid_t tid)
     return NULL;
 }
 
+static bool may_end_others(const struct thread *t)
+{
+    switch (t->call.number) {
+    case SYS_exit_group:
+    case SYS_execve:
+    case SYS_execveat:
+    case SYS_kill:
+    case SYS_tkill:
+    case SYS_tgkill: return true;
+    default: return t != engine.running || t->takes_signal;
+    }
+}
+
+/* To wait for one thread is much cheaper than to wait for any, but the kernel reports a main thread's end only after
+ * those of the others. If they are killed from outside, the next tick interrupts the first wait. */
 int thread_wait(struct thread *t)
 {
-    while (true) {
+    for (pid_t awaited = may_end_others(t) ? -1 : t->tid;; awaited = -1) {
         int status = 0;
         engine_watch(t->node);
-        pid_t tid = waitpid(-1, &status, __WALL);
+        pid_t tid = waitpid(awaited, &status, __WALL);
         engine_need(tid > 0 || errno == EINTR, "wait for a program");
         struct thread *other = tid == t->tid ? t : tid > 0 ? find_thread(tid) : NULL;
         if (other != NULL && other != t && WIFSTOPPED(status) && status >> 16 == PTRACE_EVENT_EXEC) {
@@ -249,11 +266,12 @@ static int has_signal(struct thread *t, int signal)
     return signal;
 }
 
-/* A sleep or a futex wait that is over needs no further stop. */
-static void finish_wait(struct thread *t)
+/* A wait that is over, and whose result is known, needs no further stop. */
+static void finish_wait(struct thread *t, bool is_in_vain)
 {
-    bool is_futex = t->state == THREAD_WAITS_ON_FUTEX || t->is_woken;
-    if (!t->repeats || !(t->is_woken || ((is_futex || t->state == THREAD_SLEEPS) && t->deadline < engine.now)))
+    const bool is_futex = t->state == THREAD_WAITS_ON_FUTEX || t->is_woken;
+    const bool times_out = (is_futex || is_in_vain || t->state == THREAD_SLEEPS) && t->deadline < engine.now;
+    if (!t->repeats || !(t->is_woken || times_out))
         return;
     processor_answer(t, is_futex && !t->is_woken ? -ETIMEDOUT : 0);
     t->repeats = t->is_woken = false;
@@ -287,8 +305,8 @@ void thread_run(struct thread *t)
     struct node *n = t->node;
     int signal = 0;
     ASSERT(t->state != THREAD_GONE && t->state != THREAD_HELD);
-    engine.running = t;
-    finish_wait(t);
+    const bool is_in_vain = wait_is_in_vain(t);
+    finish_wait(t, is_in_vain);
     if (!t->repeats)
         node_changed(n);
     t->state = THREAD_READY;
@@ -297,11 +315,17 @@ void thread_run(struct thread *t)
     vdso_show_time(n);
     if (t->spins_since != NS_NEVER && n->shared->readings > READINGS / 20)
         n->shared->readings = READINGS / 20;
+    if (is_in_vain && t->repeats) {
+        (void)park(t, THREAD_WAITS, t->call_ends);
+        return;
+    }
+    engine.running = t;
     for (enum next next = GOES_ON; next == GOES_ON && t->state != THREAD_GONE;) {
         if (t->put_off_signal != 0)
             (void)syscall(SYS_tgkill, t->process->pid, t->tid, t->put_off_signal);
         t->put_off_signal = 0;
         trace(t, t->fork_result != 0 || t->has_changed_arguments ? PTRACE_SYSCALL : PTRACE_CONT, 0, (uint64_t)signal);
+        t->takes_signal = signal != 0;
         signal = 0;
         int status = thread_wait(t);
         if (t->state != THREAD_GONE)

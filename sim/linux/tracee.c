@@ -3,7 +3,8 @@
  * tracee.c - what a handler can do with a stopped thread: read and write its memory, look at its descriptors, answer
  * its call, or have it make another.
  *
- * Descriptors are examined through /proc, because a default container forbids pidfd_getfd.
+ * Descriptors are examined through /proc, because a default container forbids pidfd_getfd. Where that call works, it
+ * saves stops, and changes no result.
  */
 #include "sim/linux/engine_part.h"
 
@@ -184,15 +185,42 @@ static uint64_t descriptor_number(const struct thread *t, uint64_t fd, const cha
     return number_after(text, field, base);
 }
 
+/* The caller closes the copy. -1: there is none. */
+static int descriptor_copy(const struct thread *t, uint64_t fd)
+{
+    return t->process->pidfd < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, (long)t->process->pidfd, (long)(int)fd, 0L);
+}
+
 bool descriptor_blocks(const struct thread *t, uint64_t fd)
 {
-    return !(descriptor_number(t, fd, "flags:\t", 8) & O_NONBLOCK);
+    const int copy = descriptor_copy(t, fd);
+    if (copy < 0)
+        return !(descriptor_number(t, fd, "flags:\t", 8) & O_NONBLOCK);
+    const int flags = fcntl(copy, F_GETFL);
+    (void)close(copy);
+    return !(flags & O_NONBLOCK);
+}
+
+enum readiness descriptor_poll(const struct thread *t, uint64_t fd, short events)
+{
+    struct pollfd one = {descriptor_copy(t, fd), events, 0};
+    if (one.fd < 0)
+        return CANNOT_TELL;
+    const int n = poll(&one, 1, 0);
+    (void)close(one.fd);
+    if (n < 0)
+        return CANNOT_TELL;
+    return n == 0 ? NOT_READY : IS_READY;
 }
 
 uint64_t descriptor_offset(const struct thread *t, uint64_t fd) { return descriptor_number(t, fd, "pos:\t", 10); }
 
 bool descriptor_is_ready(struct thread *t, uint64_t fd, short events)
 {
+    const enum readiness known = events == POLLIN && t->node->has_signalfd ? CANNOT_TELL
+                                                                           : descriptor_poll(t, fd, events);
+    if (known != CANNOT_TELL)
+        return known == IS_READY;
     struct pollfd one = {(int)fd, events, 0};
     return INJECT(t, SYS_ppoll, scratch(t, 0, &one, sizeof one), 1, scratch(t, 1, (int64_t[2]){0}, 16)) != 0;
 }

@@ -124,4 +124,27 @@ fails_over() {
 }
 fails_over sentinel redis-sentinel db-s1
 fails_over etcd etcd db1
+
+cat >waits.py <<'END'
+import ctypes, os, select, signal, time
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+poller, (reader, writer) = select.epoll(), os.pipe()
+poller.register(reader, select.EPOLLIN | select.EPOLLET)
+if os.fork() == 0:
+    time.sleep(1.5)
+    os.write(writer, b"x")
+    os._exit(0)
+print("passed", [len(poller.poll(1)) for _ in range(3)])
+poller.register(ctypes.CDLL(None).signalfd(-1, (1 << signal.SIGTERM - 1).to_bytes(128, "little"), 0))
+print("woken", len(poller.poll(9)), len(poller.poll(9)))
+END
+one_node 'python3 waits.py' 'at 5s: deploy w' 'until 5500ms'
+check 'an epoll misses no edge and no signal' 0 trace --real w.fence
+says '3.500s  w prints: passed [0, 1, 0]'
+says '5.000s  w prints: woken 1 1'
+mv out direct
+compile limits
+under "$PWD/limits container"
+check 'the run is the same where the engine cannot copy descriptors' 0 trace --real w.fence
+same out direct
 conclude
