@@ -28,9 +28,9 @@ static bool read_lock(const char *line, struct lock *lock)
     if (sscanf(line, "lock: %*s %*s %*s %7s %15s %*s %23s %23s", mode, owner, first, last) != 4)
         return false;
     lock->strength = strcmp(mode, "WRITE") == 0 ? EXCLUSIVE : SHARED;
-    lock->owner = (pid_t)strtol(owner, NULL, 10);
-    lock->first = strtoull(first, NULL, 10);
-    lock->last = strcmp(last, "EOF") == 0 ? UINT64_MAX : strtoull(last, NULL, 10);
+    lock->owner = (pid_t)number_after(owner, "", 10);
+    lock->first = number_after(first, "", 10);
+    lock->last = strcmp(last, "EOF") == 0 ? UINT64_MAX : number_after(last, "", 10);
     return true;
 }
 

@@ -265,6 +265,7 @@ enum readiness { CANNOT_TELL, NOT_READY, IS_READY };
 enum readiness descriptor_poll(const struct thread *t, uint64_t fd, short events);
 bool descriptor_is_ready(struct thread *t, uint64_t fd, short events);
 const char *blocking_call(const struct thread *t); /* in which it sleeps in the kernel; NULL: it does not */
+uint64_t number_after(const char *text, const char *field, unsigned base); /* 0: there is none */
 uint64_t proc_number(const struct thread *t, const char *file, const char *field, unsigned base);
 
 enum next answer(struct thread *t, int64_t result);

@@ -120,7 +120,7 @@ const char *blocking_call(const struct thread *t)
     return strstr(text, "State:\tS") == NULL ? NULL : call_name((int64_t)proc_number(t, "syscall", "", 10));
 }
 
-static uint64_t number_after(const char *text, const char *field, unsigned base)
+uint64_t number_after(const char *text, const char *field, unsigned base)
 {
     static const char digits[] = "0123456789abcdef";
     uint64_t number = 0;
