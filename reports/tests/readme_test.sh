@@ -122,6 +122,10 @@ if [ -z "${FENCEPOST_SHALLOW:-}" ]; then
     check README.md "its cure passes check" "$work/expected" "$work/actual"
 fi
 
+sed -n 's/^!.Coverage report: w\(.*\)].*/today: W\1./p' README.md >"$work/expected"
+"$fencepost" coverage scenarios/start/failover.fence | sed -n 1p >"$work/actual"
+check README.md "the headline in its picture of coverage" "$work/expected" "$work/actual"
+
 # A recipe is a section with the starter's name, which lists the verdict of each case and names the cure.
 for starter in scenarios/start/*.fence; do
     name=$(basename "$starter" .fence)
