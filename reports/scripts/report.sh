@@ -23,7 +23,7 @@ elif [ "${PLAYGROUND:-}" != no ]; then
 fi
 
 # The runs use one core for most of their time. The other parts give way to them, so that all end together.
-the_playground() { nice sh reports/scripts/playground.sh >/dev/null && cp "$BUILD/playground.html" "$out"; }
+the_playground() { nice -n 3 sh reports/scripts/playground.sh >/dev/null && cp "$BUILD/playground.html" "$out"; }
 
 the_runs_and_lessons() {
     set -- --see 'coverage/index.html=Which faults does each lock survive?'
@@ -34,7 +34,7 @@ the_runs_and_lessons() {
 
 # The tracefiles are for the files on this machine, and a site may be published.
 the_table_of_faults() {
-    nice "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
+    nice -n 3 "$BUILD/fencepost" coverage -o "$out/coverage" --pages .. ${DESIGNS:+--designs "$DESIGNS"} $SCENARIOS >/dev/null &&
         find "$out/coverage" \( -name '*.info' -o -name '*.lcov' \) -prune -exec rm -r {} +
 }
 

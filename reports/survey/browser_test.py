@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""browser_test.py PROGRAM AXE: the pages of `check` in a headless Chromium. AXE is the script of axe-core."""
+"""browser_test.py PROGRAM AXE: the pages of reports in a headless Chromium. AXE is the script of axe-core."""
 import contextlib
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -15,6 +16,9 @@ from tab import Tab  # noqa: E402
 
 PROGRAM, AXE = (pathlib.Path(each).resolve() for each in sys.argv[1:3])
 BALANCE = "scenarios/start/balance.fence"
+FLAWS = pathlib.Path(__file__).with_name("layout_flaws.js").read_text("utf-8") + ";layoutFlaws()"
+VOTE = "vote/05-a-vote-cast-twice.html"
+PROJECTOR = "#predict=1&projector=1"
 
 
 def write_pages(out):
@@ -25,12 +29,17 @@ def write_pages(out):
     run("check", "scenarios/start/sql-lock.fence", "scenarios/systems/shedlock.fence", out / "broken.fence",
         "-o", out / "many")
     run("report", "scenarios/lessons/04-blind-to-sleep.fence", "-o", out / "lesson")
+    run("report", "--case", "happened", "scenarios/lessons/05-a-vote-cast-twice.fence", "-o", out / "vote")
+    run("coverage", *ROOT.glob("scenarios/lessons/0[3479]-*.fence"), *ROOT.glob("scenarios/lessons/1[01]-*.fence"),
+        "--work", "10%", "-o", out / "course")
+    run("coverage", BALANCE, "-o", out / "design")
     return json.loads(run("check", BALANCE, "--json", "-o", out / "one"))
 
 
-def visit(tab, path):
+def visit(tab, path, fragment=""):
     tab.url = path.as_uri()
-    tab.go(tab.url)
+    tab.go("about:blank")
+    tab.go(tab.url + fragment)
 
 
 def click_through(tab, selector):
@@ -74,6 +83,7 @@ def test_the_table_and_its_answer_fit_a_projector(tab, out, answer):
 
 def pages(out):
     return [out / "one/index.html", out / "many/index.html", out / "many/designs/shedlock.html",
+            out / "design/index.html", out / "course/answers/index.html",
             *(out / f"lesson/04-blind-to-sleep-{part}.html" for part in ("lesson", "worksheet", "answers"))]
 
 
@@ -85,6 +95,63 @@ def test_no_page_is_wider_than_a_phone_or_asks_for_anything(tab, out, answer):
         tab.js("document.querySelectorAll('details').forEach(each => each.open = true)")
         assert tab.js("document.documentElement.scrollWidth") <= 400, page.name
         assert tab.take_complaints() == [], page.name
+
+
+def test_no_page_has_a_broken_word_a_clipped_column_or_a_hidden_timeline(tab, out, answer):
+    """The matrices of counts are left out: on a phone they scroll in their own box."""
+    others = ("course/index.html", "course/designs/11-confirmed-and-gone.html",
+              "lesson/index.html", "lesson/lessons.html", "one/index.runs/1-worker-pauses.html", VOTE)
+    views = [(page, "") for page in [*pages(out), *(out / each for each in others)]] + [(out / VOTE, PROJECTOR)]
+    found = []
+    for width in (1280, 390):
+        tab.resize(width, 720)
+        for page, fragment in views:
+            assert page.exists(), page
+            visit(tab, page, fragment)
+            tab.js("document.querySelectorAll('details').forEach(each => { each.name = ''; each.open = true })")
+            found += [f"{width} {page.relative_to(out)}{fragment}: {flaw}" for flaw in tab.js(FLAWS)[:3]]
+    assert not found, "\n".join(found)
+
+
+def test_each_flaw_of_a_layout_is_noticed(tab, out, answer):
+    for page, selector, style, flaw in (
+            ("course/index.html", ".file a", "display: block; width: 30px", "broken word"),
+            ("course/index.html", "main table", "min-width: 1500px", "clipped column"),
+            (VOTE, "figure svg", "display: none", "hidden timeline")):
+        visit(tab, out / page)
+        tab.js("(all, style) => document.querySelectorAll(all).forEach(each => each.style = style)", selector, style)
+        assert any(each.startswith(flaw) for each in tab.js(FLAWS)), flaw
+
+
+def test_the_projector_shows_the_crash_of_the_voter(tab, out, answer):
+    visit(tab, out / VOTE, PROJECTOR)
+    tab.wait("document.documentElement.dataset.drawn")
+    bar, lane = tab.js("""[document.querySelector('figure svg .crashed .body'),
+      [...document.querySelectorAll('.lname')].find(each => each.textContent === 'redlock.3').closest('.who').parentNode
+    ].map(each => each.getBoundingClientRect().toJSON())""")
+    assert lane["top"] <= bar["top"] < bar["bottom"] <= lane["bottom"] <= 720 and bar["width"] > 100
+    assert re.search("down|crash", tab.js("document.querySelector('figure svg text.stopped').textContent"))
+
+
+def test_each_number_of_a_headline_is_what_its_table_shows(tab, out, answer):
+    for page in ("course", "many"):
+        visit(tab, out / page / "index.html")
+        headline = tab.text(".answer")
+        files = tab.js("""[...document.querySelectorAll('tbody')].map(file => [...file.querySelectorAll('.design')].map(
+          row => [row.querySelector('th b').textContent, ...[...row.querySelectorAll('td.harm')].map(
+            cell => cell.dataset.fault)]))""")
+        first, last = [rows[0] for rows in files if rows], [rows[-1][0] for rows in files if rows]
+        worst = re.search(r"breaks most: ([^;(]*\w)", headline)[1]
+        shown = {"of": sum("breaks" in row for row in first), "(lessons|files) break": len(first),
+                 "without any": sum("no fault" in row for row in first),
+                 r"files?( each)?\)": sum(worst in row for row in first),
+                 "survive": last.count("survives"), "shows? no harm": last.count("no harm seen"),
+                 "still": last.count("breaks"), "can leave": last.count("half done"),
+                 "(is|are) undecided": last.count("undecided"), "files? could not": files.count([])}
+        for words, count in shown.items():
+            said = re.search(rf"(\d+) {words}", headline)
+            assert (int(said[1]) if said else 0) == count, (words, count, headline)
+        assert tab.js("[...document.querySelectorAll('td')].every(cell => /\\w/.test(cell.textContent))")
 
 
 def axe_finds(tab):

@@ -240,8 +240,8 @@ static void add_legend(const struct table_page *p)
         [CELL_NOT_TRIED] = "not tried: no `may` line of the file asks for this fault, so it may still do harm.",
         [CELL_SAFE] =
             "safe: no single fault of this kind does harm. With \"only\", just that part of the column was tried.",
-        [CELL_TWO_HOLDERS] = "two holders, or leaders: two act as the owner at once, but no data suffers. With a "
-                             "cross, the file forbids even that.",
+        [CELL_TWO_HOLDERS] = ("two holders, or leaders: two act as the owner at once, but no data suffers. With a "
+                              "cross, the file forbids even that."),
         [CELL_HALF_DONE] = "half done: a worker stops between two changes, and nobody finishes its work.",
         [CELL_UNDECIDED] = ("undecided: the search did not finish, or the runs do not contain the danger. `fencepost "
                             "check FILE` searches longer, and says more."),
