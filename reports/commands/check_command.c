@@ -13,6 +13,13 @@
 #include "reports/text/template.h"
 #include "scenarios/runner/encoding.h"
 
+/* The playground has one file and no folders, and its size has a limit. So it leaves out the code of the pages. */
+#ifdef __wasi__
+#define HAS_FOLDERS false
+#else
+#define HAS_FOLDERS true
+#endif
+
 /* What the terminal shows. */
 struct showing {
     uint32_t cells, lines;
@@ -115,7 +122,7 @@ static int answer(struct checked *k)
     else if (o->fix != NULL)
         front_complain("there is no fix to write, so %s was not made", o->fix);
     k->wrote_fix = status == STATUS_GOOD ? o->fix : NULL;
-    if (o->output != NULL)
+    if (HAS_FOLDERS && o->output != NULL)
         status = front_worse(status, write_pages(k));
     t = o->format == FORMAT_TEXT ? front_report(1) : (struct text){0};
     (o->format == FORMAT_JSON ? checked_json : o->format == FORMAT_JUNIT ? checked_junit : checked_text)(&t, k);
@@ -225,7 +232,7 @@ int command_check(const struct options *o)
 {
     int status = check_command_line(o);
     if (status == STATUS_GOOD)
-        status = is_many(o) ? check_many(o) : check_one(o);
+        status = HAS_FOLDERS && is_many(o) ? check_many(o) : check_one(o);
     looking_die();
     return status;
 }
