@@ -12,17 +12,28 @@
 
 #include <string.h>
 
-enum { PAGE_ROWS = 200, WORD_BYTES = 80, TIME_WIDTH = 76, COLUMN = 68, ROW = 22, TOP = 44, WORDS_WIDTH = 900 };
+enum { PAGE_ROWS = 200, LINE = 16 };
+
+/* page.css shows the first on a wide screen, and the second on a phone. */
+static const struct layout {
+    int left, column, row, top, words_width;
+    size_t word_bytes;
+    bool is_narrow;
+} layouts[] = {{76, 68, 22, 44, 1100, 80, false}, {0, 26, 66, 84, 270, 44, true}};
 
 struct diagram {
     struct text *out;
     const struct trial *trial;
+    const struct layout *layout;
     struct story story;
     struct real_trace trace;
 };
 
-static int x_of(uint32_t node) { return TIME_WIDTH + COLUMN / 2 + COLUMN * (int)node; }
-static int y_of(uint32_t row) { return TOP + ROW * (int)row; }
+static int x_of(const struct diagram *d, uint32_t node)
+{
+    return d->layout->left + d->layout->column / 2 + d->layout->column * (int)node;
+}
+static int y_of(const struct diagram *d, uint32_t row) { return d->layout->top + d->layout->row * (int)row; }
 
 /* The first row at or after a record; the end for record 0. */
 static uint32_t row_of(const struct diagram *d, const struct real_subject *subject, uint32_t record)
@@ -49,9 +60,9 @@ static void draw_bars(struct diagram *d, const struct real_subject *subject)
         if (looks[s->kind][0] == NULL)
             continue;
         uint32_t node = s->lane == NONE16 ? NONE32 : h.lanes[s->lane].name;
-        int half = node == NONE32 ? COLUMN * (int)n_nodes / 2 - 4 : s->kind == SPAN_BELIEVES ? 6 : 12;
-        int middle = node == NONE32 ? TIME_WIDTH + COLUMN * (int)n_nodes / 2 : x_of(node);
-        int top = y_of(row_of(d, subject, s->first)), bottom = y_of(row_of(d, subject, s->last));
+        int half = node == NONE32 ? d->layout->column * (int)n_nodes / 2 - 4 : s->kind == SPAN_BELIEVES ? 6 : 12;
+        int middle = node == NONE32 ? d->layout->left + d->layout->column * (int)n_nodes / 2 : x_of(d, node);
+        int top = y_of(d, row_of(d, subject, s->first)), bottom = y_of(d, row_of(d, subject, s->last));
         SAY(d->out, "<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"3\">", looks[s->kind][0],
             middle - half, top, 2 * half, bottom - top + 1);
         SAY(d->out, "<title>{:html} {}[ {:html}] from {:time} to {:time}</title></rect>\n",
@@ -74,9 +85,25 @@ static void draw_roles(struct diagram *d)
         SAY(d->out,
             "<rect class=\"bar primary h2\" x=\"{}\" y=\"{}\" width=\"12\" height=\"{}\" rx=\"3\">"
             "<title>{:html} is a primary from {:time}</title></rect>\n",
-            x_of(e->node) - 6, y_of(i), y_of(end) - y_of(i), d->trial->plan->node[e->node].name,
+            x_of(d, e->node) - 6, y_of(d, i), y_of(d, end) - y_of(d, i), d->trial->plan->node[e->node].name,
             in_milliseconds(e->at));
     }
+}
+
+/* SVG cannot wrap a text, so on a phone the words are HTML. */
+static void draw_words(struct diagram *d, const struct story_row *row, int y)
+{
+    const int x = x_of(d, d->trial->plan->n_nodes) - d->layout->column / 3;
+    const ns at = in_milliseconds(row->event->at);
+    struct text words = PHRASE("{}[  <- {}]", story_words(d->trial, row, d->layout->word_bytes), row->remark);
+    if (d->layout->is_narrow)
+        SAY(d->out,
+            "<foreignObject x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"><div style=\"font-size:13px;line-height:{}px;"
+            "overflow-wrap:anywhere\"><strong>{:time}</strong> {:html}</div></foreignObject>",
+            x, y - 12, d->layout->words_width, d->layout->row, LINE, at, words);
+    else
+        SAY(d->out, "<text x=\"{}\" y=\"{}\" text-anchor=\"end\">{:time}</text><text x=\"{}\" y=\"{}\">{:html}</text>",
+            d->layout->left - 4, y, at, x, y, words);
 }
 
 static void draw_row(struct diagram *d, uint32_t i)
@@ -85,21 +112,42 @@ static void draw_row(struct diagram *d, uint32_t i)
     const struct real_event *e = row->event;
     const struct trial *t = d->trial;
     bool is_fault = e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS;
-    const char *look = story_breaks_rule(t, e)              ? "alarm"
+    const char *look = row->remark != NULL                  ? "alarm"
                        : is_fault                           ? "fault"
                        : real_is_judged(t->plan, t->run, e) ? "name"
                                                             : "soft";
-    int x = x_of(e->node), y = y_of(i), to = x_of(e->to), tip = to < x ? 7 : -7;
-    SAY(d->out, "<g class=\"{}\"><text x=\"{}\" y=\"{}\" text-anchor=\"end\">{:time}</text>", look, TIME_WIDTH - 4,
-        y + 4, in_milliseconds(e->at));
+    int x = x_of(d, e->node), y = y_of(d, i), to = x_of(d, e->to), tip = to < x ? 7 : -7;
+    SAY(d->out, "<g class=\"{}\">", look);
     if (row->follows_gap)
-        SAY(d->out, "<path class=\"rule\" stroke-dasharray=\"2 4\" d=\"M0 {}h{}\"/>", y - ROW / 2, WORDS_WIDTH);
+        SAY(d->out, "<path class=\"rule\" stroke-dasharray=\"2 4\" d=\"M0 {}h{}\"/>", y - 11, d->layout->words_width);
     if (e->kind == REAL_SENDS && to != x)
         SAY(d->out, "<path d=\"M{} {}H{}m{} -4l{} 4l{} 4\"/>", x, y, to, tip, -tip, tip);
     else if (!is_fault && e->node < t->plan->n_nodes)
         SAY(d->out, "<circle class=\"solid\" cx=\"{}\" cy=\"{}\" r=\"3\"/>", x, y);
-    SAY(d->out, "<text x=\"{}\" y=\"{}\">{:html}</text></g>\n", x_of(t->plan->n_nodes) - COLUMN / 3, y + 4,
-        story_words(t, row, WORD_BYTES));
+    draw_words(d, row, y + 4);
+    text_add(d->out, "</g>\n");
+}
+
+static void draw_diagram(struct diagram *d)
+{
+    const struct real_plan *plan = d->trial->plan;
+    const bool is_narrow = d->layout->is_narrow;
+    int width = x_of(d, plan->n_nodes) + d->layout->words_width, height = y_of(d, d->story.rows.n) + 8;
+    SAY(d->out, "<svg class=\"timeline\" style=\"[?max-]width:{}px\" viewBox=\"0 0 {} {}\">\n{}", is_narrow, width,
+        width, height, is_narrow ? "" : timeline_styles);
+    for (uint32_t i = 0; i < plan->n_nodes; i++)
+        SAY(d->out,
+            "<text class=\"name\" transform=\"translate({} {})[? rotate(-90)\" dy=\"4|\" "
+            "text-anchor=\"middle]\">{:html}</text>"
+            "<path class=\"rule\" d=\"M{} {}V{}\"/>\n",
+            x_of(d, i), d->layout->top - 24, is_narrow, plan->node[i].name, x_of(d, i), d->layout->top - LINE, height);
+    for (const struct real_subject *s = d->trace.subjects.row; s < LIST_END(&d->trace.subjects); s++)
+        if (s->promise == NONE32 || plan->rules->promise[s->promise].harm == HARM_TWO_HOLDERS)
+            draw_bars(d, s);
+    draw_roles(d);
+    for (uint32_t i = 0; i < d->story.rows.n; i++)
+        draw_row(d, i);
+    text_add(d->out, "</svg>\n");
 }
 
 static void draw(struct text *out, const struct trial *t)
@@ -107,23 +155,10 @@ static void draw(struct text *out, const struct trial *t)
     struct diagram d = {.out = out, .trial = t};
     story_make(&d.story, t, PAGE_ROWS);
     real_trace_make(&d.trace, t->plan, t->run);
-    int width = x_of(t->plan->n_nodes) + WORDS_WIDTH, height = y_of(d.story.rows.n) + 8;
-    SAY(out,
-        "<div style=\"overflow-x:auto\" tabindex=\"0\" role=\"region\" aria-label=\"Timeline\">\n"
-        "<svg class=\"timeline\" style=\"width:{}px\" viewBox=\"0 0 {} {}\">\n{}",
-        width, width, height, timeline_styles);
-    for (uint32_t i = 0; i < t->plan->n_nodes; i++)
-        SAY(out,
-            "<text class=\"name\" x=\"{}\" y=\"20\" text-anchor=\"middle\">{:html}</text>"
-            "<path class=\"rule\" d=\"M{} 28V{}\"/>\n",
-            x_of(i), t->plan->node[i].name, x_of(i), height);
-    for (const struct real_subject *s = d.trace.subjects.row; s < LIST_END(&d.trace.subjects); s++)
-        if (s->promise == NONE32 || t->plan->rules->promise[s->promise].harm == HARM_TWO_HOLDERS)
-            draw_bars(&d, s);
-    draw_roles(&d);
-    for (uint32_t i = 0; i < d.story.rows.n; i++)
-        draw_row(&d, i);
-    text_add(out, "</svg>\n</div>\n");
+    text_add(out, "<div style=\"overflow-x:auto\" tabindex=\"0\" role=\"region\" aria-label=\"Timeline\">\n");
+    for (d.layout = layouts; d.layout < layouts + sizeof layouts / sizeof *layouts; d.layout++)
+        draw_diagram(&d);
+    text_add(out, "</div>\n");
     out->failed |= d.story.arena.failed || d.trace.arena.failed;
     arena_free(&d.story.arena);
     arena_free(&d.trace.arena);

@@ -68,9 +68,19 @@ void real_add_faults(struct text *out, const struct trial *t, const char *indent
 void real_json_violations(struct text *out, const struct trial *t);
 void real_json_faults(struct text *out, const struct trial *t);
 
+/* real_marks.c */
+struct story_mark {
+    const struct real_event *event; /* NULL: there is none */
+    const char *remark;
+};
+struct story_mark story_find_mark(const struct trial *t);
+const char *real_error_of(const struct trial *t, const struct real_event *exit); /* a line that it printed, or "" */
+bool real_begins_with(const char *request, const char *commands); /* one of "GET|SET", in any case of letters */
+
 /* real_story.c: a run for a reader. A request stands with its answer, and one that only repeats is folded. */
 struct story_row {
     const struct real_event *event, *answer;
+    const char *remark; /* why it matters for the harm, or NULL */
     uint32_t count;
     bool is_pipelined; /* the answer is also that to earlier requests */
     ns last;           /* when it was last repeated */
@@ -84,6 +94,7 @@ struct story {
 /* Keeps at most so many rows: those nearest to the faults, the judged lines and the harm. */
 void story_make(struct story *s, const struct trial *t, uint32_t most);
 struct text story_words(const struct trial *t, const struct story_row *row, size_t most);
+const struct real_event *story_answer(const struct trial *t, const struct real_event *request); /* or NULL */
 bool story_breaks_rule(const struct trial *t, const struct real_event *e);
 
 /* real_page.c */

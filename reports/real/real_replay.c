@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { STORY_ROWS = 30, STORY_BYTES = 64, TRACE_BYTES = 200 };
+enum { STORY_ROWS = 30, STORY_BYTES = 64, TRACE_BYTES = 200, STOPS_TOLD = 5 };
 
 static void json_run(struct text *out, const struct real_file *f, const struct trial *t)
 {
@@ -138,6 +138,24 @@ static void find_needs(struct real_file *f, const struct trial *t, const char *n
     }
 }
 
+/* What recurs without faults, and has stopped in this run. */
+static void add_comparison(struct real_file *f, const struct trial *t)
+{
+    if (t->run->injected == 0 || t->run->unfinished == 0)
+        return;
+    const struct real_baseline *b = pool_baseline(&f->pool);
+    uint32_t told = 0, last;
+    for (const struct real_activity *a = b->activity; a < b->activity + b->n; a++) {
+        if (!real_has_stopped(t->plan, t->run, b, a, &last))
+            continue;
+        if (f->o->format == FORMAT_JSON)
+            JSON_ITEMS(&f->out, real_stopped_words(t, a, last));
+        else if (++told <= STOPS_TOLD)
+            SAY(&f->out, "[?\nWhat stopped\n]  {:shown}\n", told == 1, real_stopped_words(t, a, last));
+    }
+    SAY(&f->out, "[?  and {} more, which --json lists\n]", told > STOPS_TOLD, told - STOPS_TOLD);
+}
+
 static void explain_in_json(struct real_file *f, const struct trial *t, const struct story *s, const char **need)
 {
     json_run(&f->out, f, t);
@@ -145,10 +163,13 @@ static void explain_in_json(struct real_file *f, const struct trial *t, const st
     for (uint32_t i = 0; i < t->plan->n_faults; i++)
         JSON_ITEMS(&f->out, need[i]);
     text_char(&f->out, ']');
+    json_open(&f->out, "stopped", '[');
+    add_comparison(f, t);
+    text_char(&f->out, ']');
     json_open(&f->out, "story", '[');
     for (const struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
         JSON_OBJECT(&f->out, "record", real_number(t->run, row->event), "at_ns", row->event->at, "text",
-                    story_words(t, row, TRACE_BYTES));
+                    story_words(t, row, TRACE_BYTES), "remark", row->remark);
     text_add(&f->out, "]}\n");
 }
 
@@ -158,9 +179,9 @@ static void explain_in_words(struct real_file *f, const struct trial *t, const s
     real_add_verdict(&f->out, f, t);
     SAY(&f->out, "\nWhat [?led to it|happened]\n", trial_harms(t));
     for (const struct story_row *row = s->rows.row; row < LIST_END(&s->rows); row++)
-        SAY(&f->out, "[?         ...\n]{:>12}  {:shown}[?   <- this broke the rule]\n", row->follows_gap,
-            PHRASE("{:time}", in_milliseconds(row->event->at)), story_words(t, row, STORY_BYTES),
-            story_breaks_rule(t, row->event));
+        SAY(&f->out, "[?         ...\n]{:>12}  {:shown}[   <- {}]\n", row->follows_gap,
+            PHRASE("{:time}", in_milliseconds(row->event->at)), story_words(t, row, STORY_BYTES), row->remark);
+    add_comparison(f, t);
     if (trial_harms(t))
         SAY(&f->out, "\nWhich faults were needed\n[?  This run has no faults.\n]", t->plan->n_faults == 0);
     for (uint32_t i = 0; i < t->plan->n_faults && trial_harms(t); i++)

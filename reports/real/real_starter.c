@@ -44,7 +44,13 @@ static const char *find_call(const char *script, const char *call, struct text *
     for (const char *at = script; (at = strstr(at, call)) != NULL;) {
         at += strlen(call);
         at += *at == 'f';
-        size_t n = is_quote(*at) ? strcspn(at + 1, "\"'`{$%#\\\r\n") : 0;
+        if (!is_quote(*at))
+            continue;
+        /* A line may begin with the node's name, as in "{me} won". Then the space after it stands for the quote. */
+        const char *space = at + 1 + strcspn(at + 1, " \"'`\n");
+        if (*space == ' ' && strchr("{$%#", at[1]) != NULL)
+            at = space;
+        size_t n = strcspn(at + 1, "\"'`{$%#\\\r\n");
         if (n == 0 || at[1] == ' ')
             continue;
         text_clear(literal);
@@ -54,18 +60,24 @@ static const char *find_call(const char *script, const char *call, struct text *
     return NULL;
 }
 
-static const char *first_print(const char *script, struct text *literal)
+/* The first printed text that has one of the clues and none of the exceptions. NULL stands for any text. */
+static bool find_print(const char *script, const char *clues, const char *exceptions, struct text *found)
 {
-    static const char *const calls[] = {"print(", "console.log(", "puts ", "puts(", "rintln(", "rintf(", "echo "};
-    const char *first = NULL, *first_call = NULL;
-    for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
-        const char *rest = find_call(script, calls[i], literal);
-        if (rest != NULL && (first == NULL || rest < first)) {
+    static const char *const calls[] = {"print(", "console.log(", "puts ",      "puts(", "rintln(",
+                                        "rintf(", "rintln!(",     "WriteLine(", "echo "};
+    const char *first = NULL;
+    struct text literal = {0};
+    for (size_t i = 0; i < sizeof calls / sizeof *calls; i++)
+        for (const char *rest = script; (rest = find_call(rest, calls[i], &literal)) != NULL;) {
+            if ((first != NULL && rest > first) || real_shows(text_c(&literal), exceptions) ||
+                (clues != NULL && !real_shows(text_c(&literal), clues)))
+                continue;
             first = rest;
-            first_call = calls[i];
+            text_clear(found);
+            text_add(found, text_c(&literal));
         }
-    }
-    return first == NULL ? NULL : find_call(script, first_call, literal);
+    text_done(found, &literal);
+    return first != NULL;
 }
 
 /* The number that is added in the rest of this line. */
@@ -97,7 +109,7 @@ static struct text find_counter(const char *script, struct text *command)
 static void add_rule(struct text *t, const char *script, const char *name)
 {
     struct text printed = PHRASE("done"), reader = {0}, step = find_counter(script, &reader);
-    bool is_guessed = first_print(script, &printed) != NULL;
+    bool is_guessed = find_print(script, NULL, "", &printed);
     struct text opposite = PHRASE("not {}", &printed);
     if (is_guessed)
         SAY(t, "# What harm is. This is a guess from the text of {:shown}: check it.\n", name);
@@ -128,6 +140,77 @@ static bool mentions(struct text *command, const char *script, const char *clues
     return real_shows(script, clues) || real_shows(text_c(command), clues);
 }
 
+/* Names such as "n1", "n2" and "n3" in the script, or else those three. */
+static struct text find_peers(const char *script, const char *separator)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyz";
+    struct text names = {0};
+    for (const char *at = script; *at != '\0'; at++) {
+        char name[REAL_NAME_BYTES];
+        const size_t n = is_quote(*at) ? 1 + strspn(at + 1, letters) : 0;
+        uint32_t count = 0;
+        if (n < 2 || n + 2 > sizeof name || (at[n] != '0' && at[n] != '1'))
+            continue;
+        for ((void)append_text(name, n + 2, 0, at); name[n] <= '9' && strstr(script, name) != NULL; name[n]++)
+            SAY(&names, "{}{}", count++ > 0 ? separator : "", (const char *)name + 1);
+        if (count > 1)
+            return names;
+        text_clear(&names);
+    }
+    SAY(&names, "n1{}n2{}n3", separator, separator);
+    return names;
+}
+
+static void add_peers(struct text *t, struct text *command, const char *script)
+{
+    static const char wins[] = "lead|won|elected|coordinator|primary";
+    static const char losses[] = "not |no longer|down|lost|resign|follow";
+    struct text won = PHRASE("won term"), lost = PHRASE("not leading");
+    const bool has_terms = find_print(
+        script, "won term|won epoch|leader in term|leader for term|leader of term|elected in term", losses, &won);
+    const bool is_guessed = has_terms || find_print(script, wins, losses, &won);
+    SAY(t,
+        "# Nodes reach each other by name, over TCP. Each finds its own name in $NAME, and may keep files in $HOME.\n"
+        "node {} runs {:quoted}\nenv PEERS {:quoted}\nuntil 30s  # peers never end by themselves\n\n"
+        "# What harm is. [?This is a guess from your script: check it|Have the winner print this text, and then its "
+        "term].\n",
+        find_peers(script, " "), command, find_peers(script, ","), is_guessed);
+    if (real_shows(text_c(&won), "term|epoch")) {
+        SAY(t, "line {:quoted} means leading in term\n", &won);
+    } else {
+        (void)find_print(script, losses, "", &lost);
+        SAY(t, "line {:quoted} means holding unless paused\nline {:quoted} means not holding\n", &won, &lost);
+    }
+    text_done(t, &won);
+    text_done(t, &lost);
+}
+
+static const char postgres_clues[] = "postgres|psycopg|asyncpg|pg-boss|database_url|\"pg\"|'pg'";
+static const char worker_clues[] = "sidekiq|celery|bullmq|pg-boss|dramatiq|rq worker|worker(";
+
+/* Of a compiled program, only the name is known. */
+static bool are_peers(struct text *command, const char *script)
+{
+    const bool listens = real_shows(script,
+                                    "listen|create_server|createServer|start_server|ServerSocket|TCPServer|HTTPServer");
+    if (mentions(command, script, "redis") || mentions(command, script, postgres_clues))
+        return false;
+    return (listens && real_shows(script, "peer|leader|vote|election")) ||
+           (real_shows(text_c(command), "raft|paxos|bully|elect|peer") && !real_shows(text_c(command), "select|draft"));
+}
+
+static void add_clients(struct text *t, struct text *command, const char *script)
+{
+    const bool uses_postgres = mentions(command, script, postgres_clues);
+    text_add(t, "# Nodes start in the folder of this file. They find the server as db, or as localhost.\n");
+    if (uses_postgres)
+        SAY(t, "server db runs postgres[? with \"schema.sql\"]\n", exists("schema.sql"));
+    if (!uses_postgres || request_contains(script, "redis"))
+        SAY(t, "server [?cache|db] runs redis\n", uses_postgres);
+    SAY(t, "node w1 w2 runs {:quoted}[? restart after 2s\nuntil 1m  # workers never end by themselves]\n\n", command,
+        mentions(command, script, worker_clues));
+}
+
 void real_starter(struct text *t, const char *const *words, uint32_t n_words, const char *output)
 {
     const char *name = NULL;
@@ -135,27 +218,27 @@ void real_starter(struct text *t, const char *const *words, uint32_t n_words, co
     const char *source = text_c(&script);
     for (uint32_t i = 0; i < n_words; i++)
         SAY(&command, n_words == 1 ? "[? ]{}" : "[? ]{:shell}", i > 0, words[i]);
-    bool uses_postgres = mentions(&command, source, "postgres|psycopg|asyncpg|pg-boss|database_url|\"pg\"|'pg'");
-    bool runs_on = mentions(&command, source, "sidekiq|celery|bullmq|pg-boss|dramatiq|rq worker|worker(");
+    const bool has_peers = are_peers(&command, source);
     if (name == NULL)
         front_complain(
             "note: the command names no script in this folder, so the server and the rule are only examples");
-    SAY(t, "fencepost 2\nscenario {:quoted}\n\n", PHRASE("Two of {}", &command));
-    SAY(t, "# Search for a fault that does harm:  fencepost check --real {:shell}\n", output == NULL ? "FILE" : output);
-    text_add(t, "# Nodes start in the folder of this file. They find the server as db, or as localhost.\n");
-    if (uses_postgres)
-        SAY(t, "server db runs postgres[? with \"schema.sql\"]\n", exists("schema.sql"));
-    if (!uses_postgres || request_contains(source, "redis"))
-        SAY(t, "server [?cache|db] runs redis\n", uses_postgres);
-    SAY(t, "node w1 w2 runs {:quoted}[? restart after 2s\nuntil 1m  # workers never end by themselves]\n\n", &command,
-        runs_on);
-    add_rule(t, source, name);
+    SAY(t, "fencepost 2\nscenario {:quoted}\n\n", PHRASE("[?Peers that run|Two of] {}", has_peers, &command));
+    SAY(t, "# Search for a fault that does harm:  fencepost [?fuzz|check] --real {:shell}\n", has_peers,
+        output == NULL ? "FILE" : output);
+    if (has_peers) {
+        add_peers(t, &command, source);
+    } else {
+        add_clients(t, &command, source);
+        add_rule(t, source, name);
+    }
     text_add(t, "\n# The kinds of rule:\n"
                 "#   at end: expect output \"redis-cli -h db get balance\" >= 10 * (count prints \"deposited\")\n"
                 "#   line \"charged\" means effect         no key is charged twice; the rest of the line is the key\n"
                 "#   line \"queued\" means job             each key that is queued has its effect by the end\n"
                 "#   line \"leading\" means holding        no two nodes hold at once\n"
                 "#   line \"not leading\" means not holding\n"
+                "#   line \"tick\" means progress          it keeps being printed once the faults are over\n"
+                "# `fencepost list real` has more, such as `effect at least once` and `holding per key`.\n"
                 "# If your program never ends, say when the run does:\n"
                 "#   until 2m\n");
     text_done(t, &command);

@@ -19,7 +19,7 @@ bool story_breaks_rule(const struct trial *t, const struct real_event *e)
     return false;
 }
 
-static const struct real_event *answer_to(const struct trial *t, const struct real_event *request)
+const struct real_event *story_answer(const struct trial *t, const struct real_event *request)
 {
     const struct real_event *end = t->run->events + t->run->n_events;
     for (const struct real_event *e = request + 1; e < end && e < request + FAR && request->kind == REAL_SENDS; e++)
@@ -48,7 +48,7 @@ static bool repeats(const struct trial *t, const struct story_row *earlier, cons
 {
     const struct real_event *a = earlier->event, *b = row->event;
     if (b->kind != REAL_SENDS)
-        return a->kind == b->kind && strcmp(real_text(t->run, a), real_text(t->run, b)) == 0;
+        return a->kind == b->kind && a->number == b->number && strcmp(real_text(t->run, a), real_text(t->run, b)) == 0;
     return a->to == b->to && request_kind(t->run, a) == request_kind(t->run, b) &&
            (b->protocol == PROTOCOL_OTHER ||
             (earlier->answer == NULL || row->answer == NULL
@@ -63,7 +63,7 @@ static bool fold(struct story *s, const struct trial *t, const struct story_row 
         struct story_row *earlier = &s->rows.row[i];
         if (earlier->event->node != row->event->node)
             continue;
-        if (is_landmark(t, earlier->event))
+        if (is_landmark(t, earlier->event) || earlier->remark != NULL)
             return false;
         if (repeats(t, earlier, row)) {
             earlier->count++;
@@ -83,6 +83,8 @@ static void measure_distances(struct story *s, const struct trial *t)
         const struct real_event *e = s->rows.row[i].event;
         bool is_central = e->kind != REAL_PRINTS || story_breaks_rule(t, e) || v->other == real_number(t->run, e);
         distance = !is_landmark(t, e) ? distance + 2 : is_central ? 0 : distance < 3 ? distance : 3;
+        if (s->rows.row[i].remark != NULL || e->kind == REAL_EXITS)
+            distance = 0;
         s->rows.row[i].distance = distance;
     }
     for (uint32_t i = s->rows.n; i-- > 1;)
@@ -110,18 +112,45 @@ static void keep_nearest(struct story *s, uint32_t most)
     s->rows.n = kept;
 }
 
+/* What a client library says when it connects or leaves. In a pipeline, every request must be of that kind. */
+static bool is_handshake(const struct trial *t, const struct real_event *e)
+{
+    const char *commands = e->protocol == PROTOCOL_REDIS
+                               ? "HELLO|AUTH|SELECT|INFO|COMMAND|QUIT|CLIENT SETINFO|CLIENT SETNAME"
+                               : "NEGOTIATE|CONNECT|SYNC|TERMINATE";
+    for (const char *at = real_text(t->run, e); *at != '\0'; at += strspn(at, "; ")) {
+        if (e->protocol == PROTOCOL_OTHER || !real_begins_with(at, commands))
+            return false;
+        at += strcspn(at, ";");
+    }
+    return true;
+}
+
+static bool is_told(const struct trial *t, const struct real_event *e)
+{
+    if (e->kind == REAL_EXITS)
+        return e->number != 0;
+    if (!real_is_worker(t->plan, e->node))
+        return false;
+    if (e->kind == REAL_SENDS)
+        return !e->is_reply && !is_handshake(t, e);
+    return e->kind == REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
+}
+
 void story_make(struct story *s, const struct trial *t, uint32_t most)
 {
+    const struct story_mark mark = story_find_mark(t);
     *s = (struct story){0};
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
-        bool is_told = e->kind == REAL_SENDS    ? !e->is_reply && real_text(t->run, e)[0] != '\0'
-                       : e->kind == REAL_PRINTS ? (unsigned char)real_text(t->run, e)[0] > ' '
-                                                : e->kind == REAL_FILE || (e->kind == REAL_EXITS && e->number != 0);
-        if (!is_landmark(t, e) && !(is_told && real_is_worker(t->plan, e->node)))
+        if (!is_landmark(t, e) && !is_told(t, e) && e != mark.event)
             continue;
-        struct story_row row = {.event = e, .answer = answer_to(t, e), .count = 1, .last = e->at};
+        struct story_row row = {.event = e, .answer = story_answer(t, e), .count = 1, .last = e->at};
         row.is_pipelined = row.answer != NULL && follows_request(t, e);
-        if (!fold(s, t, &row))
+        if (story_breaks_rule(t, e))
+            row.remark = "this broke the rule";
+        else if (e == mark.event)
+            row.remark = mark.remark;
+        if (row.remark != NULL || !fold(s, t, &row))
             *LIST_ADD(&s->arena, &s->rows) = row;
     }
     measure_distances(s, t);
@@ -131,8 +160,9 @@ void story_make(struct story *s, const struct trial *t, uint32_t most)
 struct text story_words(const struct trial *t, const struct story_row *row, size_t most)
 {
     bool shows_answer = row->answer != NULL && row->answer->protocol != PROTOCOL_OTHER;
-    return PHRASE("{}[  => [?(with earlier requests) ]{}][?  ({} times, until {:time})]",
-                  real_event_words(t, row->event, most), row->is_pipelined,
+    const char *error = row->event->kind == REAL_EXITS ? real_error_of(t, row->event) : "";
+    return PHRASE("{}[, after it printed: {}][  => [?(with earlier requests) ]{}][?  ({} times, until {:time})]",
+                  real_event_words(t, row->event, most), real_cut(error, 2 * most), row->is_pipelined,
                   real_cut(shows_answer ? real_text(t->run, row->answer) : "", most / 2), row->count > 1, row->count,
                   in_milliseconds(row->last));
 }

@@ -67,6 +67,7 @@ says '  not needed: at 12s'
 check 'report' 1 report --real -o pages --only "$pause" lead.fence
 holds pages/lead.html '<title>w1 is paused from 1.000s to 16.000s</title>'
 holds pages/lead.html '<title>w2 holds from 11.000s to 13.000s</title>'
+holds pages/lead.html '<strong>11.000s</strong> w2 prints: leading &lt;b&gt;'
 holds_not pages/lead.html '<b>'
 holds pages/index.html 'A lease &lt;in&gt; a file'
 check 'a fault that never happens' 2 run --real --only 'after w1 prints "leeding": crash w1' lead.fence
@@ -231,6 +232,16 @@ says 'at end: expect output "redis-cli -h db get balance" >= 10 * (count prints 
 check 'it guesses the server' 0 new real -- python3 "$tree/scenarios/real/examples/lease.py"
 says 'server db runs postgres'
 says "output \"psql -XAt -c 'select sum(balance) from account'\" >= 10 * (count prints \"deposited\")"
+check 'peers need no server' 0 new real -o peers.fence -- python3 "$tree/scenarios/real/examples/election.py"
+holds peers.fence 'line "won term" means leading in term'
+holds_not peers.fence 'server'
+check 'their file loads' 0 run --dry peers.fence
+printf '%s\n' 'peers := []string{"node0:80", "node1:80"}; net.Listen()' 'fmt.Printf("%s is no longer the leader\n", me)' \
+    'fmt.Printf("%s is the leader\n", me)' >main.go
+check 'it guesses the names of peers, and a leader without terms' 0 new real -- go run main.go
+says 'node node0 node1 runs'
+says 'line "is the leader" means holding unless paused'
+says 'line "is no longer the leader" means not holding'
 check 'it needs a command' 2 new real
 complains 'takes the command of your program'
 conclude

@@ -58,11 +58,11 @@ struct text real_event_words(const struct trial *t, const struct real_event *e, 
 struct text real_stopped_words(const struct trial *t, const struct real_activity *a, uint32_t last)
 {
     const ns unit = a->gap < NS_PER_S ? NS_PER_MS : NS_PER_S;
-    return PHRASE(
-        "without faults {} [?sent|printed] \"{}\" about every {:duration}, but here no node did[? after {:time}]",
-        real_node_name(t->plan, lowest_bit(a->nodes)), a->kind == REAL_SENDS,
-        a->line == NONE32 ? a->label : t->plan->rules->line[a->line].text, (a->gap + unit / 2) / unit * unit, last != 0,
-        last == 0 ? 0 : in_milliseconds(t->run->events[last - 1].at));
+    return PHRASE("without faults {} [?sent|printed] \"{}\" about every {:duration}, but here no node [?did after "
+                  "{:time}|ever did]",
+                  real_node_name(t->plan, lowest_bit(a->nodes)), a->kind == REAL_SENDS,
+                  a->line == NONE32 ? a->label : t->plan->rules->line[a->line].text, (a->gap + unit / 2) / unit * unit,
+                  last != 0, last == 0 ? 0 : in_milliseconds(t->run->events[last - 1].at));
 }
 
 /* The template of a violation whose events are `e` and an earlier one. */
@@ -342,20 +342,18 @@ static void add_silent_rules(struct text *out, const struct trial *t)
 /* After a fault that did harm, a failure is no news. */
 void real_add_failed_nodes(struct text *out, const struct trial *t)
 {
-    const char *last_line[REAL_NODES_MAX + 1] = {0};
     bool is_faulty = false;
     uint32_t told = 0;
     if (t->run->injected == 0 && real_status(t) == STATUS_GOOD)
         add_silent_rules(out, t);
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
         is_faulty |= e->kind == REAL_FAULT_BEGINS;
-        last_line[e->node] = e->kind == REAL_PRINTS ? real_text(t->run, e) : last_line[e->node];
         if (e->kind != REAL_EXITS || e->number == 0 || t->verdict.problem.trouble == TROUBLE_PROGRAM ||
             (is_faulty && trial_harms(t)))
             continue;
-        SAY(out, "Note: {} ended with status {} at {:time}[?, without any fault].[ Its last line: {:shown}]\n",
+        SAY(out, "Note: {} ended with status {} at {:time}[?, without any fault].[ It printed: {:shown}]\n",
             real_node_name(t->plan, e->node), e->number, in_milliseconds(e->at), !is_faulty,
-            real_cut(last_line[e->node] == NULL ? "" : last_line[e->node], LINE_BYTES));
+            real_cut(real_error_of(t, e), LINE_BYTES));
         if (++told == FAILURES_TOLD)
             return;
     }

@@ -92,6 +92,11 @@ plays 'an open job and no more polls' 1 'w printed "polls" about every 12s, but 
 check 'the stall comes first, and the lost job stays' 1 run --real --json p.fence
 says '"violations":[{"invariant":"progress"'
 says '"invariant":"no-lost-job"'
+check 'explain compares with the run without faults' 0 explain --real p.fence
+says 'w prints: polls   <- the last of its kind'
+says 'What stopped'
+check 'also as JSON' 0 explain --real --json p.fence
+says '"stopped":["without faults w printed'
 plays 'a stall counts where a lost job does not' 1 'progress' "$stuck" "$shop" "$jobs" "$crash" 'ignore rule no-lost-job'
 says_not 'no-lost-job'
 plays 'a late job is not lost' 0 'no harm' "$late" "$shop" "$jobs" "$crash"
@@ -111,6 +116,11 @@ plays 'but it waits for a later producer' 1 'queued other' "$sound" "$shop" "$jo
 plays 'and for a later fault' 0 'ended at 1' "$sound" "$shop" "$jobs" 'at 100s: pause w for 1s'
 plays 'a server that does not come back' 4 'the server db did not come back' "$sound" "$shop" "$jobs" \
     'server db runs "mkdir data && sleep 999"' 'at 3s: crash db for 2s'
+
+one_node 'mkdir lock; echo passed; rmdir lock; echo passed; echo TypeError: x; echo Node.js v20; exit 1'
+check 'explain marks the step before the harm, and quotes an error' 0 explain --real w.fence
+says "rmdir lock   <- this node's last step before the harm"
+says 'w ends with status 1, after it printed: TypeError: x'
 
 # --- bad input -----------------------------------------------------------------------------------------------------
 

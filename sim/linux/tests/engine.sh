@@ -44,6 +44,7 @@ has_packages_for() {
     case $1 in
     lease | row_lock) python3 -c 'import psycopg2' && ls /usr/lib/postgresql/*/bin/initdb ;;
     lead | orders*) command -v etcd && command -v etcdctl ;;
+    election) command -v python3 ;;
     redlock) command -v redis-server && command -v node && ls "$work/node_modules/redlock" ;;
     tasks) command -v redis-server && python3 -c 'import celery, redis' ;;
     counter | split_brain) command -v redis-sentinel && python3 -c 'import redis' ;;

@@ -56,6 +56,14 @@ if has_packages_for split_brain; then
     check 'a failover alone makes no two primaries' 0 run --real --only 'at 6s: crash cache1' split_brain.real
 fi
 
+for name in deposit lease; do
+    has_packages_for $name || continue
+    check "explain marks the write of $name that loses an update" 0 explain --real $name.real
+    if grep -q 'w1 -> .*<- another node has written this since it was read' out; then good; else bad 'it does not'; fi
+    says_not ': CONNECT'
+done
+fuzzes election 1 'two leaders in term'
+
 if samples; then
     finds fenced 'before w1 sends "EVAL if": pause w1 for 26s' 'may pause w1'
     says 'LOST from 25.1s to 30'
