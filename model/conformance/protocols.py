@@ -109,8 +109,13 @@ class Player:
         lines = self.ask("trace", side, schedule)
         verdict = lines[-1] if side == REAL else self.ask("run", side, schedule)[0]["cases"][0]
         broken = {violation["invariant"] for violation in verdict["violations"]}
-        harms = [any(rule in broken for rule in rules[side].split()) for rules in self.protocol.harms]
         events = [line for line in lines if "verb" in line]
+        until = re.search(r"^until (\d+)s$", self.files[REAL].read_text(), re.MULTILINE)
+        if side == REAL and until and verdict["end_ns"] > (end := int(until[1]) * 10**9):
+            # The model stops at `until`. The real run has gone on, because a job was still open then.
+            broken = {"no-lost-job"} | {v["invariant"] for v in verdict["violations"] if v["at_ns"] <= end}
+            events = [event for event in events if event["at_ns"] <= end]
+        harms = [any(rule in broken for rule in rules[side].split()) for rules in self.protocol.harms]
         begins = next((event["at_ns"] for event in events if event["verb"] in FAULT_VERBS), 0)
         if timed := re.match(r"at ([0-9.]+m?s):", schedule):  # The model shows a drop only when it hits a message.
             begins = round(seconds(timed[1]) * 1e9)

@@ -55,11 +55,11 @@ static bool overwrites(const struct trial *t, const struct real_event *write, co
     return false;
 }
 
-/* The latest request or operation on a file of the node that printed this line. */
+/* The latest request or operation on a file of the node that printed this line, or message of a peer to it. */
 static const struct real_event *step_before(const struct trial *t, const struct real_event *line)
 {
     for (const struct real_event *e = line; e > t->run->events; e--) {
-        if (e->node != line->node)
+        if (e->node != line->node && !(is_request(t, e) && e->to == line->node))
             continue;
         if (e->kind == REAL_STARTS)
             break;
@@ -81,7 +81,7 @@ struct story_mark story_find_mark(const struct trial *t)
     if (v->record == 0 && v->other != 0)
         return (struct story_mark){&events[v->other - 1], "this job was never done"};
     if (v->record != 0 && events[v->record - 1].kind == REAL_PRINTS)
-        return (struct story_mark){step_before(t, &events[v->record - 1]), "this node's last step before the harm"};
+        return (struct story_mark){step_before(t, &events[v->record - 1]), "the last step before the harm"};
     for (const struct real_event *e = events; e < events + t->run->n_events && p->harm >= HARM_LOST_UPDATE; e++)
         if (is_write(t, e) && overwrites(t, e, t->plan->rules->check[p->source].written))
             return (struct story_mark){e, "another node has written this since it was read"};

@@ -223,8 +223,7 @@ void real_starter(struct text *t, const char *const *words, uint32_t n_words, co
         front_complain(
             "note: the command names no script in this folder, so the server and the rule are only examples");
     SAY(t, "fencepost 2\nscenario {:quoted}\n\n", PHRASE("[?Peers that run|Two of] {}", has_peers, &command));
-    SAY(t, "# Search for a fault that does harm:  fencepost [?fuzz|check] --real {:shell}\n", has_peers,
-        output == NULL ? "FILE" : output);
+    SAY(t, "# Search for a fault that does harm:  fencepost check --real {:shell}\n", output == NULL ? "FILE" : output);
     if (has_peers) {
         add_peers(t, &command, source);
     } else {

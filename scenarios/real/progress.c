@@ -153,11 +153,20 @@ static struct backlog backlog_since(const struct real_plan *plan, const struct r
     return backlog;
 }
 
-static void judge_line(struct judging *j, uint32_t promise, const struct real_activity *a)
+static void judge_line(struct judging *j, uint32_t promise)
 {
+    const uint32_t line = j->plan->rules->promise[promise].source;
+    const char *text = j->plan->rules->line[line].text;
+    const struct real_activity *a = j->baseline->activity, *end = a + j->baseline->n;
     uint32_t last;
+    while (a < end && a->line != line)
+        a++;
+    if (a == end) {
+        real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                      "no run without faults shows how often \"%.150s\" is printed; is it spelt right?", text);
+        return;
+    }
     const ns quiet = real_quiet_from(j->plan, j->run), at = last_time(j->plan, j->run, a, &last);
-    const char *text = j->plan->rules->line[a->line].text;
     if (real_has_stopped(j->plan, j->run, j->baseline, a, &last))
         real_violate(j, promise, j->run->end, 0, last);
     else if ((a->nodes & j->baseline->unfinished) == 0)
@@ -211,11 +220,12 @@ void real_judge_progress(struct judging *j)
                          : has_stalled || !j->ends_badly || j->run->injected == 0 || j->run->unfinished == 0)
             continue;
         j->verdict->needs_baseline = !j->baseline->is_known;
-        if (!p->is_stated && j->baseline->is_known)
+        if (j->verdict->needs_baseline)
+            return;
+        if (p->is_stated)
+            judge_line(j, i);
+        else
             judge_work(j, i);
-        for (uint32_t k = 0; k < j->baseline->n && p->is_stated; k++)
-            if (j->baseline->activity[k].line == p->source)
-                judge_line(j, i, &j->baseline->activity[k]);
         has_stalled |= j->verdict->broken >> i & 1;
     }
 }

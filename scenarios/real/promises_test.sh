@@ -85,6 +85,8 @@ plays 'a line that stops' 1 'progress: it never works again: no node printed "po
 plays 'a line that is late' 0 'no harm' "$late" "$polls" "$crash"
 plays 'a fault without an end proves no stall' 4 'a fault was still at work' "$sound" "$polls" 'at 18s: pause w'
 plays 'nor does a dead worker' 4 'no node was left to print' "$sound" "$polls" 'at 18s: crash w'
+plays 'a line that only a fault brings out proves nothing' 4 'no run without faults shows how often' "$polls" "$crash" \
+    'node w runs "mkdir started || echo polls; sleep 999"' 'until 2m'
 plays 'a rare line has not stopped' 0 'no harm' 'node w runs "while sleep 3600; do echo polls; done"' "$polls" 'until 150m'
 plays 'a progress line that is misspelt' 2 'no node printed "pols"' "$sound" "$polls" 'line "pols" means progress'
 plays 'an open job and no more polls' 1 'w printed "polls" about every 12s, but here no node did after 11.000s' \
@@ -119,7 +121,7 @@ plays 'a server that does not come back' 4 'the server db did not come back' "$s
 
 one_node 'mkdir lock; echo passed; rmdir lock; echo passed; echo TypeError: x; echo Node.js v20; exit 1'
 check 'explain marks the step before the harm, and quotes an error' 0 explain --real w.fence
-says "rmdir lock   <- this node's last step before the harm"
+says "rmdir lock   <- the last step before the harm"
 says 'w ends with status 1, after it printed: TypeError: x'
 
 # --- bad input -----------------------------------------------------------------------------------------------------

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_test.c - requests as words, and damaged input for the readers of this folder.
+ * real_test.c - requests as words, lasting harm, and damaged input for the readers of this folder.
  */
 #include "scenarios/real/real.h"
 
@@ -102,4 +102,30 @@ TEST("a damaged file gives a plan or a message")
         real_plan_free(plan);
     }
     CHECK(plans > 20 && plans < 1500);
+}
+
+TEST("two holders last only if both still hold long after the faults")
+{
+    static const char file[] = "fencepost 2\nnode a b runs \"x\"\nline \"paid\" means effect\n"
+                               "line \"got\" means holding\nat 2s: pause a for 40s\nuntil 2m\n";
+    static const struct {
+        uint32_t events, end, lasting;
+    } cases[] = {{3, 120, 2}, {3, 50, 0}, {4, 120, 0}};
+    static struct diags diags;
+    static struct real_baseline baseline;
+    struct real_event events[] = {{.at = NS_PER_S, .kind = REAL_PRINTS},
+                                  {.at = 2 * NS_PER_S, .kind = REAL_FAULT_BEGINS},
+                                  {.at = 9 * NS_PER_S, .kind = REAL_PRINTS, .node = 1},
+                                  {.at = 43 * NS_PER_S, .kind = REAL_EXITS}};
+    struct real_run run = {.events = events, .texts = (char[]){"got"}, .injected = 1, .is_whole = true};
+    struct real_plan *plan = real_parse(BYTES(file), &diags);
+    struct real_verdict verdict;
+    ASSERT(plan != NULL);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        run.n_events = cases[i].events;
+        run.end = cases[i].end * NS_PER_S;
+        real_judge(plan, &run, &baseline, &verdict);
+        CHECK(verdict.broken == 2 && verdict.tested == 2 && verdict.lasting == cases[i].lasting);
+    }
+    real_plan_free(plan);
 }

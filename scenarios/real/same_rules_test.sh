@@ -87,11 +87,10 @@ line \"won\" means leading in term"
 story 'a lock that outlives its holder' progress 'at 3s: crash a' "table locks
 lock l custom ttl 10s retry 1s
   to acquire:
-    insert locks/l owner me as won
-    if won = 1:
-      hold for 10s
+    insert locks/l owner me
+    hold for 10s
   to release:
-    delete locks/l
+    delete locks/l where owner = me
 until 2m
 $(steps 'acquire l' 'work 4s' 'release l')" "$(nodes 'until mkdir l; do sleep 10; done; echo works; sleep 4; rmdir l')
 line \"works\" means progress"

@@ -62,7 +62,12 @@ for name in deposit lease; do
     if grep -q 'w1 -> .*<- another node has written this since it was read' out; then good; else bad 'it does not'; fi
     says_not ': CONNECT'
 done
-fuzzes election 1 'two leaders in term'
+name=election
+if has_packages_for election; then
+    echo 'may pause' >>election.real
+    check 'check finds the second vote' 1 check --real election.real
+    says 'two leaders in term 1'
+fi
 
 if samples; then
     finds fenced 'before w1 sends "EVAL if": pause w1 for 26s' 'may pause w1'
