@@ -13,7 +13,7 @@ enum finding_kind answer_verdict(const struct answer *a)
     if (broken != NULL && broken->wanted != WHOLE_WORK_WANTED)
         return CELL_HARM;
     if (answer_first(a, REQUIREMENT_UNDECIDED) != NULL || answer_first(a, REQUIREMENT_NOT_TESTED) != NULL ||
-        answer_first(a, REQUIREMENT_HOLDS) == NULL)
+        (answer_first(a, REQUIREMENT_HOLDS) == NULL && answer_first(a, REQUIREMENT_NOT_BROKEN) == NULL))
         return CELL_UNDECIDED;
     return broken != NULL ? CELL_HALF_DONE : CELL_SAFE;
 }

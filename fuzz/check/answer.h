@@ -19,6 +19,7 @@ enum requirement_state {
     REQUIREMENT_UNDECIDED,
     REQUIREMENT_NOT_TESTED, /* no run came to the situation that it is about */
     REQUIREMENT_HOLDS,
+    REQUIREMENT_NOT_BROKEN, /* by any run of a sample, which is all that real programs get */
     REQUIREMENT_BROKEN,
     REQUIREMENT_IGNORED
 };
@@ -37,11 +38,12 @@ struct requirement {
     enum requirement_source source;
     enum requirement_topic topic;
     enum requirement_state state;
-    uint64_t wanted;  /* its bit, as in player.h */
-    const char *rule; /* as a cell names it */
-    const char *name; /* of the lock, queue, server, store, table or side effect; NULL: none, or several */
-    uint32_t line;    /* that states it; else 0 */
-    enum row row;     /* if it is broken: the most ordinary faults that are known to break it */
+    uint64_t wanted;      /* its bit, as in player.h */
+    const char *rule;     /* as a cell names it */
+    const char *name;     /* of the lock, queue, server, store, table or side effect; NULL: none, or several */
+    const char *sentence; /* of real programs; else NULL */
+    uint32_t line;        /* that states it; else 0 */
+    enum row row;         /* if it is broken: the most ordinary faults that are known to break it */
     const struct check_cell *example;
 };
 

@@ -132,6 +132,8 @@ struct check_cell {
     bool said;              /* `may` lines choose the faults */
     uint32_t only_kinds;    /* bits of the kinds of fault that they choose, if that is only a part of the row; else 0 */
     uint64_t samples;       /* that gave a verdict */
+    bool is_sampled;        /* it is about real programs, so CELL_SAFE proves nothing */
+    uint32_t planned;       /* their runs, of which `samples` were played */
     ns takeover;            /* NS_NEVER: never. 0: no other worker was asking by then */
     bool takeover_open;     /* it is longer: the run ended first */
     uint32_t lost, acknowledged;  /* ROW_WRITES_LOST: the writes of the run that loses most */

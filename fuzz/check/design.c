@@ -52,10 +52,12 @@ static bool open_table(struct design *d, struct diags *diags)
     d->bare = bare.scenario;
     d->work = d->o->work;
     d->has_leaders = design_has_leaders(d->written);
-    for (uint32_t row = 0; row < ROWS && !design_has_replicas(d->written); row++) {
-        d->cell[row].kind = row_needs_replicas(row) ? CELL_ABSENT : CELL_UNDECIDED;
-        d->known |= (uint32_t)row_needs_replicas(row) << row;
-    }
+    const bool has_replicas = design_has_replicas(d->written);
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (row_is_planned(row) || (row_needs_replicas(row) && !has_replicas)) {
+            d->cell[row].kind = CELL_ABSENT;
+            d->known |= UINT32_C(1) << row;
+        }
     return d->bare != NULL;
 }
 

@@ -4,6 +4,8 @@
  */
 #include "fuzz/real/draft.h"
 
+#include <stdlib.h>
+
 struct writer {
     const struct real_plan *plan;
     struct schedule_text *out;
@@ -22,19 +24,34 @@ static void add_names(struct writer *w, const char *before, uint32_t nodes)
         add(w, " ", w->plan->node[lowest_bit(nodes)].name);
 }
 
+static void add_action(struct writer *w, const struct draft_fault *f)
+{
+    static const char *const actions[] = {
+        [REAL_PAUSE] = "pause", "crash", "cut", "drop", [REAL_JUMP] = "wall", [REAL_DEPLOY] = "deploy"};
+    const bool is_partition = f->action == REAL_CUT && (f->nodes & (f->nodes - 1)) != 0;
+    if (f->action == REAL_FAILOVER) {
+        add(w, "failover ", real_cluster_of(w->plan, lowest_bit(f->nodes))->name);
+        return;
+    }
+    add_names(w, is_partition ? "partition" : actions[f->action], f->nodes);
+    if (f->action == REAL_CUT)
+        add_names(w, is_partition ? " |" : " -", f->others);
+    if (f->action == REAL_DROP)
+        add_names(w, " ->", f->others);
+    if (f->action == REAL_JUMP)
+        add(w, f->length < 0 ? " jumps -" : " jumps +", duration_text(llabs(f->length)).text);
+    else if (f->length > 0)
+        add(w, f->action == REAL_DEPLOY ? " within " : " for ", duration_text(f->length).text);
+}
+
 static void add_fault(struct writer *w, const struct draft_fault *f)
 {
-    static const char *const actions[] = {[REAL_PAUSE] = ": pause", ": crash", ": cut", ": drop"};
-    bool is_partition = f->action == REAL_CUT && (f->nodes & (f->nodes - 1)) != 0;
     if (f->point == NULL)
         add(w, "at ", duration_text(f->at).text);
     else
         add(w, f->is_after ? "after " : "before ", f->point->event);
-    add_names(w, is_partition ? ": partition" : actions[f->action], f->nodes);
-    if (f->action >= REAL_CUT)
-        add_names(w, is_partition ? " |" : f->action == REAL_CUT ? " -" : " ->", f->others);
-    if (f->length > 0)
-        add(w, " for ", duration_text(f->length).text);
+    add(w, ": ", "");
+    add_action(w, f);
 }
 
 /* A run that would end at `until` gets back the time that the faults take from it. */
@@ -46,7 +63,7 @@ struct schedule_text draft_text(const struct real_plan *plan, const struct draft
     for (uint32_t i = 0; i < d->n; i++) {
         add(&w, i > 0 ? "\n" : "", "");
         add_fault(&w, &d->fault[i]);
-        more += (d->fault[i].length + NS_PER_S - 1) / NS_PER_S * NS_PER_S;
+        more += (llabs(d->fault[i].length) + NS_PER_S - 1) / NS_PER_S * NS_PER_S;
     }
     if (more > (plan->until_is_given ? 0 : LONGEST_FAULT))
         add(&w, "\nuntil ", duration_text(plan->until < NS_MAX - more ? plan->until + more : plan->until).text);
@@ -62,6 +79,14 @@ bool stays_down(const struct trial *fault_free, uint32_t node)
 {
     const uint32_t workers = real_workers(fault_free->plan);
     return workers >> node & 1 && workers != 1U << node && !(fault_free->run->unfinished >> node & 1);
+}
+
+bool can_be_planned(const struct trial *fault_free, enum real_action action, uint32_t node)
+{
+    const struct real_cluster *cluster = real_cluster_of(fault_free->plan, node);
+    if (action == REAL_FAILOVER)
+        return cluster != NULL && cluster->can_fail_over;
+    return fault_free->plan->rules->n_mays > 0 || fault_free->run->unfinished >> node & 1;
 }
 
 bool can_be_searched(const struct trial *t)

@@ -11,6 +11,8 @@
 #include <string.h>
 
 enum { KINDS_MAX = 1024, PER_KIND = 2 };
+enum { NEAR = 6, FAR = 10 };    /* distances to a judged line */
+enum { LONG_WAIT = 10 };        /* seconds; longer waits are one context */
 #define BURST (100 * NS_PER_MS) /* events that follow each other so closely are one moment */
 #define JUST_AFTER (50 * NS_PER_MS)
 
@@ -46,6 +48,7 @@ struct duration_text duration_text(ns length)
 
 static void name_event(const struct trial *t, const struct real_event *e, struct point *p)
 {
+    static const char *const verbs[] = {[REAL_SENDS] = "sends", [REAL_PRINTS] = "prints", [REAL_FILE] = "does"};
     char label[REAL_LABEL_BYTES], ordinal[16] = "";
     uint32_t count = 0;
     request_label(real_text(t->run, e), label);
@@ -53,95 +56,177 @@ static void name_event(const struct trial *t, const struct real_event *e, struct
         count += x->node == e->node && x->kind == e->kind && request_contains(real_text(t->run, x), label);
     if (count > 1)
         (void)snprintf(ordinal, sizeof ordinal, " #%u", (unsigned)count);
-    (void)snprintf(p->event, sizeof p->event, "%s %s \"%s\"%s", t->plan->node[e->node].name,
-                   e->kind == REAL_SENDS ? "sends" : "prints", label, ordinal);
+    (void)snprintf(p->event, sizeof p->event, "%s %s \"%s\"%s", t->plan->node[e->node].name, verbs[e->kind], label,
+                   ordinal);
 }
 
-/* What comes before the judged line goes first, and then the line itself. */
+static bool is_point(const struct trial *t, const struct real_event *e)
+{
+    return real_is_worker(t->plan, e->node) &&
+           ((e->kind == REAL_SENDS && e->to != e->node) || e->kind == REAL_FILE || real_is_judged(t->plan, t->run, e));
+}
+
+/* Nodes with one command do the same, unless the `may` lines treat them differently. Redis scripts differ by hash. */
+static uint64_t kind_of(const struct trial *t, const struct real_event *e)
+{
+    const char *text = real_text(t->run, e);
+    uint64_t kind = hash_step(request_kind(t->run, e), hash_text(t->plan->node[e->node].command));
+    for (uint32_t i = 0; i < t->plan->rules->n_mays; i++)
+        kind = hash_step(kind, t->plan->rules->may[i].nodes >> e->node & 1);
+    if (real_begins_with(text, "EVALSHA"))
+        kind = hash_step(kind, hash_bytes(text, strnlen(text, sizeof "EVALSHA 01234567")));
+    return kind;
+}
+
+/* How many points of its node lie between this one and the next judged line in that direction, up to FAR. */
+static uint32_t points_to_judged(const struct trial *t, const struct real_event *e, int direction)
+{
+    uint32_t n = 0;
+    for (int64_t i = e - t->run->events + direction; i >= 0 && i < t->run->n_events && n < FAR; i += direction) {
+        const struct real_event *x = &t->run->events[i];
+        if (x->node != e->node || !is_point(t, x))
+            continue;
+        if (x->kind == REAL_PRINTS)
+            return n;
+        n++;
+    }
+    return FAR;
+}
+
+/* What comes before a judged line usually writes the data. So that goes first, and then the line itself. */
 static uint32_t distance_to_judged(const struct trial *t, const struct real_event *e)
 {
-    enum { FAR = 20 };
-    uint32_t after = 0, before = 0;
     if (e->kind == REAL_PRINTS)
         return 1;
-    for (const struct real_event *x = e + 1; after < FAR; x++) {
-        if (x == t->run->events + t->run->n_events)
-            after = FAR;
-        else if (x->node == e->node && real_is_judged(t->plan, t->run, x))
-            break;
-        else
-            after += x->node == e->node && x->kind == REAL_SENDS;
-    }
-    for (const struct real_event *x = e; before < FAR; x--) {
-        if (x == t->run->events)
-            before = FAR;
-        if (x == t->run->events || (x->node == e->node && real_is_judged(t->plan, t->run, x)))
-            break;
-        before += x->node == e->node && x->kind == REAL_SENDS;
-    }
-    return 2 * after < 2 * before + 1 ? 2 * after : 2 * before + 1;
+    const uint32_t ahead = 2 * points_to_judged(t, e, 1), behind = 2 * points_to_judged(t, e, -1) + 3;
+    return ahead < behind ? ahead : behind;
 }
 
-static int by_distance(const void *a, const void *b)
+/* Bytes without words may be anything. */
+static bool is_handshake(const struct trial *t, const struct real_event *e)
+{
+    return e->kind == REAL_SENDS && e->protocol != PROTOCOL_OTHER && request_is_handshake(t->run, e);
+}
+
+static uint32_t rank_of(const struct trial *t, const struct real_event *e, uint32_t distance)
+{
+    char label[REAL_LABEL_BYTES];
+    const char *text = real_text(t->run, e);
+    request_label(text, label);
+    if (e->kind != REAL_SENDS)
+        return distance;
+    if (is_handshake(t, e))
+        return distance + 2 * FAR;
+    if (real_begins_with(text, "GET|MGET|HGET|HGETALL|EXISTS|TTL|PTTL|SCAN|KEYS|LLEN|SMEMBERS|SISMEMBER|TIME"))
+        return distance + NEAR;
+    const bool is_about_lock = request_contains(label, "lock") || request_contains(label, "lease") ||
+                               request_contains(label, "leader") || request_contains(label, "SETNX");
+    return is_about_lock && distance > NEAR ? NEAR : distance;
+}
+
+static int by_rank(const void *a, const void *b)
 {
     const struct point *p = a, *q = b;
-    return p->distance != q->distance ? (int)p->distance - (int)q->distance : (int)p->index - (int)q->index;
+    return p->rank != q->rank ? (int)p->rank - (int)q->rank : (int)p->index - (int)q->index;
 }
 
 struct point *points_of(const struct trial *t, uint32_t *n)
 {
-    struct kinds kinds = {0};
+    struct kinds kinds = {0}, contexts = {0};
     struct roles roles = {0};
     uint32_t server[REAL_NODES_MAX];
     ns latest[REAL_NODES_MAX + 1] = {0};
-    struct point *points = calloc((size_t)KINDS_MAX * PER_KIND, sizeof *points);
+    struct point *points = calloc((size_t)KINDS_MAX * (PER_KIND + 1), sizeof *points);
     memset(server, 0xff, sizeof server);
     *n = 0;
     for (uint32_t i = 0; i < t->run->n_events && points != NULL; i++) {
         const struct real_event *e = &t->run->events[i];
         const ns silent_from = latest[e->node];
-        if (e->kind == REAL_STARTS || e->kind == REAL_SENDS || real_is_judged(t->plan, t->run, e))
+        if (e->kind == REAL_STARTS || is_point(t, e))
             latest[e->node] = e->at;
         roles_follow(&roles, e);
-        if (!real_is_worker(t->plan, e->node) ||
-            !((e->kind == REAL_SENDS && e->to != e->node) || real_is_judged(t->plan, t->run, e)))
+        if (!is_point(t, e))
             continue;
         if (e->kind == REAL_SENDS && t->plan->servers >> e->to & 1)
             server[e->node] = e->to;
-        uint64_t kind = hash_step(request_kind(t->run, e), hash_text(t->plan->node[e->node].command));
-        if (count_kind(&kinds, kind, e->node) >= PER_KIND)
+        /* Of many polls, the one that gets a job has another context, and so has a request after a longer wait. */
+        const uint32_t distance = distance_to_judged(t, e), earlier = count_kind(&kinds, kind_of(t, e), e->node);
+        const ns waited = (e->at - silent_from) / NS_PER_S;
+        const uint64_t context = hash_step(distance < NEAR ? distance : NEAR,
+                                           (uint64_t)(waited < LONG_WAIT ? waited : LONG_WAIT));
+        const bool is_new = count_kind(&contexts, hash_step(kind_of(t, e), context), e->node) == 0;
+        if (!is_new && earlier >= PER_KIND)
             continue;
-        struct point *p = &points[(*n)++];
         const uint32_t last = server[e->node];
         const struct real_cluster *cluster = last == NONE32 ? NULL : real_cluster_of(t->plan, last);
-        *p = (struct point){"",
-                            e->node,
-                            last,
-                            cluster == NULL ? last : roles_current(&roles, cluster),
-                            distance_to_judged(t, e),
-                            i,
-                            silent_from,
-                            e->at,
-                            e->kind == REAL_SENDS};
-        name_event(t, e, p);
+        points[*n] = (struct point){.node = e->node,
+                                    .server = last,
+                                    .primary = cluster == NULL ? last : roles_current(&roles, cluster),
+                                    .rank = rank_of(t, e, distance) + (is_new ? 0 : FAR),
+                                    .index = i,
+                                    .silent_from = silent_from,
+                                    .at = e->at,
+                                    .kind = e->kind};
+        name_event(t, e, &points[(*n)++]);
     }
     if (points != NULL)
-        qsort(points, *n, sizeof *points, by_distance);
+        qsort(points, *n, sizeof *points, by_rank);
     return points;
+}
+
+static bool add_step(struct arena *arena, struct interner *known, const char *where, uint64_t step)
+{
+    char name[40];
+    const uint32_t before = known->text.n;
+    const int n = snprintf(name, sizeof name, "%s %llx", where, (unsigned long long)step);
+    return intern(arena, known, name, (size_t)n) == before;
+}
+
+bool points_of_recovery(const struct trial *t, struct arena *arena, struct interner *known, struct recovery *out)
+{
+    uint64_t previous[REAL_NODES_MAX + 1] = {0};
+    uint32_t since_restart[REAL_NODES_MAX + 1] = {0}; /* steps that are still to count as a recovery */
+    bool is_faulty = false, has_new = false;
+    if (out != NULL)
+        out->n = 0;
+    for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
+        is_faulty |= e->kind == REAL_FAULT_BEGINS;
+        if (e->kind == REAL_STARTS && is_faulty) {
+            previous[e->node] = 0;
+            since_restart[e->node] = RECOVERY_STEPS;
+        }
+        if (!is_point(t, e) || is_handshake(t, e))
+            continue;
+        const uint64_t kind = kind_of(t, e), step = hash_step(previous[e->node], kind);
+        const bool follows_restart = since_restart[e->node] > 0;
+        previous[e->node] = kind;
+        if (follows_restart)
+            since_restart[e->node]--;
+        has_new |= add_step(arena, known, "run", step);
+        if (out == NULL || out->n == RECOVERY_STEPS ||
+            !add_step(arena, known, follows_restart ? "restart" : "recovery", step) || !is_faulty)
+            continue;
+        struct point *p = &out->point[out->n++];
+        *p = (struct point){.node = e->node, .rank = rank_of(t, e, distance_to_judged(t, e)), .kind = e->kind};
+        name_event(t, e, p);
+    }
+    return has_new;
 }
 
 uint32_t lengths_of(const struct trial *t, ns lengths[MOMENTS_MAX])
 {
     struct kinds kinds = {0};
-    const struct real_fault *f = &t->plan->fault[0];
+    const struct real_fault *f = &t->plan->fault[t->plan->n_faults - 1];
     ns begins = NS_NEVER, last = NS_NEVER;
     uint32_t n = 0;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
-        begins = e->kind == REAL_FAULT_BEGINS && begins == NS_NEVER ? e->at : begins;
-        if (!real_is_worker(t->plan, e->node) || (e->kind != REAL_SENDS && e->kind != REAL_PRINTS) ||
+        if (e->kind == REAL_FAULT_BEGINS && &t->plan->fault[e->number] == f)
+            begins = e->at;
+        if (!real_is_worker(t->plan, e->node) ||
+            (e->kind != REAL_SENDS && e->kind != REAL_PRINTS && e->kind != REAL_FILE) ||
             count_kind(&kinds, hash_step(request_kind(t->run, e), e->node), e->node) > 0)
             continue;
-        if (begins >= e->at || e->at - begins + BURST >= f->duration)
+        if (begins > e->at || e->at - begins + BURST >= f->duration || (begins == e->at && f->nodes >> e->node & 1))
             continue;
         n -= last != NS_NEVER && e->at - last <= BURST;
         if (n == MOMENTS_MAX)

@@ -9,23 +9,32 @@
 
 enum { MOMENTS_MAX = 8 };
 
-/* A request of a node, or a printed line that is judged. */
+/* A request of a node, an operation on a shared file, or a printed line that is judged. */
 struct point {
     char event[REAL_NAME_BYTES + REAL_LABEL_BYTES + 32]; /* w1 sends "SET balance" #2 */
     uint32_t node;
     uint32_t server;    /* that the node has last sent to; NONE32: none */
     uint32_t primary;   /* if that is a replica, the current primary; else the same */
-    uint32_t distance;  /* in events of its node, to the nearest judged line */
+    uint32_t rank;      /* the lower it is, the likelier a fault does harm here */
     uint32_t index;     /* of its event */
     ns silent_from, at; /* of its node's previous event, and of its own */
-    bool is_request;
+    enum real_event_kind kind;
 };
 
-/* The first two of each kind, of one node for each command. Those next to a judged line come first, because they
- * usually write the data. The caller frees them. NULL: no memory. */
+/* The first two of each kind, and the first in each context, of one node for each command. They are sorted by rank.
+ * The caller frees them. NULL: no memory. */
 struct point *points_of(const struct trial *trial, uint32_t *n);
 
-/* For a run with one long fault: shorter lengths, each of which ends just after another node has done something new.
+/* A *step* is a kind of event together with the kind before it on its node. This adds a run's steps to those that are
+ * known, and returns whether any was new. `out`, if given, gets the first ones that no other recovery had. */
+enum { RECOVERY_STEPS = 4 };
+struct recovery {
+    struct point point[RECOVERY_STEPS];
+    uint32_t n;
+};
+bool points_of_recovery(const struct trial *trial, struct arena *arena, struct interner *known, struct recovery *out);
+
+/* For a run whose last fault is long: shorter lengths, each of which ends just after another node has done something new.
  * A window of harm usually opens at such a moment. They ascend. */
 uint32_t lengths_of(const struct trial *trial, ns lengths[MOMENTS_MAX]);
 

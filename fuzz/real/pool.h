@@ -59,6 +59,10 @@ static inline uint32_t trial_missed(const struct trial *t)
 {
     return (uint32_t)((UINT64_C(1) << t->plan->n_faults) - 1) & ~t->run->injected;
 }
+static inline bool trial_is_judged(const struct trial *t)
+{
+    return t->verdict.problem.trouble == TROUBLE_NONE && trial_missed(t) == 0;
+}
 
 /* Plays a trial's schedule again. */
 struct repetition {

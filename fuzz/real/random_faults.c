@@ -130,14 +130,17 @@ static ns draw_length(struct search *s, ns longest)
 /* False: it is no fault, or the `may` lines forbid it. */
 static bool draw_action(struct search *s, struct draft_fault *f, struct moment m)
 {
-    static const enum real_action actions[] = {REAL_PAUSE, REAL_PAUSE, REAL_CRASH, REAL_CRASH,
-                                               REAL_CUT,   REAL_CUT,   REAL_CUT,   REAL_DROP};
+    static const enum real_action actions[] = {REAL_PAUSE, REAL_PAUSE, REAL_CRASH,  REAL_CRASH,    REAL_CUT, REAL_CUT,
+                                               REAL_CUT,   REAL_DROP,  REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP};
     const uint32_t workers = real_workers(s->plan), all = workers | s->plan->servers;
     bool hits_primary = m.primaries != 0 && below(s, 2) == 0;
     uint32_t victim = hits_primary ? one_of(s, m.primaries) : m.node != NONE32 && below(s, 2) ? m.node : one_of(s, all);
-    ns longest = LONGEST_FAULT;
     f->action = hits_primary && below(s, 3) == 0 ? REAL_CUT : actions[below(s, sizeof actions / sizeof *actions)];
     f->nodes = 1U << victim;
+    if (f->action == REAL_DEPLOY || f->action == REAL_FAILOVER)
+        return can_be_planned(s->fuzz->fault_free, f->action, victim) &&
+               real_may(s->plan, f->action, victim, &f->length);
+    ns longest = f->action == REAL_JUMP ? USUAL_STEP : LONGEST_FAULT;
     if (f->action == REAL_CUT) { /* a primary in a minority does harm only if a client is on its side */
         f->nodes |= hits_primary && below(s, 4) > 0 ? 1U << one_of(s, workers) | (below(s, workers + 1) & workers) : 0;
         f->nodes |= below(s, 4) == 0 ? 1U << one_of(s, all) : 0;
@@ -145,9 +148,12 @@ static bool draw_action(struct search *s, struct draft_fault *f, struct moment m
     f->others = all & ~f->nodes;
     if (f->others != 0 && (f->action == REAL_DROP || (f->nodes == 1U << victim && below(s, 3) == 0)))
         f->others = 1U << one_of(s, f->others);
-    if (!real_may(s->plan, f->action, victim, &longest) || (f->action >= REAL_CUT && f->others == 0))
+    if (!real_may(s->plan, f->action, victim, &longest) ||
+        ((f->action == REAL_CUT || f->action == REAL_DROP) && f->others == 0))
         return false;
     f->length = f->action == REAL_DROP ? 0 : draw_length(s, longest);
+    if (f->action == REAL_JUMP && below(s, 2) == 0)
+        f->length = -f->length;
     return true;
 }
 
@@ -185,7 +191,7 @@ static bool end_at_moment(struct search *s, struct draft *d, const struct parent
     struct draft_fault *f = &d->fault[below(s, d->n)];
     ns begins = f->point == NULL ? f->at : s->fuzz->fault_free->run->events[f->point->index].at;
     ns length = (p->moment[below(s, p->n_moments)].at - begins) / NS_PER_MS * NS_PER_MS + 50 * NS_PER_MS;
-    if (length <= 0 || length >= f->length)
+    if (length <= 0 || length >= f->length || f->action > REAL_CUT)
         return false;
     f->length = length;
     return true;
@@ -232,6 +238,8 @@ static void simplify(struct search *s, uint32_t i)
     d.fault[i].at = d.fault[i].at / NS_PER_S * NS_PER_S;
     if (d.fault[i].at != s->found.fault[i].at)
         (void)prefer(s, d);
+    if (d.fault[i].action == REAL_DEPLOY) /* a shorter grace period is harsher */
+        return;
     uint32_t low = 0, high = 0;
     while (high < LENGTHS && lengths_in_ms[high] * NS_PER_MS < s->found.fault[i].length)
         high++;

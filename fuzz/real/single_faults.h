@@ -2,59 +2,46 @@
  *
  * single_faults.h - the search of `check --real`: one fault at a time, before and after each kind of request.
  *
- *  1. Play the run without faults twice, and take the injection points from it (points.h).
- *  2. At each point, try each kind of fault at its longest. Also pause the node in the wait that precedes a point.
- *  3. From each of those runs take shorter lengths, and try them. Bisecting from the longest would miss a window such
- *     as 25s to 30s when 90s does no harm.
- *  4. A finding ends its row. It is shortened and repeated. At the end, bisection finds the edges of its window.
+ *  1. Play the run without faults twice, and take the candidates from it (candidates.h).
+ *  2. The rows take turns. A row whose runs show new steps gets its next turn sooner.
+ *  3. Each long fault adds shorter ones. Bisecting from the longest would miss a window such as 25s to 30s when 90s
+ *     does no harm. A crash that did no harm adds second faults in its recovery.
+ *  4. A row goes on after a finding, until it has had every outcome that the file can have (finding.h).
+ *  5. The findings are shortened and repeated, and bisection finds the edges of their windows.
  *
  * It is a sample, and proves nothing safe.
  */
 #ifndef FENCEPOST_FUZZ_REAL_SINGLE_FAULTS_H
 #define FENCEPOST_FUZZ_REAL_SINGLE_FAULTS_H
 
-#include "fuzz/real/draft.h"
+#include "fuzz/check/check.h"
+#include "fuzz/real/finding.h"
 
-enum real_row {
-    REAL_ROW_NONE,
-    REAL_ROW_PAUSE,
-    REAL_ROW_CRASH,
-    REAL_ROW_CUT,
-    REAL_ROW_DROP,
-    REAL_ROW_SERVER_PAUSE,
-    REAL_ROW_SERVER_CRASH,
-    REAL_ROW_SERVER_CUT,
-    REAL_ROW_OWN,
-    REAL_ROWS
-};
-
-struct real_row_kind {
-    const char *id, *name;
-    const char *one; /* as the subject of a sentence */
-    enum real_action action;
-    bool hits_server;
-};
-extern const struct real_row_kind real_rows[REAL_ROWS];
-
-struct real_cell {
-    uint32_t planned, played; /* runs; none is planned if the row does not apply */
-    uint32_t undecided;
-    uint32_t unfinished; /* runs in which a node no longer ended by itself */
-    ns longest;          /* 0: its faults have no length to vary */
-    struct trial *finding, *first_undecided;
-    ns from, to; /* of the harmful lengths. from 0: not known. to 0: it reaches the longest */
-    struct repetition repeated;
-};
-
-struct real_table {
+struct real_search {
+    /* The caller sets these. */
     struct pool *pool;
-    void (*found)(struct real_table *table, enum real_row row); /* the caller's, as soon as a row has its finding */
-    struct trial *fault_free;                                   /* NULL: the pool stopped first */
-    struct real_cell cell[REAL_ROWS];
-    uint32_t holders; /* the nodes that held in some run */
+    struct design *design; /* it gets the cells and the answer */
+    /* Called at most once, when the first finding is shortened and no outcome can be worse. It stays first. */
+    void (*found)(struct real_search *search);
+
+    struct trial *fault_free;       /* NULL: the pool stopped first */
+    struct trial *different;        /* the second run without faults, if it was not alike */
+    struct real_finding *findings;  /* one for each row and outcome, the most important first */
+    struct trial *undecided[ROWS];  /* an example */
+    const struct real_may *untried; /* a line that no fault fits; NULL: there is none */
+    uint32_t holders;               /* the nodes that held in some run */
+    uint32_t hung;                  /* harmless runs in which a node no longer ended by itself */
+    uint32_t left;                  /* candidates that were still to be played */
+    bool has_told;
 };
 
-void single_faults_search(struct real_table *table);
-void real_table_free(struct real_table *table);
+void single_faults_search(struct real_search *search);
+struct real_finding *finding_of_row(const struct real_search *search, enum row row); /* the most important, or NULL */
+/* If no other node ever took over, no run could have had two holders. */
+static inline bool has_lone_holder(const struct real_search *s) { return __builtin_popcount(s->holders) == 1; }
+void real_search_free(struct real_search *search);
+
+/* real_answer.c: fills in the design from the findings. tested: the promises that some run has tested. */
+void real_fill_answer(struct real_search *search, uint64_t tested);
 
 #endif

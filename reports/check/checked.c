@@ -42,6 +42,8 @@ const struct row_words row_words[ROWS] = {
         {"worker-clock", "a worker's clock is wrong", "one wrong clock of a worker", {"worker's", "clock"}, NULL},
     [ROW_SERVER_CLOCK] =
         {"server-clock", "a server's clock is wrong", "one wrong clock of a server", {"server's", "clock"}, NULL},
+    [ROW_DEPLOY] = {"deployment", "a deployment", "one deployment", {"deploy", ""}, NULL},
+    [ROW_FAILOVER] = {"failover", "a planned failover", "one planned failover", {"planned", "failover"}, NULL},
     [ROW_OWN_FAULTS] = {"own-faults", "the file's own faults", "the file's own faults", {"own", "faults"}, NULL},
     [ROW_SEVERAL] = {"several", "2 or 3 faults, sampled", "faults that come together", {"2 or 3", "faults"}, NULL},
     [ROW_AFTER_CRASH] = {"takeover-crash", "takeover after a crash", NULL, {"longest", "takeover"}, NULL},
@@ -52,6 +54,17 @@ const struct row_words row_words[ROWS] = {
     [ROW_OUTAGE_CUT] = {"outage-cut", "no writes after a cut", NULL, {NULL}, NULL},
     [ROW_OUTAGE_HANG] = {"outage-hang", "no writes after a hang", NULL, {NULL}, NULL},
 };
+
+const char *checked_row_title(const struct checked *k, enum row row)
+{
+    static const char *const of_real_programs[ROWS] = {[ROW_PRIMARY_CUT] = "the servers are split",
+                                                       [ROW_LOST] = "an answer is lost",
+                                                       [ROW_CUT] = "a worker is cut off",
+                                                       [ROW_SERVER_HANGS] = "a server pauses",
+                                                       [ROW_SEVERAL] = "a fault during a recovery"};
+    return k->design->cell[row].is_sampled && of_real_programs[row] != NULL ? of_real_programs[row]
+                                                                            : row_words[row].title;
+}
 
 /* The last row is for a rule of the file. */
 static const struct harm_words {
@@ -86,6 +99,9 @@ static const struct harm_words leaders_words[] = {
 
 static const struct harm_words *words_of(const struct design *d, const struct check_cell *cell)
 {
+    static const struct harm_words stall = {"progress", "NEVER WORKS AGAIN", "never works again", NULL};
+    if (cell->is_sampled && strcmp(cell->rule, stall.rule) == 0)
+        return &stall;
     for (uint32_t i = 0; i < sizeof leaders_words / sizeof *leaders_words && d->has_leaders; i++)
         if (strcmp(leaders_words[i].rule, cell->rule) == 0)
             return &leaders_words[i];
@@ -132,6 +148,8 @@ struct text length_text(ns length)
 
 bool cell_is_partial(const struct check_cell *cell)
 {
+    if (cell->is_sampled) /* the whole answer says so */
+        return false;
     if (cell->all.most == 0)
         return cell->kind == CELL_HARM && cell->for_good && !cell->least_proved;
     return cell->kind == CELL_HARM && !(cell->least_proved && cell->most_proved);
@@ -167,9 +185,21 @@ static struct text only_text(const struct check_cell *cell)
     return PHRASE("[ ({} only)]", t);
 }
 
+static struct text sample_text(const struct check_cell *cell)
+{
+    if (cell->harmless_runs < cell->samples)
+        return PHRASE("undecided: {} of {} runs could not be judged", cell->samples - cell->harmless_runs,
+                      cell->samples);
+    if (cell->samples < cell->planned)
+        return PHRASE("undecided: only {} of {} runs were played", cell->samples, cell->planned);
+    return PHRASE("no harm in {#run|runs}", cell->samples);
+}
+
 struct text cell_text(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
+    if (cell->planned > 0 && cell->kind != CELL_HARM)
+        return sample_text(cell);
     switch (cell->kind) {
     case CELL_ABSENT:
     case CELL_SKIPPED: return PHRASE("-");
@@ -194,6 +224,8 @@ struct text cell_text(const struct design *d, enum row row)
 struct text cell_words(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
+    if (cell->planned > 0 && cell->kind != CELL_HARM)
+        return sample_text(cell);
     switch (cell->kind) {
     case CELL_ABSENT: return PHRASE("cannot happen");
     case CELL_SKIPPED:

@@ -55,6 +55,7 @@ extern const struct row_words {
 } row_words[ROWS];
 
 /* checked.c: the words. The caller frees each text. */
+const char *checked_row_title(const struct checked *k, enum row row);
 bool checked_has_row(const struct checked *k, enum row row);
 /* A single fault in a design that breaks without any. Tables for people say that once, and leave these cells empty. */
 static inline bool cell_is_moot(const struct design *d, enum row row)
@@ -101,6 +102,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
 struct table_links {
     const char *folder;         /* of the runs, as a link */
     uint32_t rows[DESIGNS_MAX]; /* a bit for each cell that has a run there */
+    const char *page[ROWS];     /* without a folder: the links of the only design */
 };
 struct text cell_run_name(uint32_t design, enum row row);
 /* A cell that is not known yet says so, unless k has stopped. links may be NULL. */
@@ -121,6 +123,11 @@ void checked_fix_lines(struct text *t, const struct checked *k, line_fn each);
 void checked_fix_text(struct text *t, const struct checked *k);
 void checked_known_rows_text(struct text *t, const struct checked *k);
 void checked_text(struct text *t, const struct checked *k); /* also as Markdown */
+/* For real programs, which bring their own words as whole lines. These free the texts. `told` is in the story. */
+void checked_sample_head(struct text *t, const struct checked *k, struct text headline, struct text story);
+void checked_sample_text(struct text *t, const struct checked *k, const struct check_cell *told, struct text notes,
+                         struct text command);
+void checked_requirements_json(struct text *t, const struct design *d);
 void checked_json(struct text *t, const struct checked *k);
 void checked_points(struct test_points *points, const struct checked *k);
 void checked_junit(struct text *t, const struct checked *k);

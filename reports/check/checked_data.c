@@ -87,12 +87,17 @@ static void json_requirement(struct text *t, const struct design *d, const struc
     text_char(t, '}');
 }
 
-static void json_answer(struct text *t, const struct design *d)
+void checked_requirements_json(struct text *t, const struct design *d)
 {
     json_open(t, "requirements", '[');
     for (uint32_t i = 0; i < d->answer->requirements.n; i++)
         json_requirement(t, d, &d->answer->requirements.row[i]);
     text_char(t, ']');
+}
+
+static void json_answer(struct text *t, const struct design *d)
+{
+    checked_requirements_json(t, d);
     json_open(t, "safe_if", '[');
     for (uint32_t i = 0; i < DOUBTS; i++)
         if (design_doubts(d) >> i & 1)

@@ -81,9 +81,11 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
         return;
     }
     SAY(t, "<td class=\"{}\" data-cell=\"{} {}\">", cell_looks[kind].class, i, row_words[row].id);
-    if (linked)
+    if (linked && links->folder == NULL)
+        SAY(t, "<a href=\"{:link}\">", links->page[row]);
+    else if (linked)
         SAY(t, "<a href=\"{:link}/{}\">", links->folder, cell_run_name(i, row));
-    if (row < ROW_OWN_FAULTS)
+    if (row < ROW_OWN_FAULTS && !cell->is_sampled)
         add_strip(t, cell, kind, row_bound(k, row));
     SAY(t, "[<b aria-hidden=\"true\">{}</b> ]{:html}[?, with no fault][? up to {}][?</a>]</td>", cell_looks[kind].sign,
         cell_words(d, row), row == ROW_NONE && kind == CELL_HARM, shorter, length_text(cell->bound), linked);
@@ -133,8 +135,10 @@ void checked_blank_html(struct text *t, const struct checked *k)
 void checked_table_html(struct text *t, const struct checked *k, const struct table_links *links)
 {
     bool one_takeover = takeovers_are_alike(k);
-    text_add(t, "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"Faults and designs\"><table>\n"
-                "<thead><tr><th scope=\"col\">One fault, at any moment</th>");
+    SAY(t,
+        "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"Faults and designs\"><table>\n"
+        "<thead><tr><th scope=\"col\">One fault, at [?some moments|any moment]</th>",
+        k->design->cell[ROW_NONE].is_sampled);
     for (uint32_t i = 0; i < k->n; i++)
         SAY(t, "<th scope=\"col\">{:html}</th>", &k->name[i]);
     text_add(t, "</tr></thead>\n<tbody>\n");
@@ -143,7 +147,7 @@ void checked_table_html(struct text *t, const struct checked *k, const struct ta
             (one_takeover && (row == ROW_AFTER_CUT || row == ROW_AFTER_HANG)))
             continue;
         SAY(t, "<tr><th scope=\"row\">{:html}[?, cut or hang][? <small>up to {}</small>]</th>",
-            row == ROW_NONE ? "no fault" : row_words[row].title, row == ROW_AFTER_CRASH && one_takeover,
+            row == ROW_NONE ? "no fault" : checked_row_title(k, row), row == ROW_AFTER_CRASH && one_takeover,
             row_bound(k, row) > 0, length_text(row_bound(k, row)));
         for (uint32_t i = 0; i < k->n; i++)
             add_cell(t, k, i, row, links);

@@ -12,11 +12,10 @@
 #define VALUES_SHOWN 3
 #define PLACES_SHOWN 2
 
-const char *const requirement_state_name[] = {[REQUIREMENT_UNDECIDED] = "undecided",
-                                              [REQUIREMENT_NOT_TESTED] = "not tested",
-                                              [REQUIREMENT_HOLDS] = "holds",
-                                              [REQUIREMENT_BROKEN] = "broken",
-                                              [REQUIREMENT_IGNORED] = "ignored"};
+const char *const requirement_state_name[] = {
+    [REQUIREMENT_UNDECIDED] = "undecided", [REQUIREMENT_NOT_TESTED] = "not tested",
+    [REQUIREMENT_HOLDS] = "holds",         [REQUIREMENT_NOT_BROKEN] = "not broken",
+    [REQUIREMENT_BROKEN] = "broken",       [REQUIREMENT_IGNORED] = "ignored"};
 const char *const requirement_source_name[] = {
     [SOURCE_STATED] = "stated", [SOURCE_IMPLIED] = "implied", [SOURCE_ASSUMED] = "assumed"};
 
@@ -112,6 +111,8 @@ static struct text result_text(const struct design *d, const struct requirement 
 
 struct text requirement_text(const struct design *d, const struct requirement *r)
 {
+    if (r->sentence != NULL)
+        return PHRASE("{:shown} ({})", r->sentence, r->rule);
     uint32_t rule = lowest_bit(r->wanted);
     switch (r->topic) {
     case TOPIC_LINE: return PHRASE("{} (line {})", line_text(d->c, r->line), r->line);
@@ -137,7 +138,7 @@ struct text requirement_faults(const struct requirement *r)
     struct text t = {0};
     if (r->state != REQUIREMENT_BROKEN)
         return t;
-    for (uint32_t i = 0; i < r->example->n_lines && r->row != ROW_SEVERAL; i++)
+    for (uint32_t i = 0; i < r->example->n_lines && (r->row != ROW_SEVERAL || r->example->is_sampled); i++)
         SAY(&t, "[?; ]{:shown}", i > 0, (const char *)r->example->line[i]);
     return PHRASE("[{}|{}]", t, row_words[r->row].cause);
 }

@@ -4,6 +4,8 @@
  */
 #include "reports/check/checked.h"
 
+#include <string.h>
+
 #include "reports/text/markdown.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -88,7 +90,7 @@ static struct text bound_text(const struct checked *k, enum row row)
 /* row ROWS: the heading. */
 static void add_row(struct text *t, const struct checked *k, enum row row, uint32_t first, uint32_t end)
 {
-    const char *title = row == ROWS ? "one fault" : row_words[row].title;
+    const char *title = row == ROWS ? "one fault" : checked_row_title(k, row);
     size_t gap = 0;
     if (is_markdown(k))
         SAY(t, "| {} | {}", title, bound_text(k, row));
@@ -185,7 +187,7 @@ static void add_requirements(struct text *t, const struct checked *k, const stru
                              const struct check_cell *told, enum brevity brevity)
 {
     static const enum requirement_state order[] = {REQUIREMENT_BROKEN, REQUIREMENT_NOT_TESTED, REQUIREMENT_IGNORED,
-                                                   REQUIREMENT_HOLDS, REQUIREMENT_UNDECIDED};
+                                                   REQUIREMENT_HOLDS,  REQUIREMENT_NOT_BROKEN, REQUIREMENT_UNDECIDED};
     const struct answer *a = d->answer;
     if (a == NULL)
         return;
@@ -306,4 +308,39 @@ void checked_text(struct text *t, const struct checked *k)
         for (size_t i = start; i < t->n; i++)
             lines += t->bytes[i] == '\n';
     }
+}
+
+/* --- real programs ------------------------------------------------------------------------------------------ */
+
+static void add_lines(struct text *t, const struct checked *k, struct text lines)
+{
+    for (const char *at = text_c(&lines); *at != '\0'; at += strspn(at, "\n")) {
+        struct text line = {0};
+        if (is_markdown(k))
+            at += strspn(at, " ");
+        text_bytes(&line, at, strcspn(at, "\n"));
+        at += strcspn(at, "\n");
+        add_note(t, k, line);
+    }
+    text_done(t, &lines);
+}
+
+void checked_sample_head(struct text *t, const struct checked *k, struct text headline, struct text story)
+{
+    text_style(t, STYLE_BOLD);
+    add_words(t, k, headline);
+    text_style(t, STYLE_PLAIN);
+    SAY(t, "\n[?\n]", is_markdown(k));
+    add_lines(t, k, story);
+}
+
+void checked_sample_text(struct text *t, const struct checked *k, const struct check_cell *told, struct text notes,
+                         struct text command)
+{
+    text_char(t, '\n');
+    add_requirements(t, k, k->design, told, BRIEF_NOT);
+    add_table(t, k, UINT32_MAX);
+    add_lines(t, k, notes);
+    if (command.n > 0)
+        add_command(t, k, command);
 }

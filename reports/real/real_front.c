@@ -19,12 +19,13 @@ static const struct real_command {
     int (*run)(struct real_file *f);
     unsigned formats; /* besides text */
     bool takes_several;
-} commands[] = {{"run", WITH_ENGINE(real_command_run), BIT(FORMAT_JSON) | BIT(FORMAT_JUNIT) | BIT(FORMAT_TAP), true},
-                {"trace", WITH_ENGINE(real_command_trace), BIT(FORMAT_JSON) | BIT(FORMAT_JSONL), false},
-                {"explain", WITH_ENGINE(real_command_explain), BIT(FORMAT_JSON), false},
-                {"report", WITH_ENGINE(real_command_report), 0, true},
-                {"fuzz", WITH_ENGINE(real_command_fuzz), BIT(FORMAT_JSON), false},
-                {"check", WITH_ENGINE(real_command_check), BIT(FORMAT_JSON) | BIT(FORMAT_JUNIT), true}};
+} commands[] = {
+    {"run", WITH_ENGINE(real_command_run), BIT(FORMAT_JSON) | BIT(FORMAT_JUNIT) | BIT(FORMAT_TAP), true},
+    {"trace", WITH_ENGINE(real_command_trace), BIT(FORMAT_JSON) | BIT(FORMAT_JSONL), false},
+    {"explain", WITH_ENGINE(real_command_explain), BIT(FORMAT_JSON), false},
+    {"report", WITH_ENGINE(real_command_report), 0, true},
+    {"fuzz", WITH_ENGINE(real_command_fuzz), BIT(FORMAT_JSON), false},
+    {"check", WITH_ENGINE(real_command_check), BIT(FORMAT_JSON) | BIT(FORMAT_JUNIT) | BIT(FORMAT_MARKDOWN), true}};
 
 int command_is_real(const struct options *o, bool *is_real)
 {

@@ -9,16 +9,6 @@
 
 enum { LOOK_BACK = 5000 };
 
-bool real_begins_with(const char *request, const char *commands)
-{
-    for (size_t n; *commands != '\0'; commands += n + (commands[n] == '|')) {
-        n = strcspn(commands, "|");
-        if (strncasecmp(request, commands, n) == 0 && strchr(" ;", request[n]) != NULL)
-            return true;
-    }
-    return false;
-}
-
 static bool is_request(const struct trial *t, const struct real_event *e)
 {
     return e->kind == REAL_SENDS && !e->is_reply && real_is_worker(t->plan, e->node);

@@ -168,6 +168,7 @@ void real_page_begin(struct text *out, const char *title)
 {
     html_head(out, title);
     text_bytes(out, (const char *)embedded_page_css, embedded_page_css_n);
+    text_bytes(out, (const char *)embedded_check_css, embedded_check_css_n);
     SAY(out,
         "</style>\n</head>\n<body style=\"margin:0;background:var(--p-bg)\">\n<main>\n<div id=\"static\">\n"
         "<header><h1>{:html}</h1></header>\n",

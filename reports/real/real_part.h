@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_REPORTS_REAL_PART_H
 #define FENCEPOST_REPORTS_REAL_PART_H
 
-#include "fuzz/real/single_faults.h"
+#include "fuzz/real/draft.h"
 #include "reports/export/export_run.h"
 #include "reports/real/real_commands.h"
 #include "reports/text/folder.h"
@@ -46,7 +46,6 @@ struct text real_again(const struct real_file *f, const char *verb, const struct
 static inline ns in_milliseconds(ns at) { return at / NS_PER_MS * NS_PER_MS; }
 extern const char *const real_event_name[REAL_FILE + 1];
 const char *real_harm_words(enum real_harm harm); /* "lose an update" */
-const char *real_harm_label(enum real_harm harm); /* "LOST" */
 /* `w1 sends db: SET balance 10`, cut to about so many bytes. It is not escaped. */
 struct text real_event_words(const struct trial *t, const struct real_event *e, size_t most);
 bool real_shows(const char *line, const char *signs); /* one of "this|that", in any case of letters */
@@ -75,7 +74,6 @@ struct story_mark {
 };
 struct story_mark story_find_mark(const struct trial *t);
 const char *real_error_of(const struct trial *t, const struct real_event *exit); /* a line that it printed, or "" */
-bool real_begins_with(const char *request, const char *commands); /* one of "GET|SET", in any case of letters */
 
 /* real_story.c: a run for a reader. A request stands with its answer, and one that only repeats is folded. */
 struct story_row {

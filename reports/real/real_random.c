@@ -121,7 +121,7 @@ static void add_text(struct real_file *f, const struct real_fuzz *z)
         text_char(&f->out, '\n');
     } else if (z->played > 0 && finding_of(z) == NULL) {
         SAY(&f->out,
-            "[?A primary changed in {} of them. ]Not tried: late messages and wrong clocks[?, and what the "
+            "[?A primary changed in {} of them. ]Not tried: late messages and power loss[?, and what the "
             "`may` lines leave out].\n",
             f->plan->n_clusters > 0, z->failovers, f->plan->rules->n_mays > 0);
         SAY(&f->out, "[?The file's own faults were left out; `run --real` plays them.\n]", f->plan->n_faults > 0);

@@ -112,20 +112,6 @@ static void keep_nearest(struct story *s, uint32_t most)
     s->rows.n = kept;
 }
 
-/* What a client library says when it connects or leaves. In a pipeline, every request must be of that kind. */
-static bool is_handshake(const struct trial *t, const struct real_event *e)
-{
-    const char *commands = e->protocol == PROTOCOL_REDIS
-                               ? "HELLO|AUTH|SELECT|INFO|COMMAND|QUIT|CLIENT SETINFO|CLIENT SETNAME"
-                               : "NEGOTIATE|CONNECT|SYNC|TERMINATE";
-    for (const char *at = real_text(t->run, e); *at != '\0'; at += strspn(at, "; ")) {
-        if (e->protocol == PROTOCOL_OTHER || !real_begins_with(at, commands))
-            return false;
-        at += strcspn(at, ";");
-    }
-    return true;
-}
-
 static bool is_told(const struct trial *t, const struct real_event *e)
 {
     if (e->kind == REAL_EXITS)
@@ -133,7 +119,7 @@ static bool is_told(const struct trial *t, const struct real_event *e)
     if (!real_is_worker(t->plan, e->node))
         return false;
     if (e->kind == REAL_SENDS)
-        return !e->is_reply && !is_handshake(t, e);
+        return !e->is_reply && !request_is_handshake(t->run, e);
     return e->kind == REAL_FILE || (e->kind == REAL_PRINTS && (unsigned char)real_text(t->run, e)[0] > ' ');
 }
 

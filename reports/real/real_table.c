@@ -1,274 +1,323 @@
 /* SPDX-License-Identifier: MIT
  *
- * real_table.c - `check --real`: the answer and its table, as text, JSON, JUnit and a page. It never says "safe".
+ * real_table.c - `check --real`: its headline, findings and notes. It never says "safe".
+ *
+ * The requirements and the table are written by reports/check, as those of a model are.
  */
+#include "fuzz/real/single_faults.h"
+#include "reports/check/checked.h"
 #include "reports/cli/looking.h"
 #include "reports/real/real_part.h"
 
-enum real_result { REAL_CELL_SKIPPED, REAL_CELL_NO_HARM, REAL_CELL_UNDECIDED, REAL_CELL_HARM };
+#include <string.h>
 
 struct checked_file {
-    struct real_table table; /* first, so that its callback finds the rest */
+    struct real_search search; /* first, so that its callback finds the rest */
     struct real_file *file;
-    enum real_row first; /* that had a finding; REAL_ROWS: none has */
+    struct checked *k;
 };
 
-static enum real_result result_of(const struct real_cell *cell)
+static int status_of(const struct real_search *s)
 {
-    if (cell->finding != NULL)
-        return REAL_CELL_HARM;
-    if (cell->planned == 0)
-        return REAL_CELL_SKIPPED;
-    return cell->undecided > 0 || cell->played < cell->planned ? REAL_CELL_UNDECIDED : REAL_CELL_NO_HARM;
-}
-
-static struct text cell_words(const struct real_cell *cell)
-{
-    switch (result_of(cell)) {
-    case REAL_CELL_HARM:
-        return PHRASE("{}[? from {}][? to {}]", real_harm_label(trial_broken(cell->finding, 0)->harm), cell->from > 0,
-                      duration_text(cell->from).text, cell->from > 0 && cell->to > 0, duration_text(cell->to).text);
-    case REAL_CELL_UNDECIDED:
-        return PHRASE("undecided: [?{} of {} runs could not be judged|only {} of {} runs were played]",
-                      cell->undecided > 0, cell->undecided, cell->played, cell->played, cell->planned);
-    case REAL_CELL_NO_HARM: return PHRASE("no harm in {#run|runs}", cell->played);
-    default: return PHRASE("-");
-    }
-}
-
-static struct text length_words(const struct real_cell *cell)
-{
-    return PHRASE("[?{}]", cell->longest > 0, duration_text(cell->longest).text);
-}
-
-/* If no other node ever took over, no run could have had two holders. */
-static bool has_lone_holder(const struct real_table *table)
-{
-    return table->holders != 0 && (table->holders & (table->holders - 1)) == 0;
-}
-
-static uint32_t hung_runs(const struct real_table *table)
-{
-    uint32_t n = 0;
-    for (enum real_row row = REAL_ROW_PAUSE; row < REAL_ROWS; row++)
-        n += table->cell[row].unfinished;
-    return n;
-}
-
-static int status_of(const struct checked_file *c)
-{
-    const struct trial *t = c->table.fault_free;
-    uint32_t rows = 0;
-    if (c->first != REAL_ROWS)
+    if (s->findings != NULL)
         return STATUS_FAILED;
-    if (t == NULL || real_status(t) != STATUS_GOOD)
-        return t == NULL ? STATUS_UNDONE : real_status(t);
-    for (enum real_row row = REAL_ROW_NONE; row < REAL_ROWS; row++) {
-        if (result_of(&c->table.cell[row]) == REAL_CELL_UNDECIDED)
-            return STATUS_UNDONE;
-        rows += c->table.cell[row].planned > 0;
-    }
-    return rows > 1 && !has_lone_holder(&c->table) ? STATUS_GOOD : STATUS_UNDONE;
+    if (s->fault_free != NULL && real_status(s->fault_free) != STATUS_GOOD)
+        return real_status(s->fault_free);
+    return design_worst(s->design) == CELL_SAFE ? STATUS_GOOD : STATUS_UNDONE;
 }
 
-static struct text headline(const struct checked_file *c)
+/* "one pause of a worker can lose an update" */
+static struct text finding_words(const struct real_finding *f)
 {
-    const struct trial *t = c->table.fault_free;
-    const struct pool *pool = c->table.pool;
-    if (c->first != REAL_ROWS)
-        return PHRASE("NOT SAFE: {} can {}.", real_rows[c->first].one,
-                      real_harm_words(trial_broken(c->table.cell[c->first].finding, 0)->harm));
+    const enum real_harm harm = f->trial->plan->rules->promise[f->promise].harm;
+    return PHRASE("[?a second fault during a recovery|{}] can {}[?, and for good]", f->row == ROW_SEVERAL,
+                  row_words[f->row].cause, real_harm_words(harm), f->is_lasting && harm != HARM_STALL);
+}
+
+static struct text why_undecided(const struct real_search *s)
+{
+    const struct requirement *untested = answer_first(s->design->answer, REQUIREMENT_NOT_TESTED);
+    if (s->untried != NULL)
+        return PHRASE("no fault of the `may` line {} could be tried", s->untried->line);
+    if (s->pool->played <= 2)
+        return PHRASE("no fault could be tried");
+    if (has_lone_holder(s))
+        return PHRASE("only {} ever printed a line that means holding or leading",
+                      real_node_name(s->pool->plan, lowest_bit(s->holders)));
+    if (untested != NULL)
+        return PHRASE("no run printed the lines of this requirement: {}", untested->sentence);
+    return PHRASE("some runs could not be judged");
+}
+
+static struct text headline(const struct real_search *s)
+{
+    const struct trial *t = s->fault_free;
+    if (s->findings != NULL)
+        return PHRASE("NOT SAFE: {}.", finding_words(s->findings));
     if (t != NULL && real_status(t) != STATUS_GOOD)
         return PHRASE("[?UNDECIDED|ERROR]: {}.", real_status(t) == STATUS_UNDONE, real_outcome(t));
-    if (pool->has_stopped)
+    if (status_of(s) != STATUS_GOOD && s->pool->has_stopped)
         return PHRASE("UNDECIDED: no harm was found in {#run|runs}, but the search [?was interrupted|ran out of time].",
-                      pool->played, interrupted());
-    if (status_of(c) != STATUS_GOOD && pool->played > 2 && has_lone_holder(&c->table))
-        return PHRASE("UNDECIDED: no harm was found, but only {} ever printed a line that means holding.",
-                      real_node_name(pool->plan, lowest_bit(c->table.holders)));
-    if (status_of(c) != STATUS_GOOD)
-        return PHRASE("UNDECIDED: no harm was found, but [?some runs could not be judged|no fault could be tried].",
-                      pool->played > 2);
-    return PHRASE("NO HARM FOUND in {} runs with one fault each[?, which do not repeat exactly]"
+                      s->pool->played, interrupted());
+    if (status_of(s) != STATUS_GOOD)
+        return PHRASE("UNDECIDED: no harm was found, but {}.", why_undecided(s));
+    return PHRASE("NO HARM FOUND in {} runs with [?one or two faults|one fault] each[?, which do not repeat exactly]"
                   "[?, but a node hung in {} of them]. That is a sample, and no proof.{}",
-                  pool->played, c->table.cell[REAL_ROW_NONE].repeated.different != NULL, hung_runs(&c->table) > 0,
-                  hung_runs(&c->table), real_doubt_words(t));
+                  s->pool->played, s->design->cell[ROW_SEVERAL].samples > 0, s->different != NULL, s->hung > 0, s->hung,
+                  real_doubt_words(t));
 }
 
-static void add_headline(const struct checked_file *c)
+static void add_story(struct text *out, const struct real_finding *f)
 {
+    real_add_faults(out, f->trial, "  ");
+    SAY(out, "  {}: {:shown}\n", f->trial->plan->rules->promise[f->promise].rule,
+        real_violation_text(f->trial, f->promise));
+}
+
+static void add_head(struct real_search *s)
+{
+    const struct checked_file *c = (struct checked_file *)s;
     struct real_file *f = c->file;
-    SAY(&f->out, "[?{:shown}\n]", f->o->n_operands > 1, f->path);
-    text_style(&f->out, status_of(c) == STATUS_GOOD ? STYLE_BOLD : STYLE_BAD);
-    SAY(&f->out, "{:shown}", headline(c));
-    text_style(&f->out, STYLE_PLAIN);
-    text_char(&f->out, '\n');
+    struct text story = {0};
+    if (s->findings != NULL)
+        add_story(&story, s->findings);
+    else if (s->fault_free != NULL)
+        real_add_problem(&story, f, s->fault_free, &s->fault_free->verdict.problem);
+    checked_sample_head(&f->out, c->k, PHRASE("[?{:shown}\n]{:shown}", f->o->n_operands > 1, f->path, headline(s)),
+                        story);
 }
 
-static void tell_finding(struct real_table *table, enum real_row row)
+static bool is_for_people(const struct options *o) { return o->format == FORMAT_TEXT || o->format == FORMAT_MARKDOWN; }
+
+static void tell_finding(struct real_search *s)
 {
-    struct checked_file *c = (struct checked_file *)table;
-    if (c->first != REAL_ROWS)
-        return;
-    c->first = row;
-    if (c->file->o->format != FORMAT_TEXT)
+    struct real_file *f = ((struct checked_file *)s)->file;
+    if (!is_for_people(f->o))
         return;
     looking_progress_end();
-    add_headline(c);
-    real_add_faults(&c->file->out, table->cell[row].finding, "  ");
-    SAY(&c->file->out, "  {:shown}\n", real_outcome(table->cell[row].finding));
-    (void)front_put(&c->file->out);
+    add_head(s);
+    (void)front_put(&f->out);
 }
 
-/* --- the formats --------------------------------------------------------------------------------------------- */
-
-static void add_notes(struct text *out, const struct checked_file *c)
+static bool is_first_of_its_outcome(const struct real_search *s, const struct real_finding *f)
 {
-    const struct real_cell *cells = c->table.cell;
-    uint32_t left = 0;
-    bool has_told_difference = cells[REAL_ROW_NONE].repeated.different != NULL;
-    real_add_failed_nodes(out, c->table.fault_free);
-    real_add_difference(out, c->table.fault_free, cells[REAL_ROW_NONE].repeated.different);
-    for (enum real_row row = REAL_ROW_PAUSE; row < REAL_ROWS; row++) {
-        const struct trial *t = cells[row].finding != NULL ? cells[row].finding : cells[row].first_undecided;
-        left += t == NULL ? cells[row].planned - cells[row].played : 0;
-        if (t != NULL && row != c->first && (trial_harms(t) || real_status(c->table.fault_free) == STATUS_GOOD)) {
-            SAY(out, "[?Also, {} can {}:|Undecided: {:shown}]\n", trial_harms(t), real_rows[row].one,
-                trial_harms(t) ? real_harm_words(trial_broken(t, 0)->harm) : "", real_outcome(t));
-            real_add_faults(out, t, "  ");
+    const struct real_finding *first = s->findings;
+    while (!have_same_outcome(first, f))
+        first = first->next;
+    return first == f;
+}
+
+static void add_other_results(struct text *out, const struct checked_file *c)
+{
+    const struct real_search *s = &c->search;
+    bool has_told_difference = s->different != NULL;
+    real_add_difference(out, s->fault_free, s->different);
+    for (const struct real_finding *f = s->findings; f != NULL; f = f->next) {
+        if (f != s->findings && (c->file->o->verbose || is_first_of_its_outcome(s, f))) {
+            SAY(out, "Also, {}:\n", finding_words(f));
+            add_story(out, f);
         }
         if (!has_told_difference)
-            real_add_difference(out, t, cells[row].repeated.different);
-        has_told_difference |= cells[row].repeated.different != NULL;
+            real_add_difference(out, f->trial, f->repeated.different);
+        has_told_difference |= f->repeated.different != NULL;
     }
-    if (hung_runs(&c->table) > 0)
-        SAY(out,
-            "Note: in {#run|runs} a node had not ended when the run did. That counts as harm only with a line such as "
-            "`at end: expect count prints \"done\" >= 1`.\n",
-            hung_runs(&c->table));
-    if (c->table.pool->has_stopped && left > 0)
-        SAY(out,
-            "At least {} runs are left, which would take about {:duration}. `may` lines or an earlier `until` make "
-            "the search shorter.\n",
-            left, ((looking_now() - c->file->began) / c->table.pool->played * left / NS_PER_S + 1) * NS_PER_S);
-    if (c->table.pool->plan->rules->n_mays > 0)
-        text_add(out, "The `may` lines choose the faults and their lengths.\n");
-    text_add(out, "Not tried: several faults in one run, wrong clocks, and a request after the second of its kind.\n");
+    for (enum row row = ROW_NONE + 1; row < ROWS && real_status(s->fault_free) == STATUS_GOOD; row++)
+        if (s->undecided[row] != NULL && finding_of_row(s, row) == NULL) {
+            SAY(out, "Undecided: {:shown}\n", real_outcome(s->undecided[row]));
+            real_add_faults(out, s->undecided[row], "  ");
+            if (!c->file->o->verbose)
+                break;
+        }
 }
 
-static void add_text(const struct checked_file *c)
+static struct text notes_of(const struct checked_file *c)
 {
-    struct real_file *f = c->file;
-    const struct trial *t = c->table.fault_free;
-    if (c->first == REAL_ROWS)
-        add_headline(c);
-    if (c->first == REAL_ROWS && t != NULL)
-        real_add_problem(&f->out, f, t, &t->verdict.problem);
-    if (t == NULL || (c->first == REAL_ROWS && f->pool.played <= 2))
+    const struct real_search *s = &c->search;
+    struct text out = {0};
+    if (s->fault_free == NULL)
+        return out;
+    real_add_failed_nodes(&out, s->fault_free);
+    add_other_results(&out, c);
+    if (s->hung > 0)
+        SAY(&out,
+            "Note: in {#run|runs} a node had not ended when the run did. That counts as harm only with a line such as "
+            "`at end: expect count prints \"done\" >= 1`.\n",
+            s->hung);
+    if (s->left > 0)
+        SAY(&out,
+            "At least {} runs are left, which would take about {:duration}. `may` lines or an earlier `until` make "
+            "the search shorter.\n",
+            s->left, ((looking_now() - c->file->began) / s->pool->played * s->left / NS_PER_S + 1) * NS_PER_S);
+    SAY(&out, "[?The `may` lines choose the faults and their lengths.\n]", s->pool->plan->rules->n_mays > 0);
+    text_add(&out, "Not tried: late messages, power loss, most pairs of faults, and most repeats of a request.\n");
+    return out;
+}
+
+static void add_text(struct checked_file *c)
+{
+    struct real_search *s = &c->search;
+    const struct real_finding *first = s->findings;
+    if (!s->has_told)
+        add_head(s);
+    if (first == NULL && s->pool->played <= 2)
         return;
-    SAY(&f->out, "\n  {:<24}{:<8}your code\n", "one fault", "up to");
-    for (enum real_row row = REAL_ROW_NONE; row < REAL_ROWS; row++)
-        if (c->table.cell[row].planned > 0)
-            SAY(&f->out, "  {:<24}{:<8}{}\n", real_rows[row].name, length_words(&c->table.cell[row]),
-                cell_words(&c->table.cell[row]));
-    text_char(&f->out, '\n');
-    add_notes(&f->out, c);
-    if (c->first != REAL_ROWS)
-        SAY(&f->out, "See it: {}\n", real_again(f, "explain", c->table.cell[c->first].finding));
-    SAY(&f->out, "{#run|runs} of your code[?, until the search was stopped].[? ]", f->pool.played, f->pool.has_stopped,
-        c->first != REAL_ROWS);
-    if (c->first != REAL_ROWS)
-        real_add_repetition(&f->out, &c->table.cell[c->first].repeated);
-    text_char(&f->out, '\n');
+    struct text notes = notes_of(c), command = {0};
+    SAY(&notes, "{#run|runs} of your code[?, until the search was stopped].[? ]", s->pool->played, s->pool->has_stopped,
+        first != NULL);
+    if (first != NULL) {
+        real_add_repetition(&notes, &first->repeated);
+        command = real_again(c->file, "explain", first->trial);
+    }
+    checked_sample_text(&c->file->out, c->k, first == NULL ? NULL : &first->cell, notes, command);
+}
+
+/* The run that shows the row's harm, or why it is undecided; else NULL. */
+static const struct trial *example_of(const struct real_search *s, enum row row)
+{
+    return finding_of_row(s, row) != NULL ? finding_of_row(s, row)->trial : s->undecided[row];
+}
+
+/* Programs read the rows in this order, and two of them by other names than those of a model. */
+static const enum row data_rows[] = {ROW_NONE,         ROW_WORKER_PAUSES, ROW_WORKER_CRASHES,  ROW_CUT,
+                                     ROW_LOST,         ROW_SERVER_HANGS,  ROW_SERVER_RESTARTS, ROW_PRIMARY_CUT,
+                                     ROW_OWN_FAULTS,   ROW_DEPLOY,        ROW_FAILOVER,        ROW_WORKER_CLOCK,
+                                     ROW_SERVER_CLOCK, ROW_SEVERAL};
+enum { DATA_ROWS = sizeof data_rows / sizeof *data_rows };
+
+static const char *row_id(enum row row)
+{
+    if (row == ROW_PRIMARY_CUT)
+        return "servers-split";
+    return row == ROW_OWN_FAULTS ? "own" : row_words[row].id;
+}
+
+static void add_json_cell(struct text *out, const struct real_search *s, enum row row)
+{
+    static const char *const results[] = {
+        [CELL_ABSENT] = "skipped", [CELL_SAFE] = "no-harm-found", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
+    const struct check_cell *cell = &s->design->cell[row];
+    const struct real_finding *f = finding_of_row(s, row);
+    struct repetition repeated = {0};
+    if (f != NULL)
+        repeated = f->repeated;
+    else if (row == ROW_NONE && s->different != NULL)
+        repeated = (struct repetition){1, 0, s->different};
+    JSON_BEGIN(out, "row", row_id(row), "result", results[cell->kind], "text", cell_text(s->design, row), "runs",
+               cell->samples, "rule", f == NULL ? NULL : s->pool->plan->rules->promise[f->promise].rule);
+    real_json_faults(out, example_of(s, row));
+    json_number_or_null(out, "from_ns", cell->all.most > 0, cell->all.least);
+    json_number_or_null(out, "to_ns", cell->all.most > 0 && cell->all.most < cell->bound, cell->all.most);
+    JSON_FIELDS(out, "repeats", repeated.runs, "repeats_with_harm", repeated.harmful);
+    text_key_bool(out, "exact", repeated.different == NULL);
+    text_char(out, '}');
 }
 
 static void add_json(const struct checked_file *c)
 {
-    static const char *const results[] = {"skipped", "no-harm-found", "undecided", "harm"};
-    struct text *out = &c->file->out, notes = {0};
-    JSON_BEGIN(out, "v", 1, "file", c->file->path, "answer", headline(c), "status", status_of(c), "runs",
-               c->table.pool->played);
+    const struct real_search *s = &c->search;
+    struct text *out = &c->file->out, problem = {0};
+    JSON_BEGIN(out, "v", 1, "file", c->file->path, "answer", headline(s), "status", status_of(s), "runs",
+               s->pool->played);
     text_key_bool(out, "real", true);
-    json_open(out, "cells", '[');
-    for (enum real_row row = REAL_ROW_NONE; row < REAL_ROWS; row++) {
-        const struct real_cell *cell = &c->table.cell[row];
-        JSON_BEGIN(out, "row", real_rows[row].id, "result", results[result_of(cell)], "text", cell_words(cell), "runs",
-                   cell->played, "rule", cell->finding == NULL ? NULL : trial_broken(cell->finding, 0)->rule);
-        real_json_faults(out, cell->finding != NULL ? cell->finding : cell->first_undecided);
-        json_number_or_null(out, "from_ns", cell->from > 0, cell->from);
-        json_number_or_null(out, "to_ns", cell->from > 0 && cell->to > 0, cell->to);
-        JSON_FIELDS(out, "repeats", cell->repeated.runs, "repeats_with_harm", cell->repeated.harmful);
-        text_key_bool(out, "exact", cell->repeated.different == NULL);
+    json_open(out, "findings", '[');
+    for (const struct real_finding *f = s->findings; f != NULL; f = f->next) {
+        JSON_BEGIN(out, "row", row_id(f->row), "rule", s->pool->plan->rules->promise[f->promise].rule, "text",
+                   real_violation_text(f->trial, f->promise));
+        text_key_bool(out, "lasting", f->is_lasting);
+        real_json_faults(out, f->trial);
         text_char(out, '}');
     }
     text_char(out, ']');
-    if (c->table.fault_free != NULL) {
-        real_add_problem(&notes, c->file, c->table.fault_free, &c->table.fault_free->verdict.problem);
-        add_notes(&notes, c);
-    }
-    JSON_FIELDS(out, "notes", notes);
+    json_open(out, "cells", '[');
+    for (uint32_t i = 0; i < DATA_ROWS; i++)
+        add_json_cell(out, s, data_rows[i]);
+    text_char(out, ']');
+    checked_requirements_json(out, s->design);
+    if (s->fault_free != NULL)
+        real_add_problem(&problem, c->file, s->fault_free, &s->fault_free->verdict.problem);
+    JSON_FIELDS(out, "notes", PHRASE("{}{}", problem, notes_of(c)));
     text_add(out, "}\n");
 }
 
-static void add_test_point(const struct checked_file *c, enum real_row row)
+/* It frees `message`. */
+static void add_test_point(struct real_file *f, const char *name, int status, struct text message,
+                           const struct trial *t)
 {
-    static const int statuses[] = {STATUS_GOOD, STATUS_GOOD, STATUS_WRONG, STATUS_FAILED};
-    const struct real_cell *cell = &c->table.cell[row];
-    const struct trial *t = cell->finding != NULL ? cell->finding : cell->first_undecided;
-    struct text message = cell_words(cell), detail = {0}, again = {0};
+    struct text detail = {0}, again = {0};
     if (t != NULL) {
         real_add_faults(&detail, t, "");
-        real_add_verdict(&detail, c->file, t);
-        again = real_again(c->file, "run", t);
+        real_add_verdict(&detail, f, t);
+        again = real_again(f, "run", t);
     }
-    test_points_add(&c->file->points,
-                    &(struct test_point){c->file->path, real_rows[row].name, statuses[result_of(cell)],
-                                         text_c(&message), text_c(&detail), t ? text_c(&again) : NULL});
-    text_done(&c->file->out, &message);
-    text_done(&c->file->out, &detail);
-    text_done(&c->file->out, &again);
+    test_points_add(&f->points, &(struct test_point){f->path, name, status, text_c(&message), text_c(&detail),
+                                                     t ? text_c(&again) : NULL});
+    text_done(&f->out, &message);
+    text_done(&f->out, &detail);
+    text_done(&f->out, &again);
+}
+
+static void add_test_points(const struct checked_file *c)
+{
+    static const int statuses[] = {[CELL_UNDECIDED] = STATUS_WRONG, [CELL_HARM] = STATUS_FAILED};
+    const struct real_search *s = &c->search;
+    const struct design *d = s->design;
+    for (const enum row *row = data_rows; row < data_rows + DATA_ROWS; row++)
+        if (d->cell[*row].kind != CELL_ABSENT)
+            add_test_point(c->file, checked_row_title(c->k, *row), statuses[d->cell[*row].kind], cell_text(d, *row),
+                           example_of(s, *row));
+    if (status_of(s) != STATUS_GOOD && d->cell[design_worst_row(d)].kind < CELL_UNDECIDED)
+        add_test_point(c->file, "requirements", STATUS_WRONG, headline(s), NULL);
 }
 
 static int write_pages(const struct checked_file *c)
 {
+    const struct real_search *s = &c->search;
     struct real_file *f = c->file;
-    int status = STATUS_GOOD;
-    SAY(&f->index,
-        "<h2>{:html}</h2>\n<p[? class=\"bad\"]>{:html}</p>\n<table><thead><tr><th scope=\"col\">One fault</th>"
-        "<th scope=\"col\">Up to</th><th scope=\"col\">Your code</th></tr></thead><tbody>\n",
-        f->path, status_of(c) != STATUS_GOOD, headline(c));
-    for (enum real_row row = REAL_ROW_NONE; row < REAL_ROWS && status == STATUS_GOOD; row++) {
-        const struct real_cell *cell = &c->table.cell[row];
-        const struct trial *t = cell->finding != NULL ? cell->finding : cell->first_undecided;
-        t = t == NULL && row == REAL_ROW_NONE ? c->table.fault_free : t;
-        const char *name = t == NULL ? NULL : folder_name(&f->pages, real_rows[row].id, real_rows[row].id);
-        status = t == NULL ? STATUS_GOOD : real_write_page(f, t, name);
-        if (cell->planned > 0)
-            SAY(&f->index,
-                "<tr><th scope=\"row\">{:html}</th><td>{}</td><td>[<a href=\"{:link}\">]{}[?</a>]</td></tr>\n",
-                real_rows[row].name, length_words(cell), name, cell_words(cell), name != NULL);
+    struct table_links links = {0};
+    struct text story = {0};
+    for (enum row row = ROW_NONE; row < ROWS; row++) {
+        const struct trial *t = row == ROW_NONE && example_of(s, row) == NULL ? s->fault_free : example_of(s, row);
+        if (t == NULL)
+            continue;
+        links.page[row] = folder_name(&f->pages, row_id(row), row_id(row));
+        links.rows[0] |= UINT32_C(1) << row;
+        if (real_write_page(f, t, links.page[row]) != STATUS_GOOD)
+            return STATUS_BROKEN;
     }
-    text_add(&f->index, "</tbody></table>\n");
-    return status;
+    SAY(&f->index, "<h2>{:html}</h2>\n<p[? class=\"bad\"]>{:html}</p>\n", f->path, status_of(s) != STATUS_GOOD,
+        headline(s));
+    if (s->findings != NULL)
+        story = real_violation_text(s->findings->trial, s->findings->promise);
+    SAY(&f->index, "[<p>{:html}.</p>\n]", story);
+    checked_requirements_html(&f->index, s->design);
+    checked_table_html(&f->index, c->k, &links);
+    text_add(&f->index, "<ul class=\"notes\">\n");
+    checked_items_html(&f->index, c->k, notes_of(c));
+    text_add(&f->index, "</ul>\n");
+    return STATUS_GOOD;
 }
 
 int real_command_check(struct real_file *f)
 {
-    struct checked_file c = {{.pool = &f->pool, .found = tell_finding}, f, REAL_ROWS};
-    single_faults_search(&c.table);
+    struct checked *k = checked_new(&f->loaded, f->o);
+    if (k == NULL)
+        return front_no_memory();
+    k->name[k->n++] = PHRASE("your code");
+    struct checked_file c = {{.pool = &f->pool, .design = k->design, .found = tell_finding}, f, k};
+    single_faults_search(&c.search);
     looking_progress_end();
-    int status = status_of(&c);
+    int status = status_of(&c.search);
     if (f->pool.problem.trouble == TROUBLE_NONE) {
-        if (f->o->format == FORMAT_TEXT)
+        if (is_for_people(f->o))
             add_text(&c);
-        if (f->o->format == FORMAT_JSON)
+        else if (f->o->format == FORMAT_JSON)
             add_json(&c);
-        for (enum real_row row = REAL_ROW_NONE; row < REAL_ROWS && f->o->format == FORMAT_JUNIT; row++)
-            if (c.table.cell[row].planned > 0)
-                add_test_point(&c, row);
+        else
+            add_test_points(&c);
         if (f->o->output != NULL && write_pages(&c) != STATUS_GOOD)
             status = STATUS_BROKEN;
     }
-    real_table_free(&c.table);
+    real_search_free(&c.search);
+    checked_free(k);
     return status;
 }

@@ -75,9 +75,11 @@ says 'w1 printed only these: "leading", "not leading".'
 
 check 'check finds the pause' 1 check --real -o table lead.fence
 says 'NOT SAFE: one pause of a worker can make two holders at once.'
-says 'TWO HOLDERS from 8.'
+says 'before w1 does "create lease": pause w1 for 2s'
+says 'TWO HOLDERS 1.100s to 3s'
 says 'The finding repeated 3 times in 3.'
-holds table/index.html '<a href="worker-pauses.html">TWO HOLDERS'
+holds table/index.html '<a href="worker-pauses.html">'
+holds table/index.html 'is true of one node at a time'
 cp out first
 again=$(sed -n 's/^See it: fencepost explain/run/p' out)
 eval "check 'its finding replays' 1 $again"

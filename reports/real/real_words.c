@@ -12,17 +12,16 @@ const char *const real_event_name[REAL_FILE + 1] = {"starts",       "sends",    
                                                     "fault-begins", "fault-ends", "promoted", "demoted",
                                                     "note",         "output",     "does"};
 
-static const char *const harms[][2] = {[HARM_STALL] = {"stop the work for good", "NEVER WORKS AGAIN"},
-                                       [HARM_TWO_LEADERS] = {"make two leaders in one term", "TWO LEADERS"},
-                                       [HARM_TWO_HOLDERS] = {"make two holders at once", "TWO HOLDERS"},
-                                       [HARM_TWICE] = {"make a side effect happen twice", "TWICE"},
-                                       [HARM_LOST_JOB] = {"lose a job", "LOST JOB"},
-                                       [HARM_TWO_PRIMARIES] = {"make two primaries", "TWO PRIMARIES"},
-                                       [HARM_LOST_UPDATE] = {"lose an update", "LOST"},
-                                       [HARM_WRONG_RESULT] = {"give a wrong result", "WRONG"}};
+static const char *const harms[] = {[HARM_STALL] = "stop the work for good",
+                                    [HARM_TWO_LEADERS] = "make two leaders in one term",
+                                    [HARM_TWO_HOLDERS] = "make two holders at once",
+                                    [HARM_TWICE] = "make a side effect happen twice",
+                                    [HARM_LOST_JOB] = "lose a job",
+                                    [HARM_TWO_PRIMARIES] = "make two primaries",
+                                    [HARM_LOST_UPDATE] = "lose an update",
+                                    [HARM_WRONG_RESULT] = "give a wrong result"};
 
-const char *real_harm_words(enum real_harm harm) { return harms[harm][0]; }
-const char *real_harm_label(enum real_harm harm) { return harms[harm][1]; }
+const char *real_harm_words(enum real_harm harm) { return harms[harm]; }
 
 struct text real_cut(const char *text, size_t most)
 {

@@ -47,8 +47,8 @@ line "left" means not holding
 node b runs "sleep 5; echo got; sleep 20"'
 plays 'a paused holder may step down' 0 'no harm' "$paused" 'at 2s: pause a for 9s' \
     'node a runs "echo got; sleep 3; sleep 0.5; echo left"'
-plays 'but it may not hold on' 1 'a had resumed and still held ("got") at 12.000s' "$paused" 'at 2s: pause a for 9s' \
-    'node a runs "echo got; sleep 3; sleep 2; echo left"'
+plays 'but it may not hold on' 1 'a had resumed and still held ("got") at 20.000s' "$paused" 'at 2s: pause a for 9s' \
+    'node a runs "echo got; sleep 3; sleep 12; echo left"'
 plays 'a short pause excuses little' 1 'single-holder' "$paused" 'at 5990ms: pause a for 20ms' \
     'node a runs "echo got; sleep 5.5; echo left"'
 plays 'the kill of a deployment ends a hold' 0 'no harm' "$paused" 'at 2s: deploy a within 3900ms' \

@@ -141,6 +141,9 @@ void request_words(enum real_protocol protocol, bool is_reply, const unsigned ch
                    char words[REAL_TEXT_BYTES]);
 /* The part of a text that stays the same from run to run: "SET balance", without a time, token or generated name. */
 void request_label(const char *words, char label[REAL_LABEL_BYTES]);
+bool real_begins_with(const char *request, const char *commands); /* one of "GET|SET", in any case of letters */
+/* What a client library says when it connects or leaves. In a pipeline, every request must be of that kind. */
+bool request_is_handshake(const struct real_run *run, const struct real_event *e);
 /* Equal for requests, or printed lines, that do the same. */
 uint64_t request_kind(const struct real_run *run, const struct real_event *e);
 

@@ -8,8 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define STEP_DOWN NS_PER_S /* the time that a node gets after a pause, to notice that it no longer holds */
-
 /* Names: the nodes, then these, then the text of each fault. */
 enum {
     NAME_LOCK = REAL_NODES_MAX,
@@ -187,10 +185,10 @@ static void end_process(struct translator *x, uint32_t node)
     x->excused &= ~(1U << node);
 }
 
-/* A short pause excuses only as much again, so that it cannot hide an overlap that it has not caused. */
+/* A pause excuses only as much again, so that it cannot hide an overlap that it has not caused. */
 static void excuse(struct translator *x, uint32_t node, ns pause)
 {
-    const ns until = pause == NS_NEVER ? NS_NEVER : x->now + pause + (pause < STEP_DOWN ? pause : STEP_DOWN);
+    const ns until = pause == NS_NEVER ? NS_NEVER : x->now + 2 * pause;
     if (!(x->excused >> node & 1) || until > x->excused_until[node])
         x->excused_until[node] = until;
     x->excused |= 1U << node;

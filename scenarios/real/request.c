@@ -9,6 +9,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 struct words {
     char *text;
@@ -245,4 +246,27 @@ uint64_t request_kind(const struct real_run *run, const struct real_event *e)
     request_label(real_text(run, e), label);
     uint64_t size = e->protocol == PROTOCOL_OTHER ? e->size / 8 : 0;
     return hash_step(hash_text(label), size << 8 | e->kind);
+}
+
+bool real_begins_with(const char *request, const char *commands)
+{
+    for (size_t n; *commands != '\0'; commands += n + (commands[n] == '|')) {
+        n = strcspn(commands, "|");
+        if (strncasecmp(request, commands, n) == 0 && strchr(" ;", request[n]) != NULL)
+            return true;
+    }
+    return false;
+}
+
+bool request_is_handshake(const struct real_run *run, const struct real_event *e)
+{
+    const char *commands = e->protocol == PROTOCOL_REDIS
+                               ? "HELLO|AUTH|SELECT|INFO|COMMAND|QUIT|CLIENT SETINFO|CLIENT SETNAME"
+                               : "NEGOTIATE|CONNECT|SYNC|TERMINATE";
+    for (const char *at = real_text(run, e); *at != '\0'; at += strspn(at, "; ")) {
+        if (e->protocol == PROTOCOL_OTHER || !real_begins_with(at, commands))
+            return false;
+        at += strcspn(at, ";");
+    }
+    return true;
 }

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * candidates.h - the faults that `check --real` tries, by row, each with a rank that says how soon.
+ */
+#ifndef FENCEPOST_FUZZ_REAL_CANDIDATES_H
+#define FENCEPOST_FUZZ_REAL_CANDIDATES_H
+
+#include "fuzz/check/row_faults.h"
+#include "fuzz/real/draft.h"
+
+struct candidate {
+    enum row row;
+    struct draft draft;
+    uint32_t rank;   /* within a row, the lowest is played first */
+    bool is_longest; /* its last fault has the longest length, so its run suggests shorter ones */
+    bool is_foreseen, is_played;
+};
+
+struct candidates {
+    const struct trial *fault_free;
+    LIST(struct candidate) list;
+    uint32_t planned[ROWS];
+    ns longest[ROWS];
+    uint32_t mays;         /* the `may` lines that have a candidate, a bit each */
+    struct interner steps; /* those that some run has had: see points_of_recovery() */
+    struct arena arena;
+};
+
+/* From the run without faults. */
+void candidates_begin(struct candidates *all, const struct trial *fault_free);
+/* Adds shorter faults, and second faults in the recovery from a crash. Returns whether the run showed a new step. */
+bool candidates_learn(struct candidates *all, struct candidate played, const struct trial *t);
+
+#endif

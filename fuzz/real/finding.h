@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * finding.h - faults that break one promise of real programs, and the search for their shortest and longest length.
+ */
+#ifndef FENCEPOST_FUZZ_REAL_FINDING_H
+#define FENCEPOST_FUZZ_REAL_FINDING_H
+
+#include "fuzz/check/cell.h"
+#include "fuzz/real/draft.h"
+
+/* Two findings have the same *outcome* if they break the same promise, and the harm lasts in both or in neither. */
+struct real_finding {
+    struct real_finding *next; /* a less important one */
+    enum row row;
+    uint32_t promise;
+    bool is_lasting, is_shortened;
+    struct draft draft;
+    const struct trial *trial;
+    struct trial *owned; /* the run that showed it, unless another finding of that run owns it */
+    struct trial *shorter;
+    struct repetition repeated;
+    struct check_cell cell;
+};
+
+static inline bool have_same_outcome(const struct real_finding *a, const struct real_finding *b)
+{
+    return a->promise == b->promise && a->is_lasting == b->is_lasting;
+}
+bool finding_comes_before(const struct real_finding *a, const struct real_finding *b);
+void finding_shorten(struct pool *pool, struct real_finding *f);
+/* Sets the lengths of its cell. They stay unknown if a run on the way cannot be judged. */
+void finding_find_window(struct pool *pool, struct real_finding *f, ns longest);
+
+#endif

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * real_answer.c - what a search of real programs has found, as the cells and requirements that a model's search fills.
+ */
+#include "fuzz/real/single_faults.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The table has its words by rule. */
+static const char *rule_of_cell(const struct real_promise *p)
+{
+    if (p->harm == HARM_LOST_UPDATE)
+        return invariant_table[INV_NO_LOST_UPDATE].name;
+    return p->harm == HARM_WRONG_RESULT ? invariant_table[INV_RIGHT_RESULT].name : p->rule;
+}
+
+static void fill_example(struct real_finding *f, const struct check_cell *of_row)
+{
+    const struct real_plan *plan = f->trial->plan;
+    const struct lengths window = f->cell.window;
+    f->cell = *of_row;
+    f->cell.kind = CELL_HARM;
+    f->cell.all = f->cell.window = window;
+    (void)append_text(f->cell.rule, sizeof f->cell.rule, 0, rule_of_cell(&plan->rules->promise[f->promise]));
+    for (uint32_t i = 0; i < plan->n_faults && i < CELL_LINES; i++)
+        (void)append_text(f->cell.line[f->cell.n_lines++], CELL_LINE_BYTES, 0, plan->fault[i].written);
+}
+
+/* Returns whether every planned run was played and judged. */
+static bool fill_cells(struct real_search *s)
+{
+    struct check_cell *cells = s->design->cell;
+    bool is_whole = s->left == 0 && s->untried == NULL, has_faults = false;
+    for (enum row row = ROW_NONE; row < ROWS; row++) {
+        cells[row].is_sampled = true;
+        if (cells[row].planned == 0)
+            continue;
+        cells[row].kind = cells[row].harmless_runs == cells[row].planned ? CELL_SAFE : CELL_UNDECIDED;
+        if (s->undecided[row] != NULL)
+            is_whole = false;
+        if (row != ROW_NONE)
+            has_faults = true;
+    }
+    for (struct real_finding *f = s->findings; f != NULL; f = f->next)
+        fill_example(f, &cells[f->row]);
+    for (enum row row = ROW_NONE; row < ROWS; row++)
+        if (finding_of_row(s, row) != NULL)
+            cells[row] = finding_of_row(s, row)->cell;
+    s->design->known = UINT32_MAX;
+    return is_whole && has_faults;
+}
+
+/* Its own finding, or else one whose lasting harm breaks it too. */
+static const struct real_finding *finding_that_breaks(const struct real_search *s, uint32_t promise)
+{
+    const struct real_finding *other = NULL;
+    for (const struct real_finding *f = s->findings; f != NULL; f = f->next) {
+        if (f->promise == promise)
+            return f;
+        if (other == NULL && f->trial->verdict.broken >> promise & 1)
+            other = f;
+    }
+    return other;
+}
+
+void real_fill_answer(struct real_search *search, uint64_t tested)
+{
+    const struct real_rules *rules = search->pool->plan->rules;
+    const bool is_whole = fill_cells(search);
+    struct answer *a = search->design->answer = calloc(1, sizeof *a);
+    for (uint32_t i = 0; i < rules->n_promises && a != NULL; i++) {
+        const struct real_promise *p = &rules->promise[i];
+        const struct real_finding *f = finding_that_breaks(search, i);
+        const bool needs_two = p->harm == HARM_TWO_HOLDERS || p->harm == HARM_TWO_LEADERS;
+        struct requirement r = {.source = p->is_stated ? SOURCE_STATED : SOURCE_IMPLIED,
+                                .topic = TOPIC_RULE,
+                                .rule = p->rule,
+                                .sentence = p->sentence,
+                                .line = p->line};
+        if (p->is_ignored)
+            r.state = REQUIREMENT_IGNORED;
+        else if (f != NULL)
+            (void)requirement_break(&r, f->row, &f->cell);
+        else if (is_whole && (!(tested >> i & 1) || (needs_two && has_lone_holder(search))))
+            r.state = REQUIREMENT_NOT_TESTED;
+        else if (is_whole)
+            r.state = REQUIREMENT_NOT_BROKEN;
+        *LIST_ADD(&a->arena, &a->requirements) = r;
+    }
+}

@@ -1,0 +1,74 @@
+#!/bin/sh
+# SPDX-License-Identifier: MIT
+#
+# search_test.sh: `check --real` tries the faults of an ordinary week, goes on after a finding, and puts lasting harm first.
+# Slow: it plays about a thousand runs of small shell programs.
+# shellcheck disable=SC2016 # the nodes expand their own commands
+. sim/tests/outside.sh
+# shellcheck source=sim/linux/tests/engine.sh
+. "$tree/sim/linux/tests/engine.sh"
+
+answers() { # NAME STATUS FIRST-LINE LINE...
+    what=$1 status=$2 text=$3
+    shift 3
+    printf '%s\n' 'fencepost 2' "$@" >w.fence
+    check "$what" "$status" check --real w.fence
+    if head -n 1 out | grep -qF -- "$text"; then good; else bad "the first line lacks: $text"; fi
+}
+
+answers 'lasting harm comes before a duplicate' 1 'one crash of a worker can stop the work for good' \
+    'node w runs "echo paid 7; while sleep 20; do mkdir lock && echo tick && rmdir lock; done"' \
+    'line "paid" means effect' 'line "tick" means progress' 'may crash' 'until 70s'
+says 'Also, one crash of a worker can make a side effect happen twice:'
+if [ "$(grep -c '^Also' out)" = 1 ]; then good; else bad 'an outcome is told twice'; fi
+check 'both outcomes are in the JSON' 1 check --real --json w.fence
+says '"findings":[{"row":"worker-crashes","rule":"progress"'
+says '{"row":"worker-crashes","rule":"effect-once"'
+echo 'ignore rule effect-once' >>w.fence
+check 'the answer as Markdown lists an ignored rule' 1 check --real --format markdown w.fence
+says '| a worker crashes |'
+says '- ignored'
+says_not 'Also'
+
+job='test -e done || { echo paid 7; sleep 5; : >done; }; sleep 99'
+answers 'a deployment in the middle of a job' 1 'one deployment can make a side effect happen twice' \
+    "node w runs \"$job\"" 'line "paid" means effect' 'until 20s'
+answers 'a graceful shutdown survives it' 0 'NO HARM FOUND' \
+    "node w runs \"trap '' TERM; $job\"" 'line "paid" means effect' 'until 20s' 'may deploy'
+says 'not broken  "paid" happens at most once'
+
+answers 'a clock that steps back' 1 'one wrong clock of a worker' 'may step wall' 'line "sent" means effect' \
+    'node w runs "for i in 1 2 3; do sleep 2; echo sent $(($(date +%s) % 1000)); done"'
+says 'wall w jumps -2s'
+
+answers 'only a long outage does harm' 1 'one crash of a server' 'may crash db' \
+    'server db runs "while sleep 1; do date +%s >$HERE/beat; done"' 'at end: expect count prints "late" = 0' \
+    'node w runs "for i in 1 2 3 4; do sleep 10; test $(($(date +%s) - $(cat beat))) -lt 8 || echo late; done"'
+
+cat >stale.sh <<'E2'
+until mkdir lock 2>/dev/null; do
+    if [ -n "$(find lock -maxdepth 0 -mmin +0.2)" ]; then rmdir lock; else sleep 3; fi
+done
+echo entered && sleep 5 && echo left && rmdir lock
+E2
+answers 'two waiters take over a stale lock' 1 'a second fault during a recovery can make two holders' \
+    'node w1 w2 w3 runs "sh stale.sh"' 'line "entered" means holding unless paused' 'line "left" means not holding' \
+    'may crash w1' 'may pause w2 w3 up to 3s'
+says 'does "rmdir lock": pause'
+
+hold='hold() { echo acquired; sleep 1; echo released; }; if [ $NAME = w1 ]; then hold; sleep 6; hold; else sleep 3; hold; fi'
+answers 'a may line for the second node of a command' 1 'one pause of a worker can make two holders' \
+    "node w1 w2 runs \"$hold\"" 'line "acquired" means holding' 'line "released" means not holding' \
+    'may pause w2' 'may crash w1'
+answers 'a may line that no fault fits' 4 'no fault of the `may` line 5 could be tried' \
+    'node w runs "echo paid 7"' 'line "paid" means effect' 'may pause' 'may cut'
+check 'JUnit does not pass it' 4 check --real --format junit w.fence
+says 'name="requirements"'
+
+# A pause of 10s or more repeats the effect. After one of 3s to 10s, the final command fails.
+answers 'an undecided run is no edge of a window' 1 'one pause of a worker' 'line "paid" means effect' 'may pause' \
+    'node w runs "t=$(date +%s); echo paid 7; t=$(($(date +%s) - t)); echo $t >t; test $t -lt 10 || echo paid 7"' \
+    'at end: expect output "test $(cat t) -lt 3 -o $(cat t) -ge 10 && echo 1" = 1'
+says 'TWICE'
+says_not 'TWICE from'
+conclude
