@@ -6,14 +6,11 @@
 
 #define EDGE_STEP (100 * NS_PER_MS)
 
-/* What people do on purpose is more ordinary than any accident. */
-static uint32_t rarity(enum row row) { return row == ROW_NONE || row_is_planned(row) ? row : ROWS + row; }
-
 bool finding_comes_before(const struct real_finding *a, const struct real_finding *b)
 {
     if (a->is_lasting != b->is_lasting)
         return a->is_lasting;
-    return rarity(a->row) < rarity(b->row);
+    return row_rarity(a->row) < row_rarity(b->row);
 }
 
 static bool shows(const struct trial *t, const struct real_finding *f)

@@ -26,6 +26,13 @@ static inline bool have_same_outcome(const struct real_finding *a, const struct 
 {
     return a->promise == b->promise && a->is_lasting == b->is_lasting;
 }
+/* What people do on purpose is more ordinary than any accident. A split of the servers is the rarest single fault. */
+static inline uint32_t row_rarity(enum row row)
+{
+    if (row == ROW_NONE || row_is_planned(row))
+        return row;
+    return ROWS + (row == ROW_PRIMARY_CUT ? ROW_FAILOVER : row);
+}
 bool finding_comes_before(const struct real_finding *a, const struct real_finding *b);
 void finding_shorten(struct pool *pool, struct real_finding *f);
 /* Sets the lengths of its cell. They stay unknown if a run on the way cannot be judged. */

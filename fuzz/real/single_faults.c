@@ -164,12 +164,22 @@ static void confirm(struct pool *pool, struct real_finding *f)
         f->repeated = pool_repeat(pool, f->trial, FINDING_REPEATS);
 }
 
+/* Lasting harm by one fault is told at once. Other harm waits until no candidate could come before it. */
+static bool is_worst(const struct search *s, const struct real_finding *f)
+{
+    if (f->row == ROW_SEVERAL)
+        return false;
+    for (const struct candidate *c = s->candidates.list.row; c < LIST_END(&s->candidates.list) && !f->is_lasting; c++)
+        if (is_open(s, c) && (s->can_last != 0 || row_rarity(c->row) < row_rarity(f->row)))
+            return false;
+    return true;
+}
+
 static void tell_if_worst(struct search *s)
 {
     struct real_search *out = s->out;
     struct real_finding *first = out->findings;
-    if (out->has_told || first == NULL || first->row == ROW_SEVERAL ||
-        !(first->is_lasting || has_every_outcome(s, first->row)))
+    if (out->has_told || first == NULL || !is_worst(s, first))
         return;
     finding_shorten(out->pool, first);
     out->has_told = true;

@@ -174,3 +174,9 @@ npm_into readers @mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 v
 # For the tests of real programs.
 npm_into clients ioredis@5.4.1 redlock@5.0.0-beta.2 redis-semaphore@5.6.2
 unpack_servers
+# For scenarios/real/bugs/bugs_test.sh.
+case " $* " in *" nightly "*)
+    for library in cron@1.1.0 cron@1.8.2; do npm_into "bugs/$library" $library; done
+    for library in bullmq@5.52.2 bullmq@6.1.2 bullmq@6.3.13; do npm_into "bugs/$library" $library ioredis@5.11.1; done
+    ;;
+esac
