@@ -26,7 +26,7 @@ struct point {
 struct point *points_of(const struct trial *trial, uint32_t *n);
 
 /* A *step* is a kind of event together with the kind before it on its node. This adds a run's steps to those that are
- * known, and returns whether any was new. `out`, if given, gets the first ones that no other recovery had. */
+ * known, and returns whether any was new. `out`, if given, gets the first that no other recovery had. */
 enum { RECOVERY_STEPS = 4 };
 struct recovery {
     struct point point[RECOVERY_STEPS];
@@ -34,8 +34,8 @@ struct recovery {
 };
 bool points_of_recovery(const struct trial *trial, struct arena *arena, struct interner *known, struct recovery *out);
 
-/* For a run whose last fault is long: shorter lengths, each of which ends just after another node has done something new.
- * A window of harm usually opens at such a moment. They ascend. */
+/* For a run whose last fault is long: shorter lengths, each of which ends just after another node has done
+ * something new. A window of harm usually opens at such a moment. They ascend. */
 uint32_t lengths_of(const struct trial *trial, ns lengths[MOMENTS_MAX]);
 
 /* "25.1s" */

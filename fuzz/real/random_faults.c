@@ -7,8 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { CORPUS_MAX = 64, PARENT_MOMENTS = 48, COVERAGE_SLOTS = 1 << 14, AHEAD_MAX = 128, DRAWS = 50 };
-enum { RUNS_FOR_WORSE = 24 }; /* after a finding, so many more look for one that breaks more rules */
+enum { CORPUS_MAX = 64, PARENT_MOMENTS = 48, COVERAGE_SLOTS = 1 << 14, AHEAD_MAX = 128, DRAWS = 1000 };
+enum { RUNS_FOR_WORSE = 24 };           /* after a finding, so many more look for one that breaks more rules */
+#define QUICK_RESTART (300 * NS_PER_MS) /* the node has forgotten its promises, and its peers have noticed nothing */
 
 static const ns lengths_in_ms[] = {100, 300, 1000, 2000, 3000, 5000, 8000, 12000, 20000, 30000, 45000, 60000, 90000};
 enum { LENGTHS = sizeof lengths_in_ms / sizeof *lengths_in_ms };
@@ -127,15 +128,29 @@ static ns draw_length(struct search *s, ns longest)
     return length > longest || below(s, 4) == 0 ? longest : length;
 }
 
+/* Nodes that share a machine crash together, and then none of them remembers what it has not saved. */
+static void add_crashes(struct search *s, struct draft_fault *f)
+{
+    const uint32_t services = s->fuzz->fault_free->run->unfinished;
+    for (uint32_t rest = (f->nodes & services) != 0 ? services : 0; rest != 0; rest &= rest - 1) {
+        ns longest = f->length;
+        if (below(s, 4) > 0 && real_may(s->plan, REAL_CRASH, lowest_bit(rest), &longest) && longest >= f->length)
+            f->nodes |= 1U << lowest_bit(rest);
+    }
+}
+
 /* False: it is no fault, or the `may` lines forbid it. */
 static bool draw_action(struct search *s, struct draft_fault *f, struct moment m)
 {
-    static const enum real_action actions[] = {REAL_PAUSE, REAL_PAUSE, REAL_CRASH,  REAL_CRASH,    REAL_CUT, REAL_CUT,
-                                               REAL_CUT,   REAL_DROP,  REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP};
+    static const enum real_action actions[] = {REAL_PAUSE, REAL_PAUSE, REAL_CRASH, REAL_CRASH,
+                                               REAL_CUT,   REAL_CUT,   REAL_CUT,   REAL_DROP};
+    static const enum real_action rarer[] = {REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP};
     const uint32_t workers = real_workers(s->plan), all = workers | s->plan->servers;
     bool hits_primary = m.primaries != 0 && below(s, 2) == 0;
     uint32_t victim = hits_primary ? one_of(s, m.primaries) : m.node != NONE32 && below(s, 2) ? m.node : one_of(s, all);
     f->action = hits_primary && below(s, 3) == 0 ? REAL_CUT : actions[below(s, sizeof actions / sizeof *actions)];
+    if (below(s, 8) == 0)
+        f->action = rarer[below(s, sizeof rarer / sizeof *rarer)];
     f->nodes = 1U << victim;
     if (f->action == REAL_DEPLOY || f->action == REAL_FAILOVER)
         return can_be_planned(s->fuzz->fault_free, f->action, victim) &&
@@ -151,7 +166,11 @@ static bool draw_action(struct search *s, struct draft_fault *f, struct moment m
     if (!real_may(s->plan, f->action, victim, &longest) ||
         ((f->action == REAL_CUT || f->action == REAL_DROP) && f->others == 0))
         return false;
+    if (f->action == REAL_CRASH && longest > QUICK_RESTART && below(s, 2) == 0)
+        longest = QUICK_RESTART;
     f->length = f->action == REAL_DROP ? 0 : draw_length(s, longest);
+    if (f->action == REAL_CRASH && below(s, 3) == 0)
+        add_crashes(s, f);
     if (f->action == REAL_JUMP && below(s, 2) == 0)
         f->length = -f->length;
     return true;

@@ -62,6 +62,7 @@ for name in deposit lease; do
     if grep -q 'w1 -> .*<- another node has written this since it was read' out; then good; else bad 'it does not'; fi
     says_not ': CONNECT'
 done
+fuzzes election 1 'two leaders in term 1' -n 100
 name=election
 if has_packages_for election; then
     echo 'may pause' >>election.real
