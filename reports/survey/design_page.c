@@ -185,7 +185,8 @@ static int write_cell(struct design_page *p, uint32_t i, enum row row)
     if (status > STATUS_GOOD || !has_run || cell->kind < CELL_TAKEOVER || cell->kind == CELL_UNDECIDED)
         return front_worse(status, STATUS_GOOD);
     status = write_run(p, i, row == ROW_OWN_FAULTS ? cell : &faults, cell_run_name(i, row),
-                       PHRASE("[?In '{}', {}: {}]", pictured && other == NULL, &k->name[i], title, cell_words(d, row)),
+                       PHRASE("[?In '{}', {}: {}[? (the length of the fault)]]", pictured && other == NULL, &k->name[i],
+                              title, cell_words(d, row), cell->kind == CELL_HARM && cell->all.least > NS_PER_MS),
                        &p->picture[i]);
     p->links.rows[i] |= (uint32_t)(status == STATUS_GOOD) << row;
     return front_worse(status, STATUS_GOOD);
@@ -299,6 +300,20 @@ static void put_added_lines(struct text *t, const struct design_report *r)
     }
 }
 
+/* A cure can promise something else: with terms, two leaders may act at once. */
+static void put_dropped_requirements(struct text *t, const struct covered_design *before,
+                                     const struct covered_design *cure)
+{
+    for (uint32_t i = 0; i < before->grid.n; i++) {
+        const struct requirement *r = &before->grid.requirement[i].r;
+        bool is_kept = false;
+        for (uint32_t n = 0; n < cure->grid.n; n++)
+            is_kept |= cure->grid.requirement[n].r.wanted == r->wanted;
+        if (!is_kept && before->grid.requirement[i].broken != 0)
+            SAY(t, "<p>It no longer promises that {:html}.</p>\n", requirement_text(before->d, r));
+    }
+}
+
 static void put_requirements(struct text *t, const struct design_page *p)
 {
     const struct design_report *r = p->report;
@@ -311,6 +326,8 @@ static void put_requirements(struct text *t, const struct design_page *p)
         put_safeguards(t, p->k, cure, p->k->with[shown]);
         put_added_lines(t, r);
     }
+    if (r->cure != NULL)
+        put_dropped_requirements(t, &r->design[shown], r->cure);
     text_add(t, "<div class=\"cards\">\n");
     design_grid_html(t, &r->design[shown], "The design");
     if (r->cure != NULL)

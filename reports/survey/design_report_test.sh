@@ -150,4 +150,6 @@ printf 'fencepost 2\nnode a\na:\n  wait 1s\n' >idle.fence
 check "a file with nothing to check still gets its counts" 0 coverage idle.fence -o idle
 complains 'nothing to check'
 holds idle/index.html 'protocol.html'
+check "a cure that promises less says so" 0 coverage "$tree/scenarios/start/heartbeat.fence" -o terms -j 1
+holds terms/index.html 'It no longer promises that two leaders never act at once'
 conclude
