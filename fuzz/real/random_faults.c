@@ -33,6 +33,7 @@ struct search {
     uint32_t n_points;
     uint32_t first_primaries;
     struct parent corpus[CORPUS_MAX];
+    struct parent nearest; /* to harm: the fewest faults with which a term was used again. It may have no moments */
     uint32_t n_corpus;
     uint64_t covered[COVERAGE_SLOTS];
     struct draft ahead[AHEAD_MAX], found;
@@ -89,17 +90,39 @@ static void add_moment(struct search *s, struct parent *p, struct moment m, uint
         p->moment[place] = m;
 }
 
+/* The node that has last said that it leads or holds. Faults aim at it as they do at a primary. */
+struct leader {
+    uint32_t nodes;
+    int64_t next_term;
+    bool has_reused_term; /* no harm if it was the same node, but only one fault away from it */
+};
+
+static bool follow_leader(struct leader *l, const struct trial *t, const struct real_event *e)
+{
+    const char *key;
+    const enum real_meaning meaning = real_meaning_of(t->plan, t->run, e, &key);
+    if (meaning != MEANS_LEADING && (meaning != MEANS_HOLDING || l->nodes == 1U << e->node))
+        return false;
+    l->nodes = 1U << e->node;
+    if (meaning == MEANS_LEADING && real_term_of(key) < INT64_MAX) {
+        l->has_reused_term |= real_term_of(key) < l->next_term;
+        l->next_term = real_term_of(key) + 1;
+    }
+    return true;
+}
+
 /* Returns whether a primary changed after a fault. */
 static bool learn(struct search *s, const struct trial *t, const struct draft *d)
 {
     uint64_t in_run[1024] = {0}, history = 0;
     struct parent p = {.draft = *d};
     struct roles roles = {0};
+    struct leader leader = {0};
     uint32_t seen = 0;
     bool is_faulty = false, covers_more = false, has_failover = false;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events && e->at < t->run->end;
          e++) {
-        bool is_role = e->kind == REAL_PROMOTED || e->kind == REAL_DEMOTED;
+        bool is_role = e->kind == REAL_PROMOTED || e->kind == REAL_DEMOTED || follow_leader(&leader, t, e);
         roles_follow(&roles, e);
         is_faulty |= e->kind == REAL_FAULT_BEGINS;
         has_failover |= is_faulty && e->kind == REAL_PROMOTED;
@@ -109,10 +132,12 @@ static bool learn(struct search *s, const struct trial *t, const struct draft *d
         uint64_t kind = is_role ? history : kind_of(t, e);
         covers_more |= is_new(s->covered, COVERAGE_SLOTS, kind);
         for (int copies = is_role ? 4 : is_new(in_run, 1024, kind); copies > 0 && is_faulty; copies--)
-            add_moment(s, &p, (struct moment){e->at, e->node, roles.primaries}, &seen);
+            add_moment(s, &p, (struct moment){e->at, e->node, roles.primaries | leader.nodes}, &seen);
     }
     if (d->n == 0)
-        s->first_primaries = roles.primaries;
+        s->first_primaries = roles.primaries | leader.nodes;
+    if (leader.has_reused_term && p.n_moments > 0 && (s->nearest.n_moments == 0 || d->n < s->nearest.draft.n))
+        s->nearest = p;
     if (covers_more && p.n_moments > 0)
         s->corpus[s->n_corpus < CORPUS_MAX ? s->n_corpus++ : below(s, CORPUS_MAX)] = p;
     return has_failover;
@@ -134,7 +159,7 @@ static void add_crashes(struct search *s, struct draft_fault *f)
     const uint32_t services = s->fuzz->fault_free->run->unfinished;
     for (uint32_t rest = (f->nodes & services) != 0 ? services : 0; rest != 0; rest &= rest - 1) {
         ns longest = f->length;
-        if (below(s, 4) > 0 && real_may(s->plan, REAL_CRASH, lowest_bit(rest), &longest) && longest >= f->length)
+        if (real_may(s->plan, REAL_CRASH, lowest_bit(rest), &longest) && longest >= f->length)
             f->nodes |= 1U << lowest_bit(rest);
     }
 }
@@ -157,7 +182,9 @@ static bool draw_action(struct search *s, struct draft_fault *f, struct moment m
                real_may(s->plan, f->action, victim, &f->length);
     ns longest = f->action == REAL_JUMP ? USUAL_STEP : LONGEST_FAULT;
     if (f->action == REAL_CUT) { /* a primary in a minority does harm only if a client is on its side */
-        f->nodes |= hits_primary && below(s, 4) > 0 ? 1U << one_of(s, workers) | (below(s, workers + 1) & workers) : 0;
+        f->nodes |= hits_primary && s->plan->node[victim].is_server && below(s, 4) > 0
+                        ? 1U << one_of(s, workers) | (below(s, workers + 1) & workers)
+                        : 0;
         f->nodes |= below(s, 4) == 0 ? 1U << one_of(s, all) : 0;
     }
     f->others = all & ~f->nodes;
@@ -219,6 +246,8 @@ static bool end_at_moment(struct search *s, struct draft *d, const struct parent
 static struct draft draw(struct search *s)
 {
     const struct parent *p = s->n_corpus > 0 && below(s, 2) == 0 ? &s->corpus[below(s, s->n_corpus)] : NULL;
+    if (s->nearest.n_moments > 0 && below(s, 3) == 0)
+        p = &s->nearest;
     struct draft d = p == NULL ? (struct draft){0} : p->draft;
     if (p != NULL && below(s, 3) == 0 && end_at_moment(s, &d, p))
         return d;
