@@ -72,7 +72,7 @@ fi
 
 if samples; then
     finds fenced 'before w1 sends "EVAL if": pause w1 for 26s' 'may pause w1'
-    says 'LOST from 25.1s to 30'
+    says 'LOST 25.1s to 30'
 else
     finds deposit 'before w1 sends "SET balance": pause w1 for 26s'
     finds fenced 'before w1 sends "EVAL if": pause w1 for 26s'

@@ -106,6 +106,7 @@ does "create app.db,$each$each"
 check 'one pause loses an update in SQLite' 1 run --real w.fence --only 'after a does "release": pause a for 1s'
 says 'the output is 1'
 
+use_examples
 fails_over() {
     name="a failover of $1"
     if ! command -v "$2" >/dev/null; then
