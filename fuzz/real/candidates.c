@@ -118,9 +118,12 @@ static bool fits(const struct row_fault *k, const struct point *p, bool is_after
     return is_after || (k->is_aimed && (k->action != REAL_CUT || is_request));
 }
 
-/* A crash does most harm after a change, and a pause before one. */
+/* A crash does most harm after a change, and a pause before one. Clients often handle a broken connection only after
+ * its handshake. */
 static uint32_t rank_at(const struct row_fault *k, const struct point *p, bool is_after)
 {
+    if (p->is_handshake && k->row == ROW_LOST)
+        return 1;
     if (p->kind != REAL_PRINTS && k->row == (is_after ? ROW_WORKER_PAUSES : ROW_WORKER_CRASHES))
         return p->rank + LESS_LIKELY;
     return p->rank;

@@ -166,7 +166,8 @@ struct point *points_of(const struct trial *t, uint32_t *n)
                                     .index = i,
                                     .silent_from = silent_from,
                                     .at = e->at,
-                                    .kind = e->kind};
+                                    .kind = e->kind,
+                                    .is_handshake = earlier == 0 && is_handshake(t, e)};
         name_event(t, e, &points[(*n)++]);
     }
     if (points != NULL)

@@ -19,6 +19,7 @@ struct point {
     uint32_t index;     /* of its event */
     ns silent_from, at; /* of its node's previous event, and of its own */
     enum real_event_kind kind;
+    bool is_handshake; /* the first of its kind */
 };
 
 /* The first two of each kind, and the first in each context, of one node for each command. They are sorted by rank.

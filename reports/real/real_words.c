@@ -83,6 +83,9 @@ static const char *violation_form(const struct real_promise *p, const struct vio
             return "{node} became the primary of term {text} at {at}, as {other} had at {since}";
         return "{to} confirmed \"{text}\" at {at}, while {other} had been the primary since {since}";
     default:
+        if (e->kind == REAL_EXITS)
+            return "it never works again: {node} ended at {at}, and no node was left to print "
+                   "\"{line}\"; " REAL_RESTART_ADVICE;
         if (!p->is_stated)
             return "it never works again: no job was done from {since}, when {node} printed \"{text}\", to the end at "
                    "{at}";
@@ -394,11 +397,23 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
     text_done(out, &labels);
 }
 
+/* With a `progress` line, the run has waited for it. */
+static bool ended_too_soon(const struct trial *t)
+{
+    for (uint32_t i = 0; i < t->plan->rules->n_lines; i++)
+        if (t->plan->rules->line[i].meaning == MEANS_PROGRESS)
+            return false;
+    return t->run->injected != 0 && t->run->unfinished != 0 && t->run->end >= t->plan->until &&
+           real_quiet_from(t->plan, t->run) > t->run->end - SHORTEST_STALL;
+}
+
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t)
 {
     const struct real_verdict *v = &t->verdict;
     for (uint32_t i = 0; i < v->n_violations; i++)
-        SAY(out, "  HARM  {}: {:shown}\n", trial_broken(t, i)->rule, real_violation_text(t, v->violation[i].invariant));
+        SAY(out, "  HARM  {}: {:shown}[?; both still held at the end]\n", trial_broken(t, i)->rule,
+            real_violation_text(t, v->violation[i].invariant),
+            trial_broken(t, i)->harm == HARM_TWO_HOLDERS && v->lasting >> v->violation[i].invariant & 1);
     if (v->problem.trouble != TROUBLE_NONE) {
         SAY(out, "  [?UNDECIDED|ERROR]  {:shown}\n", v->problem.trouble == TROUBLE_UNDECIDED, v->problem.text);
         real_add_problem(out, f, t, &v->problem);
@@ -407,7 +422,10 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
         if (trial_missed(t) >> i & 1)
             add_missed_fault(out, t, &t->plan->fault[i]);
     if (real_status(t) == STATUS_GOOD)
-        SAY(out, "  no harm in this run, which ended at {:time}\n", in_milliseconds(t->run->end));
+        SAY(out,
+            "  no harm in this run, which ended at {:time}[?. That may be too soon after the faults to see whether the "
+            "nodes work again; set a later `until`]\n",
+            in_milliseconds(t->run->end), ended_too_soon(t));
     real_add_failed_nodes(out, t);
 }
 
@@ -434,7 +452,7 @@ void real_add_difference(struct text *out, const struct trial *a, const struct t
 void real_add_repetition(struct text *out, const struct repetition *r)
 {
     if (r->runs == 0)
-        text_add(out, "The finding was not repeated.");
+        text_add(out, "No time was left to play the finding again.");
     else if (r->different == NULL)
         SAY(out, "The finding repeated {#time|times} in {}.", r->harmful, r->runs);
     else

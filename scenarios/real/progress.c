@@ -10,7 +10,6 @@
 
 #include <string.h>
 
-#define SHORTEST_STALL (60 * NS_PER_S)
 #define RECOVERY (10 * NS_PER_S) /* in which a restarted server may still fail */
 #define STEP (5 * NS_PER_S)
 
@@ -153,6 +152,20 @@ static struct backlog backlog_since(const struct real_plan *plan, const struct r
     return backlog;
 }
 
+/* If these nodes are all gone, and the last has ended by itself: that event. Else 0. */
+static uint32_t last_exit(const struct real_plan *plan, const struct real_run *run, uint32_t nodes)
+{
+    for (uint32_t i = run->n_events; i > 0 && (nodes & run->unfinished) == 0; i--) {
+        const struct real_event *e = &run->events[i - 1];
+        const struct real_fault *f = e->kind == REAL_FAULT_BEGINS ? &plan->fault[e->number] : NULL;
+        if (f != NULL && (f->action == REAL_CRASH || f->action == REAL_DEPLOY) && (f->nodes & nodes) != 0)
+            return 0;
+        if (e->kind == REAL_EXITS && nodes >> e->node & 1)
+            return run->end < plan->until || real_quiet_from(plan, run) != NS_NEVER ? i : 0;
+    }
+    return 0;
+}
+
 static void judge_line(struct judging *j, uint32_t promise)
 {
     const uint32_t line = j->plan->rules->promise[promise].source;
@@ -167,10 +180,13 @@ static void judge_line(struct judging *j, uint32_t promise)
         return;
     }
     const ns quiet = real_quiet_from(j->plan, j->run), at = last_time(j->plan, j->run, a, &last);
+    const uint32_t exit = last_exit(j->plan, j->run, with_peers(j->plan, a->nodes));
     if (real_has_stopped(j->plan, j->run, j->baseline, a, &last))
         real_violate(j, promise, j->run->end, 0, last);
     else if ((a->nodes & j->baseline->unfinished) == 0)
         return;
+    else if (exit != 0)
+        real_violate(j, promise, j->run->events[exit - 1].at, exit, last);
     else if (!is_still_due(j->plan, j->run, j->baseline, a))
         real_complain(&j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
                       "no node was left to print \"%.150s\"; " REAL_RESTART_ADVICE, text);

@@ -40,7 +40,7 @@ void real_read_meaning(struct cursor *c)
         cursor_fail(c, text, "this text is empty, so every line would match");
     for (uint32_t i = 0; i < rules->n_lines; i++)
         if (strcmp(rules->line[i].text, text->text) == 0)
-            cursor_fail(c, text, "this text has a meaning already");
+            cursor_fail(c, text, "this text has a meaning already; for a second one, print another line");
     cursor_need(c, "means");
     line.meaning = MEANS_EFFECT + cursor_choice(c, "meaning", meanings);
     if (line.meaning == MEANS_NOT_HOLDING)

@@ -85,6 +85,10 @@ plays 'a line that stops' 1 'progress: it never works again: no node printed "po
 plays 'a line that is late' 0 'no harm' "$late" "$polls" "$crash"
 plays 'a fault without an end proves no stall' 4 'a fault was still at work' "$sound" "$polls" 'at 18s: pause w'
 plays 'nor does a dead worker' 4 'no node was left to print' "$sound" "$polls" 'at 18s: crash w'
+plays 'a worker that gives up has broken its promise' 1 'w ended at 49.000s, and no node was left' "$polls" 'until 2m' \
+    'node w runs "mkdir started || exec sleep 30; while sleep 10; do echo polls; done"' "$crash"
+plays 'a run that ends just after its fault says so' 0 'too soon after the faults' "$sound" "$shop" "$jobs" \
+    'at 100s: pause w for 10s'
 plays 'a line that only a fault brings out proves nothing' 4 'no run without faults shows how often' "$polls" "$crash" \
     'node w runs "mkdir started || echo polls; sleep 999"' 'until 2m'
 plays 'a rare line has not stopped' 0 'no harm' 'node w runs "while sleep 3600; do echo polls; done"' "$polls" 'until 150m'

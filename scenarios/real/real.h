@@ -167,6 +167,10 @@ struct real_baseline {
     struct real_activity activity[REAL_ACTIVITIES_MAX];
 };
 
+#define REAL_RESTART_ADVICE "if a supervisor would start them again, add `restart after 2s` to their line"
+#define SHORTEST_STALL (60 * NS_PER_S)
+
+ns real_quiet_from(const struct real_plan *plan, const struct real_run *run); /* NS_NEVER: a fault outlasts the run */
 void real_baseline_make(struct real_baseline *b, const struct real_plan *plan, const struct real_run *run);
 /* Whether it is long overdue, though the faults are over. *last is the number of its last event, or 0. */
 bool real_has_stopped(const struct real_plan *plan, const struct real_run *run, const struct real_baseline *b,

@@ -155,6 +155,8 @@ void real_read_may(struct cursor *c)
         may.nodes = read_failover(c, false);
     else if (c->at->kind == T_WORD && !cursor_sees(c, "up") && !(is_deployment && cursor_sees(c, "within")))
         may.nodes = cursor_nodes(c);
+    if (cursor_sees(c, "for"))
+        cursor_fail(c, c->at, "a `may` line gives the longest fault; write 'up to' in place of 'for'");
     const bool has_grace = is_deployment && cursor_takes(c, "within");
     if (has_grace || (may.action != REAL_DROP && may.action != REAL_FAILOVER && cursor_takes(c, "up"))) {
         if (!has_grace)

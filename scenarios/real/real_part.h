@@ -67,11 +67,10 @@ struct judging {
     uint32_t printed; /* the `line` lines that matched, a bit each */
     bool ends_badly;  /* with an open job or a false `at end:` line, even if that rule is ignored */
 };
-#define REAL_RESTART_ADVICE "if a supervisor would start them again, add `restart after 2s` to their line"
 
 /* progress.c */
-ns real_quiet_from(const struct real_plan *plan, const struct real_run *run); /* NS_NEVER: a fault outlasts the run */
-ns real_next_stop(const struct real_plan *plan, const struct real_run *run);  /* the `next_stop` of every plan */
+
+ns real_next_stop(const struct real_plan *plan, const struct real_run *run); /* the `next_stop` of every plan */
 void real_judge_progress(struct judging *j);
 
 /* real_doubts.c: sets the verdict's problem. False: the end of this run cannot be judged. */
