@@ -110,7 +110,7 @@ class Player:
         verdict = lines[-1] if side == REAL else self.ask("run", side, schedule)[0]["cases"][0]
         broken = {violation["invariant"] for violation in verdict["violations"]}
         events = [line for line in lines if "verb" in line]
-        until = re.search(r"^until (\d+)s$", self.files[REAL].read_text(), re.MULTILINE)
+        until = re.search(r"^until (\d+)s$", self.files[side].read_text(), re.MULTILINE)
         if side == REAL and until and verdict["end_ns"] > (end := int(until[1]) * 10**9):
             # The model stops at `until`. The real run has gone on, because a job was still open then.
             broken = {"no-lost-job"} | {v["invariant"] for v in verdict["violations"] if v["at_ns"] <= end}
