@@ -164,14 +164,17 @@ static void confirm(struct pool *pool, struct real_finding *f)
         f->repeated = pool_repeat(pool, f->trial, FINDING_REPEATS);
 }
 
-/* Lasting harm by one fault is told at once. Other harm waits until no candidate could come before it. */
+/* Lasting harm waits only for the few planned faults. Other harm waits until no candidate could come before it. */
 static bool is_worst(const struct search *s, const struct real_finding *f)
 {
     if (f->row == ROW_SEVERAL)
         return false;
-    for (const struct candidate *c = s->candidates.list.row; c < LIST_END(&s->candidates.list) && !f->is_lasting; c++)
-        if (is_open(s, c) && (s->can_last != 0 || row_rarity(c->row) < row_rarity(f->row)))
+    for (const struct candidate *c = s->candidates.list.row; c < LIST_END(&s->candidates.list); c++) {
+        const bool is_more_ordinary = row_rarity(c->row) < row_rarity(f->row);
+        if (is_open(s, c) &&
+            (f->is_lasting ? is_more_ordinary && row_is_planned(c->row) : is_more_ordinary || s->can_last != 0))
             return false;
+    }
     return true;
 }
 
@@ -201,6 +204,8 @@ static void play_candidates(struct search *s)
         const struct candidate c = *next;
         s->spent[c.row] += cost_of(c.row, candidates_learn(&s->candidates, c, t) ? COST_OF_NEW : COST_OF_KNOWN);
         take_result(s, &c, t);
+        if (s->out->findings != NULL && s->out->findings->is_lasting && !s->out->has_told)
+            s->spent[ROW_DEPLOY] = s->spent[ROW_FAILOVER] = COST_OF_NEW; /* the first line waits for them */
     }
 }
 

@@ -34,5 +34,5 @@ finds() { # BUG FAULTY-LIBRARY FIXED-LIBRARY FIRST-LINE
 
 finds cron-clock cron@1.1.0 cron@1.8.2 'one wrong clock of a worker can make a side effect happen twice'
 finds bullmq-outage bullmq@6.1.2 bullmq@6.3.13 'one crash of a server can stop the work for good'
-finds bullmq-upsert bullmq@5.52.2 bullmq@6.3.13 'one crash of a worker can stop the work for good'
+finds bullmq-upsert bullmq@5.52.2 bullmq@6.3.13 'one deployment can stop the work for good'
 conclude
