@@ -33,9 +33,7 @@ static const struct row_fault {
                   {ROW_FAILOVER, REAL_FAILOVER, true, false},
                   {ROW_WORKER_CLOCK, REAL_JUMP, false, false},
                   {ROW_SERVER_CLOCK, REAL_JUMP, true, false}};
-#define FOR_ROW_FAULTS(k)                                                                                 \
-    for (const struct row_fault *k = row_faults; k < row_faults + sizeof row_faults / sizeof *row_faults; \
-         k++) /* NOLINT */
+enum { ROW_FAULTS = sizeof row_faults / sizeof *row_faults };
 
 static void add(struct candidates *all, struct candidate c)
 {
@@ -84,7 +82,7 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
         f.length = LONGEST_FAULT;
     else if (k->action == REAL_CRASH && !stays_down(all->fault_free, victim))
         f.length = RESTART;
-    else if (k->action == REAL_JUMP)
+    if (k->action == REAL_JUMP)
         f.length = USUAL_STEP;
     if (!real_may(plan, k->action, victim, &f.length))
         return;
@@ -131,11 +129,11 @@ static uint32_t rank_at(const struct row_fault *k, const struct point *p, bool i
 
 static void add_point(struct candidates *all, const struct point *p, uint32_t nth)
 {
-    FOR_ROW_FAULTS(k)
-    for (int is_after = 0; is_after < 2; is_after++)
-        if (fits(k, p, is_after) && (k->is_aimed || (nth < FEW_POINTS && k->action != REAL_JUMP)))
-            add_fault(all, k, p, (struct draft_fault){.point = p, .is_after = is_after}, rank_at(k, p, is_after),
-                      nth < FEW_POINTS);
+    for (const struct row_fault *k = row_faults; k < row_faults + ROW_FAULTS; k++)
+        for (int is_after = 0; is_after < 2; is_after++)
+            if (fits(k, p, is_after) && (k->is_aimed || (nth < FEW_POINTS && k->action != REAL_JUMP)))
+                add_fault(all, k, p, (struct draft_fault){.point = p, .is_after = is_after}, rank_at(k, p, is_after),
+                          nth < FEW_POINTS);
 }
 
 /* In the wait before a point, a node is idle or in the middle of a job. What it reads from a file or writes to one is
@@ -144,8 +142,7 @@ static void add_wait(struct candidates *all, const struct point *p, uint32_t nth
 {
     const struct draft_fault middle = {.at = (p->silent_from + p->at) / 2 / NS_PER_MS * NS_PER_MS};
     const struct draft_fault end = {.at = p->at / NS_PER_MS * NS_PER_MS - NS_PER_MS};
-    FOR_ROW_FAULTS(k)
-    {
+    for (const struct row_fault *k = row_faults; k < row_faults + ROW_FAULTS; k++) {
         if (k->row == ROW_WORKER_PAUSES) {
             add_fault(all, k, p, end, p->rank + LESS_LIKELY, true);
             add_fault(all, k, p, middle, p->rank + LESS_LIKELY, true);
@@ -164,9 +161,9 @@ static void add_for_may(struct candidates *all, const struct real_may *may)
         const bool is_server = plan->node[node].is_server;
         const struct point p = {
             .node = is_server ? lowest_bit(real_workers(plan)) : node, .server = NONE32, .primary = node};
-        FOR_ROW_FAULTS(k)
-        if (k->action == may->action && k->hits_server == is_server && may->nodes >> node & 1)
-            add_fault(all, k, &p, (struct draft_fault){.at = middle}, 0, true);
+        for (const struct row_fault *k = row_faults; k < row_faults + ROW_FAULTS; k++)
+            if (k->action == may->action && k->hits_server == is_server && may->nodes >> node & 1)
+                add_fault(all, k, &p, (struct draft_fault){.at = middle}, 0, true);
     }
 }
 
@@ -182,7 +179,7 @@ void candidates_begin(struct candidates *all, const struct trial *fault_free)
     else if (points != NULL)
         memcpy(points, found, n * sizeof *points);
     free(found);
-    for (uint32_t i = 0, waits = 0; i < n && !all->arena.failed; i++) {
+    for (uint32_t i = 0, waits = 0; i < n && points != NULL && !all->arena.failed; i++) {
         add_point(all, &points[i], i);
         if (points[i].at - points[i].silent_from >= LONG_SILENCE)
             add_wait(all, &points[i], waits++);

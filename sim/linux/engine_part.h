@@ -97,10 +97,10 @@ struct thread {
     uint64_t moved; /* bytes that a blocking call has written or read so far */
     uint64_t rest;  /* where a sleep that is interrupted stores what is left of it */
 
-    bool has_downgraded; /* by its last event of a file lock */
     uint64_t futex_order;
     bool is_woken;
-    ns spins_since; /* NS_NEVER: it has waited or done something since it last spun */
+    bool has_downgraded; /* by its last event of a file lock */
+    ns spins_since;      /* NS_NEVER: it has waited or done something since it last spun */
     int put_off_signal;
     int fork_result;
     bool has_changed_arguments; /* of an execve; if that fails, they are restored */
