@@ -251,7 +251,10 @@ static void add_probe(struct text *t, const struct checked *k, const struct line
 
 static void add_broken(struct text *t, const struct covered_design *c)
 {
+    uint32_t undecided = 0;
     for (const struct graded_requirement *one = c->grid.requirement; one < c->grid.requirement + c->grid.n; one++) {
+        if (one->broken == 0 && one->r.state != REQUIREMENT_HOLDS)
+            undecided++;
         if (one->broken == 0)
             continue;
         const enum row row = one->r.state == REQUIREMENT_BROKEN && one->r.row < ROW_OWN_FAULTS
@@ -260,6 +263,7 @@ static void add_broken(struct text *t, const struct covered_design *c)
         SAY(t, "Broken [?when|with] {}: {}[? (assumed)].\n", row > ROW_NONE && row < ROW_OWN_FAULTS, row_title(row),
             requirement_text(c->d, &one->r), one->r.source == SOURCE_ASSUMED);
     }
+    SAY(t, "[?Neither broken nor shown to hold: {#requirement|requirements}.\n]", undecided > 0, undecided);
 }
 
 void design_report_text(struct text *t, const struct design_report *r)
