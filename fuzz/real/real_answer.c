@@ -5,7 +5,6 @@
 #include "fuzz/real/single_faults.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 /* The table has its words by rule. */
 static const char *rule_of_cell(const struct real_promise *p)

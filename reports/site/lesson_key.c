@@ -24,7 +24,7 @@ void lesson_beside(struct text *t, const char *path, const char *ending)
 int lesson_read_beside(const char *path, const char *ending, char **bytes, size_t *n)
 {
     struct text name = {0};
-    int error, status = STATUS_GOOD;
+    int error = 0, status = STATUS_GOOD;
     *bytes = NULL;
     *n = 0;
     lesson_beside(&name, path, ending);
