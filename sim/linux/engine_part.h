@@ -187,6 +187,11 @@ void engine_record_file(const struct node *n, const char *text);
 struct real_event *engine_record(enum real_event_kind kind, const struct node *n, const char *text);
 /* The same note is made only once. */
 void engine_note(const struct node *n, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* For an option or call that is not simulated, such as "IPv6 sockets (refused)". The answer lists them. */
+static inline void engine_note_lack(const struct node *n, const char *what)
+{
+    real_lacks_add(&engine.run->lacks, what, 1U << n->index);
+}
 
 /* --- faults.c ------------------------------------------------------------------------------------------------ */
 

@@ -29,6 +29,20 @@ void real_complain(struct real_problem *p, enum real_trouble trouble, uint32_t n
     va_end(args);
 }
 
+void real_lacks_add(struct real_lacks *lacks, const char *what, uint32_t nodes)
+{
+    uint32_t i = 0;
+    while (i < lacks->n && strncmp(lacks->lack[i].what, what, sizeof lacks->lack[i].what - 1) != 0)
+        i++;
+    if (i >= REAL_LACKS_MAX - 1) {
+        i = REAL_LACKS_MAX - 1;
+        what = "further options and calls";
+    }
+    if (i == lacks->n)
+        (void)snprintf(lacks->lack[lacks->n++].what, sizeof lacks->lack[i].what, "%s", what);
+    lacks->lack[i].nodes |= nodes;
+}
+
 static int lower(int c) { return c >= 'A' && c <= 'Z' ? c + ('a' - 'A') : c; }
 
 bool request_contains(const char *words, const char *part)

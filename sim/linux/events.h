@@ -49,6 +49,17 @@ struct real_problem {
     char text[600];
 };
 
+/* Options and calls that the engine accepted or refused without simulating them. */
+enum { REAL_LACKS_MAX = 24 };
+struct real_lacks {
+    struct real_lack {
+        char what[92];
+        uint32_t nodes;
+    } lack[REAL_LACKS_MAX];
+    uint32_t n;
+};
+void real_lacks_add(struct real_lacks *lacks, const char *what, uint32_t nodes);
+
 struct real_run {
     struct real_event *events;
     char *texts;
@@ -59,6 +70,7 @@ struct real_run {
     bool is_whole;       /* it was played to its end */
     bool must_restart;   /* it says nothing. The workspace has learnt from it, and the plan must be played again */
     struct real_problem problem;
+    struct real_lacks lacks;
 };
 
 void real_run_free(struct real_run *run);

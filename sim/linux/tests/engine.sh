@@ -24,6 +24,19 @@ one_node() {
     printf '%s\n' "$@" >>w.fence
 }
 
+# same_as_linux COMMAND [LINE...]: it must succeed on plain Linux, and print the same there as in a run.
+# Both start from the same files, because the run comes first and changes none.
+same_as_linux() {
+    command=$1
+    shift
+    one_node "{ $command; } && echo passed" "$@"
+    check "as on Linux: $command" 0 trace --real w.fence
+    sed -n 's/^[^w]* w prints: //p' out >"$work/simulated"
+    { sh -c "$command" && echo passed; } 2>&1 </dev/null | grep . >"$work/native"
+    holds "$work/native" passed
+    same "$work/native" "$work/simulated"
+}
+
 # under WRAPPER: from now on, `check` runs Fencepost through this command.
 under() {
     : "${plain_fencepost:=$fencepost}"
