@@ -6,7 +6,7 @@
  *     a virtual socket, the output  a write is an event: the engine takes the bytes, and the call is skipped
  *     any other socket, a pipe      it is tried without waiting, and a blocking call goes on when it can
  */
-#include "sim/linux/engine_part.h"
+#include "sim/linux/net/net_part.h"
 
 #if ENGINE_IS_BUILT
 #include <poll.h>

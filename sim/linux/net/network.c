@@ -7,7 +7,7 @@
  * A packet takes 1 ms between two nodes. A cut holds packets back, as TCP's retransmissions would. A paused node still
  * takes connections and bytes, because its kernel does.
  */
-#include "sim/linux/engine_part.h"
+#include "sim/linux/net/net_part.h"
 
 #if ENGINE_IS_BUILT
 #include <sys/epoll.h>
@@ -99,7 +99,10 @@ void network_open(void)
 
 static struct end *other_end(const struct end *e) { return &e->connection->end[e == e->connection->end]; }
 
-static bool is_cut_off(const struct end *e) { return engine.closed[other_end(e)->node] >> e->node & 1; }
+static bool is_cut_off(const struct end *e)
+{
+    return engine.closed[other_end(e)->node] >> e->node & 1 || engine.node[e->node].is_off;
+}
 
 static struct packet *post(struct end *to, enum packet_kind kind, size_t size)
 {
@@ -215,6 +218,16 @@ static void close_end(struct end *e, int error)
     e->socket->error = error != 0 && e->socket->error == EINPROGRESS ? ECONNREFUSED : error;
 }
 
+void network_forget(const struct node *n)
+{
+    for (struct connection *c = connections; c != NULL; c = c->next)
+        for (struct end *e = c->end; e < c->end + 2; e++)
+            if (e->node == n->index) {
+                close_end(e, ECONNRESET);
+                other_end(e)->first = NULL;
+            }
+}
+
 /* False: the listener's backlog is full. */
 static bool reach_listener(struct end *e)
 {
@@ -258,6 +271,8 @@ static bool take_packet(struct end *e, struct packet *p)
     char filler[FILLER_BYTES];
     if (p->kind == PACKET_SYN)
         return reach_listener(e);
+    if (e->fd < 0 && p->kind == PACKET_DATA)
+        (void)post(other_end(e), PACKET_RESET, 0);
     if (e->fd < 0)
         return true;
     if (p->kind == PACKET_DATA)

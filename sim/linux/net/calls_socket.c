@@ -3,7 +3,7 @@
  * calls_socket.c - makes a unix socket look like TCP. A program only ever gets unix sockets, and those reach only
  * paths in the run's folder. That is why it can reach no real address.
  */
-#include "sim/linux/engine_part.h"
+#include "sim/linux/net/net_part.h"
 
 #if ENGINE_IS_BUILT
 #include <netinet/in.h>
