@@ -54,7 +54,7 @@ static bool open_table(struct design *d, struct diags *diags)
     d->has_leaders = design_has_leaders(d->written);
     const bool has_replicas = design_has_replicas(d->written);
     for (uint32_t row = 0; row < ROWS; row++)
-        if (row_is_planned(row) || (row_needs_replicas(row) && !has_replicas)) {
+        if (row_is_real_only(row) || (row_needs_replicas(row) && !has_replicas)) {
             d->cell[row].kind = CELL_ABSENT;
             d->known |= UINT32_C(1) << row;
         }

@@ -60,7 +60,7 @@ static bool is_tried_by_default(const struct compiled *c, enum row row)
     if (row == ROW_RESET)
         return plan_has_connections(&c->model);
     if (row != ROW_EFFECT_TIMEOUT)
-        return row != ROW_DISK_LOST && !row_is_planned(row);
+        return row != ROW_DISK_LOST && !row_is_real_only(row);
     for (uint32_t process = 0; process < c->sim.n_processes; process++)
         if (process_handles_effect_timeout(&c->model, (uint16_t)process))
             return true;

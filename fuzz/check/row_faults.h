@@ -25,8 +25,10 @@ enum row {
     ROW_DISK_LOST,
     ROW_WORKER_CLOCK,
     ROW_SERVER_CLOCK,
-    ROW_DEPLOY, /* these two: only for real programs */
+    ROW_DEPLOY, /* these four: only for real programs */
     ROW_FAILOVER,
+    ROW_PROCESS,
+    ROW_REBOOT,
     ROW_OWN_FAULTS,
     ROW_SEVERAL, /* samples with two and three faults */
     ROW_AFTER_CRASH,
@@ -39,7 +41,7 @@ enum row {
     ROWS
 };
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */
-static inline bool row_is_planned(enum row row) { return row == ROW_DEPLOY || row == ROW_FAILOVER; }
+static inline bool row_is_real_only(enum row row) { return row >= ROW_DEPLOY && row <= ROW_REBOOT; }
 static inline bool row_needs_replicas(enum row row)
 {
     return (row >= ROW_PRIMARY_DIES && row <= ROW_PRIMARY_CUT) || row >= ROW_WRITES_LOST;

@@ -21,18 +21,21 @@ static const struct row_fault {
     enum real_action action;
     bool hits_server;
     bool is_aimed; /* it is tried at every point */
-} row_faults[] = {{ROW_WORKER_PAUSES, REAL_PAUSE, false, true},
-                  {ROW_WORKER_CRASHES, REAL_CRASH, false, true},
-                  {ROW_CUT, REAL_CUT, false, true},
-                  {ROW_LOST, REAL_DROP, false, true},
-                  {ROW_SERVER_HANGS, REAL_PAUSE, true, true},
-                  {ROW_SERVER_RESTARTS, REAL_CRASH, true, true},
-                  {ROW_PRIMARY_CUT, REAL_CUT, true, true},
-                  {ROW_DEPLOY, REAL_DEPLOY, false, false},
-                  {ROW_DEPLOY, REAL_DEPLOY, true, false},
-                  {ROW_FAILOVER, REAL_FAILOVER, true, false},
-                  {ROW_WORKER_CLOCK, REAL_JUMP, false, false},
-                  {ROW_SERVER_CLOCK, REAL_JUMP, true, false}};
+    enum real_scope scope;
+} row_faults[] = {{ROW_WORKER_PAUSES, REAL_PAUSE, .is_aimed = true},
+                  {ROW_WORKER_CRASHES, REAL_CRASH, .is_aimed = true},
+                  {ROW_CUT, REAL_CUT, .is_aimed = true},
+                  {ROW_LOST, REAL_DROP, .is_aimed = true},
+                  {ROW_SERVER_HANGS, REAL_PAUSE, .hits_server = true, .is_aimed = true},
+                  {ROW_SERVER_RESTARTS, REAL_CRASH, .hits_server = true, .is_aimed = true},
+                  {ROW_PRIMARY_CUT, REAL_CUT, .hits_server = true, .is_aimed = true},
+                  {ROW_DEPLOY, REAL_DEPLOY, .hits_server = false},
+                  {ROW_DEPLOY, REAL_DEPLOY, .hits_server = true},
+                  {ROW_FAILOVER, REAL_FAILOVER, .hits_server = true},
+                  {ROW_WORKER_CLOCK, REAL_JUMP, .hits_server = false},
+                  {ROW_SERVER_CLOCK, REAL_JUMP, .hits_server = true},
+                  {ROW_REBOOT, REAL_CRASH, .hits_server = true, .scope = SCOPE_MACHINE},
+                  {ROW_REBOOT, REAL_CRASH, .hits_server = false, .scope = SCOPE_MACHINE}};
 enum { ROW_FAULTS = sizeof row_faults / sizeof *row_faults };
 
 static void add(struct candidates *all, struct candidate c)
@@ -49,12 +52,18 @@ static void add_with_length(struct candidates *all, struct candidate c, ns lengt
     add(all, c);
 }
 
+static bool allows(const struct real_may *may, const struct row_fault *k, uint32_t node)
+{
+    return may->action == k->action && may->scope == k->scope && may->nodes >> node & 1;
+}
+
 /* Fills in whom the fault hits. False: it cannot happen there. */
 static bool aim(const struct trial *fault_free, const struct row_fault *k, const struct point *p, struct draft_fault *f)
 {
     const struct real_plan *plan = fault_free->plan;
     const uint32_t victim = k->hits_server ? p->primary : p->node;
     f->action = k->action;
+    f->scope = k->scope;
     f->nodes = 1U << victim;
     if (k->row == ROW_PRIMARY_CUT)
         f->nodes |= 1U << p->node;
@@ -65,6 +74,8 @@ static bool aim(const struct trial *fault_free, const struct row_fault *k, const
     }
     if (k->action == REAL_DEPLOY || k->action == REAL_FAILOVER)
         return can_be_planned(fault_free, k->action, victim);
+    if (k->row == ROW_REBOOT) /* without a network, it is only a crash */
+        return plan->rules->n_mays > 0 || p->server != NONE32 || p->kind == REAL_SENDS;
     if (k->row == ROW_PRIMARY_CUT)
         return (f->others & plan->servers) != 0;
     return (k->action != REAL_CUT && k->action != REAL_DROP) || f->others != 0;
@@ -78,16 +89,16 @@ static void add_fault(struct candidates *all, const struct row_fault *k, const s
     const uint32_t victim = k->hits_server ? p->primary : p->node;
     if (victim == NONE32 || !aim(all->fault_free, k, p, &f))
         return;
-    if (k->action == REAL_PAUSE || k->action == REAL_CUT || (k->action == REAL_CRASH && k->hits_server && with_outage))
+    if (k->action == REAL_PAUSE || k->action == REAL_CUT || (k->row == ROW_SERVER_RESTARTS && with_outage))
         f.length = LONGEST_FAULT;
     else if (k->action == REAL_CRASH && !stays_down(all->fault_free, victim))
         f.length = RESTART;
     if (k->action == REAL_JUMP)
         f.length = USUAL_STEP;
-    if (!real_may(plan, k->action, victim, &f.length))
+    if (!real_may(plan, k->action, k->scope, victim, &f.length))
         return;
     for (uint32_t i = 0; i < plan->rules->n_mays; i++)
-        if (plan->rules->may[i].action == k->action && plan->rules->may[i].nodes >> victim & 1)
+        if (allows(&plan->rules->may[i], k, victim))
             all->mays |= 1U << i;
     struct candidate c = {.row = k->row, .draft = {{f}, 1}, .rank = rank};
     c.is_longest = k->action == REAL_PAUSE || k->action == REAL_CUT || (k->action == REAL_CRASH && f.length > RESTART);
@@ -152,6 +163,25 @@ static void add_wait(struct candidates *all, const struct point *p, uint32_t nth
     }
 }
 
+/* At the first few points that concern its node, and in the middle of its life. */
+static void add_process(struct candidates *all, const struct real_process *process, const struct point *points,
+                        uint32_t n)
+{
+    const struct trial *t = all->fault_free;
+    const struct point victim = {.node = process->node};
+    const ns to = process->to < t->run->end ? process->to : t->run->end;
+    const ns middle = (process->from + to) / 2 / NS_PER_MS * NS_PER_MS;
+    for (enum real_action action = REAL_PAUSE; action <= REAL_CRASH && process->from < to; action++) {
+        const struct row_fault k = {ROW_PROCESS, action, .scope = SCOPE_PROCESS};
+        uint32_t rank = 0;
+        for (const struct point *p = points; p < points + n && rank < FEW_WAITS; p++)
+            if ((p->node == process->node || p->primary == process->node) && p->at > process->from && p->at < to)
+                add_fault(all, &k, &victim, (struct draft_fault){.point = p, .is_after = true, .process = process},
+                          rank++, false);
+        add_fault(all, &k, &victim, (struct draft_fault){.at = middle, .process = process}, 1, false);
+    }
+}
+
 /* A `may` line can name a node that has no points, such as a standby. */
 static void add_for_may(struct candidates *all, const struct real_may *may)
 {
@@ -162,7 +192,7 @@ static void add_for_may(struct candidates *all, const struct real_may *may)
         const struct point p = {
             .node = is_server ? lowest_bit(real_workers(plan)) : node, .server = NONE32, .primary = node};
         for (const struct row_fault *k = row_faults; k < row_faults + ROW_FAULTS; k++)
-            if (k->action == may->action && k->hits_server == is_server && may->nodes >> node & 1)
+            if (k->hits_server == is_server && allows(may, k, node))
                 add_fault(all, k, &p, (struct draft_fault){.at = middle}, 0, true);
     }
 }
@@ -184,6 +214,8 @@ void candidates_begin(struct candidates *all, const struct trial *fault_free)
         if (points[i].at - points[i].silent_from >= LONG_SILENCE)
             add_wait(all, &points[i], waits++);
     }
+    for (uint32_t i = 0; i < fault_free->run->n_processes && points != NULL && !all->arena.failed; i++)
+        add_process(all, &fault_free->run->process[i], points, n);
     for (uint32_t i = 0; i < rules->n_mays; i++)
         if (!(all->mays >> i & 1))
             add_for_may(all, &rules->may[i]);
@@ -200,12 +232,13 @@ static void add_second_faults(struct candidates *all, const struct draft *first,
     struct candidate c = {.row = ROW_SEVERAL, .draft = *first, .rank = nth + p->rank, .is_longest = true};
     struct draft_fault *f = &c.draft.fault[c.draft.n++];
     *f = (struct draft_fault){.point = p, .action = REAL_PAUSE, .nodes = 1U << p->node, .length = LONGEST_FAULT};
-    if (real_may(all->fault_free->plan, REAL_PAUSE, p->node, &f->length))
+    if (real_may(all->fault_free->plan, REAL_PAUSE, SCOPE_NODE, p->node, &f->length))
         add(all, c);
     ns length = RESTART;
     f->action = REAL_CRASH;
     f->is_after = true;
-    if (!stays_down(all->fault_free, p->node) && real_may(all->fault_free->plan, REAL_CRASH, p->node, &length))
+    if (!stays_down(all->fault_free, p->node) &&
+        real_may(all->fault_free->plan, REAL_CRASH, SCOPE_NODE, p->node, &length))
         add_with_length(all, c, length, 0);
 }
 

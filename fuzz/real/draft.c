@@ -4,6 +4,7 @@
  */
 #include "fuzz/real/draft.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 struct writer {
@@ -24,6 +25,15 @@ static void add_names(struct writer *w, const char *before, uint32_t nodes)
         add(w, " ", w->plan->node[lowest_bit(nodes)].name);
 }
 
+static void add_process(struct writer *w, const struct real_process *p)
+{
+    char ordinal[16] = "";
+    if (p->ordinal > 1)
+        (void)snprintf(ordinal, sizeof ordinal, " #%u", (unsigned)p->ordinal);
+    add(w, " process \"", p->name);
+    add(w, "\"", ordinal);
+}
+
 static void add_action(struct writer *w, const struct draft_fault *f)
 {
     static const char *const actions[] = {
@@ -33,7 +43,10 @@ static void add_action(struct writer *w, const struct draft_fault *f)
         add(w, "failover ", real_cluster_of(w->plan, lowest_bit(f->nodes))->name);
         return;
     }
-    add_names(w, is_partition ? "partition" : actions[f->action], f->nodes);
+    const char *action = f->scope == SCOPE_MACHINE ? "reboot" : actions[f->action];
+    add_names(w, is_partition ? "partition" : action, f->nodes);
+    if (f->scope == SCOPE_PROCESS)
+        add_process(w, f->process);
     if (f->action == REAL_CUT)
         add_names(w, is_partition ? " |" : " -", f->others);
     if (f->action == REAL_DROP)

@@ -18,8 +18,10 @@ struct draft_fault {
     bool is_after;
     ns at;
     enum real_action action;
-    uint32_t nodes, others; /* a cut or a drop is between the two sets */
-    ns length;              /* 0: it has no end. A clock steps by so much, and a deployment has this grace period */
+    enum real_scope scope;
+    const struct real_process *process; /* SCOPE_PROCESS: one of the run without faults */
+    uint32_t nodes, others;             /* a cut or a drop is between the two sets */
+    ns length; /* 0: it has no end. A clock steps by so much, and a deployment has this grace period */
 };
 
 struct draft {

@@ -58,7 +58,7 @@ void finding_shorten(struct pool *pool, struct real_finding *f)
     const struct draft_fault *last = &f->draft.fault[f->draft.n - 1];
     const ns round = (last->length / NS_PER_S + 1) * NS_PER_S;
     ns longest = LONGEST_FAULT;
-    (void)real_may(pool->plan, last->action, lowest_bit(last->nodes), &longest);
+    (void)real_may(pool->plan, last->action, last->scope, lowest_bit(last->nodes), &longest);
     if (last->length % NS_PER_S != 0 && round <= longest)
         (void)prefer_length(pool, f, round);
 }

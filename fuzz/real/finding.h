@@ -26,7 +26,8 @@ static inline bool have_same_outcome(const struct real_finding *a, const struct 
 {
     return a->promise == b->promise && a->is_lasting == b->is_lasting;
 }
-/* What people do on purpose is more ordinary than any accident. A split of the servers is the rarest single fault. */
+static inline bool row_is_planned(enum row row) { return row == ROW_DEPLOY || row == ROW_FAILOVER; }
+/* What people do on purpose is more ordinary than any accident. A split of the servers is rarer than a wrong clock. */
 static inline uint32_t row_rarity(enum row row)
 {
     if (row == ROW_NONE || row_is_planned(row))

@@ -211,6 +211,8 @@ struct trial *pool_play(struct pool *pool, const char *schedule)
         trial_free(trial);
         return NULL;
     }
+    for (uint32_t i = 0; trial != NULL && i < trial->run->lacks.n; i++)
+        real_lacks_add(&pool->lacks, trial->run->lacks.lack[i].what, trial->run->lacks.lack[i].nodes);
     pool->played++;
     return trial;
 }

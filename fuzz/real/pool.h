@@ -31,6 +31,7 @@ struct pool {
     bool has_stopped;            /* by goes_on() or by the problem */
     struct real_problem problem; /* why nothing can be played */
     struct trial *setup;         /* if that is a failed set-up of a server: its run */
+    struct real_lacks lacks;     /* of all runs that were asked for */
     struct real_baseline baseline;
     struct workspace *workspace;
     struct pool_job *jobs;

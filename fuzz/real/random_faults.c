@@ -159,9 +159,22 @@ static void add_crashes(struct search *s, struct draft_fault *f)
     const uint32_t services = s->fuzz->fault_free->run->unfinished;
     for (uint32_t rest = (f->nodes & services) != 0 ? services : 0; rest != 0; rest &= rest - 1) {
         ns longest = f->length;
-        if (real_may(s->plan, REAL_CRASH, lowest_bit(rest), &longest) && longest >= f->length)
+        if (real_may(s->plan, REAL_CRASH, f->scope, lowest_bit(rest), &longest) && longest >= f->length)
             f->nodes |= 1U << lowest_bit(rest);
     }
+}
+
+static void draw_scope(struct search *s, struct draft_fault *f, uint32_t victim)
+{
+    const struct real_run *run = s->fuzz->fault_free->run;
+    uint32_t seen = 0;
+    for (const struct real_process *p = run->process; p < run->process + run->n_processes; p++)
+        if (p->node == victim && below(s, ++seen) == 0)
+            f->process = p;
+    if (f->process != NULL && below(s, 2) == 0)
+        f->scope = SCOPE_PROCESS;
+    else if (f->action == REAL_CRASH && below(s, 5) == 0)
+        f->scope = SCOPE_MACHINE;
 }
 
 /* False: it is no fault, or the `may` lines forbid it. */
@@ -179,7 +192,9 @@ static bool draw_action(struct search *s, struct draft_fault *f, struct moment m
     f->nodes = 1U << victim;
     if (f->action == REAL_DEPLOY || f->action == REAL_FAILOVER)
         return can_be_planned(s->fuzz->fault_free, f->action, victim) &&
-               real_may(s->plan, f->action, victim, &f->length);
+               real_may(s->plan, f->action, SCOPE_NODE, victim, &f->length);
+    if (f->action <= REAL_CRASH)
+        draw_scope(s, f, victim);
     ns longest = f->action == REAL_JUMP ? USUAL_STEP : LONGEST_FAULT;
     if (f->action == REAL_CUT) { /* a primary in a minority does harm only if a client is on its side */
         f->nodes |= hits_primary && s->plan->node[victim].is_server && below(s, 4) > 0
@@ -190,13 +205,13 @@ static bool draw_action(struct search *s, struct draft_fault *f, struct moment m
     f->others = all & ~f->nodes;
     if (f->others != 0 && (f->action == REAL_DROP || (f->nodes == 1U << victim && below(s, 3) == 0)))
         f->others = 1U << one_of(s, f->others);
-    if (!real_may(s->plan, f->action, victim, &longest) ||
+    if (!real_may(s->plan, f->action, f->scope, victim, &longest) ||
         ((f->action == REAL_CUT || f->action == REAL_DROP) && f->others == 0))
         return false;
     if (f->action == REAL_CRASH && longest > QUICK_RESTART && below(s, 2) == 0)
         longest = QUICK_RESTART;
     f->length = f->action == REAL_DROP ? 0 : draw_length(s, longest);
-    if (f->action == REAL_CRASH && below(s, 3) == 0)
+    if (f->action == REAL_CRASH && f->scope != SCOPE_PROCESS && below(s, 3) == 0)
         add_crashes(s, f);
     if (f->action == REAL_JUMP && below(s, 2) == 0)
         f->length = -f->length;

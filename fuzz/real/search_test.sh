@@ -56,6 +56,33 @@ answers 'two waiters take over a stale lock' 1 'a second fault during a recovery
     'may crash w1' 'may pause w2 w3 up to 3s'
 says 'does "rmdir lock": pause'
 
+echo 'while sleep 2; do touch lease; echo renewed; done' >renew.sh
+echo 'while sleep 2; do echo leading; done' >lead.sh
+for fault in pause crash; do
+    answers "a $fault of the process that renews a lease" 1 'a fault of one process can make two holders' \
+        'node a runs "touch lease; sh renew.sh & sh lead.sh"' 'line "leading" means holding unless paused' 'until 30s' \
+        'node b runs "while sleep 5; do find lease -mmin +0.2 | sed s/lease/leading/; done"' "may $fault process"
+    says "$fault a process \"sh renew.sh\""
+    check "fuzz finds that $fault too" 1 fuzz --real w.fence
+    says "$fault a process \"sh renew.sh\""
+done
+answers 'a wrapper and its program do not fail alone' 4 'no fault of the `may` line 4 could be tried' \
+    'node w runs "echo a; sleep 2; timeout 5 sh lead.sh; echo paid 7"' 'line "paid" means effect' 'may crash process'
+
+compile calls
+cat >watch.sh <<'E2'
+exec 3<>/dev/tcp/s/7000 && echo hello >&3 && read -r first <&3 && sleep 5
+read -r -t 30 second <&3
+test $? -lt 128 || test "$(wc -l <starts)" = 1 || echo missed a restart
+echo over
+E2
+set -- 'server s runs "echo >>$HERE/starts; $HERE/calls echo"' 'node w runs "bash watch.sh; echo end"' \
+    'line "over" means effect' 'at end: expect count prints "missed" = 0'
+answers 'a client notices the crash of its server' 0 'NO HARM FOUND' "$@" 'may crash s'
+answers 'it misses a reboot' 1 'one reboot of a machine' "$@" 'may crash s' 'may reboot s'
+check 'fuzz finds the reboot too' 1 fuzz --real w.fence
+says 'reboot s'
+
 hold='hold() { echo acquired; sleep 1; echo released; }; if [ $NAME = w1 ]; then hold; sleep 6; hold; else sleep 3; hold; fi'
 answers 'a may line for the second node of a command' 1 'one pause of a worker can make two holders' \
     "node w1 w2 runs \"$hold\"" 'line "acquired" means holding' 'line "released" means not holding' \

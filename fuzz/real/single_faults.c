@@ -71,6 +71,11 @@ static void take_result(struct search *s, const struct candidate *c, struct tria
 {
     struct real_search *out = s->out;
     struct check_cell *cell = &out->design->cell[c->row];
+    if (c->row == ROW_PROCESS && trial_missed(t) != 0 && s->candidates.planned[c->row] > 1) {
+        s->candidates.planned[c->row]--; /* at that moment, the node had fewer processes of that name */
+        trial_free(t);
+        return;
+    }
     cell->samples++;
     out->holders |= t->verdict.holders;
     s->tested |= t->verdict.tested;

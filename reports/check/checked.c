@@ -44,6 +44,8 @@ const struct row_words row_words[ROWS] = {
         {"server-clock", "a server's clock is wrong", "one wrong clock of a server", {"server's", "clock"}, NULL},
     [ROW_DEPLOY] = {"deployment", "a deployment", "one deployment", {"deploy", ""}, NULL},
     [ROW_FAILOVER] = {"failover", "a planned failover", "one planned failover", {"planned", "failover"}, NULL},
+    [ROW_PROCESS] = {"one-process", "one process fails", "a fault of one process", {"one", "process"}, NULL},
+    [ROW_REBOOT] = {"reboot", "a machine reboots", "one reboot of a machine", {"reboot", ""}, NULL},
     [ROW_OWN_FAULTS] = {"own-faults", "the file's own faults", "the file's own faults", {"own", "faults"}, NULL},
     [ROW_SEVERAL] = {"several", "2 or 3 faults, sampled", "faults that come together", {"2 or 3", "faults"}, NULL},
     [ROW_AFTER_CRASH] = {"takeover-crash", "takeover after a crash", NULL, {"longest", "takeover"}, NULL},

@@ -56,7 +56,9 @@ struct text real_stopped_words(const struct trial *t, const struct real_activity
 struct text real_outcome(const struct trial *t); /* one line, not escaped */
 /* For the first line of an answer: a sentence that points to the notes of real_add_failed_nodes(), or "". */
 const char *real_doubt_words(const struct trial *fault_free);
+struct text real_lacks_text(const struct real_plan *plan, const struct real_lacks *lacks); /* not escaped */
 /* These add whole lines for a terminal. */
+void real_add_lacks(struct text *out, const struct real_plan *plan, const struct real_lacks *lacks);
 void real_add_problem(struct text *out, const struct real_file *f, const struct trial *t, const struct real_problem *p);
 void real_add_verdict(struct text *out, const struct real_file *f, const struct trial *t);
 void real_add_failed_nodes(struct text *out, const struct trial *t);

@@ -94,6 +94,7 @@ static void add_run(struct real_file *f, const struct real_fuzz *z, const struct
     } else if (z->fault_free != NULL) {
         real_add_problem(&verdict, f, z->fault_free, &z->fault_free->verdict.problem);
         real_add_failed_nodes(&verdict, z->fault_free);
+        real_add_lacks(&verdict, f->plan, &f->pool.lacks);
     }
     /* What a program printed before it failed is the user's to read, and no part of the answer. */
     const struct trial *shown = t != NULL ? t : z->fault_free;
@@ -139,6 +140,7 @@ static void add_json(struct real_file *f, const struct real_fuzz *z)
     text_key_bool(&f->out, "exact", z->repeated.different == NULL && z->fault_free_repeated.different == NULL);
     real_json_faults(&f->out, t != NULL ? t : z->first_undecided);
     real_json_violations(&f->out, t);
+    JSON_FIELDS(&f->out, "not_simulated", real_lacks_text(f->plan, &f->pool.lacks));
     text_add(&f->out, "}\n");
 }
 

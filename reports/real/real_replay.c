@@ -19,7 +19,7 @@ static void json_run(struct text *out, const struct real_file *f, const struct t
     real_json_violations(out, t);
     real_json_faults(out, t);
     JSON_FIELDS(out, "order", text_c(&digest) + (digest.failed ? 0 : strlen("d1:")), "events", t->run->n_events,
-                "end_ns", t->run->end);
+                "end_ns", t->run->end, "not_simulated", real_lacks_text(t->plan, &t->run->lacks));
     text_done(out, &digest);
 }
 

@@ -149,6 +149,7 @@ static struct text notes_of(const struct checked_file *c)
             "the search shorter.\n",
             s->left, ((looking_now() - c->file->began) / s->pool->played * s->left / NS_PER_S + 1) * NS_PER_S);
     SAY(&out, "[?The `may` lines choose the faults and their lengths.\n]", s->pool->plan->rules->n_mays > 0);
+    real_add_lacks(&out, s->pool->plan, &s->pool->lacks);
     text_add(&out, "Not tried: late messages, power loss, most pairs of faults, and most repeats of a request.\n");
     return out;
 }
@@ -159,8 +160,10 @@ static void add_text(struct checked_file *c)
     const struct real_finding *first = s->findings;
     if (!s->has_told)
         add_head(s);
-    if (first == NULL && s->pool->played <= 2)
+    if (first == NULL && s->pool->played <= 2) {
+        real_add_lacks(&c->file->out, s->pool->plan, &s->pool->lacks);
         return;
+    }
     struct text notes = notes_of(c), command = {0};
     SAY(&notes, "{#run|runs} of your code[?, until the search was stopped].[? ]", s->pool->played, s->pool->has_stopped,
         first != NULL);
@@ -181,7 +184,7 @@ static const struct trial *example_of(const struct real_search *s, enum row row)
 static const enum row data_rows[] = {ROW_NONE,         ROW_WORKER_PAUSES, ROW_WORKER_CRASHES,  ROW_CUT,
                                      ROW_LOST,         ROW_SERVER_HANGS,  ROW_SERVER_RESTARTS, ROW_PRIMARY_CUT,
                                      ROW_OWN_FAULTS,   ROW_DEPLOY,        ROW_FAILOVER,        ROW_WORKER_CLOCK,
-                                     ROW_SERVER_CLOCK, ROW_SEVERAL};
+                                     ROW_SERVER_CLOCK, ROW_SEVERAL,       ROW_PROCESS,         ROW_REBOOT};
 enum { DATA_ROWS = sizeof data_rows / sizeof *data_rows };
 
 static const char *row_id(enum row row)
@@ -235,7 +238,8 @@ static void add_json(const struct checked_file *c)
     checked_requirements_json(out, s->design);
     if (s->fault_free != NULL)
         real_add_problem(&problem, c->file, s->fault_free, &s->fault_free->verdict.problem);
-    JSON_FIELDS(out, "notes", PHRASE("{}{}", problem, notes_of(c)));
+    JSON_FIELDS(out, "notes", PHRASE("{}{}", problem, notes_of(c)), "not_simulated",
+                real_lacks_text(s->pool->plan, &s->pool->lacks));
     text_add(out, "}\n");
 }
 

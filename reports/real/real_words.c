@@ -374,8 +374,11 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
 {
     struct text labels = {0};
     char label[REAL_LABEL_BYTES];
+    const struct real_event *note = NULL;
     uint32_t matches = 0, shown = 0;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
+        if (e->kind == REAL_NOTE && e->number == fault - t->plan->fault + 1)
+            note = e;
         if (fault->when == REAL_AT || e->node != fault->actor || e->kind != fault->verb)
             continue;
         matches += request_contains(real_text(t->run, e), fault->text);
@@ -386,7 +389,9 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
         text_done(&labels, &quoted);
     }
     SAY(out, "  This fault never happened: {:shown}\n", fault->written);
-    if (fault->when == REAL_AT)
+    if (note != NULL)
+        SAY(out, "    {} {:shown}.\n", real_node_name(t->plan, note->node), real_text(t->run, note));
+    else if (fault->when == REAL_AT)
         SAY(out, "    The run ended at {:time}.\n", in_milliseconds(t->run->end));
     else if (matches > 0)
         SAY(out, "    The text matched only {#time|times}.\n", matches);
@@ -395,6 +400,30 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
             t->plan->node[fault->actor].name, fault->verb == REAL_SENDS, fault->verb == REAL_FILE, &labels,
             shown > LABELS_SHOWN);
     text_done(out, &labels);
+}
+
+static bool is_of_library(const struct real_plan *plan, uint32_t node)
+{
+    return node < plan->n_nodes && (plan->node[node].is_member || plan->node[node].is_built_in);
+}
+
+/* The servers of the library are known to work without what they lack. */
+struct text real_lacks_text(const struct real_plan *plan, const struct real_lacks *lacks)
+{
+    struct text list = {0};
+    for (const struct real_lack *lack = lacks->lack; lack < lacks->lack + lacks->n; lack++) {
+        struct text names = {0};
+        for (uint32_t node = 0; node <= plan->n_nodes; node++)
+            if (lack->nodes >> node & 1 && !is_of_library(plan, node))
+                SAY(&names, "[?, ]{}", names.n > 0, real_node_name(plan, node));
+        SAY(&list, "[?[?; ]{} in {}]", names.n > 0, list.n > 0, (const char *)lack->what, names);
+    }
+    return list;
+}
+
+void real_add_lacks(struct text *out, const struct real_plan *plan, const struct real_lacks *lacks)
+{
+    SAY(out, "[Not simulated: {:shown}.\n]", real_lacks_text(plan, lacks));
 }
 
 /* With a `progress` line, the run has waited for it. */
@@ -427,6 +456,7 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
             "nodes work again; set a later `until`]\n",
             in_milliseconds(t->run->end), ended_too_soon(t));
     real_add_failed_nodes(out, t);
+    real_add_lacks(out, t->plan, &t->run->lacks);
 }
 
 /* --- repeating ----------------------------------------------------------------------------------------------- */

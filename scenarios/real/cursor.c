@@ -105,12 +105,14 @@ uint32_t cursor_node(struct cursor *c)
 }
 
 /* A word that is no name ends the list if the language has it there. Otherwise it is a misspelt name. */
-static bool ends_list(const struct cursor *c)
+bool cursor_ends_list(const struct cursor *c)
 {
-    static const char *const words[] = {"for", "up", "by", "jumps", "holding", "losing", "within"};
+    static const char *const words[] = {"for", "up", "by", "jumps", "holding", "losing", "within", "process"};
     bool is_known = false;
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         is_known |= cursor_sees(c, words[i]);
+    if (cursor_sees(c, "process") && c->at[1].kind == T_STRING)
+        return true;
     return c->at->kind != T_WORD || (is_known && find_nodes(c) == 0);
 }
 
@@ -121,7 +123,7 @@ uint32_t cursor_nodes(struct cursor *c)
         uint32_t named = find_nodes(c);
         c->at += named != 0;
         nodes |= named != 0 ? named : 1U << cursor_node(c);
-    } while (!ends_list(c));
+    } while (!cursor_ends_list(c));
     return nodes;
 }
 

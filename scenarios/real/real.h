@@ -60,6 +60,7 @@ struct real_check {
 
 struct real_may {
     enum real_action action;
+    enum real_scope scope;
     uint32_t nodes;
     ns longest; /* 0: not said. DEPLOY: the grace period. JUMP: the size of the step */
     uint32_t line;
@@ -117,7 +118,7 @@ struct real_plan *real_with_faults(const struct real_plan *plan, const char *con
 void real_plan_free(struct real_plan *plan);
 
 /* Whether a search may hit this node with this fault. Without `may` lines it may. An `up to` replaces *length. */
-bool real_may(const struct real_plan *plan, enum real_action action, uint32_t node, ns *length);
+bool real_may(const struct real_plan *plan, enum real_action action, enum real_scope scope, uint32_t node, ns *length);
 
 /* The run that plays the `setup` command of this server. It must come before any other run. NULL: no memory. */
 struct real_plan *real_setup_plan(const struct real_plan *plan, uint32_t server);

@@ -88,13 +88,28 @@ static uint32_t read_failover(struct cursor *c, bool needs_name)
     return replicas;
 }
 
+static void read_process(struct cursor *c, struct real_fault *f)
+{
+    if (f->action > REAL_CRASH || f->scope == SCOPE_MACHINE)
+        cursor_fail(c, c->at - 1, "only `pause` and `crash` can hit one process");
+    if ((f->nodes & (f->nodes - 1)) != 0)
+        cursor_fail(c, c->at - 1, "a process belongs to one node or server, but this line names several");
+    f->scope = SCOPE_PROCESS;
+    f->process = cursor_token(c, T_STRING, "a part of the process's command line, in quotes")->text;
+    f->nth_process = c->at->kind == T_ORDINAL ? (uint32_t)c->at++->value : 1;
+}
+
 static void read_action(struct cursor *c, struct real_fault *f)
 {
-    enum { PARTITION = REAL_FAILOVER + 1 };
-    static const char *const actions[] = {"pause", "crash",  "cut",      "drop",      "delay", "wall",
-                                          "heal",  "deploy", "failover", "partition", NULL};
+    enum { PARTITION = REAL_FAILOVER + 1, REBOOT };
+    static const char *const actions[] = {"pause", "crash",  "cut",      "drop",      "delay",  "wall",
+                                          "heal",  "deploy", "failover", "partition", "reboot", NULL};
     refuse_model_faults(c);
     uint32_t action = cursor_choice(c, "fault", actions);
+    if (action == REBOOT) {
+        action = REAL_CRASH;
+        f->scope = SCOPE_MACHINE;
+    }
     f->action = action == PARTITION ? REAL_CUT : (enum real_action)action;
     if (action == PARTITION)
         read_groups(c, f);
@@ -104,6 +119,8 @@ static void read_action(struct cursor *c, struct real_fault *f)
         f->nodes = read_failover(c, true);
     else if (action != REAL_HEAL)
         f->nodes = cursor_nodes(c);
+    if (cursor_takes(c, "process"))
+        read_process(c, f);
     if (action == REAL_FAILOVER)
         f->duration = FAILOVER_MAX;
     if (action == REAL_DEPLOY && cursor_sees(c, "for"))
@@ -141,11 +158,14 @@ void real_read_fault(struct cursor *c, enum real_when when)
 
 void real_read_may(struct cursor *c)
 {
-    static const char *const actions[] = {"pause", "crash", "cut", "drop", "deploy", "failover", "step", NULL};
-    static const enum real_action kinds[] = {REAL_PAUSE,  REAL_CRASH,    REAL_CUT, REAL_DROP,
-                                             REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP};
+    static const char *const actions[] = {"pause",    "crash", "cut",    "drop", "deploy",
+                                          "failover", "step",  "reboot", NULL};
+    static const enum real_action kinds[] = {REAL_PAUSE,  REAL_CRASH,    REAL_CUT,  REAL_DROP,
+                                             REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP, REAL_CRASH};
     struct real_may may = {.action = REAL_CUT, .nodes = UINT32_MAX, .line = c->first->line};
     refuse_model_faults(c);
+    if (cursor_sees(c, "reboot"))
+        may.scope = SCOPE_MACHINE;
     if (!cursor_takes(c, "partition"))
         may.action = kinds[cursor_choice(c, "fault that a search of real programs tries", actions)];
     if (may.action == REAL_JUMP)
@@ -153,8 +173,10 @@ void real_read_may(struct cursor *c)
     const bool is_deployment = may.action == REAL_DEPLOY;
     if (may.action == REAL_FAILOVER)
         may.nodes = read_failover(c, false);
-    else if (c->at->kind == T_WORD && !cursor_sees(c, "up") && !(is_deployment && cursor_sees(c, "within")))
+    else if (!cursor_ends_list(c) && !cursor_sees(c, "up") && !(is_deployment && cursor_sees(c, "within")))
         may.nodes = cursor_nodes(c);
+    if (may.action <= REAL_CRASH && may.scope == SCOPE_NODE && cursor_takes(c, "process"))
+        may.scope = SCOPE_PROCESS;
     if (cursor_sees(c, "for"))
         cursor_fail(c, c->at, "a `may` line gives the longest fault; write 'up to' in place of 'for'");
     const bool has_grace = is_deployment && cursor_takes(c, "within");
@@ -169,10 +191,10 @@ void real_read_may(struct cursor *c)
         c->plan->rules->may[c->plan->rules->n_mays++] = may;
 }
 
-bool real_may(const struct real_plan *plan, enum real_action action, uint32_t node, ns *length)
+bool real_may(const struct real_plan *plan, enum real_action action, enum real_scope scope, uint32_t node, ns *length)
 {
     for (const struct real_may *may = plan->rules->may; may < plan->rules->may + plan->rules->n_mays; may++)
-        if (may->action == action && may->nodes >> node & 1) {
+        if (may->action == action && may->scope == scope && may->nodes >> node & 1) {
             *length = may->longest > 0 ? may->longest : *length;
             return true;
         }

@@ -28,9 +28,11 @@ const struct real_syntax real_syntax[] = {
     {"line \"TEXT\" means progress", "harm is that it is never printed again, though the faults are over"},
     {"ignore rule NAME", "accepts that this rule breaks"},
     {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",
-     "stages a pause, crash, cut, partition, heal, drop, delay, `wall NAME jumps D`, `deploy NAME [within D]` or "
+     "stages a pause, crash, reboot, cut, partition, heal, drop, delay, `wall NAME jumps D`, `deploy NAME [within D]` "
+     "or "
      "`failover CLUSTER`"},
-    {"may pause | crash | cut | drop | deploy | failover | step wall [NAME...] [up to D]",
+    {"pause | crash NAME process \"TEXT\" [#N] [for D]", "hits the oldest process with that text in its command line"},
+    {"may pause | crash | reboot | cut | drop | deploy | failover | step wall [NAME...] [process] [up to D]",
      "chooses what a search tries"},
     {"until TIME", "ends the run, for programs that never end"},
     {"limit stall D | megabytes N | events N", "changes a limit of a run"},
@@ -80,6 +82,7 @@ static uint32_t read_program(struct cursor *c, struct real_node *node)
     if (kind >= SINGLE)
         return kind - SINGLE;
     node->command = kind == REDIS ? "exec redis-server --protected-mode no" : "exec postgres -D .";
+    node->is_built_in = true;
     if (kind == POSTGRES) {
         const char *schema = "";
         if (cursor_takes(c, "with"))

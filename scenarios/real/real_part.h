@@ -31,6 +31,7 @@ uint32_t cursor_choice(struct cursor *c, const char *what, const char *const *wo
 const struct token *cursor_token(struct cursor *c, enum token_kind kind, const char *what);
 ns cursor_duration(struct cursor *c);
 uint32_t cursor_node(struct cursor *c);
+bool cursor_ends_list(const struct cursor *c);
 uint32_t cursor_nodes(struct cursor *c); /* one or more, as a set */
 /* The text of the line from this token up to the cursor. */
 const char *cursor_written(struct cursor *c, const struct token *from);

@@ -98,6 +98,7 @@ struct entry {
 
 struct hold {
     uint32_t subject, node, event;
+    int process; /* that printed the line */
     bool excuses_pauses, counts;
 };
 
@@ -112,6 +113,7 @@ struct translator {
     LIST(struct hold) holds;
     uint32_t excused; /* the nodes that are paused, or have just resumed */
     ns excused_until[REAL_NODES_MAX];
+    int excused_process[REAL_NODES_MAX]; /* 0: all of them */
     struct roles roles;
     uint32_t promotion[REAL_NODES_MAX]; /* the latest such event */
 };
@@ -150,10 +152,16 @@ static void count_hold(struct translator *x, struct hold *h, bool counts)
     h->counts = counts;
 }
 
+static bool is_excused(const struct translator *x, const struct hold *h)
+{
+    const int process = x->excused_process[h->node];
+    return h->excuses_pauses && x->excused >> h->node & 1 && (process == 0 || process == h->process);
+}
+
 static void count_holds(struct translator *x)
 {
     for (struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
-        count_hold(x, h, !h->excuses_pauses || !(x->excused >> h->node & 1));
+        count_hold(x, h, !is_excused(x, h));
 }
 
 static void begin_hold(struct translator *x, uint32_t subject, uint32_t node, bool excuses_pauses)
@@ -161,36 +169,47 @@ static void begin_hold(struct translator *x, uint32_t subject, uint32_t node, bo
     for (const struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
         if (h->subject == subject && h->node == node)
             return;
-    *LIST_ADD(&x->trace->arena, &x->holds) = (struct hold){subject, node, x->event, excuses_pauses, false};
+    const int process = x->run->events[x->event - 1].process;
+    *LIST_ADD(&x->trace->arena, &x->holds) = (struct hold){subject, node, x->event, process, excuses_pauses, false};
     count_holds(x);
 }
 
-/* An empty key ends all holds of the promise, and NONE32 those of all promises. */
+static void end_hold(struct translator *x, struct hold *h)
+{
+    count_hold(x, h, false);
+    *h = x->holds.row[--x->holds.n];
+}
+
+/* An empty key ends all holds of the promise. */
 static void end_holds(struct translator *x, uint32_t node, uint32_t promise, const char *key)
 {
     for (uint32_t i = x->holds.n; i-- > 0 && !x->trace->arena.failed;) {
         struct hold *h = &x->holds.row[i];
         const struct real_subject *s = &x->trace->subjects.row[h->subject];
-        if (h->node != node || (promise != NONE32 && s->promise != promise) ||
-            (*key != '\0' && strcmp(key, s->key) != 0))
-            continue;
-        count_hold(x, h, false);
-        *h = x->holds.row[--x->holds.n];
+        if (h->node == node && s->promise == promise && (*key == '\0' || strcmp(key, s->key) == 0))
+            end_hold(x, h);
     }
 }
 
-static void end_process(struct translator *x, uint32_t node)
+/* process 0: all those of the node. */
+static void end_process(struct translator *x, uint32_t node, int process)
 {
-    end_holds(x, node, NONE32, "");
-    x->excused &= ~(1U << node);
+    for (uint32_t i = x->holds.n; i-- > 0 && !x->trace->arena.failed;) {
+        struct hold *h = &x->holds.row[i];
+        if (h->node == node && (process == 0 || process == h->process))
+            end_hold(x, h);
+    }
+    if (process == 0)
+        x->excused &= ~(1U << node);
 }
 
 /* A pause excuses only as much again, so that it cannot hide an overlap that it has not caused. */
-static void excuse(struct translator *x, uint32_t node, ns pause)
+static void excuse(struct translator *x, uint32_t node, int process, ns pause)
 {
     const ns until = pause == NS_NEVER ? NS_NEVER : x->now + 2 * pause;
     if (!(x->excused >> node & 1) || until > x->excused_until[node])
         x->excused_until[node] = until;
+    x->excused_process[node] = x->excused >> node & 1 && x->excused_process[node] != process ? 0 : process;
     x->excused |= 1U << node;
     count_holds(x);
 }
@@ -314,10 +333,10 @@ static void add_fault(struct translator *x, const struct real_event *e)
         if (!begins) {
             (void)add(x, FAULT_SUBJECT, f->action == REAL_CRASH ? V_RESTARTS : V_RESUMES, node, NONE16);
         } else if (f->action == REAL_CRASH) {
-            end_process(x, node);
+            end_process(x, node, e->process);
             record_set(&add(x, FAULT_SUBJECT, V_CRASHES, node, NONE16)->record, CRASHES_FOR, lasts);
         } else {
-            excuse(x, node, f->duration);
+            excuse(x, node, e->process, f->duration);
             record_set(&add(x, FAULT_SUBJECT, V_PAUSES, node, NONE16)->record, PAUSES_FOR, lasts);
         }
     }
@@ -336,7 +355,7 @@ static void add_event(struct translator *x, const struct real_event *e)
             add_replica_event(x, i, e);
     }
     if (e->kind == REAL_EXITS || e->kind == REAL_STARTS)
-        end_process(x, e->node);
+        end_process(x, e->node, e->process);
     if ((e->kind == REAL_FAULT_BEGINS || e->kind == REAL_FAULT_ENDS) && e->at <= x->run->end)
         add_fault(x, e);
 }

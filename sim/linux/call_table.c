@@ -16,6 +16,8 @@
 #define ALLOWED(call)               [SYS_##call] = {#call, .treatment = CALL_ALLOWED}
 #define IGNORED(call)               [SYS_##call] = {#call, .treatment = CALL_IGNORED}
 #define OPTIONAL(call)              [SYS_##call] = {#call, .treatment = CALL_OPTIONAL}
+#define ACCEPTED(call)              [SYS_##call] = {#call, .treatment = CALL_HANDLED, .handle = call_pretend}
+#define REFUSED(call)               [SYS_##call] = {#call, .treatment = CALL_HANDLED, .handle = call_refuse}
 #define LACKING(call)               [SYS_##call] = {#call, .treatment = CALL_LACKING}
 #define ON_FILE(call, handler, ...) [SYS_##call] = {#call, CALL_HANDLED, handler, {__VA_ARGS__}}
 
@@ -127,18 +129,21 @@ const struct call_row call_table[CALL_NUMBERS] = {
     ALLOWED(setfsgid), ALLOWED(clock_getres), ALLOWED(sched_get_priority_max), ALLOWED(sched_get_priority_min),
     ALLOWED(ioctl), /* but only the requests that calls.c lists */
 
-    /* These do nothing, and succeed: a crash loses no written data, and there is one core. */
+    /* These return 0, which is right: a crash loses no written data, and scheduling has its default settings. */
     IGNORED(fsync), IGNORED(fdatasync), IGNORED(sync), IGNORED(syncfs), IGNORED(sync_file_range),
-    IGNORED(sched_setaffinity), IGNORED(sched_setparam), IGNORED(sched_setscheduler), IGNORED(sched_getscheduler),
-    IGNORED(setpriority), IGNORED(ioprio_set), IGNORED(ioprio_get), IGNORED(timer_getoverrun),
+    IGNORED(sched_getscheduler), IGNORED(ioprio_get),
 
-    /* Programs try these first, and fall back on older calls that the engine has. */
-    OPTIONAL(clone3), OPTIONAL(rseq), OPTIONAL(io_uring_setup), OPTIONAL(io_setup), OPTIONAL(sendmmsg),
-    OPTIONAL(recvmmsg), OPTIONAL(epoll_pwait2), OPTIONAL(pidfd_open), OPTIONAL(sendfile), OPTIONAL(splice),
-    OPTIONAL(tee), OPTIONAL(preadv2), OPTIONAL(pwritev2), OPTIONAL(openat2), OPTIONAL(futex_waitv),
-    OPTIONAL(get_mempolicy), OPTIONAL(set_mempolicy), OPTIONAL(mbind), OPTIONAL(pkey_alloc), OPTIONAL(pkey_free),
-    OPTIONAL(perf_event_open), OPTIONAL(sched_getattr), OPTIONAL(sched_setattr), OPTIONAL(personality),
-    OPTIONAL(name_to_handle_at),
+    /* Runtimes try these first, and fall back on older calls that do the same. */
+    OPTIONAL(clone3), OPTIONAL(rseq), OPTIONAL(io_uring_setup), OPTIONAL(epoll_pwait2), OPTIONAL(pidfd_open),
+    OPTIONAL(openat2), OPTIONAL(get_mempolicy), OPTIONAL(pkey_alloc), OPTIONAL(pkey_free),
+
+    /* Most programs do without these. They return 0 or ENOSYS, and the answer names them. */
+    ACCEPTED(sched_setaffinity), ACCEPTED(sched_setparam), ACCEPTED(sched_setscheduler), ACCEPTED(setpriority),
+    ACCEPTED(ioprio_set), ACCEPTED(timer_getoverrun),
+    REFUSED(io_setup), REFUSED(splice), REFUSED(tee), REFUSED(preadv2), REFUSED(pwritev2), REFUSED(futex_waitv),
+    REFUSED(set_mempolicy), REFUSED(mbind), REFUSED(perf_event_open), REFUSED(sched_getattr), REFUSED(sched_setattr),
+    REFUSED(personality), REFUSED(name_to_handle_at),
+    REFUSED(sendmmsg), REFUSED(recvmmsg), REFUSED(sendfile),
 
     /* These have a row only so that the message can name them. */
     LACKING(semget), LACKING(semop), LACKING(semctl), LACKING(msgget), LACKING(msgsnd), LACKING(msgrcv),

@@ -53,6 +53,8 @@ call_handler call_clock_gettime, call_gettimeofday, call_time, call_times, call_
     call_inotify_add_watch, call_stat, call_access, call_readlink, call_look, call_change, call_touch, call_make,
     call_link, call_remove, call_rename, call_close, call_signalfd, call_exit_group;
 
+call_handler call_refuse, call_pretend;
+
 /* Calls that an older libc does not know. */
 #ifndef SYS_statx
 #define SYS_statx 332

@@ -112,13 +112,70 @@ enum next call_is_lacking(struct thread *t, const char *detail)
     return answer(t, -ENOSYS);
 }
 
+static enum next note_and_answer(struct thread *t, const char *treatment, int result)
+{
+    char what[64];
+    (void)snprintf(what, sizeof what, "the call %s (%s)", call_name(t->call.number), treatment);
+    engine_note_lack(t->node, what);
+    return answer(t, result);
+}
+
+enum next call_refuse(struct thread *t) { return note_and_answer(t, "refused", -ENOSYS); }
+enum next call_pretend(struct thread *t) { return note_and_answer(t, "accepted", 0); }
+
+static int log_file = -1;
+
+void calls_open_log(void)
+{
+    const char *path = getenv("FENCEPOST_LOG_CALLS");
+    if (path == NULL || path[0] == '\0')
+        return;
+    log_file = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+    engine_need(log_file >= 0, "open the file of FENCEPOST_LOG_CALLS");
+}
+
+/* The call is written before it is handled, so that the log shows one that never returns. */
+static void log_call(const struct thread *t)
+{
+    const char *name = call_name(t->call.number);
+    const struct path_argument *named = name == NULL ? NULL : call_table[t->call.number].path;
+    const uint64_t *arg = t->call.arg;
+    char path[PATH_MAX] = "";
+    if (named != NULL && named->path != NO_ARG && named->path != named->folder)
+        peek_text(t, arg[named->path], path, sizeof path);
+    for (char *c = path; *c != '\0'; c++)
+        if ((unsigned char)*c < ' ')
+            *c = '?';
+    (void)dprintf(log_file, "%lld.%06llds %s %d %s(%#lx, %#lx, %#lx, %#lx)%s%s", (long long)(engine.now / NS_PER_S),
+                  (long long)(engine.now % NS_PER_S / NS_PER_US), name_of(t->node), t->id,
+                  name == NULL ? "unknown" : name, arg[0], arg[1], arg[2], arg[3], path[0] == '\0' ? "" : " ", path);
+}
+
+static void log_result(const struct thread *t)
+{
+    enum { LAST_ERROR = 4095 };
+    const int64_t result = t->state == THREAD_GONE ? -ESRCH : processor_result(t);
+    if (t->repeats)
+        (void)dprintf(log_file, " waits\n");
+    else if (t->state != THREAD_GONE && !processor_is_answered(t))
+        (void)dprintf(log_file, " goes to the kernel\n");
+    else if (result < 0 && result >= -LAST_ERROR)
+        (void)dprintf(log_file, " fails: %s\n", strerror((int)-result));
+    else
+        (void)dprintf(log_file, " = %lld\n", (long long)result);
+}
+
 enum next calls_handle(struct thread *t)
 {
     call_handler *handle = call_name(t->call.number) == NULL ? NULL : call_table[t->call.number].handle;
     t->is_repeat = t->repeats;
     t->repeats = t->has_run = t->restarts = false;
     t->rest = 0;
+    if (log_file >= 0)
+        log_call(t);
     enum next next = handle == NULL ? call_is_lacking(t, "") : file_event_finish(t, handle(t));
+    if (log_file >= 0)
+        log_result(t);
     if (!t->repeats) {
         t->moved = 0;
         node_changed(t->node);

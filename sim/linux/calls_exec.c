@@ -70,7 +70,7 @@ enum next call_execve(struct thread *t)
     struct kernel_path path;
     struct script script;
     struct call call = t->call;
-    if (!t->node->has_started) /* the engine's own start of /bin/sh */
+    if (!t->node->has_started && t->tid == t->node->first_pid) /* the engine's own start of /bin/sh */
         return GOES_ON;
     int error = path_resolve_existing(t, &program);
     if (error != 0)

@@ -59,14 +59,57 @@ enum next call_setuid(struct thread *t)
 
 /* --- signals ------------------------------------------------------------------------------------------------- */
 
+/* The kernel would stop a process at its own pace. So it never sees SIGSTOP, and the engine stops running it. */
+static void expect_signal(struct thread *target, int signal)
+{
+    struct process *p = target->process;
+    if (signal == SIGSTOP)
+        p->is_stopped = true;
+    else if (signal != 0)
+        target->may_have_signal = true;
+    if (signal == SIGCONT)
+        p->is_stopped = p->has_reported_stop = false;
+}
+
+int take_stopped_child(const struct thread *t, int id)
+{
+    FOR_THREADS (u, t->node) {
+        struct process *p = u->process;
+        if (p->parent == t->process && p->is_stopped && !p->has_reported_stop && (id <= 0 || id == p->id)) {
+            p->has_reported_stop = true;
+            return p->id;
+        }
+    }
+    return 0;
+}
+
 static enum next send_signal(struct thread *t, struct call call, int signal)
 {
-    if (signal == SIGSTOP)
-        return call_is_lacking(t, " with SIGSTOP");
+    if (signal == SIGSTOP) {
+        engine_note_lack(t->node, "SIGCHLD and waitid for a stopped process");
+        threads_may_have_signal(t->node, NULL); /* so that a parent in wait4 asks again */
+        (void)answer(t, 0);
+        return park(t, THREAD_READY, NS_NEVER);
+    }
     (void)run_call(t, call);
     if (signal == SIGKILL)
         threads_reap_killed(t->node);
     return GOES_ON;
+}
+
+/* Workers share their files, so a pid file can name another one's process. They can ask whether it lives. */
+static int signal_other_worker(const struct thread *t, int id, int signal)
+{
+    for (uint32_t i = 0; i < engine.plan->n_nodes && real_is_worker(engine.plan, t->node->index); i++)
+        FOR_THREADS (u, &engine.node[i]) {
+            if (u->id != id || !real_is_worker(engine.plan, i))
+                continue;
+            if (signal == 0)
+                return 0;
+            engine_note_lack(t->node, "a signal to a process of another node (refused)");
+            return -EPERM;
+        }
+    return -ESRCH;
 }
 
 /* A negative id names a group, and 0 the caller's own. No group reaches beyond the node, which has its own session. */
@@ -77,11 +120,11 @@ enum next call_kill(struct thread *t)
     bool is_found = false;
     FOR_THREADS (u, t->node)
         if (target > 0 && (id > 0 ? u->process->pid == target || u->tid == target : getpgid(u->tid) == target)) {
-            u->may_have_signal |= signal != 0;
+            expect_signal(u, signal);
             is_found = true;
         }
     if (!is_found)
-        return answer(t, -ESRCH);
+        return answer(t, signal_other_worker(t, id, signal));
     return send_signal(t, with_arg(t->call, 0, (uint64_t)(int64_t)(id > 0 ? target : -target)), signal);
 }
 
@@ -90,7 +133,7 @@ static enum next signal_thread(struct thread *t, int id, uint64_t signal)
     struct thread *target = id > 0 ? living(t, id) : NULL;
     if (target == NULL)
         return answer(t, -ESRCH);
-    target->may_have_signal = true;
+    expect_signal(target, (int)signal);
     return send_signal(t, (struct call){SYS_tgkill, {(uint64_t)target->process->pid, (uint64_t)target->tid, signal}},
                        (int)signal);
 }
@@ -128,7 +171,7 @@ enum next call_prctl(struct thread *t)
     case PR_SET_DUMPABLE:
     case PR_SET_PTRACER:
     case PR_SET_TSC: return answer(t, 0);
-    case PR_SET_SECCOMP: return answer(t, -EINVAL);
+    case PR_SET_SECCOMP: engine_note_lack(t->node, "a seccomp filter (refused)"); return answer(t, -EINVAL);
     default: return GOES_ON;
     }
 }

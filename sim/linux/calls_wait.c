@@ -207,6 +207,12 @@ enum next call_wait4(struct thread *t)
         poke_zeros(t, arg[3], USAGE_BYTES);
         return answer(t, virtual_id((pid_t)child));
     }
+    const int stopped = child == 0 && arg[2] & WUNTRACED ? take_stopped_child(t, (int)arg[0]) : 0;
+    if (stopped != 0) {
+        const int status = SIGSTOP << 8 | 0x7f;
+        (void)poke(t, arg[1], &status, sizeof status);
+        return answer(t, stopped);
+    }
     return finish_try(t, child != 0, arg[2] & WNOHANG ? 0 : NS_NEVER);
 }
 

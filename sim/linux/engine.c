@@ -138,7 +138,12 @@ struct real_event *engine_record(enum real_event_kind kind, const struct node *n
         engine_stop(TROUBLE_UNDECIDED, n,
                     "%s too much: a run has room for %u requests and lines; `limit events N` gives it more",
                     kind == REAL_PRINTS ? "printed" : "sent", (unsigned)engine.plan->limits.events);
-    return add_event(kind, n, text);
+    struct real_event *e = add_event(kind, n, text);
+    if ((kind == REAL_SENDS || kind == REAL_PRINTS) && engine.running != NULL) {
+        e->process = engine.running->process->id;
+        process_has_acted(engine.running->node, engine.running->process);
+    }
+    return e;
 }
 
 /* No rule reads these events, so a run goes on when their room is full. */
@@ -192,7 +197,7 @@ static bool run_node(struct node *n)
     for (bool more = !is_paused(n); more; has_run |= more) {
         more = !is_paused(n) && timers_fire(n);
         FOR_THREADS (t, n) {
-            if (is_paused(n) || !can_run(t))
+            if (is_suspended(t) || !can_run(t))
                 continue;
             thread_run(t);
             more = true;
@@ -214,7 +219,7 @@ static ns next_deadline(void)
     for (const struct node *n = engine.node; n < engine.node + engine.n_nodes; n++) {
         next = is_paused(n) ? next : earlier(next, n->restarts_at);
         FOR_THREADS (t, n)
-            if (t->deadline != NS_NEVER && !is_paused(n))
+            if (t->deadline != NS_NEVER && !is_suspended(t))
                 next = earlier(next, t->deadline + 1);
     }
     return next;
@@ -407,6 +412,7 @@ void engine_main(const struct workspace *w, uint32_t slot, const struct real_pla
     (void)snprintf(engine.folder, sizeof engine.folder, "%s/%02u", w->root, (unsigned)slot % 100);
     (void)snprintf(engine.upper, sizeof engine.upper, "%s/files", engine.folder);
     set_up_process();
+    calls_open_log();
     originals_prepare();
     become_user(w, w->slot[slot].engine);
     choose_core(slot);

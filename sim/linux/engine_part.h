@@ -67,10 +67,17 @@ struct process {
     int id;
     uint32_t threads;
     uint64_t mapped; /* how much address space the engine has handed out */
-    const struct process *parent;
+    struct process *parent;
     int pidfd;      /* -1: the system has none */
     ns counted_cpu; /* what the stall limit has seen of its CPU time */
     bool is_static, has_had_sigterm, stops_at_close;
+
+    char title[REAL_TITLE_BYTES]; /* its command line at the last execve */
+    ns started_at;
+    uint32_t pauses;                    /* the faults that pause it alone, a bit each */
+    bool is_stopped, has_reported_stop; /* by SIGSTOP, and to its parent */
+    bool has_acted;
+    struct real_process *listed;
 };
 
 enum { NOT_BEGUN = -1 }; /* a fault has stopped the thread in front of its call */
@@ -117,7 +124,8 @@ struct node {
     uint64_t random, ticks;
     uint64_t sent, printed; /* bytes */
 
-    pid_t first_pid; /* whose exit status counts */
+    struct process *last_actor; /* that sent or printed */
+    pid_t first_pid;            /* whose exit status counts */
     int status;
     bool has_started, is_being_killed;
     bool has_signalfd;
@@ -160,6 +168,10 @@ extern struct engine engine;
 
 static inline const char *name_of(const struct node *n) { return real_node_name(engine.plan, n->index); }
 static inline bool is_paused(const struct node *n) { return engine.paused >> n->index & 1; }
+static inline bool is_suspended(const struct thread *t)
+{
+    return is_paused(t->node) || t->process->pauses != 0 || t->process->is_stopped;
+}
 /* What the command of a failover does is part of that fault, and makes no events. */
 static inline bool is_recorded(uint32_t node) { return node < engine.plan->n_nodes || engine.plays_finals; }
 static inline ns earlier(ns a, ns b) { return a < b ? a : b; }
@@ -209,16 +221,23 @@ bool faults_end_all(void); /* true: a server was paused, down or cut off */
 /* What becomes of the next message: by how much it is late, or NS_NEVER if it is dropped. */
 ns faults_on_message(uint32_t from, uint32_t to);
 
-/* --- nodes.c, output.c --------------------------------------------------------------------------------------- */
+/* --- nodes.c, processes.c, output.c -------------------------------------------------------------------------- */
 
 void node_prepare(struct node *n, uint32_t index);
 void node_start(struct node *n);
 void node_kill(struct node *n);
+void node_kill_process(struct node *n, const struct process *p);
 void node_terminate(struct node *n); /* with SIGTERM. It starts again after its end */
 void node_end_grace(struct node *n);
 void node_ended(struct node *n); /* its last thread has gone */
 void node_follow_role(struct node *n, const char *log_line);
 uint64_t node_random(struct node *n);
+
+void process_read_title(const struct process *p, char title[REAL_TITLE_BYTES]);
+/* The ordinal-th oldest whose command line contains the text. NULL: there is none. */
+struct process *process_find(const struct node *n, const char *text, uint32_t ordinal);
+void processes_describe(const struct node *n, char *out, size_t size);
+void process_has_acted(struct node *n, struct process *p);
 
 void output_open(struct node *n);
 int output_for_final_command(void);
@@ -299,6 +318,7 @@ extern const uint32_t processor_audit_arch,
 extern const uint16_t processor_elf_machine;
 void processor_read_call(struct thread *t);
 void processor_set_call(const struct thread *t, const struct call *call);
+bool processor_is_answered(const struct thread *t);
 int64_t processor_result(const struct thread *t);
 void processor_set_result(const struct thread *t, int64_t result);   /* at the end of any call */
 void processor_answer(const struct thread *t, int64_t result);       /* skips the call, and restores its arguments */
@@ -325,7 +345,10 @@ void vdso_install(struct thread *t);
 void vdso_show_time(struct node *n);
 
 const char *call_name(int64_t number); /* NULL: unknown */
+void calls_open_log(void);             /* before the engine becomes the programs' user */
 void calls_prepare(void);
+/* For WUNTRACED: the id of a child that SIGSTOP has stopped since it was last asked for, or 0. */
+int take_stopped_child(const struct thread *t, int id);
 bool calls_install_filter(void);
 void calls_stop_at_close(struct thread *t);
 enum next calls_handle(struct thread *t);

@@ -25,8 +25,10 @@ struct real_event {
     ns at;
     uint32_t text; /* an offset into the run's texts */
     /* SENDS: the connection. EXITS: the status, or 128 + a signal. PROMOTED: its rank.
-     * A fault or an output: its index */
+     * A fault or an output: its index. NOTE: 1 + the index of a fault that it tells did not happen, or 0 */
     uint32_t number;
+    /* The virtual id of the process that sent or printed, that a fault hit, or that started beside others. Else 0 */
+    int process;
     uint32_t size; /* SENDS: in bytes */
     uint8_t kind;  /* enum real_event_kind */
     uint8_t node, to;
@@ -60,6 +62,14 @@ struct real_lacks {
 };
 void real_lacks_add(struct real_lacks *lacks, const char *what, uint32_t nodes);
 
+/* A process that works beside another one of its node, so that it can fail alone. */
+enum { REAL_PROCESSES_MAX = 32, REAL_TITLE_BYTES = 96 };
+struct real_process {
+    char name[REAL_TITLE_BYTES];
+    uint32_t node, ordinal; /* as in `pause NODE process "NAME" #ORDINAL` */
+    ns from, to;
+};
+
 struct real_run {
     struct real_event *events;
     char *texts;
@@ -71,6 +81,8 @@ struct real_run {
     bool must_restart;   /* it says nothing. The workspace has learnt from it, and the plan must be played again */
     struct real_problem problem;
     struct real_lacks lacks;
+    struct real_process process[REAL_PROCESSES_MAX];
+    uint32_t n_processes;
 };
 
 void real_run_free(struct real_run *run);

@@ -14,6 +14,7 @@ static struct fault_state {
     uint32_t events, messages; /* that it has counted */
     uint32_t nodes;            /* a crash takes a node out of its pauses, and out of earlier crashes */
     uint32_t primary;          /* FAILOVER: the one that it replaces */
+    struct process *process;   /* NULL: it hits whole nodes */
     bool is_on;
 } states[REAL_FAULTS_MAX];
 
@@ -66,7 +67,10 @@ static void record(enum real_event_kind kind, uint32_t i)
     uint32_t node = f->nodes != 0 ? lowest_bit(f->nodes) : 0;
     while (f->nodes == 0 && f->action != REAL_HEAL && f->links[node] == 0)
         node++;
-    engine_record(kind, &engine.node[node], f->action_written)->number = i;
+    struct real_event *e = engine_record(kind, &engine.node[node], f->action_written);
+    e->number = i;
+    if (states[i].process != NULL)
+        e->process = states[i].process->id;
 }
 
 /* These faults end when the programs have done their part, and not at a given time. */
@@ -82,16 +86,25 @@ static bool is_on(enum real_action action)
 
 bool faults_are_under_way(void) { return is_on(REAL_DEPLOY) || is_on(REAL_FAILOVER); }
 
+/* After the crash of one process, a supervisor starts the command again only if that has failed. The node's other
+ * processes run on, as with systemd's KillMode=process. */
+static bool needs_restart(const struct fault_state *s, const struct node *n)
+{
+    return s->process == NULL ? n->n_threads == 0 : n->status != 0 && !n->is_stopping;
+}
+
 static void end(uint32_t i)
 {
     const struct real_fault *f = &engine.plan->fault[i];
     states[i].is_on = false;
     states[i].ends = NS_NEVER;
+    if (states[i].process != NULL)
+        states[i].process->pauses &= ~(1U << i);
     if (!is_planned(f) && f->action != REAL_CUT && (f->action > REAL_CUT || states[i].nodes == 0))
         return;
     record(REAL_FAULT_ENDS, i);
     for (uint32_t node = 0; node < engine.plan->n_nodes && f->action == REAL_CRASH; node++)
-        if (states[i].nodes >> node & 1 && engine.node[node].n_threads == 0)
+        if (states[i].nodes >> node & 1 && needs_restart(&states[i], &engine.node[node]))
             node_start(&engine.node[node]);
 }
 
@@ -181,10 +194,35 @@ static ns begins_at(uint32_t i)
     return engine.plan->fault[i].action == REAL_FAILOVER && is_on(REAL_FAILOVER) ? NS_NEVER : states[i].begins;
 }
 
-static void begin(uint32_t i)
+/* False: there is no such process, so the fault does not happen. */
+static bool hit_process(uint32_t i)
+{
+    const struct real_fault *f = &engine.plan->fault[i];
+    struct node *n = &engine.node[lowest_bit(f->nodes)];
+    struct process *p = states[i].process = process_find(n, f->process, f->nth_process);
+    char text[400];
+    if (p == NULL) {
+        const size_t length = append_text(text, sizeof text, 0, "had no such process at that moment. It had: ");
+        processes_describe(n, text + length, sizeof text - length);
+        engine_record(REAL_NOTE, n, text)->number = i + 1;
+        return false;
+    }
+    record(REAL_FAULT_BEGINS, i);
+    process_read_title(p, text);
+    engine_note(n, "has the fault in its process \"%s\"", text);
+    if (f->action == REAL_PAUSE)
+        p->pauses |= 1U << i;
+    else
+        node_kill_process(n, p);
+    return true;
+}
+
+static void hit_nodes(uint32_t i)
 {
     const struct real_fault *f = &engine.plan->fault[i];
     for (uint32_t node = 0; node < engine.plan->n_nodes; node++) {
+        if (f->nodes >> node & 1 && f->scope == SCOPE_MACHINE)
+            network_forget(&engine.node[node]);
         if (f->nodes >> node & 1 && f->action == REAL_CRASH)
             node_kill(&engine.node[node]);
         if (f->nodes >> node & 1 && f->action == REAL_JUMP)
@@ -196,8 +234,17 @@ static void begin(uint32_t i)
         if (f->action == REAL_HEAL && states[k].is_on && engine.plan->fault[k].action == REAL_CUT)
             end(k);
     }
-    engine.run->injected |= 1U << i;
+}
+
+static void begin(uint32_t i)
+{
+    const struct real_fault *f = &engine.plan->fault[i];
     states[i].begins = NS_NEVER;
+    if (f->scope != SCOPE_PROCESS)
+        hit_nodes(i);
+    else if (!hit_process(i))
+        return;
+    engine.run->injected |= 1U << i;
     states[i].ends = f->duration == NS_NEVER ? NS_NEVER : engine.now + f->duration;
     states[i].nodes = f->nodes;
     states[i].is_on = true;
@@ -209,14 +256,20 @@ static void begin(uint32_t i)
 
 static void sum_up(void)
 {
+    uint32_t off = 0;
     engine.paused = 0;
     memset(engine.closed, 0, sizeof engine.closed);
     FOR_FAULTS (i) {
         const struct real_fault *f = &engine.plan->fault[i];
-        engine.paused |= states[i].is_on && f->action == REAL_PAUSE ? states[i].nodes : 0;
+        if (states[i].is_on && f->action == REAL_PAUSE && f->scope == SCOPE_NODE)
+            engine.paused |= states[i].nodes;
+        if (states[i].is_on && f->scope == SCOPE_MACHINE)
+            off |= states[i].nodes;
         for (uint32_t node = 0; node < engine.plan->n_nodes && states[i].is_on && f->action == REAL_CUT; node++)
             engine.closed[node] |= f->links[node];
     }
+    for (uint32_t node = 0; node < engine.plan->n_nodes; node++)
+        engine.node[node].is_off = off >> node & 1;
 }
 
 bool faults_apply(void)

@@ -107,16 +107,18 @@ void node_start(struct node *n)
     const uint64_t options = PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
                              PTRACE_O_TRACEEXEC | PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL;
     pid_t parent = getpid();
-    ASSERT(n->n_threads == 0 && n->command != NULL);
+    ASSERT(n->command != NULL);
+    n->status = 0;
     n->has_started = false;
     n->restarts_at = NS_NEVER;
     n->first_pid = fork();
     engine_need(n->first_pid >= 0, "start a program");
     if (n->first_pid == 0)
         become_node(n, parent);
-    if (is_recorded(n->index))
-        (void)engine_record(REAL_STARTS, n, strchr(n->command, '\n') == NULL ? n->command : "a script of the library");
     struct thread *t = thread_new(n, NULL, n->first_pid);
+    const char *shown = strchr(n->command, '\n') == NULL ? n->command : "a script of the library";
+    if (is_recorded(n->index))
+        engine_record(REAL_STARTS, n, shown)->process = n->n_threads > 1 ? t->id : 0;
     (void)thread_wait(t);
     engine_need(try_trace(t, PTRACE_SETOPTIONS, 0, options), "trace a program");
 }
@@ -198,6 +200,14 @@ void node_end_grace(struct node *n)
 {
     node_kill(n);
     record_exit(n, 128 + SIGKILL, true);
+}
+
+void node_kill_process(struct node *n, const struct process *p)
+{
+    (void)kill(p->pid, SIGKILL);
+    threads_reap_killed(n);
+    futexes_wake_changed(n, NULL);
+    network_notice_closes();
 }
 
 /* `sh -c` stays the parent of its command, so a signal for the first process alone would not do. */

@@ -28,8 +28,9 @@ struct real_node {
     const char *name, *command;
     const char *setup; /* a command that makes the files with which a server begins each run, or NULL */
     bool is_server;
-    bool is_member; /* of a cluster, so its command is a script of the library */
-    ns restart;     /* how long after its end it starts again; 0: it does not */
+    bool is_member;   /* of a cluster, so its command is a script of the library */
+    bool is_built_in; /* as with `runs redis` */
+    ns restart;       /* how long after its end it starts again; 0: it does not */
 };
 
 /* Servers of which one is the primary. */
@@ -55,6 +56,9 @@ enum real_action {
     REAL_FAILOVER
 };
 
+/* What a pause or crash hits. The crash of a machine is a reboot, which closes no connection. */
+enum real_scope { SCOPE_NODE, SCOPE_PROCESS, SCOPE_MACHINE };
+
 struct real_fault {
     enum real_when when;
     ns at;
@@ -69,6 +73,9 @@ struct real_fault {
     uint32_t message;               /* DROP, DELAY: which message from then on, counted from 1 */
     ns duration;                    /* NS_NEVER: it does not end. DEPLOY: the grace period. FAILOVER: its limit */
     ns amount;                      /* DELAY, JUMP */
+    enum real_scope scope;
+    const char *process;  /* SCOPE_PROCESS: a part of its command line */
+    uint32_t nth_process; /* of those that match, from the oldest */
     uint32_t line;
     const char *written;        /* the whole line */
     const char *action_written; /* what follows its colon */

@@ -53,6 +53,7 @@ struct thread *thread_new(struct node *n, struct process *p, pid_t tid)
     if (p == NULL) {
         t->process = engine_alloc(sizeof *p);
         *t->process = (struct process){.pid = tid, .id = t->id, .pidfd = (int)syscall(SYS_pidfd_open, (long)tid, 0L)};
+        t->process->started_at = engine.now;
     }
     while (*last != NULL)
         last = &(*last)->next;
@@ -108,6 +109,8 @@ static void has_ended(struct thread *t, int status)
     if (t->process->threads == 0) {
         (void)close(t->process->pidfd);
         t->process->pidfd = -1;
+        if (t->process->listed != NULL)
+            t->process->listed->to = engine.now;
         timers_forget(t->process, false);
         threads_may_have_signal(n, NULL); /* SIGCHLD */
         engine_count_cpu(t->process);
@@ -204,8 +207,10 @@ static enum next has_forked(struct thread *t, int event)
     child->process->mapped = t->process->mapped;
     child->process->is_static = t->process->is_static;
     child->process->stops_at_close = t->process->stops_at_close;
-    if (!is_thread)
+    if (!is_thread) {
         child->process->parent = t->process;
+        memcpy(child->process->title, t->process->title, sizeof t->process->title);
+    }
     t->fork_result = is_thread ? 0 : child->id;
     if (event != PTRACE_EVENT_VFORK)
         return GOES_ON;
@@ -215,7 +220,9 @@ static enum next has_forked(struct thread *t, int event)
 
 static void has_executed(struct thread *t)
 {
-    t->node->has_started = true;
+    if (t->tid == t->node->first_pid)
+        t->node->has_started = true;
+    process_read_title(t->process, t->process->title);
     t->has_changed_arguments = false;
     t->process->mapped = 0;
     timers_forget(t->process, true);

@@ -59,6 +59,13 @@ void processor_set_call(const struct thread *t, const struct call *call)
     load(t, &r);
 }
 
+bool processor_is_answered(const struct thread *t)
+{
+    uint64_t number = NO_CALL;
+    trace(t, PTRACE_PEEKUSER, offsetof(struct user_regs_struct, orig_rax), (uintptr_t)&number);
+    return number == NO_CALL;
+}
+
 int64_t processor_result(const struct thread *t)
 {
     int64_t result = -ESRCH;

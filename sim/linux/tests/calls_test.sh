@@ -8,9 +8,15 @@ compile limits
 
 with_server() { one_node "./calls $1" "server s runs \"\$HERE/calls echo\"" 'limit stall 10s'; }
 
+native='clocks timeouts timers children threads shared_memory file_locks large_writes stopped_child'
+# They run side by side, because on plain Linux their waits are real.
+same_as_linux "for part in $native; do echo \$part \$(./calls \$part) & done | sed s/passed/ok/ | sort"
+says_not failed
+rm lock
+
 all_calls() {
-    for part in clocks busy_wait timeouts timers children threads shared_memory file_locks large_writes randomness tcp; do
-        with_server $part
+    for part in $native machine busy_wait randomness tcp; do
+        with_server "$part"
         check "$part behave and repeat$1" 0 run --real --repeat 2 w.fence
         says 'all had the same order and times'
     done
@@ -37,6 +43,32 @@ fault_gives 'before s sends "ping": crash s for 1s' 'closed after 2ms'
 fault_gives 'after w sends "ping": wall w jumps -1h' 'answer after 2ms; the wall clock moved -3600s'
 check 'heal ends a cut' 0 trace --real --only 'before w sends "ping": cut w - s' --only 'at 9s: heal' w.fence
 says 'answer after 7999ms'
+
+with_server listen_long
+fault_gives 'at 5s: crash s for 2s' closed
+fault_gives 'at 5s: reboot s for 2s' silence
+says 'w prints: Connection reset by peer'
+
+one_node './calls unsimulated' 'may pause'
+for command in run check 'fuzz --schedules 2'; do
+    for format in "" --json; do
+        # shellcheck disable=SC2086 # the command has words
+        check "$command $format names the calls that were not simulated" 0 $command --real $format w.fence
+        says 'the call tee (refused) in w; the call setpriority (accepted) in w'
+    done
+done
+
+one_node 'cat absent; sleep 2; echo passed'
+check 'a run without a log of calls' 0 trace --real w.fence
+mv out unlogged
+export FENCEPOST_LOG_CALLS="$work/calls.log"
+check 'the log of calls changes nothing' 0 trace --real w.fence
+same out unlogged
+holds "$work/calls.log" ') absent '
+if grep -q '^1.000...s w 500000. .*nanosleep(.*) waits$' "$work/calls.log"; then good; else bad 'it lacks the sleep'; fi
+FENCEPOST_LOG_CALLS=$work/absent/calls.log
+check 'a log that cannot be written' 3 run --real w.fence
+unset FENCEPOST_LOG_CALLS
 
 one_node 'echo x >>count; printf start; wc -l <count; sleep 5; echo passed' 'after w prints "start": crash w for 3s'
 check 'a crashed node starts again, and keeps its files' 0 trace --real w.fence

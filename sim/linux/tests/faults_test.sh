@@ -1,5 +1,5 @@
 #!/bin/sh
-# Deployments, planned failovers, and faults at operations on shared files.
+# Deployments, planned failovers, faults of one process, and faults at operations on shared files.
 # Slow: it starts Python and two clusters.
 # shellcheck disable=SC2016 # the nodes' shells expand these variables
 . sim/tests/outside.sh
@@ -51,6 +51,37 @@ complains 'needs a cluster'
 scenario 'server s runs "echo up >>$HERE/starts; sh $HERE/graceful.sh"' 'node w runs "echo in; sleep 2"' \
     'at 2s: deploy s' 'at end: expect output "grep -c up starts" = 2'
 check 'the final commands wait for the deployment of a server' 0 run --real w.fence
+
+echo 'while sleep 2; do echo "$1"; done' >say.sh
+scenario 'node a runs "sh say.sh beat & exec sh say.sh in"' 'until 12s'
+check 'the other processes run on in a pause of one' 0 trace --real w.fence --only 'at 4s: pause a process "beat" for 4s'
+says '5.000s  a prints: in'
+says_not '5.000s  a prints: beat'
+says '8.000s  a prints: beat'
+check 'an ordinal chooses among processes' 0 trace --real w.fence --only 'at 4s: crash a process "say.sh" #2 for 2s'
+says 'its process "sh say.sh beat"'
+says_not '6.000s  a starts'
+check 'a main process starts again beside the others' 0 trace --real w.fence --only 'at 4s: crash a process "sh in" for 2s'
+says '7.000s  a prints: beat'
+says '8.000s  a prints: in'
+check 'a process that is not there' 2 run --real w.fence --only 'at 4s: crash a process "baet"'
+says 'It had: "sh say.sh in", "sh say.sh beat", "sleep 2"'
+echo 'node process runs "sleep 8; echo in"' >>w.fence
+check 'the crash of a process ends its hold' 0 run --real w.fence --only 'at 4s: crash a process "sh in"'
+check 'the crash of another process does not' 1 run --real w.fence --only 'at 4s: crash a process "beat"'
+check 'process is not a reserved name' 0 run --real w.fence --only 'at 4s: pause a process'
+check 'a process of two nodes' 2 run --real w.fence --only 'at 4s: pause a process process "sh"'
+complains 'names several'
+check 'a process cannot reboot' 2 run --real w.fence --only 'at 4s: reboot a process "sh"'
+sed -i 's/means holding/& unless paused/' w.fence
+check 'a paused holder is excused' 0 run --real w.fence --only 'at 4s: pause a process "sh in"'
+check 'a holder whose helper is paused is not' 1 run --real w.fence --only 'at 4s: pause a process "beat"'
+
+scenario 'node a runs "echo $$ >pid; echo in; sleep 3"' \
+    'node b runs "sleep 1; kill $(cat pid); while kill -0 $(cat pid); do sleep 5; done; echo in"'
+check 'a pid file works between nodes, and a signal does not' 0 trace --real w.fence
+says '7.000s  b prints: in'
+says 'Not simulated: a signal to a process of another node (refused) in b'
 
 one_node 'mkdir d d; : >d/a; : >d/a; mv d/a b; ln b c; rm c; rmdir d; mkdir $HOME/own __pycache__; echo passed'
 check 'what succeeds on shared files is an event' 0 trace --real w.fence

@@ -68,12 +68,13 @@ static inline int64_t milliseconds(void)
     return now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
-/* Whether exactly so many milliseconds have passed since the last call. */
+static inline bool is_simulated(void) { return getpid() > 5000000; }
+
+/* Whether exactly so many milliseconds have passed since the last call. Plain Linux may be late, but never early. */
 static inline bool took(int64_t length)
 {
-    int64_t before = last_time;
-    last_time = milliseconds();
-    return last_time - before == length;
+    last_time += length;
+    return is_simulated() ? milliseconds() == last_time : milliseconds() >= last_time;
 }
 
 static inline int listen_at(uint16_t port)
