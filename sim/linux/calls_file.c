@@ -191,6 +191,8 @@ static enum next open_file(struct thread *t, uint64_t flags)
         return writes ? write_over_original(t, &f, flags) : read_original(t, &f, flags);
     if (error != 0)
         return answer(t, error);
+    if (!writes && S_ISREG(f.type) && lies_in(f.path, "/proc"))
+        procfs_substitute(t, &f);
     if (!(flags & (O_CREAT | O_TRUNC)))
         return path_pass_on(t, &f);
     (void)run_and_set_time(t, &f);

@@ -251,31 +251,44 @@ static size_t put_entry(unsigned char *to, size_t room, const struct listing *li
     return size;
 }
 
+/* NULL: the kernel's own listing is right. */
+static const struct listing *listing_of(const struct thread *t, uint64_t fd, bool is_at_start)
+{
+    char path[PATH_MAX];
+    struct stat st;
+    if (!descriptor_stat(t, fd, &st) || !S_ISDIR(st.st_mode) || !descriptor_path(t, (int)fd, path))
+        return NULL;
+    if (procfs_has_ids(path))
+        return procfs_list(t->node, path);
+    struct copy *copy = copy_find(&st);
+    if (copy == NULL)
+        return NULL;
+    if (is_at_start)
+        (void)overlay_list(without_upper(path), &copy->listing);
+    return &copy->listing;
+}
+
 /* The descriptor's own offset keeps the number of the next entry, so dup, fork and rewinddir need no more code. */
 enum next call_getdents(struct thread *t)
 {
     static unsigned char buffer[1 << 15];
     const uint64_t fd = t->call.arg[0];
     const size_t asked = (uint32_t)t->call.arg[2], room = asked < sizeof buffer ? asked : sizeof buffer;
-    char path[PATH_MAX];
-    struct stat st;
-    struct copy *copy = descriptor_stat(t, fd, &st) && S_ISDIR(st.st_mode) ? copy_find(&st) : NULL;
-    if (copy == NULL || !descriptor_path(t, (int)fd, path))
-        return GOES_ON;
     uint64_t next = descriptor_offset(t, fd);
+    const struct listing *listing = listing_of(t, fd, next == 0);
     size_t n = 0;
-    if (next == 0)
-        (void)overlay_list(without_upper(path), &copy->listing);
-    for (; next < copy->listing.entries.n; next++) {
-        if (!copy->listing.entries.row[next].is_present)
+    if (listing == NULL)
+        return GOES_ON;
+    for (; next < listing->entries.n; next++) {
+        if (!listing->entries.row[next].is_present)
             continue;
-        size_t size = put_entry(buffer + n, room - n, &copy->listing, (uint32_t)next, t->call.number == SYS_getdents64);
+        size_t size = put_entry(buffer + n, room - n, listing, (uint32_t)next, t->call.number == SYS_getdents64);
         if (size == 0)
             break;
         n += size;
     }
     if (n == 0)
-        return answer(t, next < copy->listing.entries.n ? -EINVAL : 0);
+        return answer(t, next < listing->entries.n ? -EINVAL : 0);
     if (!poke(t, t->call.arg[1], buffer, n))
         return answer(t, -EFAULT);
     return INJECT(t, SYS_lseek, fd, next, SEEK_SET) < 0 ? GOES_ON : answer(t, (int64_t)n);

@@ -7,7 +7,6 @@
 #if ENGINE_IS_BUILT
 #include <time.h>
 
-#define MONOTONIC_ORIGIN (1000 * NS_PER_S)
 #define SHORTEST_SLEEP (50 * NS_PER_US) /* Linux's timer slack */
 
 ns clock_origin(const struct node *n, int clock)
@@ -64,7 +63,7 @@ enum next call_time(struct thread *t)
 enum next call_times(struct thread *t)
 {
     poke_zeros(t, t->call.arg[0], 32);
-    return answer_reading(t, (engine.now + MONOTONIC_ORIGIN) / (10 * NS_PER_MS));
+    return answer_reading(t, (engine.now + MONOTONIC_ORIGIN) / CLOCK_TICK);
 }
 
 enum next call_getrusage(struct thread *t)

@@ -63,6 +63,9 @@ enum thread_state {
 };
 
 struct process {
+    struct process *next; /* of its node, in the order of their creation */
+    ns started;
+    bool is_reaped; /* as far as procfs.c has noticed */
     pid_t pid;
     int id;
     uint32_t threads;
@@ -118,6 +121,7 @@ struct node {
     uint32_t index;
     const char *command;
     struct thread *threads;
+    struct process *processes, *last_process; /* also those that have ended */
     uint32_t n_threads, n_ids, n_ports;
     uint64_t changes;
     ns wall_offset;
@@ -291,6 +295,7 @@ enum readiness descriptor_poll(const struct thread *t, uint64_t fd, short events
 bool descriptor_is_ready(struct thread *t, uint64_t fd, short events);
 const char *blocking_call(const struct thread *t); /* in which it sleeps in the kernel; NULL: it does not */
 uint64_t number_after(const char *text, const char *field, unsigned base); /* 0: there is none */
+void read_page(const char *path, char text[PAGE]);                         /* empty if it cannot be read */
 uint64_t proc_number(const struct thread *t, const char *file, const char *field, unsigned base);
 
 enum next answer(struct thread *t, int64_t result);
@@ -354,6 +359,9 @@ void calls_stop_at_close(struct thread *t);
 enum next calls_handle(struct thread *t);
 enum next file_event_finish(struct thread *t, enum next next); /* `next` is what the handler returned */
 enum next call_is_lacking(struct thread *t, const char *detail);
+
+#define MONOTONIC_ORIGIN (1000 * NS_PER_S)
+#define CLOCK_TICK (10 * NS_PER_MS) /* the unit of times() and of /proc */
 
 /* So many readings of a clock at one instant are a busy wait. A call that finds nothing to do counts as several. */
 enum { READINGS = 20000, IDLE_CALL = 20 };

@@ -95,7 +95,7 @@ ssize_t original_link(const char *path, char *target, size_t size)
     return readlink(original_path(path).text, target, size);
 }
 
-static void listing_add(struct listing *listing, const char *name, struct listed entry)
+void listing_add(struct listing *listing, const char *name, struct listed entry)
 {
     uint32_t i = intern(&engine.arena, &listing->names, name, strlen(name));
     if (i == listing->entries.n)

@@ -122,28 +122,13 @@ int overlay_step(struct file *f, const char *name, size_t length)
 
 /* --- /proc --------------------------------------------------------------------------------------------------- */
 
-/* Programs know their processes by virtual ids. */
-static int step_into_proc(const struct thread *t, struct file *f, const char *name, size_t length)
-{
-    char real[16];
-    int id = 0;
-    size_t n = 0;
-    while (n < length && name[n] >= '0' && name[n] <= '9' && id < INT_MAX / 100)
-        id = 10 * id + (name[n++] - '0');
-    if (n < length || id < FIRST_ID)
-        return overlay_step(f, name, length);
-    (void)snprintf(real, sizeof real, "%d", (int)real_id(t->node, id));
-    f->is_rerouted = true;
-    return overlay_step(f, real, strlen(real));
-}
-
 /* /proc/self would name the engine, if the engine read it. */
 ssize_t overlay_link(const struct thread *t, const struct file *f, char *target, size_t size)
 {
     if (t != NULL && strcmp(f->path, "/proc/self") == 0)
-        return snprintf(target, size, "%d", (int)t->process->pid);
+        return snprintf(target, size, "%d", t->process->id);
     if (t != NULL && strcmp(f->path, "/proc/thread-self") == 0)
-        return snprintf(target, size, "%d/task/%d", (int)t->process->pid, (int)t->tid);
+        return snprintf(target, size, "%d/task/%d", t->process->id, t->id);
     return is_in_upper(f) ? readlink(upper_path(f->path).text, target, size) : original_link(f->path, target, size);
 }
 
@@ -207,8 +192,8 @@ static int walk(const struct thread *t, struct rest *rest, bool follows_link, st
         char *name = rest->at + strspn(rest->at, "/");
         const size_t length = strcspn(name, "/");
         rest->at = name + length;
-        if (t != NULL && strcmp(f->path, "/proc") == 0)
-            error = step_into_proc(t, f, name, length);
+        if (t != NULL && procfs_has_ids(f->path))
+            error = procfs_step(t, f, name, length);
         else
             error = overlay_step(f, name, length);
         const bool is_last = rest->at[strspn(rest->at, "/")] == '\0';

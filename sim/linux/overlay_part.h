@@ -91,6 +91,7 @@ ssize_t original_link(const char *path, char *target, size_t size);
 bool original_has_mount(const char *path);
 /* Whether a program has this file open, or has a shared mapping of it. */
 bool original_is_in_use(const struct stat *st);
+void listing_add(struct listing *listing, const char *name, struct listed entry);
 /* Marks the entries of a folder as present. False: it cannot be read. */
 bool listing_read(struct listing *listing, const char *folder);
 bool listing_read_original(struct listing *listing, const char *path);
@@ -113,6 +114,14 @@ bool may_change_in_place(const char *kernel_path);
 ssize_t overlay_link(const struct thread *t, const struct file *f, char *target, size_t size);
 /* Brings the listing up to date. False: some entries may be missing, because the original cannot be read. */
 bool overlay_list(const char *path, struct listing *listing);
+
+/* --- procfs.c: /proc as a node sees it. The paths have real ids -------------------------------------------------- */
+
+bool procfs_has_ids(const char *folder); /* as the names of its entries. The next two are for such a folder */
+int procfs_step(const struct thread *t, struct file *f, const char *name, size_t length);
+const struct listing *procfs_list(const struct node *n, const char *folder);
+/* Before a file of /proc is opened to be read. `f` may become another file. */
+void procfs_substitute(const struct thread *t, struct file *f);
 
 /* --- copies.c: copy-up ------------------------------------------------------------------------------------------- */
 

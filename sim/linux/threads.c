@@ -54,6 +54,12 @@ struct thread *thread_new(struct node *n, struct process *p, pid_t tid)
         t->process = engine_alloc(sizeof *p);
         *t->process = (struct process){.pid = tid, .id = t->id, .pidfd = (int)syscall(SYS_pidfd_open, (long)tid, 0L)};
         t->process->started_at = engine.now;
+        t->process->started = engine.now;
+        if (n->processes == NULL)
+            n->processes = t->process;
+        else
+            n->last_process->next = t->process;
+        n->last_process = t->process;
     }
     while (*last != NULL)
         last = &(*last)->next;

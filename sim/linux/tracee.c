@@ -104,13 +104,19 @@ uint64_t scratch(const struct thread *t, int place, const void *from, size_t siz
 
 /* --- descriptors --------------------------------------------------------------------------------------------- */
 
-static void read_proc(const struct thread *t, const char *file, char text[PAGE])
+void read_page(const char *path, char text[PAGE])
 {
-    (void)snprintf(text, PAGE, "/proc/%d/%s", (int)t->tid, file);
-    int fd = open(text, O_RDONLY | O_CLOEXEC);
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
     ssize_t n = fd < 0 ? 0 : read(fd, text, PAGE - 1);
     (void)close(fd);
     text[n < 0 ? 0 : n] = '\0';
+}
+
+static void read_proc(const struct thread *t, const char *file, char text[PAGE])
+{
+    char path[PATH_BYTES];
+    (void)snprintf(path, sizeof path, "/proc/%d/%s", (int)t->tid, file);
+    read_page(path, text);
 }
 
 const char *blocking_call(const struct thread *t)
