@@ -11,51 +11,68 @@
 enum { NO_REPLACE = 1, EXCHANGE = 2 }; /* flags of renameat2 */
 enum { WATCHED_FILE_MAX = 1 << 20 };
 
-/* --- modification times -------------------------------------------------------------------------------------- */
+/* --- times --------------------------------------------------------------------------------------------------- */
 
-/* A lock file often counts as stale by its age, and with the kernel's real time it would never grow old. So a file
- * that a node has changed gets the virtual time. */
-static void set_time(const struct thread *t, const char *kernel_path)
+static void set_times(const struct thread *t, const char *kernel_path, unsigned which)
 {
     struct stat st;
-    if (!real_is_worker(engine.plan, t->node->index) || !lies_in(kernel_path, engine.folder) ||
-        lstat(kernel_path, &st) != 0)
-        return;
-    /* The kernel gives both times one value. They differ after a time that the program has chosen, and after ours. */
-    if (st.st_mtim.tv_sec != st.st_ctim.tv_sec || st.st_mtim.tv_nsec != st.st_ctim.tv_nsec)
-        return;
-    const ns wall = engine.now + clock_origin(t->node, CLOCK_REALTIME);
-    const struct timespec now = {wall / NS_PER_S, wall % NS_PER_S};
-    (void)utimensat(AT_FDCWD, kernel_path, (struct timespec[]){now, now}, AT_SYMLINK_NOFOLLOW);
+    if (lstat(kernel_path, &st) == 0)
+        file_times_update(t->node, &st, which);
+}
+
+static void set_times_of_descriptor(const struct thread *t, uint64_t fd, unsigned which)
+{
+    struct stat st;
+    if (descriptor_stat(t, fd, &st))
+        file_times_update(t->node, &st, which);
 }
 
 /* Its entry was made or removed. A folder can be a lock too, as in `mkdir lock; echo $$ >lock/pid`. */
 static void set_time_of_folder(const struct thread *t, const struct file *entry)
 {
     struct kernel_path path = overlay_path(entry);
-    path.text[parent_length(path.text, strlen(path.text))] = '\0';
-    set_time(t, path.text);
+    path.text[parent_length(path.text, strlen(path.text)) + 1] = '\0';
+    set_times(t, path.text, MTIME | CTIME);
 }
 
-static int64_t run_and_set_time(struct thread *t, const struct file *f)
+static int64_t run_and_set_times(struct thread *t, const struct file *f, unsigned which)
 {
     const int64_t result = path_run(t, f);
     if (result >= 0)
-        set_time(t, overlay_path(f).text);
-    if (result >= 0 && f->type == 0)
+        set_times(t, overlay_path(f).text, f->type == 0 ? ALL_TIMES : which);
+    if (result >= 0 && f->type == 0) {
         set_time_of_folder(t, f);
+        if (real_is_worker(engine.plan, t->node->index))
+            clock_pass_microsecond(t->node);
+    }
     return result;
 }
 
-/* A descriptor that is open for writing never leads to an original. */
+/* A descriptor that is open for writing never leads to an original. To wait for the result would cost a stop. */
 enum next call_write_file(struct thread *t)
 {
-    char path[PATH_MAX];
-    if (real_is_worker(engine.plan, t->node->index) &&
-        descriptor_path(t, (int)t->call.arg[t->call.number == SYS_copy_file_range ? 2 : 0], path) &&
-        lies_in(path, engine.folder) && run_call(t, t->call) >= 0)
-        set_time(t, path);
+    if (t->call.number != SYS_write || t->call.arg[2] > 0)
+        set_times_of_descriptor(t, t->call.arg[t->call.number == SYS_copy_file_range ? 2 : 0], MTIME | CTIME);
     return GOES_ON;
+}
+
+/* Which times a call of truncate or of the utime family sets. */
+static unsigned touched_times(const struct thread *t)
+{
+    const uint64_t address = t->call.arg[call_table[t->call.number].path[0].path + 1];
+    struct timespec given[2] = {0};
+    unsigned which = 0;
+    if (t->call.number == SYS_truncate)
+        return MTIME | CTIME;
+    if (address == 0)
+        return ATIME | MTIME | CTIME;
+    if (t->call.number == SYS_utimensat)
+        (void)peek(t, address, given, sizeof given);
+    if (given[0].tv_nsec != UTIME_OMIT)
+        which |= CTIME | (given[0].tv_nsec == UTIME_NOW ? ATIME : CHOSEN_ATIME);
+    if (given[1].tv_nsec != UTIME_OMIT)
+        which |= CTIME | (given[1].tv_nsec == UTIME_NOW ? MTIME : CHOSEN_MTIME);
+    return which;
 }
 
 /* --- what cannot be copied ----------------------------------------------------------------------------------- */
@@ -151,7 +168,7 @@ static enum next write_over_original(struct thread *t, struct file *f, uint64_t 
         return answer(t, -EACCES);
     else
         copy_up(f);
-    if (run_and_set_time(t, f) < 0 && discards)
+    if (run_and_set_times(t, f, flags & O_TRUNC ? MTIME | CTIME : 0) < 0 && discards)
         copy_undo(f);
     return GOES_ON;
 }
@@ -193,9 +210,12 @@ static enum next open_file(struct thread *t, uint64_t flags)
         return answer(t, error);
     if (!writes && S_ISREG(f.type) && lies_in(f.path, "/proc"))
         procfs_substitute(t, &f);
-    if (!(flags & (O_CREAT | O_TRUNC)))
+    if (creates || overwrites)
+        (void)run_and_set_times(t, &f, MTIME | CTIME);
+    else if ((flags & O_TMPFILE) == O_TMPFILE)
+        set_times_of_descriptor(t, (uint64_t)path_run(t, &f), ALL_TIMES);
+    else
         return path_pass_on(t, &f);
-    (void)run_and_set_time(t, &f);
     return GOES_ON;
 }
 
@@ -254,28 +274,29 @@ static int prepare_change(struct file *f)
 }
 
 /* A change to the mode, owner or time of a terminal or of /dev/null succeeds, and does nothing. */
-static enum next change(struct thread *t, bool changes_time)
+static enum next change(struct thread *t, unsigned times)
 {
     struct file f;
     int error = resolve_for_change(t, 0, &f);
     if (error == BY_DESCRIPTOR && !descriptor_claim(t, path_descriptor(t, 0)))
         return answer(t, 0);
-    if (error == BY_DESCRIPTOR)
-        return changes_time ? call_write_file(t) : GOES_ON;
+    if (error == BY_DESCRIPTOR) {
+        if (run_call(t, t->call) == 0)
+            set_times_of_descriptor(t, (uint64_t)path_descriptor(t, 0), times);
+        return GOES_ON;
+    }
     if (error == 0 && keeps_no_data(&f))
         return answer(t, 0);
     if (error == 0)
         error = prepare_change(&f);
     if (error != 0)
         return answer(t, error);
-    if (!changes_time)
-        return path_pass_on(t, &f);
-    (void)run_and_set_time(t, &f);
+    (void)run_and_set_times(t, &f, times);
     return GOES_ON;
 }
 
-enum next call_change(struct thread *t) { return change(t, false); }
-enum next call_touch(struct thread *t) { return change(t, true); }
+enum next call_change(struct thread *t) { return change(t, CTIME); }
+enum next call_touch(struct thread *t) { return change(t, touched_times(t)); }
 
 enum next call_make(struct thread *t)
 {
@@ -288,7 +309,7 @@ enum next call_make(struct thread *t)
     const bool is_folder = t->call.number == SYS_mkdir || t->call.number == SYS_mkdirat;
     if (file_event_announce_entry(t, is_folder ? "mkdir" : "create", &f) == STOPS)
         return STOPS;
-    (void)run_and_set_time(t, &f);
+    (void)run_and_set_times(t, &f, ALL_TIMES);
     return GOES_ON;
 }
 
@@ -313,8 +334,10 @@ enum next call_link(struct thread *t)
     if (error == 0)
         (void)path_reroute(t, &call, 0, &from);
     (void)path_reroute(t, &call, 1, &to);
-    if (run_call(t, call) == 0)
+    if (run_call(t, call) == 0) {
+        set_times(t, overlay_path(&to).text, CTIME);
         set_time_of_folder(t, &to);
+    }
     return GOES_ON;
 }
 
@@ -354,6 +377,7 @@ static int64_t run_removal(struct thread *t, struct call call, int which, struct
     (void)path_reroute(t, &call, which, f);
     const int64_t result = run_call(t, call);
     if (result == 0) {
+        file_times_update(t->node, &st, CTIME);
         copy_forget(&st);
         set_time_of_folder(t, f);
     } else if (is_original_file) {
@@ -409,6 +433,8 @@ enum next call_rename(struct thread *t)
         return STOPS;
     const int64_t result = move(t, &from, &to, path_flags(t));
     if (result == 0) {
+        set_times(t, overlay_path(&from).text, CTIME); /* after an exchange */
+        set_times(t, overlay_path(&to).text, CTIME);
         set_time_of_folder(t, &from);
         set_time_of_folder(t, &to);
     }

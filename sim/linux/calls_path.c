@@ -154,12 +154,11 @@ enum next call_getcwd(struct thread *t)
 
 /* --- stat ---------------------------------------------------------------------------------------------------- */
 
-/* False: `st` may be shown as it is. */
-static bool disguise_copy(struct stat *st)
+static void disguise_copy(struct stat *st)
 {
     const struct copy *copy = copy_find(st);
     if (copy == NULL)
-        return false;
+        return;
     st->st_dev = copy->original.st_dev;
     st->st_ino = copy->original.st_ino;
     if (S_ISDIR(st->st_mode))
@@ -168,7 +167,6 @@ static bool disguise_copy(struct stat *st)
         st->st_nlink = copy->original.st_nlink;
     /* tar would take the copy-up of a folder for a change while it reads. */
     if (S_ISDIR(st->st_mode) && memcmp(&st->st_mtim, &copy->original.st_mtim, sizeof st->st_mtim) == 0) {
-        st->st_ctim = copy->original.st_ctim;
         st->st_size = copy->original.st_size;
         st->st_nlink = copy->original.st_nlink;
     }
@@ -176,7 +174,6 @@ static bool disguise_copy(struct stat *st)
         st->st_uid = copy->original.st_uid;
         st->st_gid = copy->original.st_gid;
     }
-    return true;
 }
 
 /* The scenario's folder belongs to the programs' user, also before it is copied. Git and PostgreSQL check that. */
@@ -185,50 +182,68 @@ static bool shows_other_owner(const struct file *f)
     return f->layer == LAYER_ORIGINAL && engine.workspace->changes_user && lies_in(f->path, engine.workspace->here);
 }
 
-/* False: the kernel has to answer. */
-static bool stat_in_engine(const struct file *f, struct stat *st)
+static int stat_of_call(const struct thread *t, struct stat *st)
 {
-    if (shows_other_owner(f) && original_stat(f->path, st) == 0) {
+    struct file f;
+    int error = path_resolve_existing(t, &f);
+    if (error == BY_DESCRIPTOR && t->call.number != SYS_fstat && !(path_flags(t) & AT_EMPTY_PATH))
+        return t->call.arg[argument(t, 0)->path] == 0 ? -EFAULT : -ENOENT;
+    if (error == BY_DESCRIPTOR)
+        return descriptor_stat(t, (uint64_t)path_descriptor(t, 0), st) ? 0 : -EBADF;
+    if (error != 0)
+        return error;
+    if (f.ending[0] != '\0' && !S_ISDIR(f.type))
+        return -ENOTDIR;
+    if (f.layer != LAYER_ORIGINAL)
+        return fstatat(AT_FDCWD, overlay_path(&f).text, st, S_ISLNK(f.type) ? AT_SYMLINK_NOFOLLOW : 0) == 0 ? 0
+                                                                                                            : -errno;
+    error = original_stat(f.path, st);
+    if (shows_other_owner(&f)) {
         st->st_uid = engine.workspace->user;
         st->st_gid = engine.workspace->group;
-        return true;
     }
-    return f->layer != LAYER_ORIGINAL && lstat(overlay_path(f).text, st) == 0 && disguise_copy(st);
+    return error;
 }
 
-static void correct_statx(const struct thread *t, uint64_t address, const struct stat *st)
+static bool poke_statx(const struct thread *t, const struct stat *st, struct timespec born)
 {
-    /* Offsets in struct statx, which musl does not have. */
-    enum { LINKS_AND_OWNER = 16, INODE = 32, SIZE = 40, CHANGED = 96, DEVICE = 136 };
-    const uint32_t links_and_owner[] = {(uint32_t)st->st_nlink, st->st_uid, st->st_gid};
-    const uint32_t device[] = {major(st->st_dev), minor(st->st_dev)};
-    (void)poke(t, address + LINKS_AND_OWNER, links_and_owner, sizeof links_and_owner);
-    (void)poke(t, address + INODE, &st->st_ino, sizeof st->st_ino);
-    (void)poke(t, address + SIZE, &st->st_size, sizeof st->st_size);
-    (void)poke(t, address + CHANGED, &st->st_ctim, sizeof st->st_ctim);
-    (void)poke(t, address + DEVICE, device, sizeof device);
+    enum { BASIC_FIELDS_AND_BIRTH = 0xfff };
+    const struct { /* struct statx, which musl does not have */
+        uint32_t mask, block_size;
+        uint64_t attributes;
+        uint32_t links, user, group, mode;
+        uint64_t inode, size, blocks, known_attributes;
+        struct timespec times[4];
+        uint32_t devices[4];
+        uint64_t unused[14];
+    } x = {.mask = BASIC_FIELDS_AND_BIRTH,
+           .block_size = (uint32_t)st->st_blksize,
+           .links = (uint32_t)st->st_nlink,
+           .user = st->st_uid,
+           .group = st->st_gid,
+           .mode = st->st_mode,
+           .inode = st->st_ino,
+           .size = (uint64_t)st->st_size,
+           .blocks = (uint64_t)st->st_blocks,
+           .times = {st->st_atim, born, st->st_ctim, st->st_mtim},
+           .devices = {major(st->st_rdev), minor(st->st_rdev), major(st->st_dev), minor(st->st_dev)}};
+    return poke(t, t->call.arg[4], &x, sizeof x);
 }
 
 enum next call_stat(struct thread *t)
 {
-    struct file f;
     struct stat st = {0};
-    const int error = path_resolve_existing(t, &f);
-    if (error < 0)
+    const int error = stat_of_call(t, &st);
+    if (error != 0)
         return answer(t, error);
-    if (error == BY_DESCRIPTOR && t->call.number != SYS_fstat && !(path_flags(t) & AT_EMPTY_PATH))
-        return GOES_ON;
-    if (error == BY_DESCRIPTOR && !(descriptor_stat(t, (uint64_t)path_descriptor(t, 0), &st) && disguise_copy(&st)))
-        return GOES_ON;
-    if (error == 0 && f.ending[0] != '\0' && !S_ISDIR(f.type))
-        return answer(t, -ENOTDIR);
-    if (error == 0 && !stat_in_engine(&f, &st))
-        return path_pass_on(t, &f);
-    if (t->call.number != SYS_statx)
-        return answer(t, poke(t, t->call.arg[t->call.number == SYS_newfstatat ? 2 : 1], &st, sizeof st) ? 0 : -EFAULT);
-    if ((error == 0 ? path_run(t, &f) : run_call(t, t->call)) == 0)
-        correct_statx(t, t->call.arg[4], &st);
-    return GOES_ON;
+    const struct file_times times = file_times_of(&st);
+    disguise_copy(&st);
+    st.st_atim = times.accessed;
+    st.st_mtim = times.modified;
+    st.st_ctim = times.changed;
+    if (t->call.number == SYS_statx)
+        return answer(t, poke_statx(t, &st, times.born) ? 0 : -EFAULT);
+    return answer(t, poke(t, t->call.arg[t->call.number == SYS_newfstatat ? 2 : 1], &st, sizeof st) ? 0 : -EFAULT);
 }
 
 /* --- listing a folder ---------------------------------------------------------------------------------------- */

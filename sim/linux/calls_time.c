@@ -11,16 +11,38 @@
 
 ns clock_origin(const struct node *n, int clock)
 {
-    if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_REALTIME_ALARM ||
-        clock == CLOCK_TAI)
-        return REAL_EPOCH * NS_PER_S + n->wall_offset;
-    return is_processor_clock(clock) ? 0 : MONOTONIC_ORIGIN;
+    if (is_processor_clock(clock))
+        return n->shared->lead;
+    return n->shared->lead + (is_wall_clock(clock) ? REAL_EPOCH * NS_PER_S + n->wall_offset : MONOTONIC_ORIGIN);
 }
 
+ns clock_read(const struct node *n, int clock)
+{
+    n->shared->lead++;
+    return engine.now + clock_origin(n, clock);
+}
+
+/* The wait is rounded up to microseconds, so that a few more readings of the clock do not change its length. */
 ns deadline_at(const struct node *n, int clock, ns reading)
 {
-    ns at = reading - clock_origin(n, clock);
-    return at > engine.now ? at : engine.now;
+    const ns left = reading - clock_origin(n, clock) - engine.now;
+    return left <= 0 ? engine.now : engine.now + (left + NS_PER_US - 1) / NS_PER_US * NS_PER_US;
+}
+
+static bool waits_for_wall_time(const struct call *call)
+{
+    if (call->number == SYS_clock_nanosleep)
+        return call->arg[1] & TIMER_ABSTIME && is_wall_clock((int)call->arg[0]);
+    return call->number == SYS_futex && futex_waits_for_wall_time(call);
+}
+
+void clock_step_wall(struct node *n, ns amount)
+{
+    n->wall_offset += amount;
+    FOR_THREADS (t, n)
+        if (t->repeats && t->deadline != NS_NEVER && t->deadline >= engine.now && waits_for_wall_time(&t->call))
+            t->deadline -= amount;
+    timers_follow_step(n, amount);
 }
 
 /* The step grows with the length of the wait, so that a busy wait of a minute stays cheap. */
@@ -42,13 +64,13 @@ static enum next answer_reading(struct thread *t, int64_t result)
 
 enum next call_clock_gettime(struct thread *t)
 {
-    poke_time(t, t->call.arg[1], engine.now + clock_origin(t->node, (int)t->call.arg[0]), 1);
+    poke_time(t, t->call.arg[1], clock_read(t->node, (int)t->call.arg[0]), 1);
     return answer_reading(t, 0);
 }
 
 enum next call_gettimeofday(struct thread *t)
 {
-    poke_time(t, t->call.arg[0], engine.now + clock_origin(t->node, CLOCK_REALTIME), NS_PER_US);
+    poke_time(t, t->call.arg[0], clock_read(t->node, CLOCK_REALTIME), NS_PER_US);
     poke_zeros(t, t->call.arg[1], 8);
     return answer_reading(t, 0);
 }

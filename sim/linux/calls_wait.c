@@ -67,6 +67,11 @@ static enum next wait_on_futex(struct thread *t, bool is_absolute)
                                                               : deadline_after(t, timeout));
 }
 
+bool futex_waits_for_wall_time(const struct call *call)
+{
+    return ((uint32_t)call->arg[1] & ~(uint32_t)PRIVATE) == (WAIT_BITSET | ON_WALL_CLOCK);
+}
+
 /* Every waiter must expect to be woken for nothing, so the rarer operations wake them all. */
 enum next call_futex(struct thread *t)
 {

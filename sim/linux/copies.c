@@ -7,7 +7,7 @@
 #if ENGINE_IS_BUILT
 #include <sys/xattr.h>
 
-enum { COPIED_MEGABYTES = 1000, TREE_FILES_MAX = 100000, SMALL_FILE = 64 << 10 };
+enum { TREE_FILES_MAX = 100000, SMALL_FILE = 64 << 10 };
 
 static struct interner inodes;
 static LIST(struct copy) copies;
@@ -32,7 +32,7 @@ void refuse_for_error(const char *path, int error)
 static void need_room(const char *path, uint64_t bytes)
 {
     char why[200];
-    const uint32_t asked = engine.plan->limits.megabytes, most = asked > COPIED_MEGABYTES ? asked : COPIED_MEGABYTES;
+    const uint32_t most = file_megabytes();
     if (copied_bytes + bytes <= (uint64_t)most << 20)
         return;
     (void)snprintf(why, sizeof why,
@@ -98,15 +98,16 @@ bool may_write_original(const struct file *f)
     return geteuid() == 0 || original_stat(f->path, &st) != 0 || mode_of_copy(f->path, &st) & S_IWUSR;
 }
 
-struct inode_name {
-    char text[40];
-};
-
-static struct inode_name inode_name(const struct stat *st)
+/* Each read and each stat needs one, and snprintf would be a large part of their cost. */
+struct inode_name inode_name(const struct stat *st)
 {
-    struct inode_name name;
-    (void)snprintf(name.text, sizeof name.text, "%llx-%llx", (unsigned long long)st->st_dev,
-                   (unsigned long long)st->st_ino);
+    struct inode_name name = {""};
+    char *at = name.text;
+    for (uint64_t rest = st->st_dev; rest != 0; rest /= 16)
+        *at++ = (char)('a' + rest % 16);
+    *at++ = S_ISSOCK(st->st_mode) ? '=' : '-'; /* bind() sets no times, so it must not inherit a removed file's */
+    for (uint64_t rest = st->st_ino; rest != 0; rest /= 16)
+        *at++ = (char)('a' + rest % 16);
     return name;
 }
 

@@ -35,9 +35,10 @@ enum {
 #define SHARED_ADDRESS UINT64_C(0x4ff000000000)
 struct shared {
     unsigned char vdso[PAGE];
-    int64_t wall[2], monotonic[2]; /* as struct timespec */
-    int64_t readings;              /* how often clocks may still be read before time must move */
-    unsigned char unused[PAGE - 40];
+    ns wall, monotonic; /* without the lead */
+    ns lead;            /* by which both clocks are ahead. Each reading adds 1 ns, so that no two are equal */
+    int64_t readings;   /* how often clocks may still be read before time must move */
+    unsigned char unused[PAGE - 32];
     unsigned char scratch[2][PAGE];           /* for the arguments of calls that the engine changes */
     uint64_t arguments[SCRIPT_ARGUMENTS_MAX]; /* see calls_exec.c */
 };
@@ -64,8 +65,7 @@ enum thread_state {
 
 struct process {
     struct process *next; /* of its node, in the order of their creation */
-    ns started;
-    bool is_reaped; /* as far as procfs.c has noticed */
+    bool is_reaped;       /* as far as procfs.c has noticed */
     pid_t pid;
     int id;
     uint32_t threads;
@@ -178,6 +178,11 @@ static inline bool is_suspended(const struct thread *t)
 }
 /* What the command of a failover does is part of that fault, and makes no events. */
 static inline bool is_recorded(uint32_t node) { return node < engine.plan->n_nodes || engine.plays_finals; }
+/* For one file, and for all copies together. Databases make files of 100 MB at their start. */
+static inline uint32_t file_megabytes(void)
+{
+    return engine.plan->limits.megabytes > 1000 ? engine.plan->limits.megabytes : 1000;
+}
 static inline ns earlier(ns a, ns b) { return a < b ? a : b; }
 static inline void node_changed(struct node *n)
 {
@@ -286,6 +291,7 @@ uint64_t scratch(const struct thread *t, int place, const void *from, size_t siz
 bool descriptor_stat(const struct thread *t, uint64_t fd, struct stat *st);
 bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX]);  /* as the kernel has it; also of AT_FDCWD */
 void descriptor_info(const struct thread *t, uint64_t fd, char text[PAGE]); /* its file in /proc/PID/fdinfo */
+int descriptor_find(const struct thread *t, const struct stat *file, int after); /* the next one; -1: none */
 uint64_t descriptor_offset(const struct thread *t, uint64_t fd);
 bool descriptor_blocks(const struct thread *t, uint64_t fd);
 /* Polls in the engine, which costs no stop. It cannot tell in a container that forbids pidfd_getfd. A signalfd would
@@ -370,8 +376,19 @@ static inline bool is_processor_clock(int clock)
 {
     return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
 }
+static inline bool is_wall_clock(int clock)
+{
+    return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_REALTIME_ALARM ||
+           clock == CLOCK_TAI;
+}
 ns deadline_at(const struct node *n, int clock, ns reading); /* never in the past */
 ns clock_origin(const struct node *n, int clock);
+ns clock_read(const struct node *n, int clock);
+/* For a new process or a worker's new file, which is often named after the time in microseconds. */
+static inline void clock_pass_microsecond(const struct node *n) { n->shared->lead += NS_PER_US; }
+void clock_step_wall(struct node *n, ns amount);
+bool futex_waits_for_wall_time(const struct call *call);
+void timers_follow_step(const struct node *n, ns amount);
 /* For a call that may be part of a busy wait. If too many came at one instant, time must move. */
 enum next spin(struct thread *t, int64_t cost);
 /* Whether a parked thread would certainly find nothing if it made its call again. */
@@ -391,6 +408,7 @@ bool descriptor_claim(const struct thread *t, int fd);
 /* --- the files (overlay_part.h) ------------------------------------------------------------------------------ */
 
 void originals_prepare(void); /* before the engine becomes the programs' user */
+void file_times_note_read(const struct node *n, const struct stat *st);
 void landlock_restrict(void);
 void overlay_prepare(void);
 int overlay_replace(const char *path); /* by an empty file, which it opens. -1: see errno */

@@ -34,15 +34,16 @@ static void set(struct workspace *w, const char *variable)
 
 static bool exists(const char *path) { return access(path, F_OK) == 0; }
 
-/* `list` is a PATH. */
-static bool leads_to(struct workspace *w, const char *list, const char *program)
+/* `list` is a PATH. Returns the folder in which the program lies, behind any links; NULL: it is not found. */
+static const char *folder_of(struct workspace *w, const char *list, const char *program)
 {
+    char found[PATH_MAX];
     for (size_t n = 0; *list != '\0'; list += n + (list[n] == ':')) {
         n = strcspn(list, ":");
-        if (exists(workspace_text(w, "%.*s/%s", (int)n, list, program)))
-            return true;
+        if (realpath(workspace_text(w, "%.*s/%s", (int)n, list, program), found) != NULL)
+            return workspace_text(w, "%.*s", (int)parent_length(found, strlen(found)), found);
     }
-    return false;
+    return NULL;
 }
 
 /* Whether a word of some command is the name of a file in this folder. */
@@ -74,12 +75,15 @@ static const char *open_folders(struct workspace *w, const char *list, const str
     return kept;
 }
 
-/* The last match is the newest version. */
+/* If PATH has only a link to the program, its neighbours are needed too. The last match is the newest version. */
 static const char *with_program_folders(struct workspace *w, const struct real_plan *plan, const char *path)
 {
     for (const struct real_program_folder *f = plan->program_folders; f->program != NULL; f++) {
         glob_t found = {0};
-        if (!leads_to(w, path, f->program) && glob(f->pattern, 0, NULL, &found) == 0)
+        const char *folder = folder_of(w, path, f->program);
+        if (folder != NULL && strstr(workspace_text(w, ":%s:", path), workspace_text(w, ":%s:", folder)) == NULL)
+            path = workspace_text(w, "%s:%s", path, folder);
+        if (folder == NULL && glob(f->pattern, 0, NULL, &found) == 0)
             path = workspace_text(w, "%s:%s", found.gl_pathv[found.gl_pathc - 1], path);
         globfree(&found);
     }

@@ -226,7 +226,7 @@ static void hit_nodes(uint32_t i)
         if (f->nodes >> node & 1 && f->action == REAL_CRASH)
             node_kill(&engine.node[node]);
         if (f->nodes >> node & 1 && f->action == REAL_JUMP)
-            engine.node[node].wall_offset += f->amount;
+            clock_step_wall(&engine.node[node], f->amount);
     }
     record(REAL_FAULT_BEGINS, i);
     FOR_FAULTS (k) {

@@ -52,7 +52,7 @@ static void limit(int resource, rlim_t soft, rlim_t hard)
 /* What a program inherits must not depend on how Fencepost was started. */
 static bool leave_engine(const struct node *n, const char *folder)
 {
-    const rlim_t largest_file = (rlim_t)engine.plan->limits.megabytes << 20;
+    const rlim_t largest_file = (rlim_t)file_megabytes() << 20;
     int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
     int output = n->index == engine.plan->n_nodes ? output_for_final_command() : n->terminal;
     sigset_t none;

@@ -127,21 +127,6 @@ bool listing_read_original(struct listing *listing, const char *path)
 
 /* --- who has one open ---------------------------------------------------------------------------------------- */
 
-static bool has_descriptor_of(const struct thread *t, const struct stat *file)
-{
-    char path[64];
-    struct stat st;
-    bool is_found = false;
-    (void)snprintf(path, sizeof path, "/proc/%d/fd", (int)t->tid);
-    DIR *descriptors = opendir(path);
-    if (descriptors == NULL)
-        return false;
-    for (const struct dirent *e; !is_found && (e = readdir(descriptors)) != NULL;)
-        is_found = fstatat(dirfd(descriptors), e->d_name, &st, 0) == 0 && is_same_file(&st, file);
-    (void)closedir(descriptors);
-    return is_found;
-}
-
 /* A line of `maps` reads "7f00-7f10 r--s 00000000 fe:00 4711 /path", where the s means shared. */
 static bool has_mapping_of(const struct thread *t, const struct stat *file)
 {
@@ -162,7 +147,7 @@ bool original_is_in_use(const struct stat *st)
 {
     for (uint32_t i = 0; i < engine.n_nodes; i++)
         FOR_THREADS (t, &engine.node[i])
-            if (t->tid == t->process->pid && (has_descriptor_of(t, st) || has_mapping_of(t, st)))
+            if (t->tid == t->process->pid && (descriptor_find(t, st, -1) >= 0 || has_mapping_of(t, st)))
                 return true;
     return false;
 }
@@ -196,6 +181,7 @@ static void list_closed_folder(const char *folder)
         if (is_dots(o->closed->listing.names.text.row[i]) || original_find(path) != NULL || lstat(path, &st) != 0)
             continue;
         struct original *entry = original_add(path, LAYER_ORIGINAL, st.st_mode);
+        file_times_keep_if_cached(path, &st);
         if (is_here)
             take_handle(entry, path);
     }

@@ -80,6 +80,7 @@ static int look_up(struct file *f)
         if (error != 0)
             return error == -ENOENT ? 0 : error;
         o = original_add(f->path, LAYER_ORIGINAL, st.st_mode);
+        file_times_keep_if_cached(f->path, &st);
     }
     f->layer = o->layer;
     f->type = o->type;

@@ -125,6 +125,10 @@ void procfs_substitute(const struct thread *t, struct file *f);
 
 /* --- copies.c: copy-up ------------------------------------------------------------------------------------------- */
 
+struct inode_name {
+    char text[40];
+};
+struct inode_name inode_name(const struct stat *st);
 /* Ends the run as undecided. */
 _Noreturn void refuse_change(const char *path, const char *why);
 _Noreturn void refuse_for_error(const char *path, int error);
@@ -142,6 +146,19 @@ void copy_up_parents(const struct file *f);
 void copy_up_tree(struct file *f);                /* with all that is below it */
 struct copy *copy_find(const struct stat *upper); /* NULL: it is no copy */
 void copy_forget(const struct stat *upper);       /* this name of it has been removed */
+
+/* --- file_times.c: the times that programs see. Each `st` is what the kernel says ------------------------------- */
+
+struct file_times {
+    struct timespec accessed, modified, changed, born;
+};
+
+/* The first four become the node's wall time. A chosen time is taken from `st`. */
+enum { ATIME = 1, MTIME = 2, CTIME = 4, BTIME = 8, CHOSEN_ATIME = 16, CHOSEN_MTIME = 32 };
+enum { ALL_TIMES = ATIME | MTIME | CTIME | BTIME };
+void file_times_update(const struct node *n, const struct stat *st, unsigned which);
+struct file_times file_times_of(const struct stat *st);
+void file_times_keep_if_cached(const char *path, const struct stat *st); /* when the run comes across an original */
 
 /* --- file_events.c: operations on shared files, as events ---------------------------------------------------- */
 

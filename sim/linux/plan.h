@@ -83,7 +83,7 @@ struct real_fault {
 
 struct real_limits {
     ns stall;           /* CPU time in which virtual time may stand still */
-    uint32_t megabytes; /* that one node may send, print, or write to one file */
+    uint32_t megabytes; /* that one node may send or print. See also file_megabytes() */
     uint32_t events;
 };
 

@@ -68,6 +68,8 @@ int procfs_step(const struct thread *t, struct file *f, const char *name, size_t
         return overlay_step(f, name, length);
     const int id = (int)number_after(name, "", 10);
     const pid_t tid = id < FIRST_ID ? id : real_id(t->node, id);
+    if (id >= FIRST_ID && (uint32_t)(id - FIRST_ID) / IDS_PER_NODE != t->node->index)
+        engine_note_lack(t->node, "a process of another node in /proc (hidden)");
     if (find_process(t->node, tid) == NULL && tid != getpid())
         return -ENOENT;
     (void)snprintf(real, sizeof real, "%d", (int)tid);
@@ -128,6 +130,8 @@ static const char *state_of(const struct thread *reader, const struct process *p
 {
     if (p->threads == 0)
         return "Z (zombie)";
+    if (p->is_stopped || p->pauses != 0)
+        return "T (stopped)";
     return tid == reader->tid ? "R (running)" : "S (sleeping)";
 }
 
@@ -155,7 +159,7 @@ static void put_stat(struct contents *c, char *real, const struct process *p, co
         if (i <= SESSION)
             put(c, " %d", shown_id(field));
         else if (i == START)
-            put(c, " %lld", (long long)((MONOTONIC_ORIGIN + p->started) / CLOCK_TICK));
+            put(c, " %lld", (long long)((MONOTONIC_ORIGIN + p->started_at) / CLOCK_TICK));
         else if (i == MAPPED || i == RESIDENT)
             put(c, " %d", i == MAPPED ? MAPPED_PAGES * PAGE : RESIDENT_PAGES);
         else
@@ -262,7 +266,10 @@ void procfs_substitute(const struct thread *t, struct file *f)
         return;
     (void)intern(&engine.arena, &written, f->path, strlen(f->path));
     const int fd = open(f->path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0444);
-    engine_need(fd >= 0 && write(fd, c.text, c.length) == (ssize_t)c.length && close(fd) == 0, "write a file of /proc");
+    struct stat st = {0};
+    engine_need(fd >= 0 && write(fd, c.text, c.length) == (ssize_t)c.length && fstat(fd, &st) == 0 && close(fd) == 0,
+                "write a file of /proc");
+    file_times_update(t->node, &st, ALL_TIMES);
 }
 
 #endif

@@ -54,7 +54,7 @@ struct thread *thread_new(struct node *n, struct process *p, pid_t tid)
         t->process = engine_alloc(sizeof *p);
         *t->process = (struct process){.pid = tid, .id = t->id, .pidfd = (int)syscall(SYS_pidfd_open, (long)tid, 0L)};
         t->process->started_at = engine.now;
-        t->process->started = engine.now;
+        clock_pass_microsecond(n);
         if (n->processes == NULL)
             n->processes = t->process;
         else
@@ -267,7 +267,7 @@ static int has_signal(struct thread *t, int signal)
         t->process->has_had_sigterm = true;
     if (signal == SIGXFSZ)
         engine_stop(TROUBLE_UNDECIDED, n, "wrote to a file of more than %u MB; `limit megabytes N` allows more",
-                    (unsigned)engine.plan->limits.megabytes);
+                    (unsigned)file_megabytes());
     if (try_trace(t, PTRACE_GETSIGINFO, 0, (uintptr_t)&info) &&
         (info.si_code == SI_USER || info.si_code == SI_TKILL || signal == SIGCHLD)) {
         info.si_pid = virtual_id(info.si_pid);

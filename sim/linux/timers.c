@@ -25,13 +25,14 @@ static struct timer {
         uint64_t value;
         int signal, notify, thread;
     } event;
+    bool is_absolute;
 } * timers;
 
 static struct timer *timer_new(const struct thread *t, enum timer_kind kind, int clock)
 {
     static uint32_t count;
     struct timer *timer = engine_alloc(sizeof *timer);
-    *timer = (struct timer){timers, t->node, t->process, kind, 0, ++count, clock, NS_NEVER, 0, {0, SIGALRM, 0, 0}};
+    *timer = (struct timer){timers, t->node, t->process, kind, 0, ++count, clock, NS_NEVER, .event.signal = SIGALRM};
     timers = timer;
     return timer;
 }
@@ -119,6 +120,14 @@ bool timers_fire(struct node *n)
     return has_fired;
 }
 
+void timers_follow_step(const struct node *n, ns amount)
+{
+    for (struct timer *timer = timers; timer != NULL; timer = timer->next)
+        if (timer->node == n && timer->is_absolute && is_wall_clock(timer->clock) && timer->due != NS_NEVER &&
+            timer->due > engine.now)
+            timer->due -= amount;
+}
+
 ns timers_next(void)
 {
     ns next = NS_NEVER;
@@ -150,6 +159,7 @@ static enum next set_timer(struct thread *t, struct timer *timer, bool is_absolu
     ns interval = peek_time(t, setting, unit);
     (void)tell_setting(t, timer, old);
     timer->interval = interval;
+    timer->is_absolute = is_absolute;
     timer->due = is_absolute ? deadline_at(t->node, timer->clock, value) : engine.now + value;
     if (value == 0 || is_processor_clock(timer->clock))
         timer->due = NS_NEVER;
@@ -236,6 +246,9 @@ static struct timer *file_timer(const struct thread *t)
 
 enum next call_timerfd_settime(struct thread *t)
 {
+    enum { CANCEL_ON_SET = 2 };
+    if (t->call.arg[1] & CANCEL_ON_SET)
+        engine_note_lack(t->node, "the timer flag TFD_TIMER_CANCEL_ON_SET (accepted)");
     return set_timer(t, file_timer(t), t->call.arg[1] & TIMER_ABSTIME, t->call.arg[2], t->call.arg[3]);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/linux/engine_part.h"
 
 #if ENGINE_IS_BUILT
+#include <dirent.h>
 #include <poll.h>
 #include <sys/ptrace.h>
 #include <sys/uio.h>
@@ -175,6 +176,24 @@ bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX])
     const ssize_t n = readlinkat(find_link(t, fd, name), name, path, PATH_MAX - 1);
     path[n < 0 ? 0 : n] = '\0';
     return n > 0;
+}
+
+int descriptor_find(const struct thread *t, const struct stat *file, int after)
+{
+    char path[64];
+    struct stat st;
+    int found = -1;
+    (void)snprintf(path, sizeof path, "/proc/%d/fd", (int)t->tid);
+    DIR *descriptors = opendir(path);
+    if (descriptors == NULL)
+        return -1;
+    for (const struct dirent *e; found < 0 && (e = readdir(descriptors)) != NULL;) {
+        const int fd = (int)number_after(e->d_name, "", 10);
+        if (fd > after && fstatat(dirfd(descriptors), e->d_name, &st, 0) == 0 && is_same_file(&st, file))
+            found = fd;
+    }
+    (void)closedir(descriptors);
+    return found;
 }
 
 void descriptor_info(const struct thread *t, uint64_t fd, char text[PAGE])

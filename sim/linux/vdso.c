@@ -79,14 +79,10 @@ void vdso_make(struct node *n)
 
 void vdso_show_time(struct node *n)
 {
-    ns wall = engine.now + clock_origin(n, 0), monotonic = engine.now + clock_origin(n, 1);
-    int64_t *shown = n->shared->monotonic;
-    if (shown[0] * NS_PER_S + shown[1] != monotonic)
+    if (n->shared->monotonic != engine.now + MONOTONIC_ORIGIN)
         n->shared->readings = READINGS;
-    n->shared->wall[0] = wall / NS_PER_S;
-    n->shared->wall[1] = wall % NS_PER_S;
-    shown[0] = monotonic / NS_PER_S;
-    shown[1] = monotonic % NS_PER_S;
+    n->shared->monotonic = engine.now + MONOTONIC_ORIGIN;
+    n->shared->wall = engine.now + clock_origin(n, CLOCK_REALTIME) - n->shared->lead;
 }
 
 /* False: the system forbids to execute the pages. Then each reading of a clock is a system call. */

@@ -14,6 +14,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
+#include <time.h>
 
 enum { NOBODY = 65534, TEXT_BYTES_PER_EVENT = 400 };
 
@@ -133,6 +134,7 @@ static int make_root(struct workspace *w)
     if (!fits && realpath("/tmp", place) == NULL)
         return -1;
     (void)snprintf(w->root, sizeof w->root, "%.45s/fp-XXXXXX", place);
+    (void)clock_gettime(CLOCK_REALTIME_COARSE, &w->made_at);
     int root = mkdtemp(w->root) == NULL ? -1 : folder_open(AT_FDCWD, w->root);
     if (root < 0 || pipe2(ends, O_CLOEXEC) != 0 || (w->cleaner = fork()) < 0) {
         int error = errno;

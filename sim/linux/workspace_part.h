@@ -52,6 +52,7 @@ struct workspace {
     const char *writable[REAL_LIST_MAX]; /* absolute, and without links */
     uint32_t n_writables;
     struct early_copies early_copies; /* what all runs so far have needed */
+    struct timespec made_at;          /* no file of a run has an earlier real time */
     bool changes_user;
     uid_t user;
     gid_t group;

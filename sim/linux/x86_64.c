@@ -162,25 +162,29 @@ bool processor_emulate_counter(struct thread *t, uint64_t value)
 
 /* --- the clock functions of the vDSO ------------------------------------------------------------------------- */
 
-/* Each takes one from shared.readings and copies the time. When none is left, or for an unusual clock, it makes the
- * real call. The mask 0xf3 has the wall clocks 0 and 5, and the monotonic clocks 1, 4, 6 and 7. */
+/* Each takes one from shared.readings and divides the time and its lead into seconds and the rest. When none is left,
+ * or for an unusual clock, it makes the real call.
+ * The mask 0xf3 has the wall clocks 0 and 5, and the monotonic clocks 1, 4, 6 and 7. */
 _Static_assert(SHARED_ADDRESS + offsetof(struct shared, wall) == 0x4ff000001000, "the code below has this address");
 __asm__(".pushsection .rodata\n"
         "fencepost_clock_gettime:\n"
         "  cmp $7, %edi; ja 2f; mov $0xf3, %eax; bt %edi, %eax; jnc 2f\n"
-        "  movabs $0x4ff000001000, %rax; decq 32(%rax); js 2f\n"
-        "  test %edi, %edi; jz 1f; cmp $5, %edi; je 1f; add $16, %rax\n"
-        "1:mov (%rax), %rdx; mov %rdx, (%rsi); mov 8(%rax), %rdx; mov %rdx, 8(%rsi); xor %eax, %eax; ret\n"
+        "  movabs $0x4ff000001000, %rcx; decq 24(%rcx); js 2f\n"
+        "  incq 16(%rcx); mov 16(%rcx), %rax; test %edi, %edi; jz 1f; cmp $5, %edi; je 1f; add $8, %rcx\n"
+        "1:add (%rcx), %rax; xor %edx, %edx; mov $1000000000, %ecx; div %rcx\n"
+        "  mov %rax, (%rsi); mov %rdx, 8(%rsi); xor %eax, %eax; ret\n"
         "2:mov $228, %eax; syscall; ret\n"
         "fencepost_gettimeofday:\n"
-        "  test %rdi, %rdi; jz 2f; movabs $0x4ff000001000, %rcx; decq 32(%rcx); js 2f\n"
+        "  test %rdi, %rdi; jz 2f; movabs $0x4ff000001000, %rcx; decq 24(%rcx); js 2f\n"
         "  test %rsi, %rsi; jz 1f; movq $0, (%rsi)\n"
-        "1:mov (%rcx), %rax; mov %rax, (%rdi); mov 8(%rcx), %eax; xor %edx, %edx; mov $1000, %ecx; div %ecx\n"
+        "1:incq 16(%rcx); mov 16(%rcx), %rax; add (%rcx), %rax; xor %edx, %edx; mov $1000000000, %ecx; div %rcx\n"
+        "  mov %rax, (%rdi); mov %edx, %eax; xor %edx, %edx; mov $1000, %ecx; div %ecx\n"
         "  mov %rax, 8(%rdi); xor %eax, %eax; ret\n"
         "2:mov $96, %eax; syscall; ret\n"
         "fencepost_time:\n"
-        "  movabs $0x4ff000001000, %rcx; decq 32(%rcx); js 2f\n"
-        "  mov (%rcx), %rax; test %rdi, %rdi; jz 1f; mov %rax, (%rdi)\n"
+        "  movabs $0x4ff000001000, %rcx; decq 24(%rcx); js 2f\n"
+        "  mov 16(%rcx), %rax; add (%rcx), %rax; xor %edx, %edx; mov $1000000000, %ecx; div %rcx\n"
+        "  test %rdi, %rdi; jz 1f; mov %rax, (%rdi)\n"
         "1:ret\n"
         "2:mov $201, %eax; syscall; ret\n"
         "fencepost_vdso_end:\n"

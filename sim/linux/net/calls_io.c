@@ -137,6 +137,8 @@ static enum next read_any(struct thread *t, struct transfer x)
 {
     uint64_t size;
     if (!examine(t, &x)) {
+        if (S_ISREG(x.file.st_mode))
+            file_times_note_read(t->node, &x.file);
         if (!S_ISCHR(x.file.st_mode) || (minor(x.file.st_rdev) | 1) != URANDOM_DEVICE)
             return GOES_ON;
         for (const struct piece *piece = pieces_of(t, &x, &size); piece->size > 0; piece++)

@@ -93,7 +93,7 @@ static char large[100 << 20];
 static void large_file(void)
 {
     int fd = open("large", O_WRONLY | O_CREAT, 0600);
-    CHECK(write(fd, large, sizeof large) > 0 && write(fd, large, sizeof large) > 0);
+    CHECK(pwrite(fd, "x", 1, (off_t)number(arguments[0]) << 20) == 1);
 }
 
 static void large_request(void)

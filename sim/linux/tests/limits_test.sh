@@ -34,7 +34,9 @@ ends_with './limits busy_loop' 4 'w kept virtual time from moving for 1s' 'limit
 ends_with './limits blocking_call' 4 'w is stuck in the system call open' 'limit stall 1s'
 ends_with './limits fork_bomb' 4 'w started too many processes'
 ends_with 'yes' 4 'w printed too much'
-ends_with './limits large_file' 4 'w wrote to a file of more than 64 MB'
+one_node './limits large_file 999'
+check 'the file of a database needs no limit line' 0 run --real w.fence
+ends_with './limits large_file 1000' 4 'w wrote to a file of more than 1000 MB'
 ends_with './limits large_request' 4 'w sent more than 64 MB'
 ends_with './limits lacking_call' 4 'w made the system call semget'
 ends_with 'sleep 1000' 4 'w had not ended after 5m'
@@ -45,8 +47,8 @@ says 'Likely cause: The command is not installed'
 check 'a missing command is no search without harm' 2 check --real w.fence
 says 'no-such-command: not found'
 
-one_node ': >file; stat -c %.9Z file; echo passed'
-check 'a program that goes by the ctime of a file' 4 run --real --repeat 10 w.fence
+one_node 'cksum /proc/vmstat; echo passed'
+check 'a program that goes by the counters of the kernel' 4 run --real --repeat 10 w.fence
 says 'do not repeat exactly'
 says '1.000s  w prints: '
 
