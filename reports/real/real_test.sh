@@ -179,7 +179,7 @@ refuses() {
 }
 refuses 'before v sends "x": pause w' "w.fence:4:8: error: unknown node or server 'v'"
 refuses 'at 1s: puase w for 1s' "did you mean 'pause'"
-refuses 'at 1s: duplicate w -> w' 'TCP never delivers a message twice'
+refuses 'at 1s: reorder w -> w' 'TCP never reorders messages'
 refuses 'server db runs reddis' "did you mean 'redis'"
 refuses 'writeable "logs"' "did you mean 'writable'"
 refuses 'writable logs' 'w.fence:4:10: error: expected a folder in quotes'

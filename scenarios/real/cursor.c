@@ -107,7 +107,7 @@ uint32_t cursor_node(struct cursor *c)
 /* A word that is no name ends the list if the language has it there. Otherwise it is a misspelt name. */
 bool cursor_ends_list(const struct cursor *c)
 {
-    static const char *const words[] = {"for", "up", "by", "jumps", "holding", "losing", "within", "process"};
+    static const char *const words[] = {"for", "up", "by", "jumps", "holding", "losing", "within", "process", "after"};
     bool is_known = false;
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         is_known |= cursor_sees(c, words[i]);

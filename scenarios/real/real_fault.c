@@ -58,10 +58,9 @@ static void read_groups(struct cursor *c, struct real_fault *f)
 static void refuse_model_faults(struct cursor *c)
 {
     static const char *const reasons[][2] = {
-        {"duplicate", "TCP never delivers a message twice"},
-        {"reorder", "TCP never reorders messages"},
+        {"reorder", "TCP never reorders messages; for UDP, use `delay`"},
         {"losing", "a crash kills the processes, and their files stay as they were written"},
-        {"overtaken", "TCP never reorders messages"},
+        {"overtaken", "TCP never reorders messages; for UDP, use `delay`"},
         {"suspend", "use `pause`"},
         {"slow", "use `pause` or `delay`"},
         {"clock", "use `wall NAME jumps D`"},
@@ -101,14 +100,18 @@ static void read_process(struct cursor *c, struct real_fault *f)
 
 static void read_action(struct cursor *c, struct real_fault *f)
 {
-    enum { PARTITION = REAL_FAILOVER + 1, REBOOT };
-    static const char *const actions[] = {"pause", "crash",  "cut",      "drop",      "delay",  "wall",
-                                          "heal",  "deploy", "failover", "partition", "reboot", NULL};
+    enum { PARTITION = REAL_FAILOVER + 1, REBOOT, DUPLICATE };
+    static const char *const actions[] = {"pause",  "crash",    "cut",       "drop",   "delay",     "wall", "heal",
+                                          "deploy", "failover", "partition", "reboot", "duplicate", NULL};
     refuse_model_faults(c);
     uint32_t action = cursor_choice(c, "fault", actions);
     if (action == REBOOT) {
         action = REAL_CRASH;
         f->scope = SCOPE_MACHINE;
+    }
+    if (action == DUPLICATE) {
+        action = REAL_DELAY;
+        f->duplicates = true;
     }
     f->action = action == PARTITION ? REAL_CUT : (enum real_action)action;
     if (action == PARTITION)
@@ -127,7 +130,9 @@ static void read_action(struct cursor *c, struct real_fault *f)
         cursor_expected(c, "'within' and the grace period");
     if (action == REAL_DEPLOY)
         f->duration = cursor_takes(c, "within") ? cursor_duration(c) : REAL_GRACE;
-    if (action == REAL_DELAY || action == REAL_JUMP) {
+    if (f->duplicates) {
+        f->amount = cursor_takes(c, "after") ? cursor_duration(c) : 0;
+    } else if (action == REAL_DELAY || action == REAL_JUMP) {
         cursor_need(c, action == REAL_DELAY ? "by" : "jumps");
         bool back = action == REAL_JUMP && !cursor_takes(c, "+") && cursor_takes(c, "-");
         f->amount = back ? -cursor_duration(c) : cursor_duration(c);

@@ -94,6 +94,7 @@ const struct call_row call_table[CALL_NUMBERS] = {
     HANDLED(read), HANDLED(readv), HANDLED(recvfrom), HANDLED(recvmsg), HANDLED(write), HANDLED(writev),
     HANDLED(sendto), HANDLED(sendmsg), HANDLED(socket), HANDLED(bind), HANDLED(connect), HANDLED(accept),
     HANDLED(accept4), HANDLED(getsockname), HANDLED(getpeername), HANDLED(setsockopt), HANDLED(getsockopt),
+    HANDLED(listen), HANDLED(shutdown), HANDLED(sendmmsg), HANDLED(recvmmsg), HANDLED(sendfile),
     HANDLED(getpid), HANDLED(gettid), HANDLED(getppid), HANDLED(setpgid), HANDLED(prlimit64), HANDLED(kill),
     HANDLED(tkill), HANDLED(tgkill), HANDLED(clone), HANDLED(exit), HANDLED(prctl), HANDLED(getrandom), HANDLED(uname),
     HANDLED(sysinfo), HANDLED(sched_getaffinity), HANDLED(getcpu), HANDLED(getpriority), HANDLED(sched_getparam),
@@ -112,11 +113,14 @@ const struct call_row call_table[CALL_NUMBERS] = {
     /* This needs its handler only in a process that locks a shared file. See calls_stop_at_close(). */
     [SYS_close] = {"close", .treatment = CALL_ALLOWED, .handle = call_close},
 
+    /* The filter decides by the request. See calls.c. */
+    HANDLED(ioctl),
+
     /* These do none of the above. */
     ALLOWED(close_range), ALLOWED(dup), ALLOWED(dup2), ALLOWED(dup3), ALLOWED(pipe), ALLOWED(pipe2),
     ALLOWED(eventfd), ALLOWED(eventfd2), ALLOWED(memfd_create),
     ALLOWED(epoll_create), ALLOWED(epoll_create1), ALLOWED(epoll_ctl), ALLOWED(inotify_init), ALLOWED(inotify_init1),
-    ALLOWED(inotify_rm_watch), ALLOWED(listen), ALLOWED(shutdown), ALLOWED(fstatfs), ALLOWED(lseek), ALLOWED(pread64),
+    ALLOWED(inotify_rm_watch), ALLOWED(fstatfs), ALLOWED(lseek), ALLOWED(pread64),
     ALLOWED(preadv), ALLOWED(fadvise64), ALLOWED(readahead),
     ALLOWED(fchdir), ALLOWED(umask), ALLOWED(fgetxattr), ALLOWED(flistxattr), ALLOWED(mprotect), ALLOWED(munmap),
     ALLOWED(madvise), ALLOWED(mincore), ALLOWED(msync), ALLOWED(mlock), ALLOWED(mlock2), ALLOWED(munlock),
@@ -127,7 +131,6 @@ const struct call_row call_table[CALL_NUMBERS] = {
     ALLOWED(getuid), ALLOWED(geteuid), ALLOWED(getgid), ALLOWED(getegid), ALLOWED(getresuid), ALLOWED(getresgid),
     ALLOWED(getgroups), ALLOWED(capget), ALLOWED(setgid), ALLOWED(setregid), ALLOWED(setresgid), ALLOWED(setgroups),
     ALLOWED(setfsgid), ALLOWED(clock_getres), ALLOWED(sched_get_priority_max), ALLOWED(sched_get_priority_min),
-    ALLOWED(ioctl), /* but only the requests that calls.c lists */
 
     /* These return 0, which is right: a crash loses no written data, and scheduling has its default settings. */
     IGNORED(fsync), IGNORED(fdatasync), IGNORED(sync), IGNORED(syncfs), IGNORED(sync_file_range),
@@ -143,7 +146,6 @@ const struct call_row call_table[CALL_NUMBERS] = {
     REFUSED(io_setup), REFUSED(splice), REFUSED(tee), REFUSED(preadv2), REFUSED(pwritev2), REFUSED(futex_waitv),
     REFUSED(set_mempolicy), REFUSED(mbind), REFUSED(perf_event_open), REFUSED(sched_getattr), REFUSED(sched_setattr),
     REFUSED(personality), REFUSED(name_to_handle_at),
-    REFUSED(sendmmsg), REFUSED(recvmmsg), REFUSED(sendfile),
 
     /* These have a row only so that the message can name them. */
     LACKING(semget), LACKING(semop), LACKING(semctl), LACKING(msgget), LACKING(msgsnd), LACKING(msgrcv),

@@ -54,6 +54,7 @@ call_handler call_clock_gettime, call_gettimeofday, call_time, call_times, call_
     call_link, call_remove, call_rename, call_close, call_signalfd, call_exit_group;
 
 call_handler call_refuse, call_pretend;
+call_handler call_listen, call_shutdown, call_sendmmsg, call_recvmmsg, call_sendfile, call_ioctl;
 
 /* Calls that an older libc does not know. */
 #ifndef SYS_statx

@@ -42,7 +42,7 @@ static void add_test(uint16_t jump, uint32_t value, bool returns_if, uint32_t ac
     filter[filter_length++] = (struct instruction){RETURN, 0, 0, action};
 }
 
-/* Other requests could change a file, ask for the machine's network interfaces, or type into a terminal. */
+/* The engine answers requests about network interfaces. Others could change a file, or type into a terminal. */
 static void add_ioctl(void)
 {
     static const uint32_t harmless[] = {TCGETS,     TCSETS,   TCSETSW, TCSETSF, TIOCGWINSZ, TIOCSWINSZ, TIOCGPTN,
@@ -51,6 +51,8 @@ static void add_ioctl(void)
     filter[filter_length++] = (struct instruction){LOAD_WORD, 0, 0, SECOND_ARG_OFFSET};
     for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++)
         add_test(JUMP_IF_EQUAL, harmless[i], true, ALLOW);
+    add_test(JUMP_IF_AT_LEAST, SIOCGIFNAME, false, FAIL | ENOTTY);
+    add_test(JUMP_IF_AT_LEAST, SIOCGIFINDEX + 1, false, TRACE);
     filter[filter_length++] = (struct instruction){RETURN, 0, 0, FAIL | ENOTTY};
     filter[jump] = (struct instruction){JUMP_IF_EQUAL, 0, (uint8_t)(filter_length - jump - 1), SYS_ioctl};
 }

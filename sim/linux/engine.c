@@ -281,7 +281,7 @@ static void play_final_commands(void)
     while (faults_are_under_way())
         play(engine.now + NS_PER_S, 0);
     engine.plays_finals = true;
-    if (wakes_server)
+    if (network_recover() || wakes_server)
         play(engine.now + SERVERS_RECOVER, 0);
     wait_for_primaries();
     for (uint32_t i = 0; i < engine.plan->n_finals; i++) {

@@ -122,7 +122,7 @@ struct node {
     const char *command;
     struct thread *threads;
     struct process *processes, *last_process; /* also those that have ended */
-    uint32_t n_threads, n_ids, n_ports;
+    uint32_t n_threads, n_ids;
     uint64_t changes;
     ns wall_offset;
     uint64_t random, ticks;
@@ -227,8 +227,13 @@ bool faults_apply(void);         /* true: one has begun or ended */
 ns faults_next(void);
 bool faults_will_restart(uint32_t nodes);
 bool faults_end_all(void); /* true: a server was paused, down or cut off */
-/* What becomes of the next message: by how much it is late, or NS_NEVER if it is dropped. */
-ns faults_on_message(uint32_t from, uint32_t to);
+struct duplicates {
+    ns after[REAL_FAULTS_MAX];
+    uint32_t n;
+};
+/* What becomes of the next message: by how much it is late, or NS_NEVER if it is dropped.
+ * `duplicates` is NULL for TCP. */
+ns faults_on_message(uint32_t from, uint32_t to, struct duplicates *duplicates);
 
 /* --- nodes.c, processes.c, output.c -------------------------------------------------------------------------- */
 
@@ -293,6 +298,7 @@ bool descriptor_path(const struct thread *t, int fd, char path[PATH_MAX]);  /* a
 void descriptor_info(const struct thread *t, uint64_t fd, char text[PAGE]); /* its file in /proc/PID/fdinfo */
 int descriptor_find(const struct thread *t, const struct stat *file, int after); /* the next one; -1: none */
 uint64_t descriptor_offset(const struct thread *t, uint64_t fd);
+int descriptor_copy(const struct thread *t, uint64_t fd); /* the caller closes it. -1: there is none */
 bool descriptor_blocks(const struct thread *t, uint64_t fd);
 /* Polls in the engine, which costs no stop. It cannot tell in a container that forbids pidfd_getfd. A signalfd would
  * answer for the engine's own signals, also through an epoll, so the caller must rule out that one is ready. */
@@ -418,6 +424,8 @@ int overlay_replace(const char *path); /* by an empty file, which it opens. -1: 
 void network_open(void);
 /* Before a machine goes down: its connections vanish, and their peers are not told. */
 void network_forget(const struct node *n);
+/* Before the final commands: retransmits at once, and resets half-open connections. True: there were any. */
+bool network_recover(void);
 void network_notice_closes(void);
 bool network_deliver(void); /* true: something has arrived */
 ns network_next(void);

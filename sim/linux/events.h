@@ -34,6 +34,7 @@ struct real_event {
     uint8_t node, to;
     uint8_t protocol; /* as the plan's `describe` has set it */
     bool is_reply;    /* SENDS: from the side that accepted the connection */
+    bool is_datagram; /* SENDS: over UDP. It is never a reply, and its number stands for its socket */
     bool confirms;    /* a reply that is no error, and whose client has not hung up */
 };
 

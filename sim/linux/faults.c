@@ -325,16 +325,26 @@ bool faults_end_all(void)
     return wakes_server;
 }
 
-ns faults_on_message(uint32_t from, uint32_t to)
+ns faults_on_message(uint32_t from, uint32_t to, struct duplicates *duplicates)
 {
     ns delay = 0;
     FOR_FAULTS (i) {
         const struct real_fault *f = &engine.plan->fault[i];
         if (!states[i].is_on || (f->action != REAL_DROP && f->action != REAL_DELAY) || from >= engine.plan->n_nodes ||
-            !(f->links[from] >> to & 1) || ++states[i].messages < f->message)
+            !(f->links[from] >> to & 1))
+            continue;
+        if (f->duplicates && duplicates == NULL) {
+            engine_note(&engine.node[from],
+                        "sent over TCP, which never delivers a message twice; `duplicate` waits for UDP");
+            continue;
+        }
+        if (++states[i].messages < f->message)
             continue;
         states[i].is_on = false;
-        delay = f->action == REAL_DROP || delay == NS_NEVER ? NS_NEVER : delay + f->amount;
+        if (f->duplicates)
+            duplicates->after[duplicates->n++] = f->amount;
+        else
+            delay = f->action == REAL_DROP || delay == NS_NEVER ? NS_NEVER : delay + f->amount;
     }
     return delay;
 }

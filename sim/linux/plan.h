@@ -73,6 +73,7 @@ struct real_fault {
     uint32_t message;               /* DROP, DELAY: which message from then on, counted from 1 */
     ns duration;                    /* NS_NEVER: it does not end. DEPLOY: the grace period. FAILOVER: its limit */
     ns amount;                      /* DELAY, JUMP */
+    bool duplicates;                /* DELAY: a datagram arrives in time, and its copy is late */
     enum real_scope scope;
     const char *process;  /* SCOPE_PROCESS: a part of its command line */
     uint32_t nth_process; /* of those that match, from the oldest */

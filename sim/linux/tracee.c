@@ -210,8 +210,7 @@ static uint64_t descriptor_number(const struct thread *t, uint64_t fd, const cha
     return number_after(text, field, base);
 }
 
-/* The caller closes the copy. -1: there is none. */
-static int descriptor_copy(const struct thread *t, uint64_t fd)
+int descriptor_copy(const struct thread *t, uint64_t fd)
 {
     return t->process->pidfd < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, (long)t->process->pidfd, (long)(int)fd, 0L);
 }

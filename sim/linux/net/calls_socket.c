@@ -1,210 +1,218 @@
 /* SPDX-License-Identifier: MIT
  *
- * calls_socket.c - makes a unix socket look like TCP. A program only ever gets unix sockets, and those reach only
- * paths in the run's folder. That is why it can reach no real address.
+ * calls_socket.c - the calls that make, name, connect and shut down sockets.
  */
 #include "sim/linux/net/net_part.h"
 
 #if ENGINE_IS_BUILT
-#include <netinet/in.h>
 #include <poll.h>
-#include <sys/socket.h>
-#include <sys/un.h>
 
-enum { FIRST_FREE_PORT = 32768, FREE_PORTS = 28000, SOCKET_KIND = 15, BUFFER_BYTES = 212992 };
+enum { TYPE_BITS = 15, ROUTING_PROTOCOL = 0 /* NETLINK_ROUTE */ };
 
-union address {
-    struct sockaddr_in inet;
-    struct sockaddr_un local;
-    char bytes[sizeof(struct sockaddr_un) + 1];
-};
-
-static struct socket *socket_at(const struct thread *t, uint64_t fd)
+static enum next make_socket(struct thread *t, enum socket_kind kind)
 {
-    struct stat st;
-    return descriptor_stat(t, fd, &st) ? socket_find(&st) : NULL;
+    const uint64_t type = kind == SOCKET_TCP ? SOCK_STREAM : SOCK_SEQPACKET;
+    const int64_t fd = INJECT(t, SYS_socket, AF_UNIX, (t->call.arg[1] & ~(uint64_t)TYPE_BITS) | type, 0);
+    if (fd < 0)
+        return GOES_ON;
+    struct socket *s = socket_new(kind, t->node->index);
+    socket_register(s, t, (uint64_t)fd);
+    if (kind == SOCKET_TCP)
+        return GOES_ON;
+    if (kind == SOCKET_NETLINK)
+        s->own.address = (uint32_t)t->process->id;
+    network_notice_closes(); /* else a loop that never waits would use up the engine's descriptors */
+    network_attach(t, (uint64_t)fd, s);
+    return answer(t, fd);
 }
-
-static struct socket *new_socket_at(const struct thread *t, int64_t fd)
-{
-    struct stat st;
-    return fd >= 0 && descriptor_stat(t, (uint64_t)fd, &st) ? socket_new(&st) : NULL;
-}
-
-static union address peek_address(const struct thread *t)
-{
-    union address a;
-    uint32_t size = (uint32_t)t->call.arg[2];
-    memset(&a, 0, sizeof a);
-    (void)peek(t, t->call.arg[1], &a, size < sizeof a.local ? size : sizeof a.local);
-    return a;
-}
-
-/* Stores as much as there is room for, and then the size. */
-static void poke_sized(const struct thread *t, uint64_t to, uint64_t size_address, const void *from, uint32_t size)
-{
-    uint32_t room = 0;
-    (void)peek(t, size_address, &room, sizeof room);
-    room = room < size ? room : size;
-    if (poke(t, to, from, room))
-        (void)poke(t, size_address, &room, sizeof room);
-}
-
-static void poke_address(const struct thread *t, uint32_t address, uint16_t port)
-{
-    struct sockaddr_in inet = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(address)}};
-    poke_sized(t, t->call.arg[1], t->call.arg[2], &inet, sizeof inet);
-}
-
-static uint16_t free_port(struct node *n) { return (uint16_t)(FIRST_FREE_PORT + n->n_ports++ % FREE_PORTS); }
-static bool is_loopback(uint32_t address) { return address == INADDR_ANY || address >> 24 == 127; }
 
 enum next call_socket(struct thread *t)
 {
-    int family = (int)t->call.arg[0], kind = (int)t->call.arg[1] & SOCKET_KIND;
+    const int family = (int)t->call.arg[0], type = (int)t->call.arg[1] & TYPE_BITS, protocol = (int)t->call.arg[2];
     if (family == AF_UNIX)
         return GOES_ON;
-    if (family != AF_INET || kind != SOCK_STREAM || t->call.number != SYS_socket)
-        return answer(t, -EAFNOSUPPORT);
-    (void)new_socket_at(t, INJECT(t, SYS_socket, AF_UNIX, t->call.arg[1], 0));
-    return GOES_ON;
+    if (t->call.number == SYS_socketpair)
+        return answer(t, -EOPNOTSUPP);
+    if (family == AF_INET && type == SOCK_STREAM && protocol != IPPROTO_SCTP)
+        return make_socket(t, SOCKET_TCP);
+    if (family == AF_INET && type == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP))
+        return make_socket(t, SOCKET_UDP);
+    if (family == AF_NETLINK && protocol == ROUTING_PROTOCOL)
+        return make_socket(t, SOCKET_NETLINK);
+    if (family == AF_INET6)
+        engine_note_lack(t->node, "IPv6 sockets (refused)");
+    else
+        engine_note_lack(t->node, "sockets other than TCP, UDP and unix sockets (refused)");
+    return answer(t, -EAFNOSUPPORT);
 }
 
-/* The path must lie in the run's folder, also after links are followed. Libraries try nscd and uuidd unasked. */
-static enum next use_unix_path(struct thread *t, const union address *a, bool binds)
+static enum next wait_until_timeout(struct thread *t, const struct socket *s, bool sends, int error)
 {
-    const char *path = a->local.sun_path;
-    union address in_run = *a;
-    int error = -EXDEV;
-    if (a->local.sun_family == AF_UNIX && path[0] != '\0')
-        error = socket_path_resolve(t, &in_run.local, binds);
-    if (error == 0) {
-        engine.nodes_share = true;
-        if (strcmp(in_run.local.sun_path, path) != 0)
-            (void)INJECT(t, t->call.number, t->call.arg[0], scratch(t, 0, &in_run, sizeof in_run), sizeof in_run.local);
-        return GOES_ON;
-    }
-    if (error != -EXDEV)
-        return answer(t, error);
-    if (path[0] != '\0' && strstr(path, "/nscd/") == NULL && strstr(path, "/uuidd/") == NULL)
-        engine_note(t->node, "was refused the unix socket %s, which lies outside the run's folder", path);
-    return answer(t, binds ? -EACCES : -ENOENT);
+    const ns deadline = socket_deadline(t, s, sends);
+    t->restarts = deadline == NS_NEVER;
+    return deadline < engine.now ? answer(t, -error) : wait_and_repeat(t, THREAD_WAITS, deadline);
+}
+
+/* --- listening ----------------------------------------------------------------------------------------------- */
+
+static int64_t bind_to(struct thread *t, struct socket *s, struct endpoint e)
+{
+    const int error = port_bind(s, e);
+    if (error != 0 || s->kind != SOCKET_TCP)
+        return error;
+    const struct sockaddr_un path = network_path("socket", s->id);
+    return SOCKET_CALL(t, SYS_bind, t->call.arg[0], scratch(t, 0, &path, sizeof path), sizeof path);
 }
 
 enum next call_bind(struct thread *t)
 {
     struct socket *s = socket_at(t, t->call.arg[0]);
-    union address a = peek_address(t);
     if (s == NULL)
-        return use_unix_path(t, &a, true);
-    uint32_t address = ntohl(a.inet.sin_addr.s_addr);
-    if (a.inet.sin_family != AF_INET || !(is_loopback(address) || address == FIRST_ADDRESS + t->node->index))
+        return unix_use_address(t, true);
+    if (s->kind == SOCKET_NETLINK)
+        return answer(t, 0);
+    const union address a = peek_address(t, t->call.arg[1], t->call.arg[2]);
+    const struct endpoint e = endpoint_of(&a);
+    if (a.inet.sin_family != AF_INET ||
+        !(is_loopback(e.address) || is_broadcast(e.address) || e.address == FIRST_ADDRESS + s->node))
         return answer(t, -EADDRNOTAVAIL);
-    s->address = address;
-    s->port = a.inet.sin_port == 0 ? free_port(t->node) : ntohs(a.inet.sin_port);
-    uint64_t size = network_path(t->node->index, s->port, &a.local);
-    (void)unlink(a.local.sun_path);
-    (void)INJECT(t, SYS_bind, t->call.arg[0], scratch(t, 0, &a, sizeof a), size);
-    return GOES_ON;
+    return answer(t, bind_to(t, s, e));
 }
 
-static bool has_bound(uint32_t node, uint16_t port)
-{
-    struct sockaddr_un local;
-    (void)network_path(node, port, &local);
-    return access(local.sun_path, F_OK) == 0;
-}
-
-/* localhost leads to the first server with that port, unless the node listens there itself. */
-static uint32_t node_at(const struct node *from, uint32_t address, uint16_t port)
-{
-    uint32_t cluster = address - FIRST_ADDRESS - FIRST_CLUSTER;
-    if (cluster < engine.plan->n_clusters)
-        return roles_current(&engine.roles, &engine.plan->cluster[cluster]);
-    if (!is_loopback(address))
-        return address - FIRST_ADDRESS;
-    for (uint32_t i = 0; i < engine.plan->n_nodes && !has_bound(from->index, port); i++)
-        if (engine.plan->servers >> i & 1 && has_bound(i, port))
-            return i;
-    return from->index;
-}
-
-/* A unix socket is connected at once. Filler in a small buffer keeps it unwritable until the engine has read that,
- * at the end of the handshake. So EINPROGRESS, timeouts and refusals work as in TCP. */
-static enum next begin_handshake(struct thread *t, struct socket *s, uint32_t to)
-{
-    const uint64_t fd = t->call.arg[0];
-    struct sockaddr_un hub;
-    uint64_t size = network_path(0, 0, &hub);
-    if (INJECT(t, SYS_connect, fd, scratch(t, 0, &hub, sizeof hub), size) != 0)
-        return GOES_ON;
-    (void)INJECT(t, SYS_setsockopt, fd, SOL_SOCKET, SO_SNDBUF, scratch(t, 0, &(int){1}, sizeof(int)), sizeof(int));
-    (void)INJECT(t, SYS_sendto, fd, SHARED_ADDRESS, FILLER_BYTES, MSG_DONTWAIT, 0, 0);
-    s->address = is_loopback(s->peer_address) ? INADDR_LOOPBACK : FIRST_ADDRESS + t->node->index;
-    s->port = s->port == 0 ? free_port(t->node) : s->port;
-    network_connect(s, t->node, to);
-    return descriptor_blocks(t, fd) ? wait_and_repeat(t, THREAD_WAITS, NS_NEVER) : answer(t, -EINPROGRESS);
-}
-
-enum next call_connect(struct thread *t)
+enum next call_listen(struct thread *t)
 {
     struct socket *s = socket_at(t, t->call.arg[0]);
-    union address a = peek_address(t);
-    t->restarts = true;
     if (s == NULL)
-        return use_unix_path(t, &a, false);
-    if (s->error == EINPROGRESS)
-        return descriptor_blocks(t, t->call.arg[0]) ? wait_and_repeat(t, THREAD_WAITS, NS_NEVER) : answer(t, -EALREADY);
-    if (s->peer_port != 0)
-        return answer(t, s->error != 0  ? -socket_take_error(s)
-                         : t->is_repeat ? 0
-                         : s->is_broken ? -ECONNABORTED
-                                        : -EISCONN);
-    uint32_t address = ntohl(a.inet.sin_addr.s_addr), to = node_at(t->node, address, ntohs(a.inet.sin_port));
-    if (a.inet.sin_family != AF_INET || a.inet.sin_port == 0)
-        return answer(t, -ECONNREFUSED);
-    if (to >= engine.n_nodes) {
-        engine_note(t->node, "was refused the address %u.%u.%u.%u, which is outside the scenario", address >> 24,
-                    address >> 16 & 255, address >> 8 & 255, address & 255);
-        return answer(t, -ENETUNREACH);
-    }
-    s->peer_address = address;
-    s->peer_port = ntohs(a.inet.sin_port);
-    return begin_handshake(t, s, to);
+        return GOES_ON;
+    if (s->kind != SOCKET_TCP)
+        return answer(t, -EOPNOTSUPP);
+    if (s->own.port == 0)
+        (void)bind_to(t, s, s->own);
+    if (!s->is_listening && port_is_taken(s, s->own))
+        return answer(t, -EADDRINUSE);
+    const int64_t result = SOCKET_CALL(t, SYS_listen, t->call.arg[0], (uint32_t)t->call.arg[1]);
+    s->is_listening = result == 0;
+    return answer(t, result);
 }
 
 static enum next accept_with(struct thread *t, uint64_t flags)
 {
     const uint64_t fd = t->call.arg[0];
-    struct sockaddr_un peer = {0};
-    t->restarts = true;
-    if (descriptor_blocks(t, fd) && !descriptor_is_ready(t, fd, POLLIN))
-        return wait_and_repeat(t, THREAD_WAITS, NS_NEVER);
-    const struct socket *listener = socket_at(t, fd);
+    struct socket *listener = socket_at(t, fd);
     if (listener == NULL) {
+        if (descriptor_blocks(t, fd) && !descriptor_is_ready(t, fd, POLLIN))
+            return wait_until_timeout(t, NULL, false, EAGAIN);
         (void)run_call(t, t->call);
         return GOES_ON;
     }
-    struct socket *s = new_socket_at(t, INJECT(t, SYS_accept4, fd, scratch(t, 0, &peer, sizeof peer),
-                                               scratch(t, 1, &(int){sizeof peer}, sizeof(int)), flags));
+    struct socket *s = listener->unaccepted;
+    if (!listener->is_listening)
+        return answer(t, -EINVAL);
     if (s == NULL)
+        return descriptor_blocks(t, fd) ? wait_until_timeout(t, listener, false, EAGAIN) : answer(t, -EAGAIN);
+    const int64_t accepted = INJECT(t, SYS_accept4, fd, 0, 0, flags);
+    if (accepted < 0)
         return GOES_ON;
-    memcpy(&peer, t->node->shared->scratch[0], sizeof peer);
-    s->port = listener->port;
-    network_accept(s, &peer);
-    poke_address(t, s->peer_address, s->peer_port);
+    listener->unaccepted = s->unaccepted;
+    socket_register(s, t, (uint64_t)accepted);
+    poke_endpoint(t, t->call.arg[1], t->call.arg[2], s, s->peer);
     return GOES_ON;
 }
 
 enum next call_accept(struct thread *t) { return accept_with(t, 0); }
 enum next call_accept4(struct thread *t) { return accept_with(t, t->call.arg[3]); }
 
+/* --- connecting ---------------------------------------------------------------------------------------------- */
+
+/* This sends nothing, so any address will do. Programs use it to learn their own. */
+static int connect_udp(struct socket *s, const union address *a)
+{
+    const struct endpoint to = endpoint_of(a);
+    if (a->inet.sin_family == AF_UNSPEC) {
+        s->peer = (struct endpoint){0};
+        return 0;
+    }
+    if (a->inet.sin_family != AF_INET)
+        return -EAFNOSUPPORT;
+    if (to.address == NAME_SERVER)
+        return -ENETUNREACH;
+    s->peer = to;
+    return s->own.port == 0 ? port_bind(s, s->own) : 0;
+}
+
+static enum next wait_for_handshake(struct thread *t, const struct socket *s, int error)
+{
+    return descriptor_blocks(t, t->call.arg[0]) ? wait_until_timeout(t, s, true, error) : answer(t, -error);
+}
+
+static enum next connect_again(struct thread *t, struct socket *s)
+{
+    if (s->error == EINPROGRESS)
+        return wait_for_handshake(t, s, t->is_repeat ? EINPROGRESS : EALREADY);
+    if (s->error != 0 || t->is_repeat)
+        return answer(t, socket_take_error(t, s));
+    if (s->end != NULL)
+        return answer(t, -EISCONN);
+    engine_note_lack(t->node, "a second connect on a socket whose first has failed (refused)");
+    return answer(t, -ECONNABORTED);
+}
+
+enum next call_connect(struct thread *t)
+{
+    struct socket *s = socket_at(t, t->call.arg[0]);
+    if (s == NULL)
+        return unix_use_address(t, false);
+    const union address a = peek_address(t, t->call.arg[1], t->call.arg[2]);
+    if (s->kind != SOCKET_TCP)
+        return answer(t, s->kind == SOCKET_UDP ? connect_udp(s, &a) : 0);
+    if (s->peer.port != 0)
+        return connect_again(t, s);
+    const struct endpoint to = endpoint_of(&a);
+    if (a.inet.sin_family != AF_INET || to.port == 0)
+        return answer(t, -ECONNREFUSED);
+    const uint32_t node = port_route(s, to);
+    if (node == NONE32)
+        return answer(t, port_refuse(s, to));
+    network_attach(t, t->call.arg[0], s);
+    if (s->fd < 0) /* it listens */
+        return answer(t, -EISCONN);
+    s->peer = to;
+    s->own.address = source_address(s, to.address);
+    if (s->own.port == 0)
+        s->own.port = port_choose(s);
+    tcp_connect(t, s, node);
+    return wait_for_handshake(t, s, EINPROGRESS);
+}
+
+static bool is_connected(const struct socket *s) { return s->peer.port != 0 && s->fd >= 0 && s->error != EINPROGRESS; }
+
+/* The program's unix socket stays open for writing, because the engine takes the end of that for a close. */
+enum next call_shutdown(struct thread *t)
+{
+    struct socket *s = socket_at(t, t->call.arg[0]);
+    const int how = (int)t->call.arg[1];
+    if (s == NULL || how < SHUT_RD || how > SHUT_RDWR)
+        return GOES_ON;
+    if (s->is_listening) {
+        s->is_listening = how == SHUT_WR;
+        return GOES_ON;
+    }
+    if (how != SHUT_WR && s->fd >= 0)
+        (void)shutdown(s->fd, SHUT_WR);
+    if (how != SHUT_RD && s->end != NULL)
+        tcp_shut_down(s);
+    return answer(t, s->peer.port != 0 && s->fd >= 0 ? 0 : -ENOTCONN);
+}
+
 enum next call_getsockname(struct thread *t)
 {
     const struct socket *s = socket_at(t, t->call.arg[0]);
     if (s == NULL)
-        return GOES_ON;
-    poke_address(t, s->address, s->port);
+        return unix_tell_address(t);
+    struct endpoint own = s->own;
+    if (s->peer.address != INADDR_ANY)
+        own.address = source_address(s, s->peer.address);
+    poke_endpoint(t, t->call.arg[1], t->call.arg[2], s, own);
     return answer(t, 0);
 }
 
@@ -212,52 +220,10 @@ enum next call_getpeername(struct thread *t)
 {
     const struct socket *s = socket_at(t, t->call.arg[0]);
     if (s == NULL)
-        return GOES_ON;
-    if (s->peer_port == 0 || s->error == EINPROGRESS || s->is_broken)
+        return unix_tell_address(t);
+    if (!is_connected(s))
         return answer(t, -ENOTCONN);
-    poke_address(t, s->peer_address, s->peer_port);
-    return answer(t, 0);
-}
-
-/* --- options: they are stored and given back, because gRPC gives up if TCP_NODELAY reads differently --------- */
-
-static struct socket_option *find_option(struct socket *s, int level, int name)
-{
-    struct socket_option *option = s->option;
-    while (option < s->option + SOCKET_OPTIONS - 1 && option->name != 0 &&
-           (option->level != level || option->name != name))
-        option++;
-    return option;
-}
-
-enum next call_setsockopt(struct thread *t)
-{
-    struct socket *s = socket_at(t, t->call.arg[0]);
-    struct socket_option option = {(int)t->call.arg[1], (int)t->call.arg[2], 0};
-    if (s == NULL)
-        return GOES_ON;
-    if (option.level == SOL_SOCKET && option.name == SO_RCVTIMEO)
-        s->read_timeout = peek_time(t, t->call.arg[3], NS_PER_US);
-    (void)peek(t, t->call.arg[3], &option.value, sizeof option.value);
-    *find_option(s, option.level, option.name) = option;
-    return answer(t, 0);
-}
-
-enum next call_getsockopt(struct thread *t)
-{
-    struct socket *s = socket_at(t, t->call.arg[0]);
-    int level = (int)t->call.arg[1], name = (int)t->call.arg[2], value[PAGE / 16] = {0};
-    if (s == NULL || (level == SOL_SOCKET && (name == SO_TYPE || name == SO_ACCEPTCONN)))
-        return GOES_ON;
-    switch (level == SOL_SOCKET ? name : 0) {
-    case SO_ERROR: value[0] = socket_take_error(s); break;
-    case SO_DOMAIN: value[0] = AF_INET; break;
-    case SO_PROTOCOL: value[0] = IPPROTO_TCP; break;
-    case SO_SNDBUF:
-    case SO_RCVBUF: value[0] = BUFFER_BYTES; break;
-    default: value[0] = find_option(s, level, name)->value; break;
-    }
-    poke_sized(t, t->call.arg[3], t->call.arg[4], value, level == IPPROTO_IP && name == IP_OPTIONS ? 0 : sizeof value);
+    poke_endpoint(t, t->call.arg[1], t->call.arg[2], s, s->peer);
     return answer(t, 0);
 }
 

@@ -32,17 +32,17 @@ fault_gives none 'answer after 2ms'
 fault_gives 'before w sends "PING": pause w for 40s' 'answer after 40002ms'
 says '41.002s  w -> s: ping'
 fault_gives 'after w sends "ping": pause s for 10s' 'answer after 10001ms'
-fault_gives 'before w sends "ping": cut w - s for 20s' 'answer after 20001ms'
-says '21.002s  s -> w: ping'
-fault_gives 'after w sends "ping": partition w | s for 20s' 'answer after 20000ms'
+fault_gives 'before w sends "ping": cut w - s for 20s' 'answer after 26114ms'
+says '27.115s  s -> w: ping'
+fault_gives 'after w sends "ping": partition w | s for 20s' 'answer after 26114ms'
 says ' 1.003s  s -> w: ping'
-fault_gives 'before w sends "ping": cut s -> w for 5s' 'answer after 5000ms'
+fault_gives 'before w sends "ping": cut s -> w for 5s' 'answer after 6530ms'
 fault_gives 'after w sends "ping": drop s -> w' 'reset after 2ms'
 fault_gives 'at 0s: delay w -> s by 3s' 'answer after 3002ms'
 fault_gives 'before s sends "ping": crash s for 1s' 'closed after 2ms'
 fault_gives 'after w sends "ping": wall w jumps -1h' 'answer after 2ms; the wall clock moved -3600s'
 check 'heal ends a cut' 0 trace --real --only 'before w sends "ping": cut w - s' --only 'at 9s: heal' w.fence
-says 'answer after 7999ms'
+says 'answer after 13058ms'
 
 with_server listen_long
 fault_gives 'at 5s: crash s for 2s' closed

@@ -70,7 +70,7 @@ static void reach_out(void)
     pid_t pid = number(arguments[2]);
     (void)connect_to("127.0.0.1", (uint16_t)number(arguments[0]), 0);
     CHECK(errno == ECONNREFUSED && !reaches(arguments[1]) && symlink(arguments[1], "link") == 0 && !reaches("link"));
-    CHECK(socket(AF_INET, SOCK_DGRAM, 0) < 0 && socket(AF_INET6, SOCK_STREAM, 0) < 0);
+    CHECK(socket(AF_INET, SOCK_RAW, IPPROTO_ICMP) < 0 && socket(AF_INET6, SOCK_STREAM, 0) < 0);
     CHECK(kill(pid, SIGTERM) < 0 && errno == ESRCH && syscall(SYS_tgkill, pid, pid, SIGTERM) < 0 && errno == ESRCH);
 }
 
@@ -98,7 +98,9 @@ static void large_file(void)
 
 static void large_request(void)
 {
-    (void)listen_at(7000);
+    const int listener = listen_at(7000);
+    if (fork() == 0)
+        _exit(recv(accept(listener, NULL, NULL), large, sizeof large, MSG_WAITALL) < 0);
     CHECK(write(connect_to("localhost", 7000, 0), large, sizeof large) > 0);
 }
 
