@@ -109,7 +109,7 @@ struct text cell_run_name(uint32_t design, enum row row);
 void checked_table_html(struct text *t, const struct checked *k, const struct table_links *links);
 void checked_blank_html(struct text *t, const struct checked *k); /* to fill in */
 void checked_requirements_html(struct text *t, const struct design *d);
-void checked_legend_html(struct text *t, const struct checked *k);
+void checked_legend_html(struct text *t, const struct checked *k, bool with_notes);
 void checked_items_html(struct text *t, const struct checked *k, struct text lines); /* a line_fn */
 extern const struct cell_look {
     const char *class, *sign;

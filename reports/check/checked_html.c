@@ -188,7 +188,7 @@ void checked_requirements_html(struct text *t, const struct design *d)
     SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
 }
 
-void checked_legend_html(struct text *t, const struct checked *k)
+void checked_legend_html(struct text *t, const struct checked *k, bool with_notes)
 {
     uint32_t untried = 0;
     for (uint32_t n = 0; n < k->n * ROW_OWN_FAULTS; n++) {
@@ -204,7 +204,9 @@ void checked_legend_html(struct text *t, const struct checked *k)
     const struct diags *warnings = scenario_warnings(k->l->scenario);
     for (uint32_t i = 0; i < warnings->n; i++)
         SAY(t, "<li>Line {}: {:html}</li>\n", warnings->row[i].line, (const char *)warnings->row[i].text);
-    doubts_advice(t, k, checked_items_html);
-    checked_notes(t, k, checked_items_html);
+    if (with_notes) {
+        doubts_advice(t, k, checked_items_html);
+        checked_notes(t, k, checked_items_html);
+    }
     text_add(t, "</ul>\n");
 }

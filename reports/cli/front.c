@@ -445,6 +445,7 @@ static const char *mark_of(const char *name)
     } marks[] = {{".html", PAGE_MARK},
                  {".svg", "class=\"timeline\""},
                  {".info", "TN:"},
+                 {".txt", "Without faults, "},
                  {".spec", "# What the safeguards can say"},
                  {".vim", "`fencepost editors`"},
                  {"situations.json", "\"reachable\":"},

@@ -117,6 +117,7 @@ static int put_survey(const struct covered *c, const struct survey *s, const str
     } else if (s->n > 0) {
         survey_text(&t, s);
         text_add(&t, "`--counts` shows which conditions of the safeguards these files test.\n");
+        SAY(&t, "[\nThe report: {:shown}/index.html\n]", c->folder);
     } else {
         SAY(&t, "[?The table of faults is for up to {} files. Name fewer, or choose some with --designs.\n\n]",
             !o->counts && c->n_files > 1, SURVEY_FILES_MAX);

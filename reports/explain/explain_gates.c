@@ -136,6 +136,27 @@ static void tell_token(struct telling *k)
                                "fencing token with each write, and let the store compare it.");
 }
 
+/* No safeguard saves a variable. A crash that takes the disk too would defeat the step. */
+static void tell_save(struct telling *k)
+{
+    const struct explanation *x = k->x;
+    uint32_t n;
+    const struct record *records = sim_trace(x->run->sim, &n);
+    for (uint32_t i = 0; i < x->n_links; i++) {
+        const struct chain_link *link = &x->link[i];
+        if (link->crash == 0 || link->record != 0)
+            continue;
+        const struct record *crash = &records[link->crash - 1];
+        if (field_name(crash, CRASHES_LOSING) == x->c->sim.losing_name[LOSING_EVERYTHING])
+            continue;
+        SAY(add(k, NULL),
+            "The crash at {:time} loses what line {} has set. To keep that variable, `save` it before the node acts on "
+            "it.",
+            crash->at, step_at(&x->steps, link->step)->k->line);
+        return;
+    }
+}
+
 static void tell_broken(struct telling *k)
 {
     const struct explanation *x = k->x;
@@ -147,6 +168,7 @@ static void tell_broken(struct telling *k)
     for (uint32_t i = 0; i < x->n_pairs; i++)
         tell_pair(k, &x->pair[i]);
     tell_token(k);
+    tell_save(k);
     tell_decided(k);
 }
 

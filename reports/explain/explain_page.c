@@ -7,8 +7,14 @@
  */
 #include "reports/explain/explain.h"
 
+#include "reports/page/page.h"
 #include "reports/text/html.h"
 #include "reports/text/template.h"
+
+static bool is_shown(const struct telling *k, const struct told *row)
+{
+    return row->part != TOLD_GATES || !page_hides_fix(k->x->scenario);
+}
 
 static void add_commands(struct text *t, const struct telling *k)
 {
@@ -16,7 +22,7 @@ static void add_commands(struct text *t, const struct telling *k)
         return;
     text_add(t, "<details><summary>" COMMANDS_HEADING "</summary>\n<ol>\n");
     for (uint32_t i = 0; i < k->n; i++)
-        if (k->row[i].number != 0)
+        if (k->row[i].number != 0 && is_shown(k, &k->row[i]))
             SAY(t, "<li><code>{:html}</code></li>\n", &k->row[i].command);
     text_add(t, "</ol>\n</details>\n");
 }
@@ -49,6 +55,8 @@ void explain_page(struct text *t, const struct telling *k, uint32_t number)
         &k->story);
     for (uint32_t i = 0; i < k->n; i++) {
         const struct told *row = &k->row[i];
+        if (!is_shown(k, row))
+            continue;
         if (row->part != part || row->kind != kind)
             text_add(t, closes[kind]);
         if (row->part != part)

@@ -5,6 +5,7 @@
 #include "reports/page/page.h"
 #include "reports/export/export.h"
 
+#include "fuzz/check/check.h"
 #include "reports/embedded.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/text/html.h"
@@ -119,19 +120,32 @@ static void put_head(struct text *t, const struct page *p)
 
 static const char *or_nothing(const char *s) { return s == NULL ? "" : s; }
 
+bool page_hides_fix(const struct scenario *s) { return lesson_case(s) >= 0; }
+
+const char *page_lesson(const struct scenario *s) { return page_hides_fix(s) ? NULL : scenario_lesson(s); }
+
+int32_t page_decided_by(const struct scenario *s) { return page_hides_fix(s) ? -1 : scenario_decided_by(s); }
+
 static void put_title(struct text *t, const struct page *p)
 {
     const struct scenario *s = p->file->scenario;
-    int32_t gate = scenario_decided_by(s);
+    int32_t gate = page_decided_by(s);
     SAY(t, "<header>\n<p>[<a href=\"{:link}\">[?The table of faults|All scenarios]</a>: ]{:html}</p>\n", p->index,
         p->of_table, p->name);
     SAY(t, "<h1>{:html}</h1>\n", scenario_title(s));
-    SAY(t, "[<p class=\"lesson\">{:html}</p>\n][<p>Source: {:html}</p>\n]", scenario_lesson(s), scenario_source(s));
+    SAY(t, "[<p class=\"lesson\">{:html}</p>\n][<p>Source: {:html}</p>\n]", page_lesson(s), scenario_source(s));
     if (gate >= 0)
         SAY(t, "<p>Prevented by <b>{}</b>: {:html}.[ Without it: {:html}.]</p>\n",
             scenario_gate_name(s, (uint32_t)gate), scenario_gate_text(s, (uint32_t)gate),
             gate < GATES ? gate_table[gate].without : NULL);
     text_add(t, "</header>\n<noscript><p>Turn on JavaScript to see the run as a timeline.</p></noscript>\n");
+}
+
+static bool begins_with(const char *line, size_t n, const char *words)
+{
+    for (; n > 0 && *line == ' '; n--)
+        line++;
+    return n >= strlen(words) && memcmp(line, words, strlen(words)) == 0;
 }
 
 /* The line of the file that begins at *at, which moves on behind it; NULL: the file is over. */
@@ -143,6 +157,9 @@ static const char *next_line(const struct page *p, size_t *at, size_t *n)
     *n = end == NULL ? left : (size_t)(end - line);
     *at += *n + (end != NULL);
     *n -= *n > 0 && line[*n - 1] == '\r';
+    if ((begins_with(line, *n, "lesson \"") || begins_with(line, *n, "decided-by ")) &&
+        page_hides_fix(p->file->scenario))
+        *n = 0; /* the other lines keep their numbers */
     return left == 0 ? NULL : line;
 }
 
@@ -177,12 +194,12 @@ static void data(struct text *t, const struct page *p)
 {
     const struct scenario *s = p->file->scenario;
     struct text name = {0};
-    int32_t gate = scenario_decided_by(s);
+    int32_t gate = page_decided_by(s);
     html_visible(&name, p->name, strlen(p->name));
     JSON_BEGIN(t, "v", 2, "file", name, "index", p->index, "title", scenario_title(s));
     if (p->of_table)
         text_key_bool(t, "ofTable", true);
-    JSON_FIELDS(t, "source", or_nothing(scenario_source(s)), "lesson", or_nothing(scenario_lesson(s)));
+    JSON_FIELDS(t, "source", or_nothing(scenario_source(s)), "lesson", or_nothing(page_lesson(s)));
     JSON_FIELDS(t, "decidedBy", gate < 0 ? "" : scenario_gate_name(s, (uint32_t)gate));
     put_lines(t, p);
     json_open(t, "cases", '[');

@@ -91,4 +91,9 @@ bool page_has_watchers(const struct timeline *line);
 /* What a thread does in each of these rounds: `polls`. */
 const char *page_rounds(const struct folded_rounds *s);
 
+/* Students get the runs of a lesson, so those pages leave out what names its fix. */
+bool page_hides_fix(const struct scenario *s);
+const char *page_lesson(const struct scenario *s); /* NULL: it has none, or it is hidden */
+int32_t page_decided_by(const struct scenario *s); /* negative: likewise */
+
 #endif

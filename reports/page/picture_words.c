@@ -45,7 +45,7 @@ void picture_text(struct picture *p, int x, int y, const char *kind, const char 
     picture_put(&p->words, "\" x=\"%\" y=\"%\">", (int[]){x, y});
     html_text(&p->words, words);
     text_add(&p->words, "</text>\n");
-    picture_take(p, (struct box){x - 3, y - 11, x + picture_width(words, kind) + 3, y + 3, BY_WORDS});
+    picture_take(p, (struct box){x - 3, y - 12, x + picture_width(words, kind) + 3, y + 5, BY_WORDS});
 }
 
 static bool is_free(const struct picture *p, struct box b)

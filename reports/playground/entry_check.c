@@ -239,7 +239,7 @@ static void add_answer(struct text *t, const struct checked *k)
     if (!k->design->quick) {
         add_table(t, k);
         checked_requirements_html(&legend, &k->design[k->shown]);
-        checked_legend_html(&legend, k);
+        checked_legend_html(&legend, k, true);
         JSON_FIELDS(t, "legend", legend);
     }
     text_char(t, '}');

@@ -31,6 +31,13 @@ lcov_pages() {
         { echo "$said" >&2 && return 1; }
 }
 
+# prolog HEADLINE: the top of a page. A green 100 % would otherwise look like a verdict.
+prolog() {
+    echo '<html lang="en"><head><meta charset="utf-8"><title>@pagetitle@</title>'
+    echo '<link rel="stylesheet" href="@basedir@gcov.css"></head><body><p style="font: 22px/1.4 sans-serif">'
+    printf 'This page counts what ran. Even 100 %% does not mean that the design is safe.<br><b>%s</b></p>\n' "$1"
+}
+
 # Each design gets its own pages, because genhtml would add up the designs of one file. The fixes of lessons get none.
 lcov_for_the_designs() {
     mkdir -p "$out/lcov-designs"
@@ -42,8 +49,10 @@ lcov_for_the_designs() {
             n=$((n + 1))
             name=$(printf '%s\n' "$info" | sed 's|^\./designs/||; s|^\./index\.lcov/[0-9]*-||; s|\.lcov/[0-9]*-|, |; s|\.info$||' |
                 tr '<>&' ___)
-            lcov_pages -t "$name" -o "$out/lcov-designs/$n" "$out/$info" || exit 1
-            printf '<li><a href="%s/index.html">%s</a>\n' $n "$name"
+            headline=$(sed 's/&/\&amp;/g; s/</\&lt;/g; s/@/\&#64;/g' "$out/${info%.info}.txt")
+            prolog "$headline" >"$work/prolog"
+            lcov_pages --html-prolog "$work/prolog" -t "$name" -o "$out/lcov-designs/$n" "$out/$info" || exit 1
+            printf '<li><a href="%s/index.html">%s</a>: %s\n' $n "$name" "$headline"
         done
         echo '</ol><p><a href="../index.html">Back to the report</a>'
     } >"$out/lcov-designs/index.html"

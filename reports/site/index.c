@@ -127,7 +127,7 @@ static void attribute(struct text *t, const char *key, const struct text *value)
 static void attributes(struct index *x, struct text *t, const struct scenario *s)
 {
     struct text decider = {0}, system = {0};
-    int32_t gate = scenario_decided_by(s);
+    int32_t gate = page_decided_by(s);
     if (gate >= 0) {
         text_add(&decider, scenario_gate_name(s, (uint32_t)gate));
         list_item(&x->gates, scenario_gate_name(s, (uint32_t)gate));
@@ -149,13 +149,13 @@ void index_add(struct index *x, const struct scenario *s, const char *name)
     if (row == NULL)
         return;
     struct text *t = &row->html;
-    int32_t gate = scenario_decided_by(s);
+    int32_t gate = page_decided_by(s);
     text_add(t, "<tr");
     attributes(x, t, s);
     SAY(&row->link, "<a href=\"{:link}\">{:html}</a>", name, scenario_title(s));
     SAY(t, "><td>{}", &row->link);
-    if (scenario_lesson(s) != NULL)
-        SAY(t, "<p>{:html}</p>", scenario_lesson(s));
+    if (page_lesson(s) != NULL)
+        SAY(t, "<p>{:html}</p>", page_lesson(s));
     SAY(t, "</td><td><ul>{}</ul>", &x->verdicts);
     cell(t, gate >= 0 ? scenario_gate_name(s, (uint32_t)gate) : "");
     cell(t, scenario_source(s));

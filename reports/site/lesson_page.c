@@ -125,9 +125,10 @@ static void put_file(struct text *t, const struct lesson_page *x)
         any = any || n > 0;
     }
     text_add(t, "</pre>\n");
-    if (scenario_line_tells(s, scenario_change(s)))
-        text_add(t, "<p class=\"source\">A line that begins with a name in brackets belongs only to that variant of "
-                    "the scenario. You will change the framed line later.</p>\n");
+    if (!scenario_line_tells(s, scenario_change(s)))
+        return; /* the safeguards are the exercise */
+    text_add(t, "<p class=\"source\">A line that begins with a name in brackets belongs only to that variant of "
+                "the scenario. You will change the framed line later.</p>\n");
     put_gates(t, x);
 }
 
@@ -201,13 +202,15 @@ static void put_blank_table(struct text *t, const struct lesson_page *x)
     checked_blank_html(t, x->table);
 }
 
-static void put_table(struct text *t, const struct lesson_page *x, const char *before, const char *after)
+/* The notes can name the steps of the fix. */
+static void put_table(struct text *t, const struct lesson_page *x, const char *before, const char *after,
+                      bool with_notes)
 {
     if (x->table == NULL)
         return;
     text_add(t, before);
     checked_table_html(t, x->table, NULL);
-    checked_legend_html(t, x->table);
+    checked_legend_html(t, x->table, with_notes);
     text_add(t, after);
 }
 
@@ -284,9 +287,8 @@ void lesson_page_read(struct text *t, const struct lesson_page *x)
     put_run(t, x);
     put_change(t, x);
     put_blank_table(t, x);
-    put_table(t, x, "<details><summary>Reveal the table</summary>\n", "</details>\n");
+    put_table(t, x, "<details><summary>Reveal the table</summary>\n", "</details>\n", false);
     put_reach(t, x);
-    put_summary(t, x);
     put_source(t, x);
     text_add(t, "</details>\n</article>\n");
 }
@@ -379,7 +381,7 @@ void lesson_page_answers(struct text *t, const struct lesson_page *x)
         text_add(t, "</pre>\n<p>The framed line replaces the one above it. The grader also accepts other lines that "
                     "work.</p>\n");
     }
-    put_table(t, x, "<h2>Which faults does it survive?</h2>\n", "");
+    put_table(t, x, "<h2>Which faults does it survive?</h2>\n", "", true);
     put_section(t, x, "<h2>For the teacher</h2>\n", "For the teacher", "");
     put_summary(t, x);
     text_add(t, "<h2>Rules that were broken</h2>\n");

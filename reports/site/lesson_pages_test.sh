@@ -60,6 +60,22 @@ for file in lessons/*.fence; do
     holds "pages/$name-answers.html" "The usual wrong answer"
 done
 
+name="only the answers name the fix"
+for file in lessons/*.fence; do
+    page=pages/$(basename "$file" .fence)
+    moral=$(sed -n "s/'/\\&#39;/g; s/^  lesson \"\\(.*\\)\"/\\1/p" "$file")
+    holds "$page-answers.html" "$moral"
+    cat "$page.html" "$page-lesson.html" "$page-worksheet.html" pages/index.html >given
+    for words in "$moral" 'would have stopped' 'Prevented by <b>' '  decided-by '; do holds_not given "$words"; done
+done
+for fix in 01:store-token 07:unchanged 08:'key shard' 11:'sync all' 12:power-off; do
+    cat pages/"${fix%:*}"-*-lesson.html pages/"${fix%:*}"-*-worksheet.html >given
+    holds_not given "${fix#*:}"
+done
+# In these two, the line to change names the safeguard, and the lesson's page has to show that line.
+holds_not pages/04-blind-to-sleep-worksheet.html safe-clock
+holds_not pages/05-a-vote-cast-twice-worksheet.html durable-grant
+
 name="one file has all worksheets, and one all answers"
 articles() { sed -n '/^<article>/,/^<\/article>/p' "$@"; }
 for part in worksheet answers; do
@@ -77,10 +93,9 @@ holds pages/lessons-worksheets.html "billing causes the side effect &quot;charge
 holds pages/lessons-answers.html "keys sets keys/job.owner = none"
 
 name="safeguards are named as the file names them"
-for page in pages/04-blind-to-sleep-worksheet.html pages/04-blind-to-sleep.html; do
-    holds $page ">without safe-clock with lease-check<"
-    holds_not $page "without store-token"
-done
+holds pages/04-blind-to-sleep.html ">without safe-clock with lease-check<"
+holds_not pages/04-blind-to-sleep.html "without store-token"
+holds $sheet ">with store-token"
 holds pages/04-blind-to-sleep.html '"clause":"without safe-clock with lease-check"'
 holds_not pages/03-whose-timestamp-worksheet.html Safeguards
 

@@ -95,7 +95,7 @@ int report_page(struct text *out, const struct loaded *l, const struct options *
         struct page page;
         uint32_t most = page_share(judged->records, judged->n, events);
         page_begin(&page, &l->file, most);
-        page.decision = decision;
+        page.decision = page_hides_fix(l->scenario) ? NULL : decision;
         page.why = &why;
         page.index = back;
         page.of_table = of_table;

@@ -33,6 +33,7 @@ def write_pages(out):
     run("coverage", *ROOT.glob("scenarios/lessons/0[3479]-*.fence"), *ROOT.glob("scenarios/lessons/1[01]-*.fence"),
         "--work", "10%", "-o", out / "course")
     run("coverage", BALANCE, "-o", out / "design")
+    run("coverage", "scenarios/start/idempotency-key.fence", "-o", out / "keys")
     return json.loads(run("check", BALANCE, "--json", "-o", out / "one"))
 
 
@@ -97,9 +98,9 @@ def test_no_page_is_wider_than_a_phone_or_asks_for_anything(tab, out, answer):
         assert tab.take_complaints() == [], page.name
 
 
-def test_no_page_has_a_broken_word_a_clipped_column_or_a_hidden_timeline(tab, out, answer):
+def test_no_page_has_a_broken_word_a_clipped_column_a_hidden_timeline_or_overlapping_labels(tab, out, answer):
     """The matrices of counts are left out: on a phone they scroll in their own box."""
-    others = ("course/index.html", "course/designs/11-confirmed-and-gone.html",
+    others = ("course/index.html", "course/designs/11-confirmed-and-gone.html", "keys/index.html",
               "lesson/index.html", "lesson/lessons.html", "one/index.runs/1-worker-pauses.html", VOTE)
     views = [(page, "") for page in [*pages(out), *(out / each for each in others)]] + [(out / VOTE, PROJECTOR)]
     found = []
@@ -117,6 +118,7 @@ def test_each_flaw_of_a_layout_is_noticed(tab, out, answer):
     for page, selector, style, flaw in (
             ("course/index.html", ".file a", "display: block; width: 30px", "broken word"),
             ("course/index.html", "main table", "min-width: 1500px", "clipped column"),
+            ("design/index.html", "svg text", "font-size: 30px", "overlapping labels"),
             (VOTE, "figure svg", "display: none", "hidden timeline")):
         visit(tab, out / page)
         tab.js("(all, style) => document.querySelectorAll(all).forEach(each => each.style = style)", selector, style)

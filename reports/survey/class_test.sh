@@ -29,6 +29,12 @@ if [ "$(grep -c 'broken/lock.fence:2:1' err)" = 1 ]; then good; else bad 'does n
 check "the page comes although no file can be read" 2 coverage -o nothing class/broken class/empty
 holds nothing/index.html '2 files could not be checked.'
 
+check "the picture has the fault of the headline, and not the first of the table" 0 \
+    coverage -o keys "$tree/scenarios/start/idempotency-key.fence"
+holds keys/index.html 'one crash of a worker can'
+holds keys/index.html '<b>The design &#39;today&#39; when a worker crashes</b>'
+holds keys/index.html '<b>The design &#39;keyed&#39; when a worker crashes: '
+
 mkdir program tools
 ln -s "$fencepost" program/fencepost
 here=$PWD
@@ -52,7 +58,10 @@ if command -v genhtml >/dev/null; then
     make_coverage class all 2
     holds all/index.html 'href="lcov-designs/index.html"'
     holds all/lcov-designs/index.html '<a href="1/index.html">ann/lock, yours'
-    is_there all/lcov-designs/1/index.html
+    for page in all/lcov-designs/1/index.html all/lcov-designs/1/*/lock.fence.gcov.html; do
+        holds "$page" 'This page counts what ran.'
+        holds "$page" 'requirements break'
+    done
     holds_not err 'genhtml'
 else
     skip 'there is no genhtml'

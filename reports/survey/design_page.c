@@ -73,6 +73,14 @@ static enum finding_kind outcome_of(const struct design *d, const struct check_c
     return kind;
 }
 
+/* The headline can name another run than the table has for that kind of fault. */
+static struct check_cell pictured_fault(const struct checked *k, const struct design *d, enum row row)
+{
+    const struct headline_example example = checked_example(k);
+    const struct check_cell *cell = d == &k->design[k->shown] && row == example.row ? &example.cell : &d->cell[row];
+    return row == ROW_OWN_FAULTS ? *cell : shown_fault(cell);
+}
+
 /* A design that survives gets the very fault that breaks another, if it can. NULL: it cannot. */
 static const struct design *borrow(const struct checked *k, const struct design *d, enum row row, bool same_outcome,
                                    struct check_cell *faults)
@@ -82,7 +90,7 @@ static const struct design *borrow(const struct checked *k, const struct design 
     for (const struct design *other = k->design; survives && other < k->design + k->n; other++) {
         if (other->cell[row].kind != CELL_HARM || other->cell[row].all.least > cell->bound)
             continue;
-        *faults = shown_fault(&other->cell[row]);
+        *faults = pictured_fault(k, other, row);
         enum finding_kind kind = outcome_of(d, faults);
         if (same_outcome ? kind == cell->kind : kind != CELL_ABSENT)
             return other;
@@ -90,11 +98,12 @@ static const struct design *borrow(const struct checked *k, const struct design 
     return NULL;
 }
 
-/* The run that is drawn on the page: the worst, or else that of the fault that breaks another design. */
+/* The fault that is drawn on the page: that of the headline, unless only another one breaks this design. */
 static enum row pictured_row(const struct checked *k, const struct design *d)
 {
-    enum row others = design_worst_row(&k->design[k->shown]);
-    return design_worst(d) != CELL_HARM && d->cell[others].kind >= CELL_SAFE ? others : design_worst_row(d);
+    const enum row row = checked_example(k).row;
+    const enum finding_kind least = design_worst(d) == CELL_HARM ? CELL_HARM : CELL_SAFE;
+    return d == &k->design[k->shown] || d->cell[row].kind >= least ? row : design_worst_row(d);
 }
 
 /* It frees `heading`. */
@@ -163,31 +172,40 @@ static int write_run(struct design_page *p, uint32_t i, const struct check_cell 
     return status;
 }
 
-static int write_cell(struct design_page *p, uint32_t i, enum row row)
+static bool has_run(const struct design *d, enum row row, const struct check_cell *faults)
+{
+    return (faults->n_lines > 0 || row == ROW_NONE || row == ROW_OWN_FAULTS) && d->cell[row].kind >= CELL_TAKEOVER &&
+           d->cell[row].kind != CELL_UNDECIDED;
+}
+
+static int write_picture(struct design_page *p, uint32_t i)
 {
     const struct checked *k = p->k;
-    const struct design *d = &k->design[i], *other = NULL;
-    const struct check_cell *cell = &d->cell[row];
-    const char *title = row_title(row);
-    bool pictured = row == pictured_row(k, d);
+    const struct design *d = &k->design[i];
+    const enum row row = pictured_row(k, d);
     struct check_cell faults;
-    int status = STATUS_GOOD;
-    if (pictured)
-        other = borrow(k, d, row, false, &faults);
-    if (other != NULL)
-        status = write_run(
-            p, i, &faults, PHRASE("{}-compared.html", i + 1),
-            PHRASE("In '{}', {}: the fault that breaks '{}'", &k->name[i], title, &k->name[other - k->design]),
-            &p->picture[i]);
-    if (borrow(k, d, row, true, &faults) == NULL)
-        faults = shown_fault(cell);
-    bool has_run = faults.n_lines > 0 || row == ROW_NONE || row == ROW_OWN_FAULTS;
-    if (status > STATUS_GOOD || !has_run || cell->kind < CELL_TAKEOVER || cell->kind == CELL_UNDECIDED)
-        return front_worse(status, STATUS_GOOD);
-    status = write_run(p, i, row == ROW_OWN_FAULTS ? cell : &faults, cell_run_name(i, row),
-                       PHRASE("[?In '{}', {}: {}[? (the length of the fault)]]", pictured && other == NULL, &k->name[i],
-                              title, cell_words(d, row), cell->kind == CELL_HARM && cell->all.least > NS_PER_MS),
-                       &p->picture[i]);
+    const struct design *other = borrow(k, d, row, false, &faults);
+    if (other == NULL)
+        faults = pictured_fault(k, d, row);
+    if (!has_run(d, row, &faults))
+        return STATUS_GOOD;
+    struct text heading = PHRASE("The design '{}' [?when|with] {}", &k->name[i], row > ROW_NONE && row < ROW_OWN_FAULTS,
+                                 row_title(row));
+    if (other != NULL && row != ROW_NONE)
+        SAY(&heading, ": the fault that breaks '{}'", &k->name[other - k->design]);
+    return front_worse(write_run(p, i, &faults, PHRASE("{}-pictured.html", i + 1), heading, &p->picture[i]),
+                       STATUS_GOOD);
+}
+
+static int write_cell(struct design_page *p, uint32_t i, enum row row)
+{
+    const struct design *d = &p->k->design[i];
+    struct check_cell faults;
+    if (borrow(p->k, d, row, true, &faults) == NULL)
+        faults = row == ROW_OWN_FAULTS ? d->cell[row] : shown_fault(&d->cell[row]);
+    if (!has_run(d, row, &faults))
+        return STATUS_GOOD;
+    int status = write_run(p, i, &faults, cell_run_name(i, row), PHRASE(""), NULL);
     p->links.rows[i] |= (uint32_t)(status == STATUS_GOOD) << row;
     return front_worse(status, STATUS_GOOD);
 }
@@ -228,12 +246,17 @@ static int write_tracefile(const struct design_page *p, uint32_t i, const char *
     text_bytes(&path, page, strlen(page) - strlen("html"));
     SAY(&path, "lcov/{}-", i + 1);
     covered_test(&path, scenario_case_name(d->written, d->case_index));
+    struct text note = PHRASE("{}.txt", &path), headline = PHRASE("{}\n", design_headline(&p->report->design[i]));
     text_add(&path, ".info");
     design_tracefile(&t, p->k, &p->report->design[i].lines);
-    if (path.failed || t.failed)
+    if (path.failed || note.failed || t.failed)
         status = front_no_memory();
     else if (t.n > 0)
         status = front_write(p->k->o->output, text_c(&path), &t);
+    if (status == STATUS_GOOD && t.n > 0)
+        status = front_write(p->k->o->output, text_c(&note), &headline);
+    text_free(&headline);
+    text_free(&note);
     text_free(&path);
     text_free(&t);
     return status;
@@ -259,7 +282,7 @@ static void put_table(struct text *t, const struct design_page *p)
     checked_table_html(t, k, &p->links);
     text_add(t, "<p class=\"place hint\">Click a cell to see its run. Its times are lengths of the fault: \"from 1m\" "
                 "means one minute or longer.</p>\n");
-    checked_legend_html(t, k);
+    checked_legend_html(t, k, true);
 }
 
 static void put_fix(struct text *t, const struct checked *k)
@@ -400,7 +423,9 @@ static int write_page(struct design_page p, const char *name, const char *back, 
     for (uint32_t n = 0; n < k->n * ROWS && status == STATUS_GOOD; n++)
         status = write_cell(&p, n / ROWS, n % ROWS);
     for (uint32_t i = 0; i < k->n && status == STATUS_GOOD; i++) {
-        status = write_program(&p, i);
+        status = write_picture(&p, i);
+        if (status == STATUS_GOOD)
+            status = write_program(&p, i);
         if (status == STATUS_GOOD)
             status = write_tracefile(&p, i, name);
     }

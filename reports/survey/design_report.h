@@ -5,6 +5,7 @@
  *     PAGE.html                the report
  *     PAGE.runs/               the runs that it links to
  *     PAGE.lcov/N-NAME.info    the tracefile of its Nth design
+ *     PAGE.lcov/N-NAME.txt     its headline, which a tracefile has no place for
  */
 #ifndef FENCEPOST_REPORTS_DESIGN_REPORT_H
 #define FENCEPOST_REPORTS_DESIGN_REPORT_H

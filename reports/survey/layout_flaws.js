@@ -45,7 +45,19 @@ function* hiddenTimelines() {
       yield "hidden timeline: " + figure.textContent.trim().slice(0, 40);
 }
 
+/* The box of a label is higher than its letters, so two boxes may share a tenth of their height. */
+function* overlappingLabels() {
+  for (const svg of document.querySelectorAll("figure svg")) {
+    const labels = [...svg.querySelectorAll("text")].filter(isShown), boxes = labels.map(each => each.getBoundingClientRect());
+    for (const [i, a] of boxes.entries())
+      for (const [k, b] of boxes.slice(0, i).entries())
+        if (Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+            Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, b.height) / 10)
+          yield `overlapping labels: ${labels[k].textContent} and ${labels[i].textContent}`;
+  }
+}
+
 function layoutFlaws() {
   const tooWide = document.documentElement.scrollWidth > innerWidth ? ["the page is too wide"] : [];
-  return [...new Set([...tooWide, ...hiddenTimelines(), ...clippedColumns(), ...brokenWords()])];
+  return [...new Set([...tooWide, ...hiddenTimelines(), ...clippedColumns(), ...brokenWords(), ...overlappingLabels()])];
 }

@@ -10,17 +10,23 @@
 
 #define COLUMN_WIDTH 10
 #define LABEL_WIDTH_MAX 46
+#define TEXT_WIDTH_MAX 120 /* a terminal would wrap the rows of a wider table, so that becomes a list */
 
 static const char *const cell_word[] = {
     [CELL_ABSENT] = "-",   [CELL_SKIPPED] = "-",       [CELL_NOT_TRIED] = "not tried", [CELL_TAKEOVER] = "",
     [CELL_SAFE] = "safe",  [CELL_TWO_HOLDERS] = "two", [CELL_HALF_DONE] = "half done", [CELL_UNDECIDED] = "undecided",
     [CELL_HARM] = "BREAKS"};
 
+static bool is_narrow(const struct survey_design *d, enum row row)
+{
+    return d->narrow >> row & 1 && d->kind[row] != CELL_UNDECIDED;
+}
+
 static struct text word_of(const struct survey_design *d, enum row row)
 {
     if (is_moot(d, row))
         return PHRASE("");
-    return PHRASE("{}[?**]", cell_word[d->kind[row]], d->narrow >> row & 1 && d->kind[row] != CELL_UNDECIDED);
+    return PHRASE("{}[?**]", cell_word[d->kind[row]], is_narrow(d, row));
 }
 
 /* In characters, so that a name with an accent keeps its row in line. */
@@ -190,43 +196,98 @@ static void add_heads(struct text *t, const struct survey *s, const struct group
     }
 }
 
-static void add_file(struct text *t, const struct survey *s, const struct group *g, const struct survey_file *f)
+/* What was printed, and so needs a line of the legend. */
+struct marks {
+    uint32_t kinds;
+    bool dash, empty, bounded, doubtful, narrow;
+};
+
+static void note_cell(struct marks *used, const struct survey_design *d, enum row row)
+{
+    if (is_moot(d, row)) {
+        used->empty = true;
+        return;
+    }
+    used->kinds |= UINT32_C(1) << d->kind[row];
+    used->dash |= d->kind[row] == CELL_ABSENT || d->kind[row] == CELL_SKIPPED;
+    used->narrow |= is_narrow(d, row);
+}
+
+static bool is_list(const struct survey *s, const struct group *g)
+{
+    size_t width = g->label_width + 2 + COLUMN_WIDTH;
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (g->columns >> row & 1)
+            width += COLUMN_WIDTH;
+    return !is_markdown(s) && width > TEXT_WIDTH_MAX;
+}
+
+static void add_cells(struct text *t, const struct survey *s, const struct group *g, const struct survey_design *d,
+                      struct marks *used)
+{
+    const struct text *takeover = &d->words[d->takeover_row];
+    for (uint32_t row = 0; row < ROWS; row++)
+        if (g->columns >> row & 1) {
+            add_field(t, s, word_of(d, row), COLUMN_WIDTH);
+            note_cell(used, d, row);
+        }
+    add_field(t, s, PHRASE("{}", takeover), 0);
+    used->dash |= takeover->n == 1 && takeover->bytes[0] == '-';
+}
+
+/* A line for each result, the worst first. Of a design that breaks, it says only what breaks it. */
+static void add_results(struct text *t, const struct group *g, const struct survey_design *d, struct marks *used)
+{
+    for (uint32_t kind = CELL_HARM; kind >= CELL_NOT_TRIED; kind--) {
+        struct text faults = {0};
+        for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
+            bool is_listed = row < ROW_OWN_FAULTS || g->columns >> row & 1 || kind > CELL_SAFE;
+            if (!is_listed || d->kind[row] != kind || is_moot(d, row))
+                continue;
+            SAY(&faults, "[?, ][?without faults|{} {}][?**]", faults.n > 0, row == ROW_NONE, row_words[row].head[0],
+                row_words[row].head[1], is_narrow(d, row));
+            note_cell(used, d, row);
+        }
+        bool any = faults.n > 0;
+        SAY(t, "[?    {:<11}{}\n]", any, cell_word[kind], faults);
+        if (any && kind == CELL_HARM)
+            return;
+    }
+    SAY(t, "[?    takeover   {}\n]", d->kind[d->takeover_row] >= CELL_TAKEOVER, &d->words[d->takeover_row]);
+}
+
+static void add_file(struct text *t, const struct survey *s, const struct group *g, const struct survey_file *f,
+                     struct marks *used)
 {
     if (f->n == 0) {
         add_field(t, s, PHRASE("{:shown}", &f->label), g->label_width + 2);
         add_field(t, s, PHRASE("not checked[: {}]", why_not_checked(f)), 0);
     }
     for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
-        add_field(t, s, label_of(f, d), g->label_width + 2);
-        for (uint32_t row = 0; row < ROWS; row++)
-            if (g->columns >> row & 1)
-                add_field(t, s, word_of(d, row), COLUMN_WIDTH);
-        add_field(t, s, PHRASE("{}", &d->words[d->takeover_row]), 0);
+        used->doubtful |= d->doubtful;
+        used->bounded |= d->bounded;
+        if (is_list(s, g)) {
+            add_field(t, s, label_of(f, d), 0);
+            add_results(t, g, d, used);
+        } else {
+            add_field(t, s, label_of(f, d), g->label_width + 2);
+            add_cells(t, s, g, d, used);
+        }
     }
 }
 
-/* A line for each word that the table uses. */
-static struct text legend_of(const struct survey *s)
+static struct text legend_of(const struct survey *s, const struct marks *used)
 {
-    uint32_t kinds = 0;
-    bool bounded = false, doubtful = false, narrow = false;
-    for (const struct survey_file *f = s->file; f < s->file + s->n; f++)
-        for (const struct survey_design *d = f->design; d < f->design + f->n; d++) {
-            for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-                kinds |= UINT32_C(1) << d->kind[row];
-            doubtful |= d->doubtful;
-            bounded |= d->bounded;
-            narrow |= d->narrow != 0;
-        }
+    const uint32_t kinds = used->kinds;
     struct text t = PHRASE("[?two: two can hold the lock at once, but no data suffers.\n]",
                            kinds >> CELL_TWO_HOLDERS & 1);
-    SAY(&t, "[?A dash: this fault cannot happen in that design, or nobody takes over.\n]", kinds >> CELL_ABSENT & 1);
-    SAY(&t, "[?An empty cell: the design breaks without any fault, so none was tried.\n]", kinds >> CELL_SKIPPED & 1);
+    SAY(&t, "[?A dash: this fault cannot happen in that design, or nobody takes over.\n]", used->dash);
+    SAY(&t, "[?An empty cell: the design breaks without any fault, so none was tried.\n]", used->empty);
     SAY(&t, "[?half done: a worker stops between two changes, and nobody finishes its work.\n]",
         kinds >> CELL_HALF_DONE & 1);
-    SAY(&t, "[?(if) It is safe only under an assumption, which `fencepost check FILE` names.\n]", doubtful);
-    SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Others may break it.\n]", bounded);
-    SAY(&t, "[?** They choose only a part of this column, such as pauses but no slow server.\n]", narrow);
+    SAY(&t, "[?(if) It is safe only under an assumption, which `fencepost check FILE` names.\n]", used->doubtful);
+    SAY(&t, "[?* Its `may` lines choose the faults, and how long they last. Others may break it.\n]", used->bounded);
+    SAY(&t, "[?** They choose only a part of this kind of fault, such as pauses but no slow server.\n]", used->narrow);
     SAY(&t,
         "[?undecided: the search did not end[, because {}], or the runs do not contain the danger. `fencepost check "
         "FILE` says "
@@ -237,6 +298,7 @@ static struct text legend_of(const struct survey *s)
 
 void survey_text(struct text *t, const struct survey *s)
 {
+    struct marks used = {0};
     for (struct group g = {.end = s->file}; g.end < s->file + s->n;) {
         g = group_at(s, g.end);
         struct text top = PHRASE("[{:shown}: ]{}", g.first->group, group_summary(&g));
@@ -247,13 +309,14 @@ void survey_text(struct text *t, const struct survey *s)
             SAY(t, "{}", top);
         text_style(t, STYLE_PLAIN);
         text_add(t, "\n\n");
-        add_heads(t, s, &g);
+        if (!is_list(s, &g))
+            add_heads(t, s, &g);
         for (const struct survey_file *f = g.first; f < g.end; f++)
-            add_file(t, s, &g, f);
+            add_file(t, s, &g, f, &used);
         text_char(t, '\n');
     }
     if (is_markdown(s))
-        markdown_words(t, legend_of(s));
+        markdown_words(t, legend_of(s, &used));
     else
-        SAY(t, "{}", legend_of(s));
+        SAY(t, "{}", legend_of(s, &used));
 }

@@ -63,7 +63,7 @@ for run in 1-none 1-worker-pauses 1-worker-crashes 1-own-faults 1-takeover-crash
 done
 holds one/index.runs/1-worker-pauses.html 'no-lost-update: '
 name='the safe design is drawn with the fault that breaks the other'
-if [ "$(grep -A1 '^<p><b>In ' one/index.html | grep '^<p><code>.*pause a for' | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
+if [ "$(grep -A1 '^<p><b>The design ' one/index.html | grep '^<p><code>.*pause a for' | uniq -c | tr -s ' ' | cut -c1-3)" = ' 2 ' ]; then good; else bad 'is not'; fi
 holds one/index.html "the fault that breaks &#39;today&#39;"
 holds one/index.html 'With <code>compare</code>: the write fails if the value has changed.'
 holds one/index.runs/2-worker-crashes.html 'crash a for'
@@ -121,6 +121,7 @@ printf 'fencepost 2\ncase idle\nnode a\na:\n  wait 1s\n' >class/fay/lock.fence
 check "a class gets one table, and a broken file is a row" 2 check class -o all
 says '2 of 3 files break. The fault that breaks most: a worker pauses (2 files). 1 survives every fault that was tried.'
 says '3 files could not be checked.'
+says_not 'A dash'
 row_is 'ada* BREAKS safe 30s'
 row_is 'bob* BREAKS safe 30s'
 row_is 'cy* (if) two** safe 30s'
@@ -189,6 +190,10 @@ mkdir course
 cp "$tree"/scenarios/lessons/0[46]-* course
 check "a lesson has a row before its fix, and one after it" 0 coverage course -o taught
 says '2 of 2 lessons break before the fix, 1 without any fault. After the fix, 2 show no harm'
+says 'The report: taught/index.html'
+row_is ' BREAKS without faults'
+says 'not tried  worker pauses, late message, lost message, '
+says_not 'An empty cell'
 holds taught/index.html '>To release is to write</a>'
 holds taught/index.html 'not tried, as it breaks without any fault'
 holds_not taught/index.html 'primary'
@@ -197,6 +202,7 @@ fix='set owner none where owner = me'
 holds taught/answers/index.html "$fix"
 holds taught/answers/designs/06-release-is-a-write.html "$fix"
 if grep -rlF -e "$fix" -e answers/ taught | grep -v '^taught/answers/'; then bad 'these give it away'; else good; fi
+if grep -rlE 'only if it is still yours|would have stopped|Prevented by' taught/designs; then bad 'these hint at it'; else good; fi
 cp course/06-*.key two/ada
 check "a key in a student's folder is not their solution" 0 coverage two/*/06-*.fence
 says_not 'after the fix'

@@ -83,7 +83,7 @@ function nameMessage(p, entry) {
       for (const [dx, dy] of p.down ? [[-w / 2, -12], [-w / 2, 13]] : [[8, 0], [-w - 8, 0], [14, 0], [-w - 14, 0]]) {
         const x = x1 + (x2 - x1) * share + dx, y = y1 + (y2 - y1) * share + dy;
         if (x < 1 || x + w > p.width - 1) continue;
-        if (!p.room.takeIfFree([x - 2, y - 6, x + w + 2, y + 6])) continue;
+        if (!p.room.takeIfFree([x - 2, y - 7, x + w + 2, y + 7])) continue;
         return label(g, x, y + 4, text, { class: "what halo" + (p.down ? " small" : "") });
       }
   }
