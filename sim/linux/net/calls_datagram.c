@@ -58,7 +58,8 @@ static int64_t send_udp(struct thread *t, const struct transfer *x, struct real_
     const int64_t receivers = s->error != 0 ? socket_take_error(t, s) : udp_receivers(s, to);
     if (receivers < 0)
         return receivers;
-    engine.plan->describe(m);
+    if (m->size > 0)
+        engine.plan->describe(m);
     bool is_due = false;
     for (uint32_t rest = (uint32_t)receivers; rest != 0 && !was_put_off(t); rest &= rest - 1)
         is_due |= faults_see(REAL_BEFORE, t->node, REAL_SENDS, m->words);

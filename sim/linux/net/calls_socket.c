@@ -140,15 +140,19 @@ static int connect_udp(struct socket *s, const union address *a)
     return s->own.port == 0 ? port_bind(s, s->own) : 0;
 }
 
-static enum next wait_for_handshake(struct thread *t, const struct socket *s, int error)
+static enum next wait_for_handshake(struct thread *t, struct socket *s)
 {
-    return descriptor_blocks(t, t->call.arg[0]) ? wait_until_timeout(t, s, true, error) : answer(t, -error);
+    const int error = s->has_told_progress ? EALREADY : EINPROGRESS;
+    if (descriptor_blocks(t, t->call.arg[0]) && wait_until_timeout(t, s, true, error) == STOPS)
+        return STOPS;
+    s->has_told_progress = true;
+    return answer(t, -error);
 }
 
 static enum next connect_again(struct thread *t, struct socket *s)
 {
     if (s->error == EINPROGRESS)
-        return wait_for_handshake(t, s, t->is_repeat ? EINPROGRESS : EALREADY);
+        return wait_for_handshake(t, s);
     if (s->error != 0 || t->is_repeat)
         return answer(t, socket_take_error(t, s));
     if (s->end != NULL)
@@ -181,7 +185,7 @@ enum next call_connect(struct thread *t)
     if (s->own.port == 0)
         s->own.port = port_choose(s);
     tcp_connect(t, s, node);
-    return wait_for_handshake(t, s, EINPROGRESS);
+    return wait_for_handshake(t, s);
 }
 
 static bool is_connected(const struct socket *s) { return s->peer.port != 0 && s->fd >= 0 && s->error != EINPROGRESS; }

@@ -57,6 +57,7 @@ struct socket {
     /* TCP */
     struct end *end;
     struct socket *unaccepted; /* the next in a listener's queue */
+    bool has_told_progress;    /* a connect has returned EINPROGRESS */
     bool is_listening, has_sent_fin, has_received_fin;
 
     /* UDP and netlink */

@@ -26,6 +26,7 @@ struct packet {
     struct packet *next;
     enum packet_kind kind;
     ns sent, arrives;
+    ns delayed_until; /* by a fault */
     size_t size, delivered;
     unsigned char bytes[];
 };
@@ -115,8 +116,9 @@ static void post(struct end *from, enum packet_kind kind, const struct real_mess
     *p = (struct packet){.kind = kind, .sent = engine.now, .arrives = LOST, .size = size};
     if (m != NULL)
         memcpy(p->bytes, m->bytes, size);
+    p->delayed_until = engine.now + one_way(from) + delay;
     if (can_send(from) && from->retransmissions <= 1)
-        p->arrives = arrival_from(from) + delay;
+        p->arrives = p->delayed_until;
     if (p->arrives == LOST || delay > 0)
         start_timer(from, engine.now);
     if (to->first == NULL)
@@ -134,7 +136,7 @@ static void send_lost_packets(struct end *from)
     for (struct packet *p = from->peer->coming; p != NULL; p = p->next) {
         if (p->arrives == LOST) {
             p->sent = engine.now;
-            p->arrives = arrival_from(from);
+            p->arrives = arrival_from(from) > p->delayed_until ? arrival_from(from) : p->delayed_until;
         }
         if (p->arrives > engine.now + one_way(from))
             start_timer(from, engine.now);

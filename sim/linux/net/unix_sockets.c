@@ -34,7 +34,7 @@ static enum next use_abstract_name(struct thread *t, struct sockaddr_un name, ui
     return GOES_ON;
 }
 
-/* The path must lie in the run's folder, also after links are followed. Libraries try nscd and uuidd unasked. */
+/* The path must lie in the run's folder, also after links. Libraries try nscd, uuidd and journald unasked. */
 enum next unix_use_address(struct thread *t, bool binds)
 {
     const uint32_t size = (uint32_t)t->call.arg[2];
@@ -54,7 +54,7 @@ enum next unix_use_address(struct thread *t, bool binds)
     }
     if (error != -EXDEV)
         return answer(t, error);
-    if (strstr(path, "/nscd/") == NULL && strstr(path, "/uuidd/") == NULL)
+    if (strstr(path, "/nscd/") == NULL && strstr(path, "/uuidd/") == NULL && strstr(path, "/systemd/journal/") == NULL)
         engine_note(t->node, "was refused the unix socket %s, which lies outside the run's folder", path);
     return answer(t, binds ? -EACCES : -ENOENT);
 }

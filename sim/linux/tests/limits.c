@@ -16,12 +16,15 @@ static void bystander(void)
 {
     struct sockaddr_un path = unix_address(arguments[0]);
     struct sockaddr_in address = {0};
-    struct pollfd fds[2] = {{listen_at(0), POLLIN, 0}, {socket(AF_UNIX, SOCK_STREAM, 0), POLLIN, 0}};
+    struct pollfd fds[3] = {{listen_at(0), POLLIN, 0},
+                            {socket(AF_UNIX, SOCK_STREAM, 0), POLLIN, 0},
+                            {socket(AF_INET, SOCK_DGRAM, 0), POLLIN, 0}};
     (void)umask(0);
     CHECK(bind(fds[1].fd, (struct sockaddr *)&path, sizeof path) == 0 && listen(fds[1].fd, 1) == 0);
     CHECK(getsockname(fds[0].fd, (struct sockaddr *)&address, &(socklen_t){sizeof address}) == 0);
+    CHECK(bind(fds[2].fd, (struct sockaddr *)&address, sizeof address) == 0);
     CHECK(printf("%d\n", ntohs(address.sin_port)) > 0 && fflush(stdout) == 0);
-    CHECK(poll(fds, 2, 60000) == 0 || puts("reached") >= 0);
+    CHECK(poll(fds, 3, 60000) == 0 || puts("reached") >= 0);
 }
 
 static void run_without(const int *calls, size_t n)
@@ -70,6 +73,8 @@ static void reach_out(void)
     pid_t pid = number(arguments[2]);
     (void)connect_to("127.0.0.1", (uint16_t)number(arguments[0]), 0);
     CHECK(errno == ECONNREFUSED && !reaches(arguments[1]) && symlink(arguments[1], "link") == 0 && !reaches("link"));
+    const struct sockaddr_in port = {AF_INET, htons((uint16_t)number(arguments[0])), {htonl(INADDR_LOOPBACK)}, {0}};
+    CHECK(sendto(socket(AF_INET, SOCK_DGRAM, 0), "x", 1, 0, (const struct sockaddr *)&port, sizeof port) == 1);
     CHECK(socket(AF_INET, SOCK_RAW, IPPROTO_ICMP) < 0 && socket(AF_INET6, SOCK_STREAM, 0) < 0);
     CHECK(kill(pid, SIGTERM) < 0 && errno == ESRCH && syscall(SYS_tgkill, pid, pid, SIGTERM) < 0 && errno == ESRCH);
 }
