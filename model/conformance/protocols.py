@@ -5,9 +5,11 @@ For each protocol, protocols/ has NAME.fence (the model), NAME.real (the real pr
 
     real redis-py 4.3 and Redis 7.0              what was run; the protocol's header must name it
     needs redis-server                           a shell command that fails if a package is missing
+    least 10                                     so many faults are enough, because the real runs are costly
     poll 1s                                      times agree within this, or within a tenth
     harm no-lost-update <=> at-end               these rules must break together
     takeover w2 acquires <=> w2 prints locked    patterns of "ACTOR VERB OBJECT": the time from the first fault to this
+    options synchronous on                       for the faults below, this is added to both `server` lines
     fault MODEL <=> REAL @ 5s 40s                one comparison for each value, which replaces {}
     quick MODEL <=> REAL                         the same, and it is in the sample for CI
     mended MODEL <=> REAL                        the same, and the released text of the protocol must disagree
@@ -29,7 +31,6 @@ HERE = Path(__file__).resolve().parent
 LIBRARY = HERE.parent.parent / "scenarios" / "protocols"
 FAULT_VERBS = {"pauses", "crashes", "cuts", "partitions", "suspends", "jumps", "loses", "delays", "resets",
                "fault-begins"}
-LEAST_FAULTS = 20
 MODEL, REAL = 0, 1
 
 
@@ -41,6 +42,7 @@ class Broken(Exception):
 class Comparison:
     kind: str
     schedules: list[str]
+    options: str
     longest: float = 0
 
 
@@ -49,6 +51,8 @@ class Protocol:
     name: str
     real: str = ""
     needs: str = "true"
+    options: str = ""
+    least: int = 20
     poll: float = 0
     harms: list[list[str]] = field(default_factory=list)
     takeover: Optional[list[str]] = None
@@ -72,8 +76,10 @@ def read_protocol(path: Path) -> Protocol:
         word, _, rest = line.partition(" ")
         both, _, values = rest.partition(" @ ")
         sides = [side.strip() for side in both.split("<=>")]
-        if word in ("real", "needs"):
+        if word in ("real", "needs", "options"):
             setattr(protocol, word, rest)
+        elif word == "least":
+            protocol.least = int(rest)
         elif word == "poll":
             protocol.poll = seconds(rest)
         elif word == "harm" and len(sides) == 2:
@@ -81,10 +87,11 @@ def read_protocol(path: Path) -> Protocol:
         elif word == "takeover" and len(sides) == 2:
             protocol.takeover = sides
         elif word == "shortest" and len(sides) == 2 and values:
-            protocol.comparisons.append(Comparison(word, sides, seconds(values)))
+            protocol.comparisons.append(Comparison(word, sides, protocol.options, seconds(values)))
         elif word in ("fault", "quick", "mended") and len(sides) == 2:
             for value in values.split() or [""]:
-                protocol.comparisons.append(Comparison(word, [side.replace("{}", value) for side in sides]))
+                schedules = [side.replace("{}", value) for side in sides]
+                protocol.comparisons.append(Comparison(word, schedules, protocol.options))
         elif line and not line.startswith("#"):
             raise Broken(f"{path}:{number}: this is none of the lines that {Path(__file__).name} describes")
     return protocol
@@ -95,6 +102,14 @@ class Player:
     fencepost: Path
     protocol: Protocol
     files: list[Path]
+
+    def with_options(self, options: str) -> "Player":
+        if not options:
+            return self
+        files = [file.with_stem("-".join([file.stem, *options.split()])) for file in self.files]
+        for plain, changed in zip(self.files, files):
+            changed.write_text(re.sub(r"(?m)^server .*", rf"\g<0> {options}", plain.read_text()))
+        return Player(self.fencepost, self.protocol, files)
 
     def ask(self, command: str, side: int, schedule: str) -> list[Any]:
         words = [str(self.fencepost), command, "--json", str(self.files[side])] + ["--real"] * side
@@ -170,19 +185,21 @@ class Player:
 
 def check_protocol(player: Player, is_sample: bool, is_verbose: bool) -> list[bool]:
     protocol = player.protocol
-    comparisons = [c for c in protocol.comparisons if not is_sample or c.kind in ("quick", "mended")]
+    comparisons = protocol.comparisons
+    players = [player.with_options(comparison.options) for comparison in comparisons]
     with ThreadPoolExecutor(int(os.environ.get("JOBS") or os.cpu_count() or 1)) as pool:
-        results = list(pool.map(player.compare, comparisons))
+        results = list(pool.map(Player.compare, players, comparisons))
     for comparison, (real, problem) in zip(comparisons, results):
         if problem or is_verbose:
             mark = "FAIL " if problem else "ok   "
-            print(f"{mark} {protocol.name}: {comparison.schedules[MODEL]}: {problem or real}")
+            name = f"{protocol.name} {comparison.options}".strip()
+            print(f"{mark} {name}: {comparison.schedules[MODEL]}: {problem or real}")
     checks = [not problem for _, problem in results]
     eventful = sum(player.is_eventful(real) for real, _ in results)
     print(f"{protocol.name}: {sum(checks)} of {len(checks)} faults agree with {protocol.real}; "
           f"{eventful} cause harm or a takeover", flush=True)
     for holds, demand in [
-            (is_sample or len(checks) >= LEAST_FAULTS, f"at least {LEAST_FAULTS} faults"),
+            (is_sample or len(checks) >= protocol.least, f"at least {protocol.least} faults"),
             (is_sample or len(checks) / 4 <= eventful < len(checks), "faults with an effect, and faults without"),
             (f"# Agrees with: {protocol.real}" in (LIBRARY / f"{protocol.name}.fence").read_text(),
              f"the line `# Agrees with: {protocol.real}` in its header")]:
@@ -204,6 +221,10 @@ def main() -> int:
     try:
         for name in options.names or sorted(path.stem for path in options.folder.glob("*.faults")):
             protocol = read_protocol(options.folder / f"{name}.faults")
+            if options.sample:
+                protocol.comparisons = [c for c in protocol.comparisons if c.kind in ("quick", "mended")]
+                if not protocol.comparisons:
+                    continue
             if subprocess.run(protocol.needs, shell=True, cwd=options.folder, capture_output=True).returncode != 0:
                 raise Broken(f"{name} needs a package that make deps installs: `{protocol.needs}` fails")
             files = [options.folder / f"{name}.{kind}" for kind in ("fence", "real")]

@@ -222,7 +222,17 @@ cluster_with 'two leaders of one term' 1 'db2 became the primary of term 2' 'ech
 refuses 'server db runs etcd member 3' "did you mean 'members'"
 refuses 'server db runs etcd members 0' 'expected from 1 to 9 members'
 refuses 'server db runs sentinel down-after 5' 'expected a duration'
+refuses 'server pg runs patroni synchronous strct' "did you mean 'strict'"
+refuses 'server pg runs patroni synchronous' 'setting'
+refuses 'server pg runs patroni loop-wait 1500ms' 'expected whole seconds'
+refuses 'server pg runs patroni ttl 0s' 'at least 1s'
+refuses 'server pg runs patroni replicas 0' 'expected from 1 to 9 replicas'
+refuses 'server pg runs patroni with schema' 'expected a text in quotes'
 refuses 'server a b runs etcd' 'a cluster has one name'
+
+printf 'fencepost 2\nserver web runs "echo paid; sleep 9"\nnode w runs "true"\nline "paid" means effect\n' >web.fence
+check 'an application that is declared as a server' 2 run --real web.fence
+says 'The server web did, but only the lines of nodes are judged'
 
 # --- new real ------------------------------------------------------------------------------------------------------
 

@@ -5,14 +5,18 @@
  * Each member runs that script, behind assignments of `cluster`, `group`, `number` and the options. An option's hyphens
  * become underscores, and a duration is in milliseconds. The script's lines that begin with "#: " say:
  *
- *     option NAME DEFAULT        a number, a duration or a text that the user may give
+ *     option NAME DEFAULT        a number, a duration or a text that the user may give. With `whole` behind it,
+ *                                a duration is in whole seconds. Several words are a choice, whose first is the default
  *     members OPTION "SUFFIX"    so many servers, called CLUSTER + SUFFIX + 1 and so on. The first group has the data
  *     env NAME "SUFFIX"          for all programs: the last group's names, each with the suffix, between commas
+ *     postgres OPTION            before any run, the folder $data is made as for `runs postgres`, with this schema.
+ *                                Then the script runs with `group` set to "setup", and makes the members' folders of it
  *     ready TIME                 when the nodes start
  *     primary "TEXT" [term]      a log line with this text makes a primary. With `term`, its term follows the text
- *     standby "TEXT"             and one with this text ends that
+ *     standby "TEXT"             and one with this text ends that. There may be two such lines
  *     failover                   with `group` set to "failover", the script makes another replica the primary
- *     reads "COMMAND ..."        the requests that change no data. All others count as writes
+ *     reads "COMMAND ..."        the requests that change no data. All others count as writes, but PostgreSQL's
+ *                                answers say by themselves what was a write
  */
 #include "scenarios/embedded.h"
 #include "scenarios/real/real_part.h"
@@ -27,7 +31,7 @@ struct builder {
     struct real_cluster *cluster;
     const struct embedded_file *file;
     const char *name[OPTIONS_MAX + 1];
-    const struct token *value[OPTIONS_MAX];
+    const struct token *declared[OPTIONS_MAX], *value[OPTIONS_MAX];
     uint32_t n_options, last_group;
 };
 
@@ -116,10 +120,20 @@ static void read_variable(struct builder *x)
         p->variable[p->n_variables++] = keep(x, &variable);
 }
 
+static void read_postgres(struct builder *x)
+{
+    struct real_plan *p = x->user->plan;
+    const char *schema = x->value[cursor_choice(&x->script, "option", x->name)]->text;
+    const char *setup = real_postgres_setup(&p->arena, schema, command_for(x, "setup", 0));
+    p->node[lowest_bit(x->cluster->replicas)].setup = setup;
+    real_preset_address(p, &(struct real_node){.name = x->cluster->name, .command = "", .setup = setup});
+}
+
 static void read_declaration(struct builder *x)
 {
-    enum { MEMBERS, ENV, READY, PRIMARY, STANDBY, FAILOVER };
-    static const char *const words[] = {"members", "env", "ready", "primary", "standby", "failover", "reads", NULL};
+    enum { MEMBERS, ENV, READY, PRIMARY, STANDBY, FAILOVER, POSTGRES };
+    static const char *const words[] = {"members",  "env",      "ready", "primary", "standby",
+                                        "failover", "postgres", "reads", NULL};
     struct cursor *c = &x->script;
     struct buffer reads = {0};
     uint32_t word = cursor_choice(c, "word", words);
@@ -130,11 +144,17 @@ static void read_declaration(struct builder *x)
     } else if (word == FAILOVER) {
         x->cluster->failover = command_for(x, "failover", 0);
         x->cluster->can_fail_over = (x->cluster->replicas & (x->cluster->replicas - 1)) != 0;
+    } else if (word == POSTGRES) {
+        read_postgres(x);
     } else if (word == READY) {
         ns ready = cursor_duration(c);
         c->plan->nodes_start = ready > c->plan->nodes_start ? ready : c->plan->nodes_start;
-    } else if (word == PRIMARY || word == STANDBY) {
-        *(word == PRIMARY ? &x->cluster->primary : &x->cluster->standby) = cursor_token(c, T_STRING, "a text")->text;
+    } else if (word == STANDBY) {
+        x->cluster->standby[1] = cursor_token(c, T_STRING, "a text")->text;
+        if (x->cluster->standby[0] == NULL)
+            x->cluster->standby[0] = x->cluster->standby[1];
+    } else if (word == PRIMARY) {
+        x->cluster->primary = cursor_token(c, T_STRING, "a text")->text;
         x->cluster->has_terms |= cursor_takes(c, "term");
     } else {
         add(&reads, x->cluster->reads[0] == '\0' ? " " : x->cluster->reads);
@@ -144,16 +164,32 @@ static void read_declaration(struct builder *x)
     }
 }
 
-static void read_user_options(struct builder *x)
+static void read_value(struct cursor *c, const struct token *declared)
 {
     static const char *const kinds[TOKEN_KINDS] = {
         [T_NUMBER] = "a number", [T_DURATION] = "a duration such as 5s", [T_STRING] = "a text in quotes"};
+    if (declared->kind == T_WORD) {
+        const char *choices[OPTIONS_MAX + 1] = {0};
+        for (uint32_t i = 0; i < OPTIONS_MAX && declared[i].kind != T_END; i++)
+            choices[i] = declared[i].text;
+        (void)cursor_choice(c, "setting", choices);
+        return;
+    }
+    const struct token *value = cursor_token(c, declared->kind, kinds[declared->kind]);
+    const bool is_whole = declared[1].kind != T_END;
+    if (is_whole && (value->value < NS_PER_S || value->value % NS_PER_S != 0))
+        cursor_fail(c, value, "expected whole seconds, and at least 1s");
+}
+
+static void read_user_options(struct builder *x)
+{
     for (uint32_t given = 0; x->user->at->kind != T_END;) {
         uint32_t i = cursor_choice(x->user, "cluster option", x->name);
         if (given >> i & 1)
             cursor_fail(x->user, x->user->at - 1, "this option is given twice");
         given |= 1U << i;
-        const struct token *value = cursor_token(x->user, x->value[i]->kind, kinds[x->value[i]->kind]);
+        const struct token *value = x->user->at;
+        read_value(x->user, x->declared[i]);
         x->value[i] = x->user->failed ? x->value[i] : value;
     }
 }
@@ -172,6 +208,7 @@ static void read_script(struct builder *x)
         if (cursor_takes(c, "option")) {
             ASSERT(x->n_options < OPTIONS_MAX);
             x->name[x->n_options] = cursor_token(c, T_WORD, "a name")->text;
+            x->declared[x->n_options] = c->at;
             x->value[x->n_options++] = c->at;
             continue;
         }

@@ -134,12 +134,15 @@ bool real_differ(const struct real_plan *plan, const struct real_run *const runs
 /* --- requests as words (request.c) ------------------------------------------------------------------------------ */
 
 enum { REAL_LABEL_BYTES = 48 };
-enum real_protocol { PROTOCOL_UNSEEN, PROTOCOL_OTHER, PROTOCOL_REDIS, PROTOCOL_POSTGRES };
+enum real_protocol {
+    PROTOCOL_UNSEEN,
+    PROTOCOL_OTHER,
+    PROTOCOL_REDIS,
+    PROTOCOL_POSTGRES,
+    PROTOCOL_POSTGRES_WRITING /* in a transaction that has changed data */
+};
 
 void request_describe(struct real_message *message); /* the `describe` of every plan */
-/* "SET balance 10". Of an unknown protocol, the printable bytes. */
-void request_words(enum real_protocol protocol, bool is_reply, const unsigned char *bytes, size_t n,
-                   char words[REAL_TEXT_BYTES]);
 /* The part of a text that stays the same from run to run: "SET balance", without a time, token or generated name. */
 void request_label(const char *words, char label[REAL_LABEL_BYTES]);
 bool real_begins_with(const char *request, const char *commands); /* one of "GET|SET", in any case of letters */

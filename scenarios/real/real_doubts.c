@@ -52,12 +52,18 @@ static void find_failure_of_all(struct judging *j)
                       "every node ended with an error, without any fault");
 }
 
+/* The members of a cluster talk to each other even if nobody uses it. */
+static bool is_client(const struct real_plan *plan, uint32_t node)
+{
+    return node < plan->n_nodes && !plan->node[node].is_member;
+}
+
 static void find_idle_clusters(struct judging *j)
 {
     uint32_t promoted = 0, asked = 0;
     for (const struct real_event *e = j->run->events; e < j->run->events + j->run->n_events; e++) {
         promoted |= (uint32_t)(e->kind == REAL_PROMOTED) << e->node;
-        asked |= (uint32_t)(e->kind == REAL_SENDS && real_is_worker(j->plan, e->node)) << e->to;
+        asked |= (uint32_t)(e->kind == REAL_SENDS && is_client(j->plan, e->node)) << e->to;
     }
     for (const struct real_cluster *c = j->plan->cluster; c < j->plan->cluster + j->plan->n_clusters; c++)
         if ((promoted & c->replicas) == 0)
@@ -102,6 +108,19 @@ static uint32_t find_suspect(const struct judging *j)
     return printed == 0 ? NONE32 : lowest_bit((printed & ~judged) != 0 ? printed & ~judged : printed);
 }
 
+static void find_printing_server(struct judging *j, const char *text)
+{
+    for (const struct real_event *e = j->run->events; e < j->run->events + j->run->n_events; e++)
+        if (e->kind == REAL_PRINTS && j->plan->servers >> e->node & 1 && is_client(j->plan, e->node) &&
+            strstr(real_text(j->run, e), text) != NULL) {
+            real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+                          "no node printed \"%.100s\". The server %s did, but only the lines of nodes are judged; "
+                          "declare it with `node`, and end the run with a line such as `until 1m`",
+                          text, real_node_name(j->plan, e->node));
+            return;
+        }
+}
+
 static void find_idle_run(struct judging *j)
 {
     if (j->run->unfinished != 0 && !j->plan->until_is_given)
@@ -109,6 +128,8 @@ static void find_idle_run(struct judging *j)
                       "%s had not ended after 5m, without any fault; if it is meant to run on, add a line such as "
                       "`until 2m`",
                       real_node_name(j->plan, lowest_bit(j->run->unfinished)));
+    if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
+        find_printing_server(j, j->verdict->unprinted);
     if (j->verdict->unprinted != NULL && j->verdict->problem.trouble == TROUBLE_NONE)
         real_complain(&j->verdict->problem, TROUBLE_PROGRAM, find_suspect(j),
                       "no node printed \"%.100s\"%s, without any fault, so there is nothing to judge",

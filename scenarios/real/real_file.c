@@ -87,7 +87,7 @@ static uint32_t read_program(struct cursor *c, struct real_node *node)
         const char *schema = "";
         if (cursor_takes(c, "with"))
             schema = cursor_token(c, T_STRING, "a file of SQL in quotes, such as \"schema.sql\"")->text;
-        node->setup = real_postgres_setup(&c->plan->arena, schema);
+        node->setup = real_postgres_setup(&c->plan->arena, schema, NULL);
     }
     return NONE32;
 }

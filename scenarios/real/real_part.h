@@ -43,7 +43,8 @@ uint32_t real_add_node(struct cursor *c, const struct token *where, struct real_
 
 /* servers.c */
 extern const struct real_program_folder real_program_folders[];
-const char *real_postgres_setup(struct arena *arena, const char *schema); /* `schema` is a file of SQL, or empty */
+/* `schema` is a file of SQL, or empty. `then` is the script of a cluster, or NULL. */
+const char *real_postgres_setup(struct arena *arena, const char *schema, const char *then);
 /* Sets the variables by which programs find this node, if it is a Redis or a PostgreSQL. */
 void real_preset_address(struct real_plan *plan, const struct real_node *node);
 

@@ -28,12 +28,41 @@ static const struct sample {
     {PROTOCOL_OTHER, false, BYTES("\0\0\1e\x83xy\x08orders/4\x12\x04"), "orders/4"}};
 enum { SAMPLES = sizeof samples / sizeof *samples };
 
+static struct real_message described(uint8_t protocol, bool is_reply, const char *bytes, size_t n)
+{
+    struct real_message m = {(const unsigned char *)bytes, n, is_reply, .protocol = protocol};
+    request_describe(&m);
+    return m;
+}
+
 TEST("requests read as their words")
 {
-    char words[REAL_TEXT_BYTES];
     for (const struct sample *s = samples; s < samples + SAMPLES; s++) {
-        request_words(s->protocol, s->is_reply, (const unsigned char *)s->bytes, s->n, words);
-        CHECK(strcmp(words, s->words) == 0);
+        const struct real_message m = described((uint8_t)s->protocol, s->is_reply, s->bytes, s->n);
+        CHECK(strcmp(m.words, s->words) == 0);
+    }
+}
+
+TEST("PostgreSQL confirms a write only when it commits changed rows")
+{
+    static const struct {
+        const char *bytes;
+        size_t n;
+        bool confirms;
+    } replies[] = {{BYTES("C\0\0\0\15UPDATE 1\0Z\0\0\0\5I"), true},
+                   {BYTES("C\0\0\0\15UPDATE 0\0Z\0\0\0\5I"), false},
+                   {BYTES("D\0\0\0\22\0\1\0\0\0\10UPDATE 1C\0\0\0\15SELECT 1\0Z\0\0\0\5T"), false},
+                   {BYTES("C\0\0\0\13COMMIT\0Z\0\0\0\5I"), false},
+                   {BYTES("C\0\0\0\20INSERT 0 10\0Z\0\0\0\5T"), false},
+                   {BYTES("C\0\0\0\13COMMIT\0Z\0\0\0\5I"), true},
+                   {BYTES("C\0\0\0\15DELETE 1\0Z\0\0\0\5T"), false},
+                   {BYTES("C\0\0\0\15ROLLBACK\0Z\0\0\0\5I"), false},
+                   {BYTES("C\0\0\0\15DELETE 1\0E\0\0\0\5\0"), false},
+                   {BYTES("Z\0\0\0\5I"), false}};
+    struct real_message m = {.protocol = PROTOCOL_POSTGRES};
+    for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
+        m = described(m.protocol, true, replies[i].bytes, replies[i].n);
+        CHECK(m.is_error != replies[i].confirms);
     }
 }
 
@@ -67,14 +96,13 @@ static char *damaged(const char *bytes, size_t *n, uint64_t seed)
 
 TEST("a damaged request still gives printable words")
 {
-    char words[REAL_TEXT_BYTES];
     for (uint64_t seed = 0; seed < 20000; seed++) {
         const struct sample *s = &samples[split_mix(seed) % SAMPLES];
         size_t n = s->n;
         char *bytes = damaged(s->bytes, &n, seed);
-        request_words(s->protocol, s->is_reply, (unsigned char *)bytes, n, words);
+        const struct real_message m = described((uint8_t)s->protocol, s->is_reply, bytes, n);
         free(bytes);
-        const char *at = words;
+        const char *at = m.words;
         while (*at >= ' ' && *at <= '~')
             at++;
         CHECK(*at == '\0');
@@ -88,7 +116,7 @@ TEST("a damaged file gives a plan or a message")
                                "line \"a\" means not holding\nat 1s: partition c w1 | db for 2s\n"
                                "after w1 sends \"x\" #2: delay w1 -> db by 1s\nmay pause w1 up to 3s\nuntil 1m\n"
                                "at end: expect output \"x\" >= 10 * (count w1 prints \"a\" - 1)\nlimit events 9\n"
-                               "writable \"logs\"\n";
+                               "writable \"logs\"\nserver p runs patroni ttl 20s synchronous on\n";
     static struct diags diags;
     uint32_t plans = 0;
     for (uint64_t seed = 0; seed < 2000; seed++) {

@@ -248,7 +248,9 @@ static const struct real_event *confirmed_write(const struct translator *x, cons
     if (reply->kind != REAL_SENDS || !reply->confirms || !real_is_worker(x->plan, reply->to) ||
         strcmp(real_text(x->run, reply), "nil") == 0)
         return NULL;
-    while (--e > x->run->events && (e->kind != REAL_SENDS || e->number != reply->number))
+    const bool skips_replies = reply->protocol >= PROTOCOL_POSTGRES; /* a notice comes before the result */
+    while (--e > x->run->events &&
+           (e->kind != REAL_SENDS || e->number != reply->number || (skips_replies && e->is_reply)))
         continue;
     for (const char *at = real_text(x->run, e); !e->is_reply && *at != '\0'; at += strspn(at, "; ")) {
         (void)snprintf(command, sizeof command, " %.*s ", (int)strcspn(at, " ;"), at);

@@ -14,6 +14,7 @@
 struct words {
     char *text;
     size_t n;
+    bool has_written, commits; /* PostgreSQL's open transaction, and whether this reply confirms such a one */
 };
 
 static bool is_digit(int c) { return c >= '0' && c <= '9'; }
@@ -138,8 +139,21 @@ static void postgres_request(struct words *w, unsigned char type, const unsigned
     }
 }
 
+/* A statement's tag says what it did, and to how many rows. It does not show a write inside a SELECT. */
+static void follow_transaction(struct words *w, unsigned char type, const unsigned char *body, size_t n)
+{
+    const char *tag = type == 'C' && n > 3 && body[n - 1] == 0 ? (const char *)body : "";
+    const bool ends = (type == 'Z' && n == 1 && body[0] == 'I') || strcmp(tag, "COMMIT") == 0;
+    w->commits |= ends && w->has_written;
+    if (ends || type == 'E' || strcmp(tag, "ROLLBACK") == 0)
+        w->has_written = false;
+    else if (real_begins_with(tag, "INSERT|UPDATE|DELETE|MERGE|TRUNCATE"))
+        w->has_written |= strcmp((const char *)body + n - 3, " 0") != 0;
+}
+
 static void postgres_reply(struct words *w, unsigned char type, const unsigned char *body, size_t n)
 {
+    follow_transaction(w, type, body, n);
     if (type == 'D' || type == 'C')
         begin_statement(w);
     if (type == 'D')
@@ -195,25 +209,25 @@ static void other_words(struct words *w, const unsigned char *bytes, size_t n)
     }
 }
 
-void request_words(enum real_protocol protocol, bool is_reply, const unsigned char *bytes, size_t n,
-                   char words[REAL_TEXT_BYTES])
-{
-    struct words w = {words, 0};
-    size_t understood = protocol == PROTOCOL_REDIS      ? redis_words(&w, is_reply, bytes, n)
-                        : protocol == PROTOCOL_POSTGRES ? postgres_words(&w, is_reply, bytes, n)
-                                                        : 0;
-    ASSERT(understood <= n);
-    other_words(&w, bytes + understood, n - understood);
-    words[w.n] = '\0';
-}
-
 void request_describe(struct real_message *m)
 {
     ASSERT(m->size > 0);
+    struct words w = {.text = m->words, .has_written = m->protocol == PROTOCOL_POSTGRES_WRITING};
+    size_t understood = 0;
     if (m->protocol == PROTOCOL_UNSEEN)
         m->protocol = (uint8_t)(m->is_reply ? PROTOCOL_OTHER : protocol_of(m->bytes, m->size));
-    m->is_error = m->protocol == PROTOCOL_REDIS && m->bytes[0] == '-';
-    request_words((enum real_protocol)m->protocol, m->is_reply, m->bytes, m->size, m->words);
+    m->is_error = false;
+    if (m->protocol == PROTOCOL_REDIS) {
+        understood = redis_words(&w, m->is_reply, m->bytes, m->size);
+        m->is_error = m->bytes[0] == '-';
+    } else if (m->protocol != PROTOCOL_OTHER) {
+        understood = postgres_words(&w, m->is_reply, m->bytes, m->size);
+        m->protocol = w.has_written ? PROTOCOL_POSTGRES_WRITING : PROTOCOL_POSTGRES;
+        m->is_error = !w.commits;
+    }
+    ASSERT(understood <= m->size);
+    other_words(&w, m->bytes + understood, m->size - understood);
+    m->words[w.n] = '\0';
 }
 
 /* How much of a word is the same in every run: "order" of "order:7", "task-meta" of "task-meta-af31". */

@@ -16,8 +16,8 @@
 const struct real_program_folder real_program_folders[] = {
     {"initdb", "/usr/lib/postgresql/[1-9][0-9]/bin"}, {"initdb", "/usr/pgsql-[1-9][0-9]/bin"}, {NULL, NULL}};
 
-/* HOME is the server's own folder, and workspace_part.h has the way from there to data/. Nobody needs the two template
- * databases, and each run would copy them. */
+/* HOME is the server's own folder, and workspace_part.h has the way from there to data/. Each run would copy the two
+ * template databases, so they are removed. A cluster keeps template1, in which Patroni recovers from a crash. */
 static const char script[] =
     "data=$HOME/../../../data/$NAME\n"
     "if [ -n \"$SCHEMA\" ]; then cat \"$SCHEMA\" >/dev/null || exit; fi\n"
@@ -33,19 +33,22 @@ static const char script[] =
     "status=$?\n"
     "kill -INT $! || cat \"$HOME/log\"\n"
     "wait\n"
-    "rm -rf \"$data/base/1\" \"$data/base/4\"\n"
-    "exit $status\n";
+    "rm -rf \"$data/base/4\"\n"
+    "[ $status = 0 ] || exit $status\n";
 
-const char *real_postgres_setup(struct arena *arena, const char *schema)
+const char *real_postgres_setup(struct arena *arena, const char *schema, const char *then)
 {
-    size_t size = sizeof script + 4 * strlen(schema) + 16;
+    if (then == NULL)
+        then = "rm -rf \"$data/base/1\"";
+    size_t size = sizeof script + 4 * strlen(schema) + strlen(then) + 16;
     char *command = arena_alloc(arena, size);
     if (command == NULL)
         return "";
     size_t n = append_text(command, size, 0, "SCHEMA='");
     for (; *schema != '\0'; schema++)
         n = append_text(command, size, n, *schema == '\'' ? "'\\''" : (char[]){*schema, '\0'});
-    (void)append_text(command, size, append_text(command, size, n, "'\n"), script);
+    n = append_text(command, size, append_text(command, size, n, "'\n"), script);
+    (void)append_text(command, size, n, then);
     return command;
 }
 
@@ -85,7 +88,7 @@ void real_preset_address(struct real_plan *plan, const struct real_node *node)
 {
     if (strstr(node->command, "redis-server") != NULL)
         preset(plan, "REDIS_URL=redis://", node->name, ":6379");
-    if (node->setup == NULL) /* only `runs postgres` has one */
+    if (node->setup == NULL) /* only PostgreSQL has one */
         return;
     preset(plan, "DATABASE_URL=postgresql://app@", node->name, ":5432/postgres");
     preset(plan, "PGHOST=", node->name, "");

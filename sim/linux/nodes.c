@@ -135,7 +135,8 @@ void node_follow_role(struct node *n, const char *log_line)
     char term[24] = "";
     const struct real_cluster *cluster = real_cluster_of(engine.plan, n->index);
     const char *found = cluster == NULL ? NULL : strstr(log_line, cluster->primary);
-    if (cluster != NULL && found == NULL && strstr(log_line, cluster->standby) != NULL) {
+    if (cluster != NULL && found == NULL &&
+        (strstr(log_line, cluster->standby[0]) != NULL || strstr(log_line, cluster->standby[1]) != NULL)) {
         n->was_primary = false;
         end_role(n);
     }

@@ -37,9 +37,9 @@ struct real_node {
 struct real_cluster {
     const char *name;
     uint32_t replicas;
-    const char *primary, *standby; /* in their logs */
-    const char *reads;             /* " GET PING " */
-    const char *failover;          /* the command that hands over to another replica */
+    const char *primary, *standby[2]; /* in their logs */
+    const char *reads;                /* " GET PING " */
+    const char *failover;             /* the command that hands over to another replica */
     bool has_terms, can_fail_over;
 };
 
@@ -94,7 +94,7 @@ struct real_message {
     size_t size;
     bool is_reply;
     uint8_t protocol; /* 0 at a connection's first message. The engine keeps it for the next one */
-    bool is_error;
+    bool is_error;    /* or any other reply that certainly confirms no write */
     char words[REAL_TEXT_BYTES];
 };
 

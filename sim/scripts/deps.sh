@@ -73,6 +73,7 @@ wants_nightly() {
     have musl-gcc || want musl-tools
     have qemu-s390x || want qemu-user
     have dpkg-shlibdeps || want dpkg-dev
+    have patroni || want python3-etcd patroni # its service starts only if it has been configured
     have lintian || want lintian
 }
 
