@@ -129,6 +129,16 @@ static void end_role(struct node *n)
         roles_follow(&engine.roles, engine_record(REAL_DEMOTED, n, ""));
 }
 
+/* A new primary can give way to an old one that never stepped down. Then the cluster's name leads back there. */
+static void forget_standbys(const struct real_cluster *cluster)
+{
+    if (cluster->has_terms || (engine.roles.primaries & cluster->replicas) == 0)
+        return;
+    for (uint32_t rest = cluster->replicas; rest != 0; rest &= rest - 1)
+        if (!engine.node[lowest_bit(rest)].was_primary)
+            engine.roles.rank[lowest_bit(rest)] = 0;
+}
+
 void node_follow_role(struct node *n, const char *log_line)
 {
     static uint32_t promotions;
@@ -139,6 +149,7 @@ void node_follow_role(struct node *n, const char *log_line)
         (strstr(log_line, cluster->standby[0]) != NULL || strstr(log_line, cluster->standby[1]) != NULL)) {
         n->was_primary = false;
         end_role(n);
+        forget_standbys(cluster);
     }
     if (found == NULL || engine.roles.primaries >> n->index & 1)
         return;
