@@ -26,6 +26,7 @@ static const struct row_fault {
                   {ROW_WORKER_CRASHES, REAL_CRASH, .is_aimed = true},
                   {ROW_CUT, REAL_CUT, .is_aimed = true},
                   {ROW_LOST, REAL_DROP, .is_aimed = true},
+                  {ROW_TWICE, REAL_DELAY, .is_aimed = true},
                   {ROW_SERVER_HANGS, REAL_PAUSE, .hits_server = true, .is_aimed = true},
                   {ROW_SERVER_RESTARTS, REAL_CRASH, .hits_server = true, .is_aimed = true},
                   {ROW_PRIMARY_CUT, REAL_CUT, .hits_server = true, .is_aimed = true},
@@ -68,12 +69,14 @@ static bool aim(const struct trial *fault_free, const struct row_fault *k, const
     if (k->row == ROW_PRIMARY_CUT)
         f->nodes |= 1U << p->node;
     f->others = ((1U << plan->n_nodes) - 1) & ~f->nodes;
-    if (k->action == REAL_DROP && p->server != NONE32) {
+    if (k->action == REAL_DROP && p->server != NONE32 && !(p->is_datagram && !f->is_after)) {
         f->others = f->nodes;
         f->nodes = 1U << p->server;
     }
     if (k->action == REAL_DEPLOY || k->action == REAL_FAILOVER)
         return can_be_planned(fault_free, k->action, victim);
+    if (k->row == ROW_TWICE)
+        return p->is_datagram && f->point != NULL && !f->is_after;
     if (k->row == ROW_REBOOT) /* without a network, it is only a crash */
         return plan->rules->n_mays > 0 || p->server != NONE32 || p->kind == REAL_SENDS;
     if (k->row == ROW_PRIMARY_CUT)
@@ -121,7 +124,7 @@ static bool fits(const struct row_fault *k, const struct point *p, bool is_after
     if (p->kind == REAL_FILE)
         return k->row == ROW_WORKER_PAUSES || k->row == ROW_WORKER_CRASHES;
     if (k->action == REAL_DROP)
-        return is_request && is_after == (p->server != NONE32);
+        return is_request && (is_after ? p->server != NONE32 : p->server == NONE32 || p->is_datagram);
     if (k->hits_server)
         return is_after != is_request;
     return is_after || (k->is_aimed && (k->action != REAL_CUT || is_request));

@@ -37,7 +37,7 @@ static void add_process(struct writer *w, const struct real_process *p)
 static void add_action(struct writer *w, const struct draft_fault *f)
 {
     static const char *const actions[] = {
-        [REAL_PAUSE] = "pause", "crash", "cut", "drop", [REAL_JUMP] = "wall", [REAL_DEPLOY] = "deploy"};
+        [REAL_PAUSE] = "pause", "crash", "cut", "drop", "duplicate", "wall", [REAL_DEPLOY] = "deploy"};
     const bool is_partition = f->action == REAL_CUT && (f->nodes & (f->nodes - 1)) != 0;
     if (f->action == REAL_FAILOVER) {
         add(w, "failover ", real_cluster_of(w->plan, lowest_bit(f->nodes))->name);
@@ -49,7 +49,7 @@ static void add_action(struct writer *w, const struct draft_fault *f)
         add_process(w, f->process);
     if (f->action == REAL_CUT)
         add_names(w, is_partition ? " |" : " -", f->others);
-    if (f->action == REAL_DROP)
+    if (f->action == REAL_DROP || f->action == REAL_DELAY)
         add_names(w, " ->", f->others);
     if (f->action == REAL_JUMP)
         add(w, f->length < 0 ? " jumps -" : " jumps +", duration_text(llabs(f->length)).text);

@@ -17,7 +17,7 @@ struct draft_fault {
     const struct point *point; /* NULL: it happens at a time */
     bool is_after;
     ns at;
-    enum real_action action;
+    enum real_action action; /* DELAY: a duplicate, which is the only late message that a search tries */
     enum real_scope scope;
     const struct real_process *process; /* SCOPE_PROCESS: one of the run without faults */
     uint32_t nodes, others;             /* a cut or a drop is between the two sets */

@@ -167,6 +167,7 @@ struct point *points_of(const struct trial *t, uint32_t *n)
                                     .silent_from = silent_from,
                                     .at = e->at,
                                     .kind = e->kind,
+                                    .is_datagram = e->is_datagram,
                                     .is_handshake = earlier == 0 && is_handshake(t, e)};
         name_event(t, e, &points[(*n)++]);
     }

@@ -19,6 +19,7 @@ struct point {
     uint32_t index;     /* of its event */
     ns silent_from, at; /* of its node's previous event, and of its own */
     enum real_event_kind kind;
+    bool is_datagram;
     bool is_handshake; /* the first of its kind */
 };
 

@@ -189,7 +189,15 @@ static bool draw_action(struct search *s, struct draft_fault *f, struct moment m
     f->action = hits_primary && below(s, 3) == 0 ? REAL_CUT : actions[below(s, sizeof actions / sizeof *actions)];
     if (below(s, 8) == 0)
         f->action = rarer[below(s, sizeof rarer / sizeof *rarer)];
+    if (f->point != NULL && f->point->is_datagram && !f->is_after && below(s, 4) == 0) {
+        f->action = REAL_DELAY;
+        victim = f->point->node;
+    }
     f->nodes = 1U << victim;
+    if (f->action == REAL_DELAY) {
+        f->others = all & ~f->nodes;
+        return real_may(s->plan, f->action, SCOPE_NODE, victim, &f->length);
+    }
     if (f->action == REAL_DEPLOY || f->action == REAL_FAILOVER)
         return can_be_planned(s->fuzz->fault_free, f->action, victim) &&
                real_may(s->plan, f->action, SCOPE_NODE, victim, &f->length);

@@ -69,6 +69,21 @@ done
 answers 'a wrapper and its program do not fail alone' 4 'no fault of the `may` line 4 could be tried' \
     'node w runs "echo a; sleep 2; timeout 5 sh lead.sh; echo paid 7"' 'line "paid" means effect' 'may crash process'
 
+cat >datagram.py <<'E2'
+import socket
+s = socket.socket(type=socket.SOCK_DGRAM)
+s.bind(("", 7000))
+while True:
+    print("paid", s.recv(9).decode())
+E2
+set -- 'node a runs "python3 -S datagram.py"' "node b runs \"echo queued 7; bash -c 'echo 7 >/dev/udp/a/7000'\"" \
+    'line "queued" means job' 'line "paid" means effect' 'until 5s'
+answers 'a lost datagram' 1 'one lost message can lose a job' "$@" 'may drop'
+answers 'a repeated datagram' 1 'one message that comes twice' "$@" 'may duplicate'
+check 'fuzz repeats a datagram too' 1 fuzz --real w.fence
+check 'a duplicate without a datagram has tested nothing' 2 run --real w.fence --only 'at 2s: duplicate b -> a'
+says 'No such UDP datagram followed'
+
 compile calls
 cat >watch.sh <<'E2'
 exec 3<>/dev/tcp/s/7000 && echo hello >&3 && read -r first <&3 && sleep 5

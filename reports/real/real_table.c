@@ -184,7 +184,8 @@ static const struct trial *example_of(const struct real_search *s, enum row row)
 static const enum row data_rows[] = {ROW_NONE,         ROW_WORKER_PAUSES, ROW_WORKER_CRASHES,  ROW_CUT,
                                      ROW_LOST,         ROW_SERVER_HANGS,  ROW_SERVER_RESTARTS, ROW_PRIMARY_CUT,
                                      ROW_OWN_FAULTS,   ROW_DEPLOY,        ROW_FAILOVER,        ROW_WORKER_CLOCK,
-                                     ROW_SERVER_CLOCK, ROW_SEVERAL,       ROW_PROCESS,         ROW_REBOOT};
+                                     ROW_SERVER_CLOCK, ROW_SEVERAL,       ROW_PROCESS,         ROW_REBOOT,
+                                     ROW_TWICE};
 enum { DATA_ROWS = sizeof data_rows / sizeof *data_rows };
 
 static const char *row_id(enum row row)

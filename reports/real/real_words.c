@@ -391,6 +391,8 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
     SAY(out, "  This fault never happened: {:shown}\n", fault->written);
     if (note != NULL)
         SAY(out, "    {} {:shown}.\n", real_node_name(t->plan, note->node), real_text(t->run, note));
+    else if (fault->duplicates && (fault->when == REAL_AT ? fault->at < t->run->end : matches >= fault->ordinal))
+        text_add(out, "    No such UDP datagram followed, and TCP never delivers a message twice.\n");
     else if (fault->when == REAL_AT)
         SAY(out, "    The run ended at {:time}.\n", in_milliseconds(t->run->end));
     else if (matches > 0)

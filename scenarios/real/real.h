@@ -59,7 +59,7 @@ struct real_check {
 };
 
 struct real_may {
-    enum real_action action;
+    enum real_action action; /* DELAY: `may duplicate` */
     enum real_scope scope;
     uint32_t nodes;
     ns longest; /* 0: not said. DEPLOY: the grace period. JUMP: the size of the step */

@@ -163,10 +163,10 @@ void real_read_fault(struct cursor *c, enum real_when when)
 
 void real_read_may(struct cursor *c)
 {
-    static const char *const actions[] = {"pause",    "crash", "cut",    "drop", "deploy",
-                                          "failover", "step",  "reboot", NULL};
-    static const enum real_action kinds[] = {REAL_PAUSE,  REAL_CRASH,    REAL_CUT,  REAL_DROP,
-                                             REAL_DEPLOY, REAL_FAILOVER, REAL_JUMP, REAL_CRASH};
+    static const char *const actions[] = {"pause",    "crash", "cut",    "drop",      "deploy",
+                                          "failover", "step",  "reboot", "duplicate", NULL};
+    static const enum real_action kinds[] = {REAL_PAUSE,    REAL_CRASH, REAL_CUT,   REAL_DROP, REAL_DEPLOY,
+                                             REAL_FAILOVER, REAL_JUMP,  REAL_CRASH, REAL_DELAY};
     struct real_may may = {.action = REAL_CUT, .nodes = UINT32_MAX, .line = c->first->line};
     refuse_model_faults(c);
     if (cursor_sees(c, "reboot"))
@@ -185,7 +185,8 @@ void real_read_may(struct cursor *c)
     if (cursor_sees(c, "for"))
         cursor_fail(c, c->at, "a `may` line gives the longest fault; write 'up to' in place of 'for'");
     const bool has_grace = is_deployment && cursor_takes(c, "within");
-    if (has_grace || (may.action != REAL_DROP && may.action != REAL_FAILOVER && cursor_takes(c, "up"))) {
+    if (has_grace ||
+        (may.action != REAL_DROP && may.action != REAL_DELAY && may.action != REAL_FAILOVER && cursor_takes(c, "up"))) {
         if (!has_grace)
             cursor_need(c, "to");
         may.longest = cursor_duration(c);

@@ -32,7 +32,8 @@ const struct real_syntax real_syntax[] = {
      "or "
      "`failover CLUSTER`"},
     {"pause | crash NAME process \"TEXT\" [#N] [for D]", "hits the oldest process with that text in its command line"},
-    {"may pause | crash | reboot | cut | drop | deploy | failover | step wall [NAME...] [process] [up to D]",
+    {"may pause | crash | reboot | cut | drop | duplicate | deploy | failover | step wall [NAME...] [process] [up to "
+     "D]",
      "chooses what a search tries"},
     {"until TIME", "ends the run, for programs that never end"},
     {"limit stall D | megabytes N | events N", "changes a limit of a run"},

@@ -51,9 +51,10 @@ static void add_ioctl(void)
     filter[filter_length++] = (struct instruction){LOAD_WORD, 0, 0, SECOND_ARG_OFFSET};
     for (size_t i = 0; i < sizeof harmless / sizeof *harmless; i++)
         add_test(JUMP_IF_EQUAL, harmless[i], true, ALLOW);
-    add_test(JUMP_IF_AT_LEAST, SIOCGIFNAME, false, FAIL | ENOTTY);
-    add_test(JUMP_IF_AT_LEAST, SIOCGIFINDEX + 1, false, TRACE);
-    filter[filter_length++] = (struct instruction){RETURN, 0, 0, FAIL | ENOTTY};
+    /* These fail on Linux too: a node has no controlling terminal, and `cp` tries to clone a file first. */
+    add_test(JUMP_IF_EQUAL, TIOCGPGRP, true, FAIL | ENOTTY);
+    add_test(JUMP_IF_EQUAL, 0x40049409 /* FICLONE */, true, FAIL | ENOTTY);
+    filter[filter_length++] = (struct instruction){RETURN, 0, 0, TRACE};
     filter[jump] = (struct instruction){JUMP_IF_EQUAL, 0, (uint8_t)(filter_length - jump - 1), SYS_ioctl};
 }
 

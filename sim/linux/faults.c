@@ -244,7 +244,8 @@ static void begin(uint32_t i)
         hit_nodes(i);
     else if (!hit_process(i))
         return;
-    engine.run->injected |= 1U << i;
+    if (!f->duplicates) /* that happens only if a datagram follows */
+        engine.run->injected |= 1U << i;
     states[i].ends = f->duration == NS_NEVER ? NS_NEVER : engine.now + f->duration;
     states[i].nodes = f->nodes;
     states[i].is_on = true;
@@ -333,14 +334,12 @@ ns faults_on_message(uint32_t from, uint32_t to, struct duplicates *duplicates)
         if (!states[i].is_on || (f->action != REAL_DROP && f->action != REAL_DELAY) || from >= engine.plan->n_nodes ||
             !(f->links[from] >> to & 1))
             continue;
-        if (f->duplicates && duplicates == NULL) {
-            engine_note(&engine.node[from],
-                        "sent over TCP, which never delivers a message twice; `duplicate` waits for UDP");
+        if (f->duplicates && duplicates == NULL)
             continue;
-        }
         if (++states[i].messages < f->message)
             continue;
         states[i].is_on = false;
+        engine.run->injected |= 1U << i;
         if (f->duplicates)
             duplicates->after[duplicates->n++] = f->amount;
         else

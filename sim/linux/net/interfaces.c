@@ -166,11 +166,17 @@ static enum next list_interfaces(struct thread *t)
     return answer(t, poke(t, t->call.arg[2], &list, sizeof list) ? 0 : -EFAULT);
 }
 
-/* The filter stops only at the requests about interfaces. */
+/* The filter lets harmless requests pass. */
 enum next call_ioctl(struct thread *t)
 {
     const uint32_t request = (uint32_t)t->call.arg[1];
     struct ifreq r;
+    if (request < SIOCGIFNAME || request > SIOCGIFINDEX) {
+        char what[48];
+        (void)snprintf(what, sizeof what, "the ioctl %#x (refused)", (unsigned)request);
+        engine_note_lack(t->node, what);
+        return answer(t, -ENOTTY);
+    }
     if (request == SIOCGIFCONF)
         return list_interfaces(t);
     if (!peek(t, t->call.arg[2], &r, sizeof r))

@@ -9,6 +9,7 @@
 #include <semaphore.h>
 #include <sys/epoll.h>
 #include <sys/file.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/select.h>
 #include <sys/shm.h>
@@ -198,7 +199,10 @@ static void machine(void)
     CHECK(sem_open("/fencepost-calls-test", O_CREAT | O_EXCL, 0600, 0) != SEM_FAILED);
 }
 
-static void unsimulated(void) { CHECK(tee(0, 1, 1, 0) < 0 && errno == ENOSYS && nice(1) >= 0); }
+static void unsimulated(void)
+{
+    CHECK(tee(0, 1, 1, 0) < 0 && errno == ENOSYS && nice(1) >= 0 && ioctl(1, TIOCOUTQ, &(int){0}) < 0);
+}
 
 static void busy_wait(void)
 {

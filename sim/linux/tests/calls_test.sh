@@ -54,7 +54,7 @@ for command in run check 'fuzz --schedules 2'; do
     for format in "" --json; do
         # shellcheck disable=SC2086 # the command has words
         check "$command $format names the calls that were not simulated" 0 $command --real $format w.fence
-        says 'the call tee (refused) in w; the call setpriority (accepted) in w'
+        says 'the call tee (refused) in w; the call setpriority (accepted) in w; the ioctl 0x5411 (refused) in w'
     done
 done
 
