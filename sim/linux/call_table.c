@@ -95,7 +95,7 @@ const struct call_row call_table[CALL_NUMBERS] = {
     HANDLED(sendto), HANDLED(sendmsg), HANDLED(socket), HANDLED(bind), HANDLED(connect), HANDLED(accept),
     HANDLED(accept4), HANDLED(getsockname), HANDLED(getpeername), HANDLED(setsockopt), HANDLED(getsockopt),
     HANDLED(listen), HANDLED(shutdown), HANDLED(sendmmsg), HANDLED(recvmmsg), HANDLED(sendfile),
-    HANDLED(getpid), HANDLED(gettid), HANDLED(getppid), HANDLED(setpgid), HANDLED(prlimit64), HANDLED(kill),
+    HANDLED(getpid), HANDLED(gettid), HANDLED(getppid), HANDLED(setpgid), HANDLED(kill),
     HANDLED(tkill), HANDLED(tgkill), HANDLED(clone), HANDLED(exit), HANDLED(prctl), HANDLED(getrandom), HANDLED(uname),
     HANDLED(sysinfo), HANDLED(sched_getaffinity), HANDLED(getcpu), HANDLED(getpriority), HANDLED(sched_getparam),
     HANDLED(shmget), HANDLED(getcwd), HANDLED(getdents), HANDLED(setuid), HANDLED(exit_group), HANDLED(signalfd),
@@ -105,7 +105,7 @@ const struct call_row call_table[CALL_NUMBERS] = {
     HANDLED_BY(pwritev, call_write_file), HANDLED_BY(ftruncate, call_write_file), HANDLED_BY(getdents64, call_getdents),
     HANDLED_BY(setreuid, call_setuid), HANDLED_BY(setresuid, call_setuid), HANDLED_BY(setfsuid, call_setuid),
     HANDLED_BY(copy_file_range, call_write_file), HANDLED_BY(fallocate, call_write_file),
-    HANDLED_BY(signalfd4, call_signalfd),
+    HANDLED_BY(signalfd4, call_signalfd), HANDLED_BY(prlimit64, call_with_id),
 
     /* These need their handler only if address randomisation cannot be switched off. */
     MAPS_MEMORY(mmap), MAPS_MEMORY(mremap), MAPS_MEMORY(brk),

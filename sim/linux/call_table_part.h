@@ -46,12 +46,12 @@ call_handler call_clock_gettime, call_gettimeofday, call_time, call_times, call_
     call_rt_sigsuspend, call_rt_sigtimedwait, call_wait4, call_waitid, call_flock, call_fcntl, call_read, call_readv,
     call_recvfrom, call_recvmsg, call_write, call_writev, call_sendto, call_sendmsg, call_socket, call_bind,
     call_connect, call_accept, call_accept4, call_getsockname, call_getpeername, call_setsockopt, call_getsockopt,
-    call_getpid, call_gettid, call_getppid, call_setpgid, call_prlimit64, call_kill, call_tkill, call_tgkill,
-    call_clone, call_exit, call_prctl, call_getrandom, call_uname, call_sysinfo, call_sched_getaffinity, call_getcpu,
-    call_getpriority, call_sched_getparam, call_shmget, call_getcwd, call_getdents, call_setuid, call_mmap, call_mremap,
-    call_brk, call_with_id, call_shm_use, call_write_file, call_open, call_creat, call_execve, call_chdir,
-    call_inotify_add_watch, call_stat, call_access, call_readlink, call_look, call_change, call_touch, call_make,
-    call_link, call_remove, call_rename, call_close, call_signalfd, call_exit_group;
+    call_getpid, call_gettid, call_getppid, call_setpgid, call_kill, call_tkill, call_tgkill, call_clone, call_exit,
+    call_prctl, call_getrandom, call_uname, call_sysinfo, call_sched_getaffinity, call_getcpu, call_getpriority,
+    call_sched_getparam, call_shmget, call_getcwd, call_getdents, call_setuid, call_mmap, call_mremap, call_brk,
+    call_with_id, call_shm_use, call_write_file, call_open, call_creat, call_execve, call_chdir, call_inotify_add_watch,
+    call_stat, call_access, call_readlink, call_look, call_change, call_touch, call_make, call_link, call_remove,
+    call_rename, call_close, call_signalfd, call_exit_group;
 
 call_handler call_refuse, call_pretend;
 call_handler call_listen, call_shutdown, call_sendmmsg, call_recvmmsg, call_sendfile, call_ioctl;

@@ -12,7 +12,7 @@
 
 /* From linux/filter.h and linux/seccomp.h, which musl does not have. */
 enum { LOAD_WORD = 0x20, JUMP_IF_EQUAL = 0x15, JUMP_IF_AT_LEAST = 0x35, RETURN = 0x06 };
-enum { NUMBER_OFFSET = 0, ARCH_OFFSET = 4, SECOND_ARG_OFFSET = 24, MODE_FILTER = 2 };
+enum { NUMBER_OFFSET = 0, ARCH_OFFSET = 4, FIRST_ARG_OFFSET = 16, SECOND_ARG_OFFSET = 24, MODE_FILTER = 2 };
 enum { FAIL = 0x50000, TRACE = 0x7ff00000, ALLOW = 0x7fff0000 };
 #define KILL UINT32_C(0x80000000)
 
@@ -58,6 +58,15 @@ static void add_ioctl(void)
     filter[jump] = (struct instruction){JUMP_IF_EQUAL, 0, (uint8_t)(filter_length - jump - 1), SYS_ioctl};
 }
 
+/* Only a call for another process has an id to translate. Redis asks for its own limits ten times a second. */
+static void add_prlimit(void)
+{
+    filter[filter_length++] = (struct instruction){JUMP_IF_EQUAL, 0, 4, SYS_prlimit64};
+    filter[filter_length++] = (struct instruction){LOAD_WORD, 0, 0, FIRST_ARG_OFFSET};
+    add_test(JUMP_IF_EQUAL, 0, true, ALLOW);
+    filter[filter_length++] = (struct instruction){RETURN, 0, 0, TRACE};
+}
+
 /* One test for each range of numbers that have the same action. */
 void calls_prepare(void)
 {
@@ -66,6 +75,7 @@ void calls_prepare(void)
     add_test(JUMP_IF_EQUAL, processor_audit_arch, false, KILL);
     filter[filter_length++] = (struct instruction){LOAD_WORD, 0, 0, NUMBER_OFFSET};
     add_ioctl();
+    add_prlimit();
     for (uint32_t number = 1; number <= CALL_NUMBERS; number++) {
         uint32_t next = action_of(number);
         if (next != action)
@@ -179,6 +189,7 @@ enum next calls_handle(struct thread *t)
     enum next next = handle == NULL ? call_is_lacking(t, "") : file_event_finish(t, handle(t));
     if (log_file >= 0)
         log_result(t);
+    t->has_written_byte = t->call.number == SYS_write && t->call.arg[2] == 1;
     if (!t->repeats) {
         t->moved = 0;
         node_changed(t->node);

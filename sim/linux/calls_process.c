@@ -37,7 +37,6 @@ static int64_t run_on_process(struct thread *t, struct call call)
 
 enum next call_getppid(struct thread *t) { return answer_id(t, run_call(t, t->call)); }
 enum next call_with_id(struct thread *t) { return answer_id(t, run_on_process(t, t->call)); }
-enum next call_prlimit64(struct thread *t) { return (int)t->call.arg[0] == 0 ? GOES_ON : call_with_id(t); }
 
 enum next call_setpgid(struct thread *t)
 {

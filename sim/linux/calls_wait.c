@@ -102,7 +102,9 @@ static enum next finish_try(struct thread *t, bool is_ready, ns timeout)
         return wait_and_repeat(t, THREAD_WAITS, deadline);
     if (t->state == THREAD_GONE || t->is_repeat)
         return GOES_ON;
-    if (spin(t, is_ready ? 1 : IDLE_CALL) == STOPS)
+    /* Erlang spins by writing to the pipe that it is about to poll. */
+    const bool has_woken_itself = t->has_written_byte && timeout == NS_NEVER;
+    if (spin(t, is_ready && !has_woken_itself ? 1 : IDLE_CALL) == STOPS)
         return STOPS;
     FOR_THREADS (u, t->node)
         if (u != t && u->state == THREAD_READY)

@@ -89,6 +89,17 @@ void engine_count_cpu(struct process *p)
     p->counted_cpu = total;
 }
 
+/* A server such as RabbitMQ loads its code for a long time, and never waits meanwhile. */
+static ns stall_limit(void)
+{
+    for (uint32_t i = 0; i < engine.plan->n_nodes; i++) {
+        const struct thread *oldest = engine.node[i].threads;
+        if (engine.plan->servers >> i & 1 && oldest != NULL && engine.now < oldest->process->started_at + NS_PER_S)
+            return 5 * earlier(engine.plan->limits.stall, NS_NEVER / 10);
+    }
+    return engine.plan->limits.stall;
+}
+
 /* The limit counts CPU time, so that a busy machine changes no answer. A wait in the kernel counts by its length. */
 void engine_watch(const struct node *n)
 {
@@ -106,7 +117,7 @@ void engine_watch(const struct node *n)
     const char *call = engine.running == NULL ? NULL : blocking_call(engine.running);
     if (call != NULL)
         stalled += TICK;
-    if (stalled <= engine.plan->limits.stall + TICK) /* the first tick also counts time from before the progress */
+    if (stalled <= stall_limit() + TICK) /* the first tick also counts time from before the progress */
         return;
     if (call != NULL)
         engine_stop(TROUBLE_UNDECIDED, n, "is stuck in the system call %s, whose wait Fencepost does not simulate",
@@ -114,7 +125,7 @@ void engine_watch(const struct node *n)
     engine_stop(TROUBLE_UNDECIDED, n,
                 "kept virtual time from moving for %llds of CPU time, as in a busy loop; if it only computes for "
                 "long, add a line such as `limit stall 2m`",
-                (long long)(engine.plan->limits.stall / NS_PER_S));
+                (long long)(stall_limit() / NS_PER_S));
 }
 
 static struct real_event *add_event(enum real_event_kind kind, const struct node *n, const char *text)
@@ -189,18 +200,31 @@ static bool can_run(const struct thread *t)
            (t->state == THREAD_WAITS_FOR_LOCK && t->seen != engine.changes);
 }
 
+/* While some threads hand work back and forth for many rounds, those that keep finding nothing ask less often. */
+static bool skips_round(const struct thread *t, uint32_t round)
+{
+    enum { ROUNDS = 64, TRIES = 8 };
+    return round > ROUNDS && round % ROUNDS != 0 && t->tries_in_vain >= TRIES && t->state != THREAD_READY &&
+           !t->may_have_signal && t->deadline >= engine.now;
+}
+
 static bool run_node(struct node *n)
 {
     bool has_run = false;
+    uint32_t round = 0;
     if (n->restarts_at <= engine.now && !is_paused(n))
         node_start(n);
-    for (bool more = !is_paused(n); more; has_run |= more) {
+    for (bool more = !is_paused(n); more; has_run |= more, round++) {
         more = !is_paused(n) && timers_fire(n);
         FOR_THREADS (t, n) {
             if (is_suspended(t) || !can_run(t))
                 continue;
-            thread_run(t);
             more = true;
+            if (skips_round(t, round))
+                continue;
+            const uint64_t changes = n->changes;
+            thread_run(t);
+            t->tries_in_vain = n->changes == changes ? t->tries_in_vain + 1 : 0;
             if (engine.has_fault_due)
                 (void)faults_apply();
         }

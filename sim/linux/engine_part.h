@@ -93,7 +93,9 @@ struct thread {
     int id; /* the virtual one, which programs see */
     enum thread_state state;
     ns deadline;
-    uint64_t seen; /* the count of changes when it was parked */
+    uint64_t seen;          /* the count of changes when it was parked */
+    uint32_t tries_in_vain; /* how often in a row it has made its call again, and found nothing */
+    bool has_written_byte;  /* by its last call */
     bool may_have_signal;
     bool takes_signal; /* it was last resumed with one */
 

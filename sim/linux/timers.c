@@ -25,7 +25,7 @@ static struct timer {
         uint64_t value;
         int signal, notify, thread;
     } event;
-    bool is_absolute;
+    bool is_absolute, has_fired /* since it was set */;
 } * timers;
 
 static struct timer *timer_new(const struct thread *t, enum timer_kind kind, int clock)
@@ -110,7 +110,7 @@ bool timers_fire(struct node *n)
             continue;
         int64_t count = timer->interval == 0 ? 1 : 1 + (engine.now - timer->due) / timer->interval;
         timer->due = timer->interval == 0 ? NS_NEVER : timer->due + count * timer->interval;
-        has_fired = true;
+        has_fired = timer->has_fired = true;
         node_changed(n);
         if (timer->kind != TIMER_FILE)
             send_signal(timer);
@@ -163,8 +163,9 @@ static enum next set_timer(struct thread *t, struct timer *timer, bool is_absolu
     timer->due = is_absolute ? deadline_at(t->node, timer->clock, value) : engine.now + value;
     if (value == 0 || is_processor_clock(timer->clock))
         timer->due = NS_NEVER;
-    if (timer->kind == TIMER_FILE)
+    if (timer->kind == TIMER_FILE && timer->has_fired)
         (void)count_expirations(timer, 0);
+    timer->has_fired = false;
     return GOES_ON;
 }
 

@@ -237,7 +237,15 @@ enum readiness descriptor_poll(const struct thread *t, uint64_t fd, short events
     return n == 0 ? NOT_READY : IS_READY;
 }
 
-uint64_t descriptor_offset(const struct thread *t, uint64_t fd) { return descriptor_number(t, fd, "pos:\t", 10); }
+uint64_t descriptor_offset(const struct thread *t, uint64_t fd)
+{
+    const int copy = descriptor_copy(t, fd);
+    if (copy < 0)
+        return descriptor_number(t, fd, "pos:\t", 10);
+    const off_t offset = lseek(copy, 0, SEEK_CUR);
+    (void)close(copy);
+    return offset < 0 ? 0 : (uint64_t)offset;
+}
 
 bool descriptor_is_ready(struct thread *t, uint64_t fd, short events)
 {

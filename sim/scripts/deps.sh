@@ -41,6 +41,7 @@ wants_test() {
     have prove || want perl
     have xmllint || want libxml2-utils
     have dot || want graphviz
+    have pgrep || want procps
     have vim || want vim
     postgres_folder >/dev/null || want postgresql
     redis_program >/dev/null || want redis-tools
@@ -75,6 +76,9 @@ wants_nightly() {
     have dpkg-shlibdeps || want dpkg-dev
     have patroni || want python3-etcd patroni # its service starts only if it has been configured
     have lintian || want lintian
+    [ -x /usr/sbin/mariadbd ] || want mariadb-server-core
+    have mariadb || want mariadb-client-core
+    have gunicorn || want gunicorn
 }
 
 wants_peers() {

@@ -30,6 +30,28 @@ static void readings(void)
     CHECK(usleep(1000) == 0 && reading(CLOCK_MONOTONIC) - last >= 1000000);
 }
 
+static void *read_one_byte(void *fd)
+{
+    char byte;
+    CHECK(read(*(int *)fd, &byte, 1) == 1);
+    return NULL;
+}
+
+/* As in Erlang, one thread spins on a pipe that it fills itself, while another has nothing to read. */
+static void polling(void)
+{
+    int own[2], idle[2];
+    pthread_t reader;
+    CHECK(pipe(own) == 0 && pipe(idle) == 0 && pthread_create(&reader, NULL, read_one_byte, idle) == 0);
+    for (int i = 0; i < 500; i++)
+        (void)sched_yield();
+    while (milliseconds() == last_time) {
+        CHECK(write(own[1], "x", 1) == 1 && poll(&(struct pollfd){own[0], POLLIN, 0}, 1, -1) == 1);
+        (void)read_one_byte(own);
+    }
+    CHECK(write(idle[1], "x", 1) == 1 && pthread_join(reader, NULL) == 0);
+}
+
 /* --- files --------------------------------------------------------------------------------------------------- */
 
 static int watched;
@@ -174,6 +196,7 @@ static void waits(void)
 
 int main(int argc, char **argv)
 {
-    static const struct part parts[] = {PART(readings), PART(file_times), PART(locks), PART(zombie), PART(waits), {0}};
+    static const struct part parts[] = {
+        PART(readings), PART(polling), PART(file_times), PART(locks), PART(zombie), PART(waits), {0}};
     return run_part(parts, argc, argv);
 }

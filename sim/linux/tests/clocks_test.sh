@@ -8,11 +8,18 @@ echo 'x = 1' >source.py
 : >older
 compile clocks
 
-for part in readings file_times locks zombie; do same_as_linux "./clocks $part >log && grep -v passed log | cat"; done
+for part in readings file_times locks zombie; do same_as_linux "./clocks $part >log && sed /passed/d log"; done
 same_as_linux 'test $(date +%s%6N) -lt $(date +%s%6N)'
 same_as_linux 'test older -ot clocks && find older clocks . /proc/self/ -prune -newermt now -o -newerct now'
 same_as_linux 'stat -c %.9Y source.py - <source.py'
 same_as_linux 'read -r id _ </proc/self/stat && test $id = $$ && test $(ls /proc/$$/task) = $$ && grep -c ^Pid:.$$ /proc/$$/status'
+
+export FENCEPOST_LOG_CALLS="$work/calls"
+same_as_linux './clocks polling >log'
+unset FENCEPOST_LOG_CALLS
+name='polling threads cost few stops'
+if [ "$(grep -c ' poll(' "$work/calls")" -lt 2000 ]; then good; else bad 'one has spun for too long'; fi
+if [ "$(grep -c ' read(.* waits' "$work/calls")" -lt 200 ]; then good; else bad 'one has asked too often'; fi
 
 prints() { # NAME COMMAND TEXT
     one_node "$2; echo passed" 'server s runs ": >$HERE/of_server; sleep 4; echo >>$HERE/of_server; sleep 100"'

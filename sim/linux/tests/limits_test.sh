@@ -31,6 +31,9 @@ ends_with() {
     says_not 'no harm'
 }
 ends_with './limits busy_loop' 4 'w kept virtual time from moving for 1s' 'limit stall 1s'
+one_node 'echo passed' "server s runs \"\$HERE/limits busy_loop\"" 'limit stall 200ms'
+check 'a server may compute five times as long at its start' 4 run --real w.fence
+says 's kept virtual time from moving for 1s'
 ends_with './limits blocking_call' 4 'w is stuck in the system call open' 'limit stall 1s'
 ends_with './limits fork_bomb' 4 'w started too many processes'
 ends_with 'yes' 4 'w printed too much'
@@ -82,6 +85,14 @@ echo kept >"$work/kept/file"
 one_node "ln -s $work/kept link; ln -s $work/kept \$HOME/link; echo passed"
 check 'the clean-up follows no link' 0 run --real --repeat 3 w.fence
 holds "$work/kept/file" kept
+
+mkdir "$work/links" "$work/postgres"
+printf '#!/bin/sh\necho passed\n' | tee "$work/postgres/initdb" >"$work/postgres/neighbour"
+chmod 755 "$work"/postgres/*
+ln -s ../postgres/initdb "$work/links"
+one_node neighbour
+under "env PATH=$work/links:$PATH"
+check 'a link to initdb leads to the programs beside it' 0 run --real w.fence
 
 if [ "$(id -u)" -eq 0 ]; then
     one_node 'id -un; echo passed'
