@@ -14,6 +14,9 @@ For each protocol, protocols/ has NAME.fence (the model), NAME.real (the real pr
     quick MODEL <=> REAL                         the same, and it is in the sample for CI
     mended MODEL <=> REAL                        the same, and the released text of the protocol must disagree
     shortest MODEL <=> REAL @ 90s                bisects the shortest harmful length up to this one, in both
+
+A model delivers held messages when the cut ends, and TCP at its next retransmission. Where that decides the takeover,
+choose a cut that ends just before a retransmission.
 """
 import argparse
 import json
