@@ -451,6 +451,8 @@ static bool gives_up(const struct end *e)
         return true;
     if (user_timeout(e) != 0)
         return engine.now >= counts_from(e) + user_timeout(e);
+    if (is_connecting(e)) /* as long as its retries would take if each doubled the timeout */
+        return engine.now >= counts_from(e) + ((2 << earlier(e->socket->options.syn_count, 20)) - 1) * NS_PER_S;
     return engine.now >= counts_from(e) + (e->is_orphan ? ORPHAN_GIVES_UP : GIVES_UP);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * udp.c - datagrams. The program's socket is a SOCK_SEQPACKET, which keeps their bounds, and loses them when it is full.
- * The engine keeps the sender of each unread one.
+ * udp.c - datagrams. The program's socket is a SOCK_SEQPACKET, which keeps their bounds, and loses them when it is
+ * full. The engine keeps the sender of each unread one.
  */
 #include "sim/linux/net/net_part.h"
 

@@ -341,12 +341,14 @@ static void unanswered(void)
     SHOW(read(client, bytes, 1));
 }
 
+/* handshake USER_TIMEOUT [RETRIES] */
 static void handshake(void)
 {
     const int listener = listen_at(0);
     const struct sockaddr address = is_in_run() ? address_at("s", "7000") : address_of(listener);
     client = tcp_socket();
     CHECK(set(client, IPPROTO_TCP, TCP_USER_TIMEOUT, number(arguments[0])) == 0);
+    CHECK(arguments[1] == NULL || set(client, IPPROTO_TCP, TCP_SYNCNT, number(arguments[1])) == 0);
     cut(listener);
     SHOW(join(client, address));
 }

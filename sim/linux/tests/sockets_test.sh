@@ -51,6 +51,12 @@ plays 'the user timeout also ends a delay' 'unanswered 3000' "$sink" "$on_cut de
 times_out 4.410s
 plays 'connect gives up after two minutes' 'handshake 0' "$sink" "$on_cut cut s -> w"
 says '132.000s  w prints: join(client, address) = -1'
+plays 'TCP_SYNCNT shortens that' 'handshake 0 2' "$sink" "$on_cut cut w -> s"
+says ' 8.000s  w prints: join(client, address) = -1'
+plays 'a closed socket still retransmits' 'unanswered 0' "$sink" "$on_cut cut w - s for 40s" 'at 2s: crash w for 9m'
+says '53.227s  s prints: received'
+plays 'but it gives up early' 'unanswered 0' "$sink" "$on_cut cut w - s for 90s" 'at 2s: crash w for 9m'
+says_not 's prints: received'
 plays 'connect succeeds with the next SYN' 'handshake 0' "$sink" "$on_cut cut w - s for 8s"
 says '12.002s  w prints: join(client, address) = 0'
 plays 'keepalive counts from its last answer' 'keepalive 3' "$sink" 'at 102s: cut s -> w'
@@ -88,7 +94,8 @@ arrive '' s 'at 500ms: crash s'
 says 'Connection refused'
 arrive '' s 'at 500ms: reboot s'
 says_not 'Connection refused'
-plays 'TCP has no duplicates' 'unanswered 0' "$sink" 'at 0s: duplicate w -> s'
+one_node './sockets unanswered 0' "$sink" 'line "cut" means effect' 'until 9s' 'at 0s: duplicate w -> s'
+check 'TCP has no duplicates' 2 run --real w.fence
 says 'never delivers a message twice'
 
 plays 'the lookup of an unknown host fails at once' unknown_host
