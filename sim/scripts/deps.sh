@@ -78,6 +78,7 @@ wants_nightly() {
     have lintian || want lintian
     [ -x /usr/sbin/mariadbd ] || want mariadb-server-core
     have mariadb || want mariadb-client-core
+    /usr/bin/python3 -c 'import pika' 2>/dev/null || want python3-pika
     have gunicorn || want gunicorn
 }
 
@@ -144,6 +145,15 @@ unpack_servers() (
     }
 )
 
+# So would those of RabbitMQ and Erlang.
+unpack_rabbitmq() (
+    mkdir -p "$BUILD/rabbitmq" && cd "$BUILD/rabbitmq" && [ ! -d usr ] && have apt-get || exit 0
+    echo "deps: unpacking RabbitMQ into $BUILD/rabbitmq"
+    apt-cache depends rabbitmq-server | sed -n 's/.*Depends: \(erlang-[a-z-]*\)$/\1/p' |
+        xargs apt-get download rabbitmq-server erlang-asn1 >/dev/null 2>&1 || exit 0
+    for package in *.deb; do dpkg-deb -x "$package" . && rm "$package"; done
+)
+
 # Debian does not have actionlint.
 conda_actionlint() {
     if have actionlint || [ -x "$BUILD/actionlint/bin/actionlint" ]; then return; fi
@@ -179,8 +189,9 @@ npm_into readers @mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 v
 # For the tests of real programs.
 npm_into clients ioredis@5.4.1 redlock@5.0.0-beta.2 redis-semaphore@5.6.2
 unpack_servers
-# For scenarios/real/bugs/bugs_test.sh.
+# For sim/linux/tests/heavy_servers_test.sh and scenarios/real/bugs/bugs_test.sh.
 case " $* " in *" nightly "*)
+    unpack_rabbitmq
     for library in cron@1.1.0 cron@1.8.2; do npm_into "bugs/$library" $library; done
     for library in bullmq@5.52.2 bullmq@6.1.2 bullmq@6.3.13; do npm_into "bugs/$library" $library ioredis@5.11.1; done
     ;;

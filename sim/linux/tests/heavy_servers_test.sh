@@ -38,4 +38,40 @@ if has gunicorn; then
     one_node 'python3 ask.py && echo passed' "server web runs \"gunicorn --chdir \$HERE -b 0.0.0.0:8000 slow:app\""
     check "$name" 0 run --real w.fence
 fi
+
+cat >rabbitmq.sh <<'END'
+printf '%s\n' "listeners.tcp.1 = $ADDRESS:5672" 'loopback_users = none' >rabbitmq.conf
+echo '[].' >plugins
+export RABBITMQ_CONFIG_FILE=$PWD/rabbitmq.conf RABBITMQ_MNESIA_BASE=$PWD/data RABBITMQ_LOG_BASE=$PWD RABBITMQ_LOGS=-
+export RABBITMQ_ENABLED_PLUGINS_FILE=$PWD/plugins RABBITMQ_NODENAME=rabbit@$NAME
+PATH=$HERE/erlang/bin:$PATH exec "$HERE/rabbitmq/bin/rabbitmq-server"
+END
+cat >client.py <<'END'
+import sys, pika
+c = pika.BlockingConnection(pika.ConnectionParameters("mq", heartbeat=5)).channel()
+c.queue_declare("jobs", durable=True)
+if sys.argv[1:]:
+    c.basic_publish("", "jobs", "order-7")
+for method, _, body in c.consume("jobs"):
+    print("charged", body.decode())
+    c.basic_ack(method.delivery_tag)
+END
+cat >rabbitmq.real <<'END'
+fencepost 2
+server mq runs "sh $HERE/rabbitmq.sh"
+node w1 runs "sleep 15; python3 client.py publish"
+node w2 runs "sleep 18; python3 client.py"
+line "charged" means effect
+before w1 prints "charged": pause w1 for 25s
+until 50s
+END
+name="RabbitMQ gives a paused consumer's job to another"
+unpacked=$(dirname "$fencepost")/rabbitmq/usr/lib
+if has "$unpacked/erlang/bin/erl"; then
+    cp -R "$unpacked/erlang" "$unpacked/rabbitmq" .
+    sed -i "s|/usr/lib/erlang|$PWD/erlang|" erlang/bin/erl
+    check "$name" 1 run --real --repeat 2 rabbitmq.real
+    says effect-once
+    says 'all had the same order and times'
+fi
 conclude
