@@ -475,10 +475,9 @@ void real_add_difference(struct text *out, const struct trial *a, const struct t
         else
             SAY(out, "  run {}: {:time}  {:shown}\n", i + 1, at[i]->at,
                 real_event_words(i == 0 ? a : b, at[i], LINE_BYTES));
-    text_add(
-        out,
-        "  Likely causes: the real time of a file, /proc, a memory address, or a file that an earlier run has left "
-        "in a `writable` folder.\n");
+    text_add(out, "  Likely causes: an inode number, a counter of the kernel, a memory address, or a file that an "
+                  "earlier run has left "
+                  "in a `writable` folder.\n");
 }
 
 void real_add_repetition(struct text *out, const struct repetition *r)
