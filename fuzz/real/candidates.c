@@ -173,8 +173,9 @@ static void add_process(struct candidates *all, const struct real_process *proce
     const struct trial *t = all->fault_free;
     const struct point victim = {.node = process->node};
     const ns to = process->to < t->run->end ? process->to : t->run->end;
-    const ns middle = (process->from + to) / 2 / NS_PER_MS * NS_PER_MS;
-    for (enum real_action action = REAL_PAUSE; action <= REAL_CRASH && process->from < to; action++) {
+    const ns from = process->from > t->plan->nodes_start ? process->from : t->plan->nodes_start;
+    const ns middle = (from + to) / 2 / NS_PER_MS * NS_PER_MS;
+    for (enum real_action action = REAL_PAUSE; action <= REAL_CRASH && from < to; action++) {
         const struct row_fault k = {ROW_PROCESS, action, .scope = SCOPE_PROCESS};
         uint32_t rank = 0;
         for (const struct point *p = points; p < points + n && rank < FEW_WAITS; p++)

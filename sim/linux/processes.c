@@ -65,6 +65,8 @@ void processes_describe(const struct node *n, char *out, size_t size)
 static void list_process(const struct node *n, struct process *p)
 {
     struct real_run *run = engine.run;
+    if (engine.now < engine.plan->nodes_start) /* it may only be setting a server up */
+        return;
     if (p->listed != NULL || run->n_processes == REAL_PROCESSES_MAX)
         return;
     struct real_process *row = p->listed = &run->process[run->n_processes++];
