@@ -219,6 +219,17 @@ cluster_with 'a missing server' 2 'The command is not installed' 'no-such-server
 cluster_with 'a cluster that nobody uses' 2 'no node sent a request to db' \
     'env | grep -q NAME=db1 && echo became leader at term 2; sleep 1000'
 cluster_with 'two leaders of one term' 1 'db2 became the primary of term 2' 'echo became leader at term 2; sleep 1000'
+cat >bin/redis-server <<'END'
+#!/bin/sh
+case $NAME in c1) echo '1:M up' ;; c2) sleep 1 && echo '1:M up' && sleep 5 && echo '1:S down' ;; esac
+sleep 1000
+END
+chmod 755 bin/redis-server
+echo 'sleep 2; : </dev/tcp/c/6379' >connect.sh
+printf 'fencepost 2\nserver c runs sentinel\nnode w runs "bash connect.sh"\n' >back.fence
+PATH=$PWD/bin:$PATH check 'the name of a cluster leads back to the primary that remains' 2 trace --real back.fence
+says 'c2 is no longer a primary'
+says 'refused at port 6379 of c1'
 refuses 'server db runs etcd member 3' "did you mean 'members'"
 refuses 'server db runs etcd members 0' 'expected from 1 to 9 members'
 refuses 'server db runs sentinel down-after 5' 'expected a duration'

@@ -84,7 +84,13 @@ enum next call_shm_use(struct thread *t)
     uint32_t i = (uint32_t)t->call.arg[0] - 1;
     if (i >= n_segments || segments[i].node != t->node)
         return answer(t, -EINVAL);
-    (void)run_call(t, with_arg(t->call, 0, (uint64_t)segments[i].id));
+    const int64_t result = run_call(t, with_arg(t->call, 0, (uint64_t)segments[i].id));
+    struct shmid_ds state;
+    if (t->call.number == SYS_shmctl && (int)t->call.arg[1] == IPC_STAT && result == 0 &&
+        peek(t, t->call.arg[2], &state, sizeof state)) {
+        state.shm_nattch--; /* PostgreSQL would take the engine for a surviving backend, and refuse to start */
+        (void)poke(t, t->call.arg[2], &state, sizeof state);
+    }
     if (t->call.number == SYS_shmctl && (int)t->call.arg[1] == IPC_RMID)
         release(&segments[i]);
     return GOES_ON;

@@ -124,6 +124,8 @@ static void shared_memory(void)
     (void)snprintf(name, sizeof name, "/fencepost-test-%d", (int)getpid());
     const int segment = shmget(IPC_PRIVATE, 4096, IPC_CREAT | 0600);
     sem_t *semaphore = shmat(segment, NULL, 0), *named = sem_open(name, O_CREAT | O_EXCL, 0600, 0);
+    struct shmid_ds state;
+    CHECK(shmctl(segment, IPC_STAT, &state) == 0 && state.shm_nattch == 1);
     CHECK(shmctl(segment, IPC_RMID, NULL) == 0 && sem_unlink(name) == 0);
     CHECK(named != SEM_FAILED && sem_init(semaphore, 1, 0) == 0);
     if (fork() == 0)
