@@ -42,8 +42,8 @@ int real_status(const struct trial *t);
 struct text real_again(const struct real_file *f, const char *verb, const struct trial *t);
 
 /* real_words.c */
-/* Threads wake a nanosecond late, and nobody needs to see that. */
-static inline ns in_milliseconds(ns at) { return at / NS_PER_MS * NS_PER_MS; }
+/* Threads wake a nanosecond late, or microseconds early if their clock is ahead, and nobody needs to see that. */
+static inline ns in_milliseconds(ns at) { return (at + NS_PER_MS / 10) / NS_PER_MS * NS_PER_MS; }
 extern const char *const real_event_name[REAL_FILE + 1];
 const char *real_harm_words(enum real_harm harm); /* "lose an update" */
 /* `w1 sends db: SET balance 10`, cut to about so many bytes. It is not escaped. */
