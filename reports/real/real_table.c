@@ -38,7 +38,9 @@ static struct text why_undecided(const struct real_search *s)
 {
     const struct requirement *untested = answer_first(s->design->answer, REQUIREMENT_NOT_TESTED);
     if (s->untried != NULL)
-        return PHRASE("no fault of the `may` line {} could be tried", s->untried->line);
+        return PHRASE(
+            "no fault of the `may` line {} could be tried[?: no two processes of a node take turns to send or print]",
+            s->untried->line, s->untried->scope == SCOPE_PROCESS);
     if (s->pool->played <= 2)
         return PHRASE("no fault could be tried");
     if (has_lone_holder(s))

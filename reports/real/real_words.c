@@ -64,8 +64,18 @@ struct text real_stopped_words(const struct trial *t, const struct real_activity
                   last != 0, last == 0 ? 0 : in_milliseconds(t->run->events[last - 1].at));
 }
 
+static bool ended_without_release(const struct trial *t, const struct real_event *hold, const struct real_event *now)
+{
+    const char *key;
+    for (const struct real_event *e = hold; e < now; e++)
+        if (e->node == hold->node && real_meaning_of(t->plan, t->run, e, &key) == MEANS_NOT_HOLDING)
+            return false;
+    return real_printer_has_ended(hold, real_number(t->run, now));
+}
+
 /* The template of a violation whose events are `e` and an earlier one. */
-static const char *violation_form(const struct real_promise *p, const struct violation *v, const struct real_event *e)
+static const char *violation_form(const struct real_promise *p, const struct violation *v, const struct real_event *e,
+                                  bool lacks_release)
 {
     switch (p->harm) {
     case HARM_TWICE: return "{node} printed \"{text}\" at {at}, after {other} had done so at {since}";
@@ -77,6 +87,9 @@ static const char *violation_form(const struct real_promise *p, const struct vio
         if (e->at < v->at)
             return "{node} had resumed and still held (\"{text}\") at {at}, while {other} had been holding since "
                    "{since}";
+        if (lacks_release)
+            return "{node} printed \"{text}\" at {at}, while {other} had been holding since {since} (the process that "
+                   "said so had ended; if that frees the lock, have {other} print a `not holding` line)";
         return "{node} printed \"{text}\" at {at}, while {other} had been holding since {since}";
     case HARM_TWO_PRIMARIES:
         if (e->kind == REAL_PROMOTED)
@@ -113,8 +126,9 @@ struct text real_violation_text(const struct trial *t, uint32_t promise)
     const struct real_event *e = v->record == 0 ? earlier : &t->run->events[v->record - 1];
     const bool names_line = p->is_stated && rules->line[p->source].meaning != MEANS_JOB;
     (void)real_line_of(t->plan, t->run, e, &key);
-    return PHRASE(violation_form(p, v, e), NAMED("node", real_node_name(t->plan, e->node)),
-                  NAMED("to", real_node_name(t->plan, e->to)), NAMED("other", real_node_name(t->plan, earlier->node)),
+    return PHRASE(violation_form(p, v, e, ended_without_release(t, earlier, e)),
+                  NAMED("node", real_node_name(t->plan, e->node)), NAMED("to", real_node_name(t->plan, e->to)),
+                  NAMED("other", real_node_name(t->plan, earlier->node)),
                   NAMED("text", real_cut(real_text(t->run, e), LINE_BYTES)), NAMED("term", real_term_of(key)),
                   NAMED("line", names_line ? rules->line[p->source].text : ""),
                   NAMED("at", PHRASE("{:time}", in_milliseconds(v->at))),
@@ -457,6 +471,13 @@ void real_add_verdict(struct text *out, const struct real_file *f, const struct 
             "  no harm in this run, which ended at {:time}[?. That may be too soon after the faults to see whether the "
             "nodes work again; set a later `until`]\n",
             in_milliseconds(t->run->end), ended_too_soon(t));
+    if (trial_harms(t) && v->unprinted != NULL && real_printing_server(t->plan, t->run, v->unprinted) != NONE32)
+        SAY(out, "Note: only a server printed {:quoted}, but only the lines of nodes are judged.\n", v->unprinted);
+    for (uint32_t rest = t->run->injected & ~t->run->hit_message; rest != 0; rest &= rest - 1) {
+        const struct real_fault *fault = &t->plan->fault[lowest_bit(rest)];
+        if (fault->action == REAL_DROP || fault->action == REAL_DELAY)
+            SAY(out, "Note: this fault met no message, so it tested nothing: {:shown}\n", fault->written);
+    }
     real_add_failed_nodes(out, t);
     real_add_lacks(out, t->plan, &t->run->lacks);
 }

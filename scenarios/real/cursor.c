@@ -111,7 +111,7 @@ bool cursor_ends_list(const struct cursor *c)
     bool is_known = false;
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         is_known |= cursor_sees(c, words[i]);
-    if (cursor_sees(c, "process") && c->at[1].kind == T_STRING)
+    if (c->at->kind == T_WORD && c->at[1].kind == T_STRING) /* `process "NAME"` */
         return true;
     return c->at->kind != T_WORD || (is_known && find_nodes(c) == 0);
 }

@@ -53,6 +53,27 @@ plays 'a short pause excuses little' 1 'single-holder' "$paused" 'at 5990ms: pau
     'node a runs "echo got; sleep 5.5; echo left"'
 plays 'the kill of a deployment ends a hold' 0 'no harm' "$paused" 'at 2s: deploy a within 3900ms' \
     "node a runs \"trap '' TERM; mkdir once && echo got; sleep 9\""
+plain='line "got" means holding
+line "left" means not holding
+node b runs "sleep 6; echo got"'
+plays 'a release does not end the hold of another process' 1 'single-holder' "$plain" \
+    'node a runs "h() { echo got; sleep 5; echo left; }; h & sleep 3; h"'
+says_not 'had ended'
+plays 'the crash of a holder ends a hold that a pipe has passed on' 0 'no harm' "$plain" \
+    'node a runs "(echo got; exec sleep 8) | cat; sleep 9"' 'at 2s: crash a process "sleep 8"'
+plays 'a hold that outlasts a release ends with its process' 0 'no harm' "$plain" \
+    'node a runs "(echo got; sleep 2) & echo got; sleep 1; echo left; sleep 9"'
+plays 'a process that does not hold releases for its node' 0 'no harm' "$plain" \
+    'node a runs "(echo got; sleep 9) & sleep 1; echo left; wait"'
+plays 'a hold outlasts the command that printed it' 1 'the process that said so had ended' "$plain" \
+    'node a runs "/bin/echo got; sleep 9"'
+plays 'a drop that meets no message' 0 'this fault met no message' "$plain" 'node a runs "true"' 'at 2s: drop a -> b'
+plays 'a misspelt process' 2 "expected 'process'" "$plain" 'at 2s: pause b proces "sleep"'
+plays 'a server that does the jobs' 1 'only a server printed "paid"' "$jobs" 'at 2s: pause w for 1s' \
+    'server s runs "sleep 2; echo paid 7"' 'node w runs "echo queued 7; sleep 3"'
+boot='node w runs "echo boot $(cat /proc/sys/kernel/random/boot_id); sleep 5"'
+plays 'a crash keeps the boot id' 1 'effect-once' "$boot" 'line "boot" means effect' 'at 2s: crash w for 1s'
+plays 'a reboot changes it' 0 'no harm' "$boot" 'line "boot" means effect' 'at 2s: reboot w for 1s'
 terms='line "won" means leading in term
 node a runs "seq -f won=%.0f 50; echo won 50; sleep 9"'
 plays 'leaders of two terms may overlap' 0 'no harm' "$terms" 'node b runs "echo won by n1 in 51"'

@@ -199,6 +199,8 @@ struct real_verdict {
 
 void real_judge(const struct real_plan *plan, const struct real_run *run, const struct real_baseline *baseline,
                 struct real_verdict *verdict);
+/* The server that printed this text, or NONE32. */
+uint32_t real_printing_server(const struct real_plan *plan, const struct real_run *run, const char *text);
 /* Why this `at end:` line is false. */
 void real_check_words(const struct real_check *k, const struct real_plan *plan, const struct real_run *run, char *out,
                       size_t size);

@@ -108,17 +108,23 @@ static uint32_t find_suspect(const struct judging *j)
     return printed == 0 ? NONE32 : lowest_bit((printed & ~judged) != 0 ? printed & ~judged : printed);
 }
 
+uint32_t real_printing_server(const struct real_plan *plan, const struct real_run *run, const char *text)
+{
+    for (const struct real_event *e = run->events; e < run->events + run->n_events; e++)
+        if (e->kind == REAL_PRINTS && plan->servers >> e->node & 1 && is_client(plan, e->node) &&
+            strstr(real_text(run, e), text) != NULL)
+            return e->node;
+    return NONE32;
+}
+
 static void find_printing_server(struct judging *j, const char *text)
 {
-    for (const struct real_event *e = j->run->events; e < j->run->events + j->run->n_events; e++)
-        if (e->kind == REAL_PRINTS && j->plan->servers >> e->node & 1 && is_client(j->plan, e->node) &&
-            strstr(real_text(j->run, e), text) != NULL) {
-            real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
-                          "no node printed \"%.100s\". The server %s did, but only the lines of nodes are judged; "
-                          "declare it with `node`, and end the run with a line such as `until 1m`",
-                          text, real_node_name(j->plan, e->node));
-            return;
-        }
+    const uint32_t server = real_printing_server(j->plan, j->run, text);
+    if (server != NONE32)
+        real_complain(&j->verdict->problem, TROUBLE_PROGRAM, NONE32,
+                      "no node printed \"%.100s\". The server %s did, but only the lines of nodes are judged; "
+                      "declare it with `node`, and end the run with a line such as `until 1m`",
+                      text, real_node_name(j->plan, server));
 }
 
 static void find_idle_run(struct judging *j)

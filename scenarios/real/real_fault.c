@@ -89,6 +89,7 @@ static uint32_t read_failover(struct cursor *c, bool needs_name)
 
 static void read_process(struct cursor *c, struct real_fault *f)
 {
+    cursor_need(c, "process");
     if (f->action > REAL_CRASH || f->scope == SCOPE_MACHINE)
         cursor_fail(c, c->at - 1, "only `pause` and `crash` can hit one process");
     if ((f->nodes & (f->nodes - 1)) != 0)
@@ -122,7 +123,8 @@ static void read_action(struct cursor *c, struct real_fault *f)
         f->nodes = read_failover(c, true);
     else if (action != REAL_HEAL)
         f->nodes = cursor_nodes(c);
-    if (cursor_takes(c, "process"))
+    if (cursor_sees(c, "process") ||
+        (c->at->kind == T_WORD && c->at[1].kind == T_STRING && !cursor_sees(c, "for") && action <= REAL_CRASH))
         read_process(c, f);
     if (action == REAL_FAILOVER)
         f->duration = FAILOVER_MAX;

@@ -100,6 +100,7 @@ struct hold {
     uint32_t subject, node, event;
     int process; /* that printed the line */
     bool excuses_pauses, counts;
+    bool ends_with_process; /* another process of its node has released the lock, or has crashed */
 };
 
 struct translator {
@@ -143,13 +144,24 @@ static struct entry *add(struct translator *x, uint32_t subject, uint16_t verb, 
 
 /* --- locks --------------------------------------------------------------------------------------------------- */
 
+static bool has_lost_process(const struct translator *x, const struct hold *h)
+{
+    return real_printer_has_ended(&x->run->events[h->event - 1], x->event);
+}
+
+/* A node holds as long as any of its processes does. */
 static void count_hold(struct translator *x, struct hold *h, bool counts)
 {
-    if (counts && !h->counts)
-        add(x, h->subject, V_BELIEVES, h->node, NAME_LOCK)->event = h->event;
-    else if (!counts && h->counts)
-        (void)add(x, h->subject, V_DOUBTS, h->node, NAME_LOCK);
+    if (counts == h->counts)
+        return;
     h->counts = counts;
+    for (const struct hold *other = x->holds.row; other < LIST_END(&x->holds); other++)
+        if (other != h && other->counts && other->subject == h->subject && other->node == h->node)
+            return;
+    if (counts)
+        add(x, h->subject, V_BELIEVES, h->node, NAME_LOCK)->event = h->event;
+    else
+        (void)add(x, h->subject, V_DOUBTS, h->node, NAME_LOCK);
 }
 
 static bool is_excused(const struct translator *x, const struct hold *h)
@@ -166,11 +178,12 @@ static void count_holds(struct translator *x)
 
 static void begin_hold(struct translator *x, uint32_t subject, uint32_t node, bool excuses_pauses)
 {
-    for (const struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
-        if (h->subject == subject && h->node == node)
-            return;
     const int process = x->run->events[x->event - 1].process;
-    *LIST_ADD(&x->trace->arena, &x->holds) = (struct hold){subject, node, x->event, process, excuses_pauses, false};
+    for (const struct hold *h = x->holds.row; h < LIST_END(&x->holds); h++)
+        if (h->subject == subject && h->node == node && (h->process == process || has_lost_process(x, h)))
+            return;
+    *LIST_ADD(&x->trace->arena, &x->holds) = (struct hold){subject,        node,  x->event, process,
+                                                           excuses_pauses, false, false};
     count_holds(x);
 }
 
@@ -180,13 +193,27 @@ static void end_hold(struct translator *x, struct hold *h)
     *h = x->holds.row[--x->holds.n];
 }
 
-/* An empty key ends all holds of the promise. */
+/* An empty key names all locks of the promise. */
+static bool is_named(const struct translator *x, const struct hold *h, uint32_t promise, const char *key)
+{
+    const struct real_subject *s = &x->trace->subjects.row[h->subject];
+    return s->promise == promise && (*key == '\0' || strcmp(key, s->key) == 0);
+}
+
+/* A process that holds speaks only for itself, and for those that have ended. Any other speaks for its whole node. */
 static void end_holds(struct translator *x, uint32_t node, uint32_t promise, const char *key)
 {
+    const int process = x->run->events[x->event - 1].process;
+    bool is_holder = false;
+    for (const struct hold *h = x->holds.row; h < LIST_END(&x->holds) && !x->trace->arena.failed; h++)
+        is_holder |= h->process == process && is_named(x, h, promise, key);
     for (uint32_t i = x->holds.n; i-- > 0 && !x->trace->arena.failed;) {
         struct hold *h = &x->holds.row[i];
-        const struct real_subject *s = &x->trace->subjects.row[h->subject];
-        if (h->node == node && s->promise == promise && (*key == '\0' || strcmp(key, s->key) == 0))
+        if (h->node != node || !is_named(x, h, promise, key))
+            continue;
+        if (is_holder && h->process != process && !has_lost_process(x, h))
+            h->ends_with_process = true;
+        else
             end_hold(x, h);
     }
 }
@@ -198,6 +225,8 @@ static void end_process(struct translator *x, uint32_t node, int process)
         struct hold *h = &x->holds.row[i];
         if (h->node == node && (process == 0 || process == h->process))
             end_hold(x, h);
+        else if (h->node == node && !has_lost_process(x, h))
+            h->ends_with_process = true;
     }
     if (process == 0)
         x->excused &= ~(1U << node);
@@ -349,6 +378,9 @@ static void add_event(struct translator *x, const struct real_event *e)
     const struct real_rules *rules = x->plan->rules;
     const char *key = "";
     const struct real_line *line = real_line_of(x->plan, x->run, e, &key);
+    for (uint32_t i = x->holds.n; i-- > 0 && !x->trace->arena.failed;)
+        if (x->holds.row[i].ends_with_process && has_lost_process(x, &x->holds.row[i]))
+            end_hold(x, &x->holds.row[i]);
     for (uint32_t i = 0; i < rules->n_promises; i++) {
         const struct real_promise *p = &rules->promise[i];
         if (line != NULL && p->lines >> (line - rules->line) & 1)

@@ -99,15 +99,14 @@ static enum next send_signal(struct thread *t, struct call call, int signal)
 /* Workers share their files, so a pid file can name another one's process. They can ask whether it lives. */
 static int signal_other_worker(const struct thread *t, int id, int signal)
 {
-    for (uint32_t i = 0; i < engine.plan->n_nodes && real_is_worker(engine.plan, t->node->index); i++)
-        FOR_THREADS (u, &engine.node[i]) {
-            if (u->id != id || !real_is_worker(engine.plan, i))
-                continue;
-            if (signal == 0)
-                return 0;
-            engine_note_lack(t->node, "a signal to a process of another node (refused)");
-            return -EPERM;
-        }
+    for (uint32_t i = 0; i < engine.plan->n_nodes && real_is_worker(engine.plan, t->node->index); i++) {
+        if (!real_is_worker(engine.plan, i) || !node_has_id(&engine.node[i], id))
+            continue;
+        if (signal == 0)
+            return 0;
+        engine_note_lack(t->node, "a signal to a process of another node (refused)");
+        return -EPERM;
+    }
     return -ESRCH;
 }
 
@@ -122,6 +121,8 @@ enum next call_kill(struct thread *t)
             expect_signal(u, signal);
             is_found = true;
         }
+    if (!is_found && node_has_id(t->node, id)) /* a zombie */
+        return answer(t, 0);
     if (!is_found)
         return answer(t, signal_other_worker(t, id, signal));
     return send_signal(t, with_arg(t->call, 0, (uint64_t)(int64_t)(id > 0 ? target : -target)), signal);

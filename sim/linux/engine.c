@@ -150,10 +150,8 @@ struct real_event *engine_record(enum real_event_kind kind, const struct node *n
                     "%s too much: a run has room for %u requests and lines; `limit events N` gives it more",
                     kind == REAL_PRINTS ? "printed" : "sent", (unsigned)engine.plan->limits.events);
     struct real_event *e = add_event(kind, n, text);
-    if ((kind == REAL_SENDS || kind == REAL_PRINTS) && engine.running != NULL) {
-        e->process = engine.running->process->id;
-        process_has_acted(engine.running->node, engine.running->process);
-    }
+    if ((kind == REAL_SENDS || kind == REAL_PRINTS) && engine.running != NULL)
+        process_has_acted(engine.running->node, engine.running->process, e);
     return e;
 }
 

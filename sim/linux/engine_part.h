@@ -80,6 +80,7 @@ struct process {
     uint32_t pauses;                    /* the faults that pause it alone, a bit each */
     bool is_stopped, has_reported_stop; /* by SIGSTOP, and to its parent */
     bool has_acted;
+    struct real_event *first_line; /* that it has printed */
     struct real_process *listed;
 };
 
@@ -126,6 +127,7 @@ struct node {
     struct process *processes, *last_process; /* also those that have ended */
     uint32_t n_threads, n_ids;
     uint64_t changes;
+    uint32_t reboots;
     ns wall_offset;
     uint64_t random, ticks;
     uint64_t sent, printed; /* bytes */
@@ -253,7 +255,8 @@ void process_read_title(const struct process *p, char title[REAL_TITLE_BYTES]);
 /* The ordinal-th oldest whose command line contains the text. NULL: there is none. */
 struct process *process_find(const struct node *n, const char *text, uint32_t ordinal);
 void processes_describe(const struct node *n, char *out, size_t size);
-void process_has_acted(struct node *n, struct process *p);
+void process_has_acted(struct node *n, struct process *p, struct real_event *e);
+void process_has_ended(const struct process *p);
 
 void output_open(struct node *n);
 int output_for_final_command(void);
@@ -276,6 +279,7 @@ void threads_sweep(struct node *n); /* frees those that have gone */
 void threads_may_have_signal(struct node *n, const struct process *p);
 pid_t real_id(const struct node *n, int id); /* 0: the node has never had it */
 int virtual_id(pid_t pid);
+bool node_has_id(const struct node *n, int id); /* of a living thread, or of a zombie */
 
 /* ptrace(2). An error ends the run, unless the thread has just been killed: thread_wait() will then report that. */
 void trace(const struct thread *t, int request, uint64_t address, uint64_t data);

@@ -25,6 +25,7 @@ struct real_event {
     ns at;
     uint32_t text; /* an offset into the run's texts */
     /* SENDS: the connection. EXITS: the status, or 128 + a signal. PROMOTED: its rank.
+     * PRINTS: how many events there were when its process ended, or 0.
      * A fault or an output: its index. NOTE: 1 + the index of a fault that it tells did not happen, or 0 */
     uint32_t number;
     /* The virtual id of the process that sent or printed, that a fault hit, or that started beside others. Else 0 */
@@ -75,11 +76,12 @@ struct real_run {
     struct real_event *events;
     char *texts;
     uint32_t n_events, n_text_bytes;
-    uint32_t injected;   /* the faults that began, a bit each */
-    uint32_t unfinished; /* the nodes that still ran at `until` */
-    ns end;              /* before the final commands */
-    bool is_whole;       /* it was played to its end */
-    bool must_restart;   /* it says nothing. The workspace has learnt from it, and the plan must be played again */
+    uint32_t injected;    /* the faults that began, a bit each */
+    uint32_t hit_message; /* the drops and delays that met one */
+    uint32_t unfinished;  /* the nodes that still ran at `until` */
+    ns end;               /* before the final commands */
+    bool is_whole;        /* it was played to its end */
+    bool must_restart;    /* it says nothing. The workspace has learnt from it, and the plan must be played again */
     struct real_problem problem;
     struct real_lacks lacks;
     struct real_process process[REAL_PROCESSES_MAX];
@@ -94,6 +96,11 @@ static inline const char *real_text(const struct real_run *run, const struct rea
 static inline uint32_t real_number(const struct real_run *run, const struct real_event *e) /* from 1 */
 {
     return (uint32_t)(e - run->events) + 1;
+}
+/* Whether the process that printed this line had ended before the event of that number. */
+static inline bool real_printer_has_ended(const struct real_event *line, uint32_t event)
+{
+    return line->number != 0 && line->number < event;
 }
 /* Keeps the first of the worst problems. */
 void real_complain(struct real_problem *p, enum real_trouble trouble, uint32_t node, const char *format, ...)

@@ -221,8 +221,10 @@ static void hit_nodes(uint32_t i)
 {
     const struct real_fault *f = &engine.plan->fault[i];
     for (uint32_t node = 0; node < engine.plan->n_nodes; node++) {
-        if (f->nodes >> node & 1 && f->scope == SCOPE_MACHINE)
+        if (f->nodes >> node & 1 && f->scope == SCOPE_MACHINE) {
             network_forget(&engine.node[node]);
+            engine.node[node].reboots++;
+        }
         if (f->nodes >> node & 1 && f->action == REAL_CRASH)
             node_kill(&engine.node[node]);
         if (f->nodes >> node & 1 && f->action == REAL_JUMP)
@@ -340,6 +342,7 @@ ns faults_on_message(uint32_t from, uint32_t to, struct duplicates *duplicates)
             continue;
         states[i].is_on = false;
         engine.run->injected |= 1U << i;
+        engine.run->hit_message |= 1U << i;
         if (f->duplicates)
             duplicates->after[duplicates->n++] = f->amount;
         else

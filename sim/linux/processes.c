@@ -93,7 +93,7 @@ static struct process *owner_of(const struct node *n, struct process *p)
 
 /* Two processes work side by side if one acts, then the other, and then the first again while both live. A wrapper
  * that only waits for its child never does. */
-void process_has_acted(struct node *n, struct process *p)
+void process_has_acted(struct node *n, struct process *p, struct real_event *e)
 {
     struct process *owner = owner_of(n, p), *previous = n->last_actor;
     if (owner->has_acted && previous != owner && previous->threads > 0) {
@@ -102,6 +102,19 @@ void process_has_acted(struct node *n, struct process *p)
     }
     owner->has_acted = true;
     n->last_actor = owner;
+    e->process = p->id;
+    if (e->kind == REAL_PRINTS && p->first_line == NULL)
+        p->first_line = e;
+}
+
+void process_has_ended(const struct process *p)
+{
+    const struct real_run *run = engine.run;
+    if (p->listed != NULL)
+        p->listed->to = engine.now;
+    for (struct real_event *e = p->first_line; e != NULL && e < run->events + run->n_events; e++)
+        if (e->kind == REAL_PRINTS && e->process == p->id)
+            e->number = run->n_events;
 }
 
 #endif

@@ -37,6 +37,8 @@ static const struct process *find_process(const struct node *n, pid_t tid)
     return NULL;
 }
 
+bool node_has_id(const struct node *n, int id) { return find_process(n, real_id(n, id)) != NULL; }
+
 static size_t digits(const char *text) { return strspn(text, "0123456789"); }
 
 /* Reads the real id from /proc/ID or /proc/PID/task/ID, and returns the rest of the path. Without one, it is 0. */
@@ -93,6 +95,8 @@ const struct listing *procfs_list(const struct node *n, const char *folder)
     struct listing *listing = tid == 0 ? &of_processes[n->index] : &of_threads;
     for (uint32_t i = 0; i < listing->entries.n; i++)
         listing->entries.row[i].is_present = false;
+    if (tid == 0 && real_is_worker(engine.plan, n->index) && real_workers(engine.plan) != 1U << n->index)
+        engine_note_lack(n, "a process of another node in /proc (hidden)");
     if (real.entries.n == 0)
         (void)listing_read(&real, "/proc");
     for (uint32_t i = 0; i < real.entries.n; i++)
@@ -239,6 +243,8 @@ static void put_machine_file(struct contents *c, struct node *n, const char *nam
                "Hugepagesize: 2048 kB\n");
     } else if (strcmp(name, "/sys/kernel/hostname") == 0) {
         put(c, "%s\n", name_of(n));
+    } else if (strcmp(name, "/sys/kernel/random/boot_id") == 0) {
+        put(c, "%08x-0000-4000-8000-000000000000\n", (unsigned)n->reboots + 1);
     } else if (strcmp(name, "/sys/kernel/random/uuid") == 0) {
         const unsigned long long a = node_random(n), b = node_random(n);
         put(c, "%08llx-%04llx-4%03llx-8%03llx-%012llx\n", a >> 32, a >> 16 & 0xffff, a & 0xfff, b & 0xfff, b >> 16);
@@ -253,6 +259,8 @@ void procfs_substitute(const struct thread *t, struct file *f)
     pid_t tid;
     const char *name = split_path(f->path, &tid);
     c.length = 0;
+    if (is_one_of(name, " /locks /net/tcp /net/udp /net/unix "))
+        engine_note_lack(t->node, "the lists of sockets and locks in /proc");
     if (tid == 0)
         put_machine_file(&c, t->node, name);
     else

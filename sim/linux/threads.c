@@ -115,8 +115,7 @@ static void has_ended(struct thread *t, int status)
     if (t->process->threads == 0) {
         (void)close(t->process->pidfd);
         t->process->pidfd = -1;
-        if (t->process->listed != NULL)
-            t->process->listed->to = engine.now;
+        process_has_ended(t->process);
         timers_forget(t->process, false);
         threads_may_have_signal(n, NULL); /* SIGCHLD */
         engine_count_cpu(t->process);

@@ -182,12 +182,22 @@ static int get_number(struct thread *t, struct socket *s, int level, int name)
     return value == 0 && row_of(level, name)->kind == BUFFER ? BUFFER_BYTES : value;
 }
 
+static enum next tell_peer(struct thread *t)
+{
+    pid_t pid; /* the first member of struct ucred */
+    socklen_t size;
+    if (run_call(t, t->call) == 0 && peek(t, t->call.arg[4], &size, sizeof size) && size >= sizeof pid &&
+        peek(t, t->call.arg[3], &pid, sizeof pid) && pid > 0)
+        (void)poke(t, t->call.arg[3], &(pid_t){virtual_id(pid)}, sizeof pid);
+    return GOES_ON;
+}
+
 enum next call_getsockopt(struct thread *t)
 {
     struct socket *s = socket_at(t, t->call.arg[0]);
     const int level = (int)t->call.arg[1], name = (int)t->call.arg[2];
     if (s == NULL)
-        return GOES_ON;
+        return level == SOL_SOCKET && name == SO_PEERCRED ? tell_peer(t) : GOES_ON;
     if (is_timeout(level, name)) {
         const ns timeout = s->options.timeout[name == SO_SNDTIMEO];
         return tell(t, &(struct timeval){timeout / NS_PER_S, timeout % NS_PER_S / NS_PER_US}, sizeof(struct timeval));

@@ -171,7 +171,9 @@ static void large_writes(void)
     pass_large(client, accept(listener, NULL, NULL));
     CHECK(pipe(ends) == 0);
     pass_large(ends[1], ends[0]);
+    struct ucred peer = {0};
     CHECK(socketpair(AF_UNIX, SOCK_STREAM, 0, ends) == 0);
+    CHECK(getsockopt(ends[0], SOL_SOCKET, SO_PEERCRED, &peer, &(socklen_t){sizeof peer}) == 0 && peer.pid == getpid());
     pass_large(ends[1], ends[0]);
 }
 

@@ -160,6 +160,7 @@ static void zombie(void)
     (void)snprintf(path, sizeof path, "/proc/%d/stat", child);
     (void)snprintf(expected, sizeof expected, "%d (clocks) Z %d %d ", child, getpid(), getpgrp());
     CHECK(read(open(path, O_RDONLY), text, sizeof text) > 0 && strncmp(text, expected, strlen(expected)) == 0);
+    CHECK(kill(child, 0) == 0 && kill(child, SIGTERM) == 0);
     CHECK(wait(NULL) == child && access(path, F_OK) < 0 && errno == ENOENT);
 }
 
