@@ -1,7 +1,8 @@
 #!/bin/sh
 # make bench-real: the CPU time of a run of deposit.real, beside that of the same programs outside the engine and without
 # their sleeps. Both start Redis, two workers and redis-cli. RUNS=20. With OLD=FOLDER, also of the build of that clone.
-# Then the time of a run that writes a database of 50 MB beside 50,000 files, and of the same run in an empty project.
+# Then that of the Sentinel example.
+# Last, the time of a run that writes a database of 50 MB beside 50,000 files, and of the same run in an empty project.
 set -eu
 . sim/scripts/clients.sh
 
@@ -11,10 +12,11 @@ old=${OLD:+$(cd "$OLD" && pwd)/build/fencepost}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 use_clients "$BUILD" "$work"
-cp scenarios/real/examples/deposit.* "$work"
+cp scenarios/real/examples/deposit.* scenarios/real/examples/split_brain.* "$work"
 cd "$work"
 
 inside() { "$fencepost" run --real --only none --repeat "$runs" deposit.real; }
+sentinel() { "$fencepost" run --real --repeat "$runs" split_brain.real; }
 
 outside() {
     for _ in $(seq "$runs"); do
@@ -39,6 +41,8 @@ in_engine=$(milliseconds inside)
 alone=$(milliseconds outside)
 awk -v a="$in_engine" -v b="$alone" 'BEGIN { printf "a run: %d ms of CPU in the engine, %d ms outside: %.2f times\n", a, b, a / b }'
 [ -z "$old" ] || echo "with $old: $(fencepost=$old milliseconds inside) ms of CPU"
+echo "a run of the Sentinel example: $(milliseconds sentinel) ms of CPU"
+[ -z "$old" ] || echo "with $old: $(fencepost=$old milliseconds sentinel) ms of CPU"
 
 mkdir -p empty/node_modules large/node_modules
 (cd large/node_modules && seq 50000 | xargs touch)
