@@ -391,7 +391,7 @@ static void add_missed_fault(struct text *out, const struct trial *t, const stru
     const struct real_event *note = NULL;
     uint32_t matches = 0, shown = 0;
     for (const struct real_event *e = t->run->events; e < t->run->events + t->run->n_events; e++) {
-        if (e->kind == REAL_NOTE && e->number == fault - t->plan->fault + 1)
+        if (e->kind == REAL_NOTE && e->number == (uint32_t)(fault - t->plan->fault) + 1)
             note = e;
         if (fault->when == REAL_AT || e->node != fault->actor || e->kind != fault->verb)
             continue;
