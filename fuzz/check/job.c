@@ -127,7 +127,7 @@ void jobs_hear(struct pool *all)
         return;
     struct job *j = heard->task;
     if (lives) {
-        memcpy(&report, heard->told.row, sizeof report);
+        memcpy(&report, heard->told.bytes, sizeof report);
         j->cell = report.cell;
         meter_add(report.events);
     } else {

@@ -116,13 +116,13 @@ static void take_out(struct pool *pool, struct running_trial *run)
 static void finish(const struct pooled *ended)
 {
     const struct running_trial *run = ended->task;
-    const struct bytes *told = &ended->told;
+    const struct text *told = &ended->told;
     struct trial_result r;
     int status = worker_end(&ended->worker);
     if (!told->failed && told->n > sizeof r && WIFEXITED(status) && WEXITSTATUS(status) == 0) {
-        memcpy(&r, told->row, sizeof r);
+        memcpy(&r, told->bytes, sizeof r);
         ASSERT(told->n == sizeof r + r.length + 1);
-        r.text = r.length > 0 ? strdup((const char *)told->row + sizeof r) : NULL;
+        r.text = r.length > 0 ? strdup(told->bytes + sizeof r) : NULL;
         run->owner->no_memory |= r.length > 0 && r.text == NULL;
         keep(run->owner, &r);
     } else if (!interrupted()) {

@@ -115,7 +115,7 @@ static enum keep_result read_path(struct keep *k, char **bytes, size_t *n)
 }
 
 /* What both files begin with: which world, and what is searched in it. */
-static void say_what(struct lines *l, const char *word, const struct keep_what *what)
+static void say_what(struct text *l, const char *word, const struct keep_what *what)
 {
     lines_word(l, word);
     lines_u64(l, KEEP_VERSION);
@@ -263,7 +263,7 @@ static enum keep_result take_lock(struct keep *k)
 
 static enum keep_result write_folder(struct keep *k)
 {
-    struct lines l = {0};
+    struct text l = {0};
     if (!set_path(k, "search", NULL))
         return KEEP_NO_MEMORY;
     say_what(&l, FOLDER_WORD, &k->what);
@@ -274,9 +274,9 @@ static enum keep_result write_folder(struct keep *k)
         lines_hash(&l, k->earlier.uncorrected);
         lines_line(&l);
     }
-    lines_end(&l);
+    lines_end(&l, 0);
     enum keep_result result = failed(k, lines_write(k->path, &l));
-    lines_free(&l);
+    text_free(&l);
     return result;
 }
 
@@ -319,14 +319,14 @@ void keep_close(struct keep *k)
 
 /* --- writing a search -------------------------------------------------------------------------------- */
 
-static void say_u64(struct lines *l, const char *word, uint64_t v)
+static void say_u64(struct text *l, const char *word, uint64_t v)
 {
     lines_word(l, word);
     lines_u64(l, v);
     lines_line(l);
 }
 
-static void say_each(struct lines *l, const char *word, const uint64_t *row)
+static void say_each(struct text *l, const char *word, const uint64_t *row)
 {
     lines_word(l, word);
     for (int arm = 0; arm < ARMS; arm++)
@@ -335,7 +335,7 @@ static void say_each(struct lines *l, const char *word, const uint64_t *row)
 }
 
 /* The head that a search has beside its counts: the menu, the case, and what is looked for. */
-static void say_case(struct lines *l, const struct search *s)
+static void say_case(struct text *l, const struct search *s)
 {
     lines_word(l, "key");
     lines_hash(l, s->sp->key);
@@ -350,7 +350,7 @@ static void say_case(struct lines *l, const struct search *s)
     lines_line(l);
 }
 
-static void say_counts(struct lines *l, const struct search *s)
+static void say_counts(struct text *l, const struct search *s)
 {
     say_u64(l, "round", s->round);
     say_u64(l, "played", s->played);
@@ -362,7 +362,7 @@ static void say_counts(struct lines *l, const struct search *s)
 }
 
 /* The number of instructions, and then those that never ran. */
-static void say_reach(struct lines *l, const struct search *s)
+static void say_reach(struct text *l, const struct search *s)
 {
     lines_word(l, "reach");
     lines_u64(l, s->covered.runs);
@@ -374,13 +374,13 @@ static void say_reach(struct lines *l, const struct search *s)
     lines_line(l);
 }
 
-static void write_schedule(struct lines *l, const struct space *sp, const struct schedule *s)
+static void write_schedule(struct text *l, const struct space *sp, const struct schedule *s)
 {
     const struct schedule stored = schedule_mapped(sp, s, step_to_stored);
     lines_schedule(l, sp->own, &stored);
 }
 
-static void say_entries(struct lines *l, const struct search *s)
+static void say_entries(struct text *l, const struct search *s)
 {
     for (uint32_t i = 0; i < s->n_entries; i++) {
         lines_word(l, "entry");
@@ -390,7 +390,7 @@ static void say_entries(struct lines *l, const struct search *s)
     }
 }
 
-static void say_cells(struct lines *l, const struct search *s)
+static void say_cells(struct text *l, const struct search *s)
 {
     for (uint32_t i = 0; i < s->n_reached; i++) {
         const struct cell *c = &s->cells[s->reached[i]];
@@ -405,7 +405,7 @@ static void say_cells(struct lines *l, const struct search *s)
     }
 }
 
-static void say_found(struct lines *l, const struct search *s, const struct discovery *d)
+static void say_found(struct text *l, const struct search *s, const struct discovery *d)
 {
     lines_word(l, "found");
     saved_write_culprit(l, s->sp, d->culprit);
@@ -418,7 +418,7 @@ static void say_found(struct lines *l, const struct search *s, const struct disc
 
 enum keep_result keep_save(struct keep *k, const struct search *s, const struct discovery *found, uint32_t n_found)
 {
-    struct lines l = {0};
+    struct text l = {0};
     if (!set_path(k, s->sp->c.name, "state"))
         return KEEP_NO_MEMORY;
     say_what(&l, STATE_WORD, &k->what);
@@ -437,9 +437,9 @@ enum keep_result keep_save(struct keep *k, const struct search *s, const struct 
     }
     for (uint32_t i = 0; i < n_found; i++)
         say_found(&l, s, &found[i]);
-    lines_end(&l);
+    lines_end(&l, 0);
     enum keep_result result = failed(k, lines_write(k->path, &l));
-    lines_free(&l);
+    text_free(&l);
     return result;
 }
 

@@ -8,111 +8,68 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* --- building --------------------------------------------------------------------------------- */
 
-void lines_free(struct lines *l)
-{
-    free(l->bytes);
-    memset(l, 0, sizeof *l);
-}
-
-static void add(struct lines *l, const char *bytes, size_t n)
-{
-    if (l->failed || n == 0)
-        return;
-    if (l->n + n > l->room) {
-        size_t room = (l->n + n) * 2 + 4096;
-        char *grown = realloc(l->bytes, room);
-        l->failed = grown == NULL;
-        if (l->failed)
-            return;
-        l->bytes = grown;
-        l->room = room;
-    }
-    memcpy(l->bytes + l->n, bytes, n);
-    l->n += n;
-}
-
-static void blank(struct lines *l)
+static void blank(struct text *l)
 {
     if (l->n > 0 && l->bytes[l->n - 1] != '\n')
-        add(l, " ", 1);
+        text_char(l, ' ');
 }
 
-void lines_bytes(struct lines *l, const char *bytes, size_t n)
+void lines_bytes(struct text *l, const char *bytes, size_t n)
 {
     blank(l);
-    add(l, bytes, n);
+    text_bytes(l, bytes, n);
 }
 
-void lines_word(struct lines *l, const char *word) { lines_bytes(l, word, strlen(word)); }
+void lines_word(struct text *l, const char *word) { lines_bytes(l, word, strlen(word)); }
 
-static void add_u64(struct lines *l, uint64_t v)
-{
-    char digits[20];
-    size_t at = sizeof digits;
-    do {
-        digits[--at] = (char)('0' + v % 10);
-        v /= 10;
-    } while (v > 0);
-    add(l, digits + at, sizeof digits - at);
-}
-
-static void add_hash(struct lines *l, uint64_t v)
-{
-    char digits[16];
-    for (int i = 0; i < 16; i++)
-        digits[i] = "0123456789abcdef"[v >> (60 - 4 * i) & 15];
-    add(l, digits, sizeof digits);
-}
-
-void lines_u64(struct lines *l, uint64_t v)
+void lines_u64(struct text *l, uint64_t v)
 {
     blank(l);
-    add_u64(l, v);
+    text_u64(l, v);
 }
 
-void lines_hash(struct lines *l, uint64_t v)
+void lines_hash(struct text *l, uint64_t v)
 {
     blank(l);
-    add_hash(l, v);
+    text_hex64(l, v);
 }
 
-void lines_rest(struct lines *l, const char *text) { lines_word(l, text); }
+void lines_rest(struct text *l, const char *text) { lines_word(l, text); }
 
-void lines_line(struct lines *l) { add(l, "\n", 1); }
+void lines_line(struct text *l) { text_char(l, '\n'); }
 
-void lines_schedule(struct lines *l, uint32_t own, const struct schedule *s)
+void lines_schedule(struct text *l, uint32_t own, const struct schedule *s)
 {
     for (uint32_t i = 0; i < s->n; i++) {
         lines_hash(l, s->row[i].address);
-        add(l, ":", 1);
-        add_u64(l, s->row[i].fault - own);
-        add(l, ":", 1);
-        add_u64(l, s->row[i].at);
+        text_char(l, ':');
+        text_u64(l, s->row[i].fault - own);
+        text_char(l, ':');
+        text_u64(l, s->row[i].at);
         if (s->row[i].size == 0)
             continue;
-        add(l, ":", 1);
-        add_u64(l, (uint64_t)s->row[i].size);
+        text_char(l, ':');
+        text_u64(l, (uint64_t)s->row[i].size);
     }
     lines_line(l);
 }
 
-void lines_end(struct lines *l)
+void lines_end(struct text *l, size_t from)
 {
-    uint64_t sum = l->failed ? 0 : hash_bytes(l->bytes + l->from, l->n - l->from);
+    ASSERT(from <= l->n);
+    uint64_t sum = l->failed ? 0 : hash_bytes(l->bytes + from, l->n - from);
     lines_word(l, "end");
     lines_hash(l, sum);
     lines_line(l);
-    l->from = l->n;
 }
 
 /* --- to a file ---------------------------------------------------------------------------------- */
 
-int lines_write(const char *path, const struct lines *l)
+int lines_write(const char *path, const struct text *l)
 {
     return l->failed ? ENOMEM : file_write(path, l->bytes, l->n, FILE_REPLACE);
 }

@@ -11,30 +11,22 @@
 #define FENCEPOST_FUZZ_LINES_H
 
 #include "fuzz/schedules/player.h"
+#include "scenarios/text_buffer.h"
 
 /* --- building --------------------------------------------------------------------------------- */
 
-/* Zero at first. When memory runs out it swallows what follows: asked once, at the end. */
-struct lines {
-    char *bytes; /* owned; not NUL-terminated */
-    size_t n, room;
-    bool failed;
-    size_t from; /* where the block begins that lines_end() ends */
-};
-
-void lines_free(struct lines *l);
-void lines_word(struct lines *l, const char *word); /* a blank before it, unless it begins the line */
-void lines_u64(struct lines *l, uint64_t v);
-void lines_hash(struct lines *l, uint64_t v);
-void lines_rest(struct lines *l, const char *text);             /* to the line's end: any bytes but newlines */
-void lines_bytes(struct lines *l, const char *bytes, size_t n); /* as lines_word(), or lines_rest() */
-void lines_line(struct lines *l);                               /* ends it */
+void lines_word(struct text *l, const char *word); /* a blank before it, unless it begins the line */
+void lines_u64(struct text *l, uint64_t v);
+void lines_hash(struct text *l, uint64_t v);
+void lines_rest(struct text *l, const char *text);             /* to the line's end: any bytes but newlines */
+void lines_bytes(struct text *l, const char *bytes, size_t n); /* as lines_word(), or lines_rest() */
+void lines_line(struct text *l);                               /* ends it */
 /* Deviations to the line's end, each ADDRESS:OFFER:AT, and :SIZE if it has one. own: the fault that is offer 0. */
-void lines_schedule(struct lines *l, uint32_t own, const struct schedule *s);
-void lines_end(struct lines *l); /* of a block */
+void lines_schedule(struct text *l, uint32_t own, const struct schedule *s);
+void lines_end(struct text *l, size_t from); /* ends the block that began at this offset */
 
 /* As file_write(). ENOMEM for a record that failed. */
-int lines_write(const char *path, const struct lines *l);
+int lines_write(const char *path, const struct text *l);
 
 /* --- reading ------------------------------------------------------------------------------------ */
 

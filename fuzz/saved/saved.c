@@ -90,7 +90,7 @@ uint64_t saved_situations_key(uint64_t key, const struct situation_set *set)
 
 /* --- culprits by name --- */
 
-void saved_write_culprit(struct lines *l, const struct space *sp, struct culprit c)
+void saved_write_culprit(struct text *l, const struct space *sp, struct culprit c)
 {
     lines_word(l, is_error(c) ? ERROR_WORD : culprit_name(sp, c));
     if (c.invariant >= RULES && !is_reached(c))

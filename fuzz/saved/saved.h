@@ -15,7 +15,7 @@ uint64_t saved_situations_key(uint64_t key, const struct situation_set *set); /*
 
 /* `no-stale-write w1`, `pause:holding -`, `always 0 -` for the first `always` line of the case, or `!error 12 -` for an
  * error in line 12. */
-void saved_write_culprit(struct lines *l, const struct space *sp, struct culprit c);
+void saved_write_culprit(struct text *l, const struct space *sp, struct culprit c);
 struct culprit saved_read_culprit(struct reading *r, const struct space *sp);
 /* Reads the two numbers that format 5 has in that place. */
 struct culprit saved_read_numbered_culprit(struct reading *r, const struct space *sp);

@@ -273,7 +273,7 @@ static char *invariant_of(const struct space *sp, struct culprit c)
 static char *lines_of(struct player *p, const struct schedule *schedule)
 {
     struct found_lines found;
-    struct lines text = {0};
+    struct text text = {0};
     bool good = found_lines(p, schedule, &found);
     for (uint32_t i = 0; good && i < found.n; i++) {
         lines_word(&text, found.line[i]);
@@ -281,7 +281,7 @@ static char *lines_of(struct player *p, const struct schedule *schedule)
     }
     char *out = good && !text.failed ? shard_copy(text.n > 0 ? text.bytes : "", text.n) : NULL;
     found_free(&found);
-    lines_free(&text);
+    text_free(&text);
     return out;
 }
 

@@ -120,7 +120,7 @@ enum shard_result shards_add(struct shards *f, struct shard *r);
 /* The union of both, in `into`. Anything but SHARD_OK: records of `from` may have been taken in or not, each whole. */
 enum shard_result shards_merge(struct shards *into, const struct shards *from);
 /* The text, behind what out has. out->failed: no memory. */
-void shards_print(const struct shards *f, struct lines *out);
+void shards_print(const struct shards *f, struct text *out);
 /* Reads a text into f, which is empty at first and after anything but SHARD_OK. *line: where it is not as it should be,
  * from 1. */
 enum shard_result shards_read(const char *bytes, size_t n, struct shards *f, uint32_t *line);

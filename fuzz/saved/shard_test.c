@@ -4,7 +4,6 @@
 #include "sim/tests/test.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "fuzz/saved/keep.h"
 
@@ -62,25 +61,25 @@ static void play(struct shards *f, struct space *sp, struct keep_keys scenario, 
 /* Each through its text, as files would bring it. */
 static struct shards read_back(const struct shards *f)
 {
-    struct lines out = {0};
+    struct text out = {0};
     struct shards again;
     uint32_t line;
     shards_print(f, &out);
     CHECK_EQ(shards_read(out.bytes, out.n, &again, &line), SHARD_OK);
-    lines_free(&out);
+    text_free(&out);
     return again;
 }
 
-static void check_text(const struct shards *f, const struct lines *wanted)
+static void check_text(const struct shards *f, const struct text *wanted)
 {
-    struct lines out = {0};
+    struct text out = {0};
     shards_print(f, &out);
     CHECK(out.n == wanted->n && memcmp(out.bytes, wanted->bytes, out.n) == 0);
-    lines_free(&out);
+    text_free(&out);
 }
 
 /* In order, by step (odd), or from the last to the first. */
-static void merge_in_turn(struct shards *shard, uint32_t first, uint32_t step, const struct lines *wanted)
+static void merge_in_turn(struct shards *shard, uint32_t first, uint32_t step, const struct text *wanted)
 {
     struct shards all = {0};
     for (uint32_t i = 0; i < SHARDS; i++)
@@ -91,7 +90,7 @@ static void merge_in_turn(struct shards *shard, uint32_t first, uint32_t step, c
     shards_free(&all);
 }
 
-static void merge_as_tree(struct shards *shard, const struct lines *wanted)
+static void merge_as_tree(struct shards *shard, const struct text *wanted)
 {
     for (uint32_t half = SHARDS / 2; half > 0; half /= 2)
         for (uint32_t i = 0; i < half; i++)
@@ -104,7 +103,7 @@ static bool endless_expected;
 static void check_shards(const char *case_name)
 {
     struct shards whole = {0}, shard[SHARDS] = {{0}};
-    struct lines wanted = {0};
+    struct text wanted = {0};
     struct keep_keys scenario;
     struct space *sp = space_of(case_name, &scenario);
     play(&whole, sp, scenario, (struct shard_range){0, SAMPLES});
@@ -126,7 +125,7 @@ static void check_shards(const char *case_name)
     for (uint32_t i = 0; i < SHARDS; i++)
         shards_free(&shard[i]);
     shards_free(&whole);
-    lines_free(&wanted);
+    text_free(&wanted);
     space_free(sp);
 }
 
@@ -154,7 +153,7 @@ TEST("shards that overlap count once what both played, and the earliest sample o
     struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards a = {0}, b = {0}, whole = {0};
-    struct lines wanted = {0};
+    struct text wanted = {0};
     play(&a, sp, scenario, (struct shard_range){300, 900});
     play(&b, sp, scenario, (struct shard_range){0, 500});
     play(&whole, sp, scenario, (struct shard_range){0, 900});
@@ -169,7 +168,7 @@ TEST("shards that overlap count once what both played, and the earliest sample o
     shards_free(&whole);
     shards_free(&both);
     shards_free(&other);
-    lines_free(&wanted);
+    text_free(&wanted);
     space_free(sp);
 }
 
@@ -178,7 +177,7 @@ TEST("shards without samples are read and merged, and change nothing")
     struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards some = {0}, none = {0};
-    struct lines wanted = {0};
+    struct text wanted = {0};
     play(&some, sp, scenario, (struct shard_range){0, 100});
     play(&none, sp, scenario, (struct shard_range){50, 50});
     shards_print(&some, &wanted);
@@ -189,7 +188,7 @@ TEST("shards without samples are read and merged, and change nothing")
     shards_free(&read);
     shards_free(&some);
     shards_free(&none);
-    lines_free(&wanted);
+    text_free(&wanted);
     space_free(sp);
 }
 
@@ -198,7 +197,7 @@ TEST("several cases are one file, sorted, whatever came first")
     struct keep_keys scenario;
     struct space *a = space_of("checked", &scenario), *b = space_of("unchecked", &scenario);
     struct shards f = {0}, g = {0};
-    struct lines wanted = {0};
+    struct text wanted = {0};
     play(&f, a, scenario, (struct shard_range){0, 50});
     play(&f, b, scenario, (struct shard_range){0, 50});
     play(&g, b, scenario, (struct shard_range){0, 50});
@@ -214,7 +213,7 @@ TEST("several cases are one file, sorted, whatever came first")
     shards_free(&read);
     shards_free(&f);
     shards_free(&g);
-    lines_free(&wanted);
+    text_free(&wanted);
     space_free(a);
     space_free(b);
 }
@@ -254,12 +253,12 @@ TEST("the shards of any number of samples are all of them, one behind the other"
 
 /* --- what is refused ----------------------------------------------------------------------------------- */
 
-static struct lines small_file(void)
+static struct text small_file(void)
 {
     struct keep_keys scenario;
     struct space *sp = space_of("checked", &scenario);
     struct shards f = {0};
-    struct lines out = {0};
+    struct text out = {0};
     play(&f, sp, scenario, (struct shard_range){100, 400});
     CHECK(f.row[0].n_findings > 0);
     shards_print(&f, &out);
@@ -270,7 +269,7 @@ static struct lines small_file(void)
 
 TEST("a record that was cut short or changed anywhere is not read")
 {
-    struct lines file = small_file();
+    struct text file = small_file();
     struct shards f;
     uint32_t line, n_lines = 0;
     for (size_t i = 0; i < file.n; i++)
@@ -289,13 +288,13 @@ TEST("a record that was cut short or changed anywhere is not read")
         CHECK(f.n == 0 && line > 0 && line <= n_lines + 1);
         file.bytes[i] ^= 1;
     }
-    lines_free(&file);
+    text_free(&file);
 }
 
 /* The record with one line replaced (NULL: left out), its sum right again. */
-static enum shard_result read_with(const struct lines *file, const char *word, const char *instead, uint32_t *line)
+static enum shard_result read_with(const struct text *file, const char *word, const char *instead, uint32_t *line)
 {
-    struct lines out = {0};
+    struct text out = {0};
     struct shards f;
     bool done = false;
     for (const char *at = file->bytes, *end = file->bytes + file->n; at < end;) {
@@ -306,7 +305,7 @@ static enum shard_result read_with(const struct lines *file, const char *word, c
         else if (!this_one && strncmp(at, "end ", 4) != 0)
             lines_bytes(&out, at, (size_t)(newline - at));
         if (strncmp(at, "end ", 4) == 0)
-            lines_end(&out);
+            lines_end(&out, 0);
         else if (!this_one || instead != NULL)
             lines_line(&out);
         done = done || this_one;
@@ -315,7 +314,7 @@ static enum shard_result read_with(const struct lines *file, const char *word, c
     CHECK(done);
     enum shard_result result = shards_read(out.bytes, out.n, &f, line);
     shards_free(&f);
-    lines_free(&out);
+    text_free(&out);
     return result;
 }
 
@@ -351,7 +350,7 @@ TEST("a record that says what cannot be is not read, and the line is named")
                 {"finding", "finding a a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 44},
                 {"finding", "finding b a 100 1\nfinding a a 100 1", SHARD_DAMAGED, 44},
                 {"line", "lines", SHARD_DAMAGED, 44}};
-    struct lines file = small_file();
+    struct text file = small_file();
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint32_t line = 0;
         enum shard_result result = read_with(&file, rows[i].word, rows[i].instead, &line);
@@ -359,7 +358,7 @@ TEST("a record that says what cannot be is not read, and the line is named")
             test_failed(__FILE__, __LINE__, "%s: %s, line %u", rows[i].instead == NULL ? rows[i].word : rows[i].instead,
                         shard_result_text(result), (unsigned)line);
     }
-    lines_free(&file);
+    text_free(&file);
 }
 
 TEST("records of another scenario, menu, seed or number of samples do not merge, each by its own name")

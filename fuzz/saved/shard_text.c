@@ -5,7 +5,6 @@
  * What is read is what could have been written, or it is not read: sets in order, findings in order and of samples that
  * were played, so that records that were read merge as those that were played do.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "fuzz/saved/shard_part.h"
@@ -17,28 +16,28 @@ _Static_assert(STATES_DIGITS == 64, "as shard.h says");
 
 /* --- writing ---------------------------------------------------------------------------------------------------- */
 
-static void say_text(struct lines *out, const char *word, const char *text)
+static void say_text(struct text *out, const char *word, const char *text)
 {
     lines_word(out, word);
     lines_rest(out, text);
     lines_line(out);
 }
 
-static void say_hash(struct lines *out, const char *word, uint64_t v)
+static void say_hash(struct text *out, const char *word, uint64_t v)
 {
     lines_word(out, word);
     lines_hash(out, v);
     lines_line(out);
 }
 
-static void say_u64(struct lines *out, const char *word, uint64_t v)
+static void say_u64(struct text *out, const char *word, uint64_t v)
 {
     lines_word(out, word);
     lines_u64(out, v);
     lines_line(out);
 }
 
-static void say_set(struct lines *out, const char *word, const struct shard_set *set)
+static void say_set(struct text *out, const char *word, const struct shard_set *set)
 {
     for (uint32_t i = 0; i < set->n; i++) {
         lines_word(out, word);
@@ -48,7 +47,7 @@ static void say_set(struct lines *out, const char *word, const struct shard_set 
     }
 }
 
-static void say_states(struct lines *out, const uint8_t *reached)
+static void say_states(struct text *out, const uint8_t *reached)
 {
     char row[STATES_DIGITS + 1] = "";
     for (uint32_t line = 0; line < STATES_LINES; line++) {
@@ -60,7 +59,7 @@ static void say_states(struct lines *out, const uint8_t *reached)
     }
 }
 
-static void say_finding(struct lines *out, const struct shard_finding *f)
+static void say_finding(struct text *out, const struct shard_finding *f)
 {
     lines_word(out, "finding");
     lines_word(out, f->invariant);
@@ -75,10 +74,11 @@ static void say_finding(struct lines *out, const struct shard_finding *f)
     }
 }
 
-void shards_print(const struct shards *f, struct lines *out)
+void shards_print(const struct shards *f, struct text *out)
 {
     for (uint32_t i = 0; i < f->n; i++) {
         const struct shard *r = &f->row[i];
+        const size_t from = out->n;
         say_u64(out, SHARD_WORD, r->version);
         say_text(out, "title", r->title);
         say_text(out, "case", r->case_name);
@@ -94,7 +94,7 @@ void shards_print(const struct shards *f, struct lines *out)
         say_states(out, r->reached);
         for (uint32_t k = 0; k < r->n_findings; k++)
             say_finding(out, &r->findings[k]);
-        lines_end(out);
+        lines_end(out, from);
     }
 }
 
@@ -179,7 +179,7 @@ static void load_states(struct loading *l, uint8_t *reached)
 
 static char *load_lines(struct loading *l)
 {
-    struct lines text = {0};
+    struct text text = {0};
     while (reading_next_is(&l->r, "line")) {
         size_t n;
         reading_line(&l->r, "line");
@@ -189,7 +189,7 @@ static char *load_lines(struct loading *l)
     }
     char *out = text.failed ? NULL : take_copy(l, text.n > 0 ? text.bytes : "", text.n);
     l->no_memory |= text.failed;
-    lines_free(&text);
+    text_free(&text);
     return out;
 }
 

@@ -7,28 +7,8 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-void bytes_add(struct bytes *b, const void *from, size_t n)
-{
-    if (b->failed)
-        return;
-    if (b->n + n > b->room) {
-        size_t room = (b->n + n) * 2 + 4096;
-        unsigned char *grown = realloc(b->row, room);
-        if (grown == NULL) {
-            b->failed = true;
-            return;
-        }
-        b->row = grown;
-        b->room = room;
-    }
-    memcpy(b->row + b->n, from, n);
-    b->n += n;
-}
 
 /* The end that is not ours is closed at once: those forked later must not keep it open. */
 bool worker_fork(struct worker *out)
@@ -64,7 +44,7 @@ bool worker_tell(const struct worker *w, const void *from, size_t n)
 }
 
 /* Without memory it is heard all the same, or it would never come to its end. */
-bool worker_hear(const struct worker *w, struct bytes *told)
+bool worker_hear(const struct worker *w, struct text *told)
 {
     unsigned char buffer[16384];
     ssize_t got = read(w->fd, buffer, sizeof buffer);
@@ -73,7 +53,7 @@ bool worker_hear(const struct worker *w, struct bytes *told)
     if (got < 0)
         told->failed = true;
     if (got > 0)
-        bytes_add(told, buffer, (size_t)got);
+        text_bytes(told, buffer, (size_t)got);
     return got > 0;
 }
 
@@ -120,7 +100,7 @@ void pool_remove(struct pool *pool, const void *task)
     for (uint32_t i = 0; i < pool->n; i++) {
         if (pool->row[i].task != task)
             continue;
-        free(pool->row[i].told.row);
+        text_free(&pool->row[i].told);
         pool->row[i] = pool->row[--pool->n];
         return;
     }

@@ -10,15 +10,7 @@
 
 #include <sys/types.h>
 
-#include "sim/base.h"
-
-/* Growing; row is free()d by whoever has them. */
-struct bytes {
-    unsigned char *row;
-    size_t n, room;
-    bool failed; /* something is missing: no memory, or a pipe that cannot be read */
-};
-void bytes_add(struct bytes *b, const void *from, size_t n);
+#include "scenarios/text_buffer.h"
 
 struct worker {
     pid_t pid; /* 0: this process is it */
@@ -31,8 +23,9 @@ bool worker_fork(struct worker *out);
 /* For itself, which then ends by _exit(). False: nobody hears. */
 bool worker_tell(const struct worker *w, const void *from, size_t n);
 
-/* For who has forked it. Adds the next of what it tells; waits if there is none yet. False: that was all. */
-bool worker_hear(const struct worker *w, struct bytes *told);
+/* For who has forked it. Adds the next of what it tells; waits if there is none yet. False: that was all.
+ * If the pipe cannot be read, `told` fails. */
+bool worker_hear(const struct worker *w, struct text *told);
 /* Waits for its end, and returns its status as waitpid() does. To be called once for each. */
 int worker_end(const struct worker *w);
 void worker_kill(const struct worker *w); /* in place of worker_end() */
@@ -45,7 +38,7 @@ struct pool {
     struct pooled {
         void *task; /* the caller's; no two have the same */
         struct worker worker;
-        struct bytes told;
+        struct text told;
     } row[POOL_MAX];
 };
 

@@ -27,7 +27,7 @@ struct head {
 };
 
 /* Of one that is told for its end alone, no slots. */
-static void tell(struct bytes *b, const struct search *s, uint32_t task)
+static void tell(struct text *b, const struct search *s, uint32_t task)
 {
     const struct player *p = s->player;
     bool news = search_is_news(s);
@@ -43,10 +43,10 @@ static void tell(struct bytes *b, const struct search *s, uint32_t task)
                      .n_steps = p->made.n,
                      .n_slots = n_slots,
                      .whole = p->whole};
-    bytes_add(b, &h, sizeof h);
-    bytes_add(b, p->made.row, p->made.n * sizeof p->made.row[0]);
-    bytes_add(b, p->slot_time, n_slots * sizeof *p->slot_time);
-    bytes_add(b, p->slots, n_slots * sizeof *p->slots);
+    text_bytes(b, &h, sizeof h);
+    text_bytes(b, p->made.row, p->made.n * sizeof p->made.row[0]);
+    text_bytes(b, p->slot_time, n_slots * sizeof *p->slot_time);
+    text_bytes(b, p->slots, n_slots * sizeof *p->slots);
 }
 
 /* --- one process's share ------------------------------------------------------------------------------------- */
@@ -69,7 +69,7 @@ static void add_total(struct search *s, struct total total)
 static size_t ran_size(const struct search *s) { return s->covered.ran == NULL ? 0 : s->sp->c.model.n_code; }
 
 static struct total play_share(struct search *s, const struct task *tasks, uint32_t n, uint32_t from, uint32_t by,
-                               struct bytes *out)
+                               struct text *out)
 {
     struct total total = {0};
     uint64_t before = s->player->steps_played;
@@ -96,7 +96,7 @@ static struct total play_share(struct search *s, const struct task *tasks, uint3
 
 struct place {
     uint32_t task;
-    const unsigned char *at;
+    const char *at;
 };
 
 static int by_task(const void *x, const void *y)
@@ -111,7 +111,7 @@ static size_t size_of(const struct head *h)
 }
 
 /* The bytes lie as they came: they are copied to where they are aligned. */
-static bool take_one(const unsigned char *at, bool (*take)(void *, const struct outcome *), void *context)
+static bool take_one(const char *at, bool (*take)(void *, const struct outcome *), void *context)
 {
     static struct slot_time times[ABSTRACT_SLOTS];
     static uint16_t slots[ABSTRACT_SLOTS];
@@ -139,7 +139,7 @@ static bool take_one(const unsigned char *at, bool (*take)(void *, const struct 
     return take(context, &o);
 }
 
-static enum crew_end take_all(struct bytes *told, uint32_t n_told, bool (*take)(void *, const struct outcome *),
+static enum crew_end take_all(struct text *told, uint32_t n_told, bool (*take)(void *, const struct outcome *),
                               void *context)
 {
     struct place *places = NULL;
@@ -147,12 +147,12 @@ static enum crew_end take_all(struct bytes *told, uint32_t n_told, bool (*take)(
     for (uint32_t i = 0; i < n_told; i++) {
         for (size_t at = 0; at < told[i].n;) {
             struct head h;
-            memcpy(&h, told[i].row + at, sizeof h);
+            memcpy(&h, told[i].bytes + at, sizeof h);
             if (!LIST_ROOM(places, n, room)) {
                 free(places);
                 return CREW_NO_MEMORY;
             }
-            places[n++] = (struct place){h.task, told[i].row + at};
+            places[n++] = (struct place){h.task, told[i].bytes + at};
             at += size_of(&h);
         }
     }
@@ -169,9 +169,9 @@ static enum crew_end take_all(struct bytes *told, uint32_t n_told, bool (*take)(
 _Noreturn static void be_worker(struct search *s, const struct task *tasks, uint32_t n, uint32_t number,
                                 const struct worker *w)
 {
-    struct bytes out = {0};
+    struct text out = {0};
     struct total total = play_share(s, tasks, n, number, s->o.workers, &out);
-    bool good = !interrupted() && worker_tell(w, out.row, out.n) && worker_tell(w, s->covered.ran, ran_size(s)) &&
+    bool good = !interrupted() && worker_tell(w, out.bytes, out.n) && worker_tell(w, s->covered.ran, ran_size(s)) &&
                 worker_tell(w, &total, sizeof total);
     _exit(good ? 0 : 1);
 }
@@ -187,7 +187,7 @@ static bool start(struct search *s, const struct task *tasks, uint32_t n, struct
 }
 
 /* True: it told all, and ended well. Takes the total off the end. */
-static bool hear(struct search *s, const struct worker *w, struct bytes *told, bool *no_memory)
+static bool hear(struct search *s, const struct worker *w, struct text *told, bool *no_memory)
 {
     struct total total;
     struct pollfd from = {.fd = w->fd, .events = POLLIN};
@@ -199,17 +199,17 @@ static bool hear(struct search *s, const struct worker *w, struct bytes *told, b
     if (told->failed || !WIFEXITED(status) || WEXITSTATUS(status) != 0 || told->n < sizeof total + ran_size(s))
         return false;
     told->n -= sizeof total;
-    memcpy(&total, told->row + told->n, sizeof total);
+    memcpy(&total, told->bytes + told->n, sizeof total);
     told->n -= ran_size(s);
     for (size_t pc = 0; pc < ran_size(s); pc++)
-        s->covered.ran[pc] |= told->row[told->n + pc];
+        s->covered.ran[pc] |= (uint8_t)told->bytes[told->n + pc];
     add_total(s, total);
     *no_memory |= total.no_memory != 0;
     return true;
 }
 
 static enum crew_end play_apart(struct search *s, const struct task *tasks, uint32_t n, uint32_t workers,
-                                struct bytes *told)
+                                struct text *told)
 {
     struct worker worker[CREW_MOST];
     uint32_t started = 0;
@@ -222,7 +222,7 @@ static enum crew_end play_apart(struct search *s, const struct task *tasks, uint
     return no_memory ? CREW_NO_MEMORY : good && started == workers ? CREW_GOOD : CREW_BROKEN;
 }
 
-static enum crew_end play_here(struct search *s, const struct task *tasks, uint32_t n, struct bytes *told)
+static enum crew_end play_here(struct search *s, const struct task *tasks, uint32_t n, struct text *told)
 {
     struct total total = play_share(s, tasks, n, 0, 1, told);
     add_total(s, total);
@@ -232,7 +232,7 @@ static enum crew_end play_here(struct search *s, const struct task *tasks, uint3
 enum crew_end crew_play(struct search *s, const struct task *tasks, uint32_t n,
                         bool (*take)(void *context, const struct outcome *o), void *context)
 {
-    struct bytes told[CREW_MOST] = {{0}};
+    struct text told[CREW_MOST] = {{0}};
     ASSERT(s->o.workers > 0 && s->o.workers <= CREW_MOST);
     ASSERT(s->o.played == NULL || s->o.workers == 1);
     uint32_t workers = n >= CREW_LEAST ? s->o.workers : 1;
@@ -242,6 +242,6 @@ enum crew_end crew_play(struct search *s, const struct task *tasks, uint32_t n,
     if (end == CREW_GOOD)
         end = take_all(told, workers, take, context);
     for (uint32_t w = 0; w < workers; w++)
-        free(told[w].row);
+        text_free(&told[w]);
     return end;
 }

@@ -35,10 +35,10 @@ static int say_shards(const struct options *o, const struct shards *all)
 
 int fuzz_shards_put(const struct options *o, const struct shards *all)
 {
-    struct lines out = {0};
+    struct text out = {0};
     shards_print(all, &out);
     int status = out.failed ? front_no_memory() : write_result_file(o, out.bytes, out.n);
-    free(out.bytes);
+    text_free(&out);
     return front_worse(status, say_shards(o, all));
 }
 

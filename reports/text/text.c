@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * text.c - see text.h. The buffer doubles; nothing is ever cut off.
+ * text.c - see text.h.
  */
 #include "reports/text/text.h"
 
@@ -8,70 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-void text_free(struct text *t)
-{
-    free(t->bytes);
-    t->bytes = NULL;
-    t->n = t->capacity = 0;
-}
-
-void text_clear(struct text *t)
-{
-    t->n = 0;
-    t->failed = false;
-}
-
-void text_done(struct text *t, struct text *part)
-{
-    t->failed = t->failed || part->failed;
-    text_free(part);
-}
-
-static bool reserve(struct text *t, size_t more)
-{
-    if (t->failed)
-        return false;
-    if (more <= t->capacity - t->n)
-        return true;
-    size_t want = t->capacity < 512 ? 512 : t->capacity;
-    while (want - t->n < more && want <= SIZE_MAX / 2)
-        want *= 2;
-    char *bytes = want - t->n < more ? NULL : realloc(t->bytes, want);
-    if (bytes == NULL) {
-        t->failed = true;
-        return false;
-    }
-    t->bytes = bytes;
-    t->capacity = want;
-    return true;
-}
-
-const char *text_c(struct text *t)
-{
-    if (!reserve(t, 1))
-        return "";
-    t->bytes[t->n] = '\0';
-    return t->bytes;
-}
-
-void text_bytes(struct text *t, const char *bytes, size_t n)
-{
-    if (n == 0 || !reserve(t, n))
-        return;
-    memcpy(t->bytes + t->n, bytes, n);
-    t->n += n;
-}
-
-void text_add(struct text *t, const char *string) { text_bytes(t, string, strlen(string)); }
-
-void text_char(struct text *t, char c) { text_bytes(t, &c, 1); }
-
-void text_repeat(struct text *t, char c, size_t n)
-{
-    while (n-- > 0)
-        text_char(t, c);
-}
 
 void text_pad(struct text *t, const char *string, int width)
 {
@@ -84,20 +20,6 @@ void text_pad(struct text *t, const char *string, int width)
         text_repeat(t, ' ', blanks);
 }
 
-/* Decimal digits of v, at least `least` of them. */
-static void digits(struct text *t, uint64_t v, unsigned least)
-{
-    char d[20];
-    unsigned n = 0;
-    do {
-        d[sizeof d - ++n] = (char)('0' + v % 10);
-        v /= 10;
-    } while (v > 0 || n < least);
-    text_bytes(t, d + sizeof d - n, n);
-}
-
-void text_u64(struct text *t, uint64_t v) { digits(t, v, 1); }
-
 /* The absolute value of v, also of the smallest. */
 static uint64_t magnitude(int64_t v) { return v < 0 ? 0 - (uint64_t)v : (uint64_t)v; }
 
@@ -105,15 +27,13 @@ void text_i64(struct text *t, int64_t v)
 {
     if (v < 0)
         text_char(t, '-');
-    digits(t, magnitude(v), 1);
+    text_digits(t, magnitude(v), 1);
 }
 
 void text_digest(struct text *t, uint64_t digest)
 {
-    static const char hex[] = "0123456789abcdef";
     text_add(t, "d1:");
-    for (int shift = 60; shift >= 0; shift -= 4)
-        text_char(t, hex[digest >> shift & 15]);
+    text_hex64(t, digest);
 }
 
 /* The places behind the point, `rest` nanoseconds: 3, 6 or 9 of them. */
@@ -121,11 +41,11 @@ static void places(struct text *t, uint64_t rest)
 {
     text_char(t, '.');
     if (rest % 1000000 == 0)
-        digits(t, rest / 1000000, 3);
+        text_digits(t, rest / 1000000, 3);
     else if (rest % 1000 == 0)
-        digits(t, rest / 1000, 6);
+        text_digits(t, rest / 1000, 6);
     else
-        digits(t, rest, 9);
+        text_digits(t, rest, 9);
 }
 
 void text_time(struct text *t, ns at)
@@ -133,7 +53,7 @@ void text_time(struct text *t, ns at)
     uint64_t v = magnitude(at);
     if (at < 0)
         text_char(t, '-');
-    digits(t, v / (uint64_t)NS_PER_S, 1);
+    text_digits(t, v / (uint64_t)NS_PER_S, 1);
     places(t, v % (uint64_t)NS_PER_S);
     text_char(t, 's');
 }
@@ -144,7 +64,7 @@ static bool small_duration(struct text *t, uint64_t v)
     if (v == 0 || v >= (uint64_t)NS_PER_S || v % (uint64_t)NS_PER_US != 0)
         return false;
     bool ms = v % (uint64_t)NS_PER_MS == 0;
-    digits(t, v / (uint64_t)(ms ? NS_PER_MS : NS_PER_US), 1);
+    text_digits(t, v / (uint64_t)(ms ? NS_PER_MS : NS_PER_US), 1);
     text_add(t, ms ? "ms" : "us");
     return true;
 }
@@ -162,16 +82,16 @@ void text_duration(struct text *t, ns d)
         return;
     uint64_t s = v / (uint64_t)NS_PER_S, rest = v % (uint64_t)NS_PER_S;
     if (s >= 3600) {
-        digits(t, s / 3600, 1);
+        text_digits(t, s / 3600, 1);
         text_char(t, 'h');
     }
     if (s % 3600 >= 60) {
-        digits(t, s % 3600 / 60, 1);
+        text_digits(t, s % 3600 / 60, 1);
         text_char(t, 'm');
     }
     if (s % 60 == 0 && rest == 0 && s > 0)
         return;
-    digits(t, s % 60, 1);
+    text_digits(t, s % 60, 1);
     if (rest > 0)
         places(t, rest);
     text_char(t, 's');

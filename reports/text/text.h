@@ -1,33 +1,14 @@
 /* SPDX-License-Identifier: MIT
  *
- * text.h - a growing buffer in which every report is built before any of it is written.
+ * text.h - the words, numbers and JSON of reports, added to a buffer (scenarios/text_buffer.h).
  *
- * A report is complete before its first byte leaves, so nothing half-written is ever seen. When
- * memory runs out the buffer remembers it (failed) and swallows what follows: whoever writes the
- * buffer out asks once, at the end. Numbers are integers; no locale is asked.
+ * A report is complete before any of it is written. Numbers are integers, and no locale affects them.
  */
 #ifndef FENCEPOST_REPORTS_TEXT_H
 #define FENCEPOST_REPORTS_TEXT_H
 
-#include "sim/base.h"
+#include "scenarios/text_buffer.h"
 
-struct text {
-    char *bytes; /* not NUL-terminated; see text_c() */
-    size_t n, capacity;
-    bool failed; /* out of memory: what is here is not whole */
-    bool colour; /* text_style() writes escape sequences */
-};
-
-void text_free(struct text *t);
-void text_clear(struct text *t);
-/* Frees a part that t was built from; if the part is not whole, nor is t. */
-void text_done(struct text *t, struct text *part);
-const char *text_c(struct text *t); /* NUL-terminated, "" when it failed; until the next change */
-
-void text_bytes(struct text *t, const char *bytes, size_t n);
-void text_add(struct text *t, const char *string);
-void text_char(struct text *t, char c);
-void text_repeat(struct text *t, char c, size_t n);
 /* As text_add, for what a user, a file or a folder named: each byte that a terminal could obey (a control character,
  * also of the second set), that is no UTF-8, or that text_unseen() finds, becomes \xHH. */
 void text_shown(struct text *t, const char *string);
@@ -38,7 +19,6 @@ size_t text_character(const char *bytes, size_t n);
 unsigned text_unseen(const char *bytes, size_t n);
 /* As text_add, filled up with blanks: behind it, or before it when width is negative. */
 void text_pad(struct text *t, const char *string, int width);
-void text_u64(struct text *t, uint64_t v);
 void text_i64(struct text *t, int64_t v);
 void text_grouped(struct text *t, uint64_t v);     /* 1,234,567 */
 void text_digest(struct text *t, uint64_t digest); /* d1:0123456789abcdef */

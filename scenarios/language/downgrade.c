@@ -7,13 +7,12 @@
  */
 #include "scenarios/language/syntax/print.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 struct guess {
     const struct scenario *s, *written;
     uint64_t rest; /* the guess's number, less the choices made so far */
-    struct out out;
+    struct text out;
 };
 
 static uint32_t choose(struct guess *g, uint32_t n)
@@ -41,8 +40,8 @@ static void add_without(struct guess *g, const struct token *from, const struct 
         n++;
     }
     for (uint32_t i = 0; i < n; i++) {
-        out_text(&g->out, i == 0 ? " without " : " ");
-        out_text(&g->out, names[i]);
+        text_add(&g->out, i == 0 ? " without " : " ");
+        text_add(&g->out, names[i]);
     }
 }
 
@@ -55,7 +54,7 @@ static void add_with(struct guess *g, const struct token *from, const struct tok
     for (const struct token *t = from + 1; t < to && !token_is(t, "without"); t++) {
         if (t->kind == T_WORD && gate_find(&g->s->own_gates, t->text) >= 0)
             continue;
-        out_text(&g->out, before);
+        text_add(&g->out, before);
         out_token(&g->out, t);
         before = " ";
     }
@@ -72,7 +71,7 @@ static const struct token *add_case(struct guess *g, uint32_t i, const struct to
     add_without(g, first + 2, result,
                 gates_of_user(g->s) & ~row->without & ~row->with & ~(row->to_mend ? 0 : row->idle));
     add_with(g, first + 2, result);
-    out_text(&g->out, result->kind == T_END ? "" : " ");
+    text_add(&g->out, result->kind == T_END ? "" : " ");
     return result;
 }
 
@@ -103,7 +102,7 @@ char *scenario_downgrade(const struct scenario *s, uint32_t guess, size_t *lengt
         const struct token *from = line_token(g.written, line, 0), *to = from + line->n;
         out_line_begin(&g.out, line);
         if (i == g.written->version) {
-            out_text(&g.out, "fencepost 1");
+            text_add(&g.out, "fencepost 1");
             from = to;
         } else if (is_case) {
             from = add_case(&g, next_case++, from);
@@ -114,9 +113,8 @@ char *scenario_downgrade(const struct scenario *s, uint32_t guess, size_t *lengt
         out_tokens(&g.out, from, to);
         out_line_end(&g.out, line);
     }
-    *length = g.out.n;
-    if (g.rest == 0 && !g.out.failed)
-        return g.out.text;
-    free(g.out.text);
+    if (g.rest == 0)
+        return text_detach(&g.out, length);
+    text_free(&g.out);
     return NULL;
 }

@@ -7,7 +7,6 @@
  * Lines are written roughly: the last reading prints them in canonical form.
  */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/language/expansion/expand.h"
@@ -29,7 +28,7 @@ struct writer {
     uint8_t *dropped;   /* by index of lines */
     uint8_t *gone;      /* by index of tokens */
     bool failed;        /* there is no such file */
-    struct out out;
+    struct text out;
     uint32_t number;         /* of the line of `out` that comes next, from 1 */
     LIST(uint32_t) comes_of; /* by number - 1: the index of the file's line, NONE32: it is a new one */
     bool blank;              /* one is due before the next line */
@@ -192,7 +191,7 @@ static void count_line(struct writer *g, uint32_t index)
 /* The end of a line, which came of this one of the file. */
 static void end_line(struct writer *g, uint32_t index)
 {
-    out_text(&g->out, "\n");
+    text_add(&g->out, "\n");
     count_line(g, index);
 }
 
@@ -202,14 +201,14 @@ static void begin_line(struct writer *g, uint32_t depth)
         end_line(g, NONE32);
     g->blank = false;
     for (uint32_t i = 0; i < depth; i++)
-        out_text(&g->out, "  ");
+        text_add(&g->out, "  ");
 }
 
 static void write_new(struct writer *g, const char *start, const char *rest)
 {
     begin_line(g, 0);
-    out_text(&g->out, start);
-    out_text(&g->out, rest);
+    text_add(&g->out, start);
+    text_add(&g->out, rest);
     end_line(g, NONE32);
 }
 
@@ -219,14 +218,14 @@ static void write_guard(struct writer *g, const struct token *t)
     bool minus = false;
     for (t++; t->kind != T_CLOSE; t++) {
         if (t->kind == T_WORD && t->value < 0) {
-            out_text(&g->out, before);
-            out_text(&g->out, minus ? "-" : "");
-            out_text(&g->out, t->text);
+            text_add(&g->out, before);
+            text_add(&g->out, minus ? "-" : "");
+            text_add(&g->out, t->text);
             before = " ";
         }
         minus = t->kind == T_MINUS;
     }
-    out_text(&g->out, "] ");
+    text_add(&g->out, "] ");
 }
 
 static void write_guards(struct writer *g, const struct line *line)
@@ -256,7 +255,7 @@ static bool write_param(struct writer *g, const struct line *line)
     if (set == NULL)
         return false;
     out_tokens(&g->out, t, t + 3);
-    out_text(&g->out, " ");
+    text_add(&g->out, " ");
     out_setting(&g->out, set);
     return true;
 }
@@ -266,8 +265,8 @@ static void write_names(struct writer *g, const char *before, uint32_t gates)
     for (uint32_t gate = 0; gate < GATES_MAX; gate++) {
         if (!(gates >> gate & 1))
             continue;
-        out_text(&g->out, before);
-        out_text(&g->out, scenario_gate_name(g->s, gate));
+        text_add(&g->out, before);
+        text_add(&g->out, scenario_gate_name(g->s, gate));
         before = " ";
     }
 }
@@ -282,7 +281,7 @@ static void write_gates(struct writer *g)
         if (p->tables[i].in_memory && p->says_durable)
             lacked |= UINT32_C(1) << GATE_DURABLE_GRANT;
     }
-    out_text(&g->out, all ? " without all" : "");
+    text_add(&g->out, all ? " without all" : "");
     write_names(g, " without ", all ? 0 : p->off_for_all & ~by_default);
     write_names(g, " with ",
                 (all ? gates_all(&g->s->own_gates) : (by_default | lacked) & ~g->c->idle) & ~p->off_for_some);
@@ -292,18 +291,18 @@ static void write_options(struct writer *g, const struct case_row *row)
 {
     const char *option = "", *value = "", *before = " with ";
     for (uint32_t i = 0; case_option(row, g->removed, i, &option, &value); i++) {
-        out_text(&g->out, before);
-        out_text(&g->out, option);
-        out_text(&g->out, " ");
-        out_text(&g->out, value);
+        text_add(&g->out, before);
+        text_add(&g->out, option);
+        text_add(&g->out, " ");
+        text_add(&g->out, value);
         before = " ";
     }
     for (uint32_t i = 0; i < INVARIANTS; i++) {
         if (row->stated[i] == 0)
             continue;
-        out_text(&g->out, before);
-        out_text(&g->out, invariant_table[i].name);
-        out_text(&g->out, " ");
+        text_add(&g->out, before);
+        text_add(&g->out, invariant_table[i].name);
+        text_add(&g->out, " ");
         out_token(&g->out, &(struct token){.kind = T_DURATION, .value = row->stated[i]});
         before = " ";
     }
@@ -315,9 +314,9 @@ static void write_bound(struct writer *g, const char *words, struct token bound,
         return;
     g->blank = true;
     begin_line(g, 0);
-    out_text(&g->out, words);
+    text_add(&g->out, words);
     out_token(&g->out, &bound);
-    out_text(&g->out, comment);
+    text_add(&g->out, comment);
     end_line(g, NONE32);
     g->blank = true;
 }
@@ -336,12 +335,12 @@ static void write_bounds(struct writer *g)
 static void write_case(struct writer *g)
 {
     const struct case_row *row = &g->s->cases.row[g->case_index];
-    out_text(&g->out, "case ");
-    out_text(&g->out, row->name);
+    text_add(&g->out, "case ");
+    text_add(&g->out, row->name);
     write_gates(g);
     write_options(g, row);
-    out_text(&g->out, " ");
-    out_text(&g->out, g->f->claim);
+    text_add(&g->out, " ");
+    text_add(&g->out, g->f->claim);
 }
 
 /* A block that lost all its steps would not read back. One with a comment in it does. */
@@ -354,7 +353,7 @@ static void fill_empty_block(struct writer *g, uint32_t index)
         if (!g->dropped[i])
             return;
     begin_line(g, line->depth + 1U);
-    out_text(&g->out, "# no steps in this case");
+    text_add(&g->out, "# no steps in this case");
     end_line(g, NONE32);
 }
 
@@ -371,8 +370,8 @@ static void write_line(struct writer *g, uint32_t index)
             write_tokens(g, line);
     }
     if (line->comment != NULL) {
-        out_text(&g->out, line->n > 0 ? "  " : "");
-        out_text(&g->out, line->comment);
+        text_add(&g->out, line->n > 0 ? "  " : "");
+        text_add(&g->out, line->comment);
     }
     end_line(g, index);
     fill_empty_block(g, index);
@@ -511,7 +510,7 @@ static struct scenario *read_back(struct writer *g)
     write_all(g);
     if (g->out.failed || g->arena.failed)
         return NULL;
-    return scenario_read_loosely(g->out.text, g->out.n, &d);
+    return scenario_read_loosely(g->out.bytes, g->out.n, &d);
 }
 
 /* The file as it reads without a problem; NULL: there is none. No round leaves out less than one token. */
@@ -563,7 +562,7 @@ struct scenario *scenario_edited(const struct scenario *s, uint32_t case_index, 
                            .unset = attempt >= 4,
                            .variables = attempt % 2 == 1};
         edited = edit(&g);
-        free(g.out.text);
+        text_free(&g.out);
         arena_free(&g.arena);
     }
     compiled_free(c);

@@ -2,7 +2,6 @@
  *
  * step_text.c - the text of a compiled instruction, as the user or the protocol's author wrote it.
  */
-#include <stdlib.h>
 
 #include "scenarios/language/expansion/expand.h"
 #include "scenarios/language/syntax/print.h"
@@ -23,14 +22,14 @@ static bool case_keeps(const struct compiled *c, const struct protocol *p, const
 }
 
 /* The lines below a statement, such as its `where`, or the steps of a script. */
-static void add_continuations(struct out *o, const struct compiled *c, const struct protocol *p,
+static void add_continuations(struct text *o, const struct compiled *c, const struct protocol *p,
                               const struct source *src, const struct line *line, bool is_block)
 {
     const char *joint = " ";
     for (const struct line *below = line + 1; below < src->lines.row + line->end; below++) {
         if (below->n == 0 || !case_keeps(c, p, below))
             continue;
-        out_text(o, joint);
+        text_add(o, joint);
         out_tokens(o, source_start(src, below), &src->tokens.row[below->first + below->n]);
         joint = is_block && src->tokens.row[below->first + below->n - 1].kind != T_COLON ? "; " : " ";
     }
@@ -51,13 +50,10 @@ const char *compiled_step_text(const struct compiled *c, const struct instr *k, 
     }
     from += token_is(from, "else");
     from += token_is(from, "if") || token_is(from, "require");
-    struct out o = {0};
+    struct text o = {0};
     bool is_script = token_is(from, "script") && to->kind == T_COLON;
     out_tokens(&o, from, to + is_script);
     if (to->kind == T_END || is_script)
         add_continuations(&o, c, place.line != 0 ? place.protocol : NULL, src, line, is_script);
-    const char *text = arena_text(a, o.text == NULL ? "" : o.text, o.n);
-    a->failed |= o.failed;
-    free(o.text);
-    return text;
+    return text_to_arena(&o, a);
 }

@@ -16,14 +16,6 @@ struct upgrade {
     LIST(struct text_edit) edits;
 };
 
-static const char *kept(struct upgrade *u, struct out *o)
-{
-    const char *text = arena_text(u->arena, o->text == NULL ? "" : o->text, o->n);
-    u->arena->failed |= o->failed;
-    free(o->text);
-    return text;
-}
-
 static void add_edit(struct upgrade *u, const struct token *at, uint32_t column, uint32_t length, const char *text)
 {
     *LIST_ADD(u->arena, &u->edits) = (struct text_edit){at->line, column, length, text};
@@ -38,15 +30,15 @@ struct case_line {
     const char *clause;                /* the new one */
 };
 
-static void add_word(struct out *o, const char **before, const char *word)
+static void add_word(struct text *o, const char **before, const char *word)
 {
-    out_text(o, o->n == 0 && (*before)[0] == ' ' ? *before + 1 : *before);
-    out_text(o, word);
+    text_add(o, o->n == 0 && (*before)[0] == ' ' ? *before + 1 : *before);
+    text_add(o, word);
     *before = " ";
 }
 
 /* The old words behind `without`, or behind `with`, but for these gates. */
-static void add_old_words(struct out *o, const char **before, const struct upgrade *u, const struct case_line *l,
+static void add_old_words(struct text *o, const char **before, const struct upgrade *u, const struct case_line *l,
                           const char *clause, uint32_t dropped)
 {
     bool inside = false;
@@ -64,7 +56,7 @@ static const char *new_clause(struct upgrade *u, const struct case_row *row, con
 {
     const uint32_t idle = row->to_mend ? 0 : row->idle, of_user = gates_of_user(u->s);
     const uint32_t needed = (of_user | row->lacks) & ~row->without & ~row->with & ~idle;
-    struct out o = {0};
+    struct text o = {0};
     const char *before = " without ";
     add_old_words(&o, &before, u, l, "without", row->without_all ? 0 : of_user & ~idle);
     before = " with ";
@@ -72,7 +64,7 @@ static const char *new_clause(struct upgrade *u, const struct case_row *row, con
         if (needed >> gate & 1)
             add_word(&o, &before, scenario_gate_name(u->s, gate));
     add_old_words(&o, &before, u, l, "with", 0);
-    return kept(u, &o);
+    return text_to_arena(&o, u->arena);
 }
 
 static struct case_line case_line_of(struct upgrade *u, uint32_t i)
@@ -107,23 +99,24 @@ static struct columns columns_of(const struct case_line *lines, uint32_t n)
     return c;
 }
 
-static void pad(struct out *o, uint32_t from, uint32_t column)
+static void pad(struct text *o, uint32_t from, uint32_t column)
 {
     do
-        out_text(o, " ");
+        text_add(o, " ");
     while (from + o->n < column && !o->failed);
 }
 
 static void edit_case(struct upgrade *u, const struct case_line *l, struct columns c)
 {
-    struct out o = {0};
+    struct text o = {0};
     if (l->clause[0] != '\0') {
         pad(&o, l->name_end, c.aligned ? c.clause : 0);
-        out_text(&o, l->clause);
+        text_add(&o, l->clause);
     }
     if (c.aligned)
         pad(&o, l->name_end, c.result);
-    add_edit(u, l->name, l->name_end, (c.aligned ? l->result->column : l->end) - l->name_end, kept(u, &o));
+    add_edit(u, l->name, l->name_end, (c.aligned ? l->result->column : l->end) - l->name_end,
+             text_to_arena(&o, u->arena));
 }
 
 /* --- the file ---------------------------------------------------------------------------------------- */
@@ -154,22 +147,22 @@ static uint32_t end_of_heading(const struct scenario *s)
 /* A file without a `case` line needs one if its case needs a safeguard. */
 static void add_case_below(struct upgrade *u, const struct line *line, const struct case_line *implied)
 {
-    struct out o = {0};
-    out_text(&o, "case today ");
-    out_text(&o, implied->clause);
-    out_text(&o, "\n");
-    *LIST_ADD(u->arena, &u->edits) = (struct text_edit){line->number + 1, 1, 0, kept(u, &o)};
+    struct text o = {0};
+    text_add(&o, "case today ");
+    text_add(&o, implied->clause);
+    text_add(&o, "\n");
+    *LIST_ADD(u->arena, &u->edits) = (struct text_edit){line->number + 1, 1, 0, text_to_arena(&o, u->arena)};
 }
 
 static void name_all_cases(struct upgrade *u, const struct line *line)
 {
     const struct token *first = line_token(unexpanded(u->s), line, 0);
     const char *before = "[";
-    struct out o = {0};
+    struct text o = {0};
     for (uint32_t i = 0; i < u->s->cases.n; i++)
         add_word(&o, &before, u->s->cases.row[i].name);
-    out_text(&o, "] ");
-    add_edit(u, first, first->column, 0, kept(u, &o));
+    text_add(&o, "] ");
+    add_edit(u, first, first->column, 0, text_to_arena(&o, u->arena));
 }
 
 static bool becomes_requirement(const struct scenario *s, const struct line *written)

@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 
 #include "scenarios/runner/encoding.h"
+#include "scenarios/text_buffer.h"
 
 void (*files_skips_real)(const char *path);
 bool files_reports_dot_real;
@@ -195,34 +196,22 @@ enum file_problem files_add(struct files *f, const char *path)
     return S_ISDIR(st.st_mode) ? add_folder(f, path) : push(f, join(path, NULL));
 }
 
-/* Reads in_file to its end into a block that grows. */
 static enum file_problem read_all(FILE *in_file, size_t most, char **bytes, size_t *n)
 {
-    size_t capacity = 0, have = 0;
-    char *block = NULL;
-    for (;;) {
-        if (have == capacity) {
-            capacity = capacity == 0 ? 16384 : 2 * capacity;
-            char *grown = realloc(block, capacity);
-            if (grown == NULL) {
-                free(block);
-                return FILE_NO_MEMORY;
-            }
-            block = grown;
-        }
-        size_t got = fread(block + have, 1, capacity - have, in_file);
-        have += got;
-        bool large = have > most;
-        if (large || (got == 0 && ferror(in_file))) {
-            free(block);
-            return large ? FILE_TOO_LARGE : FILE_UNREADABLE;
-        }
-        if (got == 0)
-            break;
+    struct text content = {0};
+    char chunk[16384];
+    size_t got;
+    do {
+        got = fread(chunk, 1, sizeof chunk, in_file);
+        text_bytes(&content, chunk, got);
+    } while (got == sizeof chunk && content.n <= most && !content.failed);
+    bool too_large = content.n > most;
+    if (too_large || ferror(in_file)) {
+        text_free(&content);
+        return too_large ? FILE_TOO_LARGE : FILE_UNREADABLE;
     }
-    *bytes = block;
-    *n = have;
-    return FILE_OK;
+    *bytes = text_detach(&content, n);
+    return *bytes != NULL ? FILE_OK : FILE_NO_MEMORY;
 }
 
 enum file_problem file_read(const char *path, char **bytes, size_t *n, int *error)

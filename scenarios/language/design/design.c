@@ -45,7 +45,7 @@ static void sort_edits(struct text_edit *row, uint32_t n)
 
 char *rewrite_end(struct rewrite *w, size_t *length)
 {
-    struct out o = {.failed = w->arena.failed};
+    struct text o = {.failed = w->arena.failed};
     uint32_t next = 0, n_edits = o.failed ? 0 : w->edits.n;
     sort_edits(w->edits.row, n_edits);
     for (uint32_t number = 1; number <= w->s->src.starts.n; number++) {
@@ -54,21 +54,17 @@ char *rewrite_end(struct rewrite *w, size_t *length)
         for (; next < n_edits && w->edits.row[next].line == number; next++) {
             const struct text_edit *e = &w->edits.row[next];
             size_t at = e->column - 1 < n ? e->column - 1 : n;
-            out_bytes(&o, line + done, at > done ? at - done : 0);
-            out_text(&o, e->text);
+            text_bytes(&o, line + done, at > done ? at - done : 0);
+            text_add(&o, e->text);
             done = at + e->length > done ? at + e->length : done;
         }
-        out_bytes(&o, line + done, n - done);
-        out_text(&o, n > 0 || number < w->s->src.starts.n ? "\n" : "");
+        text_bytes(&o, line + done, n - done);
+        text_add(&o, n > 0 || number < w->s->src.starts.n ? "\n" : "");
     }
     for (; next < n_edits; next++)
-        out_text(&o, w->edits.row[next].text);
+        text_add(&o, w->edits.row[next].text);
     arena_free(&w->arena);
-    *length = o.n;
-    if (!o.failed)
-        return o.text;
-    free(o.text);
-    return NULL;
+    return text_detach(&o, length);
 }
 
 bool rewrite_edits(struct rewrite *w, struct text_edits *out)
@@ -91,26 +87,24 @@ void rewrite_setting(struct rewrite *w, const struct line *line)
     if (set == NULL)
         return;
     const struct token *first = line_start(w->s, line) + 3, *last = line_token(w->s, line, line->n - 1);
-    struct out o = {0};
+    struct text o = {0};
     out_setting(&o, set);
     rewrite_at(w, line->number, first->column, last->column + last->length - first->column, "%s",
-               o.failed ? "" : o.text);
-    w->arena.failed |= o.failed;
-    free(o.text);
+               text_to_arena(&o, &w->arena));
 }
 
 void rewrite_use(struct rewrite *w, const struct line *line)
 {
-    struct out o = {0};
+    struct text o = {0};
     for (const struct protocol *p = w->s->protocols; p != NULL; p = p->next)
         if (p->used_at == line->number)
             (void)out_lines(&o, p->src, p->line, p->end);
     w->arena.failed |= o.failed;
     if (o.n > 0) {
         rewrite_at(w, line->number, 1, 0, "# in place of: ");
-        rewrite_at(w, line->number, END_OF_LINE, 0, "\n%.*s", (int)o.n - 1, o.text);
+        rewrite_at(w, line->number, END_OF_LINE, 0, "\n%.*s", (int)o.n - 1, o.bytes);
     }
-    free(o.text);
+    text_free(&o);
 }
 
 uint32_t next_user_line(const struct scenario *s, uint32_t i)

@@ -7,7 +7,6 @@
 #include "scenarios/language/design/fix_part.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #define BIT(n) (UINT32_C(1) << (n))
 #define MOVING_EDITS (BIT(EDIT_RELEASE_LAST) | BIT(EDIT_TRANSACTION))
@@ -356,20 +355,18 @@ static bool take_out(struct fixing *f, uint32_t i, const char *word, uint32_t wo
         return true;
     }
     const struct token *last = &t[words - 1];
-    struct out cases = {0};
+    struct text cases = {0};
     for (uint32_t k = 0; k < f->w.s->cases.n; k++) {
         const struct case_row *row = &f->w.s->cases.row[k];
         if (!line_kept(f->w.s, line_at(f, i), k, row->off))
             continue;
-        out_text(&cases, cases.text == NULL ? "" : " ");
-        out_text(&cases, line_at(f, row->line)->implied ? "today" : row->name);
+        text_add(&cases, cases.n == 0 ? "" : " ");
+        text_add(&cases, line_at(f, row->line)->implied ? "today" : row->name);
     }
     rewrite_at(&f->w, t->line, t[-1].column + t[-1].length, last->column + last->length - t[-1].column - t[-1].length,
                "%s", "");
     rewrite_at(&f->w, last->line, END_OF_LINE, 0, "\n%*s[%s] %s", (int)indent_below(f, f->top), "",
-               cases.text == NULL ? "" : cases.text, text_of(f, t, last + 1));
-    f->w.arena.failed |= cases.failed;
-    free(cases.text);
+               text_to_arena(&cases, &f->w.arena), text_of(f, t, last + 1));
     return true;
 }
 
@@ -461,16 +458,16 @@ static void add_case(struct fixing *f, struct fix_copy copy)
     const struct case_row *row = &s->cases.row[f->base];
     const struct line *last = line_at(f, s->cases.row[s->cases.n - 1].line);
     const char *clause = "", *before = " with ";
-    struct out o = {0};
-    out_text(&o, last->implied ? "\ncase today\ncase " : "\ncase ");
-    out_text(&o, f->told->case_name);
+    struct text o = {0};
+    text_add(&o, last->implied ? "\ncase today\ncase " : "\ncase ");
+    text_add(&o, f->told->case_name);
     for (const struct token *t = start_at(f, row->line) + 2; t < &s->src.tokens.row[row->result]; t++) {
         int32_t gate = t->kind == T_WORD ? gate_find(&s->own_gates, t->text) : -1;
         if (token_is(t, "with") || token_is(t, "without")) {
             clause = token_is(t, "with") ? " with" : " without";
         } else if (gate < 0 || !(f->told->gates >> gate & 1)) {
-            out_text(&o, clause);
-            out_text(&o, " ");
+            text_add(&o, clause);
+            text_add(&o, " ");
             out_token(&o, t);
             before = clause[0] == '\0' ? before : strcmp(clause, " with") == 0 ? " " : " with ";
             clause = "";
@@ -479,16 +476,14 @@ static void add_case(struct fixing *f, struct fix_copy copy)
     for (uint32_t gate = 0; gate < GATES_MAX; gate++) {
         if (!(f->told->gates >> gate & 1))
             continue;
-        out_text(&o, before);
-        out_text(&o, scenario_gate_name(s, gate));
+        text_add(&o, before);
+        text_add(&o, scenario_gate_name(s, gate));
         before = " ";
     }
     while (last->implied || last->n == 0)
         last--;
-    f->w.arena.failed |= o.failed;
-    rewrite_at(&f->w, last->number, END_OF_LINE, 0, "%s %s%s", o.failed ? "" : o.text,
+    rewrite_at(&f->w, last->number, END_OF_LINE, 0, "%s %s%s", text_to_arena(&o, &f->w.arena),
                copy.claim != NULL ? copy.claim : default_claim(f), copy.comment);
-    free(o.text);
 }
 
 static void apply(struct fixing *f, uint32_t edits, uint32_t i)

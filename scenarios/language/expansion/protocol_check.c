@@ -29,13 +29,13 @@ bool text_is_protocol(const char *text, size_t n)
            has_line(text, n, "protocol");
 }
 
-static void out_pair(struct out *o, const char *first, const char *second)
+static void out_pair(struct text *o, const char *first, const char *second)
 {
-    out_text(o, first);
-    out_text(o, second);
+    text_add(o, first);
+    text_add(o, second);
 }
 
-static void write_program(struct out *o, const struct protocol *p)
+static void write_program(struct text *o, const struct protocol *p)
 {
     static const char *const steps[][2] = {{"acquire", "acquire it"},
                                            {"renew", "keep it"},
@@ -49,7 +49,7 @@ static void write_program(struct out *o, const struct protocol *p)
                                            {"fail", "fail job"},
                                            {"reap", "reap it"}};
     out_pair(o, p->is_queue ? "\n  job \"a\"" : "", "\nnode its-user\nits-user:");
-    out_text(o, p->is_server ? "\n  ping it" : "");
+    text_add(o, p->is_server ? "\n  ping it" : "");
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++)
         if (protocol_has(p, steps[i][0]))
             out_pair(o, "\n  ", steps[i][1]);
@@ -57,7 +57,7 @@ static void write_program(struct out *o, const struct protocol *p)
 
 static void check_with(const struct protocol *p, uint32_t chosen, const char *choice, struct diags *d)
 {
-    struct out o = {0};
+    struct text o = {0};
     if (d->total > 0 || d->no_memory)
         return;
     out_pair(&o, p->src->text, "\ncase plain holds\nuntil 1m\n");
@@ -75,9 +75,9 @@ static void check_with(const struct protocol *p, uint32_t chosen, const char *ch
     }
     write_program(&o, p);
     if (!o.failed)
-        scenario_check_protocol(o.text, o.n, d);
+        scenario_check_protocol(o.bytes, o.n, d);
     d->no_memory |= o.failed;
-    free(o.text);
+    text_free(&o);
     for (uint32_t i = 0; i < d->n; i++)
         if (d->row[i].line > p->src->starts.n) {
             d->row[i].line = p->src->lines.row[p->line].number;
@@ -97,27 +97,27 @@ static void check(const struct protocol *p, struct diags *d)
     }
 }
 
-static void describe(struct out *o, const struct protocol *p)
+static void describe(struct text *o, const struct protocol *p)
 {
     out_pair(o, "  ", protocol_kind(p));
     out_pair(o, " NAME ", p->name);
     out_pair(o, p->title[0] == '\0' ? "" : ": ", p->title);
-    out_text(o, p->is_server ? "\n      replicas NUMBER" : "");
+    text_add(o, p->is_server ? "\n      replicas NUMBER" : "");
     for (const struct line *line = &p->src->lines.row[p->line + 1]; line < p->src->lines.row + p->body; line++) {
         if (line->n == 0)
             continue;
-        out_text(o, "\n      ");
+        text_add(o, "\n      ");
         out_tokens(o, source_start(p->src, line), source_start(p->src, line) + line->n);
         if (line->comment != NULL)
             out_pair(o, "  ", line->comment);
     }
-    out_text(o, "\n");
+    text_add(o, "\n");
 }
 
 char *protocol_file_text(const char *text, size_t n, enum protocol_text what, struct diags *d)
 {
     struct scenario s = {0};
-    struct out o = {0};
+    struct text o = {0};
     *d = (struct diags){0};
     protocol_file_read(&s, "", text, n, 0, d);
     for (const struct protocol *p = s.protocols; p != NULL && d->total == 0 && !s.arena.failed; p = p->next) {
@@ -128,10 +128,11 @@ char *protocol_file_text(const char *text, size_t n, enum protocol_text what, st
         for (uint32_t i = 0; what == PROTOCOL_CANONICAL && p->next == NULL && i < p->src->lines.n; i++)
             out_line(&o, p->src, &p->src->lines.row[i]);
     }
-    d->no_memory |= s.arena.failed || o.failed;
+    char *result = text_detach(&o, NULL);
+    d->no_memory |= s.arena.failed || result == NULL;
     arena_free(&s.arena);
     if (d->total == 0 && !d->no_memory)
-        return o.text;
-    free(o.text);
+        return result;
+    free(result);
     return NULL;
 }

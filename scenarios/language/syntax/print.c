@@ -9,51 +9,29 @@
  */
 #include "scenarios/language/syntax/print.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-void out_bytes(struct out *o, const char *text, size_t n)
+static void out_string(struct text *o, const char *text)
 {
-    if (o->failed)
-        return;
-    if (o->n + n + 1 > o->size) {
-        size_t size = (o->n + n + 1) * 2;
-        char *grown = realloc(o->text, size);
-        if (grown == NULL) {
-            o->failed = true;
-            return;
-        }
-        o->text = grown;
-        o->size = size;
-    }
-    memcpy(o->text + o->n, text, n);
-    o->n += n;
-    o->text[o->n] = '\0';
-}
-
-void out_text(struct out *o, const char *text) { out_bytes(o, text, strlen(text)); }
-
-static void out_string(struct out *o, const char *text)
-{
-    out_text(o, "\"");
+    text_add(o, "\"");
     for (; *text != '\0'; text++) {
         if (*text == '"' || *text == '\\')
-            out_text(o, "\\");
-        out_bytes(o, text, 1);
+            text_add(o, "\\");
+        text_bytes(o, text, 1);
     }
-    out_text(o, "\"");
+    text_add(o, "\"");
 }
 
-void out_token(struct out *o, const struct token *t)
+void out_token(struct text *o, const struct token *t)
 {
     char duration[48];
     if (t->kind == T_STRING) {
         out_string(o, t->text);
     } else if (t->kind == T_DURATION) {
         duration_format(t->value, duration, sizeof duration);
-        out_text(o, duration);
+        text_add(o, duration);
     } else {
-        out_text(o, t->text);
+        text_add(o, t->text);
     }
 }
 
@@ -78,7 +56,7 @@ static bool would_be_fraction(const struct token *t)
     return t->kind == T_NUMBER && t[1].kind == T_DOT && t[2].text[0] >= '0' && t[2].text[0] <= '9';
 }
 
-void out_tokens(struct out *o, const struct token *from, const struct token *to)
+void out_tokens(struct text *o, const struct token *from, const struct token *to)
 {
     for (const struct token *t = from; t < to; t++) {
         out_token(o, t);
@@ -87,38 +65,35 @@ void out_tokens(struct out *o, const struct token *from, const struct token *to)
         bool divides = (t > from && is_division(t)) || is_division(t + 1);
         if (divides || (t + 2 < to && would_be_fraction(t)) ||
             (!glues_right(t->kind) && !glues_left(t[1].kind) && !is_sign(t)))
-            out_text(o, " ");
+            text_add(o, " ");
     }
 }
 
 const char *tokens_text(struct arena *a, const struct token *from, const struct token *to)
 {
-    struct out o = {0};
+    struct text o = {0};
     out_tokens(&o, from, to);
-    const char *text = arena_text(a, o.text == NULL ? "" : o.text, o.n);
-    a->failed |= o.failed;
-    free(o.text);
-    return text;
+    return text_to_arena(&o, a);
 }
 
-void out_line_begin(struct out *o, const struct line *line)
+void out_line_begin(struct text *o, const struct line *line)
 {
     if (line->blank_before)
-        out_text(o, "\n");
+        text_add(o, "\n");
     for (uint32_t i = 0; i < line->depth; i++)
-        out_text(o, "  ");
+        text_add(o, "  ");
 }
 
-void out_line_end(struct out *o, const struct line *line)
+void out_line_end(struct text *o, const struct line *line)
 {
     if (line->n > 0 && line->comment != NULL)
-        out_text(o, "  ");
+        text_add(o, "  ");
     if (line->comment != NULL)
-        out_text(o, line->comment);
-    out_text(o, "\n");
+        text_add(o, line->comment);
+    text_add(o, "\n");
 }
 
-void out_line(struct out *o, const struct source *src, const struct line *line)
+void out_line(struct text *o, const struct source *src, const struct line *line)
 {
     const struct token *first = &src->tokens.row[line->first];
     out_line_begin(o, line);
@@ -127,7 +102,7 @@ void out_line(struct out *o, const struct source *src, const struct line *line)
     out_line_end(o, line);
 }
 
-uint32_t out_lines(struct out *o, const struct source *src, uint32_t first, uint32_t end)
+uint32_t out_lines(struct text *o, const struct source *src, uint32_t first, uint32_t end)
 {
     uint32_t n = 0;
     for (uint32_t i = first; i < end; i++) {
@@ -149,27 +124,22 @@ const struct token *line_setting(const struct scenario *s, const struct line *li
     return found;
 }
 
-void out_setting(struct out *o, const struct token *value)
+void out_setting(struct text *o, const struct token *value)
 {
     struct token positive = *value;
-    out_text(o, value->value < 0 ? "-" : "");
+    text_add(o, value->value < 0 ? "-" : "");
     positive.value = value->value < 0 ? -value->value : value->value;
     out_token(o, &positive);
 }
 
 char *scenario_print(const struct scenario *s, size_t *length)
 {
-    struct out o = {0};
+    struct text o = {0};
     s = unexpanded(s);
-    out_bytes(&o, "", 0);
     for (uint32_t i = 0; i < s->src.lines.n; i++)
         if (!s->src.lines.row[i].implied)
             out_line(&o, &s->src, &s->src.lines.row[i]);
-    *length = o.n;
-    if (!o.failed)
-        return o.text;
-    free(o.text);
-    return NULL;
+    return text_detach(&o, length);
 }
 
 /* --- what a file means ---------------------------------------------------------------------------- */
@@ -194,10 +164,10 @@ static uint64_t hash_lines(const struct scenario *s, uint64_t h)
         const struct token *word = line_start(s, line), *first = line_token(s, line, 0);
         bool described = line->depth == 0 && (token_is(word, "rule") || is_gate_word(word)) &&
                          !line_is_program(s, line);
-        struct out o = {0};
+        struct text o = {0};
         out_tokens(&o, first, first + line->n - (described && first[line->n - 1].kind == T_STRING));
-        h = hash_step(hash_step(h, line->depth), o.failed ? 0 : hash_bytes(o.text, o.n));
-        free(o.text);
+        h = hash_step(hash_step(h, line->depth), o.failed ? 0 : hash_bytes(o.bytes, o.n));
+        text_free(&o);
         if (o.failed)
             return 0;
     }

@@ -6,30 +6,23 @@
 #define FENCEPOST_LANGUAGE_PRINT_H
 
 #include "scenarios/language/syntax/tree.h"
+#include "scenarios/text_buffer.h"
 
-struct out {
-    char *text; /* malloc'd, NUL-terminated; the caller frees it */
-    size_t n, size;
-    bool failed; /* no memory: what came after is lost */
-};
-
-void out_bytes(struct out *o, const char *text, size_t n);
-void out_text(struct out *o, const char *text);
-void out_token(struct out *o, const struct token *t);
+void out_token(struct text *o, const struct token *t);
 /* Evenly spaced, as the canonical form has them. */
-void out_tokens(struct out *o, const struct token *from, const struct token *to);
-void out_line(struct out *o, const struct source *src, const struct line *line);
+void out_tokens(struct text *o, const struct token *from, const struct token *to);
+void out_line(struct text *o, const struct source *src, const struct line *line);
+/* What out_line() puts before the tokens, and behind them. */
+void out_line_begin(struct text *o, const struct line *line);
+void out_line_end(struct text *o, const struct line *line);
 /* The lines of these indices, without a blank line before the first. Returns how many lines that made. */
-uint32_t out_lines(struct out *o, const struct source *src, uint32_t first, uint32_t end);
+uint32_t out_lines(struct text *o, const struct source *src, uint32_t first, uint32_t end);
 
 /* The value that --set gives to this `param` line. NULL: none. */
 const struct token *line_setting(const struct scenario *s, const struct line *line);
-void out_setting(struct out *o, const struct token *value);
+void out_setting(struct text *o, const struct token *value);
 
 /* Tokens from..to in canonical form, in the arena. */
 const char *tokens_text(struct arena *a, const struct token *from, const struct token *to);
 
 #endif
-/* What out_line() puts before the tokens, and behind them. */
-void out_line_begin(struct out *o, const struct line *line);
-void out_line_end(struct out *o, const struct line *line);
