@@ -243,3 +243,16 @@ name_id ledger_last_holder(const struct record *records, uint32_t n, name_id res
             holder = r->object;
     return holder;
 }
+
+bool ledger_was_granted(const struct record *records, uint32_t number, name_id process)
+{
+    ASSERT(number > 0);
+    const struct record *end = &records[number - 1];
+    int of = judge_of_field[end->verb] - 1;
+    ASSERT(of >= 0);
+    for (const struct record *r = records; r < end; r++)
+        if (r->verb == V_GRANTS && r->object == process && r->tag[GRANTS_OF] == end->tag[of] &&
+            r->field[GRANTS_OF] == end->field[of])
+            return true;
+    return false;
+}

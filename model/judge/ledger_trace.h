@@ -62,5 +62,7 @@ struct ledger_past ledger_before(const struct record *records, uint32_t number);
 bool ledger_is_last_renewal(const struct record *records, uint32_t n, uint32_t number);
 /* Who got the lock, job or row of this name last, in n records. NONE16: nobody. */
 name_id ledger_last_holder(const struct record *records, uint32_t n, name_id resource);
+/* Whether this process got the job or row that record `number` names, at any time before that record. */
+bool ledger_was_granted(const struct record *records, uint32_t number, name_id process);
 
 #endif

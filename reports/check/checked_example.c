@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "model/judge/ledger_trace.h"
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
 #include "reports/verdict/reason.h"
@@ -72,14 +73,7 @@ static bool had_the_job(const struct run *r, const struct violation *v)
 {
     uint32_t n;
     const struct record *trace = sim_trace(r->sim, &n);
-    if (v->record > n)
-        return false;
-    const struct record *end = &trace[v->record - 1];
-    struct value job = record_field(&r->c->sim, end, "of");
-    for (const struct record *e = trace; e < end; e++)
-        if (e->verb == V_GRANTS && e->object == v->node && e->tag[GRANTS_OF] == job.tag && e->field[GRANTS_OF] == job.v)
-            return true;
-    return false;
+    return v->record <= n && ledger_was_granted(trace, v->record, v->node);
 }
 
 static struct text result_harm(const struct run *r)
