@@ -17,6 +17,7 @@
 
 #include <inttypes.h>
 #include <signal.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -48,7 +49,7 @@ static void report_bug(const char *expression, const char *file, int line)
     abort();
 }
 
-/* --- the tables -------------------------------------------------------------------------------------------- */
+/* --- the table of commands --------------------------------------------------------------------------------- */
 
 enum {
     ON_RUN = FORMAT_OF_RUN,
@@ -171,193 +172,491 @@ static const struct command commands[] = {
 };
 #define COMMANDS (sizeof commands / sizeof *commands)
 
-enum option_id {
-    OPT_CASE,
-    OPT_SET,
-    OPT_WITHOUT,
-    OPT_WITH,
-    OPT_FAULT,
-    OPT_ONLY,
-    OPT_VARY,
-    OPT_FIX,
-    OPT_STRICT,
-    OPT_WORK,
-    OPT_DRY,
-    OPT_WARNINGS,
-    OPT_POINTS,
-    OPT_GRADE,
-    OPT_NOTES,
-    OPT_COMMANDS,
-    OPT_FORMAT,
-    OPT_JSON,
-    OPT_QUIET,
-    OPT_VERBOSE,
-    OPT_OUTPUT,
-    OPT_SCHEDULES,
-    OPT_TIME,
-    OPT_SEED,
-    OPT_JOBS,
-    OPT_STRATEGY,
-    OPT_FIND,
-    OPT_REACH,
-    OPT_REDISCOVER,
-    OPT_FAULTS,
-    OPT_MEMORY,
-    OPT_STEPS,
-    OPT_ENUMERATE,
-    OPT_SEEDS,
-    OPT_KEEP_GOING,
-    OPT_STATE,
-    OPT_SHARD,
-    OPT_MERGE,
-    OPT_AS_IS,
-    OPT_TO_INPUT,
-    OPT_WORKLOAD,
-    OPT_ROUNDS,
-    OPT_COUNTS,
-    OPT_DESIGNS,
-    OPT_PAGES,
-    OPT_CODE,
-    OPT_SEE,
-    OPT_WORDS,
-    OPT_REAL,
-    OPT_USER,
-    OPT_REPEAT,
-    OPT_HELP
-};
+/* --- what the options do ----------------------------------------------------------------------------------- */
+
+static void *member_of(struct options *o, const struct option_use *use) { return (char *)o + use->option->offset; }
+
+static int take_flag(struct options *o, const struct option_use *use)
+{
+    bool *flag = member_of(o, use);
+    *flag = true;
+    return STATUS_GOOD;
+}
+
+static int take_string(struct options *o, const struct option_use *use)
+{
+    const char **string = member_of(o, use);
+    *string = use->value;
+    return STATUS_GOOD;
+}
+
+static int take_number(struct options *o, const struct option_use *use)
+{
+    const struct option_word *w = use->option;
+    uint32_t *number = member_of(o, use);
+    uint64_t value;
+    int status = looking_take_number(w->name, use->value, w->least, w->most, &value);
+    if (status == STATUS_GOOD)
+        *number = (uint32_t)value;
+    return status;
+}
+
+/* The value is NAME=VALUE, and is cut in two. */
+static int take_setting(struct options *o, const struct option_use *use)
+{
+    char *value = use->value;
+    char *equals = strchr(value, '=');
+    if (equals == NULL || equals == value) {
+        front_complain("--set takes NAME=VALUE, not '%s'", value);
+        return STATUS_WRONG;
+    }
+    if (o->n_settings == SETTINGS_MAX) {
+        front_complain("--set can be given at most %d times", SETTINGS_MAX);
+        return STATUS_WRONG;
+    }
+    *equals = '\0';
+    o->setting[o->n_settings].name = value;
+    o->setting[o->n_settings++].value = equals + 1;
+    return STATUS_GOOD;
+}
+
+/* The value is LINK=WORDS, and is cut in two. */
+static int take_see_also(struct options *o, const struct option_use *use)
+{
+    char *value = use->value;
+    char *equals = strchr(value, '=');
+    if (equals == NULL || equals == value || equals[1] == '\0') {
+        front_complain("--see takes LINK=WORDS, not '%s'", value);
+        return STATUS_WRONG;
+    }
+    if (o->n_links == SEE_ALSO_MAX) {
+        front_complain("--see can be given at most %d times", SEE_ALSO_MAX);
+        return STATUS_WRONG;
+    }
+    *equals = '\0';
+    o->link[o->n_links++] = (struct see_also){value, equals + 1};
+    return STATUS_GOOD;
+}
+
+/* The value is LINE=FAULT. */
+static int take_fault(struct options *o, const struct option_use *use)
+{
+    char *value = use->value;
+    char *equals = strchr(value, '=');
+    uint64_t line;
+    if (equals == NULL) {
+        front_complain("--fault takes LINE=FAULT, as in --fault '25=at 5s: pause w1 for 2s', or LINE=none, not '%s'",
+                       value);
+        return STATUS_WRONG;
+    }
+    if (o->n_revisions == REVISIONS_MAX) {
+        front_complain("--fault can be given at most %d times", REVISIONS_MAX);
+        return STATUS_WRONG;
+    }
+    *equals = '\0';
+    int status = looking_take_number("--fault", value, 1, UINT32_MAX - 1, &line);
+    if (status != STATUS_GOOD)
+        return status;
+    for (uint32_t i = 0; i < o->n_revisions; i++)
+        if (o->revision[i].line == line) {
+            front_complain("--fault %s is given twice; remove one", value);
+            return STATUS_WRONG;
+        }
+    o->revision[o->n_revisions++] = (struct revision){(uint32_t)line, equals + 1};
+    return STATUS_GOOD;
+}
+
+static int take_only_fault(struct options *o, const char *fault)
+{
+    static const char *const firsts[] = {"at ", "before ", "after ", "until ", "limit ", "start "};
+    bool good = strcmp(fault, REVISION_NONE) == 0;
+    for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
+        good |= strncmp(fault, firsts[i], strlen(firsts[i])) == 0 && strpbrk(fault, "\r\n") == NULL;
+    if (!good) {
+        front_complain("--only takes faults with their time or event, joined by ';', as in --only 'at 5s: pause w1 for "
+                       "2s; at 6s: crash w2', or none; but it has '%.200s'",
+                       fault);
+        return STATUS_WRONG;
+    }
+    if (o->n_only == ONLY_MAX) {
+        front_complain("--only takes at most %d faults in all", ONLY_MAX);
+        return STATUS_WRONG;
+    }
+    o->only[o->n_only++] = fault;
+    return STATUS_GOOD;
+}
+
+/* The first ';' that is in no text and in no comment. NULL: there is none. */
+static char *find_separator(char *line)
+{
+    bool in_text = false;
+    for (char *p = line; *p != '\0'; p++) {
+        if (in_text && p[0] == '\\' && p[1] != '\0')
+            p++;
+        else if (*p == '"')
+            in_text = !in_text;
+        else if (!in_text && p[0] == '#' && (p[1] < '0' || p[1] > '9'))
+            return NULL;
+        else if (!in_text && *p == ';')
+            return p;
+    }
+    return NULL;
+}
+
+/* The value is cut at each ';'. */
+static int take_only(struct options *o, const struct option_use *use)
+{
+    char *value = use->value;
+    int status = STATUS_GOOD;
+    do {
+        char *fault = value + strspn(value, " "), *separator = find_separator(fault);
+        if (separator == NULL)
+            return take_only_fault(o, fault);
+        value = separator + 1;
+        while (separator > fault && separator[-1] == ' ')
+            separator--;
+        *separator = '\0';
+        status = take_only_fault(o, fault);
+    } while (status == STATUS_GOOD && value[strspn(value, " ")] != '\0');
+    return status;
+}
+
+static int take_strict(struct options *o, const struct option_use *use)
+{
+    const char *value = use->value;
+    o->strict = value == NULL || o->strict == STRICT_ALL ? STRICT_ALL : STRICT_HALF_DONE;
+    o->must_be_safe |= value != NULL && strcmp(value, "safe") == 0;
+    if (value == NULL || strcmp(value, "half-done") == 0 || strcmp(value, "safe") == 0)
+        return STATUS_GOOD;
+    front_complain("--strict stands alone, or as --strict=half-done or --strict=safe, but it has the value '%.200s'",
+                   value);
+    return STATUS_WRONG;
+}
+
+/* The value is NAME=VALUES, and is cut in two. */
+static int take_vary(struct options *o, const struct option_use *use)
+{
+    char *value = use->value;
+    char *equals = strchr(value, '=');
+    if (equals == NULL || equals == value || o->vary != NULL || strcspn(value, " \t\r\n#") < (size_t)(equals - value)) {
+        front_complain("--vary takes one name and its values, as in --vary ttl=10s,30s,1m");
+        return STATUS_WRONG;
+    }
+    *equals = '\0';
+    o->vary = value;
+    o->values = equals + 1;
+    return STATUS_GOOD;
+}
+
+static int take_words(struct options *o, const struct option_use *use)
+{
+    if (o->n_words == WORDS_PAGES_MAX) {
+        front_complain("--words can be given at most %d times", WORDS_PAGES_MAX);
+        return STATUS_WRONG;
+    }
+    o->words[o->n_words++] = use->value;
+    return STATUS_GOOD;
+}
+
+static const char *too_many_cases(const struct command *c)
+{
+    switch (c->bit) {
+    case ON_RUN: return "run takes one --case; without it, it runs every case";
+    case ON_REPORT: return "report takes one --case; without it, a page has every case";
+    case ON_CHECK: return "check takes one --case; without it, it checks every case";
+    case ON_COVERAGE: return "coverage takes one --case; without it, the report has every design";
+    case ON_TRACE: return "trace takes one --case: it shows one run";
+    case ON_EXPLAIN: return "explain takes one --case: it explains one run";
+    case ON_DIFF: return "diff takes at most two --case: it compares two runs";
+    default: return "a search takes one --case; without it, it searches every case that should hold";
+    }
+}
+
+static int take_case(struct options *o, const struct option_use *use)
+{
+    uint32_t most = use->command->bit == ON_DIFF ? 2 : 1;
+    if (o->n_cases == most) {
+        front_complain("%s", too_many_cases(use->command));
+        return STATUS_WRONG;
+    }
+    o->case_name[o->n_cases++] = use->value;
+    return STATUS_GOOD;
+}
+
+/* The last format wins. The value is NULL for --json, which commands without --format have too. */
+static int take_format(struct options *o, const struct option_use *use)
+{
+    const char *name = use->value;
+    enum format earlier = o->format;
+    if (name == NULL)
+        o->format = FORMAT_JSON;
+    else if (front_take_format(o, use->command->name, use->command->bit, name) != STATUS_GOOD)
+        return STATUS_WRONG;
+    if (o->format_given && o->format != earlier)
+        front_complain("warning: %s%s overrides the earlier format, %s", name == NULL ? "--" : "--format ",
+                       format_table[o->format].name, format_table[earlier].name);
+    o->format_given = true;
+    return STATUS_GOOD;
+}
+
+/* "4" or "10%". */
+static int take_work(struct options *o, const struct option_use *use)
+{
+    const char *value = use->value;
+    const char *end = value;
+    uint32_t n = 0;
+    for (; *end >= '0' && *end <= '9' && n <= 100000; end++)
+        n = 10 * n + (uint32_t)(*end - '0');
+    if (n >= 1 && n <= 100000 && (*end == '\0' || strcmp(end, "%") == 0)) {
+        o->work = *end == '%' ? n : 100 * n;
+        return STATUS_GOOD;
+    }
+    front_complain("--work takes a whole number from 1 to 100000, or a percentage such as 50%%, not '%s'", value);
+    return STATUS_WRONG;
+}
+
+static int take_steps(struct options *o, const struct option_use *use)
+{
+    int status = looking_take_number("--steps", use->value, 1, UINT64_C(1) << 40, &o->look.steps);
+    o->look.steps *= 1000000;
+    return status;
+}
+
+static int take_schedules(struct options *o, const struct option_use *use)
+{
+    o->look.has_schedules = true;
+    return looking_take_number("--schedules", use->value, 1, UINT64_C(1) << 50, &o->look.schedules);
+}
+
+static int take_without(struct options *o, const struct option_use *use)
+{
+    if (strcmp(use->value, "all") != 0)
+        return front_take_gate(o, &o->without, use->value);
+    o->without_all = true;
+    return STATUS_GOOD;
+}
+
+static int take_with(struct options *o, const struct option_use *use)
+{
+    if (strcmp(use->value, "all") != 0)
+        return front_take_gate(o, &o->put_back, use->value);
+    front_complain("--with takes one safeguard at a time; only --without takes 'all'");
+    return STATUS_WRONG;
+}
+
+static int take_output(struct options *o, const struct option_use *use)
+{
+    bool is_stdout = strcmp(use->value, "-") == 0 && (use->command->bit & (ON_LOOKING | ON_NEW));
+    o->output = is_stdout ? NULL : use->value;
+    return STATUS_GOOD;
+}
+
+static int take_seed(struct options *o, const struct option_use *use)
+{
+    return looking_take_number("--seed", use->value, 0, INT64_MAX, &o->look.seed);
+}
+
+static int take_time(struct options *o, const struct option_use *use)
+{
+    return looking_take_time("--time", use->value, &o->look.time);
+}
+
+static int take_memory(struct options *o, const struct option_use *use)
+{
+    return looking_take_bytes("--memory", use->value, &o->look.memory);
+}
+
+static int take_strategy(struct options *o, const struct option_use *use)
+{
+    return looking_take_arm(use->value, &o->look.arms);
+}
+
+static int take_find(struct options *o, const struct option_use *use) { return looking_take_find(use->value, o); }
+
+static int take_reach(struct options *o, const struct option_use *use)
+{
+    return looking_take_reach(use->value, &o->look);
+}
+
+static int take_rediscover(struct options *o, const struct option_use *use)
+{
+    return looking_take_rediscover(use->value, &o->look.rediscover);
+}
+
+static int take_shard(struct options *o, const struct option_use *use)
+{
+    return looking_take_shard(use->value, &o->look.shard, &o->look.shards);
+}
+
+static int take_workload(struct options *o, const struct option_use *use) { return bench_take_workload(o, use->value); }
+
+/* --- the table of options ---------------------------------------------------------------------------------- */
+
+/* A row ends with its action: a function in `.take`, or one of these three, which set a member of struct options.
+ * A member of the wrong type does not compile. */
+/* clang-format off */
+#define OFFSET_OF(type, member) _Generic(((struct options *)NULL)->member, type: offsetof(struct options, member))
+/* clang-format on */
+#define FLAG(member) .take = take_flag, .offset = OFFSET_OF(bool, member)
+#define STRING(member) .take = take_string, .offset = OFFSET_OF(const char *, member)
+#define NUMBER(member, from, to) \
+    .take = take_number, .offset = OFFSET_OF(uint32_t, member), .least = (from), .most = (to)
+
+/* The help of a command lists its rows in this order. An option whose sentence or place differs between commands has
+ * a row for each, and those rows share their action. */
+#define CASE_ACTION .take = take_case
+#define WITHOUT_ACTION .take = take_without
+#define JSON_ACTION .take = take_format, .traits = REAL_TOO
+#define OUTPUT_ACTION .take = take_output, .traits = REAL_TOO | MERGE_TOO
+#define SCHEDULES_ACTION .take = take_schedules, .traits = REAL_TOO
+#define TIME_ACTION .take = take_time, .traits = REAL_TOO
+#define JOBS_ACTION NUMBER(look.jobs, 1, 64), .traits = REAL_TOO
+#define FIND_ACTION .take = take_find, .traits = REAL_TOO
+#define FAULTS_ACTION NUMBER(look.faults, 0, EXPLORE_FAULTS_MAX)
 
 static const struct option_word options_table[] = {
     {"--vary", 0, "NAME=VALUES",
-     "make a column for each value of a `param` or of a service's option, as in ttl=10s,30s", OPT_VARY, ON_CHECK},
-    {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", OPT_FIX,
-     ON_CHECK},
+     "make a column for each value of a `param` or of a service's option, as in ttl=10s,30s", ON_CHECK,
+     .take = take_vary},
+    {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", ON_CHECK,
+     STRING(fix)},
     {"--strict", 0, NULL,
      "fail for half-done work and for two holders too; --strict=half-done: only for half-done work; --strict=safe: "
      "unless the answer is a plain SAFE, whatever the case predicts",
-     OPT_STRICT, ON_CHECK},
+     ON_CHECK, .take = take_strict, .traits = OPTIONAL_VALUE},
     {"--work", 0, "N",
-     "give each design N times the usual work, or N% of it. The usual work takes up to a minute on two cores", OPT_WORK,
-     ON_CHECK | ON_COVERAGE},
-    {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided", OPT_TIME,
-     ON_CHECK | ON_COVERAGE},
-    {"--case", 0, "NAME", "check only this case (default: all; with --vary, the first)", OPT_CASE, ON_CHECK},
-    {"--output", 'o', "FILE", "write it to this file, which must not exist yet", OPT_OUTPUT, ON_NEW},
-    {"--output", 'o', "DIR", "write the pages to this folder", OPT_OUTPUT, ON_REPORT | ON_COVERAGE},
-    {"--output", 'o', "DIR", "also write the table as a page, with its runs and a tracefile for lcov", OPT_OUTPUT,
-     ON_CHECK},
-    {"--output", 'o', "DIR", "write situations.html to this folder", OPT_OUTPUT, ON_SITUATIONS},
-    {"--output", 'o', "DIR", "write search.html, with charts of the results, to this folder", OPT_OUTPUT, ON_GROWTH},
-    {"--output", 'o', "DIR", "write vim/ and vscode/ to this folder", OPT_OUTPUT, ON_EDITORS},
-    {"--output", 'o', "FILE", "write the failing scenario to this file; - is standard output", OPT_OUTPUT,
-     ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--schedules", 'n', "N", "try at most N schedules per case (default 100000; with --real, 200)", OPT_SCHEDULES,
-     ON_FUZZ},
-    {"--schedules", 'n', "N", "try at most N schedules per search (default 2000)", OPT_SCHEDULES, ON_GATES},
-    {"--schedules", 'n', "N", "try N schedules per strategy (default 10000)", OPT_SCHEDULES, ON_GROWTH},
-    {"--seeds", 0, "N", "take the median of N searches, 1 to 51 (default 30)", OPT_SEEDS, ON_GATES},
+     "give each design N times the usual work, or N% of it. The usual work takes up to a minute on two cores",
+     ON_CHECK | ON_COVERAGE, .take = take_work},
+    {"--time", 't', "DURATION", "end after this time, such as 90s; what is not known by then is undecided",
+     ON_CHECK | ON_COVERAGE, TIME_ACTION},
+    {"--case", 0, "NAME", "check only this case (default: all; with --vary, the first)", ON_CHECK, CASE_ACTION},
+    {"--output", 'o', "FILE", "write it to this file, which must not exist yet", ON_NEW, OUTPUT_ACTION},
+    {"--output", 'o', "DIR", "write the pages to this folder", ON_REPORT | ON_COVERAGE, OUTPUT_ACTION},
+    {"--output", 'o', "DIR", "also write the table as a page, with its runs and a tracefile for lcov", ON_CHECK,
+     OUTPUT_ACTION},
+    {"--output", 'o', "DIR", "write situations.html to this folder", ON_SITUATIONS, OUTPUT_ACTION},
+    {"--output", 'o', "DIR", "write search.html, with charts of the results, to this folder", ON_GROWTH, OUTPUT_ACTION},
+    {"--output", 'o', "DIR", "write vim/ and vscode/ to this folder", ON_EDITORS, OUTPUT_ACTION},
+    {"--output", 'o', "FILE", "write the failing scenario to this file; - is standard output",
+     ON_FUZZ | ON_EXHAUST | ON_SHRINK, OUTPUT_ACTION},
+    {"--schedules", 'n', "N", "try at most N schedules per case (default 100000; with --real, 200)", ON_FUZZ,
+     SCHEDULES_ACTION},
+    {"--schedules", 'n', "N", "try at most N schedules per search (default 2000)", ON_GATES, SCHEDULES_ACTION},
+    {"--schedules", 'n', "N", "try N schedules per strategy (default 10000)", ON_GROWTH, SCHEDULES_ACTION},
+    {"--seeds", 0, "N", "take the median of N searches, 1 to 51 (default 30)", ON_GATES, NUMBER(look.seeds, 1, 51)},
     {"--time", 't', "DURATION",
-     "limit the time per case, shrinking included, such as 90s; the result then depends on the machine", OPT_TIME,
-     ON_FUZZ | ON_EXHAUST},
-    {"--seed", 0, "N", "set the random seed (default 1)", OPT_SEED, ON_FUZZ | ON_GATES | ON_GROWTH},
-    {"--jobs", 'j', "N", "use N processes (default one per core); the result stays the same", OPT_JOBS,
-     ON_FUZZ | ON_GATES | ON_GROWTH | ON_CHECK | ON_COVERAGE},
-    {"--jobs", 'j', "N", "has no effect: this command uses one process", OPT_JOBS, ON_SHRINK | ON_EXHAUST},
+     "limit the time per case, shrinking included, such as 90s; the result then depends on the machine",
+     ON_FUZZ | ON_EXHAUST, TIME_ACTION},
+    {"--seed", 0, "N", "set the random seed (default 1)", ON_FUZZ | ON_GATES | ON_GROWTH, .take = take_seed,
+     .traits = REAL_TOO},
+    {"--jobs", 'j', "N", "use N processes (default one per core); the result stays the same",
+     ON_FUZZ | ON_GATES | ON_GROWTH | ON_CHECK | ON_COVERAGE, JOBS_ACTION},
+    {"--jobs", 'j', "N", "has no effect: this command uses one process", ON_SHRINK | ON_EXHAUST, JOBS_ACTION},
     {"--strategy", 0, "STRATEGY",
-     "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines",
-     OPT_STRATEGY, ON_FUZZ},
-    {"--keep-going", 'k', NULL, "continue after a failure is found; findings go to the --state folder", OPT_KEEP_GOING,
-     ON_FUZZ},
-    {"--state", 0, "DIR", "save progress in this folder, so that a stopped search can resume", OPT_STATE, ON_FUZZ},
-    {"--shard", 0, "I/N", "run part I of a search split into N parts; join the results with --merge", OPT_SHARD,
-     ON_FUZZ},
-    {"--merge", 0, NULL, "join the result files of --shard, in any order", OPT_MERGE, ON_FUZZ},
-    {"--find", 0, "RULE", "look only for this rule (repeatable); split-brain names five rules at once", OPT_FIND,
-     ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", OPT_FIND, ON_GATES},
+     "use only `single`, `swarm`, `guided` or `branch` (default: all four); `uniform` and `pct` are baselines", ON_FUZZ,
+     .take = take_strategy},
+    {"--keep-going", 'k', NULL, "continue after a failure is found; findings go to the --state folder", ON_FUZZ,
+     FLAG(look.keep_going)},
+    {"--state", 0, "DIR", "save progress in this folder, so that a stopped search can resume", ON_FUZZ,
+     STRING(look.state)},
+    {"--shard", 0, "I/N", "run part I of a search split into N parts; join the results with --merge", ON_FUZZ,
+     .take = take_shard, .traits = REAL_TOO},
+    {"--merge", 0, NULL, "join the result files of --shard, in any order", ON_FUZZ, FLAG(look.merge),
+     .traits = MERGE_TOO},
+    {"--find", 0, "RULE", "look only for this rule (repeatable); split-brain names five rules at once",
+     ON_FUZZ | ON_EXHAUST | ON_SHRINK, FIND_ACTION},
+    {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", ON_GATES, FIND_ACTION},
     {"--reach", 0, "SITUATION",
      "search every case for a situation such as crash:renewing (repeatable); `never` names those that should be "
      "impossible",
-     OPT_REACH, ON_FUZZ},
+     ON_FUZZ, .take = take_reach},
     {"--rediscover", 0, "HOW",
      "remove the file's faults and search for them again; if it has no `may` line, `kinds` tries the same kinds of "
      "fault and `all` tries every kind",
-     OPT_REDISCOVER, ON_FUZZ | ON_SHRINK | ON_EXHAUST},
-    {"--faults", 'k', "K", "allow up to K faults per schedule, 0 to 8 (default 2)", OPT_FAULTS, ON_EXHAUST},
-    {"--faults", 'k', "K", "allow up to K faults in exhaustive searches, 0 to 8 (default 1)", OPT_FAULTS, ON_GATES},
-    {"--memory", 0, "SIZE", "limit the memory for stored states, such as 512M or 2G (default 1G)", OPT_MEMORY,
-     ON_LOOKING},
+     ON_FUZZ | ON_SHRINK | ON_EXHAUST, .take = take_rediscover},
+    {"--faults", 'k', "K", "allow up to K faults per schedule, 0 to 8 (default 2)", ON_EXHAUST, FAULTS_ACTION},
+    {"--faults", 'k', "K", "allow up to K faults in exhaustive searches, 0 to 8 (default 1)", ON_GATES, FAULTS_ACTION},
+    {"--memory", 0, "SIZE", "limit the memory for stored states, such as 512M or 2G (default 1G)", ON_LOOKING,
+     .take = take_memory},
     {"--steps", 0, "N",
      "limit each exhaustive search, including those that shrink a finding, to N million events; with no limit, "
      "`exhaust` gives up after about 20s, or 100s with several faults",
-     OPT_STEPS, ON_LOOKING},
-    {"--as-is", 0, NULL, "write the scenario without shrinking it", OPT_AS_IS, ON_SHRINK},
-    {"--to-input", 0, NULL, "write an input for the libFuzzer target instead of a scenario", OPT_TO_INPUT, ON_SHRINK},
-    {"--enumerate", 0, NULL, "run every schedule, even from states already seen (slower; for comparison)",
-     OPT_ENUMERATE, ON_EXHAUST},
-    {"--case", 0, "NAME", "run only this case", OPT_CASE, ON_RUN | ON_REPORT},
-    {"--case", 0, "NAME", "search this case (default: every case that should hold)", OPT_CASE,
-     ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
-    {"--case", 0, "NAME", "shrink this case (default: the only one that violates)", OPT_CASE, ON_SHRINK},
-    {"--case", 0, "NAME", "choose the case, if the file has several", OPT_CASE, ON_TRACE},
-    {"--case", 0, "NAME", "explain this case (default: the first that violates, or the only one)", OPT_CASE,
-     ON_EXPLAIN},
-    {"--case", 0, "NAME", "choose the case; if given twice, the first is for A and the second for B", OPT_CASE,
-     ON_DIFF},
-    {"--set", 0, "NAME=VALUE", "change the value of a `param`", OPT_SET,
-     ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COUNTING | ON_CHECK},
-    {"--without", 0, "SAFEGUARD", "turn off a safeguard, or `all` (repeatable)", OPT_WITHOUT,
-     ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
-    {"--with", 0, "SAFEGUARD", "turn a safeguard on (repeatable)", OPT_WITH,
-     ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK},
+     ON_LOOKING, .take = take_steps},
+    {"--as-is", 0, NULL, "write the scenario without shrinking it", ON_SHRINK, FLAG(look.as_is)},
+    {"--to-input", 0, NULL, "write an input for the libFuzzer target instead of a scenario", ON_SHRINK,
+     FLAG(look.to_input)},
+    {"--enumerate", 0, NULL, "run every schedule, even from states already seen (slower; for comparison)", ON_EXHAUST,
+     FLAG(look.enumerate)},
+    {"--case", 0, "NAME", "run only this case", ON_RUN | ON_REPORT, CASE_ACTION},
+    {"--case", 0, "NAME", "search this case (default: every case that should hold)",
+     ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH, CASE_ACTION},
+    {"--case", 0, "NAME", "shrink this case (default: the only one that violates)", ON_SHRINK, CASE_ACTION},
+    {"--case", 0, "NAME", "choose the case, if the file has several", ON_TRACE, CASE_ACTION},
+    {"--case", 0, "NAME", "explain this case (default: the first that violates, or the only one)", ON_EXPLAIN,
+     CASE_ACTION},
+    {"--case", 0, "NAME", "choose the case; if given twice, the first is for A and the second for B", ON_DIFF,
+     CASE_ACTION},
+    {"--set", 0, "NAME=VALUE", "change the value of a `param`",
+     ON_RUN | ON_TRACE | ON_DIFF | ON_REPORT | ON_EXPLAIN | ON_LOOKING | ON_COUNTING | ON_CHECK, .take = take_setting},
+    {"--without", 0, "SAFEGUARD", "turn off a safeguard, or `all` (repeatable)",
+     ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK, WITHOUT_ACTION},
+    {"--with", 0, "SAFEGUARD", "turn a safeguard on (repeatable)",
+     ON_RUN | ON_TRACE | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST | ON_SHRINK, .take = take_with},
     {"--only", 0, "FAULT",
-     "play this fault line in place of the file's faults, or `none`; join several with `;` (repeatable)", OPT_ONLY,
-     ON_RUN | ON_TELLING | ON_REPORT},
+     "play this fault line in place of the file's faults, or `none`; join several with `;` (repeatable)",
+     ON_RUN | ON_TELLING | ON_REPORT, .take = take_only, .traits = REAL_TOO},
     {"--fault", 0, "LINE=FAULT", "replace the fault on that line of the file; `none` removes it (repeatable)",
-     OPT_FAULT, ON_RUN | ON_TRACE | ON_EXPLAIN},
-    {"--without", 0, "SAFEGUARD", "turn off a safeguard; with one file and one case, only in the second run",
-     OPT_WITHOUT, ON_DIFF},
-    {"--dry", 0, NULL, "check the files without running them", OPT_DRY, ON_RUN},
-    {"--warnings", 'w', NULL, "also show warnings: dangers that broke no rule of the case", OPT_WARNINGS, ON_RUN},
-    {"--points", 0, NULL, "list the points where a search could add a fault", OPT_POINTS, ON_RUN},
-    {"--grade", 0, NULL, "grade students' solutions to the lessons; give a file, or a folder for each student",
-     OPT_GRADE, ON_RUN},
-    {"--notes", 0, NULL, "also show what nodes believe and when messages arrive", OPT_NOTES, ON_TRACE},
-    {"--format", 0, "FORMAT", "choose the output format", OPT_FORMAT, ON_RUN | ON_TRACE | ON_CHECK},
+     ON_RUN | ON_TRACE | ON_EXPLAIN, .take = take_fault},
+    {"--without", 0, "SAFEGUARD", "turn off a safeguard; with one file and one case, only in the second run", ON_DIFF,
+     WITHOUT_ACTION},
+    {"--dry", 0, NULL, "check the files without running them", ON_RUN, FLAG(dry), .traits = REAL_TOO},
+    {"--warnings", 'w', NULL, "also show warnings: dangers that broke no rule of the case", ON_RUN, FLAG(warnings)},
+    {"--points", 0, NULL, "list the points where a search could add a fault", ON_RUN, FLAG(points)},
+    {"--grade", 0, NULL, "grade students' solutions to the lessons; give a file, or a folder for each student", ON_RUN,
+     FLAG(grade)},
+    {"--notes", 0, NULL, "also show what nodes believe and when messages arrive", ON_TRACE, FLAG(notes),
+     .traits = REAL_TOO},
+    {"--format", 0, "FORMAT", "choose the output format", ON_RUN | ON_TRACE | ON_CHECK, .take = take_format,
+     .traits = REAL_TOO},
     {"--commands", 0, NULL,
      "in place of the fix, say what would have changed this one run, and list the commands that repeat each result",
-     OPT_COMMANDS, ON_EXPLAIN},
-    {"--json", 0, NULL, "print one line of JSON per file (same as --format json)", OPT_JSON, ON_RUN},
-    {"--json", 0, NULL, "print one line of JSON per event (same as --format json)", OPT_JSON, ON_TRACE},
-    {"--json", 0, NULL, "print one line of JSON per case", OPT_JSON, ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH},
-    {"--json", 0, NULL, "print the result and its scenario as one line of JSON", OPT_JSON, ON_SHRINK},
-    {"--json", 0, NULL, "print the answer as one line of JSON (same as --format json)", OPT_JSON, ON_CHECK},
-    {"--json", 0, NULL, "print the explanation as one line of JSON", OPT_JSON, ON_EXPLAIN},
-    {"--json", 0, NULL, "print the results and their targets as JSON", OPT_JSON, ON_BENCH},
+     ON_EXPLAIN, FLAG(commands)},
+    {"--json", 0, NULL, "print one line of JSON per file (same as --format json)", ON_RUN, JSON_ACTION},
+    {"--json", 0, NULL, "print one line of JSON per event (same as --format json)", ON_TRACE, JSON_ACTION},
+    {"--json", 0, NULL, "print one line of JSON per case", ON_FUZZ | ON_EXHAUST | ON_GATES | ON_GROWTH, JSON_ACTION},
+    {"--json", 0, NULL, "print the result and its scenario as one line of JSON", ON_SHRINK, JSON_ACTION},
+    {"--json", 0, NULL, "print the answer as one line of JSON (same as --format json)", ON_CHECK, JSON_ACTION},
+    {"--json", 0, NULL, "print the explanation as one line of JSON", ON_EXPLAIN, JSON_ACTION},
+    {"--json", 0, NULL, "print the results and their targets as JSON", ON_BENCH, JSON_ACTION},
     {"--workload", 0, "WHAT",
      "run one workload silently, for a profiler: `bare`, `digest` (also hash the events) or `kept` (also keep the "
      "trace)",
-     OPT_WORKLOAD, ON_BENCH},
-    {"--rounds", 0, "N", "repeat the workload N times (default 1)", OPT_ROUNDS, ON_BENCH},
-    {"--case", 0, "NAME", "report on the design of this case (default: the worst one first)", OPT_CASE, ON_COVERAGE},
-    {"--counts", 0, NULL, "in place of the table, count which conditions of the safeguards the files test", OPT_COUNTS,
-     ON_COVERAGE},
+     ON_BENCH, .take = take_workload},
+    {"--rounds", 0, "N", "repeat the workload N times (default 1)", ON_BENCH, NUMBER(rounds, 0, 1000000)},
+    {"--case", 0, "NAME", "report on the design of this case (default: the worst one first)", ON_COVERAGE, CASE_ACTION},
+    {"--counts", 0, NULL, "in place of the table, count which conditions of the safeguards the files test", ON_COVERAGE,
+     FLAG(counts)},
     {"--designs", 0, "PATH", "take the table's rows from this file or folder, and only the counts from FILE...",
-     OPT_DESIGNS, ON_COVERAGE},
-    {"--json", 0, NULL, "print the counts as one line of JSON", OPT_JSON, ON_COVERAGE},
-    {"--pages", 0, "LINK", "link to the pages that `report` wrote; LINK is relative to DIR", OPT_PAGES,
-     ON_COVERAGE | ON_GROWTH},
+     ON_COVERAGE, STRING(designs)},
+    {"--json", 0, NULL, "print the counts as one line of JSON", ON_COVERAGE, JSON_ACTION},
+    {"--pages", 0, "LINK", "link to the pages that `report` wrote; LINK is relative to DIR", ON_COVERAGE | ON_GROWTH,
+     STRING(pages)},
     {"--code", 0, "FILE", "show which scenarios run each line of C, from an lcov tracefile with one test per scenario",
-     OPT_CODE, ON_COVERAGE},
-    {"--see", 0, "LINK=WORDS", "add a link to the index page (repeatable)", OPT_SEE, ON_REPORT | ON_COVERAGE},
-    {"--words", 0, "FILE", "add a Markdown file as a page (repeatable)", OPT_WORDS, ON_REPORT},
-    {"--json", 0, NULL, "print the result as one line of JSON", OPT_JSON, ON_SITUATIONS},
-    {"--real", 0, NULL, "let the files that are named here start real programs, with `runs`", OPT_REAL, ON_REAL},
-    {"--user", 0, "NAME", "with --real, as root: run the programs as this user (default nobody)", OPT_USER, ON_REAL},
-    {"--repeat", 0, "N", "with --real: play the run N times, and compare the runs", OPT_REPEAT, ON_RUN},
-    {"--quiet", 'q', NULL, "print only unexpected results and the summary", OPT_QUIET, ON_RUN},
-    {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards", OPT_VERBOSE,
-     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST},
-    {"--help", 'h', NULL, "show the command's options and an example", OPT_HELP, ON_ALL},
+     ON_COVERAGE, STRING(code)},
+    {"--see", 0, "LINK=WORDS", "add a link to the index page (repeatable)", ON_REPORT | ON_COVERAGE,
+     .take = take_see_also},
+    {"--words", 0, "FILE", "add a Markdown file as a page (repeatable)", ON_REPORT, .take = take_words},
+    {"--json", 0, NULL, "print the result as one line of JSON", ON_SITUATIONS, JSON_ACTION},
+    {"--real", 0, NULL, "let the files that are named here start real programs, with `runs`", ON_REAL, FLAG(real),
+     .traits = REAL_TOO},
+    {"--user", 0, "NAME", "with --real, as root: run the programs as this user (default nobody)", ON_REAL, STRING(user),
+     .traits = REAL_ONLY},
+    {"--repeat", 0, "N", "with --real: play the run N times, and compare the runs", ON_RUN, NUMBER(repeat, 1, 100),
+     .traits = REAL_ONLY},
+    {"--quiet", 'q', NULL, "print only unexpected results and the summary", ON_RUN, FLAG(quiet), .traits = REAL_TOO},
+    {"--verbose", 'v', NULL, "print all details of each case: what was tried, limits, needed safeguards",
+     ON_CHECK | ON_EXPLAIN | ON_FUZZ | ON_EXHAUST, FLAG(verbose), .traits = REAL_TOO | MERGE_TOO},
+    {"--help", 'h', NULL, "show the command's options and an example", ON_ALL, FLAG(help), .traits = REAL_TOO},
 };
 #define OPTIONS (sizeof options_table / sizeof *options_table)
 
@@ -374,6 +673,8 @@ static const struct tables tables = {
     .n_commands = COMMANDS,
     .n_options = OPTIONS,
 };
+
+/* --- help -------------------------------------------------------------------------------------------------- */
 
 static void help_commands(struct text *t, bool all)
 {
@@ -485,304 +786,15 @@ static int put_help(const struct command *c, bool all)
 
 /* --- reading the command line ------------------------------------------------------------------------------ */
 
-/* value is NAME=VALUE, and is cut in two. */
-static int take_setting(struct options *o, char *value)
-{
-    char *equals = strchr(value, '=');
-    if (equals == NULL || equals == value) {
-        front_complain("--set takes NAME=VALUE, not '%s'", value);
-        return STATUS_WRONG;
-    }
-    if (o->n_settings == SETTINGS_MAX) {
-        front_complain("--set can be given at most %d times", SETTINGS_MAX);
-        return STATUS_WRONG;
-    }
-    *equals = '\0';
-    o->setting[o->n_settings].name = value;
-    o->setting[o->n_settings++].value = equals + 1;
-    return STATUS_GOOD;
-}
-
-/* value is LINK=WORDS, and is cut in two. */
-static int take_see_also(struct options *o, char *value)
-{
-    char *equals = strchr(value, '=');
-    if (equals == NULL || equals == value || equals[1] == '\0') {
-        front_complain("--see takes LINK=WORDS, not '%s'", value);
-        return STATUS_WRONG;
-    }
-    if (o->n_links == SEE_ALSO_MAX) {
-        front_complain("--see can be given at most %d times", SEE_ALSO_MAX);
-        return STATUS_WRONG;
-    }
-    *equals = '\0';
-    o->link[o->n_links++] = (struct see_also){value, equals + 1};
-    return STATUS_GOOD;
-}
-
-/* value is LINE=FAULT. */
-static int take_fault(struct options *o, char *value)
-{
-    char *equals = strchr(value, '=');
-    uint64_t line;
-    if (equals == NULL) {
-        front_complain("--fault takes LINE=FAULT, as in --fault '25=at 5s: pause w1 for 2s', or LINE=none, not '%s'",
-                       value);
-        return STATUS_WRONG;
-    }
-    if (o->n_revisions == REVISIONS_MAX) {
-        front_complain("--fault can be given at most %d times", REVISIONS_MAX);
-        return STATUS_WRONG;
-    }
-    *equals = '\0';
-    int status = looking_take_number("--fault", value, 1, UINT32_MAX - 1, &line);
-    if (status != STATUS_GOOD)
-        return status;
-    for (uint32_t i = 0; i < o->n_revisions; i++)
-        if (o->revision[i].line == line) {
-            front_complain("--fault %s is given twice; remove one", value);
-            return STATUS_WRONG;
-        }
-    o->revision[o->n_revisions++] = (struct revision){(uint32_t)line, equals + 1};
-    return STATUS_GOOD;
-}
-
-static int take_only_fault(struct options *o, const char *fault)
-{
-    static const char *const firsts[] = {"at ", "before ", "after ", "until ", "limit ", "start "};
-    bool good = strcmp(fault, REVISION_NONE) == 0;
-    for (size_t i = 0; i < sizeof firsts / sizeof *firsts; i++)
-        good |= strncmp(fault, firsts[i], strlen(firsts[i])) == 0 && strpbrk(fault, "\r\n") == NULL;
-    if (!good) {
-        front_complain("--only takes faults with their time or event, joined by ';', as in --only 'at 5s: pause w1 for "
-                       "2s; at 6s: crash w2', or none; but it has '%.200s'",
-                       fault);
-        return STATUS_WRONG;
-    }
-    if (o->n_only == ONLY_MAX) {
-        front_complain("--only takes at most %d faults in all", ONLY_MAX);
-        return STATUS_WRONG;
-    }
-    o->only[o->n_only++] = fault;
-    return STATUS_GOOD;
-}
-
-/* The first ';' that is in no text and in no comment. NULL: there is none. */
-static char *find_separator(char *line)
-{
-    bool in_text = false;
-    for (char *p = line; *p != '\0'; p++) {
-        if (in_text && p[0] == '\\' && p[1] != '\0')
-            p++;
-        else if (*p == '"')
-            in_text = !in_text;
-        else if (!in_text && p[0] == '#' && (p[1] < '0' || p[1] > '9'))
-            return NULL;
-        else if (!in_text && *p == ';')
-            return p;
-    }
-    return NULL;
-}
-
-/* value is cut at each ';'. */
-static int take_only(struct options *o, char *value)
-{
-    int status = STATUS_GOOD;
-    do {
-        char *fault = value + strspn(value, " "), *separator = find_separator(fault);
-        if (separator == NULL)
-            return take_only_fault(o, fault);
-        value = separator + 1;
-        while (separator > fault && separator[-1] == ' ')
-            separator--;
-        *separator = '\0';
-        status = take_only_fault(o, fault);
-    } while (status == STATUS_GOOD && value[strspn(value, " ")] != '\0');
-    return status;
-}
-
-static int take_strict(struct options *o, const char *value)
-{
-    o->strict = value == NULL || o->strict == STRICT_ALL ? STRICT_ALL : STRICT_HALF_DONE;
-    o->must_be_safe |= value != NULL && strcmp(value, "safe") == 0;
-    if (value == NULL || strcmp(value, "half-done") == 0 || strcmp(value, "safe") == 0)
-        return STATUS_GOOD;
-    front_complain("--strict stands alone, or as --strict=half-done or --strict=safe, but it has the value '%.200s'",
-                   value);
-    return STATUS_WRONG;
-}
-
-/* value is NAME=VALUES, and is cut in two. */
-static int take_vary(struct options *o, char *value)
-{
-    char *equals = strchr(value, '=');
-    if (equals == NULL || equals == value || o->vary != NULL || strcspn(value, " \t\r\n#") < (size_t)(equals - value)) {
-        front_complain("--vary takes one name and its values, as in --vary ttl=10s,30s,1m");
-        return STATUS_WRONG;
-    }
-    *equals = '\0';
-    o->vary = value;
-    o->values = equals + 1;
-    return STATUS_GOOD;
-}
-
-static int take_words(struct options *o, const char *value)
-{
-    if (o->n_words == WORDS_PAGES_MAX) {
-        front_complain("--words can be given at most %d times", WORDS_PAGES_MAX);
-        return STATUS_WRONG;
-    }
-    o->words[o->n_words++] = value;
-    return STATUS_GOOD;
-}
-
-static int take_case(struct options *o, const struct command *c, const char *value)
-{
-    uint32_t most = c->bit == ON_DIFF ? 2 : 1;
-    if (o->n_cases == most) {
-        front_complain(c->bit == ON_RUN        ? "run takes one --case; without it, it runs every case"
-                       : c->bit == ON_REPORT   ? "report takes one --case; without it, a page has every case"
-                       : c->bit == ON_CHECK    ? "check takes one --case; without it, it checks every case"
-                       : c->bit == ON_COVERAGE ? "coverage takes one --case; without it, the report has every design"
-                       : c->bit == ON_TRACE    ? "trace takes one --case: it shows one run"
-                       : c->bit == ON_EXPLAIN  ? "explain takes one --case: it explains one run"
-                       : c->bit != ON_DIFF
-                           ? "a search takes one --case; without it, it searches every case that should hold"
-                           : "diff takes at most two --case: it compares two runs");
-        return STATUS_WRONG;
-    }
-    o->case_name[o->n_cases++] = value;
-    return STATUS_GOOD;
-}
-
-/* The last format wins. name is NULL for --json, which commands without --format have too. */
-static int take_format(struct options *o, const struct command *c, const char *name)
-{
-    enum format earlier = o->format;
-    if (name == NULL)
-        o->format = FORMAT_JSON;
-    else if (front_take_format(o, c->name, c->bit, name) != STATUS_GOOD)
-        return STATUS_WRONG;
-    if (o->format_given && o->format != earlier)
-        front_complain("warning: %s%s overrides the earlier format, %s", name == NULL ? "--" : "--format ",
-                       format_table[o->format].name, format_table[earlier].name);
-    o->format_given = true;
-    return STATUS_GOOD;
-}
-
-static int take_small(const char *option, const char *value, uint32_t least, uint32_t most, uint32_t *out)
-{
-    uint64_t v;
-    int status = looking_take_number(option, value, least, most, &v);
-    *out = status == STATUS_GOOD ? (uint32_t)v : *out;
-    return status;
-}
-
-/* "4" or "10%". */
-static int take_work(struct options *o, const char *value)
-{
-    const char *end = value;
-    uint32_t n = 0;
-    for (; *end >= '0' && *end <= '9' && n <= 100000; end++)
-        n = 10 * n + (uint32_t)(*end - '0');
-    if (n >= 1 && n <= 100000 && (*end == '\0' || strcmp(end, "%") == 0)) {
-        o->work = *end == '%' ? n : 100 * n;
-        return STATUS_GOOD;
-    }
-    front_complain("--work takes a whole number from 1 to 100000, or a percentage such as 50%%, not '%s'", value);
-    return STATUS_WRONG;
-}
-
-static int take_millions(struct options *o, const char *value)
-{
-    int status = looking_take_number("--steps", value, 1, UINT64_C(1) << 40, &o->look.steps);
-    o->look.steps *= 1000000;
-    return status;
-}
-
-static bool suits_real_programs(unsigned id)
-{
-    static const unsigned ids[] = {OPT_ONLY,   OPT_DRY,  OPT_NOTES, OPT_FORMAT, OPT_JSON,      OPT_QUIET,
-                                   OPT_OUTPUT, OPT_TIME, OPT_JOBS,  OPT_REAL,   OPT_USER,      OPT_REPEAT,
-                                   OPT_HELP,   OPT_SEED, OPT_SHARD, OPT_FIND,   OPT_SCHEDULES, OPT_VERBOSE};
-    for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
-        if (ids[i] == id)
-            return true;
-    return false;
-}
-
 static int take_option(struct options *o, const struct command *c, const struct option_word *w, char *value)
 {
-    if (o->only_for_models == NULL && !suits_real_programs(w->id))
+    if (o->only_for_models == NULL && !(w->traits & (REAL_TOO | REAL_ONLY)))
         o->only_for_models = w->name;
-    o->look.has_schedules |= w->id == OPT_SCHEDULES;
-    if (w->id == OPT_USER || w->id == OPT_REPEAT)
+    if (w->traits & REAL_ONLY)
         o->only_for_real = w->name;
-    if (o->look.searches_by == NULL && w->id != OPT_MERGE && w->id != OPT_OUTPUT && w->id != OPT_VERBOSE)
+    if (o->look.searches_by == NULL && !(w->traits & MERGE_TOO))
         o->look.searches_by = w->name;
-    switch (w->id) {
-    case OPT_CASE: return take_case(o, c, value);
-    case OPT_SET: return take_setting(o, value);
-    case OPT_WITHOUT:
-        if (strcmp(value, "all") != 0)
-            return front_take_gate(o, &o->without, value);
-        o->without_all = true;
-        return STATUS_GOOD;
-    case OPT_WITH:
-        if (strcmp(value, "all") != 0)
-            return front_take_gate(o, &o->put_back, value);
-        front_complain("--with takes one safeguard at a time; only --without takes 'all'");
-        return STATUS_WRONG;
-    case OPT_FAULT: return take_fault(o, value);
-    case OPT_ONLY: return take_only(o, value);
-    case OPT_VARY: return take_vary(o, value);
-    case OPT_FIX: o->fix = value; break;
-    case OPT_STRICT: return take_strict(o, value);
-    case OPT_COUNTS: o->counts = true; break;
-    case OPT_DESIGNS: o->designs = value; break;
-    case OPT_WORK: return take_work(o, value);
-    case OPT_DRY: o->dry = true; break;
-    case OPT_WARNINGS: o->warnings = true; break;
-    case OPT_POINTS: o->points = true; break;
-    case OPT_GRADE: o->grade = true; break;
-    case OPT_COMMANDS: o->commands = true; break;
-    case OPT_NOTES: o->notes = true; break;
-    case OPT_FORMAT: return take_format(o, c, value);
-    case OPT_JSON: return take_format(o, c, NULL);
-    case OPT_QUIET: o->quiet = true; break;
-    case OPT_VERBOSE: o->verbose = true; break;
-    case OPT_OUTPUT: o->output = strcmp(value, "-") == 0 && (c->bit & (ON_LOOKING | ON_NEW)) ? NULL : value; break;
-    case OPT_SCHEDULES: return looking_take_number("--schedules", value, 1, UINT64_C(1) << 50, &o->look.schedules);
-    case OPT_TIME: return looking_take_time("--time", value, &o->look.time);
-    case OPT_SEED: return looking_take_number("--seed", value, 0, INT64_MAX, &o->look.seed);
-    case OPT_JOBS: return take_small("--jobs", value, 1, 64, &o->look.jobs);
-    case OPT_STRATEGY: return looking_take_arm(value, &o->look.arms);
-    case OPT_FIND: return looking_take_find(value, o);
-    case OPT_REACH: return looking_take_reach(value, &o->look);
-    case OPT_REDISCOVER: return looking_take_rediscover(value, &o->look.rediscover);
-    case OPT_FAULTS: return take_small("--faults", value, 0, EXPLORE_FAULTS_MAX, &o->look.faults);
-    case OPT_MEMORY: return looking_take_bytes("--memory", value, &o->look.memory);
-    case OPT_STEPS: return take_millions(o, value);
-    case OPT_ENUMERATE: o->look.enumerate = true; break;
-    case OPT_SEEDS: return take_small("--seeds", value, 1, 51, &o->look.seeds);
-    case OPT_KEEP_GOING: o->look.keep_going = true; break;
-    case OPT_STATE: o->look.state = value; break;
-    case OPT_SHARD: return looking_take_shard(value, &o->look.shard, &o->look.shards);
-    case OPT_MERGE: o->look.merge = true; break;
-    case OPT_AS_IS: o->look.as_is = true; break;
-    case OPT_TO_INPUT: o->look.to_input = true; break;
-    case OPT_WORKLOAD: return bench_take_workload(o, value);
-    case OPT_ROUNDS: return take_small("--rounds", value, 0, 1000000, &o->rounds);
-    case OPT_PAGES: o->pages = value; break;
-    case OPT_CODE: o->code = value; break;
-    case OPT_SEE: return take_see_also(o, value);
-    case OPT_WORDS: return take_words(o, value);
-    case OPT_REAL: o->real = true; break;
-    case OPT_USER: o->user = value; break;
-    case OPT_REPEAT: return take_small("--repeat", value, 1, 100, &o->repeat);
-    case OPT_HELP: o->help = true; break;
-    }
-    return STATUS_GOOD;
+    return w->take(o, &(struct option_use){c, w, value});
 }
 
 static int unknown_option(const struct command *c, const char *word, size_t n)
@@ -832,7 +844,7 @@ static int read_option(struct options *o, const struct command *c, int argc, cha
     }
     if (w == NULL)
         return unknown_option(c, word, n);
-    if (w->value == NULL && equals != NULL && w->id != OPT_STRICT) {
+    if (w->value == NULL && equals != NULL && !(w->traits & OPTIONAL_VALUE)) {
         front_complain("%s takes no value", w->name);
         return STATUS_WRONG;
     }
