@@ -156,7 +156,7 @@ static bool is_rule(const char *line, size_t n)
 static void add_row(struct blocks *b, const char *line, size_t n)
 {
     begin_block(b, BLOCK_TABLE, "<div class=\"wide\"><table><thead>\n");
-    const char *cell = b->rows == 0 ? "th" : "td";
+    bool is_head = b->rows == 0;
     if (is_rule(line, n))
         return;
     text_add(b->t, "<tr>");
@@ -167,9 +167,9 @@ static void add_row(struct blocks *b, const char *line, size_t n)
             first++;
         while (last > first && line[last - 1] == ' ')
             last--;
-        put_tag(b->t, "<", cell);
+        text_add(b->t, is_head ? "<th scope=\"col\">" : "<td>");
         put_words(b->t, line + first, last - first);
-        put_tag(b->t, "</", cell);
+        text_add(b->t, is_head ? "</th>" : "</td>");
         from = end + 1;
     }
     text_add(b->t, b->rows++ == 0 ? "</tr></thead><tbody>\n" : "</tr>\n");

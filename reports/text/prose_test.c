@@ -43,9 +43,11 @@ TEST("words between backticks are code, between stars stressed; a single mark is
 TEST("a section can have lists and tables, and each table has a head")
 {
     PROSE("## A\n- x\n## B\n- y\n", "A", "<ul>\n<li>x</li>\n</ul>\n");
-    PROSE("|a|\n\n|b|\n", NULL,
-          "<div class=\"wide\"><table><thead>\n<tr><th>a</th></tr></thead><tbody>\n</tbody></table></div>\n"
-          "<div class=\"wide\"><table><thead>\n<tr><th>b</th></tr></thead><tbody>\n</tbody></table></div>\n");
+    PROSE(
+        "|a|\n\n|b|\n", NULL,
+        "<div class=\"wide\"><table><thead>\n<tr><th scope=\"col\">a</th></tr></thead><tbody>\n</tbody></table></div>\n"
+        "<div class=\"wide\"><table><thead>\n<tr><th "
+        "scope=\"col\">b</th></tr></thead><tbody>\n</tbody></table></div>\n");
 }
 
 TEST("markup in words is text")
@@ -68,9 +70,10 @@ TEST("a page has headings, items, tables, lines as they are, and what folds")
 {
     PAGE("# A\n\nB\nc.\n## D\n### E\n##### F\n", "<h1>A</h1>\n<p>B c.</p>\n<h2>D</h2>\n<h3>E</h3>\n<h4>F</h4>\n");
     PAGE("* one\n  more\n* two\n\nthen", "<ul>\n<li>one more</li>\n<li>two</li>\n</ul>\n<p>then</p>\n");
-    PAGE("| a | b |\n|---|--:|\n| `1` | <2 |\n",
-         "<div class=\"wide\"><table><thead>\n<tr><th>a</th><th>b</th></tr></thead><tbody>\n"
-         "<tr><td><code>1</code></td><td>&lt;2</td></tr>\n</tbody></table></div>\n");
+    PAGE(
+        "| a | b |\n|---|--:|\n| `1` | <2 |\n",
+        "<div class=\"wide\"><table><thead>\n<tr><th scope=\"col\">a</th><th scope=\"col\">b</th></tr></thead><tbody>\n"
+        "<tr><td><code>1</code></td><td>&lt;2</td></tr>\n</tbody></table></div>\n");
     PAGE("a\n\n    x <y>\n\n      z\nb", "<p>a</p>\n<pre>x &lt;y&gt;\n\n  z\n</pre>\n<p>b</p>\n");
     PAGE("    x\n\n\n    y\n\n\nb\n\n    z\n\n", "<pre>x\n\n\ny\n</pre>\n<p>b</p>\n<pre>z\n</pre>\n");
     PAGE("**a `b` is c** *`d`* **one ` alone**",
