@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
 #define STRIP_PARTS 1000
@@ -116,12 +117,13 @@ static bool takeovers_are_alike(const struct checked *k)
 void checked_blank_html(struct text *t, const struct checked *k)
 {
     text_add(t,
-             "<div class=\"faults blank\" tabindex=\"0\" role=\"group\" aria-label=\"The table to fill in\"><table>\n"
-             "<thead><tr><th scope=\"col\">Design</th>");
+             "<div class=\"faults blank\" tabindex=\"0\" role=\"group\" aria-label=\"The table to fill in\"><table>\n");
+    html_thead_begin(t, "Design");
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
         if (was_tried(k, row))
-            SAY(t, "<th scope=\"col\">{:html}<br>{:html}</th>", row_words[row].head[0], row_words[row].head[1]);
-    text_add(t, "</tr></thead>\n<tbody>\n");
+            html_two_line_column(t, row_words[row].head[0], row_words[row].head[1]);
+    html_thead_end(t);
+    text_add(t, "\n<tbody>\n");
     for (uint32_t i = 0; i < k->n; i++) {
         SAY(t, "<tr><th scope=\"row\">{:html}</th>", &k->name[i]);
         for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
@@ -135,13 +137,13 @@ void checked_blank_html(struct text *t, const struct checked *k)
 void checked_table_html(struct text *t, const struct checked *k, const struct table_links *links)
 {
     bool one_takeover = takeovers_are_alike(k);
-    SAY(t,
-        "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"Faults and designs\"><table>\n"
-        "<thead><tr><th scope=\"col\">One fault, at [?some moments|any moment]</th>",
-        k->design->cell[ROW_NONE].is_sampled);
+    text_add(t, "<div class=\"faults\" tabindex=\"0\" role=\"group\" aria-label=\"Faults and designs\"><table>\n");
+    html_thead_begin(t,
+                     k->design->cell[ROW_NONE].is_sampled ? "One fault, at some moments" : "One fault, at any moment");
     for (uint32_t i = 0; i < k->n; i++)
-        SAY(t, "<th scope=\"col\">{:html}</th>", &k->name[i]);
-    text_add(t, "</tr></thead>\n<tbody>\n");
+        html_column(t, PHRASE("{}", &k->name[i]));
+    html_thead_end(t);
+    text_add(t, "\n<tbody>\n");
     for (uint32_t row = 0; row < ROWS; row++) {
         if (!was_tried(k, row) || checked_row_is_moot(k, row) ||
             (one_takeover && (row == ROW_AFTER_CUT || row == ROW_AFTER_HANG)))

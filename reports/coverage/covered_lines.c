@@ -12,6 +12,7 @@
 #include "reports/embedded.h"
 #include "reports/text/folder.h"
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/json.h"
 
 #include <stdlib.h>
@@ -124,8 +125,9 @@ void covered_lines_list(struct text *t, const struct covered *c)
     text_add(t, "<p>The code, as ");
     text_count(t, f->n_tests, "scenario runs", "scenarios run");
     text_add(t, " it. The table also counts the lines that only one scenario runs.</p>\n</header>\n<main>\n"
-                "<table class=\"matrix\">\n<thead><tr><th scope=\"col\">Source</th><th scope=\"col\">lines</th>"
-                "<th scope=\"col\">of none</th><th scope=\"col\">of one</th></tr></thead>\n<tbody>\n");
+                "<table class=\"matrix\">\n");
+    HTML_THEAD(t, "Source", "lines", "of none", "of one");
+    text_add(t, "\n<tbody>\n");
     t->failed = t->failed || sorted == NULL;
     for (uint32_t i = 0; sorted != NULL && i < f->n_sources; i++)
         sorted[i] = &f->source[i];

@@ -5,6 +5,7 @@
 #include "reports/coverage/matrix.h"
 
 #include "reports/coverage/coverage.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
 void matrix_legend(struct text *t)
@@ -15,10 +16,12 @@ void matrix_legend(struct text *t)
 
 void matrix_begin(struct text *t, const char *corner, const char *const *columns, uint32_t n)
 {
-    SAY(t, "<div class=\"wide\"><table class=\"matrix\"><thead><tr><th scope=\"col\">{}</th>", corner);
+    text_add(t, "<div class=\"wide\"><table class=\"matrix\">");
+    html_thead_begin(t, corner);
     for (uint32_t i = 0; i < n; i++)
-        SAY(t, "<th scope=\"col\">{:html}</th>", columns[i]);
-    text_add(t, "</tr></thead><tbody>\n");
+        html_column(t, PHRASE("{}", columns[i]));
+    html_thead_end(t);
+    text_add(t, "<tbody>\n");
 }
 
 void matrix_end(struct text *t) { text_add(t, "</tbody></table></div>\n"); }

@@ -5,6 +5,7 @@
  */
 #include "reports/coverage/coverage.h"
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 #include "reports/verdict/problem.h"
 
@@ -136,8 +137,9 @@ static void put_gate(struct text *t, const struct covered *c, uint32_t gate)
 {
     SAY(t, "<details><summary>{}</summary>\n<p id=\"{}\">{:html}. Without it: {:html}", gate_table[gate].name,
         gate_table[gate].name, gate_table[gate].with, gate_table[gate].without);
-    text_add(t, ".</p>\n<table>\n<thead><tr><th scope=\"col\">Accepts when</th><th scope=\"col\">Refuses by this "
-                "alone</th><th scope=\"col\">Switched off, but would have refused</th></tr></thead>\n<tbody>\n");
+    text_add(t, ".</p>\n<table>\n");
+    HTML_THEAD(t, "Accepts when", "Refuses by this alone", "Switched off, but would have refused");
+    text_add(t, "\n<tbody>\n");
     for (uint32_t k = 0; k < CONJUNCTS; k++)
         if (conjunct_table[k].gate == gate)
             put_conjunct(t, c, (enum conjunct)k);

@@ -10,6 +10,7 @@
 #include "reports/coverage/coverage.h"
 #include "reports/coverage/search_report.h"
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
 /* --- a picture ---------------------------------------------------------------------------------------------- */
@@ -123,10 +124,10 @@ static void draw_growth(struct text *t, const struct search_row *row)
 
 static void table_growth(struct text *t, const struct search_row *row)
 {
-    text_add(t,
-             "<div class=\"wide\"><table><thead><tr><th scope=\"col\">Strategy</th><th scope=\"col\">Schedules</th>"
-             "<th scope=\"col\">Kinds of state</th><th scope=\"col\">The last new one after</th><th scope=\"col\">"
-             "Passed by one schedule alone (f1)</th><th scope=\"col\">f1/N, in millionths</th></tr></thead><tbody>\n");
+    text_add(t, "<div class=\"wide\"><table>");
+    HTML_THEAD(t, "Strategy", "Schedules", "Kinds of state", "The last new one after",
+               "Passed by one schedule alone (f1)", "f1/N, in millionths");
+    text_add(t, "<tbody>\n");
     for (uint32_t k = 0; k <= ARMS; k++) {
         uint32_t by = k == 0 ? TOGETHER : k - 1;
         const struct growth *g = &row->by[by];
@@ -232,11 +233,11 @@ static void put_gates(struct text *t, const struct search_row *row)
     uint32_t drawn = 0;
     text_add(t, "<h3>Safeguards switched off, one at a time</h3>\n");
     draw_survivals(t, row);
-    text_add(t, "<p>The chart shows how many searches have not found the failure yet.</p>\n<div "
-                "class=\"wide\"><table><thead><tr>"
-                "<th scope=\"col\">Without</th><th scope=\"col\">The case</th><th scope=\"col\">Breaks</th>"
-                "<th scope=\"col\">Half of the searches found it after</th><th scope=\"col\">90 %</th>"
-                "<th scope=\"col\">Never</th><th scope=\"col\">Covered by</th></tr></thead><tbody>\n");
+    text_add(t, "<p>The chart shows how many searches have not found the failure yet.</p>\n"
+                "<div class=\"wide\"><table>");
+    HTML_THEAD(t, "Without", "The case", "Breaks", "Half of the searches found it after", "90 %", "Never",
+               "Covered by");
+    text_add(t, "<tbody>\n");
     for (uint32_t i = 0; i < row->gates->n; i++)
         put_gate(t, row->gates, &row->gates->row[i], &drawn);
     text_add(t, "</tbody></table></div>\n");

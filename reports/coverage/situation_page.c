@@ -6,6 +6,7 @@
  */
 #include "reports/coverage/coverage.h"
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
 #include <string.h>
@@ -137,9 +138,9 @@ static void put_firsts(struct text *t, const struct covered *c)
     text_add(
         t,
         "<section id=\"first\">\n<h2>The first scenario that reaches each</h2>\n<details><summary>The list</summary>\n"
-        "<div class=\"wide\"><table><thead>"
-        "<tr><th scope=\"col\">Situation</th><th scope=\"col\">Cases</th><th scope=\"col\">First</th></tr></thead>"
-        "<tbody>\n");
+        "<div class=\"wide\"><table>");
+    HTML_THEAD(t, "Situation", "Cases", "First");
+    text_add(t, "<tbody>\n");
     for (uint32_t side = 0; side < SIDES; side++)
         for (uint32_t cell = 0; cell < SITUATION_CELLS; cell++) {
             if (!is_of(cell, (enum situation_side)side) || c->situation[cell].cases == 0)

@@ -9,6 +9,7 @@
 #include "reports/embedded.h"
 #include "reports/page/timeline_svg.h"
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/json.h"
 
 #include <string.h>
@@ -166,10 +167,9 @@ static const char *next_line(const struct page *p, size_t *at, size_t *n)
 static void put_static(struct text *t, const struct page *p)
 {
     put_title(t, p);
-    text_add(t,
-             "<table><caption>Verdicts</caption><thead><tr><th scope=\"col\">Case</th><th scope=\"col\">Safeguards</th>"
-             "<th scope=\"col\">Verdict</th><th scope=\"col\">Expected</th><th scope=\"col\">What broke</th></tr>"
-             "</thead><tbody>\n");
+    text_add(t, "<table><caption>Verdicts</caption>");
+    HTML_THEAD(t, "Case", "Safeguards", "Verdict", "Expected", "What broke");
+    text_add(t, "<tbody>\n");
     SAY(t, "{}</tbody></table>\n{}<section>\n<h2>The scenario</h2>\n<pre>", &p->summary, &p->sections);
     size_t n, at = 0;
     for (const char *line = next_line(p, &at, &n); line != NULL; line = next_line(p, &at, &n)) {

@@ -8,6 +8,7 @@
 #include "reports/embedded.h"
 #include "reports/page/page.h"
 #include "reports/text/html.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 #include "sim/types/arena.h"
 
@@ -256,8 +257,9 @@ static void put_section(struct text *t, const char *name, size_t n)
 {
     text_add(t, "<section>\n<h3>");
     html_bytes(t, n > 0 ? name : "scenarios", n > 0 ? n : strlen("scenarios"));
-    text_add(t, "</h3>\n<table><thead><tr><th scope=\"col\">Scenario</th><th scope=\"col\">Cases</th>"
-                "<th scope=\"col\">Prevented by</th><th scope=\"col\">Source</th></tr></thead><tbody>\n");
+    text_add(t, "</h3>\n<table>");
+    HTML_THEAD(t, "Scenario", "Cases", "Prevented by", "Source");
+    text_add(t, "<tbody>\n");
 }
 
 void index_end(struct index *x, struct text *out)

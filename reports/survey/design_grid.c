@@ -3,6 +3,7 @@
  * design_grid.c - the requirements of a design by kinds of fault, as HTML.
  */
 #include "reports/survey/design_report.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
 #define COLUMNS_MAX 7 /* of one table, so that it fits a phone */
@@ -26,10 +27,12 @@ static void add_table(struct text *t, const struct covered_design *c, uint32_t f
 {
     const struct requirement_grid *g = &c->grid;
     const uint32_t end = g->n - first < COLUMNS_MAX ? g->n : first + COLUMNS_MAX;
-    text_add(t, "<table>\n<thead><tr><th scope=\"col\">Fault</th>");
+    text_add(t, "<table>\n");
+    html_thead_begin(t, "Fault");
     for (uint32_t i = first; i < end; i++)
-        SAY(t, "<th scope=\"col\">R{}</th>", i + 1);
-    text_add(t, "</tr></thead>\n<tbody>\n");
+        html_column(t, PHRASE("R{}", i + 1));
+    html_thead_end(t);
+    text_add(t, "\n<tbody>\n");
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
         const struct check_cell *cell = &c->d->cell[row];
         if (!(g->rows >> row & 1))

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "reports/survey/survey_part.h"
+#include "reports/text/html_table.h"
 #include "reports/text/template.h"
 
 #define BIT(row) (UINT32_C(1) << (row))
@@ -224,11 +225,12 @@ static void add_table(struct table_page *p)
             g->first->group);
     SAY(p->t, "<p class=\"answer\">{:html}</p>\n", group_summary(g));
     SAY(p->t, "<div class=\"faults many\" style=\"font-size:{}px\"><table>\n", p->width * COLUMN_PIXELS);
-    text_add(p->t, "<thead><tr><th scope=\"col\">One fault, at any moment</th>");
+    html_thead_begin(p->t, "One fault, at any moment");
     for (uint32_t row = 0; row <= ROW_AFTER_CRASH; row++)
         if (p->columns & BIT(row) || (row == ROW_AFTER_CRASH && g->has_takeover))
-            SAY(p->t, "<th scope=\"col\">{:html}<br>{:html}</th>", row_words[row].head[0], row_words[row].head[1]);
-    text_add(p->t, "</tr></thead>\n");
+            html_two_line_column(p->t, row_words[row].head[0], row_words[row].head[1]);
+    html_thead_end(p->t);
+    text_char(p->t, '\n');
     for (const struct survey_file *f = g->first; f < g->end; f++)
         add_file(p, f);
     text_add(p->t, "</table></div>\n");
