@@ -70,7 +70,7 @@ uint64_t fault_kin_of(const struct sim *s, const struct fault_plan *f)
         return hash_step(hash_step(h, (uint64_t)f->duration), f->all ? 0 : f->ordinal);
     if (f->kind == FAULT_SLEW)
         return hash_step(h, (uint64_t)f->duration);
-    if (f->kind == FAULT_PARTITION)
+    if (kind_has(f->kind, KIND_SIDES))
         return hash_step(h, hash_sides(s, f->a));
     if (fault_hits(f, HITS_LINKS) || fault_hits(f, HITS_MESSAGE) || fault_hits(f, HITS_CONNECTIONS) ||
         fault_hits(f, HITS_EFFECT))
@@ -89,7 +89,7 @@ uint64_t sim_fault_kin(struct sim *s, uint32_t fault, const struct renaming *as)
 void sim_refault(struct sim *s, uint32_t fault)
 {
     const struct fault_plan *f = &s->plan->faults[fault];
-    s->steps_wall |= f->kind == FAULT_WALL_JUMP;
+    s->steps_wall |= kind_has(f->kind, KIND_STEPS_WALL);
     s->clocks_change |= fault_hits(f, HITS_MACHINES);
     s->fault_kin[fault] = fault_kin_of(s, f);
 }
@@ -169,8 +169,7 @@ void sim_exit(struct sim *s, uint16_t process, ns duration, uint32_t line)
 
 static bool restarts(const struct sim *s, const struct event *e, uint32_t process)
 {
-    uint8_t kind = e->type == EVENT_END ? s->plan->faults[e->subject].kind : FAULTS;
-    return (kind == FAULT_CRASH || kind == FAULT_RESTORE) && e->target == process;
+    return e->type == EVENT_END && kind_has(s->plan->faults[e->subject].kind, KIND_RESTARTS) && e->target == process;
 }
 
 void sim_switch_off(struct sim *s, uint16_t process, ns duration, uint32_t line)
@@ -217,7 +216,7 @@ static void slow(struct sim *s, uint32_t fault, uint16_t process)
 static void end_slow(struct sim *s, uint32_t fault, uint16_t process)
 {
     const struct fault_plan *f = &s->striking;
-    ASSERT(s->plan->faults[fault].kind == FAULT_SLOW);
+    (void)fault;
     s->processes[process].slow -= f->amount;
     if (s->processes[process].slow == 0)
         emit(s, f, process, s->plan->processes[process].name, V_RECOVERS, nothing, nothing);
@@ -252,7 +251,7 @@ static void end_suspend(struct sim *s, uint32_t fault, uint16_t machine)
 static void jump(struct sim *s, uint32_t fault, uint16_t machine)
 {
     const struct fault_plan *f = &s->striking;
-    ASSERT(s->plan->faults[fault].kind == FAULT_WALL_JUMP);
+    ASSERT(kind_has(s->plan->faults[fault].kind, KIND_STEPS_WALL));
     machine_step_wall(&s->machines[machine], f->amount);
     timer_rekey(s);
     emit(s, f, NONE16, s->plan->machines[machine].name, V_JUMPS, value_ns(f->amount), nothing);
@@ -314,7 +313,7 @@ static void close_links(struct sim *s, uint32_t fault, uint16_t target)
 {
     const struct fault_plan *f = &s->striking;
     struct world *w = s->world;
-    ASSERT(f->kind == FAULT_CUT || f->a.n == s->plan->n_machines);
+    ASSERT(!kind_has(f->kind, KIND_SIDES) || f->a.n == s->plan->n_machines);
     uint32_t at = closure_at(s, fault);
     if (at == w->closures_n || s->closures[at].fault != fault) {
         ASSERT(w->closures_n < s->plan->n_faults);
@@ -412,76 +411,30 @@ const struct fault_plan *sim_take_timeout(struct sim *s, uint16_t process)
 
 /* --- the table -------------------------------------------------------------------------- */
 
-// clang-format off
 const struct fault_row fault_table[FAULTS] = {
-    [FAULT_PAUSE] = {.form = "pause {whom}{for}", .may = "pause",
-        .noun = "the pause of {who}", .story = "{who} paused[ for {length}]",
-        .strike = begin_pause, .end = end_pause, .hits = HITS_PROCESSES, .sizes = SIZE_LENGTH, .harsh = 6},
-    [FAULT_SUSPEND] = {.form = "suspend {whom}{for}", .may = "suspend",
-        .noun = "the suspension of {who}", .story = "the machine of {who} was suspended[ for {length}]",
-        .strike = suspend, .end = end_suspend, .hits = HITS_MACHINES, .sizes = SIZE_LENGTH, .harsh = 12},
-    [FAULT_CRASH] = {.form = "crash {whom}{for}{losing}", .may = "crash",
-        .noun = "the crash of {who}", .story = "{who} crashed",
-        .strike = crash, .end = end_crash, .hits = HITS_PROCESSES, .sizes = SIZE_LENGTH, .harsh = 8},
-    [FAULT_PARTITION] = {.form = "partition {whom}{for}{holding}", .may = "partition",
-        .noun = "the partition", .story = "the network split ({who})[ for {length}]",
-        .strike = close_links, .end = end_close, .hits = HITS_LINKS, .sizes = SIZE_LENGTH, .harsh = 9},
-    [FAULT_CUT] = {.form = "cut {whom}{for}{holding}", .may = "cut",
-        .noun = "the cut of {who}", .story = "the link {who} was cut[ for {length}]",
-        .strike = close_links, .end = end_close, .hits = HITS_LINKS, .sizes = SIZE_LENGTH, .harsh = 7},
-    [FAULT_HEAL] = {.form = "heal",
-        .noun = "the healing", .story = "the network healed",
-        .strike = heal, .hits = HITS_NETWORK},
-    [FAULT_DELAY] = {.form = "delay {whom} by {amount}{overtaken}", .may = "delay",
-        .noun = "the delay of {who}", .story = "a message ({who}) was delayed by {size:duration}",
-        .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .harsh = 2},
-    [FAULT_DROP] = {.form = "drop {whom}", .may = "drop",
-        .noun = "the loss of {who}", .story = "a message ({who}) was lost",
-        .strike = arm, .hits = HITS_MESSAGE, .harsh = 4},
-    [FAULT_DUPLICATE] = {.form = "duplicate {whom} after {amount}", .may = "duplicate",
-        .noun = "the duplicate of {who}", .story = "a message ({who}) was duplicated",
-        .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .harsh = 3},
-    [FAULT_REORDER] = {.form = "reorder {whom}", .may = "reorder",
-        .noun = "the reordering of {who}", .story = "a message ({who}) was held back",
-        .strike = arm, .hits = HITS_MESSAGE, .harsh = 1},
-    [FAULT_WALL_JUMP] = {.form = "wall {whom} jumps {signed}", .may = "step wall",
-        .noun = "the clock jump of {who}", .story = "the wall clock of {who} jumped {size:duration} {direction}",
-        .strike = jump, .hits = HITS_MACHINES, .sizes = SIZE_AMOUNT, .harsh = 11},
-    [FAULT_DRIFT] = {.form = "clock {whom} drifts {rate}", .may = "drift",
-        .noun = "the drift of {who}", .story = "the clock of {who} began to drift",
-        .strike = drift, .hits = HITS_MACHINES, .sizes = SIZE_RATE, .harsh = 10},
-    [FAULT_SLEW] = {.form = "clock {whom} slews {signed} over {length}",
-        .noun = "the slew of {who}", .story = "the clock of {who} began to shift {size:duration} {direction}",
-        .strike = slew, .end = end_slew, .hits = HITS_MACHINES, .sizes = SIZE_AMOUNT},
-    [FAULT_SLOW] = {.form = "slow {whom} by {amount}{for}", .may = "slow",
-        .noun = "the slowness of {who}", .story = "{who} became slow[ for {length}]",
-        .strike = slow, .end = end_slow, .hits = HITS_SERVICES, .sizes = SIZE_AMOUNT | SIZE_LENGTH, .harsh = 5},
-    [FAULT_RESUME_ORDER] = {.form = "{order} first",
-        .noun = "the wake-up order", .story = "the wake-up order of {who} was changed",
-        .strike = set_order, .hits = HITS_PROCESSES, .timing = 1},
-    [FAULT_RESTORE] = {.form = "restore {whom} to {amount}",
-        .noun = "the restore of {who}", .story = "{who} was restored from a backup taken at {size:duration}",
-        .strike = restore, .end = end_crash, .hits = HITS_SERVICES, .stays = 1},
-    [FAULT_STRETCH_MESSAGE] = {.form = "stretch {whom} to {amount}",
-        .noun = "the time of {who}", .story = "a message ({who}) took {size:duration}",
-        .strike = arm, .hits = HITS_MESSAGE, .sizes = SIZE_AMOUNT, .timing = 1},
-    [FAULT_STRETCH_STEP] = {.form = "stretch {whom}{number} to {amount}",
-        .noun = "the long step of {who}", .story = "a step of {who} took {size:duration}",
-        .strike = arm, .hits = HITS_PROCESSES, .sizes = SIZE_AMOUNT, .timing = 1},
-    [FAULT_STRETCH_ALL] = {.form = "stretch all{range}",
-        .noun = "the slow timing", .story = "times were at the upper end of their range",
-        .strike = arm, .hits = HITS_NETWORK, .timing = 1},
-    [FAULT_RESET] = {.form = "reset {whom}", .may = "reset",
-        .noun = "the reset of {who}", .story = "the connection {who} was reset",
-        .strike = reset, .hits = HITS_CONNECTIONS, .harsh = 7},
-    [FAULT_TIMEOUT_BEFORE] = {.form = "timeout {whom} before effect", .may = "timeout",
-        .noun = "the timeout of {who}", .story = "a side effect of {who} timed out and did not happen",
-        .strike = arm, .hits = HITS_EFFECT, .harsh = 4},
-    [FAULT_TIMEOUT_AFTER] = {.form = "timeout {whom} after effect", .may = "timeout",
-        .noun = "the timeout of {who}", .story = "a side effect of {who} happened but timed out",
-        .strike = arm, .hits = HITS_EFFECT, .harsh = 4},
+#define X(kind, target, numbers, flags, its_verb, begin, end, ...) \
+    [kind] = {.hits = (target), .sizes = (numbers), .traits = (flags), .verb = (its_verb), __VA_ARGS__},
+    FAULT_TABLE(X)
+#undef X
 };
-// clang-format on
+
+/* Each is called for every process or machine that the fault hits; for any other target once, with NONE16. */
+static const struct {
+    void (*begin)(struct sim *s, uint32_t fault, uint16_t target);
+    void (*end)(struct sim *s, uint32_t fault, uint16_t target);
+} actions[FAULTS] = {
+#define X(kind, hits, sizes, traits, verb, begin, end, ...) [kind] = {begin, end},
+    FAULT_TABLE(X)
+#undef X
+};
+
+const struct fault_row *fault_of_verb(uint16_t verb)
+{
+    for (const struct fault_row *row = fault_table; row < fault_table + FAULTS; row++)
+        if (row->verb == verb)
+            return row;
+    return NULL;
+}
 
 static bool sizes_amount(const struct fault_plan *f)
 {
@@ -524,16 +477,16 @@ static void strike_targets(struct sim *s, uint32_t fault, uint32_t cause)
     bool network = row->hits != HITS_PROCESSES && row->hits != HITS_SERVICES && row->hits != HITS_MACHINES;
     s->cause = cause;
     if (network || f->thread != NONE16) {
-        row->strike(s, fault, network ? NONE16 : process_of(s, f->thread));
+        actions[f->kind].begin(s, fault, network ? NONE16 : process_of(s, f->thread));
         return;
     }
     for (uint32_t i = 0; i < f->a.n; i++) {
         uint16_t process = s->plan->ids[f->a.first + i], machine = machine_of(s, process);
         s->cause = cause;
         if (row->hits != HITS_MACHINES)
-            row->strike(s, fault, process);
+            actions[f->kind].begin(s, fault, process);
         else if (!machine_struck_before(s, f->a, i, machine))
-            row->strike(s, fault, machine);
+            actions[f->kind].begin(s, fault, machine);
     }
 }
 
@@ -556,11 +509,11 @@ void fault_apply(struct sim *s, struct strike strike, uint32_t cause)
 
 void fault_end(struct sim *s, uint32_t fault, uint16_t target, int64_t amount)
 {
-    const struct fault_row *row = &fault_table[s->plan->faults[fault].kind];
-    ASSERT(row->end != NULL);
+    uint8_t kind = s->plan->faults[fault].kind;
+    ASSERT(actions[kind].end != NULL);
     s->striking = s->plan->faults[fault];
     s->striking.amount = amount;
-    row->end(s, fault, target);
+    actions[kind].end(s, fault, target);
     if (s->model->faulted != NULL)
         s->model->faulted(s);
 }
@@ -638,7 +591,7 @@ bool sim_next_resumes(const struct sim *s)
     if (key_class(*next) != CLASS_FAULT || lane_is_next(s) || s->events[key_slot(*next)].type != EVENT_END)
         return false;
     uint8_t kind = s->plan->faults[s->events[key_slot(*next)].subject].kind;
-    return kind == FAULT_PAUSE || kind == FAULT_SUSPEND;
+    return kind_has(kind, KIND_FREEZES);
 }
 
 bool sim_fault_lasts(const struct sim *s)

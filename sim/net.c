@@ -87,7 +87,7 @@ static struct way way_of(const struct sim *s, const struct message *m)
 
 bool plan_closes(const struct sim_plan *plan, const struct fault_plan *f, uint16_t from, uint16_t to)
 {
-    if (f->kind == FAULT_PARTITION) {
+    if (kind_has(f->kind, KIND_SIDES)) {
         const uint16_t *side = &plan->ids[f->a.first];
         uint16_t a = side[plan->processes[from].machine], b = side[plan->processes[to].machine];
         return a != 0 && b != 0 && a != b;
@@ -195,7 +195,10 @@ static void fate_strike(struct sim *s, struct strike strike, void *context)
     case FAULT_DROP: fate_lose(fate, f->line); break;
     case FAULT_DUPLICATE: fate_duplicate(s, fate, f->amount, f->line); break;
     case FAULT_REORDER: fate_reorder(s, fate, strike.fault, f->line); break;
-    default: fault_later(s, strike, fate->cause); break;
+    default:
+        ASSERT(!fault_hits(f, HITS_MESSAGE)); /* each such kind needs a case above */
+        fault_later(s, strike, fate->cause);
+        break;
     }
 }
 

@@ -82,7 +82,7 @@ bool process_unsuspend(struct sim *s, uint16_t machine)
 static bool ends_pause_of(const struct sim *s, const struct event *e, uint32_t process)
 {
     const struct fault_plan *f = &s->plan->faults[e->subject];
-    if (f->kind != FAULT_PAUSE)
+    if (!kind_has(f->kind, KIND_FREEZES) || fault_suspends(f))
         return false;
     return (f->thread == NONE16 ? e->target : process_of(s, e->target)) == process;
 }

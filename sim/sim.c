@@ -148,7 +148,7 @@ COLD static void run_end(struct sim *s, uint32_t slot, struct key key)
     uint32_t fault = (uint32_t)e->subject;
     uint16_t target = e->target;
     uint8_t kind = s->plan->faults[fault].kind;
-    if ((kind == FAULT_CRASH || kind == FAULT_RESTORE) && !event_may_run(s, e)) {
+    if (kind_has(kind, KIND_RESTARTS) && !event_may_run(s, e)) {
         event_hold(s, slot, key); /* nothing starts on a suspended machine */
         return;
     }

@@ -41,41 +41,7 @@ struct world;
 
 /* --- the kinds of fault --------------------------------------------------------------- */
 
-enum fault_target {
-    HITS_PROCESSES = 1,
-    HITS_SERVICES,
-    HITS_MACHINES,
-    HITS_LINKS,
-    HITS_MESSAGE,
-    HITS_NETWORK,
-    HITS_CONNECTIONS,
-    HITS_EFFECT
-};
-enum fault_size { SIZE_LENGTH = 1, SIZE_AMOUNT = 2, SIZE_RATE = 4 };
-
-/* All that is known about a kind of fault. The table is in fault.c. */
-struct fault_row {
-    const char *form;  /* its line in a scenario; scenarios/language/fault_text.c fills the gaps */
-    const char *may;   /* the word after `may`; NULL: no search adds it */
-    const char *noun;  /* for `explain`, as the story is */
-    const char *story; /* reports/explain/explain_story.c fills the gaps */
-    /* Called for each process or machine that it hits; else once, with NONE16. */
-    void (*strike)(struct sim *s, uint32_t fault, uint16_t target);
-    void (*end)(struct sim *s, uint32_t fault, uint16_t target); /* NULL: it does not last */
-    uint16_t hits;                                               /* enum fault_target */
-    uint16_t sizes;  /* enum fault_size: the numbers that `explain` and shrinking vary */
-    uint16_t harsh;  /* shrinking prefers a lower number */
-    uint16_t stays;  /* 1: `--rediscover` keeps its line, because no fault of a search can stand in for it */
-    uint16_t timing; /* 1: it only settles what the file leaves open, so a search does not count it as a fault */
-};
-extern const struct fault_row fault_table[FAULTS];
-
-static inline bool fault_hits(const struct fault_plan *f, enum fault_target target)
-{
-    return fault_table[f->kind].hits == target;
-}
-
-/* Whether a `stretch all` is about this range. */
+/* Whether a `stretch all` is about this range. It names one by `duration`, `amount` and `ordinal`. */
 static inline bool stretch_names(const struct fault_plan *f, const struct range_plan *r)
 {
     return f->all || (f->duration == r->least && f->amount == r->most && f->ordinal == r->ordinal);

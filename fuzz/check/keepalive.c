@@ -17,14 +17,14 @@
 
 static bool has_length(const struct offer *o)
 {
-    return o->kind != FAULT_WALL_JUMP && o->kind != FAULT_DRIFT && !fault_table[o->kind].timing;
+    return fault_table[o->kind].symptom != SYMPTOM_CLOCK && !kind_has(o->kind, KIND_TIMING);
 }
 
 static bool silences_a_client(const struct space *sp, uint32_t offer)
 {
     const struct model_plan *p = &sp->c.model;
     const struct fault_plan *f = &sp->faults[sp->own + offer];
-    for (uint32_t i = 0; i < p->n_clients && f->kind == FAULT_SUSPEND; i++)
+    for (uint32_t i = 0; i < p->n_clients && fault_suspends(f); i++)
         if (p->sim->processes[p->sim->threads[p->clients[i].thread].process].machine == sp->offers[offer].machine)
             return true;
     return fault_hits(f, HITS_LINKS);

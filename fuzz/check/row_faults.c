@@ -24,34 +24,34 @@ static bool cuts_primary_off(const struct model_plan *p, const struct fault_plan
 static enum row row_of_fault(const struct model_plan *p, const struct fault_plan *f, uint16_t victim, bool cuts_primary)
 {
     bool worker = victim != NONE16 && is_worker(p, victim), primary = is_on_primary(p, victim);
-    switch (f->kind) {
-    case FAULT_PAUSE:
-    case FAULT_SUSPEND:
-    case FAULT_SLOW: return worker ? ROW_WORKER_PAUSES : primary ? ROW_PRIMARY_HANGS : ROW_SERVER_HANGS;
-    case FAULT_CRASH:
+    switch ((enum fault_symptom)fault_table[f->kind].symptom) {
+    case SYMPTOM_HANG:
+        if (worker)
+            return ROW_WORKER_PAUSES;
+        return primary ? ROW_PRIMARY_HANGS : ROW_SERVER_HANGS;
+    case SYMPTOM_CRASH:
         if (worker)
             return ROW_WORKER_CRASHES;
-        return f->losing == LOSING_EVERYTHING ? ROW_DISK_LOST : primary ? ROW_PRIMARY_DIES : ROW_SERVER_RESTARTS;
-    case FAULT_PARTITION:
-    case FAULT_CUT: return cuts_primary ? ROW_PRIMARY_CUT : ROW_CUT;
-    case FAULT_DELAY:
-    case FAULT_REORDER: return ROW_LATE;
-    case FAULT_DROP: return ROW_LOST;
-    case FAULT_DUPLICATE: return ROW_TWICE;
-    case FAULT_TIMEOUT_BEFORE:
-    case FAULT_TIMEOUT_AFTER: return ROW_EFFECT_TIMEOUT;
-    case FAULT_RESET: return ROW_RESET;
-    case FAULT_WALL_JUMP:
-    case FAULT_DRIFT:
-    case FAULT_SLEW: return worker ? ROW_WORKER_CLOCK : ROW_SERVER_CLOCK;
-    default: ASSERT(fault_table[f->kind].timing); return ROW_NONE;
+        if (f->losing == LOSING_EVERYTHING)
+            return ROW_DISK_LOST;
+        return primary ? ROW_PRIMARY_DIES : ROW_SERVER_RESTARTS;
+    case SYMPTOM_CUT: return cuts_primary ? ROW_PRIMARY_CUT : ROW_CUT;
+    case SYMPTOM_LATE: return ROW_LATE;
+    case SYMPTOM_LOST: return ROW_LOST;
+    case SYMPTOM_TWICE: return ROW_TWICE;
+    case SYMPTOM_TIMEOUT: return ROW_EFFECT_TIMEOUT;
+    case SYMPTOM_RESET: return ROW_RESET;
+    case SYMPTOM_CLOCK: return worker ? ROW_WORKER_CLOCK : ROW_SERVER_CLOCK;
+    case SYMPTOM_NONE: break;
     }
+    ASSERT(kind_has(f->kind, KIND_TIMING));
+    return ROW_NONE;
 }
 
 enum row row_of(const struct space *sp, uint32_t offer)
 {
     const struct fault_plan *f = &sp->faults[sp->own + offer];
-    bool cuts = f->kind == FAULT_PARTITION || f->kind == FAULT_CUT;
+    bool cuts = fault_hits(f, HITS_LINKS);
     return row_of_fault(&sp->c.model, f, sp->offers[offer].victim, cuts && cuts_primary_off(&sp->c.model, f));
 }
 
@@ -84,7 +84,7 @@ static bool may_reaches_row(const struct compiled *c, const struct fault_plan *m
         bool named = may->all || may->a.n == 0 || may->b.n > 0;
         for (uint32_t i = 0; i < may->a.n && !named; i++)
             named = plan->processes[plan->ids[may->a.first + i]].machine == plan->processes[victim].machine;
-        named &= may->kind != FAULT_SLOW || !is_worker(&c->model, victim);
+        named &= !fault_hits(may, HITS_SERVICES) || !is_worker(&c->model, victim);
         if (named && (row_of_fault(&c->model, may, (uint16_t)victim, true) == row ||
                       row_of_fault(&c->model, &mild, (uint16_t)victim, false) == row))
             return true;
@@ -104,17 +104,35 @@ enum finding_kind row_without_search(const struct compiled *c, enum row row)
     return is_asked ? CELL_UNDECIDED : empty_row_kind(c, row);
 }
 
+/* The kinds with this symptom that a search tries if the file has no `may` lines, without the minor ones. */
+static uint32_t main_kinds(enum fault_symptom symptom)
+{
+    uint32_t kinds = 0;
+    for (uint32_t kind = 0; kind < FAULTS; kind++)
+        if (fault_table[kind].symptom == symptom && fault_table[kind].may != NULL)
+            kinds |= 1U << kind;
+    return kinds & ~kinds_with(KIND_MINOR) & ~kinds_with(KIND_ON_REQUEST);
+}
+
+/* A worker is no service, and the row of a server that hangs counts as complete without a suspension. */
 uint32_t row_kinds(enum row row)
 {
     switch (row) {
-    case ROW_WORKER_PAUSES: return 1U << FAULT_PAUSE | 1U << FAULT_SUSPEND;
-    case ROW_LATE: return 1U << FAULT_DELAY;
-    case ROW_PRIMARY_CUT:
-    case ROW_CUT: return 1U << FAULT_PARTITION | 1U << FAULT_CUT;
+    case ROW_WORKER_PAUSES: return main_kinds(SYMPTOM_HANG) & ~kinds_hitting(HITS_SERVICES);
     case ROW_PRIMARY_HANGS:
-    case ROW_SERVER_HANGS: return 1U << FAULT_PAUSE | 1U << FAULT_SLOW;
+    case ROW_SERVER_HANGS: return main_kinds(SYMPTOM_HANG) & ~kinds_hitting(HITS_MACHINES);
+    case ROW_WORKER_CRASHES: return main_kinds(SYMPTOM_CRASH) & ~kinds_hitting(HITS_SERVICES);
+    case ROW_PRIMARY_DIES:
+    case ROW_SERVER_RESTARTS: return main_kinds(SYMPTOM_CRASH);
+    case ROW_PRIMARY_CUT:
+    case ROW_CUT: return main_kinds(SYMPTOM_CUT);
+    case ROW_LATE: return main_kinds(SYMPTOM_LATE);
+    case ROW_LOST: return main_kinds(SYMPTOM_LOST);
+    case ROW_TWICE: return main_kinds(SYMPTOM_TWICE);
+    case ROW_EFFECT_TIMEOUT: return main_kinds(SYMPTOM_TIMEOUT);
+    case ROW_RESET: return main_kinds(SYMPTOM_RESET);
     case ROW_WORKER_CLOCK:
-    case ROW_SERVER_CLOCK: return 1U << FAULT_WALL_JUMP | 1U << FAULT_DRIFT;
+    case ROW_SERVER_CLOCK: return main_kinds(SYMPTOM_CLOCK);
     default: return 0;
     }
 }

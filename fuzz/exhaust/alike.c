@@ -42,7 +42,7 @@ struct menu {
 static uint64_t hash_victims(const struct sim_plan *plan, const struct fault_plan *f, const struct renaming *as)
 {
     uint64_t sum = 0;
-    if (f->kind == FAULT_PARTITION)
+    if (kind_has(f->kind, KIND_SIDES))
         return 0; /* its sides are kin */
     for (uint32_t i = 0; i < f->a.n; i++) {
         uint16_t process = plan->ids[f->a.first + i];

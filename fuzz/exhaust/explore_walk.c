@@ -109,7 +109,8 @@ static bool is_too_late(const struct explorer *x)
         return false;
     for (uint32_t i = 0; i < x->n_lasts; i++) {
         const struct offer *o = &sp->offers[x->lasts[i]];
-        if (o->kind == FAULT_CRASH && (o->victim == NONE16 || !is_worker(&sp->c.model, o->victim)))
+        if (fault_table[o->kind].symptom == SYMPTOM_CRASH &&
+            (o->victim == NONE16 || !is_worker(&sp->c.model, o->victim)))
             return false;
     }
     return !sp->plays_spent_runs && query_spent(s);
@@ -151,7 +152,7 @@ static bool is_known(struct explorer *x, uint32_t left, uint32_t depth)
     struct sim *s = x->w.run->sim;
     if (x->o->plain || (sim_next_at(s) == sim_now(s) && depth == 0))
         return false;
-    sim_expect_wall_steps(s, x->sp->steps_wall || x->sp->kinds >> FAULT_WALL_JUMP & 1);
+    sim_expect_wall_steps(s, x->sp->steps_wall || x->sp->kinds & kinds_with(KIND_STEPS_WALL));
     uint64_t digest = x->w.twins != NULL && left <= 1 ? alike_digest(x->w.twins, s, NULL)
                                                       : sim_search_digest(s, NULL, NULL);
     sim_expect_wall_steps(s, x->sp->steps_wall);
@@ -225,10 +226,10 @@ static bool clip_sizes(const struct explorer *x, const struct offer *o, ns *leas
 static bool is_last(const struct explorer *x, uint32_t offer)
 {
     const struct offer *o = &x->sp->offers[offer];
-    if (x->pass.timing != fault_table[o->kind].timing || !is_offered(x, offer))
+    if (x->pass.timing != kind_has(o->kind, KIND_TIMING) || !is_offered(x, offer))
         return false;
     const struct family *family = &x->sp->families[o->family];
-    bool restarts = x->pass.aim == AIM_CHANGES && o->kind == FAULT_CRASH && offer == family->first;
+    bool restarts = x->pass.aim == AIM_CHANGES && kind_has(o->kind, KIND_RESTARTS) && offer == family->first;
     if (x->pass.aim != AIM_NONE && offer + 1 != family->first + family->n && !restarts)
         return false;
     return (o->last || x->o->offers != NULL) && x->pass.ranks >> space_rank(x->sp, x->sp->own + offer) & 1;
@@ -260,9 +261,11 @@ static bool is_at_line(const struct explorer *x, const struct visit *v, const st
         return true;
     if (v->points == NULL)
         return false;
-    uint64_t struck = p != NULL && o->at_message   ? process_bit(p->from) | process_bit(p->to)
-                      : o->kind == FAULT_PARTITION ? cut_off(x->sp, &x->sp->faults[x->sp->own + offer])
-                                                   : process_bit(o->victim) | process_bit(o->peer);
+    uint64_t struck = process_bit(o->victim) | process_bit(o->peer);
+    if (p != NULL && o->at_message)
+        struck = process_bit(p->from) | process_bit(p->to);
+    else if (kind_has(o->kind, KIND_SIDES))
+        struck = cut_off(x->sp, &x->sp->faults[x->sp->own + offer]);
     bool after = p == NULL || p->kind == CHOICE_AFTER;
     return (struck & (after ? v->points->at_line_after : v->points->at_line[p - v->points->row])) != 0;
 }
@@ -340,7 +343,7 @@ static void try_dated(struct explorer *x, const struct visit *v, ns first, ns la
         uint32_t k = x->lasts[i];
         const struct offer *o = &x->sp->offers[k];
         struct step step = {.address = (uint64_t)last, .fault = x->sp->own + k, .at = STEP_DATED};
-        if (!o->last || !space_offers(x->sp, NULL, k) || o->kind == FAULT_DRIFT || x->pass.timing ||
+        if (!o->last || !space_offers(x->sp, NULL, k) || fault_table[o->kind].sizes & SIZE_RATE || x->pass.timing ||
             (o->at_start && last > 0) || !is_at_line(x, v, NULL, k) || begins_in_vain(x, v, k))
             continue;
         ns least = 1, most = o->most;
@@ -403,7 +406,7 @@ static bool is_earlier(const struct explorer *x, uint32_t offer)
 {
     const struct offer *o = &x->sp->offers[offer];
     bool within = o->most == 0 || fault_size(&x->sp->faults[x->sp->own + offer]) <= o->most;
-    return is_offered(x, offer) && !fault_table[o->kind].timing && within;
+    return is_offered(x, offer) && !kind_has(o->kind, KIND_TIMING) && within;
 }
 
 /* What strikes after some record of an event strikes when it is over, in the order of the records: at a second record

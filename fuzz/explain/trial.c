@@ -185,7 +185,7 @@ static bool clock_matters(const struct space *sp)
     const struct model_plan *p = &sp->c.model;
     bool suspends = p->lease_clock == CLOCK_WALL;
     for (uint32_t i = 0; i < sp->room; i++)
-        suspends |= sp->faults[i].kind == FAULT_SUSPEND;
+        suspends |= fault_suspends(&sp->faults[i]);
     return suspends && p->n_locks + p->n_queues + p->n_opens > 0;
 }
 

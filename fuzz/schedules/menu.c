@@ -19,7 +19,7 @@ bool menu_hits_server(const struct build *b, uint16_t process)
     whole |= replica_on_machine(&b->c->model, machine) != NONE16;
     for (uint16_t p = 0; whole && p < plan->n_processes; p++)
         whole = plan->processes[p].machine != machine || menu_may_process(b, p) ||
-                ((b->may->kind == FAULT_CUT || b->may->kind == FAULT_RESET) && ids_hold(plan, b->may->b, p));
+                (fault_has_ends(b->may) && ids_hold(plan, b->may->b, p));
     return whole;
 }
 
@@ -98,7 +98,7 @@ static ns most_allowed(const struct build *b)
 static ns unbounded_size(const struct space *sp, uint8_t kind)
 {
     const ns hour = 3600 * NS_PER_S;
-    return kind == FAULT_WALL_JUMP && sp->longest < hour ? hour : sp->longest;
+    return kind_has(kind, KIND_STEPS_WALL) && sp->longest < hour ? hour : sp->longest;
 }
 
 static ns most_size(const struct build *b, uint8_t kind)
@@ -111,8 +111,10 @@ static ns most_size(const struct build *b, uint8_t kind)
  * that never runs again, as a `may crash` does. */
 static bool is_unasked(const struct build *b, const struct fault_plan *f, uint16_t victim)
 {
-    if (f->kind == FAULT_CRASH || fault_hits(f, HITS_LINKS))
-        return b->may == NULL && (f->kind != FAULT_CRASH || !is_worker(&b->c->model, victim));
+    if (fault_hits(f, HITS_LINKS))
+        return b->may == NULL;
+    if (kind_has(f->kind, KIND_RESTARTS))
+        return b->may == NULL && !is_worker(&b->c->model, victim);
     return b->may == NULL || !is_worker(&b->c->model, victim);
 }
 
@@ -124,7 +126,7 @@ static uint8_t outage_of(const struct build *b, const struct fault_plan *f, uint
     uint8_t outage = f->duration == NS_NEVER && is_unasked(b, f, victim) ? OUTAGE_UNASKED : 0;
     if (b->c->model.n_own_lines == 0)
         return outage;
-    outage |= f->kind != FAULT_CRASH || !is_worker(&b->c->model, victim) ? OUTAGE_BLOCKS : 0;
+    outage |= !kind_has(f->kind, KIND_RESTARTS) || !is_worker(&b->c->model, victim) ? OUTAGE_BLOCKS : 0;
     return outage | (b->may != NULL && !b->may->all ? OUTAGE_ANY | OUTAGE_NAMED : OUTAGE_ANY);
 }
 
@@ -134,8 +136,8 @@ void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16
     if (menu_failed(b))
         return;
     uint16_t *slot = slot_of(b, f);
-    bool unbounded = (most_allowed(b) == NS_NEVER && f->spans == 0) ||
-                     (f->kind == FAULT_SLOW && f->sized == SIZE_LENGTH);
+    uint16_t sizes = fault_table[f->kind].sizes;
+    bool unbounded = (most_allowed(b) == NS_NEVER && f->spans == 0) || (sizes == SIZE_BOTH && f->sized == SIZE_LENGTH);
     if (*slot != 0) {
         b->offers.row[*slot - 1].last |= b->sweeps;
         b->offers.row[*slot - 1].unbounded |= unbounded && f->sized != 0;
@@ -153,9 +155,9 @@ void add_offer(struct build *b, const struct fault_plan *f, uint8_t size, uint16
     *LIST_ADD(b->arena, &b->offers) = (struct offer){
         .most = most,
         .unbounded = unbounded && most > 0,
-        .last = b->sweeps || f->kind == FAULT_DROP || f->kind == FAULT_REORDER,
+        .last = b->sweeps || sizes == 0,
         .swept = f->sized != 0,
-        .at_start = f->kind == FAULT_SLOW && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && f->spans == 0 &&
+        .at_start = sizes == SIZE_BOTH && f->sized == SIZE_AMOUNT && f->duration > SHORTEST_FAULT && f->spans == 0 &&
                     b->may == NULL,
         .kind = f->kind,
         .at_message = fault_hits(f, HITS_MESSAGE),
@@ -212,6 +214,36 @@ void menu_durations(struct build *b, struct fault_plan f, uint16_t victim, uint1
     b->family++;
 }
 
+/* Every amount, for the shortest and the longest time; and every time, for the greatest amount. A long slowness shifts
+ * every later round, which is dear: unless a `may` line asks for it, its amount is swept at one start only. */
+static void add_amounts_and_lengths(struct build *b, struct fault_plan f, uint16_t victim)
+{
+    f.duration = b->sp->longest;
+    add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), victim, NONE16);
+    f.duration = SHORTEST_FAULT;
+    add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), victim, NONE16);
+    f.amount = most_size(b, f.kind);
+    add_lengths(b, f, b->sp->longest, victim, NONE16);
+}
+
+/* The family of one fault, with the sizes that its row names. The frozen part has its own lists of amounts. */
+static void add_family(struct build *b, struct fault_plan f, uint16_t victim)
+{
+    uint16_t sizes = fault_table[f.kind].sizes;
+    ASSERT(!(sizes & SIZE_RATE) && (b->sweeps || !(sizes & SIZE_AMOUNT)));
+    if (sizes == SIZE_LENGTH) {
+        menu_durations(b, f, victim, NONE16, false);
+    } else if (sizes == SIZE_BOTH) {
+        add_amounts_and_lengths(b, f, victim);
+    } else if (sizes == SIZE_AMOUNT) {
+        add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), victim, NONE16);
+        b->family++;
+    } else {
+        add_offer(b, &f, 0, victim, NONE16);
+        b->family++;
+    }
+}
+
 /* --- whom a line names --------------------------------------------------------------------------- */
 
 static enum actor_kind actor_kind(const struct build *b, uint16_t process)
@@ -225,7 +257,7 @@ bool menu_leaves_switch(const struct build *b, uint16_t process)
         return false;
     return b->may == NULL || b->may->all ||
            !(ids_hold(&b->c->sim, b->may->a, process) ||
-             (b->may->kind == FAULT_CUT && ids_hold(&b->c->sim, b->may->b, process)));
+             (fault_has_ends(b->may) && ids_hold(&b->c->sim, b->may->b, process)));
 }
 
 bool menu_may_process(const struct build *b, uint16_t process)
@@ -264,7 +296,7 @@ static bool fails_alone(const struct build *b, uint16_t process)
 }
 
 /* Of a replica's database, only the thread that applies its log can stand still alone. */
-static void menu_pause_threads(struct build *b, uint16_t process)
+static void menu_threads(struct build *b, uint16_t process)
 {
     const struct process_plan *p = &b->c->sim.processes[process];
     for (uint16_t k = 0; k < p->threads; k++) {
@@ -272,41 +304,42 @@ static void menu_pause_threads(struct build *b, uint16_t process)
         if (menu_is_replica(b, process) && k != 1)
             continue;
         bool named = b->may == NULL || b->may->all ? p->threads > 1 : ids_hold(&b->c->sim, b->may->b, thread);
-        struct fault_plan f = menu_blank(FAULT_PAUSE);
+        struct fault_plan f = menu_blank(b->kind);
         named = named || (b->sweeps && p->threads > 1 && menu_may_process(b, process));
         f.thread = thread;
         f.a = menu_one(b, process);
         if (named)
-            menu_durations(b, f, process, NONE16, false);
+            add_family(b, f, process);
     }
 }
 
-static void menu_pause(struct build *b)
+static void menu_processes(struct build *b)
 {
     for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
-        struct fault_plan f = menu_blank(FAULT_PAUSE);
+        struct fault_plan f = menu_blank(b->kind);
         if (!menu_does_something(b, p))
             continue;
         f.a = menu_process(b, p);
         if (menu_may_process(b, p))
-            menu_durations(b, f, p, NONE16, false);
+            add_family(b, f, p);
         if (fails_alone(b, p)) {
             f.a = menu_one(b, p);
-            menu_durations(b, f, p, NONE16, false);
+            add_family(b, f, p);
         }
-        menu_pause_threads(b, p);
+        if (kind_has(b->kind, KIND_THREADS))
+            menu_threads(b, p);
     }
 }
 
-static void menu_suspend(struct build *b)
+static void menu_machines(struct build *b)
 {
     for (uint16_t m = 0; m < b->c->sim.n_machines; m++) {
         uint16_t process = menu_may_machine(b, m);
-        struct fault_plan f = menu_blank(FAULT_SUSPEND);
+        struct fault_plan f = menu_blank(b->kind);
         if (process == NONE16)
             continue;
         f.a = menu_one(b, process);
-        menu_durations(b, f, process, NONE16, false);
+        add_family(b, f, process);
     }
 }
 
@@ -360,17 +393,23 @@ static void menu_lose_memory(struct build *b)
     }
 }
 
-static void menu_timeout(struct build *b)
+/* Both timeouts have one word behind `may`. */
+static bool shares_may(enum fault_kind a, enum fault_kind b)
 {
-    static const enum fault_kind kinds[] = {FAULT_TIMEOUT_AFTER, FAULT_TIMEOUT_BEFORE};
+    return fault_table[a].may != NULL && strcmp(fault_table[a].may, fault_table[b].may) == 0;
+}
+
+static void menu_effects(struct build *b)
+{
     for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
         if (!menu_may_process(b, p) || !process_handles_effect_timeout(&b->c->model, p))
             continue;
-        for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-            struct fault_plan f = menu_blank(kinds[i]);
+        for (uint32_t kind = FAULTS; kind-- > 0;) {
+            struct fault_plan f = menu_blank((enum fault_kind)kind);
+            if (!shares_may((enum fault_kind)kind, b->kind))
+                continue;
             f.a = menu_hits_server(b, p) ? menu_one(b, p) : menu_process(b, p);
-            add_offer(b, &f, 0, p, NONE16);
-            b->family++;
+            add_family(b, f, p);
         }
     }
 }
@@ -381,29 +420,30 @@ static struct ids slowed(struct build *b, uint16_t process)
     return menu_is_replica(b, process) ? menu_one(b, process) : menu_process(b, process);
 }
 
-/* Every amount, for the shortest and the longest time; and every time, for the greatest amount. A long slowness shifts
- * every later round, which is dear: unless a `may` line asks for it, its amount is swept at one start only. */
-static void sweep_slow(struct build *b, uint16_t process)
-{
-    struct fault_plan f = menu_blank(FAULT_SLOW);
-    f.a = slowed(b, process);
-    f.duration = b->sp->longest;
-    add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_SLOW), process, NONE16);
-    f.duration = SHORTEST_FAULT;
-    add_swept(b, f, SIZE_AMOUNT, most_size(b, FAULT_SLOW), process, NONE16);
-    f.amount = most_size(b, FAULT_SLOW);
-    add_lengths(b, f, b->sp->longest, process, NONE16);
-}
-
 static bool may_be_slow(const struct build *b, uint16_t process)
 {
     return !menu_is_client(b, process) && menu_does_something(b, process) && menu_may_process(b, process);
+}
+
+static void menu_services(struct build *b)
+{
+    for (uint16_t p = 0; p < b->c->sim.n_processes; p++) {
+        struct fault_plan f = menu_blank(b->kind);
+        if (!may_be_slow(b, p))
+            continue;
+        f.a = slowed(b, p);
+        add_family(b, f, p);
+    }
 }
 
 static void menu_slow(struct build *b)
 {
     ns amounts[4];
     uint32_t n = 0;
+    if (b->sweeps) {
+        menu_services(b);
+        return;
+    }
     for (uint32_t i = 0; i < b->n_leases; i++)
         add_duration(amounts, &n, 4, round_up(b->lease[i] + b->lease[i] / 5));
     add_duration(amounts, &n, 4, round_up(b->lease[0] / 2));
@@ -411,10 +451,6 @@ static void menu_slow(struct build *b)
         if (!may_be_slow(b, p))
             continue;
         ns up_to = most_allowed(b);
-        if (b->sweeps) {
-            sweep_slow(b, p);
-            continue;
-        }
         for (uint32_t i = 0; i < n; i++) {
             struct fault_plan f = menu_blank(FAULT_SLOW);
             f.a = slowed(b, p);
@@ -430,15 +466,17 @@ static void menu_slow(struct build *b)
 
 /* --- messages ------------------------------------------------------------------------------------------ */
 
-static void menu_amounts(struct build *b, enum fault_kind kind)
+/* For a fault without a victim. The point at which it strikes says which message it hits. */
+static void menu_once(struct build *b) { add_family(b, menu_blank(b->kind), NONE16); }
+
+static void menu_amounts(struct build *b)
 {
     ns up_to = most_allowed(b);
-    struct fault_plan f = menu_blank(kind);
+    struct fault_plan f = menu_blank(b->kind);
     ns amounts[DURATIONS_MAX + 1];
     uint32_t n = 0;
     if (b->sweeps) {
-        add_swept(b, f, SIZE_AMOUNT, most_size(b, f.kind), NONE16, NONE16);
-        b->family++;
+        menu_once(b);
         return;
     }
     add_duration(amounts, &n, DURATIONS_MAX, round_up(plan_exchange(&b->c->sim)));
@@ -457,21 +495,14 @@ static void menu_amounts(struct build *b, enum fault_kind kind)
     b->family++;
 }
 
-static void menu_delay(struct build *b) { menu_amounts(b, FAULT_DELAY); }
-
-static void menu_duplicate(struct build *b) { menu_amounts(b, FAULT_DUPLICATE); }
-
-static void menu_single(struct build *b, enum fault_kind kind)
+/* It has no size, so the swept part has nothing to add to the frozen one. */
+static void menu_single(struct build *b)
 {
-    struct fault_plan f = menu_blank(kind);
-    if (!b->sweeps)
-        add_offer(b, &f, 0, NONE16, NONE16);
-    b->family++;
+    if (b->sweeps)
+        b->family++;
+    else
+        menu_once(b);
 }
-
-static void menu_drop(struct build *b) { menu_single(b, FAULT_DROP); }
-
-static void menu_reorder(struct build *b) { menu_single(b, FAULT_REORDER); }
 
 /* --- clocks --------------------------------------------------------------------------------------------- */
 
@@ -527,30 +558,51 @@ static void menu_drift(struct build *b)
 
 /* --- all of it --------------------------------------------------------------------------------------------- */
 
+/* The frozen part, whose order never changes. */
 static const struct menu_row {
     enum fault_kind kind;
     void (*run)(struct build *b);
 } menu[] = {
-    {FAULT_PAUSE, menu_pause},     {FAULT_SUSPEND, menu_suspend},     {FAULT_CRASH, menu_crash},
+    {FAULT_PAUSE, menu_processes}, {FAULT_SUSPEND, menu_machines},    {FAULT_CRASH, menu_crash},
     {FAULT_SLOW, menu_slow},       {FAULT_PARTITION, menu_partition}, {FAULT_CUT, menu_cut},
-    {FAULT_DELAY, menu_delay},     {FAULT_DROP, menu_drop},           {FAULT_DUPLICATE, menu_duplicate},
-    {FAULT_REORDER, menu_reorder}, {FAULT_WALL_JUMP, menu_step},      {FAULT_DRIFT, menu_drift},
+    {FAULT_DELAY, menu_amounts},   {FAULT_DROP, menu_single},         {FAULT_DUPLICATE, menu_amounts},
+    {FAULT_REORDER, menu_single},  {FAULT_WALL_JUMP, menu_step},      {FAULT_DRIFT, menu_drift},
 };
 
 /* These have no place in the frozen part. */
 static const struct menu_row extras[] = {
-    {FAULT_TIMEOUT_BEFORE, menu_timeout}, {FAULT_RESET, menu_reset}, {FAULT_CRASH, menu_lose_memory}};
+    {FAULT_TIMEOUT_BEFORE, menu_effects}, {FAULT_RESET, menu_reset}, {FAULT_CRASH, menu_lose_memory}};
+
+static void add_row(struct build *b, const struct menu_row *row)
+{
+    b->kind = row->kind;
+    row->run(b);
+}
 
 static void add_rows(struct build *b, const struct menu_row *rows, size_t n)
 {
     for (size_t i = 0; i < n && b->c->n_mays == 0 && !menu_failed(b); i++)
-        rows[i].run(b);
+        add_row(b, &rows[i]);
     for (uint32_t k = 0; k < b->c->n_mays && !menu_failed(b); k++) {
         b->may = &b->c->mays[k];
         b->may_index = k + 1;
         for (size_t i = 0; i < n; i++)
             if (rows[i].kind == b->may->kind)
-                rows[i].run(b);
+                add_row(b, &rows[i]);
+    }
+}
+
+/* A kind that is newer than both lists needs no code here: what it hits decides its offers. */
+static void add_later_kinds(struct build *b)
+{
+    static void (*const by_target[])(struct build * b) = {
+        [HITS_PROCESSES] = menu_processes, [HITS_SERVICES] = menu_services, [HITS_MACHINES] = menu_machines,
+        [HITS_LINKS] = menu_cut,           [HITS_MESSAGE] = menu_once,      [HITS_NETWORK] = menu_once,
+        [HITS_CONNECTIONS] = menu_reset,   [HITS_EFFECT] = menu_effects};
+    for (uint32_t kind = FAULT_TIMEOUT_AFTER + 1; kind < FAULTS; kind++) {
+        const struct fault_row *row = &fault_table[kind];
+        if (row->may != NULL && (b->c->n_mays > 0 || !kind_has(kind, KIND_ON_REQUEST)))
+            add_rows(b, &(struct menu_row){(enum fault_kind)kind, by_target[row->hits]}, 1);
     }
 }
 
@@ -625,7 +677,8 @@ void menu_set_longest(struct build *b, ns longest)
         struct offer *o = &b->offers.row[i];
         struct fault_plan *f = &b->faults.row[b->sp->own + i];
         ns most = unbounded_size(b->sp, o->kind);
-        if (o->kind == FAULT_SLOW && o->swept && b->sp->last_start != NS_NEVER && f->duration > SHORTEST_FAULT) {
+        if (fault_table[o->kind].sizes == SIZE_BOTH && o->swept && b->sp->last_start != NS_NEVER &&
+            f->duration > SHORTEST_FAULT) {
             f->duration = o->may > 0 && b->c->mays[o->may - 1].amount > 0 ? longest_slowness(b) : longest;
             most = f->sized == SIZE_LENGTH ? f->duration : most;
         }
@@ -692,7 +745,9 @@ void menu_add_timing(struct build *b)
     b->sp->first_extra = b->offers.n;
     b->family++;
     add_rows(b, extras, sizeof extras / sizeof *extras);
-    add_rows(b, &(struct menu_row){FAULT_PARTITION, menu_split_nodes}, 1); /* last, to move no stored place */
+    /* Stored searches give the extras their last places (stored.h), so what is added behind them moves no offer. */
+    add_rows(b, &(struct menu_row){FAULT_PARTITION, menu_split_nodes}, 1);
+    add_later_kinds(b);
     b->sp->first_added = b->offers.n;
     add_overtaken_delays(b);
     b->sp->n_sampled = b->offers.n;

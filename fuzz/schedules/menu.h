@@ -26,6 +26,7 @@ struct build {
     uint32_t n_stops;
     const struct fault_plan *may; /* the line that is being worked out; NULL: there are none, everything may */
     uint32_t may_index;           /* 1 + its number */
+    enum fault_kind kind;         /* whose offers are being made */
     uint16_t family;
     bool sweeps;                     /* the frozen part is done */
     uint64_t progress;               /* of the calm run, */

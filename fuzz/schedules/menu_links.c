@@ -62,7 +62,7 @@ static bool they_talk(const struct build *b, uint16_t from, uint16_t to)
 static void menu_cut_of(struct build *b, uint16_t from, uint16_t to, bool both_ways, bool holding)
 {
     char text[TEXT_MAX], ends[2][END_MAX];
-    struct fault_plan f = menu_blank(FAULT_CUT);
+    struct fault_plan f = menu_blank(b->kind);
     f.a = menu_process(b, from);
     f.b = menu_process(b, to);
     f.both_ways = both_ways;
@@ -150,7 +150,7 @@ static void menu_reset_of(struct build *b, uint16_t from, uint16_t service, uint
     uint16_t machine = plan->processes[to].machine;
     char text[TEXT_MAX], ends[2][END_MAX];
     const char *server = process_name(b, to, ends[1]);
-    struct fault_plan f = menu_blank(FAULT_RESET);
+    struct fault_plan f = menu_blank(b->kind);
     f.both_ways = 1;
     f.a = menu_process(b, from);
     f.b = menu_process(b, to);
@@ -184,7 +184,7 @@ void menu_reset(struct build *b)
 static void menu_split(struct build *b, const uint16_t *sides, bool holding)
 {
     const struct sim_plan *plan = &b->c->sim;
-    struct fault_plan f = menu_blank(FAULT_PARTITION);
+    struct fault_plan f = menu_blank(b->kind);
     char text[TEXT_MAX];
     size_t n = 0;
     uint32_t first = b->ids.n;

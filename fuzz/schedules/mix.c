@@ -8,11 +8,7 @@
 #include "fuzz/schedules/sample.h"
 
 #define KINDS_MAX 3
-#define TIMING_KINDS (1U << FAULT_STRETCH_STEP | 1U << FAULT_STRETCH_MESSAGE)
-#define USUAL_KINDS                                                                                        \
-    (1U << FAULT_PAUSE | 1U << FAULT_CRASH | 1U << FAULT_PARTITION | 1U << FAULT_CUT | 1U << FAULT_DELAY | \
-     1U << FAULT_DROP | 1U << FAULT_DUPLICATE)
-#define ALL_KINDS_ONE_IN 8 /* the other mixes have only the usual kinds */
+#define ALL_KINDS_ONE_IN 8 /* the other mixes have only the kinds with KIND_COMMON */
 
 enum { FIRST_MESSAGE_TYPE = POINT_TYPES / 2, RANGE_TYPE = POINT_TYPES - 1 };
 _Static_assert(2 * VERBS <= FIRST_MESSAGE_TYPE, "each verb has a type before it, and one after it");
@@ -28,7 +24,7 @@ enum point_class class_of_point(const struct choice_point *p)
 
 enum point_class class_of_kind(uint32_t kind)
 {
-    if (MESSAGE_KINDS >> kind & 1)
+    if (fault_table[kind].hits == HITS_MESSAGE)
         return POINT_OF_MESSAGE;
     return kind == FAULT_STRETCH_STEP ? POINT_OF_RANGE : POINT_OF_STEP;
 }
@@ -85,8 +81,8 @@ bool mixer_open(struct mixer *x, struct player *p)
 {
     const bool noted = p->note_points;
     *x = (struct mixer){.sp = p->sp, .kinds = p->sp->kinds};
-    if (!wall_clock_is_read(&p->sp->c.model) && x->kinds != 1U << FAULT_WALL_JUMP)
-        x->kinds &= ~(1U << FAULT_WALL_JUMP);
+    if (!wall_clock_is_read(&p->sp->c.model) && (x->kinds & ~kinds_with(KIND_STEPS_WALL)) != 0)
+        x->kinds &= ~kinds_with(KIND_STEPS_WALL);
     collect_timers(x);
     p->note_points = true;
     const bool played = player_play(p, NULL);
@@ -150,7 +146,7 @@ static ns draw_scale(const struct mixer *x, uint64_t *h, uint32_t kind)
 {
     static const uint8_t tenths_of_crash[] = {1, 1, 10, 30}, tenths[] = {1, 10, 10, 30, 30};
     const ns timer = draw_timer(x, h);
-    if (kind == FAULT_CRASH)
+    if (fault_table[kind].symptom == SYMPTOM_CRASH)
         return timer / 10 * tenths_of_crash[draw_below(h, sizeof tenths_of_crash)];
     return timer / 10 * tenths[draw_below(h, sizeof tenths)];
 }
@@ -188,9 +184,9 @@ struct mix mix_of(const struct mixer *x, uint32_t number)
     ASSERT(number != WIDE_MIX);
     uint64_t h = number;
     struct mix mix = {.mixer = x};
-    uint32_t kinds = x->kinds & ~TIMING_KINDS;
+    uint32_t kinds = x->kinds & ~kinds_with(KIND_TIMING);
     if (is_about_nodes(x->sp) && draw_below(&h, ALL_KINDS_ONE_IN) != 0) {
-        kinds &= USUAL_KINDS;
+        kinds &= kinds_with(KIND_COMMON);
         mix.spares_services = true;
     }
     for (uint32_t n = 1 + draw_below(&h, KINDS_MAX); mix.n < n && kinds != 0;) {
@@ -198,7 +194,7 @@ struct mix mix_of(const struct mixer *x, uint32_t number)
         kinds &= ~(1U << kind);
         mix.part[mix.n++] = draw_part(x, &h, kind);
     }
-    for (kinds = x->kinds & TIMING_KINDS; kinds != 0; kinds &= kinds - 1)
+    for (kinds = x->kinds & kinds_with(KIND_TIMING); kinds != 0; kinds &= kinds - 1)
         mix.part[mix.n++] = (struct mix_part){.kind = (uint8_t)lowest_bit(kinds),
                                               .count = (uint8_t)(4U << draw_below(&h, 3))};
     return mix;

@@ -49,7 +49,7 @@ static bool suits(const struct mix *mix, const struct family *f, uint16_t actor)
 {
     if (f->at_message)
         return true;
-    if (f->kind == FAULT_PARTITION)
+    if (kind_has(f->kind, KIND_SIDES))
         return actor == NONE16 || isolates(mix, f, actor);
     if (actor != NONE16 && f->victim != actor && f->peer != actor)
         return false;
@@ -77,7 +77,7 @@ static struct strike draw_size(const struct space *sp, const struct choice_point
                                uint64_t h)
 {
     const struct offer *first = &sp->offers[f->first];
-    if (!first->swept || fault_table[f->kind].timing)
+    if (!first->swept || kind_has(f->kind, KIND_TIMING))
         return sample_size(sp, p, sp->own + f->first + sample_below(h, f->n), h);
     const ns most = scale < first->most ? scale : first->most;
     const ns size = 1 + (ns)(h % (uint64_t)most), round = (size + NS_PER_MS - 1) / NS_PER_MS * NS_PER_MS;
@@ -127,7 +127,7 @@ static struct strike draw(void *context, const struct sim *sim, const struct cho
         if (class_of_kind(part->kind) != class || d->left[i] == 0)
             continue;
         const uint64_t lot = point_lot(d->seed + i, p->address);
-        const bool is_fault = !fault_table[part->kind].timing;
+        const bool is_fault = !kind_has(part->kind, KIND_TIMING);
         if (lot >> 32 >= chance_at(d, i, type_of_point(p)) || (is_fault && d->faults_left == 0))
             continue;
         const struct strike strike = draw_fault(d->mix, part, p, sample_hash(lot, 7));

@@ -87,7 +87,7 @@ TEST("a mix and its mutations keep to the `may` lines and to `at most`")
         full += schedule_faults(s.space, &parent) == 2;
         for (uint32_t i = 0; i < parent.n; i++) {
             const struct fault_plan f = step_fault(s.space, parent.row[i]);
-            CHECK(f.kind == FAULT_DROP || fault_table[f.kind].timing ||
+            CHECK(f.kind == FAULT_DROP || kind_has(f.kind, KIND_TIMING) ||
                   (f.kind == FAULT_PAUSE && f.duration <= 50 * NS_PER_MS));
         }
     }

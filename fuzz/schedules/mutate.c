@@ -25,7 +25,7 @@ static uint32_t count_kinds(uint32_t kinds)
  * somebody works, or waits. */
 static void add_any(struct mutation *m, uint32_t passed, uint64_t h)
 {
-    uint32_t all = count_kinds(m->kinds), timed = count_kinds(m->kinds & ~MESSAGE_KINDS);
+    uint32_t all = count_kinds(m->kinds), timed = count_kinds(m->kinds & ~kinds_hitting(HITS_MESSAGE));
     bool by_time = m->sp->calm_end > 0 && sample_below(sample_hash(h, 2), 2 * all) < timed;
     struct mutate_add *add = add_at(m, by_time ? 0 : sample_below(h, passed > 0 ? passed : 1), NO_STRIKE);
     if (add != NULL && by_time)
@@ -112,7 +112,7 @@ void mutate_times(const struct space *sp, const struct schedule *parent, uint32_
         h = sample_hash(h, 20 + i);
         uint32_t pick = sample_below(sample_hash(h, 1), 100);
         uint64_t draw = sample_hash(h, 2);
-        if (pick < 20 && m->kinds & LASTING_KINDS)
+        if (pick < 20 && m->kinds & kinds_with(KIND_HOLDS_UP))
             add_meeting(m, passed, draw);
         else if (pick < 35 && m->base.n > 0)
             add_twin(m, draw);
@@ -166,7 +166,7 @@ static bool find_meetings(const struct space *sp, const struct sim *s, bool *mee
 
 static bool may_meet(const struct space *sp, const struct family *f, const struct choice_point *p)
 {
-    return sample_fits(sp, f, p, sp->kinds & LASTING_KINDS) && (f->at_message || sample_concerns(sp, f, p));
+    return sample_fits(sp, f, p, sp->kinds & kinds_with(KIND_HOLDS_UP)) && (f->at_message || sample_concerns(sp, f, p));
 }
 
 static struct strike meeting_of_menu(const struct space *sp, const struct sim *s, const struct choice_point *p,

@@ -44,7 +44,10 @@ uint32_t schedule_faults(const struct space *sp, const struct schedule *s)
 bool schedule_delays_again(const struct space *sp, const struct schedule *s, uint64_t address, uint32_t fault)
 {
     uint8_t kind = sp->faults[fault].kind;
-    for (uint32_t i = 0; (kind == FAULT_DELAY || kind == FAULT_DUPLICATE) && i < s->n; i++)
+    const struct fault_row *row = &fault_table[kind];
+    if (row->hits != HITS_MESSAGE || !(row->sizes & SIZE_AMOUNT) || kind_has(kind, KIND_TIMING))
+        return false;
+    for (uint32_t i = 0; i < s->n; i++)
         if (s->row[i].address == address && sp->faults[s->row[i].fault].kind == kind)
             return true;
     return false;
@@ -147,7 +150,7 @@ APART static uint32_t strike(struct player *p, const struct choice_point *point,
 
 static bool is_drift(const struct space *sp, struct strike strike)
 {
-    return sp->faults[strike.fault].kind == FAULT_DRIFT;
+    return fault_table[sp->faults[strike.fault].kind].sizes & SIZE_RATE;
 }
 
 /* No idle round is skipped while a clock drifts. A sample that has a long fault too is mostly cut before that fault is
@@ -315,7 +318,7 @@ static bool expires_only_late(const struct space *sp, const struct run *r, const
         sp->named_signs >> v->invariant & 1)
         return false;
     for (uint32_t i = 0; i < sp->own; i++)
-        if (sp->faults[i].kind == FAULT_WALL_JUMP)
+        if (kind_has(sp->faults[i].kind, KIND_STEPS_WALL))
             return false;
     for (uint16_t thread = 0; thread < (uint16_t)sp->c.sim.n_threads; thread++)
         if (sim_condition(r->sim, thread) & CONDITION_STEPPED)
@@ -373,12 +376,13 @@ static bool is_judged_too_soon(const struct player *p, const struct violation *v
     const bool ends_late = query_faults_end(p->run->sim) > v->at - sp->c.model.flow->recovery;
     for (const struct step *step = p->made.row; step < p->made.row + p->made.n; step++) {
         const struct fault_plan f = step_fault(sp, *step);
-        const ns length = f.kind == FAULT_SLOW ? f.duration : step_size(sp, *step);
-        if (ends_late && (LASTING_KINDS | 1U << FAULT_PARTITION | 1U << FAULT_SLOW) >> f.kind & 1 &&
-            length != NS_NEVER && length > sp->recovers_from)
+        const uint16_t sizes = fault_table[f.kind].sizes;
+        const ns length = sizes == SIZE_BOTH ? f.duration : step_size(sp, *step);
+        if (ends_late && (sizes & SIZE_LENGTH || kind_has(f.kind, KIND_HOLDS_UP)) && length != NS_NEVER &&
+            length > sp->recovers_from)
             return true;
         /* A clock that steps back puts off the end of a lease which another fault has left behind. */
-        if (schedule_faults(sp, &p->made) > 1 && f.kind == FAULT_WALL_JUMP && -f.amount > sp->recovers_from)
+        if (schedule_faults(sp, &p->made) > 1 && kind_has(f.kind, KIND_STEPS_WALL) && -f.amount > sp->recovers_from)
             return true;
     }
     return false;

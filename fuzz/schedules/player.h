@@ -50,7 +50,7 @@ static inline struct step step_with(struct step step, bool start, ns value)
 }
 static inline bool step_is_timing(const struct space *sp, struct step step)
 {
-    return fault_table[sp->faults[step.fault].kind].timing;
+    return kind_has(sp->faults[step.fault].kind, KIND_TIMING);
 }
 
 /* In its place; false: its fault is at that address already, or there is no room. */

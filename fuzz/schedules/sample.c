@@ -21,14 +21,14 @@ bool sample_concerns(const struct space *sp, const struct family *f, const struc
     uint16_t actor = p->actor == NONE16 ? NONE16 : sp->process_of[p->actor];
     uint16_t peer = p->peer == NONE16 ? NONE16 : sp->process_of[p->peer];
     if (f->victim == NONE16)
-        return f->kind == FAULT_PARTITION;
+        return kind_has(f->kind, KIND_SIDES);
     return f->victim == actor || f->victim == peer || (f->peer != NONE16 && (f->peer == actor || f->peer == peer));
 }
 
 bool sample_fits(const struct space *sp, const struct family *f, const struct choice_point *p, uint32_t kinds)
 {
     return kinds >> f->kind & 1 && f->at_message == (p->kind == CHOICE_MESSAGE) &&
-           ((!f->at_message && f->kind != FAULT_STRETCH_STEP && !(EFFECT_KINDS >> f->kind & 1) &&
+           ((!f->at_message && f->kind != FAULT_STRETCH_STEP && fault_table[f->kind].hits != HITS_EFFECT &&
              p->kind != CHOICE_RANGE) ||
             space_offers(sp, p, f->first));
 }
@@ -65,14 +65,16 @@ static bool kind_fits(const struct space *sp, const struct choice_point *p, uint
 static uint32_t pick_kind(const struct space *sp, const struct choice_point *p, uint32_t kinds, uint64_t h)
 {
     const uint32_t steps = 1U << FAULT_STRETCH_STEP;
-    uint32_t there = kinds & sp->kinds &
-                     (p->kind == CHOICE_MESSAGE ? MESSAGE_KINDS
-                      : p->kind == CHOICE_RANGE ? steps
-                                                : ~(MESSAGE_KINDS | steps)),
-             n = 0;
+    uint32_t there = kinds & sp->kinds, n = 0;
+    if (p->kind == CHOICE_MESSAGE)
+        there &= kinds_hitting(HITS_MESSAGE);
+    else if (p->kind == CHOICE_RANGE)
+        there &= steps;
+    else
+        there &= ~(kinds_hitting(HITS_MESSAGE) | steps);
     for (uint32_t left = there; left != 0; left &= left - 1) {
         uint32_t kind = left & (0 - left);
-        if ((p->kind != CHOICE_MESSAGE && !(kind & EFFECT_KINDS)) || kind_fits(sp, p, kind))
+        if ((p->kind != CHOICE_MESSAGE && !(kind & kinds_hitting(HITS_EFFECT))) || kind_fits(sp, p, kind))
             n++;
         else
             there &= ~kind;
@@ -203,7 +205,7 @@ static struct strike draw(const struct sample *s, const struct choice_point *p, 
 APART static struct strike draw_counted(struct sample *s, const struct choice_point *p, uint32_t at, uint64_t h)
 {
     struct strike strike = draw(s, p, at, h);
-    s->left -= strike.fault != NONE32 && !fault_table[s->sp->faults[strike.fault].kind].timing;
+    s->left -= strike.fault != NONE32 && !kind_has(s->sp->faults[strike.fault].kind, KIND_TIMING);
     return strike;
 }
 

@@ -38,7 +38,7 @@ static void number_family(struct pass *pass, const struct family *f, const struc
             rank = SINGLES_RANKS - 1;
         uint64_t number = pass->next[rank]++;
         ns least, most = 0; /* a stretch takes the upper end of its range */
-        if (fault_table[f->kind].timing)
+        if (kind_has(f->kind, KIND_TIMING))
             (void)space_sizes(sp, p, i, &least, &most);
         if (number < s->page_end && number >= s->page_start) {
             s->page[number - s->page_start] = (struct step){p->address, sp->own + i, 0, most};

@@ -247,7 +247,7 @@ static void index_lengths(struct space *sp)
 {
     for (uint32_t i = 0; i < sp->first_order && !sp->arena.failed; i++) {
         struct offer *o = &sp->offers[i];
-        if (!(LASTING_KINDS >> o->kind & 1))
+        if (!kind_has(o->kind, KIND_HOLDS_UP))
             continue;
         ns length = fault_length(&sp->faults[sp->own + i]);
         while (o->length < sp->lengths.n && o->length < LENGTHS_MAX - 1 && sp->lengths.row[o->length] != length)
@@ -319,7 +319,7 @@ static void note_own_faults(struct space *sp)
         sp->rates = common_rate(sp->rates, &(struct fault_plan){.kind = FAULT_DRIFT, .amount = plan->machines[i].ppb});
     for (uint32_t i = 0; i < sp->own; i++) {
         sp->rates = common_rate(sp->rates, &plan->faults[i]);
-        sp->steps_wall |= plan->faults[i].kind == FAULT_WALL_JUMP;
+        sp->steps_wall |= kind_has(plan->faults[i].kind, KIND_STEPS_WALL);
     }
 }
 
@@ -327,8 +327,8 @@ static void note_bounds(struct space *sp)
 {
     ns step = 0;
     for (const struct offer *o = sp->offers; o < sp->offers + sp->n_sampled; o++) {
-        ns *longest = o->kind == FAULT_WALL_JUMP ? &step : &sp->bounds.longest;
-        sp->bounds.faults += o->last && !fault_table[o->kind].timing;
+        ns *longest = kind_has(o->kind, KIND_STEPS_WALL) ? &step : &sp->bounds.longest;
+        sp->bounds.faults += o->last && !kind_has(o->kind, KIND_TIMING);
         *longest = o->swept && o->most > *longest ? o->most : *longest;
     }
     sp->bounds.longest = sp->bounds.longest > 0 ? sp->bounds.longest : step;
@@ -456,7 +456,7 @@ static bool precedes_effect_of(const struct space *sp, const struct choice_point
 bool space_offers(const struct space *sp, const struct choice_point *p, uint32_t i)
 {
     const struct offer *o = &sp->offers[i];
-    if (EFFECT_KINDS >> o->kind & 1 && i < sp->n_offers)
+    if (fault_table[o->kind].hits == HITS_EFFECT && i < sp->n_offers)
         return precedes_effect_of(sp, p, o->victim);
     if (p == NULL)
         return !o->at_message && o->kind != FAULT_STRETCH_STEP && o->kind != FAULT_RESUME_ORDER;
@@ -485,7 +485,7 @@ bool space_sizes(const struct space *sp, const struct choice_point *p, uint32_t 
     const struct offer *o = &sp->offers[i];
     *least = 1;
     *most = o->most;
-    if (p == NULL || !fault_table[o->kind].timing || !space_offers(sp, p, i) || o->kind == FAULT_RESUME_ORDER)
+    if (p == NULL || !kind_has(o->kind, KIND_TIMING) || !space_offers(sp, p, i) || o->kind == FAULT_RESUME_ORDER)
         return *most > 0;
     const struct range_plan *range = &sp->c.sim.ranges[o->at_message ? link_at(sp, p)->range - 1 : p->what];
     *least = range->least;
@@ -525,13 +525,13 @@ enum rank space_rank(const struct space *sp, uint32_t fault)
         return RANK_ENDLESS;
     if (fault_hits(f, HITS_MACHINES) || f->spans > 0) /* which has no window of lengths to show */
         return RANK_CLOCK;
-    return f->kind == FAULT_PAUSE || f->kind == FAULT_CRASH || fault_table[f->kind].timing ? RANK_STOP : RANK_OTHER;
+    return fault_hits(f, HITS_PROCESSES) || kind_has(f->kind, KIND_TIMING) ? RANK_STOP : RANK_OTHER;
 }
 
 bool space_is_long(const struct space *sp, struct strike strike)
 {
     const struct fault_plan f = fault_sized(&sp->faults[strike.fault], strike.size);
-    ns length = f.kind == FAULT_DRIFT ? 0 : fault_length(&f);
+    ns length = fault_table[f.kind].sizes & SIZE_RATE ? 0 : fault_length(&f);
     return (length != NS_NEVER && length > sp->long_fault) || (f.duration != NS_NEVER && f.duration > sp->long_fault);
 }
 
@@ -548,7 +548,7 @@ uint32_t space_own_new(struct space *sp, uint32_t place, const struct fault_plan
     ASSERT(place < OWN_ROOM);
     uint32_t fault = sp->room + place;
     bool message = fault_hits(f, HITS_MESSAGE);
-    uint16_t victim = f->kind == FAULT_PARTITION || f->a.n == 0 ? NONE16 : sp->ids[f->a.first];
+    uint16_t victim = kind_has(f->kind, KIND_SIDES) || f->a.n == 0 ? NONE16 : sp->ids[f->a.first];
     sp->faults[fault] = *f;
     sp->offers[fault - sp->own] = (struct offer){.kind = f->kind,
                                                  .at_message = message,

@@ -29,14 +29,7 @@
 #define MACHINES_SPLIT 5         /* more machines are not split in every way: see menu_links.c */
 #define FROZEN_MAX 4096
 #define OFFERS_MAX 16384
-#define MESSAGE_KINDS \
-    (1u << FAULT_DELAY | 1u << FAULT_DROP | 1u << FAULT_DUPLICATE | 1u << FAULT_REORDER | 1u << FAULT_STRETCH_MESSAGE)
-#define EFFECT_KINDS (1u << FAULT_TIMEOUT_BEFORE | 1u << FAULT_TIMEOUT_AFTER)
 #define OWN_ROOM 32 /* faults of another file that may be brought in beside the menu */
-
-/* Over after a while, and somebody, or a message, is as late as that. */
-#define LASTING_KINDS \
-    (1u << FAULT_PAUSE | 1u << FAULT_SUSPEND | 1u << FAULT_CRASH | 1u << FAULT_CUT | 1u << FAULT_DELAY)
 
 /* Of two failures, people should first see the one whose faults come first here. */
 enum rank { RANK_STOP, RANK_OTHER, RANK_CLOCK, RANK_ENDLESS, RANKS };
@@ -56,7 +49,7 @@ struct offer {
     uint16_t victim;    /* process struck; of a machine, one of it; of a link, its sender; a partition: NONE16 */
     uint16_t machine;   /* its machine, or NONE16 */
     uint16_t peer;      /* of a link: the receiver's process; else NONE16 */
-    uint16_t length;    /* of LASTING_KINDS: an index into the space's lengths */
+    uint16_t length;    /* with KIND_HOLDS_UP: an index into the space's lengths */
 };
 
 struct space {
@@ -68,7 +61,7 @@ struct space {
     uint32_t own;              /* faults of the file: the first so many */
     uint32_t n_offers;         /* offer i is fault own + i */
     uint32_t n_frozen;         /* the first so many */
-    uint32_t first_extra;      /* from this offer to the next mark: timeouts, resets and lost memory */
+    uint32_t first_extra;      /* from this offer to the next mark: timeouts, resets, lost memory, later kinds */
     uint32_t first_added;      /* from this one to the next mark: delays that are overtaken */
     uint32_t n_sampled;        /* the first so many. Those up to the next mark are only swept, as the last fault */
     uint32_t first_order;      /* from this offer on: for each process, timers first and messages first */
@@ -83,7 +76,7 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
-    LIST(ns) lengths;              /* of the offers of LASTING_KINDS, each once */
+    LIST(ns) lengths;              /* of the offers with KIND_HOLDS_UP, each once */
     uint32_t kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
     uint16_t *process_of;  /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */

@@ -72,7 +72,7 @@ static bool two_lead(const struct space *sp, struct sim *s)
 static bool file_ends_process(const struct space *sp, uint16_t process)
 {
     for (const struct fault_plan *f = sp->faults; f < sp->faults + sp->own; f++)
-        for (uint32_t i = 0; f->kind == FAULT_CRASH && f->duration == NS_NEVER && i < f->a.n; i++)
+        for (uint32_t i = 0; kind_has(f->kind, KIND_RESTARTS) && f->duration == NS_NEVER && i < f->a.n; i++)
             if (sp->c.sim.ids[f->a.first + i] == process)
                 return true;
     return false;

@@ -64,7 +64,7 @@ static void strip(struct stripping *z, const struct compiled *c, enum strip_may 
     bool kinds = may != STRIP_ALL && c->n_mays == 0;
     for (uint32_t i = 0; i < c->sim.n_faults; i++) {
         const struct fault_plan *f = &c->sim.faults[i];
-        if (fault_table[f->kind].stays || (may == STRIP_LOOSE && f->at >= 0 && !fault_hits(f, HITS_MESSAGE)))
+        if (kind_has(f->kind, KIND_STAYS) || (may == STRIP_LOOSE && f->at >= 0 && !fault_hits(f, HITS_MESSAGE)))
             continue;
         drop_line(z, f->line);
         if (kinds)

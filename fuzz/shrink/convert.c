@@ -159,12 +159,11 @@ static bool alike(const struct pair *k, const struct fault_plan *file, const str
         return false;
     if (file->holding != offer->holding || !same_thread(k, file->thread, offer->thread))
         return false;
-    if (file->kind == FAULT_PARTITION)
+    if (kind_has(file->kind, KIND_SIDES))
         return same_sides(k, file->a, offer->a);
     if (!same_list(k, file->a, offer->a, fault_hits(file, HITS_MACHINES)) || (file->amount < 0) != (offer->amount < 0))
         return false;
-    return (file->kind != FAULT_CUT && file->kind != FAULT_RESET) ||
-           (file->both_ways == offer->both_ways && same_list(k, file->b, offer->b, false));
+    return !fault_has_ends(file) || (file->both_ways == offer->both_ways && same_list(k, file->b, offer->b, false));
 }
 
 /* How far apart two magnitudes are; for ever is far from everything else. */
@@ -306,8 +305,8 @@ static uint32_t bring(const struct pair *k, const struct fault_plan *f, uint32_t
         return space_own_new(k->sp, n, &own);
     own.at = -1;
     own.text = NONE16;
-    bool sides = f->kind == FAULT_PARTITION;
-    if (f->thread != NONE16 || f->kind == FAULT_HEAL || fault_table[f->kind].timing || fault_hits(f, HITS_MESSAGE))
+    bool sides = kind_has(f->kind, KIND_SIDES);
+    if (f->thread != NONE16 || f->kind == FAULT_HEAL || kind_has(f->kind, KIND_TIMING) || fault_hits(f, HITS_MESSAGE))
         return NONE32;
     if (!(sides ? bring_sides(k, f->a, &own.a) : bring_ids(k, f->a, &own.a)) || !bring_ids(k, f->b, &own.b))
         return NONE32;

@@ -206,7 +206,7 @@ static struct strike put(void *context, const struct sim *sim, const struct choi
         return NO_STRIKE;
     if (!space_offers(putting->sp, p, putting->strike.fault - putting->sp->own))
         return NO_STRIKE;
-    if (fault_table[putting->sp->faults[putting->strike.fault].kind].timing &&
+    if (kind_has(putting->sp->faults[putting->strike.fault].kind, KIND_TIMING) &&
         !space_allows(putting->sp, p, putting->strike))
         return NO_STRIKE;
     putting->done = true;

@@ -117,7 +117,7 @@ static bool bounds_its_faults(const struct design *d)
     struct compiled *c = scenario_compile(d->bare, d->case_index, 0, 0, &diags);
     bool bounds = false;
     for (uint32_t i = 0; c != NULL && i < c->n_mays; i++)
-        bounds |= c->mays[i].amount > 0 && c->mays[i].kind != FAULT_DRIFT;
+        bounds |= c->mays[i].amount > 0 && !(fault_table[c->mays[i].kind].sizes & SIZE_RATE);
     compiled_free(c);
     return bounds;
 }

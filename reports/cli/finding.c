@@ -224,8 +224,11 @@ static const char *line_of_step(const struct found_lines *lines, struct step ste
 static const char *number_word(const struct space *sp, const struct step_window *w)
 {
     const struct fault_plan *f = &sp->faults[w->step.fault];
-    bool amount = f->kind == FAULT_WALL_JUMP || (f->kind == FAULT_SLOW && f->sized != SIZE_LENGTH);
-    return w->start ? "start" : amount ? "amount" : "length";
+    if (w->start)
+        return "start";
+    if (fault_hits(f, HITS_MESSAGE) || kind_has(f->kind, KIND_TIMING)) /* its amount is how long something takes */
+        return "length";
+    return fault_table[f->kind].sizes & SIZE_AMOUNT && f->sized != SIZE_LENGTH ? "amount" : "length";
 }
 
 /* People get whole milliseconds, if there are some in it. */

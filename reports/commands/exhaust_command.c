@@ -150,7 +150,10 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
             t, e, "faults in late idle rounds",
             "Where only idle rounds were left, it injected faults in the first rounds of each loop, and where a "
             "deadline passes.");
-    if (sp->kinds >> FAULT_SLOW & 1)
+    bool has_both_sizes = false;
+    for (uint32_t kind = 0; kind < FAULTS; kind++)
+        has_both_sizes |= sp->kinds >> kind & 1 && fault_table[kind].sizes == SIZE_BOTH;
+    if (has_both_sizes)
         add_untried(t, e, "most slowdowns", "A slow service had every amount or every length, but not both at once.");
     if (sp->c.sim.n_ranges > 0)
         add_untried(t, e, "most values inside ranges",
@@ -163,7 +166,7 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
     }
     if (sp->kinds >> FAULT_DRIFT & 1)
         add_untried(t, e, "most rates of drift", "Clocks drifted at a few rates only.");
-    if (sp->kinds >> FAULT_PARTITION & 1 && sp->c.sim.n_machines > MACHINES_SPLIT)
+    if (sp->kinds & kinds_with(KIND_SIDES) && sp->c.sim.n_machines > MACHINES_SPLIT)
         add_untried(t, e, "most partitions", "Partitions cut off one machine, or split a quorum.");
 }
 

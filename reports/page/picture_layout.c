@@ -193,9 +193,8 @@ static void find_pins(struct picture *p)
         *LIST_ADD(&h->arena, &p->pins) = (struct pin){gone, NULL, NULL, l->gone_lane, PIN_GONE, l};
     }
     for (const struct record *r = h->records; r < h->records + h->n_records; r++) {
-        bool on_message = r->verb == V_DELAYS || r->verb == V_DUPLICATES || r->verb == V_REORDERS;
-        bool fault = on_message || r->verb == V_JUMPS || r->verb == V_DRIFTS || r->verb == V_SLEWS ||
-                     r->verb == V_RESTORES || r->verb == V_STALLS;
+        const struct fault_row *row = fault_of_verb(r->verb);
+        bool fault = row != NULL && !(row->traits & KIND_BAR), on_message = fault && row->hits == HITS_MESSAGE;
         uint16_t lane = on_message ? history_name(h, r->object)->lane : history_lane(h, r);
         if (r->verb == V_RESETS)
             pin_reset(p, r);

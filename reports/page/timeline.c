@@ -139,21 +139,12 @@ uint32_t timeline_side(const struct timeline *t, const struct span *b, uint32_t 
     if (b->kind != SPAN_PARTITION || !t->h.plan->has_node_steps || t->h.lanes[lane].machine == NONE16)
         return 0;
     for (uint32_t i = 0; i < sim->n_faults; i++)
-        if (sim->faults[i].kind == FAULT_PARTITION && sim->faults[i].text == b->of)
+        if (kind_has(sim->faults[i].kind, KIND_SIDES) && sim->faults[i].text == b->of)
             return sim->ids[sim->faults[i].a.first + t->h.lanes[lane].machine];
     return 0;
 }
 
-bool record_is_fault(const struct record *r)
-{
-    static const uint16_t verbs[] = {V_PAUSES, V_SUSPENDS,   V_CRASHES,  V_PARTITIONS, V_CUTS,
-                                     V_DELAYS, V_DUPLICATES, V_REORDERS, V_SLOWS,      V_JUMPS,
-                                     V_DRIFTS, V_SLEWS,      V_RESTORES, V_RESETS,     V_STALLS};
-    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-        if (r->verb == verbs[i])
-            return true;
-    return false;
-}
+bool record_is_fault(const struct record *r) { return fault_of_verb(r->verb) != NULL; }
 
 static bool goes_wrong_at(const struct timeline *t, uint32_t lane)
 {

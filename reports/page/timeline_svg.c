@@ -481,8 +481,11 @@ static struct text pin_words(const struct picture *p, const struct pin *pin, boo
         return PHRASE("refused[?: {value}]", sim, r,
                       field_name(r, REFUSES_VALUE) != run->c->model.error_name[ERR_REFUSED]);
     case V_REPEATS: return PHRASE("repeat ignored");
-    default: return PHRASE("{value}", sim, r);
+    default: break;
     }
+    if (record_is_fault(r))
+        return PHRASE("{}", sim->verbs[r->verb].name);
+    return PHRASE("{value}", sim, r);
 }
 
 static struct box pin_box(const struct picture *p, const struct pin *pin)

@@ -13,33 +13,17 @@
 #define SESSION "[ (session {session})]"
 #define POSITION "[ (position {position})]"
 #define BY "[ at the request of {by}]"
-#define MESSAGE " a message[ ({what})] from {object} to {to}"
 #define LEASE " the lease of {object}[ on {of}]" TOKEN BY
 #define REJECTS "rejects the request of {object}[ for {of}]" TOKEN "[ in epoch {epoch}]"
 
 static const char *const templates[VERBS] = {
-    /* faults */
-    [V_PAUSES] = "pauses[ for {for}]",
+    /* faults: the event with which one begins has its sentence in fault_table */
     [V_RESUMES] = "resumes",
-    [V_SUSPENDS] = "is suspended[ for {for}]",
-    [V_CRASHES] = "crashes[ for {for}][, losing {losing}]",
     [V_RESTARTS] = "restarts",
-    [V_PARTITIONS] = "splits into {value}[ for {for}]",
-    [V_CUTS] = "cuts the link {value}[ for {for}]",
     [V_HEALS] = "heals[ {value}]",
-    [V_LOSES] = "loses" MESSAGE,
-    [V_HOLDS] = "holds back" MESSAGE,
-    [V_DELAYS] = "delays" MESSAGE "[ by {by}]",
-    [V_DUPLICATES] = "duplicates" MESSAGE "[ after {after}]",
-    [V_REORDERS] = "lets the next message overtake" MESSAGE,
-    [V_SLOWS] = "slows down by {by}[ for {for}]",
+    [V_LOSES] = "loses" WHICH_MESSAGE,
+    [V_HOLDS] = "holds back" WHICH_MESSAGE,
     [V_RECOVERS] = "returns to its normal speed",
-    [V_JUMPS] = "has its wall clock stepped by {by}",
-    [V_DRIFTS] = "has its clocks drift by [{ppm} ppm|{ppb} ppb]",
-    [V_SLEWS] = "has its clocks adjusted by {by} over {over}",
-    [V_RESTORES] = "is restored from its backup[ taken at {to}]",
-    [V_RESETS] = "resets the connection {value}",
-    [V_STALLS] = "gets no answer to the side effect {value}, which does not happen",
     [V_RECEIVES] = "receives a message[ ({what})][ from {from}]",
     [V_CHOICE] = "reaches a point where a search can add a fault",
     /* clients */
@@ -151,7 +135,10 @@ static const char *const templates[VERBS] = {
 const char *event_template(uint16_t verb)
 {
     ASSERT(verb < VERBS);
-    return templates[verb];
+    if (templates[verb] != NULL)
+        return templates[verb];
+    const struct fault_row *fault = fault_of_verb(verb);
+    return fault != NULL ? fault->event : NULL;
 }
 
 static const char *template_of(const struct run *run, const struct record *r)
@@ -161,7 +148,7 @@ static const char *template_of(const struct run *run, const struct record *r)
     if (r->verb == V_REFUSES && r->field[REFUSES_VALUE] == run->c->model.error_name[ERR_REFUSED])
         return REJECTS;
     if (r->verb == V_STALLS && r->field[STALLS_HAPPENS])
-        return "gets no answer to the side effect {value}, which does happen";
+        return fault_table[FAULT_TIMEOUT_AFTER].event;
     return event_template(r->verb);
 }
 

@@ -53,7 +53,7 @@ static void note_unmet_faults(struct reason *out, const struct run *r)
     uint32_t told = 0;
     for (uint32_t i = 0; i < plan->n_faults && told < FAULTS_TOLD; i++) {
         const struct fault_plan *f = &plan->faults[i];
-        if (!fault_hits(f, HITS_MESSAGE) || fault_table[f->kind].timing || f->at < 0 || line_has_event(r, f->line))
+        if (!fault_hits(f, HITS_MESSAGE) || kind_has(f->kind, KIND_TIMING) || f->at < 0 || line_has_event(r, f->line))
             continue;
         reason_add_note(out, PHRASE("the `{}` in line {} did nothing, because no such message was sent from {:time} on",
                                     fault_table[f->kind].may, f->line, f->at));

@@ -315,7 +315,7 @@ static void say_whom(struct said *s, const struct fault_plan *f)
     case HITS_LINKS:
         if (f->text != NONE16)
             say_name(s, f->text);
-        else if (f->kind != FAULT_PARTITION)
+        else if (!kind_has(f->kind, KIND_SIDES))
             say_link(s, f);
         else
             say_sides(s, f->a);
@@ -340,11 +340,12 @@ static void say_range(struct said *s, const struct fault_plan *f)
 
 const char *const losing_text[LOSINGS] = {"", " losing unsynced", " losing everything", " losing memory"};
 
-static bool take_gap(const char **form, const char *gap)
+bool take_gap(const char **form, const char *gap)
 {
-    bool is_next = strncmp(*form, gap, strlen(gap)) == 0;
-    *form += is_next ? strlen(gap) : 0;
-    return is_next;
+    if (strncmp(*form, gap, strlen(gap)) != 0)
+        return false;
+    *form += strlen(gap);
+    return true;
 }
 
 static void say_fault(struct said *s, const struct fault_plan *f)

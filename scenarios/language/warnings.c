@@ -126,7 +126,7 @@ static void note_unwatched_table(struct compile *c, uint32_t table)
 /* With `node zk`, the name zk means that node's program, even if it has none and services run at zk. */
 static void warn_of_idle_target(struct compile *c, uint8_t kind, struct ids struck, uint32_t number)
 {
-    if ((kind != FAULT_CRASH && kind != FAULT_PAUSE) || struck.n != 1)
+    if (fault_table[kind].hits != HITS_PROCESSES || kind_has(kind, KIND_TIMING) || struck.n != 1)
         return;
     const struct process_plan *node = &c->processes.row[c->ids.row[struck.first]];
     for (uint32_t i = 0; c->actors.row[node->first_thread].kind == ACTOR_IDLE && i < c->processes.n; i++) {

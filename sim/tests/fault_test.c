@@ -295,8 +295,9 @@ TEST("every fault has a complete row")
 {
     for (const struct fault_row *row = fault_table; row < fault_table + FAULTS; row++) {
         CHECK(row->form != NULL && row->noun != NULL && row->story != NULL);
-        CHECK(row->strike != NULL && row->hits != 0);
-        CHECK(row->end != NULL || !(row->sizes & SIZE_LENGTH));
-        CHECK((row->may != NULL) == (row->harsh != 0));
+        CHECK(row->hits != 0);
+        CHECK((row->may != NULL) == (row->harsh != 0) && row->harsh < 16);
+        CHECK(row->may == NULL || row->symptom != SYMPTOM_NONE);
+        CHECK(row->verb == NONE16 || fault_of_verb(row->verb)->event != NULL);
     }
 }

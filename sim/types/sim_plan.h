@@ -5,7 +5,7 @@
 #ifndef FENCEPOST_SIM_SIM_PLAN_H
 #define FENCEPOST_SIM_SIM_PLAN_H
 
-#include "sim/types/record.h"
+#include "sim/types/fault_table.h"
 
 /* A span of plan->ids. */
 struct ids {
@@ -50,32 +50,6 @@ struct range_plan {
     uint32_t ordinal; /* among the lines with the same two ends, from 1 */
 };
 
-enum fault_kind {
-    FAULT_PAUSE,
-    FAULT_SUSPEND,
-    FAULT_CRASH,
-    FAULT_PARTITION,
-    FAULT_CUT,
-    FAULT_HEAL,
-    FAULT_DELAY,
-    FAULT_DROP,
-    FAULT_DUPLICATE,
-    FAULT_REORDER,
-    FAULT_WALL_JUMP,
-    FAULT_DRIFT,
-    FAULT_SLEW,
-    FAULT_SLOW,
-    FAULT_RESUME_ORDER,
-    FAULT_RESTORE,
-    FAULT_STRETCH_MESSAGE,
-    FAULT_STRETCH_STEP,
-    FAULT_STRETCH_ALL, /* the range with `duration`, `amount` and `ordinal`; `all`: every range */
-    FAULT_RESET,
-    FAULT_TIMEOUT_BEFORE, /* of a side effect, which does not happen */
-    FAULT_TIMEOUT_AFTER,  /* of one that does */
-    FAULTS
-};
-
 enum losing { LOSING_VOLATILE, LOSING_UNSYNCED, LOSING_EVERYTHING, LOSING_MEMORY, LOSINGS };
 enum resume_order { RESUME_MERGED, RESUME_TIMERS_FIRST, RESUME_MESSAGES_FIRST };
 
@@ -112,6 +86,23 @@ struct fault_plan {
     uint8_t outage;    /* enum outage */
     uint8_t overtaken; /* delay: see sim_conn_give_up() */
 };
+
+static inline bool fault_hits(const struct fault_plan *f, enum fault_target target)
+{
+    return fault_table[f->kind].hits == target;
+}
+
+/* Whether it names two ends, in `a` and `b`, and acts on all that passes between them. */
+static inline bool fault_has_ends(const struct fault_plan *f)
+{
+    return (fault_hits(f, HITS_LINKS) && !kind_has(f->kind, KIND_SIDES)) || fault_hits(f, HITS_CONNECTIONS);
+}
+
+/* Whether it stops a whole machine, and with it the monotonic clock. */
+static inline bool fault_suspends(const struct fault_plan *f)
+{
+    return kind_has(f->kind, KIND_FREEZES) && fault_hits(f, HITS_MACHINES);
+}
 
 /* A fault of the plan as it strikes. */
 struct strike {

@@ -7,11 +7,6 @@
 
 #include "scenarios/language/programs/programs.h"
 
-struct link_ends {
-    struct ids from, to;
-    bool both_ways;
-};
-
 typedef void (*machine_visit)(struct compile *c, uint16_t machine, void *context);
 
 /* expect.c */
@@ -40,8 +35,6 @@ name_id take_row_name(struct compile *c, bool cell); /* TABLE/KEY, or TABLE/KEY.
 void widen_triggers(struct compile *c); /* when the plan is complete */
 
 /* fault.c */
-struct link_ends take_connection(struct compile *c);
-struct ids take_nodes(struct compile *c);
 bool is_fault_word(const char *text);
 void compile_fault(struct compile *c, ns at, const struct event *event); /* one of the two: at >= 0, or an event */
 void ids_add_process(struct compile *c, uint32_t first, uint16_t process);
@@ -50,13 +43,11 @@ void ids_fit(struct compile *c); /* complains if the lists are too long already 
 /* The processes a name stands for; first_id: a uint32_t, where the list in c->ids begins. */
 void visit_processes(struct compile *c, uint32_t symbol, void *first_id);
 void each_machine(struct compile *c, uint32_t symbol, machine_visit visit, void *context);
-/* NAME..., as lists of processes: theirs; one that stands for each of their machines; those of services alone. */
-struct ids take_processes(struct compile *c, const char *what);
-struct ids take_machines(struct compile *c);
-struct ids take_services(struct compile *c);
+struct ids take_machines(struct compile *c);                /* NAME..., as one process for each of their machines */
+void take_targets(struct compile *c, struct fault_plan *f); /* the names of what its kind hits, into `a` and `b` */
+bool begins_with_word(const char *text, const char *word);  /* false if the text is NULL */
+bool take_gap(const char **form, const char *gap);    /* if the form of a fault begins with this gap, moves past it */
 void take_losing(struct compile *c, uint8_t *losing); /* `losing X`, if nothing is lost so far; enum losing */
-/* A -> B, and A - B where that is allowed. */
-struct link_ends take_link(struct compile *c, bool both_allowed);
 
 /* replica_targets.c. The first two return false for a name that is not theirs. */
 bool visit_replicas(struct compile *c, uint32_t symbol, uint32_t first, bool with_programs);

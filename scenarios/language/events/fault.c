@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * fault.c - what goes wrong, one function a word.
+ * fault.c - reads a fault. Most are read by the form in their row of fault_table; the others have a function.
  *
  * A fault strikes processes (a suspension and a clock: the machines of theirs). What a name stands for:
  * a node's, its program, and its service too if that has the node's name; a service's, the service; a
@@ -113,7 +113,7 @@ static void visit_machines(struct compile *c, uint32_t symbol, void *first_id)
     each_machine(c, symbol, visit_machine, first_id);
 }
 
-struct ids take_processes(struct compile *c, const char *what)
+static struct ids take_processes(struct compile *c, const char *what)
 {
     uint32_t first = c->ids.n;
     take_paths(c, SYM_PLACE, what, visit_processes, &first);
@@ -141,7 +141,7 @@ static void visit_service(struct compile *c, uint32_t symbol, void *first_id)
         visit_services_on(c, s->machine, first);
 }
 
-struct ids take_services(struct compile *c)
+static struct ids take_services(struct compile *c)
 {
     uint32_t first = c->ids.n;
     take_paths(c, SYM_SERVICE | SYM_MACHINE | SYM_REPLICA | SYM_PART, "service", visit_service, &first);
@@ -154,20 +154,6 @@ static void note_text(struct compile *c, const struct token *from)
 {
     if (!c->bad)
         c->fault.text = name_of(c, tokens_text(c->arena, from, c->t));
-}
-
-/* for D, holding: in any order, each once. */
-static void take_for(struct compile *c)
-{
-    if (c->fault.duration == NS_NEVER && take_word(c, "for"))
-        c->fault.duration = take_duration(c, 1);
-}
-
-static void take_for_holding(struct compile *c)
-{
-    take_for(c);
-    c->fault.holding = take_word(c, "holding");
-    take_for(c);
 }
 
 /* --- processes and machines ------------------------------------------------------------------------------ */
@@ -194,27 +180,6 @@ static bool take_thread(struct compile *c)
     return true;
 }
 
-static void fault_pause(struct compile *c)
-{
-    const struct token *from = ++c->t;
-    c->fault.kind = FAULT_PAUSE;
-    if (!take_thread(c))
-        c->fault.a = take_processes(c, "node, thread or service");
-    else if (c->t->kind == T_WORD && !word_reserved(c->t->text))
-        complain(c, c->t, "a thread must be paused alone; give it a 'pause' line of its own");
-    note_text(c, from);
-    take_for(c);
-}
-
-static void fault_suspend(struct compile *c)
-{
-    const struct token *from = ++c->t;
-    c->fault.kind = FAULT_SUSPEND;
-    c->fault.a = take_machines(c);
-    note_text(c, from);
-    take_for(c);
-}
-
 void take_losing(struct compile *c, uint8_t *losing)
 {
     static const char *const words[] = {"unsynced", "memory", "everything"};
@@ -232,18 +197,7 @@ void take_losing(struct compile *c, uint8_t *losing)
         complain_expected(c, "'unsynced', 'memory' or 'everything'");
 }
 
-static void fault_crash(struct compile *c)
-{
-    const struct token *from = ++c->t;
-    c->fault.kind = FAULT_CRASH;
-    c->fault.a = take_processes(c, "node or service");
-    note_text(c, from);
-    take_losing(c, &c->fault.losing);
-    take_for(c);
-    take_losing(c, &c->fault.losing);
-}
-
-struct ids take_nodes(struct compile *c)
+static struct ids take_nodes(struct compile *c)
 {
     uint32_t first = c->ids.n;
     take_paths(c, SYM_NODE | SYM_REPLICA | SYM_PART, "node", visit_processes, &first);
@@ -262,16 +216,6 @@ static void fault_timeout(struct compile *c)
     else
         complain_expected(c, "'before effect' or 'after effect'");
     need_word(c, "effect");
-}
-
-static void fault_wall(struct compile *c)
-{
-    const struct token *from = ++c->t;
-    c->fault.kind = FAULT_WALL_JUMP;
-    c->fault.a = take_machines(c);
-    note_text(c, from);
-    need_word(c, "jumps");
-    c->fault.amount = take_signed_duration(c);
 }
 
 static void take_slew(struct compile *c)
@@ -301,17 +245,6 @@ static void fault_clock(struct compile *c)
         complain_unknown(c, c->t, "word after 'clock'", words, 2);
     else
         complain_expected(c, "'drifts' or 'slews'");
-}
-
-static void fault_slow(struct compile *c)
-{
-    const struct token *from = ++c->t;
-    c->fault.kind = FAULT_SLOW;
-    c->fault.a = take_services(c);
-    note_text(c, from);
-    need_word(c, "by");
-    c->fault.amount = take_duration(c, 1);
-    take_for(c);
 }
 
 #define RESTORES_MAX 16u /* each has a copy of the services' data in every snapshot */
@@ -406,11 +339,9 @@ static void visit_sides(struct compile *c, uint32_t symbol, void *context)
     each_machine(c, symbol, visit_side, context);
 }
 
-static void fault_partition(struct compile *c)
+static void take_sides(struct compile *c)
 {
-    const struct token *from = ++c->t;
     struct side side = {c->ids.n, 0};
-    c->fault.kind = FAULT_PARTITION;
     for (uint32_t i = 0; i < c->machines.n; i++)
         *LIST_ADD(c->arena, &c->ids) = 0;
     c->ids.spare = 0;
@@ -421,11 +352,15 @@ static void fault_partition(struct compile *c)
     if (!c->bad && side.number < 2)
         complain_expected(c, "'|' and the other side");
     c->fault.a = (struct ids){side.first, c->machines.n};
-    note_text(c, from);
-    take_for_holding(c);
 }
 
-struct link_ends take_link(struct compile *c, bool both_allowed)
+struct link_ends {
+    struct ids from, to;
+    bool both_ways;
+};
+
+/* A -> B, and A - B where that is allowed. */
+static struct link_ends take_link(struct compile *c, bool both_allowed)
 {
     struct link_ends ends = {.from = take_processes(c, "node or service")};
     const struct token *sign = c->t;
@@ -439,7 +374,7 @@ struct link_ends take_link(struct compile *c, bool both_allowed)
     return ends;
 }
 
-struct link_ends take_connection(struct compile *c)
+static struct link_ends take_connection(struct compile *c)
 {
     struct link_ends ends = {.from = take_processes(c, "node or service"), .both_ways = true};
     if (!take_symbol(c, T_MINUS))
@@ -448,29 +383,11 @@ struct link_ends take_connection(struct compile *c)
     return ends;
 }
 
-static void fault_link(struct compile *c, bool both_allowed)
+static void set_ends(struct fault_plan *f, struct link_ends ends)
 {
-    const struct token *from = c->t;
-    struct link_ends ends = c->fault.kind == FAULT_RESET ? take_connection(c) : take_link(c, both_allowed);
-    c->fault.a = ends.from;
-    c->fault.b = ends.to;
-    c->fault.both_ways = ends.both_ways;
-    note_text(c, from);
-}
-
-static void fault_cut(struct compile *c)
-{
-    c->t++;
-    c->fault.kind = FAULT_CUT;
-    fault_link(c, true);
-    take_for_holding(c);
-}
-
-static void fault_reset(struct compile *c)
-{
-    c->t++;
-    c->fault.kind = FAULT_RESET;
-    fault_link(c, true);
+    f->a = ends.from;
+    f->b = ends.to;
+    f->both_ways = ends.both_ways;
 }
 
 static void fault_heal(struct compile *c)
@@ -488,29 +405,110 @@ static bool take_ordinal(struct compile *c)
     return true;
 }
 
-static void fault_message(struct compile *c)
+/* --- a fault that is read by its form -------------------------------------------------------------------------- */
+
+void take_targets(struct compile *c, struct fault_plan *f)
 {
-    static const struct {
-        const char *word, *amount;
-        enum fault_kind kind;
-    } rows[] = {{"delay", "by", FAULT_DELAY},
-                {"drop", NULL, FAULT_DROP},
-                {"duplicate", "after", FAULT_DUPLICATE},
-                {"reorder", NULL, FAULT_REORDER}};
-    size_t k = 0;
-    while (k < 3 && !at_word(c, rows[k].word))
-        k++;
-    c->t++;
-    c->fault.kind = (uint8_t)rows[k].kind;
-    fault_link(c, false);
-    bool ordinal = take_ordinal(c);
-    if (rows[k].amount != NULL) {
-        need_word(c, rows[k].amount);
-        c->fault.amount = take_duration(c, 0);
+    switch ((enum fault_target)fault_table[f->kind].hits) {
+    case HITS_PROCESSES: f->a = take_processes(c, "node or service"); break;
+    case HITS_SERVICES: f->a = take_services(c); break;
+    case HITS_MACHINES: f->a = take_machines(c); break;
+    case HITS_EFFECT: f->a = take_nodes(c); break;
+    case HITS_CONNECTIONS: set_ends(f, take_connection(c)); break;
+    case HITS_LINKS:
+    case HITS_MESSAGE: set_ends(f, take_link(c, true)); break;
+    case HITS_NETWORK: break;
     }
-    if (!ordinal)
-        take_ordinal(c);
-    c->fault.overtaken = c->fault.kind == FAULT_DELAY && take_word(c, "overtaken");
+}
+
+static void take_thread_or_processes(struct compile *c)
+{
+    const char *word = c->t[-1].text;
+    if (!take_thread(c))
+        c->fault.a = take_processes(c, "node, thread or service");
+    else if (c->t->kind == T_WORD && !word_reserved(c->t->text))
+        complain(c, c->t, "a thread must be paused alone; give it a '%s' line of its own", word);
+}
+
+static void take_whom(struct compile *c)
+{
+    const struct token *from = c->t;
+    if (kind_has(c->fault.kind, KIND_THREADS))
+        take_thread_or_processes(c);
+    else if (kind_has(c->fault.kind, KIND_SIDES))
+        take_sides(c);
+    else if (fault_hits(&c->fault, HITS_MESSAGE)) /* one message goes only one way */
+        set_ends(&c->fault, take_link(c, false));
+    else
+        take_targets(c, &c->fault);
+    note_text(c, from);
+}
+
+static void take_for(struct compile *c)
+{
+    if (c->fault.duration == NS_NEVER && take_word(c, "for"))
+        c->fault.duration = take_duration(c, 1);
+}
+
+/* Reads the word at the start of the form, and moves the form past it. */
+static void need_form_word(struct compile *c, const char **form)
+{
+    char word[NAME_BYTES_MAX];
+    size_t n = strcspn(*form, " {");
+    ASSERT(n > 0 && n < sizeof word); /* 0: the form has a gap that this file cannot read */
+    memcpy(word, *form, n);
+    word[n] = '\0';
+    need_word(c, word);
+    *form += n;
+}
+
+/* `for D` may also follow `losing` or `holding`, and the `#N` of a message may also follow its amount. */
+static void take_form(struct compile *c, const char *form)
+{
+    bool is_message = fault_hits(&c->fault, HITS_MESSAGE), has_ordinal = false;
+    while (*form != '\0') {
+        if (*form == ' ') {
+            form++;
+        } else if (take_gap(&form, "{whom}")) {
+            take_whom(c);
+            has_ordinal = is_message && take_ordinal(c);
+        } else if (take_gap(&form, "{amount}")) {
+            c->fault.amount = take_duration(c, is_message ? 0 : 1);
+            if (is_message && !has_ordinal)
+                take_ordinal(c);
+        } else if (take_gap(&form, "{signed}")) {
+            c->fault.amount = take_signed_duration(c);
+        } else if (take_gap(&form, "{length}")) {
+            c->fault.duration = take_duration(c, 1);
+        } else if (take_gap(&form, "{for}")) {
+            take_for(c);
+        } else if (take_gap(&form, "{losing}")) {
+            take_losing(c, &c->fault.losing);
+            take_for(c);
+        } else if (take_gap(&form, "{holding}")) {
+            c->fault.holding = take_word(c, "holding");
+            take_for(c);
+        } else if (take_gap(&form, "{overtaken}")) {
+            c->fault.overtaken = take_word(c, "overtaken");
+        } else {
+            need_form_word(c, &form);
+        }
+    }
+}
+
+bool begins_with_word(const char *text, const char *word)
+{
+    size_t n = strlen(word);
+    return text != NULL && strncmp(text, word, n) == 0 && strcspn(text, " {") == n;
+}
+
+static void fault_by_form(struct compile *c)
+{
+    const struct fault_row *row = fault_table;
+    for (; !begins_with_word(row->form, c->t->text); row++)
+        ASSERT(row + 1 < fault_table + FAULTS);
+    c->fault.kind = (uint8_t)(row - fault_table);
+    take_form(c, row->form);
 }
 
 /* --- ranges ---------------------------------------------------------------------------------------------------- */
@@ -551,7 +549,7 @@ static void fault_stretch(struct compile *c)
     }
     c->fault.kind = arrow->kind == T_ARROW ? FAULT_STRETCH_MESSAGE : FAULT_STRETCH_STEP;
     if (arrow->kind == T_ARROW)
-        fault_link(c, false);
+        take_whom(c);
     else
         take_stretched_thread(c);
     take_ordinal(c);

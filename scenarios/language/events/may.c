@@ -68,33 +68,24 @@ static void take_fastest(struct compile *c)
 
 /* --- one fault, read by its row ---------------------------------------------------------------------------- */
 
-static void take_whom(struct compile *c, const struct fault_row *row)
+static void take_whom(struct compile *c)
 {
     const struct token *from = c->t;
-    if (c->may.kind == FAULT_PAUSE) {
+    if (kind_has(c->may.kind, KIND_THREADS)) {
         c->may.a = take_stoppable(c, visit_only_processes);
         c->t = c->bad ? c->t : from;
         c->may.b = take_stoppable(c, visit_only_threads);
-    } else if (row->hits == HITS_PROCESSES) {
-        c->may.a = take_processes(c, "node or service");
-    } else if (row->hits == HITS_EFFECT) {
-        c->may.a = take_nodes(c);
-    } else if (row->hits == HITS_SERVICES) {
-        c->may.a = take_services(c);
-    } else if (row->hits == HITS_MACHINES || c->may.kind == FAULT_PARTITION) {
+    } else if (kind_has(c->may.kind, KIND_SIDES)) {
         c->may.a = take_machines(c);
     } else {
-        struct link_ends ends = row->hits == HITS_CONNECTIONS ? take_connection(c) : take_link(c, true);
-        c->may.a = ends.from;
-        c->may.b = ends.to;
-        c->may.both_ways = ends.both_ways;
+        take_targets(c, &c->may);
     }
 }
 
 static void may_fault(struct compile *c)
 {
     const struct fault_row *row = fault_table;
-    for (; row->may == NULL || strncmp(row->may, c->t->text, strlen(c->t->text)) != 0; row++)
+    for (; !begins_with_word(row->may, c->t->text); row++)
         ASSERT(row + 1 < fault_table + FAULTS);
     c->t++;
     const char *space = strchr(row->may, ' ');
@@ -103,15 +94,15 @@ static void may_fault(struct compile *c)
     c->may.kind = (uint8_t)(row - fault_table);
     c->may.all = !name_is_next(c);
     if (!c->may.all)
-        take_whom(c, row);
+        take_whom(c);
     if (row->sizes & SIZE_RATE)
         take_fastest(c);
-    if (!(row->sizes & (SIZE_LENGTH | SIZE_AMOUNT)))
+    if (!(row->sizes & SIZE_BOTH))
         return;
     take_longest(c); /* `up to` may stand before or after the other option */
-    if (c->may.kind == FAULT_CRASH)
+    if (strstr(row->form, "{losing}") != NULL)
         take_losing(c, &c->may.losing);
-    c->may.holding = row->hits == HITS_LINKS && take_word(c, "holding");
+    c->may.holding = strstr(row->form, "{holding}") != NULL && take_word(c, "holding");
     take_longest(c);
 }
 

@@ -247,41 +247,41 @@
       "adds a row; fails with `refused` if the row exists, or if the `where` is false",                                \
       "insert lease/b owner me epoch 1")
 
-/* The first word of a fault. */
+/* The first word of a fault. fault_by_form reads the line as the form in fault_table has it. */
 #define FAULT_WORDS(X)                                                                                                 \
-    X("pause", WORDS_FAULTS, 1, fault_pause, "pause NAME... [for D]",                                                  \
+    X("pause", WORDS_FAULTS, 1, fault_by_form, "pause NAME... [for D]",                                                \
       "freezes a process or one thread (`w1.keeper`, `w1.main`), as a GC pause does; the clocks keep running",         \
       "at 5s: pause w1 for 12s\nat 9s: pause w1.main for 2s")                                                          \
-    X("suspend", WORDS_FAULTS, 1, fault_suspend, "suspend NAME... [for D]",                                            \
+    X("suspend", WORDS_FAULTS, 1, fault_by_form, "suspend NAME... [for D]",                                            \
       "freezes a machine and its monotonic clock, as when a VM is suspended", "at 5s: suspend w1 for 30m")             \
-    X("crash", WORDS_FAULTS, 1, fault_crash, "crash NAME... [for D] [losing unsynced | memory | everything]",          \
+    X("crash", WORDS_FAULTS, 1, fault_by_form, "crash NAME... [for D] [losing unsynced | memory | everything]",        \
       "kills a process, which loses its memory; with `for D`, it restarts after that time",                            \
       "at 5s: crash leader.1 for 2s losing unsynced")                                                                  \
-    X("partition", WORDS_FAULTS, 1, fault_partition, "partition NAME... | NAME... [| ...] [for D] [holding]",          \
+    X("partition", WORDS_FAULTS, 1, fault_by_form, "partition NAME... | NAME... [| ...] [for D] [holding]",            \
       "splits the network between the groups; nodes in no group still reach everyone",                                 \
       "at 5s: partition w1 leader.1 | w2 leader.2 for 30s")                                                            \
-    X("cut", WORDS_FAULTS, 1, fault_cut, "cut A -> B | A - B [for D] [holding]",                                       \
+    X("cut", WORDS_FAULTS, 1, fault_by_form, "cut A -> B | A - B [for D] [holding]",                                   \
       "closes a link one way (`->`) or both ways (`-`); with `holding`, messages wait and are not lost",               \
       "at 5s: cut w1 -> ledger for 5s holding")                                                                        \
     X("heal", WORDS_FAULTS, 1, fault_heal, "heal", "every partition and cut ends", "at 5s: heal")                      \
-    X("delay", WORDS_FAULTS, 1, fault_message, "delay A -> B [#N] by D [overtaken]",                                   \
+    X("delay", WORDS_FAULTS, 1, fault_by_form, "delay A -> B [#N] by D [overtaken]",                                   \
       "the next message is late; with `overtaken`, a client that times out does not wait behind it",                   \
       "at 5s: delay w1 -> ledger by 14s")                                                                              \
-    X("drop", WORDS_FAULTS, 1, fault_message, "drop A -> B [#N]", "the next message is lost",                          \
+    X("drop", WORDS_FAULTS, 1, fault_by_form, "drop A -> B [#N]", "the next message is lost",                          \
       "at 5s: drop w1 -> ledger #2")                                                                                   \
-    X("duplicate", WORDS_FAULTS, 1, fault_message, "duplicate A -> B [#N] after D",                                    \
+    X("duplicate", WORDS_FAULTS, 1, fault_by_form, "duplicate A -> B [#N] after D",                                    \
       "the next message arrives twice", "at 5s: duplicate w1 -> ledger after 3s")                                      \
-    X("reorder", WORDS_FAULTS, 1, fault_message, "reorder A -> B [#N]",                                                \
+    X("reorder", WORDS_FAULTS, 1, fault_by_form, "reorder A -> B [#N]",                                                \
       "the next message is overtaken by the one after it", "at 5s: reorder w1 -> ledger")                              \
-    X("reset", WORDS_FAULTS, 1, fault_reset, "reset A - B",                                                            \
+    X("reset", WORDS_FAULTS, 1, fault_by_form, "reset A - B",                                                          \
       "resets a connection; the server ends its transaction and frees its advisory locks", "at 5s: reset w1 - ledger") \
     X("timeout", WORDS_FAULTS, 1, fault_timeout, "timeout NODE... before effect | after effect",                       \
       "the next side effect times out, before or after it has happened", "at 5s: timeout w1 after effect")             \
-    X("wall", WORDS_FAULTS, 1, fault_wall, "wall NAME... jumps -D", "a wall clock jumps forward or back",              \
+    X("wall", WORDS_FAULTS, 1, fault_by_form, "wall NAME... jumps -D", "a wall clock jumps forward or back",           \
       "at 5s: wall w1 jumps -1h")                                                                                      \
     X("clock", WORDS_FAULTS, 1, fault_clock, "clock NAME... drifts +Nppm | slews +D over D",                           \
       "all clocks of a machine run fast or slow", "at 5s: clock w1 slews +2s over 10m")                                \
-    X("slow", WORDS_FAULTS, 1, fault_slow, "slow SERVICE... by D [for D]", "a service answers late",                   \
+    X("slow", WORDS_FAULTS, 1, fault_by_form, "slow SERVICE... by D [for D]", "a service answers late",                \
       "at 5s: slow ledger by 3s for 10s")                                                                              \
     X("restore", WORDS_FAULTS, 1, fault_restore, "restore NAME... to TIME",                                            \
       "a service or a whole server restarts with the data and tokens that it had at that time",                        \
